@@ -69,6 +69,25 @@ it('a level started in an LMS resumes on another computer and reports its grade 
   lms.close();
 });
 
+it('a design challenge fits below the status bar, and is completed when its design is submitted', async () => {
+  const lms = new LmsServer(await buildScormZip('59-design-inherited-cluster'), '1.2');
+  const { page, game } = await openLms(await lms.open());
+  await game.getByRole('button', { name: 'Enter the rack room' }).click();
+  await game.getByRole('radio', { name: 'Design sheet' }).press('Space');
+  await game.getByRole('checkbox', { name: 'NODE2' }).check();
+  await game.getByRole('button', { name: 'Build and test' }).click();
+  await game.getByText('In a design challenge, submit your design.').waitFor();
+  await expect.poll(() => core(lms)).toMatchObject({ lesson_status: 'incomplete', score: { raw: '70' } });
+  const overflow = () => game.locator('html').evaluate((html) => html.scrollHeight - html.clientHeight);
+  await expect.poll(overflow).toBe(0);
+  await game.getByRole('button', { name: 'Submit design' }).click();
+  await game.getByRole('button', { name: 'Submit', exact: true }).click();
+  await expect.poll(() => core(lms)).toMatchObject({ lesson_status: 'passed', score: { raw: '70' } });
+  expect(pageProblems(page)).toEqual([]);
+  await page.context().close();
+  lms.close();
+});
+
 it.each([
   ['level', '00-first-five-minutes', 'Briefing', 'Enter the rack room'],
   ['exam', 'clusters-in-brief', 'Exam', 'Start exam'],

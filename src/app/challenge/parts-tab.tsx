@@ -113,8 +113,10 @@ function DeviceOffer(props: {
   const entry = bench.rules.catalog.devices[part.model];
   if (entry === undefined) return null;
   const buy = () => {
-    const command = planPurchase(bench.session.frame().world, part, props.rack);
-    if (command === null) return showNotice('refused', t('parts.noSpace'));
+    const { world } = bench.session.frame();
+    const command = planPurchase(world, part, props.rack);
+    const fitsElsewhere = planPurchase(world, part, null) !== null;
+    if (command === null) return showNotice('refused', t(fitsElsewhere ? 'parts.rackFull' : 'parts.noSpace'));
     const { name: device, rack, unit } = command;
     submitWithFeedback(bench.session, command, () => roomText('parts.placed', { device, rack, unit }));
   };

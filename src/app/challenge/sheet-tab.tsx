@@ -7,6 +7,7 @@ import { ChallengeRequirements, MedalLimits } from '../design-results/challenge-
 import { submitWithFeedback } from '../rack-room/hardware-commands.ts';
 import { listChangedValues } from './console-change-text.ts';
 import { keepFocusInSection, SelectField, SmallButton } from './controls.tsx';
+import { listDevicesByRole } from './purchases.ts';
 import { addVirtualServer, promoteStandby, toggleStandby, withActiveNode } from './virtual-server-plans.ts';
 import type { Workbench } from './workbench.ts';
 
@@ -22,7 +23,8 @@ const toOptions = (names: readonly string[]) => names.map((name) => [name, name]
 export function SheetTab({ bench }: { readonly bench: Workbench }) {
   const { t } = useTranslation('challenge');
   const { session, design } = bench;
-  const { nodes, arrays } = listDesignParts(session.level.setup, design);
+  const { nodes: unsorted, arrays } = listDesignParts(session.level.setup, design);
+  const nodes = listDevicesByRole(bench.world).flatMap(({ name }) => (unsorted.includes(name) ? name : []));
   const section: SectionProps = {
     sheet: design.sheet,
     onChange: (sheet) => submitWithFeedback(session, { type: 'setDesignSheet', sheet }),
@@ -49,7 +51,8 @@ function VirtualServers(props: SectionProps & { readonly nodes: readonly string[
   const { nodes } = props;
   const plans = props.sheet.virtualServers;
   const set = (virtualServers: DesignSheet['virtualServers']) => props.onChange({ virtualServers });
-  const extended = plans.length < designLimits.virtualServers ? addVirtualServer(plans, nodes) : null;
+  const limit = designLimits.virtualServers;
+  const extended = plans.length < limit ? addVirtualServer(plans, nodes) : null;
   const users = formatNumber(Math.ceil(props.users / Math.max(1, plans.length)));
   return (
     <section className="challenge-section" tabIndex={-1}>
@@ -60,7 +63,8 @@ function VirtualServers(props: SectionProps & { readonly nodes: readonly string[
         </SmallButton>
       </div>
       <p className="challenge-note">
-        {t('sheet.virtualServersLead')} {addVirtualServer(plans, nodes) === null && t('sheet.needsNode')}
+        {t('sheet.virtualServersLead')}{' '}
+        {extended === null && (plans.length < limit ? t('sheet.needsNode') : t('sheet.atLimit', { limit }))}
       </p>
       {plans.map((plan, index) => {
         const name = evsName(index);
