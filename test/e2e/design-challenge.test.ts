@@ -98,10 +98,8 @@ describe('a design challenge', () => {
 
     await openTab(page, 'Parts');
     await buyParts(page, reference.design);
-    const problems = [...(await findScreenProblems(page, 'challenge parts'))];
     await openTab(page, 'Design sheet');
     await tabAndPress(button(page, 'Add virtual server'));
-    problems.push(...(await findScreenProblems(page, 'challenge sheet', '.challenge-sheet')));
     await openTab(page, 'Rack');
     await page.getByText(/Not connected to power: .*NODE2/).waitFor();
     await connectAllAndUndo(page);
@@ -111,9 +109,16 @@ describe('a design challenge', () => {
     await watchFirstFailure(page);
     await page.keyboard.press('?');
     await page.getByRole('dialog').getByText('Build and test the design').waitFor();
-    problems.push(...(await findScreenProblems(page, 'challenge help', 'dialog')));
+    const problems = [...(await findScreenProblems(page, 'challenge help', 'dialog'))];
     await page.keyboard.press('Escape');
     problems.push(...(await findScreenProblems(page, 'challenge results')));
+    // The tabs are checked last, when no notice of an edit floats above them.
+    await openTab(page, 'Parts');
+    problems.push(...(await findScreenProblems(page, 'challenge parts')));
+    await openTab(page, 'Design sheet');
+    problems.push(...(await findScreenProblems(page, 'challenge sheet', '.challenge-sheet')));
+    await openTab(page, 'Results');
+    problems.push(...(await findScreenProblems(page, 'challenge results tab', '.challenge-results')));
     expect(problems).toEqual([]);
 
     await pressFromTop(page, 'Restore design 1');
