@@ -9,12 +9,7 @@ import {
   formatMinutes,
 } from '../shell/design-scores-text.ts';
 import { useElementSize } from '../shell/use-element-size.ts';
-import {
-  layOutPlot,
-  type PlacedPoint,
-  type PlotLayout,
-  type PlotPoint,
-} from './plot-layout.ts';
+import { layOutPlot, type PlacedPoint, type PlotLayout, type PlotPoint } from './plot-layout.ts';
 import '../shell/data-table.css';
 import './design-results.css';
 
