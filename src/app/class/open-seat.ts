@@ -189,11 +189,7 @@ async function activateSeat(
     },
   });
   revokeControlWhenOffline(state, channel);
-  const stop = syncOnChange(game, desk, connection);
-  const close = () => {
-    stop();
-    connection.close();
-  };
+  const close = syncOnChange(game, desk, connection);
   return {
     seat,
     token,
@@ -233,7 +229,7 @@ function withPersonalCopy({ storage }: AppServices, save: (run: RunRecord) => Pr
 
 /**
  * Syncs immediately after each command, at each objective and at the end of the run, and keeps the hints and the
- * open screen current. Returns a function that unsubscribes.
+ * open screen current. Returns a function that unsubscribes and closes the connection.
  */
 function syncOnChange(game: Game, desk: Desk, connection: DeskConnection): () => void {
   const { session, director, view, grading } = game;
@@ -263,6 +259,7 @@ function syncOnChange(game: Game, desk: Desk, connection: DeskConnection): () =>
   ];
   return () => {
     for (const stop of stops) stop();
+    connection.close();
   };
 }
 

@@ -118,10 +118,9 @@ export function startGame(
       ? undefined
       : (before, after) => hasVisibleChange(before, after, disclosure),
   });
-  const { settings } = services;
-  const applySpeedSettings = () => pacer.setSlowsDown(settings.get().slowsDown);
+  const applySpeedSettings = () => pacer.setSlowsDown(services.settings.get().slowsDown);
   applySpeedSettings();
-  const unsubscribeSettings = settings.subscribe(applySpeedSettings);
+  const unsubscribeSettings = services.settings.subscribe(applySpeedSettings);
   getPinnedOutputStore(session).set(pinnedOutput);
   const autosaver = startAutosave(context.saveRun, session, {
     director,
