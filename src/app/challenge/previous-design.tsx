@@ -7,27 +7,28 @@ import type { KeyValueStore } from '../store/key-value-store.ts';
 import { keepFocusInSection, SmallButton } from './controls.tsx';
 import type { Workbench } from './workbench.ts';
 
-const keyOf = (levelId: string): string => `submitted-design:${levelId}`;
+/** Two custom levels can have the same ID, so the key is the level's hash. */
+const keyOf = (levelHash: string): string => `submitted-design:${levelHash}`;
 
 /** The next run overwrites the finished one, so the design is stored separately. */
 export const storeSubmittedDesign = (
   storage: KeyValueStore,
-  levelId: string,
+  levelHash: string,
   design: Design,
-): Promise<void> => storage.write(keyOf(levelId), design);
+): Promise<void> => storage.write(keyOf(levelHash), design);
 
 /** Offers the previously submitted design until the trainee's first action in a new run. */
 export function PreviousDesignOffer({ bench: { session } }: { readonly bench: Workbench }) {
   const { t } = useTranslation('challenge');
   const { storage } = useServices();
-  const { id } = session.level;
+  const { hash } = session.level;
   const design = useResolvedValue(
-    async () => designSchema().safeParse(await storage.read(keyOf(id))).data,
-    id,
+    async () => designSchema().safeParse(await storage.read(keyOf(hash))).data,
+    hash,
   );
   if (!design || session.deeds().length > 0) return null;
   const command = { type: 'loadDesign', design } as const;
-  // A custom level can have changed since then.
+  // The rules can have changed since then.
   if (!session.query(command).ok) return null;
   const load = () => {
     keepFocusInSection();

@@ -22,8 +22,10 @@ export const isSandboxLab = (levelId: string): boolean =>
   stripCustomPrefix(levelId).slice(3).startsWith(SANDBOX_LAB_NAME);
 
 /** Returns an ID for `level.yaml` with the lowest free number. Once all numbers are taken, it gets a suffix. */
-export function getUnusedLevelId({ ownLevels }: Pick<AppServices, 'ownLevels'>, name: string): string {
-  const taken = Object.keys(ownLevels.get()).map(stripCustomPrefix);
+export function getUnusedLevelId({ ownLevels, progress }: AppServices, name: string): string {
+  // Earlier releases stored a medal from a class even if this browser did not have its level.
+  const ids = Object.keys({ ...ownLevels.get(), ...progress.get().levels });
+  const taken = ids.filter(isCustomLevelId).map(stripCustomPrefix);
   let number = FIRST_NUMBER;
   while (taken.some((id) => id.startsWith(`${number}-`)) && number < 99) number += 1;
   let id = `${number}-${name}`;

@@ -59,27 +59,21 @@ export async function readAllCustomLevels({
  * level.
  */
 export async function saveCustomLevel(
-  services: AppServices,
+  { storage, ownLevels }: AppServices,
   levelId: string,
   files: LevelFileContents,
   level: CustomLevelSummary,
 ): Promise<void> {
-  const { storage, ownLevels } = services;
-  // Earlier releases stored the results of a class's level under its ID, even if this browser lacked the level.
-  if (!(levelId in ownLevels.get())) await deleteResults(services, levelId);
   await saveLevelFiles(storage, levelId, files, []);
   await ownLevels.change((now) => ({ ...now, [levelId]: level }));
 }
 
 /** Deletes a level with its runs and its medal. */
 export async function deleteCustomLevel(services: AppServices, levelId: string): Promise<void> {
-  await services.ownLevels.change(({ [levelId]: _, ...rest }) => rest);
-  await deleteResults(services, levelId);
-  await services.storage.remove(KEY_PREFIX + levelId);
-}
-
-async function deleteResults({ storage, progress }: AppServices, levelId: string): Promise<void> {
+  const { storage, ownLevels, progress } = services;
+  await ownLevels.change(({ [levelId]: _, ...rest }) => rest);
   await progress.change(({ levels: { [levelId]: _, ...levels }, ...rest }) => ({ ...rest, levels }));
   for (const id of [levelId, ...modes.map((mode) => toEditorPlayLevelId(levelId, mode))])
     await deleteRunsForLevel(storage, id);
+  await storage.remove(KEY_PREFIX + levelId);
 }

@@ -165,9 +165,9 @@ describe('an imported file', () => {
   });
 });
 
-it('a new level does not inherit the medal that an earlier release stored for a class', async () => {
+it('a new level neither inherits nor deletes the medal that an earlier release stored for a class', async () => {
   const report = winRun(theirs.level).report();
   await services.progress.change((current) => addRunToProgress(current, 'own.31-my-level', report));
-  expect(await createCustomLevel(services, null)).toBe('own.31-my-level');
-  expect(await listResults()).toEqual(NO_RESULTS);
+  expect(await createCustomLevel(services, null)).toBe('own.32-my-level');
+  expect(Object.keys(services.progress.get().levels)).toEqual(['own.31-my-level']);
 });
