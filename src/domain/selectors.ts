@@ -112,6 +112,7 @@ export * from './hardware/fibre-channel-loops.ts';
 export { listCurrentArrays } from './hardware/mirrors.ts';
 export * from './hardware/parts.ts';
 export { findSiteOfRack, listSiteDevices } from './hardware/sites.ts';
+export { isPowerSource, isSwitchOrHub } from './hardware/wiring-graph.ts';
 export * from './records/cluster-log.ts';
 export { failureStatus } from './records/failure-status.ts';
 export * from './records/pinned-entries.ts';

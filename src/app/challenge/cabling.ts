@@ -1,6 +1,12 @@
 import type { Command, Device, Port, PortId, World } from '#domain';
-import { findCableAtPort, findSiteOfRack, listDevicePorts, rows } from '#domain/selectors';
-import { isPowerSource, isSwitchOrHub } from '../play/parts/device-kinds.ts';
+import {
+  findCableAtPort,
+  findSiteOfRack,
+  isPowerSource,
+  isSwitchOrHub,
+  listDevicePorts,
+  rows,
+} from '#domain/selectors';
 import { listDevicesByRole, listFreeSlots } from './purchases.ts';
 
 /** A device to which a port can be connected, and the port that the cable would use there. */

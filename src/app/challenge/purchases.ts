@@ -1,6 +1,5 @@
 import type { Command, Device, ShelfDevice, World } from '#domain';
-import { listFreeRackPositions, rows } from '#domain/selectors';
-import { isPowerSource } from '../play/parts/device-kinds.ts';
+import { isPowerSource, listFreeRackPositions, rows } from '#domain/selectors';
 import { findFreeDeviceName, getDeviceNamePrefix } from '../play/parts/device-names.ts';
 
 type CommandOf<Type extends Command['type']> = Extract<Command, { readonly type: Type }>;

@@ -8,6 +8,7 @@ import {
   hasInputPower,
   hasStoragePath,
   isDeviceOn,
+  isPowerSource,
   listClusterNodes,
   listGroupPossibleOwners,
   listGroupResources,
@@ -21,7 +22,6 @@ import {
 import { t, translate } from '#i18n';
 import { findDeviceModel } from '#levels';
 import { injectFailure, type RatedTrial, simulateAftermath } from '#session';
-import { isPowerSource } from '../play/parts/device-kinds.ts';
 
 /** The worlds before a trial's failure, immediately after it, and at the end of the trial. */
 interface Replay {

@@ -1,5 +1,5 @@
 import type { CableKind, DeviceSetup } from '#domain';
-import { isPowerSource } from '../play/parts/device-kinds.ts';
+import { isPowerSource } from '#domain/selectors';
 
 export interface CableEnd {
   readonly device: string;

@@ -40,12 +40,12 @@ export function getDerivedWiringState(world: World): DerivedWiringState {
 }
 
 /** Whether the device forwards frames between its ports. */
-export function isSwitchOrHub(device: Device): boolean {
+export function isSwitchOrHub(device: Pick<Device, 'deviceKind'>): boolean {
   return ['lanSwitch', 'hub', 'fcSwitch', 'fcHub'].includes(device.deviceKind);
 }
 
 /** Whether the device supplies power to other devices. */
-export function isPowerSource(device: Device): boolean {
+export function isPowerSource(device: Pick<Device, 'deviceKind'>): boolean {
   return ['powerFeed', 'powerStrip', 'ups'].includes(device.deviceKind);
 }
 

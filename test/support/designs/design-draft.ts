@@ -1,4 +1,5 @@
 import type { CableKind, Design, PortKind } from '#domain';
+import { isPowerSource } from '#domain/selectors';
 import {
   type CardModelName,
   type CompiledLevel,
@@ -6,7 +7,6 @@ import {
   type DeviceModelName,
   deviceModels,
 } from '#levels';
-import { isPowerSource } from '../../../src/app/play/parts/device-kinds.ts';
 import { getDeviceNamePrefix } from '../../../src/app/play/parts/device-names.ts';
 
 /** Thrown if a recipe needs more ports or rack space than there are, or a part that is not on the shelf. */
