@@ -1,3 +1,4 @@
+import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { advanceWorldTo, type World } from '#domain';
 import { lostUserMs, lostUserMsForEvs, rows } from '#domain/selectors';
@@ -22,8 +23,9 @@ import { designIds } from '../../src/app/routes/sandbox-designs.ts';
 import { createDesignSession } from '../../src/app/sandbox/designs/design-level.ts';
 import { listBuiltInLevelIds } from '../../src/courseware/load-level.ts';
 import { getBuiltInLevel } from '../levels/support.ts';
+import { randomSteps, resolveRandomStep } from './random-steps.ts';
 
-/** In a finished level or a challenge, every nth trial is repeated manually. In a sandbox design, all are. */
+/** Every nth trial is repeated manually, except in a healthy sandbox design, where all are. */
 const INTERVAL = Number(process.env['TRIAL_INTERVAL'] ?? 12);
 /** Longer than the ten hours after which a domain controller outage affects everyone (O-57). */
 const LONG_LIMIT_MS = hours(11);
@@ -88,6 +90,25 @@ describe('the failure test', () => {
     );
     for (const trial of trials) expectSameInSession(session, trial, TRIAL_LIMIT_MS);
     expectTruthfulIndicator(world, trials);
+  });
+
+  it('equals manually injected faults in a cluster that is already damaged', () => {
+    const property = fc.property(randomSteps, (steps) => {
+      const session = createDesignSession('n-plus-one');
+      for (const step of steps) {
+        const action = resolveRandomStep(session.frame().world, step);
+        if (action !== null)
+          session.submit(
+            'command' in action ? action.command : { type: 'injectFault', ...action },
+            'instructor',
+          );
+        session.advanceTo(ms(session.frame().world.now + step.waitMs));
+      }
+      const fork = forkForFailureTest(session.frame().world);
+      for (const failure of sample(listFailures(fork), steps.length))
+        expectSameInSession(session, runTrial(fork, failure, TRIAL_LIMIT_MS), TRIAL_LIMIT_MS);
+    });
+    fc.assert(property, { seed: 1, numRuns: 6 });
   });
 
   it.each(
