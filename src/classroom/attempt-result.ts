@@ -9,7 +9,7 @@ export interface VerificationFailure {
   readonly why: ReplayFailure['why'] | 'notGiven';
 }
 
-/** A shortcoming of a finished attempt. `id` names an objective or a cause in the level, and is otherwise empty. */
+/** A shortcoming of a graded attempt. `id` names an objective or a cause in the level, and is otherwise empty. */
 export interface Mistake {
   readonly kind:
     | 'unmetObjective'
@@ -51,6 +51,6 @@ export interface AttemptResult {
   readonly hints: number;
   /** When the server received the end of the attempt or its latest change, in wall-clock ms. */
   readonly endedAt?: number;
-  /** Present if the attempt was played to the end. */
+  /** Present if the attempt was played to the end or graded as it stood. */
   readonly mistakes?: readonly Mistake[];
 }

@@ -91,6 +91,8 @@ export class RunVerifier {
     return {
       ...summary,
       score: toScore(report),
+      // The trainee has not submitted a diagnosis.
+      mistakes: listMistakes(report).filter(({ kind }) => kind !== 'wrongDiagnosis'),
       ...(design && summary.row && { row: { ...summary.row, design } }),
     };
   }
