@@ -2,7 +2,7 @@ import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { describeReason } from '#content';
 import type { Design } from '#domain';
-import { translate } from '#i18n';
+import { loadTranslations, translate } from '#i18n';
 import { buildDesign, createSession, DESIGN_SEED } from '#session';
 import { getResumeRoute, replaceCurrentRun } from '../game/active-game.ts';
 import type { Game } from '../game/game.ts';
@@ -12,6 +12,7 @@ import { canOpenRoute } from '../routes/page-host.ts';
 import { hrefOf } from '../routes/route.ts';
 import { CHALLENGE_DESIGN, toSandboxLevelId } from '../routes/sandbox-designs.ts';
 import { navigate } from '../routes/use-route.ts';
+import { createAddressPlan } from '../sandbox/address-plan.ts';
 import { useServices } from '../services/services.ts';
 import { storeSandboxOrigin } from '../store/sandbox-origin.ts';
 import { afterPaint } from './after-paint.ts';
@@ -27,7 +28,7 @@ export function OpenInSandboxButton({ game, design }: { readonly game: Game; rea
   if (!game.isOwn || game.isExam || !canOpenRoute(SANDBOX)) return null;
   const open = async () => {
     setBuilding(true);
-    await afterPaint();
+    await Promise.all([afterPaint(), loadTranslations('sandbox')]);
     const { level } = game.session;
     const setup = { ...level.setup, levelId: toSandboxLevelId(CHALLENGE_DESIGN) };
     const built = buildDesign({ ...level, setup }, design);
@@ -39,8 +40,10 @@ export function OpenInSandboxButton({ game, design }: { readonly game: Game; rea
     const title = t('sandbox.title', {
       challenge: getLocalizedLevelText(level, i18n.language)?.title ?? level.id,
     });
+    const commands = built.value.past?.steps.map(({ command }) => command) ?? [];
+    const plan = createAddressPlan(commands, i18n.getFixedT(null, 'sandbox'));
     // Every language falls back to the text that is stored as English.
-    const texts = { en: { title, summary: title, briefing: [], plan: [], objectives: {}, lessons: [] } };
+    const texts = { en: { title, summary: title, briefing: [], plan, objectives: {}, lessons: [] } };
     await storeSandboxOrigin(services.storage, hrefOf(getResumeRoute(game.session)));
     await replaceCurrentRun(services, createSession({ level: { ...built.value, texts }, seed: DESIGN_SEED }));
     clearNotices();

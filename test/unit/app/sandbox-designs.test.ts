@@ -1,12 +1,21 @@
-import { describe, expect, it } from 'vitest';
+import { beforeAll, describe, expect, it } from 'vitest';
 import { type Command, listInvariantViolations, simVersion } from '#domain';
-import { groupState, listClusterNodes, listReachableControllers, nodeState, rows } from '#domain/selectors';
+import {
+  groupState,
+  isWindowsRunning,
+  listClusterNodes,
+  listReachableControllers,
+  nodeState,
+  rows,
+} from '#domain/selectors';
+import { i18n, initI18n, loadTranslations } from '#i18n';
 import { ms } from '#kernel';
 import { consoleIds } from '#levels';
 import { openAnySave } from '#released';
 import { openSave, runScript, type Session, standardNames } from '#session';
 import { createUndoHistory, listSandboxActions } from '../../../src/app/game/undo-history.ts';
 import { designIds } from '../../../src/app/routes/sandbox-designs.ts';
+import { createDesignText } from '../../../src/app/sandbox/design-text.ts';
 import { designs, listDevices } from '../../../src/app/sandbox/designs/catalog.ts';
 import { createDesignLevel, createDesignSession } from '../../../src/app/sandbox/designs/design-level.ts';
 import { createCables } from '../../../src/app/sandbox/designs/hardware.ts';
@@ -17,6 +26,11 @@ import { injectFaults, repairFault } from '../../../src/app/sandbox/faults/fault
 const YEAR_MS = 365 * 86_400_000;
 const cutPower = (session: Session, device: string) =>
   injectFaults(session, [{ fault: 'power', target: { kind: 'device', device } }]);
+
+beforeAll(async () => {
+  await initI18n('en');
+  await loadTranslations('sandbox');
+});
 
 describe.each(designIds)('the %s design', (id) => {
   const session = createDesignSession(id);
@@ -39,6 +53,14 @@ describe.each(designIds)('the %s design', (id) => {
     cutPower(run, 'ARRAY1');
     run.advanceTo(ms(300_000));
     expect(run.report().lostUserMs > 0).toBe(designs[id].evsOwners.length > 0);
+  });
+
+  it('lists the address of every server and virtual server', () => {
+    const { plan } = createDesignText(id, i18n.getFixedT('en', 'sandbox'));
+    const addressed = plan.filter(({ value }) => value.includes('10.1.0.')).map(({ label }) => label);
+    const names = [...rows(world, 'node'), ...rows(world, 'evs')].map(({ name }) => name);
+    expect(addressed).toEqual(expect.arrayContaining([...names, 'Cluster']));
+    expect(addressed.includes('NLB cluster')).toBe(id === 'nlb');
   });
 
   it('is still running after a year', () => {
@@ -118,6 +140,17 @@ describe('a sandbox run', () => {
     const faults = listActiveFaults(session.frame().world);
     expect(faults.map((fault) => repairFault(session, fault).ok)).toEqual([true]);
     expect(listActiveFaults(session.frame().world)).toEqual([]);
+  });
+
+  it('starts a server after repairing its device failure', () => {
+    const session = createDesignSession('nlb');
+    injectFaults(session, [{ fault: 'switch', target: { kind: 'device', device: 'WEB2' } }]);
+    session.advanceTo(ms(60_000));
+    for (const fault of listActiveFaults(session.frame().world)) repairFault(session, fault);
+    session.advanceTo(ms(600_000));
+    const { world } = session.frame();
+    expect(listActiveFaults(world)).toEqual([]);
+    expect(rows(world, 'node').filter(({ id }) => !isWindowsRunning(world, id))).toEqual([]);
   });
 
   it('undoes an injected fault, and a repair of several steps as one action', async () => {

@@ -43,8 +43,10 @@ export function repairFault(session: Session, { id, fault, target }: ActiveFault
     return verdict.ok ? mountStores(session, target.evs) : verdict;
   }
   if (target.kind === 'site') return restoreSite(session, heal, target.site);
+  // A server stays off after a device failure, so that repair continues below.
+  const isHealEnough = heal.length > 0 && fault !== 'switch';
   // The engine explains why a fault on a server has no automatic repair.
-  if (heal.length > 0 || target.kind === 'evs')
+  if (isHealEnough || target.kind === 'evs')
     return submitAll(session, [{ type: 'healFault', fault, target }]);
   if (fault === 'cable') return reconnectCables(session, id);
   const { world } = session.frame();
@@ -56,7 +58,9 @@ export function repairFault(session: Session, { id, fault, target }: ActiveFault
   const replaceDisk: readonly Command[] =
     fault === 'systemDisk' ? [{ type: 'replaceSystemDisk', node: hit }] : [];
   const verdict =
-    fault === 'power' ? reconnectCables(session, id) : submitAll(session, [...turnOff, ...replaceDisk]);
+    fault === 'power'
+      ? reconnectCables(session, id)
+      : submitAll(session, [...turnOff, ...heal, ...replaceDisk]);
   const canTurnOn = hasPowerButton(device) && hasPower(session.frame().world, device.id) && !isOn();
   return verdict.ok && canTurnOn
     ? submitAll(session, [{ type: 'pressPowerButton', device: device.name }])
