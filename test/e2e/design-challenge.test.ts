@@ -1,12 +1,17 @@
 import type { Page } from 'playwright-core';
 import { describe, expect, inject, it } from 'vitest';
 import type { Design } from '#domain';
-import { listReferenceDesigns } from '#session';
+import { createSession, listReferenceDesigns } from '#session';
 import values from '../../src/i18n/locales/en/values.json' with { type: 'json' };
 import { getBuiltInLevel } from '../levels/support.ts';
 import { pageProblems, workerBrowser } from '../support/browser.ts';
 import { tabAndPress } from '../support/class/pages.ts';
-import { blockRackScene, openGamePage, waitForPendingWrites } from '../support/screens/game-page.ts';
+import {
+  blockRackScene,
+  importText,
+  openGamePage,
+  waitForPendingWrites,
+} from '../support/screens/game-page.ts';
 import { findScreenProblems } from '../support/screens/screen-problems.ts';
 
 const LEVEL_ID = '55-design-small-office';
@@ -62,6 +67,10 @@ async function connectAllAndUndo(page: Page): Promise<void> {
   await tabAndPress(summary);
   await tabAndPress(button(page, 'UPS1: Connect all'));
   await expect.poll(() => connected.count()).toBe(7);
+  await page
+    .getByRole('status')
+    .getByText(/^Connected to UPS1: /)
+    .waitFor();
   await tabAndPress(connected.first(), 'Space');
   await expect.poll(() => connected.count()).toBe(6);
   for (const count of [7, 0]) {
@@ -126,6 +135,8 @@ describe('a design challenge', () => {
     await pressFromTop(page, 'Restore design 2');
     await pressFromTop(page, 'Open in sandbox');
     await button(page, 'Inject fault').waitFor();
+    await tabAndPress(page.getByRole('button', { name: 'Names and addresses' }));
+    await page.getByText('Public 10.1.0.22').waitFor();
     await waitForPendingWrites(page);
     await page.reload();
     await tabAndPress(page.getByRole('link', { name: 'Back to challenge' }));
@@ -140,6 +151,27 @@ describe('a design challenge', () => {
     await pressFromTop(page, 'Start from that design');
     await page.getByRole('heading', { name: 'NODE2' }).waitFor();
     expect(pageProblems(page).filter((problem) => !/scene|ERR_FAILED/.test(problem))).toEqual([]);
+    await page.context().close();
+  });
+
+  it('lists the failures of one maintenance state', async () => {
+    const level = getBuiltInLevel('60-design-for-maintenance');
+    const session = createSession({ level, seed: 1 });
+    for (const { design } of listReferenceDesigns(level).slice(0, 1))
+      session.submit({ type: 'loadDesign', design });
+    const page = await openGamePage(await workerBrowser(), inject('baseUrl'), '#/course');
+    await blockRackScene(page);
+    await importText(page, JSON.stringify(session.save()));
+    await button(page, 'Build and test').click();
+    await page.getByText('Largest risk:').waitFor();
+    const rows = page.locator('.design-trials tbody tr');
+    const countRows = async () => [await rows.count(), await rows.getByText('during maintenance').count()];
+    const [total = 0, inMaintenance = 0] = await countRows();
+    const filter = page.locator('.design-trials').getByLabel('Show');
+    await filter.selectOption({ label: 'Normal operation' });
+    expect(await countRows()).toEqual([total - inMaintenance, 0]);
+    await filter.selectOption({ label: 'Maintenance of NODE1' });
+    expect(await countRows()).toEqual([inMaintenance, inMaintenance]);
     await page.context().close();
   });
 });

@@ -1,7 +1,7 @@
 import { useTranslation } from 'react-i18next';
 import type { Device } from '#domain';
 import { plugInCable, unplugCable } from '../rack-room/hardware-commands.ts';
-import { showNotice } from '../rack-room/notices.ts';
+import { clearNotices, showNotice } from '../rack-room/notices.ts';
 import { type Consumer, planConsumerCable } from './cabling.ts';
 import { SmallButton } from './controls.tsx';
 import type { Workbench } from './workbench.ts';
@@ -29,6 +29,8 @@ export function ConsumerList(props: {
   const connectAll = () => {
     const omitted = available.flatMap((consumer) => (connect(consumer) ? [] : consumer.device.name));
     const devices = (omitted.length > 0 ? omitted : available.map(({ device }) => device.name)).join(', ');
+    // The summary replaces the notices for the individual cables.
+    clearNotices();
     if (omitted.length > 0) showNotice('warning', t('devices.sourceFull', { name: source.name, devices }));
     else showNotice('done', t('devices.connectedAll', { name: source.name, devices }));
   };

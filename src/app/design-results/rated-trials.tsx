@@ -1,3 +1,4 @@
+import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { World } from '#domain';
 import type { RatedTrial } from '#session';
@@ -5,6 +6,7 @@ import { FailureTable } from '../failure-test/failure-table.tsx';
 import { getFailureKey } from '../failure-test/trial-text.ts';
 import { formatMinutes } from '../shell/design-scores-text.ts';
 import { listHarmfulTrials } from './largest-risk.ts';
+import { filterByState, StateFilter } from './state-filter.tsx';
 import './design-results.css';
 
 const getTrialKey = (trial: RatedTrial): string => `${trial.maintenance?.id ?? ''} ${getFailureKey(trial)}`;
@@ -17,8 +19,10 @@ export function RatedTrials(props: {
   readonly onSelect: (trial: RatedTrial) => void;
 }) {
   const { t } = useTranslation('design-results');
-  const harmful = listHarmfulTrials(props.trials);
-  const harmless = props.trials.filter(({ outages }) => outages.length === 0);
+  const [state, setState] = useState('');
+  const trials = filterByState(props.trials, state);
+  const harmful = listHarmfulTrials(trials);
+  const harmless = trials.filter(({ outages }) => outages.length === 0);
   const largest = harmful[0]?.minutesPerYear || 1;
   const render = ({ minutesPerYear }: RatedTrial) => (
     <span className="design-minutes">
@@ -38,6 +42,7 @@ export function RatedTrials(props: {
   };
   return (
     <div className="design-trials">
+      <StateFilter trials={props.trials} value={state} onChange={setState} />
       {harmful.length > 0 && <FailureTable {...table} trials={harmful} />}
       {harmless.length > 0 && (
         <details>
