@@ -8,7 +8,7 @@ import {
   msToDuration,
   type ScriptStepInput,
 } from '#levels';
-import { createSession, getInitialWorld, runScript, type Session } from '#session';
+import { createSession, getInitialWorld, reportAsItStands, runScript, type Session } from '#session';
 import type { LevelEdit } from './hardware-edits.ts';
 import { recordSolutionSteps } from './recording.ts';
 
@@ -29,7 +29,7 @@ export function recordFaultyRun(
   id: string,
   solution: readonly ScriptStepInput[],
 ): { readonly mistake: FaultyRunEntry; readonly solutionEdits: readonly LevelEdit[] } {
-  const { outcome, medal } = session.report();
+  const { outcome, medal } = reportAsItStands(session);
   const steps = recordSolutionSteps(session).map(({ name: _, ...step }) => step);
   const names = solution.map(({ name }) => name ?? 'solution');
   return {

@@ -41,7 +41,9 @@ it('turns a sandbox situation into a graded lab in a course', { timeout: 180_000
   await page.getByRole('textbox', { name: 'Ticket (English)' }).fill(TICKET);
   await tabAndPress(button(page, 'Record repair'));
   await reconnectCable(page);
+  await page.getByText('select “Back to editor” to save your recording').first().waitFor();
   await page.getByRole('link', { name: 'Back to editor' }).click();
+  await page.locator('.editor-pending:focus').waitFor();
   await tabAndPress(button(page, 'Save repair'));
   await button(page, 'Validate').and(page.locator('[aria-disabled=false]')).press('Enter');
   await page.locator('.own-verdict[data-proved=true]').waitFor();

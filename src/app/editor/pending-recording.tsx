@@ -22,6 +22,11 @@ export interface ApplyRecordingAction {
 /** The editor section for each authoring mode. */
 const sectionOf = { build: 'hardware', start: 'start', solve: 'solution' } as const;
 
+/** The author usually arrives from the rack room, so the prompt takes the focus from the page's heading. */
+function focusOnArrival(prompt: HTMLElement | null): void {
+  if (document.activeElement?.matches('body, h1')) prompt?.focus();
+}
+
 /**
  * Offers to apply or discard the actions recorded in an authoring mode. Renders nothing if there are none.
  */
@@ -48,7 +53,7 @@ export function PendingRecordingPrompt(props: {
     setCount(count + 1);
   };
   return (
-    <div className="app-notice editor-pending">
+    <div className="app-notice editor-pending" tabIndex={-1} ref={focusOnArrival}>
       <p>{props.text(session)}</p>
       <div className="app-row">
         {props.actions

@@ -1,7 +1,7 @@
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { recordFaultyRun, recordSolutionSteps } from '#authoring';
-import type { Session } from '#session';
+import { reportAsItStands, type Session } from '#session';
 import { createAppendEdits, isPlayable } from './draft.ts';
 import { EditorPlayModeButton } from './hardware-section.tsx';
 import { nextUnusedId } from './objectives-section.tsx';
@@ -43,7 +43,7 @@ export function SolutionSection() {
       <PendingRecordingPrompt
         mode="solve"
         text={(session) => {
-          const { outcome, medal } = session.report();
+          const { outcome, medal } = reportAsItStands(session);
           return t('editor:pending.solve', {
             outcome: t(`editor:outcome.${outcome}`),
             medal: t(`app:medal.${medal}`),

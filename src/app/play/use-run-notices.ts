@@ -5,6 +5,7 @@ import { hasOpenWork, isWrappingUp } from '#domain/selectors';
 import { t, translate } from '#i18n';
 import type { Game } from '../game/game.ts';
 import { clearNotices, showNotice } from '../rack-room/notices.ts';
+import { describeWrapUp } from './incident/wrap-up-text.ts';
 
 /**
  * Shows a notice when a failure slows the game to normal speed. The notice names the symptom, never the
@@ -35,7 +36,7 @@ export function useWrapUpNotice({ session }: Game): void {
         const isUnfinished = hasOpenWork(world);
         const holds = (later: World) => isWrappingUp(later) && hasOpenWork(later) === isUnfinished;
         if (isUnfinished) showNotice('warning', t('incident:wrapUp.unfinished'), holds);
-        else showNotice('done', `${t('incident:wrapUp.title')} ${t('incident:wrapUp.next')}`, holds);
+        else showNotice('done', `${t('incident:wrapUp.title')} ${describeWrapUp(session)}`, holds);
       }),
     [session],
   );

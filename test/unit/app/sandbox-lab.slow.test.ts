@@ -3,6 +3,7 @@ import {
   compileParsedLevel,
   editYaml,
   findSilverAndBronzeRuns,
+  recordFaultyRun,
   recordRepair,
   validateLevel,
 } from '#authoring';
@@ -28,7 +29,11 @@ import { designs } from '../../../src/app/sandbox/designs/catalog.ts';
 import { createDesignLevel, createDesignSession } from '../../../src/app/sandbox/designs/design-level.ts';
 import { listActiveFaults } from '../../../src/app/sandbox/faults/active-faults.ts';
 import { injectFaults, repairFault } from '../../../src/app/sandbox/faults/fault-commands.ts';
-import { analyzeRun, SETTLE_MS } from '../../../src/app/sandbox/lab/analyze-run.ts';
+import {
+  analyzeRun,
+  listUngradedStoppedServers,
+  SETTLE_MS,
+} from '../../../src/app/sandbox/lab/analyze-run.ts';
 import { describeOversizedDesign } from '../../../src/app/sandbox/lab/lab-files.ts';
 import { getBuiltInLevel } from '../../levels/support.ts';
 import {
@@ -224,6 +229,26 @@ describe('a sandbox lab', () => {
     submit(recording, { type: 'pressPowerButton', device: 'WEB1' });
     wait(recording, 10 * MINUTE_MS);
     expect(recordRepair(recording)?.fixes['cause-1']).toHaveLength(2);
+  });
+
+  it('names a server that was stopped before the fault, which no objective restores', () => {
+    const run = start('nlb');
+    submit(run, { type: 'holdPowerButton', device: 'WEB2' });
+    wait(run, MINUTE_MS);
+    inject(run, { fault: 'power', target: { kind: 'node', node: 'WEB1' } });
+    expect(listUngradedStoppedServers(analyzeRun(run))).toEqual(['WEB2']);
+  });
+
+  it('records a faulty run with the same result whether or not its incident was closed', () => {
+    const run = start('active-passive');
+    inject(run, unplug('NODE2/hba1'));
+    const recording = openRecording(createFiles(analyzeRun(run)));
+    playRepair(recording);
+    const readResult = () => recordFaultyRun(recording, 'mistake-1', []).mistake.expect;
+    const beforeClosing = readResult();
+    submit(recording, { type: 'closeIncident' });
+    expect(beforeClosing).toMatchObject({ outcome: 'won' });
+    expect(beforeClosing).toEqual(readResult());
   });
 
   it('keeps a design that was built for a challenge', () => {

@@ -39,13 +39,19 @@ export function RepairStep() {
       ...fixes,
     ]);
   };
-  const summaryOf = (id: string) => texts[languages[0] ?? 'en'].causes?.[id]?.summary ?? id;
+  const text = texts[languages[0] ?? 'en'];
+  const summaryOf = (id: string) => text.causes?.[id]?.summary ?? id;
+  const describeRecording = (session: Session) => {
+    const id = session.frame().world.goal.objectives.find(({ metAt }) => metAt === null)?.id;
+    if (id === undefined) return t('repair.complete');
+    return t('repair.incomplete', { objective: text.objectives?.[id]?.title ?? id });
+  };
   return (
     <EditorSection id="solution" title={t('repair.title')} text={t('repair.text')}>
       <p>{solution.length === 0 ? t('repair.none') : t('repair.recorded', { count: solution.length })}</p>
       <PendingRecordingPrompt
         mode="solve"
-        text={(session) => t(isComplete(session) ? 'repair.complete' : 'repair.incomplete')}
+        text={describeRecording}
         actions={[{ text: t('repair.save'), apply: save, isAvailable: isComplete }]}
       />
       <EditorPlayModeButton mode="solve" text={t('repair.record')} />

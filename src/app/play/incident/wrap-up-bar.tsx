@@ -8,6 +8,7 @@ import { CloseRunDialog } from './close-run-dialog.tsx';
 import { ClosingWarning } from './closing-warning.tsx';
 import { IncidentReportDialog } from './report-dialog.tsx';
 import { WrapUpCountdown } from './wrap-up-countdown.tsx';
+import { describeWrapUp } from './wrap-up-text.ts';
 import './incident.css';
 
 /** Replaces the current objective during the wrap-up. A case ends with a report, and any other level at once. */
@@ -33,7 +34,7 @@ export function WrapUpBar({ game, world }: { readonly game: Game; readonly world
         <strong data-unfinished={isUnfinished}>
           {t(isUnfinished ? 'wrapUp.unfinished' : 'wrapUp.title')}
         </strong>{' '}
-        {isCase && t('wrapUp.next')}
+        {isCase && describeWrapUp(game.session)}
       </p>
       <ClosingWarning world={world} />
       {game.isOwn && (

@@ -7,7 +7,7 @@ import {
   type PortId,
   type World,
 } from '#domain';
-import { listTechnicianCallOptions, rows } from '#domain/selectors';
+import { isWindowsRunning, listTechnicianCallOptions, rows } from '#domain/selectors';
 import { ms } from '#kernel';
 import type { Session } from '#session';
 import { type ActiveFault, isFaultPresent, listActiveFaults } from '../faults/active-faults.ts';
@@ -113,6 +113,12 @@ export function analyzeRun(run: Session): RunAnalysis {
   }
   return { session, healthy, causes, ungraded };
 }
+
+/** Lists the servers that have been stopped since before the first graded fault. No objective restores them. */
+export const listUngradedStoppedServers = ({ healthy, session }: RunAnalysis): readonly string[] =>
+  rows(healthy, 'node')
+    .filter(({ id }) => !isWindowsRunning(healthy, id) && !isWindowsRunning(worldOf(session), id))
+    .map(({ name }) => name);
 
 /** Advances a copy of the run to a full minute at which the symptoms have appeared and no operation is running. */
 function settle(run: Session): Session {

@@ -8,7 +8,7 @@ import { useServices } from '../../services/services.ts';
 import { DialogCloseActions, ModalDialog } from '../../shell/confirm-dialog.tsx';
 import { useResolvedValue } from '../../shell/use-resolved-value.ts';
 import { formatFault } from '../fault-labels.ts';
-import { analyzeRun, type RunAnalysis, SETTLE_MS } from './analyze-run.ts';
+import { analyzeRun, listUngradedStoppedServers, type RunAnalysis, SETTLE_MS } from './analyze-run.ts';
 import { describeOversizedDesign } from './lab-files.ts';
 import { type SaveLabError, saveLab } from './save-lab.ts';
 import './save-as-lab.css';
@@ -79,9 +79,11 @@ function CreateLabDialog({ run, onClose }: Props) {
   );
 }
 
-function FaultSummary({ analysis: { session, causes, ungraded } }: { readonly analysis: RunAnalysis }) {
+function FaultSummary({ analysis }: { readonly analysis: RunAnalysis }) {
   const { t } = useTranslation('lab');
+  const { session, causes, ungraded } = analysis;
   const { world } = session.frame();
+  const stopped = listUngradedStoppedServers(analysis);
   if (causes.length + ungraded.length === 0) return <p>{t('dialog.noFaults')}</p>;
   return (
     <>
@@ -94,6 +96,11 @@ function FaultSummary({ analysis: { session, causes, ungraded } }: { readonly an
               <li key={fault.id}>{formatFault(world, fault)}</li>
             ))}
           </ul>
+          {stopped.length > 0 && (
+            <p className="app-notice">
+              {t('dialog.stopped', { count: stopped.length, servers: stopped.join(', ') })}
+            </p>
+          )}
         </>
       )}
       {ungraded.length > 0 && (
