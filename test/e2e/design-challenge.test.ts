@@ -147,6 +147,9 @@ describe('a design challenge', () => {
     await tabAndPress(button(page, 'Submit'));
     await page.waitForURL(/#\/debrief\//);
     await page.getByRole('main').getByText('Gold').first().waitFor();
+    await button(page, 'Open in sandbox').click();
+    await page.getByRole('link', { name: 'Back to challenge' }).click();
+    await page.getByRole('main').getByText('Gold').first().waitFor();
     await page.goto(`${inject('baseUrl')}#/play/${LEVEL_ID}?seed=2`);
     await pressFromTop(page, 'Start from that design');
     await page.getByRole('heading', { name: 'NODE2' }).waitFor();

@@ -93,7 +93,9 @@ export function ChallengeLayout(props: GameLayoutProps) {
         <div className="challenge-tools">
           <SmallButton onClick={() => setDialog('briefing')}>{t('top.brief')}</SmallButton>
           {game.aids.hints && <SmallButton onClick={() => setDialog('hints')}>{t('top.hints')}</SmallButton>}
-          <OpenInSandboxButton game={game} design={bench.design} />
+          {game.isOwn && !game.isExam && (
+            <OpenInSandboxButton level={session.level} design={bench.design} size="small" />
+          )}
         </div>
       </nav>
       <main className="challenge-main" id="main" tabIndex={-1}>

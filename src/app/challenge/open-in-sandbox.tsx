@@ -3,33 +3,36 @@ import { useTranslation } from 'react-i18next';
 import { describeReason } from '#content';
 import type { Design } from '#domain';
 import { loadTranslations, translate } from '#i18n';
+import type { CompiledLevel } from '#levels';
 import { buildDesign, createSession, DESIGN_SEED } from '#session';
-import { getResumeRoute, replaceCurrentRun } from '../game/active-game.ts';
-import type { Game } from '../game/game.ts';
+import { replaceCurrentRun } from '../game/active-game.ts';
 import { getLocalizedLevelText } from '../game/level-text.ts';
 import { clearNotices, showNotice } from '../rack-room/notices.ts';
 import { canOpenRoute } from '../routes/page-host.ts';
-import { hrefOf } from '../routes/route.ts';
 import { CHALLENGE_DESIGN, toSandboxLevelId } from '../routes/sandbox-designs.ts';
 import { navigate } from '../routes/use-route.ts';
 import { createAddressPlan } from '../sandbox/address-plan.ts';
 import { useServices } from '../services/services.ts';
 import { storeSandboxOrigin } from '../store/sandbox-origin.ts';
 import { afterPaint } from './after-paint.ts';
-import { SmallButton } from './controls.tsx';
 
 const SANDBOX = { screen: 'sandbox', design: CHALLENGE_DESIGN } as const;
 
 /** Starts a sandbox run of a design. Its save contains the built level, so the run needs nothing else. */
-export function OpenInSandboxButton({ game, design }: { readonly game: Game; readonly design: Design }) {
+export function OpenInSandboxButton(props: {
+  readonly level: CompiledLevel;
+  readonly design: Design;
+  readonly size?: 'small';
+}) {
+  const { level, design } = props;
   const { t, i18n } = useTranslation(['challenge', 'design-results']);
   const services = useServices();
   const [isBuilding, setBuilding] = useState(false);
-  if (!game.isOwn || game.isExam || !canOpenRoute(SANDBOX)) return null;
+  if (!canOpenRoute(SANDBOX)) return null;
   const open = async () => {
+    if (isBuilding) return;
     setBuilding(true);
     await Promise.all([afterPaint(), loadTranslations('sandbox')]);
-    const { level } = game.session;
     const setup = { ...level.setup, levelId: toSandboxLevelId(CHALLENGE_DESIGN) };
     const built = buildDesign({ ...level, setup }, design);
     if (!built.ok) {
@@ -44,14 +47,20 @@ export function OpenInSandboxButton({ game, design }: { readonly game: Game; rea
     const plan = createAddressPlan(commands, i18n.getFixedT(null, 'sandbox'));
     // Every language falls back to the text that is stored as English.
     const texts = { en: { title, summary: title, briefing: [], plan, objectives: {}, lessons: [] } };
-    await storeSandboxOrigin(services.storage, hrefOf(getResumeRoute(game.session)));
+    await storeSandboxOrigin(services.storage, window.location.hash);
     await replaceCurrentRun(services, createSession({ level: { ...built.value, texts }, seed: DESIGN_SEED }));
     clearNotices();
     navigate(SANDBOX);
   };
   return (
-    <SmallButton isDisabled={isBuilding} onClick={() => void open()}>
+    <button
+      type="button"
+      className="app-button"
+      data-size={props.size}
+      aria-disabled={isBuilding}
+      onClick={() => void open()}
+    >
       {t(isBuilding ? 'design-results:building' : 'sandbox.open')}
-    </SmallButton>
+    </button>
   );
 }

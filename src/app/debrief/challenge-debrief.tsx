@@ -2,6 +2,7 @@ import { type ReactNode, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { type DesignScores, findCountedAttempt, getChallengeState, type Medal } from '#domain';
 import { awardDesignMedal, getChallengeRules, type RatedTrial, type Session } from '#session';
+import { OpenInSandboxButton } from '../challenge/open-in-sandbox.tsx';
 import { AttemptsPlot } from '../design-results/attempts-plot.tsx';
 import { MedalLimits } from '../design-results/challenge-brief.tsx';
 import { continueChallenge } from '../design-results/continue-challenge.ts';
@@ -44,6 +45,7 @@ export function ChallengeDebrief({ session, back, classRun }: DebriefViewProps) 
   const [stored] = useDesignScores(level, design === null ? [] : [design], true);
   const scores = test?.scores ?? stored;
   const isOver = world.goal.outcome !== 'running';
+  const isSoloResult = isOver && back === undefined && classRun === undefined;
   const isScored = design === null || scores !== undefined;
   const medal = isOver && scores !== undefined ? awardDesignMedal(getChallengeRules(level), scores) : 'none';
   const text = getLocalizedLevelText(level, i18n.language);
@@ -67,9 +69,10 @@ export function ChallengeDebrief({ session, back, classRun }: DebriefViewProps) 
             <PrintReportButton level={level} design={design} test={test} />
           )}
           {isScored && classRun?.retry}
-          {isOver && back === undefined && classRun === undefined && (
-            <SoloActions session={session} medal={medal} />
+          {isSoloResult && design !== null && scores?.downtimeMinutes != null && (
+            <OpenInSandboxButton level={level} design={design} />
           )}
+          {isSoloResult && <SoloActions session={session} medal={medal} />}
         </DebriefHeading>
         {isScored && classRun?.panel}
         <div className="debrief-pair">

@@ -60,7 +60,8 @@ describe.each(designIds)('the %s design', (id) => {
     const addressed = plan.filter(({ value }) => value.includes('10.1.0.')).map(({ label }) => label);
     const names = [...rows(world, 'node'), ...rows(world, 'evs')].map(({ name }) => name);
     expect(addressed).toEqual(expect.arrayContaining([...names, 'Cluster']));
-    expect(addressed.includes('NLB cluster')).toBe(id === 'nlb');
+    expect(addressed.at(-1) === 'NLB cluster').toBe(id === 'nlb');
+    expect(plan.some(({ value }) => value.includes('10.1.0.11'))).toBe(id === 'backups');
   });
 
   it('is still running after a year', () => {

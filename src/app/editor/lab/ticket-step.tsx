@@ -25,7 +25,7 @@ export function TicketStep() {
       />
       <div className="editor-field">
         <h3>{t('ticket.causes')}</h3>
-        <ul>
+        <ol>
           {(state.level.causes ?? []).map(({ id, kind, otherKinds = [], components = [] }) => (
             <li key={id}>
               {t('ticket.cause', {
@@ -34,7 +34,7 @@ export function TicketStep() {
               })}
             </li>
           ))}
-        </ul>
+        </ol>
         <p className="editor-hint">{t('ticket.causesHint')}</p>
       </div>
     </EditorSection>
