@@ -7,7 +7,7 @@ import {
   type PortId,
   type World,
 } from '#domain';
-import { isWindowsRunning, listTechnicianCallOptions, rows } from '#domain/selectors';
+import { isSwitchOrHub, isWindowsRunning, listTechnicianCallOptions, rows } from '#domain/selectors';
 import { ms } from '#kernel';
 import type { Session } from '#session';
 import { type ActiveFault, isFaultPresent, listActiveFaults } from '../faults/active-faults.ts';
@@ -45,8 +45,6 @@ export interface RunAnalysis {
   readonly ungraded: readonly UngradedFault[];
 }
 
-const switchKinds = ['lanSwitch', 'hub', 'fcSwitch', 'fcHub'] as const;
-
 const worldOf = (session: Session): World => session.frame().world;
 const copyOf = (session: Session): Session => session.fork(worldOf(session).now);
 const isBusy = (world: World): boolean => rows(world, 'job').some(({ state }) => state === 'running');
@@ -74,8 +72,8 @@ function findRepairTarget(world: World, { id, fault, target }: ActiveFault): str
   const hit = findAffectedObjectName(world, fault, target) ?? '';
   const isSwitchPort = (name: string) => {
     const port = world.entities.port[name as PortId];
-    const kind = port && world.entities.device[port.device]?.deviceKind;
-    return port?.portKind !== 'inlet' && switchKinds.some((one) => one === kind);
+    const device = port && world.entities.device[port.device];
+    return port?.portKind !== 'inlet' && device !== undefined && isSwitchOrHub(device);
   };
   if (fault !== 'cable' || !isSwitchPort(hit)) return hit;
   const ends = world.events.flatMap(({ type, data, cause }) =>
