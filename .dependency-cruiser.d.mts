@@ -2,8 +2,9 @@ import type { IForbiddenRuleType } from 'dependency-cruiser';
 
 /** Subjects of the engine, from the lowest up. */
 export const SUBJECTS: readonly string[];
-/** The folders of `src/app`, lowest layer first. */
-export const APP_LAYERS: readonly string[];
+/** The product areas of `src/app`, and the areas that each one builds on. */
+export const APP_AREAS: Readonly<Record<string, readonly string[]>>;
+export function listImportableAreas(area: string): readonly string[];
 export interface FolderRow {
   readonly imports: readonly string[];
   readonly types: readonly string[];

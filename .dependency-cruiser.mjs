@@ -175,49 +175,27 @@ export const SUBJECTS = [
 ];
 
 /**
- * The folders of `src/app`, lowest layer first. A folder can import only itself and earlier folders.
- * Type-only and dynamic imports count. See `docs/app.md`.
+ * The product areas of `src/app`, and the areas that each one builds on. An area can import those areas and
+ * everything that they build on. Type-only and dynamic imports count.
  */
-export const APP_LAYERS = [
-  'styles',
-  'routes',
-  'store',
-  'api',
-  'updates',
-  'progress',
-  'services',
-  'shell',
-  'glossary',
-  'custom-levels',
-  'game',
-  'saves',
-  'pager',
-  'cluster-view',
-  'rack-room',
-  'failure-test',
-  'print',
-  'design-results',
-  'briefing',
-  'coach',
-  'handbook',
-  'inspector',
-  'play',
-  'challenge',
-  'debrief',
-  'questions',
-  'try-it',
-  'sandbox',
-  'exam',
-  'hosted-exam',
-  'performance-tasks',
-  'practice',
-  'learn',
-  'class',
-  'instructor',
-  'editor',
-  'daily-challenge',
-  'screens',
-  'lms',
+export const APP_AREAS = {
+  platform: [],
+  shell: ['platform'],
+  handbook: ['shell'],
+  game: ['shell'],
+  play: ['game', 'handbook'],
+  home: ['game'],
+  challenge: ['play'],
+  sandbox: ['play'],
+  study: ['play'],
+  classroom: ['study', 'challenge', 'sandbox'],
+  editor: ['classroom'],
+  lms: ['study', 'home'],
+};
+
+/** Lists the areas that an area can import, including itself. */
+export const listImportableAreas = (area) => [
+  ...new Set([area, ...APP_AREAS[area].flatMap(listImportableAreas)]),
 ];
 
 const entryPointFile = (folder) => EXTRA_ENTRY_POINTS[folder] ?? `src/${folder}/index.ts`;
@@ -292,20 +270,20 @@ const domainRules = SUBJECTS.slice(0, -1).map((subject, index) =>
   ),
 );
 
-const appFolders = APP_LAYERS.map((layer) => inside(`app/${layer}`));
-const unlistedAppFolder = { path: '^src/app/[^/]+/', pathNot: appFolders };
+const insideArea = (area) => inside(`app/${area}`);
+const unlistedAppFolder = { path: '^src/app/[^/]+/', pathNot: Object.keys(APP_AREAS).map(insideArea) };
 
 const appRules = [
-  ...APP_LAYERS.map((layer, index) =>
+  ...Object.keys(APP_AREAS).map((area) =>
     error(
-      `app-layers-above-${layer}`,
-      `app/${layer} cannot import a higher layer or an entry point. Move the shared code to a lower layer.`,
-      { path: appFolders[index] },
-      { path: inside('app'), pathNot: appFolders.slice(0, index + 1) },
+      `areas-of-${area}`,
+      `app/${area} can import only ${listImportableAreas(area).join(', ')}. Move shared code to one of them.`,
+      { path: insideArea(area) },
+      { path: inside('app'), pathNot: listImportableAreas(area).map(insideArea) },
     ),
   ),
-  error('from-unlisted-app-folder', 'Add the folder to APP_LAYERS.', unlistedAppFolder, {}),
-  error('to-unlisted-app-folder', 'Add the folder to APP_LAYERS.', {}, unlistedAppFolder),
+  error('from-unlisted-app-folder', 'Move the folder into one of APP_AREAS.', unlistedAppFolder, {}),
+  error('to-unlisted-app-folder', 'Move the folder into one of APP_AREAS.', {}, unlistedAppFolder),
 ];
 
 const generalRules = [

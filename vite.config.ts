@@ -12,7 +12,7 @@ import { strictCspPlugin } from './scripts/vite/strict-csp-plugin.ts';
 import { translationsPlugin } from './scripts/vite/translations-plugin.ts';
 
 const root = fileURLToPath(new URL('.', import.meta.url));
-const PLAY_SCREEN = 'src/app/play/play-screen.tsx';
+const PLAY_SCREEN = 'src/app/play/room/play-screen.tsx';
 
 /** A chunk that contains a module and everything that it imports, unless an earlier group has taken it. */
 const withDependencies = (name: string, module: string) => ({
@@ -71,7 +71,7 @@ export function createGameConfig(compile = createContentCompiler()): UserConfig 
               // `main.tsx` stays separate, because a SCORM package must run `join-lms` before it.
               withDependencies('shell', 'src/app/start-app.tsx'),
               withDependencies('room', PLAY_SCREEN),
-              withDependencies('panels', 'src/app/play/room-panels.tsx'),
+              withDependencies('panels', 'src/app/play/room/room-panels.tsx'),
             ],
           },
         },

@@ -1,4 +1,4 @@
-import { createGlossary, listSectionTerms } from '../src/app/glossary/glossary.ts';
+import { createGlossary, listSectionTerms } from '../src/app/shell/glossary/glossary.ts';
 import de from '../src/i18n/locales/de/glossary.json' with { type: 'json' };
 import en from '../src/i18n/locales/en/glossary.json' with { type: 'json' };
 

@@ -11,6 +11,6 @@ const entries = Object.entries(simulations)
   .filter(([id]) => bank.items.some((item) => item.id === id))
   .map(([id, simulation]) => [id, listContrasts(simulation)] as const)
   .filter(([, contrasts]) => Object.keys(contrasts).length > 0);
-const file = new URL('../src/app/questions/review/contrasts.json', import.meta.url);
+const file = new URL('../src/app/study/questions/review/contrasts.json', import.meta.url);
 writeFileSync(file, `${JSON.stringify(Object.fromEntries(entries), null, 2)}\n`);
 console.log(`${entries.length} of ${bank.items.length} questions offer a playback.`);

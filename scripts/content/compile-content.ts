@@ -18,7 +18,7 @@ const FOLDER = join(productRoot, '.cache/compiler');
 /** Bundles `worker.ts`, which is several times faster than loading the engine's source files one by one. */
 async function bundleWorker(): Promise<string> {
   const codeHash = hashCompilerSources();
-  const key = codeHash + hashFiles(productRoot, ['scripts/content', 'src/app/inspector']);
+  const key = codeHash + hashFiles(productRoot, ['scripts/content', 'src/app/play/inspector']);
   const cached = readCacheFile<string>(join(FOLDER, 'bundle'), key);
   if (cached !== undefined) return cached;
   const result = await build({

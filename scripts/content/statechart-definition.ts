@@ -1,5 +1,5 @@
 import type { AnyStateMachine, AnyStateNode } from 'xstate';
-import { parseDelayName, type TransitionDefinition } from '../../src/app/inspector/statechart.ts';
+import { parseDelayName, type TransitionDefinition } from '../../src/app/play/inspector/statechart.ts';
 
 /** A state and the states nested in it. The root's path is empty. */
 export interface StateTree {

@@ -9,7 +9,7 @@ import {
   STATE_LINE_LENGTH,
   type TextLookup,
   wrapText,
-} from '../../src/app/inspector/chart-labels.ts';
+} from '../../src/app/play/inspector/chart-labels.ts';
 import {
   type Arrow,
   type Diagram,
@@ -18,7 +18,7 @@ import {
   type StateBox,
   type Statechart,
   type TransitionDefinition,
-} from '../../src/app/inspector/statechart.ts';
+} from '../../src/app/play/inspector/statechart.ts';
 import { readStateTree, readTransitions, type StateTree } from './statechart-definition.ts';
 
 type Connection = Pick<Arrow, 'source' | 'target' | 'transitions' | 'isSecondary'>;

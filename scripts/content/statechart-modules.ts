@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import type { TextLookup } from '../../src/app/inspector/chart-labels.ts';
-import type { Statechart } from '../../src/app/inspector/statechart.ts';
+import type { TextLookup } from '../../src/app/play/inspector/chart-labels.ts';
+import type { Statechart } from '../../src/app/play/inspector/statechart.ts';
 import { openCacheEntry } from '../../src/courseware/cache/content-cache.ts';
 import { productRoot } from '../../src/courseware/product-root.ts';
 import { machineSpecs } from '../../src/domain/engine/machine-specs.ts';
@@ -31,7 +31,7 @@ async function layOutAll(): Promise<Statecharts> {
 /** Returns the diagrams of all state machines, by machine ID. */
 export async function readStatecharts(): Promise<Statecharts> {
   // The machines and their labels are part of every cache key. These folders contain the layout code.
-  const entry = openCacheEntry<Statecharts>('statecharts', ['scripts/content', 'src/app/inspector']);
+  const entry = openCacheEntry<Statecharts>('statecharts', ['scripts/content', 'src/app/play/inspector']);
   return entry.read() ?? entry.write(await layOutAll());
 }
 

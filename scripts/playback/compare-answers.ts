@@ -11,9 +11,9 @@ import {
   toQuestionSetup,
 } from '#scenarios';
 import { worldToScriptTarget } from '#session';
-import { findNextAction, isCheck } from '../../src/app/questions/review/goal-steps.ts';
-import { AFTERMATH_MS } from '../../src/app/questions/review/record-trial.ts';
-import type { Contrasts } from '../../src/app/questions/review/select-contrast.ts';
+import { findNextAction, isCheck } from '../../src/app/study/questions/review/goal-steps.ts';
+import { AFTERMATH_MS } from '../../src/app/study/questions/review/record-trial.ts';
+import type { Contrasts } from '../../src/app/study/questions/review/select-contrast.ts';
 
 /** The state after the answer or after one step of its test, and the number of outages since the decision. */
 interface Checkpoint {

@@ -1,57 +1,60 @@
 // Import these first: they define the CSS layer order and the base styles for every screen.
 import '#ui/shell.css';
-import './styles/tokens.css';
-import './styles/base.css';
-import { type MouseEvent, type ReactNode, Suspense, useEffect, useMemo, useRef } from 'react';
+import './shell/styles/tokens.css';
+import './shell/styles/base.css';
+import { type MouseEvent, Suspense, useEffect, useMemo, useRef } from 'react';
 import { useTranslation } from 'react-i18next';
-import { loadTranslations } from '#i18n';
 import { lazyView } from '#ui';
-import { ChallengeLayoutContext } from './play/challenge-layout-context.ts';
-import { findModule } from './progress/course-order.ts';
-import { hasPackageScreen } from './routes/lms-package.ts';
-import { isLockedDuringExams } from './routes/locked-routes.ts';
-import { readLmsPackage } from './routes/page-host.ts';
-import { hrefOf, isSameScreen, type Route } from './routes/route.ts';
-import { useRoute } from './routes/use-route.ts';
-import { CourseScreen } from './screens/course/course-screen.tsx';
-import { TitleScreen } from './screens/title/title-screen.tsx';
-import { useServices } from './services/services.ts';
+import { challengeViews } from './challenge/lazy-views.ts';
+import { CourseScreen } from './home/course/course-screen.tsx';
+import { TitleScreen } from './home/title/title-screen.tsx';
+import { findModule } from './platform/progress/course-order.ts';
+import { hasPackageScreen } from './platform/routes/lms-package.ts';
+import { isLockedDuringExams } from './platform/routes/locked-routes.ts';
+import { readLmsPackage } from './platform/routes/page-host.ts';
+import { hrefOf, isSameScreen, type Route } from './platform/routes/route.ts';
+import { useRoute } from './platform/routes/use-route.ts';
+import { useServices } from './platform/services.ts';
+import {
+  isCustomLevelId,
+  parseEditorPlayMode,
+  stripEditorPlaySuffix,
+} from './platform/store/custom-level-index.ts';
+import { useStore } from './platform/store/external-store.ts';
+import { ChallengeViewsContext } from './play/challenge-views.ts';
 import { Announcer } from './shell/announcer.tsx';
 import { ErrorBoundary } from './shell/error-boundary.tsx';
+import { lazyWithTexts } from './shell/lazy-with-texts.ts';
 import { useLevelTitle } from './shell/level-title.ts';
 import { LoadingScreen } from './shell/loading-screen.tsx';
 import { NavigationBar } from './shell/navigation-bar.tsx';
 import { NewBuildNotice } from './shell/new-build-notice.tsx';
-import { isCustomLevelId, parseEditorPlayMode, stripEditorPlaySuffix } from './store/custom-level-index.ts';
-import { useStore } from './store/external-store.ts';
 
 const SettingsScreen = lazyView(
-  async () => (await import('./screens/settings/settings-screen.tsx')).SettingsScreen,
+  async () => (await import('./home/settings/settings-screen.tsx')).SettingsScreen,
 );
 const BriefingScreen = lazyWithTexts(
-  async () => (await import('./briefing/briefing-screen.tsx')).BriefingScreen,
+  async () => (await import('./play/briefing/briefing-screen.tsx')).BriefingScreen,
 );
-const PlayScreen = lazyWithTexts(async () => (await import('./play/play-screen.tsx')).PlayScreen);
-const ChallengeLayout = lazyWithTexts(
-  async () => (await import('./challenge/challenge-layout.tsx')).ChallengeLayout,
-  'challenge',
+const PlayScreen = lazyWithTexts(async () => (await import('./play/room/play-screen.tsx')).PlayScreen);
+const DebriefScreen = lazyWithTexts(
+  async () => (await import('./play/debrief/debrief-screen.tsx')).DebriefScreen,
 );
-const DebriefScreen = lazyWithTexts(async () => (await import('./debrief/debrief-screen.tsx')).DebriefScreen);
 
 const PracticeScreen = lazyWithTexts(
-  async () => (await import('./practice/practice-screen.tsx')).PracticeScreen,
+  async () => (await import('./study/practice/practice-screen.tsx')).PracticeScreen,
   'practice',
 );
 const LearnScreen = lazyWithTexts(
-  async () => (await import('./learn/learn-screen.tsx')).LearnScreen,
+  async () => (await import('./study/learn/learn-screen.tsx')).LearnScreen,
   'practice',
 );
 const ExamsScreen = lazyWithTexts(
-  async () => (await import('./exam/exams-screen.tsx')).ExamsScreen,
+  async () => (await import('./study/exam/exams-screen.tsx')).ExamsScreen,
   'practice',
 );
 const SkillsScreen = lazyWithTexts(
-  async () => (await import('./screens/skills/skills-screen.tsx')).SkillsScreen,
+  async () => (await import('./home/skills/skills-screen.tsx')).SkillsScreen,
   'practice',
 );
 const HandbookScreen = lazyWithTexts(
@@ -68,24 +71,24 @@ const DesignScreen = lazyWithTexts(
   'sandbox',
 );
 const TryScreen = lazyWithTexts(
-  async () => (await import('./try-it/sandbox-screen.tsx')).SandboxScreen,
+  async () => (await import('./study/exercises/sandbox-screen.tsx')).SandboxScreen,
   'practice',
 );
 const ClassScreen = lazyWithTexts(
-  async () => (await import('./class/class-screen.tsx')).TraineeClassScreen,
+  async () => (await import('./classroom/trainee/class-screen.tsx')).TraineeClassScreen,
   'class',
 );
 const InstructorScreen = lazyWithTexts(
-  async () => (await import('./instructor/instructor-screen.tsx')).InstructorScreen,
+  async () => (await import('./classroom/instructor/instructor-screen.tsx')).InstructorScreen,
   'class',
   'sandbox',
 );
 const CertificateScreen = lazyWithTexts(
-  async () => (await import('./class/certificate-screen.tsx')).VerifyCertificateScreen,
+  async () => (await import('./classroom/trainee/certificate-screen.tsx')).VerifyCertificateScreen,
   'class',
 );
 const ExamLockPage = lazyWithTexts(
-  async () => (await import('./hosted-exam/exam-lock-page.tsx')).ExamLockPage,
+  async () => (await import('./classroom/hosted-exam/exam-lock-page.tsx')).ExamLockPage,
   'class',
 );
 const PackageScreen = lazyWithTexts(
@@ -116,9 +119,9 @@ export function App() {
       <NavigationBar route={route} />
       <ErrorBoundary key={getScreenKey(route)} name={t('shell.thisScreen')} isPage>
         <Suspense fallback={<LoadingScreen />}>
-          <ChallengeLayoutContext value={ChallengeLayout}>
+          <ChallengeViewsContext value={challengeViews}>
             {isLocked ? <ExamLockPage /> : <Screen route={route} />}
-          </ChallengeLayoutContext>
+          </ChallengeViewsContext>
         </Suspense>
       </ErrorBoundary>
       {/* The play screen has controls along every edge, so it positions this notice itself. */}
@@ -191,25 +194,6 @@ function Screen({ route }: { readonly route: Route }) {
     case 'editor':
       return <EditorScreen levelId={route.levelId} />;
   }
-}
-
-/** Lazily loads a screen together with its translations. */
-function lazyWithTexts<P extends object>(
-  load: () => Promise<(props: P) => ReactNode>,
-  ...extraBundles: readonly (
-    | 'challenge'
-    | 'class'
-    | 'consoles'
-    | 'editor'
-    | 'handbook'
-    | 'practice'
-    | 'sandbox'
-  )[]
-) {
-  return lazyView(async () => {
-    const [screen] = await Promise.all([load(), loadTranslations('game', ...extraBundles)]);
-    return screen;
-  });
 }
 
 function getScreenKey(route: Route): string {

@@ -1,4 +1,4 @@
-import { reloadIfOutdated } from './updates/new-build.ts';
+import { reloadIfOutdated } from './platform/updates/new-build.ts';
 
 /** Pending and completed downloads by URL. Failed downloads are removed. */
 const files = new Map<string, Promise<void>>();

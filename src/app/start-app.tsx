@@ -4,16 +4,16 @@ import { createRoot } from 'react-dom/client';
 import { setI18n } from 'react-i18next';
 import { i18n, initI18n } from '#i18n';
 import { App, preloadPlayScreen } from './app.tsx';
-import { preloadPlayRoute } from './play/preload-play-route.ts';
 import {
   bindSettingsToPage,
   getEffectiveLanguage,
   openServices,
   ServicesProvider,
-} from './services/services.ts';
+} from './platform/services.ts';
+import { watchForNewBuild } from './platform/updates/new-build.ts';
+import { registerOfflineWorker } from './platform/updates/offline.ts';
+import { preloadPlayRoute } from './play/room/preload-play-route.ts';
 import { suppressKeysDuringComposition } from './shell/ime-composition.ts';
-import { watchForNewBuild } from './updates/new-build.ts';
-import { registerOfflineWorker } from './updates/offline.ts';
 
 /** Opens the browser's storage, loads the text for the first screen and renders the application. */
 export async function startApp(): Promise<void> {

@@ -27,6 +27,24 @@ function violations(result: ICruiseResult): readonly string[] {
   return result.summary.violations.map(({ rule, from, to }) => `${rule.name}: ${from} -> ${to}`);
 }
 
+/** Lists the folders within an area of `src/app` that depend on themselves through other folders. */
+function findFolderCycles({ modules }: ICruiseResult): readonly string[] {
+  const folderOf = (file: string) => /^src\/app\/[^/]+\/[^/]+(?=\/)/.exec(file)?.[0];
+  const imports = new Map<string, Set<string>>();
+  for (const { source, dependencies } of modules) {
+    const from = folderOf(source);
+    for (const to of dependencies.map(({ resolved }) => folderOf(resolved))) {
+      if (from !== undefined && to !== undefined && from !== to)
+        imports.set(from, (imports.get(from) ?? new Set<string>()).add(to));
+    }
+  }
+  return [...imports.keys()].filter((folder) => {
+    const reached = new Set(imports.get(folder));
+    for (const next of reached) for (const target of imports.get(next) ?? []) reached.add(target);
+    return reached.has(folder);
+  });
+}
+
 /**
  * Writes a fixture project. Each test needs its own folder because dependency-cruiser caches what it reads.
  */
@@ -46,6 +64,7 @@ describe('module boundary rules', () => {
   it('are satisfied by the source code', async () => {
     const result = await analyzeDependencies(process.cwd());
     expect(violations(result)).toEqual([]);
+    expect(findFolderCycles(result)).toEqual([]);
     // Make sure that the test cannot pass just because no files were scanned.
     expect(result.summary.totalCruised).toBeGreaterThan(MIN_MODULES);
     expect(result.summary.totalDependenciesCruised).toBeGreaterThan(2 * MIN_MODULES);
@@ -55,6 +74,19 @@ describe('module boundary rules', () => {
     expect(violations(await analyzeDependencies(writeFixtureProject('valid', VALID_PROJECT_FILES)))).toEqual(
       [],
     );
+  });
+
+  it('detect a cycle between the folders of an area, even if no file is part of a cycle', async () => {
+    const project = writeFixtureProject('folder-cycle', {
+      'src/app/play/room/first.ts': "import '../coach/second.ts';",
+      'src/app/play/room/second.ts': '',
+      'src/app/play/coach/first.ts': "import '../room/second.ts';",
+      'src/app/play/coach/second.ts': '',
+    });
+    expect(findFolderCycles(await analyzeDependencies(project)).toSorted()).toEqual([
+      'src/app/play/coach',
+      'src/app/play/room',
+    ]);
   });
 
   describe('detect a deliberate violation of', () => {

@@ -1,4 +1,4 @@
-import { APP_LAYERS, SUBJECTS } from '../../.dependency-cruiser.mjs';
+import { APP_AREAS, listImportableAreas, SUBJECTS } from '../../.dependency-cruiser.mjs';
 
 /** A source file that deliberately violates one module boundary rule. */
 export interface BoundaryViolation {
@@ -100,9 +100,9 @@ export const VALID_PROJECT_FILES: Readonly<Record<string, string>> = {
     .concat("import '#domain/selectors';", 'export const main = 1;')
     .join('\n'),
   ...Object.fromEntries(
-    APP_LAYERS.map((layer, index) => [
-      `src/app/${layer}/layer.ts`,
-      sourceWithImport(index === 0 ? '#kernel' : `../${APP_LAYERS[index - 1]}/layer.ts`),
+    Object.entries(APP_AREAS).map(([area, [dependency]]) => [
+      `src/app/${area}/area.ts`,
+      sourceWithImport(dependency === undefined ? '#kernel' : `../${dependency}/area.ts`),
     ]),
   ),
   'src/app/index.ts': "export * from './main.ts';\n",
@@ -145,18 +145,19 @@ export const BOUNDARY_VIOLATIONS: readonly BoundaryViolation[] = [
     path: `src/domain/${subject}/plant-upwards.ts`,
     source: sourceWithImport('../engine/steps.ts'),
   })),
-  ...APP_LAYERS.flatMap((layer, index) => {
-    const next = APP_LAYERS[index + 1];
-    const above = next === undefined ? '../main.ts' : `../${next}/layer.ts`;
-    return Object.entries({
-      value: sourceWithImport(above),
-      type: `import type * as above from '${above}';\nexport type Planted = typeof above;\n`,
-      dynamic: `export const planted = () => import('${above}');\n`,
-    }).map(([kind, source]) => ({
-      rule: `app-layers-above-${layer}`,
-      path: `src/app/${layer}/plant-${kind}.ts`,
-      source,
-    }));
+  ...Object.keys(APP_AREAS).flatMap((area) => {
+    const others = Object.keys(APP_AREAS).filter((other) => !listImportableAreas(area).includes(other));
+    return ['../main.ts', ...others.map((other) => `../${other}/area.ts`)].flatMap((target, index) =>
+      Object.entries({
+        value: sourceWithImport(target),
+        type: `import type * as target from '${target}';\nexport type Planted = typeof target;\n`,
+        dynamic: `export const planted = () => import('${target}');\n`,
+      }).map(([kind, source]) => ({
+        rule: `areas-of-${area}`,
+        path: `src/app/${area}/plant-${kind}-${index}.ts`,
+        source,
+      })),
+    );
   }),
   {
     rule: 'from-unlisted-app-folder',

@@ -1,5 +1,5 @@
 import { expect, inject, it } from 'vitest';
-import contrasts from '../../src/app/questions/review/contrasts.json' with { type: 'json' };
+import contrasts from '../../src/app/study/questions/review/contrasts.json' with { type: 'json' };
 import { allFacts } from '../../src/courseware/facts/fact-catalog.ts';
 import { formatShortCitation } from '../../src/courseware/facts/public-sources.ts';
 import { readQuestionBank } from '../../src/courseware/questions/read-question-bank.ts';

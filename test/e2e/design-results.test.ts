@@ -1,5 +1,5 @@
 import { expect, inject, it } from 'vitest';
-import { hrefOf } from '../../src/app/routes/route.ts';
+import { hrefOf } from '../../src/app/platform/routes/route.ts';
 import { pageProblems, workerBrowser } from '../support/browser.ts';
 import { tabAndPress } from '../support/class/pages.ts';
 import {

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { fullDisclosure, hasVisibleChange } from '#cluster-view';
 import { allFacts, checkQuestion, type LocatedQuestion } from '#courseware';
-import { simulateScreen } from '../../src/app/learn/screen-simulation.ts';
+import { simulateScreen } from '../../src/app/study/learn/screen-simulation.ts';
 import type { LearningModule, ModuleScreen } from '../../src/courseware/learning-path/module-schema.ts';
 import { readLearningModules } from '../../src/courseware/learning-path/read-modules.ts';
 import { findVariationProblems } from '../../src/courseware/questions/quality/question-checks.ts';

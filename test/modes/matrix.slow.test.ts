@@ -16,9 +16,9 @@ import {
   runScript,
   type Session,
 } from '#session';
-import { openServices } from '../../src/app/services/services.ts';
-import { createInMemoryStore, type KeyValueStore } from '../../src/app/store/key-value-store.ts';
-import { readCurrentRun, writeCurrentRun } from '../../src/app/store/runs.ts';
+import { openServices } from '../../src/app/platform/services.ts';
+import { createInMemoryStore, type KeyValueStore } from '../../src/app/platform/store/key-value-store.ts';
+import { readCurrentRun, writeCurrentRun } from '../../src/app/platform/store/runs.ts';
 import { getBuiltInLevel } from '../levels/support.ts';
 import { mailboxStore } from '../support/backup-design.ts';
 import { diagnosedSolutionOf, unclosedSolutionOf } from '../support/cases.ts';
@@ -177,7 +177,7 @@ describe.each([
     const storage = createInMemoryStore();
     vi.stubGlobal('window', { clusterRoomKeeper: storage });
     vi.stubGlobal('location', { hash: '' });
-    const { importSaveOrProgress: importFile } = await import('../../src/app/game/import-file.ts');
+    const { importSaveOrProgress: importFile } = await import('../../src/app/game/saves/import-file.ts');
     const imported = await importFile(JSON.stringify(finished.save()), await openServices());
     expect(imported).toEqual({ kind: 'run', levelId: id, hasEnded: true });
     expect((await resume(storage, id)).report()).toEqual(finished.report());

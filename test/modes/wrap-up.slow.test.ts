@@ -5,7 +5,7 @@ import { isWrappingUp, WRAP_UP_MS } from '#domain/selectors';
 import { ms } from '#kernel';
 import { openAnySave } from '#released';
 import { fullLog, reportAsItStands, type Session, sessionToRecordedRun } from '#session';
-import { readCurrentRun } from '../../src/app/store/runs.ts';
+import { readCurrentRun } from '../../src/app/platform/store/runs.ts';
 import { replayExamLab } from '../../src/server/verifier/replay-exam-lab.ts';
 import { RunVerifier } from '../../src/server/verifier/run-verifier.ts';
 import { caseIds, correctReportFor, wrappingUpSession } from '../support/cases.ts';

@@ -4,8 +4,8 @@ import type { NodeId, World } from '#domain';
 import { getNlbPhase } from '#domain';
 import { type ChartState, ms, toStatePath } from '#kernel';
 import { createSession, type Session } from '#session';
-import { layoutWall } from '../../src/app/cluster-view/layout-wall.ts';
-import { describeActivity } from '../../src/app/cluster-view/phase-text.ts';
+import { layoutWall } from '../../src/app/play/cluster-view/layout-wall.ts';
+import { describeActivity } from '../../src/app/play/cluster-view/phase-text.ts';
 
 /** Replays a run and yields the world after each command and at each time at which an event is delivered. */
 export function* listWorlds(run: Session): Generator<World> {

@@ -6,7 +6,7 @@ import { initI18n, loadTranslations } from '#i18n';
 import { ms } from '#kernel';
 import { consoleIds } from '#levels';
 import { createSession, instantiateLevel, runScript, type Session } from '#session';
-import { type DesignId, designIds } from '../../src/app/routes/sandbox-designs.ts';
+import { type DesignId, designIds } from '../../src/app/platform/routes/sandbox-designs.ts';
 import { createDesignSession } from '../../src/app/sandbox/designs/design-level.ts';
 import { listBuiltInLevelIds } from '../../src/courseware/load-level.ts';
 import { getBuiltInLevel } from '../levels/support.ts';

@@ -26,8 +26,8 @@ import {
   runScript,
   type Session,
 } from '#session';
-import { analyzeCase, type CauseFinding } from '../../src/app/debrief/case-analysis.ts';
 import { getLocalizedLevelText } from '../../src/app/game/level-text.ts';
+import { analyzeCase, type CauseFinding } from '../../src/app/play/debrief/case-analysis.ts';
 import { listBuiltInLevelIds } from '../../src/courseware/load-level.ts';
 import { getBuiltInLevel } from '../levels/support.ts';
 import { type RandomStep, randomSteps, resolveRandomStep } from './random-steps.ts';

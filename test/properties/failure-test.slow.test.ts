@@ -19,7 +19,7 @@ import {
   TRIAL_LIMIT_MS,
   type Trial,
 } from '#session';
-import { designIds } from '../../src/app/routes/sandbox-designs.ts';
+import { designIds } from '../../src/app/platform/routes/sandbox-designs.ts';
 import { createDesignSession } from '../../src/app/sandbox/designs/design-level.ts';
 import { listBuiltInLevelIds } from '../../src/courseware/load-level.ts';
 import { getBuiltInLevel } from '../levels/support.ts';

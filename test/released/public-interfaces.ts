@@ -8,10 +8,13 @@ import type { FastifyInstance } from 'fastify';
 import Papa from 'papaparse';
 import { i18n, initI18n, type LanguageId, languages, loadTranslations } from '#i18n';
 import { createSession } from '#session';
-import { buildAttemptTable, buildGradeTable } from '../../src/app/instructor/course/gradebook-export.ts';
-import { formatExamResultsCsv } from '../../src/app/instructor/exam/exam-results.ts';
-import { buildClassResultsTable } from '../../src/app/instructor/results.ts';
-import { formatCsv } from '../../src/app/instructor/spreadsheet/csv.ts';
+import {
+  buildAttemptTable,
+  buildGradeTable,
+} from '../../src/app/classroom/instructor/course/gradebook-export.ts';
+import { formatExamResultsCsv } from '../../src/app/classroom/instructor/exam/exam-results.ts';
+import { buildClassResultsTable } from '../../src/app/classroom/instructor/results.ts';
+import { formatCsv } from '../../src/app/classroom/instructor/spreadsheet/csv.ts';
 import { createRootCliCommand, runSimCli } from '../../src/cli/run.ts';
 import { getBuiltInLevel } from '../levels/support.ts';
 import { play, solutionOf } from '../support/class/solution.ts';

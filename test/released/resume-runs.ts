@@ -4,7 +4,7 @@ import type { Result } from '#kernel';
 import type { CompiledLevel } from '#levels';
 import { openAnySave, replayRun } from '#released';
 import { createSession, type SaveFile, type Session, saveToRecordedRun } from '#session';
-import { restoreLabRun } from '../../src/app/hosted-exam/restore-lab-run.ts';
+import { restoreLabRun } from '../../src/app/classroom/hosted-exam/restore-lab-run.ts';
 import { getBuiltInLevel } from '../levels/support.ts';
 import { pollUntil } from '../support/class/crash-test.ts';
 import { DeskClient, type StoredSeat } from '../support/class/desk-client.ts';

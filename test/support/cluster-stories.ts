@@ -1,7 +1,7 @@
 import type { Command, FaultKind, FaultTarget, World } from '#domain';
 import { ms } from '#kernel';
 import type { Session } from '#session';
-import type { DesignId } from '../../src/app/routes/sandbox-designs.ts';
+import type { DesignId } from '../../src/app/platform/routes/sandbox-designs.ts';
 import { createDesignSession } from '../../src/app/sandbox/designs/design-level.ts';
 import { type Activity, fullDisclosure, getClusterSnapshot } from '../../src/cluster-view/index.ts';
 

@@ -1,5 +1,5 @@
-import { findGlossaryTerms } from '../../src/app/glossary/find-terms.ts';
-import { createGlossary } from '../../src/app/glossary/glossary.ts';
+import { findGlossaryTerms } from '../../src/app/shell/glossary/find-terms.ts';
+import { createGlossary } from '../../src/app/shell/glossary/glossary.ts';
 import { readLocaleFile } from './locale-files.ts';
 
 export const glossaries = {

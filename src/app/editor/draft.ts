@@ -14,16 +14,16 @@ import {
   type LevelCompilation,
   loadPresetFiles,
   summarizeCustomLevel,
-} from '../custom-levels/compile-custom-level.ts';
-import { type LocalizedLevelError, localizeLevelError } from '../custom-levels/import-levels.ts';
+} from '../game/custom-levels/compile-custom-level.ts';
+import { type LocalizedLevelError, localizeLevelError } from '../game/custom-levels/import-levels.ts';
 import {
   type LevelFileContents,
   readLevelWithUndoHistory,
   saveLevelFiles,
-} from '../custom-levels/level-store.ts';
-import { getEditorPlayModeText } from '../custom-levels/load-custom-level.ts';
-import type { AppServices } from '../services/services.ts';
-import { createStore, type Store } from '../store/external-store.ts';
+} from '../game/custom-levels/level-store.ts';
+import { getEditorPlayModeText } from '../game/custom-levels/load-custom-level.ts';
+import type { AppServices } from '../platform/services.ts';
+import { createStore, type Store } from '../platform/store/external-store.ts';
 import type { ErrorTarget } from './draft-errors.ts';
 
 export type DraftLanguage = (typeof levelLanguages)[number];

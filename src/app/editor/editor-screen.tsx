@@ -1,10 +1,10 @@
 import { type ReactNode, useEffect, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { loadTranslations } from '#i18n';
-import { isSandboxLab } from '../custom-levels/create-level.ts';
-import { downloadLevelZip } from '../custom-levels/export-level.ts';
-import { hrefOf } from '../routes/route.ts';
-import { useServices } from '../services/services.ts';
+import { isSandboxLab } from '../game/custom-levels/create-level.ts';
+import { downloadLevelZip } from '../game/custom-levels/export-level.ts';
+import { hrefOf } from '../platform/routes/route.ts';
+import { useServices } from '../platform/services.ts';
 import { announce } from '../shell/announcements.ts';
 import { useLevelTitle } from '../shell/level-title.ts';
 import { LoadingScreen } from '../shell/loading-screen.tsx';

@@ -1,6 +1,6 @@
 import { useEffect } from 'react';
 import { useTranslation } from 'react-i18next';
-import { useStore } from '../store/external-store.ts';
+import { useStore } from '../platform/store/external-store.ts';
 import { describeDraftError, type ErrorTarget, findErrorTarget } from './draft-errors.ts';
 import { useDraft } from './use-draft.ts';
 

@@ -1,10 +1,10 @@
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { computeHardwareEdits, type EditorPlayMode } from '#authoring';
-import type { LocalizedLevelError } from '../custom-levels/import-levels.ts';
-import { LevelErrorList } from '../custom-levels/level-problems.tsx';
-import { navigate } from '../routes/use-route.ts';
-import { toEditorPlayLevelId } from '../store/custom-level-index.ts';
+import type { LocalizedLevelError } from '../game/custom-levels/import-levels.ts';
+import { LevelErrorList } from '../game/custom-levels/level-problems.tsx';
+import { navigate } from '../platform/routes/use-route.ts';
+import { toEditorPlayLevelId } from '../platform/store/custom-level-index.ts';
 import { toLevelKey } from './draft-errors.ts';
 import { PendingRecordingPrompt } from './pending-recording.tsx';
 import { EditorSection } from './section.tsx';

@@ -3,11 +3,11 @@ import { useTranslation } from 'react-i18next';
 import type { EditorPlayMode } from '#authoring';
 import type { Session } from '#session';
 import { closeAndArchiveRun, loadLatestRun } from '../game/active-game.ts';
-import { useServices } from '../services/services.ts';
+import { useServices } from '../platform/services.ts';
+import { toEditorPlayLevelId } from '../platform/store/custom-level-index.ts';
+import { deleteRunsForLevel } from '../platform/store/runs.ts';
 import { announce } from '../shell/announcements.ts';
 import { useResolvedValue } from '../shell/use-resolved-value.ts';
-import { toEditorPlayLevelId } from '../store/custom-level-index.ts';
-import { deleteRunsForLevel } from '../store/runs.ts';
 import { focusSection } from './section.tsx';
 import { useDraft } from './use-draft.ts';
 

@@ -1,5 +1,5 @@
 import { createContext, useContext } from 'react';
-import { useStore } from '../store/external-store.ts';
+import { useStore } from '../platform/store/external-store.ts';
 import type { DraftState, LevelDraft } from './draft.ts';
 
 const DraftContext = createContext<LevelDraft | null>(null);

@@ -1,6 +1,6 @@
 import { Suspense, useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import { LazyValidationPanel } from '../custom-levels/lazy-validation-panel.tsx';
+import { LazyValidationPanel } from '../game/custom-levels/lazy-validation-panel.tsx';
 import { isPlayable } from './draft.ts';
 import { ErrorSummaryButton } from './field-errors.tsx';
 import { EditorSection, focusSection } from './section.tsx';

@@ -1,13 +1,19 @@
 import type { CompiledLevel } from '#levels';
 import { openAnySave } from '#released';
 import { createSession, isRealTime, type SaveError, type Session, withoutRealTime } from '#session';
-import { loadAnyLevel } from '../custom-levels/load-any-level.ts';
-import { hrefOf, type Route } from '../routes/route.ts';
-import { findDesignByLevelId } from '../routes/sandbox-designs.ts';
-import { currentRoute } from '../routes/use-route.ts';
-import type { AppServices } from '../services/services.ts';
-import { createStore } from '../store/external-store.ts';
-import { archiveRun, getRunSeed, type RunExtras, readCurrentRun, writeCurrentRun } from '../store/runs.ts';
+import { hrefOf, type Route } from '../platform/routes/route.ts';
+import { findDesignByLevelId } from '../platform/routes/sandbox-designs.ts';
+import { currentRoute } from '../platform/routes/use-route.ts';
+import type { AppServices } from '../platform/services.ts';
+import { createStore } from '../platform/store/external-store.ts';
+import {
+  archiveRun,
+  getRunSeed,
+  type RunExtras,
+  readCurrentRun,
+  writeCurrentRun,
+} from '../platform/store/runs.ts';
+import { loadAnyLevel } from './custom-levels/load-any-level.ts';
 import { type Game, type GameModeContext, startGame } from './game.ts';
 import { getPinnedOutputStore } from './pinned-output.ts';
 import { createRandomSeed } from './random-seed.ts';

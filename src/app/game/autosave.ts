@@ -1,7 +1,7 @@
 import { getOutcome, type ObjectiveTracker, type Session } from '#session';
-import type { RunRecord } from '../store/runs.ts';
-import { requestPersistentStorage } from '../store/storage-persistence.ts';
-import { beforeReloadHooks } from '../updates/new-build.ts';
+import type { RunRecord } from '../platform/store/runs.ts';
+import { requestPersistentStorage } from '../platform/store/storage-persistence.ts';
+import { beforeReloadHooks } from '../platform/updates/new-build.ts';
 import { getPinnedOutputStore } from './pinned-output.ts';
 import type { UndoHistory } from './undo-history.ts';
 

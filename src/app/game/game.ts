@@ -1,16 +1,16 @@
 import type { DeskView, LabOptions } from '#classroom';
 import { type Disclosure, fullDisclosure, hasVisibleChange } from '#cluster-view';
 import { createObjectiveTracker, createPacer, type Pacer, type PacerHost, type Session } from '#session';
-import { addRunToProgress } from '../progress/progress.ts';
-import type { Route } from '../routes/route.ts';
-import { findDesignByLevelId } from '../routes/sandbox-designs.ts';
-import type { AppServices } from '../services/services.ts';
-import { parseEditorPlayMode } from '../store/custom-level-index.ts';
-import { createStore, type ReadableStore, type Store } from '../store/external-store.ts';
-import { type RunExtras, type RunRecord, writeCurrentRun } from '../store/runs.ts';
+import { addRunToProgress } from '../platform/progress/progress.ts';
+import type { Route } from '../platform/routes/route.ts';
+import { findDesignByLevelId } from '../platform/routes/sandbox-designs.ts';
+import type { AppServices } from '../platform/services.ts';
+import { parseEditorPlayMode } from '../platform/store/custom-level-index.ts';
+import { createStore, type ReadableStore, type Store } from '../platform/store/external-store.ts';
+import { type RunExtras, type RunRecord, writeCurrentRun } from '../platform/store/runs.ts';
 import { type Autosaver, startAutosave } from './autosave.ts';
+import { prepareDesignScores } from './design-scores/prepare-design-scores.ts';
 import { getPinnedOutputStore } from './pinned-output.ts';
-import { prepareDesignScores } from './prepare-design-scores.ts';
 import { getRunDisclosure } from './run-disclosure.ts';
 import { createUndoHistory, listSandboxActions, type UndoHistory } from './undo-history.ts';
 
@@ -183,7 +183,7 @@ function recordResultOnEnd(services: AppServices, session: Session, autosaver: A
       // Save the finished run first. Otherwise a reload could finish it again and count it twice.
       await autosaver.flush();
       void services.progress.change((current) => addRunToProgress(current, session.level.id, report));
-      import('../progress/schedule-level-review.ts').then(
+      import('../platform/progress/schedule-level-review.ts').then(
         ({ scheduleLevelReview: rememberRun }) => rememberRun(services, session.level.id, report),
         // The import can fail offline. The review is then scheduled the next time the level is played.
         () => {},

@@ -1,6 +1,6 @@
 import type { Session } from '#session';
-import { createStore, type Store } from '../store/external-store.ts';
-import type { PinnedOutput } from '../store/runs.ts';
+import { createStore, type Store } from '../platform/store/external-store.ts';
+import type { PinnedOutput } from '../platform/store/runs.ts';
 
 const stores = new WeakMap<Session, Store<PinnedOutput>>();
 

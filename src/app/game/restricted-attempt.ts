@@ -1,8 +1,8 @@
 import type { Seat, UngradedReason } from '#classroom';
-import { apiRequest } from '../api/api-request.ts';
-import { isFromClassServer } from '../routes/page-host.ts';
-import type { KeyValueStore } from '../store/key-value-store.ts';
-import { listSeats } from '../store/stored-seat.ts';
+import { apiRequest } from '../platform/api/api-request.ts';
+import { isFromClassServer } from '../platform/routes/page-host.ts';
+import type { KeyValueStore } from '../platform/store/key-value-store.ts';
+import { listSeats } from '../platform/store/stored-seat.ts';
 import { getLabOptions, isGradedLab } from './lab-rules.ts';
 
 /** Whether solo play would give away hints that a lab withholds or charges for. */

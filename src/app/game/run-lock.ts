@@ -1,5 +1,5 @@
 import { deleteDB, openDB } from 'idb';
-import { openBroadcastChannel } from '../store/cross-tab-store.ts';
+import { openBroadcastChannel } from '../platform/store/cross-tab-store.ts';
 
 /** A pending or granted exclusive lock on a level's run. Requesting a different level releases it. */
 interface RunLock {

@@ -1,6 +1,6 @@
 import type { RelatedHardware, Selection } from '#cluster-view';
 import type { Session } from '#session';
-import { createStore, type Store } from '../store/external-store.ts';
+import { createStore, type Store } from '../platform/store/external-store.ts';
 
 const stores = new WeakMap<Session, Store<Selection | null>>();
 

@@ -1,5 +1,5 @@
 import { useTranslation } from 'react-i18next';
-import { type Glossary, type GlossaryTerm, listSectionTerms } from '../glossary/glossary.ts';
+import { type Glossary, type GlossaryTerm, listSectionTerms } from '../shell/glossary/glossary.ts';
 import { ReferenceList } from './reference-list.tsx';
 
 /** The handbook page that lists every glossary term by subject. */

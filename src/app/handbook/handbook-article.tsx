@@ -1,7 +1,7 @@
 import { use } from 'react';
 import { useTranslation } from 'react-i18next';
 import { translate } from '#i18n';
-import { hrefOf } from '../routes/route.ts';
+import { hrefOf } from '../platform/routes/route.ts';
 import { HandbookDiagram } from './drawings/drawing.tsx';
 import { HandbookMarkdown } from './handbook-markdown.tsx';
 import { PageLinks, PageNavigationContext } from './page-link.tsx';

@@ -1,8 +1,8 @@
 import { useEffect, useMemo, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { translate } from '#i18n';
-import { searchGlossary } from '../glossary/search-glossary.ts';
-import { useGlossary } from '../glossary/use-glossary.ts';
+import { searchGlossary } from '../shell/glossary/search-glossary.ts';
+import { useGlossary } from '../shell/glossary/use-glossary.ts';
 import { GlossaryArticle, TermList } from './glossary-article.tsx';
 import { HandbookArticle } from './handbook-article.tsx';
 import { type LinkTarget, PageLink } from './page-link.tsx';

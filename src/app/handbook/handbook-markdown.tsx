@@ -1,5 +1,5 @@
 import { Fragment, type ReactNode } from 'react';
-import { GlossaryScope, GlossaryText } from '../glossary/glossary-text.tsx';
+import { GlossaryScope, GlossaryText } from '../shell/glossary/glossary-text.tsx';
 
 /**
  * Renders a Markdown subset: paragraphs, headings (`## `), lists (`- `, `1. `), tables (`| `, header row

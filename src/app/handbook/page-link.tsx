@@ -1,6 +1,6 @@
 import { createContext, use } from 'react';
 import { useTranslation } from 'react-i18next';
-import { hrefOf } from '../routes/route.ts';
+import { hrefOf } from '../platform/routes/route.ts';
 import type { PageId } from './pages.ts';
 
 /** A topic or the glossary. */

@@ -6,10 +6,10 @@ import {
   parseSuspendData,
   type ScormConnection,
 } from '#lms';
-import type { ExamRecord } from '../exam/exam-record.ts';
-import { getPackageHomeHref } from '../routes/lms-package.ts';
-import { createInMemoryStore, type KeyValueStore } from '../store/key-value-store.ts';
-import { getRunSeed, isGradedRunInProgress, type RunRecord } from '../store/runs.ts';
+import { getPackageHomeHref } from '../platform/routes/lms-package.ts';
+import { createInMemoryStore, type KeyValueStore } from '../platform/store/key-value-store.ts';
+import { getRunSeed, isGradedRunInProgress, type RunRecord } from '../platform/store/runs.ts';
+import type { ExamRecord } from '../study/exam/exam-record.ts';
 import { readLegacyGrades } from './legacy-grades.ts';
 import { LmsSyncedRecords } from './lms-synced-records.ts';
 import { createPrefixedStore } from './prefixed-store.ts';

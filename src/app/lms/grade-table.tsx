@@ -8,11 +8,16 @@ import {
   getLabWeight,
   type LmsPackageConfig,
 } from '#lms';
-import { getStepRoute, isStepCompleted, type PathStep, selectSteps } from '../progress/learning-path.ts';
-import { hrefOf } from '../routes/route.ts';
-import { useServices } from '../services/services.ts';
+import {
+  getStepRoute,
+  isStepCompleted,
+  type PathStep,
+  selectSteps,
+} from '../platform/progress/learning-path.ts';
+import { hrefOf } from '../platform/routes/route.ts';
+import { useServices } from '../platform/services.ts';
+import { useStore } from '../platform/store/external-store.ts';
 import { useStepTitle } from '../shell/continue-link.tsx';
-import { useStore } from '../store/external-store.ts';
 import type { PackageAttempt } from './package-attempt.ts';
 import './grade-table.css';
 

@@ -1,5 +1,5 @@
 import { type LmsPackageConfig, parseSuspendData, type ScormConnection } from '#lms';
-import type { KeyValueStore } from '../store/key-value-store.ts';
+import type { KeyValueStore } from '../platform/store/key-value-store.ts';
 
 /** Shortens an evidence ID, because suspend data is scarce. */
 const tagOf = (number: string): string => number.replaceAll('-', '').slice(0, 6);

@@ -1,7 +1,7 @@
 import { i18n, loadTranslations } from '#i18n';
 import type { LmsPackageConfig } from '#lms';
-import { getPackageHomeHref, isRouteInPackage } from '../routes/lms-package.ts';
-import type { KeyValueStore } from '../store/key-value-store.ts';
+import { getPackageHomeHref, isRouteInPackage } from '../platform/routes/lms-package.ts';
+import type { KeyValueStore } from '../platform/store/key-value-store.ts';
 import { openLmsSyncedStore } from './open-lms-synced-store.ts';
 
 declare global {

@@ -2,9 +2,9 @@ import { levelIndex } from 'virtual:levels';
 import { gradeRun } from '#exam';
 import type { GradeRecord, LabGrade, LmsPackageConfig, ScormResult } from '#lms';
 import type { SaveFile } from '#session';
-import { getLevelProgress, parseProgress } from '../progress/progress.ts';
-import type { KeyValueStore } from '../store/key-value-store.ts';
-import { readCurrentRun, writeGradedRun } from '../store/runs.ts';
+import { getLevelProgress, parseProgress } from '../platform/progress/progress.ts';
+import type { KeyValueStore } from '../platform/store/key-value-store.ts';
+import { readCurrentRun, writeGradedRun } from '../platform/store/runs.ts';
 import { GRADES_KEY, parseGradeRecord } from './package-attempt.ts';
 
 /** The levels that were added after the last release whose packages had no grade record. */

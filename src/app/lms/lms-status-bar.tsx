@@ -1,8 +1,8 @@
 import { createRoot } from 'react-dom/client';
 import { useTranslation } from 'react-i18next';
 import { getLabGrade, getLabWeight, getRemainingRuns } from '#lms';
-import { lmsLaunch } from '../exam/lms-launch.ts';
-import { useStore } from '../store/external-store.ts';
+import { useStore } from '../platform/store/external-store.ts';
+import { lmsLaunch } from '../study/exam/lms-launch.ts';
 import { formatPoints } from './grade-table.tsx';
 import { type LmsStatus, lmsStatusStore } from './lms-status.ts';
 import { type PackageAttempt, packageAttempt } from './package-attempt.ts';

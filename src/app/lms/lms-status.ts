@@ -1,5 +1,5 @@
 import type { ScormResult } from '#lms';
-import { createStore } from '../store/external-store.ts';
+import { createStore } from '../platform/store/external-store.ts';
 
 /** The LMS connection status that is shown to the trainee. */
 export interface LmsStatus {

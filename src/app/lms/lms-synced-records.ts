@@ -8,10 +8,10 @@ import {
   toCompactRun,
 } from '#lms';
 import { type SaveFile, saveToRecordedRun } from '#session';
-import type { ExamRecord } from '../exam/exam-record.ts';
-import { meetsPassingScore } from '../exam/passing-score.ts';
-import type { KeyValueStore } from '../store/key-value-store.ts';
-import { isGradedRunInProgress, type StoredRun } from '../store/runs.ts';
+import type { KeyValueStore } from '../platform/store/key-value-store.ts';
+import { isGradedRunInProgress, type StoredRun } from '../platform/store/runs.ts';
+import type { ExamRecord } from '../study/exam/exam-record.ts';
+import { meetsPassingScore } from '../study/exam/passing-score.ts';
 import { GRADES_KEY, parseGradeRecord } from './package-attempt.ts';
 
 /** Matches the storage keys that are synced to the LMS. */

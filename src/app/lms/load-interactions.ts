@@ -1,7 +1,7 @@
 import { type LmsPackageConfig, listExamInteractions, type ScormInteraction } from '#lms';
-import { readGradedExamEvidence } from '../exam/grade-and-store-exam.ts';
-import { loadBankForGradedExam } from '../exam/question-bank.ts';
-import type { KeyValueStore } from '../store/key-value-store.ts';
+import type { KeyValueStore } from '../platform/store/key-value-store.ts';
+import { readGradedExamEvidence } from '../study/exam/grade-and-store-exam.ts';
+import { loadBankForGradedExam } from '../study/exam/question-bank.ts';
 
 /** Returns a graded attempt's interactions, or null if its evidence is stored in a different browser. */
 export async function loadInteractions(

@@ -5,10 +5,10 @@ import {
   type ScormPageEnvironment,
   serializeSuspendData,
 } from '#lms';
-import { lmsLaunch } from '../exam/lms-launch.ts';
-import { setPassMark } from '../exam/passing-score.ts';
-import { createStore, type ReadableStore } from '../store/external-store.ts';
-import { type KeyValueStore, openKeyValueStore } from '../store/key-value-store.ts';
+import { createStore, type ReadableStore } from '../platform/store/external-store.ts';
+import { type KeyValueStore, openKeyValueStore } from '../platform/store/key-value-store.ts';
+import { lmsLaunch } from '../study/exam/lms-launch.ts';
+import { setPassMark } from '../study/exam/passing-score.ts';
 import { createCrossAttemptStore, openLmsAttempt, withholdGradedWork } from './attempt-store.ts';
 import { InteractionReporter } from './interaction-reporter.ts';
 import { createGradeRecord } from './legacy-grades.ts';

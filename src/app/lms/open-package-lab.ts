@@ -2,13 +2,13 @@ import { loadLevel } from 'virtual:levels';
 import { getLabGrade, getLabWeight, getRemainingRuns } from '#lms';
 import { openAnySave } from '#released';
 import { createPacer, createSession, type Session } from '#session';
-import { isUngradedLaunch } from '../exam/lms-launch.ts';
 import { activateSessionWithContext, closeActiveGame, type OpenGameResult } from '../game/active-game.ts';
 import { createRandomSeed } from '../game/random-seed.ts';
 import { acquireRunLock } from '../game/run-lock.ts';
-import type { Route } from '../routes/route.ts';
-import type { AppServices } from '../services/services.ts';
-import { hasGradedRunInProgress, type RunExtras, readCurrentRun } from '../store/runs.ts';
+import type { Route } from '../platform/routes/route.ts';
+import type { AppServices } from '../platform/services.ts';
+import { hasGradedRunInProgress, type RunExtras, readCurrentRun } from '../platform/store/runs.ts';
+import { isUngradedLaunch } from '../study/exam/lms-launch.ts';
 import type { PackageAttempt } from './package-attempt.ts';
 import { createRunRecorder, type RunCredit } from './run-recorder.ts';
 

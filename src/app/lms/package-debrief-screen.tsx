@@ -1,16 +1,16 @@
 import { useEffect } from 'react';
 import { useTranslation } from 'react-i18next';
 import { getOutcome, type Session } from '#session';
-import { DebriefScreen } from '../debrief/debrief-screen.tsx';
-import { DebriefView } from '../debrief/debrief-view.tsx';
 import { closeActiveGame, closeAndArchiveRun, loadLatestRun } from '../game/active-game.ts';
 import { createRandomSeed } from '../game/random-seed.ts';
-import { navigate } from '../routes/use-route.ts';
-import { useServices } from '../services/services.ts';
+import { navigate } from '../platform/routes/use-route.ts';
+import { useServices } from '../platform/services.ts';
+import { hasGradedRunInProgress } from '../platform/store/runs.ts';
+import { DebriefScreen } from '../play/debrief/debrief-screen.tsx';
+import { DebriefView } from '../play/debrief/debrief-view.tsx';
 import { ContinueLink } from '../shell/continue-link.tsx';
 import { LoadingScreen } from '../shell/loading-screen.tsx';
 import { useResolvedValue } from '../shell/use-resolved-value.ts';
-import { hasGradedRunInProgress } from '../store/runs.ts';
 import { canStartGradedRun } from './open-package-lab.ts';
 import type { PackageAttempt } from './package-attempt.ts';
 

@@ -1,6 +1,6 @@
 import { useTranslation } from 'react-i18next';
 import { selectTranslation } from '#i18n';
-import { CourseScreen } from '../screens/course/course-screen.tsx';
+import { CourseScreen } from '../home/course/course-screen.tsx';
 import { StepLink, useNextStep } from '../shell/continue-link.tsx';
 import { GradeTable } from './grade-table.tsx';
 import type { PackageAttempt } from './package-attempt.ts';

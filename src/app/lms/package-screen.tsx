@@ -1,5 +1,5 @@
 import { lazyView } from '#ui';
-import type { Route } from '../routes/route.ts';
+import type { Route } from '../platform/routes/route.ts';
 import { packageAttempt } from './package-attempt.ts';
 import { PackageOverview } from './package-overview.tsx';
 

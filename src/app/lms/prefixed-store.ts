@@ -1,5 +1,5 @@
-import type { ReadableStore } from '../store/external-store.ts';
-import type { KeyValueStore } from '../store/key-value-store.ts';
+import type { ReadableStore } from '../platform/store/external-store.ts';
+import type { KeyValueStore } from '../platform/store/key-value-store.ts';
 
 /**
  * Wraps a store and prefixes its keys. This separates the packages in one LMS, and the learners on one

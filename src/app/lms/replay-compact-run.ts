@@ -2,7 +2,7 @@ import { type DesignScores, isCommandAllowedForActor } from '#domain';
 import { type CompactRun, expandToRecordedRun } from '#lms';
 import { findPlayedLevel, replayRun } from '#released';
 import { getDesignKey, rememberDesignScores, restoreSessionFromLog, type SaveFile } from '#session';
-import { loadLevelOrTask } from '../exam/load-level-or-task.ts';
+import { loadLevelOrTask } from '../study/exam/load-level-or-task.ts';
 
 /**
  * Replays a run from suspend data with its original level and rules. Returns null if that fails.

@@ -16,9 +16,9 @@ import {
   reportAsItStands,
   type Session,
 } from '#session';
-import { prepareDesignScores } from '../game/prepare-design-scores.ts';
-import type { KeyValueStore } from '../store/key-value-store.ts';
-import { type RunRecord, writeCurrentRun, writeGradedRun } from '../store/runs.ts';
+import { prepareDesignScores } from '../game/design-scores/prepare-design-scores.ts';
+import type { KeyValueStore } from '../platform/store/key-value-store.ts';
+import { type RunRecord, writeCurrentRun, writeGradedRun } from '../platform/store/runs.ts';
 import type { PackageAttempt } from './package-attempt.ts';
 
 /** How a run relates to the grade: it starts a graded run, continues one, or does not count. */

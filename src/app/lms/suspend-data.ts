@@ -1,11 +1,11 @@
 import type { DesignScores } from '#domain';
 import { type CompactRun, mergeLabGrades, parseSuspendData, unpackValue } from '#lms';
-import type { ExamRecord } from '../exam/exam-record.ts';
-import { mergeProgress } from '../progress/merge-progress.ts';
-import { parseProgress } from '../progress/progress.ts';
-import type { KeyValueStore } from '../store/key-value-store.ts';
-import { isRecord } from '../store/parse.ts';
-import { archiveRun } from '../store/runs.ts';
+import { mergeProgress } from '../platform/progress/merge-progress.ts';
+import { parseProgress } from '../platform/progress/progress.ts';
+import type { KeyValueStore } from '../platform/store/key-value-store.ts';
+import { isRecord } from '../platform/store/parse.ts';
+import { archiveRun } from '../platform/store/runs.ts';
+import type { ExamRecord } from '../study/exam/exam-record.ts';
 import { GRADES_KEY, parseGradeRecord } from './package-attempt.ts';
 
 export const SYNC_STATE_STORAGE_KEY = 'lms';

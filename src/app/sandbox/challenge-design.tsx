@@ -3,13 +3,13 @@ import type { CompiledLevel } from '#levels';
 import { openAnySave } from '#released';
 import { type OpenGameResult, openSandboxGame } from '../game/active-game.ts';
 import { useCompiledLevelTitle } from '../game/level-text.ts';
-import { hrefOf } from '../routes/route.ts';
-import { CHALLENGE_DESIGN, toSandboxLevelId } from '../routes/sandbox-designs.ts';
-import { type AppServices, useServices } from '../services/services.ts';
+import { hrefOf } from '../platform/routes/route.ts';
+import { CHALLENGE_DESIGN, toSandboxLevelId } from '../platform/routes/sandbox-designs.ts';
+import { type AppServices, useServices } from '../platform/services.ts';
+import { readCurrentRun } from '../platform/store/runs.ts';
+import { readSandboxOrigin } from '../platform/store/sandbox-origin.ts';
 import { NoticePage } from '../shell/notice-page.tsx';
 import { useResolvedValue } from '../shell/use-resolved-value.ts';
-import { readCurrentRun } from '../store/runs.ts';
-import { readSandboxOrigin } from '../store/sandbox-origin.ts';
 
 /** Resumes the design that was opened from a challenge, with the level that its save contains. */
 export async function openChallengeDesign(

@@ -1,12 +1,17 @@
 import { useTranslation } from 'react-i18next';
-import { hrefOf } from '../routes/route.ts';
-import { type DesignId, designIds, toSandboxLevelId } from '../routes/sandbox-designs.ts';
-import { navigate } from '../routes/use-route.ts';
-import { ImportButton } from '../saves/import-button.tsx';
-import { StorageWarning } from '../saves/storage-warning.tsx';
-import { useServices } from '../services/services.ts';
+import { ImportButton } from '../game/saves/import-button.tsx';
+import { StorageWarning } from '../game/saves/storage-warning.tsx';
+import { hrefOf } from '../platform/routes/route.ts';
+import { type DesignId, designIds, toSandboxLevelId } from '../platform/routes/sandbox-designs.ts';
+import { navigate } from '../platform/routes/use-route.ts';
+import { useServices } from '../platform/services.ts';
+import {
+  type ArchivedRun,
+  readArchivedRuns,
+  readLatestRuns,
+  restoreArchivedRun,
+} from '../platform/store/runs.ts';
 import { useResolvedValue } from '../shell/use-resolved-value.ts';
-import { type ArchivedRun, readArchivedRuns, readLatestRuns, restoreArchivedRun } from '../store/runs.ts';
 import { DesignPicture } from './design-picture.tsx';
 import './design-list.css';
 

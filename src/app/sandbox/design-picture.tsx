@@ -1,4 +1,4 @@
-import type { DesignId } from '../routes/sandbox-designs.ts';
+import type { DesignId } from '../platform/routes/sandbox-designs.ts';
 import { type Design, designs, listDevices } from './designs/catalog.ts';
 
 const WIDTH = 280;

@@ -7,20 +7,20 @@ import {
   replaceCurrentRun,
   tabHandoverCount,
 } from '../game/active-game.ts';
-import { OpenInOtherTabNotice } from '../play/other-tab.tsx';
-import { GameLayout } from '../play/room-screen.tsx';
-import { hrefOf } from '../routes/route.ts';
+import { SaveErrorPage } from '../game/saves/save-error-page.tsx';
+import { hrefOf } from '../platform/routes/route.ts';
 import {
   CHALLENGE_DESIGN,
   type DesignId,
   type SandboxId,
   toSandboxLevelId,
-} from '../routes/sandbox-designs.ts';
-import { SaveErrorPage } from '../saves/save-error-page.tsx';
-import { useServices } from '../services/services.ts';
+} from '../platform/routes/sandbox-designs.ts';
+import { useServices } from '../platform/services.ts';
+import { useStore } from '../platform/store/external-store.ts';
+import { OpenInOtherTabNotice } from '../play/room/other-tab.tsx';
+import { GameLayout } from '../play/room/room-screen.tsx';
 import { LoadingScreen } from '../shell/loading-screen.tsx';
 import { useResolvedValue } from '../shell/use-resolved-value.ts';
-import { useStore } from '../store/external-store.ts';
 import { ChallengeGoal, NoChallengeDesign, openChallengeDesign } from './challenge-design.tsx';
 import { createDesignText } from './design-text.ts';
 import { createDesignLevel, SANDBOX_SEED } from './designs/design-level.ts';

@@ -1,7 +1,7 @@
 import type { TFunction } from 'i18next';
 import type { LevelText } from '#levels';
 import { createAddressPlan } from '../game/generated-address-plan.ts';
-import type { DesignId } from '../routes/sandbox-designs.ts';
+import type { DesignId } from '../platform/routes/sandbox-designs.ts';
 import { designs } from './designs/catalog.ts';
 import { listSetupCommands } from './designs/setup-commands.ts';
 

@@ -2,8 +2,8 @@ import { useState } from 'react';
 import { createPortal } from 'react-dom';
 import { useTranslation } from 'react-i18next';
 import type { World } from '#domain';
-import { LazyFailureTest } from '../failure-test/lazy-failure-test.tsx';
 import type { Game } from '../game/game.ts';
+import { LazyFailureTest } from '../play/failure-test/lazy-failure-test.tsx';
 import { ModalDialog } from '../shell/confirm-dialog.tsx';
 
 /** Pauses the sandbox and opens the failure test for its current state. */

@@ -7,8 +7,8 @@ import { t as anyText, translate } from '#i18n';
 import { ms } from '#kernel';
 import type { Game } from '../game/game.ts';
 import { listSandboxActions } from '../game/undo-history.ts';
-import { formatSimulatedClock, weekdayKey } from '../play/clock-text.ts';
-import { showNotice } from '../rack-room/notices.ts';
+import { showNotice } from '../play/rack-room/notices.ts';
+import { formatSimulatedClock, weekdayKey } from '../play/room/clock-text.ts';
 import { ModalDialog } from '../shell/confirm-dialog.tsx';
 
 const SECOND_MS = 1000;

@@ -1,4 +1,4 @@
-import { createStore } from '../store/external-store.ts';
+import { createStore } from '../platform/store/external-store.ts';
 
 /** A message for screen readers. */
 export interface Announcement {

@@ -6,11 +6,11 @@ import {
   moveToStep,
   type PathStep,
   selectSteps,
-} from '../progress/learning-path.ts';
-import { canOpenRoute, readLmsPackage } from '../routes/page-host.ts';
-import { hrefOf } from '../routes/route.ts';
-import { useServices } from '../services/services.ts';
-import { useStore } from '../store/external-store.ts';
+} from '../platform/progress/learning-path.ts';
+import { canOpenRoute, readLmsPackage } from '../platform/routes/page-host.ts';
+import { hrefOf } from '../platform/routes/route.ts';
+import { useServices } from '../platform/services.ts';
+import { useStore } from '../platform/store/external-store.ts';
 import { useLevelTitleLookup } from './level-title.ts';
 import { localize } from './module-title.ts';
 

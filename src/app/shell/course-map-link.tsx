@@ -1,6 +1,6 @@
 import { useTranslation } from 'react-i18next';
-import { canOpenRoute } from '../routes/page-host.ts';
-import { hrefOf, type Route } from '../routes/route.ts';
+import { canOpenRoute } from '../platform/routes/page-host.ts';
+import { hrefOf, type Route } from '../platform/routes/route.ts';
 
 const COURSE: Route = { screen: 'course', unknown: null };
 

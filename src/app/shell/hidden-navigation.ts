@@ -1,5 +1,5 @@
 import { useEffect, useLayoutEffect } from 'react';
-import { createStore, useStore } from '../store/external-store.ts';
+import { createStore, useStore } from '../platform/store/external-store.ts';
 
 const hideRequests = createStore(0);
 

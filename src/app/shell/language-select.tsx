@@ -1,7 +1,7 @@
 import { useId } from 'react';
 import { useTranslation } from 'react-i18next';
 import { currentLanguage, type LanguageId, languages } from '#i18n';
-import { useSettings } from '../services/services.ts';
+import { useSettings } from '../platform/services.ts';
 
 /** Selects the application language. Each language is listed by its native name. */
 export function LanguageSelect() {

@@ -1,7 +1,7 @@
 import { levelIndex } from 'virtual:levels';
 import { useTranslation } from 'react-i18next';
-import { useServices } from '../services/services.ts';
-import { useStore } from '../store/external-store.ts';
+import { useServices } from '../platform/services.ts';
+import { useStore } from '../platform/store/external-store.ts';
 
 /** Shows a level's duration, difficulty and skills. */
 export function LevelMetadataLine({ levelId }: { readonly levelId: string }) {

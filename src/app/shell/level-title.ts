@@ -1,14 +1,14 @@
 import { levelIndex } from 'virtual:levels';
 import { useTranslation } from 'react-i18next';
 import { selectTranslation } from '#i18n';
-import { useServices } from '../services/services.ts';
+import { useServices } from '../platform/services.ts';
 import {
   type CustomLevelIndex,
   type LevelTitleAndSummary,
   stripCustomPrefix,
   stripEditorPlaySuffix,
-} from '../store/custom-level-index.ts';
-import { useStore } from '../store/external-store.ts';
+} from '../platform/store/custom-level-index.ts';
+import { useStore } from '../platform/store/external-store.ts';
 
 /** Returns a level's localized title and summary. The title falls back to English, then to the level ID. */
 export function getLevelTitleAndSummary(

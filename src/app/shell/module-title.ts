@@ -1,6 +1,6 @@
 import type { ModuleIndexEntry } from 'virtual:learning-path';
 import { i18n, selectTranslation, t } from '#i18n';
-import { findModuleOfLevel } from '../progress/course-order.ts';
+import { findModuleOfLevel } from '../platform/progress/course-order.ts';
 
 /** Returns a text from the learning path in the current language. */
 export const localize = (text: Readonly<Record<string, string>>): string =>

@@ -1,8 +1,8 @@
 import { useTranslation } from 'react-i18next';
-import { hasNavigationBar, listNavigationLinks } from '../routes/navigation.ts';
-import { canOpenRoute, readLmsPackage } from '../routes/page-host.ts';
-import { hrefOf, type Route } from '../routes/route.ts';
-import { OfflineStatusItem } from '../updates/offline-status.tsx';
+import { hasNavigationBar, listNavigationLinks } from '../platform/routes/navigation.ts';
+import { canOpenRoute, readLmsPackage } from '../platform/routes/page-host.ts';
+import { hrefOf, type Route } from '../platform/routes/route.ts';
+import { OfflineStatusItem } from '../platform/updates/offline-status.tsx';
 import { useIsNavigationHidden } from './hidden-navigation.ts';
 import './navigation-bar.css';
 

@@ -1,7 +1,7 @@
 import { useTranslation } from 'react-i18next';
-import { useServices } from '../services/services.ts';
-import { useStore } from '../store/external-store.ts';
-import { newBuildAvailableStore, saveAndReloadPage } from '../updates/new-build.ts';
+import { useServices } from '../platform/services.ts';
+import { useStore } from '../platform/store/external-store.ts';
+import { newBuildAvailableStore, saveAndReloadPage } from '../platform/updates/new-build.ts';
 import { ClosableNotice } from './closable-notice.tsx';
 
 /** Offers to reload the page when a new build is available. */

@@ -1,7 +1,7 @@
 import { useEffect, useState } from 'react';
-import { isSandboxLevelId } from '../routes/sandbox-designs.ts';
-import { useServices } from '../services/services.ts';
-import { type RunRecord, readLatestRuns } from '../store/runs.ts';
+import { isSandboxLevelId } from '../platform/routes/sandbox-designs.ts';
+import { useServices } from '../platform/services.ts';
+import { type RunRecord, readLatestRuns } from '../platform/store/runs.ts';
 
 /** Returns each level's latest run, newest first, or null while they are loading. Omits sandbox runs. */
 export function useLatestRuns(): readonly RunRecord[] | null {

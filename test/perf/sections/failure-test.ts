@@ -1,6 +1,6 @@
 import { hours } from '#kernel';
 import { forkForFailureTest, listFailures, runTrial, TRIAL_LIMIT_MS } from '#session';
-import type { DesignId } from '../../../src/app/routes/sandbox-designs.ts';
+import type { DesignId } from '../../../src/app/platform/routes/sandbox-designs.ts';
 import { createDesignSession } from '../../../src/app/sandbox/designs/design-level.ts';
 import { costRow, measureCost } from '../baseline.ts';
 import type { BenchSection, Measurement } from '../measure.ts';

@@ -1,8 +1,8 @@
 import { expect } from 'vitest';
 import type { ClassRecord, Gradebook } from '#classroom';
-import type { InstructorApi } from '../../../src/app/instructor/instructor-api.ts';
-import { createArchive } from '../../../src/app/instructor/retention/create-archive.ts';
-import { readArchive } from '../../../src/app/instructor/retention/read-archive.ts';
+import type { InstructorApi } from '../../../src/app/classroom/instructor/instructor-api.ts';
+import { createArchive } from '../../../src/app/classroom/instructor/retention/create-archive.ts';
+import { readArchive } from '../../../src/app/classroom/instructor/retention/read-archive.ts';
 import { InstructorClient } from './instructor-client.ts';
 import type { TestServer } from './test-server.ts';
 

@@ -1,7 +1,7 @@
 import { onTestFinished, vi } from 'vitest';
 import { type ClassSpeed, Desk } from '#classroom';
 import type { Session } from '#session';
-import { InstructorControlledPacer } from '../../../src/app/class/instructor-controlled-pacer.ts';
+import { InstructorControlledPacer } from '../../../src/app/classroom/trainee/instructor-controlled-pacer.ts';
 
 const FRAME_MS = 20;
 

@@ -1,5 +1,5 @@
 import type { Locator, Page } from 'playwright-core';
-import type { ModulePart } from '../../../src/app/routes/module-route.ts';
+import type { ModulePart } from '../../../src/app/platform/routes/module-route.ts';
 import { readLearningModules } from '../../../src/courseware/learning-path/read-modules.ts';
 import type { LearnerSetup } from './learner-page.ts';
 

@@ -1,9 +1,9 @@
 import { setImmediate } from 'node:timers/promises';
 import { onTestFinished, vi } from 'vitest';
 import type { LmsPackageConfig } from '#lms';
-import { lmsLaunch } from '../../../src/app/exam/lms-launch.ts';
 import { openLmsSyncedStore } from '../../../src/app/lms/open-lms-synced-store.ts';
-import * as stores from '../../../src/app/store/key-value-store.ts';
+import * as stores from '../../../src/app/platform/store/key-value-store.ts';
+import { lmsLaunch } from '../../../src/app/study/exam/lms-launch.ts';
 import type { LaunchMode, MoodleActivity } from './moodle-activity.ts';
 
 export type PackageContent = Omit<LmsPackageConfig, 'version'>;

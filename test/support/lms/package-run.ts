@@ -1,8 +1,8 @@
 import { getOutcome, type Session } from '#session';
 import { packageAttempt } from '../../../src/app/lms/package-attempt.ts';
 import { createRunRecorder, type RunCredit } from '../../../src/app/lms/run-recorder.ts';
-import type { KeyValueStore } from '../../../src/app/store/key-value-store.ts';
-import type { RunRecord } from '../../../src/app/store/runs.ts';
+import type { KeyValueStore } from '../../../src/app/platform/store/key-value-store.ts';
+import type { RunRecord } from '../../../src/app/platform/store/runs.ts';
 
 export const toRunRecord = (session: Session, hints: RunRecord['hints'] = {}): RunRecord => ({
   version: 1,

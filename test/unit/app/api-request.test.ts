@@ -2,7 +2,7 @@ import { once } from 'node:events';
 import { createServer, type RequestListener } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { expect, it, onTestFinished, vi } from 'vitest';
-import { apiRequest } from '../../../src/app/api/api-request.ts';
+import { apiRequest } from '../../../src/app/platform/api/api-request.ts';
 
 it.each<[string, RequestListener, number]>([
   ['never responds', () => {}, 50],

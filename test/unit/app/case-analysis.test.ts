@@ -2,9 +2,9 @@ import { describe, expect, it } from 'vitest';
 import { listWindowsEvents, withLocalTimestamps } from '#domain/selectors';
 import { initI18n, loadTranslations } from '#i18n';
 import { createSession, locateClues, runScript, type Session } from '#session';
-import { analyzeCase } from '../../../src/app/debrief/case-analysis.ts';
-import { listProcessNotes } from '../../../src/app/debrief/process-notes.ts';
 import { getLocalizedLevelText } from '../../../src/app/game/level-text.ts';
+import { analyzeCase } from '../../../src/app/play/debrief/case-analysis.ts';
+import { listProcessNotes } from '../../../src/app/play/debrief/process-notes.ts';
 import { getBuiltInLevel } from '../../levels/support.ts';
 import { playNeedlessRestart } from '../../support/timed-run.ts';
 

@@ -5,14 +5,18 @@ import {
   listDeviceCabling,
   listMissingCards,
   planConsumerCable,
-} from '../../../src/app/challenge/cabling.ts';
-import { listDevicesByRole, planCardPurchase, planPurchase } from '../../../src/app/challenge/purchases.ts';
+} from '../../../src/app/challenge/workbench/cabling.ts';
+import {
+  listDevicesByRole,
+  planCardPurchase,
+  planPurchase,
+} from '../../../src/app/challenge/workbench/purchases.ts';
 import {
   addVirtualServer,
   promoteStandby,
   toggleStandby,
   withActiveNode,
-} from '../../../src/app/challenge/virtual-server-plans.ts';
+} from '../../../src/app/challenge/workbench/virtual-server-plans.ts';
 import { getBuiltInLevel } from '../../levels/support.ts';
 
 const worldOf = (session: Session) => session.frame().world;

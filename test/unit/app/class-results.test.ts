@@ -4,11 +4,11 @@ import type { ClassRecord, DeskOverview } from '#classroom';
 import { getDeskProgress, sortDesksByUrgency } from '#classroom';
 import type { Command } from '#domain';
 import { i18n, initI18n, loadTranslations } from '#i18n';
-import { formatLessonFile } from '../../../src/app/instructor/lesson-file.ts';
-import { addLessonFaults } from '../../../src/app/instructor/level-from-lesson.ts';
-import { readLesson } from '../../../src/app/instructor/read-lesson.ts';
-import { buildClassResultsTable } from '../../../src/app/instructor/results.ts';
-import { formatCsv } from '../../../src/app/instructor/spreadsheet/csv.ts';
+import { formatLessonFile } from '../../../src/app/classroom/instructor/lesson-file.ts';
+import { addLessonFaults } from '../../../src/app/classroom/instructor/level-from-lesson.ts';
+import { readLesson } from '../../../src/app/classroom/instructor/read-lesson.ts';
+import { buildClassResultsTable } from '../../../src/app/classroom/instructor/results.ts';
+import { formatCsv } from '../../../src/app/classroom/instructor/spreadsheet/csv.ts';
 import { getFirstLevel } from '../../levels/support.ts';
 import { correctReportFor, wrappingUpSession } from '../../support/cases.ts';
 

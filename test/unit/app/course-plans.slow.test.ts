@@ -10,10 +10,10 @@ import {
   type PlannedActivity,
 } from '#classroom';
 import { createSession, isCase } from '#session';
-import { addMinutes } from '../../../src/app/class/timetable.ts';
-import { importPlan } from '../../../src/app/instructor/course/import-plan.ts';
-import { formatPlanFile, listBuiltInPlans } from '../../../src/app/instructor/course/plan-file.ts';
-import { planExam } from '../../../src/app/instructor/course/suggested-settings.ts';
+import { importPlan } from '../../../src/app/classroom/instructor/course/import-plan.ts';
+import { formatPlanFile, listBuiltInPlans } from '../../../src/app/classroom/instructor/course/plan-file.ts';
+import { planExam } from '../../../src/app/classroom/instructor/course/suggested-settings.ts';
+import { addMinutes } from '../../../src/app/classroom/trainee/timetable.ts';
 import { listBuiltInLevelIds } from '../../../src/courseware/load-level.ts';
 import { getBuiltInLevel } from '../../levels/support.ts';
 import { CourseClient } from '../../support/class/course.ts';

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { mergeProgress } from '../../../src/app/progress/merge-progress.ts';
-import { getLevelProgress, parseProgress } from '../../../src/app/progress/progress.ts';
-import { openCrossTabStore } from '../../../src/app/store/cross-tab-store.ts';
-import { createInMemoryStore } from '../../../src/app/store/key-value-store.ts';
-import { parseSettings } from '../../../src/app/store/settings.ts';
+import { mergeProgress } from '../../../src/app/platform/progress/merge-progress.ts';
+import { getLevelProgress, parseProgress } from '../../../src/app/platform/progress/progress.ts';
+import { openCrossTabStore } from '../../../src/app/platform/store/cross-tab-store.ts';
+import { createInMemoryStore } from '../../../src/app/platform/store/key-value-store.ts';
+import { parseSettings } from '../../../src/app/platform/store/settings.ts';
 
 const gold = (levelId: string) =>
   parseProgress({ levels: { [levelId]: { medal: 'gold', bestLostUserMs: 5, runs: 1, wins: 1 } } });

@@ -1,6 +1,6 @@
 import { levelIndex } from 'virtual:levels';
 import { describe, expect, it } from 'vitest';
-import { formatUtcDate, getDailyChallenge } from '../../../src/app/daily-challenge/daily-challenge.ts';
+import { formatUtcDate, getDailyChallenge } from '../../../src/app/home/daily-challenge/daily-challenge.ts';
 
 const level = (id: string, chapter: 'cases' | 'life' = 'cases') => ({ id, chapter });
 const levels = [level('09-life', 'life'), level('26-a'), level('27-b'), level('28-c')];

@@ -3,7 +3,7 @@ import { describeCommand, describeDomainEvent } from '#content';
 import type { DomainEvent } from '#domain';
 import type { Translate } from '#i18n';
 import { translateEnglish } from '#i18n/english';
-import { createTimelineMarks, findLatestMark } from '../../../src/app/debrief/timeline-model.ts';
+import { createTimelineMarks, findLatestMark } from '../../../src/app/play/debrief/timeline-model.ts';
 
 const event = (id: number, at: number, type: string, data: object): DomainEvent =>
   ({ id, at, type, data, subject: '', severity: 'info', cause: { kind: 'timer' } }) as unknown as DomainEvent;

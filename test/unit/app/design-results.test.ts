@@ -10,15 +10,23 @@ import {
   runTrial,
   TRIAL_LIMIT_MS,
 } from '#session';
-import { listChangedValues } from '../../../src/app/challenge/console-change-text.ts';
-import { continueChallenge } from '../../../src/app/design-results/continue-challenge.ts';
-import { readAddressPlan } from '../../../src/app/design-results/describe-built-design.ts';
-import { describeCountedDesign, explainMedal } from '../../../src/app/design-results/design-verdict.ts';
-import { explainRisk, formatFailureRate, listRisks } from '../../../src/app/design-results/largest-risk.ts';
-import { layOutPlot, overlaps, type PlotPoint } from '../../../src/app/design-results/plot-layout.ts';
-import { describeResult, formatPart } from '../../../src/app/failure-test/trial-text.ts';
-import { mergeProgress } from '../../../src/app/progress/merge-progress.ts';
-import { addRunToProgress, emptyProgress, parseProgress } from '../../../src/app/progress/progress.ts';
+import { continueChallenge } from '../../../src/app/challenge/results/continue-challenge.ts';
+import { readAddressPlan } from '../../../src/app/challenge/results/describe-built-design.ts';
+import { describeCountedDesign, explainMedal } from '../../../src/app/challenge/results/design-verdict.ts';
+import {
+  explainRisk,
+  formatFailureRate,
+  listRisks,
+} from '../../../src/app/challenge/results/largest-risk.ts';
+import { layOutPlot, overlaps, type PlotPoint } from '../../../src/app/challenge/results/plot-layout.ts';
+import { listChangedValues } from '../../../src/app/challenge/workbench/console-change-text.ts';
+import { mergeProgress } from '../../../src/app/platform/progress/merge-progress.ts';
+import {
+  addRunToProgress,
+  emptyProgress,
+  parseProgress,
+} from '../../../src/app/platform/progress/progress.ts';
+import { describeResult, formatPart } from '../../../src/app/play/failure-test/trial-text.ts';
 import { formatDowntime } from '../../../src/app/shell/design-scores-text.ts';
 import { getBuiltInLevel } from '../../levels/support.ts';
 import { getNamedFaultyDesign, testDesigns } from '../../support/designs/challenge-runs.ts';

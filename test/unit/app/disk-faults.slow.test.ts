@@ -5,7 +5,7 @@ import { buildClusterLog, type FaultKind, type FaultTarget, listWindowsEvents, t
 import { findDiskByLetter, findResourceByName, getExpectedSignature, rows } from '#domain/selectors';
 import { translateEnglish } from '#i18n/english';
 import { minutes } from '#kernel';
-import { listPagerMessages, type PagerOptions } from '../../../src/app/pager/pager-messages.ts';
+import { listPagerMessages, type PagerOptions } from '../../../src/app/play/pager/pager-messages.ts';
 import { listFaultOffers } from '../../../src/app/sandbox/faults/fault-offers.ts';
 import { createClusterRun } from '../../support/build-cluster.ts';
 

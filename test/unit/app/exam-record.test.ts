@@ -5,7 +5,7 @@ import {
   type ExamRecord,
   parseExamRecord,
   startAttempt,
-} from '../../../src/app/exam/exam-record.ts';
+} from '../../../src/app/study/exam/exam-record.ts';
 import { readQuestionBank } from '../../../src/courseware/questions/read-question-bank.ts';
 
 const questionBank = readQuestionBank();

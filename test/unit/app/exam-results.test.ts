@@ -3,7 +3,7 @@ import { beforeAll, expect, it } from 'vitest';
 import type { CandidateExamStatus, CandidateRow, ExamSessionOverview } from '#exam';
 import { getCandidateStatus, sortCandidatesByUrgency } from '#exam';
 import { initI18n } from '#i18n';
-import { formatExamResultsCsv } from '../../../src/app/instructor/exam/exam-results.ts';
+import { formatExamResultsCsv } from '../../../src/app/classroom/instructor/exam/exam-results.ts';
 
 // The CSV separator depends on the language, which an earlier test in this worker may have changed.
 beforeAll(() => initI18n('en'));

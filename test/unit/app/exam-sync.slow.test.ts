@@ -3,15 +3,15 @@ import { createSession } from '#session';
 import {
   type HostedExamClient,
   openHostedExamClient,
-} from '../../../src/app/hosted-exam/hosted-exam-client.ts';
-import { labRunStorageKey } from '../../../src/app/hosted-exam/hosted-exam-record.ts';
-import { refreshExamLocks } from '../../../src/app/hosted-exam/update-exam-locks.ts';
-import { isLockedDuringExams } from '../../../src/app/routes/locked-routes.ts';
-import { parseRoute } from '../../../src/app/routes/route.ts';
-import type { AppServices } from '../../../src/app/services/services.ts';
-import { openCrossTabStore } from '../../../src/app/store/cross-tab-store.ts';
-import { EXAM_LOCKS_KEY, parseExamLocks } from '../../../src/app/store/exam-locks.ts';
-import { createInMemoryStore } from '../../../src/app/store/key-value-store.ts';
+} from '../../../src/app/classroom/hosted-exam/hosted-exam-client.ts';
+import { labRunStorageKey } from '../../../src/app/classroom/hosted-exam/hosted-exam-record.ts';
+import { refreshExamLocks } from '../../../src/app/classroom/hosted-exam/update-exam-locks.ts';
+import { isLockedDuringExams } from '../../../src/app/platform/routes/locked-routes.ts';
+import { parseRoute } from '../../../src/app/platform/routes/route.ts';
+import type { AppServices } from '../../../src/app/platform/services.ts';
+import { openCrossTabStore } from '../../../src/app/platform/store/cross-tab-store.ts';
+import { EXAM_LOCKS_KEY, parseExamLocks } from '../../../src/app/platform/store/exam-locks.ts';
+import { createInMemoryStore } from '../../../src/app/platform/store/key-value-store.ts';
 import { getBuiltInLevel } from '../../levels/support.ts';
 import { CourseClient, CourseTrainee } from '../../support/class/course.ts';
 import { play, solutionOf } from '../../support/class/solution.ts';

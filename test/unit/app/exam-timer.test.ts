@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
-import { startExamTimer } from '../../../src/app/exam/exam-timer.ts';
+import { startExamTimer } from '../../../src/app/study/exam/exam-timer.ts';
 
 const HOUR = 3_600_000;
 

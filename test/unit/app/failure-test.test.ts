@@ -13,10 +13,10 @@ import {
   TRIAL_LIMIT_MS,
   type Trial,
 } from '#session';
-import { allowsFailureTest, offersFailureTest } from '../../../src/app/failure-test/availability.ts';
-import { createPlayback, findPartHardware, LEAD_IN_MS } from '../../../src/app/failure-test/playback.ts';
-import { describeResult, formatPart } from '../../../src/app/failure-test/trial-text.ts';
-import { isLockedDuringExams } from '../../../src/app/routes/locked-routes.ts';
+import { isLockedDuringExams } from '../../../src/app/platform/routes/locked-routes.ts';
+import { allowsFailureTest, offersFailureTest } from '../../../src/app/play/failure-test/availability.ts';
+import { createPlayback, findPartHardware, LEAD_IN_MS } from '../../../src/app/play/failure-test/playback.ts';
+import { describeResult, formatPart } from '../../../src/app/play/failure-test/trial-text.ts';
 import { createDesignSession } from '../../../src/app/sandbox/designs/design-level.ts';
 import { listBuiltInLevelIds } from '../../../src/courseware/load-level.ts';
 import { getBuiltInLevel, getFirstLevel } from '../../levels/support.ts';

@@ -4,12 +4,12 @@ import { describe, expect, it } from 'vitest';
 import { i18n, initI18n, loadTranslations, translate } from '#i18n';
 import { withFallbackTexts } from '#levels';
 import { createSession, runScript } from '#session';
-import { analyzeCase } from '../../../src/app/debrief/case-analysis.ts';
-import { RightFixCard, RootCauseCard } from '../../../src/app/debrief/case-cards.tsx';
 import { getLocalizedLevelText } from '../../../src/app/game/level-text.ts';
-import { listPagerMessages } from '../../../src/app/pager/pager-messages.ts';
+import { parseCustomLevelIndex } from '../../../src/app/platform/store/custom-level-index.ts';
+import { analyzeCase } from '../../../src/app/play/debrief/case-analysis.ts';
+import { RightFixCard, RootCauseCard } from '../../../src/app/play/debrief/case-cards.tsx';
+import { listPagerMessages } from '../../../src/app/play/pager/pager-messages.ts';
 import { getLevelTitleAndSummary } from '../../../src/app/shell/level-title.ts';
-import { parseCustomLevelIndex } from '../../../src/app/store/custom-level-index.ts';
 import { getBuiltInLevel } from '../../levels/support.ts';
 
 async function playGermanOnlyCase() {

@@ -1,5 +1,5 @@
 import { expect, it, onTestFinished, vi } from 'vitest';
-import { createInMemoryStore } from '../../../src/app/store/key-value-store.ts';
+import { createInMemoryStore } from '../../../src/app/platform/store/key-value-store.ts';
 
 const COURSE_PIN = '111111';
 const LAB_PIN = '222222';
@@ -14,7 +14,9 @@ async function startLabWhileAt(hash: string): Promise<string> {
     json: async () => (path.endsWith('/current') ? { current } : { pin: LAB_PIN, token: 'seat' }),
   }));
   // The router reads `location` when it is imported.
-  const { followCourse, signOutOfCourse } = await import('../../../src/app/class/course-access.ts');
+  const { followCourse, signOutOfCourse } = await import(
+    '../../../src/app/classroom/trainee/course-access.ts'
+  );
   const storage = createInMemoryStore();
   vi.useFakeTimers();
   onTestFinished(async () => {

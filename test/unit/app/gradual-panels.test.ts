@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
 import { fullDisclosure, getClusterSnapshot, projectOverview } from '#cluster-view';
 import { createSession, runScript, type Session } from '#session';
-import { listNeededPanels } from '../../../src/app/play/gradual/needed-panels.ts';
-import { isConsoleDocked, parseSettings } from '../../../src/app/store/settings.ts';
+import { isConsoleDocked, parseSettings } from '../../../src/app/platform/store/settings.ts';
+import { listNeededPanels } from '../../../src/app/play/room/gradual/needed-panels.ts';
 import { getBuiltInLevel } from '../../levels/support.ts';
 import { listWorlds } from '../../properties/cluster-view-checks.ts';
 

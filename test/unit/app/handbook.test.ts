@@ -12,7 +12,7 @@ import { failoverStages } from '../../../src/app/handbook/drawings/sequences.ts'
 import { getPageForHelpTopic, listWindowsEventsForPage } from '../../../src/app/handbook/links.ts';
 import { type DemoId, handbookPages } from '../../../src/app/handbook/pages.ts';
 import { recommendPagesForRun } from '../../../src/app/handbook/recommended-pages.ts';
-import { createSandboxSession } from '../../../src/app/questions/sandbox-session.ts';
+import { createSandboxSession } from '../../../src/app/study/questions/sandbox-session.ts';
 import de from '../../../src/i18n/locales/de/handbook.json' with { type: 'json' };
 import en from '../../../src/i18n/locales/en/handbook.json' with { type: 'json' };
 import { getBuiltInLevel } from '../../levels/support.ts';

@@ -6,13 +6,16 @@ import { rows } from '#domain/selectors';
 import { i18n, initI18n, loadTranslations } from '#i18n';
 import { type LevelText, withFallbackTexts } from '#levels';
 import { createSession, fillRunPlaceholders, getInitialWorld, runScript } from '#session';
-import { getAddressPlan } from '../../../src/app/instructor/handout/address-plan.ts';
-import { getCabling } from '../../../src/app/instructor/handout/cabling.ts';
-import { listCommonMistakes } from '../../../src/app/instructor/handout/common-mistakes.ts';
-import { type HandoutLevel, isTroubleshootingLab } from '../../../src/app/instructor/handout/lab-scripts.ts';
-import { LabSheet } from '../../../src/app/instructor/handout/lab-sheet.tsx';
-import { listDiscussionQuestions } from '../../../src/app/instructor/handout/teaching-notes.ts';
-import { layOutDiagram, SOCKET } from '../../../src/app/print/diagram-layout.ts';
+import { getAddressPlan } from '../../../src/app/classroom/instructor/handout/address-plan.ts';
+import { getCabling } from '../../../src/app/classroom/instructor/handout/cabling.ts';
+import { listCommonMistakes } from '../../../src/app/classroom/instructor/handout/common-mistakes.ts';
+import {
+  type HandoutLevel,
+  isTroubleshootingLab,
+} from '../../../src/app/classroom/instructor/handout/lab-scripts.ts';
+import { LabSheet } from '../../../src/app/classroom/instructor/handout/lab-sheet.tsx';
+import { listDiscussionQuestions } from '../../../src/app/classroom/instructor/handout/teaching-notes.ts';
+import { layOutDiagram, SOCKET } from '../../../src/app/play/print/diagram-layout.ts';
 import { listBuiltInLevelIds } from '../../../src/courseware/load-level.ts';
 import { getBuiltInLevel } from '../../levels/support.ts';
 

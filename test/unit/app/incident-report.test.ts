@@ -17,14 +17,18 @@ import {
 import { startAutosave } from '../../../src/app/game/autosave.ts';
 import { getPinnedOutputStore } from '../../../src/app/game/pinned-output.ts';
 import { createUndoHistory } from '../../../src/app/game/undo-history.ts';
-import { listPagerMessages } from '../../../src/app/pager/pager-messages.ts';
-import { mergeProgress } from '../../../src/app/progress/merge-progress.ts';
-import { addRunToProgress, emptyProgress, parseProgress } from '../../../src/app/progress/progress.ts';
-import { parseReviewSchedule } from '../../../src/app/progress/review-schedule.ts';
-import { listSkillProgress } from '../../../src/app/progress/skills.ts';
-import { hrefOf, parseRoute } from '../../../src/app/routes/route.ts';
-import { createInMemoryStore } from '../../../src/app/store/key-value-store.ts';
-import { readCurrentRun, writeCurrentRun } from '../../../src/app/store/runs.ts';
+import { mergeProgress } from '../../../src/app/platform/progress/merge-progress.ts';
+import {
+  addRunToProgress,
+  emptyProgress,
+  parseProgress,
+} from '../../../src/app/platform/progress/progress.ts';
+import { parseReviewSchedule } from '../../../src/app/platform/progress/review-schedule.ts';
+import { listSkillProgress } from '../../../src/app/platform/progress/skills.ts';
+import { hrefOf, parseRoute } from '../../../src/app/platform/routes/route.ts';
+import { createInMemoryStore } from '../../../src/app/platform/store/key-value-store.ts';
+import { readCurrentRun, writeCurrentRun } from '../../../src/app/platform/store/runs.ts';
+import { listPagerMessages } from '../../../src/app/play/pager/pager-messages.ts';
 import { replayExamLab } from '../../../src/server/verifier/replay-exam-lab.ts';
 import { getBuiltInLevel } from '../../levels/support.ts';
 import { correctReportFor, sessionBeforeWrapUp, wrappingUpSession } from '../../support/cases.ts';
@@ -102,7 +106,7 @@ describe('the wrap-up', () => {
   it('counts as completed in a self-study exam', async () => {
     vi.stubGlobal('location', { hash: '' });
     onTestFinished(() => void vi.unstubAllGlobals());
-    const { collectLabResults } = await import('../../../src/app/exam/exam-labs.ts');
+    const { collectLabResults } = await import('../../../src/app/study/exam/exam-labs.ts');
     const store = createInMemoryStore();
     await store.write(CASE, { save: wrappingUpSession(CASE, SEED).save() });
     const task = { kind: 'room', id: CASE, objective: '', seed: SEED, begunAt: 0, endedAt: 1 };

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import type { InstructorCommand } from '#classroom';
 import { ms } from '#kernel';
 import { createSession } from '#session';
-import { createInstructorChannel } from '../../../src/app/class/instructor-channel.ts';
+import { createInstructorChannel } from '../../../src/app/classroom/trainee/instructor-channel.ts';
 import { getBuiltInLevel } from '../../levels/support.ts';
 
 const say = (n: number, at: number | null): InstructorCommand => ({

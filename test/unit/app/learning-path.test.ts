@@ -2,21 +2,21 @@ import { stock } from 'virtual:items';
 import { type ModuleQuestion, moduleIndex } from 'virtual:learning-path';
 import { levelIndex } from 'virtual:levels';
 import { describe, expect, it } from 'vitest';
-import { findModuleOfLevel, levelsInTeachingOrder } from '../../../src/app/progress/course-order.ts';
+import { findModuleOfLevel, levelsInTeachingOrder } from '../../../src/app/platform/progress/course-order.ts';
 import {
   completeStep,
   findNextStep,
   hasMovedPast,
   isStepCompleted,
   pathSteps,
-} from '../../../src/app/progress/learning-path.ts';
-import { mergeProgress } from '../../../src/app/progress/merge-progress.ts';
-import { recommendNextLevel } from '../../../src/app/progress/next-level.ts';
-import { emptyProgress, type Progress, parseProgress } from '../../../src/app/progress/progress.ts';
-import { suggestStartingModule } from '../../../src/app/progress/starting-module.ts';
-import { findLabForQuestion } from '../../../src/app/progress/topic-labs.ts';
-import { moduleRoute } from '../../../src/app/routes/module-route.ts';
-import { hrefOf, parseRoute } from '../../../src/app/routes/route.ts';
+} from '../../../src/app/platform/progress/learning-path.ts';
+import { mergeProgress } from '../../../src/app/platform/progress/merge-progress.ts';
+import { recommendNextLevel } from '../../../src/app/platform/progress/next-level.ts';
+import { emptyProgress, type Progress, parseProgress } from '../../../src/app/platform/progress/progress.ts';
+import { suggestStartingModule } from '../../../src/app/platform/progress/starting-module.ts';
+import { findLabForQuestion } from '../../../src/app/platform/progress/topic-labs.ts';
+import { moduleRoute } from '../../../src/app/platform/routes/module-route.ts';
+import { hrefOf, parseRoute } from '../../../src/app/platform/routes/route.ts';
 import { readLearningModules } from '../../../src/courseware/learning-path/read-modules.ts';
 import handbook from '../../../src/i18n/locales/en/handbook.json' with { type: 'json' };
 

@@ -3,7 +3,7 @@ import {
   type LevelFilter,
   matchesFilter,
   type SearchableLevel,
-} from '../../../src/app/screens/course/level-filter.ts';
+} from '../../../src/app/home/course/level-filter.ts';
 
 const level: SearchableLevel = {
   skills: ['quorum', 'diagnosis'],

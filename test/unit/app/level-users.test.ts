@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { countScoredUsers, hasMailServiceStarted } from '#domain/selectors';
 import { createSession, instantiateLevel, runScript } from '#session';
-import { countLevelUsers } from '../../../src/app/briefing/level-users.ts';
+import { countLevelUsers } from '../../../src/app/play/briefing/level-users.ts';
 import { listBuiltInLevelIds } from '../../../src/courseware/load-level.ts';
 import { getBuiltInLevel } from '../../levels/support.ts';
 

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import type { InstructorCommand } from '#classroom';
-import { createMessageInbox } from '../../../src/app/class/message-inbox.ts';
-import { createStore } from '../../../src/app/store/external-store.ts';
+import { createMessageInbox } from '../../../src/app/classroom/trainee/message-inbox.ts';
+import { createStore } from '../../../src/app/platform/store/external-store.ts';
 
 const say = (n: number, at: number | null): InstructorCommand => ({
   n,

@@ -4,8 +4,8 @@ import { describeWindowsEvent } from '#content';
 import { buildClusterLog, type Command, type FaultKind, type FaultTarget, listWindowsEvents } from '#domain';
 import { translateEnglish } from '#i18n/english';
 import { minutes, ms } from '#kernel';
-import { listComplaintReports } from '../../../src/app/pager/complaints.ts';
-import { listPagerMessages } from '../../../src/app/pager/pager-messages.ts';
+import { listComplaintReports } from '../../../src/app/play/pager/complaints.ts';
+import { listPagerMessages } from '../../../src/app/play/pager/pager-messages.ts';
 import { createDesignSession } from '../../../src/app/sandbox/designs/design-level.ts';
 
 type Steps = readonly (Command | number)[];

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import type { LmsPackageConfig } from '#lms';
-import { isRouteInPackage } from '../../../src/app/routes/lms-package.ts';
-import { hasNavigationBar, listNavigationLinks } from '../../../src/app/routes/navigation.ts';
-import { parseRoute } from '../../../src/app/routes/route.ts';
+import { isRouteInPackage } from '../../../src/app/platform/routes/lms-package.ts';
+import { hasNavigationBar, listNavigationLinks } from '../../../src/app/platform/routes/navigation.ts';
+import { parseRoute } from '../../../src/app/platform/routes/route.ts';
 
 const routeOf = (hash: string) => parseRoute(hash, ['01-first', '02-second']);
 

@@ -9,7 +9,7 @@ import {
   createPagerMessageSelector,
   listPagerMessages,
   type PagerOptions,
-} from '../../../src/app/pager/pager-messages.ts';
+} from '../../../src/app/play/pager/pager-messages.ts';
 import { getBuiltInLevel } from '../../levels/support.ts';
 import { createClusterRun } from '../../support/build-cluster.ts';
 import type { EngineHarness } from '../../support/engine-harness.ts';

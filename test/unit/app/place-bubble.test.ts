@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { cornerPositions, overlapArea, placeBubble } from '../../../src/app/coach/place-bubble.ts';
+import { cornerPositions, overlapArea, placeBubble } from '../../../src/app/play/coach/place-bubble.ts';
 
 const view = { width: 1366, height: 768 };
 const bubble = { width: 288, height: 120 };

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { splitCopyableSegments } from '../../../src/app/play/address-plan/copyable-segments.ts';
+import { splitCopyableSegments } from '../../../src/app/play/room/address-plan/copyable-segments.ts';
 import { getFirstLevel } from '../../levels/support.ts';
 
 const copyableParts = (value: string) =>

@@ -2,10 +2,10 @@ import { describe, expect, it } from 'vitest';
 import { listTrialsForAnswer, type QuestionSimulation } from '#exam';
 import { buildLabFromDefinition, toQuestionSetup } from '#scenarios';
 import { listContrasts } from '../../../scripts/playback/compare-answers.ts';
-import { trimGoal } from '../../../src/app/questions/review/goal-steps.ts';
-import { toPlaybackFrames } from '../../../src/app/questions/review/playback-frames.ts';
-import { recordTrial } from '../../../src/app/questions/review/record-trial.ts';
-import { selectContrast } from '../../../src/app/questions/review/select-contrast.ts';
+import { trimGoal } from '../../../src/app/study/questions/review/goal-steps.ts';
+import { toPlaybackFrames } from '../../../src/app/study/questions/review/playback-frames.ts';
+import { recordTrial } from '../../../src/app/study/questions/review/record-trial.ts';
+import { selectContrast } from '../../../src/app/study/questions/review/select-contrast.ts';
 import { createQuestion } from '../../support/study-fixtures.ts';
 
 const start = { online: { group: 'EVS2' } };

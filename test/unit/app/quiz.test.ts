@@ -1,20 +1,25 @@
 import { describe, expect, it } from 'vitest';
 import { QUIZ_EXAM_ID } from '#exam';
-import { isQuestionPath } from '../../../src/app/practice/question-route.ts';
+import { recordAnswerEvent } from '../../../src/app/platform/progress/answer-history.ts';
+import { emptyProgress } from '../../../src/app/platform/progress/progress.ts';
+import {
+  createQuiz,
+  parseQuiz,
+  parseQuizSettings,
+  type QuizAction,
+} from '../../../src/app/platform/progress/quiz.ts';
+import { parseReviewSchedule } from '../../../src/app/platform/progress/review-schedule.ts';
+import { CERTIFICATIONS, STUDY_PREFIX, TASKS_PREFIX } from '../../../src/app/platform/routes/study-routes.ts';
+import { createInMemoryStore } from '../../../src/app/platform/store/key-value-store.ts';
+import { isQuestionPath } from '../../../src/app/study/practice/question-route.ts';
 import {
   drawPlacementQuestions,
   drawQuizQuestions,
   listQuizCandidates,
   orderForPractice,
-} from '../../../src/app/practice/select-questions.ts';
-import { createStudyPlan, gradeQuiz } from '../../../src/app/practice/study-plan.ts';
-import { dispatchQuizAction, openStudyStores } from '../../../src/app/practice/study-stores.ts';
-import { recordAnswerEvent } from '../../../src/app/progress/answer-history.ts';
-import { emptyProgress } from '../../../src/app/progress/progress.ts';
-import { createQuiz, parseQuiz, parseQuizSettings, type QuizAction } from '../../../src/app/progress/quiz.ts';
-import { parseReviewSchedule } from '../../../src/app/progress/review-schedule.ts';
-import { CERTIFICATIONS, STUDY_PREFIX, TASKS_PREFIX } from '../../../src/app/routes/study-routes.ts';
-import { createInMemoryStore } from '../../../src/app/store/key-value-store.ts';
+} from '../../../src/app/study/practice/select-questions.ts';
+import { createStudyPlan, gradeQuiz } from '../../../src/app/study/practice/study-plan.ts';
+import { dispatchQuizAction, openStudyStores } from '../../../src/app/study/practice/study-stores.ts';
 import { readQuestionBank } from '../../../src/courseware/questions/read-question-bank.ts';
 import { createQuestions, emptyHistory, START } from '../../support/study-fixtures.ts';
 

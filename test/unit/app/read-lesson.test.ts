@@ -1,7 +1,7 @@
 import { describe, expect, it, vi } from 'vitest';
-import { commandsToLessonSteps } from '../../../src/app/instructor/lesson-file.ts';
-import { addLessonFaults } from '../../../src/app/instructor/level-from-lesson.ts';
-import { readLesson } from '../../../src/app/instructor/read-lesson.ts';
+import { commandsToLessonSteps } from '../../../src/app/classroom/instructor/lesson-file.ts';
+import { addLessonFaults } from '../../../src/app/classroom/instructor/level-from-lesson.ts';
+import { readLesson } from '../../../src/app/classroom/instructor/read-lesson.ts';
 import { getBuiltInLevel } from '../../levels/support.ts';
 
 const RUNNING = '06-somebody-elses-cluster';

@@ -15,10 +15,10 @@ import {
   recordAnswerEvent,
   recordExamReview,
   recordRevealedKeys,
-} from '../../../src/app/progress/answer-history.ts';
-import { emptyProgress, type Progress, parseProgress } from '../../../src/app/progress/progress.ts';
-import { assessQuestion, assessReadiness } from '../../../src/app/progress/readiness.ts';
-import { LABS_BY_PAGE } from '../../../src/app/progress/topic-labs.ts';
+} from '../../../src/app/platform/progress/answer-history.ts';
+import { emptyProgress, type Progress, parseProgress } from '../../../src/app/platform/progress/progress.ts';
+import { assessQuestion, assessReadiness } from '../../../src/app/platform/progress/readiness.ts';
+import { LABS_BY_PAGE } from '../../../src/app/platform/progress/topic-labs.ts';
 import { createQuestions, DAY_MS, emptyHistory, START } from '../../support/study-fixtures.ts';
 
 const withPage = (index: number) => ({

@@ -4,7 +4,7 @@ import {
   getReviewQueue,
   parseReviewSchedule,
   recordReview,
-} from '../../../src/app/progress/review-schedule.ts';
+} from '../../../src/app/platform/progress/review-schedule.ts';
 
 const item = (id: string): ExamQuestion => ({ id, kind: 'single', objective: 'o', options: [], text: {} });
 const items = [item('a'), item('b'), item('c')];

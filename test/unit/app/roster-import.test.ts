@@ -7,9 +7,13 @@ import {
   changeChoices,
   interpretRoster,
   type RosterChoices,
-} from '../../../src/app/instructor/roster/interpret-roster.ts';
-import { readRosterFile } from '../../../src/app/instructor/roster/read-roster-file.ts';
-import { listNames, type RowEdits, selectRows } from '../../../src/app/instructor/roster/roster-rows.ts';
+} from '../../../src/app/classroom/instructor/roster/interpret-roster.ts';
+import { readRosterFile } from '../../../src/app/classroom/instructor/roster/read-roster-file.ts';
+import {
+  listNames,
+  type RowEdits,
+  selectRows,
+} from '../../../src/app/classroom/instructor/roster/roster-rows.ts';
 import { ANNA_AND_TOM, samples } from './roster-samples.ts';
 
 type Content = string | Uint8Array | Blob;

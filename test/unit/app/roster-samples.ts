@@ -1,4 +1,4 @@
-import { decodeRoster, type Encoding } from '../../../src/app/instructor/roster/roster-encoding.ts';
+import { decodeRoster, type Encoding } from '../../../src/app/classroom/instructor/roster/roster-encoding.ts';
 
 /** Encodes text in a code page by looking up each character among all one-byte and two-byte sequences. */
 function encode(text: string, encoding: Encoding): Uint8Array {

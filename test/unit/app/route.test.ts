@@ -1,6 +1,12 @@
 import { describe, expect, it } from 'vitest';
-import { parseQuestionPath, questionRoute } from '../../../src/app/practice/question-route.ts';
-import { hrefOf, isSameScreen, MAX_SEED, parseRoute, type Route } from '../../../src/app/routes/route.ts';
+import {
+  hrefOf,
+  isSameScreen,
+  MAX_SEED,
+  parseRoute,
+  type Route,
+} from '../../../src/app/platform/routes/route.ts';
+import { parseQuestionPath, questionRoute } from '../../../src/app/study/practice/question-route.ts';
 
 const levels = ['01-first-cluster', '02-next'];
 

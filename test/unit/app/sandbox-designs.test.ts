@@ -14,7 +14,7 @@ import { consoleIds } from '#levels';
 import { openAnySave } from '#released';
 import { openSave, runScript, type Session, standardNames } from '#session';
 import { createUndoHistory, listSandboxActions } from '../../../src/app/game/undo-history.ts';
-import { designIds } from '../../../src/app/routes/sandbox-designs.ts';
+import { designIds } from '../../../src/app/platform/routes/sandbox-designs.ts';
 import { createDesignText } from '../../../src/app/sandbox/design-text.ts';
 import { designs, listDevices } from '../../../src/app/sandbox/designs/catalog.ts';
 import { createDesignLevel, createDesignSession } from '../../../src/app/sandbox/designs/design-level.ts';

@@ -20,7 +20,7 @@ import {
 } from '#domain/selectors';
 import { ms } from '#kernel';
 import type { Session } from '#session';
-import { designIds } from '../../../src/app/routes/sandbox-designs.ts';
+import { designIds } from '../../../src/app/platform/routes/sandbox-designs.ts';
 import { createDesignSession } from '../../../src/app/sandbox/designs/design-level.ts';
 import {
   type ActiveFault,

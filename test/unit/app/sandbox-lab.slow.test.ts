@@ -24,7 +24,7 @@ import {
   type DesignId,
   designIds,
   toSandboxLevelId,
-} from '../../../src/app/routes/sandbox-designs.ts';
+} from '../../../src/app/platform/routes/sandbox-designs.ts';
 import { designs } from '../../../src/app/sandbox/designs/catalog.ts';
 import { createDesignLevel, createDesignSession } from '../../../src/app/sandbox/designs/design-level.ts';
 import { listActiveFaults } from '../../../src/app/sandbox/faults/active-faults.ts';

@@ -10,9 +10,9 @@ import {
 } from '#scenarios';
 import { sessionToScriptTarget } from '#session';
 import { listContrasts } from '../../../scripts/playback/compare-answers.ts';
-import { recordTrial } from '../../../src/app/questions/review/record-trial.ts';
-import { loadContrasts } from '../../../src/app/questions/review/select-contrast.ts';
-import { createSandboxSession } from '../../../src/app/questions/sandbox-session.ts';
+import { recordTrial } from '../../../src/app/study/questions/review/record-trial.ts';
+import { loadContrasts } from '../../../src/app/study/questions/review/select-contrast.ts';
+import { createSandboxSession } from '../../../src/app/study/questions/sandbox-session.ts';
 import {
   readCompiledQuestions,
   readQuestionBank,

@@ -4,16 +4,16 @@ import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it, vi } 
 import { initI18n } from '#i18n';
 import type { CompiledLevel } from '#levels';
 import { createSession, runScript, type Session } from '#session';
-import { createCustomLevel } from '../../../src/app/custom-levels/create-level.ts';
-import { addCustomLevels } from '../../../src/app/custom-levels/import-levels.ts';
-import { loadAnyLevel } from '../../../src/app/custom-levels/load-any-level.ts';
-import { addRunToProgress, emptyProgress } from '../../../src/app/progress/progress.ts';
-import { createProgressFile } from '../../../src/app/progress/progress-file.ts';
-import { type AppServices, openServices } from '../../../src/app/services/services.ts';
-import { createInMemoryStore } from '../../../src/app/store/key-value-store.ts';
-import { parseRun, readLatestRuns } from '../../../src/app/store/runs.ts';
-import { defaultSettings } from '../../../src/app/store/settings.ts';
-import { storeSeatToken } from '../../../src/app/store/stored-seat.ts';
+import { createCustomLevel } from '../../../src/app/game/custom-levels/create-level.ts';
+import { addCustomLevels } from '../../../src/app/game/custom-levels/import-levels.ts';
+import { loadAnyLevel } from '../../../src/app/game/custom-levels/load-any-level.ts';
+import { addRunToProgress, emptyProgress } from '../../../src/app/platform/progress/progress.ts';
+import { createProgressFile } from '../../../src/app/platform/progress/progress-file.ts';
+import { type AppServices, openServices } from '../../../src/app/platform/services.ts';
+import { createInMemoryStore } from '../../../src/app/platform/store/key-value-store.ts';
+import { parseRun, readLatestRuns } from '../../../src/app/platform/store/runs.ts';
+import { defaultSettings } from '../../../src/app/platform/store/settings.ts';
+import { storeSeatToken } from '../../../src/app/platform/store/stored-seat.ts';
 
 const BUILT_IN = '00-first-five-minutes';
 const ID = 'own.30-my-level';
@@ -65,9 +65,9 @@ const winRun = (level: CompiledLevel) => solve(createSession({ level, seed: 7 })
 
 // The router reads `location` when it is imported.
 const loadModules = async () => ({
-  ...(await import('../../../src/app/class/open-seat.ts')),
+  ...(await import('../../../src/app/classroom/trainee/open-seat.ts')),
   ...(await import('../../../src/app/game/active-game.ts')),
-  ...(await import('../../../src/app/game/import-file.ts')),
+  ...(await import('../../../src/app/game/saves/import-file.ts')),
 });
 
 let app: Awaited<ReturnType<typeof loadModules>>;

@@ -6,7 +6,7 @@ import {
   parseShortcuts,
   remapShortcut,
   shortcutActions,
-} from '../../../src/app/store/shortcuts.ts';
+} from '../../../src/app/platform/store/shortcuts.ts';
 
 describe('single-key shortcuts', () => {
   it('have no conflicts by default', () => {

@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest';
-import { emptyProgress, type Progress } from '../../../src/app/progress/progress.ts';
-import { parseReviewSchedule, recordReview } from '../../../src/app/progress/review-schedule.ts';
+import { emptyProgress, type Progress } from '../../../src/app/platform/progress/progress.ts';
+import { parseReviewSchedule, recordReview } from '../../../src/app/platform/progress/review-schedule.ts';
 import {
   levelReviewKey,
   listLevelsDueForReview,
   listSkillProgress,
   recommendLevelForToday,
-} from '../../../src/app/progress/skills.ts';
+} from '../../../src/app/platform/progress/skills.ts';
 
 const level = (id: string, ...skills: ('cabling' | 'quorum')[]) => ({
   id,

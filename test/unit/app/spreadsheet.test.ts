@@ -1,8 +1,8 @@
 import { strFromU8, unzipSync } from 'fflate';
 import Papa from 'papaparse';
 import { expect, it } from 'vitest';
-import { formatCsv } from '../../../src/app/instructor/spreadsheet/csv.ts';
-import { createWorkbook } from '../../../src/app/instructor/spreadsheet/xlsx.ts';
+import { formatCsv } from '../../../src/app/classroom/instructor/spreadsheet/csv.ts';
+import { createWorkbook } from '../../../src/app/classroom/instructor/spreadsheet/xlsx.ts';
 
 const DATE = new Date(2026, 2, 1, 14, 5);
 

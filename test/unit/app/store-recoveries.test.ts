@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { listMailLosses } from '#domain/selectors';
 import { hours, minutes } from '#kernel';
-import { listStoreRecoveries } from '../../../src/app/debrief/store-recoveries.ts';
+import { listStoreRecoveries } from '../../../src/app/play/debrief/store-recoveries.ts';
 import { mailboxStore, startBackupDesign } from '../../support/backup-design.ts';
 
 /** Damages the mailbox store an hour into the run, and waits ten minutes. */

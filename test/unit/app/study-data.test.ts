@@ -1,16 +1,16 @@
 import { expect, it } from 'vitest';
-import { openStudyStores, recordAnswers } from '../../../src/app/practice/study-stores.ts';
-import { importStudyData } from '../../../src/app/progress/import-study-data.ts';
-import { parseProgressFile } from '../../../src/app/progress/parse-progress-file.ts';
-import { readStudyData } from '../../../src/app/progress/progress-file.ts';
-import { createQuiz } from '../../../src/app/progress/quiz.ts';
+import { importStudyData } from '../../../src/app/platform/progress/import-study-data.ts';
+import { parseProgressFile } from '../../../src/app/platform/progress/parse-progress-file.ts';
+import { readStudyData } from '../../../src/app/platform/progress/progress-file.ts';
+import { createQuiz } from '../../../src/app/platform/progress/quiz.ts';
 import {
   getReviewQueue,
   parseReviewSchedule,
   recordReview,
-} from '../../../src/app/progress/review-schedule.ts';
-import { openSolvedTasks } from '../../../src/app/progress/solved-tasks.ts';
-import { createInMemoryStore, type KeyValueStore } from '../../../src/app/store/key-value-store.ts';
+} from '../../../src/app/platform/progress/review-schedule.ts';
+import { openSolvedTasks } from '../../../src/app/platform/progress/solved-tasks.ts';
+import { createInMemoryStore, type KeyValueStore } from '../../../src/app/platform/store/key-value-store.ts';
+import { openStudyStores, recordAnswers } from '../../../src/app/study/practice/study-stores.ts';
 import { readJsonFixture } from '../../released/fixtures.ts';
 import { createQuestions, DAY_MS, START } from '../../support/study-fixtures.ts';
 

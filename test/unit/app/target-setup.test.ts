@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { getSetupWithSolutionHardware } from '../../../src/app/briefing/target-setup.ts';
-import { layOutTopology, TOPOLOGY_DIMENSIONS } from '../../../src/app/briefing/topology-layout.ts';
+import { getSetupWithSolutionHardware } from '../../../src/app/play/briefing/target-setup.ts';
+import { layOutTopology, TOPOLOGY_DIMENSIONS } from '../../../src/app/play/briefing/topology-layout.ts';
 import { getBuiltInLevel } from '../../levels/support.ts';
 
 function levelOf(id: string) {

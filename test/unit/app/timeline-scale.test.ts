@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { DomainEvent } from '#domain';
-import type { TimelineMark } from '../../../src/app/debrief/timeline-model.ts';
-import { axisTicks, placeLabels } from '../../../src/app/debrief/timeline-scale.ts';
+import type { TimelineMark } from '../../../src/app/play/debrief/timeline-model.ts';
+import { axisTicks, placeLabels } from '../../../src/app/play/debrief/timeline-scale.ts';
 
 const mark = (id: number, at: number, type: DomainEvent['type'], lane: TimelineMark['lane']): TimelineMark =>
   ({ lane, event: { id, at, type, data: {} } }) as unknown as TimelineMark;

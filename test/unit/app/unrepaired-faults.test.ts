@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { createSession, runScript } from '#session';
-import { listUnrepairedFaultEvents } from '../../../src/app/debrief/unrepaired-faults.ts';
+import { listUnrepairedFaultEvents } from '../../../src/app/play/debrief/unrepaired-faults.ts';
 import { getBuiltInLevel } from '../../levels/support.ts';
 
 function playToEnd(id: string) {

@@ -1,15 +1,15 @@
 import { describe, expect, it } from 'vitest';
 import type { ScoreReport } from '#domain';
-import { mergeProgress } from '../../../src/app/progress/merge-progress.ts';
-import { isProgressFile, parseProgressFile } from '../../../src/app/progress/parse-progress-file.ts';
+import { mergeProgress } from '../../../src/app/platform/progress/merge-progress.ts';
+import { isProgressFile, parseProgressFile } from '../../../src/app/platform/progress/parse-progress-file.ts';
 import {
   addRunToProgress,
   emptyProgress,
   getLevelProgress,
   parseProgress,
-} from '../../../src/app/progress/progress.ts';
-import { createProgressFile } from '../../../src/app/progress/progress-file.ts';
-import { createInMemoryStore } from '../../../src/app/store/key-value-store.ts';
+} from '../../../src/app/platform/progress/progress.ts';
+import { createProgressFile } from '../../../src/app/platform/progress/progress-file.ts';
+import { createInMemoryStore } from '../../../src/app/platform/store/key-value-store.ts';
 import {
   archiveRun,
   getRunSeed,
@@ -17,8 +17,8 @@ import {
   readCurrentRun,
   readLatestRuns,
   writeCurrentRun,
-} from '../../../src/app/store/runs.ts';
-import { defaultSettings, parseSettings } from '../../../src/app/store/settings.ts';
+} from '../../../src/app/platform/store/runs.ts';
+import { defaultSettings, parseSettings } from '../../../src/app/platform/store/settings.ts';
 
 const level = '01-first-cluster';
 

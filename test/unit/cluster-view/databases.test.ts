@@ -4,8 +4,8 @@ import type { World } from '#domain';
 import { initI18n, loadTranslations } from '#i18n';
 import { hours, minutes } from '#kernel';
 import { consoleIds } from '#levels';
-import { layoutWall } from '../../../src/app/cluster-view/layout-wall.ts';
-import { describeActivity } from '../../../src/app/cluster-view/phase-text.ts';
+import { layoutWall } from '../../../src/app/play/cluster-view/layout-wall.ts';
+import { describeActivity } from '../../../src/app/play/cluster-view/phase-text.ts';
 import { createDesignSession } from '../../../src/app/sandbox/designs/design-level.ts';
 import { startBackupDesign } from '../../support/backup-design.ts';
 

@@ -2,8 +2,8 @@ import { describe, expect, it } from 'vitest';
 import { exhibitDisclosure, fullDisclosure, getClusterSnapshot, getLevelDisclosure } from '#cluster-view';
 import { buildRackViewModel } from '#rack/model';
 import { createSession } from '#session';
-import { getRackAnnotations } from '../../../src/app/cluster-view/rack-annotations.ts';
-import { createPictureSession } from '../../../src/app/questions/picture-session.ts';
+import { getRackAnnotations } from '../../../src/app/play/cluster-view/rack-annotations.ts';
+import { createPictureSession } from '../../../src/app/study/questions/picture-session.ts';
 import { listBuiltInLevelIds } from '../../../src/courseware/load-level.ts';
 import { getBuiltInLevel } from '../../levels/support.ts';
 

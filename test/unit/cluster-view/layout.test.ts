@@ -2,7 +2,7 @@ import { beforeAll, describe, expect, it } from 'vitest';
 import { fullDisclosure, getClusterSnapshot, getLevelDisclosure, type Selection } from '#cluster-view';
 import { initI18n, loadTranslations } from '#i18n';
 import { createSession, instantiateLevel, runScript, type Session } from '#session';
-import { layoutWall } from '../../../src/app/cluster-view/layout-wall.ts';
+import { layoutWall } from '../../../src/app/play/cluster-view/layout-wall.ts';
 import { getBuiltInLevel } from '../../levels/support.ts';
 import { expectReadableLayout } from '../../properties/cluster-view-checks.ts';
 import { clusterStories, playStory, type StoryName } from '../../support/cluster-stories.ts';

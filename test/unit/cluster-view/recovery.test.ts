@@ -10,7 +10,7 @@ import type { Command, NodeId, World } from '#domain';
 import { findDeviceByName, findGroupByName, findNetworkByName } from '#domain/selectors';
 import { initI18n, loadTranslations } from '#i18n';
 import { ms } from '#kernel';
-import { describeActivity, explainPhase } from '../../../src/app/cluster-view/phase-text.ts';
+import { describeActivity, explainPhase } from '../../../src/app/play/cluster-view/phase-text.ts';
 import { createDesignSession } from '../../../src/app/sandbox/designs/design-level.ts';
 import { expectAgreementWithMachines, expectReadableLayout } from '../../properties/cluster-view-checks.ts';
 import { clusterStories, playStory, type StoryName } from '../../support/cluster-stories.ts';

@@ -3,7 +3,7 @@ import type { Command } from '#domain';
 import { isRunningAsClusterMember, rows } from '#domain/selectors';
 import { ms } from '#kernel';
 import { createSession, type Session } from '#session';
-import { getNextSolutionStep } from '../../../src/app/coach/next-step.ts';
+import { getNextSolutionStep } from '../../../src/app/play/coach/next-step.ts';
 import { getBuiltInLevel, getFirstLevel } from '../../levels/support.ts';
 import { findSeedWithVariant } from '../../support/cases.ts';
 

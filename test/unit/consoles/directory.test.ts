@@ -5,7 +5,7 @@ import { type Command, findNodeByName, listWindowsEvents } from '#domain';
 import { initI18n, loadTranslations, translate } from '#i18n';
 import { minutes } from '#kernel';
 import { consoleIds } from '#levels';
-import { getAddressPlan } from '../../../src/app/instructor/handout/address-plan.ts';
+import { getAddressPlan } from '../../../src/app/classroom/instructor/handout/address-plan.ts';
 import {
   connectToCluster,
   listReachableClusterNames,

@@ -4,12 +4,12 @@ import { I18nextProvider } from 'react-i18next';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { i18n, initI18n, loadTranslations, setLanguage } from '#i18n';
 import type { CompiledLevel } from '#levels';
+import { getLocalizedLevelText } from '../../../src/app/game/level-text.ts';
 import {
   BriefingContent,
   BriefingTopologyAndObjectives,
-} from '../../../src/app/briefing/briefing-sections.tsx';
-import { getLocalizedLevelText } from '../../../src/app/game/level-text.ts';
-import { loadGlossary } from '../../../src/app/glossary/glossary-text.tsx';
+} from '../../../src/app/play/briefing/briefing-sections.tsx';
+import { loadGlossary } from '../../../src/app/shell/glossary/glossary-text.tsx';
 import { getBuiltInLevel } from '../../levels/support.ts';
 import { listTermIds } from '../../support/glossary.ts';
 import { levelIds } from './support.ts';

@@ -1,8 +1,8 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { renderGlossaryPage } from '../../../scripts/glossary-page.ts';
-import { findGlossaryTerms } from '../../../src/app/glossary/find-terms.ts';
-import { searchGlossary } from '../../../src/app/glossary/search-glossary.ts';
+import { findGlossaryTerms } from '../../../src/app/shell/glossary/find-terms.ts';
+import { searchGlossary } from '../../../src/app/shell/glossary/search-glossary.ts';
 import { deviceModels } from '../../../src/levels/device-models.ts';
 import { getBuiltInLevel } from '../../levels/support.ts';
 import { type GlossaryLanguage, glossaries, listTermIds } from '../../support/glossary.ts';

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { resolveMovedKey } from '../../../src/app/questions/hot-area/moved-keys.ts';
+import { resolveMovedKey } from '../../../src/app/study/questions/hot-area/moved-keys.ts';
 import { translateEnglish } from '../../../src/i18n/english.ts';
 
 it.each([

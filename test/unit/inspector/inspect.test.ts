@@ -9,9 +9,9 @@ import {
   describeTimers,
   findLastTransition,
   getHighlight,
-} from '../../../src/app/inspector/chart-activity.ts';
-import { findConsoleServer, inspect } from '../../../src/app/inspector/inspect.ts';
-import type { Fact } from '../../../src/app/inspector/inspection.ts';
+} from '../../../src/app/play/inspector/chart-activity.ts';
+import { findConsoleServer, inspect } from '../../../src/app/play/inspector/inspect.ts';
+import type { Fact } from '../../../src/app/play/inspector/inspection.ts';
 import { createDesignSession } from '../../../src/app/sandbox/designs/design-level.ts';
 import { getMachineSpec } from '../../../src/domain/engine/machine-specs.ts';
 import { getBuiltInLevel } from '../../levels/support.ts';

@@ -2,7 +2,7 @@ import { beforeAll, describe, expect, it } from 'vitest';
 import { type Disclosure, fullDisclosure } from '#cluster-view';
 import { rows, type World } from '#domain';
 import { createSession } from '#session';
-import { inspect } from '../../../src/app/inspector/inspect.ts';
+import { inspect } from '../../../src/app/play/inspector/inspect.ts';
 import { requirementsByResourceType } from '../../../src/domain/cluster/resources/resource-type-rules.ts';
 import { deviceModels } from '../../../src/levels/device-models.ts';
 import { getBuiltInLevel } from '../../levels/support.ts';

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { createWorld } from '#domain';
 import { hours } from '#kernel';
-import { formatSimulatedClock, weekdayKey } from '../../../src/app/play/clock-text.ts';
+import { formatSimulatedClock, weekdayKey } from '../../../src/app/play/room/clock-text.ts';
 import { formatDate } from '../../../src/consoles/shared/calendar.ts';
 import { compileWithFile, getFirstLevel, readLevelFile } from '../../levels/support.ts';
 import { readLocaleFile } from '../../support/locale-files.ts';

@@ -9,9 +9,9 @@ import {
 } from '#domain/selectors';
 import { ms } from '#kernel';
 import { openSave, type Session } from '#session';
-import { addRunToProgress, emptyProgress } from '../../../src/app/progress/progress.ts';
-import { readCurrentRun, writeCurrentRun } from '../../../src/app/store/runs.ts';
-import { defaultSettings } from '../../../src/app/store/settings.ts';
+import { addRunToProgress, emptyProgress } from '../../../src/app/platform/progress/progress.ts';
+import { readCurrentRun, writeCurrentRun } from '../../../src/app/platform/store/runs.ts';
+import { defaultSettings } from '../../../src/app/platform/store/settings.ts';
 import { getBuiltInLevel } from '../../levels/support.ts';
 import { caseIds, correctReportFor, wrappingUpSession } from '../../support/cases.ts';
 import { MockBrowser } from '../../support/lms/mock-browser.ts';

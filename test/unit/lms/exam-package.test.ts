@@ -7,9 +7,9 @@ import {
   gradeExam,
 } from '#exam';
 import { listExamInteractions, parseSuspendData, ScormConnection, type ScormVersion } from '#lms';
-import { parseExamRecord } from '../../../src/app/exam/exam-record.ts';
-import { meetsPassingScore, passingScore, setPassMark } from '../../../src/app/exam/passing-score.ts';
-import type { KeyValueStore } from '../../../src/app/store/key-value-store.ts';
+import type { KeyValueStore } from '../../../src/app/platform/store/key-value-store.ts';
+import { parseExamRecord } from '../../../src/app/study/exam/exam-record.ts';
+import { meetsPassingScore, passingScore, setPassMark } from '../../../src/app/study/exam/passing-score.ts';
 import { runClusterRoomCli } from '../../../src/cli/run.ts';
 import { generateManifestXml } from '../../../src/cli/scorm-manifest.ts';
 import { readQuestionBank } from '../../../src/courseware/questions/read-question-bank.ts';

@@ -3,7 +3,7 @@ import { ms } from '#kernel';
 import { computePackageResult, getRemainingRuns, packValue } from '#lms';
 import { findAnswerHints, type Session } from '#session';
 import { packageAttempt } from '../../../src/app/lms/package-attempt.ts';
-import { addRunToProgress, emptyProgress } from '../../../src/app/progress/progress.ts';
+import { addRunToProgress, emptyProgress } from '../../../src/app/platform/progress/progress.ts';
 import {
   archiveRun,
   hasGradedRunInProgress,
@@ -12,7 +12,7 @@ import {
   readCurrentRun,
   restoreArchivedRun,
   writeCurrentRun,
-} from '../../../src/app/store/runs.ts';
+} from '../../../src/app/platform/store/runs.ts';
 import { correctReportFor, wrappingUpSession } from '../../support/cases.ts';
 import { MockBrowser, type PackageContent } from '../../support/lms/mock-browser.ts';
 import { MoodleActivity } from '../../support/lms/moodle-activity.ts';

@@ -2,14 +2,14 @@ import { setImmediate } from 'node:timers/promises';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { createExamAttempt } from '#exam';
 import { packValue } from '#lms';
+import { lmsStatusStore } from '../../../src/app/lms/lms-status.ts';
+import type { KeyValueStore } from '../../../src/app/platform/store/key-value-store.ts';
 import {
   canStartAttempt,
   openExamRecord,
   parseExamRecord,
   startAttempt,
-} from '../../../src/app/exam/exam-record.ts';
-import { lmsStatusStore } from '../../../src/app/lms/lms-status.ts';
-import type { KeyValueStore } from '../../../src/app/store/key-value-store.ts';
+} from '../../../src/app/study/exam/exam-record.ts';
 import { readQuestionBank } from '../../../src/courseware/questions/read-question-bank.ts';
 import { MockBrowser } from '../../support/lms/mock-browser.ts';
 import { type LaunchMode, MoodleActivity } from '../../support/lms/moodle-activity.ts';

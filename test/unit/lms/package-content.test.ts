@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { basename, join } from 'node:path';
 import { afterAll, expect, it } from 'vitest';
 import { readLearningModules } from '#courseware';
-import { selectSteps } from '../../../src/app/progress/learning-path.ts';
+import { selectSteps } from '../../../src/app/platform/progress/learning-path.ts';
 import { findPackageContent } from '../../../src/cli/scorm-content.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'scorm-plan-'));

@@ -1,19 +1,19 @@
 import { type FormEvent, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { ClassRecord, PlannedActivity } from '#classroom';
-import { ApiErrorNotice } from '../../api/api-error-notice.tsx';
-import type { ApiError } from '../../api/api-request.ts';
-import { classListSchema } from '../../instructor/course/instructor-schemas.ts';
-import { addToDraft, NEW_COURSE_ROUTE } from '../../instructor/course/plan-draft.ts';
-import { planLab } from '../../instructor/course/suggested-settings.ts';
-import { withLocalLevel } from '../../instructor/course/upload-levels.ts';
-import { getDashboardRoute } from '../../instructor/dashboard-route.ts';
-import { Choice } from '../../instructor/form-controls.tsx';
-import { useInstructorApi, useInstructorQuery } from '../../instructor/instructor-api.ts';
-import { InstructorSession, SignInForm } from '../../instructor/instructor-session.tsx';
-import { hrefOf } from '../../routes/route.ts';
-import { navigate } from '../../routes/use-route.ts';
-import { useServices } from '../../services/services.ts';
+import { classListSchema } from '../../classroom/instructor/course/instructor-schemas.ts';
+import { addToDraft, NEW_COURSE_ROUTE } from '../../classroom/instructor/course/plan-draft.ts';
+import { planLab } from '../../classroom/instructor/course/suggested-settings.ts';
+import { withLocalLevel } from '../../classroom/instructor/course/upload-levels.ts';
+import { getDashboardRoute } from '../../classroom/instructor/dashboard-route.ts';
+import { Choice } from '../../classroom/instructor/form-controls.tsx';
+import { useInstructorApi, useInstructorQuery } from '../../classroom/instructor/instructor-api.ts';
+import { InstructorSession, SignInForm } from '../../classroom/instructor/instructor-session.tsx';
+import { ApiErrorNotice } from '../../platform/api/api-error-notice.tsx';
+import type { ApiError } from '../../platform/api/api-request.ts';
+import { hrefOf } from '../../platform/routes/route.ts';
+import { navigate } from '../../platform/routes/use-route.ts';
+import { useServices } from '../../platform/services.ts';
 import { ModalDialog } from '../../shell/confirm-dialog.tsx';
 
 /** Adds a case to one of the instructor's courses or to a new one, after signing in if necessary. */

@@ -1,6 +1,6 @@
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import type { LevelFileContents } from '../../custom-levels/level-store.ts';
+import type { LevelFileContents } from '../../game/custom-levels/level-store.ts';
 import { ErrorSummary } from '../field-errors.tsx';
 import { useDraft } from '../use-draft.ts';
 import { CourseStep } from './course-step.tsx';

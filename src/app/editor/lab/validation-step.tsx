@@ -1,8 +1,8 @@
 import { Suspense, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { LevelValidationResult, ValidationCode } from '#authoring';
-import { LazyValidationPanel } from '../../custom-levels/lazy-validation-panel.tsx';
-import type { LevelFileContents } from '../../custom-levels/level-store.ts';
+import { LazyValidationPanel } from '../../game/custom-levels/lazy-validation-panel.tsx';
+import type { LevelFileContents } from '../../game/custom-levels/level-store.ts';
 import { isPlayable } from '../draft.ts';
 import { addGeneratedFaultyRuns } from '../search-faulty-runs.ts';
 import { EditorSection, focusSection } from '../section.tsx';

@@ -1,4 +1,4 @@
-import type { DesignId } from '../../routes/sandbox-designs.ts';
+import type { DesignId } from '../../platform/routes/sandbox-designs.ts';
 
 /** A cluster that the sandbox can start with. */
 export interface Design {

@@ -9,7 +9,7 @@ import {
   listDiskSizesMb,
   type Session,
 } from '#session';
-import { type DesignId, toSandboxLevelId } from '../../routes/sandbox-designs.ts';
+import { type DesignId, toSandboxLevelId } from '../../platform/routes/sandbox-designs.ts';
 import { type Design, designs, listDevices } from './catalog.ts';
 import { createCables, createDevices, fullShelf, LOG_DISK_MB } from './hardware.ts';
 import { listSetupCommands } from './setup-commands.ts';

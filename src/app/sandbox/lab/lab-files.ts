@@ -10,8 +10,8 @@ import {
 import { t } from '#i18n';
 import { type LevelText, levelSizeLimits, msToDuration } from '#levels';
 import { fullLog, getBackupPolicy, type Session } from '#session';
-import type { LevelFileContents } from '../../custom-levels/level-store.ts';
-import { CHALLENGE_DESIGN, findDesignByLevelId } from '../../routes/sandbox-designs.ts';
+import type { LevelFileContents } from '../../game/custom-levels/level-store.ts';
+import { CHALLENGE_DESIGN, findDesignByLevelId } from '../../platform/routes/sandbox-designs.ts';
 import { formatFault } from '../fault-labels.ts';
 import type { LabCause, RunAnalysis } from './analyze-run.ts';
 import { causeKindsByFault } from './fault-causes.ts';

@@ -1,10 +1,10 @@
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { Session } from '#session';
-import { afterPaint } from '../../challenge/after-paint.ts';
-import { LevelErrorList } from '../../custom-levels/level-problems.tsx';
-import { navigate } from '../../routes/use-route.ts';
-import { useServices } from '../../services/services.ts';
+import { LevelErrorList } from '../../game/custom-levels/level-problems.tsx';
+import { navigate } from '../../platform/routes/use-route.ts';
+import { useServices } from '../../platform/services.ts';
+import { afterPaint } from '../../shell/after-paint.ts';
 import { DialogCloseActions, ModalDialog } from '../../shell/confirm-dialog.tsx';
 import { useResolvedValue } from '../../shell/use-resolved-value.ts';
 import { formatFault } from '../fault-labels.ts';

@@ -4,7 +4,7 @@ import { useTranslation } from 'react-i18next';
 import { loadTranslations } from '#i18n';
 import { lazyView } from '#ui';
 import type { Game } from '../../game/game.ts';
-import { canOpenRoute } from '../../routes/page-host.ts';
+import { canOpenRoute } from '../../platform/routes/page-host.ts';
 
 const SaveAsLabDialog = lazyView(async () => {
   const [module] = await Promise.all([import('./save-as-lab-dialog.tsx'), loadTranslations('editor')]);

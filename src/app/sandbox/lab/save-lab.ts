@@ -7,14 +7,14 @@ import {
   compileParsedCustomLevel,
   encodeFilesAsUtf8,
   summarizeCustomLevel,
-} from '../../custom-levels/compile-custom-level.ts';
-import { getUnusedLevelId, SANDBOX_LAB_NAME } from '../../custom-levels/create-level.ts';
-import { type LocalizedLevelError, localizeLevelError } from '../../custom-levels/import-levels.ts';
-import { saveCustomLevel } from '../../custom-levels/level-store.ts';
-import { getEditorPlayModeText } from '../../custom-levels/load-custom-level.ts';
+} from '../../game/custom-levels/compile-custom-level.ts';
+import { getUnusedLevelId, SANDBOX_LAB_NAME } from '../../game/custom-levels/create-level.ts';
+import { type LocalizedLevelError, localizeLevelError } from '../../game/custom-levels/import-levels.ts';
+import { saveCustomLevel } from '../../game/custom-levels/level-store.ts';
+import { getEditorPlayModeText } from '../../game/custom-levels/load-custom-level.ts';
 import { createRandomSeed } from '../../game/random-seed.ts';
-import type { AppServices } from '../../services/services.ts';
-import { toCustomLevelId } from '../../store/custom-level-index.ts';
+import type { AppServices } from '../../platform/services.ts';
+import { toCustomLevelId } from '../../platform/store/custom-level-index.ts';
 import { type LabCause, needsRepair, type RunAnalysis } from './analyze-run.ts';
 import { createLabFiles } from './lab-files.ts';
 

@@ -10,7 +10,7 @@ import {
 import { minutes, ms } from '#kernel';
 import { createSession, type Session } from '#session';
 import { isSeparator } from '#ui';
-import { compareBrowserLocations } from '../../../../src/app/play/browser-access.ts';
+import { compareBrowserLocations } from '../../../../src/app/play/room/browser-access.ts';
 import { browseFrontEnd, listWebSites } from '../../../../src/consoles/iis-manager/web-sites.ts';
 import {
   buildControlPortsCommand,

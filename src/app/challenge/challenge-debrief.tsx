@@ -1,0 +1,239 @@
+import { type ReactNode, useState } from 'react';
+import { useTranslation } from 'react-i18next';
+import { type DesignScores, findCountedAttempt, getChallengeState, type Medal } from '#domain';
+import { awardDesignMedal, getChallengeRules, type RatedTrial, type Session } from '#session';
+import { activateSession, getResumeRoute } from '../game/active-game.ts';
+import { findGradedDesign } from '../game/design-scores/design-tests.ts';
+import { getLocalizedLevelText } from '../game/level-text.ts';
+import { hrefOf } from '../platform/routes/route.ts';
+import { navigate } from '../platform/routes/use-route.ts';
+import { useServices } from '../platform/services.ts';
+import { DebriefHeading } from '../play/debrief/debrief-header.tsx';
+import type { DebriefViewProps } from '../play/debrief/debrief-props.ts';
+import { ExportRunButton } from '../play/debrief/export-run-button.tsx';
+import { TextListCard } from '../play/debrief/run-review.tsx';
+import { ShareResultCard } from '../play/debrief/share-result.tsx';
+import { FailureWatch } from '../play/failure-test/failure-watch.tsx';
+import { countTrials } from '../play/failure-test/trial-text.ts';
+import { ContinueLink } from '../shell/continue-link.tsx';
+import { formatAvailability, formatDollars, formatDowntime } from '../shell/design-scores-text.ts';
+import { AttemptsPlot } from './results/attempts-plot.tsx';
+import { MedalLimits } from './results/challenge-brief.tsx';
+import { continueChallenge } from './results/continue-challenge.ts';
+import { describeCountedDesign, explainMedal } from './results/design-verdict.ts';
+import { findTrialWorld } from './results/largest-risk.ts';
+import { LargestRiskNote } from './results/largest-risk-note.tsx';
+import { OpenInSandboxButton } from './results/open-in-sandbox.tsx';
+import { PrintReportButton } from './results/print-report-button.tsx';
+import { ProblemList } from './results/problem-list.tsx';
+import { RatedTrials } from './results/rated-trials.tsx';
+import { type ControlledDesignTest, useDesignScores, useDesignTest } from './results/use-design-test.ts';
+
+/** Shows the result of a design challenge. Nothing asks for the run's report until a worker has the scores. */
+export function ChallengeDebrief({ session, back, classRun }: DebriefViewProps) {
+  const { t, i18n } = useTranslation('design-results');
+  const { level } = session;
+  const [{ world, design }] = useState(() => ({
+    world: session.frame().world,
+    design: findGradedDesign(session) ?? null,
+  }));
+  const test = useDesignTest(level, design);
+  const [stored] = useDesignScores(level, design === null ? [] : [design], true);
+  const scores = test?.scores ?? stored;
+  const isOver = world.goal.outcome !== 'running';
+  const isSoloResult = isOver && back === undefined && classRun === undefined;
+  const isScored = design === null || scores !== undefined;
+  const medal = isOver && scores !== undefined ? awardDesignMedal(getChallengeRules(level), scores) : 'none';
+  const text = getLocalizedLevelText(level, i18n.language);
+  const outcome = !isOver ? 'running' : !isScored ? 'testing' : medal === 'none' ? 'lost' : 'won';
+  return (
+    <div className="app-screen debrief">
+      <main className="debrief-main" id="main" tabIndex={-1}>
+        <DebriefHeading
+          level={level}
+          title={t(`outcome.${outcome}`)}
+          medal={medal === 'none' ? null : medal}
+          summary={scores && <Summary session={session} scores={scores} showsPoints={back !== undefined} />}
+        >
+          {back}
+          {!isOver && back === undefined && (
+            <a className="app-button" data-kind="primary" href={hrefOf(getResumeRoute(session))}>
+              {t('resume')}
+            </a>
+          )}
+          {design !== null && test !== null && (
+            <PrintReportButton level={level} design={design} test={test} />
+          )}
+          {isScored && classRun?.retry}
+          {isSoloResult && design !== null && scores?.downtimeMinutes != null && (
+            <OpenInSandboxButton level={level} design={design} />
+          )}
+          {isSoloResult && <SoloActions session={session} medal={medal} />}
+        </DebriefHeading>
+        {isScored && classRun?.panel}
+        <div className="debrief-pair">
+          <Card id="scores" title={t(isOver ? 'submitted' : 'bestTested')}>
+            {design === null && <p>{t('noDesign')}</p>}
+            {scores && <Scores session={session} scores={scores} />}
+            {test && <TestStatus test={test} />}
+            <MedalLimits level={level} />
+            <p className="design-note">{t('modelValues')}</p>
+          </Card>
+          <Card id="plot" title={t(medal === 'none' ? 'attempts' : 'attemptsAndReferences')}>
+            <AttemptsPlot
+              level={level}
+              attempts={getChallengeState(world).attempts}
+              graded={design}
+              showsReferences={medal !== 'none'}
+              isPaused={test !== null && test.status !== 'finished'}
+            />
+          </Card>
+        </div>
+        {isOver && (
+          <TextListCard
+            id="lessons"
+            lines={(text?.lessons ?? []).map((line) => ({ line, lang: text?.lang }))}
+          />
+        )}
+        {test?.status === 'finished' && <Failures session={session} test={test} />}
+        {isOver && isScored && back === undefined && <ShareResultCard session={session} />}
+        {isOver && (
+          <div className="app-row">
+            <ExportRunButton session={session} />
+          </div>
+        )}
+      </main>
+    </div>
+  );
+}
+
+function Summary(props: {
+  readonly session: Session;
+  readonly scores: DesignScores;
+  /** False for the trainee, whose run can go on after its grade is final. */
+  readonly showsPoints: boolean;
+}) {
+  const { session, scores, showsPoints } = props;
+  const { world } = session.frame();
+  const rules = getChallengeRules(session.level);
+  const counted = world.goal.outcome === 'running' ? findCountedAttempt(world) : undefined;
+  return (
+    <>
+      {counted && (
+        <p>
+          <strong>{describeCountedDesign(rules, { number: counted.number, scores }, showsPoints)}</strong>
+        </p>
+      )}
+      <p>{explainMedal(rules, scores)}</p>
+    </>
+  );
+}
+
+function Card(props: { readonly id: string; readonly title: string; readonly children: ReactNode }) {
+  return (
+    <section className="app-card debrief-card" aria-labelledby={`design-${props.id}`}>
+      <h2 id={`design-${props.id}`}>{props.title}</h2>
+      <div className="design-stack">{props.children}</div>
+    </section>
+  );
+}
+
+function SoloActions({ session, medal }: { readonly session: Session; readonly medal: Medal }) {
+  const { t } = useTranslation('design-results');
+  const services = useServices();
+  const levelId = session.level.id;
+  const retry = async () => {
+    await activateSession(services, continueChallenge(session));
+    navigate({ screen: 'play', levelId, seed: session.seed });
+  };
+  return (
+    <>
+      <button
+        type="button"
+        className="app-button"
+        data-kind={medal === 'none' ? 'primary' : undefined}
+        onClick={() => void retry()}
+      >
+        {t('retry')}
+      </button>
+      <ContinueLink afterId={levelId} kind={medal === 'none' ? undefined : 'primary'} />
+    </>
+  );
+}
+
+function Scores({ session, scores }: { readonly session: Session; readonly scores: DesignScores }) {
+  const { t } = useTranslation('design-results');
+  const { budget, targetMinutes } = getChallengeRules(session.level);
+  const { cost, downtimeMinutes: minutes } = scores;
+  return (
+    <dl className="debrief-figures">
+      <div>
+        <dt>{t('cost')}</dt>
+        <dd>{formatDollars(cost)}</dd>
+        <dd className="debrief-note">
+          {t(cost <= budget ? 'withinBudget' : 'overBudget', { budget: formatDollars(budget) })}
+        </dd>
+      </div>
+      {minutes !== null && (
+        <>
+          <div>
+            <dt>{t('downtime')}</dt>
+            <dd>{formatDowntime(minutes)}</dd>
+            <dd className="debrief-note">
+              {t(minutes <= targetMinutes ? 'withinTarget' : 'overTarget', {
+                target: formatDowntime(targetMinutes),
+              })}
+            </dd>
+          </div>
+          <div>
+            <dt>{t('brief.availability')}</dt>
+            <dd>{formatAvailability(minutes)}</dd>
+          </div>
+        </>
+      )}
+    </dl>
+  );
+}
+
+/** The progress of the test, and then its main finding. */
+function TestStatus({ test }: { readonly test: ControlledDesignTest }) {
+  const { t } = useTranslation(['design-results', 'failure-test']);
+  if (test.problems.length > 0) return <ProblemList problems={test.problems} />;
+  if (test.status === 'finished') return <LargestRiskNote test={test} />;
+  const counts = countTrials(test.trials, test.total);
+  const isRunning = test.status === 'running';
+  return (
+    <div className="failure-status">
+      <p>
+        {isRunning && (test.total === 0 ? t('building') : t('failure-test:progress', counts))}
+        <span role="status">{test.status !== 'running' && t(`failure-test:${test.status}`, counts)}</span>
+      </p>
+      <button
+        type="button"
+        className="app-button"
+        data-size="small"
+        onClick={isRunning ? test.cancel : test.restart}
+      >
+        {t(isRunning ? 'failure-test:cancel' : 'failure-test:again')}
+      </button>
+    </div>
+  );
+}
+
+function Failures({ session, test }: { readonly session: Session; readonly test: ControlledDesignTest }) {
+  const { t } = useTranslation('failure-test');
+  const [selected, setSelected] = useState<RatedTrial | null>(null);
+  const { trials, states } = test;
+  const world = states[0]?.fork;
+  if (world === undefined) return null;
+  const fork = selected && findTrialWorld(test, selected);
+  return (
+    <Card id="failures" title={t('title')}>
+      <p>{t('summary', countTrials(trials))}</p>
+      <div className="debrief-failures">
+        <RatedTrials world={world} trials={trials} selected={selected} onSelect={setSelected} />
+      </div>
+      {fork && <FailureWatch key={selected.maintenance?.id} session={session} fork={fork} trial={selected} />}
+    </Card>
+  );
+}

@@ -1,0 +1,36 @@
+import { createPortal } from 'react-dom';
+import { useTranslation } from 'react-i18next';
+import { ModalDialog } from '../../shell/confirm-dialog.tsx';
+import { DesignReport, type DesignReportProps } from './design-report.tsx';
+import '../../play/print/handout.css';
+import './design-report.css';
+
+/** Previews the report. A second copy outside the app is what prints, because a dialog does not span pages. */
+export function DesignReportDialog({
+  onClose,
+  ...report
+}: DesignReportProps & { readonly onClose: () => void }) {
+  const { t } = useTranslation(['design-results', 'handout', 'app']);
+  return (
+    <ModalDialog title={t('report.title')} onClose={onClose} size="page">
+      {/* biome-ignore lint/a11y/noNoninteractiveTabindex: scrollable regions must be keyboard focusable */}
+      <section className="design-report-preview" tabIndex={0} aria-label={t('report.preview')}>
+        <DesignReport {...report} />
+      </section>
+      <div className="app-row app-dialog-actions">
+        <button type="button" className="app-button" onClick={onClose}>
+          {t('app:shell.close')}
+        </button>
+        <button type="button" className="app-button" data-kind="primary" onClick={() => window.print()}>
+          {t('handout:print')}
+        </button>
+      </div>
+      {createPortal(
+        <div className="app-screen handout design-report-copy">
+          <DesignReport {...report} />
+        </div>,
+        document.body,
+      )}
+    </ModalDialog>
+  );
+}

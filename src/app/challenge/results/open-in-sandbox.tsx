@@ -1,0 +1,66 @@
+import { useState } from 'react';
+import { useTranslation } from 'react-i18next';
+import { describeReason } from '#content';
+import type { Design } from '#domain';
+import { loadTranslations, translate } from '#i18n';
+import type { CompiledLevel } from '#levels';
+import { buildDesign, createSession, DESIGN_SEED } from '#session';
+import { replaceCurrentRun } from '../../game/active-game.ts';
+import { createAddressPlan } from '../../game/generated-address-plan.ts';
+import { getLocalizedLevelText } from '../../game/level-text.ts';
+import { canOpenRoute } from '../../platform/routes/page-host.ts';
+import { CHALLENGE_DESIGN, toSandboxLevelId } from '../../platform/routes/sandbox-designs.ts';
+import { navigate } from '../../platform/routes/use-route.ts';
+import { useServices } from '../../platform/services.ts';
+import { storeSandboxOrigin } from '../../platform/store/sandbox-origin.ts';
+import { clearNotices, showNotice } from '../../play/rack-room/notices.ts';
+import { afterPaint } from '../../shell/after-paint.ts';
+
+const SANDBOX = { screen: 'sandbox', design: CHALLENGE_DESIGN } as const;
+
+/** Starts a sandbox run of a design. Its save contains the built level, so the run needs nothing else. */
+export function OpenInSandboxButton(props: {
+  readonly level: CompiledLevel;
+  readonly design: Design;
+  readonly size?: 'small';
+}) {
+  const { level, design } = props;
+  const { t, i18n } = useTranslation(['challenge', 'design-results']);
+  const services = useServices();
+  const [isBuilding, setBuilding] = useState(false);
+  if (!canOpenRoute(SANDBOX)) return null;
+  const open = async () => {
+    if (isBuilding) return;
+    setBuilding(true);
+    await Promise.all([afterPaint(), loadTranslations('sandbox')]);
+    const setup = { ...level.setup, levelId: toSandboxLevelId(CHALLENGE_DESIGN) };
+    const built = buildDesign({ ...level, setup }, design);
+    if (!built.ok) {
+      setBuilding(false);
+      const reasons = built.error.slice(0, 1).map((problem) => describeReason(problem, translate));
+      return showNotice('refused', [t('sandbox.notBuilt'), ...reasons].join(' '));
+    }
+    const title = t('sandbox.title', {
+      challenge: getLocalizedLevelText(level, i18n.language)?.title ?? level.id,
+    });
+    const commands = built.value.past?.steps.map(({ command }) => command) ?? [];
+    const plan = createAddressPlan(commands, i18n.getFixedT(null, 'sandbox'));
+    // Every language falls back to the text that is stored as English.
+    const texts = { en: { title, summary: title, briefing: [], plan, objectives: {}, lessons: [] } };
+    await storeSandboxOrigin(services.storage, window.location.hash);
+    await replaceCurrentRun(services, createSession({ level: { ...built.value, texts }, seed: DESIGN_SEED }));
+    clearNotices();
+    navigate(SANDBOX);
+  };
+  return (
+    <button
+      type="button"
+      className="app-button"
+      data-size={props.size}
+      aria-disabled={isBuilding}
+      onClick={() => void open()}
+    >
+      {t(isBuilding ? 'design-results:building' : 'sandbox.open')}
+    </button>
+  );
+}

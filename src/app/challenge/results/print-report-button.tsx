@@ -1,0 +1,32 @@
+import { Suspense, useState } from 'react';
+import { useTranslation } from 'react-i18next';
+import { loadTranslations } from '#i18n';
+import { lazyView } from '#ui';
+import { ErrorBoundary } from '../../shell/error-boundary.tsx';
+import type { DesignReportProps } from './design-report.tsx';
+
+const DesignReportDialog = lazyView(async () => {
+  const [module] = await Promise.all([import('./design-report-dialog.tsx'), loadTranslations('class')]);
+  return module.DesignReportDialog;
+});
+
+/** Opens the printable report of a design. The button appears once the design has been built and tested. */
+export function PrintReportButton({ size, ...report }: DesignReportProps & { readonly size?: 'small' }) {
+  const { t } = useTranslation('design-results');
+  const [isOpen, setOpen] = useState(false);
+  if (report.test.status !== 'finished' || report.test.trials.length === 0) return null;
+  return (
+    <>
+      <button type="button" className="app-button" data-size={size} onClick={() => setOpen(true)}>
+        {t('report.print')}
+      </button>
+      {isOpen && (
+        <ErrorBoundary name={t('report.title')}>
+          <Suspense>
+            <DesignReportDialog {...report} onClose={() => setOpen(false)} />
+          </Suspense>
+        </ErrorBoundary>
+      )}
+    </>
+  );
+}

@@ -1,0 +1,63 @@
+import { useTranslation } from 'react-i18next';
+import type { Device } from '#domain';
+import { plugInCable, unplugCable } from '../../play/rack-room/hardware-commands.ts';
+import { clearNotices, showNotice } from '../../play/rack-room/notices.ts';
+import { type Consumer, planConsumerCable } from './cabling.ts';
+import { SmallButton } from './controls.tsx';
+import type { Workbench } from './workbench.ts';
+
+/** Cables a switch or a power source from its own end, with one check box for each device. */
+export function ConsumerList(props: {
+  readonly bench: Workbench;
+  readonly source: Device;
+  readonly consumers: readonly Consumer[];
+}) {
+  const { t } = useTranslation('challenge');
+  const { session, world } = props.bench;
+  const { source, consumers } = props;
+  const available = consumers.filter(
+    ({ device, connected }) => connected.length === 0 && planConsumerCable(world, source, device) !== null,
+  );
+  const connect = ({ device }: Consumer): boolean => {
+    const ports = planConsumerCable(session.frame().world, source, device);
+    return ports !== null && plugInCable(session, ...ports, 'auto').ok;
+  };
+  const toggle = (consumer: Consumer) => {
+    if (consumer.connected.length === 0) connect(consumer);
+    for (const port of consumer.connected) unplugCable(session, port);
+  };
+  const connectAll = () => {
+    const omitted = available.flatMap((consumer) => (connect(consumer) ? [] : consumer.device.name));
+    const devices = (omitted.length > 0 ? omitted : available.map(({ device }) => device.name)).join(', ');
+    // The summary replaces the notices for the individual cables.
+    clearNotices();
+    if (omitted.length > 0) showNotice('warning', t('devices.sourceFull', { name: source.name, devices }));
+    else showNotice('done', t('devices.connectedAll', { name: source.name, devices }));
+  };
+  const title = t('devices.connectTo', { name: source.name });
+  return (
+    <details className="challenge-consumers">
+      <summary>{title}</summary>
+      <fieldset className="challenge-checks" aria-label={title}>
+        <SmallButton
+          label={`${source.name}: ${t('devices.connectAll')}`}
+          isDisabled={available.length === 0}
+          onClick={connectAll}
+        >
+          {t('devices.connectAll')}
+        </SmallButton>
+        {consumers.map((consumer) => (
+          <label key={consumer.device.id} className="challenge-check">
+            <input
+              type="checkbox"
+              checked={consumer.connected.length > 0}
+              disabled={consumer.connected.length === 0 && !available.includes(consumer)}
+              onChange={() => toggle(consumer)}
+            />
+            {consumer.device.name}
+          </label>
+        ))}
+      </fieldset>
+    </details>
+  );
+}

@@ -1,0 +1,249 @@
+import { useMemo } from 'react';
+import { useTranslation } from 'react-i18next';
+import { localizeEnumValue } from '#content';
+import type { Device } from '#domain';
+import { findCableAtPort, findSiteOfRack, hasInputPower } from '#domain/selectors';
+import { translate } from '#i18n';
+import { ToneIcon } from '#ui';
+import { getMarkedHardwareStore } from '../../game/selection.ts';
+import { plugInCable, submitWithFeedback, unplugCable } from '../../play/rack-room/hardware-commands.ts';
+import { showNotice } from '../../play/rack-room/notices.ts';
+import { formatDollars } from '../../shell/design-scores-text.ts';
+import { type DeviceCabling, listDeviceCabling, listMissingCards, type PortCabling } from './cabling.ts';
+import { ConsumerList } from './consumer-list.tsx';
+import { keepFocusInSection, SelectField, SmallButton } from './controls.tsx';
+import { listFreeSlots, planCardPurchase } from './purchases.ts';
+import type { Workbench } from './workbench.ts';
+
+/** Lists the devices in the racks. Each cable takes one choice: the device at its other end. */
+export function DeviceList(props: {
+  readonly bench: Workbench;
+  readonly onParts: () => void;
+  readonly onWiring: () => void;
+}) {
+  const { t } = useTranslation(['challenge', 'room']);
+  const { bench } = props;
+  // Devices that have nothing to connect, such as power feeds, come last.
+  const entries = useMemo(
+    () =>
+      listDeviceCabling(bench.world).toSorted(
+        (a, b) => Math.sign(b.ports.length) - Math.sign(a.ports.length),
+      ),
+    [bench],
+  );
+  const unpowered = entries.flatMap(({ device }) =>
+    hasInputPower(bench.world, device.id) ? [] : device.name,
+  );
+  return (
+    <section className="challenge-devices" aria-label={t('devices.title')} tabIndex={-1}>
+      <div className="challenge-heading">
+        <h2>{t('devices.title')}</h2>
+        <SmallButton onClick={props.onParts}>{t('devices.buy')}</SmallButton>
+        <SmallButton onClick={props.onWiring}>{t('room:wiring.title')}</SmallButton>
+      </div>
+      <p className="challenge-note">{t('devices.lead')}</p>
+      {unpowered.length > 0 && (
+        <p className="challenge-unpowered" data-tone="alarm">
+          <ToneIcon tone="alarm" />
+          {t('devices.unpowered', { devices: unpowered.join(', ') })}
+        </p>
+      )}
+      <ul className="challenge-device-list">
+        {entries.map((entry) => (
+          <DeviceEntry
+            key={entry.device.id}
+            bench={bench}
+            entry={entry}
+            followers={entries.flatMap(({ device, template }) => (template === entry.device ? device : []))}
+          />
+        ))}
+      </ul>
+    </section>
+  );
+}
+
+function DeviceEntry(props: {
+  readonly bench: Workbench;
+  readonly entry: DeviceCabling;
+  /** The devices that have this one as their template. */
+  readonly followers: readonly Device[];
+}) {
+  const { t } = useTranslation('challenge');
+  const { bench, entry } = props;
+  const { session, world, rules } = bench;
+  const { device, template, remoteTwin, freePorts } = entry;
+  const { name } = device;
+  const isPowered = hasInputPower(world, device.id);
+  const details = [
+    localizeEnumValue('model', device.model, translate),
+    findSiteOfRack(world, device.rack),
+    freePorts === null ? undefined : t('devices.freePorts', { free: freePorts }),
+  ];
+  const remove = () => {
+    keepFocusInSection();
+    const refund = formatDollars(rules.catalog.devices[device.model]?.price ?? 0);
+    submitWithFeedback(session, { type: 'returnPart', device: name }, () =>
+      t('devices.removed', { name, refund }),
+    );
+  };
+  const mark = (devices: readonly Device['id'][]) =>
+    getMarkedHardwareStore(session).set({ devices, cables: [] });
+  return (
+    <li
+      className="app-card challenge-device"
+      data-powered={isPowered}
+      onFocus={() => mark([device.id])}
+      onBlur={() => mark([])}
+    >
+      <div className="challenge-heading">
+        <h3>{name}</h3>
+        {!isPowered && (
+          <span data-tone="alarm">
+            <ToneIcon tone="alarm" />
+            {t('devices.noPower')}
+          </span>
+        )}
+        {device.fromShelf === true ? (
+          <SmallButton kind="quiet" label={t('removeNamed', { name })} onClick={remove}>
+            {t('remove')}
+          </SmallButton>
+        ) : (
+          <span className="challenge-note">{t('devices.owned')}</span>
+        )}
+      </div>
+      <p className="challenge-note">{details.filter(Boolean).join(' · ')}</p>
+      <div className="challenge-device-body" tabIndex={-1}>
+        {template !== undefined && (
+          <CopyButton bench={bench} template={template} targets={[device]} side="from" />
+        )}
+        {remoteTwin !== undefined && (
+          <p className="challenge-note">{t('devices.otherSite', { from: remoteTwin.name })}</p>
+        )}
+        {device.slots !== undefined && <Cards bench={bench} device={device} />}
+        <div className="challenge-ports">
+          {entry.ports.map((cabling) => (
+            <PortField key={cabling.port.id} bench={bench} device={device} cabling={cabling} />
+          ))}
+        </div>
+        {entry.consumers.length > 0 && (
+          <ConsumerList bench={bench} source={device} consumers={entry.consumers} />
+        )}
+        {props.followers.length > 1 && (
+          <CopyButton bench={bench} template={device} targets={props.followers} side="to" />
+        )}
+      </div>
+    </li>
+  );
+}
+
+function CopyButton(props: {
+  readonly bench: Workbench;
+  readonly template: Device;
+  readonly targets: readonly Device[];
+  /** The side that the text names. The button is on the card of the other side. */
+  readonly side: 'from' | 'to';
+}) {
+  const { t } = useTranslation('challenge');
+  const { session } = props.bench;
+  const { template, side } = props;
+  const plans = props.targets
+    .map((target) => ({
+      cards: listMissingCards(template, target),
+      command: { type: 'copyCabling', from: template.name, to: target.name } as const,
+    }))
+    .filter(({ cards, command }) => cards.length > 0 || session.query(command).ok);
+  if (plans.length === 0) return null;
+  const names = { from: template.name, to: plans.map(({ command }) => command.to).join(', ') };
+  const text = t(
+    `devices.${plans.some(({ cards }) => cards.length > 0) ? 'copyWithCards' : 'copy'}.${side}`,
+    names,
+  );
+  const copy = () => {
+    keepFocusInSection();
+    for (const { cards, command } of plans) {
+      if (!cards.every((card) => submitWithFeedback(session, card).ok)) return;
+      // The switches and power sources can run out of ports before the last device.
+      if (session.query(command).ok) session.submit(command);
+    }
+    showNotice('done', t('devices.copied', names));
+  };
+  return (
+    <SmallButton label={`${side === 'from' ? names.to : names.from}: ${text}`} onClick={copy}>
+      {text}
+    </SmallButton>
+  );
+}
+
+function Cards({ bench, device }: { readonly bench: Workbench; readonly device: Device }) {
+  const { t } = useTranslation('challenge');
+  const { session, world } = bench;
+  const describe = (card: string) => ({
+    card: localizeEnumValue('card', card, translate),
+    name: device.name,
+  });
+  const add = (card: string) => {
+    const command = planCardPurchase([device], card);
+    if (command !== null) submitWithFeedback(session, command, () => t('parts.cardBought', describe(card)));
+  };
+  return (
+    <div className="challenge-cards">
+      {world.shelf?.cards.map(({ card }) => (
+        <SmallButton
+          key={card}
+          label={t('devices.addCard', describe(card))}
+          isDisabled={listFreeSlots(device).length === 0}
+          onClick={() => add(card)}
+        >
+          + {describe(card).card}
+        </SmallButton>
+      ))}
+    </div>
+  );
+}
+
+function PortField(props: {
+  readonly bench: Workbench;
+  readonly device: Device;
+  readonly cabling: PortCabling;
+}) {
+  const { t } = useTranslation('challenge');
+  const { session, world, rules } = props.bench;
+  const { name, cards } = props.device;
+  const { port, peer, targets } = props.cabling;
+  const label = /^\d/.test(port.label) ? t('devices.link', { port: port.label }) : port.label;
+  const slot = cards?.find((card) => card.port === port.id)?.slot;
+  const unplug = () => findCableAtPort(world, port.id) === undefined || unplugCable(session, port.id).ok;
+  const connect = (id: string) => {
+    const target = targets.find(({ device }) => device.id === id);
+    if (unplug() && target !== undefined) plugInCable(session, port.id, target.port, 'auto');
+  };
+  const removeCard = (from: number) => {
+    keepFocusInSection();
+    if (unplug()) submitWithFeedback(session, { type: 'removeCard', device: name, slot: from });
+  };
+  const price = formatDollars(rules.catalog.siteLink.price);
+  const options = targets.map(
+    ({ device, isSiteLink }) =>
+      [device.id, isSiteLink ? t('devices.siteLink', { name: device.name, price }) : device.name] as const,
+  );
+  return (
+    <div className="challenge-port" data-kind={port.portKind}>
+      <SelectField
+        label={label}
+        name={`${name} ${label}`}
+        value={peer?.device ?? ''}
+        options={[['', t('devices.noCable')], ...options]}
+        onChange={connect}
+      />
+      {slot !== undefined && (
+        <SmallButton
+          kind="quiet"
+          label={t('devices.removeCard', { name, port: label })}
+          onClick={() => removeCard(slot)}
+        >
+          <span aria-hidden="true">✕</span>
+        </SmallButton>
+      )}
+    </div>
+  );
+}

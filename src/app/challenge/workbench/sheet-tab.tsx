@@ -1,0 +1,238 @@
+import { useTranslation } from 'react-i18next';
+import { describeCommand } from '#content';
+import { type DesignSheet, designLimits, parseCommand, type VirtualServerPlan } from '#domain';
+import { formatNumber, translate } from '#i18n';
+import { evsName, listDesignParts } from '#session';
+import { submitWithFeedback } from '../../play/rack-room/hardware-commands.ts';
+import { ChallengeRequirements, MedalLimits } from '../results/challenge-brief.tsx';
+import { listChangedValues } from './console-change-text.ts';
+import { keepFocusInSection, SelectField, SmallButton } from './controls.tsx';
+import { listDevicesByRole } from './purchases.ts';
+import { addVirtualServer, promoteStandby, toggleStandby, withActiveNode } from './virtual-server-plans.ts';
+import type { Workbench } from './workbench.ts';
+
+interface SectionProps {
+  readonly sheet: DesignSheet;
+  readonly onChange: (fields: Partial<DesignSheet>) => void;
+}
+
+const THRESHOLDS = [0, 1, 2, 3, 5, 10];
+const toOptions = (names: readonly string[]) => names.map((name) => [name, name] as const);
+
+/** The choices in a design that are not hardware. */
+export function SheetTab({ bench }: { readonly bench: Workbench }) {
+  const { t } = useTranslation('challenge');
+  const { session, design } = bench;
+  const { nodes: unsorted, arrays } = listDesignParts(session.level.setup, design);
+  const nodes = listDevicesByRole(bench.world).flatMap(({ name }) => (unsorted.includes(name) ? name : []));
+  const section: SectionProps = {
+    sheet: design.sheet,
+    onChange: (sheet) => submitWithFeedback(session, { type: 'setDesignSheet', sheet }),
+  };
+  return (
+    <div className="challenge-page challenge-sheet">
+      <div className="challenge-section">
+        <VirtualServers {...section} nodes={nodes} users={session.level.setup.mailUsers} />
+        <Storage {...section} arrays={arrays} />
+        <FailoverPolicy {...section} />
+        <ConsoleChanges {...section} />
+      </div>
+      <section className="challenge-section">
+        <h2>{t('sheet.requirements')}</h2>
+        <ChallengeRequirements level={session.level} />
+        <MedalLimits level={session.level} />
+      </section>
+    </div>
+  );
+}
+
+function VirtualServers(props: SectionProps & { readonly nodes: readonly string[]; readonly users: number }) {
+  const { t } = useTranslation('challenge');
+  const { nodes } = props;
+  const plans = props.sheet.virtualServers;
+  const set = (virtualServers: DesignSheet['virtualServers']) => props.onChange({ virtualServers });
+  const limit = designLimits.virtualServers;
+  const extended = plans.length < limit ? addVirtualServer(plans, nodes) : null;
+  const users = formatNumber(Math.ceil(props.users / Math.max(1, plans.length)));
+  return (
+    <section className="challenge-section" tabIndex={-1}>
+      <div className="challenge-heading">
+        <h2>{t('sheet.virtualServers')}</h2>
+        <SmallButton isDisabled={extended === null} onClick={() => extended !== null && set(extended)}>
+          {t('sheet.add')}
+        </SmallButton>
+      </div>
+      <p className="challenge-note">
+        {t('sheet.virtualServersLead')}{' '}
+        {extended === null && (plans.length < limit ? t('sheet.needsNode') : t('sheet.atLimit', { limit }))}
+      </p>
+      {plans.map((plan, index) => {
+        const name = evsName(index);
+        const remove = () => {
+          keepFocusInSection();
+          set(plans.toSpliced(index, 1));
+        };
+        return (
+          <div key={name} className="app-card challenge-device">
+            <div className="challenge-heading">
+              <h3>{name}</h3>
+              <span className="challenge-note">{t('sheet.users', { users })}</span>
+              <SmallButton kind="quiet" label={t('removeNamed', { name })} onClick={remove}>
+                {t('remove')}
+              </SmallButton>
+            </div>
+            <Owners name={name} plan={plan} nodes={nodes} onChange={(next) => set(plans.with(index, next))} />
+          </div>
+        );
+      })}
+    </section>
+  );
+}
+
+function Owners(props: {
+  readonly name: string;
+  readonly plan: VirtualServerPlan;
+  readonly nodes: readonly string[];
+  readonly onChange: (plan: VirtualServerPlan) => void;
+}) {
+  const { t } = useTranslation('challenge');
+  const { name, plan, nodes, onChange } = props;
+  const candidates = [...new Set([...plan.standbyNodes, ...nodes])].filter(
+    (node) => node !== plan.activeNode,
+  );
+  return (
+    <>
+      <SelectField
+        label={t('sheet.activeNode')}
+        name={`${name} ${t('sheet.activeNode')}`}
+        value={plan.activeNode}
+        options={toOptions([...new Set([...nodes, plan.activeNode])])}
+        onChange={(node) => onChange(withActiveNode(plan, node))}
+      />
+      <fieldset className="challenge-checks">
+        <legend>
+          <span className="u-hidden">{name} </span>
+          {t(candidates.length === 0 ? 'sheet.noStandby' : 'sheet.standbyNodes')}
+        </legend>
+        {candidates.map((node) => {
+          const rank = plan.standbyNodes.indexOf(node) + 1;
+          return (
+            <span key={node} className="challenge-standby">
+              <label className="challenge-check">
+                <input
+                  type="checkbox"
+                  checked={rank > 0}
+                  onChange={() => onChange(toggleStandby(plan, node))}
+                />
+                {rank > 0 ? `${rank}. ${node}` : node}
+              </label>
+              {rank > 0 && plan.standbyNodes.length > 1 && (
+                <SmallButton
+                  kind="quiet"
+                  label={t('sheet.promote', { node, name })}
+                  isDisabled={rank === 1}
+                  onClick={() => onChange(promoteStandby(plan, node))}
+                >
+                  <span aria-hidden="true">←</span>
+                </SmallButton>
+              )}
+            </span>
+          );
+        })}
+      </fieldset>
+    </>
+  );
+}
+
+function Storage({ sheet, onChange, arrays }: SectionProps & { readonly arrays: readonly string[] }) {
+  const { t } = useTranslation('challenge');
+  return (
+    <section className="challenge-section">
+      <h2>{t('sheet.storage')}</h2>
+      <SelectField
+        label={t('sheet.quorum')}
+        value={sheet.quorum}
+        options={[
+          ['disk', t('sheet.quorumModel.disk')],
+          ['majorityNodeSet', t('sheet.quorumModel.majorityNodeSet')],
+        ]}
+        onChange={(quorum) => onChange({ quorum: quorum as DesignSheet['quorum'] })}
+      />
+      <p className="challenge-note">{t(`sheet.quorumNote.${sheet.quorum}`)}</p>
+      <SelectField
+        label={t('sheet.array')}
+        value={sheet.array ?? ''}
+        options={[['', t('sheet.firstArray')], ...toOptions(arrays)]}
+        onChange={(array) => onChange({ array: array || null })}
+      />
+      <SelectField
+        label={t('sheet.mirror')}
+        value={sheet.mirror ?? ''}
+        options={[
+          ['', t('sheet.noMirror')],
+          ...toOptions(arrays.length > 1 || sheet.mirror !== null ? arrays : []),
+        ]}
+        onChange={(mirror) => onChange({ mirror: mirror || null })}
+      />
+      <p className="challenge-note">{t('sheet.mirrorNote')}</p>
+    </section>
+  );
+}
+
+function FailoverPolicy({ sheet, onChange }: SectionProps) {
+  const { t } = useTranslation('challenge');
+  const thresholds = [...new Set([...THRESHOLDS, sheet.failoverThreshold])].toSorted((a, b) => a - b);
+  return (
+    <section className="challenge-section">
+      <h2>{t('sheet.policy')}</h2>
+      <SelectField
+        label={t('sheet.threshold')}
+        value={String(sheet.failoverThreshold)}
+        options={toOptions(thresholds.map(String))}
+        onChange={(value) => onChange({ failoverThreshold: Number(value) })}
+      />
+      <label className="challenge-check">
+        <input
+          type="checkbox"
+          checked={sheet.allowsFailback}
+          onChange={({ target }) => onChange({ allowsFailback: target.checked })}
+        />
+        {t('sheet.failback')}
+      </label>
+      {sheet.consoleChanges.some(({ type }) => type === 'setGroupProperties') && (
+        <p className="challenge-note">{t('sheet.overridden')}</p>
+      )}
+    </section>
+  );
+}
+
+function ConsoleChanges({ sheet: { consoleChanges }, onChange }: SectionProps) {
+  const { t } = useTranslation('challenge');
+  const remove = (index: number) => {
+    keepFocusInSection();
+    onChange({ consoleChanges: consoleChanges.toSpliced(index, 1) });
+  };
+  return (
+    <section className="challenge-section" tabIndex={-1}>
+      <h2>{t('sheet.consoleChanges')}</h2>
+      <p className="challenge-note">
+        {t(consoleChanges.length === 0 ? 'sheet.noChanges' : 'sheet.changesLead')}
+      </p>
+      {consoleChanges.map((change, index) => {
+        const parsed = parseCommand(change);
+        const name = `${index + 1}. ${parsed.ok ? describeCommand(parsed.value, translate) : change.type}`;
+        return (
+          <div key={name} className="challenge-change">
+            <p className="challenge-heading">
+              <span>{name}</span>
+              <SmallButton kind="quiet" label={t('removeNamed', { name })} onClick={() => remove(index)}>
+                {t('remove')}
+              </SmallButton>
+            </p>
+            {parsed.ok && <p className="challenge-note">{listChangedValues(parsed.value).join(' · ')}</p>}
+          </div>
+        );
+      })}
+    </section>
+  );
+}

@@ -1,0 +1,77 @@
+import { useState } from 'react';
+import { useTranslation } from 'react-i18next';
+import { awardDesignMedal } from '#session';
+import type { Game } from '../../game/game.ts';
+import { navigate } from '../../platform/routes/use-route.ts';
+import { useServices } from '../../platform/services.ts';
+import { submitWithFeedback } from '../../play/rack-room/hardware-commands.ts';
+import { DialogFormActions } from '../../play/room/dialog-form-actions.tsx';
+import { ModalDialog } from '../../shell/confirm-dialog.tsx';
+import { explainMedal } from '../results/design-verdict.ts';
+import { storeSubmittedDesign } from './previous-design.tsx';
+import type { Attempts } from './use-attempts.ts';
+import type { Workbench } from './workbench.ts';
+import { AttemptSummary } from './your-designs.tsx';
+
+/** Submits one of the tested designs, after showing the medal that it earns. */
+export function SubmitDialog(props: {
+  readonly game: Game;
+  readonly bench: Workbench;
+  readonly attempts: Attempts;
+  readonly onClose: () => void;
+}) {
+  const { t } = useTranslation('challenge');
+  const { game, attempts } = props;
+  const { rules, session } = props.bench;
+  const { storage } = useServices();
+  const tested = attempts.all.filter(({ scores }) => scores !== undefined).toReversed();
+  const [number, setNumber] = useState(attempts.shown?.number);
+  const chosen = tested.find((attempt) => attempt.number === number) ?? tested[0];
+  const submit = () => {
+    if (chosen === undefined) return;
+    props.onClose();
+    if (!submitWithFeedback(session, { type: 'submitDesign', attempt: chosen.number }).ok) return;
+    void storeSubmittedDesign(storage, session.level.hash, chosen.design);
+    navigate(game.tasks ?? game.debrief);
+  };
+  return (
+    <ModalDialog title={t('submit.title')} onClose={props.onClose}>
+      <form
+        className="challenge-section"
+        onSubmit={(event) => {
+          event.preventDefault();
+          submit();
+        }}
+      >
+        <p>{t(chosen === undefined ? 'submit.untested' : 'submit.lead')}</p>
+        {chosen !== undefined && attempts.isOutdated && <p className="app-notice">{t('submit.outdated')}</p>}
+        {chosen !== undefined && (
+          <div className="challenge-choices" role="radiogroup" aria-label={t('designs.title')}>
+            {tested.map((attempt) => (
+              <label key={attempt.number} className="challenge-attempt challenge-check">
+                <input
+                  type="radio"
+                  name="attempt"
+                  checked={attempt === chosen}
+                  onChange={() => setNumber(attempt.number)}
+                />
+                <AttemptSummary attempt={attempt} rules={rules} />
+              </label>
+            ))}
+          </div>
+        )}
+        {chosen?.scores !== undefined && (
+          <p className="challenge-status" role="status">
+            {t(`submit.earns.${awardDesignMedal(rules, chosen.scores)}`, { number: chosen.number })}{' '}
+            {explainMedal(rules, chosen.scores)}
+          </p>
+        )}
+        <DialogFormActions
+          submitLabel={t('submit.confirm')}
+          isDisabled={chosen === undefined}
+          onCancel={props.onClose}
+        />
+      </form>
+    </ModalDialog>
+  );
+}

@@ -1,0 +1,12 @@
+import { useTranslation } from 'react-i18next';
+import { hrefOf } from '../../platform/routes/route.ts';
+
+/** Links to the course that contains the exam session. */
+export function CourseLink({ pin }: { readonly pin: string }) {
+  const { t } = useTranslation('exam-session');
+  return (
+    <a className="app-button" href={hrefOf({ screen: 'class', pin })}>
+      {t('course.back')}
+    </a>
+  );
+}

@@ -1,0 +1,343 @@
+import {
+  applyExamActions,
+  type CandidateExamStatus,
+  type ExamAction,
+  type ExamAttempt,
+  type ExamResultAmendments,
+  type ExamScore,
+  type HostedExamResult,
+  isQuiz,
+  type LabRun,
+  type OpenExamResponse,
+} from '#exam';
+import { err, ok, type Result } from '#kernel';
+import type { CompiledLevel } from '#levels';
+import { type SaveFile, saveToRecordedRun } from '#session';
+import { type ApiError, apiRequest } from '../../platform/api/api-request.ts';
+import type { AppServices } from '../../platform/services.ts';
+import type { CrossTabStore } from '../../platform/store/cross-tab-store.ts';
+import { createStore, type Store } from '../../platform/store/external-store.ts';
+import type { RunRecord } from '../../platform/store/runs.ts';
+import { flushActiveLabSave } from '../../study/exam/active-lab.ts';
+import {
+  type CandidatePaper,
+  cacheExamPaper,
+  deleteHostedExamData,
+  type HostedExamRecord,
+  hasHostedExamRecord,
+  labRunStorageKey,
+  openHostedExamRecord,
+  readCachedExamPaper,
+} from './hosted-exam-record.ts';
+import { releaseExamLock, updateExamLock } from './update-exam-locks.ts';
+
+/** How often the exam timer is updated. */
+const TICK_MS = 1000;
+const SYNC_INTERVAL_MS = 5000;
+/** The timeout for a sync, short enough to allow a retry within the grace period at the end of an exam. */
+const SYNC_TIMEOUT_MS = 8000;
+
+type SeatResponse = OpenExamResponse<CompiledLevel>;
+
+interface StoredExam {
+  readonly record: CrossTabStore<HostedExamRecord>;
+  readonly paper: CandidatePaper | null;
+  readonly runs: ReadonlyMap<string, LabRun>;
+}
+
+/**
+ * The candidate's client for a hosted exam. Each action is stored locally and then resent until the server
+ * acknowledges it, so the candidate can keep working offline.
+ */
+export class HostedExamClient {
+  readonly record: CrossTabStore<HostedExamRecord>;
+  readonly paper: Store<CandidatePaper | null>;
+  readonly isOnline = createStore(true);
+  /** The estimated current time on the server. */
+  readonly clock: Store<number>;
+  private readonly services: AppServices;
+  private readonly pin: string;
+  private readonly token: string;
+  private readonly onOver: () => void;
+  private readonly timer: ReturnType<typeof setInterval>;
+  private readonly unsubscribe: () => void;
+  private base: { readonly clock: number; readonly at: number };
+  /** Lab runs that the server has not acknowledged. */
+  private unsentRuns: Map<string, LabRun>;
+  /** The latest run of each lab. */
+  private readonly runs: Map<string, LabRun>;
+  /**
+   * When the last sync started. The first tick syncs, because the previous page may have left work unsent.
+   */
+  private syncedAt = Number.NEGATIVE_INFINITY;
+  private pendingSync: Promise<void> | null = null;
+  private pendingAction: Promise<void> | null = null;
+
+  constructor(services: AppServices, pin: string, { record, paper, runs }: StoredExam, onOver: () => void) {
+    this.services = services;
+    this.pin = pin;
+    this.token = record.get().token;
+    this.record = record;
+    this.paper = createStore(paper);
+    this.onOver = onOver;
+    this.runs = new Map(runs);
+    // The server ignores a run that arrives after the action that ends its lab, so the first sync includes
+    // all runs.
+    this.unsentRuns = new Map(runs);
+    this.base = { clock: Date.now() + record.get().aheadMs, at: performance.now() };
+    this.clock = createStore(this.base.clock);
+    this.timer = setInterval(() => this.tick(), TICK_MS);
+    // Another tab replaces the record when it opens a different attempt.
+    this.unsubscribe = record.subscribe(() => this.isOwn(record.get()) || this.end());
+  }
+
+  close(): void {
+    clearInterval(this.timer);
+    this.unsubscribe();
+  }
+
+  private end(): void {
+    this.close();
+    this.onOver();
+  }
+
+  private isOwn(record: HostedExamRecord | null): boolean {
+    return record?.token === this.token;
+  }
+
+  private change(updater: (current: HostedExamRecord) => HostedExamRecord): Promise<void> {
+    return this.record.change((current) => (this.isOwn(current) ? updater(current) : current));
+  }
+
+  /** Returns the local state of the attempt, or null if it has not started. */
+  attempt(): ExamAttempt | null {
+    const paper = this.paper.get();
+    return paper && applyExamActions(paper.sitting, this.record.get().acts);
+  }
+
+  async begin(): Promise<Result<unknown, ApiError>> {
+    const response = await this.request<SeatResponse>('POST', 'exam/begin', {});
+    if (!response.ok) return response;
+    await this.applySeat(response.value);
+    return ok(null);
+  }
+
+  /**
+   * Records an action. If it ends a lab or the exam, the lab's latest progress is saved first and sent with
+   * it.
+   */
+  readonly dispatch = (act: ExamAction): void => {
+    const ends = act.act === 'endRoom' || act.act === 'finish';
+    const hasLabs = this.attempt()?.tasks.some((task) => task.kind === 'room' && task.begunAt !== null);
+    if (this.pendingAction === null && !(ends && hasLabs === true)) {
+      this.add(act);
+      return;
+    }
+    const before = this.pendingAction ?? Promise.resolve();
+    const own = before.then(async () => {
+      // If the save fails, continue with the last autosave.
+      if (ends) await flushActiveLabSave().catch(() => {});
+      this.add(act);
+      if (this.pendingAction === own) this.pendingAction = null;
+    });
+    this.pendingAction = own;
+  };
+
+  /** Queues a saved lab run for upload. */
+  readonly queueRun = (run: RunRecord): void => {
+    const [before, next] = [this.runs.get(run.levelId), saveToRecordedRun(run.save as SaveFile)];
+    if (before?.hash === next.hash && before.now === next.now) return;
+    this.setRun(run.levelId, next);
+    this.unsentRuns.set(run.levelId, next);
+    // Send new commands immediately. If only time has advanced, the periodic sync is enough.
+    if (before?.entries.length !== next.entries.length) void this.sync();
+  };
+
+  /** Records a lab's latest run without queuing it for upload. */
+  setRun(levelId: string, run: LabRun): void {
+    this.runs.set(levelId, run);
+  }
+
+  /** Merges the server's state into the local record. */
+  async applySeat({ facts, now, paper, acts }: SeatResponse): Promise<void> {
+    if (paper !== null && this.paper.get() === null) {
+      await cacheExamPaper(this.services.storage, this.pin, paper);
+      this.paper.set(paper);
+    }
+    await this.change((current) => ({
+      ...current,
+      facts,
+      acts: current.acts.length >= acts.length ? current.acts : acts,
+    }));
+    await this.applyStatus(now);
+  }
+
+  /** Fetches the result of a finished exam. */
+  result(): Promise<Result<HostedExamResult, ApiError>> {
+    return this.request('GET', 'exam/result');
+  }
+
+  score(): Promise<Result<ExamScore, ApiError>> {
+    return this.request('GET', 'exam/score');
+  }
+
+  /** Fetches the current verification code, appeals and withdrawn tasks. */
+  resultUpdate(): Promise<Result<ExamResultAmendments, ApiError>> {
+    return this.request('GET', 'exam/result/news');
+  }
+
+  /** Submits an appeal against a task's grade. */
+  appeal(task: string, said: string): Promise<Result<unknown, ApiError>> {
+    return this.request('POST', 'exam/appeals', { task, said });
+  }
+
+  /** Records which version of the result the candidate has seen. */
+  async markResultSeen(seen: string): Promise<void> {
+    await this.change((current) => ({ ...current, seen }));
+  }
+
+  /** Dismisses the announcement with this ID and all earlier ones. */
+  async dismissAnnouncements(dismissed: number): Promise<void> {
+    await this.change((current) => ({ ...current, dismissed }));
+  }
+
+  private async applyStatus(now: CandidateExamStatus): Promise<void> {
+    const { exam, coursePin } = this.record.get().facts;
+    this.base = { clock: now.clock, at: performance.now() };
+    await this.change((current) => ({
+      ...current,
+      facts: { ...current.facts, until: now.session?.until ?? current.facts.until },
+      now,
+      aheadMs: now.clock - Date.now(),
+    }));
+    const seat = { pin: this.pin, token: this.token, coursePin, isQuiz: isQuiz(exam) };
+    await updateExamLock(this.services.examLocks, seat, now);
+  }
+
+  private readClock(): number {
+    return this.base.clock + performance.now() - this.base.at;
+  }
+
+  private add(act: ExamAction): void {
+    const { begunAt, endsAt } = this.record.get().now;
+    if (begunAt === null || endsAt === null) return;
+    const at = Math.round(Math.max(0, Math.min(this.readClock(), endsAt) - begunAt));
+    void this.change((current) => ({ ...current, acts: [...current.acts, { at, act }] }));
+    void this.sync();
+  }
+
+  private tick(): void {
+    this.clock.set(this.readClock());
+    const { now } = this.record.get();
+    const isDone = this.attempt()?.finishedAt !== null;
+    if (now.endsAt !== null && !isDone && this.clock.get() >= now.endsAt) this.dispatch({ act: 'finish' });
+    if (performance.now() - this.syncedAt >= SYNC_INTERVAL_MS) void this.sync();
+  }
+
+  /** Sends all unacknowledged data. Concurrent callers share one request. */
+  private sync(): Promise<void> {
+    this.pendingSync ??= this.send().then((isAccepted) => {
+      this.pendingSync = null;
+      // Immediately send any actions that were added during the request.
+      const { acts, now } = this.record.get();
+      if (isAccepted && acts.length > now.kept) void this.sync();
+    });
+    return this.pendingSync;
+  }
+
+  private async send(): Promise<boolean> {
+    this.syncedAt = performance.now();
+    const { now, acts } = this.record.get();
+    if (now.begunAt === null) return this.refreshSeat();
+    const rooms = Object.fromEntries(this.unsentRuns);
+    const update = { from: now.kept, acts: acts.slice(now.kept), rooms };
+    const response = await this.request<CandidateExamStatus>('POST', 'exam/news', update);
+    if (!response.ok) return false;
+    for (const [id, run] of Object.entries(rooms))
+      if (this.unsentRuns.get(id) === run) this.unsentRuns.delete(id);
+    // The server has lost data, for example by being restored from a backup.
+    if (response.value.kept < now.kept) this.unsentRuns = new Map(this.runs);
+    await this.applyStatus(response.value);
+    return true;
+  }
+
+  /** Reloads the seat, because the instructor can change its settings before the exam starts. */
+  private async refreshSeat(): Promise<boolean> {
+    const response = await this.request<SeatResponse>('GET', 'exam');
+    if (response.ok) await this.applySeat(response.value);
+    return response.ok;
+  }
+
+  private async request<T>(
+    method: 'GET' | 'POST',
+    path: string,
+    body?: unknown,
+  ): Promise<Result<T, ApiError>> {
+    const response = await apiRequest<T>(method, path, {
+      token: this.token,
+      body,
+      ...(path === 'exam/news' ? { timeoutMs: SYNC_TIMEOUT_MS } : {}),
+    });
+    this.isOnline.set(response.ok || response.error.code !== 'noServer');
+    if (!response.ok && response.error.code === 'noSeat') {
+      this.end();
+      await releaseExamLock(this.services.examLocks, this.token);
+    }
+    return response;
+  }
+}
+
+/** Opens a seat's exam from the server, or from local data if the server cannot be reached. */
+export async function openHostedExamClient(
+  services: AppServices,
+  pin: string,
+  token: string,
+  onOver: () => void,
+): Promise<Result<HostedExamClient, ApiError>> {
+  const { storage } = services;
+  const response = await apiRequest<SeatResponse>('GET', 'exam', { token });
+  const seatSeed = response.ok ? response.value.facts.seatSeed : undefined;
+  if (!(await hasHostedExamRecord(storage, pin, token, seatSeed))) await deleteHostedExamData(storage, pin);
+  const shared = await openHostedExamRecord(storage, pin);
+  if (!response.ok && (response.error.code !== 'noServer' || shared.get() === null))
+    return err(response.error);
+  if (response.ok && shared.get() === null) {
+    const { facts, now } = response.value;
+    await shared.change(
+      (current) => current ?? { version: 1, token, facts, now, aheadMs: 0, acts: [], seen: null },
+    );
+  }
+  const record = shared as CrossTabStore<HostedExamRecord>;
+  const paper = await readCachedExamPaper(storage, pin);
+  const runs = new Map<string, LabRun>();
+  for (const { id } of paper?.levels ?? []) {
+    const stored = (await storage.read(labRunStorageKey(pin, id))) as RunRecord | undefined;
+    if (stored !== undefined) runs.set(id, saveToRecordedRun(stored.save as SaveFile));
+  }
+  const client = new HostedExamClient(services, pin, { record, paper, runs }, onOver);
+  if (response.ok) {
+    await client.applySeat(response.value);
+    await downloadLabs(services, pin, response.value, client);
+  }
+  return ok(client);
+}
+
+/** Downloads the labs that were played on a different computer. */
+async function downloadLabs(
+  { storage }: AppServices,
+  pin: string,
+  { paper, rooms }: SeatResponse,
+  client: HostedExamClient,
+): Promise<void> {
+  for (const task of paper?.sitting.tasks ?? []) {
+    if (task.kind !== 'room') continue;
+    const [level, run] = [paper?.levels.find(({ id }) => id === task.id), rooms[task.id]];
+    const key = labRunStorageKey(pin, task.id);
+    const own = await storage.read(key);
+    if (own !== undefined || level === undefined || run === undefined) continue;
+    client.setRun(task.id, run);
+    const { restoreLabRun } = await import('./restore-lab-run.ts');
+    const restored = await restoreLabRun(level, task.seed, run);
+    if (restored !== null) await storage.write(key, restored);
+  }
+}

@@ -1,0 +1,101 @@
+import { useEffect, useState } from 'react';
+import { useTranslation } from 'react-i18next';
+import { useServices } from '../../platform/services.ts';
+import { useStore } from '../../platform/store/external-store.ts';
+import { useHiddenNavigation } from '../../shell/hidden-navigation.ts';
+import { LoadingScreen } from '../../shell/loading-screen.tsx';
+import { ExamAttemptView } from '../../study/exam/exam-tasks.tsx';
+import { AnnouncementBar } from './announcement-bar.tsx';
+import { type HostedExamClient, openHostedExamClient } from './hosted-exam-client.ts';
+import { HostedExamProvider } from './hosted-exam-provider.tsx';
+import { HostedResultPage } from './hosted-result-page.tsx';
+import { Lobby, SubmittingPage } from './lobby.tsx';
+import { preloadTaskModules } from './preload.ts';
+import '../../study/exam/exam.css';
+
+interface HostedExamScreenProps {
+  readonly pin: string;
+  readonly token: string;
+  readonly path: readonly string[];
+  /** Called if the seat was deleted or reassigned to another computer. */
+  readonly onSeatLost: () => void;
+  /** Called if the server cannot be reached and there is no local copy of the exam. */
+  readonly onNoServer: () => void;
+}
+
+/** Shows a hosted exam, from the lobby through to the result. */
+export function HostedExamScreen({
+  pin,
+  token,
+  path,
+  onSeatLost: onOver,
+  onNoServer,
+}: HostedExamScreenProps) {
+  const services = useServices();
+  const [held, setHeld] = useState<HostedExamClient | null>(null);
+  // biome-ignore lint/correctness/useExhaustiveDependencies: the callbacks change on every render
+  useEffect(() => {
+    let isActive = true;
+    let close = () => {};
+    void openHostedExamClient(services, pin, token, () => isActive && onOver()).then((opened) => {
+      if (!opened.ok) return isActive && (opened.error.code === 'noServer' ? onNoServer() : onOver());
+      close = () => opened.value.close();
+      if (isActive) setHeld(opened.value);
+      else close();
+    });
+    return () => {
+      isActive = false;
+      close();
+    };
+  }, [services, pin, token]);
+  useHiddenNavigation(held === null);
+  if (held === null) return <LoadingScreen />;
+  return (
+    <>
+      <AnnouncementBar client={held} />
+      <CurrentPage client={held} pin={pin} path={path} />
+    </>
+  );
+}
+
+function CurrentPage(props: {
+  readonly client: HostedExamClient;
+  readonly pin: string;
+  readonly path: readonly string[];
+}) {
+  const { client: held, pin, path } = props;
+  const { now, facts } = useStore(held.record);
+  const paper = useStore(held.paper);
+  const clock = useStore(held.clock);
+  const attempt = held.attempt();
+  useEffect(() => {
+    if (paper !== null) preloadTaskModules(paper).catch(() => {});
+  }, [paper]);
+  const hasResult = now.isOver && now.begunAt !== null;
+  useHiddenNavigation(!hasResult);
+  if (hasResult) return <HostedResultPage client={held} pin={pin} part={path[0] ?? null} />;
+  if (attempt === null || paper === null || now.endsAt === null) return <Lobby client={held} />;
+  if (attempt.finishedAt !== null) return <SubmittingPage client={held} />;
+  return (
+    <HostedExamProvider client={held} pin={pin} exam={facts.exam} questions={paper.items} objectives={[]}>
+      <ExamAttemptView
+        attempt={attempt}
+        remainingMs={Math.max(0, now.endsAt - clock)}
+        isInLab={path[0] === 'room'}
+        act={held.dispatch}
+        note={<OfflineNotice client={held} />}
+      />
+    </HostedExamProvider>
+  );
+}
+
+/** When offline, tells the candidate that they can keep working and that their answers will be sent later. */
+function OfflineNotice({ client: held }: { readonly client: HostedExamClient }) {
+  const { t } = useTranslation('exam');
+  const isOnline = useStore(held.isOnline);
+  return (
+    <p className="exam-line" role="status">
+      {!isOnline && t('held.goOn')}
+    </p>
+  );
+}

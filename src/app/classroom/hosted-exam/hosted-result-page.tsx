@@ -1,0 +1,164 @@
+import { useEffect, useState } from 'react';
+import { useTranslation } from 'react-i18next';
+import { awardsCertificate, type ExamResultAmendments, type HostedExamResult } from '#exam';
+import type { CompiledLevel } from '#levels';
+import type { Route } from '../../platform/routes/route.ts';
+import { useStore } from '../../platform/store/external-store.ts';
+import { CertificatePage } from '../../study/exam/certificate.tsx';
+import { activityTextKeys } from '../../study/exam/exam-summary.ts';
+import { ResultView } from '../../study/exam/result-view.tsx';
+import { CourseLink } from './course-link.tsx';
+import { useHeadingFocus } from './heading-focus.ts';
+import { HostedCertificateSheet } from './hosted-exam-certificate.tsx';
+import type { HostedExamClient } from './hosted-exam-client.ts';
+import { HostedExamProvider } from './hosted-exam-provider.tsx';
+import { fetchPendingResultState, PendingResultPage, type PendingResultState } from './pending-result.tsx';
+import { TaskAppealPanel } from './task-appeal.tsx';
+
+/** How often to check whether the result has changed. */
+const POLL_MS = 10_000;
+/** How often to poll while the exam is being graded. */
+const GRADING_POLL_MS = 1000;
+
+interface HostedResultProps {
+  readonly client: HostedExamClient;
+  readonly pin: string;
+  /** The subpage: `certificate`, a lab's level ID, or null for the result itself. */
+  readonly part: string | null;
+}
+
+/** Shows a hosted exam's result, which can change if the instructor withdraws a question. */
+export function HostedResultPage({ client: held, pin, part }: HostedResultProps) {
+  const { known, pending, look } = useResult(held);
+  const { facts, now } = useStore(held.record);
+  if (known === null) return <PendingResultPage client={held} pending={pending} />;
+  const { result, news } = known;
+  const { evidence, items, objectives } = result;
+  const { exam } = facts;
+  const levelOf = (id: string) =>
+    (evidence.rooms[id] as { readonly level?: CompiledLevel } | undefined)?.level;
+  const partOf = (...path: readonly string[]): Route => ({
+    screen: 'class',
+    pin,
+    ...(path.length === 0 ? {} : { path }),
+  });
+  return (
+    <HostedExamProvider
+      client={held}
+      pin={pin}
+      exam={exam}
+      questions={items}
+      objectives={objectives}
+      levelOf={levelOf}
+    >
+      {part === 'certificate' && awardsCertificate(evidence) ? (
+        <CertificatePage back={partOf()}>
+          <HostedCertificateSheet
+            exam={exam}
+            name={evidence.version === 2 ? evidence.held.candidate : facts.name}
+            center={now.session?.center ?? ''}
+            code={result.code}
+            points={evidence.result.points}
+            finishedAt={evidence.finishedAt}
+          />
+        </CertificatePage>
+      ) : (
+        <ResultView
+          evidence={evidence}
+          partOf={partOf}
+          part={part !== null && part in evidence.rooms ? part : null}
+          missing={null}
+          actions={facts.coursePin !== undefined && <CourseLink pin={facts.coursePin} />}
+          lead={<ResultNotices client={held} result={result} />}
+          below={(task) => (
+            <TaskAppealPanel
+              key={task}
+              client={held}
+              task={task}
+              resultUpdate={news}
+              isExcluded={evidence.version === 2 && evidence.held.withdrawn.includes(task)}
+              onSubmitted={look}
+            />
+          )}
+        />
+      )}
+    </HostedExamProvider>
+  );
+}
+
+interface LoadedResult {
+  readonly result: HostedExamResult;
+  readonly news: ExamResultAmendments;
+}
+
+/** Fetches the result and polls for changes. `look` refreshes it immediately. */
+function useResult(held: HostedExamClient): {
+  readonly known: LoadedResult | null;
+  readonly pending: PendingResultState;
+  readonly look: () => void;
+} {
+  const [known, setKnown] = useState<LoadedResult | null>(null);
+  const [pending, setPending] = useState<PendingResultState>({ kind: 'grading' });
+  const [round, setRound] = useState(0);
+  // biome-ignore lint/correctness/useExhaustiveDependencies: changing `round` triggers a refresh
+  useEffect(() => {
+    let timer: ReturnType<typeof setTimeout> | undefined;
+    let isActive = true;
+    let result: HostedExamResult | null = null;
+    const poll = async () => {
+      const news = await held.resultUpdate();
+      if (news.ok && result?.code !== news.value.code) {
+        const response = await held.result();
+        result = response.ok ? response.value : result;
+      }
+      const waiting = news.ok ? null : await fetchPendingResultState(held, news.error);
+      if (!isActive) return;
+      if (waiting !== null) setPending(waiting);
+      if (news.ok && result !== null) setKnown({ result, news: news.value });
+      timer = setTimeout(() => void poll(), result === null && waiting === null ? GRADING_POLL_MS : POLL_MS);
+    };
+    void poll();
+    return () => {
+      isActive = false;
+      clearTimeout(timer);
+    };
+  }, [held, round]);
+  return { known, pending, look: () => setRound((count) => count + 1) };
+}
+
+/**
+ * Notifies the candidate of answers that arrived too late, and of regrading since they last saw the result.
+ */
+function ResultNotices({
+  client: held,
+  result,
+}: {
+  readonly client: HostedExamClient;
+  readonly result: HostedExamResult;
+}) {
+  const { t } = useTranslation('exam');
+  const { seen, now, facts } = useStore(held.record);
+  useHeadingFocus();
+  const { code } = result;
+  useEffect(() => {
+    if (seen === null) void held.markResultSeen(code);
+  }, [held, seen, code]);
+  return (
+    <>
+      {seen !== null && seen !== code && (
+        <div className="app-notice" role="status">
+          <p>{t(activityTextKeys(facts.exam)('held.changed'))}</p>
+          <button
+            type="button"
+            className="app-button"
+            data-size="small"
+            onClick={() => void held.markResultSeen(code)}
+          >
+            {t('held.seen')}
+          </button>
+        </div>
+      )}
+      {now.late > 0 && <p className="app-notice">{t('held.late', { count: now.late })}</p>}
+    </>
+  );
+}

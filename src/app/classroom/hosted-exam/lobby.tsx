@@ -1,0 +1,122 @@
+import { useState } from 'react';
+import { useTranslation } from 'react-i18next';
+import { isQuiz } from '#exam';
+import { selectTranslation } from '#i18n';
+import { ApiErrorNotice } from '../../platform/api/api-error-notice.tsx';
+import type { ApiError } from '../../platform/api/api-request.ts';
+import { hrefOf } from '../../platform/routes/route.ts';
+import { useStore } from '../../platform/store/external-store.ts';
+import { NoticePage } from '../../shell/notice-page.tsx';
+import { activityTextKeys, useDateTimeFormatter, useExamLengthText } from '../../study/exam/exam-summary.ts';
+import { GradingRuleListItems } from '../../study/exam/grading-rules.tsx';
+import { CourseLink } from './course-link.tsx';
+import { useHeadingFocus } from './heading-focus.ts';
+import type { HostedExamClient } from './hosted-exam-client.ts';
+
+/** A course activity without a due date closes when the course expires, so only a near deadline is shown. */
+const DAY_MS = 24 * 3_600_000;
+
+/** Shows a hosted exam's rules, and enables the start button when the session opens. */
+export function Lobby({ client: held }: { readonly client: HostedExamClient }) {
+  const { t, i18n } = useTranslation('exam');
+  const { t: classText } = useTranslation('class');
+  const { facts } = useStore(held.record);
+  const clock = useStore(held.clock);
+  const formatTime = useDateTimeFormatter();
+  const [problem, setProblem] = useState<ApiError | null>(null);
+  useHeadingFocus();
+  const { exam, from, until, coursePin } = facts;
+  const keyOf = activityTextKeys(exam);
+  const text = selectTranslation(exam.text, i18n.language);
+  const size = useExamLengthText(exam);
+  const begin = async () => {
+    const response = await held.begin();
+    setProblem(response.ok ? null : response.error);
+  };
+  const state = clock >= until ? 'closed' : clock < from ? 'early' : 'open';
+  return (
+    <div className="app-screen">
+      <main className="app-page" id="main" tabIndex={-1}>
+        <p className="app-eyebrow">
+          {facts.title} · {t('held.you', { name: facts.name })}
+        </p>
+        <h1>{text?.title}</h1>
+        <p className="app-text">{text?.lead}</p>
+        <section className="app-card exam-rules" aria-labelledby="exam-rules">
+          <h2 id="exam-rules">{t(keyOf('start.rules'))}</h2>
+          <p>{size}</p>
+          <Rules client={held} />
+          <ApiErrorNotice problem={problem} />
+          <div className="app-row">
+            <button
+              type="button"
+              className="app-button"
+              data-kind="primary"
+              disabled={state !== 'open'}
+              onClick={() => void begin()}
+            >
+              {t(keyOf('start.begin'))}
+            </button>
+            {coursePin === undefined ? (
+              <a className="app-button" data-kind="quiet" href={hrefOf({ screen: 'class', pin: null })}>
+                {classText('join.other')}
+              </a>
+            ) : (
+              <CourseLink pin={coursePin} />
+            )}
+            <p role="status">
+              {state === 'early' && t(keyOf('held.early'), { when: formatTime(from) })}
+              {state === 'closed' && t(keyOf('held.closed'), { when: formatTime(until) })}
+            </p>
+          </div>
+        </section>
+        {!isQuiz(exam) && <p className="exam-quiet">{t('result.honest')}</p>}
+      </main>
+    </div>
+  );
+}
+
+function Rules({ client }: { readonly client: HostedExamClient }) {
+  const { t } = useTranslation(['exam', 'exam-session']);
+  const { facts, now } = useStore(client.record);
+  const formatTime = useDateTimeFormatter();
+  const { exam, until, name, coursePin } = facts;
+  const isOpenEnded = coursePin !== undefined && until - now.clock > DAY_MS;
+  const extraMinutes = now.extraMinutes + (now.session?.sharedExtraMinutes ?? 0);
+  return (
+    <ul>
+      <li>
+        {t(isOpenEnded ? 'exam-session:course.time' : 'held.time', {
+          minutes: exam.minutes,
+          until: formatTime(until),
+        })}
+      </li>
+      {extraMinutes > 0 && <li>{t('held.extra', { count: extraMinutes })}</li>}
+      {coursePin === undefined && <li>{t('held.name', { name })}</li>}
+      <li>{t(coursePin === undefined ? 'held.goesOn' : 'exam-session:course.resume')}</li>
+      <li>{t('held.offline')}</li>
+      <GradingRuleListItems exam={exam} />
+    </ul>
+  );
+}
+
+/** Shown after the candidate finishes, until the server confirms the submission. */
+export function SubmittingPage({ client: held }: { readonly client: HostedExamClient }) {
+  const { t } = useTranslation('exam');
+  const isOnline = useStore(held.isOnline);
+  const { exam } = held.record.get().facts;
+  useHeadingFocus();
+  return (
+    <NoticePage
+      tone={isOnline ? 'neutral' : 'warning'}
+      title={t(activityTextKeys(exam)('held.handingIn'))}
+      actions={
+        <a className="app-button" data-kind="quiet" href={hrefOf({ screen: 'course', unknown: null })}>
+          {t('held.course')}
+        </a>
+      }
+    >
+      <p role="status">{t(isOnline ? 'held.sending' : 'held.noLine')}</p>
+    </NoticePage>
+  );
+}

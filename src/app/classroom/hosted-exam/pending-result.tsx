@@ -1,0 +1,63 @@
+import { useTranslation } from 'react-i18next';
+import { type ExamScore, isQuiz } from '#exam';
+import type { ApiError } from '../../platform/api/api-request.ts';
+import { useStore } from '../../platform/store/external-store.ts';
+import { NoticePage } from '../../shell/notice-page.tsx';
+import { activityTextKeys, useDateTimeFormatter } from '../../study/exam/exam-summary.ts';
+import { CourseLink } from './course-link.tsx';
+import type { HostedExamClient } from './hosted-exam-client.ts';
+
+/** Why a candidate who has finished cannot see the full result yet. */
+export type PendingResultState =
+  | { readonly kind: 'grading' | 'labUnverified' }
+  | { readonly kind: 'reviewHeld'; readonly score: ExamScore };
+
+/**
+ * Returns why a request for the result was rejected, with the score if only the review is withheld. Returns
+ * null if the cause is temporary.
+ */
+export async function fetchPendingResultState(
+  held: HostedExamClient,
+  { code }: ApiError,
+): Promise<PendingResultState | null> {
+  if (code !== 'reviewHeld') return code === 'labUnverified' ? { kind: code } : null;
+  const score = await held.score();
+  return score.ok ? { kind: code, score: score.value } : fetchPendingResultState(held, score.error);
+}
+
+export function PendingResultPage({
+  client: held,
+  pending,
+}: {
+  readonly client: HostedExamClient;
+  readonly pending: PendingResultState;
+}) {
+  const { t } = useTranslation(['exam', 'exam-session']);
+  const isOnline = useStore(held.isOnline);
+  const formatTime = useDateTimeFormatter();
+  const { exam, until, coursePin } = useStore(held.record).facts;
+  const keyOf = activityTextKeys(exam);
+  const heldReason =
+    coursePin === undefined || isQuiz(exam)
+      ? keyOf('held.pending.reviewHeld')
+      : 'exam-session:course.reviewHeld';
+  const reason = pending.kind === 'reviewHeld' ? heldReason : (`held.pending.${pending.kind}` as const);
+  return (
+    <NoticePage
+      tone={isOnline ? 'neutral' : 'warning'}
+      title={t(keyOf(pending.kind === 'grading' ? 'held.marking' : 'held.submitted'))}
+      actions={coursePin === undefined ? null : <CourseLink pin={coursePin} />}
+    >
+      {pending.kind === 'reviewHeld' && (
+        <p>
+          <strong>
+            {t(pending.score.isPassed ? 'held.scorePassed' : 'held.scoreFailed', {
+              points: pending.score.points,
+            })}
+          </strong>
+        </p>
+      )}
+      <p role="status">{isOnline ? t(reason, { closesAt: formatTime(until) }) : t('held.resultLater')}</p>
+    </NoticePage>
+  );
+}

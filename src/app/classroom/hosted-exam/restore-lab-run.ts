@@ -1,0 +1,26 @@
+import type { LabRun } from '#exam';
+import type { CompiledLevel } from '#levels';
+import { replayRun } from '#released';
+import type { RecordedRun } from '#session';
+import type { RunRecord } from '../../platform/store/runs.ts';
+
+/** Rebuilds a lab from the server's copy. Returns null if its log cannot be replayed. */
+export async function restoreLabRun(
+  level: CompiledLevel,
+  seed: number,
+  run: LabRun,
+): Promise<RunRecord | null> {
+  const replayed = await replayRun(level, seed, { ...(run as RecordedRun), hash: null });
+  if (!replayed.ok) return null;
+  const session = replayed.value;
+  const { outcome } = session.frame().world.goal;
+  return {
+    version: 1,
+    levelId: level.id,
+    save: session.save(),
+    outcome,
+    hints: {},
+    joined: [],
+    updatedAt: Date.now(),
+  };
+}

@@ -1,0 +1,83 @@
+import { type FormEvent, useId, useState } from 'react';
+import { useTranslation } from 'react-i18next';
+import type { ExamResultAmendments } from '#exam';
+import type { ApiError } from '../../platform/api/api-request.ts';
+import { formatApiError } from '../../platform/api/error-text.ts';
+import type { HostedExamClient } from './hosted-exam-client.ts';
+
+/** Shows whether a graded task has been withdrawn or appealed, and lets the candidate submit an appeal. */
+export function TaskAppealPanel(props: {
+  readonly client: HostedExamClient;
+  readonly task: string;
+  readonly resultUpdate: ExamResultAmendments;
+  /** The task does not count for this candidate. */
+  readonly isExcluded: boolean;
+  readonly onSubmitted: () => void;
+}) {
+  const { t } = useTranslation('exam');
+  const { client: held, task, resultUpdate: news, onSubmitted: onSaid } = props;
+  const [isWriting, setWriting] = useState(false);
+  const withdrawn = news.withdrawn.find((one) => one.task === task);
+  const appeal = news.appeals.find((one) => one.task === task);
+  return (
+    <div className="exam-appeal">
+      {withdrawn !== undefined && (
+        <p className="app-notice">{t('appeal.withdrawn', { why: withdrawn.why })}</p>
+      )}
+      {withdrawn === undefined && props.isExcluded && <p className="app-notice">{t('appeal.excluded')}</p>}
+      {appeal !== undefined && (
+        <p>
+          {t('appeal.yours', { said: appeal.said })}
+          <br />
+          {appeal.answer === null ? t('appeal.waits') : t('appeal.answer', { answer: appeal.answer })}
+        </p>
+      )}
+      {withdrawn === undefined && appeal === undefined && !isWriting && (
+        <button type="button" className="app-button" data-size="small" onClick={() => setWriting(true)}>
+          {t('appeal.open')}
+        </button>
+      )}
+      {appeal === undefined && isWriting && <AppealForm client={held} task={task} onSubmitted={onSaid} />}
+    </div>
+  );
+}
+
+function AppealForm(props: {
+  readonly client: HostedExamClient;
+  readonly task: string;
+  readonly onSubmitted: () => void;
+}) {
+  const { t } = useTranslation('exam');
+  const { t: classText } = useTranslation('class');
+  const [problem, setProblem] = useState<ApiError | null>(null);
+  const id = useId();
+  const submit = async (event: FormEvent<HTMLFormElement>) => {
+    event.preventDefault();
+    const said = String(new FormData(event.currentTarget).get('said') ?? '');
+    const response = await props.client.appeal(props.task, said);
+    if (response.ok) props.onSubmitted();
+    else setProblem(response.error);
+  };
+  return (
+    <form className="class-form" onSubmit={(event) => void submit(event)}>
+      <label htmlFor={id}>{t('appeal.why')}</label>
+      <input
+        id={id}
+        name="said"
+        required
+        maxLength={500}
+        autoComplete="off"
+        // biome-ignore lint/a11y/noAutofocus: the user has just opened this field
+        autoFocus
+      />
+      {problem !== null && (
+        <p className="app-notice" data-kind="error" role="alert">
+          {formatApiError(problem, classText)}
+        </p>
+      )}
+      <button type="submit" className="app-button" data-size="small">
+        {t('appeal.send')}
+      </button>
+    </form>
+  );
+}

@@ -1,0 +1,43 @@
+import type { CandidateExamStatus } from '#exam';
+import { apiRequest } from '../../platform/api/api-request.ts';
+import type { CrossTabStore } from '../../platform/store/cross-tab-store.ts';
+import type { ExamLock } from '../../platform/store/exam-locks.ts';
+
+type ExamLocks = CrossTabStore<readonly ExamLock[]>;
+type ExamSeat = Omit<ExamLock, 'endsAt' | 'aheadMs'>;
+
+const STATUS_TIMEOUT_MS = 4000;
+
+/** Holds a seat's lock while the server reports that its exam is in progress, and releases it otherwise. */
+export async function updateExamLock(
+  locks: ExamLocks,
+  seat: ExamSeat,
+  { endsAt, isOver, clock }: CandidateExamStatus,
+): Promise<void> {
+  if (endsAt === null || isOver) return releaseExamLock(locks, seat.token);
+  if (locks.get().some((one) => one.token === seat.token && one.endsAt === endsAt)) return;
+  const lock = { ...seat, endsAt, aheadMs: clock - Date.now() };
+  await locks.change((all) => [...all.filter(({ token }) => token !== seat.token), lock]);
+}
+
+export async function releaseExamLock(locks: ExamLocks, token: string): Promise<void> {
+  if (locks.get().some((one) => one.token === token))
+    await locks.change((all) => all.filter((one) => one.token !== token));
+}
+
+/**
+ * Checks each lock with the server, because the exam's tab may be closed. The local clock decides only if the
+ * server does not answer.
+ */
+export async function refreshExamLocks(locks: ExamLocks): Promise<void> {
+  for (const lock of locks.get()) {
+    const { token, endsAt, aheadMs } = lock;
+    const status = await apiRequest<CandidateExamStatus>('GET', 'exam/status', {
+      token,
+      timeoutMs: STATUS_TIMEOUT_MS,
+    });
+    if (status.ok) await updateExamLock(locks, lock, status.value);
+    else if (status.error.code === 'noSeat' || Date.now() + aheadMs > endsAt)
+      await releaseExamLock(locks, token);
+  }
+}

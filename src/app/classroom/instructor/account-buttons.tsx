@@ -1,0 +1,103 @@
+import { type FormEvent, useId, useState } from 'react';
+import { useTranslation } from 'react-i18next';
+import { MIN_PASSWORD_LENGTH } from '#classroom';
+import type { ApiError } from '../../platform/api/api-request.ts';
+import { formatApiError } from '../../platform/api/error-text.ts';
+import { ModalDialog } from '../../shell/confirm-dialog.tsx';
+import { useInstructorApi } from './instructor-api.ts';
+
+/**
+ * Buttons for changing the instructor's password and signing out. `onToken` receives the new session token,
+ * which is empty after signing out. A teacher who signed in through an LMS has no `name` and no password.
+ */
+export function AccountButtons({
+  name,
+  onToken,
+}: {
+  readonly name: string;
+  readonly onToken: (token: string) => void;
+}) {
+  const { t } = useTranslation(['class', 'courses']);
+  const api = useInstructorApi();
+  const [state, setState] = useState<'idle' | 'editing' | 'changed'>('idle');
+  const signOut = () => {
+    void api('DELETE', 'session');
+    onToken('');
+  };
+  const onChanged = (token: string) => {
+    onToken(token);
+    setState('changed');
+  };
+  return (
+    <div className="app-row">
+      <span role="status">{state === 'changed' && t('account.changed')}</span>
+      {name !== '' && (
+        <>
+          <span className="class-quiet">{t('courses:accounts.signedIn', { name })}</span>
+          <button type="button" className="app-button" data-kind="quiet" onClick={() => setState('editing')}>
+            {t('account.change')}
+          </button>
+        </>
+      )}
+      <button type="button" className="app-button" data-kind="quiet" onClick={signOut}>
+        {t('trainer.leave')}
+      </button>
+      {state === 'editing' && <PasswordDialog onChanged={onChanged} onClose={() => setState('idle')} />}
+    </div>
+  );
+}
+
+function PasswordDialog(props: {
+  readonly onChanged: (token: string) => void;
+  readonly onClose: () => void;
+}) {
+  const { t } = useTranslation('class');
+  const api = useInstructorApi();
+  const id = useId();
+  const [problem, setProblem] = useState<ApiError | 'mismatch' | null>(null);
+  const submit = async (event: FormEvent<HTMLFormElement>) => {
+    event.preventDefault();
+    const { password, newPassword, confirmation } = Object.fromEntries(new FormData(event.currentTarget));
+    if (newPassword !== confirmation) return setProblem('mismatch');
+    const response = await api<{ readonly token: string }>('POST', 'password', { password, newPassword });
+    if (response.ok) props.onChanged(response.value.token);
+    else setProblem(response.error);
+  };
+  const field = (name: 'password' | 'newPassword' | 'confirmation', autoComplete: string) => (
+    <>
+      <label htmlFor={`${id}-${name}`}>{t(`account.${name}`)}</label>
+      <input
+        id={`${id}-${name}`}
+        name={name}
+        type="password"
+        autoComplete={autoComplete}
+        required
+        minLength={MIN_PASSWORD_LENGTH}
+        maxLength={100}
+      />
+    </>
+  );
+  return (
+    <ModalDialog title={t('account.change')} onClose={props.onClose}>
+      <form className="class-form" onSubmit={(event) => void submit(event)}>
+        {field('password', 'current-password')}
+        {field('newPassword', 'new-password')}
+        {field('confirmation', 'new-password')}
+        <p className="class-quiet">{t('account.hint', { length: MIN_PASSWORD_LENGTH })}</p>
+        {problem !== null && (
+          <p className="app-notice" data-kind="error" role="alert">
+            {problem === 'mismatch' ? t('account.mismatch') : formatApiError(problem, t)}
+          </p>
+        )}
+        <div className="app-row app-dialog-actions">
+          <button type="button" className="app-button" onClick={props.onClose}>
+            {t('account.cancel')}
+          </button>
+          <button type="submit" className="app-button" data-kind="primary">
+            {t('account.save')}
+          </button>
+        </div>
+      </form>
+    </ModalDialog>
+  );
+}

@@ -1,0 +1,88 @@
+import { useTranslation } from 'react-i18next';
+import type { AttemptResult, DeskOverview } from '#classroom';
+import { attemptStatus, isGradableAttempt } from '#classroom';
+import { formatClock, formatNumber } from '#i18n';
+import { hrefOf } from '../../platform/routes/route.ts';
+import { ModalDialog } from '../../shell/confirm-dialog.tsx';
+import { formatDesignScores } from '../../shell/design-scores-text.ts';
+import { USER_MS_PER_MINUTE } from '../../shell/user-minutes.ts';
+import { formatDateTime } from '../trainee/activity-text.ts';
+import { describePoints, formatPoints } from '../trainee/grade-text.ts';
+import { formatDiagnosis } from './diagnosis-text.ts';
+
+/** Every attempt by one trainee, each with a link to its debrief. */
+export function AttemptsDialog(props: {
+  readonly classId: string;
+  readonly desk: Pick<DeskOverview, 'id' | 'name' | 'attempt' | 'attempts'>;
+  /** Returns a remark on whether an attempt is graded. */
+  readonly noteOf?: (result: AttemptResult) => string;
+  readonly onClose: () => void;
+}) {
+  const { t } = useTranslation(['class', 'courses', 'grading']);
+  const { classId, desk, onClose } = props;
+  return (
+    <ModalDialog title={t('attempts.title', { name: desk.name })} onClose={onClose}>
+      <ul className="class-list">
+        {desk.attempts.map((result) => {
+          const { attempt, row, score, faults, hints, endedAt } = result;
+          const facts = [
+            endedAt && formatDateTime(endedAt),
+            props.noteOf?.(result),
+            result.laterPoints !== undefined &&
+              t('grading:endedLater', { points: formatPoints(result.laterPoints) }),
+            row?.helped && t('courses:gradebook.helped', { count: row.helped }),
+          ].filter(Boolean);
+          const diagnosis = formatDiagnosis(result);
+          return (
+            <li key={attempt} className="app-card">
+              <div>
+                <strong>
+                  {t('attempts.number', { attempt })}: {t(`attempts.status.${attemptStatus(result, desk)}`)}
+                  {score !== null && score.medal !== 'none' && `, ${t(`appeal.medal.${score.medal}`)}`}
+                </strong>
+                {score !== null && isGradableAttempt(result) && (
+                  <p>{describePoints(score, result.hasSeenAnswer)}</p>
+                )}
+                <p className="class-quiet">{facts.join(' · ')}</p>
+                {score !== null && row?.design !== undefined && (
+                  <p className="class-quiet">
+                    {t('designs.details', {
+                      design: row.design === null ? t('designs.untested') : formatDesignScores(row.design),
+                      hints,
+                    })}
+                  </p>
+                )}
+                {score !== null && row !== null && row.design === undefined && (
+                  <p className="class-quiet">
+                    {t('attempts.details', {
+                      lost: formatNumber(Math.floor(row.lostUserMs / USER_MS_PER_MINUTE)),
+                      time: formatClock(row.now),
+                      faults,
+                      hints,
+                    })}
+                  </p>
+                )}
+                {diagnosis !== '' && (
+                  <p className="class-quiet">{t('desk.diagnosis', { result: diagnosis })}</p>
+                )}
+              </div>
+              <a
+                className="app-button"
+                data-size="small"
+                href={hrefOf({ screen: 'trainer', classId, view: { seat: desk.id, isPast: true, attempt } })}
+              >
+                {t('attempts.debrief')}
+                <span className="u-hidden"> {t('attempts.number', { attempt })}</span>
+              </a>
+            </li>
+          );
+        })}
+      </ul>
+      <div className="app-row app-dialog-actions">
+        <button type="button" className="app-button" onClick={onClose}>
+          {t('attempts.close')}
+        </button>
+      </div>
+    </ModalDialog>
+  );
+}

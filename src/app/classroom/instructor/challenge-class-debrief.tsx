@@ -1,0 +1,74 @@
+import { useState } from 'react';
+import { useTranslation } from 'react-i18next';
+import type { DeskOverview } from '#classroom';
+import { hrefOf } from '../../platform/routes/route.ts';
+import { formatDesignScores } from '../../shell/design-scores-text.ts';
+import { MedalBadge } from '../../shell/medal-badge.tsx';
+import { ClassDebriefHeader, Switch } from './class-debrief.tsx';
+import { ClassDesigns, findSubmittedScore } from './class-designs.ts';
+import { formatDeskStatus } from './desk-status-text.ts';
+import type { ClassSnapshot } from './use-class.ts';
+
+/** Ranks by points, and then by expected downtime. */
+const compareDesks = (a: DeskOverview, b: DeskOverview): number => {
+  const downtimeOf = ({ row }: DeskOverview) => row?.design?.downtimeMinutes ?? Number.MAX_SAFE_INTEGER;
+  return (
+    (findSubmittedScore(b)?.points ?? 0) - (findSubmittedScore(a)?.points ?? 0) ||
+    downtimeOf(a) - downtimeOf(b)
+  );
+};
+
+/** Shows all designs in a class on one plot. The instructor can toggle ranking and names. */
+export function ChallengeClassDebrief({ snapshot: now }: { readonly snapshot: ClassSnapshot }) {
+  const { t } = useTranslation('class');
+  const [isRanked, setRanked] = useState(false);
+  const [isNamed, setNamed] = useState(true);
+  const desks = now.desks.filter(
+    ({ row, doubt, isVerifying }) => (row !== null || isVerifying) && doubt === null,
+  );
+  const unverified = now.desks.filter(({ doubt }) => doubt !== null).length;
+  const nameOf = (desk: DeskOverview) =>
+    isNamed ? desk.name : t('debrief.desk', { number: now.desks.indexOf(desk) + 1 });
+  return (
+    <div className="app-screen">
+      <main className="app-page trainer trainer-wide" id="main" tabIndex={-1}>
+        <ClassDebriefHeader snapshot={now} />
+        {unverified > 0 && <p className="app-notice">{t('debrief.unverified', { count: unverified })}</p>}
+        <div className="app-row">
+          <Switch label={t('debrief.ranking')} isOn={isRanked} onSwitch={setRanked} />
+          <Switch label={t('debrief.names')} isOn={isNamed} onSwitch={setNamed} />
+        </div>
+        <ClassDesigns snapshot={now} nameOf={nameOf} />
+        <ul className="class-list">
+          {(isRanked ? desks.toSorted(compareDesks) : desks).map((desk) => {
+            const medal = findSubmittedScore(desk)?.medal ?? 'none';
+            const design = desk.row?.design;
+            return (
+              <li key={desk.id} className="app-card">
+                <div>
+                  <strong>{nameOf(desk)}</strong> {medal !== 'none' && <MedalBadge medal={medal} />}
+                  <p className="class-quiet">
+                    {formatDeskStatus(desk, now.clock)}
+                    {design && ` · ${formatDesignScores(design)}`}
+                  </p>
+                </div>
+                <a
+                  className="app-button"
+                  data-size="small"
+                  href={hrefOf({
+                    screen: 'trainer',
+                    classId: now.class.id,
+                    view: { seat: desk.id, isPast: true },
+                  })}
+                >
+                  {t('debrief.whole')}
+                  <span className="u-hidden"> {nameOf(desk)}</span>
+                </a>
+              </li>
+            );
+          })}
+        </ul>
+      </main>
+    </div>
+  );
+}

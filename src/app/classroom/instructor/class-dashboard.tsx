@@ -1,0 +1,58 @@
+import { useState } from 'react';
+import { useTranslation } from 'react-i18next';
+import { ApiErrorNotice } from '../../platform/api/api-error-notice.tsx';
+import type { ApiError } from '../../platform/api/api-request.ts';
+import { hrefOf } from '../../platform/routes/route.ts';
+import { AdmissionControls } from './admission.tsx';
+import { ClassDesigns } from './class-designs.ts';
+import { ClassHeader } from './class-header.tsx';
+import { ClassToolbar } from './class-toolbar.tsx';
+import { DeskTable } from './desk-table.tsx';
+import type { ClassSnapshot } from './use-class.ts';
+
+/** Shows the desk table and the controls for the selected desks or the whole class. */
+export function ClassDashboard({
+  snapshot: now,
+  problem,
+}: {
+  readonly snapshot: ClassSnapshot;
+  readonly problem: ApiError | null;
+}) {
+  const { t } = useTranslation('class');
+  const [chosen, setChosen] = useState<ReadonlySet<string>>(new Set());
+  const seats = now.desks.filter(({ id }) => chosen.has(id)).map(({ id }) => id);
+  const { parent, isChallenge } = now.class.settings;
+  return (
+    <div className="app-screen">
+      <main className="app-page trainer trainer-wide" id="main" tabIndex={-1}>
+        <ClassHeader snapshot={now} />
+        <ApiErrorNotice problem={problem} />
+        <ClassToolbar snapshot={now} seats={seats} />
+        {parent === undefined && (
+          <AdmissionControls
+            classId={now.class.id}
+            isLocked={now.class.isLocked === true}
+            seats={now.desks}
+          />
+        )}
+        {now.desks.length === 0 ? (
+          <p className="app-card class-empty">{t('desk.empty')}</p>
+        ) : (
+          <DeskTable snapshot={now} chosen={chosen} onChoose={setChosen} />
+        )}
+        {isChallenge && <ClassDesigns snapshot={now} nameOf={({ name }) => name} />}
+        <p className="class-quiet">
+          <a
+            href={hrefOf({
+              screen: 'trainer',
+              classId: parent?.courseId ?? null,
+              view: parent ? 'course' : 'desks',
+            })}
+          >
+            {t(parent ? 'course.overview' : 'desk.back')}
+          </a>
+        </p>
+      </main>
+    </div>
+  );
+}

@@ -1,0 +1,254 @@
+import { useState } from 'react';
+import { useTranslation } from 'react-i18next';
+import { type DeskOverview, getCanceledCommandNumbers, rankDesks } from '#classroom';
+import { formatNumber } from '#i18n';
+import { ApiErrorNotice } from '../../platform/api/api-error-notice.tsx';
+import { hrefOf } from '../../platform/routes/route.ts';
+import { USER_MS_PER_MINUTE } from '../../shell/user-minutes.ts';
+import { ClassTimeAxis } from './class-time-axis.tsx';
+import { describeInstructorCommand, formatCommandTime } from './command-labels.ts';
+import { formatDiagnosis } from './diagnosis-text.ts';
+import { formatElapsedTime } from './elapsed-time.ts';
+import { RunComparison } from './run-comparison.tsx';
+import type { SeatRunSummary } from './seat-runs.ts';
+import type { ClassSnapshot } from './use-class.ts';
+import { useInstructorCommandList } from './use-instructor-commands.ts';
+import { useSeatRuns } from './use-seat-runs.ts';
+import './class-timeline.css';
+
+/** Shows all runs in a class on one timeline. The instructor can toggle ranking and names. */
+export function ClassDebrief({ snapshot: now }: { readonly snapshot: ClassSnapshot }) {
+  const { t } = useTranslation('class');
+  const [isRanked, setRanked] = useState(false);
+  const [isNamed, setNamed] = useState(true);
+  const [compared, setCompared] = useState<readonly string[]>([]);
+  const desks = now.desks.filter(({ row, doubt }) => row !== null && doubt === null);
+  const unverified = now.desks.filter(({ doubt }) => doubt !== null).length;
+  const { runs, done, problem } = useSeatRuns(desks.map(({ id }) => id));
+  const endMs = Math.max(1, ...runs.map(({ endMs: end }) => end));
+  const shown = isRanked ? rankDesks(desks).flatMap(({ id }) => runs.filter((run) => run.id === id)) : runs;
+  const nameOf = (run: SeatRunSummary) =>
+    isNamed ? run.name : t('debrief.desk', { number: runs.indexOf(run) + 1 });
+  return (
+    <div className="app-screen">
+      <main className="app-page trainer trainer-wide" id="main" tabIndex={-1}>
+        <ClassDebriefHeader snapshot={now} />
+        {desks.length === 0 && <p>{t('debrief.nobody')}</p>}
+        {unverified > 0 && <p className="app-notice">{t('debrief.unverified', { count: unverified })}</p>}
+        {done < desks.length && <p role="status">{t('debrief.reading', { done, all: desks.length })}</p>}
+        <ApiErrorNotice problem={problem} />
+        <div className="app-row">
+          <Switch label={t('debrief.ranking')} isOn={isRanked} onSwitch={setRanked} />
+          <Switch label={t('debrief.names')} isOn={isNamed} onSwitch={setNamed} />
+        </div>
+        <ul className="class-timeline app-card">
+          {shown.map((run) => (
+            <RunRow
+              key={run.id}
+              run={run}
+              endMs={endMs}
+              name={nameOf(run)}
+              classId={now.class.id}
+              isCompared={compared.includes(run.id)}
+              // Selecting a third run deselects the first.
+              onCompareChange={(isOn) =>
+                setCompared([...compared.filter((id) => id !== run.id), ...(isOn ? [run.id] : [])].slice(-2))
+              }
+            />
+          ))}
+          {runs.length > 0 && <ClassTimeAxis endMs={endMs} />}
+        </ul>
+        {compared.length === 1 && <p role="status">{t('debrief.compareHint')}</p>}
+        {compared.length === 2 && (
+          <RunComparison
+            key={compared.join()}
+            runs={runs.filter(({ id }) => compared.includes(id))}
+            nameOf={nameOf}
+          />
+        )}
+        <div className="class-columns">
+          <Causes runs={runs} />
+          <Diagnoses desks={desks} runs={shown} nameOf={nameOf} />
+          <InjectedFaults classId={now.class.id} endMs={endMs} />
+        </div>
+      </main>
+    </div>
+  );
+}
+
+export function ClassDebriefHeader({ snapshot: now }: { readonly snapshot: ClassSnapshot }) {
+  const { t } = useTranslation('class');
+  return (
+    <header className="app-page-header">
+      <h1>{t('debrief.title', { title: now.class.settings.title })}</h1>
+      <a className="app-button" href={hrefOf({ screen: 'trainer', classId: now.class.id, view: 'desks' })}>
+        {t('follow.back')}
+      </a>
+    </header>
+  );
+}
+
+/** Lists the instructor's faults up to the latest time that any desk has reached. */
+function InjectedFaults({ classId, endMs }: { readonly classId: string; readonly endMs: number }) {
+  const { t } = useTranslation('class');
+  const { data: orders = [], problem } = useInstructorCommandList(classId);
+  const withdrawn = getCanceledCommandNumbers(orders);
+  const faults = orders.filter(
+    ({ do: command, at }) => command?.type === 'injectFault' && (at ?? 0) <= endMs,
+  );
+  if (faults.length === 0) return <ApiErrorNotice problem={problem} />;
+  return (
+    <section className="app-card class-card" aria-labelledby="class-orders">
+      <h2 id="class-orders">{t('debrief.orders')}</h2>
+      <ul>
+        {faults.map((order) => (
+          <li key={order.n}>
+            {describeInstructorCommand(order, t)}, {formatCommandTime(order, t)}
+            {withdrawn.has(order.n) && ` (${t('plan.withdrawn')})`}
+          </li>
+        ))}
+      </ul>
+    </section>
+  );
+}
+
+function RunRow(props: {
+  readonly run: SeatRunSummary;
+  readonly endMs: number;
+  readonly name: string;
+  readonly classId: string;
+  readonly isCompared: boolean;
+  readonly onCompareChange: (isOn: boolean) => void;
+}) {
+  const { t } = useTranslation('class');
+  const { run, name, classId } = props;
+  return (
+    <li>
+      <strong>{name}</strong>
+      <Bar run={run} endMs={props.endMs} name={name} />
+      <span className="desk-number">
+        {t('debrief.lost', { value: formatNumber(Math.floor(run.lostUserMs / USER_MS_PER_MINUTE)) })}
+      </span>
+      <label className="class-choice">
+        <input
+          type="checkbox"
+          aria-label={t('debrief.compareOne', { name })}
+          checked={props.isCompared}
+          onChange={(event) => props.onCompareChange(event.target.checked)}
+        />{' '}
+        {t('debrief.compare')}
+      </label>
+      <a
+        className="app-button"
+        data-size="small"
+        href={hrefOf({ screen: 'trainer', classId, view: { seat: run.id, isPast: true } })}
+      >
+        {t('debrief.whole')}
+        <span className="u-hidden"> {name}</span>
+      </a>
+    </li>
+  );
+}
+
+export function Switch(props: {
+  readonly label: string;
+  readonly isOn: boolean;
+  readonly onSwitch: (isOn: boolean) => void;
+}) {
+  return (
+    <label className="class-choice">
+      <input
+        type="checkbox"
+        checked={props.isOn}
+        onChange={(event) => props.onSwitch(event.target.checked)}
+      />{' '}
+      {props.label}
+    </label>
+  );
+}
+
+/** Draws a run's outages on the shared time axis. */
+function Bar({
+  run,
+  endMs,
+  name,
+}: {
+  readonly run: SeatRunSummary;
+  readonly endMs: number;
+  readonly name: string;
+}) {
+  const { t } = useTranslation('class');
+  const part = (value: number) => `${(100 * value) / endMs}%`;
+  const list = run.outages.map(({ fromMs, toMs, users }) =>
+    t('debrief.outage', {
+      from: formatElapsedTime(fromMs),
+      to: formatElapsedTime(toMs),
+      users: formatNumber(users),
+    }),
+  );
+  return (
+    <div
+      className="class-bar"
+      role="img"
+      aria-label={t('debrief.outages', { name, list: list.join('; ') || t('debrief.noOutage') })}
+    >
+      <span className="class-bar-run" style={{ inlineSize: part(run.endMs) }} />
+      {run.outages.map(({ fromMs, toMs }) => (
+        <span
+          key={`${fromMs}-${toMs}`}
+          className="class-bar-outage"
+          style={{ insetInlineStart: part(fromMs), inlineSize: `max(3px, ${part(toMs - fromMs)})` }}
+        />
+      ))}
+    </div>
+  );
+}
+
+/** Lists the verified diagnosis of each trainee who has met the objectives of the case. */
+function Diagnoses(props: {
+  readonly desks: readonly DeskOverview[];
+  readonly runs: readonly SeatRunSummary[];
+  readonly nameOf: (run: SeatRunSummary) => string;
+}) {
+  const { t } = useTranslation('class');
+  const texts = new Map(props.desks.map((desk) => [desk.id, formatDiagnosis(desk)]));
+  const completed = props.runs.filter(({ id }) => texts.get(id));
+  if (completed.length === 0) return null;
+  return (
+    <section className="app-card class-card" aria-labelledby="class-diagnoses">
+      <h2 id="class-diagnoses">{t('debrief.diagnoses')}</h2>
+      <ul>
+        {completed.map((run) => (
+          <li key={run.id}>
+            <strong>{props.nameOf(run)}</strong>: {texts.get(run.id)}
+          </li>
+        ))}
+      </ul>
+    </section>
+  );
+}
+
+/** Lists the causes of downtime across the class, largest first. */
+function Causes({ runs }: { readonly runs: readonly SeatRunSummary[] }) {
+  const { t } = useTranslation(['class', 'values']);
+  const sums = new Map<string, number>();
+  for (const { causes } of runs)
+    for (const { kind, userMs } of causes) sums.set(kind, (sums.get(kind) ?? 0) + userMs);
+  const found = [...sums]
+    .filter(([, userMs]) => userMs >= USER_MS_PER_MINUTE)
+    .toSorted(([, a], [, b]) => b - a);
+  if (found.length === 0) return null;
+  return (
+    <section className="app-card class-card" aria-labelledby="class-causes">
+      <h2 id="class-causes">{t('class:debrief.causes')}</h2>
+      <ol>
+        {found.map(([kind, userMs]) => (
+          <li key={kind}>
+            {t(`values:loss.${kind as SeatRunSummary['causes'][number]['kind']}`)}:{' '}
+            {t('class:debrief.lost', { value: formatNumber(Math.floor(userMs / USER_MS_PER_MINUTE)) })}
+          </li>
+        ))}
+      </ol>
+    </section>
+  );
+}

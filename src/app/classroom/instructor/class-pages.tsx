@@ -1,0 +1,52 @@
+import { useState } from 'react';
+import { lazyView } from '#ui';
+import type { InstructorSubroute } from '../../platform/routes/route.ts';
+import { LoadingScreen } from '../../shell/loading-screen.tsx';
+import { ChallengeClassDebrief } from './challenge-class-debrief.tsx';
+import { ClassDashboard } from './class-dashboard.tsx';
+import { ClassDebrief } from './class-debrief.tsx';
+import { ClassUnavailablePage } from './class-unavailable-page.tsx';
+import { CourseDashboard } from './course/course-dashboard.tsx';
+import { NewCoursePage } from './course/new-course-page.tsx';
+import { NEW_COURSE_ID } from './course/plan-draft.ts';
+import { ExamSessionDashboard } from './exam/exam-session-dashboard.tsx';
+import { ProjectorView } from './projector.tsx';
+import { useClassSnapshot } from './use-class.ts';
+import { SeatDebrief, WatchDeskScreen } from './watch-desk-screen.tsx';
+
+const HandoutPage = lazyView(async () => (await import('./handout/handout-page.tsx')).HandoutPage);
+
+/** Shows the page that `view` selects for a class, course or exam session. */
+export function ClassViewRouter({
+  classId,
+  view,
+}: {
+  readonly classId: string;
+  readonly view: InstructorSubroute;
+}) {
+  if (view === 'exam') return <ExamSessionDashboard classId={classId} />;
+  if (view === 'course')
+    return classId === NEW_COURSE_ID ? <NewCoursePage /> : <CourseDashboard courseId={classId} />;
+  if (view === 'handout' || view === 'notes') return <HandoutPage classId={classId} view={view} />;
+  if (typeof view === 'string') return <WholeClass classId={classId} view={view} />;
+  const seatProps = { classId, seatId: view.seat };
+  return view.isPast ? (
+    <SeatDebrief key={view.seat} {...seatProps} attempt={view.attempt} />
+  ) : (
+    <WatchDeskScreen key={view.seat} {...seatProps} />
+  );
+}
+
+function WholeClass(props: { readonly classId: string; readonly view: 'desks' | 'debrief' | 'projector' }) {
+  const { classId, view } = props;
+  // The debrief of a challenge replays nothing, so it can follow the designs as they are evaluated.
+  const [isChallenge, setChallenge] = useState(false);
+  const { now, problem } = useClassSnapshot(classId, view !== 'debrief' || isChallenge);
+  if (now !== null && isChallenge !== (now.class.settings.isChallenge === true)) setChallenge(!isChallenge);
+  if (now === null && problem === null) return <LoadingScreen />;
+  if (now === null || problem?.code === 'noClass') return <ClassUnavailablePage problem={problem} />;
+  if (view === 'debrief')
+    return isChallenge ? <ChallengeClassDebrief snapshot={now} /> : <ClassDebrief snapshot={now} />;
+  if (view === 'projector') return <ProjectorView snapshot={now} />;
+  return <ClassDashboard snapshot={now} problem={problem} />;
+}

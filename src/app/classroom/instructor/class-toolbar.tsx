@@ -1,0 +1,196 @@
+import { useState } from 'react';
+import { useTranslation } from 'react-i18next';
+import {
+  type ClassClockState,
+  type ClassSpeed,
+  computeClassClockState,
+  type InstructorCommandBody,
+} from '#classroom';
+import { formatClock, t as translate } from '#i18n';
+import { SegmentedControl } from '#ui';
+import { ApiErrorNotice } from '../../platform/api/api-error-notice.tsx';
+import type { ApiError } from '../../platform/api/api-request.ts';
+import { validateResponse } from '../../platform/api/use-api-query.ts';
+import { findModuleOfLevel } from '../../platform/progress/course-order.ts';
+import { hrefOf } from '../../platform/routes/route.ts';
+import { IntroductionLink } from '../trainee/introduction-link.tsx';
+import { InjectFaultDialog } from './inject-fault-dialog.tsx';
+import { useInstructorApi } from './instructor-api.ts';
+import { withRandomCommandId } from './instructor-commands.ts';
+import { LessonPlanDialog } from './lesson-plan-dialog.tsx';
+import { downloadClassResults } from './results.ts';
+import { SendMessageDialog } from './send-message-dialog.tsx';
+import { type ClassSnapshot, classSnapshotSchema } from './use-class.ts';
+import { useInstructorCommandList } from './use-instructor-commands.ts';
+
+const speeds = ['paused', '1', '10', '60'] as const;
+
+/**
+ * The instructor's toolbar. Faults and messages go to the selected desks, or to all if none is selected.
+ * Speed changes always apply to the whole class. A design challenge has neither faults nor a clock.
+ */
+export function ClassToolbar({
+  snapshot: now,
+  seats,
+}: {
+  readonly snapshot: ClassSnapshot;
+  readonly seats: readonly string[];
+}) {
+  const { t } = useTranslation('class');
+  const { commands, sendError, clearError, send } = useCommandSender(now.class.id);
+  const [open, setOpen] = useState<'none' | 'inject' | 'say' | 'plan'>('none');
+  const to = seats.length === 0 ? ('all' as const) : seats;
+  const recipients = to === 'all' ? t('desk.toAll') : t('desk.toChosen', { count: seats.length });
+  const hasSimulation = now.class.settings.isChallenge !== true;
+  const close = () => setOpen('none');
+  const sendAndClose = async (bodies: readonly Omit<InstructorCommandBody, 'id'>[]) => {
+    if ((await send(bodies)) === null) close();
+  };
+  const dialogButton = (name: 'inject' | 'say' | 'plan', kind?: 'primary') => (
+    <button
+      type="button"
+      className="app-button"
+      data-kind={kind}
+      onClick={() => {
+        clearError();
+        setOpen(name);
+      }}
+    >
+      {t(`desk.${name}`)}
+    </button>
+  );
+  return (
+    <section className="class-tools" aria-label={t('trainer.title')}>
+      {hasSimulation && (
+        <SpeedControls
+          snapshot={now}
+          time={computeClassClockState(commands.data ?? [], now.clock)}
+          onSpeedChange={(pace) => void sendAndClose([{ to: 'all', at: null, pace }])}
+        />
+      )}
+      {hasSimulation && dialogButton('inject', 'primary')}
+      {dialogButton('say')}
+      {hasSimulation && dialogButton('plan')}
+      <span className="class-quiet">{recipients}</span>
+      <ViewLinks snapshot={now} />
+      {open === 'none' && <ApiErrorNotice problem={sendError} />}
+      {open === 'inject' && (
+        <InjectFaultDialog
+          snapshot={now}
+          seats={seats}
+          recipientLabel={recipients}
+          problem={sendError}
+          onInject={(body) => void sendAndClose([{ to, ...body }])}
+          onClose={close}
+        />
+      )}
+      {open === 'say' && (
+        <SendMessageDialog
+          recipientLabel={recipients}
+          problem={sendError}
+          onSend={(say) => void sendAndClose([{ to, at: null, say }])}
+          onClose={close}
+        />
+      )}
+      {open === 'plan' && (
+        <LessonPlanDialog snapshot={now} commands={commands} onSend={send} onClose={close} />
+      )}
+    </section>
+  );
+}
+
+/** Sends instructor commands in order, stopping at the first error, and then reloads the command list. */
+function useCommandSender(classId: string) {
+  const api = useInstructorApi();
+  const commands = useInstructorCommandList(classId);
+  const [sendError, setSendError] = useState<ApiError | null>(null);
+  const send = async (bodies: readonly Omit<InstructorCommandBody, 'id'>[]) => {
+    let error: ApiError | null = null;
+    for (const body of bodies) {
+      const response = await api('POST', `classes/${classId}/orders`, withRandomCommandId(body));
+      if (response.ok) continue;
+      error = response.error;
+      break;
+    }
+    setSendError(error);
+    void commands.refresh();
+    return error;
+  };
+  return { commands, sendError, clearError: () => setSendError(null), send };
+}
+
+/**
+ * Shows the shared clock's speed control, or a button that pauses everyone if trainees control their own
+ * speed.
+ */
+function SpeedControls(props: {
+  readonly snapshot: ClassSnapshot;
+  readonly time: ClassClockState;
+  readonly onSpeedChange: (pace: ClassSpeed) => void;
+}) {
+  const { t } = useTranslation('class');
+  const { pace, at } = props.time;
+  if (props.snapshot.class.settings.clock === 'own')
+    return (
+      <button
+        type="button"
+        className="app-button"
+        aria-pressed={pace === 'paused'}
+        onClick={() => props.onSpeedChange(pace === 'paused' ? 'own' : 'paused')}
+      >
+        {t(pace === 'paused' ? 'desk.goOn' : 'desk.pauseAll')}
+      </button>
+    );
+  return (
+    <div className="app-row">
+      <SegmentedControl
+        label={t('desk.pace')}
+        value={speeds.find((id) => id === String(pace)) ?? 'paused'}
+        onChange={(id) => props.onSpeedChange(id === 'paused' ? id : (Number(id) as 1 | 10 | 60))}
+        segments={speeds.map((id) => ({
+          id,
+          label: translate(`room:play.paceLabel.${id}`),
+          content: id === 'paused' ? '❚❚' : `${id}×`,
+        }))}
+      />
+      <strong className="class-time">{formatClock(at)}</strong>
+    </div>
+  );
+}
+
+function ViewLinks({ snapshot }: { readonly snapshot: ClassSnapshot }) {
+  const { t } = useTranslation('class');
+  const { schedule, levelId } = snapshot.class.settings;
+  const link = (view: 'debrief' | 'projector' | 'handout' | 'notes') => (
+    <a
+      className="app-button"
+      data-kind="quiet"
+      href={hrefOf({ screen: 'trainer', classId: snapshot.class.id, view })}
+    >
+      {t(`desk.${view}`)}
+    </a>
+  );
+  const api = useInstructorApi();
+  // Fetch verified results. The live table may be incomplete, so it is exported only if the request fails.
+  const exportResults = async () => {
+    const response = await api('GET', `classes/${snapshot.class.id}/desks`);
+    const complete = validateResponse(response, classSnapshotSchema);
+    downloadClassResults(complete.ok ? complete.value : snapshot, t);
+  };
+  return (
+    <span className="class-tools-end">
+      <IntroductionLink
+        moduleId={schedule?.introduction ?? findModuleOfLevel(levelId)?.id}
+        isPresented
+        isInToolbar
+      />
+      {link('debrief')}
+      {link('projector')}
+      {link('handout')}
+      {link('notes')}
+      <button type="button" className="app-button" data-kind="quiet" onClick={() => void exportResults()}>
+        {t('desk.csv')}
+      </button>
+    </span>
+  );
+}

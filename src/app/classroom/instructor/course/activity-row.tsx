@@ -1,0 +1,138 @@
+import { useState } from 'react';
+import { useTranslation } from 'react-i18next';
+import { type ActivityUpdate, type Gradebook, isUnfinished } from '#classroom';
+import { hrefOf } from '../../../platform/routes/route.ts';
+import { ConfirmDialog } from '../../../shell/confirm-dialog.tsx';
+import { ActivityItem, RowButton } from '../../trainee/activity-item.tsx';
+import { describeOrderProblem, listSettingTexts, type NamedActivity } from '../../trainee/activity-text.ts';
+import { IntroductionLink } from '../../trainee/introduction-link.tsx';
+import type { SendChange } from '../instructor-api.ts';
+import { ActivitySettingsDialog } from './activity-settings-dialog.tsx';
+import { ArrangeButtons } from './plan-editor.tsx';
+
+interface RowProps {
+  readonly gradebook: Gradebook;
+  readonly send: SendChange;
+  readonly activity: NamedActivity;
+  readonly index: number;
+}
+
+const pathOf = ({ gradebook, activity }: RowProps): string =>
+  `courses/${gradebook.course.id}/activities/${activity.id}`;
+
+/** An activity on the course dashboard, with its status and its controls. */
+export function ActivityRow({ isArranging, ...props }: RowProps & { readonly isArranging: boolean }) {
+  const { t } = useTranslation('courses');
+  const { gradebook, activity, index } = props;
+  const { id, name, kind, state, settings, grading } = activity;
+  const isLms = gradebook.course.settings.course?.isLms === true;
+  const done = gradebook.rows.filter(({ cells }) => cells[index]?.percent != null).length;
+  const asking = gradebook.rows.filter(({ cells }) => cells[index]?.isHandRaised).map((row) => row.name);
+  const facts = [
+    isLms ? t(`ruleNote.lms.${kind === 'lab' ? grading.rule : 'exam'}`) : t(`state.${state}`),
+    ...listSettingTexts(settings),
+    t('facts.graded', { done, all: gradebook.rows.length }),
+  ];
+  const warning = describeOrderProblem(gradebook.activities[index - 1]?.settings, settings);
+  return (
+    <ActivityItem
+      name={name}
+      settings={settings}
+      state={state}
+      facts={facts}
+      alert={asking.length > 0 ? t('facts.hands', { names: asking.join(', ') }) : warning}
+    >
+      {isArranging ? (
+        <ArrangeControls {...props} />
+      ) : (
+        <>
+          <IntroductionLink moduleId={settings.introduction} isPresented />
+          {!isLms && <RunControls {...props} />}
+          <a
+            className="app-button"
+            data-size="small"
+            aria-label={`${t('activities.dashboard')}: ${name}`}
+            href={hrefOf({ screen: 'trainer', classId: id, view: kind === 'lab' ? 'desks' : 'exam' })}
+          >
+            {t('activities.dashboard')}
+          </a>
+        </>
+      )}
+    </ActivityItem>
+  );
+}
+
+function RunControls(props: RowProps) {
+  const { t } = useTranslation('courses');
+  const { gradebook, activity, index, send } = props;
+  const { name, state } = activity;
+  const [dialog, setDialog] = useState<'settings' | 'close' | null>(null);
+  const update = (change: ActivityUpdate) => send('POST', pathOf(props), change);
+  const working = gradebook.rows.filter(({ cells }) => isUnfinished(cells[index])).length;
+  const gradedWarning = activity.isChallenge
+    ? 'activities.closeChallengeBody'
+    : 'activities.closeUnfinishedBody';
+  const labWarning = activity.grading.version === 2 ? gradedWarning : 'activities.closeLabBody';
+  const toggled = state === 'closed' ? 'open' : 'closed';
+  const toggle = () =>
+    toggled === 'closed' && working > 0 ? setDialog('close') : void update({ state: toggled });
+  return (
+    <>
+      <RowButton
+        label={t('action.current')}
+        subject={name}
+        onClick={() => void update({ state: 'current' })}
+      />
+      <RowButton label={t(`action.${toggled}`)} subject={name} onClick={toggle} />
+      <RowButton label={t('activities.settings')} subject={name} onClick={() => setDialog('settings')} />
+      {dialog === 'settings' && (
+        <ActivitySettingsDialog
+          activity={activity}
+          isInCourse
+          onSave={(settings) => update({ settings })}
+          onClose={() => setDialog(null)}
+        />
+      )}
+      {dialog === 'close' && (
+        <ConfirmDialog
+          title={t('activities.closeTitle', { name })}
+          body={t(activity.kind === 'lab' ? labWarning : 'activities.closeBody', { working })}
+          confirm={t('action.closed')}
+          onConfirm={() => void update({ state: 'closed' }).then(() => setDialog(null))}
+          onCancel={() => setDialog(null)}
+        />
+      )}
+    </>
+  );
+}
+
+function ArrangeControls(props: RowProps) {
+  const { t } = useTranslation('courses');
+  const {
+    gradebook,
+    activity: { name },
+    index,
+    send,
+  } = props;
+  const [isRemoving, setRemoving] = useState(false);
+  return (
+    <>
+      <ArrangeButtons
+        name={name}
+        index={index}
+        count={gradebook.activities.length}
+        onMove={(position) => void send('POST', pathOf(props), { position })}
+        onRemove={() => setRemoving(true)}
+      />
+      {isRemoving && (
+        <ConfirmDialog
+          title={t('activities.removeTitle', { name })}
+          body={t('activities.removeBody')}
+          confirm={t('remove')}
+          onConfirm={() => void send('DELETE', pathOf(props)).then(() => setRemoving(false))}
+          onCancel={() => setRemoving(false)}
+        />
+      )}
+    </>
+  );
+}

@@ -1,0 +1,180 @@
+import { moduleIndex } from 'virtual:learning-path';
+import { useId } from 'react';
+import { useTranslation } from 'react-i18next';
+import {
+  ACTIVITY_MINUTES,
+  type ActivityKind,
+  type ActivitySettings,
+  DEFAULT_LAB_OPTIONS,
+  DEFAULT_WEIGHT,
+  MAX_ATTEMPT_LIMIT,
+  MAX_COURSE_DAY,
+  MAX_WEIGHT,
+} from '#classroom';
+import type { Result } from '#kernel';
+import type { ApiError } from '../../../platform/api/api-request.ts';
+import { formatModuleTitle } from '../../../shell/module-title.ts';
+import { formatDateTimeInput } from '../exam/date-time-input.ts';
+import { Choice, Field, FormDialog, readNumber, readText } from '../form-controls.tsx';
+import { QuizReviewField, readQuizReview } from './quiz-review-field.tsx';
+
+const INTERLUDE_FIELDS = ['breakBefore', 'teaching'] as const;
+const LAB_OPTIONS = ['hints', 'answerHint', 'coach', 'clusterView', 'realTime', 'fixedSeed'] as const;
+
+function readSettings(form: FormData, kind: ActivityKind): ActivitySettings {
+  const due = readText(form, 'due');
+  return {
+    day: readNumber(form, 'day'),
+    start: readText(form, 'start'),
+    minutes: readNumber(form, 'minutes'),
+    introduction: readText(form, 'introduction'),
+    ...Object.fromEntries(INTERLUDE_FIELDS.map((name) => [name, readNumber(form, name)])),
+    weight: readNumber(form, 'weight'),
+    ...(due === undefined ? {} : { dueAt: new Date(due).getTime() }),
+    ...(kind === 'quiz' && { review: readQuizReview(form) }),
+    ...(kind === 'lab'
+      ? {
+          attempts: readNumber(form, 'attempts'),
+          optional: form.has('optional'),
+          ...Object.fromEntries(LAB_OPTIONS.map((name) => [name, form.has(name)])),
+        }
+      : {}),
+  };
+}
+
+/** Edits an activity's place in the timetable, its weight, its homework limits and, for a lab, its options. */
+export function ActivitySettingsDialog(props: {
+  readonly activity: {
+    readonly name: string;
+    readonly kind: ActivityKind;
+    readonly settings: ActivitySettings;
+  };
+  /** Whether the course exists. A plan has no due dates, and only a plan can change a quiz's time limit. */
+  readonly isInCourse: boolean;
+  readonly onSave: (settings: ActivitySettings) => Promise<Result<unknown, ApiError>>;
+  readonly onClose: () => void;
+}) {
+  const { t } = useTranslation('courses');
+  const { name, kind, settings } = props.activity;
+  const { day, start, minutes, dueAt } = settings;
+  const due = dueAt === undefined ? '' : formatDateTimeInput(dueAt);
+  const isQuiz = kind === 'quiz';
+  return (
+    <FormDialog
+      title={name}
+      submit={t('save')}
+      onSubmit={(form) => props.onSave(readSettings(form, kind))}
+      onClose={props.onClose}
+    >
+      <div className="form-columns">
+        <Field
+          label={t('settings.day')}
+          name="day"
+          type="number"
+          min={1}
+          max={MAX_COURSE_DAY}
+          defaultValue={day}
+        />
+        <Field label={t('settings.start')} name="start" type="time" defaultValue={start} />
+        {kind !== 'exam' && (
+          <Field
+            label={t(isQuiz ? 'settings.timeLimit' : 'settings.minutes')}
+            name="minutes"
+            type="number"
+            {...ACTIVITY_MINUTES}
+            defaultValue={minutes}
+            required={isQuiz}
+            readOnly={isQuiz && props.isInCourse}
+          />
+        )}
+      </div>
+      <InterludeFields settings={settings} />
+      <IntroductionField moduleId={settings.introduction} />
+      <Field
+        label={t('settings.weight')}
+        hint={t('settings.weightHint')}
+        name="weight"
+        type="number"
+        min={0}
+        max={MAX_WEIGHT}
+        step="any"
+        defaultValue={settings.weight ?? DEFAULT_WEIGHT}
+      />
+      {props.isInCourse && (
+        <Field
+          label={t('settings.due')}
+          hint={t(kind === 'lab' ? 'settings.dueHint' : 'settings.examDueHint')}
+          name="due"
+          type="datetime-local"
+          defaultValue={due}
+        />
+      )}
+      {isQuiz && <QuizReviewField review={settings.review} />}
+      {kind === 'lab' && <LabFields settings={settings} />}
+    </FormDialog>
+  );
+}
+
+function InterludeFields({ settings }: { readonly settings: ActivitySettings }) {
+  const { t } = useTranslation('timetable');
+  return (
+    <div className="form-columns">
+      {INTERLUDE_FIELDS.map((name) => (
+        <Field
+          key={name}
+          label={t(`field.${name}`)}
+          name={name}
+          type="number"
+          {...ACTIVITY_MINUTES}
+          defaultValue={settings[name]}
+        />
+      ))}
+    </div>
+  );
+}
+
+function IntroductionField({ moduleId }: { readonly moduleId: string | undefined }) {
+  const { t } = useTranslation('courses');
+  const id = useId();
+  return (
+    <div className="form-field">
+      <label htmlFor={id}>{t('introduction.field')}</label>
+      <select id={id} name="introduction" className="app-select" defaultValue={moduleId}>
+        <option value="">{t('introduction.none')}</option>
+        {moduleIndex.map((module) => (
+          <option key={module.id} value={module.id}>
+            {formatModuleTitle(module)}
+          </option>
+        ))}
+      </select>
+    </div>
+  );
+}
+
+function LabFields({ settings }: { readonly settings: ActivitySettings }) {
+  const { t } = useTranslation(['courses', 'timetable']);
+  return (
+    <>
+      <Field
+        label={t('settings.attempts')}
+        hint={t('settings.attemptsHint')}
+        name="attempts"
+        type="number"
+        min={1}
+        max={MAX_ATTEMPT_LIMIT}
+        defaultValue={settings.attempts}
+      />
+      <fieldset>
+        <legend>{t('settings.options')}</legend>
+        {LAB_OPTIONS.map((option) => (
+          <Choice key={option} name={option} defaultChecked={settings[option] ?? DEFAULT_LAB_OPTIONS[option]}>
+            {t(`settings.${option}`)}
+          </Choice>
+        ))}
+        <Choice name="optional" defaultChecked={settings.optional}>
+          {t('timetable:field.optional')}
+        </Choice>
+      </fieldset>
+    </>
+  );
+}

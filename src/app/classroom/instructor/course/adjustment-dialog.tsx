@@ -1,0 +1,136 @@
+import { useState } from 'react';
+import { useTranslation } from 'react-i18next';
+import {
+  type Adjustment,
+  type AdjustmentRecord,
+  type GradebookRow,
+  MAX_ATTEMPT_LIMIT,
+  MAX_TEXT_LENGTH,
+} from '#classroom';
+import { formatDateTime, type NamedActivity } from '../../trainee/activity-text.ts';
+import { describeAdjustment, formatPoints } from '../../trainee/grade-text.ts';
+import { formatDateTimeInput } from '../exam/date-time-input.ts';
+import { Choice, Field, FormDialog, readNumber, readText } from '../form-controls.tsx';
+import type { SendChange } from '../instructor-api.ts';
+
+function readAdjustment(form: FormData): Adjustment {
+  const until = readText(form, 'extendedUntil');
+  return {
+    override: readNumber(form, 'override'),
+    isExcused: form.has('isExcused') || undefined,
+    extendedUntil: until === undefined ? undefined : new Date(until).getTime(),
+    extraAttempts: readNumber(form, 'extraAttempts') || undefined,
+    isRealTimeExempt: form.has('isRealTimeExempt') || undefined,
+    isAnswerHintAllowed: form.has('isAnswerHintAllowed') || undefined,
+    reason: readText(form, 'reason')?.trim() || undefined,
+  };
+}
+
+/** Edits the exceptions for one trainee in one activity, and lists the earlier changes. */
+export function AdjustmentDialog(props: {
+  readonly row: GradebookRow;
+  readonly activity: NamedActivity;
+  readonly index: number;
+  readonly send: SendChange;
+  readonly onClose: () => void;
+}) {
+  const { t } = useTranslation(['grading', 'courses', 'exam-session']);
+  const { row, activity, index } = props;
+  const history = row.grades[index]?.history ?? [];
+  const current: Adjustment = history.at(-1) ?? {};
+  const [hasOverride, setHasOverride] = useState(current.override !== undefined);
+  const calculated = row.cells[index]?.percent ?? null;
+  const { realTime, answerHint, attempts } = activity.settings;
+  const isLab = activity.kind === 'lab';
+  const hasLimit = !isLab || attempts !== undefined;
+  return (
+    <FormDialog
+      title={t('adjust.title', { name: row.name, activity: activity.name })}
+      submit={t('courses:save')}
+      onSubmit={(form) =>
+        props.send('POST', `seats/${row.id}/adjustments/${activity.id}`, readAdjustment(form))
+      }
+      onClose={props.onClose}
+    >
+      <Field
+        label={t('adjust.override')}
+        hint={
+          calculated === null
+            ? t('adjust.noGrade')
+            : t('adjust.calculated', { points: formatPoints(calculated) })
+        }
+        name="override"
+        type="number"
+        min={0}
+        max={100}
+        step={0.1}
+        defaultValue={current.override}
+        onChange={({ target }) => setHasOverride(target.value !== '')}
+      />
+      <Choice name="isExcused" defaultChecked={current.isExcused}>
+        {t('adjust.excuse')}
+      </Choice>
+      <Field
+        label={t('adjust.extension')}
+        hint={t(isLab ? 'adjust.extensionHint' : 'exam-session:extension.hint')}
+        name="extendedUntil"
+        type="datetime-local"
+        defaultValue={current.extendedUntil === undefined ? '' : formatDateTimeInput(current.extendedUntil)}
+      />
+      {(hasLimit || current.extraAttempts !== undefined) && (
+        <Field
+          label={t('adjust.attempts')}
+          {...(!isLab && { hint: t('exam-session:attempt.hint') })}
+          name="extraAttempts"
+          type="number"
+          min={0}
+          max={MAX_ATTEMPT_LIMIT}
+          defaultValue={current.extraAttempts}
+        />
+      )}
+      {(realTime || current.isRealTimeExempt) && (
+        <Choice name="isRealTimeExempt" defaultChecked={current.isRealTimeExempt}>
+          {t('adjust.realTime')}
+        </Choice>
+      )}
+      {(answerHint === false || current.isAnswerHintAllowed) && (
+        <Choice name="isAnswerHintAllowed" defaultChecked={current.isAnswerHintAllowed}>
+          {t('adjust.answerHint')}
+        </Choice>
+      )}
+      <Field
+        label={t('adjust.reason')}
+        hint={t('adjust.reasonHint')}
+        name="reason"
+        required={hasOverride}
+        pattern=".*\S.*"
+        maxLength={MAX_TEXT_LENGTH}
+        autoComplete="off"
+        defaultValue={current.reason}
+      />
+      <History history={history} />
+    </FormDialog>
+  );
+}
+
+function History({ history }: { readonly history: readonly AdjustmentRecord[] }) {
+  const { t } = useTranslation('grading');
+  if (history.length === 0) return null;
+  return (
+    <section className="adjustment-history" aria-label={t('adjust.history')}>
+      <h3>{t('adjust.history')}</h3>
+      <ol>
+        {history.toReversed().map((record, index) => (
+          // biome-ignore lint/suspicious/noArrayIndexKey: entries have no ID, and their list has no state
+          <li key={index}>
+            {describeAdjustment(record)}
+            {record.reason !== undefined && <> ({record.reason})</>}
+            <small className="class-quiet">
+              {formatDateTime(record.at)} · {record.by}
+            </small>
+          </li>
+        ))}
+      </ol>
+    </section>
+  );
+}

@@ -1,0 +1,76 @@
+import { type GradebookRow, getCountedWeight, getWeight, hasPassed, isCounted } from '#classroom';
+import { t } from '#i18n';
+import type { NamedActivity } from '../../trainee/activity-text.ts';
+import { describeAdjustment, formatYesNo } from '../../trainee/grade-text.ts';
+import type { Table } from '../spreadsheet/table.ts';
+
+const CALCULATION_COLUMNS = [
+  'status',
+  'grade',
+  'weight',
+  'countedWeight',
+  'product',
+  'calculated',
+  'passed',
+  'adjustment',
+  'reason',
+] as const;
+const HISTORY_COLUMNS = ['date', 'by', 'adjustment', 'reason'] as const;
+
+const formatHeader = (columns: readonly (typeof CALCULATION_COLUMNS | typeof HISTORY_COLUMNS)[number][]) => [
+  t('courses:column.name'),
+  t('courses:column.activity'),
+  ...columns.map((column) => t(`grading:column.${column}`)),
+];
+
+const listGrades = (activities: readonly NamedActivity[], rows: readonly GradebookRow[]) =>
+  rows.flatMap(({ name, cells, grades }) =>
+    activities.flatMap((activity, index) => {
+      const grade = grades[index];
+      return grade === undefined ? [] : [{ name, activity, grade, cell: cells[index] ?? null }];
+    }),
+  );
+
+/** Returns one row per trainee and activity. A total is the sum of its products over the sum of its counted weights. */
+export function buildCalculationTable(
+  activities: readonly NamedActivity[],
+  rows: readonly GradebookRow[],
+): Table {
+  const lines = listGrades(activities, rows).map(({ name, activity, grade, cell }) => {
+    const adjustment = grade.history?.at(-1);
+    const weight = getCountedWeight(activity.grading, grade);
+    const percent = grade.percent ?? (isCounted(grade) ? 0 : null);
+    return [
+      name,
+      activity.name,
+      t(`grading:status.${grade.status}`),
+      percent ?? '',
+      getWeight(activity.grading),
+      weight,
+      Number((weight * (percent ?? 0)).toFixed(4)),
+      cell?.percent ?? '',
+      cell?.percent == null ? '' : formatYesNo(hasPassed(cell)),
+      adjustment === undefined ? '' : describeAdjustment(adjustment),
+      adjustment?.reason ?? '',
+    ];
+  });
+  return [formatHeader(CALCULATION_COLUMNS), ...lines];
+}
+
+/** Returns one row for each change that an instructor made to a trainee's adjustments. */
+export function buildHistoryTable(
+  activities: readonly NamedActivity[],
+  rows: readonly GradebookRow[],
+): Table {
+  const lines = listGrades(activities, rows).flatMap(({ name, activity, grade: { history = [] } }) =>
+    history.map((one) => [
+      name,
+      activity.name,
+      new Date(one.at),
+      one.by,
+      describeAdjustment(one),
+      one.reason ?? '',
+    ]),
+  );
+  return [formatHeader(HISTORY_COLUMNS), ...lines];
+}

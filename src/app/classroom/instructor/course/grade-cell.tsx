@@ -1,0 +1,100 @@
+import { useState } from 'react';
+import { useTranslation } from 'react-i18next';
+import type { AttemptResult, GradebookCell, GradebookRow } from '#classroom';
+import { hrefOf } from '../../../platform/routes/route.ts';
+import { ActivityResult } from '../../trainee/activity-result.tsx';
+import type { NamedActivity } from '../../trainee/activity-text.ts';
+import { describeSittings } from '../../trainee/exam-sittings.tsx';
+import { listGradeNotes } from '../../trainee/grade-text.ts';
+import { AttemptsDialog } from '../attempts-dialog.tsx';
+import { hrefOfExamPage } from '../exam/exam-subpage.ts';
+import type { SendChange } from '../instructor-api.ts';
+import { AdjustmentDialog } from './adjustment-dialog.tsx';
+
+interface GradeCellProps {
+  readonly row: GradebookRow;
+  readonly activity: NamedActivity;
+  readonly index: number;
+  /** Null if an LMS manages the grades. */
+  readonly send: SendChange | null;
+}
+
+/** Shows a trainee's grade in an activity and how it counts, with the controls to inspect and adjust it. */
+export function GradeCell({ send, ...props }: GradeCellProps) {
+  const { t } = useTranslation('grading');
+  const [isAdjusting, setAdjusting] = useState(false);
+  const { row, activity, index } = props;
+  const label = t('adjust.button', { name: row.name, activity: activity.name });
+  const notes = listGradeNotes(activity, row.cells[index] ?? null, row.grades[index]);
+  return (
+    <td>
+      <div className="grade-cell">
+        <WorkLink {...props} />
+        {send !== null && (
+          <button
+            type="button"
+            className="app-button"
+            data-size="small"
+            data-kind="quiet"
+            aria-label={label}
+            title={label}
+            onClick={() => setAdjusting(true)}
+          >
+            <span aria-hidden="true">✎</span>
+          </button>
+        )}
+      </div>
+      {notes.length > 0 && <small className="grade-notes">{notes.join(' · ')}</small>}
+      {describeSittings(row.cells[index] ?? null).map(({ seat, text }) => (
+        <small key={seat} className="grade-notes">
+          <a href={hrefOfExamPage(activity.id, { paper: seat })}>{text}</a>
+        </small>
+      ))}
+      {isAdjusting && send !== null && (
+        <AdjustmentDialog {...props} send={send} onClose={() => setAdjusting(false)} />
+      )}
+    </td>
+  );
+}
+
+/** The result, which opens the trainee's attempts, their paper or their run in progress. */
+function WorkLink({ row, activity, index }: Omit<GradeCellProps, 'send'>) {
+  const { t } = useTranslation('courses');
+  const [isOpen, setOpen] = useState(false);
+  const cell: GradebookCell | null = row.cells[index] ?? null;
+  const result = <ActivityResult activity={activity} cell={cell} grade={row.grades[index]} />;
+  if (cell === null) return result;
+  const subject = <span className="u-hidden"> {row.name}</span>;
+  if (cell.attempts.length === 0) {
+    const href =
+      activity.kind === 'lab'
+        ? hrefOf({ screen: 'trainer', classId: activity.id, view: { seat: cell.seat } })
+        : hrefOfExamPage(activity.id, { paper: cell.seat });
+    return (
+      <a className="app-button" data-size="small" href={href}>
+        {result}
+        {subject}
+      </a>
+    );
+  }
+  const noteOf = ({ attempt, ungraded }: AttemptResult) => {
+    if (ungraded !== undefined) return t(`ungraded.${ungraded}`);
+    return attempt === cell.counted ? t('gradebook.graded') : '';
+  };
+  return (
+    <>
+      <button type="button" className="app-button" data-size="small" onClick={() => setOpen(true)}>
+        {result}
+        {subject}
+      </button>
+      {isOpen && (
+        <AttemptsDialog
+          classId={activity.id}
+          desk={{ ...cell, id: cell.seat, name: row.name }}
+          noteOf={noteOf}
+          onClose={() => setOpen(false)}
+        />
+      )}
+    </>
+  );
+}

@@ -1,0 +1,180 @@
+import {
+  type AttemptResult,
+  attemptStatus,
+  type ExamSitting,
+  type Gradebook,
+  type GradebookCell,
+  type GradebookRow,
+  type GradeStatus,
+  isCounted,
+  isGradableAttempt,
+} from '#classroom';
+import { i18n, t } from '#i18n';
+import { USER_MS_PER_MINUTE } from '../../../shell/user-minutes.ts';
+import { withNames } from '../../trainee/activity-text.ts';
+import { formatYesNo } from '../../trainee/grade-text.ts';
+import { DESIGN_COLUMNS, toDesignCells } from '../class-designs.ts';
+import { formatDiagnosisGrade } from '../diagnosis-text.ts';
+import type { CellValue, Table } from '../spreadsheet/table.ts';
+import { buildCalculationTable, buildHistoryTable } from './calculation-export.ts';
+
+type Results = Pick<Gradebook, 'activities' | 'rows'>;
+
+const ATTEMPT_COLUMNS = [
+  'name',
+  'activity',
+  'level',
+  'attempt',
+  'date',
+  'status',
+  'graded',
+  'points',
+  'maximum',
+  'medal',
+  'lost',
+  'time',
+  'diagnosis',
+  'hints',
+  'helped',
+] as const;
+const ADDED_ATTEMPT_COLUMNS = ['passed', 'diagnosisPoints', 'sawAnswer'] as const;
+type AttemptRow = Partial<
+  Record<(typeof ATTEMPT_COLUMNS | typeof ADDED_ATTEMPT_COLUMNS | typeof DESIGN_COLUMNS)[number], CellValue>
+>;
+
+/** A course with grading version 1 exports exactly the columns that it always has. */
+const hasAddedColumns = ({ activities }: Results): boolean =>
+  activities.some(({ grading }) => grading.version === 2);
+
+export function sortByName(rows: readonly GradebookRow[]): readonly GradebookRow[] {
+  const { compare } = new Intl.Collator(i18n.language, { numeric: true });
+  return rows.toSorted((a, b) => compare(a.name, b.name));
+}
+
+/** Returns one row per trainee and one column per activity. A missing grade is empty, because 0 is a grade. */
+export function buildGradeTable(results: Results): Table {
+  const named = withNames(results.activities);
+  const added = <T>(...values: T[]) => (hasAddedColumns(results) ? values : []);
+  const listNames = ({ grades }: GradebookRow, matches: (status: GradeStatus) => boolean) =>
+    named
+      .flatMap(({ name }, index) => (matches(grades[index]?.status ?? 'notAssigned') ? name : []))
+      .join(' | ');
+  return [
+    [
+      t('courses:column.name'),
+      t('courses:column.total'),
+      ...named.map(({ name }) => name),
+      ...added(t('grading:column.missing'), t('grading:column.notCounted')),
+    ],
+    ...sortByName(results.rows).map((row) => [
+      row.name,
+      row.total ?? '',
+      ...row.grades.map(({ percent }) => percent ?? ''),
+      ...added(
+        listNames(row, (status) => status === 'missing'),
+        listNames(row, (status) => !isCounted({ status })),
+      ),
+    ]),
+  ];
+}
+
+/** Returns one row per attempt. */
+export function buildAttemptTable(results: Results): Table {
+  const { activities, rows } = results;
+  const added = hasAddedColumns(results) ? ADDED_ATTEMPT_COLUMNS : [];
+  const designs = activities.some(({ isChallenge }) => isChallenge) ? DESIGN_COLUMNS : [];
+  const named = withNames(activities);
+  const attempts = sortByName(rows).flatMap(({ name, cells }) =>
+    named.flatMap((activity, index) =>
+      describeCell(cells[index] ?? null).map(
+        (row): AttemptRow => ({ name, activity: activity.name, level: activity.levelId, ...row }),
+      ),
+    ),
+  );
+  return [
+    [
+      ...ATTEMPT_COLUMNS.map((column) => t(`courses:column.${column}`)),
+      ...added.map((column) => t(`grading:column.${column}`)),
+      ...designs.map((column) => t(`class:designs.column.${column}`)),
+    ],
+    ...attempts.map((row) => [...ATTEMPT_COLUMNS, ...added, ...designs].map((column) => row[column] ?? '')),
+  ];
+}
+
+function describeCell(cell: GradebookCell | null): readonly AttemptRow[] {
+  if (cell === null) return [];
+  if (cell.isVerifying) return [{ status: t('class:desk.need.verifying') }];
+  if (cell.exam !== undefined)
+    return (cell.sittings ?? [{ seat: cell.seat, exam: cell.exam }]).map(({ seat, exam }, index) => ({
+      attempt: index + 1,
+      ...describeExam(exam, seat === cell.seat),
+    }));
+  const ended = cell.attempts.map((result) => {
+    const { attempt, endedAt, hints, ungraded: reason } = result;
+    const graded = formatYesNo(attempt === cell.counted);
+    return {
+      attempt,
+      date: endedAt === undefined ? '' : new Date(endedAt),
+      status: t(`class:attempts.status.${attemptStatus(result, cell)}`),
+      graded: reason === undefined ? graded : t(`courses:ungraded.${reason}`),
+      hints,
+      ...describeScore(result),
+    };
+  });
+  const isOpen = cell.attempts.every(({ attempt }) => attempt !== cell.attempt);
+  const open = { attempt: cell.attempt, status: t('courses:status.unfinished'), graded: t('courses:no') };
+  return isOpen ? [...ended, open] : ended;
+}
+
+function describeExam(exam: ExamSitting['exam'], isGraded: boolean): AttemptRow {
+  if (typeof exam === 'string') return { status: t('courses:status.unfinished'), graded: formatYesNo(false) };
+  const { points, isPassed, endedAt } = exam;
+  return {
+    date: new Date(endedAt),
+    status: t(isPassed ? 'courses:status.passed' : 'courses:status.failed'),
+    graded: formatYesNo(isGraded),
+    points,
+    maximum: 1000,
+    passed: formatYesNo(isPassed),
+  };
+}
+
+function describeScore(result: AttemptResult): AttemptRow {
+  const { score, row } = result;
+  if (score === null || row === null) return {};
+  const toMinutes = (ms: number) => Math.round((ms / USER_MS_PER_MINUTE) * 100) / 100;
+  return {
+    points: score.points,
+    maximum: 100,
+    medal: t(`app:medal.${score.medal}`),
+    ...(row.design === undefined
+      ? { lost: toMinutes(row.lostUserMs), time: toMinutes(row.now) }
+      : toDesignCells(row)),
+    diagnosis: formatDiagnosisGrade(result),
+    helped: row.helped,
+    passed: isGradableAttempt(result) ? formatYesNo(score.medal !== 'none') : '',
+    diagnosisPoints: score.diagnosis ?? '',
+    sawAnswer: score.diagnosis === undefined ? '' : formatYesNo(result.hasSeenAnswer === true),
+  };
+}
+
+/** The tables of a gradebook, in the order of the workbook's sheets. They omit the personal codes. */
+export const gradebookTables = {
+  grades: buildGradeTable,
+  attempts: buildAttemptTable,
+  calculation: ({ activities, rows }: Results) =>
+    buildCalculationTable(withNames(activities), sortByName(rows)),
+  history: ({ activities, rows }: Results) => buildHistoryTable(withNames(activities), sortByName(rows)),
+} as const;
+
+export type GradebookTableName = keyof typeof gradebookTables;
+export const gradebookTableNames = Object.keys(gradebookTables) as readonly GradebookTableName[];
+
+export async function createGradebookWorkbook(results: Results): Promise<Blob> {
+  const { createWorkbook } = await import('../spreadsheet/xlsx.ts');
+  const sheets = gradebookTableNames.map((name) => [
+    t(`courses:sheet.${name}`),
+    gradebookTables[name](results),
+  ]);
+  return createWorkbook(Object.fromEntries(sheets));
+}

@@ -1,0 +1,71 @@
+import { useTranslation } from 'react-i18next';
+import { type Gradebook, gradingRules } from '#classroom';
+import { download, downloadText } from '../../../shell/download.ts';
+import { SmallButton } from '../form-controls.tsx';
+import type { SendChange } from '../instructor-api.ts';
+import { formatCsv } from '../spreadsheet/csv.ts';
+import { createGradebookWorkbook, gradebookTableNames, gradebookTables } from './gradebook-export.ts';
+import { GradebookTable } from './gradebook-table.tsx';
+import { GradingUpgradeNotice } from './grading-upgrade.tsx';
+
+/** The gradebook, with the grading rule and the exports. */
+export function GradebookSection({
+  gradebook,
+  send,
+}: {
+  readonly gradebook: Gradebook;
+  readonly send: SendChange;
+}) {
+  const { t } = useTranslation(['courses', 'grading']);
+  const {
+    id,
+    settings: { title, course },
+  } = gradebook.course;
+  const about = course?.isLms ? 'grading:total.aboutLms' : 'grading:total.about';
+  return (
+    <>
+      <h2 id="gradebook" tabIndex={-1}>
+        {t('gradebook.title')}
+      </h2>
+      <GradingUpgradeNotice gradebook={gradebook} send={send} />
+      <div className="class-tools">
+        {!course?.isLms && (
+          <label className="app-row">
+            {t('gradebook.rule')}
+            <select
+              className="app-select"
+              value={course?.rule}
+              onChange={({ target }) => void send('POST', `courses/${id}`, { rule: target.value })}
+            >
+              {gradingRules.map((rule) => (
+                <option key={rule} value={rule}>
+                  {t(`rules.${rule}`)}
+                </option>
+              ))}
+            </select>
+          </label>
+        )}
+        <SmallButton
+          label={t('export.xlsx')}
+          onClick={() =>
+            void createGradebookWorkbook(gradebook).then((file) => download(`${title}.xlsx`, file))
+          }
+        />
+        {gradebookTableNames.map((name) => (
+          <SmallButton
+            key={name}
+            label={t(`export.${name}`)}
+            onClick={() =>
+              downloadText(
+                `${title} - ${t(`sheet.${name}`)}.csv`,
+                formatCsv(gradebookTables[name](gradebook)),
+              )
+            }
+          />
+        ))}
+      </div>
+      <GradebookTable activities={gradebook.activities} rows={gradebook.rows} send={send} />
+      <p className="class-quiet">{t(course?.gradingVersion === 2 ? about : 'gradebook.totalHint')}</p>
+    </>
+  );
+}

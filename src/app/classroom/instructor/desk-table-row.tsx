@@ -1,0 +1,183 @@
+import { useTranslation } from 'react-i18next';
+import type { DeskOverview } from '#classroom';
+import { type DeskStatus, getDeskStatus, getLevelStorageKey } from '#classroom';
+import type { DesignScores } from '#domain';
+import { formatClock, formatDuration, formatNumber } from '#i18n';
+import { awardDesignMedal, getChallengeRules } from '#session';
+import { type StatusTone, ToneIcon } from '#ui';
+import { hrefOf } from '../../platform/routes/route.ts';
+import { formatDollars, formatDowntime } from '../../shell/design-scores-text.ts';
+import { MedalBadge } from '../../shell/medal-badge.tsx';
+import { USER_MS_PER_MINUTE } from '../../shell/user-minutes.ts';
+import { findSubmittedScore } from './class-designs.ts';
+import { formatDeskStatus } from './desk-status-text.ts';
+import { formatDiagnosisGrade } from './diagnosis-text.ts';
+import type { ClassSnapshot } from './use-class.ts';
+import { useClassLevel } from './use-class-level.ts';
+
+const toneOf: Readonly<Record<DeskStatus, StatusTone>> = {
+  hand: 'warning',
+  doubt: 'alarm',
+  outage: 'alarm',
+  offline: 'warning',
+  idle: 'warning',
+  fine: 'good',
+  verifying: 'neutral',
+  new: 'neutral',
+  won: 'good',
+  lost: 'neutral',
+};
+
+interface DeskTableRowProps {
+  readonly desk: DeskOverview;
+  readonly snapshot: ClassSnapshot;
+  readonly titles: Readonly<Record<string, string>>;
+  readonly isChosen: boolean;
+  readonly onToggle: () => void;
+  readonly onAttempts: () => void;
+  readonly onRemove: () => void;
+}
+
+export function DeskTableRow(props: DeskTableRowProps) {
+  const { t } = useTranslation('class');
+  const { desk, snapshot: now } = props;
+  const { acted, attempts } = desk;
+  return (
+    <tr data-need={getDeskStatus(desk, now.clock)}>
+      <td>
+        <input
+          type="checkbox"
+          aria-label={t('desk.choose', { name: desk.name })}
+          checked={props.isChosen}
+          onChange={props.onToggle}
+        />
+      </td>
+      <th scope="row">{desk.name}</th>
+      <StatusCell desk={desk} clock={now.clock} />
+      {now.class.settings.isChallenge ? <DesignCells {...props} /> : <LabCells {...props} />}
+      <td>
+        {acted === null
+          ? t('desk.never')
+          : t('desk.ago', { time: formatDuration(Math.max(0, now.clock - acted)) })}
+      </td>
+      <td className="desk-number">{desk.hints}</td>
+      <td>
+        {attempts.length > 0 && (
+          <button
+            type="button"
+            className="app-button"
+            data-size="small"
+            aria-label={t('attempts.show', { count: attempts.length, name: desk.name })}
+            onClick={props.onAttempts}
+          >
+            {attempts.length}
+          </button>
+        )}
+      </td>
+      <td>
+        <Actions {...props} />
+      </td>
+    </tr>
+  );
+}
+
+function LabCells({ desk, titles }: Pick<DeskTableRowProps, 'desk' | 'titles'>) {
+  const row = desk.doubt === null ? desk.row : null;
+  return (
+    <>
+      <td className="desk-number" data-alarm={row !== null && row.withoutMail > 0}>
+        {row === null ? '' : formatNumber(row.withoutMail)}
+      </td>
+      <td className="desk-number">
+        {row === null ? '' : formatNumber(Math.floor(row.lostUserMs / USER_MS_PER_MINUTE))}
+      </td>
+      <td>
+        <Objective desk={desk} titles={titles} />
+      </td>
+      <td className="desk-number">{row === null ? '' : formatClock(row.now)}</td>
+    </>
+  );
+}
+
+function DesignCells({ desk, snapshot }: Pick<DeskTableRowProps, 'desk' | 'snapshot'>) {
+  const row = desk.doubt === null ? desk.row : null;
+  const design = row?.design;
+  const medal = findSubmittedScore(desk)?.medal ?? 'none';
+  return (
+    <>
+      <td className="desk-number">{design && formatDollars(design.cost)}</td>
+      <td className="desk-number">{design && formatDowntime(design.downtimeMinutes)}</td>
+      <td>
+        {medal !== 'none' && <MedalBadge medal={medal} />}
+        {design && row.outcome === 'running' && <UnsubmittedResult snapshot={snapshot} scores={design} />}
+      </td>
+    </>
+  );
+}
+
+/** Shows the medal of the best tested design. Unlike the gradebook, it includes practice after a deadline. */
+function UnsubmittedResult(props: { readonly snapshot: ClassSnapshot; readonly scores: DesignScores }) {
+  const { t } = useTranslation('class');
+  const level = useClassLevel(getLevelStorageKey(props.snapshot.class.settings));
+  if (!level?.ok) return null;
+  const medal = awardDesignMedal(getChallengeRules(level.value), props.scores);
+  return (
+    <>
+      {medal === 'none' ? t('designs.noMedal') : <MedalBadge medal={medal} />}
+      <small>{t('designs.unsubmitted')}</small>
+    </>
+  );
+}
+
+function StatusCell({ desk, clock }: { readonly desk: DeskOverview; readonly clock: number }) {
+  const { t } = useTranslation('class');
+  const status = getDeskStatus(desk, clock);
+  const { doubt } = desk;
+  return (
+    <td data-tone={toneOf[status]}>
+      <span className="desk-status">
+        <ToneIcon tone={toneOf[status]} />
+        {formatDeskStatus(desk, clock)}
+      </span>
+      {doubt !== null && <small>{t(`desk.doubt.${doubt.why}`, { seq: doubt.seq ?? '' })}</small>}
+    </td>
+  );
+}
+
+function Objective({ desk: { row, doubt }, titles }: Pick<DeskTableRowProps, 'desk' | 'titles'>) {
+  const { t } = useTranslation('class');
+  if (row === null || doubt !== null) return null;
+  const { objective, objectives: all, met } = row;
+  const result = formatDiagnosisGrade({ row, doubt });
+  if (objective === null)
+    return (
+      <>
+        {t('desk.allMet', { all })}
+        {result !== '' && <small>{t('desk.diagnosis', { result })}</small>}
+      </>
+    );
+  return t('desk.objectiveOf', { met, all, title: titles[objective] ?? objective });
+}
+
+function Actions({ desk, snapshot: now, onRemove }: DeskTableRowProps) {
+  const { t } = useTranslation('class');
+  const name = <span className="u-hidden"> {desk.name}</span>;
+  return (
+    <div className="app-row">
+      {desk.row !== null && (
+        <a
+          className="app-button"
+          data-size="small"
+          href={hrefOf({ screen: 'trainer', classId: now.class.id, view: { seat: desk.id } })}
+        >
+          {t('desk.follow')}
+          {name}
+        </a>
+      )}
+      <button type="button" className="app-button" data-size="small" data-kind="quiet" onClick={onRemove}>
+        {t('desk.remove')}
+        {name}
+      </button>
+    </div>
+  );
+}

@@ -1,0 +1,96 @@
+import { useState } from 'react';
+import { useTranslation } from 'react-i18next';
+import { type DeskOverview, getLevelStorageKey, sortDesksByUrgency } from '#classroom';
+import { ConfirmDialog } from '../../shell/confirm-dialog.tsx';
+import { AttemptsDialog } from './attempts-dialog.tsx';
+import { DeskTableRow } from './desk-table-row.tsx';
+import { useInstructorApi } from './instructor-api.ts';
+import { useObjectiveTitles } from './objective-titles.ts';
+import type { ClassSnapshot } from './use-class.ts';
+
+const LAB_COLUMNS = ['withoutMail', 'downtime', 'objective', 'time'] as const;
+const CHALLENGE_COLUMNS = ['cost', 'expectedDowntime', 'result'] as const;
+
+/** Lists the desks, with those that most need help at the top. */
+export function DeskTable(props: {
+  readonly snapshot: ClassSnapshot;
+  readonly chosen: ReadonlySet<string>;
+  readonly onChoose: (chosen: ReadonlySet<string>) => void;
+}) {
+  const { t } = useTranslation('class');
+  const { snapshot: now, chosen } = props;
+  const [dialog, setDialog] = useState<{
+    readonly kind: 'attempts' | 'remove';
+    readonly seat: string;
+  } | null>(null);
+  const selected = now.desks.find(({ id }) => id === dialog?.seat);
+  const close = () => setDialog(null);
+  const titles = useObjectiveTitles(getLevelStorageKey(now.class.settings));
+  const desks = sortDesksByUrgency(now.desks, now.clock);
+  const toggle = (id: string) => {
+    const next = new Set(chosen);
+    if (!next.delete(id)) next.add(id);
+    props.onChoose(next);
+  };
+  const figures = now.class.settings.isChallenge ? CHALLENGE_COLUMNS : LAB_COLUMNS;
+  const columns = ['name', 'needs', ...figures, 'idle', 'hints', 'attempts', 'actions'] as const;
+  const isAll = desks.every(({ id }) => chosen.has(id));
+  return (
+    <section className="desk-scroll app-card" aria-label={t('desk.seats', { count: desks.length })}>
+      <table className="desk-table">
+        <thead>
+          <tr>
+            <td>
+              <input
+                type="checkbox"
+                aria-label={t('desk.chooseAll')}
+                checked={isAll}
+                onChange={() => props.onChoose(new Set(isAll ? [] : desks.map(({ id }) => id)))}
+              />
+            </td>
+            {columns.map((column) => (
+              <th key={column} scope="col">
+                {t(`desk.col.${column}`)}
+              </th>
+            ))}
+          </tr>
+        </thead>
+        <tbody>
+          {desks.map((desk) => (
+            <DeskTableRow
+              key={desk.id}
+              desk={desk}
+              snapshot={now}
+              titles={titles}
+              isChosen={chosen.has(desk.id)}
+              onToggle={() => toggle(desk.id)}
+              onAttempts={() => setDialog({ kind: 'attempts', seat: desk.id })}
+              onRemove={() => setDialog({ kind: 'remove', seat: desk.id })}
+            />
+          ))}
+        </tbody>
+      </table>
+      {dialog?.kind === 'attempts' && selected && (
+        <AttemptsDialog classId={now.class.id} desk={selected} onClose={close} />
+      )}
+      {dialog?.kind === 'remove' && selected && <RemoveDialog desk={selected} onClose={close} />}
+    </section>
+  );
+}
+
+function RemoveDialog({ desk, onClose }: { readonly desk: DeskOverview; readonly onClose: () => void }) {
+  const { t } = useTranslation('class');
+  const api = useInstructorApi();
+  return (
+    <ConfirmDialog
+      title={t('desk.removeTitle', { name: desk.name })}
+      body={t('desk.removeBody')}
+      confirm={t('desk.remove')}
+      onConfirm={() => {
+        onClose();
+        void api('DELETE', `seats/${desk.id}`);
+      }}
+      onCancel={onClose}
+    />
+  );
+}

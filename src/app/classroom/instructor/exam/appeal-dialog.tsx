@@ -1,0 +1,104 @@
+import { type FormEvent, useId, useState } from 'react';
+import { useTranslation } from 'react-i18next';
+import type { AnswerKeyValidation, ExamSessionOverview } from '#exam';
+import type { Result } from '#kernel';
+import { ApiErrorNotice } from '../../../platform/api/api-error-notice.tsx';
+import type { ApiError } from '../../../platform/api/api-request.ts';
+import { formatApiError } from '../../../platform/api/error-text.ts';
+import { validateResponse } from '../../../platform/api/use-api-query.ts';
+import { ModalDialog } from '../../../shell/confirm-dialog.tsx';
+import { useInstructorApi } from '../instructor-api.ts';
+import { answerKeyValidationSchema } from './exam-schemas.ts';
+import { SubmittedTask, usePaperReview } from './paper-page.tsx';
+
+/** Shows an appeal with the candidate's answer and the simulator's result, and lets the instructor reply. */
+export function AppealDialog(props: {
+  readonly appeal: ExamSessionOverview['appeals'][number];
+  readonly name: string;
+  readonly isWithdrawn: boolean;
+  readonly onClose: () => void;
+  readonly onAnswer: (answer: string) => void;
+  readonly onWithdraw: (why: string) => void;
+}) {
+  const { t } = useTranslation('class');
+  const id = useId();
+  const [reply, setReply] = useState(props.appeal.answer ?? '');
+  const { appeal, name, isWithdrawn, onClose, onAnswer, onWithdraw } = props;
+  const { data: paper, problem } = usePaperReview(appeal.seat);
+  const task = paper?.sitting.tasks.find((one) => one.id === appeal.task);
+  const submit = (event: FormEvent<HTMLFormElement>) => {
+    event.preventDefault();
+    onAnswer(reply);
+  };
+  return (
+    <ModalDialog title={t('appeal.of', { name })} onClose={onClose} size="wide">
+      <div className="appeal-task">
+        <blockquote className="appeal-said">{appeal.said}</blockquote>
+        {paper === undefined && problem === null && <p role="status">{t('appeal.loading')}</p>}
+        <ApiErrorNotice problem={problem} />
+        {paper !== undefined && task !== undefined && <SubmittedTask paper={paper} task={task} />}
+        {task?.kind === 'item' && <AnswerKeyCheck id={task.id} />}
+      </div>
+      <form className="class-form" onSubmit={submit}>
+        <label htmlFor={id}>{t('appeal.answer')}</label>
+        <input
+          id={id}
+          value={reply}
+          required
+          maxLength={500}
+          autoComplete="off"
+          onChange={({ target }) => setReply(target.value)}
+        />
+        <div className="app-row">
+          <button type="submit" className="app-button" data-kind="primary">
+            {t('appeal.send')}
+          </button>
+          {!isWithdrawn && (
+            <button
+              type="button"
+              className="app-button"
+              data-kind="danger"
+              disabled={reply.trim() === ''}
+              onClick={() => onWithdraw(reply)}
+            >
+              {t('appeal.withdraw')}
+            </button>
+          )}
+        </div>
+        {!isWithdrawn && <p className="class-quiet">{t('appeal.withdrawHint')}</p>}
+      </form>
+    </ModalDialog>
+  );
+}
+
+/** Validates the answer key on request by running each option in the simulator. */
+function AnswerKeyCheck({ id }: { readonly id: string }) {
+  const { t } = useTranslation('class');
+  const api = useInstructorApi();
+  const [isValidating, setValidating] = useState(false);
+  const [validation, setValidation] = useState<Result<AnswerKeyValidation, ApiError> | null>(null);
+  const validate = async () => {
+    setValidating(true);
+    setValidation(validateResponse(await api('GET', `proofs/${id}`), answerKeyValidationSchema));
+    setValidating(false);
+  };
+  return (
+    <div className="class-form">
+      <button type="button" className="app-button" disabled={isValidating} onClick={() => void validate()}>
+        {t('appeal.prove')}
+      </button>
+      <div role="status">
+        {isValidating && t('appeal.proving')}
+        {validation?.ok === false && formatApiError(validation.error, t)}
+        {validation?.ok === true && (
+          <>
+            <p>{t(validation.value.holds ? 'appeal.proved' : 'appeal.refuted')}</p>
+            {validation.value.faults.map((error) => (
+              <p key={error}>{error}</p>
+            ))}
+          </>
+        )}
+      </div>
+    </div>
+  );
+}

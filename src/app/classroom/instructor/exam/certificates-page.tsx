@@ -1,0 +1,102 @@
+import { type FormEvent, useId, useState } from 'react';
+import { useTranslation } from 'react-i18next';
+import { MAX_CENTER_NAME_LENGTH } from '#exam';
+import { ApiErrorNotice } from '../../../platform/api/api-error-notice.tsx';
+import type { ApiError } from '../../../platform/api/api-request.ts';
+import { HostedCertificateSheet } from '../../hosted-exam/hosted-exam-certificate.tsx';
+import { useInstructorQuery } from '../instructor-api.ts';
+import { ExamReportPage, type ExamReportProps } from './exam-report-page.tsx';
+import { certificatesSchema } from './exam-schemas.ts';
+import type { SessionRequest } from './use-exam-session.ts';
+
+const POLL_MS = 5000;
+
+/** Shows the certificate of every candidate who passed. Each is printed on its own page. */
+export function CertificatesPage({
+  request,
+  ...props
+}: ExamReportProps & { readonly request: SessionRequest }) {
+  const { t, i18n } = useTranslation('exam-session');
+  const { classId, overview } = props;
+  const { center } = overview.session;
+  const query = useInstructorQuery(`exams/${classId}/certificates`, certificatesSchema, POLL_MS);
+  return (
+    <ExamReportPage {...props} title={t('certificates.title')} query={query}>
+      {({ certificates }) => (
+        <>
+          <CertificateTools
+            center={center}
+            count={certificates.length}
+            onSave={(name) => request(`exams/${classId}/center`, { name })}
+          />
+          {certificates
+            .toSorted((a, b) => a.name.localeCompare(b.name, i18n.language))
+            .map((one) => (
+              <HostedCertificateSheet
+                key={one.code}
+                {...one}
+                exam={overview.facts.exam}
+                center={center}
+                heading="h2"
+              />
+            ))}
+        </>
+      )}
+    </ExamReportPage>
+  );
+}
+
+function CertificateTools(props: {
+  readonly center: string;
+  readonly count: number;
+  readonly onSave: (center: string) => Promise<ApiError | null>;
+}) {
+  const { t } = useTranslation('exam-session');
+  const { center, count } = props;
+  const id = useId();
+  const [name, setName] = useState(center);
+  const [problem, setProblem] = useState<ApiError | null>(null);
+  const save = async () => {
+    const error = name.trim() === center ? null : await props.onSave(name.trim());
+    setProblem(error);
+    return error === null;
+  };
+  const submit = (event: FormEvent) => {
+    event.preventDefault();
+    void save();
+  };
+  // Saves a name that was only typed, and waits until the certificates show it.
+  const print = async () => (await save()) && requestAnimationFrame(() => window.print());
+  return (
+    <form className="class-form" onSubmit={submit}>
+      <label htmlFor={id}>{t('certificates.center')}</label>
+      <div className="app-row certificate-tools">
+        <input
+          id={id}
+          value={name}
+          maxLength={MAX_CENTER_NAME_LENGTH}
+          autoComplete="organization"
+          aria-describedby={`${id}-hint`}
+          onChange={({ target }) => setName(target.value)}
+        />
+        <button type="submit" className="app-button">
+          {t('certificates.save')}
+        </button>
+        <button
+          type="button"
+          className="app-button"
+          data-kind="primary"
+          disabled={count === 0}
+          onClick={() => void print()}
+        >
+          {t('certificates.print')}
+        </button>
+      </div>
+      <p className="class-quiet" id={`${id}-hint`} role="status">
+        {t(center !== '' && name.trim() === center ? 'certificates.saved' : 'certificates.hint')}
+      </p>
+      <ApiErrorNotice problem={problem} />
+      <p>{count === 0 ? t('certificates.none') : t('certificates.count', { count })}</p>
+    </form>
+  );
+}

@@ -1,0 +1,219 @@
+import { Suspense, useState } from 'react';
+import { useTranslation } from 'react-i18next';
+import { type CandidateRow, type ExamSessionOverview, isQuiz, sortCandidatesByUrgency } from '#exam';
+import { loadTranslations, selectTranslation } from '#i18n';
+import { lazyView } from '#ui';
+import { ApiErrorNotice } from '../../../platform/api/api-error-notice.tsx';
+import { hrefOf } from '../../../platform/routes/route.ts';
+import { ConfirmDialog } from '../../../shell/confirm-dialog.tsx';
+import { LoadingScreen } from '../../../shell/loading-screen.tsx';
+import { formatDateTime } from '../../trainee/activity-text.ts';
+import { AdmissionControls } from '../admission.tsx';
+import { JoinDetailsHeader } from '../class-header.tsx';
+import { ClassUnavailablePage } from '../class-unavailable-page.tsx';
+import { AppealList } from './appeals.tsx';
+import { CandidateTableRow } from './candidate-table-row.tsx';
+import { hrefOfExamPage, useExamSubpage } from './exam-subpage.ts';
+import { MINUTES_INPUT, RequestDialog } from './request-dialog.tsx';
+import { ReleaseAnswerReviewButton } from './review-release.tsx';
+import { SessionControls } from './session-controls.tsx';
+import { UnverifiedLabPrompts } from './unverified-labs.tsx';
+import { type SessionAction, type SessionRequest, useExamSession } from './use-exam-session.ts';
+import './exam-session.css';
+
+const columns = ['name', 'state', 'done', 'left', 'extra', 'result', 'actions'] as const;
+
+const ExamReports = lazyView(async () => {
+  const [reports] = await Promise.all([import('./exam-reports.tsx'), loadTranslations('practice')]);
+  return reports.ExamReports;
+});
+
+/** The instructor's page for an exam session, with the join details and the status of every candidate. */
+export function ExamSessionDashboard({ classId }: { readonly classId: string }) {
+  const { t } = useTranslation(['class', 'exam-session']);
+  const { overview, problem, request, act } = useExamSession(classId);
+  const page = useExamSubpage();
+  if (overview === undefined && problem === null) return <LoadingScreen />;
+  if (overview === undefined || problem?.code === 'noClass')
+    return <ClassUnavailablePage problem={problem} />;
+  const session = { classId, overview, request };
+  if (page !== null)
+    // Suspending above the SWR provider would discard its cache.
+    return (
+      <Suspense fallback={<LoadingScreen />}>
+        <ExamReports {...session} page={page} />
+      </Suspense>
+    );
+  const { facts, course, candidates } = overview;
+  return (
+    <div className="app-screen">
+      <main className="app-page trainer trainer-wide" id="main" tabIndex={-1}>
+        <JoinDetailsHeader
+          title={facts.title}
+          pin={course?.coursePin ?? overview.pin}
+          subject={t(isQuiz(facts.exam) ? 'exam-session:quiz' : 'exam.kind')}
+          attendance={t('desk.candidates', {
+            count: candidates.filter(({ attempt = 1 }) => attempt === 1).length,
+          })}
+        />
+        <ApiErrorNotice problem={problem} />
+        <SessionDetails overview={overview} />
+        <SessionControls {...session} act={act} />
+        {overview.isReviewHeld && (
+          <ReleaseAnswerReviewButton overview={overview} onRelease={() => act(`exams/${classId}/release`)} />
+        )}
+        <OpenExtensions overview={overview} />
+        {course === undefined && (
+          <AdmissionControls classId={classId} isLocked={overview.isLocked} seats={candidates} />
+        )}
+        <UnverifiedLabPrompts
+          candidates={candidates}
+          onDecide={(seat, body) => act(`candidates/${seat}/lab`, body)}
+        />
+        {candidates.length === 0 ? (
+          <p className="app-card class-empty">{t(course ? 'exam-session:course.empty' : 'desk.empty')}</p>
+        ) : (
+          <Candidates {...session} act={act} />
+        )}
+        {overview.appeals.length > 0 && <AppealList classId={classId} overview={overview} act={act} />}
+        {overview.session.announcements.length > 0 && <SentAnnouncements overview={overview} />}
+        <p className="class-quiet">
+          <a
+            href={hrefOf({
+              screen: 'trainer',
+              classId: course?.courseId ?? null,
+              view: course ? 'course' : 'desks',
+            })}
+          >
+            {t(course ? 'exam-session:course.back' : 'desk.back')}
+          </a>
+        </p>
+      </main>
+    </div>
+  );
+}
+
+/** Shows the session's settings and whether it has closed. */
+function SessionDetails({ overview }: { readonly overview: ExamSessionOverview }) {
+  const { t, i18n } = useTranslation(['class', 'exam-session']);
+  const { exam, from, until, password } = overview.facts;
+  const { sharedExtraMinutes } = overview.session;
+  const format = new Intl.DateTimeFormat(i18n.language, { dateStyle: 'medium', timeStyle: 'short' });
+  const openText = overview.course
+    ? t('exam-session:course.open')
+    : t('exam.window', { from: format.format(from), until: format.format(until) });
+  return (
+    <p className="exam-session-details" role="status">
+      <strong>{selectTranslation(exam.text, i18n.language)?.title}</strong> ·{' '}
+      {overview.clock < until ? openText : t('exam-session:close.since', { time: format.format(until) })}
+      {sharedExtraMinutes > 0 && ` · ${t('exam-session:extra.granted', { count: sharedExtraMinutes })}`}
+      {password !== '' && (
+        <>
+          {' · '}
+          {t('exam.password')}: <strong className="class-time">{password}</strong>
+        </>
+      )}
+    </p>
+  );
+}
+
+/** Lists the trainees who can still start because of an extension, and explains the effect on the review. */
+function OpenExtensions({ overview }: { readonly overview: ExamSessionOverview }) {
+  const { t } = useTranslation('exam-session');
+  if (overview.extensions.length === 0) return null;
+  const trainees = overview.extensions
+    .map(({ name, until }) => t('extension.trainee', { name, time: formatDateTime(until) }))
+    .join('; ');
+  return (
+    <div className="class-tools">
+      <p className="app-notice">
+        {t(overview.isReviewHeld ? 'extension.held' : 'extension.shown', { trainees })}
+      </p>
+    </div>
+  );
+}
+
+function SentAnnouncements({ overview }: { readonly overview: ExamSessionOverview }) {
+  const { t, i18n } = useTranslation('exam-session');
+  return (
+    <section className="exam-appeals" aria-labelledby="announcements">
+      <h2 id="announcements">{t('announce.list')}</h2>
+      <ul className="class-list">
+        {overview.session.announcements.toReversed().map(({ id, at, text }) => (
+          <li key={id} className="app-card">
+            <span className="class-said">{text}</span>
+            <span className="class-quiet">
+              {new Date(at).toLocaleTimeString(i18n.language, { timeStyle: 'short' })}
+            </span>
+          </li>
+        ))}
+      </ul>
+    </section>
+  );
+}
+
+function Candidates(props: {
+  readonly classId: string;
+  readonly overview: ExamSessionOverview;
+  readonly request: SessionRequest;
+  readonly act: SessionAction;
+}) {
+  const { t } = useTranslation(['class', 'exam-session']);
+  const { classId, overview: now, request, act } = props;
+  const [dialog, setDialog] = useState<{
+    readonly what: 'extra' | 'remove';
+    readonly of: CandidateRow;
+  } | null>(null);
+  const close = () => setDialog(null);
+  return (
+    <section className="desk-scroll app-card" aria-label={t('desk.seats', { count: now.candidates.length })}>
+      <table className="desk-table">
+        <thead>
+          <tr>
+            {columns.map((column) => (
+              <th key={column} scope="col">
+                {t(`exam.col.${column}`)}
+              </th>
+            ))}
+          </tr>
+        </thead>
+        <tbody>
+          {sortCandidatesByUrgency(now.candidates, now.clock).map((one) => (
+            <CandidateTableRow
+              key={one.id}
+              candidate={one}
+              clock={now.clock}
+              paperHref={hrefOfExamPage(classId, { paper: one.id })}
+              onLate={() => act(`candidates/${one.id}/late`)}
+              onExtraTime={() => setDialog({ what: 'extra', of: one })}
+              onRemove={() => setDialog({ what: 'remove', of: one })}
+            />
+          ))}
+        </tbody>
+      </table>
+      {dialog?.what === 'extra' && (
+        <RequestDialog
+          title={t('exam.extraTitle', { name: dialog.of.name })}
+          label={t('exam.extraMinutes')}
+          hint={t('exam-session:extra.individual')}
+          confirm={t('exam.giveExtra')}
+          input={{ ...MINUTES_INPUT, defaultValue: dialog.of.now.extraMinutes || 15 }}
+          onSend={(minutes) => request(`candidates/${dialog.of.id}/extra`, { minutes: Number(minutes) })}
+          onClose={close}
+        />
+      )}
+      {dialog?.what === 'remove' && (
+        <ConfirmDialog
+          title={t('desk.removeTitle', { name: dialog.of.name })}
+          body={t('exam.removeBody')}
+          confirm={t('desk.remove')}
+          onCancel={close}
+          onConfirm={() => {
+            close();
+            act(`seats/${dialog.of.id}`, undefined, 'DELETE');
+          }}
+        />
+      )}
+    </section>
+  );
+}

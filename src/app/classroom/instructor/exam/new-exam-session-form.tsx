@@ -1,0 +1,109 @@
+import { type FormEvent, type InputHTMLAttributes, useId, useState } from 'react';
+import { useTranslation } from 'react-i18next';
+import type { ExamSessionSettings, HostableExam } from '#exam';
+import { selectTranslation } from '#i18n';
+import { ApiErrorNotice } from '../../../platform/api/api-error-notice.tsx';
+import type { ApiError } from '../../../platform/api/api-request.ts';
+import { createRequestId } from '../../../platform/api/request-id.ts';
+import { classRecordSchema } from '../../../platform/api/response-schemas.ts';
+import { validateResponse } from '../../../platform/api/use-api-query.ts';
+import { navigate } from '../../../platform/routes/use-route.ts';
+import { useInstructorApi, useInstructorQuery } from '../instructor-api.ts';
+import { formatDateTimeInput } from './date-time-input.ts';
+import { hostableExamsSchema } from './exam-schemas.ts';
+
+const HOUR_MS = 3_600_000;
+const FIVE_MINUTES_MS = 5 * 60_000;
+
+function readSettings(form: FormData): ExamSessionSettings {
+  const text = (name: string) => String(form.get(name) ?? '').trim();
+  return {
+    title: text('title'),
+    examId: text('exam'),
+    from: new Date(text('from')).getTime(),
+    until: new Date(text('until')).getTime(),
+    password: text('password'),
+    draw: text('draw') === 'same' ? 'same' : 'own',
+    keptDays: Number(text('keptDays')),
+    holdReview: form.has('holdReview'),
+  };
+}
+
+export function NewExamSessionForm() {
+  const { t } = useTranslation(['class', 'exam-session']);
+  const api = useInstructorApi();
+  const id = useId();
+  const { data, problem: loadProblem } = useInstructorQuery('exams', hostableExamsSchema);
+  const [problem, setProblem] = useState<ApiError | null>(null);
+  // The ID changes with the settings, but not on a retry.
+  const [requestId, setRequestId] = useState(createRequestId);
+  const submit = async (event: FormEvent<HTMLFormElement>) => {
+    event.preventDefault();
+    const request = { ...readSettings(new FormData(event.currentTarget)), requestId };
+    const response = validateResponse(await api('POST', 'exams', request), classRecordSchema);
+    if (response.ok) navigate({ screen: 'trainer', classId: response.value.id, view: 'exam' });
+    else setProblem(response.error);
+  };
+  return (
+    <section aria-labelledby={id} className="app-card class-new">
+      <h2 id={id}>{t('exam.new')}</h2>
+      <form onChange={() => setRequestId(createRequestId())} onSubmit={(event) => void submit(event)}>
+        <Fields exams={data?.exams ?? []} />
+        {data === undefined && loadProblem === null && (
+          <p role="status">{t('exam-session:report.loading')}</p>
+        )}
+        <ApiErrorNotice problem={loadProblem ?? problem} />
+        <button type="submit" className="app-button" data-kind="primary">
+          {t('exam.make')}
+        </button>
+      </form>
+    </section>
+  );
+}
+
+function Fields({ exams }: { readonly exams: readonly HostableExam[] }) {
+  const { t, i18n } = useTranslation('class');
+  const id = useId();
+  const [now] = useState(() => Math.floor(Date.now() / FIVE_MINUTES_MS) * FIVE_MINUTES_MS);
+  const field = (
+    name: 'title' | 'from' | 'until' | 'password' | 'keptDays',
+    props: InputHTMLAttributes<HTMLInputElement>,
+  ) => (
+    <>
+      <label htmlFor={`${id}-${name}`}>{t(`exam.${name}`)}</label>
+      <input id={`${id}-${name}`} name={name} {...props} />
+    </>
+  );
+  const dateTimeField = (name: 'from' | 'until', at: number) =>
+    field(name, { type: 'datetime-local', required: true, defaultValue: formatDateTimeInput(at) });
+  const today = new Intl.DateTimeFormat(i18n.language, { dateStyle: 'medium' }).format(now);
+  return (
+    <>
+      {field('title', { required: true, maxLength: 40, defaultValue: today })}
+      <label htmlFor={`${id}-exam`}>{t('exam.exam')}</label>
+      <select id={`${id}-exam`} name="exam" required>
+        {exams.map(({ id: exam, text, minutes }) => (
+          <option key={exam} value={exam}>
+            {t('exam.offer', { title: selectTranslation(text, i18n.language)?.title ?? exam, minutes })}
+          </option>
+        ))}
+      </select>
+      {dateTimeField('from', now)}
+      {dateTimeField('until', now + 3 * HOUR_MS)}
+      {field('password', { maxLength: 100, autoComplete: 'off' })}
+      <fieldset>
+        <legend>{t('exam.draw')}</legend>
+        {(['same', 'own'] as const).map((value) => (
+          <label key={value} className="class-choice">
+            <input type="radio" name="draw" value={value} defaultChecked={value === 'same'} />{' '}
+            {t(`exam.drawn.${value}`)}
+          </label>
+        ))}
+      </fieldset>
+      <label className="class-choice">
+        <input type="checkbox" name="holdReview" defaultChecked /> {t('review.hold')}
+      </label>
+      {field('keptDays', { type: 'number', min: 1, max: 3660, required: true, defaultValue: 365 })}
+    </>
+  );
+}

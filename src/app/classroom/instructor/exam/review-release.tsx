@@ -1,0 +1,37 @@
+import { useState } from 'react';
+import { useTranslation } from 'react-i18next';
+import type { ExamSessionOverview } from '#exam';
+import { ConfirmDialog } from '../../../shell/confirm-dialog.tsx';
+
+/** A button that lets candidates review their answers before the exam session closes. */
+export function ReleaseAnswerReviewButton({
+  overview: now,
+  onRelease,
+}: {
+  readonly overview: ExamSessionOverview;
+  readonly onRelease: () => void;
+}) {
+  const { t } = useTranslation(['class', 'exam-session']);
+  const [isConfirming, setConfirming] = useState(false);
+  const unfinished = now.candidates.filter((candidate) => !candidate.now.isOver).length;
+  return (
+    <div className="class-tools">
+      <button type="button" className="app-button" data-size="small" onClick={() => setConfirming(true)}>
+        {t('review.release')}
+      </button>
+      <span className="class-quiet">{t('review.held')}</span>
+      {isConfirming && (
+        <ConfirmDialog
+          title={t('review.confirmTitle')}
+          body={t(now.course ? 'exam-session:course.release' : 'review.confirmBody', { unfinished })}
+          confirm={t('review.release')}
+          onCancel={() => setConfirming(false)}
+          onConfirm={() => {
+            setConfirming(false);
+            onRelease();
+          }}
+        />
+      )}
+    </div>
+  );
+}

@@ -1,0 +1,110 @@
+import { useState } from 'react';
+import { useTranslation } from 'react-i18next';
+import { MAX_TEXT_LENGTH } from '#classroom';
+import { type ExamSessionOverview, getTimeLimitMs, isQuiz, isWorking } from '#exam';
+import { ConfirmDialog } from '../../../shell/confirm-dialog.tsx';
+import { formatDateTimeInput } from './date-time-input.ts';
+import { downloadExamResults } from './exam-results.ts';
+import { hrefOfExamPage } from './exam-subpage.ts';
+import { MINUTES_INPUT, RequestDialog } from './request-dialog.tsx';
+import type { SessionAction, SessionRequest } from './use-exam-session.ts';
+
+/** The time that a reopened session allows for joining, in addition to the exam's duration. */
+const REOPEN_MARGIN_MS = 30 * 60_000;
+
+type Control = 'announce' | 'extra' | 'close' | 'reopen';
+
+interface SessionControlsProps {
+  readonly classId: string;
+  readonly overview: ExamSessionOverview;
+  readonly request: SessionRequest;
+  readonly act: SessionAction;
+}
+
+/** The commands that apply to the whole session, and the links to its reports. */
+export function SessionControls(props: SessionControlsProps) {
+  const { t } = useTranslation('exam-session');
+  const { t: classText } = useTranslation(['class', 'exam-session']);
+  const { classId, overview } = props;
+  const [open, setOpen] = useState<Control | null>(null);
+  const button = (control: Control) => (
+    <button type="button" className="app-button" onClick={() => setOpen(control)}>
+      {t(`${control}.open`)}
+    </button>
+  );
+  const link = (page: 'analysis' | 'certificates') => (
+    <a className="app-button" data-kind="quiet" href={hrefOfExamPage(classId, page)}>
+      {t(`${page}.title`)}
+    </a>
+  );
+  return (
+    <div className="class-tools">
+      {button('announce')}
+      {button('extra')}
+      {overview.course === undefined && button(overview.clock < overview.facts.until ? 'close' : 'reopen')}
+      <span className="class-tools-end">
+        {link('analysis')}
+        {!isQuiz(overview.facts.exam) && link('certificates')}
+        <button
+          type="button"
+          className="app-button"
+          data-kind="quiet"
+          onClick={() => downloadExamResults(overview, classText)}
+        >
+          {classText('desk.csv')}
+        </button>
+      </span>
+      {open !== null && <ControlDialog {...props} control={open} onClose={() => setOpen(null)} />}
+    </div>
+  );
+}
+
+function ControlDialog(
+  props: SessionControlsProps & { readonly control: Control; readonly onClose: () => void },
+) {
+  const { t } = useTranslation('exam-session');
+  const { classId, overview, control, onClose } = props;
+  const { facts, session, candidates } = overview;
+  const [earliestStart] = useState(Math.max(overview.clock, facts.from));
+  if (control === 'close')
+    return (
+      <ConfirmDialog
+        title={t('close.title')}
+        body={t('close.body', { working: candidates.filter(isWorking).length })}
+        confirm={t('close.open')}
+        onCancel={onClose}
+        onConfirm={() => {
+          onClose();
+          props.act(`exams/${classId}/close`);
+        }}
+      />
+    );
+  const post = (route: string, body: object) => props.request(`exams/${classId}/${route}`, body);
+  const forms = {
+    announce: {
+      input: { maxLength: MAX_TEXT_LENGTH },
+      onSend: (text: string) => post('announcements', { text }),
+    },
+    extra: {
+      input: { ...MINUTES_INPUT, defaultValue: session.sharedExtraMinutes || 10 },
+      onSend: (minutes: string) => post('extra', { minutes: Number(minutes) }),
+    },
+    reopen: {
+      input: {
+        type: 'datetime-local',
+        defaultValue: formatDateTimeInput(earliestStart + getTimeLimitMs(facts.exam) + REOPEN_MARGIN_MS),
+      },
+      onSend: (until: string) => post('reopen', { until: new Date(until).getTime() }),
+    },
+  };
+  return (
+    <RequestDialog
+      {...forms[control]}
+      title={t(`${control}.title`)}
+      label={t(`${control}.label`)}
+      hint={t(`${control}.hint`)}
+      confirm={t(`${control}.confirm`)}
+      onClose={onClose}
+    />
+  );
+}

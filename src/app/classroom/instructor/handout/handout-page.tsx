@@ -1,0 +1,87 @@
+import { levelIndex } from 'virtual:levels';
+import { useTranslation } from 'react-i18next';
+import { z } from 'zod/mini';
+import { ApiErrorNotice } from '../../../platform/api/api-error-notice.tsx';
+import { hrefOf, type InstructorSubroute } from '../../../platform/routes/route.ts';
+import { LoadingScreen } from '../../../shell/loading-screen.tsx';
+import { activitySchema } from '../../trainee/course-schemas.ts';
+import { ClassUnavailablePage } from '../class-unavailable-page.tsx';
+
+import { useInstructorQuery } from '../instructor-api.ts';
+import type { HandoutLevel } from './lab-scripts.ts';
+import { LabSheet } from './lab-sheet.tsx';
+import { TimetableSheet } from './timetable-sheet.tsx';
+import '../../../play/print/handout.css';
+
+const list = z.array(z.unknown());
+const levelShape = z.object({
+  id: z.string(),
+  setup: z.object({ devices: list, cables: list, objectives: list }),
+  objectives: list,
+  reference: list,
+  texts: z.record(z.string(), z.object({ title: z.string(), briefing: list, plan: list, lessons: list })),
+});
+const responseSchema = z.object({
+  title: z.string(),
+  isCourse: z.boolean(),
+  activities: z.array(activitySchema),
+  levels: z.array(z.custom<HandoutLevel>((level) => levelShape.safeParse(level).success)),
+});
+
+/** Classes from earlier releases store a level without its course map details. */
+function withCourseMetadata(level: HandoutLevel): HandoutLevel {
+  const course = level.course ?? levelIndex.find(({ id }) => id === level.id)?.course;
+  return course ? { ...level, course } : level;
+}
+
+/** The printable handouts or instructor notes for a class, a lab or every lab in a course. */
+export function HandoutPage(props: { readonly classId: string; readonly view: 'handout' | 'notes' }) {
+  const { classId, view } = props;
+  const { t } = useTranslation('handout');
+  const isForInstructor = view === 'notes';
+  const path = `classes/${classId}/levels${isForInstructor ? '?faultyRuns' : ''}`;
+  const { data, problem } = useInstructorQuery(path, responseSchema);
+  if (data === undefined)
+    return problem === null ? <LoadingScreen /> : <ClassUnavailablePage problem={problem} />;
+  const { title, isCourse, levels, activities } = data;
+  const labs = activities.filter(({ kind }) => kind === 'lab');
+  const hasTimetable = isCourse && activities.some(({ settings }) => settings.start !== undefined);
+  const hrefTo = (page: InstructorSubroute) => hrefOf({ screen: 'trainer', classId, view: page });
+  const otherView = isForInstructor ? 'handout' : 'notes';
+  return (
+    <div className="app-screen handout">
+      <main className="app-page" id="main" tabIndex={-1}>
+        <header className="handout-tools">
+          <h1>{t(`title.${view}`, { title })}</h1>
+          <div className="app-row">
+            <button type="button" className="app-button" data-kind="primary" onClick={() => window.print()}>
+              {t('print')}
+            </button>
+            <a className="app-button" href={hrefTo(otherView)}>
+              {t(`show.${otherView}`)}
+            </a>
+            <a className="app-button" href={hrefTo(isCourse ? 'course' : 'desks')}>
+              {t(isCourse ? 'backToCourse' : 'backToClass')}
+            </a>
+          </div>
+          <p className="app-text">{t(levels.length === 0 ? 'noLabs' : `lead.${view}`)}</p>
+          <ApiErrorNotice problem={problem} />
+        </header>
+        {hasTimetable && <TimetableSheet title={title} activities={activities} />}
+        {levels.map((level, index) => {
+          const number = index + 1;
+          const context = isCourse ? t('sheet.position', { title, number, total: levels.length }) : title;
+          return (
+            <LabSheet
+              key={number}
+              level={withCourseMetadata(level)}
+              context={context}
+              plannedMinutes={labs[index]?.settings.minutes}
+              isForInstructor={isForInstructor}
+            />
+          );
+        })}
+      </main>
+    </div>
+  );
+}

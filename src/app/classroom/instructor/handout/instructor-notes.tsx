@@ -1,0 +1,148 @@
+import { useTranslation } from 'react-i18next';
+import type { LevelText } from '#levels';
+import { isChallenge } from '#session';
+import { SheetSection, StepList } from '../../../play/print/sheet-section.tsx';
+import { ReferenceDesigns } from './challenge-brief.tsx';
+import { type CommonMistake, describeStep, listCommonMistakes } from './common-mistakes.ts';
+import type { HandoutLevel } from './lab-scripts.ts';
+import { listCauseGroups, listDiscussionQuestions, listSolutionSteps } from './teaching-notes.ts';
+
+interface Props {
+  readonly level: HandoutLevel;
+  readonly text: LevelText;
+}
+
+/** The sections that only the instructor's copy of a handout contains. */
+export function InstructorNotes({ level, text }: Props) {
+  const mistakes = listCommonMistakes(level, text);
+  return (
+    <>
+      <Solution level={level} text={text} />
+      <Causes level={level} text={text} />
+      <Mistakes level={level} text={text} mistakes={mistakes} />
+      <Discussion level={level} text={text} mistakes={mistakes} />
+    </>
+  );
+}
+
+function Solution({ level, text }: Props) {
+  const { t, i18n } = useTranslation('handout');
+  const applyFixes = <em lang={i18n.language}>{t('solution.fixes')}</em>;
+  return (
+    <SheetSection title={t('solution.title')} canSplit>
+      {listSolutionSteps(level, text).map(({ id, title, steps }) => (
+        <div key={id}>
+          <h4 lang={text.lang}>{title}</h4>
+          <StepList lang={text.lang} steps={steps.map((step) => step ?? applyFixes)} />
+        </div>
+      ))}
+      {level.reference.length === 0 && <p>{t('solution.none')}</p>}
+      {isChallenge(level) && <ReferenceDesigns level={level} text={text} />}
+      {level.reference.length > 0 && level.twists === undefined && !isChallenge(level) && (
+        <div>
+          <h4>{t('solution.reference')}</h4>
+          <StepList className="handout-steps handout-commands" steps={level.reference.map(describeStep)} />
+        </div>
+      )}
+    </SheetSection>
+  );
+}
+
+function Causes({ level, text }: Props) {
+  const { t } = useTranslation('handout');
+  const groups = listCauseGroups(level, text);
+  if (groups.length === 0) return null;
+  const fixedGroups = groups.findIndex(({ draw }) => draw !== null);
+  return (
+    <SheetSection title={t('causes.title')} canSplit>
+      {groups.map(({ draw, variants, causes }, index) => (
+        <div key={causes[0]?.id}>
+          <h4>
+            {draw === null
+              ? t('causes.always')
+              : t('causes.pool', { count: draw, variants, group: index + 1 - fixedGroups })}
+          </h4>
+          {causes.map(({ id, role, summary, clues, fix }) => (
+            <div key={id} className="handout-cause">
+              <p>
+                {role !== null && <strong>{t(`causes.role.${role}`)}: </strong>}
+                <span lang={text.lang}>{summary}</span>
+              </p>
+              {clues.length > 0 && (
+                <p className="handout-small">{t('causes.clues', { clues: clues.join('; ') })}</p>
+              )}
+              {fix.length > 0 && <StepList lang={text.lang} steps={fix} />}
+            </div>
+          ))}
+        </div>
+      ))}
+    </SheetSection>
+  );
+}
+
+function Mistakes({ level, text, mistakes }: Props & { readonly mistakes: readonly CommonMistake[] }) {
+  const { t } = useTranslation('handout');
+  const hasRequiredFix = level.setup.causes?.some(({ isRequired }) => isRequired) === true;
+  if (mistakes.length === 0 && !hasRequiredFix) return null;
+  return (
+    <SheetSection title={t('mistakes.title')} canSplit>
+      <ul className="handout-list">
+        {mistakes.map(({ id, variant, actions, consequence, explanation }) => (
+          <li key={id}>
+            {explanation === null ? <p>{actions.join(' ')}</p> : <p lang={text.lang}>{explanation}</p>}
+            {variant !== null && (
+              <p className="handout-small">
+                {t('mistakes.variant')} <span lang={text.lang}>{variant}</span>
+              </p>
+            )}
+            {consequence !== '' && (
+              <p>
+                <strong>{t('mistakes.result')}</strong> {consequence}
+              </p>
+            )}
+          </li>
+        ))}
+        {hasRequiredFix && <li>{t('mistakes.symptomOnly')}</li>}
+      </ul>
+    </SheetSection>
+  );
+}
+
+function Discussion({ level, text, mistakes }: Props & { readonly mistakes: readonly CommonMistake[] }) {
+  const { t } = useTranslation('handout');
+  const { questions, takeaways } = listDiscussionQuestions(level, text, mistakes);
+  const items = questions.map(({ prompt, subject, answer }) => {
+    const lang = prompt === 'mistake' ? undefined : text.lang;
+    return (
+      <div key={subject}>
+        <p>
+          <strong>{t(`questions.${prompt}`)}</strong> <em lang={lang}>{subject}</em>
+        </p>
+        <p>
+          {t('questions.answer')}{' '}
+          <span lang={mistakes.some((one) => one.consequence === answer) ? undefined : text.lang}>
+            {answer}
+          </span>
+        </p>
+      </div>
+    );
+  });
+  return (
+    <>
+      {items.length > 0 && (
+        <SheetSection title={t('questions.title')} canSplit>
+          <StepList className="handout-steps handout-questions" steps={items} />
+        </SheetSection>
+      )}
+      {takeaways.length > 0 && (
+        <SheetSection title={t('questions.takeaways')}>
+          <ul className="handout-list" lang={text.lang}>
+            {takeaways.map((takeaway) => (
+              <li key={takeaway}>{takeaway}</li>
+            ))}
+          </ul>
+        </SheetSection>
+      )}
+    </>
+  );
+}

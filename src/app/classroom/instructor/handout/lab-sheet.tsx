@@ -1,0 +1,120 @@
+import { useTranslation } from 'react-i18next';
+import { describeConstraint } from '#content';
+import { translate } from '#i18n';
+import type { LevelText } from '#levels';
+import { isChallenge } from '#session';
+import { getLocalizedLevelText } from '../../../game/level-text.ts';
+import { AddressPlan } from '../../../play/print/address-plan.tsx';
+import { CablingDiagram } from '../../../play/print/cabling-diagram.tsx';
+import { SheetSection, StepList } from '../../../play/print/sheet-section.tsx';
+import { getAddressPlan } from './address-plan.ts';
+import { getCabling } from './cabling.ts';
+import { MedalLimits } from './challenge-brief.tsx';
+import { InstructorNotes } from './instructor-notes.tsx';
+import { type HandoutLevel, isTroubleshootingLab } from './lab-scripts.ts';
+
+interface Props {
+  readonly level: HandoutLevel;
+  /** The name of the class or course, and the lab's position in it. */
+  readonly context: string;
+  /** The lab's duration in the course, which replaces the level's own estimate. */
+  readonly plannedMinutes?: number | undefined;
+  readonly isForInstructor: boolean;
+}
+
+/** One lab's trainee handout, or the instructor notes, which add the solution and teaching material. */
+export function LabSheet({ level, context, plannedMinutes, isForInstructor }: Props) {
+  const { t, i18n } = useTranslation('handout');
+  const text = getLocalizedLevelText(level, i18n.language);
+  if (text === null) return null;
+  return (
+    <article className="handout-sheet">
+      <header>
+        <p className="handout-context">
+          <span>{context}</span>
+          <strong>{t(isForInstructor ? 'sheet.notes' : 'sheet.name')}</strong>
+        </p>
+        <h2 lang={text.lang}>{text.title}</h2>
+        <CourseFacts level={level} plannedMinutes={plannedMinutes} isForInstructor={isForInstructor} />
+      </header>
+      <SheetSection title={t('sheet.scenario')} canSplit>
+        {text.briefing.map((paragraph) => (
+          <p key={paragraph} lang={text.lang}>
+            {paragraph}
+          </p>
+        ))}
+        {level.setup.constraints !== undefined && (
+          <p>
+            {translate('app:brief.constraints', {})}:{' '}
+            {level.setup.constraints.map((one) => describeConstraint(one, translate)).join(' ')}
+          </p>
+        )}
+      </SheetSection>
+      <SheetSection title={t('sheet.objectives')}>
+        <StepList
+          lang={text.lang}
+          steps={level.objectives.map(({ id }) => text.objectives[id]?.title ?? id)}
+        />
+      </SheetSection>
+      <SheetSection title={t('diagram.title')}>
+        <CablingDiagram cabling={getCabling(level, isForInstructor)} />
+      </SheetSection>
+      {isChallenge(level) ? <MedalLimits level={level} /> : <AddressPlan rows={getAddressPlan(level)} />}
+      <LabDetails text={text} />
+      <SheetSection title={t('sheet.ownNotes')}>
+        <div className="handout-lines">
+          {[1, 2, 3, 4, 5, 6, 7].slice(0, isForInstructor ? 3 : undefined).map((line) => (
+            <div key={line} />
+          ))}
+        </div>
+      </SheetSection>
+      {isForInstructor && <InstructorNotes level={level} text={text} />}
+    </article>
+  );
+}
+
+function CourseFacts({ level, plannedMinutes, isForInstructor }: Omit<Props, 'context'>) {
+  const { t } = useTranslation(['handout', 'app']);
+  const { skills, difficulty } = level.course ?? {};
+  const minutes = plannedMinutes ?? level.course?.minutes;
+  // A second topic, such as "quorum", would narrow down the cause.
+  const topics =
+    skills && isTroubleshootingLab(level) && !isForInstructor ? (['diagnosis'] as const) : skills;
+  const facts = {
+    topic: topics?.map((skill) => t(`app:course.skill.${skill}`)).join(', '),
+    duration: minutes && t('app:course.minutes', { minutes }),
+    difficulty: difficulty && t(`app:course.difficulty.${difficulty}`),
+  };
+  return (
+    <dl className="handout-facts">
+      {(['topic', 'duration', 'difficulty'] as const)
+        .filter((fact) => facts[fact])
+        .map((fact) => (
+          <div key={fact}>
+            <dt>{t(`handout:sheet.${fact}`)}</dt>
+            <dd>{facts[fact]}</dd>
+          </div>
+        ))}
+    </dl>
+  );
+}
+
+/** The names and values that the level's briefing lists. */
+function LabDetails({ text }: { readonly text: LevelText }) {
+  const { t } = useTranslation('handout');
+  if (text.plan.length === 0) return null;
+  return (
+    <SheetSection title={t('sheet.details')}>
+      <table lang={text.lang}>
+        <tbody>
+          {text.plan.map(({ label, value }) => (
+            <tr key={`${label} ${value}`}>
+              <th scope="row">{label}</th>
+              <td>{value}</td>
+            </tr>
+          ))}
+        </tbody>
+      </table>
+    </SheetSection>
+  );
+}

@@ -1,0 +1,170 @@
+import { useEffect, useRef, useState } from 'react';
+import { useTranslation } from 'react-i18next';
+import { z } from 'zod/mini';
+import { type ClassRecord, omitActivities } from '#classroom';
+import { selectTranslation } from '#i18n';
+import { ApiErrorNotice } from '../../platform/api/api-error-notice.tsx';
+import { hrefOf } from '../../platform/routes/route.ts';
+import { ModalDialog } from '../../shell/confirm-dialog.tsx';
+import { RowButton } from '../trainee/activity-item.tsx';
+import { AccountButtons } from './account-buttons.tsx';
+import { classListSchema } from './course/instructor-schemas.ts';
+import { NEW_COURSE_ROUTE } from './course/plan-draft.ts';
+import { getDashboardRoute } from './dashboard-route.ts';
+import { NewExamSessionForm } from './exam/new-exam-session-form.tsx';
+import { type SendChange, useChanges, useInstructorQuery } from './instructor-api.ts';
+import { InstructorList } from './instructor-list.tsx';
+import { NewClassForm } from './new-class-form.tsx';
+import { ArchiveButton } from './retention/archive-button.tsx';
+import { LoadArchiveButton } from './retention/load-archive-button.tsx';
+import { ExpiryWarning, formatExpiry, RetentionButtons } from './retention/retention-controls.tsx';
+
+const accountSchema = z.object({ role: z.enum(['administrator', 'instructor', 'lms']), name: z.string() });
+
+/** Lists the instructor's courses, classes and exam sessions, with forms for creating new ones. */
+export function InstructorHomePage({ onToken }: { readonly onToken: (token: string) => void }) {
+  const { t } = useTranslation(['class', 'courses']);
+  const { data: account } = useInstructorQuery('account', accountSchema);
+  const { data, problem, refresh } = useInstructorQuery('classes', classListSchema);
+  const [send, failure] = useChanges(refresh);
+  const [deleting, setDeleting] = useState<ClassRecord | null>(null);
+  const heading = useRef<HTMLHeadingElement>(null);
+  // The password field that had focus has been removed.
+  useEffect(() => heading.current?.focus(), []);
+  const remove = async ({ id }: ClassRecord) => {
+    setDeleting(null);
+    await send('DELETE', `classes/${id}`);
+    // The focused button is removed along with its class.
+    heading.current?.focus();
+  };
+  const classes = omitActivities(data?.classes ?? []);
+  const canCreate = account !== undefined && account.role !== 'lms';
+  return (
+    <div className="app-screen">
+      <main className="app-page trainer" id="main" tabIndex={-1}>
+        <header className="app-page-header">
+          <h1 ref={heading} tabIndex={-1}>
+            {t('trainer.title')}
+          </h1>
+          <AccountButtons name={account?.name ?? ''} onToken={onToken} />
+        </header>
+        <ApiErrorNotice problem={problem ?? failure} />
+        {classes.map((one) => (
+          <ExpiryWarning key={one.id} record={one} send={send} />
+        ))}
+        <section aria-labelledby="classes">
+          <h2 id="classes">{t('trainer.classes')}</h2>
+          {data === undefined && problem === null && <p role="status">{t('courses:loading')}</p>}
+          {data?.classes.length === 0 && <p className="class-quiet">{t('trainer.none')}</p>}
+          <ul className="class-list">
+            {classes.map((one) => (
+              <ClassItem
+                key={one.id}
+                record={one}
+                owner={data?.owners[one.settings.owner ?? '']}
+                send={send}
+                onDelete={() => setDeleting(one)}
+              />
+            ))}
+          </ul>
+        </section>
+        {canCreate && <CreationForms onLoaded={refresh} />}
+        {account?.role === 'administrator' && <InstructorList />}
+        {deleting !== null && (
+          <DeleteDialog
+            record={deleting}
+            onDelete={() => void remove(deleting)}
+            onClose={() => setDeleting(null)}
+          />
+        )}
+      </main>
+    </div>
+  );
+}
+
+function CreationForms({ onLoaded }: { readonly onLoaded: () => unknown }) {
+  const { t } = useTranslation('courses');
+  return (
+    <>
+      <div className="class-tools course-offer">
+        <a className="app-button" data-kind="primary" href={hrefOf(NEW_COURSE_ROUTE)}>
+          {t('new')}
+        </a>
+        <span className="class-quiet">{t('about')}</span>
+        <LoadArchiveButton onLoaded={onLoaded} />
+      </div>
+      <div className="class-columns">
+        <NewClassForm />
+        <NewExamSessionForm />
+      </div>
+    </>
+  );
+}
+
+function ClassItem(props: {
+  readonly record: ClassRecord;
+  readonly owner: string | undefined;
+  readonly send: SendChange;
+  readonly onDelete: () => void;
+}) {
+  const { t, i18n } = useTranslation(['class', 'courses']);
+  const { record, owner } = props;
+  const { title, levelId, levelTitles, exam, course } = record.settings;
+  const subject = selectTranslation(levelTitles, i18n.language) ?? levelId;
+  const facts = [
+    course
+      ? t(course.isLms ? 'courses:lmsSummary' : 'courses:summary', { count: course.activities.length })
+      : exam
+        ? `${t('exam.kind')}: ${subject}`
+        : subject,
+    ...(owner === undefined ? [] : [t('courses:accounts.owner', { name: owner })]),
+    formatExpiry(record),
+  ];
+  return (
+    <li className="app-card">
+      <div>
+        <strong>{title}</strong>
+        {!course?.isLms && <span className="class-list-pin">{record.pin}</span>}
+        <p className="class-quiet">{facts.join(' · ')}</p>
+      </div>
+      <div className="app-row">
+        <a
+          className="app-button"
+          data-kind="primary"
+          data-size="small"
+          href={hrefOf(getDashboardRoute(record))}
+          aria-label={`${t('trainer.open')}: ${title}`}
+        >
+          {t('trainer.open')}
+        </a>
+        <RetentionButtons record={record} send={props.send} />
+        <RowButton label={t('trainer.delete')} subject={title} kind="quiet" onClick={props.onDelete} />
+      </div>
+    </li>
+  );
+}
+
+function DeleteDialog(props: {
+  readonly record: ClassRecord;
+  readonly onDelete: () => void;
+  readonly onClose: () => void;
+}) {
+  const { t } = useTranslation(['class', 'app']);
+  return (
+    <ModalDialog
+      title={t('trainer.deleteTitle', { title: props.record.settings.title })}
+      onClose={props.onClose}
+    >
+      <p className="app-text">{t('trainer.deleteBody')}</p>
+      <div className="app-row app-dialog-actions">
+        <button type="button" className="app-button" onClick={props.onClose}>
+          {t('app:shell.cancel')}
+        </button>
+        <ArchiveButton record={props.record} />
+        <button type="button" className="app-button" data-kind="danger" onClick={props.onDelete}>
+          {t('trainer.delete')}
+        </button>
+      </div>
+    </ModalDialog>
+  );
+}

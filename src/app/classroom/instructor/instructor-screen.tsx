@@ -1,0 +1,36 @@
+import { useTranslation } from 'react-i18next';
+import type { InstructorSubroute } from '../../platform/routes/route.ts';
+import { LoadingScreen } from '../../shell/loading-screen.tsx';
+import { ClassViewRouter } from './class-pages.tsx';
+import { InstructorHomePage } from './instructor-home-page.tsx';
+import { InstructorSession, SignInForm } from './instructor-session.tsx';
+
+/** The instructor dashboard. After sign-in, it shows the class list or the selected class. */
+export function InstructorScreen({
+  classId,
+  view,
+}: {
+  readonly classId: string | null;
+  readonly view: InstructorSubroute;
+}) {
+  const { t } = useTranslation('class');
+  const signIn = (onToken: (token: string) => void) => (
+    <div className="app-screen">
+      <main className="class-join app-card" id="main" tabIndex={-1}>
+        <h1>{t('trainer.title')}</h1>
+        <SignInForm onToken={onToken} />
+      </main>
+    </div>
+  );
+  return (
+    <InstructorSession loading={<LoadingScreen />} signIn={signIn}>
+      {(onToken) =>
+        classId === null ? (
+          <InstructorHomePage onToken={onToken} />
+        ) : (
+          <ClassViewRouter key={classId} classId={classId} view={view} />
+        )
+      }
+    </InstructorSession>
+  );
+}

@@ -1,0 +1,112 @@
+import {
+  type FormEvent,
+  type ReactNode,
+  Suspense,
+  useCallback,
+  useEffect,
+  useId,
+  useMemo,
+  useRef,
+  useState,
+} from 'react';
+import { useTranslation } from 'react-i18next';
+import { SWRConfig } from 'swr';
+import { ADMINISTRATOR_NAME } from '#classroom';
+import { type ApiError, apiRequest } from '../../platform/api/api-request.ts';
+import { formatApiError } from '../../platform/api/error-text.ts';
+import { INSTRUCTOR_TOKEN_KEY } from '../../platform/api/instructor-token.ts';
+import { useServices } from '../../platform/services.ts';
+import { useResolvedValue } from '../../shell/use-resolved-value.ts';
+import { Field } from './form-controls.tsx';
+import { createInstructorApi, InstructorApiProvider } from './instructor-api.ts';
+import '../trainee/class.css';
+import './instructor.css';
+
+/** Discards cached responses at sign-out, so that the next instructor on this computer cannot see them. */
+const SESSION_CACHE = { provider: () => new Map() };
+
+type RenderWithToken = (onToken: (token: string) => void) => ReactNode;
+
+/** Provides the instructor API to its children once the instructor has signed in. */
+export function InstructorSession(props: {
+  readonly loading: ReactNode;
+  readonly signIn: RenderWithToken;
+  readonly children: RenderWithToken;
+}) {
+  const { storage } = useServices();
+  const storedToken = useResolvedValue(
+    async () => String((await storage.read(INSTRUCTOR_TOKEN_KEY)) ?? ''),
+    INSTRUCTOR_TOKEN_KEY,
+  );
+  const [newToken, setNewToken] = useState<string | null>(null);
+  const token = newToken ?? storedToken;
+  const setToken = useCallback(
+    (next: string) => {
+      void (next === '' ? storage.remove(INSTRUCTOR_TOKEN_KEY) : storage.write(INSTRUCTOR_TOKEN_KEY, next));
+      setNewToken(next);
+    },
+    [storage],
+  );
+  const api = useMemo(() => createInstructorApi(token ?? '', () => setToken('')), [token, setToken]);
+  if (token === null) return props.loading;
+  if (token === '') return props.signIn(setToken);
+  return (
+    <InstructorApiProvider value={api}>
+      <SWRConfig value={SESSION_CACHE}>
+        {/* Suspending above the provider would discard its cache while the page still needs it. */}
+        <Suspense fallback={props.loading}>{props.children(setToken)}</Suspense>
+      </SWRConfig>
+    </InstructorApiProvider>
+  );
+}
+
+export function SignInForm({ onToken }: { readonly onToken: (token: string) => void }) {
+  const { t } = useTranslation(['class', 'courses']);
+  const [problem, setProblem] = useState<ApiError | null>(null);
+  const field = useRef<HTMLInputElement>(null);
+  const id = useId();
+  useEffect(() => field.current?.focus(), []);
+  const submit = async (event: FormEvent<HTMLFormElement>) => {
+    event.preventDefault();
+    const body = Object.fromEntries(new FormData(event.currentTarget));
+    const response = await apiRequest<{ readonly token: string }>('POST', 'trainer', { body });
+    if (response.ok) onToken(response.value.token);
+    else setProblem(response.error);
+  };
+  return (
+    <form onSubmit={(event) => void submit(event)}>
+      <Field
+        label={t('courses:accounts.userName')}
+        name="name"
+        autoComplete="username"
+        required
+        defaultValue={ADMINISTRATOR_NAME}
+      />
+      <label htmlFor={id}>{t('trainer.password')}</label>
+      <input
+        id={id}
+        ref={field}
+        name="password"
+        type="password"
+        autoComplete="current-password"
+        required
+        aria-describedby={`${id}-hint`}
+      />
+      <p id={`${id}-hint`} className="class-quiet">
+        {t('courses:accounts.signInHint')}
+      </p>
+      {problem !== null && (
+        <p className="app-notice" data-kind="error" role="alert">
+          {problem.code === 'noServer' && problem.cause === undefined
+            ? t('trainer.noServer')
+            : problem.code === 'wrongPassword'
+              ? t('courses:accounts.wrongSignIn')
+              : formatApiError(problem, t)}
+        </p>
+      )}
+      <button type="submit" className="app-button" data-kind="primary">
+        {t('trainer.enter')}
+      </button>
+    </form>
+  );
+}

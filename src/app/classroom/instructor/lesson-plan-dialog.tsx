@@ -1,0 +1,259 @@
+import { levelIndex } from 'virtual:levels';
+import { type Ref, useRef, useState } from 'react';
+import { useTranslation } from 'react-i18next';
+import {
+  getCanceledCommandNumbers,
+  getLevelStorageKey,
+  type InstructorCommand,
+  type InstructorCommandBody,
+} from '#classroom';
+import { t as anyText } from '#i18n';
+import { ApiErrorNotice } from '../../platform/api/api-error-notice.tsx';
+import type { ApiError } from '../../platform/api/api-request.ts';
+import type { ApiQuery } from '../../platform/api/use-api-query.ts';
+import { navigate } from '../../platform/routes/use-route.ts';
+import { useServices } from '../../platform/services.ts';
+import { ConfirmDialog, ModalDialog } from '../../shell/confirm-dialog.tsx';
+import { downloadText } from '../../shell/download.ts';
+import { describeInstructorCommand, formatCommandTime } from './command-labels.ts';
+import { useInstructorApi } from './instructor-api.ts';
+import { commandsToLessonSteps, formatLessonFile } from './lesson-file.ts';
+import { LessonDiagnosticsNotice } from './lesson-problems.tsx';
+import type { LessonParseResult } from './read-lesson.ts';
+import { fetchClassLevel } from './seat-runs.ts';
+import type { ClassSnapshot } from './use-class.ts';
+
+type SendCommands = (bodies: readonly Omit<InstructorCommandBody, 'id'>[]) => Promise<ApiError | null>;
+
+/** Sends commands and lessons to the class, and tracks the outcome of the latest request. */
+function usePlanActions(now: ClassSnapshot, onGive: SendCommands) {
+  const { t } = useTranslation('class');
+  const api = useInstructorApi();
+  const [outcome, setOutcome] = useState<{ problem?: ApiError; done?: string; rejected?: LessonParseResult }>(
+    {},
+  );
+  const give = async (bodies: LessonParseResult['orders'], done: string) => {
+    setOutcome({});
+    const error = await onGive(bodies);
+    setOutcome(error === null ? { done } : { problem: error });
+  };
+  const load = ({ orders }: LessonParseResult) => give(orders, t('plan.loaded', { count: orders.length }));
+  const take = async (file: File) => {
+    setOutcome({});
+    const level = await fetchClassLevel(api, getLevelStorageKey(now.class.settings));
+    if (!level.ok) return setOutcome({ problem: level.error });
+    const { readLesson } = await import('./read-lesson.ts');
+    const lesson = await readLesson(file, level.value);
+    if (lesson.errors.length + lesson.warnings.length > 0) setOutcome({ rejected: lesson });
+    else await load(lesson);
+  };
+  return { ...outcome, give, load, take };
+}
+
+/**
+ * Lists a class's instructor commands and their delivery status, and lets the instructor save or load a
+ * lesson.
+ */
+export function LessonPlanDialog(props: {
+  readonly snapshot: ClassSnapshot;
+  readonly commands: ApiQuery<readonly InstructorCommand[]>;
+  readonly onSend: SendCommands;
+  readonly onClose: () => void;
+}) {
+  const { t } = useTranslation('class');
+  const { snapshot: now, commands } = props;
+  const orders = commands.data ?? [];
+  const chooser = useRef<HTMLButtonElement>(null);
+  const { problem, done, rejected, give, load, take } = usePlanActions(now, props.onSend);
+  return (
+    <ModalDialog title={t('plan.title')} onClose={props.onClose} size="wide">
+      {commands.data === undefined && commands.problem === null && <p>{anyText('app:shell.loading')}</p>}
+      {commands.data?.length === 0 && <p>{t('plan.none')}</p>}
+      {orders.length > 0 && (
+        <CommandTable
+          snapshot={now}
+          commands={orders}
+          onWithdraw={(order) =>
+            give(
+              [{ to: order.to, at: null, withdraw: order.n }],
+              `${describeInstructorCommand(order, t)}, ${formatCommandTime(order, t)}: ${t('plan.withdrawn')}`,
+            )
+          }
+        />
+      )}
+      {rejected !== undefined && (
+        <LessonDiagnosticsNotice
+          lesson={rejected}
+          onLoad={() => {
+            chooser.current?.focus();
+            void load(rejected);
+          }}
+        />
+      )}
+      <ApiErrorNotice problem={problem ?? commands.problem} />
+      <p role="status">{done}</p>
+      <div className="app-row app-dialog-actions">
+        <LoadButton ref={chooser} onFile={(file) => void take(file)} />
+        {orders.length > 0 && <SaveButtons snapshot={now} commands={orders} />}
+        <button type="button" className="app-button" data-kind="primary" onClick={props.onClose}>
+          {anyText('app:shell.close')}
+        </button>
+      </div>
+    </ModalDialog>
+  );
+}
+
+function LoadButton({
+  ref,
+  onFile,
+}: {
+  readonly ref: Ref<HTMLButtonElement>;
+  readonly onFile: (file: File) => void;
+}) {
+  const { t } = useTranslation('class');
+  const file = useRef<HTMLInputElement>(null);
+  return (
+    <>
+      <input
+        ref={file}
+        type="file"
+        accept=".yaml,.yml"
+        hidden
+        aria-label={t('plan.load')}
+        onChange={(event) => {
+          const chosen = event.target.files?.[0];
+          event.target.value = '';
+          if (chosen !== undefined) onFile(chosen);
+        }}
+      />
+      <button ref={ref} type="button" className="app-button" onClick={() => file.current?.click()}>
+        {t('plan.load')}
+      </button>
+    </>
+  );
+}
+
+/** Buttons that save the lesson as a file or as a custom level. */
+function SaveButtons({
+  snapshot: now,
+  commands: orders,
+}: {
+  readonly snapshot: ClassSnapshot;
+  readonly commands: readonly InstructorCommand[];
+}) {
+  const { t } = useTranslation('class');
+  const services = useServices();
+  const { settings } = now.class;
+  const steps = commandsToLessonSteps(orders, now.class);
+  const hasLocalLevel =
+    levelIndex.some(({ id }) => id === settings.levelId) || settings.levelId in services.ownLevels.get();
+  const makeLevel = async () => {
+    const { createLevelFromLesson } = await import('./level-from-lesson.ts');
+    navigate({ screen: 'editor', levelId: await createLevelFromLesson(services, settings.levelId, steps) });
+  };
+  return (
+    <>
+      {hasLocalLevel && steps.some((step) => 'fault' in step) && (
+        <button type="button" className="app-button" onClick={() => void makeLevel()}>
+          {t('plan.level')}
+        </button>
+      )}
+      <button
+        type="button"
+        className="app-button"
+        onClick={() => downloadText(`${settings.title}.yaml`, formatLessonFile(orders, now.class))}
+      >
+        {t('plan.save')}
+      </button>
+    </>
+  );
+}
+
+function CommandTable(props: {
+  readonly snapshot: ClassSnapshot;
+  readonly commands: readonly InstructorCommand[];
+  readonly onWithdraw: (order: InstructorCommand) => Promise<void>;
+}) {
+  const { t } = useTranslation('class');
+  const { snapshot: now, commands: orders } = props;
+  const [canceling, setCanceling] = useState<InstructorCommand | null>(null);
+  const withdrawn = getCanceledCommandNumbers(orders);
+  return (
+    <div className="desk-scroll">
+      <table className="desk-table">
+        <thead>
+          <tr>
+            <th scope="col">{t('plan.when')}</th>
+            <th scope="col">{t('plan.what')}</th>
+            <th scope="col">{t('plan.to')}</th>
+            <th scope="col">{t('plan.received')}</th>
+          </tr>
+        </thead>
+        <tbody>
+          {orders.map((order) =>
+            order.withdraw === undefined ? (
+              <CommandRow
+                key={order.n}
+                command={order}
+                snapshot={now}
+                isWithdrawn={withdrawn.has(order.n)}
+                onWithdraw={() => setCanceling(order)}
+              />
+            ) : null,
+          )}
+        </tbody>
+      </table>
+      {canceling !== null && (
+        <ConfirmDialog
+          title={t('plan.withdrawTitle', {
+            what: `${describeInstructorCommand(canceling, t)}, ${formatCommandTime(canceling, t)}`,
+          })}
+          body={t('plan.withdrawBody')}
+          confirm={t('plan.withdraw')}
+          onConfirm={() => {
+            setCanceling(null);
+            void props.onWithdraw(canceling);
+          }}
+          onCancel={() => setCanceling(null)}
+        />
+      )}
+    </div>
+  );
+}
+
+function CommandRow(props: {
+  readonly command: InstructorCommand;
+  readonly snapshot: ClassSnapshot;
+  readonly isWithdrawn: boolean;
+  readonly onWithdraw: () => void;
+}) {
+  const { t } = useTranslation('class');
+  const { command: order, snapshot: now, isWithdrawn } = props;
+  const { desks } = now;
+  const recipients = desks.filter(({ id }) => order.to === 'all' || order.to.includes(id));
+  const nameOf = (seat: string) => desks.find(({ id }) => id === seat)?.name ?? '–';
+  return (
+    <tr>
+      <td>{formatCommandTime(order, t)}</td>
+      <th scope="row">{describeInstructorCommand(order, t)}</th>
+      <td>{order.to === 'all' ? t('plan.all') : order.to.map(nameOf).join(', ')}</td>
+      <td>
+        {isWithdrawn
+          ? t('plan.withdrawn')
+          : t('plan.arrived', {
+              count: recipients.filter(({ have }) => have >= order.n).length,
+              all: recipients.length,
+            })}{' '}
+        {order.at !== null && !isWithdrawn && (
+          <button type="button" className="app-button" data-size="small" onClick={props.onWithdraw}>
+            {t('plan.withdraw')}
+            <span className="u-hidden">
+              {' '}
+              {describeInstructorCommand(order, t)}, {formatCommandTime(order, t)}
+            </span>
+          </button>
+        )}
+      </td>
+    </tr>
+  );
+}

@@ -1,0 +1,69 @@
+import { useEffect, useMemo, useState } from 'react';
+import { useTranslation } from 'react-i18next';
+import { getLevelDisclosure } from '#cluster-view';
+import { rejectedVerdict } from '#domain';
+import { t as anyText } from '#i18n';
+import type { Session } from '#session';
+import { ApiErrorNotice } from '../../platform/api/api-error-notice.tsx';
+import type { ApiError } from '../../platform/api/api-request.ts';
+import { ReadOnlyRoom } from '../../play/rack-room/read-only-room.tsx';
+import { ErrorBoundary } from '../../shell/error-boundary.tsx';
+import { followDesk } from './follow-desk.ts';
+import { useInstructorApi } from './instructor-api.ts';
+import { replaySeatAttempt } from './seat-runs.ts';
+
+const RETRY_MS = 2000;
+
+/** Shows one desk's cluster live and without its name. It reveals no more than the trainee can see. */
+export function ProjectedCluster({ seatId }: { readonly seatId: string }) {
+  const { t } = useTranslation('class');
+  const { session, problem } = useFollowedSession(seatId);
+  const disclosure = useMemo(
+    () => (session === null ? null : getLevelDisclosure(session.level, false)),
+    [session],
+  );
+  return (
+    <>
+      <ApiErrorNotice problem={problem} />
+      {session === null && problem === null && <p role="status">{anyText('app:shell.loading')}</p>}
+      {session !== null && disclosure !== null && (
+        <div className="app-card projector-room">
+          <ErrorBoundary name={t('projector.cluster')}>
+            <ReadOnlyRoom session={session} disclosure={disclosure} initialLayout="cluster" />
+          </ErrorBoundary>
+        </div>
+      )}
+    </>
+  );
+}
+
+/** Replays a desk's run and keeps it current. The session rejects commands. */
+function useFollowedSession(seatId: string) {
+  const api = useInstructorApi();
+  const [session, setSession] = useState<Session | null>(null);
+  const [problem, setProblem] = useState<ApiError | null>(null);
+  useEffect(() => {
+    let isActive = true;
+    let stop = () => {};
+    const connect = async () => {
+      const replayed = await replaySeatAttempt(api, seatId);
+      if (!isActive) return;
+      setProblem(replayed.ok ? null : replayed.error);
+      if (!replayed.ok) {
+        const timer = setTimeout(() => void connect(), RETRY_MS);
+        stop = () => clearTimeout(timer);
+        return;
+      }
+      stop = followDesk(api, replayed.value, { onProblem: setProblem, onDiverged: () => void connect() });
+      replayed.value.session.submit = ({ type }) =>
+        rejectedVerdict('command.notAllowed', { actor: 'instructor', command: type });
+      setSession(replayed.value.session);
+    };
+    void connect();
+    return () => {
+      isActive = false;
+      stop();
+    };
+  }, [api, seatId]);
+  return { session, problem };
+}

@@ -1,0 +1,68 @@
+import { useEffect, useState } from 'react';
+import { useTranslation } from 'react-i18next';
+import type { ClassRecord } from '#classroom';
+import { ApiErrorNotice } from '../../../platform/api/api-error-notice.tsx';
+import type { ApiError } from '../../../platform/api/api-request.ts';
+import { ModalDialog } from '../../../shell/confirm-dialog.tsx';
+import { download } from '../../../shell/download.ts';
+import { RowButton } from '../../trainee/activity-item.tsx';
+import { useInstructorApi } from '../instructor-api.ts';
+import { createArchive } from './create-archive.ts';
+
+/** Downloads the archive of a class, course or exam session, and shows the progress. */
+export function ArchiveButton({
+  record: {
+    id,
+    settings: { title },
+  },
+}: {
+  readonly record: ClassRecord;
+}) {
+  const { t } = useTranslation('archive');
+  const [isOpen, setOpen] = useState(false);
+  return (
+    <>
+      <RowButton label={t('download')} subject={title} onClick={() => setOpen(true)} />
+      {isOpen && <ArchiveDialog id={id} title={title} setOpen={setOpen} />}
+    </>
+  );
+}
+
+function ArchiveDialog(props: {
+  readonly id: string;
+  readonly title: string;
+  readonly setOpen: (isOpen: boolean) => void;
+}) {
+  const { t } = useTranslation(['archive', 'app']);
+  const { id, title, setOpen } = props;
+  const api = useInstructorApi();
+  const [progress, setProgress] = useState<{ readonly value: number; readonly max: number } | null>(null);
+  const [problem, setProblem] = useState<ApiError | null>(null);
+  const [isTooLarge, setTooLarge] = useState(false);
+  useEffect(() => {
+    const controller = new AbortController();
+    const onProgress = (value: number, max: number) => setProgress({ value, max });
+    void createArchive(api, id, { onProgress, signal: controller.signal })
+      .then((archive) => {
+        if (!archive.ok) return setProblem(archive.error);
+        if (archive.value === null) return;
+        download(`${title}.zip`, archive.value.file);
+        if (archive.value.isLoadable) setOpen(false);
+        else setTooLarge(true);
+      })
+      .catch(() => setProblem({ code: 'failed', detail: '' }));
+    return () => controller.abort();
+  }, [api, id, title, setOpen]);
+  return (
+    <ModalDialog title={t('creating')} onClose={() => setOpen(false)}>
+      <div className="class-form">
+        <p role="status">{t(isTooLarge ? 'notLoadable' : 'about')}</p>
+        {problem === null && !isTooLarge && <progress aria-label={t('creating')} {...progress} />}
+        <ApiErrorNotice problem={problem} />
+        <button type="button" className="app-button" onClick={() => setOpen(false)}>
+          {t(isTooLarge ? 'close' : 'app:shell.cancel')}
+        </button>
+      </div>
+    </ModalDialog>
+  );
+}

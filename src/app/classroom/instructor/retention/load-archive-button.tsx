@@ -1,0 +1,112 @@
+import { useRef, useState } from 'react';
+import { useTranslation } from 'react-i18next';
+import { z } from 'zod/mini';
+import { ARCHIVE_LIMITS_MB } from '#classroom';
+import type { ApiError } from '../../../platform/api/api-request.ts';
+import { formatApiError } from '../../../platform/api/error-text.ts';
+import { classRecordSchema } from '../../../platform/api/response-schemas.ts';
+import { validateResponse } from '../../../platform/api/use-api-query.ts';
+import { hrefOf } from '../../../platform/routes/route.ts';
+import { ModalDialog } from '../../../shell/confirm-dialog.tsx';
+import { getDashboardRoute } from '../dashboard-route.ts';
+import { useInstructorApi } from '../instructor-api.ts';
+import { readArchive } from './read-archive.ts';
+import { formatExpiry } from './retention-controls.tsx';
+
+const responseSchema = z.object({ class: classRecordSchema, isNew: z.boolean() });
+
+type Status =
+  | {
+      readonly step: 'reading' | 'storing';
+      readonly progress?: { readonly value: number; readonly max: number };
+    }
+  | { readonly step: 'failed'; readonly problem: ApiError }
+  | ({ readonly step: 'loaded' } & z.infer<typeof responseSchema>);
+
+const ARCHIVE_ERRORS = ['archiveDamaged', 'archiveTooNew', 'tooLong', 'noLevel'] as const;
+
+/** Loads an archive that the instructor selects, and shows the progress and the outcome. */
+export function LoadArchiveButton({ onLoaded }: { readonly onLoaded: () => unknown }) {
+  const { t } = useTranslation(['archive', 'app']);
+  const api = useInstructorApi();
+  const picker = useRef<HTMLInputElement>(null);
+  const [status, setStatus] = useState<Status | null>(null);
+  const load = async (input: HTMLInputElement) => {
+    const [file] = input.files ?? [];
+    if (file === undefined) return;
+    // Allow the same file to be selected again.
+    input.value = '';
+    setStatus({ step: 'reading' });
+    const body = await readArchive(file, (value, max) =>
+      setStatus({ step: 'reading', progress: { value, max } }),
+    );
+    setStatus({ step: 'storing' });
+    const response = body.ok
+      ? validateResponse(await api('POST', 'archives', body.value), responseSchema)
+      : body;
+    await onLoaded();
+    setStatus(
+      response.ok ? { step: 'loaded', ...response.value } : { step: 'failed', problem: response.error },
+    );
+  };
+  // Closing the dialog does not stop the loading, and the dialog returns with the outcome.
+  const close = () => setStatus(null);
+  return (
+    <>
+      <button type="button" className="app-button" onClick={() => picker.current?.click()}>
+        {t('load')}
+      </button>
+      <input ref={picker} type="file" accept=".zip" hidden onChange={({ target }) => void load(target)} />
+      {status !== null && (
+        <ModalDialog title={t('load')} onClose={close}>
+          <div className="class-form">
+            <div className="class-form" role="status">
+              <LoadStatus status={status} />
+            </div>
+            <div className="app-row app-dialog-actions">
+              <button type="button" className="app-button" onClick={close}>
+                {t('close')}
+              </button>
+              {status.step === 'loaded' && (
+                <a className="app-button" data-kind="primary" href={hrefOf(getDashboardRoute(status.class))}>
+                  {t('open')}
+                </a>
+              )}
+            </div>
+          </div>
+        </ModalDialog>
+      )}
+    </>
+  );
+}
+
+function LoadStatus({ status }: { readonly status: Status }) {
+  const { t } = useTranslation('archive');
+  const { t: translateClass } = useTranslation('class');
+  if (status.step === 'failed') {
+    const { problem } = status;
+    const code = ARCHIVE_ERRORS.find((one) => one === problem.code);
+    return (
+      <p className="app-notice" data-kind="error">
+        {code
+          ? t(`error.${code}`, { ...ARCHIVE_LIMITS_MB, detail: problem.detail })
+          : formatApiError(problem, translateClass)}
+      </p>
+    );
+  }
+  if (status.step !== 'loaded')
+    return (
+      <>
+        <p>{t(status.step)}</p>
+        <progress key={status.step} aria-label={t(status.step)} {...status.progress} />
+      </>
+    );
+  const { pin, settings } = status.class;
+  return (
+    <>
+      <p>{t(status.isNew ? 'loaded' : 'alreadyLoaded', { title: settings.title, pin })}</p>
+      {status.isNew && <p>{t(settings.course ? 'courseAccess' : 'classAccess')}</p>}
+      <p className="class-quiet">{formatExpiry(status.class)}</p>
+    </>
+  );
+}

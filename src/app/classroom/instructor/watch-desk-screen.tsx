@@ -1,0 +1,208 @@
+import { useEffect, useState } from 'react';
+import { useTranslation } from 'react-i18next';
+import type { DeskView } from '#classroom';
+import { loadTranslations, selectTranslation } from '#i18n';
+import type { Result } from '#kernel';
+import { type CompiledLevel, consoleIds } from '#levels';
+import { isChallenge } from '#session';
+import { ApiErrorNotice } from '../../platform/api/api-error-notice.tsx';
+import type { ApiError } from '../../platform/api/api-request.ts';
+import { formatApiError } from '../../platform/api/error-text.ts';
+import { hrefOf } from '../../platform/routes/route.ts';
+import { useServices } from '../../platform/services.ts';
+import { useStore } from '../../platform/store/external-store.ts';
+import { DebriefView } from '../../play/debrief/debrief-view.tsx';
+import { GameLayout } from '../../play/room/room-screen.tsx';
+import { LoadingScreen } from '../../shell/loading-screen.tsx';
+import { NoticePage } from '../../shell/notice-page.tsx';
+import { useResolvedValue } from '../../shell/use-resolved-value.ts';
+import { useInstructorApi } from './instructor-api.ts';
+import { replaySeatAttempt } from './seat-runs.ts';
+import { type WatchedDesk, watchDesk } from './watch-desk.ts';
+
+const RETRY_MS = 2000;
+
+interface SeatProps {
+  readonly classId: string;
+  readonly seatId: string;
+}
+
+/** Shows a trainee's desk live by replaying its log in the instructor's browser. */
+export function WatchDeskScreen({ classId, seatId }: SeatProps) {
+  const services = useServices();
+  const api = useInstructorApi();
+  const [found, setFound] = useState<Result<WatchedDesk, ApiError> | null>(null);
+  useEffect(() => {
+    let isActive = true;
+    let stop = () => {};
+    const connect = async () => {
+      const [next] = await Promise.all([
+        watchDesk(services, api, classId, seatId, reconnect),
+        loadTranslations('consoles').catch(() => {}),
+      ]);
+      if (next.ok) stop = next.value.stop;
+      else if (next.error.code === 'noServer') {
+        const timer = setTimeout(() => void connect(), RETRY_MS);
+        stop = () => clearTimeout(timer);
+      }
+      if (isActive) setFound(next);
+      else stop();
+    };
+    const reconnect = () => {
+      stop();
+      setFound(null);
+      void connect();
+    };
+    void connect();
+    return () => {
+      isActive = false;
+      stop();
+    };
+  }, [services, api, classId, seatId]);
+  if (found === null) return <LoadingScreen />;
+  if (!found.ok) return <NoSeat problem={found.error} classId={classId} />;
+  return <LiveDesk desk={found.value} classId={classId} />;
+}
+
+function LiveDesk({ desk: followed, classId }: { readonly desk: WatchedDesk; readonly classId: string }) {
+  const problem = useStore(followed.problem);
+  if (problem?.code === 'noSeat') return <NoSeat problem={problem} classId={classId} />;
+  return (
+    <GameLayout
+      game={followed.game}
+      onRestart={() => {}}
+      aside={<WatchPanel desk={followed} classId={classId} problem={problem} />}
+    />
+  );
+}
+
+/** Explains why the desk cannot be shown, and links back to the dashboard. */
+function NoSeat({ problem, classId }: { readonly problem: ApiError; readonly classId: string }) {
+  const { t } = useTranslation('class');
+  return (
+    <NoticePage
+      tone="warning"
+      title={formatApiError(problem, t)}
+      actions={<DashboardLink classId={classId} />}
+    >
+      {problem.code === 'noSeat' && <p>{t('follow.gone')}</p>}
+    </NoticePage>
+  );
+}
+
+function DashboardLink({ classId, size }: { readonly classId: string; readonly size?: 'small' }) {
+  const { t } = useTranslation('class');
+  return (
+    <a className="app-button" data-size={size} href={hrefOf({ screen: 'trainer', classId, view: 'desks' })}>
+      {t('follow.back')}
+    </a>
+  );
+}
+
+function WatchPanel(props: {
+  readonly desk: WatchedDesk;
+  readonly classId: string;
+  readonly problem: ApiError | null;
+}) {
+  const { t } = useTranslation('class');
+  const { desk: followed, classId, problem } = props;
+  const { name } = followed.seat;
+  const controlStatus = useStore(followed.keyboard.status);
+  const hasControl = controlStatus === 'have';
+  return (
+    <section className="side-part class-strip" aria-label={t('follow.title', { name })}>
+      <h2 className="app-eyebrow">{t('follow.title', { name })}</h2>
+      <TraineeScreen view={useStore(followed.view)} level={followed.game.session.level} />
+      <RunVariants level={followed.game.session.level} />
+      <p role="status">{controlStatus !== 'own' && t(`follow.${controlStatus}`, { name })}</p>
+      {hasControl && <p className="class-quiet">{t('follow.body')}</p>}
+      <ApiErrorNotice problem={problem} />
+      <div className="app-row">
+        <button
+          type="button"
+          className="app-button"
+          data-size="small"
+          onClick={() => void followed.keyboard.setRequested(!hasControl)}
+        >
+          {t(hasControl ? 'follow.giveBack' : 'follow.ask')}
+        </button>
+        <DashboardLink classId={classId} size="small" />
+      </div>
+    </section>
+  );
+}
+
+/** Lists the variants that the trainee's seed selected. They are hidden at first, because they give away a case. */
+function RunVariants({ level: { drawn = [], texts } }: { readonly level: CompiledLevel }) {
+  const { t, i18n } = useTranslation('class');
+  const text = selectTranslation(texts, i18n.language);
+  const variants = drawn.flatMap((id) => text?.twists?.[id] ?? []);
+  if (variants.length === 0) return null;
+  return (
+    <details>
+      <summary>{t('follow.variants')}</summary>
+      <ul lang={text?.lang}>
+        {variants.map((variant) => (
+          <li key={variant}>{variant}</li>
+        ))}
+      </ul>
+    </details>
+  );
+}
+
+/** Names the screen that the trainee has open, including the server and its frontmost console. */
+function TraineeScreen({
+  view,
+  level,
+}: {
+  readonly view: DeskView | undefined;
+  readonly level: CompiledLevel;
+}) {
+  const { t } = useTranslation(['class', 'consoles-cluadmin']);
+  if (view === undefined) return null;
+  const describeServer = ({ node, tool }: Extract<DeskView, { kind: 'server' }>) => {
+    const id = consoleIds.find((one) => one === tool);
+    return id === undefined
+      ? t('class:follow.view.desktop', { node })
+      : t('class:follow.view.console', { node, tool: t(`consoles-cluadmin:desktop.console.${id}`) });
+  };
+  // A desk does not report which tab of a challenge is open.
+  const room = isChallenge(level) ? 'challenge' : 'room';
+  return (
+    <p>
+      {t('class:follow.viewLabel')}{' '}
+      <strong>
+        {view.kind === 'server'
+          ? describeServer(view)
+          : t(`class:follow.view.${view.kind === 'room' ? room : view.kind}`)}
+      </strong>
+    </p>
+  );
+}
+
+/** Shows the full debrief of one trainee's attempt. */
+export function SeatDebrief({
+  classId,
+  seatId,
+  attempt,
+}: SeatProps & { readonly attempt: number | undefined }) {
+  const { t } = useTranslation('class');
+  const api = useInstructorApi();
+  const replayed = useResolvedValue(() => replaySeatAttempt(api, seatId, attempt), `${seatId} ${attempt}`);
+  if (replayed === null) return <LoadingScreen />;
+  if (!replayed.ok) return <NoSeat problem={replayed.error} classId={classId} />;
+  const { session, log } = replayed.value;
+  const courseId = attempt === undefined ? undefined : log.seat.settings.parent?.courseId;
+  const classView = attempt === undefined ? 'debrief' : 'desks';
+  const view = courseId === undefined ? classView : 'course';
+  const back = (
+    <a
+      className="app-button"
+      data-kind="primary"
+      href={hrefOf({ screen: 'trainer', classId: courseId ?? classId, view })}
+    >
+      {t(attempt === undefined ? 'follow.toAll' : 'attempts.back', { name: log.seat.name, attempt })}
+    </a>
+  );
+  return <DebriefView session={session} back={back} />;
+}

@@ -1,0 +1,35 @@
+import { useTranslation } from 'react-i18next';
+import { type CourseActivity, type Grade, type GradebookCell, getCountedAttempt } from '#classroom';
+import { MedalBadge } from '../../shell/medal-badge.tsx';
+import { formatMissingGrade } from './activity-text.ts';
+import { formatPoints } from './grade-text.ts';
+
+/** Shows a trainee's grade in an activity, or why there is none. */
+export function ActivityResult(props: {
+  readonly activity: CourseActivity;
+  readonly cell: GradebookCell | null;
+  readonly grade: Grade | undefined;
+}) {
+  const { t } = useTranslation('courses');
+  const { activity, cell } = props;
+  const override = props.grade?.history?.at(-1)?.override;
+  if (override !== undefined) return <span className="course-result">{formatPoints(override)}</span>;
+  if (typeof cell?.exam === 'object')
+    return (
+      <span className="course-result">
+        {t(cell.exam.isPassed ? 'result.passed' : 'result.failed', { points: cell.exam.points })}
+      </span>
+    );
+  const score = cell && getCountedAttempt(cell)?.score;
+  // Once a grade is due, any run that was started has one. Without it, the trainee has only read the briefing.
+  const isUnstarted =
+    activity.grading.version === 2 && props.grade?.status === 'missing' && cell?.attempts.length === 0;
+  if (score == null)
+    return <span className="class-quiet">{formatMissingGrade(activity, isUnstarted ? null : cell)}</span>;
+  return (
+    <span className="course-result">
+      {formatPoints(score.points)}
+      {score.medal !== 'none' && <MedalBadge medal={score.medal} />}
+    </span>
+  );
+}

@@ -1,0 +1,122 @@
+import { useEffect, useState } from 'react';
+import { useTranslation } from 'react-i18next';
+import { hrefOf } from '../../platform/routes/route.ts';
+import { useServices } from '../../platform/services.ts';
+import { useStore } from '../../platform/store/external-store.ts';
+import { followCourse } from './course-access.ts';
+import { LabGradingStatus } from './lab-status.tsx';
+import type { ActiveSeat } from './open-seat.ts';
+import { TraineeName } from './trainee-name.tsx';
+
+/** How long changes can wait to be synced before the panel reports a delay. */
+const LATE_MS = 3000;
+
+/**
+ * The class side panel, with the sync status, the raise-hand button and instructor messages. It never blocks
+ * the game.
+ */
+export function TraineeClassPanel({ activeSeat: open }: { readonly activeSeat: ActiveSeat }) {
+  const { t } = useTranslation('class');
+  const connection = useStore(open.line);
+  const isRaised = useStore(open.instructorChannel.isHandRaised);
+  const isLate = useIsLate(connection.waitsSince);
+  const state = connection.isUp ? (isLate ? 'late' : 'up') : 'down';
+  return (
+    <section className="side-part class-strip" aria-labelledby="class-strip">
+      <h2 className="app-eyebrow" id="class-strip">
+        {t('strip.title')}: {open.seat.settings.title}
+      </h2>
+      <TraineeName activeSeat={open} />
+      <p className="class-line" data-state={state} role="status">
+        {t(`strip.${state}`)}
+      </p>
+      <LabGradingStatus activeSeat={open} />
+      <DisabledAids activeSeat={open} />
+      <button
+        type="button"
+        className="app-button"
+        data-size="small"
+        aria-pressed={isRaised}
+        onClick={() => open.instructorChannel.raiseHand(!isRaised)}
+      >
+        {t(isRaised ? 'strip.handUp' : 'strip.hand')}
+      </button>
+      <CourseLink activeSeat={open} />
+      <ControlNotice activeSeat={open} />
+      <MessageHistory activeSeat={open} />
+    </section>
+  );
+}
+
+/** In a lab, links to the course and follows the instructor to the next lab. */
+function CourseLink({ activeSeat: { seat, game } }: { readonly activeSeat: ActiveSeat }) {
+  const { t } = useTranslation('class');
+  const { storage } = useServices();
+  const coursePin = seat.settings.parent?.coursePin;
+  const labPin = game.home?.screen === 'class' ? game.home.pin : null;
+  useEffect(() => {
+    if (coursePin !== undefined && labPin !== null) followCourse(storage, coursePin, labPin);
+  }, [storage, coursePin, labPin]);
+  if (coursePin === undefined) return null;
+  return (
+    <a className="app-button" data-size="small" href={hrefOf({ screen: 'class', pin: coursePin })}>
+      {t('course.overview')}
+    </a>
+  );
+}
+
+/** While the instructor has control of the desk, lets the trainee take it back. */
+function ControlNotice({ activeSeat: { instructorChannel } }: { readonly activeSeat: ActiveSeat }) {
+  const { t } = useTranslation('class');
+  if (!useStore(instructorChannel.isLent)) return null;
+  return (
+    <div className="app-notice">
+      <p>{t('follow.lent')}</p>
+      <button
+        type="button"
+        className="app-button"
+        data-size="small"
+        onClick={() => instructorChannel.lend(false)}
+      >
+        {t('follow.takeBack')}
+      </button>
+    </div>
+  );
+}
+
+/** Lets the trainee reread the instructor's messages. */
+function MessageHistory({ activeSeat }: { readonly activeSeat: ActiveSeat }) {
+  const { t } = useTranslation('class');
+  const messages = useStore(activeSeat.instructorChannel.messages);
+  if (messages.length === 0) return null;
+  return (
+    <details className="class-said">
+      <summary>{t('strip.history', { total: messages.length })}</summary>
+      <ol>
+        {messages.map(({ n, say }) => (
+          <li key={n}>{say}</li>
+        ))}
+      </ol>
+    </details>
+  );
+}
+
+/** Names the aids that the instructor turned off, so that the trainee does not look for them. */
+function DisabledAids({ activeSeat: { game } }: { readonly activeSeat: ActiveSeat }) {
+  const { t } = useTranslation('class');
+  const aids = (['hints', 'coach', 'clusterView'] as const).filter((aid) => !game.aids[aid]);
+  if (aids.length === 0) return null;
+  const list = aids.map((aid) => t(`strip.aid.${aid}`)).join(', ');
+  return <p className="class-quiet">{t('strip.aidsOff', { list })}</p>;
+}
+
+function useIsLate(since: number | null): boolean {
+  const [isLate, setLate] = useState(false);
+  useEffect(() => {
+    setLate(false);
+    if (since === null) return;
+    const timer = setTimeout(() => setLate(true), Math.max(0, since + LATE_MS - Date.now()));
+    return () => clearTimeout(timer);
+  }, [since]);
+  return isLate;
+}

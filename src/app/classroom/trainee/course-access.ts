@@ -1,0 +1,92 @@
+import type { CourseSettings } from '#classroom';
+import { type ApiError, apiRequest } from '../../platform/api/api-request.ts';
+import { currentRoute, navigate } from '../../platform/routes/use-route.ts';
+import type { KeyValueStore } from '../../platform/store/key-value-store.ts';
+import { deleteStoredSeat, readSeat, storeSeatToken } from '../../platform/store/stored-seat.ts';
+
+const LAST_COURSE_KEY = 'last-course';
+const FOLLOW_POLL_MS = 3000;
+
+/** The course that this tab follows, with the PINs of the course and of the activities that the tab has shown. */
+let followed: { readonly pin: string; readonly pins: Set<string>; readonly stop: () => void } | null = null;
+
+/** Returns the PIN of the course that this browser last opened, or null. */
+export async function readLastCoursePin(storage: KeyValueStore): Promise<string | null> {
+  const pin = await storage.read(LAST_COURSE_KEY);
+  return typeof pin === 'string' ? pin : null;
+}
+
+/** Opens the trainee's seat in an activity. Returns the error if the server rejects the request. */
+export async function enterActivity(
+  storage: KeyValueStore,
+  token: string,
+  activityId: string,
+  body: { readonly isFollowing?: true; readonly attempt?: number | undefined },
+): Promise<ApiError | null> {
+  const response = await apiRequest<{ readonly pin: string; readonly token: string }>(
+    'POST',
+    `course/activities/${activityId}`,
+    { token, body },
+  );
+  if (!response.ok) return response.error;
+  const { pin } = response.value;
+  await storeSeatToken(storage, pin, response.value.token);
+  followed?.pins.add(pin);
+  navigate({ screen: 'class', pin });
+  return null;
+}
+
+/**
+ * Moves this tab to each activity that the instructor starts. It outlives the page that calls it, so that it
+ * covers all pages of the course and its activities. Other pages and running exams are never interrupted.
+ */
+export function followCourse(storage: KeyValueStore, coursePin: string, shownPin: string): void {
+  if (followed?.pin !== coursePin) {
+    followed?.stop();
+    const pins = new Set([coursePin]);
+    followed = { pin: coursePin, pins, stop: pollCurrentActivity(storage, coursePin, pins) };
+    void storage.write(LAST_COURSE_KEY, coursePin);
+  }
+  followed.pins.add(shownPin);
+}
+
+function pollCurrentActivity(
+  storage: KeyValueStore,
+  coursePin: string,
+  pins: ReadonlySet<string>,
+): () => void {
+  /** When the activity that this tab last reacted to was started, or 0 if there was none. */
+  let handled: number | undefined;
+  const poll = async () => {
+    const token = (await readSeat(storage, coursePin))?.token ?? '';
+    const response = await apiRequest<Pick<CourseSettings, 'current'>>('GET', 'course/current', { token });
+    if (!response.ok) return response.error.code === 'noSeat' ? forgetCourse(storage) : undefined;
+    const { current } = response.value;
+    const route = currentRoute();
+    const isInCourse = route.screen === 'class' && pins.has(route.pin ?? '');
+    const shouldMove = handled !== undefined && current !== null && current.since !== handled && isInCourse;
+    const failure = shouldMove
+      ? await enterActivity(storage, token, current.id, { isFollowing: true })
+      : null;
+    if (failure?.code !== 'noServer') handled = current?.since ?? 0;
+  };
+  void poll();
+  const timer = setInterval(() => void poll(), FOLLOW_POLL_MS);
+  return () => clearInterval(timer);
+}
+
+async function forgetCourse(storage: KeyValueStore): Promise<void> {
+  followed?.stop();
+  followed = null;
+  await storage.remove(LAST_COURSE_KEY);
+}
+
+/** Removes the trainee's access to a course and its activities from this browser. */
+export async function signOutOfCourse(
+  storage: KeyValueStore,
+  coursePin: string,
+  activityPins: readonly string[],
+) {
+  await forgetCourse(storage);
+  for (const pin of [coursePin, ...activityPins]) await deleteStoredSeat(storage, pin);
+}

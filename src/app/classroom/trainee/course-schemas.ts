@@ -1,0 +1,56 @@
+import { z } from 'zod/mini';
+import {
+  activityStates,
+  type CourseActivity,
+  type CourseProgress,
+  type GradebookRow,
+  gradeStatuses,
+  gradingRules,
+} from '#classroom';
+import { attemptResultSchema, titlesSchema } from '../../platform/api/response-schemas.ts';
+import type { ResponseSchema } from '../../platform/api/use-api-query.ts';
+
+const rule = z.enum(gradingRules);
+
+export const activitySchema: ResponseSchema<CourseActivity> = z.object({
+  id: z.string(),
+  kind: z.enum(['lab', 'quiz', 'exam']),
+  pin: z.string(),
+  levelId: z.string(),
+  titles: titlesSchema,
+  state: z.enum(activityStates),
+  grading: z.object({ rule }),
+  settings: z.object({}),
+});
+
+const cellSchema = z.object({
+  seat: z.string(),
+  attempts: z.array(attemptResultSchema),
+  attempt: z.number(),
+  counted: z.nullable(z.number()),
+  exam: z.exactOptional(
+    z.union([
+      z.enum(['running', 'unverified']),
+      z.object({ points: z.number(), isPassed: z.boolean(), endedAt: z.number() }),
+    ]),
+  ),
+  percent: z.nullable(z.number()),
+});
+
+export const gradebookRowSchema: ResponseSchema<GradebookRow> = z.object({
+  id: z.string(),
+  name: z.string(),
+  code: z.string(),
+  hasJoined: z.boolean(),
+  cells: z.array(z.nullable(cellSchema)),
+  grades: z.array(z.object({ status: z.enum(gradeStatuses), percent: z.nullable(z.number()) })),
+  total: z.nullable(z.number()),
+});
+
+export const courseProgressSchema: ResponseSchema<CourseProgress> = z.object({
+  title: z.string(),
+  rule,
+  activities: z.array(activitySchema),
+  trainee: gradebookRowSchema,
+  clock: z.number(),
+});

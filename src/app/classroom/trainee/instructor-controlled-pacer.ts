@@ -1,0 +1,111 @@
+import type { Desk } from '#classroom';
+import { isWrappingUp } from '#domain/selectors';
+import { ms } from '#kernel';
+import { createPacer, type Pace, type Pacer, type PacerHost } from '#session';
+import { createStore, type ReadableStore } from '../../platform/store/external-store.ts';
+
+/** How often the desk checks the class clock. */
+const POLL_MS = 200;
+/**
+ * The most simulated time to advance per tick when a late joiner catches up. The limit keeps the page
+ * responsive.
+ */
+const CATCH_UP_MS = 20 * 60_000;
+
+/**
+ * A pacer that lets the instructor pause all trainees or run them on a shared clock. A trainee who is wrapping
+ * up a case leaves the shared clock, which could otherwise close the incident within a minute.
+ */
+export class InstructorControlledPacer implements Pacer {
+  readonly isLed: ReadableStore<boolean>;
+  private readonly controlled = createStore(false);
+  private readonly desk: Desk;
+  private readonly localPacer: Pacer;
+  private readonly hasSharedClock: boolean;
+  private readonly listeners = new Set<(pace: Pace) => void>();
+  private readonly timer: ReturnType<typeof setInterval>;
+  private isHidden = false;
+  private isLocalPacerSuspended = false;
+  private shown: Pace = 'paused';
+
+  constructor(desk: Desk, host: PacerHost, hasSharedClock: boolean) {
+    this.isLed = this.controlled;
+    this.desk = desk;
+    this.hasSharedClock = hasSharedClock;
+    this.localPacer = createPacer(desk.timed, host);
+    if (hasSharedClock) this.localPacer.setPace(1);
+    this.localPacer.subscribe(() => this.notify());
+    this.timer = setInterval(() => this.sync(), POLL_MS);
+    this.sync();
+  }
+
+  pace(): Pace {
+    return this.shown;
+  }
+
+  setPace(pace: Pace, skipMs?: number): void {
+    if (!this.controlled.get()) this.localPacer.setPace(pace, skipMs);
+  }
+
+  setHidden(hidden: boolean): void {
+    this.isHidden = hidden;
+    this.sync();
+  }
+
+  subscribe(listener: (pace: Pace) => void): () => void {
+    this.listeners.add(listener);
+    return () => this.listeners.delete(listener);
+  }
+
+  setSlowsDown(slowsDown: boolean): void {
+    this.localPacer.setSlowsDown(slowsDown);
+  }
+
+  onSlowedDown(listener: Parameters<Pacer['onSlowedDown']>[0]): () => void {
+    return this.localPacer.onSlowedDown(listener);
+  }
+
+  stop(): void {
+    clearInterval(this.timer);
+    this.localPacer.stop();
+    this.listeners.clear();
+  }
+
+  /** Applies the instructor's pause and catches up with a shared clock, even while the page is hidden. */
+  private sync(): void {
+    const { pace, at } = this.desk.classTime();
+    if (this.followsSharedClock()) this.catchUp(at);
+    const isControlled = this.followsSharedClock() || pace === 'paused';
+    this.controlled.set(isControlled);
+    const isSuspended = this.isHidden || isControlled;
+    // `setHidden` discards the real time since the last frame, so calling it on every poll slows the clock.
+    if (isSuspended !== this.isLocalPacerSuspended) this.localPacer.setHidden(isSuspended);
+    this.isLocalPacerSuspended = isSuspended;
+    this.notify();
+  }
+
+  private followsSharedClock(): boolean {
+    return this.hasSharedClock && !isWrappingUp(this.desk.session.frame().world);
+  }
+
+  /** Advances to the class time. A case advances one event at a time, so that it stops at the wrap-up. */
+  private catchUp(classTimeMs: number): void {
+    const { timed } = this.desk;
+    let { world } = timed.frame();
+    const target = Math.floor(Math.min(classTimeMs, world.now + CATCH_UP_MS));
+    while (world.now < target && world.goal.outcome === 'running' && !isWrappingUp(world)) {
+      const next = world.goal.incident === undefined ? null : timed.nextEventAt();
+      timed.advanceTo(ms(Math.min(Math.max(next ?? target, world.now + 1), target)));
+      world = timed.frame().world;
+    }
+  }
+
+  private notify(): void {
+    const { pace } = this.desk.classTime();
+    const classSpeed = pace === 'own' ? 'paused' : pace;
+    const next = this.controlled.get() ? classSpeed : this.localPacer.pace();
+    if (next === this.shown) return;
+    this.shown = next;
+    for (const listener of [...this.listeners]) listener(next);
+  }
+}

@@ -1,0 +1,56 @@
+import type { JoinRequest } from '#classroom';
+import { apiRequest } from '../../platform/api/api-request.ts';
+import type { AppServices } from '../../platform/services.ts';
+import type { KeyValueStore } from '../../platform/store/key-value-store.ts';
+import { readSeat, storeSeatToken } from '../../platform/store/stored-seat.ts';
+
+/**
+ * The storage key for a request to take over a seat. It is separate from the seat's key, so that a request
+ * cannot replace a seat that this browser already has.
+ */
+const requestKey = (pin: string): string => `seat-request:${pin}`;
+
+/** Joins a class, or requests the seat if the name is taken. A returning trainee can rejoin offline. */
+export async function joinClass({ storage }: AppServices, request: JoinRequest) {
+  const { pin, name } = request;
+  const stored = await readSeat(storage, pin);
+  const response = await apiRequest<{ readonly token: string; readonly isTaken: boolean }>('POST', 'join', {
+    token: stored?.token ?? '',
+    body: request,
+  });
+  if (!response.ok) {
+    const isOwn = stored?.seat?.name.toLowerCase() === name.trim().toLowerCase();
+    return isOwn && response.error.code === 'noServer' ? ({ ok: true } as const) : response;
+  }
+  const { token, isTaken } = response.value;
+  await cancelSeatRequest(storage, pin);
+  await (isTaken ? storage.write(requestKey(pin), token) : storeSeatToken(storage, pin, token));
+  return response;
+}
+
+/**
+ * Asks the server whether this browser's seat request is pending or denied. Returns null if there is no
+ * request, or if it has been granted, in which case the seat token is stored.
+ */
+export async function fetchSeatRequestStatus(
+  storage: KeyValueStore,
+  pin: string,
+): Promise<'waits' | 'denied' | null> {
+  const token = await storage.read(requestKey(pin));
+  if (typeof token !== 'string') return null;
+  const response = await apiRequest<{ readonly waits?: true }>('GET', 'seat', { token });
+  if (!response.ok) return response.error.code === 'noSeat' ? 'denied' : 'waits';
+  if (response.value.waits) return 'waits';
+  await storeSeatToken(storage, pin, token);
+  await storage.remove(requestKey(pin));
+  return null;
+}
+
+/** Withdraws this browser's seat request. Returns false if there was none. */
+export async function cancelSeatRequest(storage: KeyValueStore, pin: string): Promise<boolean> {
+  const token = await storage.read(requestKey(pin));
+  if (typeof token !== 'string') return false;
+  await storage.remove(requestKey(pin));
+  void apiRequest('DELETE', 'seat/request', { token });
+  return true;
+}

@@ -1,0 +1,197 @@
+import { type FormEvent, type RefObject, useEffect, useId, useRef, useState } from 'react';
+import { useTranslation } from 'react-i18next';
+import type { ApiError } from '../../platform/api/api-request.ts';
+import { formatApiError } from '../../platform/api/error-text.ts';
+import { isFromClassServer } from '../../platform/routes/page-host.ts';
+import { hrefOf } from '../../platform/routes/route.ts';
+import { navigate } from '../../platform/routes/use-route.ts';
+import { useServices } from '../../platform/services.ts';
+import { useResolvedValue } from '../../shell/use-resolved-value.ts';
+import { readLastCoursePin } from './course-access.ts';
+import { joinClass } from './join-class.ts';
+
+/** The error codes with which the server asks for a secret. */
+type SecretKind = 'needsPassword' | 'needsCode';
+
+/** Prompts for a PIN and a name, and for an exam password or a personal code if the server requires one. */
+export function JoinForm({ pin, onJoined }: { readonly pin: string | null; readonly onJoined: () => void }) {
+  const { t } = useTranslation('class');
+  const services = useServices();
+  const [problem, setProblem] = useState<ApiError | null>(null);
+  const [isSubmitting, setSubmitting] = useState(false);
+  const [secret, setSecret] = useState<SecretKind | null>(null);
+  const id = useId();
+  const form = useRef<HTMLFormElement>(null);
+  const pinField = useRef<HTMLInputElement>(null);
+  const nameField = useRef<HTMLInputElement>(null);
+  useEffect(() => (pin === null ? pinField : nameField).current?.focus(), [pin]);
+  const join = async (suggestName: boolean) => {
+    const fields = new FormData(form.current ?? undefined);
+    const enteredPin = String(fields.get('pin') ?? '').replace(/\D/g, '');
+    setSubmitting(true);
+    const password = fields.get('password');
+    const response = await joinClass(services, {
+      pin: enteredPin,
+      name: String(fields.get('name') ?? ''),
+      suggestName,
+      ...(password === null ? {} : { password: String(password) }),
+    });
+    setSubmitting(false);
+    if (!response.ok) {
+      const { code } = response.error;
+      if (code === 'needsPassword' || code === 'needsCode') setSecret(code);
+      return setProblem(response.error);
+    }
+    if (enteredPin === pin) onJoined();
+    else navigate({ screen: 'class', pin: enteredPin });
+  };
+  const submit = (event: FormEvent) => {
+    event.preventDefault();
+    void join(true);
+  };
+  const answerSuggestion = (name: string | null) => {
+    if (name !== null && nameField.current !== null) nameField.current.value = name;
+    setProblem(null);
+    nameField.current?.focus();
+    void join(false);
+  };
+  const suggestion = problem?.code === 'similarName' ? String(problem.detail) : null;
+  return (
+    <div className="app-screen">
+      <main className="class-join app-card" id="main" tabIndex={-1}>
+        <h1>{t('join.title')}</h1>
+        <Introduction />
+        {pin === null && <LastCourseLink />}
+        <form ref={form} onSubmit={submit}>
+          <label htmlFor={`${id}-pin`}>{t('join.pin')}</label>
+          <input
+            id={`${id}-pin`}
+            ref={pinField}
+            name="pin"
+            className="class-pin-field"
+            defaultValue={pin ?? ''}
+            inputMode="numeric"
+            autoComplete="off"
+            required
+            pattern="\s*(\d\s*){6}"
+            maxLength={12}
+          />
+          <NameField field={nameField} />
+          {secret !== null && <SecretField kind={secret} />}
+          {suggestion !== null && <NameSuggestion name={suggestion} onAnswer={answerSuggestion} />}
+          {problem !== null && suggestion === null && (
+            <p className="app-notice" data-kind="error" role="alert">
+              {problem.code === 'noServer' && !isFromClassServer()
+                ? t('join.wrongAddress')
+                : formatApiError(problem, t)}
+            </p>
+          )}
+          <button type="submit" className="app-button" data-kind="primary" disabled={isSubmitting}>
+            {t('join.go')}
+          </button>
+        </form>
+        <InstructorLink />
+      </main>
+    </div>
+  );
+}
+
+function Introduction() {
+  const { t } = useTranslation('class');
+  if (isFromClassServer()) return <p>{t('join.body')}</p>;
+  return (
+    <div className="app-notice class-form">
+      <p>
+        <strong>{t('join.notHostedTitle')}</strong>
+      </p>
+      <p>{t('join.notHosted')}</p>
+    </div>
+  );
+}
+
+function LastCourseLink() {
+  const { t } = useTranslation('class');
+  const { storage } = useServices();
+  const pin = useResolvedValue(() => readLastCoursePin(storage), 'last-course');
+  if (pin == null) return null;
+  return (
+    <a className="app-button" href={hrefOf({ screen: 'class', pin })}>
+      {t('course.return')}
+    </a>
+  );
+}
+
+function InstructorLink() {
+  const { t } = useTranslation('class');
+  return (
+    <div className="class-form class-instructor">
+      <p className="class-quiet">{t(isFromClassServer() ? 'join.instructor' : 'join.instructorNotHosted')}</p>
+      {!isFromClassServer() && <code>npx cluster-room class</code>}
+      <a className="app-button" href={hrefOf({ screen: 'trainer', classId: null, view: 'desks' })}>
+        {t('join.signIn')}
+      </a>
+    </div>
+  );
+}
+
+function NameField({ field }: { readonly field: RefObject<HTMLInputElement | null> }) {
+  const { t } = useTranslation('class');
+  const id = useId();
+  return (
+    <>
+      <label htmlFor={id}>{t('join.name')}</label>
+      <input
+        id={id}
+        ref={field}
+        name="name"
+        autoComplete="nickname"
+        required
+        maxLength={40}
+        aria-describedby={`${id}-hint`}
+      />
+      <p id={`${id}-hint`} className="class-quiet">
+        {t('join.nameHint')}
+      </p>
+    </>
+  );
+}
+
+/** Offers the course's spelling of the name. The answer is that spelling, or null to keep the entered one. */
+function NameSuggestion(props: { readonly name: string; readonly onAnswer: (name: string | null) => void }) {
+  const { t } = useTranslation('class');
+  const { name, onAnswer } = props;
+  const accept = useRef<HTMLButtonElement>(null);
+  useEffect(() => accept.current?.focus(), []);
+  return (
+    <div className="app-notice class-form">
+      <p role="alert">{t('join.similarName', { name })}</p>
+      <button type="button" className="app-button" ref={accept} onClick={() => onAnswer(name)}>
+        {t('join.joinAs', { name })}
+      </button>
+      <button type="button" className="app-button" onClick={() => onAnswer(null)}>
+        {t('join.keepName')}
+      </button>
+    </div>
+  );
+}
+
+/** The field for an exam password or a personal code. A trainee who changes their name leaves the code empty. */
+function SecretField({ kind }: { readonly kind: SecretKind }) {
+  const { t } = useTranslation('class');
+  const id = useId();
+  const field = useRef<HTMLInputElement>(null);
+  useEffect(() => field.current?.focus(), []);
+  return (
+    <>
+      <label htmlFor={id}>{t(kind === 'needsCode' ? 'course.code' : 'join.password')}</label>
+      <input
+        id={id}
+        ref={field}
+        name="password"
+        autoComplete="off"
+        required={kind === 'needsPassword'}
+        maxLength={100}
+      />
+    </>
+  );
+}

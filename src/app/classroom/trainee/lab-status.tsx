@@ -1,0 +1,129 @@
+import { useTranslation } from 'react-i18next';
+import { z } from 'zod/mini';
+import { getDiagnosisPoints, gradeLab } from '#exam';
+import { ok } from '#kernel';
+import { isCase, isChallenge, type Session } from '#session';
+import { prepareDesignScores } from '../../game/design-scores/prepare-design-scores.ts';
+import { getRestartKind } from '../../game/lab-rules.ts';
+import { useSessionValue } from '../../game/use-frame.ts';
+import { useHasSeenAnswer } from '../../game/use-seen-answer.ts';
+import { apiRequest } from '../../platform/api/api-request.ts';
+import { useApiQuery } from '../../platform/api/use-api-query.ts';
+import { useServices } from '../../platform/services.ts';
+import { useResolvedValue } from '../../shell/use-resolved-value.ts';
+import { describePoints } from './grade-text.ts';
+import type { ActiveSeat } from './open-seat.ts';
+
+const POLL_MS = 5000;
+
+const outlookSchema = z.object({
+  /** Why an attempt that ends now would not be graded. */
+  notice: z.optional(z.enum(['closed', 'overdue', 'attemptLimit'])),
+  /** The number of attempts that can still be graded, including one that is in progress. */
+  attemptsLeft: z.optional(z.number()),
+});
+
+/** Loads the prospects of a course's lab. Other labs have no deadline or limit. */
+function useGradingOutlook({
+  token,
+  game,
+  seat,
+  openedAt,
+}: ActiveSeat): z.infer<typeof outlookSchema> | undefined {
+  const outcome = useSessionValue(game.session, ({ goal }) => goal.outcome);
+  const isInCourse = seat.settings.parent !== undefined;
+  // Finishing uses up an attempt, so a new outcome reloads the status. The panel already reports being offline.
+  const { data } = useApiQuery(
+    ['grading', token, String(openedAt), outcome],
+    async () => (isInCourse ? apiRequest('GET', 'seat/grading', { token }) : ok({})),
+    outlookSchema,
+    isInCourse ? POLL_MS : 0,
+  );
+  return data;
+}
+
+/** Whether a run that was opened for review can earn a grade again, because the trainee was given more time. */
+export function useIsGradedAgain(activeSeat: ActiveSeat): boolean {
+  const outlook = useGradingOutlook(activeSeat);
+  return activeSeat.game.isReview && outlook !== undefined && outlook.notice === undefined;
+}
+
+/** Returns the warning that precedes a restart, or undefined if a restart costs nothing. */
+export function useRestartWarning(activeSeat: ActiveSeat): string | undefined {
+  const { t } = useTranslation('grading');
+  const { notice, attemptsLeft } = useGradingOutlook(activeSeat) ?? {};
+  const isRunning = useSessionValue(activeSeat.game.session, ({ goal }) => goal.outcome === 'running');
+  const { settings } = activeSeat.seat;
+  const kind = getRestartKind(settings);
+  if (kind === 'free') return undefined;
+  const left = attemptsLeft === undefined ? undefined : attemptsLeft - Number(isRunning);
+  const describeNext = () => {
+    if (notice !== undefined || left === 0) return t('restart.notGraded');
+    const limit = left === undefined ? '' : t('restart.left', { count: left });
+    return `${limit} ${t(`rule.${settings.grading?.rule ?? 'best'}`)}`.trim();
+  };
+  const current = isRunning && notice !== 'attemptLimit' ? [t('restart.usesAttempt')] : [];
+  return [...current, describeNext(), t(`restart.${settings.isChallenge ? 'challenge' : kind}`)].join(' ');
+}
+
+/** In a lab, shows how the attempt is graded, how many attempts remain, or why further ones are not graded. */
+export function LabGradingStatus({ activeSeat }: { readonly activeSeat: ActiveSeat }) {
+  const { t } = useTranslation(['class', 'grading']);
+  const { notice, attemptsLeft } = useGradingOutlook(activeSeat) ?? {};
+  const { game, seat } = activeSeat;
+  const isRunning = useSessionValue(game.session, ({ goal }) => goal.outcome === 'running');
+  const hasSeenAnswer = useHasSeenAnswer(game);
+  const { level } = game.session;
+  const labKind = isChallenge(level) ? 'challenge' : 'graded';
+  const kind = hasSeenAnswer ? 'forfeited' : isCase(level) ? 'case' : labKind;
+  const rule = seat.settings.grading?.rule ?? 'best';
+  return (
+    <>
+      {game.grading !== null && isRunning && notice === undefined && (
+        <p className="class-quiet">{t(`grading:lab.${kind}`)}</p>
+      )}
+      {game.grading !== null && !isRunning && (
+        <RunResult session={game.session} hasSeenAnswer={hasSeenAnswer} />
+      )}
+      {game.grading !== null && !isRunning && notice === undefined && (
+        <p className="class-quiet">{t(`grading:rule.${rule}`)}</p>
+      )}
+      {notice !== undefined && (
+        <p className="app-notice" role="status">
+          {t(`strip.notGraded.${notice}`)}
+          {game.isReview &&
+            isRunning &&
+            game.grading !== null &&
+            kind === 'case' &&
+            ` ${t('grading:lab.review')}`}
+        </p>
+      )}
+      {game.grading !== null && notice !== undefined && (
+        <p className="class-quiet">{t('grading:lab.seeOverview')}</p>
+      )}
+      {attemptsLeft !== undefined && <p>{t('strip.attemptsLeft', { count: attemptsLeft })}</p>}
+    </>
+  );
+}
+
+function RunResult({
+  session,
+  hasSeenAnswer,
+}: {
+  readonly session: Session;
+  readonly hasSeenAnswer: boolean;
+}) {
+  const { t } = useTranslation('grading');
+  const { storage } = useServices();
+  const prepared = useResolvedValue(() => prepareDesignScores(storage, session), session.hash());
+  if (prepared === null && isChallenge(session.level)) return null;
+  return <p>{t('lab.result', { points: describeRun(session, hasSeenAnswer) })}</p>;
+}
+
+function describeRun(session: Session, hasSeenAnswer: boolean): string {
+  const { level } = session;
+  const report = session.report();
+  const points = gradeLab(report, { isCase: isCase(level), hasSeenAnswer });
+  const diagnosis = isCase(level) ? { diagnosis: getDiagnosisPoints(report, hasSeenAnswer) } : {};
+  return describePoints({ points, medal: report.medal, ...diagnosis }, hasSeenAnswer);
+}

@@ -1,0 +1,71 @@
+import {
+  getAttemptNumber,
+  getRoundSeed,
+  type Round,
+  type SavedDeskState,
+  type Seat,
+  type UngradedReason,
+} from '#classroom';
+import type { CompiledLevel } from '#levels';
+import { openAnySave, replayRun } from '#released';
+import { createSession, fullLog, type RecordedRun, type Session } from '#session';
+import { INITIAL_DESK_STATE, type StoredSeat } from '../../platform/store/stored-seat.ts';
+
+/** The server's copy of a seat and its run. */
+export interface SeatResponse extends RecordedRun, Round, Pick<SavedDeskState, 'hasSeenAnswer'> {
+  readonly seat: Seat;
+  readonly level: CompiledLevel;
+  /** Present if the current attempt can no longer be graded. */
+  readonly notice?: UngradedReason;
+  readonly kept: { readonly attempt: number; readonly seq: number };
+}
+
+export interface RestoredRun {
+  readonly session: Session;
+  readonly memory: SavedDeskState;
+  readonly run: StoredSeat['run'];
+}
+
+/** Begins an attempt with an empty log. */
+export const startRun = ({ seat, level }: SeatResponse, memory: SavedDeskState): RestoredRun => ({
+  session: createSession({ level, seed: getRoundSeed(seat.seed, memory) }),
+  memory,
+  run: null,
+});
+
+/** Drops the local run if the instructor removed the seat and it was then created again with a new seed. */
+const withoutRemovedRun = (stored: StoredSeat, response: SeatResponse | null): StoredSeat =>
+  response === null || (stored.seat ?? response.seat).seed === response.seat.seed
+    ? stored
+    : { version: 1, token: stored.token, seat: stored.seat, ...INITIAL_DESK_STATE, run: null };
+
+/**
+ * Restores the local run, or the server's copy if it is further along because the trainee used another
+ * browser.
+ */
+export async function restoreLatestRun(
+  seat: StoredSeat,
+  response: SeatResponse | null,
+): Promise<RestoredRun | null> {
+  const stored = withoutRemovedRun(seat, response);
+  const opened =
+    stored.run === null ? null : await openAnySave(stored.run.save, () => response?.level ?? null);
+  const local = opened?.ok === true ? opened.value : null;
+  if (response === null) return local === null ? null : { session: local, memory: stored, run: stored.run };
+  const { kept, entries, round, seedRound, hasSeenAnswer } = response;
+  const own = seedRound === stored.seedRound && hasSeenAnswer ? { ...stored, hasSeenAnswer } : stored;
+  // The trainee restarted in this browser, so the server's run is out of date.
+  if (local === null && stored.restarts >= kept.attempt) return startRun(response, own);
+  const attempt = local === null ? 0 : getAttemptNumber(stored, local);
+  const isBehind =
+    kept.attempt > attempt ||
+    (kept.attempt === attempt && entries.length > (local === null ? 0 : fullLog(local).length));
+  if (local !== null && !isBehind) return { session: local, memory: own, run: stored.run };
+  const memory = { ...(local === null ? INITIAL_DESK_STATE : stored), round, seedRound, hasSeenAnswer };
+  const seed = getRoundSeed(response.seat.seed, response);
+  const replayed = await replayRun(response.level, seed, { ...response, hash: null });
+  // A run that cannot be replayed stays on the server, flagged, and the trainee starts the next attempt.
+  return replayed.ok
+    ? { session: replayed.value, memory: { ...memory, restarts: kept.attempt - 1 }, run: null }
+    : startRun(response, { ...memory, restarts: kept.attempt });
+}

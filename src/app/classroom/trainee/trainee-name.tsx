@@ -1,0 +1,53 @@
+import { type FormEvent, useId, useState } from 'react';
+import { useTranslation } from 'react-i18next';
+import { isPlaceholderName } from '#classroom';
+import { ApiErrorNotice } from '../../platform/api/api-error-notice.tsx';
+import type { ApiError } from '../../platform/api/api-request.ts';
+import type { ActiveSeat } from './open-seat.ts';
+
+/** Shows the trainee's name, and lets them choose one if they joined without it. */
+export function TraineeName({ activeSeat: open }: { readonly activeSeat: ActiveSeat }) {
+  const { t } = useTranslation('class');
+  const [name, setName] = useState(open.seat.name);
+  const [isChoosing, setChoosing] = useState(false);
+  return (
+    <>
+      <p className="class-quiet">{t('strip.name', { name })}</p>
+      {isPlaceholderName(name) &&
+        (isChoosing ? (
+          <NameForm rename={open.rename} onNamed={setName} />
+        ) : (
+          <button type="button" className="app-button" data-size="small" onClick={() => setChoosing(true)}>
+            {t('strip.chooseName')}
+          </button>
+        ))}
+    </>
+  );
+}
+
+function NameForm(props: {
+  readonly rename: ActiveSeat['rename'];
+  readonly onNamed: (name: string) => void;
+}) {
+  const { t } = useTranslation('class');
+  const id = useId();
+  const [problem, setProblem] = useState<ApiError | null>(null);
+  const submit = async (event: FormEvent<HTMLFormElement>) => {
+    event.preventDefault();
+    const name = String(new FormData(event.currentTarget).get('name')).trim();
+    const response = await props.rename(name);
+    if (response.ok) props.onNamed(name);
+    else setProblem(response.error);
+  };
+  return (
+    <form className="class-form" onSubmit={(event) => void submit(event)}>
+      <label htmlFor={id}>{t('join.name')}</label>
+      {/* biome-ignore lint/a11y/noAutofocus: the user has just opened this field */}
+      <input id={id} name="name" autoComplete="nickname" required maxLength={40} autoFocus />
+      <ApiErrorNotice problem={problem} />
+      <button type="submit" className="app-button" data-size="small">
+        {t('strip.keepName')}
+      </button>
+    </form>
+  );
+}

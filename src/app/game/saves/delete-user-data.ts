@@ -1,0 +1,11 @@
+import { emptyProgress } from '../../platform/progress/progress.ts';
+import type { AppServices } from '../../platform/services.ts';
+import { defaultSettings } from '../../platform/store/settings.ts';
+
+/** Deletes all settings, progress, study data, custom levels and runs, including archived runs. */
+export async function deleteAllData(services: AppServices): Promise<void> {
+  for (const key of await services.storage.keys()) await services.storage.remove(key);
+  await services.settings.change(() => defaultSettings);
+  await services.progress.change(() => emptyProgress);
+  await services.ownLevels.change(() => ({}));
+}

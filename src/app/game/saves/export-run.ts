@@ -1,0 +1,10 @@
+import type { Session } from '#session';
+import type { KeyValueStore } from '../../platform/store/key-value-store.ts';
+import { downloadJson } from '../../shell/download.ts';
+import { prepareDesignScores } from '../design-scores/prepare-design-scores.ts';
+
+/** Downloads a run's save. Only the save of a finished run includes a report. */
+export async function exportRun(storage: KeyValueStore, session: Session): Promise<void> {
+  if (session.frame().world.goal.outcome !== 'running') await prepareDesignScores(storage, session);
+  downloadJson(`${session.level.id}-${session.seed}.json`, session.save());
+}

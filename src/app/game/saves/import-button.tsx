@@ -1,0 +1,63 @@
+import { useRef, useState } from 'react';
+import { useTranslation } from 'react-i18next';
+import { findDesignByLevelId } from '../../platform/routes/sandbox-designs.ts';
+import { navigate } from '../../platform/routes/use-route.ts';
+import { useServices } from '../../platform/services.ts';
+
+/** Imports a progress file or a save. The import code loads only after a file is selected. */
+export function ImportButton({ className }: { readonly className: string }) {
+  const { t } = useTranslation('app');
+  const services = useServices();
+  const input = useRef<HTMLInputElement>(null);
+  const [message, setMessage] = useState<{ readonly kind: 'done' | 'error'; readonly text: string } | null>(
+    null,
+  );
+  const handleFile = async (file: File) => {
+    const { readImportFileText } = await import('./read-import.ts');
+    const text = await readImportFileText(file);
+    if (!text.ok) {
+      setMessage({ kind: 'error', text: text.error });
+      return;
+    }
+    const { importSaveOrProgress: importFile } = await import('./import-file.ts');
+    const result = await importFile(text.value, services);
+    if (result.kind === 'run') {
+      const { levelId } = result;
+      const design = findDesignByLevelId(levelId);
+      if (design !== null) navigate({ screen: 'sandbox', design });
+      else
+        navigate(result.hasEnded ? { screen: 'debrief', levelId } : { screen: 'play', levelId, seed: null });
+      return;
+    }
+    setMessage({ kind: result.kind === 'progress' ? 'done' : 'error', text: result.text });
+  };
+  return (
+    <>
+      <button type="button" className={className} onClick={() => input.current?.click()}>
+        {t('import.button')}
+      </button>
+      <input
+        ref={input}
+        type="file"
+        accept="application/json,.json"
+        hidden
+        aria-label={t('import.file')}
+        onChange={(event) => {
+          const file = event.target.files?.[0];
+          // Reset the input so that selecting the same file again fires a change event.
+          event.target.value = '';
+          if (file !== undefined) void handleFile(file);
+        }}
+      />
+      {message !== null && (
+        <p
+          className="app-notice"
+          data-kind={message.kind}
+          role={message.kind === 'error' ? 'alert' : 'status'}
+        >
+          {message.text}
+        </p>
+      )}
+    </>
+  );
+}

@@ -1,0 +1,57 @@
+import { useTranslation } from 'react-i18next';
+import { levelsInTeachingOrder } from '../../platform/progress/course-order.ts';
+import { recommendNextLevel } from '../../platform/progress/next-level.ts';
+import { hrefOf } from '../../platform/routes/route.ts';
+import { PLACEMENT_ROUTE } from '../../platform/routes/study-routes.ts';
+import { useServices } from '../../platform/services.ts';
+import { useStore } from '../../platform/store/external-store.ts';
+import { StepLink, useNextStep, useStepTitle } from '../../shell/continue-link.tsx';
+import { useLevelTitleLookup } from '../../shell/level-title.ts';
+import { formatModuleTitle, localize } from '../../shell/module-title.ts';
+import { StepMetadataLine } from './step-card.tsx';
+import '../../shell/next-card.css';
+
+/** Leads to the next step on the learning path, and offers the placement test as a shortcut. */
+export function NextStepCard() {
+  const { t } = useTranslation('app');
+  const step = useNextStep();
+  const titleOf = useStepTitle();
+  return (
+    <section className="app-card next-card" aria-labelledby="next-step">
+      <div>
+        <h2 className="app-eyebrow" id="next-step">
+          {t('next.title')}
+        </h2>
+        <p className="next-name">{step === null ? t('next.finished') : titleOf(step)}</p>
+        {step !== null && (
+          <p>{step.kind === 'lab' ? formatModuleTitle(step.module) : localize(step.module.summary)}</p>
+        )}
+        {step !== null && <StepMetadataLine step={step} />}
+      </div>
+      {step === null ? (
+        <BetterMedalLink />
+      ) : (
+        <span className="app-row">
+          <StepLink step={step} kind="primary">
+            {t('title.continue')}
+          </StepLink>
+          <a className="app-button" href={hrefOf(PLACEMENT_ROUTE)}>
+            {t('next.placement')}
+          </a>
+        </span>
+      )}
+    </section>
+  );
+}
+
+function BetterMedalLink() {
+  const { t } = useTranslation('app');
+  const textsOf = useLevelTitleLookup();
+  const levelId = recommendNextLevel(levelsInTeachingOrder, useStore(useServices().progress));
+  if (levelId === undefined) return null;
+  return (
+    <a className="app-button" data-kind="primary" href={hrefOf({ screen: 'briefing', levelId })}>
+      {t('next.betterMedal', { level: textsOf(levelId).title })}
+    </a>
+  );
+}

@@ -1,0 +1,33 @@
+import { useTranslation } from 'react-i18next';
+import { getStepRoute, isStepCompleted, type PathStep } from '../../platform/progress/learning-path.ts';
+import { hrefOf } from '../../platform/routes/route.ts';
+import { useServices } from '../../platform/services.ts';
+import { useStore } from '../../platform/store/external-store.ts';
+import { useStepTitle } from '../../shell/continue-link.tsx';
+import { LevelMetadataLine } from '../../shell/level-metadata-line.tsx';
+
+/** Shows how long a step is. */
+export function StepMetadataLine({ step: { id, kind, module } }: { readonly step: PathStep }) {
+  const { t } = useTranslation('app');
+  if (kind === 'lab') return <LevelMetadataLine levelId={id} />;
+  return (
+    <p className="course-line">
+      {kind === 'check'
+        ? t('course.questions', { questions: module.checkLength })
+        : t('course.minutes', { minutes: module.introductionMinutes })}
+    </p>
+  );
+}
+
+/** A course map row for a module's introduction or check. */
+export function StepCard({ step }: { readonly step: PathStep }) {
+  const { t } = useTranslation('app');
+  const isCompleted = isStepCompleted(useStore(useServices().progress), step);
+  return (
+    <div className="app-card course-step" data-state={isCompleted ? 'mastered' : 'open'}>
+      <a href={hrefOf(getStepRoute(step))}>{useStepTitle()(step)}</a>
+      <StepMetadataLine step={step} />
+      <p className="course-count">{t(isCompleted ? 'course.completed' : 'course.notYet')}</p>
+    </div>
+  );
+}

@@ -1,0 +1,33 @@
+import { levelIndex } from 'virtual:levels';
+import { useTranslation } from 'react-i18next';
+import { formatLongDate } from '#i18n';
+import { hrefOf } from '../../platform/routes/route.ts';
+import { LevelMetadataLine } from '../../shell/level-metadata-line.tsx';
+import { useLevelTitleLookup } from '../../shell/level-title.ts';
+import { formatUtcDate, getDailyChallenge } from './daily-challenge.ts';
+import '../../shell/next-card.css';
+
+/** A card that links to the briefing of today's challenge. */
+export function DailyChallengeCard() {
+  const { t } = useTranslation('app');
+  const textsOf = useLevelTitleLookup();
+  const now = new Date();
+  const today = getDailyChallenge(formatUtcDate(now), levelIndex);
+  if (today === null) return null;
+  const { title } = textsOf(today.levelId);
+  return (
+    <section className="app-card next-card" aria-labelledby="day-case">
+      <div>
+        <h2 className="app-eyebrow" id="day-case">
+          {t('day.title', { day: formatLongDate(now) })}
+        </h2>
+        <p className="next-name">{title}</p>
+        <p>{t('day.body')}</p>
+        <LevelMetadataLine levelId={today.levelId} />
+      </div>
+      <a className="app-button" href={hrefOf({ screen: 'briefing', ...today })}>
+        {t('day.go')}
+      </a>
+    </section>
+  );
+}

@@ -1,0 +1,103 @@
+import { useTranslation } from 'react-i18next';
+import { ImportButton } from '../../game/saves/import-button.tsx';
+import { StorageWarning } from '../../game/saves/storage-warning.tsx';
+import { hasMovedPast } from '../../platform/progress/learning-path.ts';
+import { isFromClassServer } from '../../platform/routes/page-host.ts';
+import { hrefOf } from '../../platform/routes/route.ts';
+import { useServices } from '../../platform/services.ts';
+import { useStore } from '../../platform/store/external-store.ts';
+import { evictsStorageAfterAWeek } from '../../platform/store/storage-persistence.ts';
+import { StepLink, useNextStep, useStepTitle } from '../../shell/continue-link.tsx';
+import { LanguageSelect } from '../../shell/language-select.tsx';
+import { useLevelTitleLookup } from '../../shell/level-title.ts';
+import { useLatestRuns } from '../../shell/use-latest-runs.ts';
+import { TitleBackground } from './title-background.tsx';
+import './title.css';
+
+/** The start screen with the main menu. */
+export function TitleScreen() {
+  const { t } = useTranslation('app');
+  const textsOf = useLevelTitleLookup();
+  const runs = useLatestRuns();
+  const progress = useStore(useServices().progress);
+  const running = runs?.find((run) => run.outcome === 'running' && !hasMovedPast(progress, run.levelId));
+  const step = useNextStep();
+  const titleOf = useStepTitle();
+  // Assume a new player while the runs are loading, so that menu items do not shift under the pointer.
+  const isNew = (runs ?? []).length === 0 && Object.keys(progress.levels).length === 0 && !progress.position;
+  const mayBeEvicted = runs !== null && runs.length > 0 && evictsStorageAfterAWeek();
+  return (
+    <div className="app-screen title-screen">
+      <TitleBackground />
+      <main className="title-panel" id="main" tabIndex={-1}>
+        <header>
+          <h1 className="title-wordmark">
+            <span className="title-wordmark-first">Cluster</span>{' '}
+            <span className="title-wordmark-second">Room</span>
+          </h1>
+          <p className="title-tagline">{t('title.tagline')}</p>
+        </header>
+        <StorageWarning />
+        <nav aria-label={t('title.menu')}>
+          <ul className="title-menu">
+            {running !== undefined && (
+              <li>
+                <a
+                  className="app-button title-choice"
+                  data-kind="primary"
+                  href={hrefOf({ screen: 'play', levelId: running.levelId, seed: null })}
+                >
+                  {t('title.continue')}
+                  <small>{textsOf(running.levelId).title}</small>
+                </a>
+              </li>
+            )}
+            {running === undefined && step !== null && (
+              <li>
+                <StepLink step={step} kind="primary" className="app-button title-choice">
+                  {t(isNew ? 'title.start' : 'title.continue')}
+                  <small>{titleOf(step)}</small>
+                </StepLink>
+              </li>
+            )}
+            <SandboxChoice />
+            <li>
+              <a
+                className="app-button title-choice"
+                data-kind={running === undefined && step === null ? 'primary' : undefined}
+                href={hrefOf({ screen: 'course', unknown: null })}
+              >
+                {t('title.newGame')}
+              </a>
+            </li>
+            {isFromClassServer() && (
+              <li>
+                <a className="app-button title-choice" href={hrefOf({ screen: 'class', pin: null })}>
+                  {t('title.class')}
+                </a>
+              </li>
+            )}
+            <li>
+              <ImportButton className="app-button title-choice" />
+            </li>
+          </ul>
+        </nav>
+        <LanguageSelect />
+        {mayBeEvicted && <p className="title-legal">{t('settings.forgets')}</p>}
+        <p className="title-legal">{t('title.legal')}</p>
+      </main>
+    </div>
+  );
+}
+
+function SandboxChoice() {
+  const { t } = useTranslation('app');
+  return (
+    <li>
+      <a className="app-button title-choice title-sandbox" href={hrefOf({ screen: 'sandbox', design: null })}>
+        {t('navigation.sandbox')}
+        <small>{t('title.sandboxHint')}</small>
+      </a>
+    </li>
+  );
+}

@@ -1,0 +1,116 @@
+import { useId, useState } from 'react';
+import { useTranslation } from 'react-i18next';
+import type { CompiledLevel } from '#levels';
+import { loadAnyLevel } from '../../game/custom-levels/load-any-level.ts';
+import { getLocalizedLevelText } from '../../game/level-text.ts';
+import { findModuleOfLevel } from '../../platform/progress/course-order.ts';
+import { hrefOf, MAX_SEED } from '../../platform/routes/route.ts';
+import { navigate } from '../../platform/routes/use-route.ts';
+import { useServices } from '../../platform/services.ts';
+import { ContinueLink } from '../../shell/continue-link.tsx';
+import { LoadingScreen } from '../../shell/loading-screen.tsx';
+import { formatModuleTitle } from '../../shell/module-title.ts';
+import { useLatestRuns } from '../../shell/use-latest-runs.ts';
+import { useResolvedValue } from '../../shell/use-resolved-value.ts';
+import { BriefingContent, BriefingTopologyAndObjectives } from './briefing-sections.tsx';
+import { RealTimeChoice } from './real-time-choice.tsx';
+
+interface BriefingProps {
+  readonly levelId: string;
+  /** The seed from the link that opened the briefing, such as the daily challenge's. */
+  readonly seed: number | undefined;
+}
+
+/** Shows the level's briefing and the form that starts or resumes a run. */
+export function BriefingScreen({ levelId, seed }: BriefingProps) {
+  const { t, i18n } = useTranslation('app');
+  const { storage } = useServices();
+  const level = useResolvedValue(() => loadAnyLevel(storage, levelId), levelId);
+  if (level === null) return <LoadingScreen />;
+  const text = getLocalizedLevelText(level, i18n.language);
+  const module = findModuleOfLevel(levelId);
+  return (
+    <div className="app-screen briefing">
+      <main className="app-page briefing-page" id="main" tabIndex={-1}>
+        <header className="app-page-header">
+          <div>
+            {module !== undefined && <p className="app-eyebrow">{formatModuleTitle(module)}</p>}
+            <h1 lang={text?.lang}>{text?.title ?? levelId}</h1>
+          </div>
+          {module !== undefined && (
+            <ContinueLink afterId={levelId} kind="quiet">
+              {t('next.skipLab')}
+            </ContinueLink>
+          )}
+        </header>
+        <BriefingContent level={level} explainsTerms />
+        <div className="briefing-column">
+          <StartForm key={seed} levelId={levelId} seed={seed} setup={level.setup} />
+          <BriefingTopologyAndObjectives level={level} explainsTerms />
+        </div>
+      </main>
+    </div>
+  );
+}
+
+function StartForm({ levelId, seed: linkedSeed, setup }: BriefingProps & Pick<CompiledLevel, 'setup'>) {
+  const { t } = useTranslation('app');
+  const runs = useLatestRuns();
+  const [realTime, setRealTime] = useState(false);
+  const id = useId();
+  const [seed, setSeed] = useState(String(linkedSeed ?? ''));
+  const services = useServices();
+  const outcome = runs?.find((run) => run.levelId === levelId)?.outcome;
+  const isFinished = outcome === 'won' || outcome === 'lost';
+  const isRunning = outcome === 'running' && linkedSeed === undefined;
+  // A design gets the same scores with every seed.
+  const hasSeed = setup.challenge === undefined;
+  const isValid = seed.trim() === '' || (/^\d{1,10}$/.test(seed.trim()) && Number(seed) <= MAX_SEED);
+  const start = async () => {
+    if (!isValid) return;
+    // A finished run stays open for its debrief, and the same seed would lead back to it.
+    if (isFinished) await (await import('../../game/active-game.ts')).closeAndArchiveRun(services, levelId);
+    navigate({ screen: 'play', levelId, seed: seed.trim() === '' ? null : Number(seed), realTime });
+  };
+  return (
+    <form
+      className="app-card briefing-start"
+      onSubmit={(event) => {
+        event.preventDefault();
+        void start();
+      }}
+    >
+      <button type="submit" className="app-button briefing-enter" data-kind="primary">
+        {isRunning ? t('brief.goOn') : t(isFinished ? 'brief.again' : 'brief.start')}
+      </button>
+      {!isRunning && (hasSeed || isFinished) && (
+        <div className="briefing-seed">
+          {hasSeed && (
+            <>
+              <label htmlFor={id}>{t('brief.seed')}</label>
+              <input
+                id={id}
+                className="app-select"
+                inputMode="numeric"
+                autoComplete="off"
+                value={seed}
+                aria-describedby={`${id}-hint`}
+                aria-invalid={!isValid}
+                onChange={(event) => setSeed(event.target.value)}
+              />
+              <p id={`${id}-hint`} className="briefing-hint" role={isValid ? undefined : 'alert'}>
+                {isValid ? t('brief.seedHint') : t('brief.seedInvalid', { max: MAX_SEED })}
+              </p>
+            </>
+          )}
+          {setup.causes !== undefined && <RealTimeChoice isOn={realTime} onChange={setRealTime} />}
+          {isFinished && (
+            <a className="app-button briefing-debrief" href={hrefOf({ screen: 'debrief', levelId })}>
+              {t('course.lastDebrief')}
+            </a>
+          )}
+        </div>
+      )}
+    </form>
+  );
+}

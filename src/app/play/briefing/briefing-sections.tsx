@@ -1,0 +1,155 @@
+import { type ReactNode, Suspense } from 'react';
+import { useTranslation } from 'react-i18next';
+import { describeConstraint } from '#content';
+import { translate } from '#i18n';
+import type { CompiledLevel } from '#levels';
+import { isChallenge } from '#session';
+import { getLocalizedLevelText } from '../../game/level-text.ts';
+import { GlossaryScope, GlossaryText } from '../../shell/glossary/glossary-text.tsx';
+import { useChallengeViews } from '../challenge-views.ts';
+import { TopologyDiagram } from './topology.tsx';
+import './briefing.css';
+
+interface SectionProps {
+  readonly level: CompiledLevel;
+  /** Lets the trainee look up glossary terms in place. Exams must not set this. */
+  readonly explainsTerms?: boolean;
+}
+
+/** The briefing text, address plan and scoring note. Shared by the briefing screen and dialog. */
+export function BriefingContent(
+  props: SectionProps & {
+    /** Shows the names and addresses first. During a run, they are the usual reason to open the briefing. */
+    readonly isPlanFirst?: boolean;
+  },
+) {
+  const { level } = props;
+  const { t, i18n } = useTranslation('app');
+  const challenge = useChallengeViews();
+  const text = getLocalizedLevelText(level, i18n.language);
+  const constraints = (level.setup.constraints ?? []).map((one) => describeConstraint(one, translate));
+  const plan = text !== null && text.plan.length > 0 && (
+    <BriefingCard area="plan" title={t('brief.plan')}>
+      <AddressPlanTable plan={text.plan} lang={text.lang} />
+    </BriefingCard>
+  );
+  return (
+    <div className="briefing-column">
+      {props.isPlanFirst === true && plan}
+      <section className="briefing-text" lang={text?.lang}>
+        <GlossaryScope texts={text?.briefing ?? []} isDisabled={props.explainsTerms !== true}>
+          {text?.briefing.map((paragraph) => (
+            <p key={paragraph}>
+              <GlossaryText text={paragraph} />
+            </p>
+          ))}
+        </GlossaryScope>
+      </section>
+      {constraints.length > 0 && (
+        <BriefingCard area="constraints" title={t('brief.constraints')}>
+          <ul className="briefing-rules">
+            {constraints.map((line) => (
+              <li key={line}>{line}</li>
+            ))}
+          </ul>
+        </BriefingCard>
+      )}
+      {props.isPlanFirst !== true && plan}
+      <BriefingCard area="score" title={t('brief.score')}>
+        {isChallenge(level) ? (
+          <Suspense>
+            <challenge.Scoring level={level} />
+          </Suspense>
+        ) : (
+          <>
+            <ol className="briefing-rules">
+              <li>{t('brief.question.service')}</li>
+              <li>{t('brief.question.downtime')}</li>
+              <li>{t('brief.question.safety')}</li>
+              <li>{t(level.setup.causes === undefined ? 'brief.question.job' : 'brief.question.caseJob')}</li>
+            </ol>
+            <p>{t('brief.scoreBody')}</p>
+          </>
+        )}
+      </BriefingCard>
+    </div>
+  );
+}
+
+/** The target topology and the list of objectives. A challenge has requirements instead, which suggest no design. */
+export function BriefingTopologyAndObjectives({ level, explainsTerms = false }: SectionProps) {
+  const { t, i18n } = useTranslation('app');
+  const challenge = useChallengeViews();
+  const text = getLocalizedLevelText(level, i18n.language);
+  const objectives = level.objectives.map(({ id }) => ({ id, title: text?.objectives[id]?.title ?? id }));
+  const texts = [...(text?.briefing ?? []), ...objectives.map(({ title }) => title)];
+  if (isChallenge(level))
+    return (
+      <BriefingCard area="objectives" title={t('brief.requirements')}>
+        <Suspense>
+          <challenge.Requirements level={level} />
+        </Suspense>
+      </BriefingCard>
+    );
+  return (
+    <>
+      <BriefingCard area="picture" title={t('brief.picture')}>
+        <TopologyDiagram level={level} />
+      </BriefingCard>
+      <BriefingCard area="objectives" title={t('brief.objectives')}>
+        <ol className="briefing-objectives" lang={text?.lang}>
+          <GlossaryScope texts={texts} isDisabled={!explainsTerms}>
+            {objectives.map(({ id, title }) => (
+              <li key={id}>
+                <GlossaryText text={title} />
+              </li>
+            ))}
+          </GlossaryScope>
+        </ol>
+      </BriefingCard>
+    </>
+  );
+}
+
+function BriefingCard(props: {
+  readonly area: 'picture' | 'plan' | 'objectives' | 'constraints' | 'score';
+  readonly title: string;
+  readonly children: ReactNode;
+}) {
+  const id = `briefing-${props.area}`;
+  return (
+    <section className="app-card briefing-card" data-area={props.area} aria-labelledby={id}>
+      <h2 id={id}>{props.title}</h2>
+      {props.children}
+    </section>
+  );
+}
+
+/** A table of the level's names and addresses. */
+function AddressPlanTable({
+  plan,
+  lang,
+}: {
+  readonly lang: string | undefined;
+  readonly plan: readonly { readonly label: string; readonly value: string }[];
+}) {
+  const { t } = useTranslation('app');
+  return (
+    <table className="briefing-plan">
+      <thead>
+        <tr>
+          <th scope="col">{t('brief.planLabel')}</th>
+          <th scope="col">{t('brief.planValue')}</th>
+        </tr>
+      </thead>
+      <tbody lang={lang}>
+        {plan.map((line) => (
+          <tr key={line.label}>
+            <th scope="row">{line.label}</th>
+            <td>{line.value}</td>
+          </tr>
+        ))}
+      </tbody>
+    </table>
+  );
+}

@@ -1,0 +1,57 @@
+import { useMemo, useRef } from 'react';
+import { useTranslation } from 'react-i18next';
+import { type Disclosure, listObjectsUsingDevice } from '#cluster-view';
+import type { RackScene } from '#rack/scene';
+import type { Session } from '#session';
+import { getSelectionStore } from '../../game/selection.ts';
+import { useStore } from '../../platform/store/external-store.ts';
+import { useElementSize } from '../../shell/use-element-size.ts';
+import { Hotspots } from './hotspots.tsx';
+import { PhaseStrip } from './phase-strip.tsx';
+import { useWallDisplay, useWallLayout } from './use-wall.ts';
+import './cluster-view.css';
+
+interface ClusterDisplayProps {
+  readonly session: Session;
+  readonly disclosure: Disclosure;
+  /** The room that animates the display. Without it, the display shows the same information but is still. */
+  readonly scene: RackScene | null;
+}
+
+/** The wall display with the live cluster view, and the phase strip below it. */
+export function ClusterDisplay({ session, disclosure, scene }: ClusterDisplayProps) {
+  const { t } = useTranslation('cluster-view');
+  const store = getSelectionStore(session);
+  const selection = useStore(store);
+  const viewport = useRef<HTMLDivElement>(null);
+  const size = useElementSize(viewport);
+  const { world, snapshot, layout } = useWallLayout(session, disclosure, selection, size);
+  const related = useMemo(
+    () =>
+      selection?.kind === 'device'
+        ? listObjectsUsingDevice(session.frame().world, snapshot.model, selection.id)
+        : [],
+    [session, snapshot, selection],
+  );
+  const wall = useWallDisplay(session, viewport, scene, layout?.drawing ?? null);
+  return (
+    <section className="cluster-view" aria-label={t('title')}>
+      <h2 className="u-hidden">{t('title')}</h2>
+      <div className="cluster-display" ref={viewport}>
+        <p className="u-hidden">{layout?.summary}</p>
+        <div ref={wall} aria-hidden="true" />
+        {layout !== null && (
+          <Hotspots
+            hotspots={layout.hotspots}
+            scale={layout.drawing.scale}
+            label={t('objects')}
+            selection={selection}
+            related={related}
+            onSelect={store.set}
+          />
+        )}
+      </div>
+      <PhaseStrip world={world} snapshot={snapshot} />
+    </section>
+  );
+}

@@ -1,0 +1,63 @@
+import { useEffect, useRef, useState } from 'react';
+import { useTranslation } from 'react-i18next';
+import type { Game } from '../../game/game.ts';
+import { getLocalizedLevelText } from '../../game/level-text.ts';
+import { listGuidingQuestions } from './guiding-questions.ts';
+import './coach.css';
+
+/** Asks one guiding question at a time. It never highlights a control or names a cause. */
+export function CaseCoach({ game, onClose }: { readonly game: Game; readonly onClose: () => void }) {
+  const { t, i18n } = useTranslation(['case-coach', 'coach']);
+  const [index, setIndex] = useState(0);
+  // The world is read only on request. Otherwise, a change of question would reveal a hidden fault.
+  const [world, setWorld] = useState(() => game.session.frame().world);
+  const next = useRef<HTMLButtonElement>(null);
+  useEffect(() => next.current?.focus(), []);
+  const questions = listGuidingQuestions(
+    world,
+    getLocalizedLevelText(game.session.level, i18n.language, world),
+  );
+  const close = () => {
+    onClose();
+    document.querySelector<HTMLElement>('.menu > button')?.focus();
+  };
+  return (
+    <section
+      className="coach coach-bubble coach-questions"
+      aria-label={t('coach:title')}
+      onKeyDown={(event) => {
+        if (event.key !== 'Escape') return;
+        event.stopPropagation();
+        close();
+      }}
+    >
+      <p className="coach-what" id="coach-question" aria-live="polite">
+        {questions[index % questions.length]}
+      </p>
+      <div className="coach-row">
+        <button
+          ref={next}
+          type="button"
+          className="app-button"
+          data-size="small"
+          aria-describedby="coach-question"
+          onClick={() => {
+            setWorld(game.session.frame().world);
+            setIndex((index + 1) % questions.length);
+          }}
+        >
+          {t('next')}
+        </button>
+        <button
+          type="button"
+          className="app-button coach-close"
+          data-size="small"
+          data-kind="quiet"
+          onClick={close}
+        >
+          {t('close')}
+        </button>
+      </div>
+    </section>
+  );
+}

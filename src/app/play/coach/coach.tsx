@@ -1,0 +1,240 @@
+import { type CSSProperties, useCallback, useEffect, useRef, useState } from 'react';
+import { createPortal } from 'react-dom';
+import { useTranslation } from 'react-i18next';
+import { loadTranslations } from '#i18n';
+import { lazyView } from '#ui';
+import type { Game } from '../../game/game.ts';
+import { announce } from '../../shell/announcements.ts';
+import type { RoomHandle } from '../rack-room/room-pane.tsx';
+import type { PlayScreenPaneId } from '../rack-room/view.ts';
+import { CoachBubble } from './coach-bubble.tsx';
+import { hasConsolePath } from './console-paths.ts';
+import { useWalkthroughPauses } from './failover-walkthrough.ts';
+import { type Guidance, isDefinitionOpen, POLL_MS } from './guidance.ts';
+import { nextGuidance } from './next-guidance.ts';
+import { isSameRect, type PageRect } from './place-bubble.ts';
+import './coach.css';
+
+/** How long to wait for a window to open before showing a text-only instruction. */
+const TARGET_TIMEOUT_MS = 1500;
+/** How long the target blinks before "Show me" activates it. */
+const SHOW_MS = 700;
+/** The key that moves focus to the highlighted control. No console or browser uses it within a page. */
+const JUMP_KEY = 'F9';
+
+interface CoachProps {
+  readonly game: Game;
+  readonly room: { readonly current: RoomHandle | null };
+  readonly onView: (view: PlayScreenPaneId) => void;
+  readonly onClose: () => void;
+}
+
+/** The coach quotes menus and fields before any server screen has loaded their translations. */
+const ConsoleCoach = lazyView(async () => {
+  await loadTranslations('consoles');
+  return StepCoach;
+});
+
+/** Highlights the next control to use, with a goal, an instruction and a reason. */
+export function Coach(props: CoachProps) {
+  const usesConsoles = props.game.session.level.reference.some(({ command }) => hasConsolePath(command.type));
+  return usesConsoles ? <ConsoleCoach {...props} /> : <StepCoach {...props} />;
+}
+
+function StepCoach(props: CoachProps) {
+  const { t, i18n } = useTranslation('coach');
+  const { game, room, onView } = props;
+  const { language } = i18n;
+  const [showsClicks, setShowsClicks] = useState(false);
+  const [guidedObjective, setGuidedObjective] = useState<string | null>(null);
+  const read = useCallback(
+    () => nextGuidance(game, room.current, { language, showsClicks, guidedObjective }),
+    [game, room, language, showsClicks, guidedObjective],
+  );
+  const guidance = useGuidance(read);
+  const [isShowing, setShowing] = useState(false);
+  const jump = useCallback(() => {
+    const target = read();
+    const control = document.querySelector<HTMLElement>('.coach-continue, .coach-guide') ?? target.element;
+    if (control !== null) return focusOn(control);
+    if (target.perform === undefined) return;
+    // The wiring list makes every port and button accessible by keyboard.
+    onView('wiring');
+    // Wait for the list to render.
+    setTimeout(() => {
+      const { element } = read();
+      if (element !== null) focusOn(element);
+    }, POLL_MS);
+  }, [read, onView]);
+  useJumpKey(jump);
+  useWalkthroughPauses(game);
+  usePreserveFocus();
+  useInitialAnnouncement(guidance);
+  const show = () => {
+    setShowing(true);
+    setTimeout(() => {
+      setShowing(false);
+      read().perform?.();
+    }, SHOW_MS);
+  };
+  const { soloObjective } = guidance;
+  // Everything behind a modal dialog is inert, so the coach renders inside the dialog.
+  const host = document.querySelector('dialog:modal') ?? document.querySelector('.play');
+  if (host === null) return null;
+  return createPortal(
+    // The attribute stops open menus and lists from treating a click on the coach as an outside click.
+    <div className="coach" data-showing={isShowing} data-react-aria-top-layer="true">
+      {guidance.boxes.map((box, index) => (
+        // biome-ignore lint/suspicious/noArrayIndexKey: the first place stays the first
+        <span key={index} className="coach-mark" style={boxStyle(box)} aria-hidden="true" />
+      ))}
+      <CoachBubble guidance={guidance} onClose={props.onClose}>
+        <PerformButton guidance={guidance} isShowing={isShowing} onShow={show} />
+        {soloObjective !== undefined && (
+          <button
+            type="button"
+            className="app-button coach-guide"
+            data-size="small"
+            onClick={() => setGuidedObjective(soloObjective)}
+          >
+            {t('guide')}
+          </button>
+        )}
+        {guidance.perform !== undefined && (
+          <button type="button" className="app-button" data-size="small" data-kind="quiet" onClick={jump}>
+            {t('jump')} <kbd>{JUMP_KEY}</kbd>
+          </button>
+        )}
+        {guidance.summary !== undefined && (
+          <button
+            type="button"
+            className="app-button"
+            data-size="small"
+            data-kind="quiet"
+            onClick={() => setShowsClicks(!showsClicks)}
+          >
+            {t(showsClicks ? 'showSummary' : 'showClicks')}
+          </button>
+        )}
+      </CoachBubble>
+    </div>,
+    host,
+  );
+}
+
+/** Performs the instruction for the trainee, or resumes the simulation after an explanation. */
+function PerformButton(props: {
+  readonly guidance: Guidance;
+  readonly isShowing: boolean;
+  readonly onShow: () => void;
+}) {
+  const { t } = useTranslation('coach');
+  const { perform, isContinuation } = props.guidance;
+  if (perform === undefined) return null;
+  return isContinuation === true ? (
+    <button
+      type="button"
+      className="app-button coach-continue"
+      data-size="small"
+      data-kind="primary"
+      onClick={perform}
+    >
+      {t('continue')}
+    </button>
+  ) : (
+    <button
+      type="button"
+      className="app-button"
+      data-size="small"
+      disabled={props.isShowing}
+      onClick={props.onShow}
+    >
+      {t('show')}
+    </button>
+  );
+}
+
+/** Returns the current guidance. Its identity is stable until its content changes. */
+function useGuidance(read: () => Guidance): Guidance {
+  const [guidance, setGuidance] = useState(read);
+  useEffect(() => {
+    let vagueSince: number | null = null;
+    const look = () => {
+      if (isDefinitionOpen()) return;
+      const next = read();
+      if (next.isVague !== true) vagueSince = null;
+      else vagueSince ??= performance.now();
+      const isWaiting = vagueSince !== null && performance.now() - vagueSince < TARGET_TIMEOUT_MS;
+      setGuidance((now) => {
+        // The previous text stays, but its control might be gone.
+        const shown = isWaiting ? { ...now, boxes: [] } : next;
+        return isSameGuidance(now, shown) ? now : shown;
+      });
+    };
+    look();
+    const timer = setInterval(look, POLL_MS);
+    return () => clearInterval(timer);
+  }, [read]);
+  const { element } = guidance;
+  useEffect(() => {
+    if (element !== null) element.scrollIntoView({ block: 'nearest', inline: 'nearest' });
+  }, [element]);
+  return guidance;
+}
+
+/**
+ * Announces the first instruction and the shortcut, because screen readers skip a live region's initial text.
+ */
+function useInitialAnnouncement({ goal, what, why, boxes }: Guidance): void {
+  const { t } = useTranslation('coach');
+  const first = useRef([goal, what, why, boxes.length > 0 && t('keyLeads', { key: JUMP_KEY })]);
+  useEffect(() => announce(first.current.filter(Boolean).join(' ')), []);
+}
+
+/** Prevents a click on the bubble from closing a menu or moving focus out of a field. */
+function usePreserveFocus(): void {
+  useEffect(() => {
+    const kinds = ['pointerdown', 'mousedown', 'touchstart'] as const;
+    const onPress = (event: Event) => {
+      if (!(event.target instanceof Element) || event.target.closest('.coach') === null) return;
+      // A glossary term needs these events to open its definition.
+      if (event.target.closest('.glossary-term') !== null) return;
+      event.stopPropagation();
+      if (event.type === 'mousedown') event.preventDefault();
+    };
+    for (const kind of kinds) globalThis.addEventListener(kind, onPress, true);
+    return () => {
+      for (const kind of kinds) globalThis.removeEventListener(kind, onPress, true);
+    };
+  }, []);
+}
+
+function useJumpKey(jump: () => void): void {
+  useEffect(() => {
+    const onKeyDown = (event: KeyboardEvent) => {
+      if (event.key !== JUMP_KEY || event.ctrlKey || event.altKey || event.metaKey) return;
+      event.preventDefault();
+      event.stopPropagation();
+      jump();
+    };
+    document.addEventListener('keydown', onKeyDown, true);
+    return () => document.removeEventListener('keydown', onKeyDown, true);
+  }, [jump]);
+}
+
+function focusOn(element: HTMLElement): void {
+  element.scrollIntoView({ block: 'nearest', inline: 'nearest' });
+  element.focus();
+}
+
+const boxStyle = ({ left, top, width, height }: PageRect): CSSProperties => ({ left, top, width, height });
+
+const serializeText = ({ goal, what, values, why, isContinuation }: Guidance): string =>
+  JSON.stringify([goal, what, values, why, isContinuation]);
+
+function isSameGuidance(a: Guidance, b: Guidance): boolean {
+  const isSamePlace =
+    a.boxes.length === b.boxes.length &&
+    a.boxes.every((box, index) => isSameRect(box, b.boxes[index] ?? box));
+  return a.element === b.element && isSamePlace && serializeText(a) === serializeText(b);
+}

@@ -1,0 +1,70 @@
+import { useEffect } from 'react';
+import { findCurrentPhase, getClusterSnapshot, type Phase } from '#cluster-view';
+import { t } from '#i18n';
+import type { Game } from '../../game/game.ts';
+import { explainPhase } from '../cluster-view/phase-text.ts';
+import { elementBounds, findUsableElement, type Guidance } from './guidance.ts';
+import { pointAtClusterView } from './point-at-time.ts';
+
+interface WalkthroughStep {
+  readonly id: 'heartbeats' | 'arbitration' | 'start' | 'replay';
+  readonly phase: Phase;
+  /** The `data-selection` value of the object to highlight in the cluster view. */
+  readonly target: string;
+}
+
+/** Returns the step of the current failover, in a level that introduces failovers with the coach. */
+function findWalkthroughStep({ session, disclosure }: Game): WalkthroughStep | null {
+  if (session.level.coach !== 'on') return null;
+  const { model, recovery, activity } = getClusterSnapshot(session.frame().world, disclosure);
+  const phase =
+    recovery?.kind === 'nodeFailure' && activity?.isStuck === false ? findCurrentPhase(recovery) : undefined;
+  if (phase?.id === 'arbitration') return { id: phase.id, phase, target: 'quorum:quorum' };
+  if (phase?.id === 'start')
+    return {
+      id: activity?.code === 'replayingLogs' ? 'replay' : phase.id,
+      phase,
+      target: `group:${recovery?.group}`,
+    };
+  const silent = model.nodes.find(({ isSilent }) => isSilent);
+  return phase?.id === 'heartbeats' && silent !== undefined
+    ? { id: phase.id, phase, target: `node:${silent.id}` }
+    : null;
+}
+
+/** Explains the current phase of a failover. Returns null if there is none, or if only waiting remains. */
+export function pointAtFailover(game: Game): Guidance | null {
+  const step = findWalkthroughStep(game);
+  const isPaused = game.pacer.pace() === 'paused';
+  if (step === null || (step.id === 'replay' && !isPaused)) return null;
+  const showView = isPaused ? pointAtClusterView() : null;
+  if (showView !== null) return { ...showView, goal: t('coach:wait.outage.goal') };
+  const { world } = game.session.frame();
+  const element = findUsableElement(`[data-selection="${CSS.escape(step.target)}"]`);
+  const canContinue = isPaused && !game.isLed.get();
+  return {
+    what: t(`coach:walkthrough.${step.id}`),
+    why:
+      step.id === 'replay'
+        ? t('coach:walkthrough.replayReason')
+        : explainPhase(world, getClusterSnapshot(world, game.disclosure), step.phase),
+    boxes: element === null ? [] : [elementBounds(element)],
+    element,
+    isWatching: true,
+    ...(canContinue ? { perform: () => game.pacer.setPace(1), isContinuation: true } : {}),
+  };
+}
+
+/** Pauses at each step of a failover so that there is time to read, unless the trainee is fast-forwarding. */
+export function useWalkthroughPauses(game: Game): void {
+  useEffect(() => {
+    let previous = findWalkthroughStep(game)?.id;
+    return game.session.subscribe(() => {
+      const id = findWalkthroughStep(game)?.id;
+      const isNew = id !== undefined && id !== previous;
+      previous = id;
+      // The pacer may change the speed after this frame, so check it afterward.
+      if (isNew) queueMicrotask(() => game.pacer.pace() === 1 && game.pacer.setPace('paused'));
+    });
+  }, [game]);
+}

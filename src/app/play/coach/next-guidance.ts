@@ -1,0 +1,83 @@
+import type { Command } from '#domain';
+import { findNodeByName } from '#domain/selectors';
+import { t } from '#i18n';
+import type { Game } from '../../game/game.ts';
+import { getLocalizedLevelText } from '../../game/level-text.ts';
+import type { RoomHandle } from '../rack-room/room-pane.tsx';
+import { pointAtFailover } from './failover-walkthrough.ts';
+import {
+  findUsableElement,
+  type Guidance,
+  keepVisibleBoxes,
+  pointAtControl,
+  textGuidance,
+} from './guidance.ts';
+import { getNextSolutionStep } from './next-step.ts';
+import { pointAtTime } from './point-at-time.ts';
+import { pointInConsole } from './point-in-console.ts';
+import { pointAtCable, pointAtPlug, pointAtPowerButton, type RoomGuidanceContext } from './point-in-room.ts';
+import { describeTask } from './task-text.ts';
+
+/** How much help the trainee has asked for, and in which language. */
+export interface CoachPreferences {
+  readonly language: string;
+  /** Whether to name every click instead of summarizing each dialog box. */
+  readonly showsClicks: boolean;
+  /** The solo objective for which the trainee has asked for guidance. */
+  readonly guidedObjective: string | null;
+}
+
+/** Returns the guidance for the trainee's next action. */
+export function nextGuidance(game: Game, room: RoomHandle | null, preferences: CoachPreferences): Guidance {
+  const guidance = keepVisibleBoxes(findGuidance(game, room, preferences));
+  const { summary, fieldReason } = guidance;
+  if (!preferences.showsClicks) return { ...guidance, ...summary };
+  return fieldReason === undefined ? guidance : { ...guidance, why: fieldReason };
+}
+
+function findGuidance(game: Game, room: RoomHandle | null, preferences: CoachPreferences): Guidance {
+  const { session, director } = game;
+  const { world } = session.frame();
+  const step = getNextSolutionStep(session);
+  if (step.kind === 'ended') {
+    const link = findUsableElement('.top-ended a');
+    return link === null
+      ? textGuidance(t('coach:ended'))
+      : { ...pointAtControl(link), goal: t('coach:ended') };
+  }
+  if (step.kind === 'wait') return pointAtFailover(game) ?? pointAtTime(game, step.pending);
+  const id = director.current()?.id ?? '';
+  const objective = getLocalizedLevelText(session.level, preferences.language, world)?.objectives[id];
+  const goal = objective?.title ?? id;
+  if (step.kind === 'offPath') return { ...textGuidance(t('coach:offPath')), goal };
+  const reason = objective?.why === undefined ? {} : { why: objective.why };
+  const isSolo = session.level.objectives.some((one) => one.id === id && one.isSolo === true);
+  if (isSolo && preferences.guidedObjective !== id)
+    return { ...textGuidance(t('coach:solo')), goal, ...reason, soloObjective: id };
+  const { how, ...task } = describeTask(world, step.clearsPortFor ?? step.command);
+  const pointer = pointAtCommand({ session, room }, step.command);
+  const fallback: Guidance = how === undefined ? { ...textGuidance(''), isVague: true } : textGuidance(how);
+  const correction = step.clearsPortFor && { goal: t('coach:wrongCable', { goal: task.goal }) };
+  return { ...task, ...(isSolo ? {} : reason), ...correction, ...(pointer ?? fallback) };
+}
+
+function pointAtCommand(context: RoomGuidanceContext, command: Command): Guidance | null {
+  const { world } = context.session.frame();
+  switch (command.type) {
+    case 'connectCable':
+      return pointAtCable(context, command);
+    case 'disconnectCable':
+      return pointAtPlug(context, command.port);
+    case 'pressPowerButton':
+      return pointAtPowerButton(context, command.device, 'press');
+    case 'holdPowerButton':
+      return pointAtPowerButton(context, command.device, 'hold');
+    case 'shutDownComputer': {
+      const node = findNodeByName(world, command.node);
+      const device = node && world.entities.device[node.device];
+      return device ? pointAtPowerButton(context, device.name, 'press') : null;
+    }
+    default:
+      return pointInConsole(world, command);
+  }
+}

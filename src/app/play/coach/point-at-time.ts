@@ -1,0 +1,57 @@
+import { countAllAffectedUsers } from '#domain/selectors';
+import { t } from '#i18n';
+import type { Game } from '../../game/game.ts';
+import {
+  findElementByName,
+  findUsableElement,
+  type Guidance,
+  pointAtControl,
+  readControlLabel,
+  textGuidance,
+} from './guidance.ts';
+import type { PendingOperation } from './pending-operation.ts';
+
+/** The selector of the button for the fastest speed at which a failover can still be followed. */
+const FASTER = '.top-pace [role=radio]:nth-of-type(4)';
+
+/** Explains what the trainee is waiting for, and points at the speed control that shortens the wait. */
+export function pointAtTime({ pacer, session }: Game, pending: PendingOperation | null): Guidance {
+  const pace = pacer.pace();
+  // Skip installations and idle time, but let the trainee watch a recovery.
+  const isOutage = countAllAffectedUsers(session.frame().world) > 0;
+  const kind = isOutage && pending?.kind !== 'job' ? 'outage' : (pending?.kind ?? 'fault');
+  const name = pending?.name ?? '';
+  const text = { goal: t(`coach:wait.${kind}.goal`, { name }), why: t(`coach:wait.${kind}.why`, { name }) };
+  if (kind !== 'outage') return { ...text, ...pointAtSelector('.top-next') };
+  const isSlow = pace === 'paused' || pace === 1;
+  return {
+    ...text,
+    isWatching: true,
+    ...(pointAtClusterView() ?? (isSlow ? pointAtSelector(FASTER) : watch())),
+  };
+}
+
+const watch = (): Guidance => textGuidance(t('coach:watch'));
+
+function pointAtSelector(selector: string): Guidance {
+  const element = findUsableElement(selector);
+  // The instructor controls the speed in a class.
+  return element === null
+    ? textGuidance(t('coach:waitForClock'))
+    : { ...pointAtControl(element), what: t('coach:speedUp', { name: readControlLabel(element) }) };
+}
+
+/** Points at the control that uncovers the cluster view, or returns null if there is nothing to uncover. */
+export function pointAtClusterView(): Guidance | null {
+  const hasView = findUsableElement('.cluster-hotspots') !== null;
+  const control = hasView
+    ? null
+    : (findElementByName(document, '.kvm-switch button', t('room:kvm.close')) ??
+      findUsableElement('.play:is([data-view=pager], [data-view=wiring]) .tabs .tab') ??
+      findElementByName(
+        document,
+        '.room[data-layout=rack] .room-bar button',
+        t('cluster-view:layout.cluster'),
+      ));
+  return control === null ? null : pointAtControl(control);
+}

@@ -1,0 +1,167 @@
+import { useTranslation } from 'react-i18next';
+import { describeClue } from '#content';
+import type { LocatedClue, PortId, ScoreReport, World } from '#domain';
+import { translate } from '#i18n';
+import type { Session } from '#session';
+import { formatPortName } from '../rack-room/port-text.ts';
+import { formatSimulatedClock } from '../room/clock-text.ts';
+import { formatComponentName } from '../room/incident/component-name.ts';
+import { formatEntryTime } from '../room/incident/entry-time.ts';
+import { EvidenceList } from '../room/incident/evidence-list.tsx';
+import type { CauseFinding } from './case-analysis.ts';
+import './case-cards.css';
+
+interface CaseProps {
+  readonly findings: readonly CauseFinding[];
+  readonly world: World;
+}
+
+/** Names a cause in the terms of the incident report, as in "Clock skew (NODE2)". */
+export function formatCauseName({ cause, components: [component] }: CauseFinding): string {
+  const kind = translate(`incident:cause.${cause.kind}`, {});
+  return component === undefined ? kind : `${kind} (${formatComponentName(component)})`;
+}
+
+/** Explains what went wrong, starting with the root cause, and grades the trainee's diagnosis. */
+export function RootCauseCard({ findings, world, report }: CaseProps & { readonly report: ScoreReport }) {
+  const { t } = useTranslation('debrief');
+  const roots = findings.filter(({ cause }) => cause.role === 'root');
+  const others = findings.filter(({ cause }) => cause.role !== 'root');
+  const list = (causes: readonly CauseFinding[]) => (
+    <ul className="case-list">
+      {causes.map((finding) => (
+        <CauseItem key={finding.cause.id} finding={finding} world={world} />
+      ))}
+    </ul>
+  );
+  return (
+    <section className="app-card debrief-card case-card" aria-labelledby="root-cause">
+      <h2 id="root-cause">{t('causes.title', { count: Math.max(1, roots.length) })}</h2>
+      {roots.length === 0 ? <p>{t('causes.none')}</p> : list(roots)}
+      {report.outcome === 'won' && <DiagnosisResult diagnosis={report.diagnosis} />}
+      {others.length > 0 && (
+        <>
+          <h3>{t('causes.others')}</h3>
+          {list(others)}
+        </>
+      )}
+    </section>
+  );
+}
+
+function CauseItem({ finding, world }: { readonly finding: CauseFinding; readonly world: World }) {
+  const { t } = useTranslation('debrief');
+  const { role, fault, occurredAt } = finding.cause;
+  const facts = [
+    role === 'root' ? null : t(`causes.role.${role}`),
+    fault === undefined || occurredAt === null
+      ? t('causes.fromStart')
+      : t('causes.occurred', { time: formatSimulatedClock(world, occurredAt) }),
+  ];
+  return (
+    <li>
+      <p>
+        <strong>{formatCauseName(finding)}</strong>{' '}
+        {finding.isUnfixed && (
+          <span className="case-tag" data-tone="bad">
+            {t(finding.cause.fixedAt === null ? 'causes.unfixed' : 'causes.undone')}
+          </span>
+        )}
+      </p>
+      {finding.summary !== null && <p lang={finding.lang}>{finding.summary}</p>}
+      <p className="debrief-when">{facts.filter((fact) => fact !== null).join(' · ')}</p>
+    </li>
+  );
+}
+
+const toneByGrade = { correct: 'good', partial: 'mixed', incorrect: 'bad' } as const;
+
+function DiagnosisResult({ diagnosis }: { readonly diagnosis: ScoreReport['diagnosis'] }) {
+  const { t } = useTranslation(['debrief', 'incident']);
+  if (diagnosis === undefined) return <p className="case-diagnosis">{t('debrief:diagnosis.none')}</p>;
+  const { grade, cause, component, isCauseCorrect, namedRole } = diagnosis;
+  return (
+    <div className="case-diagnosis">
+      <p>
+        {t('debrief:diagnosis.yours', {
+          cause: t(`incident:cause.${cause}`),
+          component: formatComponentName(component),
+        })}{' '}
+        <span className="case-tag" data-tone={toneByGrade[grade]}>
+          {t(`incident:grade.${grade}`)}
+        </span>
+      </p>
+      {namedRole !== undefined && <p>{t(`debrief:diagnosis.named.${namedRole}`)}</p>}
+      {namedRole !== 'trigger' && grade === 'partial' && (
+        <p>{t(isCauseCorrect ? 'debrief:diagnosis.wrongComponent' : 'debrief:diagnosis.wrongCause')}</p>
+      )}
+    </div>
+  );
+}
+
+/** Replaces a port ID with the name that the rack room displays. */
+const withPortName = (world: World, clue: LocatedClue): LocatedClue =>
+  clue.kind === 'emptyPort' || clue.kind === 'linkLight'
+    ? { ...clue, name: formatPortName(world, clue.name as PortId) }
+    : clue;
+
+/** Shows where each cause could be seen, and the evidence that the trainee pinned. */
+export function CluesCard({ findings, world, session }: CaseProps & { readonly session: Session }) {
+  const { t } = useTranslation('debrief');
+  const withClues = findings.filter(({ clues }) => clues.length > 0);
+  const hasEvidence = (world.goal.incident?.evidence.length ?? 0) > 0;
+  const hasLogEntry = withClues.some(({ clues }) => clues.some(({ clue }) => 'at' in clue));
+  const formatTime = (at: number) => formatEntryTime(world, at);
+  if (withClues.length === 0 && !hasEvidence) return null;
+  return (
+    <section className="app-card debrief-card case-card" aria-labelledby="clues">
+      <h2 id="clues">{t('clues.title')}</h2>
+      {withClues.map((finding) => (
+        <div key={finding.cause.id}>
+          {findings.length > 1 && <h3>{formatCauseName(finding)}</h3>}
+          <ul className="case-steps">
+            {finding.clues.map(({ clue, isPinned }) => (
+              <li key={JSON.stringify(clue)}>
+                {describeClue(withPortName(world, clue), translate, formatTime)}{' '}
+                {isPinned && (
+                  <span className="case-tag" data-tone="good">
+                    {t('clues.pinned')}
+                  </span>
+                )}
+              </li>
+            ))}
+          </ul>
+        </div>
+      ))}
+      {hasLogEntry && <p className="debrief-when">{t('clues.localTime')}</p>}
+      {hasEvidence && (
+        <div>
+          <h3>{t('clues.evidence')}</h3>
+          <EvidenceList session={session} world={world} canRemove={false} />
+        </div>
+      )}
+    </section>
+  );
+}
+
+/** Lists the repair steps for each cause that needed one. */
+export function RightFixCard({ findings }: Pick<CaseProps, 'findings'>) {
+  const { t } = useTranslation('debrief');
+  const withFix = findings.filter(({ fix }) => fix.length > 0);
+  if (withFix.length === 0) return null;
+  return (
+    <section className="app-card debrief-card case-card" aria-labelledby="right-fix">
+      <h2 id="right-fix">{t('fix.title')}</h2>
+      {withFix.map((finding) => (
+        <div key={finding.cause.id}>
+          {findings.length > 1 && <h3>{formatCauseName(finding)}</h3>}
+          <ol className="case-steps" data-numbered={finding.fix.length > 1} lang={finding.lang}>
+            {finding.fix.map((step) => (
+              <li key={step}>{step}</li>
+            ))}
+          </ol>
+        </div>
+      ))}
+    </section>
+  );
+}

@@ -1,0 +1,109 @@
+import type { ReactNode } from 'react';
+import { useTranslation } from 'react-i18next';
+import type { Medal, ScoreReport } from '#domain';
+import type { CompiledLevel } from '#levels';
+import type { Session } from '#session';
+import { closeAndArchiveRun, getResumeRoute } from '../../game/active-game.ts';
+import { useCompiledLevelTitle } from '../../game/level-text.ts';
+import { createRandomSeed } from '../../game/random-seed.ts';
+import { hrefOf } from '../../platform/routes/route.ts';
+import { navigate } from '../../platform/routes/use-route.ts';
+import { useServices } from '../../platform/services.ts';
+import { ContinueLink } from '../../shell/continue-link.tsx';
+import { MedalBadge } from '../../shell/medal-badge.tsx';
+
+interface Props {
+  readonly session: Session;
+  readonly report: ScoreReport;
+  /** The names of a case's root causes that have occurred. */
+  readonly rootCauses: readonly string[];
+  /** A link to the previous page, when showing another person's run. */
+  readonly back: ReactNode;
+  /** The controls that replace the retry buttons in a class. */
+  readonly classControls: ReactNode;
+}
+
+/** Shows the outcome, the medal, a case's root cause and diagnosis, and what the trainee can do next. */
+export function DebriefHeader({ session, report, rootCauses, back, classControls }: Props) {
+  const { t } = useTranslation('debrief');
+  const { outcome, medal, diagnosis } = report;
+  const summary = rootCauses[0] !== undefined && (
+    <p>
+      {t('verdict.rootCause', { cause: rootCauses[0], count: rootCauses.length })}{' '}
+      {diagnosis !== undefined && t(`verdict.diagnosis.${diagnosis.grade}`)}
+    </p>
+  );
+  return (
+    <DebriefHeading
+      level={session.level}
+      title={t(`outcome.${outcome}`)}
+      medal={outcome === 'won' ? medal : null}
+      summary={summary}
+    >
+      {back}
+      {outcome === 'running' && back === undefined && (
+        <a className="app-button" data-kind="primary" href={hrefOf(getResumeRoute(session))}>
+          {t('actions.goOn')}
+        </a>
+      )}
+      {classControls}
+      {back === undefined && classControls === undefined && <SoloActions session={session} report={report} />}
+    </DebriefHeading>
+  );
+}
+
+/** The heading of any debrief. `children` are its actions. */
+export function DebriefHeading(props: {
+  readonly level: CompiledLevel;
+  readonly title: string;
+  readonly medal: Medal | null;
+  readonly summary: ReactNode;
+  readonly children: ReactNode;
+}) {
+  const { t } = useTranslation('debrief');
+  const { title, lang } = useCompiledLevelTitle(props.level);
+  const { medal } = props;
+  return (
+    <header className="app-page-header">
+      <div className="verdict-head">
+        {medal !== null && <span className="medal verdict-disc" data-medal={medal} />}
+        <div>
+          <p className="app-eyebrow" lang={lang}>
+            {title}
+          </p>
+          <div className="debrief-outcome">
+            <h1>{props.title}</h1>
+            {medal !== null && <MedalBadge medal={medal} size="large" />}
+          </div>
+          {props.summary}
+        </div>
+      </div>
+      <nav className="app-row" aria-label={t('actions.label')}>
+        {props.children}
+      </nav>
+    </header>
+  );
+}
+
+function SoloActions({ session, report }: Pick<Props, 'session' | 'report'>) {
+  const { t } = useTranslation('debrief');
+  const services = useServices();
+  const levelId = session.level.id;
+  const retry = async (seed: number) => {
+    await closeAndArchiveRun(services, levelId);
+    navigate({ screen: 'play', levelId, seed });
+  };
+  return (
+    <>
+      <button type="button" className="app-button" onClick={() => void retry(session.seed)}>
+        {t('actions.sameSeed')}
+      </button>
+      <button type="button" className="app-button" onClick={() => void retry(createRandomSeed())}>
+        {t('actions.newSeed')}
+      </button>
+      {report.outcome !== 'running' && (
+        <ContinueLink afterId={levelId} kind={report.outcome === 'won' ? 'primary' : undefined} />
+      )}
+    </>
+  );
+}

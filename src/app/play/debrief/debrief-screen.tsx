@@ -1,0 +1,47 @@
+import { useEffect } from 'react';
+import { useTranslation } from 'react-i18next';
+import { findClassDebriefRoute, loadLatestRun } from '../../game/active-game.ts';
+import { SaveErrorPage } from '../../game/saves/save-error-page.tsx';
+import { hrefOf } from '../../platform/routes/route.ts';
+import { navigate } from '../../platform/routes/use-route.ts';
+import { useServices } from '../../platform/services.ts';
+import { LoadingScreen } from '../../shell/loading-screen.tsx';
+import { NoticePage } from '../../shell/notice-page.tsx';
+import { useResolvedValue } from '../../shell/use-resolved-value.ts';
+import { DebriefView } from './debrief-view.tsx';
+
+/** Loads the level's latest run and shows its debrief. A class run's debrief is a page of the class. */
+export function DebriefScreen({ levelId }: { readonly levelId: string }) {
+  const { t } = useTranslation('debrief');
+  const services = useServices();
+  const opened = useResolvedValue(() => loadLatestRun(services, levelId), levelId);
+  const classDebrief = findClassDebriefRoute(levelId);
+  useEffect(() => {
+    if (classDebrief !== null) navigate(classDebrief, 'replace');
+  }, [classDebrief]);
+  if (opened === null || classDebrief !== null) return <LoadingScreen />;
+  if (opened.kind === 'saveProblem') {
+    return (
+      <SaveErrorPage
+        levelId={levelId}
+        error={opened.error}
+        save={opened.save}
+        onRestart={() => navigate({ screen: 'play', levelId, seed: null })}
+      />
+    );
+  }
+  if (opened.kind === 'session') return <DebriefView session={opened.session} />;
+  return (
+    <NoticePage
+      tone="neutral"
+      title={t('none.title')}
+      actions={
+        <a className="app-button" data-kind="primary" href={hrefOf({ screen: 'briefing', levelId })}>
+          {t('none.briefing')}
+        </a>
+      }
+    >
+      <p>{t('none.body')}</p>
+    </NoticePage>
+  );
+}

@@ -1,0 +1,159 @@
+import { Suspense, useMemo, useState } from 'react';
+import { flushSync } from 'react-dom';
+import { useTranslation } from 'react-i18next';
+import type { World } from '#domain';
+import { eventsSinceRunStart } from '#domain/selectors';
+import { ms } from '#kernel';
+import { isChallenge } from '#session';
+import { activateSession } from '../../game/active-game.ts';
+import { isLocalLevel } from '../../game/custom-levels/level-identity.ts';
+import { getLocalizedLevelText } from '../../game/level-text.ts';
+import { navigate } from '../../platform/routes/use-route.ts';
+import { useServices } from '../../platform/services.ts';
+import { LoadingScreen } from '../../shell/loading-screen.tsx';
+import { useResolvedValue } from '../../shell/use-resolved-value.ts';
+import { useChallengeViews } from '../challenge-views.ts';
+import { offersFailureTest } from '../failure-test/availability.ts';
+import { analyzeCase } from './case-analysis.ts';
+import { formatCauseName } from './case-cards.tsx';
+import { DebriefHeader } from './debrief-header.tsx';
+import type { DebriefViewProps } from './debrief-props.ts';
+import { DebriefSection, type DebriefSectionId, debriefSectionIds } from './debrief-section.tsx';
+import { DowntimeCauseTable } from './downtime-cause-table.tsx';
+import { createEventFormatter } from './event-formatter.ts';
+import { FailureTestCard } from './failure-test-card.tsx';
+import { LazyReadingList } from './lazy-reading-list.tsx';
+import { RecoveryCard } from './recovery-card.tsx';
+import { ReplayCards } from './replay-cards.tsx';
+import { ObjectivesCard, RunFigures } from './run-figures.tsx';
+import { ActionCards, LessonCards } from './run-review.tsx';
+import { ShareResultCard } from './share-result.tsx';
+import { useBackgroundReplays } from './use-replays.ts';
+import { Verdict } from './verdict.tsx';
+import './debrief.css';
+
+export function DebriefView(props: DebriefViewProps) {
+  const challenge = useChallengeViews();
+  if (!isChallenge(props.session.level)) return <LabDebrief {...props} />;
+  return (
+    <Suspense fallback={<LoadingScreen />}>
+      <challenge.Debrief {...props} />
+    </Suspense>
+  );
+}
+
+/** Shows the verdict on a run. The causes, mistakes, timeline and figures open on request. */
+function LabDebrief(props: DebriefViewProps) {
+  const { session, back, classRun, isExam = false } = props;
+  const { t, i18n } = useTranslation('debrief');
+  const services = useServices();
+  // The run may still be in progress, so take a snapshot when the debrief opens.
+  const [{ report, world }] = useState(() => ({ report: session.report(), world: session.frame().world }));
+  const [at, setAt] = useState(() => firstFaultAt(world));
+  // A run in progress has no verdict yet, so its details are all that there is to see.
+  const [open, setOpen] = useState<readonly DebriefSectionId[]>(
+    report.outcome === 'running' ? debriefSectionIds : [],
+  );
+  const toggle = (id: DebriefSectionId, isOpen: boolean) =>
+    setOpen((ids) => [...ids.filter((one) => one !== id), ...(isOpen ? [id] : [])]);
+  const section = (id: DebriefSectionId) => ({ id, isOpen: open.includes(id), onToggle: toggle });
+  const showOnTimeline = (time: number) => {
+    flushSync(() => {
+      setAt(time);
+      toggle('timeline', true);
+    });
+    document.getElementById('debrief-timeline')?.scrollIntoView({ block: 'start' });
+  };
+  const isSolo = back === undefined && classRun === undefined;
+  // A fork is stored as a solo run, so this browser must have its level.
+  const canFork = useResolvedValue(async () => isSolo || isLocalLevel(services, session), session.level.hash);
+  const resumeFrom = async (time: number) => {
+    await activateSession(services, session.fork(ms(time)));
+    navigate({ screen: 'play', levelId: session.level.id, seed: session.seed });
+  };
+  const text = useMemo(
+    () => getLocalizedLevelText(session.level, i18n.language, world),
+    [session, i18n.language, world],
+  );
+  const findings = useMemo(() => analyzeCase(session.level, world, text), [session, world, text]);
+  const titleOf = (id: string) => text?.objectives[id]?.title ?? id;
+  const formatEvent = createEventFormatter(session.log(), session.frame().world.events, titleOf);
+  const replays = useBackgroundReplays(session);
+  const review = { ...replays, session, world, report, text, findings, formatEvent, onSeek: showOnTimeline };
+  const rootCauses = (findings ?? []).filter(({ cause }) => cause.role === 'root').map(formatCauseName);
+  const unfixedCauses = (findings ?? [])
+    .filter(({ cause }) => report.unfixedCauses?.includes(cause.id))
+    .map((finding) => ({ name: formatCauseName(finding), wasFixed: finding.cause.fixedAt !== null }));
+  return (
+    <div className="app-screen debrief">
+      <main className="debrief-main" id="main" tabIndex={-1}>
+        <DebriefHeader
+          session={session}
+          report={report}
+          rootCauses={rootCauses}
+          back={back}
+          classControls={classRun && <>{classRun.retry}</>}
+        />
+        {classRun?.panel}
+        {report.outcome !== 'running' && (
+          <Verdict
+            run={{ session, world, report, titleOf, unfixedCauses }}
+            search={replays.search}
+            onShow={showOnTimeline}
+            onRetry={isSolo ? resumeFrom : undefined}
+          />
+        )}
+        <div className="debrief-sections">
+          <DebriefSection {...section('lessons')}>
+            <LessonCards {...review} />
+            <LazyReadingList world={world} search={replays.search} />
+          </DebriefSection>
+          <DebriefSection {...section('actions')}>
+            <ActionCards {...review} canFork={canFork === true} />
+          </DebriefSection>
+          <DebriefSection {...section('timeline')}>
+            <ReplayCards
+              session={session}
+              world={world}
+              reference={replays.reference}
+              titleOf={titleOf}
+              formatEvent={formatEvent}
+              at={at}
+              onSeek={setAt}
+              onResume={canFork ? resumeFrom : null}
+              classRun={classRun}
+            />
+          </DebriefSection>
+          {offersFailureTest(session.level, world, { isExam, isSupervised: classRun !== undefined }) && (
+            <DebriefSection {...section('failureTest')}>
+              <FailureTestCard session={session} world={world} firstFaultAt={firstFaultAt(world)} />
+            </DebriefSection>
+          )}
+          <DebriefSection {...section('figures')}>
+            <RunFigures report={report} />
+            <RecoveryCard session={session} world={world} />
+            <div className="debrief-columns">
+              <div className="app-card debrief-card">
+                <h2>{t('ledger.title')}</h2>
+                <DowntimeCauseTable session={session} world={world} report={report} />
+                {report.causes.some(({ kind }) => kind === 'diagnosis' || kind === 'repair') && (
+                  <p className="debrief-when">{t('ledger.about')}</p>
+                )}
+                {hasWeightedDowntime(world) && <p className="debrief-when">{t('ledger.weights')}</p>}
+              </div>
+              <ObjectivesCard report={report} titleOf={titleOf} lang={text?.lang} />
+            </div>
+            {report.outcome !== 'running' && back === undefined && <ShareResultCard session={session} />}
+          </DebriefSection>
+        </div>
+      </main>
+    </div>
+  );
+}
+
+const hasWeightedDowntime = ({ ledger }: World): boolean =>
+  [...ledger.entries, ...Object.values(ledger.open)].some(({ counted }) => counted !== undefined);
+
+/** Returns the time of the first fault, or the end of the run if there was none. */
+const firstFaultAt = ({ events, now }: World): number =>
+  eventsSinceRunStart(events).find(({ type }) => type === 'fault.struck')?.at ?? now;

@@ -1,0 +1,39 @@
+import { useMemo, useState } from 'react';
+import { useTranslation } from 'react-i18next';
+import type { World } from '#domain';
+import { HandbookDialog } from '../../handbook/handbook-dialog.tsx';
+import { type LinkTarget, PageLinks, PageNavigationContext } from '../../handbook/page-link.tsx';
+import { recommendPagesForRun } from '../../handbook/recommended-pages.ts';
+import type { CounterfactualSearchState } from './use-replays.ts';
+import '../../handbook/handbook.css';
+
+/** A debrief card with links to the handbook pages that are relevant to the run. */
+export function ReadingList({
+  world,
+  search,
+}: {
+  readonly world: World;
+  readonly search: CounterfactualSearchState;
+}) {
+  const { t } = useTranslation('handbook');
+  const [page, setPage] = useState<LinkTarget | null>(null);
+  const ids = useMemo(() => {
+    const found = 'list' in search ? search.list : [];
+    const costly = found.flatMap((one) => (one.weakness === 'all' ? one.parts : [one]));
+    return recommendPagesForRun(
+      world,
+      costly.map(({ weakness }) => weakness),
+    );
+  }, [world, search]);
+  return (
+    <>
+      <section className="app-card debrief-card" aria-labelledby="read-up">
+        <h2 id="read-up">{t('readUp')}</h2>
+        <PageNavigationContext value={setPage}>
+          <PageLinks ids={ids} />
+        </PageNavigationContext>
+      </section>
+      {page !== null && <HandbookDialog at={page} onClose={() => setPage(null)} />}
+    </>
+  );
+}

@@ -1,0 +1,86 @@
+import { useTranslation } from 'react-i18next';
+import type { World } from '#domain';
+import type { Session } from '#session';
+import { ErrorBoundary } from '../../shell/error-boundary.tsx';
+import { formatSimulatedClock } from '../room/clock-text.ts';
+import type { EventFormatter } from './event-formatter.ts';
+import { createEventFormatter } from './event-formatter.ts';
+import { DebriefEventList } from './event-log.tsx';
+import { ExportRunButton } from './export-run-button.tsx';
+import type { ReferenceRun } from './replay-worker.ts';
+import { WorldSnapshotView } from './snapshot-views.tsx';
+import { DebriefTimeline } from './timeline.tsx';
+
+interface Props {
+  readonly session: Session;
+  readonly world: World;
+  readonly reference: ReferenceRun | null;
+  readonly titleOf: (objective: string) => string;
+  readonly formatEvent: EventFormatter;
+  /** The selected time. */
+  readonly at: number;
+  readonly onSeek: (at: number) => void;
+  /** Null if the run cannot be continued in this browser. */
+  readonly onResume: ((at: number) => Promise<void>) | null;
+  /** Present for the trainee's own run in a class. */
+  readonly classRun: { readonly hasClusterView: boolean } | undefined;
+}
+
+/** Shows the timeline, the rack room at the selected time, and the event history. */
+export function ReplayCards({
+  session,
+  world,
+  reference,
+  titleOf,
+  formatEvent,
+  at,
+  onSeek,
+  onResume,
+  classRun,
+}: Props) {
+  const { t } = useTranslation('debrief');
+  // A run that was migrated to newer rules can be inspected only from that point.
+  const { base } = session;
+  const canInspect = at >= (base?.world.now ?? 0);
+  return (
+    <>
+      {base !== null && (
+        <p className="app-notice">
+          {t('earlier.body', { time: formatSimulatedClock(base.world, base.world.now) })}
+        </p>
+      )}
+      <section className="app-card debrief-card" aria-labelledby="timeline-title">
+        <DebriefTimeline
+          world={world}
+          at={at}
+          onSeek={onSeek}
+          formatEvent={formatEvent}
+          reference={reference}
+          formatReferenceEvent={createEventFormatter(reference?.log ?? [], reference?.events ?? [], titleOf)}
+        />
+      </section>
+      <div className="app-row">
+        {canInspect && onResume !== null && (
+          <button type="button" className="app-button" onClick={() => void onResume(at)}>
+            {t(classRun === undefined ? 'actions.fork' : 'actions.forkUngraded')}
+          </button>
+        )}
+        <ExportRunButton session={session} />
+      </div>
+      {canInspect && (
+        <ErrorBoundary name={t('moment.title')}>
+          <WorldSnapshotView
+            hasClusterView={classRun?.hasClusterView ?? true}
+            session={session}
+            at={at}
+            onSeek={onSeek}
+          />
+        </ErrorBoundary>
+      )}
+      <section className="app-card debrief-card" aria-labelledby="log-title">
+        <h2 id="log-title">{t('log.title')}</h2>
+        <DebriefEventList world={world} at={at} onSeek={onSeek} formatEvent={formatEvent} />
+      </section>
+    </>
+  );
+}

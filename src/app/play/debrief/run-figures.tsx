@@ -1,0 +1,111 @@
+import { useTranslation } from 'react-i18next';
+import type { ScoreReport } from '#domain';
+import { formatDuration, formatNumber, formatPercent } from '#i18n';
+import { USER_MS_PER_MINUTE } from '../../shell/user-minutes.ts';
+
+/** Shows the run's figures and explains par. */
+export function RunFigures({ report }: { readonly report: ScoreReport }) {
+  const { t } = useTranslation(['debrief', 'incident']);
+  const formatMinutes = (userMs: number) => formatNumber(userMs / USER_MS_PER_MINUTE, 1);
+  const isClosedCase = report.outcome === 'won' && report.unfixedCauses !== undefined;
+  const { floorUserMs, assessment } = report;
+  const testsUserMs = assessment?.downtime?.testsUserMs ?? 0;
+  const parNote = (assessment?.downtime?.avoidable.length ?? 0) > 0 ? 'parAfterAvoidable' : 'par';
+  return (
+    <section className="app-card debrief-card" aria-labelledby="result-title">
+      <h2 id="result-title">{t('debrief:result')}</h2>
+      <dl className="debrief-figures">
+        <Statistic label={t('debrief:figure.lost')} value={formatMinutes(report.lostUserMs)} />
+        {floorUserMs !== null && (
+          <Statistic
+            label={t('debrief:figure.par')}
+            value={formatMinutes(floorUserMs)}
+            {...(assessment === undefined ? {} : { note: t(`debrief:note.${parNote}`) })}
+          />
+        )}
+        {testsUserMs > 0 && (
+          <Statistic label={t('debrief:figure.tests')} value={formatMinutes(testsUserMs)} />
+        )}
+        {isClosedCase && (
+          <Statistic
+            label={t('debrief:figure.diagnosis')}
+            value={t(`incident:grade.${report.diagnosis?.grade ?? 'none'}`)}
+          />
+        )}
+        {report.realTime === true && (
+          <Statistic label={t('debrief:figure.mode')} value={t('debrief:figure.realTime')} />
+        )}
+        <Statistic
+          label={t('debrief:figure.availability')}
+          value={report.served ? formatPercent(report.availability, 3) : '–'}
+          note={t(report.served ? 'debrief:note.availability' : 'debrief:note.notServed')}
+        />
+        <Statistic
+          label={t('debrief:figure.atRisk')}
+          value={formatDuration(report.timeAtRiskMs)}
+          note={t('debrief:note.atRisk')}
+        />
+        {report.served && <MailboxData report={report} />}
+        <Statistic label={t('debrief:figure.duration')} value={formatDuration(report.endedAtMs)} />
+        <Statistic label={t('debrief:figure.seed')} value={String(report.seed)} />
+        {report.takenBack !== undefined && (
+          <Statistic
+            label={t('debrief:figure.takenBack')}
+            value={formatNumber(report.takenBack)}
+            note={t('debrief:note.takenBack')}
+          />
+        )}
+      </dl>
+    </section>
+  );
+}
+
+/** Mail that is missing, as it is during dial tone, can be recovered until the run ends. */
+function MailboxData({ report: { dataLoss, outcome } }: { readonly report: ScoreReport }) {
+  const { t } = useTranslation('debrief');
+  const label = t('figure.data');
+  if (dataLoss && outcome === 'running')
+    return <Statistic label={label} value={t('data.incomplete')} note={t('note.incomplete')} />;
+  return <Statistic label={label} value={t(dataLoss ? 'data.lost' : 'data.kept')} />;
+}
+
+/** Lists each objective with the time at which it was met. */
+export function ObjectivesCard(props: {
+  readonly report: ScoreReport;
+  readonly titleOf: (objective: string) => string;
+  readonly lang: string | undefined;
+}) {
+  const { t } = useTranslation('debrief');
+  const { objectives, assessment } = props.report;
+  const isUndone = (id: string) => assessment?.undoneObjectives.includes(id) === true;
+  return (
+    <section className="app-card debrief-card" aria-labelledby="objectives-done">
+      <h2 id="objectives-done">{t('objectives.title')}</h2>
+      <ol className="debrief-objectives">
+        {objectives.map(({ id, metAtMs, isBlocked }) => (
+          <li key={id} data-met={metAtMs !== null && !isUndone(id)}>
+            <span lang={props.lang}>{props.titleOf(id)}</span>
+            <span className="debrief-when">
+              {metAtMs === null
+                ? t(isBlocked === true ? 'objectives.blocked' : 'objectives.open')
+                : t(isUndone(id) ? 'objectives.undone' : 'objectives.met', {
+                    duration: formatDuration(metAtMs),
+                  })}
+            </span>
+          </li>
+        ))}
+      </ol>
+    </section>
+  );
+}
+
+export function Statistic(props: { readonly label: string; readonly value: string; readonly note?: string }) {
+  const { label, value } = props;
+  return (
+    <div className="debrief-figure">
+      <dt>{label}</dt>
+      <dd>{value}</dd>
+      {props.note !== undefined && <dd className="debrief-note">{props.note}</dd>}
+    </div>
+  );
+}

@@ -1,0 +1,110 @@
+import type { ScoreReport, World } from '#domain';
+import { t } from '#i18n';
+import type { LevelText } from '#levels';
+import { listEncounteredVariants, type Session } from '#session';
+import { GlossaryScope, GlossaryText } from '../../shell/glossary/glossary-text.tsx';
+import { AvoidableDowntimeCard } from './avoidable-downtime.tsx';
+import type { CauseFinding } from './case-analysis.ts';
+import { CluesCard, RightFixCard, RootCauseCard } from './case-cards.tsx';
+import type { EventFormatter } from './event-formatter.ts';
+import { MistakesCard } from './mistakes-card.tsx';
+import { UnmetObjectivesCard } from './unmet-objectives.tsx';
+import { listUnresolvedProblems } from './unresolved-problems.ts';
+import type { ReplayResults } from './use-replays.ts';
+import { VariantSummaryCard } from './variant-summary.tsx';
+
+interface Props extends ReplayResults {
+  readonly session: Session;
+  readonly world: World;
+  readonly report: ScoreReport;
+  readonly text: LevelText | null;
+  readonly formatEvent: EventFormatter;
+  /** Moves the debrief's timeline to the given time. */
+  readonly onSeek: (at: number) => void;
+  /** The causes of a finished case. Null for any other run. */
+  readonly findings: readonly CauseFinding[] | null;
+}
+
+/** A line of a list. It has a language only if it is level text that stands in for a missing translation. */
+interface ListLine {
+  readonly line: string;
+  readonly lang?: string | undefined;
+}
+
+/** Shows a case's causes, clues and fix, followed by the level's takeaways and the unresolved problems. */
+export function LessonCards(props: Props) {
+  const { session, world, report, text, findings } = props;
+  const takeaways = [...(findings ?? []).flatMap(({ takeaway }) => takeaway ?? []), ...(text?.lessons ?? [])];
+  const isOpenCase = findings === null && world.goal.incident !== undefined;
+  return (
+    <>
+      <UnmetObjectivesCard
+        world={world}
+        report={report}
+        text={text}
+        explained={(findings ?? []).flatMap(({ summary, fix }) => [summary ?? [], fix].flat())}
+      />
+      {findings !== null && (
+        <>
+          <div className="debrief-pair">
+            <RootCauseCard findings={findings} world={world} report={report} />
+            <CluesCard findings={findings} world={world} session={session} />
+          </div>
+          <RightFixCard findings={findings} />
+        </>
+      )}
+      <div className="debrief-pair">
+        {!isOpenCase && (
+          <TextListCard id="lessons" lines={takeaways.map((line) => ({ line, lang: text?.lang }))} />
+        )}
+        <TextListCard
+          id="broken"
+          lines={listUnresolvedProblems(props, findings ?? []).map((line) => ({ line }))}
+        />
+      </div>
+    </>
+  );
+}
+
+/** Shows what the trainee's actions and omissions cost, and compares the run with other approaches. */
+export function ActionCards(props: Props & { readonly canFork: boolean }) {
+  const { session, world, report, text, findings, reference } = props;
+  return (
+    <>
+      <MistakesCard {...props} />
+      <AvoidableDowntimeCard {...props} />
+      <VariantSummaryCard
+        variants={findings === null ? listEncounteredVariants(session.level, world) : []}
+        text={text}
+        report={report}
+        approaches={reference?.answers ?? null}
+        closestMistake={reference?.closestMistake ?? null}
+      />
+    </>
+  );
+}
+
+export function TextListCard({
+  id,
+  lines,
+}: {
+  readonly id: 'lessons' | 'broken';
+  readonly lines: readonly ListLine[];
+}) {
+  if (lines.length === 0) return null;
+  return (
+    <section className="app-card debrief-card case-card" aria-labelledby={id}>
+      <h2 id={id}>{t(`debrief:${id}.title`)}</h2>
+      {id === 'broken' && <p className="app-text">{t('debrief:broken.body')}</p>}
+      <ul className="case-steps">
+        <GlossaryScope texts={lines.map(({ line }) => line)} isDisabled={id !== 'lessons'}>
+          {[...new Map(lines.map(({ line, lang }) => [line, lang]))].map(([line, lang]) => (
+            <li key={line} lang={lang}>
+              <GlossaryText text={line} />
+            </li>
+          ))}
+        </GlossaryScope>
+      </ul>
+    </section>
+  );
+}

@@ -1,0 +1,58 @@
+import { levelIndex } from 'virtual:levels';
+import { useRef, useState } from 'react';
+import { useTranslation } from 'react-i18next';
+import { formatDuration, formatNumber } from '#i18n';
+import type { Session } from '#session';
+import { hrefOf } from '../../platform/routes/route.ts';
+import { formatDesignScores } from '../../shell/design-scores-text.ts';
+import { useLevelTitle } from '../../shell/level-title.ts';
+import { USER_MS_PER_MINUTE } from '../../shell/user-minutes.ts';
+
+/** Shows the result as copyable text, with a link to the same level and seed. */
+export function ShareResultCard({ session }: { readonly session: Session }) {
+  const { t } = useTranslation(['debrief', 'app']);
+  const title = useLevelTitle(session.level.id);
+  const field = useRef<HTMLTextAreaElement>(null);
+  const [isCopied, setCopied] = useState(false);
+  const report = session.report();
+  // A link to a custom level would not work in another browser.
+  if (!levelIndex.some(({ id }) => id === session.level.id)) return null;
+  // A case or a challenge cannot be understood without its briefing.
+  const screen =
+    session.level.setup.causes === undefined && report.design === undefined ? 'play' : 'briefing';
+  const link = new URL(hrefOf({ screen, levelId: session.level.id, seed: session.seed }), location.href);
+  const medal = report.outcome === 'won' ? t(`app:medal.${report.medal}`) : t('debrief:share.lost');
+  const result = report.design
+    ? `${medal} · ${formatDesignScores(report.design)}`
+    : t('debrief:share.result', {
+        medal,
+        minutes: formatNumber(report.lostUserMs / USER_MS_PER_MINUTE),
+        duration: formatDuration(report.endedAtMs),
+      });
+  const text = [`Cluster Room · ${title}`, result, link.href].join('\n');
+  const copy = () => {
+    field.current?.select();
+    // The Clipboard API is unavailable over plain HTTP.
+    setCopied(document.execCommand('copy'));
+  };
+  return (
+    <section className="app-card debrief-card" aria-labelledby="share">
+      <h2 id="share">{t('debrief:share.title')}</h2>
+      <p className="app-text">{t('debrief:share.body')}</p>
+      <textarea
+        ref={field}
+        className="debrief-share"
+        aria-labelledby="share"
+        readOnly
+        rows={4}
+        value={text}
+      />
+      <div className="app-row">
+        <button type="button" className="app-button" onClick={copy}>
+          {t('debrief:share.copy')}
+        </button>
+        <span role="status">{isCopied && t('debrief:share.copied')}</span>
+      </div>
+    </section>
+  );
+}

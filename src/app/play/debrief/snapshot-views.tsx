@@ -1,0 +1,85 @@
+import { Suspense, useDeferredValue, useEffect, useMemo, useState } from 'react';
+import { useTranslation } from 'react-i18next';
+import { fullDisclosure } from '#cluster-view';
+import type { World } from '#domain';
+import { ms } from '#kernel';
+import type { Session } from '#session';
+import { lazyView } from '#ui';
+import { createFrozenSession } from '../../game/frozen-session.ts';
+import { getRunDisclosure } from '../../game/run-disclosure.ts';
+import { ErrorBoundary } from '../../shell/error-boundary.tsx';
+import { InspectorPanel } from '../inspector/lazy-inspector.tsx';
+import { ReadOnlyRoom } from '../rack-room/read-only-room.tsx';
+import { formatSimulatedClock } from '../room/clock-text.ts';
+import { loadConsoles } from '../room/load-consoles.ts';
+import { TransitionStepper } from './transition-stepper.tsx';
+
+const ReadOnlyClusterAdministrator = lazyView(
+  async () => (await loadConsoles()).ReadOnlyClusterAdministrator,
+);
+
+/** Shows the rack room and the cluster at time `at` by replaying from the nearest checkpoint. */
+export function WorldSnapshotView(props: {
+  readonly session: Session;
+  readonly at: number;
+  /** Whether the run itself has the cluster view. The debrief of a finished run always has it. */
+  readonly hasClusterView: boolean;
+  readonly onSeek: (at: number) => void;
+}) {
+  const { t } = useTranslation('debrief');
+  const { session } = props;
+  const deferredAt = useDeferredValue(props.at);
+  const world = useMemo(() => session.worldAt(ms(deferredAt)), [session, deferredAt]);
+  const [snapshot] = useState(() => createFrozenSession(session, world));
+  useEffect(() => snapshot.show(world), [snapshot, world]);
+  // The debrief of an unfinished run must not reveal more than the run itself.
+  const isRunning = session.frame().world.goal.outcome === 'running';
+  const disclosure = useMemo(
+    () => (isRunning ? getRunDisclosure(session.level, false, props.hasClusterView) : fullDisclosure),
+    [session, isRunning, props.hasClusterView],
+  );
+  const time = formatSimulatedClock(world, deferredAt);
+  return (
+    <div className="moment">
+      <section className="app-card moment-room" aria-label={t('moment.room', { time })}>
+        <div className="moment-head">
+          <h2 className="moment-caption">{t('moment.room', { time })}</h2>
+          <TransitionStepper session={session} at={props.at} onSeek={props.onSeek} />
+        </div>
+        <div className="moment-body">
+          <div className="moment-stage">
+            <ErrorBoundary name={t('moment.title')}>
+              <ReadOnlyRoom
+                session={snapshot.session}
+                disclosure={disclosure}
+                hasClusterView={props.hasClusterView || !isRunning}
+                initialLayout="both"
+                narrowLayout="cluster"
+              />
+            </ErrorBoundary>
+          </div>
+          <div className="moment-inspector">
+            <InspectorPanel session={snapshot.session} disclosure={disclosure} showsPurpose />
+          </div>
+        </div>
+      </section>
+      <ClusterSnapshotView world={world} title={t('moment.cluster', { time })} />
+    </div>
+  );
+}
+
+/** Shows a world's cluster state as it appears in Cluster Administrator. */
+export function ClusterSnapshotView({ world, title }: { readonly world: World; readonly title: string }) {
+  return (
+    <section className="app-card moment-cluster" aria-label={title}>
+      <h2>{title}</h2>
+      <div className="moment-console">
+        <ErrorBoundary name={title}>
+          <Suspense fallback={null}>
+            <ReadOnlyClusterAdministrator world={world} />
+          </Suspense>
+        </ErrorBoundary>
+      </div>
+    </section>
+  );
+}

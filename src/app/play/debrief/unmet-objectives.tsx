@@ -1,0 +1,61 @@
+import { useTranslation } from 'react-i18next';
+import { getConditionProgress, type ScoreReport, type World } from '#domain';
+import { translate } from '#i18n';
+import type { LevelText } from '#levels';
+import { formatMissingItems } from '../room/objectives/progress-text.ts';
+import './case-cards.css';
+
+interface Props {
+  readonly world: World;
+  readonly report: ScoreReport;
+  readonly text: LevelText | null;
+  /** The summaries and steps that a case already shows with its causes. */
+  readonly explained: readonly string[];
+}
+
+function describeRemainder(world: World, objective: string): string {
+  const need = world.goal.objectives.find(({ id }) => id === objective)?.predicate;
+  if (need === undefined) return '';
+  const progress = getConditionProgress(world, need);
+  return progress.isAwaited ? '' : formatMissingItems(need, progress, translate);
+}
+
+/** Explains how to meet the objectives that the trainee was working on when the level failed. */
+export function UnmetObjectivesCard({ world, report, text, explained }: Props) {
+  const { t } = useTranslation('debrief');
+  const unmet = report.objectives
+    .filter(({ metAtMs, isBlocked }) => metAtMs === null && isBlocked !== true)
+    .flatMap(({ id }) => {
+      const objective = text?.objectives[id];
+      if (objective === undefined) return [];
+      const [, approach, steps = []] = objective.hints;
+      return {
+        title: objective.title,
+        remaining: describeRemainder(world, id),
+        approach: [approach].flat().join(' '),
+        steps: [steps].flat().filter((step) => !explained.includes(step)),
+      };
+    });
+  if (report.outcome !== 'lost' || unmet.length === 0) return null;
+  return (
+    <section className="app-card debrief-card case-card" aria-labelledby="unmet-objectives">
+      <h2 id="unmet-objectives">{t('objectives.unmet', { count: unmet.length })}</h2>
+      <p className="app-text">{t('objectives.aboutHints')}</p>
+      {unmet.map(({ title, remaining, approach, steps }) => (
+        <div key={title}>
+          <h3>
+            <span lang={text?.lang}>{title}</span> {remaining !== '' && `(${remaining})`}
+          </h3>
+          <p lang={text?.lang}>{approach}</p>
+          {steps.length > 0 && (
+            <ul className="case-steps" lang={text?.lang}>
+              {steps.map((step) => (
+                <li key={step}>{step}</li>
+              ))}
+            </ul>
+          )}
+        </div>
+      ))}
+    </section>
+  );
+}

@@ -1,0 +1,100 @@
+import { useTranslation } from 'react-i18next';
+import type { ScoreReport } from '#domain';
+import { formatNumber } from '#i18n';
+import type { LevelText } from '#levels';
+import type { ApproachComparison, ApproachOutcome } from '#session';
+import { USER_MS_PER_MINUTE } from '../../shell/user-minutes.ts';
+import './variant-summary.css';
+
+interface Props {
+  /** The IDs of the variants that occurred in this run. */
+  readonly variants: readonly string[];
+  readonly text: LevelText | null | undefined;
+  readonly report: ScoreReport;
+  readonly approaches: ApproachComparison | null;
+  /** The ID of the common mistake that the run most resembles, if any. */
+  readonly closestMistake: string | null;
+}
+
+/** Explains the run's variants and compares possible approaches. Hidden until the run ends. */
+export function VariantSummaryCard({ variants, text, report, approaches: answers, closestMistake }: Props) {
+  const { t } = useTranslation('debrief');
+  const describedVariants = variants.filter((id) => text?.twists?.[id] !== undefined);
+  if (report.outcome === 'running' || (describedVariants.length === 0 && answers === null)) return null;
+  return (
+    <section className="app-card debrief-card" aria-labelledby="case">
+      <h2 id="case">{t(describedVariants.length > 0 ? 'case.title' : 'case.costs')}</h2>
+      {describedVariants.length > 0 && (
+        <ul className="debrief-lessons" lang={text?.lang}>
+          {describedVariants.map((id) => (
+            <li key={id}>{text?.twists?.[id]}</li>
+          ))}
+        </ul>
+      )}
+      {answers !== null && (
+        <DowntimeComparison text={text} report={report} answers={answers} closestMistake={closestMistake} />
+      )}
+    </section>
+  );
+}
+
+/** A bar chart of downtime for the trainee's run, the reference solution and plausible wrong approaches. */
+function DowntimeComparison({
+  text,
+  report,
+  answers,
+  closestMistake,
+}: Pick<Props, 'text' | 'report' | 'closestMistake'> & { readonly answers: ApproachComparison }) {
+  const { t } = useTranslation('debrief');
+  const { right, tempting } = answers;
+  const own = { lostUserMs: report.lostUserMs, isWon: report.outcome === 'won' };
+  const testsUserMs = report.assessment?.downtime?.testsUserMs ?? 0;
+  const minutes = formatNumber(testsUserMs / USER_MS_PER_MINUTE, 0);
+  const maxMs = Math.max(1, ...[own, right, ...tempting].map(({ lostUserMs }) => lostUserMs));
+  return (
+    <ul className="case-costs" aria-label={t('case.costs')}>
+      <DowntimeBar
+        kind="own"
+        cost={own}
+        maxMs={maxMs}
+        why={testsUserMs > 0 ? t('case.includingTests', { minutes }) : undefined}
+      />
+      <DowntimeBar kind="right" cost={right} maxMs={maxMs} />
+      {tempting.map((one) => (
+        <DowntimeBar
+          key={one.id}
+          kind={one.id === closestMistake ? 'closest' : 'tempting'}
+          cost={one}
+          maxMs={maxMs}
+          why={text?.tempting?.[one.id]}
+          lang={text?.lang}
+        />
+      ))}
+    </ul>
+  );
+}
+
+function DowntimeBar(props: {
+  readonly kind: 'own' | 'right' | 'tempting' | 'closest';
+  readonly cost: ApproachOutcome;
+  readonly maxMs: number;
+  readonly why?: string | undefined;
+  readonly lang?: string | undefined;
+}) {
+  const { t } = useTranslation('debrief');
+  const { kind, cost, maxMs, why } = props;
+  const minutes = formatNumber(cost.lostUserMs / USER_MS_PER_MINUTE, 0);
+  return (
+    <li data-kind={kind}>
+      <p>
+        <strong>{t(`case.answer.${kind}`)}</strong> {t(cost.isWon ? 'case.won' : 'case.lost', { minutes })}
+      </p>
+      <span className="case-bar" style={{ inlineSize: `${(100 * cost.lostUserMs) / maxMs}%` }} />
+      {why !== undefined && (
+        <p className="app-text" lang={props.lang}>
+          {why}
+        </p>
+      )}
+    </li>
+  );
+}

@@ -1,0 +1,109 @@
+import { useEffect, useMemo, useRef, useState } from 'react';
+import { useTranslation } from 'react-i18next';
+import { fullDisclosure } from '#cluster-view';
+import type { World } from '#domain';
+import { countAllAffectedUsers } from '#domain/selectors';
+import { formatDuration, formatNumber } from '#i18n';
+import type { Session, Trial } from '#session';
+import { createFrozenSession, type FrozenSession } from '../../game/frozen-session.ts';
+import { getMarkedHardwareStore, getSelectionStore } from '../../game/selection.ts';
+import { ErrorBoundary } from '../../shell/error-boundary.tsx';
+import { ReadOnlyRoom } from '../rack-room/read-only-room.tsx';
+import { createPlayback, findPartHardware, LEAD_IN_MS, STEP_MS } from './playback.ts';
+import { formatPart, getFailureKey } from './trial-text.ts';
+import './failure-test.css';
+
+/** The real time between two steps of the playback. */
+const TICK_MS = 100;
+
+/** Shows the racks and the cluster view, and plays the selected trial in them. The session never changes. */
+export function FailureWatch(props: {
+  /** Any session of the level. */
+  readonly session: Session;
+  /** The world from `forkForFailureTest` in which the trial ran. */
+  readonly fork: World;
+  readonly trial: Trial | null;
+}) {
+  const { t } = useTranslation('failure-test');
+  const { fork, trial } = props;
+  const [view] = useState(() => createFrozenSession(props.session, fork));
+  const section = useRef<HTMLElement>(null);
+  useEffect(() => {
+    view.show(fork);
+    getSelectionStore(view.session).set(null);
+    const hardware = trial === null ? { devices: [], cables: [] } : findPartHardware(fork, trial.part);
+    getMarkedHardwareStore(view.session).set(hardware);
+    if (trial !== null) section.current?.scrollIntoView({ block: 'nearest' });
+  }, [view, fork, trial]);
+  return (
+    <section className="app-card failure-watch" aria-label={t('watch.title')} ref={section}>
+      <div className="failure-controls">
+        {trial === null ? (
+          <p>{t('watch.choose')}</p>
+        ) : (
+          <PlaybackControls key={getFailureKey(trial)} view={view} fork={fork} trial={trial} />
+        )}
+      </div>
+      <div className="failure-stage">
+        <ErrorBoundary name={t('watch.title')}>
+          <ReadOnlyRoom
+            session={view.session}
+            disclosure={fullDisclosure}
+            initialLayout="both"
+            narrowLayout="cluster"
+          />
+        </ErrorBoundary>
+      </div>
+    </section>
+  );
+}
+
+function PlaybackControls(props: {
+  readonly view: FrozenSession;
+  readonly fork: World;
+  readonly trial: Trial;
+}) {
+  const { t } = useTranslation('failure-test');
+  const { view, fork, trial } = props;
+  const playback = useMemo(() => createPlayback(fork, trial), [fork, trial]);
+  const [{ at, isJump }, setPosition] = useState({ at: -LEAD_IN_MS, isJump: true });
+  const [isPaused, setPaused] = useState(false);
+  const world = useMemo(() => playback.worldAt(at), [playback, at]);
+  const hasEnded = at >= playback.lengthMs;
+  useEffect(() => view.show(world, isJump), [view, world, isJump]);
+  useEffect(() => {
+    if (isPaused || hasEnded) return;
+    const timer = setTimeout(() => setPosition({ at: playback.stepFrom(at), isJump: false }), TICK_MS);
+    return () => clearTimeout(timer);
+  }, [playback, at, isPaused, hasEnded]);
+  const toggle = () => {
+    if (hasEnded) setPosition({ at: -LEAD_IN_MS, isJump: true });
+    setPaused(!hasEnded && !isPaused);
+  };
+  const time = at < 0 ? t('watch.before') : t('watch.after', { duration: formatDuration(at) });
+  return (
+    <>
+      <strong>{formatPart(fork, trial.part)}</strong>
+      <button type="button" className="app-button" data-size="small" onClick={toggle}>
+        {t(hasEnded ? 'watch.replay' : isPaused ? 'watch.play' : 'watch.pause')}
+      </button>
+      <input
+        type="range"
+        aria-label={t('watch.time')}
+        aria-valuetext={time}
+        min={-STEP_MS}
+        max={playback.lengthMs}
+        step={STEP_MS}
+        value={Math.max(at, -STEP_MS)}
+        onChange={(event) => {
+          setPaused(true);
+          setPosition({ at: Number(event.target.value), isJump: true });
+        }}
+      />
+      <span className="failure-reading">{time}</span>
+      <span className="failure-reading">
+        {t('watch.affected', { users: formatNumber(countAllAffectedUsers(world)) })}
+      </span>
+    </>
+  );
+}

@@ -1,0 +1,193 @@
+import {
+  type Dispatch,
+  type ReactNode,
+  type SetStateAction,
+  Suspense,
+  useDeferredValue,
+  useEffect,
+  useRef,
+  useState,
+} from 'react';
+import { useTranslation } from 'react-i18next';
+import type { Disclosure } from '#cluster-view';
+import type { PortId } from '#domain';
+import { rows } from '#domain/selectors';
+import type { RackSide, SelectedCableKind } from '#rack/model';
+import type { RackScene } from '#rack/scene';
+import type { Session } from '#session';
+import type { RoomLayoutChoice } from '../../platform/store/settings.ts';
+import { ErrorBoundary } from '../../shell/error-boundary.tsx';
+import { useMinWidth } from '../../shell/use-min-width.ts';
+import { LazyClusterDisplay } from '../cluster-view/lazy-cluster-display.ts';
+import { PortLabelOverlay } from './port-label-overlay.tsx';
+import type { PortOrPowerButton } from './port-or-power-button.ts';
+import { RoomLayoutSwitch, SIDE_BY_SIDE_MIN_WIDTH } from './room-layout.tsx';
+import { RoomToolbar } from './room-toolbar.tsx';
+import { type RoomCallbacks, type RoomSceneError, useRoomScene } from './use-room-scene.ts';
+import './room.css';
+
+/** Lets other components control the rack room view. */
+export interface RoomHandle {
+  showPort(port: PortId): void;
+  flip(): void;
+  fit(): void;
+  side(): RackSide;
+  /** Returns the target's center in page coordinates, or null if it is not visible from this side. */
+  screenPositionOf(place: PortOrPowerButton): { readonly x: number; readonly y: number } | null;
+}
+
+interface RoomPaneProps extends RoomCallbacks {
+  readonly session: Session;
+  readonly disclosure: Disclosure;
+  readonly layout: RoomLayoutChoice;
+  /** If false, only the racks are shown, whatever the layout. */
+  readonly hasClusterView?: boolean;
+  /** Shown beside the racks if there is no cluster view. Null reserves the space. */
+  readonly aside?: ReactNode;
+  /** The part to show if `both` does not fit. Defaults to the racks. */
+  readonly narrowLayout?: 'cluster';
+  readonly onLayout: (layout: RoomLayoutChoice) => void;
+  /** Called with the handle when the scene is ready, and with null when it is destroyed. */
+  readonly onReady: (handle: RoomHandle | null) => void;
+  /** Hides the cable selector, as in the debrief. */
+  readonly isReadOnly?: boolean;
+  /** Opens the parts shelf. */
+  readonly onParts?: () => void;
+  /** Opens the wiring list. If it is set, the toolbar offers it instead of the advanced tools. */
+  readonly onWiring?: (() => void) | undefined;
+}
+
+/**
+ * The racks with their toolbar, and the cluster view. Without WebGL, a notice replaces the racks and
+ * `onUnavailable` is called.
+ */
+export function RoomPane(props: RoomPaneProps) {
+  const { t } = useTranslation('cluster-view');
+  const { session, disclosure, hasClusterView = true } = props;
+  const { box, scene, trouble } = useRoomScene(session, disclosure, props);
+  const [side, setSide] = useState<RackSide>('rear');
+  const [cable, setCable] = useState<SelectedCableKind>('auto');
+  const [hasNames, setHasNames] = useState(false);
+  const room = useRef<HTMLDivElement>(null);
+  const isWide = useMinWidth(room, SIDE_BY_SIDE_MIN_WIDTH);
+  const fallback = props.narrowLayout ?? 'rack';
+  const fitting = props.layout === 'both' && !isWide ? fallback : props.layout;
+  const layout = hasClusterView ? fitting : 'rack';
+  // Choosing the part that replaces `both` in a narrow room keeps `both` as the choice for a wider one.
+  const chooseLayout = (next: RoomLayoutChoice) =>
+    props.onLayout(!isWide && next === fallback ? 'both' : next);
+  useEffect(() => scene?.setView(side), [scene, side]);
+  useEffect(() => scene?.setCable(cable), [scene, cable]);
+  useRoomHandle(scene, setSide, props);
+  // The display follows the racks. Deferring it avoids React's 300 ms delay after a Suspense fallback.
+  const hasDisplay = useDeferredValue(trouble !== 'noCode' && (scene !== null || trouble !== null));
+  // A lost WebGL context may be restored, so keep the canvas mounted in that case.
+  const hasCanvas = trouble === null || trouble === 'lostContext';
+  return (
+    <div
+      className="room"
+      data-layout={layout}
+      data-has-aside={props.aside !== undefined}
+      data-monitored={disclosure.clusterStates || disclosure.nlbStates}
+      ref={room}
+    >
+      {hasClusterView && <RoomLayoutSwitch layout={layout} isWide={isWide} onLayout={chooseLayout} />}
+      <div className="room-racks">
+        {trouble !== null && <RoomUnavailable error={trouble} onWiring={props.onWiring} />}
+        {hasCanvas && <div className="room-canvas" ref={box} aria-hidden="true" />}
+        {hasNames && scene !== null && <PortLabelOverlay scene={scene} session={session} side={side} />}
+        {hasCanvas && layout !== 'cluster' && (
+          <RoomToolbar
+            side={side}
+            hasShelf={props.isReadOnly !== true}
+            hasScsi={usesScsi(session)}
+            cable={cable}
+            showsLabels={hasNames}
+            onFlip={() => setSide(otherSide)}
+            onCable={setCable}
+            onToggleLabels={() => setHasNames(!hasNames)}
+            onZoom={(factor) => scene?.zoomBy(factor)}
+            devices={rows(session.frame().world, 'device')}
+            onFit={() => {
+              scene?.focusDevice(null);
+              scene?.fit();
+            }}
+            onZoomToDevice={(device) => scene?.focusDevice(device)}
+            onParts={session.level.setup.shelf === undefined ? undefined : props.onParts}
+            onWiring={props.onWiring}
+          />
+        )}
+      </div>
+      {props.aside}
+      <ErrorBoundary name={t('title')}>
+        <Suspense>
+          {hasDisplay && layout !== 'rack' && (
+            <LazyClusterDisplay session={session} disclosure={disclosure} scene={scene} />
+          )}
+        </Suspense>
+      </ErrorBoundary>
+    </div>
+  );
+}
+
+const otherSide = (side: RackSide): RackSide => (side === 'rear' ? 'front' : 'rear');
+
+/** Passes a handle for the scene to `onReady`. */
+function useRoomHandle(
+  scene: RackScene | null,
+  setSide: Dispatch<SetStateAction<RackSide>>,
+  props: RoomPaneProps,
+): void {
+  const latest = useRef(props);
+  latest.current = props;
+  useEffect(() => {
+    if (scene === null) return;
+    latest.current.onReady({
+      showPort: (port) => {
+        if (latest.current.layout === 'cluster') latest.current.onLayout('both');
+        setSide('rear');
+        scene.setView('rear');
+        scene.zoomToPort(port);
+      },
+      flip: () => setSide(otherSide),
+      fit: () => scene.fit(),
+      side: () => scene.view(),
+      screenPositionOf: (place) =>
+        typeof place === 'string'
+          ? scene.portScreenPosition(place)
+          : scene.hitScreenPosition(place.power, 'power'),
+    });
+    return () => latest.current.onReady(null);
+  }, [scene, setSide]);
+}
+
+/**
+ * Explains why the rack room is unavailable. Offers a reload because some browsers never retry a failed
+ * import.
+ */
+function RoomUnavailable({
+  error: trouble,
+  onWiring,
+}: { readonly error: RoomSceneError } & Pick<RoomPaneProps, 'onWiring'>) {
+  const { t } = useTranslation(['app', 'room']);
+  return (
+    <div className="app-notice room-unavailable" data-trouble={trouble}>
+      <p>{t(`room:rackTools.${trouble}`)}</p>
+      <button type="button" className="app-button" onClick={() => globalThis.location.reload()}>
+        {t('crash.reload')}
+      </button>{' '}
+      {onWiring !== undefined && trouble !== 'lostContext' && (
+        <button type="button" className="app-button" onClick={onWiring}>
+          {t('room:wiring.open')}
+        </button>
+      )}
+    </div>
+  );
+}
+
+/** Whether any installed device or shelf part in the level has a SCSI port. */
+function usesScsi({ level }: Session): boolean {
+  const { devices, shelf } = level.setup;
+  const ports = [...devices, ...(shelf?.devices ?? [])].flatMap((device) => device.ports);
+  return [...ports, ...(shelf?.cards ?? [])].some(({ portKind }) => portKind === 'scsi');
+}

@@ -1,0 +1,212 @@
+import { type RefObject, useEffect, useLayoutEffect, useRef, useState } from 'react';
+import {
+  type ClusterSnapshot,
+  type Disclosure,
+  findRelatedHardware,
+  getClusterSnapshot,
+  selectDevice,
+} from '#cluster-view';
+import { describeReason } from '#content';
+import type { World } from '#domain';
+import { evaluatePlugCandidates, findComputerByDevice, type PlugCandidate } from '#domain/selectors';
+import { onLanguageChange, translate } from '#i18n';
+import {
+  buildRackViewModel,
+  type CableTargetVerdict,
+  type RackIntent,
+  type RackViewModel,
+} from '#rack/model';
+import type { RackScene, RackSceneOptions } from '#rack/scene';
+import type { Session } from '#session';
+import { isMotionReduced } from '#ui';
+import { getMarkedHardwareStore, getSelectionStore } from '../../game/selection.ts';
+import { getRackAnnotations } from '../cluster-view/rack-annotations.ts';
+import {
+  plugInCable,
+  submitPowerButtonHold,
+  submitPowerButtonPress,
+  submitSystemDiskReplacement,
+  unplugCable,
+} from './hardware-commands.ts';
+import { showNotice } from './notices.ts';
+import { loadSceneModule, type SceneModule } from './scene-module.ts';
+
+/** Callbacks from the rack room to the screen that contains it. */
+export interface RoomCallbacks {
+  readonly onOpenScreen: (node: string) => void;
+  readonly onUnavailable: (error: RoomSceneError) => void;
+}
+
+/** Why the scene is unavailable: no WebGL, a failed download, or a lost context that may be restored. */
+export type RoomSceneError = 'noWebgl' | 'noCode' | 'lostContext';
+
+/** Creates the rack scene and syncs it with the session. `scene` is null while loading or after an error. */
+export function useRoomScene(
+  session: Session,
+  disclosure: Disclosure,
+  callbacks: RoomCallbacks,
+): {
+  /** Attach this ref to the element that the scene should fill. */
+  readonly box: RefObject<HTMLDivElement | null>;
+  readonly scene: RackScene | null;
+  readonly trouble: RoomSceneError | null;
+} {
+  const box = useRef<HTMLDivElement>(null);
+  const latest = useRef(callbacks);
+  latest.current = callbacks;
+  const [scene, setScene] = useState<RackScene | null>(null);
+  const [trouble, setTrouble] = useState<RoomSceneError | null>(null);
+
+  // A layout effect starts loading before the first paint. A regular effect would delay the scene.
+  useLayoutEffect(() => {
+    const parent = box.current;
+    if (parent === null) return;
+    let isActive = true;
+    let built: RackScene | null = null;
+    const show = (next: RackScene | null, reason: RoomSceneError | null) => {
+      setScene(next);
+      setTrouble(reason);
+      if (reason !== null) latest.current.onUnavailable(reason);
+    };
+    const fail = (reason: RoomSceneError) => {
+      if (!isActive) return;
+      built?.destroy();
+      built = null;
+      show(null, reason);
+    };
+    const onIntent = (intent: RackIntent) => {
+      // Clicking the background clears the device highlight.
+      if (intent.type === 'select' && intent.device === null) built?.focusDevice(null);
+      handleIntent(session, intent, latest.current.onOpenScreen);
+    };
+    const onCreated = (created: RackScene) => {
+      if (!isActive) return created.destroy();
+      built?.destroy();
+      built = created;
+      show(created, null);
+      // The benchmark uses this mark as the time when the rack room becomes interactive.
+      void created.screenshotReady().then(() => performance.mark('room-playable'));
+    };
+    const build = (code: SceneModule) => {
+      const onUnavailable = (isAway: boolean) => (isAway ? show(null, 'lostContext') : show(built, null));
+      const options = {
+        ...optionsFor(session, disclosure, parent),
+        onIntent,
+        onUnavailable,
+        onPixelRatioChange: () => build(code),
+      };
+      code.createRackScene(options).then(onCreated, () => fail('noWebgl'));
+    };
+    loadSceneModule().then(build, () => fail('noCode'));
+    return () => {
+      isActive = false;
+      setScene(null);
+      built?.destroy();
+    };
+  }, [session, disclosure]);
+
+  useSceneSync(scene, session, disclosure);
+  return { box, scene, trouble };
+}
+
+function buildAnnotatedRack(world: World, disclosure: Disclosure): RackViewModel {
+  const annotations = getRackAnnotations(world, getClusterSnapshot(world, disclosure).model);
+  return buildRackViewModel(world, annotations, disclosure.internals);
+}
+
+/** Updates the scene when the world, the selection or the language changes. */
+function useSceneSync(scene: RackScene | null, session: Session, disclosure: Disclosure): void {
+  useEffect(() => {
+    if (scene === null) return;
+    const selection = getSelectionStore(session);
+    const marked = getMarkedHardwareStore(session);
+    let shown: ClusterSnapshot | null = null;
+    const highlight = () => {
+      const [{ world }, selected] = [session.frame(), selection.get()];
+      const { model } = getClusterSnapshot(world, disclosure);
+      scene.setHighlight(selected === null ? marked.get() : findRelatedHardware(world, model, selected));
+    };
+    const show = (world: World, isJump: boolean) => {
+      // The snapshot is unchanged if only the clock has advanced.
+      const snapshot = getClusterSnapshot(world, disclosure);
+      if (snapshot === shown) return;
+      shown = snapshot;
+      if (isJump) scene.rebuild(buildAnnotatedRack(world, disclosure));
+      else scene.update(buildAnnotatedRack(world, disclosure));
+      highlight();
+    };
+    show(session.frame().world, false);
+    const unsubscribers = [
+      session.subscribe(({ world, jump }) => show(world, jump)),
+      selection.subscribe(highlight),
+      marked.subscribe(highlight),
+      onLanguageChange(() => scene.setText(rackText)),
+    ];
+    return () => {
+      for (const stop of unsubscribers) stop();
+    };
+  }, [scene, session, disclosure]);
+}
+
+const rackText = (key: string, values: Readonly<Record<string, string | number>> = {}): string =>
+  translate(`rack:${key}`, values);
+
+function optionsFor(
+  session: Session,
+  disclosure: Disclosure,
+  parent: HTMLElement,
+): Omit<RackSceneOptions, 'onIntent'> {
+  return {
+    parent,
+    viewModel: buildAnnotatedRack(session.frame().world, disclosure),
+    text: rackText,
+    reducedMotion: () => isMotionReduced(),
+    onRejected: (_port, note) => {
+      if (note !== '') showNotice('refused', note);
+    },
+    getLegalTargets: (port, cable, lifted) =>
+      evaluatePlugCandidates(session.frame().world, port, cable, lifted).map(toLegalTarget),
+  };
+}
+
+/** Converts a candidate port to a drop target for cable dragging, with any rejection reason or warning. */
+function toLegalTarget({ port, cableKind, verdict }: PlugCandidate): CableTargetVerdict {
+  const reason = verdict.ok ? verdict.warnings[0] : verdict;
+  const note = reason === undefined ? '' : describeReason(reason, translate);
+  return { port, ok: verdict.ok, cableKind, note };
+}
+
+function handleIntent(session: Session, intent: RackIntent, openScreen: (node: string) => void): void {
+  switch (intent.type) {
+    case 'connect':
+      plugInCable(session, intent.from, intent.to, intent.cableKind);
+      return;
+    case 'disconnect':
+      unplugCable(session, intent.port);
+      return;
+    case 'pressPower':
+      submitPowerButtonPress(session, intent.device);
+      return;
+    case 'holdPower':
+      submitPowerButtonHold(session, intent.device);
+      return;
+    case 'replaceDisk': {
+      const { world } = session.frame();
+      const device = world.entities.device[intent.device];
+      const computer = findComputerByDevice(world, intent.device);
+      if (device !== undefined && computer !== undefined)
+        submitSystemDiskReplacement(session, computer.name, device.name);
+      return;
+    }
+    case 'openConsole': {
+      const computer = findComputerByDevice(session.frame().world, intent.device);
+      if (computer !== undefined) openScreen(computer.name);
+      return;
+    }
+    case 'select':
+      getSelectionStore(session).set(
+        intent.device === null ? null : selectDevice(session.frame().world, intent.device),
+      );
+      return;
+  }
+}

@@ -1,0 +1,95 @@
+import { useId } from 'react';
+import { useTranslation } from 'react-i18next';
+import type { CompiledLevel } from '#levels';
+import { getLocalizedLevelText } from '../../../game/level-text.ts';
+import { useSettings } from '../../../platform/services.ts';
+import { formatKeyName } from '../../../shell/key-text.ts';
+import { showNotice } from '../../rack-room/notices.ts';
+import { splitCopyableSegments } from './copyable-segments.ts';
+import './plan.css';
+
+/** Shows the level's names and addresses beside the consoles. Remembers whether it is expanded. */
+export function AddressPlanPanel({ level }: { readonly level: CompiledLevel }) {
+  const { t, i18n } = useTranslation(['app', 'room']);
+  const [settings, change] = useSettings();
+  const id = useId();
+  const { plan = [], lang } = getLocalizedLevelText(level, i18n.language) ?? {};
+  if (plan.length === 0) return null;
+  const isOpen = settings.planOpen;
+  return (
+    <section className="side-plan" data-open={isOpen} aria-labelledby={`${id}-title`}>
+      <h2 className="plan-head">
+        <button
+          type="button"
+          className="plan-toggle app-eyebrow"
+          id={`${id}-title`}
+          aria-expanded={isOpen}
+          aria-controls={isOpen ? `${id}-list` : undefined}
+          aria-keyshortcuts={settings.shortcutsOn ? settings.shortcuts.plan : undefined}
+          onClick={() => change({ planOpen: !isOpen })}
+        >
+          {t('brief.plan')}
+          {settings.shortcutsOn && (
+            <span aria-hidden="true" className="plan-key">
+              {formatKeyName(settings.shortcuts.plan, t)}
+            </span>
+          )}
+        </button>
+      </h2>
+      {isOpen && (
+        <div
+          className="plan-scroll"
+          id={`${id}-list`}
+          role="group"
+          aria-labelledby={`${id}-title`}
+          // biome-ignore lint/a11y/noNoninteractiveTabindex: scrollable regions must be keyboard focusable
+          tabIndex={0}
+        >
+          <p className="plan-lead">{t('room:plan.lead')}</p>
+          <dl className="plan-list" lang={lang}>
+            {plan.map((line) => (
+              <div key={line.label}>
+                <dt>{line.label}</dt>
+                <dd>
+                  <PlanValue value={line.value} />
+                </dd>
+              </div>
+            ))}
+          </dl>
+        </div>
+      )}
+    </section>
+  );
+}
+
+function PlanValue({ value }: { readonly value: string }) {
+  const { t } = useTranslation(['app', 'room']);
+  let at = 0;
+  return splitCopyableSegments(value).map(({ text, canCopy }) => {
+    const key = at;
+    at += text.length;
+    if (!canCopy) return <span key={key}>{text}</span>;
+    return (
+      <button
+        key={key}
+        type="button"
+        className="plan-copy"
+        aria-label={t('room:plan.copy', { text })}
+        title={t('room:plan.copy', { text })}
+        onClick={(event) => void copy(text, event.currentTarget, t('room:plan.copied', { text }))}
+      >
+        {text}
+      </button>
+    );
+  });
+}
+
+/** Copies text to the clipboard. If access is denied, selects the text so it can be copied manually. */
+async function copy(text: string, element: HTMLElement, copied: string): Promise<void> {
+  try {
+    await navigator.clipboard.writeText(text);
+    showNotice('done', copied);
+  } catch {
+    getSelection()?.selectAllChildren(element);
+  }
+}

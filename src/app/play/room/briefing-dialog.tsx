@@ -1,0 +1,50 @@
+import { useTranslation } from 'react-i18next';
+import { isChallenge, isRealTime } from '#session';
+import type { Game } from '../../game/game.ts';
+import { useCompiledLevelTitle } from '../../game/level-text.ts';
+import { useStore } from '../../platform/store/external-store.ts';
+import { ModalDialog } from '../../shell/confirm-dialog.tsx';
+import { BriefingContent, BriefingTopologyAndObjectives } from '../briefing/briefing-sections.tsx';
+import { usePauseWhileMounted } from './use-pause-while-mounted.ts';
+
+/** Shows the briefing during a run and pauses the simulation while it is open. */
+export function BriefingDialog(props: { readonly game: Game; readonly onClose: () => void }) {
+  const { t } = useTranslation(['app', 'room', 'incident']);
+  const { game, onClose } = props;
+  const { level } = game.session;
+  const { title, lang } = useCompiledLevelTitle(level);
+  usePauseWhileMounted(game);
+  const clockNote = t(getClockNoteKey(game, useStore(game.isLed)));
+  return (
+    <ModalDialog title={<span lang={lang}>{title}</span>} onClose={onClose} size="page">
+      {!isChallenge(level) && (
+        <p className="app-notice briefing-clock">{game.isExam ? <ExamClockNote /> : clockNote}</p>
+      )}
+      {/* biome-ignore lint/a11y/noNoninteractiveTabindex: scrollable regions must be keyboard focusable */}
+      <section className="briefing-sheet" tabIndex={0} aria-label={t('room:play.menuBriefing')}>
+        <BriefingContent level={level} explainsTerms={!game.isExam} isPlanFirst />
+        <div className="briefing-column">
+          <BriefingTopologyAndObjectives level={level} explainsTerms={!game.isExam} />
+        </div>
+      </section>
+      <div className="app-row app-dialog-actions">
+        <button type="button" className="app-button" data-kind="primary" onClick={onClose}>
+          {t('shell.close')}
+        </button>
+      </div>
+    </ModalDialog>
+  );
+}
+
+function getClockNoteKey({ session, pacer }: Game, isLed: boolean) {
+  if (isLed) return 'app:brief.clockLed';
+  if (!isRealTime(session.frame().world)) return 'app:brief.clockStands';
+  return pacer.pace() === 'paused' ? 'app:brief.clockStarts' : 'incident:realTime.clockRuns';
+}
+
+/**
+ * The note about the exam clock. It is a separate component because `exam` translations load only in exams.
+ */
+function ExamClockNote() {
+  return useTranslation('exam').t('run.clocks');
+}

@@ -1,0 +1,102 @@
+import { Suspense } from 'react';
+import { useTranslation } from 'react-i18next';
+import { loadTranslations } from '#i18n';
+import { isCase, isChallenge } from '#session';
+import { lazyView } from '#ui';
+import type { Game } from '../../game/game.ts';
+import { useSettings } from '../../platform/services.ts';
+import { parseEditorPlayMode } from '../../platform/store/custom-level-index.ts';
+import { createStore, useStore } from '../../platform/store/external-store.ts';
+import { ErrorBoundary } from '../../shell/error-boundary.tsx';
+import type { RoomHandle } from '../rack-room/room-pane.tsx';
+import type { PlayScreenPaneId } from '../rack-room/view.ts';
+
+const Coach = lazyView(async () => (await import('../coach/coach.tsx')).Coach);
+const CaseCoach = lazyView(async () => {
+  const [code] = await Promise.all([import('../coach/case-coach.tsx'), loadTranslations('game')]);
+  return code.CaseCoach;
+});
+
+/** The trainee's answer for one game. It does not carry over to other games. */
+const request = createStore<{ readonly game: WeakRef<Game>; readonly isOn: boolean } | null>(null);
+
+/** Returns whether the trainee wants the coach in this game, or null if they have not said so, and a setter. */
+function useRequest(game: Game) {
+  const stored = useStore(request);
+  const setRequest = (isOn: boolean) => request.set({ game: new WeakRef(game), isOn });
+  return [stored?.game.deref() === game ? stored.isOn : null, setRequest] as const;
+}
+
+/**
+ * Returns the coach's state, its menu command and a toggle, or null in a skills test, a sandbox, a design
+ * challenge, the level editor or a lab without a coach. In a case and in a level that only offers it, the
+ * coach ignores the saved setting and appears only on request.
+ */
+export function useCoachToggle(game: Game) {
+  const { session, isTrial } = game;
+  const [{ coach }, change] = useSettings();
+  const [isAsked, setAsked] = useRequest(game);
+  if (!game.aids.coach || isChallenge(session.level)) return null;
+  // Sandboxes have no solution to follow, and a level that is being edited does not have one yet.
+  if (session.level.isTest === true || isTrial || parseEditorPlayMode(session.level.id) !== null) return null;
+  if (isCase(game.session.level) || session.level.coach === 'offered') {
+    const isOn = isAsked === true;
+    return { isOn, label: isOn ? 'coach:switchOff' : 'coach:ask', toggle: () => setAsked(!isOn) } as const;
+  }
+  const isOn = coach === 'on' || (coach === 'level' && session.level.coach === 'on');
+  const toggle = () => change({ coach: isOn ? 'off' : 'on' });
+  return { isOn, label: isOn ? 'coach:switchOff' : 'coach:switchOn', toggle } as const;
+}
+
+/** Loads and renders the coach when it is turned on. */
+export function LazyCoach(props: {
+  readonly game: Game;
+  readonly room: { readonly current: RoomHandle | null };
+  readonly onView: (view: PlayScreenPaneId) => void;
+}) {
+  const { t } = useTranslation('coach');
+  const coach = useCoachToggle(props.game);
+  if (coach?.isOn !== true) return null;
+  return (
+    <ErrorBoundary name={t('title')}>
+      <Suspense>
+        {isCase(props.game.session.level) ? (
+          <CaseCoach game={props.game} onClose={coach.toggle} />
+        ) : (
+          <Coach {...props} onClose={coach.toggle} />
+        )}
+      </Suspense>
+    </ErrorBoundary>
+  );
+}
+
+/** Asks whether to turn on the coach, in levels that offer it. */
+export function CoachOffer({ game }: { readonly game: Game }) {
+  const { t } = useTranslation('coach');
+  const [settings] = useSettings();
+  const [isAsked, setAsked] = useRequest(game);
+  const answer = (isOn: boolean) => {
+    setAsked(isOn);
+    // The focused button is about to be removed, so move focus to the heading.
+    document.querySelector('h1')?.focus();
+  };
+  const isOffered = game.aids.coach && game.session.level.coach === 'offered';
+  if (!isOffered || isCase(game.session.level) || isAsked !== null || settings.coach === 'off') return null;
+  return (
+    <p className="coach-offer" role="status">
+      {t('offer')}{' '}
+      <button
+        type="button"
+        className="app-button"
+        data-size="small"
+        data-kind="primary"
+        onClick={() => answer(true)}
+      >
+        {t('accept')}
+      </button>{' '}
+      <button type="button" className="app-button" data-size="small" onClick={() => answer(false)}>
+        {t('decline')}
+      </button>
+    </p>
+  );
+}

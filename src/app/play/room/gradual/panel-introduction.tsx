@@ -1,0 +1,52 @@
+import { use, useEffect, useState } from 'react';
+import { useTranslation } from 'react-i18next';
+import { useSettings } from '../../../platform/services.ts';
+import { announce } from '../../../shell/announcements.ts';
+import { introducedPanels } from './needed-panels.ts';
+import { type VisiblePanels, VisiblePanelsContext } from './visible-panels.ts';
+import './gradual.css';
+
+const listShown = (panels: VisiblePanels) => introducedPanels.filter((panel) => panels[panel]);
+
+/** Moves the focus out of a button that is about to be removed. */
+const focusRoom = () => document.querySelector<HTMLElement>('main')?.focus();
+
+/** Says what the newest panels are for, until the next panel appears or the trainee dismisses the text. */
+export function PanelIntroduction() {
+  const { t } = useTranslation('room');
+  const panels = use(VisiblePanelsContext);
+  const [last, setLast] = useState({ panels, added: listShown(panels).slice(-1) });
+  if (last.panels !== panels) setLast({ panels, added: listShown(panels).filter((id) => !last.panels[id]) });
+  const text = last.added.map((panel) => t(`gradual.purpose.${panel}`)).join(' ');
+  useEffect(() => {
+    if (text !== '') announce(text);
+  }, [text]);
+  if (text === '') return null;
+  const dismiss = () => {
+    setLast({ panels, added: [] });
+    focusRoom();
+  };
+  return (
+    <div className="panel-introduction" data-panels={last.added.join(' ')}>
+      <p>{text}</p>
+      <button type="button" className="app-button" data-size="small" onClick={dismiss}>
+        {t('play.understood')}
+      </button>
+    </div>
+  );
+}
+
+/** Lets an experienced user skip the introductions. The game menu can turn them back on. */
+export function ShowAllPanelsButton() {
+  const { t } = useTranslation('room');
+  const [, change] = useSettings();
+  const showAll = () => {
+    change({ showsAllPanels: true });
+    focusRoom();
+  };
+  return (
+    <button type="button" className="app-button" data-size="small" data-kind="quiet" onClick={showAll}>
+      {t('gradual.showAll')}
+    </button>
+  );
+}

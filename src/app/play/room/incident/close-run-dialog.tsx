@@ -1,0 +1,32 @@
+import { useTranslation } from 'react-i18next';
+import type { World } from '#domain';
+import type { Game } from '../../../game/game.ts';
+import { ModalDialog } from '../../../shell/confirm-dialog.tsx';
+import { usePauseWhileMounted } from '../use-pause-while-mounted.ts';
+import { ClosingWarning } from './closing-warning.tsx';
+
+interface Props {
+  readonly game: Game;
+  readonly world: World;
+  readonly onConfirm: () => void;
+  readonly onCancel: () => void;
+}
+
+/** Asks before a run is closed while users are down or an objective no longer holds. */
+export function CloseRunDialog({ game, world, onConfirm, onCancel }: Props) {
+  const { t } = useTranslation('incident');
+  usePauseWhileMounted(game);
+  return (
+    <ModalDialog title={t('wrapUp.confirmTitle')} onClose={onCancel}>
+      <ClosingWarning world={world} />
+      <div className="app-row app-dialog-actions">
+        <button type="button" className="app-button" data-kind="primary" onClick={onCancel}>
+          {t('report.back')}
+        </button>
+        <button type="button" className="app-button" onClick={onConfirm}>
+          {t('wrapUp.confirm')}
+        </button>
+      </div>
+    </ModalDialog>
+  );
+}

@@ -1,0 +1,65 @@
+import { useState } from 'react';
+import { useTranslation } from 'react-i18next';
+import type { CommandOf, Diagnosis, World } from '#domain';
+import { countUsersDown, hasOpenWork } from '#domain/selectors';
+import type { Game } from '../../../game/game.ts';
+import { submitWithFeedback } from '../../rack-room/hardware-commands.ts';
+import { CloseRunDialog } from './close-run-dialog.tsx';
+import { ClosingWarning } from './closing-warning.tsx';
+import { IncidentReportDialog } from './report-dialog.tsx';
+import { WrapUpCountdown } from './wrap-up-countdown.tsx';
+import { describeWrapUp } from './wrap-up-text.ts';
+import './incident.css';
+
+/** Replaces the current objective during the wrap-up. A case ends with a report, and any other level at once. */
+export function WrapUpBar({ game, world }: { readonly game: Game; readonly world: World }) {
+  const { t } = useTranslation('incident');
+  const [isOpen, setOpen] = useState(false);
+  /** The closing that awaits the trainee's confirmation. */
+  const [pending, setPending] = useState<CommandOf<'closeIncident'> | null>(null);
+  const isCase = world.goal.incident !== undefined;
+  const isUnfinished = hasOpenWork(world);
+  const submit = (command: CommandOf<'closeIncident'>) => {
+    setPending(null);
+    submitWithFeedback(game.session, command);
+  };
+  const close = (diagnosis?: Diagnosis) => {
+    setOpen(false);
+    const isComplete = isCase && countUsersDown(game.session.frame().world) === 0;
+    (isComplete ? submit : setPending)({ type: 'closeIncident', ...diagnosis });
+  };
+  return (
+    <div className="wrap-up">
+      <p>
+        <strong data-unfinished={isUnfinished}>
+          {t(isUnfinished ? 'wrapUp.unfinished' : 'wrapUp.title')}
+        </strong>{' '}
+        {isCase && describeWrapUp(game.session)}
+      </p>
+      <ClosingWarning world={world} />
+      {game.isOwn && (
+        <button
+          type="button"
+          className="app-button"
+          data-kind="primary"
+          data-size="small"
+          onClick={() => (isCase ? setOpen(true) : close())}
+        >
+          {t(isCase ? 'wrapUp.open' : 'wrapUp.end')}
+        </button>
+      )}
+      <WrapUpCountdown world={world} />
+      {isOpen && (
+        <IncidentReportDialog game={game} world={world} onSubmit={close} onClose={() => setOpen(false)} />
+      )}
+      {pending !== null && (
+        <CloseRunDialog
+          game={game}
+          world={world}
+          onConfirm={() => submit(pending)}
+          onCancel={() => setPending(null)}
+        />
+      )}
+    </div>
+  );
+}

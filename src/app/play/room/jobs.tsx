@@ -1,0 +1,115 @@
+import { useState } from 'react';
+import { useTranslation } from 'react-i18next';
+import { formatJobName } from '#content';
+import type { World } from '#domain';
+import { computerState, findActiveMaintenanceRun, maintenanceEndTime, rows } from '#domain/selectors';
+import { formatDuration, translate } from '#i18n';
+import type { Game } from '../../game/game.ts';
+import { usePace } from '../../game/use-frame.ts';
+import { ConfirmDialog } from '../../shell/confirm-dialog.tsx';
+
+const formatRemaining = (spanMs: number): string => formatDuration(Math.ceil(spanMs / 1000) * 1000);
+
+/** Returns the running Windows jobs and GOexchange runs. A `chkdsk` that the cluster started can be a hidden cause. */
+function listRunningJobs(world: World, showsCauses: boolean) {
+  const jobs = rows(world, 'job').filter(
+    ({ state, jobKind }) => state === 'running' && (showsCauses || jobKind !== 'checkVolume'),
+  );
+  const runs = rows(world, 'node').flatMap((node) => {
+    const run = findActiveMaintenanceRun(node);
+    if (run === undefined) return [];
+    return [
+      {
+        id: node.id,
+        node: node.id,
+        words: run.job,
+        startedAt: run.startedAt,
+        endsAt: maintenanceEndTime(run),
+      },
+    ];
+  });
+  return [...jobs.map((job) => ({ ...job, words: formatJobName(job, translate) })), ...runs];
+}
+
+/** Shows running jobs and servers that are starting or shutting down, with a button to skip ahead. */
+export function RunningJobsPanel({ game, world }: { readonly game: Game; readonly world: World }) {
+  const { t } = useTranslation('room');
+  const jobs = listRunningJobs(world, game.session.level.showsInternals === true);
+  const { outcome, deadlineMs } = world.goal;
+  const isLate = ({ endsAt }: { readonly endsAt: number }) => outcome === 'running' && endsAt >= deadlineMs;
+  const transitions = rows(world, 'node').flatMap((node) => {
+    const state = computerState(world, node.id);
+    return state === 'starting' || state === 'shuttingDown' ? [{ node, state }] : [];
+  });
+  if (jobs.length === 0 && transitions.length === 0) return null;
+  return (
+    <section className="side-part side-jobs" aria-labelledby="jobs-title">
+      <h2 className="app-eyebrow" id="jobs-title">
+        {t('jobs.title')}
+      </h2>
+      <div className="app-card jobs">
+        {jobs.map((job) => {
+          const name = t('jobs.on', {
+            job: job.words,
+            node: world.entities.node[job.node]?.name ?? '',
+          });
+          return (
+            <div key={job.id} className="job">
+              <span>{name}</span>
+              <span className="job-left">
+                {t('jobs.left', { duration: formatRemaining(job.endsAt - world.now) })}
+              </span>
+              <progress
+                aria-label={name}
+                max={job.endsAt - job.startedAt}
+                value={world.now - job.startedAt}
+              />
+              {isLate(job) && <strong className="job-late">{t('jobs.tooLate')}</strong>}
+            </div>
+          );
+        })}
+        {transitions.map(({ node, state }) => (
+          <div key={node.id} className="job">
+            <span>{t(`jobs.${state}`, { node: node.name })}</span>
+          </div>
+        ))}
+        <SkipButton game={game} world={world} isToLimit={transitions.length === 0 && jobs.every(isLate)} />
+      </div>
+    </section>
+  );
+}
+
+/** An ordinary skip approaches the time limit in small steps. A skip to the limit ends the level, so it asks first. */
+function SkipButton(props: { readonly game: Game; readonly world: World; readonly isToLimit: boolean }) {
+  const { t } = useTranslation('room');
+  const { game, world, isToLimit } = props;
+  const pace = usePace(game.pacer);
+  const [isConfirming, setIsConfirming] = useState(false);
+  const { deadlineMs } = world.goal;
+  const skipToLimit = () => {
+    setIsConfirming(false);
+    game.pacer.setPace('nextEvent', deadlineMs - game.session.frame().world.now);
+  };
+  return (
+    <>
+      <button
+        type="button"
+        className="app-button"
+        data-size="small"
+        aria-disabled={pace === 'nextEvent'}
+        onClick={() => (isToLimit ? setIsConfirming(true) : game.pacer.setPace('nextEvent'))}
+      >
+        {t(isToLimit ? 'jobs.skipToLimit' : 'jobs.skip')}
+      </button>
+      {isConfirming && isToLimit && (
+        <ConfirmDialog
+          title={t('jobs.skipToLimit')}
+          body={t('jobs.limitBody', { duration: formatRemaining(deadlineMs - world.now) })}
+          confirm={t('jobs.limitConfirm')}
+          onConfirm={skipToLimit}
+          onCancel={() => setIsConfirming(false)}
+        />
+      )}
+    </>
+  );
+}

@@ -1,0 +1,50 @@
+import { use } from 'react';
+import { useTranslation } from 'react-i18next';
+import type { Game } from '../../game/game.ts';
+import type { PlayScreenPaneId } from '../rack-room/view.ts';
+import { type VisiblePanels, VisiblePanelsContext } from './gradual/visible-panels.ts';
+
+const views = [
+  { id: 'room', key: 'play.viewRoom', sign: '▤' },
+  { id: 'wiring', key: 'play.viewWiring', sign: '⌁' },
+  { id: 'kvm', key: 'play.viewKvm', sign: '▣' },
+] as const;
+
+/** Returns the tab that opens the sidebar. In the sandbox, the sidebar's main purpose is to inject faults. */
+export function getSidebarTab({ home }: Game, { outage: hasPager }: VisiblePanels) {
+  if (!hasPager) return { id: 'pager', key: 'objectives.title', sign: '✓' } as const;
+  return home?.screen === 'sandbox'
+    ? ({ id: 'pager', key: 'play.viewFaults', sign: '△' } as const)
+    : ({ id: 'pager', key: 'play.viewPager', sign: '☎' } as const);
+}
+
+/** The bottom navigation bar on narrow screens. */
+export function MobileTabBar({
+  game,
+  view,
+  onView,
+}: {
+  readonly game: Game;
+  readonly view: PlayScreenPaneId;
+  readonly onView: (view: PlayScreenPaneId) => void;
+}) {
+  const { t } = useTranslation('room');
+  const visible = use(VisiblePanelsContext);
+  const tabs = [...views.filter(({ id }) => visible.all || id !== 'kvm'), getSidebarTab(game, visible)];
+  return (
+    <nav className="tabs" aria-label={t('play.views')}>
+      {tabs.map((tab) => (
+        <button
+          key={tab.id}
+          type="button"
+          className="tab"
+          aria-current={view === tab.id ? 'true' : undefined}
+          onClick={() => onView(tab.id)}
+        >
+          <span aria-hidden="true">{tab.sign}</span>
+          {t(tab.key)}
+        </button>
+      ))}
+    </nav>
+  );
+}

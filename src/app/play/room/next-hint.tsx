@@ -1,0 +1,66 @@
+import { useMemo, useState } from 'react';
+import { createPortal } from 'react-dom';
+import { useTranslation } from 'react-i18next';
+import { findAnswerHints, isChallenge, type ObjectiveView } from '#session';
+import type { Game } from '../../game/game.ts';
+import { useHasSeenAnswer } from '../../game/use-seen-answer.ts';
+import { ConfirmDialog } from '../../shell/confirm-dialog.tsx';
+
+/** The button that reveals an objective's next hint. In a graded case, it warns before it gives the answer. */
+export function NextHint(props: {
+  readonly game: Game;
+  readonly view: ObjectiveView;
+  readonly title: string;
+}) {
+  const { t } = useTranslation('room');
+  const { game, view, title: objective } = props;
+  const { director, grading, aids, session } = game;
+  const [isConfirming, setConfirming] = useState(false);
+  const hasForfeited = useHasSeenAnswer(game);
+  const answerHint = useMemo(() => findAnswerHints(session.level)[view.id], [session, view.id]);
+  const isAnswerNext = view.hintsShown + 1 === answerHint;
+  if (isAnswerNext && !aids.answerHint) return <p className="hint-cost">{t('objectives.answer.off')}</p>;
+  const hasCost = grading !== null && answerHint !== undefined && aids.answerHint;
+  const warns = hasCost && isAnswerNext && !hasForfeited;
+  const label = view.hintsShown === 0 ? 'hint' : 'moreHint';
+  const reveal = () => {
+    setConfirming(false);
+    director.revealHint(view.id);
+  };
+  return (
+    <>
+      {view.hintsShown < view.hints && (
+        <button
+          type="button"
+          className="app-button"
+          data-size="small"
+          aria-label={t(`objectives.${label}For`, { objective })}
+          onClick={warns ? () => setConfirming(true) : reveal}
+        >
+          {t(`objectives.${label}`)}
+        </button>
+      )}
+      <p className="hint-cost" hidden={isChallenge(session.level)}>
+        {t(
+          hasForfeited
+            ? 'objectives.answer.forfeited'
+            : hasCost
+              ? 'objectives.answer.cost'
+              : 'objectives.hintCost',
+        )}
+      </p>
+      {/* A narrow window hides the side panel, which would also hide a modal dialog inside it. */}
+      {isConfirming &&
+        createPortal(
+          <ConfirmDialog
+            title={t('objectives.answer.title')}
+            body={t('objectives.answer.body')}
+            confirm={t('objectives.answer.confirm')}
+            onConfirm={reveal}
+            onCancel={() => setConfirming(false)}
+          />,
+          document.body,
+        )}
+    </>
+  );
+}

@@ -1,0 +1,96 @@
+import { useEffect, useRef } from 'react';
+import { useTranslation } from 'react-i18next';
+import { hasOpenWork, isWrappingUp } from '#domain/selectors';
+import { translate } from '#i18n';
+import type { LevelText } from '#levels';
+import type { ObjectiveView } from '#session';
+import type { Game } from '../../../game/game.ts';
+import { getLocalizedLevelText } from '../../../game/level-text.ts';
+import { useThrottledWorld } from '../../../game/use-frame.ts';
+import { announce } from '../../../shell/announcements.ts';
+import { WrapUpBar } from '../incident/wrap-up-bar.tsx';
+import { formatMissingItems, formatProgress } from './progress-text.ts';
+import './goal.css';
+
+/** An always-visible bar that shows the current objective and its next step. */
+export function CurrentObjectiveBar({ game }: { readonly game: Game }) {
+  const { t, i18n } = useTranslation(['room', 'incident']);
+  const { director, session } = game;
+  const world = useThrottledWorld(session);
+  const text = getLocalizedLevelText(session.level, i18n.language, world);
+  useAnnounceCompletions(director.objectives(), text);
+  const view = director.current();
+  return (
+    <section className="goal" aria-label={t('progress.now')}>
+      {isWrappingUp(world) ? (
+        <WrapUpBar game={game} world={world} />
+      ) : view === null ? (
+        <p className="goal-title">
+          {t(hasOpenWork(world) ? 'incident:wrapUp.unfinished' : 'progress.allMet')}
+        </p>
+      ) : (
+        <CurrentObjective view={view} text={text?.objectives[view.id]} lang={text?.lang} />
+      )}
+    </section>
+  );
+}
+
+function CurrentObjective(props: {
+  readonly view: ObjectiveView;
+  readonly text: LevelText['objectives'][string] | undefined;
+  readonly lang: string | undefined;
+}) {
+  const { t } = useTranslation('room');
+  const { view, text } = props;
+  const { steps, progress } = view;
+  const next = steps.find(({ isDone }) => !isDone);
+  const hasSteps = steps.length > 0;
+  const done = hasSteps ? steps.filter(({ isDone }) => isDone).length : progress.done;
+  const wanted = hasSteps ? steps.length : progress.wanted;
+  const detail =
+    next === undefined
+      ? formatMissingItems(view.need, progress, translate)
+      : formatProgress(next.need, next.progress, translate);
+  return (
+    <>
+      <p className="goal-title" lang={props.lang}>
+        {text?.title ?? view.id}
+      </p>
+      {wanted > 1 && <p className="goal-count">{t('progress.count', { done, wanted })}</p>}
+      <p className="goal-next">
+        {next !== undefined && (
+          <>
+            <span className="u-hidden">{t('progress.next')}: </span>
+            <strong lang={props.lang}>{text?.steps?.[next.id] ?? next.id}</strong>
+            {detail !== '' && ' · '}
+          </>
+        )}
+        {detail}
+      </p>
+      <div className="goal-bar" aria-hidden="true">
+        <div style={{ inlineSize: `${(100 * done) / wanted}%` }} />
+      </div>
+    </>
+  );
+}
+
+/** Announces newly completed objectives and steps to screen readers. Skips those completed before mount. */
+function useAnnounceCompletions(views: readonly ObjectiveView[], text: LevelText | null): void {
+  const { t } = useTranslation('room');
+  const known = useRef<ReadonlySet<string> | null>(null);
+  useEffect(() => {
+    const completed = new Map<string, string>();
+    for (const { id, state, steps } of views) {
+      const labels = text?.objectives[id];
+      if (state === 'met') completed.set(id, labels?.title ?? id);
+      for (const step of steps)
+        if (state === 'met' || (state === 'open' && step.isDone))
+          completed.set(`${id}/${step.id}`, state === 'met' ? '' : (labels?.steps?.[step.id] ?? step.id));
+    }
+    const before = known.current;
+    known.current = new Set(completed.keys());
+    if (before === null) return;
+    for (const [key, step] of completed)
+      if (!before.has(key) && step !== '') announce(t('progress.stepDone', { step }));
+  }, [views, text, t]);
+}

@@ -1,0 +1,176 @@
+import { memo, type ReactNode, useEffect, useMemo, useRef, useState } from 'react';
+import { useTranslation } from 'react-i18next';
+import type { PagerSeverity } from '#content';
+import type { World } from '#domain';
+import { countAllAffectedUsers } from '#domain/selectors';
+import { formatClock, translate } from '#i18n';
+import type { CompiledLevel } from '#levels';
+import { Card, type StatusTone } from '#ui';
+import type { Game } from '../../game/game.ts';
+import { getLocalizedLevelText } from '../../game/level-text.ts';
+import { useSettings } from '../../platform/services.ts';
+import { announce } from '../../shell/announcements.ts';
+import { isOnCallLevel } from '../pager/calls.ts';
+import {
+  createPagerMessageSelector,
+  type PagerMessage,
+  sortMessagesForDisplay,
+} from '../pager/pager-messages.ts';
+import { PagerReply } from './incident/status-update.tsx';
+import { useFittingCards } from './use-fitting-cards.ts';
+import './pager.css';
+
+/** The share of the sidebar's height that the messages can use until the list is expanded. */
+const HEIGHT_SHARE = { normal: 0.3, onCall: 0.45, compact: 0.15 };
+const tones: Readonly<Record<PagerSeverity, StatusTone>> = {
+  alarm: 'alarm',
+  warning: 'warning',
+  good: 'good',
+  info: 'neutral',
+};
+
+/** Lists alerts and calls, newest first. */
+export function PagerPanel(props: {
+  readonly game: Game;
+  readonly world: World;
+  /** Shows fewer messages, to leave room for the inspector. */
+  readonly isCompact: boolean;
+  /** Actions to show beside the heading. */
+  readonly children?: ReactNode;
+}) {
+  const { game, world } = props;
+  const { level } = game.session;
+  const { t } = useTranslation('room');
+  const messages = useMessages(world, level);
+  useAnnounceMessages(messages);
+  const newest = sortMessagesForDisplay(messages, countAllAffectedUsers(world) > 0);
+  const [{ planOpen }] = useSettings();
+  const scroll = useRef<HTMLDivElement>(null);
+  const share =
+    HEIGHT_SHARE[planOpen || props.isCompact ? 'compact' : isOnCallLevel(level) ? 'onCall' : 'normal'];
+  const { height, overflowCount } = useFittingCards(scroll, share);
+  const [wantsAll, setWantsAll] = useState(false);
+  const isExpanded = wantsAll && overflowCount > 0;
+  const latest = messages.at(-1)?.id;
+  // biome-ignore lint/correctness/useExhaustiveDependencies: a new message or collapsing resets the scroll
+  useEffect(() => {
+    if (scroll.current !== null) scroll.current.scrollTop = 0;
+  }, [latest, isExpanded]);
+  return (
+    <section className="side-pager" aria-labelledby="pager-title">
+      <div className="pager-head">
+        <h2 className="app-eyebrow" id="pager-title">
+          {t('pager.title')}
+        </h2>
+        {props.children}
+        {newest.length === 0 && <p className="side-quiet">{t('pager.empty')}</p>}
+        {isOnCallLevel(level) && <MuteManager />}
+      </div>
+      <div
+        className="pager-scroll"
+        ref={scroll}
+        style={isExpanded ? undefined : { maxHeight: height }}
+        // biome-ignore lint/a11y/noNoninteractiveTabindex: scrollable regions must be keyboard focusable
+        tabIndex={0}
+        role="group"
+        aria-labelledby="pager-title"
+        hidden={newest.length === 0}
+      >
+        <ul className="pager">
+          {newest.map((message) => (
+            <Message key={message.id} game={game} message={message} startsAtMs={world.startsAtMs} />
+          ))}
+        </ul>
+      </div>
+      {overflowCount > 0 && (
+        <button
+          type="button"
+          className="pager-more"
+          aria-expanded={isExpanded}
+          onClick={() => setWantsAll(!isExpanded)}
+        >
+          {isExpanded ? t('pager.fewer') : t('pager.more', { count: overflowCount })}
+        </button>
+      )}
+    </section>
+  );
+}
+
+function useMessages(world: World, level: CompiledLevel): readonly PagerMessage[] {
+  const { language } = useTranslation('room').i18n;
+  const [{ managerMuted }] = useSettings();
+  const pager = useMemo(
+    () =>
+      createPagerMessageSelector(translate, {
+        tickets: getLocalizedLevelText(level, language)?.tickets,
+        hasManager: isOnCallLevel(level) && !managerMuted,
+        monitoring: level.monitoring,
+      }),
+    [level, language, managerMuted],
+  );
+  const second = Math.floor(world.now / 1000);
+  // biome-ignore lint/correctness/useExhaustiveDependencies: calls need updating only once per second
+  return useMemo(() => pager(world), [pager, world.events, second]);
+}
+
+function MuteManager() {
+  const { t } = useTranslation('room');
+  const [{ managerMuted }, change] = useSettings();
+  return (
+    <label className="pager-mute">
+      <input
+        type="checkbox"
+        checked={managerMuted}
+        onChange={() => change({ managerMuted: !managerMuted })}
+      />
+      {t('pager.muteManager')}
+    </label>
+  );
+}
+
+interface MessageProps {
+  readonly game: Game;
+  readonly message: PagerMessage;
+  readonly startsAtMs: number;
+}
+
+/** One pager message card. It is memoized because the world changes often, but messages never do. */
+const Message = memo(function Message({ game, message, startsAtMs }: MessageProps) {
+  const { t, i18n } = useTranslation('room');
+  const lang = message.isTicket ? getLocalizedLevelText(game.session.level, i18n.language)?.lang : undefined;
+  return (
+    <Card
+      as="li"
+      tone={tones[message.tone]}
+      title={<span lang={lang}>{message.title}</span>}
+      aside={formatClock(startsAtMs + message.at)}
+    >
+      <p>
+        <span className="u-hidden">{t(`pager.kind.${message.tone}`)}: </span>
+        <span lang={lang}>{message.body}</span>
+      </p>
+      {message.replyTo !== undefined && (
+        <PagerReply
+          session={game.session}
+          isOwn={game.isOwn}
+          to={message.replyTo}
+          name={message.title}
+          since={message.at}
+        />
+      )}
+    </Card>
+  );
+});
+
+/** Announces new messages to screen readers. Skips those that existed on mount. */
+function useAnnounceMessages(messages: readonly PagerMessage[]): void {
+  const known = useRef<Set<string> | null>(null);
+  useEffect(() => {
+    const before = known.current;
+    known.current = new Set(messages.map((message) => message.id));
+    if (before === null) return;
+    for (const message of messages) {
+      if (!before.has(message.id)) announce(`${message.title}. ${message.body}`);
+    }
+  }, [messages]);
+}

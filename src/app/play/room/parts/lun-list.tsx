@@ -1,0 +1,115 @@
+import { useId, useState } from 'react';
+import { useTranslation } from 'react-i18next';
+import { describeReason } from '#content';
+import type { Disk } from '#domain';
+import { rows, volumeAccessPath } from '#domain/selectors';
+import { formatNumber, translate } from '#i18n';
+import { ConfirmDialog } from '../../../shell/confirm-dialog.tsx';
+import { LunMask } from './lun-masks.tsx';
+import type { DeviceSectionProps } from './section-props.ts';
+
+const GIGABYTE_MB = 1024;
+
+interface LunListProps extends DeviceSectionProps {
+  /** Asks for confirmation before the LUN with this number is re-created. */
+  readonly onRecreate: (disk: number) => void;
+}
+
+/** Manages a storage array: its cache battery (H-40), and each LUN's status, size and mask. */
+export function LunList(props: LunListProps) {
+  const { t } = useTranslation('room');
+  const disks = rows(props.world, 'disk').filter(({ array }) => array === props.device.id);
+  const isCacheDisabled = props.device.cacheDisabled === true;
+  return (
+    <section className="parts-section" aria-labelledby="disks-title">
+      <h3 id="disks-title">{t('parts.disksTitle')}</h3>
+      <p className={isCacheDisabled ? 'parts-problem' : undefined}>
+        {t(isCacheDisabled ? 'parts.lun.batteryFailed' : 'parts.lun.batteryHealthy')}
+      </p>
+      {disks.map((disk) => (
+        <Lun key={disk.id} {...props} disk={disk} />
+      ))}
+    </section>
+  );
+}
+
+function Lun(props: LunListProps & { readonly disk: Disk }) {
+  const { t } = useTranslation('room');
+  const { world, disk, onRecreate } = props;
+  const { number, sizeMb, unallocatedMb = 0 } = disk;
+  const status = disk.destroyed === true ? 'destroyed' : disk.broken ? 'failed' : 'healthy';
+  const volume = volumeAccessPath(world, disk);
+  const toGb = (mb: number) => formatNumber(mb / GIGABYTE_MB, mb % GIGABYTE_MB === 0 ? 0 : 1);
+  return (
+    <fieldset className="parts-set">
+      <legend>{t('parts.diskNumber', { disk: number, size: toGb(sizeMb + unallocatedMb) })}</legend>
+      <div className="parts-checks">
+        <span className={disk.broken ? 'parts-problem' : undefined}>{t(`parts.lun.status.${status}`)}</span>
+        {volume !== '' && <span>{t('parts.lun.volume', { volume })}</span>}
+        {unallocatedMb > 0 && <span>{t('parts.lun.unallocated', { size: toGb(unallocatedMb) })}</span>}
+      </div>
+      <LunMask {...props} />
+      <ExpandLun {...props} />
+      <button
+        type="button"
+        className="app-button"
+        aria-label={t('parts.lun.recreateNamed', { disk: number })}
+        onClick={() => onRecreate(number)}
+      >
+        {t('parts.lun.recreate')}
+      </button>
+    </fieldset>
+  );
+}
+
+function ExpandLun({ disk: { number: disk }, onSet }: DeviceSectionProps & { readonly disk: Disk }) {
+  const { t } = useTranslation('room');
+  const id = useId();
+  const [gigabytes, setGigabytes] = useState('10');
+  return (
+    <form
+      className="parts-inline"
+      onSubmit={(event) => {
+        event.preventDefault();
+        onSet({ type: 'growArrayDisk', disk, byMb: Number(gigabytes) * GIGABYTE_MB });
+      }}
+    >
+      <label htmlFor={id}>{t('parts.lun.addSpace')}</label>
+      <input
+        id={id}
+        type="number"
+        required
+        min={1}
+        max={9999}
+        value={gigabytes}
+        onChange={(event) => setGigabytes(event.target.value)}
+      />
+      <button type="submit" className="app-button" aria-label={t('parts.lun.expandNamed', { disk })}>
+        {t('parts.lun.expand')}
+      </button>
+    </form>
+  );
+}
+
+/** Confirms that a LUN is deleted and created again, and shows the engine's warnings (H-32). */
+export function RecreateLunDialog(
+  props: DeviceSectionProps & { readonly disk: number; readonly onClose: () => void },
+) {
+  const { t } = useTranslation('room');
+  const { session, disk, onSet, onClose } = props;
+  const command = { type: 'replaceArrayDisk', disk } as const;
+  const verdict = session.query(command);
+  const warnings = verdict.ok ? verdict.warnings.map((warning) => describeReason(warning, translate)) : [];
+  return (
+    <ConfirmDialog
+      title={t('parts.lun.recreateTitle', { disk })}
+      body={[t('parts.lun.recreateText'), ...warnings].join(' ')}
+      confirm={t('parts.lun.recreate')}
+      onCancel={onClose}
+      onConfirm={() => {
+        onClose();
+        onSet(command);
+      }}
+    />
+  );
+}

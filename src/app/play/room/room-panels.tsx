@@ -1,0 +1,215 @@
+import { type ReactNode, Suspense, use } from 'react';
+import { useTranslation } from 'react-i18next';
+import type { PortId } from '#domain';
+import { rows } from '#domain/selectors';
+import type { Session } from '#session';
+import { useNarrowScreen } from '#ui';
+import type { Game } from '../../game/game.ts';
+import { getSelectionStore } from '../../game/selection.ts';
+import { useThrottledWorld } from '../../game/use-frame.ts';
+import { useStore } from '../../platform/store/external-store.ts';
+import { ConfirmDialog } from '../../shell/confirm-dialog.tsx';
+import { ErrorBoundary } from '../../shell/error-boundary.tsx';
+import { InspectorPanel } from '../inspector/lazy-inspector.tsx';
+import type { PlayScreenPaneId } from '../rack-room/view.ts';
+import { AddressPlanPanel } from './address-plan/plan-panel.tsx';
+import { CallTechnicianButton } from './call-technician.tsx';
+import { ClientAccessPanel } from './client-access-panel.tsx';
+import { VisiblePanelsContext } from './gradual/visible-panels.ts';
+import { OpenHandbookContext } from './handbook-provider.tsx';
+import { EvidencePanel } from './incident/evidence-list.tsx';
+import { RunningJobsPanel } from './jobs.tsx';
+import { KvmPanel, NoServersPanel } from './kvm-panel.tsx';
+import { BriefingDialog, HelpDialog, PartsShelfDialog, WiringPanel } from './lazy-dialogs.ts';
+import { MilestoneCard } from './milestones/milestone-card.tsx';
+import { getSidebarTab } from './mobile-tab-bar.tsx';
+import { ObjectivesPanel } from './objectives.tsx';
+import { PagerPanel } from './pager.tsx';
+import { type ScreenId, WORKSTATION_SCREEN } from './screens.ts';
+import { ServerScreenButtons, WiringSummary } from './sidebar-panels.tsx';
+import type { ClusterDock } from './use-cluster-dock.ts';
+import { useSlowdownNotice, useWrapUpNotice } from './use-run-notices.ts';
+import './sidebar.css';
+
+export { ClusterDiagram } from '../cluster-view/cluster-diagram.tsx';
+export { CurrentObjectiveBar } from './objectives/current-objective-bar.tsx';
+
+export type OpenDialog = 'none' | 'parts' | 'help' | 'briefing' | 'restart';
+
+interface DialogsProps {
+  readonly open: OpenDialog;
+  readonly game: Game;
+  readonly onClose: () => void;
+  readonly onRestart: () => void;
+  readonly restartWarning: string | undefined;
+}
+
+/** Renders the open modal dialog, if any. */
+export function Dialogs(props: DialogsProps) {
+  return (
+    <OnDemand key={props.open}>
+      <Dialog {...props} />
+    </OnDemand>
+  );
+}
+
+/** Waits for its content to load. If the download fails, the rest of the room keeps working. */
+function OnDemand({ children }: { readonly children: ReactNode }) {
+  const { t } = useTranslation('room');
+  return (
+    <ErrorBoundary name={t('play.dialog')}>
+      <Suspense>{children}</Suspense>
+    </ErrorBoundary>
+  );
+}
+
+function Dialog(props: DialogsProps) {
+  const { t } = useTranslation('room');
+  const { open, onClose } = props;
+  if (open === 'parts') return <Parts session={props.game.session} onClose={onClose} />;
+  if (open === 'help')
+    return (
+      <HelpDialog
+        isChallenge={props.game.session.frame().world.goal.challenge !== undefined}
+        onClose={onClose}
+      />
+    );
+  if (open === 'briefing') return <BriefingDialog game={props.game} onClose={onClose} />;
+  if (open === 'none') return null;
+  const isSandbox = props.game.home?.screen === 'sandbox';
+  return (
+    <ConfirmDialog
+      title={t(isSandbox ? 'play.restartSandboxTitle' : 'play.restartTitle')}
+      body={props.restartWarning ?? t(isSandbox ? 'play.restartSandboxBody' : 'play.restartBody')}
+      confirm={t('play.restartConfirm')}
+      onCancel={onClose}
+      onConfirm={props.onRestart}
+    />
+  );
+}
+
+function Parts({ session, onClose }: { readonly session: Session; readonly onClose: () => void }) {
+  return <PartsShelfDialog session={session} world={useThrottledWorld(session)} onClose={onClose} />;
+}
+
+function GameInspector({
+  game,
+  onScreen,
+}: {
+  readonly game: Game;
+  readonly onScreen: (node: string) => void;
+}) {
+  const onHandbook = use(OpenHandbookContext);
+  return (
+    <InspectorPanel
+      session={game.session}
+      disclosure={game.disclosure}
+      onOpenScreen={onScreen}
+      onHandbook={onHandbook}
+    />
+  );
+}
+
+/** Renders the wiring list, server screen, milestone card and, without a sidebar, the inspector over the room. */
+export function Overlays(props: {
+  readonly game: Game;
+  readonly view: PlayScreenPaneId;
+  readonly node: ScreenId | null;
+  readonly dock: ClusterDock;
+  readonly onScreen: (node: string) => void;
+  readonly onShowPort: ((port: PortId) => void) | undefined;
+  readonly onParts: () => void;
+  readonly onClose: () => void;
+}) {
+  const { session } = props.game;
+  const world = useThrottledWorld(session);
+  const isNarrow = useNarrowScreen();
+  const hasSidebar = use(VisiblePanelsContext).objectives && !isNarrow;
+  // The selected server might have been returned to the parts shelf.
+  const servers = rows(world, 'node');
+  const server = servers.find(({ id }) => id === props.node) ?? servers[0];
+  const screen = props.node === WORKSTATION_SCREEN ? props.node : (server?.name ?? null);
+  return (
+    <>
+      {!hasSidebar && props.view === 'room' && (
+        <div className="inspector-sheet">
+          <GameInspector game={props.game} onScreen={props.onScreen} />
+        </div>
+      )}
+      {props.view === 'wiring' && (
+        <OnDemand>
+          <WiringPanel
+            session={session}
+            world={world}
+            showsInternals={props.game.disclosure.internals}
+            onOpenScreen={props.onScreen}
+            onShowPort={props.onShowPort}
+            onParts={props.onParts}
+            onClose={props.onClose}
+          />
+        </OnDemand>
+      )}
+      <KvmPanel
+        game={props.game}
+        world={world}
+        node={props.view === 'kvm' ? screen : null}
+        dock={props.dock}
+        onNode={props.onScreen}
+        onClose={props.onClose}
+      />
+      {props.view === 'kvm' && screen === null && (
+        <NoServersPanel
+          onParts={world.shelf === undefined ? undefined : props.onParts}
+          onClose={props.onClose}
+        />
+      )}
+      {!props.game.isExam && !props.game.isTrial && <MilestoneCard session={session} />}
+    </>
+  );
+}
+
+export function Sidebar(props: {
+  readonly game: Game;
+  readonly node: ScreenId | null;
+  readonly onScreen: (node: string) => void;
+  readonly onWiring: () => void;
+  readonly onBriefing: () => void;
+  readonly aside: ReactNode;
+  readonly afterInspector: ReactNode;
+}) {
+  const { t } = useTranslation('room');
+  const { game } = props;
+  useSlowdownNotice(game);
+  useWrapUpNotice(game);
+  const world = useThrottledWorld(game.session);
+  const isNarrow = useNarrowScreen();
+  const visible = use(VisiblePanelsContext);
+  const hasSelection = useStore(getSelectionStore(game.session)) !== null;
+  return (
+    <aside className="side" aria-label={t(getSidebarTab(game, visible).key)}>
+      <ErrorBoundary name={t('pager.title')}>
+        {visible.outage && (
+          <PagerPanel game={game} world={world} isCompact={hasSelection}>
+            {visible.all && !game.isTrial && <CallTechnicianButton session={game.session} world={world} />}
+          </PagerPanel>
+        )}
+        {visible.all && <RunningJobsPanel game={game} world={world} />}
+        <div className="side-rest">
+          {props.aside}
+          {!isNarrow && <GameInspector game={game} onScreen={props.onScreen} />}
+          {props.afterInspector}
+          {!game.isTrial && <ObjectivesPanel game={game} onBriefing={props.onBriefing} />}
+          <EvidencePanel game={game} world={world} />
+          {visible.all && (
+            <>
+              <ClientAccessPanel world={world} />
+              <ServerScreenButtons world={world} shown={props.node} onOpen={props.onScreen} />
+              <WiringSummary world={world} onOpen={props.onWiring} />
+            </>
+          )}
+        </div>
+        {visible.all && <AddressPlanPanel level={game.session.level} />}
+      </ErrorBoundary>
+    </aside>
+  );
+}

@@ -1,0 +1,164 @@
+import { use, useEffect, useState } from 'react';
+import { useTranslation } from 'react-i18next';
+import { simVersion } from '#domain';
+import { isChallenge, isRealTime, type Session } from '#session';
+import type { Game } from '../../game/game.ts';
+import { StorageWarning } from '../../game/saves/storage-warning.tsx';
+import { useThrottledWorld } from '../../game/use-frame.ts';
+import { useStore } from '../../platform/store/external-store.ts';
+import { NewBuildNotice } from '../../shell/new-build-notice.tsx';
+import { type GameLayoutProps, useChallengeViews } from '../challenge-views.ts';
+import { currentNoticeStore } from '../rack-room/notices.ts';
+import { BackToEditorLink } from './back-to-editor.tsx';
+import { formatSimulatedClock } from './clock-text.ts';
+import { CoachOffer, LazyCoach } from './coach-switch.tsx';
+import { useVisiblePanels, VisiblePanelsContext } from './gradual/visible-panels.ts';
+import { HandbookProvider } from './handbook-provider.tsx';
+import { MobileTabBar } from './mobile-tab-bar.tsx';
+import type { OpenDialog } from './room-panels.tsx';
+import { usePlayScreenShortcuts } from './room-shortcuts.ts';
+import { RoomStage } from './room-stage.tsx';
+import { TopBar } from './top-bar.tsx';
+import { usePanes } from './use-panes.ts';
+import { useRoomPanels } from './use-room-panels.ts';
+import './play.css';
+import './notices.css';
+import './sidebar.css';
+
+/** The main game layout: the score at the top, racks on the left, and pager and objectives on the right. */
+export function GameLayout(props: GameLayoutProps) {
+  const challenge = useChallengeViews();
+  const Layout = isChallenge(props.game.session.level) ? challenge.Layout : Room;
+  return (
+    <HandbookProvider game={props.game}>
+      <VisiblePanelsContext value={useVisiblePanels(props.game, props.aside !== undefined)}>
+        <Layout {...props} />
+      </VisiblePanelsContext>
+    </HandbookProvider>
+  );
+}
+
+function Room(props: GameLayoutProps) {
+  const { game, onRestart, restartWarning, aside, afterInspector, goal, showsBriefing = false } = props;
+  const { session } = game;
+  const visible = use(VisiblePanelsContext);
+  const panes = usePanes(game, visible);
+  const { view, node, room, show, openScreen } = panes;
+  const [dialog, setDialog] = useState<OpenDialog>(showsBriefing ? 'briefing' : 'none');
+  const Panels = useRoomPanels(panes.isRoomUp);
+  usePauseOnUnmount(game);
+  useRealTimeClock(game, panes.isRoomUp && dialog !== 'briefing');
+  const onHelp = () => setDialog('help');
+  const onBriefing = () => setDialog('briefing');
+  usePlayScreenShortcuts({ game, room, view, show, onHelp, isOff: dialog !== 'none' });
+  return (
+    <div
+      className="app-screen play"
+      data-view={view}
+      data-gradual={!visible.all}
+      data-sidebar={visible.objectives}
+    >
+      <TopBar game={game} onHelp={onHelp} onBriefing={onBriefing} onRestart={() => setDialog('restart')} />
+      {view === 'room' && panes.hasRacks && <CoachOffer game={game} />}
+      {visible.objectives &&
+        (goal ?? (Panels === null ? <div className="goal" /> : <Panels.CurrentObjectiveBar game={game} />))}
+      <RoomStage
+        ref={panes.stage}
+        game={game}
+        view={view}
+        onView={show}
+        dock={panes.dock.placement}
+        canDrawCluster={panes.canDrawCluster}
+        isListInline={panes.isListInline}
+        diagram={Panels && <Panels.ClusterDiagram session={session} disclosure={game.disclosure} />}
+        onOpenScreen={openScreen}
+        onParts={() => setDialog('parts')}
+        onReady={panes.onReady}
+        onUnavailable={panes.onUnavailable}
+      >
+        {/* Stacked, so that no notice covers another. */}
+        <div className="keeping">
+          <StorageWarning />
+          <NewBuildNotice />
+          <NewerRulesNotice session={session} />
+          <BackToEditorLink session={session} />
+          <ActionFeedback session={session} />
+        </div>
+        {Panels !== null && (
+          <Panels.Overlays
+            game={game}
+            view={view}
+            node={node}
+            dock={panes.dock}
+            onScreen={openScreen}
+            onShowPort={panes.hasRacks ? panes.showPort : undefined}
+            onParts={() => setDialog('parts')}
+            onClose={() => show('room')}
+          />
+        )}
+      </RoomStage>
+      {Panels !== null && visible.objectives && (
+        <Panels.Sidebar
+          game={game}
+          node={view === 'kvm' ? node : null}
+          onScreen={openScreen}
+          onWiring={() => show('wiring')}
+          onBriefing={onBriefing}
+          aside={aside}
+          afterInspector={afterInspector}
+        />
+      )}
+      {visible.objectives && <MobileTabBar game={game} view={view} onView={show} />}
+      {Panels !== null && dialog === 'none' && <LazyCoach game={game} room={room} onView={show} />}
+      {Panels !== null && (
+        <Panels.Dialogs
+          open={dialog}
+          game={game}
+          onClose={() => setDialog('none')}
+          onRestart={onRestart}
+          restartWarning={restartWarning}
+        />
+      )}
+    </div>
+  );
+}
+
+/** Briefly shows feedback on the last action. `Announcer` delivers the same text to screen readers. */
+export function ActionFeedback({ session }: { readonly session: Session }) {
+  const shown = useStore(currentNoticeStore);
+  const world = useThrottledWorld(session);
+  if (shown === null || shown.holds?.(world) === false) return null;
+  return (
+    <p key={shown.id} className="answer" data-kind={shown.kind}>
+      {shown.text}
+    </p>
+  );
+}
+
+/** Notifies the trainee that the run was started in an earlier version of the game. */
+function NewerRulesNotice({ session }: { readonly session: Session }) {
+  const { t } = useTranslation('room');
+  const [isRead, setRead] = useState(false);
+  if (session.base === null || session.base.rules === simVersion || isRead) return null;
+  return (
+    <p className="app-notice" role="status">
+      {t('play.newerRules', { time: formatSimulatedClock(session.base.world, session.base.world.now) })}{' '}
+      <button type="button" className="app-button" data-size="small" onClick={() => setRead(true)}>
+        {t('play.understood')}
+      </button>
+    </p>
+  );
+}
+
+/** Starts the clock of a real-time run as soon as the room is visible and the instructor is not pausing it. */
+function useRealTimeClock({ session, pacer, isLed }: Game, isRoomVisible: boolean): void {
+  const canStart = !useStore(isLed) && isRoomVisible;
+  useEffect(() => {
+    if (canStart && isRealTime(session.frame().world) && pacer.pace() === 'paused') pacer.setPace(1);
+  }, [session, pacer, canStart]);
+}
+
+/** Pauses the simulation when the user leaves the screen. A real-time run continues at normal speed. */
+function usePauseOnUnmount(game: Game): void {
+  useEffect(() => () => game.pacer.setPace('paused'), [game]);
+}

@@ -1,0 +1,54 @@
+import { useEffect, useRef } from 'react';
+import { useTranslation } from 'react-i18next';
+import { getOutcome } from '#session';
+import type { Game } from '../../game/game.ts';
+import { useSessionValue } from '../../game/use-frame.ts';
+import { hrefOf } from '../../platform/routes/route.ts';
+import { showNotice } from '../rack-room/notices.ts';
+
+/**
+ * Announces the end of the run and links to the debrief. A run can end at any moment, so the link appears
+ * away from other controls, where it cannot intercept a click.
+ */
+export function RunEndedNotice({ game: { session, tasks, debrief } }: { readonly game: Game }) {
+  const { t } = useTranslation('room');
+  const { wrapUpFrom } = useSessionValue(session, ({ goal }) => goal);
+  const outcome = getOutcome(session);
+  const hadWrapUp = wrapUpFrom !== null;
+  const link = useRef<HTMLAnchorElement>(null);
+  const previousOutcome = useRef(outcome);
+  useEffect(() => {
+    if (previousOutcome.current === 'running' && outcome !== 'running') {
+      showNotice(
+        outcome === 'won' ? 'done' : 'warning',
+        `${t(`play.ended.${outcome}`)}. ${t(`play.endedBody.${outcome === 'lost' && hadWrapUp ? 'usersDown' : outcome}`)}`,
+      );
+      // Closing an incident removes the report's button, which had the focus.
+      if (hadWrapUp && document.activeElement === document.body) link.current?.focus();
+    }
+    previousOutcome.current = outcome;
+  }, [outcome, hadWrapUp, t]);
+  if (outcome === 'running') return null;
+  return (
+    <div className="top-ended">
+      <h2 className="u-hidden">{t(`play.ended.${outcome}`)}</h2>
+      <a
+        ref={link}
+        className="app-button"
+        data-kind="primary"
+        data-size="small"
+        href={hrefOf(tasks ?? debrief)}
+      >
+        {tasks !== null ? <BackToTasksLabel /> : t('play.toDebrief')}
+      </a>
+    </div>
+  );
+}
+
+/**
+ * The label of the link to the exam's tasks. It is separate because `exam` translations load only in exams.
+ */
+function BackToTasksLabel() {
+  const { t } = useTranslation('exam');
+  return t('run.back');
+}

@@ -1,0 +1,188 @@
+import { type ReactNode, use } from 'react';
+import { useTranslation } from 'react-i18next';
+import { countAllEmptyMailboxes } from '#cluster-view';
+import { getSlaCreditBand } from '#domain';
+import {
+  availabilityOverHorizon,
+  countAllAffectedUsers,
+  hasMailServiceStarted,
+  lostUserMs,
+} from '#domain/selectors';
+import { formatNumber, formatPercent } from '#i18n';
+import type { RiskArea, Session } from '#session';
+import { type StatusTone, ToneIcon } from '#ui';
+import type { Game } from '../../game/game.ts';
+import { useCompiledLevelTitle } from '../../game/level-text.ts';
+import { useThrottledWorld, useWorld } from '../../game/use-frame.ts';
+import { USER_MS_PER_MINUTE } from '../../shell/user-minutes.ts';
+import { useRiskIndicator } from '../failure-test/use-risk-indicator.ts';
+import { formatSimulatedClock, weekdayKey } from './clock-text.ts';
+import { FullScreenButton } from './full-screen-button.tsx';
+import { GameMenu } from './game-menu.tsx';
+import { PanelIntroduction, ShowAllPanelsButton } from './gradual/panel-introduction.tsx';
+import { VisiblePanelsContext } from './gradual/visible-panels.ts';
+import { RunEndedNotice } from './run-ended-notice.tsx';
+import { SpeedControl } from './speed-control.tsx';
+import { UndoButton } from './undo.tsx';
+import './top-bar.css';
+
+/** Shows the clock, speed controls, score and menu. Only the readings follow the world, so the controls stay idle. */
+export function TopBar({
+  game,
+  onHelp,
+  onBriefing,
+  onRestart,
+}: {
+  readonly game: Game;
+  readonly onHelp: () => void;
+  readonly onBriefing: () => void;
+  readonly onRestart: () => void;
+}) {
+  const { t } = useTranslation('room');
+  const { session } = game;
+  const { title, lang } = useCompiledLevelTitle(session.level);
+  const visible = use(VisiblePanelsContext);
+  return (
+    <header className="top" aria-label={t('play.topBar')}>
+      {visible.speed && <Clock session={session} />}
+      {visible.speed && game.isOwn && <SpeedControl game={game} />}
+      {visible.outage && <Readings game={game} isBrief={!visible.all} />}
+      {visible.all && (
+        <p className="top-level" title={title} lang={lang}>
+          {title}
+        </p>
+      )}
+      <div className="top-actions">
+        {!visible.speed && <ShowAllPanelsButton />}
+        {game.isOwn && <UndoButton game={game} />}
+        <RunEndedNotice game={game} />
+        <FullScreenButton />
+      </div>
+      <GameMenu game={game} onHelp={onHelp} onBriefing={onBriefing} onRestart={onRestart} />
+      {!visible.all && <PanelIntroduction />}
+    </header>
+  );
+}
+
+function Clock({ session }: { readonly session: Session }) {
+  const { t } = useTranslation('common');
+  const world = useThrottledWorld(session);
+  return (
+    <Metric label={t(`weekday.${weekdayKey(world)}`)} className="top-clock">
+      {formatSimulatedClock(world)}
+    </Metric>
+  );
+}
+
+/** Shows the affected users, the score and the risks. Empty mailboxes count only while everyone has access. */
+function Readings({ game, isBrief }: { readonly game: Game; readonly isBrief: boolean }) {
+  const { t } = useTranslation('room');
+  const { session, isTrial } = game;
+  const world = useThrottledWorld(session);
+  const affected = countAllAffectedUsers(world);
+  const empty = countAllEmptyMailboxes(world);
+  const usersKey = affected === 0 && empty > 0 ? 'emptyMailboxes' : 'withoutMail';
+  const degraded = affected > 0 ? 'atRiskOutage' : empty > 0 ? 'atRiskMailMissing' : null;
+  return (
+    <div className="top-values">
+      <Metric
+        label={t(`play.${usersKey}`)}
+        short={t(`play.short.${usersKey}`)}
+        tone={affected > 0 ? 'alarm' : empty > 0 ? 'warning' : 'good'}
+      >
+        {formatNumber(affected || empty)}
+      </Metric>
+      {!isTrial && <Score session={session} isBrief={isBrief} />}
+      {!isBrief && <Risks game={game} degraded={degraded} />}
+    </div>
+  );
+}
+
+/** Names the risks that the trainee can fix. While there are any, the accepted risks are only counted. */
+function Risks(props: {
+  readonly game: Game;
+  readonly degraded: 'atRiskOutage' | 'atRiskMailMissing' | null;
+}) {
+  const { t } = useTranslation('room');
+  const { fixable, accepted, otherwise } = useRiskIndicator(props.game);
+  const format = (areas: readonly RiskArea[]) => areas.map((area) => t(`play.risk.${area}`)).join(', ');
+  const warning = format(fixable) || (props.degraded === null ? '' : t(`play.${props.degraded}`));
+  const acceptedText = t('play.acceptedRisks', { risks: format(accepted) });
+  return (
+    <Metric label={t('play.atRisk')} tone={warning === '' ? 'neutral' : 'warning'} className="top-risk">
+      {accepted.length === 0 ? (
+        <span>{warning || t(`play.noRisk.${otherwise}`)}</span>
+      ) : warning === '' ? (
+        <span className="top-accepted">{acceptedText}</span>
+      ) : (
+        <span>
+          {warning}{' '}
+          <span className="top-accepted" title={acceptedText} aria-hidden="true">
+            {t('play.acceptedRiskCount', { number: accepted.length })}
+          </span>
+          <span className="u-hidden">{acceptedText}</span>
+        </span>
+      )}
+    </Metric>
+  );
+}
+
+/** Counts the downtime on every frame. Availability is a dash until users have first connected. */
+function Score({ session, isBrief }: { readonly session: Session; readonly isBrief: boolean }) {
+  const { t } = useTranslation('room');
+  const world = useWorld(session);
+  const availability = availabilityOverHorizon(world, session.level.horizonMs);
+  const band = getSlaCreditBand(availability);
+  const names = { label: t('play.availability'), short: t('play.short.availability') };
+  return (
+    <>
+      <Metric label={t('play.lost')} short={t('play.short.lost')} unit={t('play.lostUnit')}>
+        {formatNumber(Math.floor(lostUserMs(world) / USER_MS_PER_MINUTE))}
+      </Metric>
+      {isBrief ? null : hasMailServiceStarted(world) ? (
+        <Metric {...names} tone={band === 0 ? 'neutral' : band === 1 ? 'warning' : 'alarm'}>
+          {formatPercent(availability)}
+          <span className="top-band" title={t(`play.bandMeaning.${band}`)}>
+            {' '}
+            · {band === 0 ? t('play.noBand') : t('play.band', { band })}
+            <span className="u-hidden"> ({t(`play.bandMeaning.${band}`)})</span>
+          </span>
+        </Metric>
+      ) : (
+        <Metric {...names}>
+          <span aria-hidden="true" title={t('play.notServed')}>
+            –
+          </span>
+          <span className="u-hidden">{t('play.notServed')}</span>
+        </Metric>
+      )}
+    </>
+  );
+}
+
+function Metric(props: {
+  readonly label: string;
+  /** A shorter label for narrow screens. */
+  readonly short?: string;
+  /** Follows the value. On a phone, it replaces the label to save space. */
+  readonly unit?: string;
+  readonly children: ReactNode;
+  readonly tone?: StatusTone;
+  readonly className?: string;
+}) {
+  const tone = props.tone ?? 'neutral';
+  return (
+    <dl className={`top-value ${props.className ?? ''}`}>
+      <dt>
+        <span className={props.short === undefined ? undefined : 'top-long'}>{props.label}</span>
+        {props.short !== undefined && <span className="top-short">{props.short}</span>}
+        {props.unit !== undefined && <span className="top-unit-label">{props.unit}</span>}
+      </dt>
+      <dd data-tone={tone}>
+        <ToneIcon tone={tone} />
+        {props.children}
+        {props.unit !== undefined && <span className="top-unit"> {props.unit}</span>}
+      </dd>
+    </dl>
+  );
+}

@@ -1,0 +1,59 @@
+import { useCallback, useEffect } from 'react';
+import { useTranslation } from 'react-i18next';
+import { describeCommand } from '#content';
+import { translate } from '#i18n';
+import type { Game } from '../../game/game.ts';
+import { useSessionValue } from '../../game/use-frame.ts';
+import { showNotice } from '../rack-room/notices.ts';
+import { formatSimulatedClock } from './clock-text.ts';
+
+/** Matches the text fields and dialogs in which Ctrl+Z does not undo game actions. */
+const IGNORED_TARGETS = 'input:not([type=checkbox], [type=radio]), textarea, dialog, [contenteditable=true]';
+
+/** A button that undoes the trainee's last action. It also binds Ctrl+Z. */
+export function UndoButton({ game }: { readonly game: Game }) {
+  const { t } = useTranslation('room');
+  const onUndo = useCallback(() => undo(game), [game]);
+  useUndoKey(onUndo);
+  const action = useSessionValue(game.session, () => game.undoHistory.lastAction());
+  if (action === null) return null;
+  const label = t('undo.button', { deed: describeCommand(action.command, translate) });
+  return (
+    <button type="button" className="app-button top-undo" aria-label={label} title={label} onClick={onUndo}>
+      <span aria-hidden="true">↶</span>
+      <span className="top-word">{t('undo.word')}</span>
+    </button>
+  );
+}
+
+function undo({ undoHistory, session, pacer }: Game): void {
+  const action = undoHistory.lastAction();
+  if (action === null) return;
+  // Drop to normal speed so that the trainee has time to try again.
+  const pace = pacer.pace();
+  if (pace === 'step') pacer.setPace('paused');
+  else if (pace !== 'paused' && pace !== 0.25) pacer.setPace(1);
+  undoHistory.undo();
+  const { world } = session.frame();
+  showNotice(
+    'done',
+    translate(world.goal.challenge === undefined ? 'room:undo.done' : 'room:undo.doneUntimed', {
+      deed: describeCommand(action.command, translate),
+      time: formatSimulatedClock(world),
+    }),
+  );
+}
+
+function useUndoKey(onUndo: () => void): void {
+  useEffect(() => {
+    const onKeyDown = (event: KeyboardEvent) => {
+      const isUndo = (event.ctrlKey || event.metaKey) && !event.shiftKey && !event.altKey;
+      if (!isUndo || event.key.toLowerCase() !== 'z' || event.defaultPrevented) return;
+      if (event.target instanceof Element && event.target.closest(IGNORED_TARGETS) !== null) return;
+      event.preventDefault();
+      onUndo();
+    };
+    document.addEventListener('keydown', onKeyDown);
+    return () => document.removeEventListener('keydown', onKeyDown);
+  }, [onUndo]);
+}

@@ -1,0 +1,65 @@
+import { useRef, useState } from 'react';
+import type { PortId } from '#domain';
+import { findNodeByName, rows } from '#domain/selectors';
+import type { Game } from '../../game/game.ts';
+import { useMinWidth } from '../../shell/use-min-width.ts';
+import { SIDE_BY_SIDE_MIN_WIDTH } from '../rack-room/room-layout.tsx';
+import type { RoomHandle } from '../rack-room/room-pane.tsx';
+import type { RoomSceneError } from '../rack-room/use-room-scene.ts';
+import type { PlayScreenPaneId } from '../rack-room/view.ts';
+import { isCompactScreen } from './compact-screen.ts';
+import type { VisiblePanels } from './gradual/visible-panels.ts';
+import { type ScreenId, WORKSTATION_SCREEN } from './screens.ts';
+import { useClusterDock } from './use-cluster-dock.ts';
+
+/** Tracks which pane and server screen are open, and whether the racks can be drawn. */
+export function usePanes(game: Game, panels: VisiblePanels) {
+  const { session } = game;
+  const [view, setView] = useState<PlayScreenPaneId>('room');
+  // Store the ID because Windows Setup can rename the server while its screen is open.
+  const [node, setNode] = useState<ScreenId | null>(null);
+  const [racks, setRacks] = useState<'loading' | 'ready' | RoomSceneError>('loading');
+  const room = useRef<RoomHandle | null>(null);
+  const stage = useRef<HTMLElement>(null);
+  // The cluster view is painted by the same code as the racks, but it does not need WebGL.
+  const canDrawCluster = racks !== 'noCode';
+  const dock = useClusterDock(game, {
+    screen: view === 'kvm' ? node : null,
+    isWide: useMinWidth(stage, SIDE_BY_SIDE_MIN_WIDTH),
+    hasClusterView: game.aids.clusterView && panels.clusterView && canDrawCluster,
+  });
+  const show = (next: PlayScreenPaneId) => {
+    if (next === 'kvm' && node === null) setNode(rows(session.frame().world, 'node')[0]?.id ?? null);
+    dock.reset();
+    setView(next);
+  };
+  return {
+    view,
+    node,
+    room,
+    stage,
+    dock,
+    show,
+    isRoomUp: racks !== 'loading',
+    hasRacks: racks === 'loading' || racks === 'ready',
+    canDrawCluster,
+    isListInline: racks === 'noWebgl' || racks === 'lostContext',
+    openScreen: (name: string) => {
+      show('kvm');
+      setNode(name === WORKSTATION_SCREEN ? name : (findNodeByName(session.frame().world, name)?.id ?? null));
+    },
+    showPort: (port: PortId) => {
+      // On a narrow screen, the wiring list covers the rack room.
+      if (isCompactScreen()) setView('room');
+      room.current?.showPort(port);
+    },
+    onReady: (handle: RoomHandle | null) => {
+      room.current = handle;
+      if (handle !== null) setRacks('ready');
+    },
+    onUnavailable: (error: RoomSceneError) => {
+      setRacks(error);
+      setView('wiring');
+    },
+  };
+}

@@ -1,0 +1,43 @@
+import { useEffect } from 'react';
+import { createPagerCard } from '#content';
+import type { World } from '#domain';
+import { hasOpenWork, isWrappingUp } from '#domain/selectors';
+import { t, translate } from '#i18n';
+import type { Game } from '../../game/game.ts';
+import { clearNotices, showNotice } from '../rack-room/notices.ts';
+import { describeWrapUp } from './incident/wrap-up-text.ts';
+
+/**
+ * Shows a notice when a failure slows the game to normal speed. The notice names the symptom, never the
+ * cause. Clears all notices on unmount.
+ */
+export function useSlowdownNotice(game: Game): void {
+  useEffect(() => {
+    const stop = game.pacer.onSlowedDown((failure) => {
+      const { goal, now } = game.session.frame().world;
+      // Do not replace the notice that announces the wrap-up.
+      if (goal.wrapUpFrom === now) return;
+      const what = createPagerCard(failure, translate)?.title ?? t('room:play.somethingFailed');
+      showNotice('warning', t('room:play.slowedDown', { what }));
+    });
+    return () => {
+      stop();
+      clearNotices();
+    };
+  }, [game]);
+}
+
+/** Shows a notice when the objectives are met and the wrap-up begins. */
+export function useWrapUpNotice({ session }: Game): void {
+  useEffect(
+    () =>
+      session.subscribe(({ world, events, jump }) => {
+        if (jump || !events.some(({ type }) => type === 'incident.resolved')) return;
+        const isUnfinished = hasOpenWork(world);
+        const holds = (later: World) => isWrappingUp(later) && hasOpenWork(later) === isUnfinished;
+        if (isUnfinished) showNotice('warning', t('incident:wrapUp.unfinished'), holds);
+        else showNotice('done', `${t('incident:wrapUp.title')} ${describeWrapUp(session)}`, holds);
+      }),
+    [session],
+  );
+}

@@ -1,0 +1,45 @@
+import { createContext, type ReactNode, use, useEffect, useSyncExternalStore } from 'react';
+import { loadTranslations } from '#i18n';
+import { createStore } from '../../platform/store/external-store.ts';
+import type { MarkedText } from './marked-text.tsx';
+
+const ScopeContext = createContext<{ readonly texts: readonly string[]; readonly isDisabled: boolean }>({
+  texts: [],
+  isDisabled: false,
+});
+
+const markedText = createStore<{ readonly MarkedText: typeof MarkedText } | null>(null);
+
+/** Loads the glossary and the code that marks its terms. */
+export async function loadGlossary(): Promise<void> {
+  const [module] = await Promise.all([import('./marked-text.tsx'), loadTranslations('glossary')]);
+  markedText.set(module);
+}
+
+/** Marks each term only once in several `GlossaryText` elements, such as the paragraphs of a page. */
+export function GlossaryScope(props: {
+  /** The `text` of every element, in reading order. */
+  readonly texts: readonly string[];
+  /** Leaves all text plain, as exams require. */
+  readonly isDisabled?: boolean;
+  readonly children: ReactNode;
+}) {
+  const { texts, isDisabled = false } = props;
+  return <ScopeContext value={{ texts, isDisabled }}>{props.children}</ScopeContext>;
+}
+
+/**
+ * Renders text in which the first occurrence of each glossary term opens its definition. The text is plain
+ * until the glossary has loaded. Terms are buttons, so do not use this inside a link, button or label.
+ */
+export function GlossaryText({ text }: { readonly text: string }) {
+  const { texts, isDisabled } = use(ScopeContext);
+  const loaded = useSyncExternalStore(markedText.subscribe, markedText.get, markedText.get);
+  const needsLoading = loaded === null && !isDisabled;
+  useEffect(() => {
+    // The text is complete without definitions. After a failed download, the next text to appear retries it.
+    if (needsLoading) loadGlossary().catch(() => {});
+  }, [needsLoading]);
+  if (loaded === null || isDisabled) return text;
+  return <loaded.MarkedText text={text} earlierTexts={texts.slice(0, Math.max(0, texts.indexOf(text)))} />;
+}

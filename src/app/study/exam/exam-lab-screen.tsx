@@ -1,0 +1,137 @@
+import { type ReactNode, useEffect, useState } from 'react';
+import { useTranslation } from 'react-i18next';
+import type { Game } from '../../game/game.ts';
+import { useSessionValue } from '../../game/use-frame.ts';
+import { hrefOf } from '../../platform/routes/route.ts';
+import { navigate } from '../../platform/routes/use-route.ts';
+import { CurrentObjectiveBar } from '../../play/room/objectives/current-objective-bar.tsx';
+import { GameLayout } from '../../play/room/room-screen.tsx';
+import { ConfirmDialog } from '../../shell/confirm-dialog.tsx';
+import { LoadingScreen } from '../../shell/loading-screen.tsx';
+import type { LabTask } from './exam-labs.ts';
+import { useExamPageContext } from './exam-page-context.ts';
+import { getLevelTextKeys } from './exam-summary.ts';
+import { OpenLab } from './open-lab.tsx';
+import { TaskWorkspace } from './task/task-workspace.tsx';
+
+interface ExamLabScreenProps {
+  readonly task: LabTask;
+  readonly time: ReactNode;
+  /** Called when the run ends or the candidate ends the lab. */
+  readonly onEnd: () => void;
+}
+
+/** Shows an exam lab in the rack room with an exam side panel, or a performance task in the consoles. */
+export function ExamLabScreen({ task, time, onEnd }: ExamLabScreenProps) {
+  const { t } = useTranslation('exam');
+  const environment = useExamPageContext();
+  const { pageOf } = environment;
+  // Read only on mount, so that the candidate can keep viewing a lab that ends while it is open.
+  const [isClosed] = useState(task.endedAt !== null);
+  useEffect(() => {
+    if (isClosed) navigate(pageOf(), 'replace');
+  }, [isClosed, pageOf]);
+  if (isClosed) return <LoadingScreen />;
+  const timer = (
+    <section className="exam-lab-time" aria-label={t('run.left')}>
+      {time}
+    </section>
+  );
+  return (
+    <OpenLab source={environment} task={task}>
+      {(game, reopen) =>
+        game.session.level.task === undefined ? (
+          <GameLayout
+            game={game}
+            onRestart={reopen}
+            aside={<ExamPanel game={game} onEnd={onEnd} />}
+            // The sidebar scrolls or is hidden on small screens, so the timer goes above the objective.
+            goal={
+              <div className="exam-goal">
+                {timer}
+                <CurrentObjectiveBar game={game} />
+              </div>
+            }
+            showsBriefing={game.session.frame().world.now === 0}
+          />
+        ) : (
+          <TaskWorkspace game={game} status={timer}>
+            <FinishButton game={game} onEnd={onEnd} />
+            <BackToTasks />
+          </TaskWorkspace>
+        )
+      }
+    </OpenLab>
+  );
+}
+
+interface PanelProps extends Pick<ExamLabScreenProps, 'onEnd'> {
+  readonly game: Game;
+}
+
+/** The side panel with a link to the task list and a button that ends the lab. */
+function ExamPanel({ game, onEnd }: PanelProps) {
+  const { t } = useTranslation('exam');
+  const isOver = useSessionValue(game.session, ({ goal }) => goal.outcome !== 'running');
+  useEffect(() => {
+    if (isOver) onEnd();
+  }, [isOver, onEnd]);
+  return (
+    <section className="side-part" aria-labelledby="exam-strip">
+      <h2 className="app-eyebrow" id="exam-strip">
+        {t('run.where')}
+      </h2>
+      <div className="app-card exam-strip">
+        {isOver && <p>{t('run.over')}</p>}
+        <div className="app-row">
+          <BackToTasks isNext={isOver} />
+          {!isOver && <FinishButton game={game} onEnd={onEnd} />}
+        </div>
+      </div>
+    </section>
+  );
+}
+
+function FinishButton({ game, onEnd }: PanelProps) {
+  const { t } = useTranslation('exam');
+  const { pageOf } = useExamPageContext();
+  const [isEnding, setEnding] = useState(false);
+  const keys = getLevelTextKeys(game.session.level.id);
+  const finish = async () => {
+    // A hosted exam accepts no further work on a finished lab, so save the last actions first.
+    await game.flush();
+    onEnd();
+    navigate(pageOf());
+  };
+  return (
+    <>
+      <button type="button" className="app-button" data-size="small" onClick={() => setEnding(true)}>
+        {t(`${keys}.endRoom`)}
+      </button>
+      {isEnding && (
+        <ConfirmDialog
+          title={t(`${keys}.endSure`)}
+          body={t(`${keys}.endBody`)}
+          confirm={t(`${keys}.endRoom`)}
+          onCancel={() => setEnding(false)}
+          onConfirm={() => void finish()}
+        />
+      )}
+    </>
+  );
+}
+
+function BackToTasks({ isNext = false }: { readonly isNext?: boolean }) {
+  const { t } = useTranslation('exam');
+  const { pageOf } = useExamPageContext();
+  return (
+    <a
+      className="app-button"
+      data-size="small"
+      data-kind={isNext ? 'primary' : undefined}
+      href={hrefOf(pageOf())}
+    >
+      {t('run.back')}
+    </a>
+  );
+}

@@ -1,0 +1,65 @@
+import { stock } from 'virtual:items';
+import { useTranslation } from 'react-i18next';
+import type { Exam } from '#exam';
+import { selectTranslation } from '#i18n';
+import { hrefOf } from '../../platform/routes/route.ts';
+import { CERTIFICATIONS } from '../../platform/routes/study-routes.ts';
+import { useServices } from '../../platform/services.ts';
+import { useResolvedValue } from '../../shell/use-resolved-value.ts';
+import { type ExamRecord, parseExamRecord } from './exam-record.ts';
+import { examRoute } from './exam-route.ts';
+import { useExamLengthAndAttemptsText } from './exam-summary.ts';
+import { ReadinessLinks } from './readiness-links.tsx';
+import { RetirementNotice } from './retirement-notice.tsx';
+import './exams-screen.css';
+
+/** The exams, sorted by duration. The shortest is first, because it serves as a quick self-assessment. */
+const exams = stock.exams.toSorted((a, b) => a.minutes - b.minutes);
+
+/** Lists the available exams and the attempts remaining for each. */
+export function ExamsScreen() {
+  const { t } = useTranslation('exam');
+  const { storage } = useServices();
+  const records = useResolvedValue(
+    () => Promise.all(exams.map(async ({ id }) => parseExamRecord(await storage.read(`exam:${id}`)))),
+    'exams',
+  );
+  return (
+    <div className="app-screen">
+      <main className="app-page" id="main" tabIndex={-1}>
+        <header className="app-page-header">
+          <h1>{t('list.title')}</h1>
+        </header>
+        <p className="app-text">{t('list.lead')}</p>
+        <RetirementNotice />
+        <ul className="exam-list">
+          {exams.map((exam, index) => (
+            <Row key={exam.id} exam={exam} record={records?.[index] ?? parseExamRecord(null)} />
+          ))}
+        </ul>
+        <ReadinessLinks certifications={CERTIFICATIONS} />
+      </main>
+    </div>
+  );
+}
+
+function Row({ exam, record }: { readonly exam: Exam; readonly record: ExamRecord }) {
+  const { t, i18n } = useTranslation('exam');
+  const { facts, attempts } = useExamLengthAndAttemptsText(exam, record.begun);
+  const text = selectTranslation(exam.text, i18n.language);
+  const title = text?.title ?? exam.id;
+  return (
+    <li className="app-card">
+      <div>
+        <h2>{title}</h2>
+        <p>{text?.lead}</p>
+        <p className="exam-list-facts">
+          {facts} · {record.running === null ? attempts : t('list.running')}
+        </p>
+      </div>
+      <a className="app-button" aria-label={`${t('list.open')}: ${title}`} href={hrefOf(examRoute(exam.id))}>
+        {t('list.open')}
+      </a>
+    </li>
+  );
+}

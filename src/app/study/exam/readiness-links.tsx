@@ -1,0 +1,33 @@
+import type { ReactNode } from 'react';
+import { useTranslation } from 'react-i18next';
+import { canOpenRoute } from '../../platform/routes/page-host.ts';
+import { hrefOf } from '../../platform/routes/route.ts';
+import { type Certification, readinessRoute } from '../../platform/routes/study-routes.ts';
+import './readiness-links.css';
+
+/** Links to readiness pages. Renders nothing if none of them can be opened. */
+export function ReadinessLinks(props: {
+  readonly certifications: readonly Certification[];
+  readonly statusOf?: (certification: Certification) => ReactNode;
+}) {
+  const { t } = useTranslation('study');
+  const exams = props.certifications.filter((exam) => canOpenRoute(readinessRoute(exam)));
+  if (exams.length === 0) return null;
+  return (
+    <section className="readiness-links" aria-labelledby="readiness-links">
+      <h2 id="readiness-links">{t('readiness.section')}</h2>
+      <p className="app-text">{t('readiness.sectionLead')}</p>
+      <ul>
+        {exams.map((exam) => (
+          <li key={exam}>
+            <a className="app-card" href={hrefOf(readinessRoute(exam))}>
+              <strong>{t('exam', { exam })}</strong>
+              <span>{t(`certifications.${exam}`)}</span>
+              {props.statusOf?.(exam)}
+            </a>
+          </li>
+        ))}
+      </ul>
+    </section>
+  );
+}

@@ -1,0 +1,230 @@
+import { type ReactNode, useEffect, useState } from 'react';
+import { useTranslation } from 'react-i18next';
+import {
+  type ExamEvidence,
+  type ExamTask,
+  formatCertificateNumber,
+  isCorrectAnswer,
+  isQuiz,
+  listWithdrawnTasks,
+  type ObjectiveResult,
+  PASS_SCORE,
+} from '#exam';
+import { formatDuration, formatPercent, selectTranslation } from '#i18n';
+import { lazyView } from '#ui';
+import { openAnswerHistory, recordExamReview } from '../../platform/progress/answer-history.ts';
+import { hrefOf, type Route } from '../../platform/routes/route.ts';
+import { listExamCertifications } from '../../platform/routes/study-routes.ts';
+import { useServices } from '../../platform/services.ts';
+import { downloadJson } from '../../shell/download.ts';
+import { ErrorBoundary } from '../../shell/error-boundary.tsx';
+import { QuestionView } from '../questions/question.tsx';
+import { useExamPageContext } from './exam-page-context.ts';
+import { useDateTimeFormatter } from './exam-summary.ts';
+import { isUngradedLaunch } from './lms-launch.ts';
+import { meetsPassingScore, offersCertificate, passingScore } from './passing-score.ts';
+import { ReadinessLinks } from './readiness-links.tsx';
+
+const LabDebrief = lazyView(async () => (await import('./lab-debrief.tsx')).LabDebrief);
+
+interface ResultViewProps {
+  readonly evidence: ExamEvidence;
+  /** The level ID of the lab to review, or null to show the result. */
+  readonly part: string | null;
+  /** Returns the route to the result or one of its subpages. */
+  readonly partOf: (...parts: readonly string[]) => Route;
+  /** A note that is shown unless the score is perfect. */
+  readonly note?: string;
+  /** Content to show above the result. */
+  readonly lead?: ReactNode;
+  /** Links to show next to the certificate and evidence buttons. */
+  readonly actions?: ReactNode;
+  /** Renders additional content below each reviewed task. */
+  readonly below?: (taskId: string) => ReactNode;
+}
+
+/** Shows an exam result by objective and by task, or the debrief of one of its labs. */
+export function ResultView(props: ResultViewProps & { readonly missing: ReactNode }) {
+  const { t } = useTranslation('exam');
+  const { part, evidence, partOf, missing } = props;
+  if (part === null) return <Result {...props} />;
+  const save = evidence.rooms[part];
+  const back = (
+    <a className="app-button" href={hrefOf(partOf())}>
+      {t('result.toResult')}
+    </a>
+  );
+  return save === undefined ? missing : <LabDebrief save={save} levelId={part} back={back} />;
+}
+
+function Result(props: ResultViewProps) {
+  const { t, i18n } = useTranslation('exam');
+  const { exam, objectives } = useExamPageContext();
+  const { evidence, partOf, note, lead } = props;
+  const { result } = evidence;
+  const isPassed = meetsPassingScore(result);
+  const formatTime = useDateTimeFormatter();
+  return (
+    <div className="app-screen">
+      <main className="app-page exam" id="main" tabIndex={-1}>
+        <header className="app-page-header">
+          <div>
+            <p className="app-eyebrow">
+              {selectTranslation(exam.text, i18n.language)?.title} · {formatTime(evidence.finishedAt)}
+            </p>
+            <h1>{t(isPassed ? 'result.passed' : 'result.failed')}</h1>
+          </div>
+        </header>
+        {lead}
+        <section className="app-card exam-result" data-passed={isPassed}>
+          <p>
+            <strong>{t('result.points', { points: result.points })}</strong>
+          </p>
+          <p>{t('result.needed', { points: passingScore.get() })}</p>
+          {isUngradedLaunch() && <p>{t('lms.noCertificate')}</p>}
+          {isPassed && !result.isPassed && <p>{t('result.certificateNeeds', { points: PASS_SCORE })}</p>}
+          {result.points < 1000 && note !== undefined && <p>{note}</p>}
+          <div className="app-row">
+            {offersCertificate(evidence) && (
+              <a className="app-button" data-kind="primary" href={hrefOf(partOf('certificate'))}>
+                {t('certificate.title')}
+              </a>
+            )}
+            <button
+              type="button"
+              className="app-button"
+              onClick={() => downloadJson(`${exam.id}-${formatCertificateNumber(evidence)}.json`, evidence)}
+            >
+              {t('result.evidence')}
+            </button>
+            {props.actions}
+          </div>
+          {!isQuiz(exam) && <p className="exam-quiet">{t('result.honest')}</p>}
+        </section>
+        <section aria-labelledby="exam-bars">
+          <h2 id="exam-bars">{t('result.objectives')}</h2>
+          <ul className="exam-bars">
+            {result.objectives.map((one) => (
+              <Bar key={one.objective} {...one} />
+            ))}
+          </ul>
+        </section>
+        <ReadinessLinks certifications={listExamCertifications(exam, objectives)} />
+        <Review {...props} />
+      </main>
+    </div>
+  );
+}
+
+/**
+ * Lists the tasks with their original numbers. The list can be filtered to those that did not earn full
+ * credit.
+ */
+function Review({ evidence, partOf, below }: ResultViewProps) {
+  const { t } = useTranslation('exam');
+  const { items } = useExamPageContext();
+  const [isFiltered, setFiltered] = useState(false);
+  const { storage } = useServices();
+  useEffect(() => {
+    const now = Date.now();
+    void openAnswerHistory(storage).then((history) =>
+      history.change((before) => recordExamReview(before, evidence, items, now)),
+    );
+  }, [storage, evidence, items]);
+  const { tasks } = evidence.sitting;
+  const withdrawn = listWithdrawnTasks(evidence);
+  const missed = tasks.filter((task) => {
+    if (withdrawn.includes(task.id)) return false;
+    if (task.kind === 'room') return evidence.result.rooms[task.id] !== 100;
+    return items.some((item) => item.id === task.id && !isCorrectAnswer(item, task.answer));
+  });
+  return (
+    <section aria-labelledby="exam-review">
+      <h2 id="exam-review">{t('result.review')}</h2>
+      {(missed.length > 0 || isFiltered) && (
+        <label className="exam-flag">
+          <input type="checkbox" checked={isFiltered} onChange={() => setFiltered(!isFiltered)} />
+          {t('result.onlyMissed', { missed: missed.length })}
+        </label>
+      )}
+      <ol className="exam-review">
+        {(isFiltered ? missed : tasks).map((task) => {
+          const name = t('run.name', { number: tasks.indexOf(task) + 1 });
+          return (
+            <li key={task.id} className="app-card">
+              <h3 className="app-eyebrow">{name}</h3>
+              <ErrorBoundary name={name}>
+                <ReviewedTask task={task} evidence={evidence} partOf={partOf} />
+              </ErrorBoundary>
+              {below?.(task.id)}
+            </li>
+          );
+        })}
+      </ol>
+    </section>
+  );
+}
+
+function Bar({ objective, share }: ObjectiveResult) {
+  const { t, i18n } = useTranslation('exam');
+  const { objectives } = useExamPageContext();
+  const text = objectives.find(({ id }) => id === objective)?.text ?? {};
+  const name = selectTranslation(text, i18n.language) ?? objective;
+  return (
+    <li>
+      <span>{name}</span>
+      {share === null ? (
+        <span className="exam-quiet">{t('result.few')}</span>
+      ) : (
+        <>
+          <meter aria-label={name} value={share} />
+          <span>{formatPercent(share, 0)}</span>
+        </>
+      )}
+    </li>
+  );
+}
+
+/** Shows a question with the candidate's answer and the answer key, or a lab with its grade. */
+function ReviewedTask(props: Pick<ResultViewProps, 'evidence' | 'partOf'> & { readonly task: ExamTask }) {
+  const { t } = useTranslation('exam');
+  const { items, textOf } = useExamPageContext();
+  const { task, evidence, partOf } = props;
+  const item = items.find(({ id }) => id === task.id);
+  if (task.kind === 'room') {
+    const { title } = textOf(task.id);
+    return (
+      <>
+        <h3>{title}</h3>
+        <p>{t('result.grade', { grade: evidence.result.rooms[task.id] ?? 0 })}</p>
+        {evidence.rooms[task.id] !== undefined && (
+          <p>
+            <a
+              className="app-button"
+              aria-label={`${t('result.debrief')}: ${title}`}
+              href={hrefOf(partOf(task.id))}
+            >
+              {t('result.debrief')}
+            </a>
+          </p>
+        )}
+      </>
+    );
+  }
+  if (item === undefined) return <p>{t('result.gone')}</p>;
+  return (
+    <>
+      <p className="exam-quiet">
+        {task.at === null ? (
+          t('result.notAnswered')
+        ) : (
+          <>
+            <strong>{t(isCorrectAnswer(item, task.answer) ? 'result.right' : 'result.wrong')}</strong>{' '}
+            {t('result.answered', { time: formatDuration(task.at) })}
+          </>
+        )}
+      </p>
+      <QuestionView item={item} answer={task.answer} seed={evidence.sitting.seed} isExplained />
+    </>
+  );
+}

@@ -1,0 +1,111 @@
+import { type ReactNode, Suspense, useEffect, useRef, useState } from 'react';
+import { useTranslation } from 'react-i18next';
+import { rows } from '#domain/selectors';
+import { loadTranslations, selectTranslation } from '#i18n';
+import { ms } from '#kernel';
+import { lazyView } from '#ui';
+import type { Game } from '../../../game/game.ts';
+import { StorageWarning } from '../../../game/saves/storage-warning.tsx';
+import { useThrottledWorld } from '../../../game/use-frame.ts';
+import { loadConsoles } from '../../../play/room/load-consoles.ts';
+import { ErrorBoundary } from '../../../shell/error-boundary.tsx';
+import { useHiddenNavigation } from '../../../shell/hidden-navigation.ts';
+import './performance-tasks.css';
+
+const SKIP_MS = 60_000;
+
+/** Loads the consoles and the texts that they share with the rack room. */
+async function loadTaskConsoles() {
+  const [consoles] = await Promise.all([loadConsoles(), loadTranslations('game')]);
+  return consoles;
+}
+
+const ServerDesktop = lazyView(async () => (await loadTaskConsoles()).KvmSwitch);
+
+/** Shows a performance task's instructions beside the server desktops. It never shows progress. */
+export function TaskWorkspace(props: {
+  readonly game: Game;
+  /** Shown above the instructions, such as the exam timer. */
+  readonly status?: ReactNode;
+  /** The buttons below the instructions. */
+  readonly children: ReactNode;
+}) {
+  const { t, i18n } = useTranslation('exam');
+  const { game, status, children } = props;
+  const { level } = game.session;
+  const text = selectTranslation(level.texts, i18n.language);
+  const heading = useRef<HTMLHeadingElement>(null);
+  useHiddenNavigation();
+  useEffect(() => {
+    heading.current?.focus();
+    game.pacer.setPace(1);
+    return () => game.pacer.setPace('paused');
+  }, [game]);
+  return (
+    <main className="app-screen task-workspace" id="main" tabIndex={-1}>
+      <section className="task-instructions" aria-labelledby="task-title">
+        {status}
+        <StorageWarning />
+        <p className="app-eyebrow">{t('task.kind')}</p>
+        <h1 id="task-title" ref={heading} tabIndex={-1}>
+          {text?.title}
+        </h1>
+        <p>{text?.summary}</p>
+        <h2 className="app-eyebrow">{t('task.requirements')}</h2>
+        <ul className="task-requirements">
+          {level.task?.checks.map(({ id }) => (
+            <li key={id}>{text?.objectives[id]?.title}</li>
+          ))}
+        </ul>
+        <div className="app-row">{children}</div>
+      </section>
+      <ServerScreens game={game} />
+    </main>
+  );
+}
+
+function ServerScreens({ game: { session } }: { readonly game: Game }) {
+  const { t } = useTranslation(['exam', 'app']);
+  const world = useThrottledWorld(session);
+  const servers = rows(world, 'node').map(({ name }) => name);
+  const [shown, setShown] = useState(servers[0] ?? null);
+  return (
+    <section className="task-screens" aria-label={t('task.screens')}>
+      <div className="task-toolbar">
+        <div className="app-row">
+          {servers.map((name) => (
+            <button
+              key={name}
+              type="button"
+              className="app-button"
+              data-size="small"
+              aria-pressed={name === shown}
+              onClick={() => setShown(name)}
+            >
+              {name}
+            </button>
+          ))}
+        </div>
+        {world.goal.outcome === 'running' ? (
+          <button
+            type="button"
+            className="app-button"
+            data-size="small"
+            onClick={() => session.advanceTo(ms(session.frame().world.now + SKIP_MS))}
+          >
+            {t('task.skip')}
+          </button>
+        ) : (
+          <p role="status">{t('task.stopped')}</p>
+        )}
+      </div>
+      <div className="task-desktop">
+        <ErrorBoundary name={t('task.screens')}>
+          <Suspense fallback={<p role="status">{t('app:shell.loading')}</p>}>
+            <ServerDesktop session={session} node={shown} tools={session.level.tools} />
+          </Suspense>
+        </ErrorBoundary>
+      </div>
+    </section>
+  );
+}

@@ -1,0 +1,77 @@
+import { useEffect, useState } from 'react';
+import { useTranslation } from 'react-i18next';
+import type { Session } from '#session';
+import { handbookDemos, runDemoSteps } from '../../handbook/demos/handbook-demos.ts';
+import { HandbookMarkdown } from '../../handbook/handbook-markdown.tsx';
+import type { HandbookPageMetadata } from '../../handbook/pages.ts';
+import { clearNotices, showNotice } from '../../play/rack-room/notices.ts';
+import type { Sandbox } from './open-sandbox.ts';
+import { sandboxToScenarioLab } from './sandbox-step-context.ts';
+import { SuggestedAction } from './suggested-action.tsx';
+
+/** The side panel of a handbook sandbox. It describes the starting state and suggests actions. */
+export function HandbookSandboxPanel({
+  sandbox: trial,
+  page,
+}: {
+  readonly sandbox: Sandbox;
+  readonly page: HandbookPageMetadata;
+}) {
+  const { t } = useTranslation('handbook');
+  const lines = t(`room.${page.room}.acts`).split('\n');
+  const { completed, markCompleted } = useCompletedSteps(trial.game.session);
+  const act = (index: number) => {
+    clearNotices();
+    const steps = handbookDemos[page.room].acts[index] ?? [];
+    if (runDemoSteps(sandboxToScenarioLab(trial), steps) === null) markCompleted(index);
+    else showNotice('refused', t('trial.otherwise'));
+  };
+  return (
+    <section className="side-part" aria-labelledby="try-page">
+      <h2 className="app-eyebrow" id="try-page">
+        {t(`page.${page.id}.title`)}
+      </h2>
+      <div className="app-card try-panel">
+        <h3>{t('trial.start')}</h3>
+        <HandbookMarkdown text={t(`room.${page.room}.state`)} />
+        <h3>{t('trial.acts')}</h3>
+        <ol>
+          {lines.map((line, index) => (
+            <SuggestedAction
+              key={line}
+              label={`${index + 1}. ${line.replaceAll('`', '')}`}
+              isCompleted={completed.some((step) => step.index === index)}
+              onRun={() => act(index)}
+            />
+          ))}
+        </ol>
+      </div>
+    </section>
+  );
+}
+
+interface CompletedStep {
+  readonly index: number;
+  /** The log length and simulated time after the step. */
+  readonly logLength: number;
+  readonly at: number;
+}
+
+/** Tracks the steps that have run. Undoing a step marks it as incomplete again. */
+function useCompletedSteps(session: Session) {
+  const [completed, setCompleted] = useState<readonly CompletedStep[]>([]);
+  useEffect(
+    () =>
+      session.subscribe(({ jump, world }) => {
+        if (!jump) return;
+        const { length } = session.log();
+        setCompleted((steps) => steps.filter(({ logLength, at }) => logLength <= length && at <= world.now));
+      }),
+    [session],
+  );
+  const markCompleted = (index: number) => {
+    const step = { index, logLength: session.log().length, at: session.frame().world.now };
+    setCompleted((steps) => [...steps, step]);
+  };
+  return { completed, markCompleted };
+}

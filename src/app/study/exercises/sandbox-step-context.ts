@@ -1,0 +1,27 @@
+import { describeReason } from '#content';
+import { type Command, isCommandAllowedForActor } from '#domain';
+import { translate } from '#i18n';
+import type { ScenarioLab } from '#scenarios';
+import { sessionToScriptTarget } from '#session';
+import { showNotice } from '../../play/rack-room/notices.ts';
+import type { Sandbox } from './open-sandbox.ts';
+
+/**
+ * Lets scenario steps run in the sandbox's game. Commands are issued as the trainee where permitted, and
+ * rejections are shown as notifications.
+ */
+export function sandboxToScenarioLab({ game, lab }: Sandbox): ScenarioLab {
+  const stage = sessionToScriptTarget(game.session, ({ type }) =>
+    isCommandAllowedForActor('trainee:1', type) ? 'trainee:1' : 'script',
+  );
+  const notifyingStage = {
+    ...stage,
+    submit: (command: Command) => {
+      const verdict = stage.submit(command);
+      if (!verdict.ok)
+        showNotice('refused', translate('room:play.refused', { reason: describeReason(verdict, translate) }));
+      return verdict;
+    },
+  };
+  return { ...lab, stage: notifyingStage };
+}

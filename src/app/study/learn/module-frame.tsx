@@ -1,0 +1,103 @@
+import type { ReactNode, Ref } from 'react';
+import { useTranslation } from 'react-i18next';
+import type { PathStep } from '../../platform/progress/learning-path.ts';
+import type { ModuleRoute } from '../../platform/routes/module-route.ts';
+import { hrefOf } from '../../platform/routes/route.ts';
+import { ContinueLink, useNextStep, useStepAction } from '../../shell/continue-link.tsx';
+import { formatModuleTitle } from '../../shell/module-title.ts';
+
+/** The label and effect of a page's main button. */
+export interface PageAction {
+  readonly label: string;
+  readonly run: () => void;
+}
+
+const COURSE_MAP = hrefOf({ screen: 'course', unknown: null });
+
+/** Returns the action that follows the last page: back to the page that linked here, or on to the next step. */
+export function useExit({ back, isPresented }: ModuleRoute, step: PathStep): PageAction {
+  const { t } = useTranslation('learn');
+  const next = useNextStep(step.id);
+  const actionFor = useStepAction();
+  if (back !== null || isPresented || next === null)
+    return { label: t('finish'), run: () => location.assign(back ?? COURSE_MAP) };
+  const { label, href, onOpen } = actionFor(next);
+  return {
+    label,
+    run: () => {
+      onOpen();
+      location.assign(href);
+    },
+  };
+}
+
+/** Surrounds a page with the module's title, the progress and the ways to leave. */
+export function ModuleFrame(props: {
+  readonly route: ModuleRoute;
+  readonly step: PathStep;
+  readonly pageCount: number;
+  readonly children: ReactNode;
+}) {
+  const { t } = useTranslation('learn');
+  const { route, step, pageCount } = props;
+  const position = t(`position.${route.part}`, { page: route.page, all: pageCount });
+  return (
+    <div className="app-screen learn" data-presented={route.isPresented}>
+      <header className="learn-header">
+        <p>{formatModuleTitle(step.module)}</p>
+        <label className="learn-progress">
+          <span>{position}</span>
+          <progress value={route.page} max={pageCount} />
+        </label>
+        <nav className="app-row" aria-label={t('navigation')}>
+          {route.back === null && !route.isPresented && (
+            <ContinueLink afterId={step.id} kind="quiet">
+              {t('skip')}
+            </ContinueLink>
+          )}
+          <a className="app-button" data-kind="quiet" href={route.back ?? COURSE_MAP}>
+            {t(route.back === null ? 'courseMap' : 'close')}
+          </a>
+        </nav>
+      </header>
+      <main id="main" tabIndex={-1}>
+        {props.children}
+      </main>
+    </div>
+  );
+}
+
+/** The buttons at the end of a page. The main button stays focusable while it is unavailable. */
+export function PageButtons(props: {
+  readonly route: ModuleRoute;
+  readonly action: PageAction;
+  readonly isUnavailable?: boolean;
+  readonly ref?: Ref<HTMLButtonElement>;
+  readonly children?: ReactNode;
+}) {
+  const { t } = useTranslation('learn');
+  const { route, action, isUnavailable = false } = props;
+  return (
+    <div className="app-row learn-buttons">
+      <button
+        ref={props.ref}
+        type="submit"
+        className="app-button"
+        data-kind="primary"
+        aria-disabled={isUnavailable}
+        onClick={(event) => {
+          event.preventDefault();
+          if (!isUnavailable) action.run();
+        }}
+      >
+        {action.label}
+      </button>
+      {props.children}
+      {route.page > 1 && (
+        <a className="app-button" data-kind="quiet" href={hrefOf({ ...route, page: route.page - 1 })}>
+          {t('previous')}
+        </a>
+      )}
+    </div>
+  );
+}

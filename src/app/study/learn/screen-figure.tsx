@@ -1,0 +1,40 @@
+import { Suspense } from 'react';
+import { useTranslation } from 'react-i18next';
+import { loadTranslations } from '#i18n';
+import { lazyView } from '#ui';
+import type { DrawingId } from '../../handbook/pages.ts';
+import { ErrorBoundary } from '../../shell/error-boundary.tsx';
+import type { FigureProps } from './figure-props.ts';
+
+const Diagram = lazyView(async () => {
+  const [code] = await Promise.all([
+    import('../../handbook/drawings/drawing.tsx'),
+    loadTranslations('handbook'),
+  ]);
+  return code.HandbookDiagram;
+});
+const RackFigure = lazyView(async () => (await import('./rack-figure.tsx')).RackFigure);
+const ClusterFigure = lazyView(async () => (await import('./cluster-figure.tsx')).ClusterFigure);
+
+/** Shows a screen's diagram or rack until its question is answered, and otherwise the cluster view. */
+export function ScreenFigure(props: FigureProps) {
+  const { t } = useTranslation(['learn', 'app']);
+  return (
+    <ErrorBoundary name={t('figure')}>
+      <Suspense fallback={<p className="learn-loading">{t('app:shell.loading')}</p>}>
+        <Figure {...props} />
+      </Suspense>
+    </ErrorBoundary>
+  );
+}
+
+function Figure(props: FigureProps) {
+  const { screen, phase } = props;
+  const figure = phase === 'asking' && 'figure' in screen ? screen.figure : undefined;
+  if (figure === undefined) return <ClusterFigure {...props} />;
+  return 'diagram' in figure ? (
+    <Diagram id={figure.diagram as DrawingId} />
+  ) : (
+    <RackFigure levelId={figure.rack} />
+  );
+}

@@ -1,0 +1,89 @@
+import { stock } from 'virtual:items';
+import { taskIndex } from 'virtual:performance-tasks';
+import { useTranslation } from 'react-i18next';
+import { selectTranslation } from '#i18n';
+import { lazyView } from '#ui';
+import { openSolvedTasks } from '../../platform/progress/solved-tasks.ts';
+import { hrefOf } from '../../platform/routes/route.ts';
+import { useServices } from '../../platform/services.ts';
+import type { CrossTabStore } from '../../platform/store/cross-tab-store.ts';
+import { useStore } from '../../platform/store/external-store.ts';
+import { LoadingScreen } from '../../shell/loading-screen.tsx';
+import { NoticePage } from '../../shell/notice-page.tsx';
+import { useResolvedValue } from '../../shell/use-resolved-value.ts';
+import { taskRoute } from './task-route.ts';
+import '../exam/task/performance-tasks.css';
+
+const PracticeTaskScreen = lazyView(
+  async () => (await import('./practice-task-screen.tsx')).PracticeTaskScreen,
+);
+
+/** The tasks under their first objective. Objectives without a task are omitted. */
+const sections = stock.objectives
+  .map((objective) => ({
+    objective,
+    tasks: taskIndex.flatMap((task) => {
+      const entry = stock.rooms.find(({ level }) => level === task.id);
+      return entry?.objectives[0] === objective.id ? [{ ...task, minutes: entry.minutes }] : [];
+    }),
+  }))
+  .filter(({ tasks }) => tasks.length > 0)
+  .toSorted((a, b) => a.objective.exam.localeCompare(b.objective.exam));
+
+const orderedIds = sections.flatMap(({ tasks }) => tasks.map(({ id }) => id));
+
+/** Lists the performance tasks, or opens the task that `path` names for untimed practice. */
+export function PerformanceTasksScreen({ path }: { readonly path: readonly string[] }) {
+  const { t } = useTranslation('exam');
+  const { storage } = useServices();
+  const solved = useResolvedValue(() => openSolvedTasks(storage), 'solved');
+  const [id] = path;
+  if (solved === null) return <LoadingScreen />;
+  if (id === undefined) return <TaskList solved={solved} />;
+  if (orderedIds.includes(id))
+    return (
+      <PracticeTaskScreen key={id} id={id} nextId={orderedIds[orderedIds.indexOf(id) + 1]} solved={solved} />
+    );
+  const toList = (
+    <a className="app-button" data-kind="primary" href={hrefOf(taskRoute())}>
+      {t('task.toList')}
+    </a>
+  );
+  return (
+    <NoticePage tone="neutral" title={t('task.missing')} actions={toList}>
+      <p>{t('task.missingBody')}</p>
+    </NoticePage>
+  );
+}
+
+function TaskList(props: { readonly solved: CrossTabStore<readonly string[]> }) {
+  const { t, i18n } = useTranslation('exam');
+  const solved = useStore(props.solved);
+  const done = orderedIds.filter((id) => solved.includes(id)).length;
+  return (
+    <div className="app-screen">
+      <main className="app-page" id="main" tabIndex={-1}>
+        <header className="app-page-header">
+          <h1>{t('task.title')}</h1>
+          <p>{t('task.progress', { done, all: orderedIds.length })}</p>
+        </header>
+        <p className="app-text">{t('task.lead')}</p>
+        {sections.map(({ objective, tasks }) => (
+          <section key={objective.id} className="task-section" aria-labelledby={objective.id}>
+            <h2 id={objective.id}>
+              {objective.exam}: {selectTranslation(objective.text, i18n.language)}
+            </h2>
+            <ul>
+              {tasks.map(({ id, titles, minutes }) => (
+                <li key={id} className="app-card" data-solved={solved.includes(id)}>
+                  <a href={hrefOf(taskRoute(id))}>{selectTranslation(titles, i18n.language)}</a>
+                  <span>{solved.includes(id) ? `✓ ${t('task.solved')}` : t('run.minutes', { minutes })}</span>
+                </li>
+              ))}
+            </ul>
+          </section>
+        ))}
+      </main>
+    </div>
+  );
+}

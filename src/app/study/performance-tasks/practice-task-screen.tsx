@@ -1,0 +1,109 @@
+import { loadTask } from 'virtual:performance-tasks';
+import { useState } from 'react';
+import { useTranslation } from 'react-i18next';
+import { gradeTask, type TaskResult } from '#session';
+import { closeActiveGame } from '../../game/active-game.ts';
+import type { Game } from '../../game/game.ts';
+import { hrefOf } from '../../platform/routes/route.ts';
+import { useServices } from '../../platform/services.ts';
+import type { CrossTabStore } from '../../platform/store/cross-tab-store.ts';
+import { ConfirmDialog, ModalDialog } from '../../shell/confirm-dialog.tsx';
+import type { LabSource } from '../exam/exam-labs.ts';
+import { OpenLab } from '../exam/open-lab.tsx';
+import { TaskResultView } from '../exam/task/task-result.tsx';
+import { TaskWorkspace } from '../exam/task/task-workspace.tsx';
+import { taskRoute } from './task-route.ts';
+
+const PRACTICE_SEED = 1;
+
+const keyOf = (id: string): string => `task-run:${id}`;
+
+interface PracticeTaskProps {
+  readonly id: string;
+  /** The task that follows in the list, if any. */
+  readonly nextId: string | undefined;
+  readonly solved: CrossTabStore<readonly string[]>;
+}
+
+/** An untimed performance task. The run is saved, so the trainee can leave and continue later. */
+export function PracticeTaskScreen(props: PracticeTaskProps) {
+  const { id } = props;
+  const { storage } = useServices();
+  const [attempt, setAttempt] = useState(0);
+  const source: LabSource = {
+    rooms: { load: loadTask, keyOf },
+    pageOf: (...page) => (page.length === 0 ? taskRoute() : taskRoute(id)),
+  };
+  const restart = async () => {
+    await closeActiveGame();
+    await storage.remove(keyOf(id));
+    setAttempt((count) => count + 1);
+  };
+  return (
+    <OpenLab key={attempt} source={source} task={{ id, seed: PRACTICE_SEED }}>
+      {(game) => <PracticeTask {...props} game={game} onRestart={() => void restart()} />}
+    </OpenLab>
+  );
+}
+
+function PracticeTask(props: PracticeTaskProps & { readonly game: Game; readonly onRestart: () => void }) {
+  const { t } = useTranslation(['exam', 'app']);
+  const { id, nextId, solved, game, onRestart } = props;
+  const [result, setResult] = useState<TaskResult | null>(null);
+  const [isRestarting, setRestarting] = useState(false);
+  const check = () => {
+    const graded = gradeTask(game.session);
+    if (graded.isSolved) void solved.change((ids) => [...new Set([...ids, id])]);
+    setResult(graded);
+  };
+  return (
+    <TaskWorkspace game={game}>
+      <button type="button" className="app-button" data-kind="primary" onClick={check}>
+        {t('task.check')}
+      </button>
+      <button type="button" className="app-button" onClick={() => setRestarting(true)}>
+        {t('task.restart')}
+      </button>
+      <a className="app-button" data-kind="quiet" href={hrefOf(taskRoute())}>
+        {t('task.toList')}
+      </a>
+      {isRestarting && (
+        <ConfirmDialog
+          title={t('task.restartSure')}
+          body={t('task.restartBody')}
+          confirm={t('task.restart')}
+          onCancel={() => setRestarting(false)}
+          onConfirm={onRestart}
+        />
+      )}
+      {result !== null && (
+        <ModalDialog
+          title={t(result.isSolved ? 'task.passed' : 'task.failed')}
+          size="wide"
+          onClose={() => setResult(null)}
+        >
+          <TaskResultView level={game.session.level} result={result} />
+
+          <div className="app-row app-dialog-actions">
+            <button type="button" className="app-button" onClick={() => setResult(null)}>
+              {t(result.isSolved ? 'app:shell.close' : 'task.keepWorking')}
+            </button>
+            {result.isSolved ? (
+              <a
+                className="app-button"
+                data-kind="primary"
+                href={hrefOf(nextId === undefined ? taskRoute() : taskRoute(nextId))}
+              >
+                {t(nextId === undefined ? 'task.toList' : 'task.next')}
+              </a>
+            ) : (
+              <button type="button" className="app-button" onClick={onRestart}>
+                {t('task.restart')}
+              </button>
+            )}
+          </div>
+        </ModalDialog>
+      )}
+    </TaskWorkspace>
+  );
+}

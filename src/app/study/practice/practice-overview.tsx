@@ -1,0 +1,177 @@
+import { stock } from 'virtual:items';
+import type { ReactNode } from 'react';
+import { useTranslation } from 'react-i18next';
+import type { Quiz } from '../../platform/progress/quiz.ts';
+import { assessReadiness } from '../../platform/progress/readiness.ts';
+import type { ReviewSchedule } from '../../platform/progress/review-schedule.ts';
+import {
+  CERTIFICATIONS,
+  type Certification,
+  PLACEMENT_ROUTE,
+  QUIZ_ROUTE,
+  QUIZ_SETUP_ROUTE,
+  TASKS_ROUTE,
+} from '../../platform/routes/study-routes.ts';
+import { navigate } from '../../platform/routes/use-route.ts';
+import { useStore } from '../../platform/store/external-store.ts';
+import { ReadinessLinks } from '../exam/readiness-links.tsx';
+import { getNextQuestionRoute, getPracticeQueue } from './practice-queue.ts';
+import { useObjectiveName, useReadinessInput } from './study-hooks.ts';
+import { RouteButton } from './study-page.tsx';
+import type { StudyStores } from './study-stores.ts';
+
+/** The practice page: the ways to study, readiness for each exam, and the questions by objective. */
+export function PracticeOverview({ stores }: { readonly stores: StudyStores }) {
+  const { t } = useTranslation(['study', 'practice']);
+  const schedule = useStore(stores.schedule);
+  const placement = useStore(stores.placement);
+  const input = useReadinessInput(stores);
+  const isNewcomer = placement === null && stock.items.every(({ id }) => schedule.cards[id] === undefined);
+  const isPlacementFirst = isNewcomer || placement?.isFinished === false;
+  const statusOf = (certification: Certification) => {
+    const { verdict, answered, questions } = assessReadiness(certification, input);
+    return (
+      <>
+        <span className="study-badge" data-rating={verdict}>
+          {t(`readiness.verdict.${verdict}.title`)}
+        </span>
+        <span className="study-quiet">{t('overview.answered', { answered, questions })}</span>
+      </>
+    );
+  };
+  const placementCard = <PlacementCard placement={placement} isFeatured={isPlacementFirst} />;
+  return (
+    <div className="app-screen">
+      <main className="app-page study" id="main" tabIndex={-1}>
+        <header className="app-page-header">
+          <h1>{t('title')}</h1>
+        </header>
+        {isPlacementFirst && placementCard}
+        <section className="study-stack">
+          <h2>{t('practice:title')}</h2>
+          <p className="app-text">{t('practice:lead')}</p>
+          <ul>
+            <QueueRow
+              objective={null}
+              name={t('practice:all')}
+              schedule={schedule}
+              isPrimary={!isPlacementFirst}
+            />
+          </ul>
+        </section>
+        <div className="study-cards">
+          <QuizCard stores={stores} />
+          <Card title={t('overview.tasksTitle')} text={t('overview.tasks')}>
+            <RouteButton route={TASKS_ROUTE}>{t('overview.openTasks')}</RouteButton>
+          </Card>
+          {!isPlacementFirst && placementCard}
+        </div>
+        <ReadinessLinks certifications={CERTIFICATIONS} statusOf={statusOf} />
+        <ObjectiveQueues schedule={schedule} />
+        <p className="study-quiet">{t('practice:honest')}</p>
+      </main>
+    </div>
+  );
+}
+
+function ObjectiveQueues({ schedule }: { readonly schedule: ReviewSchedule }) {
+  const { t } = useTranslation('study');
+  const nameOf = useObjectiveName();
+  return (
+    <section className="study-stack">
+      <h2>{t('overview.byObjective')}</h2>
+      {CERTIFICATIONS.map((exam) => (
+        <div key={exam} className="study-stack">
+          <h3 className="app-eyebrow">{t('exam', { exam })}</h3>
+          <ul className="study-stack">
+            {stock.objectives
+              .filter((objective) => objective.exam === exam)
+              .map(({ id }) => (
+                <QueueRow key={id} objective={id} name={nameOf(id)} schedule={schedule} isPrimary={false} />
+              ))}
+          </ul>
+        </div>
+      ))}
+    </section>
+  );
+}
+
+function Card(props: {
+  readonly title: string;
+  readonly text: string;
+  readonly isFeatured?: boolean;
+  readonly children: ReactNode;
+}) {
+  return (
+    <section className="app-card study-card" data-featured={props.isFeatured}>
+      <h2>{props.title}</h2>
+      <p>{props.text}</p>
+      <div className="app-row">{props.children}</div>
+    </section>
+  );
+}
+
+function PlacementCard(props: { readonly placement: Quiz | null; readonly isFeatured: boolean }) {
+  const { t } = useTranslation('study');
+  const { placement, isFeatured } = props;
+  const isFinished = placement?.isFinished === true;
+  const action = isFinished ? 'overview.viewPlan' : placement ? 'placement.resume' : 'overview.takePlacement';
+  return (
+    <Card
+      title={t('placement.title')}
+      text={t(isFinished ? 'overview.placementDone' : 'overview.placementNew')}
+      isFeatured={isFeatured}
+    >
+      <RouteButton route={PLACEMENT_ROUTE} kind={isFeatured ? 'primary' : undefined}>
+        {t(action)}
+      </RouteButton>
+    </Card>
+  );
+}
+
+function QuizCard({ stores }: { readonly stores: StudyStores }) {
+  const { t } = useTranslation('study');
+  const quiz = useStore(stores.quiz);
+  return (
+    <Card title={t('quiz.title')} text={t('overview.quiz')}>
+      <RouteButton route={QUIZ_SETUP_ROUTE}>{t('overview.createQuiz')}</RouteButton>
+      {quiz !== null && (
+        <RouteButton route={QUIZ_ROUTE}>
+          {t(quiz.isFinished ? 'quiz.lastResults' : 'quiz.resume')}
+        </RouteButton>
+      )}
+    </Card>
+  );
+}
+
+/** Shows the review queue of one objective, or of all objectives. */
+function QueueRow(props: {
+  readonly objective: string | null;
+  readonly name: string;
+  readonly schedule: ReviewSchedule;
+  readonly isPrimary: boolean;
+}) {
+  const { t } = useTranslation('practice');
+  const { objective, name, schedule } = props;
+  const queue = getPracticeQueue(objective, schedule);
+  const [due, fresh] = [queue.due.length, queue.fresh.length];
+  const label = t(due + fresh > 0 ? 'start' : 'nothing');
+  return (
+    <li className="app-card practice-row">
+      <div>
+        <strong>{name}</strong>
+        <p className="study-quiet">{t('standing', { due, fresh, known: queue.known })}</p>
+      </div>
+      <button
+        type="button"
+        className="app-button"
+        data-kind={props.isPrimary ? 'primary' : undefined}
+        disabled={due + fresh === 0}
+        aria-label={`${label}: ${name}`}
+        onClick={() => navigate(getNextQuestionRoute(objective, schedule))}
+      >
+        {label}
+      </button>
+    </li>
+  );
+}

@@ -1,0 +1,64 @@
+import { type FormEvent, type ReactNode, useEffect, useRef } from 'react';
+import { type Answer, type ExamQuestion, isCompleteAnswer } from '#exam';
+import { ErrorBoundary } from '../../shell/error-boundary.tsx';
+import { QuestionView } from '../questions/question.tsx';
+
+interface QuestionFormProps {
+  /** Identifies the question in the message that appears if it cannot be displayed. */
+  readonly name: string;
+  readonly item: ExamQuestion;
+  readonly seed: number;
+  readonly answer: Answer;
+  /** Locks the answer and shows the explanations. */
+  readonly isGraded: boolean;
+  /** The result to announce after grading, or null if results are withheld until the end. */
+  readonly feedback: string | null;
+  readonly submitLabel: string;
+  readonly onChoose: (answer: Answer) => void;
+  readonly onSubmit: () => void;
+  /** Further buttons. */
+  readonly children: ReactNode;
+}
+
+/** Shows one practice question. Focus moves so that the trainee can continue by pressing Enter. */
+export function QuestionForm(props: QuestionFormProps) {
+  const { item, answer, isGraded, feedback } = props;
+  const canSubmit = isGraded || isCompleteAnswer(item, answer);
+  const heading = useRef<HTMLHeadingElement>(null);
+  const submitButton = useRef<HTMLButtonElement>(null);
+  useEffect(() => {
+    if (!isGraded) window.scrollTo(0, 0);
+    (isGraded ? submitButton : heading).current?.focus();
+  }, [isGraded]);
+  const submit = (event: FormEvent) => {
+    event.preventDefault();
+    if (canSubmit) props.onSubmit();
+  };
+  return (
+    <form className="app-card practice-question" onSubmit={submit}>
+      <ErrorBoundary name={props.name}>
+        <QuestionView
+          item={item}
+          answer={answer}
+          seed={props.seed}
+          heading={heading}
+          isExplained={isGraded}
+          {...(isGraded ? {} : { onAnswer: props.onChoose })}
+        />
+      </ErrorBoundary>
+      {feedback !== null && <p role="status">{isGraded && feedback}</p>}
+      <div className="app-row">
+        <button
+          ref={submitButton}
+          type="submit"
+          className="app-button"
+          data-kind="primary"
+          disabled={!canSubmit}
+        >
+          {props.submitLabel}
+        </button>
+        {props.children}
+      </div>
+    </form>
+  );
+}

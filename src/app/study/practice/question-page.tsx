@@ -1,0 +1,110 @@
+import { stock } from 'virtual:items';
+import { useEffect, useRef, useState } from 'react';
+import { useTranslation } from 'react-i18next';
+import { type Answer, type ExamQuestion, isCorrectAnswer } from '#exam';
+import { createRandomSeed } from '../../game/random-seed.ts';
+import { getAnswerOutcome } from '../../platform/progress/answer-history.ts';
+import { PRACTICE_ROUTE } from '../../platform/routes/study-routes.ts';
+import { navigate } from '../../platform/routes/use-route.ts';
+import { LoadingScreen } from '../../shell/loading-screen.tsx';
+import { useResolvedValue } from '../../shell/use-resolved-value.ts';
+import { QuestionView } from '../questions/question.tsx';
+import { loadRetiredQuestion } from '../questions/retired-questions.ts';
+import { PracticeQuestionView } from './practice-question.tsx';
+import { getNextQuestionRoute } from './practice-queue.ts';
+import { type QuestionRouteState, questionRoute } from './question-route.ts';
+import { useRevealedKey } from './study-hooks.ts';
+import { NotFoundPage, RouteButton } from './study-page.tsx';
+import { recordAnswers, type StudyStores } from './study-stores.ts';
+
+/** Shows the question that a link names, whether it is active, retired or unknown. */
+export function QuestionPage(props: { readonly stores: StudyStores; readonly route: QuestionRouteState }) {
+  const { stores, route } = props;
+  const { id, seed, answer, objective } = route;
+  const item = stock.items.find((one) => one.id === id);
+  useRevealedKey(stores, id, item !== undefined && answer.length > 0);
+  useEffect(() => {
+    if (route.seed === null) navigate(questionRoute({ ...route, seed: createRandomSeed() }), 'replace');
+  }, [route]);
+  if (seed === null) return <LoadingScreen />;
+  if (item === undefined) return <InactiveQuestion key={id} route={route} seed={seed} />;
+  return (
+    <PracticeQuestionView
+      key={`${id} ${seed}`}
+      item={item}
+      seed={seed}
+      answered={answer}
+      onAnswer={(given) => {
+        void recordAnswers(stores, [{ id, outcome: getAnswerOutcome(item, given) }]);
+        navigate(questionRoute({ ...route, answer: given }), 'replace');
+      }}
+      onNext={() => navigate(getNextQuestionRoute(objective, stores.schedule.get()), 'replace')}
+      onEnd={() => navigate(PRACTICE_ROUTE, 'replace')}
+    />
+  );
+}
+
+interface InactiveQuestionProps {
+  readonly route: QuestionRouteState;
+  readonly seed: number;
+}
+
+function InactiveQuestion(props: InactiveQuestionProps) {
+  const { id } = props.route;
+  const found = useResolvedValue(async () => ({ item: await loadRetiredQuestion(id) }), id);
+  if (found === null) return <LoadingScreen />;
+  if (found.item === null) return <NotFoundPage subject="question" />;
+  return <RetiredQuestion {...props} item={found.item} />;
+}
+
+/** Shows a retired question. It can be answered, but the answer is not recorded. */
+function RetiredQuestion({ item, route, seed }: InactiveQuestionProps & { readonly item: ExamQuestion }) {
+  const { t } = useTranslation(['study', 'practice']);
+  const [chosen, setChosen] = useState<Answer>([]);
+  const heading = useRef<HTMLHeadingElement>(null);
+  const isAnswered = route.answer.length > 0;
+  const successor = stock.successors?.[item.id];
+  const verdict = isCorrectAnswer(item, route.answer) ? 'practice:right' : 'practice:wrong';
+  const check = () => {
+    navigate(questionRoute({ ...route, answer: chosen }), 'replace');
+    heading.current?.focus({ preventScroll: true });
+  };
+  return (
+    <div className="app-screen">
+      <main className="app-page study" id="main" tabIndex={-1}>
+        <div className="app-notice study-stack" role="note">
+          <strong>{t('retired.title')}</strong>
+          <p>{t('retired.body')}</p>
+          <div className="app-row">
+            {successor !== undefined && (
+              <RouteButton
+                kind="primary"
+                route={questionRoute({ id: successor, seed: null, answer: [], objective: null })}
+              >
+                {t('retired.successor')}
+              </RouteButton>
+            )}
+            <RouteButton route={PRACTICE_ROUTE}>{t('toPractice')}</RouteButton>
+          </div>
+        </div>
+        <div className="app-card practice-question">
+          <QuestionView
+            item={item}
+            seed={seed}
+            heading={heading}
+            isExplained={isAnswered}
+            {...(isAnswered ? { answer: route.answer } : { answer: chosen, onAnswer: setChosen })}
+          />
+          <p role="status">{isAnswered && t(verdict)}</p>
+          {!isAnswered && (
+            <div className="app-row">
+              <button type="button" className="app-button" disabled={chosen.length === 0} onClick={check}>
+                {t('practice:answer')}
+              </button>
+            </div>
+          )}
+        </div>
+      </main>
+    </div>
+  );
+}

@@ -1,0 +1,96 @@
+import type { ReactNode } from 'react';
+import { useTranslation } from 'react-i18next';
+import type { QuizKind } from '../../platform/progress/quiz.ts';
+import { ErrorBoundary } from '../../shell/error-boundary.tsx';
+import { QuestionView } from '../questions/question.tsx';
+import { useObjectiveName, useRevealedKey } from './study-hooks.ts';
+import { countCorrect, type GradedQuestion } from './study-plan.ts';
+import { dispatchQuizAction, type StudyStores } from './study-stores.ts';
+
+interface QuizReviewProps {
+  readonly stores: StudyStores;
+  readonly kind: QuizKind;
+  readonly seed: number;
+  readonly answers: readonly GradedQuestion[];
+}
+
+/** Shows the score of a finished placement test or quiz. */
+export function QuizScore(props: {
+  readonly answers: readonly GradedQuestion[];
+  readonly children: ReactNode;
+}) {
+  const { t } = useTranslation('study');
+  const [correct, total] = [countCorrect(props.answers), props.answers.length];
+  return (
+    <section className="app-card study-card" data-featured>
+      <h2>{t('review.score', { correct, total })}</h2>
+      {correct < total && <p>{t('review.scheduled')}</p>}
+      {props.children}
+    </section>
+  );
+}
+
+/** Lists the questions of a finished placement test or quiz. Each expands to show its explanations. */
+export function QuizReview({ stores, kind, seed, answers }: QuizReviewProps) {
+  const { t } = useTranslation('study');
+  const expand = (questions: readonly GradedQuestion[], isExpanded: boolean) =>
+    void dispatchQuizAction(stores, kind, { act: 'expand', ids: questions.map(({ id }) => id), isExpanded });
+  const missed = answers.filter(({ outcome }) => outcome !== 'correct');
+  return (
+    <section className="study-stack">
+      <h2>{t('review.title')}</h2>
+      <div className="app-row">
+        {missed.length > 0 && (
+          <button type="button" className="app-button" data-size="small" onClick={() => expand(missed, true)}>
+            {t('review.expandMissed')}
+          </button>
+        )}
+        <button type="button" className="app-button" data-size="small" onClick={() => expand(answers, false)}>
+          {t('review.collapseAll')}
+        </button>
+      </div>
+      <ol className="study-stack">
+        {answers.map((question, index) => (
+          <ReviewedQuestion
+            key={question.id}
+            stores={stores}
+            seed={seed}
+            question={question}
+            name={t('review.question', { number: index + 1 })}
+            onToggle={() => expand([question], !question.isExpanded)}
+          />
+        ))}
+      </ol>
+    </section>
+  );
+}
+
+function ReviewedQuestion(
+  props: Pick<QuizReviewProps, 'stores' | 'seed'> & {
+    readonly question: GradedQuestion;
+    readonly name: string;
+    readonly onToggle: () => void;
+  },
+) {
+  const { t } = useTranslation('study');
+  const { item, answer, outcome, isExpanded } = props.question;
+  const nameOf = useObjectiveName();
+  useRevealedKey(props.stores, item.id, isExpanded);
+  return (
+    <li className="app-card study-reviewed">
+      <button type="button" aria-expanded={isExpanded} onClick={props.onToggle}>
+        <span>
+          <strong>{props.name}</strong> · {nameOf(item.objective)}
+        </span>
+        <span className="study-badge" data-rating={outcome}>
+          {t(`review.outcome.${outcome}`)}
+        </span>
+      </button>
+      {isExpanded && (
+        <ErrorBoundary name={props.name}>
+          <QuestionView item={item} answer={answer} seed={props.seed} isExplained />
+        </ErrorBoundary>
+      )}
+    </li>
+  );
+}

@@ -1,0 +1,83 @@
+import { Suspense, useState } from 'react';
+import { useTranslation } from 'react-i18next';
+import type { Answer, ExamQuestion } from '#exam';
+import { loadTranslations } from '#i18n';
+import { lazyView } from '#ui';
+import { ModalDialog } from '../../shell/confirm-dialog.tsx';
+import { ErrorBoundary } from '../../shell/error-boundary.tsx';
+import { useResolvedValue } from '../../shell/use-resolved-value.ts';
+import { loadBuiltInQuestion } from './retired-questions.ts';
+import type { AnswerPlaybackProps } from './review/answer-playback.tsx';
+import { OutsideForm } from './review/outside-form.tsx';
+import { loadContrasts, selectContrast } from './review/select-contrast.ts';
+import { TryItLink } from './try-it.tsx';
+import './review/review.css';
+
+const References = lazyView(async () => {
+  const [code] = await Promise.all([import('./review/references.tsx'), loadTranslations('handbook')]);
+  return code.References;
+});
+
+const AnswerPlayback = lazyView(async () => {
+  const [code] = await Promise.all([import('./review/answer-playback.tsx'), loadTranslations('game')]);
+  return code.AnswerPlayback;
+});
+
+interface AnswerReviewProps {
+  readonly item: ExamQuestion;
+  readonly answer: Answer;
+}
+
+/** Offers ways to study a question after it has been answered. Only built-in questions can be simulated. */
+export function AnswerReview({ item, answer }: AnswerReviewProps) {
+  const { t } = useTranslation('practice');
+  const [builtIn = null, contrasts = {}] =
+    useResolvedValue(() => Promise.all([loadBuiltInQuestion(item.id), loadContrasts(item.id)]), item.id) ??
+    [];
+  const contrast = selectContrast(contrasts, item, answer);
+  // Questions from an earlier release's results have no references of their own.
+  const reference = item.reference ?? builtIn?.reference;
+  return (
+    <div className="answer-review">
+      {reference !== undefined && (
+        <ErrorBoundary name={t('review.source')}>
+          <Suspense>
+            <References reference={reference} />
+          </Suspense>
+        </ErrorBoundary>
+      )}
+      {builtIn !== null && (
+        <div className="app-row">
+          {contrast !== null && <WatchButton item={item} answer={answer} contrast={contrast} />}
+          <TryItLink id={item.id} />
+        </div>
+      )}
+    </div>
+  );
+}
+
+function WatchButton(props: AnswerPlaybackProps) {
+  const { t } = useTranslation(['practice', 'app']);
+  const [isOpen, setOpen] = useState(false);
+  const close = () => setOpen(false);
+  const dialog = (
+    <ModalDialog title={t('review.watch')} size="page" onClose={close}>
+      <button type="button" className="app-button playback-close" data-size="small" onClick={close}>
+        {t('app:shell.close')}
+      </button>
+      <ErrorBoundary name={t('review.watch')}>
+        <Suspense fallback={<p role="status">{t('app:shell.loading')}</p>}>
+          <AnswerPlayback {...props} />
+        </Suspense>
+      </ErrorBoundary>
+    </ModalDialog>
+  );
+  return (
+    <>
+      <button type="button" className="app-button" data-size="small" onClick={() => setOpen(true)}>
+        {t('review.watch')}
+      </button>
+      {isOpen && <OutsideForm>{dialog}</OutsideForm>}
+    </>
+  );
+}
