@@ -10,7 +10,7 @@ const INTRODUCTION = `# Glossary
 
 The handbook in the game contains this glossary in English and German. In a briefing, select an underlined
 term to read its definition. On this page, the German term follows each definition in italics. Contributors
-can find additional terms in [Terminology](../terminology.md).`;
+can find additional terms in [Terminology](../developers/terminology.md).`;
 
 /** Renders the game's glossary as the contents of `docs/reference/glossary.md`. */
 export function renderGlossaryPage(): string {

@@ -32,7 +32,7 @@ export function createClassCliCommand(invocation: CliInvocation): Command {
   const command = withStorageOptions(new Command('class'))
     .summary('start or maintain the class server')
     .description(
-      'Starts the class server. No internet connection is required. If the data folder contains lti.json, a learning management system (LMS) can launch labs and exams on this server. For more information, see docs/server.md and docs/lti.md.',
+      'Starts the class server. No internet connection is required. If the data folder contains lti.json, a learning management system (LMS) can launch labs and exams on this server. For more information, see docs/operators/server.md and docs/operators/lti.md.',
     )
     .option('--port <number>', 'port to listen on', parsePort, 8080)
     .option('--host <address>', 'address to listen on (default: all network interfaces)')

@@ -105,6 +105,6 @@ function reportLawChecks(checks: readonly LawCheck[], output: Output): void {
   }
   if (violations.length > 0)
     output.error(
-      '  Check the reference solution and its alternatives for needless outages and long waits. For the variations, see docs/levels.md.',
+      '  Check the reference solution and its alternatives for needless outages and long waits. For the variations, see docs/authors/levels.md.',
     );
 }

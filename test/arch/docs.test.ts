@@ -49,7 +49,7 @@ function schemaForExample(page: string, example: object): z.ZodType {
   if ('saveAndReturn' in example) return examSchema;
   const [key = ''] = Object.keys(example);
   // Exam objectives and level objectives use the same key.
-  if (key === 'objectives' && page === join('docs', 'questions.md')) return syllabusSchema;
+  if (key === 'objectives' && page === join('docs', 'authors', 'questions.md')) return syllabusSchema;
   // A level lists its causes, whereas a text file maps their IDs to text.
   if ('causes' in example && !Array.isArray(example.causes)) return levelTextSchema.partial();
   return schemas[key] ?? levelSchema.partial();
@@ -163,14 +163,14 @@ describe('README and docs', () => {
   });
 
   it('have at most five pages for learners, each with a picture', () => {
-    const learnerPages = pages.filter(({ path }) => dirname(path) === join('docs', 'learn'));
+    const learnerPages = pages.filter(({ path }) => dirname(path) === join('docs', 'learners'));
     expect(learnerPages.length).toBeGreaterThan(0);
     expect(learnerPages.length).toBeLessThanOrEqual(5);
     for (const { path, text } of learnerPages) expect(text, path).toContain('](../pictures/');
   });
 
   it('credit every package with its license, and no others', () => {
-    const page = readFileSync('docs/credits.md', 'utf8');
+    const page = readFileSync('docs/reference/credits.md', 'utf8');
     const credited = [...page.matchAll(/^\| (.*`.*) \| (.+?) \|$/gm)].flatMap(
       ([, names = '', license = '']) =>
         [...names.matchAll(/`([^`]+)`/g)].map(([, name = '']) => [name, license.replace(/^.*\| /, '')]),
@@ -185,7 +185,9 @@ describe('README and docs', () => {
   });
 
   it('list every fault kind with exactly its supported targets', () => {
-    const rows = section('docs/level-format.md', 'Faults').matchAll(/^\| (`.+?) \| .+ \| (`.+) \|$/gm);
+    const rows = section('docs/authors/level-format.md', 'Faults').matchAll(
+      /^\| (`.+?) \| .+ \| (`.+) \|$/gm,
+    );
     const listed = [...rows].flatMap(([, kinds = '', targets = '']) =>
       codeIn(kinds).map((kind) => [kind, codeIn(targets)]),
     );
@@ -194,7 +196,9 @@ describe('README and docs', () => {
   });
 
   it('list the scenario fields for every fault kind', () => {
-    const rows = [...section('docs/scenario-steps.md', 'Faults').matchAll(/^\| (`.+?) \| (.+) \|$/gm)];
+    const rows = [
+      ...section('docs/authors/scenario-steps.md', 'Faults').matchAll(/^\| (`.+?) \| (.+) \|$/gm),
+    ];
     const fieldsFor = (name: string) =>
       rows
         .filter(([, names = '']) => codeIn(names).includes(name))
@@ -209,7 +213,7 @@ describe('README and docs', () => {
   });
 
   it('list every console', () => {
-    const rows = section('docs/level-format.md', 'Tools').matchAll(/^\| \w.+? \| (`.+) \|$/gm);
+    const rows = section('docs/authors/level-format.md', 'Tools').matchAll(/^\| \w.+? \| (`.+) \|$/gm);
     const listed = [...rows].flatMap(([, ids = '']) => codeIn(ids));
     expect(listed.toSorted()).toEqual(consoleIds.toSorted());
   });

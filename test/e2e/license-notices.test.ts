@@ -9,7 +9,8 @@ const NAME = 'third-party-licenses.txt';
 
 it('ships the license text of every library and font in the game', () => {
   const notices = readFileSync(join('dist', NAME), 'utf8');
-  const [, section = ''] = /## In the game(.*?)\n## /s.exec(readFileSync('docs/credits.md', 'utf8')) ?? [];
+  const [, section = ''] =
+    /## In the game(.*?)\n## /s.exec(readFileSync('docs/reference/credits.md', 'utf8')) ?? [];
   const credited = [...section.matchAll(/`([^`]+)`/g)].map(([, name = '']) => name);
   expect(credited).toEqual(expect.arrayContaining(['phaser', '@fontsource/ibm-plex-mono']));
   // Phaser bundles eventemitter3, and React DOM depends on scheduler.

@@ -5,7 +5,7 @@ import { instantiateLevel, listReferenceDesigns } from '#session';
 import { listBuiltInLevelIds } from '../../src/courseware/load-level.ts';
 import { getBuiltInLevel } from './support.ts';
 
-/** The terms of the formula in docs/level-format.md, in minutes. */
+/** The terms of the formula in docs/authors/level-format.md, in minutes. */
 const MINUTES = { debrief: 1, word: 1 / 150, rackStep: 0.25, designStep: 0.6, fault: 1, cause: 2 };
 const COACHED = { planning: 0, consoleStep: 0.75 };
 const UNCOACHED = { planning: 5, consoleStep: 1 };

@@ -149,8 +149,7 @@ describe.each(['en', 'de'] as const)('the troubleshooting guides in %s', (langua
 
 describe('the documentation', () => {
   beforeAll(() => setLanguage('en'));
-  it.each(['docs/reference/command-prompt.md', 'docs/learn/troubleshooting.md'].flatMap(listDocumentLines))(
-    '%s',
-    expectToSucceed,
-  );
+  it.each(
+    ['docs/reference/command-prompt.md', 'docs/learners/troubleshooting.md'].flatMap(listDocumentLines),
+  )('%s', expectToSucceed);
 });

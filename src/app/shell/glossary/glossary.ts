@@ -13,7 +13,7 @@ export interface GlossaryTerm {
   readonly forms: readonly string[];
 }
 
-/** The glossary in one language. See `docs/handbook.md` for the syntax of forms. */
+/** The glossary in one language. See `docs/developers/handbook.md` for the syntax of forms. */
 export interface Glossary {
   readonly sections: readonly GlossarySectionId[];
   readonly terms: readonly GlossaryTerm[];
