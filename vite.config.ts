@@ -9,6 +9,7 @@ import { offlinePlugin } from './scripts/vite/offline-plugin.ts';
 import { phaserSlimPlugin } from './scripts/vite/phaser-slim.ts';
 import { preloadRoomPlugin } from './scripts/vite/preload-room-plugin.ts';
 import { strictCspPlugin } from './scripts/vite/strict-csp-plugin.ts';
+import { stripDescriptionsPlugin } from './scripts/vite/strip-descriptions-plugin.ts';
 import { translationsPlugin } from './scripts/vite/translations-plugin.ts';
 
 const root = fileURLToPath(new URL('.', import.meta.url));
@@ -31,6 +32,7 @@ export function createGameConfig(compile = createContentCompiler()): UserConfig 
     plugins: [
       phaserSlimPlugin(),
       strictCspPlugin(),
+      stripDescriptionsPlugin(),
       react(),
       lazyImportsPlugin(),
       contentPlugin(compile),
@@ -44,7 +46,7 @@ export function createGameConfig(compile = createContentCompiler()): UserConfig 
         { find: /^.*\/zipToArrayBuffer\.js$/, replacement: `${root}scripts/vite/zip-without-worker.ts` },
       ],
     },
-    worker: { plugins: () => [licenses.collect()] },
+    worker: { plugins: () => [stripDescriptionsPlugin(), licenses.collect()] },
     server: { host: '127.0.0.1' },
     // Use the strictest supported policy, so that browser tests catch any violation.
     preview: {

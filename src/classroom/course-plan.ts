@@ -22,63 +22,107 @@ const upTo = (max: number) => z.int().check(z.minimum(1), z.maximum(max));
 const minutes = z.int().check(z.minimum(ACTIVITY_MINUTES.min), z.maximum(ACTIVITY_MINUTES.max));
 
 const scheduleFields = {
-  day: z.optional(upTo(MAX_COURSE_DAY)),
-  start: z.optional(z.string().check(z.regex(/^([01]\d|2[0-3]):[0-5]\d$/, 'timeOfDay'))),
-  minutes: z.optional(minutes),
-  introduction: z.optional(name),
-  breakBefore: z.optional(minutes),
-  teaching: z.optional(minutes),
+  day: z.optional(upTo(MAX_COURSE_DAY)).check(z.describe('The day of the course.')),
+  start: z
+    .optional(z.string().check(z.regex(/^([01]\d|2[0-3]):[0-5]\d$/, 'timeOfDay')))
+    .check(z.describe('The time at which the activity itself starts, such as "09:15".')),
+  minutes: z.optional(minutes).check(z.describe('The duration in the timetable.')),
+  introduction: z.optional(name).check(z.describe('The ID of the module whose introduction comes first.')),
+  breakBefore: z
+    .optional(minutes)
+    .check(
+      z.describe(
+        'The minutes of the break that precedes the teaching time. From 45 minutes, it is shown as a lunch break.',
+      ),
+    ),
+  teaching: z.optional(minutes).check(z.describe('The minutes of teaching time that end at `start`.')),
 };
 
-const weightField = { weight: z.optional(z.number().check(z.nonnegative(), z.maximum(MAX_WEIGHT))) };
+const weightField = {
+  weight: z
+    .optional(z.number().check(z.nonnegative(), z.maximum(MAX_WEIGHT)))
+    .check(z.describe('The weight in the total. The default is 1, and 0 means ungraded.')),
+};
 
 const labFields = {
-  optional: z.optional(z.boolean()),
-  hints: z.optional(z.boolean()),
-  coach: z.optional(z.boolean()),
-  clusterView: z.optional(z.boolean()),
-  realTime: z.optional(z.boolean()),
-  answerHint: z.optional(z.boolean()),
-  fixedSeed: z.optional(z.boolean()),
-  /** The attempt limit. */
-  attempts: z.optional(upTo(MAX_ATTEMPT_LIMIT)),
+  optional: z
+    .optional(z.boolean())
+    .check(z.describe('Marks a lab for trainees who finish the preceding activity early.')),
+  hints: z.optional(z.boolean()).check(z.describe('`false` turns off the hints.')),
+  coach: z.optional(z.boolean()).check(z.describe('`false` turns off the coach.')),
+  clusterView: z
+    .optional(z.boolean())
+    .check(z.describe('`false` hides the cluster view until the run ends.')),
+  realTime: z.optional(z.boolean()).check(z.describe('`true` runs a case in real-time mode.')),
+  answerHint: z
+    .optional(z.boolean())
+    .check(z.describe('`false` withholds the hint that gives the answer to a case.')),
+  fixedSeed: z
+    .optional(z.boolean())
+    .check(z.describe('`true` keeps the seed on a restart, which otherwise draws a new one.')),
+  attempts: z.optional(upTo(MAX_ATTEMPT_LIMIT)).check(z.describe('The attempt limit.')),
 };
 
-const quizFields = { review: z.optional(z.enum(quizReviewTimes)) };
+const quizFields = {
+  review: z
+    .optional(z.enum(quizReviewTimes))
+    .check(z.describe('When the answers appear. By default, a graded quiz shows them after it closes.')),
+};
 
-const lessonStepSchema = z.strictObject({
-  minute: z.number().check(z.nonnegative(), z.maximum(43_200)),
-  say: z.optional(createTextLineSchema(MAX_TEXT_LENGTH)),
-  fault: z.optional(name),
-  target: z.optional(z.record(z.string(), z.unknown())),
+export const lessonStepSchema = z.strictObject({
+  minute: z
+    .number()
+    .check(z.nonnegative(), z.maximum(43_200))
+    .check(z.describe('The number of simulated minutes from the start of the run.')),
+  say: z
+    .optional(createTextLineSchema(MAX_TEXT_LENGTH))
+    .check(z.describe('A single-line message to the trainees.')),
+  fault: z.optional(name).check(z.describe('The kind of fault to inject.')),
+  target: z
+    .optional(z.record(z.string(), z.unknown()))
+    .check(z.describe("The fault's target, as in a level file. Names are not case-sensitive.")),
 });
 
 /** The schema for each kind of activity in a plan. The key that is named after the kind identifies it. */
 export const plannedActivitySchemas = {
   lab: z.strictObject({
-    /** A level ID. */
-    lab: name,
-    /** The compiled level, if the server does not have it. */
-    level: z.optional(z.looseObject({ id: z.string(), hash })),
-    lesson: z.optional(z.array(lessonStepSchema).check(z.maxLength(MAX_LESSON_STEPS))),
+    lab: name.check(z.describe('A level ID.')),
+    level: z
+      .optional(z.looseObject({ id: z.string(), hash }))
+      .check(z.describe('The compiled level. The dashboard adds it if the server does not have the level.')),
+    lesson: z
+      .optional(z.array(lessonStepSchema).check(z.maxLength(MAX_LESSON_STEPS)))
+      .check(z.describe('The scheduled faults and messages. A design challenge cannot have any.')),
     ...labFields,
     ...scheduleFields,
     ...weightField,
   }),
   quiz: z.strictObject({
-    /** The quiz's title. */
-    quiz: title,
-    /** Exam objective IDs. */
-    topics: z._default(z.array(name).check(z.maxLength(50)), []),
-    source: z.optional(z.enum(questionSources)),
-    questionIds: z.optional(z.array(name).check(z.maxLength(MAX_QUESTION_IDS))),
-    questions: upTo(MAX_QUIZ_QUESTIONS),
+    quiz: title.check(z.describe("The quiz's title.")),
+    topics: z
+      ._default(z.array(name).check(z.maxLength(50)), [])
+      .check(
+        z.describe('The IDs of the built-in or custom exam objectives that supply the pool of questions.'),
+      ),
+    source: z
+      .optional(z.enum(questionSources))
+      .check(
+        z.describe(
+          'The questions that the topics supply. By default, a topic supplies its custom questions only if it has no built-in ones.',
+        ),
+      ),
+    questionIds: z
+      .optional(z.array(name).check(z.maxLength(MAX_QUESTION_IDS)))
+      .check(z.describe('The IDs of built-in or custom questions to add to the pool.')),
+    questions: upTo(MAX_QUIZ_QUESTIONS).check(
+      z.describe('The number of questions to draw. To ask all of them, specify the size of the pool.'),
+    ),
     ...quizFields,
     ...scheduleFields,
     ...weightField,
-    minutes,
+    minutes: minutes.check(z.describe('The time limit.')),
   }),
-  exam: z.strictObject({ exam: name, ...scheduleFields, ...weightField }),
+  exam: z.strictObject({ exam: name.check(z.describe('An exam ID.')), ...scheduleFields, ...weightField }),
 };
 export type ActivityKind = keyof typeof plannedActivitySchemas;
 export const plannedActivitySchema = z.union(Object.values(plannedActivitySchemas));
@@ -88,9 +132,12 @@ export type PlannedQuiz = Extract<PlannedActivity, { quiz: string }>;
 
 /** Everything that can be reused for another course: no trainees, results or dates. */
 export const coursePlanSchema = z.strictObject({
-  title,
-  rule: z._default(z.enum(gradingRules), 'best'),
-  activities: z.array(plannedActivitySchema).check(z.minLength(1), z.maxLength(MAX_COURSE_ACTIVITIES)),
+  title: title.check(z.describe('The name of the course.')),
+  rule: z._default(z.enum(gradingRules), 'best').check(z.describe('The attempt that is graded.')),
+  activities: z
+    .array(plannedActivitySchema)
+    .check(z.minLength(1), z.maxLength(MAX_COURSE_ACTIVITIES))
+    .check(z.describe('The labs, quizzes and exams, in order.')),
 });
 export type CoursePlan = z.infer<typeof coursePlanSchema>;
 

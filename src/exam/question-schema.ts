@@ -17,65 +17,81 @@ const control = name;
 
 /** A console on a server screen, and the actions that bring the relevant controls into view. */
 const screenSchema = z.strictObject({
-  node: name,
-  console: name,
+  node: name.describe('The server whose screen is shown.'),
+  console: name.describe('The ID of the console.'),
   open: z
     .array(
       z.union([
-        z.strictObject({ press: control }),
+        z.strictObject({ press: control.describe('Selects a button, tab or menu command.') }),
         /** `select` clicks a row in a tree or list. `open` double-clicks it. */
-        z.strictObject({ select: control }),
-        z.strictObject({ open: control }),
+        z.strictObject({ select: control.describe('Selects a row in a tree or list.') }),
+        z.strictObject({ open: control.describe('Double-clicks a row.') }),
       ]),
     )
-    .default([]),
+    .default([])
+    .describe('The actions that bring the relevant controls into view.'),
 });
 
 /** Evidence that the question displays. It is rendered from the simulation state after the question's steps. */
 const exhibitSchema = z.discriminatedUnion('kind', [
-  z.strictObject({ kind: z.literal('command'), node: name, run: z.array(name).min(1).max(4) }),
-  /** The latest `last` entries of an event log, optionally limited to some event IDs. */
-  z.strictObject({
-    kind: z.literal('events'),
-    node: name,
-    log: z.enum(['System', 'Application']).default('System'),
-    ids: z.array(z.int()).min(1).optional(),
-    last: z.int().min(1).max(8).default(4),
-  }),
-  /** The latest `last` lines of the cluster log, optionally limited to lines that contain some text. */
-  z.strictObject({
-    kind: z.literal('clusterLog'),
-    node: name,
-    containing: z.array(name).min(1).optional(),
-    last: z.int().min(1).max(15).default(8),
-  }),
-  screenSchema.extend({ kind: z.literal('console') }),
-  z.strictObject({ kind: z.literal('clusterView') }),
+  z
+    .strictObject({ kind: z.literal('command'), node: name, run: z.array(name).min(1).max(4) })
+    .describe('A transcript of the command lines in `run`.'),
+  z
+    .strictObject({
+      kind: z.literal('events'),
+      node: name,
+      log: z.enum(['System', 'Application']).default('System'),
+      ids: z.array(z.int()).min(1).optional(),
+      last: z.int().min(1).max(8).default(4),
+    })
+    .describe('The latest `last` entries of an event log, optionally limited to some event IDs.'),
+  z
+    .strictObject({
+      kind: z.literal('clusterLog'),
+      node: name,
+      containing: z.array(name).min(1).optional(),
+      last: z.int().min(1).max(15).default(8),
+    })
+    .describe(
+      'The latest `last` lines of the cluster log, optionally limited to those whose English text contains one of the phrases.',
+    ),
+  screenSchema.extend({ kind: z.literal('console') }).describe('A console, opened as for a hot area.'),
+  z.strictObject({ kind: z.literal('clusterView') }).describe('The cluster view.'),
 ]);
 
 const optionSchema = z.strictObject({
-  id,
-  right: z.literal(true).optional(),
-  /**
-   * Assertions that pass after the question's steps only if this option is correct. In a matching question,
-   * they describe the result of this option's `do` steps.
-   */
-  holds: steps.optional(),
-  /** This option's actions, run after the question's steps. Only correct options or orders reach `goal`. */
-  do: steps.optional(),
-  /** The control that represents this option. */
-  at: control.optional(),
+  id: id.describe('The ID under which `text` has the option and its explanation.'),
+  right: z
+    .literal(true)
+    .optional()
+    .describe('Marks a correct option. Sequence and matching questions do not use it.'),
+  holds: steps
+    .optional()
+    .describe(
+      "The expectations that pass only if this prediction is correct. In a matching question, they describe the result of this option's `do` steps.",
+    ),
+  do: steps.optional().describe("This option's actions. Only correct options or orders reach `goal`."),
+  at: control
+    .optional()
+    .describe(
+      'The control that represents this option in a hot area: an object name such as `Disk Q:`, or a translation key such as `consoles-cluadmin:menu.takeOffline`.',
+    ),
 });
 
 const textSchema = z.strictObject({
-  question: name,
-  /** The exhibit's caption. For a console or the cluster view, this is the complete text alternative. */
-  exhibit: name.optional(),
-  /** Each option's text and explanation (`why`), by option ID. */
-  options: z.record(id, name),
-  why: z.record(id, name),
-  /** The text that pairs with each option in a matching question. */
-  partners: z.record(id, name).optional(),
+  question: name.describe('The question.'),
+  exhibit: name
+    .optional()
+    .describe(
+      "The exhibit's caption. For a console or the cluster view, this is the complete text alternative.",
+    ),
+  options: z.record(id, name).describe('The text of each option, keyed by option ID.'),
+  why: z.record(id, name).describe('The explanation of each option, keyed by option ID.'),
+  partners: z
+    .record(id, name)
+    .optional()
+    .describe('The text that pairs with each option in a matching question, keyed by option ID.'),
 });
 
 const given = z.record(z.string(), z.unknown());
@@ -85,59 +101,106 @@ const detailSchema = z.enum(['quorumOwner', 'nodeOrder', 'timeOfDay']);
 
 /** A question whose answer key is validated in the simulator. */
 const questionSchema = z.strictObject({
-  id,
-  kind: kindSchema.default('single'),
-  objective: name,
-  /** A topic ID shared by questions that test the same thing or reveal each other's answers. */
-  point: id.optional(),
-  cites: z.array(name).min(1),
-  /** The ID of the handbook page that explains the answer. */
-  handbook: name.optional(),
-  given,
-  steps: steps.optional(),
-  goal: steps.optional(),
-  stated: z.array(detailSchema).optional(),
-  /** Other initial states that also fit the question's text. Each entry replaces keys of `given`. */
-  vary: z.array(given).min(1).max(4).optional(),
-  /** Whether the correct options of a multiple-choice question are parts of one solution. */
-  combined: z.literal(true).optional(),
-  screen: screenSchema.optional(),
-  exhibit: exhibitSchema.optional(),
-  options: z.array(optionSchema).min(2).max(6),
-  text: z.record(z.string(), textSchema),
+  id: id.describe('An ID that is unique among all built-in, retired and custom questions.'),
+  kind: kindSchema.default('single').describe('The question type.'),
+  objective: name.describe('The ID of an exam objective.'),
+  point: id
+    .optional()
+    .describe("A topic ID shared by questions that test the same thing or reveal each other's answers."),
+  cites: z
+    .array(name)
+    .min(1)
+    .describe('The IDs of the supporting facts, starting with the one that decides the key.'),
+  handbook: name.optional().describe('The ID of the handbook page that explains the answer, as in its URL.'),
+  given: given.describe('The initial state, as in a test scenario.'),
+  steps: steps.optional().describe('The scenario steps to run before each option is tested.'),
+  goal: steps.optional().describe("The scenario steps and expectations that test an option's actions."),
+  stated: z
+    .array(detailSchema)
+    .optional()
+    .describe('The details that the text states, and that validation therefore does not vary.'),
+  vary: z
+    .array(given)
+    .min(1)
+    .max(4)
+    .optional()
+    .describe("Other initial states that also fit the question's text. Each entry replaces keys of `given`."),
+  combined: z
+    .literal(true)
+    .optional()
+    .describe('Whether the correct options of a `multiple` question are parts of one solution.'),
+  screen: screenSchema.optional().describe('The console to display. A hot area requires it.'),
+  exhibit: exhibitSchema
+    .optional()
+    .describe("The evidence to display. It is rendered from the state after the question's `steps`."),
+  options: z
+    .array(optionSchema)
+    .min(2)
+    .max(6)
+    .describe('The answer options. In a sequence question, list them in the correct order.'),
+  text: z.record(z.string(), textSchema).describe('The text, keyed by language code. English is required.'),
 });
 
 /** A case study's background text, as headings with a few lines each. */
 const storySchema = z.strictObject({
-  title: name,
-  parts: z.array(z.strictObject({ heading: name, lines: z.array(name).min(1) })).min(1),
+  title: name.describe('The title of the case study.'),
+  parts: z
+    .array(
+      z.strictObject({
+        heading: name.describe('The heading of the section.'),
+        lines: z.array(name).min(1).describe('The statements in the section.'),
+      }),
+    )
+    .min(1)
+    .describe('The sections of the background text.'),
 });
 
 /** A case study: a company, its cluster and a group of questions that share this setup. */
 const caseSchema = z.strictObject({
-  id,
-  objective: name,
-  given,
-  text: z.record(z.string(), storySchema),
+  id: id.describe('The ID of the case study.'),
+  objective: name.describe('The exam objective of all its questions.'),
+  given: given.describe('The initial state that all its questions share.'),
+  text: z.record(z.string(), storySchema).describe('The background text, keyed by language code.'),
   items: z
     .array(questionSchema.omit({ objective: true, given: true }))
     .min(3)
-    .max(5),
+    .max(5)
+    .describe('The questions, without `objective` and `given`.'),
 });
 
 export const questionFileSchema = z
-  .strictObject({ items: z.array(questionSchema).default([]), cases: z.array(caseSchema).default([]) })
+  .strictObject({
+    items: z.array(questionSchema).default([]).describe('The standalone questions.'),
+    cases: z
+      .array(caseSchema)
+      .default([])
+      .describe('The case studies, each a group of questions about one scenario.'),
+  })
   .refine(
     ({ items, cases }) => items.length + cases.length > 0,
     'must contain at least one question or case study',
   );
 
 export const syllabusSchema = z.strictObject({
-  objectives: z.array(
-    z.strictObject({ id: name, exam: name, source: name, text: z.record(z.string(), name) }),
-  ),
-  /** Topics in the real exam that no question covers. */
-  outside: z.array(z.strictObject({ exam: name, text: z.record(z.string(), name) })).default([]),
+  objectives: z
+    .array(
+      z.strictObject({
+        id: name.describe('The ID by which questions and exams refer to the objective.'),
+        exam: name.describe('The exam that the objective belongs to.'),
+        source: name.describe('The document that defines the objective.'),
+        text: z.record(z.string(), name).describe('The objective, keyed by language code.'),
+      }),
+    )
+    .describe('The exam objectives.'),
+  outside: z
+    .array(
+      z.strictObject({
+        exam: name.describe('The exam that tested the topic.'),
+        text: z.record(z.string(), name).describe('The topic, keyed by language code.'),
+      }),
+    )
+    .default([])
+    .describe('The topics of the real exams that the readiness pages report as not covered.'),
 });
 
 export type QuestionKind = z.output<typeof kindSchema>;

@@ -11,23 +11,39 @@ const clusterFaultKinds = faultKinds.filter((kind) => faultSpecs[kind].targets =
 
 const fixConditionSchema = z.discriminatedUnion('kind', [
   ...objectiveConditionSchema.options,
-  z.strictObject({ kind: z.literal('nodeReady'), node: machineNameSchema.optional() }),
-  z.strictObject({ kind: z.literal('canHost'), group: groupNameSchema, node: machineNameSchema }),
-  z.strictObject({ kind: z.literal('heartbeatPath'), network: objectName }),
-  z.strictObject({ kind: z.literal('webResponds'), node: machineNameSchema }),
-  z.strictObject({ kind: z.literal('noFault'), faultKind: z.enum(clusterFaultKinds) }),
-  z.strictObject({ kind: z.literal('startedNormally') }),
-  z.strictObject({ kind: z.literal('portConnected'), port: portNameSchema }),
-  z.strictObject({
-    kind: z.literal('noWeakness'),
-    weakness: z.enum(weaknessIds as readonly [WeaknessId, ...WeaknessId[]]),
-    subject: objectName,
-  }),
+  z
+    .strictObject({ kind: z.literal('nodeReady'), node: machineNameSchema.optional() })
+    .describe('The node is up and connected to the clients. It defaults to the target of `fault`.'),
+  z
+    .strictObject({ kind: z.literal('canHost'), group: groupNameSchema, node: machineNameSchema })
+    .describe("Nothing prevents the group's resources from coming online on the node."),
+  z
+    .strictObject({ kind: z.literal('heartbeatPath'), network: objectName })
+    .describe('All nodes can exchange heartbeats over the network.'),
+  z
+    .strictObject({ kind: z.literal('webResponds'), node: machineNameSchema })
+    .describe('Windows is running, and the web service responds.'),
+  z
+    .strictObject({ kind: z.literal('noFault'), faultKind: z.enum(clusterFaultKinds) })
+    .describe('A fault that targets the whole cluster is no longer present.'),
+  z
+    .strictObject({ kind: z.literal('startedNormally') })
+    .describe('The cluster was not started with `/fixquorum` or `/noquorumlogging`.'),
+  z
+    .strictObject({ kind: z.literal('portConnected'), port: portNameSchema })
+    .describe('A cable is plugged into the port.'),
+  z
+    .strictObject({
+      kind: z.literal('noWeakness'),
+      weakness: z.enum(weaknessIds as readonly [WeaknessId, ...WeaknessId[]]),
+      subject: objectName,
+    })
+    .describe('The object does not have this weakness.'),
 ]);
 
 /** A problem that the trainee can diagnose and fix. */
 export const causeSchema = z.strictObject({
-  id: slugSchema,
+  id: slugSchema.describe('The ID under which the text files describe the cause.'),
   for: slugSchema.optional().describe('Limits this entry to runs that include the specified variant.'),
   role: z.enum(causeRoles).describe('The part that the cause plays. A correct report names a root cause.'),
   kind: z.enum(causeKinds).describe("The cause as it appears in the incident report's list."),
@@ -40,7 +56,9 @@ export const causeSchema = z.strictObject({
     .array(objectName)
     .max(10)
     .default([])
-    .describe("The components that a correct report can name. Defaults to the fault's target."),
+    .describe(
+      "The components that a correct report can name: devices, networks, groups, resources, storage groups, stores, `service-account`, `active-directory`, `dns-service` or `router`. Defaults to the fault's target.",
+    ),
   fault: slugSchema
     .optional()
     .describe('The fault or colleague action that creates the cause. By default, it exists from the start.'),

@@ -12,10 +12,12 @@ const namedClue = <Kind extends string>(kind: Kind, description: string) =>
 export const clueSchema = z.discriminatedUnion('kind', [
   z
     .strictObject({ kind: z.literal('event'), id: z.int().min(0), computer: computer.optional() })
-    .describe('An entry in Event Viewer.'),
+    .describe("An entry in Event Viewer. If you omit `computer`, any computer's log counts."),
   z
     .strictObject({ kind: z.literal('clusterLog'), entry: name, computer: computer.optional() })
-    .describe('A line in cluster.log.'),
+    .describe(
+      'A line in cluster.log. `entry` is a key under `line` in the source file `src/i18n/locales/en/cluster-log.json`.',
+    ),
   z
     .strictObject({
       kind: z.literal('command'),
@@ -25,7 +27,9 @@ export const clueSchema = z.discriminatedUnion('kind', [
       shows: outputValue,
       lacks: outputValue,
     })
-    .describe('A command whose output shows or lacks a name or number. With neither key, the command fails.'),
+    .describe(
+      'A command whose output `shows` or `lacks` a name or number. With neither key, the command must fail. `input` is a line to type into an interactive program.',
+    ),
   z
     .strictObject({ kind: z.literal('node'), name, state: z.enum(['Down', 'Paused']) })
     .describe("A node's state in Cluster Administrator."),

@@ -3,18 +3,42 @@ import { groupNameSchema, machineNameSchema } from './field-schemas.ts';
 
 /** A prohibition that the briefing states and the game checks. */
 export const constraintSchema = z.discriminatedUnion('kind', [
-  z.strictObject({
-    kind: z.literal('noInterruption'),
-    tests: z.boolean().optional().describe('Whether failover tests are permitted. They are by default.'),
-  }),
-  z.strictObject({ kind: z.literal('keepRunning'), node: machineNameSchema }),
-  z.strictObject({ kind: z.literal('offUntilCluster'), node: machineNameSchema }),
-  z.strictObject({ kind: z.literal('exclusiveDisks') }),
-  z.strictObject({ kind: z.literal('keepCabling') }),
-  z.strictObject({ kind: z.literal('noNeedlessCalls') }),
-  z.strictObject({ kind: z.literal('noFailback'), group: groupNameSchema }),
-  z.strictObject({ kind: z.literal('keepLogs') }),
-  z.strictObject({ kind: z.literal('keepRecoverable') }),
-  z.strictObject({ kind: z.literal('keepDatabases') }),
-  z.strictObject({ kind: z.literal('keepAddress'), resource: z.string().min(1).max(100), address: z.ipv4() }),
+  z
+    .strictObject({
+      kind: z.literal('noInterruption'),
+      tests: z.boolean().optional().describe('Whether failover tests are permitted. They are by default.'),
+    })
+    .describe('Prohibits a needless outage.'),
+  z
+    .strictObject({ kind: z.literal('keepRunning'), node: machineNameSchema })
+    .describe('Prohibits unplugging, turning off or restarting the server.'),
+  z
+    .strictObject({ kind: z.literal('offUntilCluster'), node: machineNameSchema })
+    .describe('Prohibits turning the server on before cluster creation has begun.'),
+  z
+    .strictObject({ kind: z.literal('exclusiveDisks') })
+    .describe(
+      'Prohibits formatting or corrupting an unclustered disk while two running servers can access it.',
+    ),
+  z
+    .strictObject({ kind: z.literal('keepCabling') })
+    .describe('Prohibits unplugging a cable that was connected at the start.'),
+  z
+    .strictObject({ kind: z.literal('noNeedlessCalls') })
+    .describe('Prohibits calling a technician for a fault that is not present.'),
+  z
+    .strictObject({ kind: z.literal('noFailback'), group: groupNameSchema })
+    .describe('Prohibits letting the group fail back.'),
+  z
+    .strictObject({ kind: z.literal('keepLogs') })
+    .describe('Prohibits moving or deleting files in a transaction log folder.'),
+  z
+    .strictObject({ kind: z.literal('keepRecoverable') })
+    .describe('Prohibits deleting logs that a restore would need, even if a full backup follows.'),
+  z
+    .strictObject({ kind: z.literal('keepDatabases') })
+    .describe('Prohibits deleting a database file of a store that has mailboxes, without copying it first.'),
+  z
+    .strictObject({ kind: z.literal('keepAddress'), resource: z.string().min(1).max(100), address: z.ipv4() })
+    .describe('Prohibits giving the IP Address resource a different address.'),
 ]);

@@ -15,14 +15,16 @@ const schedule = {
 
 /** A fault that is injected during a run. */
 export const scheduledFaultSchema = z.strictObject({
-  id: slugSchema,
-  kind: faultKindSchema,
-  target: faultTargetSchema,
+  id: slugSchema.describe('The ID by which conditions, scripts and text files refer to the fault.'),
+  kind: faultKindSchema.describe('The kind of fault.'),
+  target: faultTargetSchema.describe(
+    'The component that the fault affects. Each kind of fault supports specific targets.',
+  ),
   ...schedule,
   flapping: z
     .strictObject({
-      bad: durationSchema,
-      good: durationSchema,
+      bad: durationSchema.describe('The duration of each failure, which must be at least one second.'),
+      good: durationSchema.describe('The time between failures, which must be at least one second.'),
       times: z
         .int()
         .min(1)
@@ -32,17 +34,23 @@ export const scheduledFaultSchema = z.strictObject({
     })
     .optional()
     .describe(
-      'Makes the fault intermittent. The component fails and recovers repeatedly until a technician repairs it.',
+      'Makes a fault that a technician can repair intermittent. The technician can find it at any time.',
     ),
 });
 
 /** Actions that simulated colleagues perform during a run. */
 export const colleagueActionsSchema = z
-  .array(z.strictObject({ id: slugSchema, do: scriptCommandSchema, ...schedule }))
+  .array(
+    z.strictObject({
+      id: slugSchema.describe('The ID by which scripts, causes and text files refer to the action.'),
+      do: scriptCommandSchema,
+      ...schedule,
+    }),
+  )
   .max(10)
   .default([])
   .describe(
-    'The actions that simulated colleagues perform, including mistakes. A rejected action has no effect.',
+    "The actions that simulated colleagues perform. A rejected action has no effect. Their downtime counts as a fault's, not as the trainee's.",
   );
 
 /** A set of variants from which the seed selects. */
@@ -64,5 +72,6 @@ export const variantPoolSchema = z.strictObject({
       }),
     )
     .min(2)
-    .max(40),
+    .max(40)
+    .describe('The variants in this pool.'),
 });

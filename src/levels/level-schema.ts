@@ -37,8 +37,8 @@ const rackLetter = z.string().regex(/^[A-Z]$/, 'rackLetter');
 
 const device = z.strictObject({
   name: machineNameSchema,
-  model: z.enum(modelNames),
-  rack: rackLetter,
+  model: z.enum(modelNames).describe('The device model.'),
+  rack: rackLetter.describe('The letter of the rack that holds the device.'),
   unit: z
     .int()
     .min(1)
@@ -61,7 +61,11 @@ const shelf = z
     devices: z
       .array(
         z.strictObject({
-          model: z.enum(modelNames),
+          model: z
+            .enum(modelNames)
+            .describe(
+              'The device model. A domain controller is already promoted, and receives the first unused address after that of the first controller. A `web-server-1u` is added to `frontEnds`.',
+            ),
           count: shelfCount,
           edition: z
             .enum(['enterprise', 'datacenter', 'standard'])
@@ -79,31 +83,39 @@ const shelf = z
         }),
       )
       .max(40)
-      .default([]),
+      .default([])
+      .describe('The devices on the shelf.'),
     cards: z
-      .array(z.strictObject({ card: z.enum(cardNames), count: shelfCount }))
+      .array(z.strictObject({ card: z.enum(cardNames).describe('The card model.'), count: shelfCount }))
       .max(20)
-      .default([]),
+      .default([])
+      .describe(
+        "The expansion cards on the shelf. A card's port receives the next available number, as in `nic2`.",
+      ),
   })
   .describe('The devices and expansion cards that the trainee can install from the parts shelf.');
 
 const timing = z.strictObject({
-  bootMs: durationSchema.optional(),
-  shutdownMs: durationSchema.optional(),
-  createClusterMs: durationSchema.optional(),
-  addNodeMs: durationSchema.optional(),
-  installExchangeMs: durationSchema.optional(),
-  removeExchangeMs: durationSchema.optional(),
-  installWindowsMs: durationSchema.optional(),
-  windowsComponentsMs: durationSchema.optional(),
-  prepareForestMs: durationSchema.optional(),
-  prepareDomainMs: durationSchema.optional(),
-  formatVolumeMs: durationSchema.optional(),
-  asrBackupMs: durationSchema.optional(),
-  systemStateBackupMs: durationSchema.optional(),
-  restoreNodeMs: durationSchema.optional(),
-  reinstallWindowsMs: durationSchema.optional(),
-  restoreSystemStateMs: durationSchema.optional(),
+  bootMs: durationSchema.optional().describe('The time that a computer takes to start.'),
+  shutdownMs: durationSchema.optional().describe('The time that a computer takes to shut down.'),
+  createClusterMs: durationSchema
+    .optional()
+    .describe("The duration of the New Server Cluster Wizard's work."),
+  addNodeMs: durationSchema.optional().describe('The time that it takes to add a node.'),
+  installExchangeMs: durationSchema.optional().describe('The duration of Exchange Setup.'),
+  removeExchangeMs: durationSchema.optional().describe('The time that it takes to uninstall Exchange.'),
+  installWindowsMs: durationSchema.optional().describe('The duration of Windows Setup.'),
+  windowsComponentsMs: durationSchema
+    .optional()
+    .describe('The time that it takes to add Windows components.'),
+  prepareForestMs: durationSchema.optional().describe('The duration of ForestPrep.'),
+  prepareDomainMs: durationSchema.optional().describe('The duration of DomainPrep.'),
+  formatVolumeMs: durationSchema.optional().describe('The time that it takes to format a volume.'),
+  asrBackupMs: durationSchema.optional().describe('The duration of an ASR backup.'),
+  systemStateBackupMs: durationSchema.optional().describe('The duration of a System State backup.'),
+  restoreNodeMs: durationSchema.optional().describe('The duration of an ASR restore.'),
+  reinstallWindowsMs: durationSchema.optional().describe('The time that it takes to reinstall Windows.'),
+  restoreSystemStateMs: durationSchema.optional().describe('The duration of a System State restore.'),
 });
 
 const setupSteps = z
@@ -131,12 +143,20 @@ export const levelSchema = z.strictObject({
   chapter: z
     .enum(chapters)
     .default(defaultChapter)
-    .describe('The kind of level. "cases" and "call" mark a troubleshooting level.'),
+    .describe(
+      'The kind of level. `cases` and `call` mark a troubleshooting level, which hides causes in the cluster view. The daily challenge uses the built-in `cases` levels. The other values have no effect.',
+    ),
   course: z
     .strictObject({
       minutes: z.int().min(1).max(240).describe('The estimated duration of a first attempt, in minutes.'),
-      difficulty: z.union([z.literal(1), z.literal(2), z.literal(3)]),
-      skills: z.array(z.enum(skills)).min(1).max(4),
+      difficulty: z
+        .union([z.literal(1), z.literal(2), z.literal(3)])
+        .describe('The difficulty, from 1 (easy) to 3 (hard).'),
+      skills: z
+        .array(z.enum(skills))
+        .min(1)
+        .max(4)
+        .describe('The skills that the level teaches. `diagnosis` also hides causes in the cluster view.'),
       buildsOn: z
         .array(z.string().min(1).max(60))
         .default([])
@@ -145,12 +165,12 @@ export const levelSchema = z.strictObject({
     .optional()
     .describe('The level details shown on the course map.'),
   weekday: z.enum(weekdays).describe('The day of the week on which the level starts.'),
-  starts: timeOfDay,
+  starts: timeOfDay.describe('The time of day at which the level starts, such as "09:00".'),
   examLab: z
     .boolean()
     .optional()
     .describe(
-      'Whether exams can draw this level. By default, they can unless the coach starts automatically.',
+      'Whether exams can draw this level. By default, they can unless the coach starts automatically. Exams never draw a design challenge.',
     ),
   examMinutes: z
     .int()
@@ -160,7 +180,11 @@ export const levelSchema = z.strictObject({
     .describe('The time that an exam must allow for this level. Defaults to course.minutes.'),
   deadline: durationSchema.describe('The time limit for completing the level.'),
   horizon: durationSchema.describe('The service period over which availability is calculated.'),
-  mailUsers: z.int().min(1).max(100_000),
+  mailUsers: z
+    .int()
+    .min(1)
+    .max(100_000)
+    .describe('The number of users on the first Exchange Virtual Server that has no entry in `mailboxes`.'),
   backups: backupPolicySchema.describe(
     'Whether a default job backs up each server every night. By default, it does unless the level is about databases.',
   ),
@@ -168,8 +192,13 @@ export const levelSchema = z.strictObject({
     .record(
       z.string().min(1).max(15),
       z.strictObject({
-        users: z.int().min(0).max(100_000),
-        storageGroups: z.int().min(1).max(4).default(1),
+        users: z.int().min(0).max(100_000).describe('The number of users on this server.'),
+        storageGroups: z
+          .int()
+          .min(1)
+          .max(4)
+          .default(1)
+          .describe('The number of storage groups on this server.'),
         storeSize: size
           .optional()
           .describe('The size of each mailbox store. By default, each mailbox takes 40 MB.'),
@@ -181,7 +210,7 @@ export const levelSchema = z.strictObject({
     )
     .optional()
     .describe(
-      'The number of users and storage groups on each Exchange Virtual Server, keyed by server name. The mailUsers value applies to the first server that is not listed.',
+      'The number of users and storage groups on each Exchange Virtual Server, keyed by server name.',
     ),
   clients: z
     .partialRecord(z.enum(clientKinds), z.int().min(1).max(100))
@@ -191,9 +220,14 @@ export const levelSchema = z.strictObject({
     .array(machineNameSchema)
     .min(1)
     .optional()
-    .describe('The Outlook Web Access front-end servers, which browsers reach through an NLB cluster.'),
+    .describe(
+      'The Outlook Web Access front-end servers. If you list any, browsers connect only through an NLB cluster in which one of them responds on port 443.',
+    ),
   webAccess: webAccessSchema.optional(),
-  tools: z.array(z.enum(consoleIds)).min(1),
+  tools: z
+    .array(z.enum(consoleIds))
+    .min(1)
+    .describe('The consoles that the trainee can open. A fault adds the consoles that its repair requires.'),
   certification: z
     .array(z.enum([...examObjectiveIds, ...legacyWholeExamIds]))
     .min(1)
@@ -201,7 +235,9 @@ export const levelSchema = z.strictObject({
   coach: z
     .enum(['on', 'offered'])
     .optional()
-    .describe('Use "on" to start the coach automatically, or "offered" to ask the trainee first.'),
+    .describe(
+      'Use `on` to start the coach automatically, or `offered` to show it only if the trainee asks for it in the current run. By default, the coach is off.',
+    ),
   gradualPanels: z
     .literal(true)
     .optional()
@@ -225,22 +261,23 @@ export const levelSchema = z.strictObject({
     .describe(
       'The racks at each site, keyed by site name. A site fault takes down all devices in those racks.',
     ),
-  devices: z.array(device).min(1).max(levelSizeLimits.devices),
+  devices: z.array(device).min(1).max(levelSizeLimits.devices).describe('The devices in the racks.'),
   shelf: shelf.optional(),
   cables: z
     .array(
       z.strictObject({
-        kind: z.enum(['lan', 'crossover', 'fc', 'scsi', 'power']),
+        kind: z.enum(['lan', 'crossover', 'fc', 'scsi', 'power']).describe('The type of cable.'),
         from: portNameSchema,
         to: portNameSchema,
       }),
     )
-    .default([]),
+    .default([])
+    .describe('The cables that are connected when the level starts.'),
   disks: z
     .array(
       z.strictObject({
-        array: machineNameSchema,
-        number: z.int().min(1).max(64),
+        array: machineNameSchema.describe('The name of the storage array that holds the disk.'),
+        number: z.int().min(1).max(64).describe('The disk number in Disk Management.'),
         size,
         dynamic: z
           .boolean()
@@ -256,12 +293,13 @@ export const levelSchema = z.strictObject({
           ),
       }),
     )
-    .default([]),
+    .default([])
+    .describe('The shared disks.'),
   computers: z
     .array(
       z.strictObject({
-        name: machineNameSchema,
-        device: machineNameSchema,
+        name: machineNameSchema.describe('The Windows computer name.'),
+        device: machineNameSchema.describe('The name of the server in `devices`.'),
         edition: z
           .enum(['enterprise', 'datacenter', 'standard', 'web', 'none'])
           .describe(
@@ -282,7 +320,10 @@ export const levelSchema = z.strictObject({
             'Use "none" for a computer that has not joined the domain. By default, it is a domain member.',
           ),
         clock: z
-          .union([z.strictObject({ ahead: durationSchema }), z.strictObject({ behind: durationSchema })])
+          .union([
+            z.strictObject({ ahead: durationSchema.describe('The time by which the clock is fast.') }),
+            z.strictObject({ behind: durationSchema.describe('The time by which the clock is slow.') }),
+          ])
           .optional()
           .describe('The offset of the system clock. By default, the clock is correct.'),
       }),
@@ -296,9 +337,13 @@ export const levelSchema = z.strictObject({
     .describe('The available Windows Server 2003 CDs. If omitted, Windows cannot be installed.'),
   goexchange: z
     .strictObject({
-      licences: z.int().min(0).max(8),
-      mailboxes: z.int().min(1),
-      runs: z.int().min(1).exactOptional(),
+      licences: z.int().min(0).max(8).describe('The number of server licenses.'),
+      mailboxes: z.int().min(1).describe('The maximum number of mailboxes per license.'),
+      runs: z
+        .int()
+        .min(1)
+        .exactOptional()
+        .describe('The maximum number of runs per license. By default, there is no limit.'),
     })
     .optional()
     .describe('The purchased GOexchange licenses. If omitted, licenses are unlimited.'),
@@ -306,43 +351,66 @@ export const levelSchema = z.strictObject({
     .array(z.union([z.literal(1), z.literal(2)]))
     .min(1)
     .optional()
-    .describe('The available Windows Server 2003 service pack CDs.'),
-  directory: z.strictObject({
-    domain: dnsNameSchema,
-    netbiosName: z.string().regex(/^[A-Z0-9-]{1,15}$/, 'netbiosName'),
-    controller: machineNameSchema,
-    controllerAddress: address,
-    otherControllers: z
-      .array(z.strictObject({ device: machineNameSchema, address }))
-      .max(7)
-      .optional()
-      .describe('Further domain controllers. Each is also a global catalog and a DNS server.'),
-    gateway: address,
-    exchangePrepared: z.boolean().describe('Whether ForestPrep and DomainPrep have been run.'),
-    smtpDomains: z
-      .array(z.string().min(1).max(64))
-      .optional()
-      .describe('The SMTP domains in recipient policies. A node name must not match any of them.'),
-    administrativeGroups: z.array(z.string().min(1).max(64)).min(1),
-    routingGroups: z.array(z.string().min(1).max(64)).min(1),
-  }),
+    .describe(
+      'The Windows service packs that the `service-pack` tool offers. The configuration analysis warns if nodes have different ones (F-30).',
+    ),
+  directory: z
+    .strictObject({
+      domain: dnsNameSchema.describe('The DNS domain name, such as corp.example.'),
+      netbiosName: z
+        .string()
+        .regex(/^[A-Z0-9-]{1,15}$/, 'netbiosName')
+        .describe('The NetBIOS domain name, such as CORP.'),
+      controller: machineNameSchema.describe('The device name of the first domain controller.'),
+      controllerAddress: address,
+      otherControllers: z
+        .array(z.strictObject({ device: machineNameSchema, address }))
+        .max(7)
+        .optional()
+        .describe('Further domain controllers. Each is also a global catalog and a DNS server.'),
+      gateway: address.describe('The IPv4 address of the gateway to the client network.'),
+      exchangePrepared: z.boolean().describe('Whether ForestPrep and DomainPrep have been run.'),
+      smtpDomains: z
+        .array(z.string().min(1).max(64))
+        .optional()
+        .describe('The SMTP domains in recipient policies. A node name must not match any of them.'),
+      administrativeGroups: z
+        .array(z.string().min(1).max(64))
+        .min(1)
+        .describe('The names of the Exchange administrative groups.'),
+      routingGroups: z
+        .array(z.string().min(1).max(64))
+        .min(1)
+        .describe('The names of the Exchange routing groups.'),
+    })
+    .describe('The Active Directory domain.'),
   accounts: z
     .array(
       z.strictObject({
-        name: z.string().min(1).max(20),
-        displayName: z.string().max(64),
-        password: z.string().max(64),
-        passwordNeverExpires: z.boolean(),
-        mustChangePassword: z.boolean(),
+        name: z.string().min(1).max(20).describe('The logon name.'),
+        displayName: z.string().max(64).describe('The full name.'),
+        password: z.string().max(64).describe('The current password.'),
+        passwordNeverExpires: z.boolean().describe('Whether "Password never expires" is selected.'),
+        mustChangePassword: z
+          .boolean()
+          .describe('Whether the user must change the password at the next logon.'),
       }),
     )
-    .default([]),
+    .default([])
+    .describe(
+      'The existing domain accounts. Administrator always exists, and its default password is Passw0rd!',
+    ),
   objectives: z
     .array(
       z.strictObject({
-        id: slugSchema,
-        need: objectiveConditionSchema,
-        after: z.array(slugSchema).default([]),
+        id: slugSchema.describe('The ID by which scripts and text files refer to the objective.'),
+        need: objectiveConditionSchema.describe(
+          'The condition that meets the objective. Except for `atMost`, each count is a minimum.',
+        ),
+        after: z
+          .array(slugSchema)
+          .default([])
+          .describe('The objectives that must be met first. They must appear earlier in the list.'),
         standing: z
           .boolean()
           .optional()
@@ -354,7 +422,12 @@ export const levelSchema = z.strictObject({
           .optional()
           .describe('Makes the coach state only the goal, until the trainee asks for help.'),
         steps: z
-          .array(z.strictObject({ id: slugSchema, need: stepConditionSchema }))
+          .array(
+            z.strictObject({
+              id: slugSchema.describe('The ID under which the text files label the step.'),
+              need: stepConditionSchema.describe('The step is checked off while this condition is true.'),
+            }),
+          )
           .min(1)
           .max(10)
           .optional()
@@ -362,7 +435,8 @@ export const levelSchema = z.strictObject({
       }),
     )
     .min(1)
-    .max(20),
+    .max(20)
+    .describe('The results that the trainee must achieve.'),
   constraints: z
     .array(constraintSchema)
     .min(1)
@@ -372,7 +446,7 @@ export const levelSchema = z.strictObject({
   diagnosisTime: durationSchema
     .optional()
     .describe('The time that par allows for diagnosing each incident. The default is 10 minutes.'),
-  faults: z.array(scheduledFaultSchema).default([]),
+  faults: z.array(scheduledFaultSchema).default([]).describe('The faults that occur during a run.'),
   colleagues: colleagueActionsSchema,
   causes: z
     .array(causeSchema)

@@ -15,8 +15,12 @@ const step = z.strictObject({
     .optional()
     .describe('The name that faulty runs use to refer to this step. Several steps can share a name.'),
   for: slug.optional().describe('Limits this entry to runs that include the specified variant.'),
-  wait: duration.optional().describe('The delay before the step runs.'),
-  patience: duration.optional().describe('The maximum time to wait for the command to be allowed.'),
+  wait: duration
+    .optional()
+    .describe('The delay before the step runs. It follows `untilFault` and precedes `untilObjective`.'),
+  patience: duration
+    .optional()
+    .describe('The maximum time to wait for the command to be allowed. By default, the step does not wait.'),
   untilObjective: z.string().optional().describe('Delays the step until this objective is met.'),
   untilFault: slug
     .optional()
@@ -29,7 +33,9 @@ const step = z.strictObject({
 export const scriptStepsSchema = z.array(step).max(500);
 
 /** The schema for presets and `play --commands` files. */
-export const scriptSchema = z.strictObject({ steps: scriptStepsSchema.min(1) });
+export const scriptSchema = z.strictObject({
+  steps: scriptStepsSchema.min(1).describe('The steps, in order.'),
+});
 
 /** The fields with which a script is derived from the reference solution. */
 const scriptEdits = {
@@ -40,10 +46,11 @@ const scriptEdits = {
         after: slug.describe(
           'Inserts the steps after the last step with this name. Use "start" to insert them at the beginning.',
         ),
-        steps: scriptStepsSchema.min(1),
+        steps: scriptStepsSchema.min(1).describe('The steps to insert.'),
       }),
     )
-    .default([]),
+    .default([])
+    .describe('The steps to add to the reference solution.'),
 };
 
 /** The schema for `solution.yaml`. */
@@ -51,7 +58,7 @@ export const solutionSchema = scriptSchema.extend({
   alternatives: z
     .array(
       z.strictObject({
-        id: slug,
+        id: slug.describe('The name of the alternative.'),
         for: slug.optional().describe('Limits this entry to runs that include the specified variant.'),
         ...scriptEdits,
       }),
@@ -66,7 +73,7 @@ export const faultyRunsSchema = z.strictObject({
   blunders: z
     .array(
       z.strictObject({
-        id: slug,
+        id: slug.describe('The name of the faulty run.'),
         for: slug.optional().describe('Limits this entry to runs that include the specified variant.'),
         tempting: z
           .literal(true)
@@ -75,25 +82,33 @@ export const faultyRunsSchema = z.strictObject({
             'Shows this mistake and its cost in the debrief. Each text file must include an explanation.',
           ),
         ...scriptEdits,
-        expect: z.strictObject({
-          outcome: z.enum(['won', 'lost']),
-          medal: z.enum(['gold', 'silver', 'bronze', 'none']).optional(),
-          /** The minimum downtime that must be attributed to this kind of cause. */
-          loss: z
-            .strictObject({
-              kind: z.enum(['detection', 'failover', 'diagnosis', 'repair', 'ownAction']),
-              userMinutes: z.int().min(1),
-            })
-            .optional(),
-          refused: z
-            .string()
-            .optional()
-            .describe('The reason code with which at least one step must be rejected.'),
-          unmet: z.array(z.string()).default([]).describe('The objectives that must remain incomplete.'),
-        }),
+        expect: z
+          .strictObject({
+            outcome: z.enum(['won', 'lost']).describe('Whether the run completes the level.'),
+            medal: z
+              .enum(['gold', 'silver', 'bronze', 'none'])
+              .optional()
+              .describe('The medal that the run earns.'),
+            loss: z
+              .strictObject({
+                kind: z
+                  .enum(['detection', 'failover', 'diagnosis', 'repair', 'ownAction'])
+                  .describe('The downtime category.'),
+                userMinutes: z.int().min(1).describe('The minimum downtime in that category.'),
+              })
+              .optional()
+              .describe('The downtime that the run must cause.'),
+            refused: z
+              .string()
+              .optional()
+              .describe('The reason code with which at least one step must be rejected.'),
+            unmet: z.array(z.string()).default([]).describe('The objectives that must remain incomplete.'),
+          })
+          .describe('The result that the run must produce.'),
       }),
     )
-    .max(20),
+    .max(20)
+    .describe('The faulty runs, each of which modifies the reference solution.'),
 });
 
 /** The parsed contents of `solution.yaml` or another script. */

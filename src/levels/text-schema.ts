@@ -6,29 +6,36 @@ const paragraph = z.string().min(1).max(2_000);
 
 /** The schema for `text.<lang>.yaml`. */
 export const levelTextSchema = z.strictObject({
-  title: lineOf(60),
-  summary: line,
+  title: lineOf(60).describe('The level title.'),
+  summary: line.describe('The description on the course map.'),
   briefing: z.array(paragraph).min(1).describe('The briefing, as a list of paragraphs.'),
   plan: z
-    .array(z.strictObject({ label: line, value: line }))
+    .array(
+      z.strictObject({
+        label: line.describe('The purpose of the name or address.'),
+        value: line.describe('The text to enter.'),
+      }),
+    )
     .default([])
     .describe('The names and addresses that the trainee should use.'),
-  objectives: z.record(
-    z.string(),
-    z.strictObject({
-      title: line,
-      why: paragraph.optional().describe('The reason that the coach gives for this objective.'),
-      steps: z
-        .record(z.string(), line)
-        .optional()
-        .describe('The title of each checklist step, keyed by step ID.'),
-      hints: z
-        .array(z.union([paragraph, z.array(paragraph).min(1)]))
-        .describe(
-          'Three hints, ranging from a general clue to exact instructions. A hint can be a list of steps.',
-        ),
-    }),
-  ),
+  objectives: z
+    .record(
+      z.string(),
+      z.strictObject({
+        title: line.describe('The objective, as an instruction.'),
+        why: paragraph.optional().describe('The reason that the coach gives for this objective.'),
+        steps: z
+          .record(z.string(), line)
+          .optional()
+          .describe('The title of each checklist step, keyed by step ID.'),
+        hints: z
+          .array(z.union([paragraph, z.array(paragraph).min(1)]))
+          .describe(
+            'Three hints, ranging from a general clue to exact instructions. A hint can be a list of steps.',
+          ),
+      }),
+    )
+    .describe('The text for each objective, keyed by objective ID.'),
   twists: z
     .record(z.string(), line)
     .optional()
@@ -46,7 +53,10 @@ export const levelTextSchema = z.strictObject({
     .optional()
     .describe('The text for each cause of a case, keyed by cause ID.'),
   tickets: z
-    .record(z.string(), z.strictObject({ from: lineOf(60), says: paragraph }))
+    .record(
+      z.string(),
+      z.strictObject({ from: lineOf(60).describe('The sender.'), says: paragraph.describe('The message.') }),
+    )
     .optional()
     .describe(
       'The tickets that users submit one minute after a fault or colleague action, keyed by fault, action or variant ID.',

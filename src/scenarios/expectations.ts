@@ -20,7 +20,8 @@ import { hardwareExpectations } from './subjects/hardware.ts';
 import { volumeExpectations } from './subjects/volumes.ts';
 import type { Validator } from './validator.ts';
 
-const expectations = {
+/** The definition of each expectation, by selector. */
+export const expectations = {
   ...clusterExpectations,
   ...groupExpectations,
   ...hardwareExpectations,

@@ -33,18 +33,26 @@ export const loadSchema = z.union([z.number().int(), z.literal('equal')]);
 const loads = perHost(loadSchema);
 
 const portRule = z.strictObject({
-  port: portSchema.optional(),
-  /** A port or a port range, such as `443` or `80-443`. */
-  ports: z.union([portSchema, z.string().regex(/^\d{1,5}-\d{1,5}$/)]).optional(),
-  from: portSchema.optional(),
-  to: portSchema.optional(),
-  protocol: z.enum(['tcp', 'udp', 'both', 'TCP', 'UDP', 'Both']).optional(),
-  mode: filtering.optional(),
-  filtering: filtering.optional(),
-  affinity: affinity.optional(),
-  load: loads.optional(),
-  loadWeight: loads.optional(),
-  handlingPriority: z.record(nameSchema, z.number().int()).optional(),
+  port: portSchema.optional().describe('A single port.'),
+  ports: z
+    .union([portSchema, z.string().regex(/^\d{1,5}-\d{1,5}$/)])
+    .optional()
+    .describe('A port or a port range, such as `443` or `80-443`.'),
+  from: portSchema.optional().describe('The first port of a range.'),
+  to: portSchema.optional().describe('The last port of a range.'),
+  protocol: z
+    .enum(['tcp', 'udp', 'both', 'TCP', 'UDP', 'Both'])
+    .optional()
+    .describe('The protocol. Defaults to TCP if the affinity is `none`, and to both otherwise.'),
+  mode: filtering.optional().describe('The filtering mode. Defaults to `multiple`.'),
+  filtering: filtering.optional().describe('A synonym for `mode`.'),
+  affinity: affinity.optional().describe('The client affinity.'),
+  load: loads.optional().describe('One load weight from 0 to 100 for all hosts, or a weight for each host.'),
+  loadWeight: loads.optional().describe('A synonym for `load`.'),
+  handlingPriority: z
+    .record(nameSchema, z.number().int())
+    .optional()
+    .describe('The handling priority of each host, keyed by host name.'),
 });
 
 export const portRulesSchema = z.array(portRule);
@@ -52,27 +60,57 @@ export const portRulesSchema = z.array(portRule);
 const host = z.union([
   nameSchema,
   z.strictObject({
-    name: nameSchema,
-    /** The number of hosts to generate. For example, `{name: "H{n}", count: 3}` yields H1, H2 and H3. */
-    count: z.number().int().min(1).max(33).optional(),
-    priority: z.number().int().optional(),
-    initialState: hostStateSchema.optional(),
-    state: hostStateSchema.optional(),
-    retainSuspended: z.boolean().optional(),
-    portRules: portRulesSchema.optional(),
+    name: nameSchema.describe('The computer name.'),
+    count: z
+      .number()
+      .int()
+      .min(1)
+      .max(33)
+      .optional()
+      .describe('The number of hosts to create. In the name, `{n}` is replaced by 1, 2 and so on.'),
+    priority: z
+      .number()
+      .int()
+      .optional()
+      .describe("The host priority. Defaults to the host's position in the list."),
+    initialState: hostStateSchema.optional().describe('The state after a restart. Defaults to `started`.'),
+    state: hostStateSchema.optional().describe('The state at time 0.'),
+    retainSuspended: z
+      .boolean()
+      .optional()
+      .describe('Whether a suspended host remains suspended after a restart.'),
+    portRules: portRulesSchema
+      .optional()
+      .describe("This host's own rules, which simulate a configuration mismatch (B-9)."),
   }),
 ]);
 
 /** The NLB cluster in a scenario's initial state (B-1 to B-34). */
 export const nlbSchema = z.strictObject({
-  hosts: z.array(host).min(1).max(33),
-  portRules: portRulesSchema.optional(),
-  affinity: affinity.optional(),
-  mode: nlbModeSchema.optional(),
-  plug: z.enum(nlbPlugs).optional(),
-  staticArp: z.boolean().optional(),
-  name: nameSchema.optional(),
-  address: nameSchema.optional(),
+  hosts: z
+    .array(host)
+    .min(1)
+    .max(33)
+    .describe('The hosts. If their port rules match, they converge before time 0.'),
+  portRules: portRulesSchema
+    .optional()
+    .describe('The port rules. Defaults to the rule of a new cluster (B-15).'),
+  affinity: affinity
+    .optional()
+    .describe('The affinity of rules that do not specify one. Defaults to `single`.'),
+  mode: nlbModeSchema.optional().describe('The operation mode. Defaults to `unicast`.'),
+  plug: z
+    .enum(nlbPlugs)
+    .optional()
+    .describe(
+      'Where the hosts are connected. The default, `switch`, is shared with the other servers. `hub` also sets MaskSourceMAC to 0 (J-3).',
+    ),
+  staticArp: z
+    .boolean()
+    .optional()
+    .describe('Whether the router has a static ARP entry for the cluster (J-7).'),
+  name: nameSchema.optional().describe("The cluster's full Internet name. Defaults to nlb.corp.example."),
+  address: nameSchema.optional().describe('The cluster IP address. Defaults to 10.1.0.210.'),
 });
 
 export type GivenNlb = z.output<typeof nlbSchema>;

@@ -9,38 +9,68 @@ import { triggerFields } from './subjects/faults.ts';
 export type { InitialState };
 
 /** The schema for a step that lets time pass, submits commands or runs a command line. */
-const actionSchema = z
+export const actionSchema = z
   .strictObject({
+    /** Advances time by the specified duration. */
     wait: spanSchema,
+    /** Advances to the specified time after the start of the scenario. */
     at: spanSchema,
+    /** Advances to the next occurrence of the specified time of day. */
     clock: clockSchema,
     ...commandStepShape,
+    /**
+     * Runs a command line, by default on the first node that is up. The step fails if its last command
+     * returns an error. To check the output, pipe it to `find`.
+     */
     run: z.union([nameSchema, z.strictObject({ line: nameSchema, on: nameSchema.optional() })]),
   })
   .partial();
 
-const stepSchema = actionSchema.extend({
+export const stepSchema = actionSchema.extend({
+  /**
+   * Lets another administrator run a step after a delay (`in`) or when an expectation is met (`when`). If the
+   * step is rejected, the scenario continues.
+   */
   colleague: z.strictObject({ step: actionSchema, ...triggerFields }).optional(),
+  /** Asserts that an expectation is currently met. */
   expect: expectSchema.optional(),
+  /** Waits until the expectation is met. The step fails if `time` elapses first. */
   within: z.strictObject({ time: spanSchema, expect: expectSchema }).optional(),
+  /** Asserts that the expectation is never met during the specified duration. */
   never: z.strictObject({ for: spanSchema, expect: expectSchema }).optional(),
+  /** Asserts that the expectation is met throughout the specified duration. */
   always: z.strictObject({ for: spanSchema, expect: expectSchema }).optional(),
+  /**
+   * Asserts that a step is rejected, at least in part. None of it takes effect, and it leaves no events.
+   * `code` is a reason code or the real product's error number. Without it, any rejection passes, including
+   * one for a misspelled name.
+   */
   refused: z
     .strictObject({ step: actionSchema, code: z.union([nameSchema, z.number().int()]).optional() })
     .optional(),
 });
 
 const caseSchema = z.strictObject({
-  id: nameSchema,
-  cites: namesSchema.optional(),
-  given: givenSchema.extend({ longAgo: z.array(actionSchema).optional() }),
-  steps: z.array(stepSchema).min(1),
+  id: nameSchema.describe('An ID that is unique within the file. If a fact applies, use its ID as a prefix.'),
+  cites: namesSchema.optional().describe('The IDs of the facts that the scenario tests.'),
+  given: givenSchema
+    .extend({
+      longAgo: z
+        .array(actionSchema)
+        .optional()
+        .describe('The action steps that run before time 0, to create latent problems.'),
+    })
+    .describe('The state at time 0.'),
+  steps: z.array(stepSchema).min(1).describe('The steps to run, in order.'),
 });
 
 /** The schema for a test scenario file. */
 export const scenarioFileSchema = z.strictObject({
-  certification: z.array(z.enum(examObjectiveIds)).optional(),
-  cases: z.array(caseSchema).min(1),
+  certification: z
+    .array(z.enum(examObjectiveIds))
+    .optional()
+    .describe('The exam objectives that the file covers.'),
+  cases: z.array(caseSchema).min(1).describe('The scenarios.'),
 });
 
 /** A test scenario: an initial cluster, followed by actions and expectations. */

@@ -2,7 +2,10 @@ import { z } from 'zod';
 
 const name = z.string().min(1);
 const id = z.string().regex(/^[a-z0-9-]+$/);
-const text = z.strictObject({ en: name, de: name });
+const text = z.strictObject({
+  en: name.describe('The English text.'),
+  de: name.describe('The German text.'),
+});
 
 /** An initial state and steps in test scenario syntax. The scenario parser validates them. */
 const given = z.record(z.string(), z.unknown());
@@ -10,58 +13,76 @@ const steps = z.array(z.record(z.string(), z.unknown())).min(1);
 
 /** A single-choice question. `steps`, `goal`, `holds` and `do` work as they do in an exam question. */
 const questionSchema = z.strictObject({
-  cites: z.array(name).min(1),
-  stated: z.array(z.literal('quorumOwner')).optional(),
-  text,
-  steps: steps.optional(),
-  goal: steps.optional(),
+  cites: z.array(name).min(1).describe('The IDs of the supporting facts.'),
+  stated: z
+    .array(z.literal('quorumOwner'))
+    .optional()
+    .describe('The details that the text states, and that validation therefore does not vary.'),
+  text: text.describe('The question.'),
+  steps: steps.optional().describe('The scenario steps to run before each option is tested.'),
+  goal: steps.optional().describe("The scenario steps and expectations that test an option's actions."),
   options: z
     .array(
       z.strictObject({
-        id,
-        right: z.literal(true).optional(),
-        holds: steps.optional(),
-        do: steps.optional(),
-        text,
+        id: id.describe('The ID of the option.'),
+        right: z
+          .literal(true)
+          .optional()
+          .describe('Marks the correct option. Exactly one option must have it.'),
+        holds: steps.optional().describe('The expectations that pass only if this prediction is correct.'),
+        do: steps.optional().describe("This option's actions. Only the correct option reaches `goal`."),
+        text: text.describe('The option.'),
       }),
     )
     .min(3)
-    .refine((options) => options.filter(({ right }) => right).length === 1, 'must have one correct option'),
-  explanation: text,
+    .refine((options) => options.filter(({ right }) => right).length === 1, 'must have one correct option')
+    .describe('The answer options.'),
+  explanation: text.describe('The explanation that follows the answer.'),
 });
 
 /** The cluster that a screen shows: its own `given` or the module's, after the steps in `before`. */
-const situation = { id, given: given.optional(), before: steps.optional() };
+const situation = {
+  id: id.describe('The ID of the screen.'),
+  given: given.optional().describe("The cluster that this screen shows instead of the module's."),
+  before: steps.optional().describe('The scenario steps that run before the screen appears.'),
+};
 
 /** Replaces the cluster view until the question is answered: a handbook diagram, or a level's rack. */
-const figureSchema = z.union([z.strictObject({ diagram: name }), z.strictObject({ rack: name })]);
+const figureSchema = z.union([
+  z.strictObject({ diagram: name.describe('The ID of a handbook diagram, such as `takeover`.') }),
+  z.strictObject({ rack: name.describe('The ID of the level whose rack is shown.') }),
+]);
 
 const introductionScreenSchema = z.strictObject({
   ...situation,
-  title: text,
-  idea: text,
-  figure: figureSchema.optional(),
-  question: questionSchema.optional(),
+  title: text.describe('The heading of the screen.'),
+  idea: text.describe('The concept that the screen teaches.'),
+  figure: figureSchema
+    .optional()
+    .describe('The picture that replaces the cluster view until the question is answered.'),
+  question: questionSchema.optional().describe('The prediction that the trainee makes.'),
 });
 
 const checkScreenSchema = z.strictObject({
   ...situation,
-  /** The ID of the introduction screen that teaches the answer. */
-  taughtBy: id,
-  question: questionSchema,
+  taughtBy: id.describe('The ID of the introduction screen that teaches the answer.'),
+  question: questionSchema.describe('A single-choice question.'),
 });
 
 export const learningModuleSchema = z.strictObject({
-  title: text,
-  summary: text,
-  labs: z.array(name).min(1),
-  /** The handbook pages to read next. */
-  handbook: z.array(name).min(1),
-  given,
-  introduction: z.array(introductionScreenSchema).min(1),
-  check: z.array(checkScreenSchema).min(3).max(5),
-  /** What is the same, and what is different, in current products. */
-  today: z.strictObject({ same: text, different: text }),
+  title: text.describe('The title on the course map.'),
+  summary: text.describe('The description on the course map.'),
+  labs: z.array(name).min(1).describe('The level IDs, in teaching order.'),
+  handbook: z.array(name).min(1).describe('The IDs of the handbook pages to read next.'),
+  given: given.describe('The cluster that the screens show, as in a test scenario.'),
+  introduction: z.array(introductionScreenSchema).min(1).describe('The screens that precede the labs.'),
+  check: z.array(checkScreenSchema).min(3).max(5).describe('The screens that follow the labs.'),
+  today: z
+    .strictObject({
+      same: text.describe('The aspects that are the same in current products.'),
+      different: text.describe('The aspects that have changed.'),
+    })
+    .describe('The comparison with current products.'),
 });
 
 export type LearningModule = z.output<typeof learningModuleSchema> & { readonly id: string };

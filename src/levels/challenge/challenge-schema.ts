@@ -9,13 +9,18 @@ const dollars = z.int().min(0).max(10_000_000);
 const userCount = z.int().min(1).max(100_000);
 
 const catalogEntry = z.strictObject({
-  price: dollars.optional(),
-  failuresPerYear: z.number().min(0).max(365).optional(),
+  price: dollars.optional().describe('The price in dollars.'),
+  failuresPerYear: z
+    .number()
+    .min(0)
+    .max(365)
+    .optional()
+    .describe('The expected number of failures per year.'),
   repair: durationSchema.optional().describe('The time until a failure is repaired.'),
 });
 
 const maintenanceState = z.strictObject({
-  id: slugSchema,
+  id: slugSchema.describe('The name of the state.'),
   hoursPerYear: z.int().min(1).max(2_920).describe('The time that the cluster spends in this state.'),
   device: machineNameSchema
     .optional()
@@ -23,8 +28,12 @@ const maintenanceState = z.strictObject({
 });
 
 const virtualServer = z.strictObject({
-  activeNode: machineNameSchema,
-  standbyNodes: z.array(machineNameSchema).max(designLimits.nodes).default([]),
+  activeNode: machineNameSchema.describe('The node that normally hosts the virtual server.'),
+  standbyNodes: z
+    .array(machineNameSchema)
+    .max(designLimits.nodes)
+    .default([])
+    .describe('The other possible owners, in order of preference.'),
 });
 
 /** The schema for the `challenge` key of `level.yaml`. */
@@ -32,18 +41,27 @@ export const challengeSchema = z
   .strictObject({
     budget: dollars.min(1).describe('The highest cost that earns gold, in dollars.'),
     targetMinutes: z.int().min(1).describe('The highest expected downtime per year that earns gold.'),
-    maxUsersPerVirtualServer: userCount.default(4_000),
-    usersPerStorageGroup: userCount.default(1_000),
+    maxUsersPerVirtualServer: userCount
+      .default(4_000)
+      .describe("The customer's limit on the users of one virtual server."),
+    usersPerStorageGroup: userCount
+      .default(1_000)
+      .describe('Determines the number of storage groups on each virtual server, up to four.'),
     needsFrontEnds: z
       .boolean()
       .default(false)
-      .describe('Whether the design must include a front-end server.'),
+      .describe(
+        'Whether the design must include a front-end server. If so, also give `clients` a share of `owa` users.',
+      ),
     maintenance: z
       .array(maintenanceState)
       .max(3)
       .default([])
       .describe('The further states from which the failure test runs.'),
-    ownedLicenses: z.partialRecord(z.enum(licenseKinds), z.int().min(1).max(40)).default({}),
+    ownedLicenses: z
+      .partialRecord(z.enum(licenseKinds), z.int().min(1).max(40))
+      .default({})
+      .describe('The number of licenses of each kind that the customer already has.'),
     virtualServers: z
       .array(virtualServer)
       .max(designLimits.virtualServers)

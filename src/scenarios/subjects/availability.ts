@@ -50,7 +50,10 @@ export function getDowntimeByEvs(world: World): Readonly<Record<string, number>>
 
 /** The expectations about the service that users receive. */
 export const availabilityExpectations = {
-  /** The percentage of the selected users who can currently access their mailboxes (GX-35). */
+  /**
+   * The percentage of the selected users who can currently access their mailboxes (GX-35). `by` selects a
+   * client type, and `from` selects the browsers in one location.
+   */
   usersWithMail: defineExpectation({
     schema: z.strictObject({
       evs: nameSchema.optional(),
@@ -95,7 +98,20 @@ export const availabilityExpectations = {
       return wrong ? `${name} has ${lost} user-minutes of downtime` : null;
     },
   }),
-  /** Users have reported a problem to the help desk. */
+  /**
+   * Users are reporting a problem to the help desk, optionally `about` one EVS. A complaint begins three
+   * minutes after its cause and ends when the cause does. To negate the check, add `is: false`.
+   *
+   * - `noMailbox`: Users cannot connect to their mailboxes.
+   * - `mailGone`: Mailboxes are empty.
+   * - `passwordPrompt`: Authentication fails, so Outlook prompts for a password (O-9, O-53).
+   * - `noNewMail`: New mail is not delivered (O-55).
+   * - `slow`: Slow disks, switch flooding or fragmented memory delay responses (H-40, J-2, F2-31).
+   * - `disconnects`: Outlook loses its connection intermittently (K-47).
+   * - `serverNotFound`: The server's name does not resolve to its address (I-15, I-25).
+   * - `noWebSite`: The website has no host header for the name that users enter (I-45).
+   * - `newColleague`: A new user has no email address and cannot open their mailbox (O-63).
+   */
   complaint: defineExpectation({
     schema: z.enum(complaints),
     properties: { about: nameSchema, is: isSchema },
@@ -106,7 +122,7 @@ export const availabilityExpectations = {
       return isReported === is ? null : `users are ${isReported ? '' : 'not '}reporting "${complaint}"`;
     },
   }),
-  /** A single point of failure or an overload risk exists. */
+  /** A single point of failure or an overload risk exists. To negate the check, add `is: false`. */
   risk: defineExpectation({
     schema: z.enum(['node', 'path', 'network', 'power', 'quorum', 'load']),
     properties: { is: isSchema },

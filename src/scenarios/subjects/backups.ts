@@ -80,12 +80,23 @@ function storeRestoreCommand(step: z.output<typeof storeRestoreSchema>, world: W
 
 /** The steps that back up and restore nodes and stores. */
 export const backupSteps = {
+  /**
+   * Starts a backup of a node to `Tape` or a file, or an online backup of an EVS. By default, the online
+   * backup is a normal backup of every store to tape, and it runs `on` the node that hosts the EVS. For a
+   * file, set `media` to a `.bkf` path in `\\DC\Archive`. With `daily`, the step schedules the backup
+   * instead.
+   */
   backUp: defineStep(
     z.union([nodeBackupSchema, storeBackupSchema]),
     (step, { world }) => ['evs' in step ? storeBackupCommand(step, world) : { type: 'backUpNode', ...step }],
     { validate: (step, validator) => validator.requireNames('evs' in step ? step : {}, 'evs') },
   ),
+  /** Cancels the backup that is running on a node. */
   cancelBackup: defineStep(nameSchema, (node) => [{ type: 'cancelBackup', node }]),
+  /**
+   * Writes the floppy disk for a node's latest ASR backup set, or uses `node` to re-create the floppy disk
+   * for a backup of `computer`.
+   */
   floppy: defineStep(
     z.union([nameSchema, z.strictObject({ node: nameSchema, computer: nameSchema, backup: countSchema })]),
     (step) => [
@@ -94,6 +105,13 @@ export const backupSteps = {
         : { type: 'recreateRecoveryFloppy', ...step },
     ],
   ),
+  /**
+   * Runs ASR on a node, by default with the floppy disk and media of backup 1, or starts restoring a store.
+   *
+   * The store must allow the restore (`setStoreProperties`), and it is not mounted afterward. Each EVS
+   * numbers its backups from 1, and `backup` defaults to the latest normal backup that contains the store.
+   * `lastRestoreSet` defaults to true, and `folder` to `\Restore` on the EVS disk.
+   */
   restore: defineStep(
     z.union([
       nameSchema,
@@ -110,6 +128,7 @@ export const backupSteps = {
       },
     },
   ),
+  /** Restores the System State while Windows is running. */
   restoreState: defineStep(z.strictObject({ node: nameSchema, backup: countSchema }), (step) => [
     { type: 'restoreSystemState', ...step },
   ]),
@@ -165,6 +184,11 @@ function findUnknownBackedUpStore(
 }
 
 export const backupExpectations = {
+  /**
+   * A backup `holds` some items and is `without` others. An online backup, by default the latest, has a
+   * `state` and holds stores. A node's backup can hold `systemState`, `clusterDatabase`, `quorumLog`,
+   * `services`, `systemFiles` and `floppy`.
+   */
   backup: defineExpectation({
     schema: z.union([
       z.strictObject({ node: nameSchema, number: countSchema }),

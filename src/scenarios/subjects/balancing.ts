@@ -91,11 +91,20 @@ function nlbStepToCommands(
 
 /** The steps for Network Load Balancing and the front-end servers. */
 export const balancingSteps = {
+  /**
+   * Performs an action in NLB Manager, or connects the hosts to a switch, VLAN or hub. `into: hub` also sets
+   * MaskSourceMAC to 0. Without `host`, `setPortRules` updates all hosts.
+   */
   nlb: defineStep(nlbStepSchema, nlbStepToCommands, {
     validate: (step, validator) =>
       validator.at('host').requireName('node', 'host' in step ? step.host : undefined),
   }),
+  /** Adds a static ARP entry for the NLB cluster, or removes an outdated entry, even a static one (J-10). */
   router: defineStep(z.enum(['addStaticArp', 'clearArp']), (action) => [{ type: 'changeRouterArp', action }]),
+  /**
+   * Sets the host headers in IIS Manager on the node that owns the EVS. Exchange overwrites them after 15
+   * minutes or at the next failover (I-46).
+   */
   iis: defineStep(
     z.strictObject({ node: nameSchema, server: nameSchema.optional(), hostHeaders: namesSchema }),
     ({ node, server, hostHeaders }) => [
@@ -113,8 +122,8 @@ const EPSILON = 1e-9;
 
 export const balancingExpectations = {
   /**
-   * A host's status in NLB Manager and its share of new connections (B-8, B-28a). The port defaults to the
-   * start of the first port rule.
+   * A host's status in NLB Manager and its share of new connections (B-8, B-28a). A `share` up to 1 is a
+   * fraction, and a larger one is a percentage. `port` defaults to the start of the first port rule.
    */
   nlbHost: defineExpectation({
     schema: nameSchema,

@@ -28,12 +28,17 @@ import { getCurrentPassword, toNetworkName } from './directory.ts';
 
 /** The steps for cluster nodes and the Cluster service. */
 export const clusterSteps = {
+  /** Pauses a node. */
   pause: defineNodeStep((node) => [{ type: 'pauseNode', node }]),
+  /** Resumes a node. */
   resume: defineNodeStep((node) => [{ type: 'resumeNode', node }]),
+  /** Evicts a node. */
   evict: defineNodeStep((node) => [{ type: 'evictNode', node }]),
+  /** Starts adding a node. The computer does not have to be listed in `given`. */
   add: defineNodeStep((node, { world }) => [
     { type: 'addNode', node, password: getCurrentPassword(world, world.cluster?.serviceAccount ?? '') },
   ]),
+  /** Starts the Cluster service, optionally with switches such as `"/fixquorum"`. */
   startService: defineStep(
     z.union([nameSchema, z.strictObject({ node: nameSchema, switches: z.string().optional() })]),
     (step) => [
@@ -46,6 +51,7 @@ export const clusterSteps = {
         validator.requireName('node', typeof step === 'string' ? step : step.node),
     },
   ),
+  /** Stops the Cluster service. */
   stopService: defineNodeStep((node) => [{ type: 'stopClusterService', node }]),
 };
 
@@ -53,6 +59,10 @@ const codesOf = (tasks: readonly AnalysisTask[]): readonly string[] =>
   tasks.flatMap(({ code, children }) => [code, ...codesOf(children)]);
 
 export const clusterExpectations = {
+  /**
+   * The state of a node, its Cluster service (`service`) and its computer (`screen`), and whether it has
+   * Exchange installed and has joined the domain.
+   */
   node: defineExpectation({
     schema: nameSchema,
     properties: {
@@ -83,6 +93,7 @@ export const clusterExpectations = {
       );
     },
   }),
+  /** A network's state, and whether the NLB cluster's traffic floods its other servers (J-2). */
   network: defineExpectation({
     schema: nameSchema,
     properties: { ...stateFields, flooded: z.boolean() },
@@ -97,6 +108,7 @@ export const clusterExpectations = {
       return compareState(`network ${name}`, networkState(world, network.id), expected);
     },
   }),
+  /** The state of a node's interface on a network. */
   interface: defineExpectation({
     schema: z.strictObject({ node: nameSchema, network: nameSchema }),
     properties: stateFields,
@@ -110,6 +122,7 @@ export const clusterExpectations = {
       return compareState(`the ${network.name} interface on ${node.name}`, state, expected);
     },
   }),
+  /** The owner of the quorum resource. It is `held` if the Cluster service is running on that node. */
   quorum: defineExpectation({
     schema: z.strictObject({}),
     properties: { ...ownerFields, held: z.boolean() },
@@ -122,7 +135,9 @@ export const clusterExpectations = {
       return held === undefined || held === isHeld ? null : `the quorum is ${isHeld ? '' : 'not '}held`;
     },
   }),
-  /** The findings of the configuration analysis if the computer were added to the cluster now. */
+  /**
+   * The configuration analysis `finds` or `lacks` a finding if the computer were added to the cluster now.
+   */
   analysis: defineExpectation({
     schema: z.strictObject({ node: nameSchema }),
     properties: { finds: z.enum(analysisCodes), lacks: z.enum(analysisCodes) },
@@ -143,7 +158,10 @@ export const clusterExpectations = {
       return lacks !== undefined && found.includes(lacks) ? `the analysis of ${node} reports ${lacks}` : null;
     },
   }),
-  /** An object exists. `type` and `group`, inside or next to `exists`, match any such resource in the group. */
+  /**
+   * An object exists. `type` and `group`, inside or next to `exists`, match any such resource in the group.
+   * An EVS exists as long as its Active Directory object does (E-70). To negate the check, add `is: false`.
+   */
   exists: defineExpectation({
     schema: z
       .strictObject({

@@ -41,8 +41,11 @@ function switchOn(node: string, { world }: StepContext): readonly Command[] {
 
 /** The steps for a computer's power, Windows components and network connections. */
 export const computerSteps = {
+  /** Starts a computer, first restoring its power or forcing it off if it has stopped responding. */
   powerOn: defineNodeStep(switchOn),
+  /** Shuts down a computer. */
   shutdown: defineNodeStep((node) => [{ type: 'shutDownComputer', node }]),
+  /** Restarts a computer. */
   reboot: defineNodeStep((node, context) =>
     deviceOperatingStatus(context.world, deviceId(node)) === 'hung'
       ? switchOn(node, context)
@@ -57,7 +60,9 @@ export const computerSteps = {
       { type: 'pressPowerButton', device: node },
     ];
   }),
+  /** Reinstalls Windows without restoring a backup. */
   reinstall: defineStep(nameSchema, (node) => [{ type: 'reinstallWindows', node }]),
+  /** Installs Windows components. */
   installComponents: defineStep(
     z.strictObject({ node: nameSchema, components: componentsSchema }),
     (step) => [{ type: 'installWindowsComponents', ...step }],
@@ -81,7 +86,7 @@ export const computerSteps = {
     },
     { validate: fieldsReferTo('node') },
   ),
-  /** Creates or dissolves an adapter team, which is named after its first network (W-36). */
+  /** Creates or dissolves an adapter team, which has the name and settings of its first network (W-36). */
   team: defineStep(
     z.strictObject({ node: nameSchema, networks: namesSchema.min(1), dissolve: z.boolean().optional() }),
     ({ node, networks, dissolve }, { plan }) => {
@@ -91,7 +96,7 @@ export const computerSteps = {
         : [{ type: 'teamAdapters', node, adapters, name: networks[0] ?? '' }];
     },
   ),
-  /** An action in the iSCSI initiator (T-18). */
+  /** Performs an action in the iSCSI initiator. `forget` removes a persistent target (T-18). */
   iscsi: defineStep(
     z.strictObject({
       node: nameSchema,
@@ -127,7 +132,13 @@ export const computerExpectations = {
       return matches ? null : `CPU utilization on ${node.name} is ${cpuPercent}%`;
     },
   }),
-  /** An entry in the event logs, identified by its event ID. */
+  /**
+   * An event with this ID was logged `on` a computer, by default on any. `about` must match one of its
+   * parameters, and `count` is the exact number of matches. `since` defaults to `lastFault`.
+   *
+   * A misspelled `source` or `about` matches no event. Before you rely on `count: 0` or `never`, try the same
+   * filter in a scenario that logs the event.
+   */
   event: defineExpectation({
     schema: z.number().int(),
     properties: {

@@ -106,10 +106,15 @@ function filesCommand(step: z.output<typeof filesStepSchema>, world: World): Com
 
 /** The steps for database files and the tools that work on them. */
 export const databaseSteps = {
+  /**
+   * Deletes logs or database files, or moves them to the archive share. `committedLogs` are older than the
+   * checkpoint. While a store is mounted, `allLogs` skips the current log.
+   */
   files: defineStep(filesStepSchema, (step, { world }) => [filesCommand(step, world)], {
     validate: fieldsReferTo('evs'),
     findUnknownName: (step, world) => findUnknownStore(world, step),
   }),
+  /** Ends the `eseutil` or `isinteg` process on a node. */
   stopTool: defineNodeStep((node) => [{ type: 'stopDatabaseTool', node }]),
 };
 
@@ -119,7 +124,10 @@ function programOf(job: Job): string | null {
 }
 
 export const databaseExpectations = {
-  /** A store's state, mailboxes and database. Defaults to the EVS's first mailbox store. */
+  /**
+   * A store's state, mailboxes and database. Defaults to the EVS's first mailbox store. The `shutdown` state
+   * of a mounted database is always `dirty`, and the `mail` in a dial-tone database is `none`.
+   */
   store: defineExpectation({
     schema: storeSelectorSchema,
     properties: {
@@ -144,6 +152,7 @@ export const databaseExpectations = {
       return (expected.mailboxes ?? mailboxes) === mailboxes ? null : `${name} has ${mailboxes} mailboxes`;
     },
   }),
+  /** A tool is running, optionally `on` one computer. To negate the check, add `is: false`. */
   running: defineExpectation({
     schema: z.enum(['eseutil', 'isinteg', 'chkdsk']),
     properties: { on: nameSchema, is: isSchema },

@@ -59,6 +59,7 @@ const accountChanges = {
 
 /** The steps for accounts, permissions and other Active Directory objects (E-35, L-47, L-48). */
 export const directorySteps = {
+  /** Creates a domain account, optionally with a `mailbox` on an EVS (O-63). */
   createAccount: defineStep(
     z.union([nameSchema, z.strictObject({ name: nameSchema, mailbox: nameSchema.optional() })]),
     (value) => {
@@ -71,16 +72,24 @@ export const directorySteps = {
       return [{ type: 'createUser', name, displayName: name, password: servicePassword, ...options }];
     },
   ),
-  /** Logs on to a computer, by default with the correct password. */
+  /** Logs on to a computer, by default with the correct password. Use `logOff` first. */
   logOn: defineStep(
     z.strictObject({ node: nameSchema, account: nameSchema, password: nameSchema.optional() }),
     ({ node, account, password }, { world }) => [
       { type: 'logOn', node, account, password: password ?? getCurrentPassword(world, account) },
     ],
   ),
+  /** Logs off the current user of a computer. */
   logOff: defineStep(nameSchema, (node) => [{ type: 'logOff', node }]),
+  /**
+   * Adds an account to a domain group, or to the local Administrators group on `node`. The members of
+   * Exchange Domain Servers are nodes (O-31). `from` uses the permissions of the user who is logged on to
+   * that computer.
+   */
   addToGroup: defineMembershipStep('addToGroup'),
+  /** Removes an account from a group. The fields are those of `addToGroup`. */
   removeFromGroup: defineMembershipStep('removeFromGroup'),
+  /** Grants or revokes a user right on a computer (L-48) or through Group Policy (O-19, O-34). */
   userRight: defineStep(
     z.union([
       z.strictObject({ node: nameSchema, ...userRight }),
@@ -90,6 +99,7 @@ export const directorySteps = {
       'policy' in step ? { type: 'setPolicyUserRight', ...step } : { type: 'setUserRight', ...step },
     ],
   ),
+  /** Changes an account's state (O-26), or resets its password in Active Directory only (O-24). */
   account: defineStep(
     z.union([
       z.strictObject({ name: nameSchema, do: z.literal('setPassword'), password: nameSchema }),
@@ -101,6 +111,11 @@ export const directorySteps = {
         : { type: 'setUserProperties', name: step.name, ...accountChanges[step.do] },
     ],
   ),
+  /**
+   * Prestages or changes the computer object `of` a network name or its resource. With `rights: false`, the
+   * Cluster service account has no permissions on a prestaged object (O-6). `allowCreation` grants that
+   * account the Create Computer Objects permission (O-5).
+   */
   computerObject: defineStep(
     z.union([
       z.strictObject({ do: z.literal('create'), of: nameSchema, rights: z.boolean().optional() }),
@@ -118,9 +133,11 @@ export const directorySteps = {
         : [{ type: 'changeComputerObject', name, action: step.do }];
     },
   ),
+  /** Sets whether the domain stops storing LAN Manager hashes (K-27). */
   policy: defineStep(z.strictObject({ noLmHash: z.boolean() }), (step) => [
     { type: 'setDomainPolicy', ...step },
   ]),
+  /** Assigns an Exchange administrative role (E-35). */
   delegate: defineStep(
     z.strictObject({
       account: nameSchema,

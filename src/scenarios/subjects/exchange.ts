@@ -54,14 +54,20 @@ function attendantName(world: World, name: string): string {
 
 /** The steps that install, update and remove Exchange. */
 export const exchangeSteps = {
+  /**
+   * Starts Exchange Setup, by default to install Exchange or to upgrade Exchange 2000. `install` accepts a
+   * `path`, and `forestPrep` an `administrator`. A service pack and its restart take about 30 minutes.
+   */
   setup: defineStep(setupSchema, (step) => [setupCommand(step)], {
     validate: (step, validator) => validator.requireName('node', typeof step === 'string' ? step : step.node),
   }),
+  /** Removes an Exchange Virtual Server. */
   removeEvs: defineStep(
     nameSchema,
     (evs, { world }) => [{ type: 'removeVirtualServer', resource: attendantName(world, evs) }],
     { validate: refersTo('evs') },
   ),
+  /** Upgrades an EVS. A list starts several upgrades simultaneously, so that they block each other (Y-15). */
   upgradeEvs: defineStep(
     z.union([nameSchema, namesSchema.min(1).max(8)]),
     (servers, { world }) => {
@@ -74,14 +80,16 @@ export const exchangeSteps = {
       },
     },
   ),
+  /** Cancels the blocked upgrade of an EVS. */
   cancelUpgrade: defineStep(nameSchema, (server) => [{ type: 'cancelVirtualServerUpgrade', server }], {
     validate: refersTo('evs'),
   }),
+  /** Installs a certificate for a node's website (E-75). */
   certificate: defineNodeStep((node) => [{ type: 'installCertificate', node }]),
 };
 
 export const exchangeExpectations = {
-  /** The Servers list in Exchange System Manager. */
+  /** The exact, ordered Servers list in Exchange System Manager. */
   exchangeServers: defineExpectation({
     schema: namesSchema,
     properties: {},
@@ -90,6 +98,7 @@ export const exchangeExpectations = {
       return found.join() === wanted.join() ? null : `the Exchange servers are ${found.join(', ')}`;
     },
   }),
+  /** The status of an EVS in "Monitoring and Status". */
   monitoring: defineExpectation({
     schema: z.strictObject({ evs: nameSchema }),
     properties: { status: z.enum(['available', 'critical', 'unreachable']) },
@@ -100,7 +109,10 @@ export const exchangeExpectations = {
       return status === undefined || status === state ? null : `${evs.name} is ${state}`;
     },
   }),
-  /** The Exchange service pack of a node or an EVS. The original release is 0. */
+  /**
+   * The Exchange service pack of a node or an EVS, after Setup or the upgrade has completed. The original
+   * release is 0.
+   */
   servicePack: defineExpectation({
     schema: z.union([z.strictObject({ node: nameSchema }), z.strictObject({ evs: nameSchema })]),
     properties: { is: isSchema },

@@ -43,14 +43,11 @@ const labFaults = ['array', 'mirror', 'domainController', 'hba', 'path'] as cons
 
 type ScenarioFaultKind = FaultKind | (typeof labFaults)[number];
 
-const scenarioFaultKinds: readonly ScenarioFaultKind[] = [
-  ...(Object.keys(faultSpecs) as FaultKind[]),
-  ...labFaults,
-];
+export const scenarioFaultKindSchema = z.enum([...(Object.keys(faultSpecs) as FaultKind[]), ...labFaults]);
 
 /** A fault as written in a scenario. */
 const faultSchema = z.strictObject({
-  kind: z.enum(scenarioFaultKinds),
+  kind: scenarioFaultKindSchema,
   node: nameSchema.optional(),
   network: nameSchema.optional(),
   resource: nameSchema.optional(),
@@ -252,6 +249,19 @@ export const triggerFields = { in: spanSchema.optional(), when: expectSchema.opt
 
 /** The steps that inject and repair any fault in the engine's registry. */
 export const faultSteps = {
+  /**
+   * Injects a fault, optionally after a delay (`in`) or when an expectation is met (`when`). With `flapping`,
+   * it clears and recurs until a `heal` step repairs it. If the target exists but does not suit the fault,
+   * the step has no effect.
+   *
+   * The fields are those of a level's target, except that `network` also selects a port or a switch,
+   * `resource` selects a disk, and `writes` is a size. `blocks` also accepts the ports 3343, 135, 137 to 139
+   * and 445. `inDirectoryOnly` is ignored. These kinds exist only in scenarios:
+   *
+   * - `hba`, `path`: All storage paths of `node` fail, or one of them.
+   * - `array`, `mirror`: The first or the second storage array fails.
+   * - `domainController`: All domain controllers fail, or only the one in `node`.
+   */
   fault: defineStep(
     faultSchema.extend({
       ...triggerFields,
@@ -267,7 +277,10 @@ export const faultSteps = {
       isAlreadyDone: (reason) => reason === 'port.empty',
     },
   ),
-  /** Repairs a fault. A server that lost power or stopped responding is also restarted. */
+  /**
+   * Repairs a fault, unless it has already cleared. A server that lost power or stopped responding is also
+   * restarted, and repairing a `cut` reconnects all partitions.
+   */
   heal: defineStep(
     faultSchema,
     (fault, context) => expandFault(fault, context).flatMap((one) => repairOne(one, context)),

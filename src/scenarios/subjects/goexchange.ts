@@ -65,6 +65,11 @@ function goExchangeCommand(step: GoExchangeStep, world: World): Command {
 }
 
 export const goExchangeSteps = {
+  /**
+   * Creates, schedules (`plan`), runs or stops a job. A new job is named Maintenance and runs the
+   * `preventive` script on the first store by default. Other actions default to the newest job. A job starts
+   * at `clock`, is canceled at `endsAt`, and runs once unless you specify `every`.
+   */
   goexchange: defineStep(goExchangeStepSchema, (step, { world }) => [goExchangeCommand(step, world)], {
     validate: fieldsReferTo('node'),
     isAlreadyDone: (reason) => reason === 'goexchange.idle',

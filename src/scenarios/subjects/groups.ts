@@ -160,13 +160,24 @@ function priorityCommand(world: World, network: string, priority: number): Comma
 
 /** The steps for groups and resources. `set` also changes the properties of networks. */
 export const groupSteps = {
+  /**
+   * Creates a group, a resource in a `group`, or an EVS from a name or from a definition as in `given`.
+   * Creating an EVS advances time by a few seconds.
+   *
+   * `virtualServer` runs the Cluster Application Wizard, which creates a group or renames `inGroup`. It adds
+   * `IP (NAME)`, `Name (NAME)` and the optional `application`, or only the application if `existing` is true.
+   */
   create: defineStep(createSchema, createCommands, {
     validate: validateCreation,
     isAlreadyDone: (reason) => reason === 'group.sameOwner',
   }),
+  /** Deletes a group or a resource. */
   delete: defineGroupOrResourceStep('delete'),
+  /** Brings a group or a resource online. */
   online: defineGroupOrResourceStep('online'),
+  /** Takes a group or a resource offline. */
   offline: defineGroupOrResourceStep('offline'),
+  /** Moves a group. For the Best Possible option, specify `to: best`. */
   move: defineStep(
     z.strictObject({ group: nameSchema, to: nameSchema }),
     ({ group, to }) => [{ type: 'moveGroup', group, to: to === 'best' ? '' : to }],
@@ -177,15 +188,21 @@ export const groupSteps = {
       },
     },
   ),
+  /** Initiates a resource failure. */
   fail: defineStep(nameSchema, (resource) => [{ type: 'failResource', resource }], {
     validate: refersTo('resource'),
   }),
+  /**
+   * Changes the properties of a `resource`, `group` or `network`, with the same keys as `given`. `requireDns`
+   * can change only while the resource is offline.
+   */
   set: defineStep(setSchema, setCommands, {
     validate(step, validator) {
       validator.requireOneKey(step, 'resource', 'group', 'network');
       validator.requireNames(step, 'resource', 'group', 'network');
     },
   }),
+  /** Makes the `from` resource depend on the `on` resource. */
   addDependency: defineStep(
     z.strictObject({ from: nameSchema, on: nameSchema }),
     ({ from, on }, { world }) => {
@@ -208,6 +225,7 @@ const compareOwnerAndState = (what: string, owner: string, state: string, expect
   compareOwner(what, owner, expected) ?? compareState(what, state, expected);
 
 export const groupExpectations = {
+  /** A group's state and owner. */
   group: defineExpectation({
     schema: nameSchema,
     properties: ownerAndStateFields,
@@ -219,6 +237,10 @@ export const groupExpectations = {
       return compareOwnerAndState(`group ${name}`, owner, groupState(world, group), expected);
     },
   }),
+  /**
+   * A resource's state and owner. `within`, `always` and `never` also detect momentary states, such as Failed
+   * before an immediate restart.
+   */
   resource: defineExpectation({
     schema: nameSchema,
     properties: ownerAndStateFields,
@@ -230,7 +252,10 @@ export const groupExpectations = {
       return compareOwnerAndState(`resource ${name}`, owner, resourceState(world, resource.id), expected);
     },
   }),
-  /** The groups whose names match a pattern, in which `*` stands for any text. */
+  /**
+   * The groups whose names match a pattern, in which `*` stands for any text, have at least `ownersAtLeast`
+   * distinct owners and are all in `allState`.
+   */
   groups: defineExpectation({
     schema: nameSchema,
     properties: { ownersAtLeast: countSchema, allState: z.enum(statesBySelector.group) },

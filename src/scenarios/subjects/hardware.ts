@@ -30,17 +30,22 @@ export const hardwareSteps = {
       return [{ type: 'placeDevice', model, name, rack: FIRST_RACK_NAME, unit: unit ?? Math.max(...tops) }];
     },
   ),
+  /** Removes a device or an expansion card. */
   takeOut: defineStep(
     z.union([nameSchema, z.strictObject({ device: nameSchema, slot: z.number().int() })]),
     (part) => [
       typeof part === 'string' ? { type: 'removeDevice', device: part } : { type: 'removeCard', ...part },
     ],
   ),
+  /** Installs an expansion card. */
   fit: defineStep(
     z.strictObject({ device: nameSchema, slot: z.number().int(), card: nameSchema }),
     (card) => [{ type: 'fitCard', ...card }],
   ),
-  /** Sets identical zones on both Fibre Channel switches. A zone contains its members' switch ports (T-17). */
+  /**
+   * Sets identical zones on both Fibre Channel switches, as in `{name: [A, array]}`. To remove all zones,
+   * specify `{}` (T-17).
+   */
   zones: defineStep(z.record(nameSchema, namesSchema), (zones, { plan }) =>
     FC_SWITCH_NAMES.map((device, index) => ({
       type: 'setZones',
@@ -56,12 +61,12 @@ export const hardwareSteps = {
       })),
     })),
   ),
-  /** Sets a disk's LUN mask. If `nodes` is omitted, the disk is visible to all computers (T-17). */
+  /** Sets the LUN mask of a resource's disk. If `nodes` is omitted, all computers can see it (T-17). */
   mask: defineStep(
     z.strictObject({ disk: nameSchema, nodes: namesSchema.optional() }),
     ({ disk, nodes = null }, { world }) => [{ type: 'setLunMask', disk: getDiskNumber(world, disk), nodes }],
   ),
-  /** Sets the SCSI ID and termination of a controller or the storage array (T-15). */
+  /** Sets the SCSI ID and termination `of` a computer or the `array`, which must be turned off (T-15). */
   scsi: defineStep(
     z.strictObject({ of: nameSchema, id: z.number().int().optional(), terminated: z.boolean().optional() }),
     ({ of, id, terminated }) => {
@@ -72,6 +77,10 @@ export const hardwareSteps = {
       ];
     },
   ),
+  /**
+   * Expands a LUN (H-20), replaces it with an empty one, or mirrors the array to MIRROR. `disk` is a disk
+   * number or the name of a Physical Disk resource.
+   */
   array: defineStep(
     z.discriminatedUnion('do', [
       z.strictObject({ do: z.literal('grow'), disk: lun, by: sizeSchema }),

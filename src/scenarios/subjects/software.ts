@@ -9,7 +9,10 @@ const softwareSchema = z.strictObject({ node: nameSchema, software: z.enum(['goe
 
 /** The steps that install and remove third-party software: GOexchange, and a virus scanner's filter driver. */
 export const softwareSteps = {
-  /** If GOexchange is already installed, this step replaces its license (GX-43). */
+  /**
+   * Installs a virus scanner that is not cluster-aware (K-1), or installs or relicenses GOexchange (GX-43).
+   * `evs` defaults to the node's only EVS, and `mailboxes` to its number of mailboxes.
+   */
   install: defineStep(
     softwareSchema.extend({ evs: nameSchema.optional(), mailboxes: countSchema.optional() }),
     ({ node, software, evs, mailboxes }, { world }) => {
@@ -21,6 +24,9 @@ export const softwareSteps = {
     },
     { validate: fieldsReferTo('node') },
   ),
+  /**
+   * Removes GOexchange with its jobs and history, or the scanner, whose driver unloads at the next restart.
+   */
   uninstall: defineStep(
     softwareSchema,
     ({ node, software }) => [

@@ -130,7 +130,12 @@ function systemManagerCommand(step: SystemManagerStep, firstNode: string, world:
 }
 
 export const systemManagerSteps = {
-  /** An action in Exchange System Manager. The step must have exactly the fields of its action. */
+  /**
+   * Runs the engine command in `do`. The step must have exactly that command's fields, except that `node` is
+   * named `on` and defaults to the first node that is running. By default, the command applies to the
+   * server's first mailbox store and its storage group. For `setDirectoryAccess`, `automatic` restores
+   * automatic discovery.
+   */
   systemManager: defineStep(
     fields.superRefine((step, context) => {
       const parsed = parseCommand(commandValue(step, 'A'));

@@ -86,10 +86,19 @@ function diskStepToCommand(step: DiskStep, world: World): Command {
 
 /** The steps for shared volumes. */
 export const volumeSteps = {
+  /**
+   * Performs an action on the disk with the specified number. `extend` works like DiskPart (H-21), and
+   * `writeSignature` restores the signature that the cluster expects (H-31).
+   */
   disks: defineStep(diskStepSchema, (step, { world }) => [diskStepToCommand(step, world)], {
     validate: fieldsReferTo('node'),
   }),
+  /** Ends the automatic `chkdsk` run on a node. The volume remains dirty (H-10). */
   stopCheck: defineNodeStep((node) => [{ type: 'stopVolumeCheck', node }]),
+  /**
+   * Runs the Server Cluster Recovery Utility, so that the dependents of `resource` depend on `by` instead.
+   * The old resource remains, and no data is restored (H-32, H-33).
+   */
   recoverDisk: defineStep(
     z.strictObject({ resource: nameSchema, by: nameSchema }),
     (step) => [{ type: 'replaceDiskResource', ...step }],
@@ -114,7 +123,11 @@ function isWithin(mb: number, { atLeast, atMost }: z.output<typeof sizeBounds> =
 }
 
 export const volumeExpectations = {
-  /** A shared volume's size, file system and mount path, and the computers that have it mounted (L-41, L-57). */
+  /**
+   * A shared volume's size, free space and file system, and the exact list of computers that have it mounted
+   * (L-41, L-57). `at` is its drive letter or mount path, or `""` if it has none or a local drive uses the
+   * letter (H-36). A bound in gigabytes applies to the nearest 0.1 GB.
+   */
   volume: defineExpectation({
     schema: z.strictObject({ disk: diskNumber.optional(), resource: nameSchema.optional() }),
     properties: {
