@@ -4,9 +4,9 @@ import { translateEnglish } from '#i18n/english';
 import { listSchemaFields } from '#levels';
 import { exitCodes, type JsonOption, type Output } from './output.ts';
 
-/** Runs `sim commands`, which lists every command, its fields and where to find it in the interface. */
-export function printCommandReference({ json }: JsonOption, output: Output): number {
-  const list = (Object.keys(commandSpecs) as CommandType[]).map((type) => {
+/** Lists every command, its fields and where to find it in the interface. */
+export function listCommandDescriptions() {
+  return (Object.keys(commandSpecs) as CommandType[]).map((type) => {
     const spec = commandSpecs[type];
     return {
       type,
@@ -16,6 +16,11 @@ export function printCommandReference({ json }: JsonOption, output: Output): num
       fields: listSchemaFields(spec.schema()),
     };
   });
+}
+
+/** Runs `sim commands`. */
+export function printCommandReference({ json }: JsonOption, output: Output): number {
+  const list = listCommandDescriptions();
   if (json) {
     output.line(JSON.stringify(list, null, 2));
     return exitCodes.ok;

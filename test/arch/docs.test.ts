@@ -2,18 +2,20 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { parse } from 'yaml';
-import type { z } from 'zod';
-import { type FaultKind, faultSpecs } from '#domain';
+import { z } from 'zod';
+import { readLearningModules } from '#courseware';
 import { examSchema, questionFileSchema, syllabusSchema } from '#exam';
-import { requiredFaultFields } from '#scenarios';
-import { readLearningModules } from '../../src/courseware/learning-path/read-modules.ts';
-import { consoleIds } from '../../src/levels/console-ids.ts';
+import { GENERATED_FOLDER, renderGeneratedPages } from '../../scripts/docs/generated-pages.ts';
+import { renderKeyTables } from '../../scripts/docs/key-tables.ts';
+import { anchorOf, MAX_LINE_LENGTH } from '../../scripts/docs/markdown.ts';
+import { coursePlanSchema, lessonStepSchema } from '../../src/classroom/course-plan.ts';
 import { levelSchema } from '../../src/levels/level-schema.ts';
 import { faultyRunsSchema, solutionSchema } from '../../src/levels/script-schema.ts';
 import { levelTextSchema } from '../../src/levels/text-schema.ts';
 import { scenarioFileSchema } from '../../src/scenarios/scenario-schema.ts';
 
-const MAX_LINE_LENGTH = 110;
+const MAX_WRITTEN_WORDS = 60_000;
+const MAX_INSTRUCTOR_WORDS = 9_000;
 
 const pages = readdirSync('docs', { recursive: true, encoding: 'utf8' })
   .filter((name) => name.endsWith('.md'))
@@ -21,12 +23,13 @@ const pages = readdirSync('docs', { recursive: true, encoding: 'utf8' })
   .concat('README.md')
   .map((path) => ({ path, text: readFileSync(path, 'utf8') }));
 
-/** Returns the anchor that GitHub generates for a heading. */
-const anchorOf = (heading: string): string =>
-  heading
-    .toLowerCase()
-    .replaceAll(/[^\p{L}\p{N}\- _]/gu, '')
-    .replaceAll(' ', '-');
+const listPagesIn = (folder: string) => pages.filter(({ path }) => dirname(path) === join(folder));
+const generatedPages = listPagesIn(GENERATED_FOLDER);
+const writtenPages = pages.filter((page) => !generatedPages.includes(page));
+
+/** Counts words as `wc -w` does. */
+const countWords = (counted: typeof pages): number =>
+  counted.flatMap(({ text }) => text.match(/\S+/g) ?? []).length;
 
 function linkTargetExists(from: string, link: string): boolean {
   const [file = '', anchor] = link.split('#');
@@ -38,14 +41,16 @@ function linkTargetExists(from: string, link: string): boolean {
 }
 
 /** Schemas by an example's first key. Other examples are treated as `level.yaml` fragments. */
-const schemas: Readonly<Record<string, z.ZodType>> = {
+const schemas: Readonly<Record<string, z.core.$ZodType>> = {
   cases: scenarioFileSchema,
   steps: solutionSchema,
   blunders: faultyRunsSchema,
   items: questionFileSchema,
+  title: coursePlanSchema,
 };
 
-function schemaForExample(page: string, example: object): z.ZodType {
+function schemaForExample(page: string, example: object): z.core.$ZodType {
+  if (Array.isArray(example)) return z.array(lessonStepSchema);
   if ('saveAndReturn' in example) return examSchema;
   const [key = ''] = Object.keys(example);
   // Exam objectives and level objectives use the same key.
@@ -55,7 +60,7 @@ function schemaForExample(page: string, example: object): z.ZodType {
   return schemas[key] ?? levelSchema.partial();
 }
 
-/** Lists the fields in a JSON Schema, except command fields, which `sim commands` documents. */
+/** Lists the fields in a JSON Schema. */
 function fieldsIn({
   $defs,
   ...root
@@ -69,7 +74,7 @@ function fieldsIn({
     return Object.entries(value).flatMap(([key, inner]) => {
       if (key === '$ref') return visit($defs[inner.replace('#/$defs/', '')]);
       if (key !== 'properties') return visit(inner);
-      const { systemManager: _ofCommands, ...fields } = inner as Record<string, unknown>;
+      const fields = inner as Record<string, unknown>;
       return [...Object.keys(fields), ...Object.values(fields).flatMap(visit)];
     });
   };
@@ -83,16 +88,6 @@ function findUndocumentedFields(schema: string, name: RegExp): readonly string[]
   const words = new Set(code.match(/\w+/g));
   const fields = new Set(fieldsIn(JSON.parse(readFileSync(schema, 'utf8'))));
   return [...fields].filter((field) => !words.has(field.replace('$', '')));
-}
-
-/** Returns the contents of all inline code spans. */
-const codeIn = (text: string): readonly string[] =>
-  [...text.matchAll(/`([^`]+)`/g)].map(([, word = '']) => word);
-
-/** Returns the text between a second-level heading and the next one. */
-function section(page: string, heading: string): string {
-  const [, text = ''] = readFileSync(page, 'utf8').split(`\n## ${heading}\n`);
-  return text.split('\n## ')[0] ?? '';
 }
 
 describe('README and docs', () => {
@@ -124,7 +119,7 @@ describe('README and docs', () => {
   });
 
   it(`have lines of at most ${MAX_LINE_LENGTH} characters`, () => {
-    const long = pages.flatMap(({ path, text }) =>
+    const long = writtenPages.flatMap(({ path, text }) =>
       text
         .split('\n')
         .flatMap((line, index) => (line.length > MAX_LINE_LENGTH ? [`${path}:${index + 1}`] : [])),
@@ -139,31 +134,20 @@ describe('README and docs', () => {
     expect(examples.length).toBeGreaterThan(5);
     for (const { path, value } of examples) {
       const [key = ''] = Object.keys(value);
-      const { error } = schemaForExample(path, value).safeParse(value);
+      const { error } = z.safeParse(schemaForExample(path, value), value);
       expect([path, key, error?.message]).toEqual([path, key, undefined]);
     }
   });
 
-  it('list every module of the course with its levels', () => {
-    const rows = section('docs/reference/course.md', 'Modules').matchAll(
-      /^\| (\d+) \| `(.+)` \| (.+) \| (.+) \|$/gm,
-    );
+  it('state the number of modules and levels', () => {
     const modules = readLearningModules();
-    expect([...rows].map((row) => row.slice(1))).toEqual(
-      modules.map(({ id, title, labs }, index) => [
-        String(index + 1),
-        id,
-        title.en,
-        labs.map((lab) => lab.slice(0, 2)).join(', '),
-      ]),
-    );
     expect(readFileSync('README.md', 'utf8')).toContain(
       `${modules.length} modules with **${modules.flatMap(({ labs }) => labs).length} levels**`,
     );
   });
 
   it('have at most five pages for learners, each with a picture', () => {
-    const learnerPages = pages.filter(({ path }) => dirname(path) === join('docs', 'learners'));
+    const learnerPages = listPagesIn('docs/learners');
     expect(learnerPages.length).toBeGreaterThan(0);
     expect(learnerPages.length).toBeLessThanOrEqual(5);
     for (const { path, text } of learnerPages) expect(text, path).toContain('](../pictures/');
@@ -184,42 +168,33 @@ describe('README and docs', () => {
     expect(Object.fromEntries(credited)).toEqual(Object.fromEntries(installed));
   });
 
-  it('list every fault kind with exactly its supported targets', () => {
-    const rows = section('docs/authors/level-format.md', 'Faults').matchAll(
-      /^\| (`.+?) \| .+ \| (`.+) \|$/gm,
-    );
-    const listed = [...rows].flatMap(([, kinds = '', targets = '']) =>
-      codeIn(kinds).map((kind) => [kind, codeIn(targets)]),
-    );
-    const hits = Object.entries(faultSpecs).map(([kind, spec]) => [kind, spec.hits]);
-    expect(listed.toSorted()).toEqual(hits.toSorted());
+  it('stay within their word limits', () => {
+    const instructorPages = listPagesIn('docs/instructors');
+    expect(instructorPages.length).toBeGreaterThan(0);
+    expect(countWords(instructorPages)).toBeLessThanOrEqual(MAX_INSTRUCTOR_WORDS);
+    expect(countWords(writtenPages)).toBeLessThanOrEqual(MAX_WRITTEN_WORDS);
   });
 
-  it('list the scenario fields for every fault kind', () => {
-    const rows = [
-      ...section('docs/authors/scenario-steps.md', 'Faults').matchAll(/^\| (`.+?) \| (.+) \|$/gm),
-    ];
-    const fieldsFor = (name: string) =>
-      rows
-        .filter(([, names = '']) => codeIn(names).includes(name))
-        .map(([, , fields = '']) => codeIn(fields).map((field) => field.split(':')[0]));
-    for (const kind of Object.keys(faultSpecs) as FaultKind[]) {
-      const [target] = faultSpecs[kind].hits;
-      expect(fieldsFor(target), kind).toHaveLength(1);
-      expect([...fieldsFor(target), ...fieldsFor(kind)].flat(), kind).toEqual(
-        expect.arrayContaining([...requiredFaultFields(kind)]),
-      );
-    }
-  });
-
-  it('list every console', () => {
-    const rows = section('docs/authors/level-format.md', 'Tools').matchAll(/^\| \w.+? \| (`.+) \|$/gm);
-    const listed = [...rows].flatMap(([, ids = '']) => codeIn(ids));
-    expect(listed.toSorted()).toEqual(consoleIds.toSorted());
+  it('name no release by its commit hash in the guides for instructors', () => {
+    for (const { path, text } of listPagesIn('docs/instructors'))
+      expect(text, path).not.toMatch(/\b(?=[a-f]*\d)[\da-f]{7,40}\b/);
   });
 
   it('explain every level and test scenario key', () => {
     expect(findUndocumentedFields('public/level.schema.json', /level/)).toEqual([]);
     expect(findUndocumentedFields('public/scenario.schema.json', /scenario/)).toEqual([]);
+  });
+});
+
+describe('the generated pages', () => {
+  it('are up to date (run scripts/make-docs.ts)', () => {
+    const expected = [...renderGeneratedPages()].map(([name, text]) => [join(GENERATED_FOLDER, name), text]);
+    const actual = generatedPages.map(({ path, text }) => [path, text]);
+    expect(Object.fromEntries(actual)).toEqual(Object.fromEntries(expected));
+  });
+
+  it('require a description of every key, even a nested one', () => {
+    const rack = z.object({ units: z.int() }).describe('A rack.');
+    expect(() => renderKeyTables({ Room: z.object({ rack }) })).toThrow('rack.units has no description');
   });
 });

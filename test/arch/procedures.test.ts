@@ -1,11 +1,12 @@
-import { existsSync, readFileSync } from 'node:fs';
+import { existsSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { parse } from 'yaml';
-import { z } from 'zod';
 import { commandSpecs } from '#domain';
-
-const FOLDER = 'test/procedures';
-const MANUAL = 'docs/reference/procedures.md';
+import {
+  procedureFiles,
+  readProcedures,
+  readRejections,
+  readTestPaths,
+} from '../procedures/read-procedures.ts';
 
 /** The expected step count for each procedure, by file. Guards against accidentally deleted steps. */
 const PROCEDURES: Readonly<Record<string, Readonly<Record<string, number>>>> = {
@@ -25,7 +26,7 @@ const PROCEDURES: Readonly<Record<string, Readonly<Record<string, number>>>> = {
     'Create the System Attendant resource': 13,
   },
   exchange: {
-    'Install Exchange on cluster nodes': 6,
+    'Install Exchange on cluster nodes': 8,
     'Remove an Exchange Virtual Server': 14,
     'Delete a store or a storage group': 4,
     'Require SSL for Outlook Web Access': 3,
@@ -62,7 +63,7 @@ const PROCEDURES: Readonly<Record<string, Readonly<Record<string, number>>>> = {
     'Back up a node for Automated System Recovery': 10,
     'Restore a node with Automated System Recovery': 20,
     'Check a cluster disk': 3,
-    'Extend a cluster disk': 2,
+    'Extend a cluster disk': 3,
     'Replace a cluster disk': 4,
     'Resolve a drive letter conflict': 1,
     'Rebuild a cluster that cannot start': 3,
@@ -73,36 +74,12 @@ const PROCEDURES: Readonly<Record<string, Readonly<Record<string, number>>>> = {
   },
 };
 
-const text = z.string().min(1);
-const tests = z.array(text).min(1);
-const step = z.strictObject({ do: text, where: text, commands: z.array(text).default([]), tests });
-const procedures = z.array(z.strictObject({ procedure: text, steps: z.array(step) }));
-const rejectionsSchema = z.array(z.strictObject({ window: text, page: text, refused: text, tests }));
-
-const read = (name: string): unknown => parse(readFileSync(`${FOLDER}/${name}.yaml`, 'utf8'));
-
-const files = z.record(z.string(), text).parse(read('tests'));
-const byFile = Object.keys(PROCEDURES).map((name) => ({ name, list: procedures.parse(read(name)) }));
+const files = readTestPaths();
+const byFile = Object.keys(procedureFiles).map((name) => ({ name, list: readProcedures(name) }));
 const all = byFile.flatMap(({ list }) => list);
-const rejections = rejectionsSchema.parse(read('refusals'));
+const rejections = readRejections();
 
-/** The commands in the last column of each section of the manual. */
-const manual = new Map(
-  readFileSync(MANUAL, 'utf8')
-    .split(/^### /m)
-    .slice(1)
-    .map((section) => {
-      const cells = [...section.matchAll(/^\|.*\|([^|]*)\|$/gm)].map(([, cell = '']) => cell);
-      const [title = ''] = section.split('\n');
-      return [title, namesIn(cells.join())] as const;
-    }),
-);
-
-function namesIn(cells: string): readonly string[] {
-  return [...cells.matchAll(/`(\w+)`/g)].map(([, name = '']) => name);
-}
-
-describe(FOLDER, () => {
+describe('test/procedures', () => {
   it('has every step of every procedure, each with its location', () => {
     const counts = byFile.map(({ name, list }) => [
       name,
@@ -122,22 +99,5 @@ describe(FOLDER, () => {
     const named = all.flatMap(({ steps }) => steps.flatMap(({ commands }) => commands));
     expect(named.filter((name) => !Object.hasOwn(commandSpecs, name))).toEqual([]);
     expect(named.length).toBeGreaterThan(90);
-  });
-});
-
-describe(MANUAL, () => {
-  it('has a section for each procedure with all of its commands', () => {
-    expect([...manual.keys()].toSorted()).toEqual(all.map(({ procedure }) => procedure).toSorted());
-    const missing = all.flatMap(({ procedure, steps }) =>
-      steps
-        .flatMap(({ commands }) => commands)
-        .filter((name) => !manual.get(procedure)?.includes(name))
-        .map((name) => [procedure, name]),
-    );
-    expect(missing).toEqual([]);
-  });
-
-  it('references only existing commands', () => {
-    expect([...manual.values()].flat().filter((name) => !Object.hasOwn(commandSpecs, name))).toEqual([]);
   });
 });

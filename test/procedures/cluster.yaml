@@ -1,4 +1,4 @@
-# Maps each procedure step to the tests that cover it. For the user guide, see docs/reference/procedures.md.
+# Maps each procedure step to its tests. scripts/make-docs.ts also lists the steps in the manual.
 - procedure: Create a server cluster
   steps:
     - do: Install Windows Server 2003 Enterprise Edition

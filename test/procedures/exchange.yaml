@@ -1,6 +1,14 @@
-# Maps each procedure step to the tests that cover it. For the user guide, see docs/reference/procedures.md.
+# Maps each procedure step to its tests. scripts/make-docs.ts also lists the steps in the manual.
 - procedure: Install Exchange on cluster nodes
   steps:
+    - do: Install the required Windows components (E-33)
+      where: Add or Remove Programs
+      commands: [installWindowsComponents]
+      tests: [level-01]
+    - do: Run ForestPrep and DomainPrep once (E-39b)
+      where: Exchange CD, or `setup /forestprep` and `setup /domainprep` at the prompt
+      commands: [prepareForest, prepareDomain]
+      tests: [level-08]
     - do: Log on with an account that has the required permissions
       where: >-
         Start ▸ Log Off, Log On to Windows. The account must be a local administrator and an Exchange Full

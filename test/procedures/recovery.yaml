@@ -1,4 +1,4 @@
-# Maps each procedure step to the tests that cover it. For the user guide, see docs/reference/procedures.md.
+# Maps each procedure step to its tests. scripts/make-docs.ts also lists the steps in the manual.
 - procedure: Back up a node for Automated System Recovery
   steps:
     - do: Open Backup
@@ -36,7 +36,7 @@
       tests: [recovery-browser, backup]
 - procedure: Restore a node with Automated System Recovery
   steps:
-    - do: Shut down the failed node (the original procedure says "cluster")
+    - do: Shut down the failed node
       where: Start ▸ Shut Down. If the node does not respond, hold the power button
       commands: [shutDownComputer, holdPowerButton]
       tests: [orderly-shutdown, backup]
@@ -124,6 +124,10 @@
     - do: Check the unallocated space
       where: Disk Management on the owner node
       tests: [disk-browser]
+    - do: Select the volume and extend it
+      where: diskpart at the prompt of the owner node (H-21)
+      commands: [extendVolume]
+      tests: [storage-array]
 - procedure: Replace a cluster disk
   steps:
     - do: Re-create the LUN

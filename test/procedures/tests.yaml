@@ -70,3 +70,5 @@ disk-procedures: test/unit/procedures/disks.slow.test.ts
 disk-browser: test/e2e/disk-recovery.test.ts
 name-procedures: test/unit/procedures/names-and-software.slow.test.ts
 name-browser: test/e2e/name-and-software-consoles.test.ts
+level-08: levels/08-before-the-cluster/solution.yaml
+storage-array: test/scenarios/storage-array.yaml

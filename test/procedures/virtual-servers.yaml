@@ -1,4 +1,4 @@
-# Maps each procedure step to the tests that cover it. For the user guide, see docs/reference/procedures.md.
+# Maps each procedure step to its tests. scripts/make-docs.ts also lists the steps in the manual.
 - procedure: Create an EVS with the Cluster Application Wizard
   steps:
     - do: Open Cluster Administrator
@@ -19,7 +19,7 @@
     - do: Select the option to create a virtual server
       where: Select or Create a Virtual Server page
       tests: [application-wizard-browser, application-wizard]
-    - do: Select the option to create a resource group (the original procedure says "resource")
+    - do: Select the option to create a resource group
       where: Resource Group for the Virtual Server page
       tests: [application-wizard-browser, application-wizard]
     - do: Enter the group name

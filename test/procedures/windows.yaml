@@ -1,4 +1,4 @@
-# Maps each procedure step to the tests that cover it. For the user guide, see docs/reference/procedures.md.
+# Maps each procedure step to its tests. scripts/make-docs.ts also lists the steps in the manual.
 - procedure: Install a Windows service pack
   steps:
     - do: Move all groups off the node

@@ -1,6 +1,4 @@
-import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { renderGlossaryPage } from '../../../scripts/glossary-page.ts';
 import { findGlossaryTerms } from '../../../src/app/shell/glossary/find-terms.ts';
 import { searchGlossary } from '../../../src/app/shell/glossary/search-glossary.ts';
 import { deviceModels } from '../../../src/levels/device-models.ts';
@@ -81,8 +79,4 @@ describe.each(['en', 'de'] as const)('the glossary in %s', (language) => {
       [...labels].filter((label) => /\D/.test(label) && search(label.toLowerCase()).length === 0),
     ).toEqual([]);
   });
-});
-
-it('docs/reference/glossary.md is up to date (run scripts/make-glossary.ts)', () => {
-  expect(readFileSync('docs/reference/glossary.md', 'utf8')).toBe(renderGlossaryPage());
 });
