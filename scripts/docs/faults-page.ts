@@ -9,16 +9,17 @@ const kinds = (Object.keys(faultSpecs) as FaultKind[]).toSorted();
 
 function renderEffects(): string {
   const rows = kinds.map((kind) => {
-    const { visitMs } = faultSpecs[kind];
+    const { heal, visitMs } = faultSpecs[kind];
     return [
       code(kind),
       values.faultKind[kind],
       sandbox.effect[kind].replace('{{sides}}', code('between')),
+      heal === undefined ? '' : 'Yes',
       visitMs === undefined ? '' : `${visitMs / 60_000} minutes`,
       codeList(causeKindsByFault[kind]),
     ];
   });
-  return table(['Kind', 'Name', 'Effect', 'Technician', 'Cause kinds'], rows);
+  return table(['Kind', 'Name', 'Effect', 'Direct repair', 'Technician', 'Cause kinds'], rows);
 }
 
 function renderTargets(): string {
@@ -41,6 +42,6 @@ export const faultsPage: GeneratedPage = {
   title: 'Faults',
   source: 'the fault specs in src/domain and the names and effects in the English locale files',
   introduction:
-    'Levels, lesson plans, test scenarios and the sandbox share these faults. The Technician column gives the duration of a repair visit, and the cause kinds are the correct diagnoses in a [case](../../authors/level-cases.md). For the fields of each target, see [Level keys](level-keys.md#faultstarget). A question mark indicates an optional field.',
+    'Levels, lesson plans, test scenarios and the sandbox share these faults. An instructor or a scenario can repair some of them directly. The Technician column gives the duration of a repair visit, and the cause kinds are the correct diagnoses in a [case](../../authors/level-cases.md). For the fields of each target, see [Level keys](level-keys.md#faultstarget). A question mark indicates an optional field.',
   renderBody: () => joinBlocks('## Effects', renderEffects(), '## Targets', renderTargets()),
 };

@@ -18,11 +18,11 @@ const behaviour = z.strictObject({
   online: z
     .enum(['fails', 'silent'])
     .optional()
-    .describe('Makes the resource fail, or not respond, when it is brought online.'),
+    .describe('Whether the resource fails or stops responding when it is brought online.'),
   offline: z
     .literal('silent')
     .optional()
-    .describe('Makes the resource not respond when it is taken offline.'),
+    .describe('Causes the resource to stop responding when it is taken offline.'),
   offlineAfter: spanSchema.optional().describe('The time that the resource takes to go offline.'),
   onlineOn: namesSchema.optional().describe('The only nodes on which the resource can come online.'),
 });

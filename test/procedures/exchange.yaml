@@ -101,7 +101,7 @@
       where: Store ▸ Dismount Store
       commands: [dismountStore]
       tests: [stores]
-    - do: Delete the store. Its files remain on disk, and the confirmation prompt shows their location
+    - do: Delete the store. The confirmation prompt shows the location of its files
       where: Store ▸ Delete
       commands: [deleteStore]
       tests: [stores, system-manager-browser]

@@ -278,8 +278,9 @@ export const faultSteps = {
     },
   ),
   /**
-   * Repairs a fault, unless it has already cleared. A server that lost power or stopped responding is also
-   * restarted, and repairing a `cut` reconnects all partitions.
+   * Repairs a fault, unless it has already cleared, as `sick`, `crash` and `hangs` do when the resource
+   * restarts. A server that lost power or stopped responding is also restarted, and repairing a `cut`
+   * reconnects all partitions.
    */
   heal: defineStep(
     faultSchema,
