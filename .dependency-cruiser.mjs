@@ -11,7 +11,7 @@ export const FOLDERS = {
   kernel: { imports: [], types: [], npm: ['xstate'] },
   domain: { imports: ['kernel'], types: [], npm: ['xstate', 'zod'] },
   files: { imports: ['kernel'], types: [], npm: [] },
-  levels: { imports: ['domain', 'domain/selectors', 'kernel'], types: [], npm: ['zod'] },
+  levels: { imports: ['domain', 'domain/selectors', 'kernel', 'i18n/languages'], types: [], npm: ['zod'] },
   prompt: { imports: ['domain', 'kernel'], types: ['i18n/resources'], npm: [] },
   scenarios: {
     imports: ['prompt', 'session', 'levels', 'domain', 'domain/selectors', 'kernel'],
@@ -108,16 +108,17 @@ export const FOLDERS = {
       'domain/selectors',
       'kernel',
       'content',
-      'i18n/english',
+      'i18n/languages',
     ],
-    types: [],
-    npm: ['zod'],
+    types: ['i18n'],
+    npm: ['zod', 'i18next'],
     node: true,
   },
   cli: {
     imports: [
       'courseware',
       'courseware/errors',
+      'courseware/translate',
       'server',
       'server/verifier',
       'classroom',
@@ -134,7 +135,7 @@ export const FOLDERS = {
       'domain/selectors',
       'kernel',
       'content',
-      'i18n/english',
+      'i18n/languages',
     ],
     types: [],
     npm: ['yaml', 'commander', 'sirv', 'open', 'fflate'],
@@ -143,14 +144,15 @@ export const FOLDERS = {
 };
 
 /**
- * Entry points other than `index.ts`: engine selectors for views, error formatting without the engine,
- * English text for programs that run without a bundler, message types for the prompt, and the verifier
+ * Entry points other than `index.ts`: engine selectors for views, error formatting and translation without
+ * the engine, the list of languages without their messages, message types for the prompt, and the verifier
  * process.
  */
 const EXTRA_ENTRY_POINTS = {
   'domain/selectors': 'src/domain/selectors.ts',
   'courseware/errors': 'src/courseware/errors.ts',
-  'i18n/english': 'src/i18n/english.ts',
+  'courseware/translate': 'src/courseware/translate.ts',
+  'i18n/languages': 'src/i18n/languages.ts',
   'i18n/resources': 'src/i18n/resources.ts',
   'server/verifier': 'src/server/verifier/verifier-worker.ts',
 };

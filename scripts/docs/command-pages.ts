@@ -1,5 +1,5 @@
 import type { Command } from 'commander';
-import { translateEnglish } from '#i18n/english';
+import { translateEnglish } from '#courseware/translate';
 import { listProgramDescriptions } from '#prompt';
 import { listCommandDescriptions } from '../../src/cli/list-commands.ts';
 import { createRootCliCommand } from '../../src/cli/run.ts';

@@ -1,6 +1,7 @@
 import { fileURLToPath } from 'node:url';
 import { defineConfig } from 'vite';
 import { codeHash } from '../../src/courseware/cache/code-hash.ts';
+import { PROGRAM_NAMESPACES, readMessages } from '../../src/courseware/translate.ts';
 
 const root = fileURLToPath(new URL('../..', import.meta.url));
 
@@ -9,8 +10,11 @@ const root = fileURLToPath(new URL('../..', import.meta.url));
  */
 export default defineConfig({
   root,
-  // The package includes the content cache, whose keys contain this hash.
-  define: { BUNDLED_CODE_HASH: JSON.stringify(codeHash) },
+  define: {
+    // The package includes the content cache, whose keys contain this hash.
+    BUNDLED_CODE_HASH: JSON.stringify(codeHash),
+    BUNDLED_MESSAGES: JSON.stringify(JSON.stringify(readMessages(PROGRAM_NAMESPACES))),
+  },
   publicDir: false,
   // Native modules cannot be bundled.
   ssr: { noExternal: true, external: ['libsql'] },

@@ -10,6 +10,7 @@ import {
   type LevelError,
   type LevelFileInput,
   type LevelText,
+  levelLanguages,
   selectWrittenTexts,
 } from '#levels';
 import { findLocatedSetupErrors } from './find-located-setup-errors.ts';
@@ -59,7 +60,8 @@ export function compileForEditorPlayMode(
 ): Result<CompiledLevel, readonly LevelError[]> {
   if (problems.length > 0) return { ok: false, error: problems };
   const level = sources.level as LevelFileInput;
-  const texts = mode === 'solve' ? fillMissingTexts(sources.text, level, text) : { en: text, de: text };
+  const inEveryLanguage = Object.fromEntries(levelLanguages.map((language) => [language, text]));
+  const texts = mode === 'solve' ? fillMissingTexts(sources.text, level, text) : inEveryLanguage;
   const modeSources = {
     ...sources,
     text: texts,

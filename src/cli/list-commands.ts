@@ -1,6 +1,6 @@
 import { commandNameKey } from '#content';
+import { translateEnglish } from '#courseware/translate';
 import { type CommandType, commandSpecs } from '#domain';
-import { translateEnglish } from '#i18n/english';
 import { listSchemaFields } from '#levels';
 import { exitCodes, type JsonOption, type Output } from './output.ts';
 

@@ -1,8 +1,8 @@
 import { existsSync, statSync } from 'node:fs';
 import { describeReason } from '#content';
 import { type LoadError, loadLevel, readYamlFile } from '#courseware';
+import { translateEnglish } from '#courseware/translate';
 import { type ScoreReport, WRAP_UP_MS } from '#domain';
-import { translateEnglish } from '#i18n/english';
 import { err, ok, type Result } from '#kernel';
 import {
   type CompiledLevel,

@@ -1,7 +1,7 @@
 import { existsSync, statSync } from 'node:fs';
 import { describeSaveFileError } from '#content';
 import { listBuiltInLevelIds, loadLevel, readJsonFileAsText } from '#courseware';
-import { translateEnglish } from '#i18n/english';
+import { translateEnglish } from '#courseware/translate';
 import type { CompiledLevel } from '#levels';
 import { openAnySave } from '#released';
 import type { Session } from '#session';

@@ -6,6 +6,7 @@ import {
   downtimeKindMessageKey,
   getFaultEndMessageParams,
 } from '#content';
+import { translateEnglish } from '#courseware/translate';
 import {
   type DowntimeAccount,
   eventsSinceRunStart,
@@ -15,7 +16,6 @@ import {
   type UnsafeAct,
   type World,
 } from '#domain';
-import { translateEnglish } from '#i18n/english';
 import { getCauseText, type LevelText } from '#levels';
 import {
   type CounterfactualList,

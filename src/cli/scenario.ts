@@ -2,8 +2,8 @@ import { existsSync, readdirSync, statSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { describeReason } from '#content';
 import { createEnglishFormatter, readYamlFile, type UsageError } from '#courseware';
+import { translateEnglish } from '#courseware/translate';
 import { isYamlName } from '#files';
-import { translateEnglish } from '#i18n/english';
 import { err, ok, type Result } from '#kernel';
 import type { LevelError } from '#levels';
 import {

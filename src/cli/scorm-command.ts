@@ -1,9 +1,12 @@
 import { Command, InvalidArgumentError, Option } from 'commander';
+import { translatedLanguageIds } from '#i18n/languages';
 import { type CliInvocation, programVersion } from './run-command.ts';
 import type { ScormOptions } from './scorm.ts';
 
 /** The options as Commander parses them. `version` is true if `--version` has no value. */
 type ParsedOptions = Omit<ScormOptions, 'version'> & { readonly version: ScormOptions['version'] | true };
+
+const LANGUAGE_CHOICES = new Intl.ListFormat('en', { type: 'disjunction' }).format(translatedLanguageIds);
 
 function parsePassMark(text: string): number {
   const passMark = /^\d{1,3}$/.test(text) ? Number(text) : 0;
@@ -27,7 +30,7 @@ export function createScormCliCommand(invocation: CliInvocation): Command {
     )
     .option(
       '--language <code>',
-      "language of the title and of question reports (en or de); the game uses each trainee's browser language",
+      `language of the title and of question reports (${LANGUAGE_CHOICES}); the game uses each trainee's browser language`,
       'en',
     )
     .option(

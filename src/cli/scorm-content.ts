@@ -10,12 +10,12 @@ import {
   readYamlFile,
   type UsageError,
 } from '#courseware';
+import { translatedLanguageIds } from '#i18n/languages';
 import { err, findClosestMatch, ok, type Result } from '#kernel';
 import { type LevelError, LevelErrorCollector, type LevelValuePath, parseWithSchema } from '#levels';
 import type { LmsPackageConfig, PackageLabSettings } from '#lms';
 
 const PLANS_FOLDER = join(productRoot, 'courses');
-const LANGUAGES = ['en', 'de'];
 
 /** What a package contains. */
 export interface PackageContent extends Pick<LmsPackageConfig, 'levels' | 'exam' | 'outline'> {
@@ -38,8 +38,7 @@ const titlesOf = (texts: Readonly<Record<string, { readonly title: string }>>): 
 /** Finds the whole course, or a level, exam, module, built-in plan or plan file. */
 export function findPackageContent(id: string): ContentResult {
   const levels = listBuiltInLevelIds();
-  if (id === 'course')
-    return ok({ id, levels, exam: null, titles: { en: 'Cluster Room', de: 'Cluster Room' } });
+  if (id === 'course') return ok({ id, levels, exam: null, titles: { en: 'Cluster Room' } });
   const level = levels.includes(id) ? loadLevel(id) : null;
   if (level?.ok) return ok({ id, levels: [id], exam: null, titles: titlesOf(level.value.texts) });
   const { exams } = readQuestionBank();
@@ -81,7 +80,7 @@ function readPlanContent(path: string, moduleIds: readonly string[]): ContentRes
   const titleIn = (language: string) =>
     parseWithSchema(shape.title, translate(plan['title'], language), ['lesson', 'title'], errors) ?? '';
   const titles = Object.fromEntries(
-    LANGUAGES.map((code) => [code, errors.list.length > 0 ? '' : titleIn(code)]),
+    translatedLanguageIds.map((code) => [code, errors.list.length > 0 ? '' : titleIn(code)]),
   );
   const rule = parseWithSchema(shape.rule, plan['rule'], ['lesson', 'rule'], errors);
   const notes = rule === 'latest' ? ['The rule "latest" is not supported, so the best run counts.'] : [];

@@ -3,6 +3,7 @@ import { join, resolve, sep } from 'node:path';
 import { zipSync } from 'fflate';
 import { listBuiltInLevelIds, loadLevel, type UsageError } from '#courseware';
 import { getPassGrade, PASS_SCORE } from '#exam';
+import { selectTranslation, translatedLanguageIds } from '#i18n/languages';
 import { computePackageResult, type LmsPackageConfig, type ScormVersion } from '#lms';
 import { isCase } from '#session';
 import { DIST_FOLDER } from './game-server.ts';
@@ -45,7 +46,7 @@ export function runScormCommand(name: string, options: ScormOptions, output: Out
     ...(oneSitting && { isOneSitting: true }),
   };
   const out = resolve(options.out ?? `${id}-scorm-${version}.zip`);
-  const bytes = createPackage(config, { id, title: titles[language] ?? id });
+  const bytes = createPackage(config, { id, title: selectTranslation(titles, language) ?? id });
   writeFileSync(out, bytes);
   output.line(`${out}: SCORM ${version}, ${(bytes.length / 1_000_000).toFixed(1)} MB`);
   for (const line of [`Grade to pass: ${getGradeToPass(config)}`, ...notes]) output.line(line);
@@ -63,10 +64,11 @@ function findUsageError({ exam, titles }: PackageContent, options: ScormOptions)
       message: 'The limit of one sitting applies only to exams.',
       remedy: 'Remove --one-sitting. To limit the runs of a lab, set "attempts" in a plan.',
     };
-  if (!Object.hasOwn(titles, options.language))
+  const available = new Set([...Object.keys(titles), ...translatedLanguageIds]);
+  if (!available.has(options.language))
     return {
       message: `The title is not available in the language "${options.language}".`,
-      remedy: `Available languages: ${Object.keys(titles).join(', ')}.`,
+      remedy: `Available languages: ${[...available].join(', ')}.`,
     };
   if (!existsSync(join(DIST_FOLDER, PAGE)))
     return { message: 'The game has not been built yet.', remedy: 'Run "npm run build" first.' };

@@ -1,7 +1,7 @@
 import { describeReason } from '#content';
+import { translateEnglish } from '#courseware/translate';
 import { getChallengeState, readDesign, type World } from '#domain';
 import { countScoredUsers } from '#domain/selectors';
-import { translateEnglish } from '#i18n/english';
 import {
   buildDesign,
   DESIGN_SEED,

@@ -7,7 +7,7 @@ import {
 } from '#authoring';
 import { describeLevelValidationFinding } from '#content';
 import { listBuiltInLevelIds, loadLevel } from '#courseware';
-import { translateEnglish } from '#i18n/english';
+import { translateEnglish } from '#courseware/translate';
 import type { CompiledLevel, LevelWithFaultyRuns } from '#levels';
 import { instantiateLevel } from '#session';
 import { exitCodes, type Output } from './output.ts';

@@ -1,6 +1,6 @@
 import { describeLevelError } from '#content';
-import { translateEnglish } from '#i18n/english';
 import type { LevelError } from '#levels';
+import { translateEnglish } from './translate.ts';
 
 /** An invalid argument, and how to correct it. */
 export interface UsageError {

@@ -1,6 +1,7 @@
 import { existsSync, readdirSync, statSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
 import { compileParsedLevel, compileWithoutSimulation } from '#authoring';
+import { contentLanguageIds } from '#i18n/languages';
 import { err, ok, type Result } from '#kernel';
 import {
   type CompiledLevel,
@@ -76,7 +77,7 @@ export function loadBuiltInLevelOrTask(id: string): CompiledLevel | null {
   return level?.ok === true ? level.value : null;
 }
 
-/** Checks the rules that apply only to built-in levels: the ID matches the folder, and no language is missing. */
+/** Checks the rules that apply only to built-in levels: the ID matches the folder, and no required text is missing. */
 export function findBuiltInLevelErrors(
   { id, texts }: CompiledLevel,
   folder: string,
@@ -84,7 +85,7 @@ export function findBuiltInLevelErrors(
 ): readonly LevelError[] {
   const errors = new LevelErrorCollector(locate);
   if (id !== folder) errors.add(['level', 'id'], 'name.folder', { id, folder });
-  for (const [language, { lang }] of Object.entries(texts))
-    if (lang !== undefined) errors.add(['text', language], 'text.language', { language });
+  for (const language of contentLanguageIds)
+    if (texts[language]?.lang !== undefined) errors.add(['text', language], 'text.language', { language });
   return errors.list;
 }

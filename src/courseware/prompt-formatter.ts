@@ -1,9 +1,10 @@
 import { describeReason, formatClusterLogEntry, localizeBuiltInGroupParams } from '#content';
-import { translateEnglish } from '#i18n/english';
+import type { Translate } from '#i18n';
 import { type PipedTextFormatter, toTranslationKey } from '#prompt';
+import { translateEnglish } from './translate.ts';
 
 /** Creates the formatter with which scenarios pipe, redirect and trace prompt output in a language. */
-export function createFormatter(startsAtMs: number, translate: typeof translateEnglish): PipedTextFormatter {
+export function createFormatter(startsAtMs: number, translate: Translate): PipedTextFormatter {
   return {
     text: (key, params) => translate(toTranslationKey(key), localizeBuiltInGroupParams(params, translate)),
     reason: (reason, params) => describeReason({ reason, params }, translate),

@@ -21,22 +21,35 @@ export function formatDuration(durationMs: number): string {
   return sign + unsignedDuration(span);
 }
 
-/**
- * Formats a number with the current language's separators. Avoids `Intl`, whose locale data takes 30 to 70 ms
- * to load and would delay the first render of the rack room.
- */
+/** Formats a number in the current language, with a fixed number of decimal places. */
 export function formatNumber(value: number, fractionDigits = 0): string {
-  const { decimal, group, groupsFrom } = currentLanguage().numbers;
-  const [whole = '', fraction] = value.toFixed(fractionDigits).split('.');
-  const grouped = Math.abs(Number(whole)) < groupsFrom ? whole : whole.replace(/\B(?=(?:\d{3})+$)/g, group);
-  return fraction === undefined ? grouped : `${grouped}${decimal}${fraction}`;
+  return getNumberFormat('decimal', fractionDigits).format(value);
 }
 
 /** Formats a fraction from 0 to 1 as a percentage. Truncates so that 99.996% is never displayed as 100%. */
 export function formatPercent(fraction: number, fractionDigits = 2): string {
   const scale = 10 ** (fractionDigits + 2);
-  const truncated = Math.trunc(Number((fraction * scale).toPrecision(12))) / 10 ** fractionDigits;
-  return formatNumber(truncated, fractionDigits) + currentLanguage().numbers.percent;
+  // `toPrecision` removes floating-point error, which would turn 0.29 * 100 into 28.
+  const truncated = Math.trunc(Number((fraction * scale).toPrecision(12))) / scale;
+  return getNumberFormat('percent', fractionDigits).format(truncated);
+}
+
+/** A format is expensive to create, and the top bar formats numbers on every frame. */
+const numberFormats = new Map<string, Intl.NumberFormat>();
+
+function getNumberFormat(style: 'decimal' | 'percent', digits: number): Intl.NumberFormat {
+  const { tag } = currentLanguage();
+  const key = `${tag} ${style} ${digits}`;
+  const format =
+    numberFormats.get(key) ??
+    new Intl.NumberFormat(tag, {
+      style,
+      minimumFractionDigits: digits,
+      maximumFractionDigits: digits,
+      signDisplay: 'negative',
+    });
+  numberFormats.set(key, format);
+  return format;
 }
 
 function unsignedDuration(spanMs: number): string {
@@ -55,4 +68,9 @@ function unsignedDuration(spanMs: number): string {
 /** Formats a long date in UTC, so the result does not depend on the time zone. */
 export function formatLongDate(day: Date): string {
   return new Intl.DateTimeFormat(currentLanguage().tag, { dateStyle: 'long', timeZone: 'UTC' }).format(day);
+}
+
+/** Returns the name of a language in the current language, such as "German" for `de`. */
+export function formatLanguageName(id: string): string {
+  return new Intl.DisplayNames(currentLanguage().tag, { type: 'language' }).of(id) ?? id;
 }

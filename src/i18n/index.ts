@@ -1,4 +1,11 @@
-export { formatClock, formatDuration, formatLongDate, formatNumber, formatPercent } from './format.ts';
+export {
+  formatClock,
+  formatDuration,
+  formatLanguageName,
+  formatLongDate,
+  formatNumber,
+  formatPercent,
+} from './format.ts';
 export {
   currentLanguage,
   i18n,

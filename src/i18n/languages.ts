@@ -1,68 +1,69 @@
 interface LanguageDefinition {
-  /** The two-letter code used for the folder in `locales` and for each level's `text.<id>.yaml`. */
+  /** The ISO 639 code. It names the folder in `locales`, and the language's text in content files. */
   readonly id: string;
-  /** The BCP 47 tag for `<html lang>`, `Intl` and i18next. It starts with `id`. */
-  readonly tag: string;
   /** The language's own name, never translated. */
   readonly nativeName: string;
   readonly dir: 'ltr' | 'rtl';
-  /** Number formatting rules, matching those of `Intl`. */
-  readonly numbers: {
-    readonly decimal: string;
-    readonly group: string;
-    /** The smallest number that uses a thousands separator. */
-    readonly groupsFrom: 1_000 | 10_000;
-    readonly percent: string;
-  };
 }
 
-/** The selectable languages, in menu order. To add one, add an entry here and a folder in `locales`. */
+interface TranslatedLanguage extends LanguageDefinition {
+  /**
+   * Whether all built-in levels, modules, tasks and questions must have text in this language. If not, the
+   * untranslated ones appear in English. The interface must always be translated completely.
+   */
+  readonly hasAllContent: boolean;
+}
+
+/** The only list of languages, in menu order. To add one, add an entry here and a folder in `locales`. */
 const translatedLanguages = [
-  {
-    id: 'en',
-    tag: 'en',
-    nativeName: 'English',
-    dir: 'ltr',
-    numbers: { decimal: '.', group: ',', groupsFrom: 1_000, percent: '%' },
-  },
-  {
-    id: 'de',
-    tag: 'de',
-    nativeName: 'Deutsch',
-    dir: 'ltr',
-    numbers: { decimal: ',', group: '.', groupsFrom: 1_000, percent: '\u00a0%' },
-  },
-] as const satisfies readonly LanguageDefinition[];
+  { id: 'en', nativeName: 'English', dir: 'ltr', hasAllContent: true },
+  { id: 'de', nativeName: 'Deutsch', dir: 'ltr', hasAllContent: true },
+] as const satisfies readonly TranslatedLanguage[];
 
 const [english] = translatedLanguages;
 
 /** The ID of a language that has locale files. */
 export type TranslatedLanguageId = (typeof translatedLanguages)[number]['id'];
 
+/** The ID of a language in which all built-in content is written. */
+export type ContentLanguageId = Extract<(typeof translatedLanguages)[number], { hasAllContent: true }>['id'];
+
 /** Any selectable language. The `pseudo` locale is used to detect clipped and untranslated text. */
 export type LanguageId = TranslatedLanguageId | 'pseudo';
 
 export interface Language extends LanguageDefinition {
   readonly id: LanguageId;
+  /** The BCP 47 tag for `<html lang>`, `Intl` and i18next. It differs from `id` only in the pseudo-locale. */
+  readonly tag: string;
   /** Whether the language is available only in tests and development. */
   readonly isForTests: boolean;
 }
 
+const toLanguage = (row: (typeof translatedLanguages)[number]): Language => ({
+  ...row,
+  tag: row.id,
+  isForTests: false,
+});
+
 /** All languages, including the pseudo-locale, in menu order. */
 export const languages: readonly Language[] = [
-  ...translatedLanguages.map((row) => ({ ...row, isForTests: false })),
-  { ...english, id: 'pseudo', tag: 'en-XA', nativeName: '[Þšéûðö]', isForTests: true },
+  ...translatedLanguages.map(toLanguage),
+  { id: 'pseudo', tag: 'en-XA', nativeName: '[Þšéûðö]', dir: 'ltr', isForTests: true },
 ];
 
 export const translatedLanguageIds: readonly TranslatedLanguageId[] = translatedLanguages.map(({ id }) => id);
 
+export const contentLanguageIds: readonly ContentLanguageId[] = translatedLanguages.flatMap((row) =>
+  row.hasAllContent ? row.id : [],
+);
+
 /** Returns the language with this ID, falling back to English. */
 export function getLanguageById(id: string): Language {
-  return languages.find((language) => language.id === id) ?? { ...english, isForTests: false };
+  return languages.find((language) => language.id === id) ?? toLanguage(english);
 }
 
 /** Returns the first supported language in a preference list such as `navigator.languages`, or English. */
-export function negotiateLanguage(preferredTags: readonly string[]): LanguageId {
+export function negotiateLanguage(preferredTags: readonly string[]): TranslatedLanguageId {
   for (const tag of preferredTags) {
     const base = baseOf(tag.toLowerCase());
     const match = translatedLanguageIds.find((id) => id === base);

@@ -47,6 +47,7 @@ export { type CompiledTask, compileTask } from './tasks/compile-task.ts';
 export type { TaskFile } from './tasks/task-schema.ts';
 export type { PropertyMatcher, PropertyValue, TaskCondition, TaskSubject } from './tasks/task-types.ts';
 export type { LevelText } from './text-schema.ts';
+export { translationsSchema } from './translations-schema.ts';
 export {
   durationPattern,
   durationToMs,

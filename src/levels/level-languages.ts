@@ -1,5 +1,7 @@
-/** The languages in which every level can be played. Built-in levels must be written in all of them. */
-export const levelLanguages = ['en', 'de'] as const;
+import { translatedLanguageIds } from '#i18n/languages';
+
+/** The languages in which every level can be played. */
+export const levelLanguages = translatedLanguageIds;
 
 function isBlank(value: unknown): boolean {
   if (typeof value === 'object' && value !== null) return Object.values(value).every(isBlank);

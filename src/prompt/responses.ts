@@ -37,12 +37,9 @@ export function columnar(...lines: readonly PromptOutputText[]): readonly Prompt
   return lines.map((line) => ({ ...line, isColumnar: true }));
 }
 
-/** Formats an integer with the language's thousands separator. */
+/** Formats an integer for the language. The translator applies `Intl`, which the engine must not call. */
 export function formatNumber(texts: PromptTranslator, value: number): string {
-  return String(Math.round(value)).replaceAll(
-    /\B(?=(\d{3})+$)/g,
-    texts.text('prompt-system:format.thousands', {}),
-  );
+  return texts.text('prompt-system:format.integer', { value: Math.round(value) });
 }
 
 export const blankLine: PromptOutputItem = rawLine('');

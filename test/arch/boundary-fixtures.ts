@@ -44,6 +44,7 @@ const TYPE_ONLY_DEPENDENCIES: readonly (readonly [string, string])[] = [
   ['released', 'exam'],
   ['content', 'domain'],
   ['content', 'i18n'],
+  ['courseware', 'i18n'],
   ['consoles', 'domain'],
   ['consoles', 'levels'],
   ['cluster-view', 'domain'],

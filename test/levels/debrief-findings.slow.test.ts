@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
+import { translateEnglish } from '#courseware/translate';
 import { getConditionProgress } from '#domain';
-import { translateEnglish } from '#i18n/english';
 import { minutes, ms } from '#kernel';
 import {
   explainsExcessDowntime,

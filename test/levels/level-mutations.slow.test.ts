@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { isMap, isScalar, isSeq, type Node, type Pair, parseDocument } from 'yaml';
 import { describeLevelError } from '#content';
-import { translateEnglish } from '#i18n/english';
+import { translateEnglish } from '#courseware/translate';
 import { createSeededRandomInt } from '../support/seeded-random.ts';
 import { compileWithFile, type LevelFileKey, levelFileNames, readLevelFile } from './support.ts';
 

@@ -1,6 +1,6 @@
 import { beforeAll, describe, expect, it } from 'vitest';
 import { describeSaveFileError } from '#content';
-import { translateEnglish } from '#i18n/english';
+import { translateEnglish } from '#courseware/translate';
 import { minutes } from '#kernel';
 import type { CompiledLevel } from '#levels';
 import { createSession, openSave, runScript, type SaveFile } from '#session';

@@ -1,6 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { describeClue } from '#content';
+import { translateEnglish } from '#courseware/translate';
 import {
   advanceWorldTo,
   causeRoles,
@@ -15,7 +16,7 @@ import {
   WRAP_UP_MS,
   withLocalTimestamps,
 } from '#domain';
-import { translateEnglish } from '#i18n/english';
+import { contentLanguageIds } from '#i18n/languages';
 import { ms, type SimTime } from '#kernel';
 import type { CompiledLevel } from '#levels';
 import {
@@ -146,7 +147,7 @@ function checkCauses(session: Session): void {
   const expected = (session.level.setup.causes ?? []).filter(
     ({ fault }) => fault === undefined || started.includes(fault),
   );
-  for (const language of ['en', 'de']) {
+  for (const language of contentLanguageIds) {
     const findings =
       analyzeCase(session.level, world, getLocalizedLevelText(session.level, language, world)) ?? [];
     expect(findings.map(({ cause }) => cause.id).toSorted()).toEqual(expected.map(({ id }) => id).toSorted());

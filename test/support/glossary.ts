@@ -1,11 +1,8 @@
 import { findGlossaryTerms } from '../../src/app/shell/glossary/find-terms.ts';
 import { createGlossary } from '../../src/app/shell/glossary/glossary.ts';
-import { readLocaleFile } from './locale-files.ts';
+import { byLanguage, readLocaleFile } from './locale-files.ts';
 
-export const glossaries = {
-  en: createGlossary(readLocaleFile('en', 'glossary')),
-  de: createGlossary(readLocaleFile('de', 'glossary')),
-};
+export const glossaries = byLanguage((language) => createGlossary(readLocaleFile(language, 'glossary')));
 
 export type GlossaryLanguage = keyof typeof glossaries;
 

@@ -1,12 +1,13 @@
 import { readdirSync, readFileSync } from 'node:fs';
+import { type ContentLanguageId, contentLanguageIds } from '#i18n/languages';
 
 const root = new URL('../../', import.meta.url);
 
 /** Matches a quoted interface label. */
-const quoted = { en: /“([^”]+)”/g, de: /„([^“]+)“/g } as const;
+const quoted = { en: /“([^”]+)”/g, de: /„([^“]+)“/g } satisfies Record<ContentLanguageId, RegExp>;
 
 /** Returns all interface strings without mnemonics or trailing ellipses. */
-function readInterfaceLabels(language: keyof typeof quoted): ReadonlySet<string> {
+function readInterfaceLabels(language: ContentLanguageId): ReadonlySet<string> {
   const folder = new URL(`src/i18n/locales/${language}/`, root);
   const files = readdirSync(folder).filter((name) =>
     /^(consoles-.*|app|challenge|room|ui|common)\.json$/.test(name),
@@ -20,10 +21,10 @@ function readInterfaceLabels(language: keyof typeof quoted): ReadonlySet<string>
   return found;
 }
 
-const labels = { en: readInterfaceLabels('en'), de: readInterfaceLabels('de') };
+const labels = new Map(contentLanguageIds.map((language) => [language, readInterfaceLabels(language)]));
 
 /** Lists the labels that a text quotes and the interface does not contain. */
-export const listUnknownLabels = (text: string, language: keyof typeof quoted): readonly string[] =>
+export const listUnknownLabels = (text: string, language: ContentLanguageId): readonly string[] =>
   [...text.matchAll(quoted[language])]
     .map((match) => match[1] ?? '')
-    .filter((name) => !labels[language].has(name));
+    .filter((name) => !labels.get(language)?.has(name));

@@ -1,5 +1,6 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import type { Namespace, Resources } from '#i18n';
+import { type TranslatedLanguageId, translatedLanguageIds } from '#i18n/languages';
 
 const locales = new URL('../../src/i18n/locales/', import.meta.url);
 
@@ -15,3 +16,7 @@ export function listLocaleFiles(language: string): readonly string[] {
 export function readLocaleFile<N extends Namespace>(language: string, name: N): Resources[N] {
   return JSON.parse(readFileSync(new URL(`${language}/${name}.json`, locales), 'utf8'));
 }
+
+/** Creates a value for each language. */
+export const byLanguage = <T>(create: (language: TranslatedLanguageId) => T) =>
+  Object.fromEntries(translatedLanguageIds.map((id) => [id, create(id)])) as Record<TranslatedLanguageId, T>;

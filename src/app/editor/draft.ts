@@ -81,7 +81,7 @@ export interface DraftState {
   readonly level: LevelFileInput;
   /** The languages that have a text file. */
   readonly languages: readonly DraftLanguage[];
-  readonly texts: Readonly<Record<DraftLanguage, DraftLevelText>>;
+  readonly texts: { readonly [Language in DraftLanguage]?: DraftLevelText | null };
   readonly solution: readonly ScriptStepInput[];
   readonly mistakes: readonly DraftFaultyRun[];
   /** The errors that the last check found. */
@@ -212,10 +212,7 @@ function stateOf(files: LevelFileContents, { sources }: ParsedLevel, canUndo: bo
     files,
     languages: languages.length > 0 ? languages : ['en'],
     level: (sources.level ?? {}) as LevelFileInput,
-    texts: {
-      en: (sources.text['en'] ?? {}) as DraftLevelText,
-      de: (sources.text['de'] ?? {}) as DraftLevelText,
-    },
+    texts: sources.text as DraftState['texts'],
     solution: listOf(sources.solution, 'steps'),
     mistakes: listOf(sources.blunders, 'blunders'),
     problems: [],

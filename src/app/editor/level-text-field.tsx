@@ -1,4 +1,4 @@
-import { useTranslation } from 'react-i18next';
+import { formatLanguageName } from '#i18n';
 import { type DraftLanguage, type DraftLevelText, textFileOf } from './draft.ts';
 import { toValueKey } from './draft-errors.ts';
 import { DebouncedTextField } from './fields.tsx';
@@ -14,7 +14,6 @@ export function LevelTextField(props: {
   readonly lines?: number;
   readonly hint?: string;
 }) {
-  const { t } = useTranslation('editor');
   const { draft, state } = useDraft();
   const change = (language: DraftLanguage, typed: string) =>
     draft.edit([
@@ -25,10 +24,10 @@ export function LevelTextField(props: {
       {state.languages.map((language) => (
         <DebouncedTextField
           key={language}
-          label={`${props.label} (${t(`language.${language}`)})`}
+          label={`${props.label} (${formatLanguageName(language)})`}
           lang={language}
           valueKeys={[toValueKey(textFileOf(language), props.path)]}
-          value={props.read(state.texts[language])}
+          value={props.read(state.texts[language] ?? {})}
           onChange={(typed) => change(language, typed)}
           {...(props.lines === undefined ? {} : { lines: props.lines })}
           {...(props.hint === undefined ? {} : { hint: props.hint })}

@@ -1,5 +1,6 @@
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
+import { formatLanguageName } from '#i18n';
 import { levelLanguages } from '#levels';
 import type { DraftLevelText } from './draft.ts';
 import { FieldErrors } from './field-errors.tsx';
@@ -55,7 +56,7 @@ function LanguageField() {
         hint={t('story.languagesHint')}
         valueKeys={[]}
         values={state.languages}
-        options={levelLanguages.map((id) => ({ id, text: t(`language.${id}`) }))}
+        options={levelLanguages.map((id) => ({ id, text: formatLanguageName(id) }))}
         onChange={(ids) => {
           setLastLanguage(ids.length === 0);
           if (ids.length > 0) draft.setLanguages(ids);

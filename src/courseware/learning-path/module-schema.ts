@@ -1,11 +1,9 @@
 import { z } from 'zod';
+import { translationsSchema } from '#levels';
 
 const name = z.string().min(1);
 const id = z.string().regex(/^[a-z0-9-]+$/);
-const text = z.strictObject({
-  en: name.describe('The English text.'),
-  de: name.describe('The German text.'),
-});
+const text = translationsSchema(name);
 
 /** An initial state and steps in test scenario syntax. The scenario parser validates them. */
 const given = z.record(z.string(), z.unknown());

@@ -8,7 +8,8 @@ import {
   withLocalTimestamps,
 } from '#domain/selectors';
 import type { ExhibitDefinition, QuestionDefinition } from '#exam';
-import { exhibitTranslators, translateEnglish } from '#i18n/english';
+import type { Translate } from '#i18n';
+import { negotiateLanguage, type TranslatedLanguageId } from '#i18n/languages';
 import { err, ok, type Result } from '#kernel';
 import { EXIT_COMMAND_NOT_FOUND } from '#prompt';
 import {
@@ -21,6 +22,7 @@ import {
 } from '#scenarios';
 import { worldToScriptTarget } from '#session';
 import { createFormatter } from '../prompt-formatter.ts';
+import { createTranslator, translateEnglish } from '../translate.ts';
 
 type Lines = Result<readonly string[], string>;
 type ExhibitOf<Kind> = Extract<ExhibitDefinition, { kind: Kind }>;
@@ -34,8 +36,8 @@ interface SimulatedState {
 }
 
 interface RenderContext extends SimulatedState {
-  readonly language: string;
-  readonly translate: typeof translateEnglish;
+  readonly language: TranslatedLanguageId;
+  readonly translate: Translate;
 }
 
 /** All languages of a question share one simulation. */
@@ -45,7 +47,7 @@ const simulatedStates = new WeakMap<QuestionDefinition, Result<SimulatedState, s
  * Simulates a question and returns the lines of its command, event or cluster log exhibit. Returns no lines
  * for any other question. A language without translations is rendered in English.
  */
-export function renderTextExhibit(item: QuestionDefinition, language: string): Lines {
+export function renderTextExhibit(item: QuestionDefinition, languageCode: string): Lines {
   const { exhibit } = item;
   if (exhibit === undefined || exhibit.kind === 'console' || exhibit.kind === 'clusterView') return ok([]);
   const state = simulatedStates.get(item) ?? simulate(item);
@@ -53,7 +55,8 @@ export function renderTextExhibit(item: QuestionDefinition, language: string): L
   if (!state.ok) return state;
   const problem = findNodeProblem(state.value.world, exhibit.node);
   if (problem !== null) return err(problem);
-  const context = { ...state.value, language, translate: exhibitTranslators[language] ?? translateEnglish };
+  const language = negotiateLanguage([languageCode]);
+  const context = { ...state.value, language, translate: createTranslator(language) };
   if (exhibit.kind === 'command') return renderTranscript(exhibit, context);
   return exhibit.kind === 'events' ? renderEvents(exhibit, context) : renderClusterLog(exhibit, context);
 }
@@ -121,12 +124,11 @@ function formatEvent(
 ): readonly string[] {
   const viewerText = (key: string, params = {}) => translate(`consoles-windows:viewer.${key}`, params);
   const time = toCalendarDate(world.startsAtMs + event.at);
-  const tag = language in exhibitTranslators ? language : 'en';
   const fields = Object.entries({
     type: viewerText(`level.${event.level}`),
     source: event.source,
     event: event.eventId,
-    date: new Intl.DateTimeFormat(tag, { dateStyle: 'short', timeZone: 'UTC' }).format(time),
+    date: new Intl.DateTimeFormat(language, { dateStyle: 'short', timeZone: 'UTC' }).format(time),
     time: time.toISOString().slice(11, 19),
     computer: node,
   });

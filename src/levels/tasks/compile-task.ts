@@ -62,7 +62,9 @@ export function compileTask(id: string, sources: TaskSources): Result<CompiledTa
       objectives: [],
       certification: file.objectives,
       reference: compile(file.solution, 'solution'),
-      texts: { en: toLevelText(file.text.en), de: toLevelText(file.text.de) },
+      texts: Object.fromEntries(
+        Object.entries(file.text).map(([language, text]) => [language, toLevelText(text)]),
+      ),
     },
     cites: file.cites,
     alternatives: Object.fromEntries(

@@ -3,6 +3,7 @@ import { examObjectiveIds } from '../exam-objectives.ts';
 import { slugSchema } from '../field-schemas.ts';
 import { levelSchema } from '../level-schema.ts';
 import { scriptStepsSchema } from '../script-schema.ts';
+import { translationsSchema } from '../translations-schema.ts';
 import { taskSubjects } from './task-types.ts';
 
 const sentence = z.string().min(1).max(1_000);
@@ -87,9 +88,7 @@ export const taskSchema = z.strictObject({
     )
     .min(1)
     .describe('Tempting wrong solutions.'),
-  text: z
-    .strictObject({ en: text.describe('The English text.'), de: text.describe('The German text.') })
-    .describe('The text in each language.'),
+  text: translationsSchema(text).describe('The text in each language.'),
 });
 
 /** The schema for a file in `levels/tasks/environments`: a level without an ID or objectives. */

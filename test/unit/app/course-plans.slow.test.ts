@@ -9,6 +9,7 @@ import {
   Desk,
   type PlannedActivity,
 } from '#classroom';
+import { contentLanguageIds } from '#i18n/languages';
 import { createSession, isCase } from '#session';
 import { importPlan } from '../../../src/app/classroom/instructor/course/import-plan.ts';
 import { formatPlanFile, listBuiltInPlans } from '../../../src/app/classroom/instructor/course/plan-file.ts';
@@ -68,7 +69,7 @@ function getSolution(lab: string) {
 describe.each(readdirSync('courses'))('%s', (name) => {
   const text = readFileSync(`courses/${name}`, 'utf8');
 
-  it.each(['en', 'de'])(
+  it.each(contentLanguageIds)(
     'is offered in %s, and survives creating and exporting a course',
     async (language) => {
       const plan = await readValid(text, language);

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { describeCommand, describeDomainEvent } from '#content';
+import { translateEnglish } from '#courseware/translate';
 import type { DomainEvent } from '#domain';
 import type { Translate } from '#i18n';
-import { translateEnglish } from '#i18n/english';
 import { createTimelineMarks, findLatestMark } from '../../../src/app/play/debrief/timeline-model.ts';
 
 const event = (id: number, at: number, type: string, data: object): DomainEvent =>

@@ -1,12 +1,13 @@
 import { describe, expect, it } from 'vitest';
 import type { Namespace, Translate } from '#i18n';
+import { translatedLanguageIds } from '#i18n/languages';
 import { toTranslationKey, windowsErrorCodes } from '#prompt';
 import { listEventEntries, listReferenceEntries } from '../../../src/app/handbook/reference-entries.ts';
 import { buildSearchIndex, searchHandbook } from '../../../src/app/handbook/search.ts';
 import { routineEventDefinitions } from '../../../src/domain/records/routine-events.ts';
 import { windowsEventCatalog } from '../../../src/domain/records/windows-event-catalog.ts';
 import { programTable } from '../../../src/prompt/programs/registry.ts';
-import { listLocaleFiles, readLocaleFile } from '../../support/locale-files.ts';
+import { byLanguage, listLocaleFiles, readLocaleFile } from '../../support/locale-files.ts';
 import { englishSearchTerms, englishSymptoms, germanSearchTerms, germanSymptoms } from './handbook-terms.ts';
 
 /** Creates a translator that throws if a key is missing and has no default value. */
@@ -21,8 +22,8 @@ function createTranslator(language: string): Translate {
   };
 }
 
-const translators = { en: createTranslator('en'), de: createTranslator('de') };
-const indexes = { en: buildSearchIndex(translators.en), de: buildSearchIndex(translators.de) };
+const translators = byLanguage(createTranslator);
+const indexes = byLanguage((language) => buildSearchIndex(translators[language]));
 type Language = keyof typeof indexes;
 const find = (query: string, language: Language = 'en') => searchHandbook(query, indexes[language]);
 
@@ -75,7 +76,7 @@ describe('handbook search', () => {
   });
 });
 
-describe.each(['en', 'de'] as const)('the handbook index in %s', (language) => {
+describe.each(translatedLanguageIds)('the handbook index in %s', (language) => {
   const translate = translators[language];
 
   it('leads from every event ID to a page that explains the event', () => {

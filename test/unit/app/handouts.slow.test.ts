@@ -3,7 +3,8 @@ import { renderToStaticMarkup } from 'react-dom/server';
 import { I18nextProvider } from 'react-i18next';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { rows } from '#domain/selectors';
-import { i18n, initI18n, loadTranslations } from '#i18n';
+import { i18n, initI18n, type LanguageId, loadTranslations } from '#i18n';
+import { contentLanguageIds } from '#i18n/languages';
 import { type LevelText, withFallbackTexts } from '#levels';
 import { createSession, fillRunPlaceholders, getInitialWorld, runScript } from '#session';
 import { getAddressPlan } from '../../../src/app/classroom/instructor/handout/address-plan.ts';
@@ -44,12 +45,12 @@ const listSecrets = ({ twists = {}, causes = {}, tempting = {}, objectives }: Le
     ...Object.values(objectives).flatMap(({ hints }) => hints[2] ?? []),
   ].filter((text) => !/^\{[\w:-]+\}$/.test(text));
 
-async function selectLanguage(language: 'en' | 'de'): Promise<void> {
+async function selectLanguage(language: LanguageId): Promise<void> {
   await initI18n(language);
   await loadTranslations('game', 'class');
 }
 
-describe.each(['en', 'de'] as const)('the handouts in %s', (language) => {
+describe.each(contentLanguageIds)('the handouts in %s', (language) => {
   beforeAll(() => selectLanguage(language));
 
   it.each(ids)('of %s are complete, and only the notes contain the solution', (id) => {

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { fullDisclosure, getClusterSnapshot, getLevelDisclosure } from '#cluster-view';
 import { describeWindowsEvent } from '#content';
+import { translateEnglish } from '#courseware/translate';
 import { buildClusterLog, type Command, type FaultKind, type FaultTarget, listWindowsEvents } from '#domain';
-import { translateEnglish } from '#i18n/english';
 import { minutes, ms } from '#kernel';
 import { listComplaintReports } from '../../../src/app/play/pager/complaints.ts';
 import { listPagerMessages } from '../../../src/app/play/pager/pager-messages.ts';

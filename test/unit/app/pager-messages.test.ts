@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
+import { translateEnglish } from '#courseware/translate';
 import type { DomainEvent } from '#domain';
 import { eventsSinceRunStart } from '#domain/selectors';
 import type { Translate } from '#i18n';
-import { translateEnglish } from '#i18n/english';
 import { minutes } from '#kernel';
 import { createSession, runScript } from '#session';
 import {

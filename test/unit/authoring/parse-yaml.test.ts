@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { describeLevelError } from '#content';
-import { translateEnglish } from '#i18n/english';
+import { translateEnglish } from '#courseware/translate';
 import { parseYaml } from '../../../src/authoring/parse-yaml.ts';
 
 const nbsp = '\u00a0';

@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest';
 import { describeClue } from '#content';
+import { translateEnglish } from '#courseware/translate';
 import type { Clue } from '#domain';
 import { minutes, ms } from '#kernel';
 import type { CompiledLevel } from '#levels';
 import { createSession, instantiateLevel, locateClues } from '#session';
 import { findClueProblems } from '../../../src/authoring/validate-clues.ts';
 import { validateLevel } from '../../../src/authoring/validate-level.ts';
-import { translateEnglish } from '../../../src/i18n/english.ts';
 import { getBuiltInLevel } from '../../levels/support.ts';
 import { caseIds, findSeedWithCause } from '../../support/cases.ts';
 

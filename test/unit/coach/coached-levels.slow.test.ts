@@ -1,6 +1,7 @@
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import type { Command, World } from '#domain';
 import { initI18n, loadTranslations, setLanguage } from '#i18n';
+import { contentLanguageIds } from '#i18n/languages';
 import { ms } from '#kernel';
 import { createObjectiveTracker, createSession, type Session } from '#session';
 import { findConsolePath } from '../../../src/app/play/coach/console-paths.ts';
@@ -58,7 +59,7 @@ describe.each(coachedLevelIds)('level %s', (id) => {
     const suggested = followCoach(session);
     expect(session.report()).toMatchObject({ outcome: 'won', medal: 'gold' });
     const scripted = session.level.reference.map(({ command }) => [session.frame().world, command] as const);
-    for (const language of ['de', 'en'] as const) {
+    for (const language of contentLanguageIds) {
       await setLanguage(language);
       for (const [world, command] of [...suggested, ...scripted]) {
         const { goal, why, how = '' } = describeTask(world, command);

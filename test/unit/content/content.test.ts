@@ -9,9 +9,9 @@ import {
   describeWindowsEvent,
   reasonMessageKey,
 } from '#content';
+import { translateEnglish } from '#courseware/translate';
 import { analysisCodes, type CommandType, commandSpecs, reasonCodes } from '#domain';
 import type { Translate } from '#i18n';
-import { translateEnglish } from '#i18n/english';
 import { hours } from '#kernel';
 import { deviceModels } from '#levels';
 import { createSession, runScript } from '#session';

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { explainWindowsEvent, findWindowsEventFactId, listEventsInReferenceEntry } from '#content';
-import { translateEnglish } from '#i18n/english';
+import { translateEnglish } from '#courseware/translate';
 import { routineEventDefinitions } from '../../../src/domain/records/routine-events.ts';
 import { windowsEventCatalog } from '../../../src/domain/records/windows-event-catalog.ts';
 import en from '../../../src/i18n/locales/en/event-reference.json' with { type: 'json' };

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { describeWindowsEvent, formatClusterLogMessage } from '#content';
-import { translateEnglish } from '#i18n/english';
+import { translateEnglish } from '#courseware/translate';
 import { windowsErrorCodes } from '#prompt';
 import { clusterLogCatalog } from '../../../src/domain/records/cluster-log-catalog.ts';
 import { failureStatus, statusByFailureReason } from '../../../src/domain/records/failure-status.ts';

@@ -3,6 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
 import { type ExamQuestion, listPool } from '#exam';
+import { contentLanguageIds } from '#i18n/languages';
 import { examObjectiveIds } from '#levels';
 import { readExam } from '../../../src/courseware/questions/read-exams.ts';
 import { readQuestionBank } from '../../../src/courseware/questions/read-question-bank.ts';
@@ -56,5 +57,5 @@ describe('exam file', () => {
 it('levels and exams use the same list of objectives, and every exam is fully translated', () => {
   expect(questionBank.objectives.map(({ id }) => id).toSorted()).toEqual(examObjectiveIds.toSorted());
   for (const { id, text } of questionBank.exams)
-    expect([id, Object.keys(text).toSorted()]).toEqual([id, ['de', 'en']]);
+    expect([id, Object.keys(text)]).toEqual([id, expect.arrayContaining([...contentLanguageIds])]);
 });

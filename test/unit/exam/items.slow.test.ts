@@ -1,6 +1,7 @@
 import { basename } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { listObjectiveCaseStudyIds, type QuestionDefinition } from '#exam';
+import { contentLanguageIds } from '#i18n/languages';
 import { checkQuestion } from '../../../src/courseware/questions/check-question.ts';
 import {
   measureBlindScores,
@@ -79,7 +80,10 @@ describe('built-in questions', () => {
     for (const { item } of allQuestions) {
       const count = item.options.filter(({ right }) => right === true).length;
       expect([item.id, hasValidCorrectCount[item.kind](count, item)]).toEqual([item.id, true]);
-      expect([item.id, Object.keys(item.text).toSorted()]).toEqual([item.id, ['de', 'en']]);
+      expect([item.id, Object.keys(item.text)]).toEqual([
+        item.id,
+        expect.arrayContaining([...contentLanguageIds]),
+      ]);
     }
   });
 

@@ -3,6 +3,7 @@ import { renderToStaticMarkup } from 'react-dom/server';
 import { I18nextProvider } from 'react-i18next';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { i18n, initI18n, loadTranslations, setLanguage } from '#i18n';
+import { contentLanguageIds } from '#i18n/languages';
 import type { CompiledLevel } from '#levels';
 import { getLocalizedLevelText } from '../../../src/app/game/level-text.ts';
 import {
@@ -32,7 +33,7 @@ const stripTags = (html: string) => html.replace(/<[^>]+>/g, '');
 
 afterAll(() => setLanguage('en'));
 
-describe.each(['en', 'de'] as const)('briefings in %s', (language) => {
+describe.each(contentLanguageIds)('briefings in %s', (language) => {
   const levels = levelIds.map(getBuiltInLevel);
   const listTexts = (level: CompiledLevel) => {
     const { briefing, objectives } = getLocalizedLevelText(level, language) ?? expect.unreachable();

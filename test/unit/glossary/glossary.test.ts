@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { translatedLanguageIds } from '#i18n/languages';
 import { findGlossaryTerms } from '../../../src/app/shell/glossary/find-terms.ts';
 import { searchGlossary } from '../../../src/app/shell/glossary/search-glossary.ts';
 import { deviceModels } from '../../../src/levels/device-models.ts';
@@ -39,7 +40,7 @@ describe('finding terms', () => {
   });
 });
 
-describe.each(['en', 'de'] as const)('the glossary in %s', (language) => {
+describe.each(translatedLanguageIds)('the glossary in %s', (language) => {
   const { terms } = glossaries[language];
   const search = (query: string) => searchGlossary(query, glossaries[language]).map(({ id }) => id);
 

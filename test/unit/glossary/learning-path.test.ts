@@ -1,8 +1,9 @@
 import { describe, expect, it } from 'vitest';
+import { contentLanguageIds } from '#i18n/languages';
 import { readLearningModules } from '../../../src/courseware/learning-path/read-modules.ts';
 import { listTermIds } from '../../support/glossary.ts';
 
-describe.each(['en', 'de'] as const)('the learning path in %s', (language) => {
+describe.each(contentLanguageIds)('the learning path in %s', (language) => {
   // Ideas, questions and explanations explain their terms in place. An option is a label, so it cannot.
   it('introduces every glossary term before an answer option uses it', () => {
     const explained = new Set<string>();

@@ -3,10 +3,10 @@ import {
   currentLanguage,
   formatClock,
   formatDuration,
+  formatLanguageName,
   formatNumber,
   formatPercent,
   initI18n,
-  languages,
   loadTranslations,
   negotiateLanguage,
   onLanguageChange,
@@ -40,28 +40,22 @@ describe('formatters', () => {
     expect(formatPercent(0.9987)).toBe('99.87%');
   });
 
-  it.each(languages)('formats numbers for $id in the same way as Intl', async ({ id, tag }) => {
-    await setLanguage(id);
-    for (const value of [0, 7, 999, 1000, 12_345, 1_234_567, 0.25, 1234.5, -42, -1234.75]) {
-      for (const digits of [0, 1, 2, 3]) {
-        const options = { minimumFractionDigits: digits, maximumFractionDigits: digits };
-        const expected = new Intl.NumberFormat(tag, options).format(value);
-        // The two implementations differ only in how they round exact halves.
-        if (Number.isInteger(value * 10 ** digits * 2) && !Number.isInteger(value * 10 ** digits)) continue;
-        expect(formatNumber(value, digits)).toBe(expected);
-      }
-    }
-    for (const value of [0, 0.5, 0.9987, 1]) {
-      const percent = new Intl.NumberFormat(tag, { style: 'percent', minimumFractionDigits: 2 });
-      expect(formatPercent(value)).toBe(percent.format(value));
-    }
-    await setLanguage('en');
+  it('does not truncate floating-point error', () => {
+    expect(formatPercent(0.29, 0)).toBe('29%');
+    expect(formatPercent(1 - 0.07, 0)).toBe('93%');
+  });
+
+  it('groups digits, pads decimals and omits the sign of zero', () => {
+    expect(formatNumber(1_234_567)).toBe('1,234,567');
+    expect(formatNumber(-1234.5, 2)).toBe('-1,234.50');
+    expect(formatNumber(-0)).toBe('0');
   });
 
   it('uses the current language', async () => {
     await setLanguage('de');
     expect(formatNumber(1234.5, 1)).toBe('1.234,5');
     expect(formatPercent(0.5, 0)).toMatch(/^50\s%$/);
+    expect(formatLanguageName('en')).toBe('Englisch');
     expect(t('ui:button.cancel')).toBe('Abbrechen');
     await setLanguage('en');
   });

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
+import { translateEnglish } from '#courseware/translate';
 import { resolveMovedKey } from '../../../src/app/study/questions/hot-area/moved-keys.ts';
-import { translateEnglish } from '../../../src/i18n/english.ts';
 
 it.each([
   'events:value.port.outlet',

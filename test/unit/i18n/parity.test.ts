@@ -46,9 +46,11 @@ function findProblems(translation: object, english: object, tag: string): readon
     .map((key) => `unexpected key ${key}`);
   for (const [key, model] of required) {
     const text = texts.get(key);
+    // In some languages, the singular also covers 0 or 21, and so needs the count that English can omit.
+    const allowed = [model, required.get(key.replace(/_one$/, '_other')) ?? model].map(placeholders);
     if (text === undefined) problems.push(`${key} is missing`);
     else if (text.trim() === '') problems.push(`${key} is empty`);
-    else if (placeholders(text) !== placeholders(model)) problems.push(`${key} has mismatched placeholders`);
+    else if (!allowed.includes(placeholders(text))) problems.push(`${key} has mismatched placeholders`);
   }
   return problems;
 }
@@ -58,8 +60,8 @@ describe('languages', () => {
     expect(localeFolders).toEqual(realLanguages.map(({ id }) => id).sort());
   });
 
-  it.each(realLanguages)('$id matches its primary language subtag', ({ id, tag }) => {
-    expect(tag.split('-')[0]).toBe(id);
+  it.each(realLanguages)('$id is a language code without a region', ({ id }) => {
+    expect(new Intl.Locale(id).language).toBe(id);
   });
 });
 
@@ -99,6 +101,12 @@ describe('translation check', () => {
       'rack.units_other is missing',
     ]);
     expect(findProblems({ title, rack: { units_other: '{{count}}' } }, english, 'ja')).toEqual([]);
+  });
+
+  it('allows a singular to show the count', () => {
+    const spelledOut = { unit_one: 'One unit', unit_other: '{{count}} units' };
+    const translation = { unit_one: '{{count}} eining', unit_other: '{{count}} einingar' };
+    expect(findProblems(translation, spelledOut, 'is')).toEqual([]);
   });
 
   it('finds the translation files', () => {

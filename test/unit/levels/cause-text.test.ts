@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { contentLanguageIds } from '#i18n/languages';
 import { minutes, ms } from '#kernel';
 import { applyCausesToTexts, getCauseText, type LevelText } from '#levels';
 import { createSession, instantiateLevel } from '#session';
@@ -13,7 +14,7 @@ describe.each(caseIds)('the text of %s', (id) => {
   const level = getBuiltInLevel(id);
   const causes = level.setup.causes ?? [];
 
-  it.each(['en', 'de'])('describes every cause and gives its fix in the last hint (%s)', (language) => {
+  it.each(contentLanguageIds)('describes every cause and gives its fix in the last hint (%s)', (language) => {
     for (const cause of causes) {
       const instance = instantiateLevel(level, findSeedWithCause(level, cause.id));
       const text = instance.texts[language] ?? expect.unreachable();

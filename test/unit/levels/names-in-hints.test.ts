@@ -1,5 +1,6 @@
 import { readdirSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
+import { contentLanguageIds } from '#i18n/languages';
 import type { CompiledLevel } from '#levels';
 import { listTaskIds } from '../../../src/courseware/load-task.ts';
 import { getBuiltInLevel } from '../../levels/support.ts';
@@ -19,7 +20,7 @@ function hintsOf(level: CompiledLevel, language: string): readonly string[] {
 
 const levels = readdirSync(new URL('levels/', root)).filter((name) => /^\d/.test(name));
 
-describe.each(['en', 'de'] as const)('interface labels in hints (%s)', (language) => {
+describe.each(contentLanguageIds)('interface labels in hints (%s)', (language) => {
   it.each([...levels, ...listTaskIds()])('%s quotes only labels that exist in the interface', (id) => {
     expect(listUnknownLabels(hintsOf(getBuiltInLevel(id), language).join(' '), language)).toEqual([]);
   });

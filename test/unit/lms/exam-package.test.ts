@@ -6,6 +6,7 @@ import {
   formatCertificateNumber,
   gradeExam,
 } from '#exam';
+import { contentLanguageIds } from '#i18n/languages';
 import { listExamInteractions, parseSuspendData, ScormConnection, type ScormVersion } from '#lms';
 import type { KeyValueStore } from '../../../src/app/platform/store/key-value-store.ts';
 import { parseExamRecord } from '../../../src/app/study/exam/exam-record.ts';
@@ -81,33 +82,45 @@ function createActivity(version: ScormVersion, passMark?: number) {
 }
 
 describe.each(['1.2', '2004'] as const)('SCORM %s', (version) => {
-  it.each(['en', 'de'])('accepts the interactions for every question in %s and for a lab', (language) => {
-    const { platform, interactions } = createActivity(version);
-    const host = { now: () => 0, schedule: () => () => {}, onStatusChange() {} };
-    const connection =
-      ScormConnection.open({ parent: platform.page() } as never, version, host) ?? expect.fail();
-    const common = { objective: '', isFlagged: false };
-    const tasks = [
-      ...bank.items.map((item) => ({
-        ...common,
-        kind: 'item' as const,
-        id: item.id,
-        at: 1,
-        answer: keyOf(item),
-      })),
-      { ...common, kind: 'room' as const, id: '01-first-cluster', seed: 1, begunAt: 1, endedAt: 2 },
-    ];
-    const sitting = { exam: exam.id, seed: 1, now: 0, finishedAt: 2, tasks };
-    const result = { points: 0, isPassed: false, objectives: [], rooms: { '01-first-cluster': 85 } };
-    connection.addInteractions(
-      listExamInteractions(version, { sitting, result, finishedAt: Date.now() }, exam, bank.items, language),
-    );
-    connection.send({ grade: 0, status: 'failed' }, 'data');
-    expect(platform.errors).toEqual([]);
-    expect(interactions().map(({ result }) => result)).toEqual([...bank.items.map(() => 'correct'), '0.85']);
-    const texts = interactions().flatMap(({ id, student_response = '' }) => [id, student_response]);
-    if (version === '1.2') for (const text of texts) expect(text).toMatch(/^[ -~]{1,254}$/);
-  });
+  it.each(contentLanguageIds)(
+    'accepts the interactions for every question in %s and for a lab',
+    (language) => {
+      const { platform, interactions } = createActivity(version);
+      const host = { now: () => 0, schedule: () => () => {}, onStatusChange() {} };
+      const connection =
+        ScormConnection.open({ parent: platform.page() } as never, version, host) ?? expect.fail();
+      const common = { objective: '', isFlagged: false };
+      const tasks = [
+        ...bank.items.map((item) => ({
+          ...common,
+          kind: 'item' as const,
+          id: item.id,
+          at: 1,
+          answer: keyOf(item),
+        })),
+        { ...common, kind: 'room' as const, id: '01-first-cluster', seed: 1, begunAt: 1, endedAt: 2 },
+      ];
+      const sitting = { exam: exam.id, seed: 1, now: 0, finishedAt: 2, tasks };
+      const result = { points: 0, isPassed: false, objectives: [], rooms: { '01-first-cluster': 85 } };
+      connection.addInteractions(
+        listExamInteractions(
+          version,
+          { sitting, result, finishedAt: Date.now() },
+          exam,
+          bank.items,
+          language,
+        ),
+      );
+      connection.send({ grade: 0, status: 'failed' }, 'data');
+      expect(platform.errors).toEqual([]);
+      expect(interactions().map(({ result }) => result)).toEqual([
+        ...bank.items.map(() => 'correct'),
+        '0.85',
+      ]);
+      const texts = interactions().flatMap(({ id, student_response = '' }) => [id, student_response]);
+      if (version === '1.2') for (const text of texts) expect(text).toMatch(/^[ -~]{1,254}$/);
+    },
+  );
 
   it('reports each attempt once across reloads, computers and a lost commit', async () => {
     const activity = createActivity(version);

@@ -2,6 +2,7 @@ import { readFileSync } from 'node:fs';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import type { Command } from '#domain';
 import { initI18n, loadTranslations, setLanguage } from '#i18n';
+import { translatedLanguageIds } from '#i18n/languages';
 import { initialShellState } from '#prompt';
 import { handbookPages } from '../../../src/app/handbook/pages.ts';
 import { createPipedTextFormatter } from '../../../src/consoles/command-prompt/prompt-reader.ts';
@@ -139,7 +140,7 @@ function expectToSucceed(documented: string): void {
 beforeAll(() => initI18n('en'));
 afterAll(() => setLanguage('en'));
 
-describe.each(['en', 'de'] as const)('the troubleshooting guides in %s', (language) => {
+describe.each(translatedLanguageIds)('the troubleshooting guides in %s', (language) => {
   beforeAll(async () => {
     await setLanguage(language);
     await loadTranslations('consoles');

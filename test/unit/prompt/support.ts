@@ -1,4 +1,5 @@
 import { assert } from 'vitest';
+import { translateEnglish } from '#courseware/translate';
 import type { Command, Verdict, World } from '#domain';
 import { hours, minutes } from '#kernel';
 import {
@@ -12,13 +13,6 @@ import {
   type ShellState,
   toTranslationKey,
 } from '#prompt';
-import prompt from '../../../src/i18n/locales/en/consoles-prompt.json' with { type: 'json' };
-import services from '../../../src/i18n/locales/en/consoles-services.json' with { type: 'json' };
-import database from '../../../src/i18n/locales/en/prompt-database.json' with { type: 'json' };
-import network from '../../../src/i18n/locales/en/prompt-network.json' with { type: 'json' };
-import system from '../../../src/i18n/locales/en/prompt-system.json' with { type: 'json' };
-import reasons from '../../../src/i18n/locales/en/reasons.json' with { type: 'json' };
-import values from '../../../src/i18n/locales/en/values.json' with { type: 'json' };
 import { buildInitialLab } from '../../../src/scenarios/build-initial-state.ts';
 import { createClusterRun } from '../../support/build-cluster.ts';
 import { EngineHarness } from '../../support/engine-harness.ts';
@@ -33,29 +27,21 @@ export interface CommandLineResult {
   readonly place: ShellState;
 }
 
-function textAt(tree: unknown, key: string, params: Readonly<Record<string, string | number>>): string {
-  const found = key
-    .split('.')
-    .reduce<unknown>((node, part) => (node as Record<string, unknown>)?.[part], tree);
-  if (typeof found !== 'string') throw new Error(`no text ${key}`);
-  return found.replaceAll(/\{\{\s*(\w+)\s*\}\}/g, (_, name: string) => {
-    if (params[name] === undefined) throw new Error(`text ${key} lacks ${name}`);
-    return String(params[name]);
-  });
+const PLACEHOLDER = /\{\{(\w+).*?\}\}/g;
+
+function readMessage(key: string): string {
+  const message = translateEnglish(key, {});
+  if (message === key) throw new Error(`The message ${key} does not exist.`);
+  return message;
 }
 
-const namespaces = {
-  'consoles-prompt': prompt,
-  'prompt-system': system,
-  'consoles-services': services,
-  'prompt-database': database,
-  'prompt-network': network,
-  values,
-};
-
 const reader: PipedTextFormatter = {
-  text: (key, params) => textAt(namespaces, toTranslationKey(key).replace(':', '.'), params),
-  reason: (reason) => textAt(reasons.reason, reason, new Proxy({}, { get: () => '…' })),
+  text(key, params) {
+    for (const [, name = ''] of readMessage(toTranslationKey(key)).matchAll(PLACEHOLDER))
+      if (params[name] === undefined) throw new Error(`The message ${key} has no value for ${name}.`);
+    return translateEnglish(toTranslationKey(key), params);
+  },
+  reason: (reason) => readMessage(`reasons:reason.${reason}`).replaceAll(PLACEHOLDER, '…'),
   logLine: ({ id, level, type: typeLine }) => `${id} ${level} ${typeLine}`,
 };
 

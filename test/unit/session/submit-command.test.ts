@@ -1,7 +1,7 @@
 import { describe, expect, it, test } from 'vitest';
 import { describeReason, describeSaveFileError } from '#content';
+import { translateEnglish } from '#courseware/translate';
 import { type Command, executeCommand, type World } from '#domain';
-import { translateEnglish } from '#i18n/english';
 import { type Actor, minutes, ms } from '#kernel';
 import { createSession, openSave, type SaveFile, type Session } from '#session';
 import { loadLevel } from '../../../src/courseware/load-level.ts';

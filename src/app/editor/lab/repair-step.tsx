@@ -39,7 +39,7 @@ export function RepairStep() {
       ...fixes,
     ]);
   };
-  const text = texts[languages[0] ?? 'en'];
+  const text = texts[languages[0] ?? 'en'] ?? {};
   const summaryOf = (id: string) => text.causes?.[id]?.summary ?? id;
   const describeRecording = (session: Session) => {
     const id = session.frame().world.goal.objectives.find(({ metAt }) => metAt === null)?.id;

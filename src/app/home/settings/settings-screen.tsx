@@ -1,6 +1,6 @@
 import { useId, useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import { formatNumber } from '#i18n';
+import { formatPercent } from '#i18n';
 import { deleteAllData } from '../../game/saves/delete-user-data.ts';
 import { ImportButton } from '../../game/saves/import-button.tsx';
 import { exportAllData } from '../../game/saves/user-data.ts';
@@ -55,7 +55,7 @@ function AppearanceSettings() {
         value={String(settings.textSize)}
         options={textSizes.map((size) => ({
           id: String(size),
-          text: t('settings.percent', { value: formatNumber(size) }),
+          text: formatPercent(size / 100, 0),
         }))}
         onChange={(size) => change({ textSize: Number(size) })}
       />
@@ -96,10 +96,10 @@ function SoundSettings() {
           max="100"
           step="5"
           value={settings.volume}
-          aria-valuetext={t('settings.percent', { value: formatNumber(settings.volume) })}
+          aria-valuetext={formatPercent(settings.volume / 100, 0)}
           onChange={(event) => change({ volume: Number(event.target.value) })}
         />
-        <output htmlFor={id}>{t('settings.percent', { value: formatNumber(settings.volume) })}</output>
+        <output htmlFor={id}>{formatPercent(settings.volume / 100, 0)}</output>
       </div>
       <Toggle label={t('settings.muted')} name="muted" settings={settings} onChange={change} />
       <Toggle label={t('settings.captions')} name="captions" settings={settings} onChange={change} />

@@ -1,4 +1,5 @@
 import type { QuestionBank, QuestionDefinition } from '#exam';
+import { translatedLanguageIds } from '#i18n/languages';
 import { toExamQuestion } from '../read-question-bank.ts';
 import type { LocatedQuestion } from '../read-questions.ts';
 import { blindStrategies, getBlindChance, mean } from './blind-strategies.ts';
@@ -12,7 +13,6 @@ export interface Statistic {
   readonly max?: number;
 }
 
-const LANGUAGES = ['en', 'de'];
 const MIN_STEM_WORDS = 30;
 const REQUIREMENT = /\b(you need|you must|you want|you plan to|must be able)\b/i;
 const CONSTRAINT =
@@ -57,7 +57,9 @@ export function measureBlindScores(questions: readonly LocatedQuestion[]): reado
     Object.entries(blindStrategies).map(([name, strategy]) => ({
       name: `Blind score, ${group} questions: ${name}`,
       value: Math.max(
-        ...LANGUAGES.map((language) => mean(items.map((item) => getBlindChance(item, strategy, language)))),
+        ...translatedLanguageIds.map((language) =>
+          mean(items.map((item) => getBlindChance(item, strategy, language))),
+        ),
       ),
       max: 0.3,
     })),
@@ -67,7 +69,7 @@ export function measureBlindScores(questions: readonly LocatedQuestion[]): reado
 /** Measures how much an exam's forms overlap, and how likely the best blind strategy is to pass. */
 export function measureExams(bank: QuestionBank): readonly Statistic[] {
   const guessers = Object.values(blindStrategies).flatMap((strategy) =>
-    LANGUAGES.map(
+    translatedLanguageIds.map(
       (language) => new Map(bank.items.map((item) => [item, getBlindChance(item, strategy, language)])),
     ),
   );

@@ -1,7 +1,7 @@
 import { beforeAll, describe, expect, it } from 'vitest';
 import { explainClusterLogLine, formatClusterLogMessage } from '#content';
+import { translateEnglish } from '#courseware/translate';
 import { buildClusterLog, type ClusterLogMessageKey, type World } from '#domain';
-import { translateEnglish } from '#i18n/english';
 import { minutes } from '#kernel';
 import {
   emptyLogFilter,

@@ -1,6 +1,7 @@
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { type Command, listWindowsEvents, runningProcesses } from '#domain';
 import { initI18n, loadTranslations } from '#i18n';
+import { translatedLanguageIds } from '#i18n/languages';
 import { hours } from '#kernel';
 import { sumFreeSpaceMb } from '../../../../src/consoles/disk-management/disk-rows.ts';
 import { listEventSources } from '../../../../src/consoles/event-viewer/event-filter.ts';
@@ -82,7 +83,7 @@ function collectDatabaseEvents() {
   return [...failures, restored, gap].flatMap(({ world }) => listWindowsEvents(world, node));
 }
 
-describe.each(['en', 'de'] as const)('Event Viewer in %s', (language) => {
+describe.each(translatedLanguageIds)('Event Viewer in %s', (language) => {
   beforeAll(async () => {
     await initI18n(language);
     await loadTranslations('game', 'consoles');

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { describeCommand } from '#content';
+import { translateEnglish } from '#courseware/translate';
 import { type Command, listInjectableFaults } from '#domain';
 import { countAllAffectedUsers, findResourceByName, listTechnicianCallOptions } from '#domain/selectors';
-import { translateEnglish } from '#i18n/english';
 import { minutes, seconds } from '#kernel';
 import { createSession, type Session } from '#session';
 import { faultSpecs } from '../../../../src/domain/run/faults/fault-specs.ts';

@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest';
 import { describeReason } from '#content';
+import { translateEnglish } from '#courseware/translate';
 import {
   type exchangePrerequisiteComponents,
   findNodeByName,
   rejectedVerdict,
   validateCommand,
 } from '#domain';
-import { translateEnglish } from '#i18n/english';
 import { minutes, seconds } from '#kernel';
 import { powerOnDevices, wiringCommands } from '../../../support/build-cluster.ts';
 import { EngineHarness } from '../../../support/engine-harness.ts';
