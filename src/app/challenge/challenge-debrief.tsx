@@ -30,7 +30,7 @@ import { RatedTrials } from './results/rated-trials.tsx';
 import { type ControlledDesignTest, useDesignScores, useDesignTest } from './results/use-design-test.ts';
 
 /** Shows the result of a design challenge. Nothing asks for the run's report until a worker has the scores. */
-export function ChallengeDebrief({ session, back, classRun }: DebriefViewProps) {
+export function ChallengeDebrief({ session, mode, back, classRun }: DebriefViewProps) {
   const { t, i18n } = useTranslation('design-results');
   const { level } = session;
   const [{ world, design }] = useState(() => ({
@@ -41,7 +41,7 @@ export function ChallengeDebrief({ session, back, classRun }: DebriefViewProps) 
   const [stored] = useDesignScores(level, design === null ? [] : [design], true);
   const scores = test?.scores ?? stored;
   const isOver = world.goal.outcome !== 'running';
-  const isSoloResult = isOver && back === undefined && classRun === undefined;
+  const isSoloResult = isOver && mode === 'solo';
   const isScored = design === null || scores !== undefined;
   const medal = isOver && scores !== undefined ? awardDesignMedal(getChallengeRules(level), scores) : 'none';
   const text = getLocalizedLevelText(level, i18n.language);

@@ -5,6 +5,7 @@ import { hrefOf, type Route } from '../platform/routes/route.ts';
 import { findDesignByLevelId } from '../platform/routes/sandbox-designs.ts';
 import { currentRoute } from '../platform/routes/use-route.ts';
 import type { AppServices } from '../platform/services.ts';
+import { parseEditorPlayMode } from '../platform/store/custom-level-index.ts';
 import { createStore } from '../platform/store/external-store.ts';
 import {
   archiveRun,
@@ -14,7 +15,9 @@ import {
   writeCurrentRun,
 } from '../platform/store/runs.ts';
 import { loadAnyLevel } from './custom-levels/load-any-level.ts';
-import { type Game, type GameModeContext, startGame } from './game.ts';
+import { type Game, startGame } from './game.ts';
+import type { GameSetup } from './game-setup.ts';
+import type { ModeId } from './modes.ts';
 import { getPinnedOutputStore } from './pinned-output.ts';
 import { createRandomSeed } from './random-seed.ts';
 import { findRestrictedAttempt } from './restricted-attempt.ts';
@@ -44,7 +47,9 @@ export const tabHandoverCount = createStore(0);
 
 onRunLockRequested(({ levelId, isUrgent }) => {
   const route = currentRoute();
-  const isInExam = current?.isExam === true && hrefOf(getResumeRoute(current.session)) === hrefOf(route);
+  const isInExam =
+    (current?.mode === 'exam' || current?.mode === 'task') &&
+    hrefOf(getResumeRoute(current.session)) === hrefOf(route);
   const isInSandbox =
     route.screen === 'sandbox' && route.design !== null && route.design === findDesignByLevelId(levelId);
   const isShown = isInExam || isInSandbox || (route.screen === 'play' && route.levelId === levelId);
@@ -73,11 +78,13 @@ export function getResumeRoute(session: Session): Route {
 }
 
 const findActiveGame = (levelId: string): Game | null =>
-  current?.session.level.id === levelId && !current.isForeignLevel ? current : null;
+  current?.session.level.id === levelId && (current.mode !== 'class' || current.can.progress)
+    ? current
+    : null;
 
 /** Returns the debrief route of the level's active class run, or null if there is no such run. */
 export function findClassDebriefRoute(levelId: string): Route | null {
-  const route = findActiveGame(levelId)?.debrief;
+  const route = findActiveGame(levelId)?.exit;
   return route?.screen === 'class' ? route : null;
 }
 
@@ -152,14 +159,13 @@ export async function activateSession(services: AppServices, session: Session): 
 }
 
 /** Makes a session the active game, saved and paced as `context` defines, such as for a class or an exam. */
-export async function activateSessionWithContext(
+export async function activateSessionWithContext<Id extends ModeId>(
   services: AppServices,
-  session: Session,
-  saved: RunExtras,
-  context: GameModeContext,
+  run: { readonly mode: Id; readonly key: string },
+  setup: GameSetup<Id>,
 ): Promise<Game> {
   await closeActiveGame();
-  current = startGame(services, session, saved, context);
+  current = startGame(services, run, setup);
   return current;
 }
 
@@ -194,7 +200,8 @@ export async function loadLatestRun(
   | Extract<OpenGameResult, { kind: 'saveProblem' }>
 > {
   const game = findActiveGame(levelId);
-  if (game !== null && !game.isExam) return { kind: 'session', session: game.session };
+  if (game?.can.debrief && game.can.controls)
+    return { kind: 'session', session: game.session };
   const level = await loadAnyLevel(services.storage, levelId);
   const run = await readCurrentRun(services.storage, levelId);
   if (run === null) return { kind: 'none' };
@@ -212,6 +219,10 @@ export async function closeActiveGame(): Promise<void> {
 }
 
 function adopt(services: AppServices, session: Session, saved: RunExtras = { hints: {}, joined: [] }): Game {
-  current = startGame(services, session, saved);
+  const key = session.level.id;
+  const design = findDesignByLevelId(key);
+  const mode = design !== null ? 'sandbox' : parseEditorPlayMode(key) !== null ? 'editor' : 'solo';
+  const home = design === null ? {} : ({ home: { screen: 'sandbox', design } } as const);
+  current = startGame(services, { mode, key }, { session, extras: saved, ...home });
   return current;
 }

@@ -1,5 +1,6 @@
 import { rejectedVerdict, type World } from '#domain';
 import type { Frame, Session } from '#session';
+import { wrapSession } from './wrap-session.ts';
 
 /** A read-only session that is frozen at one point in a run. */
 export interface FrozenSession {
@@ -12,10 +13,7 @@ export interface FrozenSession {
 export function createFrozenSession(run: Session, world: World): FrozenSession {
   let frame: Frame = { world, events: [], jump: true };
   const listeners = new Set<(frame: Frame) => void>();
-  const session: Session = {
-    level: run.level,
-    seed: run.seed,
-    base: run.base,
+  const session = wrapSession(run, {
     frame: () => frame,
     subscribe(listener) {
       listeners.add(listener);
@@ -25,17 +23,9 @@ export function createFrozenSession(run: Session, world: World): FrozenSession {
     submit: () => rejectedVerdict('run.ended'),
     advanceTo: () => {},
     nextEventAt: () => null,
-    log: () => run.log(),
-    deeds: () => run.deeds(),
     takeBack: () => {},
     rewindTo: () => {},
-    takenBack: () => run.takenBack(),
-    hash: () => run.hash(),
-    worldAt: (at) => run.worldAt(at),
-    report: () => run.report(),
-    save: () => run.save(),
-    fork: (at) => run.fork(at),
-  };
+  });
   return {
     session,
     show(next, isJump = true) {

@@ -1,5 +1,6 @@
-import { type Disclosure, getLevelDisclosure } from '#cluster-view';
+import { type Disclosure, fullDisclosure, getLevelDisclosure } from '#cluster-view';
 import type { CompiledLevel } from '#levels';
+import { type ModeId, modes } from './modes.ts';
 
 const NOTHING: Disclosure = { clusterStates: false, resources: false, nlbStates: false, internals: false };
 
@@ -7,6 +8,8 @@ const NOTHING: Disclosure = { clusterStates: false, resources: false, nlbStates:
  * Returns what a run in progress can show. The racks and the inspector never show more than the cluster view,
  * so turning the view off also removes its information from them.
  */
-export function getRunDisclosure(level: CompiledLevel, isExam: boolean, hasClusterView: boolean): Disclosure {
-  return hasClusterView ? getLevelDisclosure(level, isExam) : NOTHING;
+export function getRunDisclosure(level: CompiledLevel, mode: ModeId, hasClusterView: boolean): Disclosure {
+  const { disclosure } = modes[mode];
+  if (!hasClusterView) return NOTHING;
+  return disclosure === 'full' ? fullDisclosure : getLevelDisclosure(level, disclosure === 'exam');
 }

@@ -1,7 +1,7 @@
 import { loadLevel } from 'virtual:levels';
 import { getLabGrade, getLabWeight, getRemainingRuns } from '#lms';
 import { openAnySave } from '#released';
-import { createPacer, createSession, type Session } from '#session';
+import { createSession, type Session } from '#session';
 import { activateSessionWithContext, closeActiveGame, type OpenGameResult } from '../game/active-game.ts';
 import { createRandomSeed } from '../game/random-seed.ts';
 import { acquireRunLock } from '../game/run-lock.ts';
@@ -81,16 +81,20 @@ async function activate(
   const recorder = createRunRecorder(services.storage, attempt, session, credit);
   const settings = attempt.config.outline?.labs[levelId] ?? {};
   const { hints = true, answerHint = true, coach = true, clusterView = true } = settings;
-  const game = await activateSessionWithContext(services, session, extras, {
-    isOwn: true,
-    // A graded run's address does not reveal its seed.
-    home: { screen: 'play', levelId, seed: isGraded ? null : session.seed },
-    aids: { hints, answerHint, coach, clusterView },
-    grading:
-      isGraded && attempt.grades.get().policy === 2 ? { hasSeenAnswer: recorder.hasSeenAnswer() } : null,
-    createPacer,
-    saveRun: recorder.save,
-  });
+  const game = await activateSessionWithContext(
+    services,
+    { mode: 'lms', key: levelId },
+    {
+      session,
+      extras,
+      // A graded run's address does not reveal its seed.
+      home: { screen: 'play', levelId, seed: isGraded ? null : session.seed },
+      limits: { hints, answerHint, coach, clusterView },
+      grading:
+        isGraded && attempt.grades.get().policy === 2 ? { hasSeenAnswer: recorder.hasSeenAnswer() } : null,
+      save: recorder.save,
+    },
+  );
   // A hint can be opened before the run is first saved.
   game.director.subscribe(() => void recorder.recordHints(game.director.shown()));
   return { kind: 'game', game, isGraded };

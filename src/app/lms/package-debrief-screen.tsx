@@ -37,7 +37,7 @@ export function PackageDebriefScreen({ attempt, levelId }: Props) {
   const { session } = opened;
   const retry = <NextRunActions attempt={attempt} levelId={levelId} session={session} />;
   const hasClusterView = attempt.config.outline?.labs[levelId]?.clusterView ?? true;
-  return <DebriefView session={session} classRun={{ panel: null, retry, hasClusterView }} />;
+  return <DebriefView mode="lms" session={session} classRun={{ panel: null, retry, hasClusterView }} />;
 }
 
 function NextRunActions({ attempt, levelId, session }: Props & { readonly session: Session }) {

@@ -138,18 +138,18 @@ describe('the availability of the failure test', () => {
     const cases = listBuiltInLevelIds().map(getBuiltInLevel).filter(isCase);
     expect(cases.length).toBeGreaterThan(20);
     for (const one of cases)
-      expect(allowsFailureTest({ ...one, showsInternals: true, monitoring: 'full' }, false), one.id).toBe(
-        false,
-      );
-    expect(allowsFailureTest({ ...level, monitoring: 'alarms' }, false)).toBe(false);
-    expect(allowsFailureTest(design.level, false)).toBe(true);
+      expect(allowsFailureTest({ ...one, showsInternals: true, monitoring: 'full' }), one.id).toBe(false);
+    expect(allowsFailureTest({ ...level, monitoring: 'alarms' })).toBe(false);
+    expect(allowsFailureTest(design.level)).toBe(true);
   });
 
   it.each([
-    ['solo play and the editor', { isExam: false, isSupervised: false }, [true, true]],
-    ['a class and an LMS', { isExam: false, isSupervised: true }, [false, true]],
-    ['self-study and hosted exams', { isExam: true, isSupervised: false }, [false, false]],
-  ])('in %s depends on whether the run has ended', (_mode, mode, expected) => {
+    ['solo', [true, true]],
+    ['editor', [true, true]],
+    ['class', [false, true]],
+    ['lms', [false, true]],
+    ['exam', [false, false]],
+  ] as const)('in %s mode depends on whether the run has ended', (mode, expected) => {
     expect([healthy, finished].map((world) => offersFailureTest(level, world, mode))).toEqual(expected);
   });
 

@@ -65,7 +65,7 @@ export function ChallengeLayout(props: GameLayoutProps) {
   const { session } = game;
   const bench = useWorkbench(session);
   const attempts = useAttempts(bench);
-  useBestAttemptMark(bench, attempts, game.isOwn);
+  useBestAttemptMark(bench, attempts, game.can.controls);
   const watched = useWatchedTrial(bench, attempts);
   const root = useRef<HTMLDivElement>(null);
   const isWide = useMinWidth(root, TWO_COLUMNS_MIN_WIDTH);
@@ -92,8 +92,8 @@ export function ChallengeLayout(props: GameLayoutProps) {
         />
         <div className="challenge-tools">
           <SmallButton onClick={() => setDialog('briefing')}>{t('top.brief')}</SmallButton>
-          {game.aids.hints && <SmallButton onClick={() => setDialog('hints')}>{t('top.hints')}</SmallButton>}
-          {game.isOwn && !game.isExam && (
+          {game.can.hints && <SmallButton onClick={() => setDialog('hints')}>{t('top.hints')}</SmallButton>}
+          {game.can.restart && (
             <OpenInSandboxButton level={session.level} design={bench.design} size="small" />
           )}
         </div>
@@ -104,8 +104,8 @@ export function ChallengeLayout(props: GameLayoutProps) {
           <div className="challenge-notices">
             <StorageWarning />
             <NewBuildNotice />
-            <BackToEditorLink session={session} />
-            {game.isOwn && <PreviousDesignOffer bench={bench} />}
+            <BackToEditorLink game={game} />
+            {game.can.controls && <PreviousDesignOffer bench={bench} />}
           </div>
           {/* The racks stay mounted, because drawing them again is slow. */}
           <Pane name={t('tabs.rack')} isHidden={tab !== 'rack'}>

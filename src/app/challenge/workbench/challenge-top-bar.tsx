@@ -55,22 +55,22 @@ export function ChallengeTopBar(props: {
                 {t('room:help.challenge.keys.test')}
               </span>
             </button>
-            {game.isOwn && (
+            {game.can.controls && (
               <button type="button" className="app-button" onClick={() => onDialog('submit')}>
                 {t('submit.title')}
               </button>
             )}
           </>
         ) : (
-          game.isOwn && (
-            <a className="app-button" data-kind="primary" href={hrefOf(game.tasks ?? game.debrief)}>
-              {t(game.tasks === null ? 'room:play.toDebrief' : 'top.toTasks')}
+          game.can.controls && (
+            <a className="app-button" data-kind="primary" href={hrefOf(game.exit)}>
+              {t(game.can.debrief ? 'room:play.toDebrief' : 'top.toTasks')}
             </a>
           )
         )}
       </div>
       <div className="challenge-menu">
-        {game.isOwn && <UndoButton game={game} />}
+        {game.can.controls && <UndoButton game={game} />}
         <GameMenu
           game={game}
           onHelp={() => onDialog('help')}

@@ -32,7 +32,7 @@ export function SubmitDialog(props: {
     props.onClose();
     if (!submitWithFeedback(session, { type: 'submitDesign', attempt: chosen.number }).ok) return;
     void storeSubmittedDesign(storage, session.level.hash, chosen.design);
-    navigate(game.tasks ?? game.debrief);
+    navigate(game.exit);
   };
   return (
     <ModalDialog title={t('submit.title')} onClose={props.onClose}>

@@ -42,11 +42,12 @@ export function useAttempts({ session, world, design }: Workbench): Attempts {
 export function useBestAttemptMark(
   { session, rules, world }: Workbench,
   { all }: Attempts,
-  isOwn: boolean,
+  canMark: boolean,
 ): void {
   const marked = getChallengeState(world).best;
   const best = findBestAttempt(rules, all, marked);
   useEffect(() => {
-    if (isOwn && best !== null && best !== marked) session.submit({ type: 'markBestAttempt', attempt: best });
-  }, [session, isOwn, best, marked]);
+    if (canMark && best !== null && best !== marked)
+      session.submit({ type: 'markBestAttempt', attempt: best });
+  }, [session, canMark, best, marked]);
 }

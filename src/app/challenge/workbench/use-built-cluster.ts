@@ -4,27 +4,18 @@ import { t } from '#i18n';
 import { hashOf, ok, type Result } from '#kernel';
 import {
   buildDesign,
-  createPacer,
   createSession,
   DESIGN_SEED,
   type DesignProblem,
   isConsoleChange,
   type Session,
 } from '#session';
-import { type Game, type GameModeContext, startGame } from '../../game/game.ts';
+import { type Game, startGame } from '../../game/game.ts';
 import { useServices } from '../../platform/services.ts';
 import { submitWithFeedback } from '../../play/rack-room/hardware-commands.ts';
 import { showNotice } from '../../play/rack-room/notices.ts';
 import { afterPaint } from '../../shell/after-paint.ts';
 import type { Workbench } from './workbench.ts';
-
-/** The built cluster is never saved. It runs like a sandbox, so it shows everything and earns nothing. */
-const unsavedContext: GameModeContext = {
-  saveRun: async () => {},
-  createPacer,
-  isOwn: true,
-  home: { screen: 'sandbox', design: null },
-};
 
 /** Appends each setting that is changed in the built cluster to the sheet. Returns a function that stops this. */
 function recordConsoleChanges(built: Session, run: Session, onRecorded: () => void): () => void {
@@ -77,7 +68,7 @@ export function useBuiltCluster({
         level: { ...result.value, tools: session.level.tools },
         seed: DESIGN_SEED,
       });
-      const game = startGame(services, cluster, { hints: {}, joined: [] }, unsavedContext);
+      const game = startGame(services, { mode: 'preview', key: cluster.level.id }, { session: cluster });
       const stopRecording = recordConsoleChanges(cluster, session, markBuilt);
       stop = () => {
         stopRecording();

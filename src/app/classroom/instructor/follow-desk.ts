@@ -20,7 +20,6 @@ export function followDesk(
   { session, log }: { readonly session: Session; readonly log: SeatLog },
   listener: DeskListener,
 ): () => void {
-  const submit = session.submit.bind(session);
   const attempt = log.state?.attempt ?? 1;
   let seq = log.state?.seq ?? 0;
   let isActive = true;
@@ -37,7 +36,7 @@ export function followDesk(
         return listener.onDiverged();
       for (const entry of entries) {
         session.advanceTo(entry.at);
-        submit(entry.command, entry.actor);
+        session.submit(entry.command, entry.actor);
         seq = entry.seq;
       }
       session.advanceTo(ms(state.now));

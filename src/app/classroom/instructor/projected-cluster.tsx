@@ -1,9 +1,9 @@
 import { useEffect, useMemo, useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import { getLevelDisclosure } from '#cluster-view';
-import { rejectedVerdict } from '#domain';
 import { t as anyText } from '#i18n';
 import type { Session } from '#session';
+import { getRunDisclosure } from '../../game/run-disclosure.ts';
+import { rejectObserver, wrapSession } from '../../game/wrap-session.ts';
 import { ApiErrorNotice } from '../../platform/api/api-error-notice.tsx';
 import type { ApiError } from '../../platform/api/api-request.ts';
 import { ReadOnlyRoom } from '../../play/rack-room/read-only-room.tsx';
@@ -19,7 +19,7 @@ export function ProjectedCluster({ seatId }: { readonly seatId: string }) {
   const { t } = useTranslation('class');
   const { session, problem } = useFollowedSession(seatId);
   const disclosure = useMemo(
-    () => (session === null ? null : getLevelDisclosure(session.level, false)),
+    () => (session === null ? null : getRunDisclosure(session.level, 'watch', true)),
     [session],
   );
   return (
@@ -55,9 +55,7 @@ function useFollowedSession(seatId: string) {
         return;
       }
       stop = followDesk(api, replayed.value, { onProblem: setProblem, onDiverged: () => void connect() });
-      replayed.value.session.submit = ({ type }) =>
-        rejectedVerdict('command.notAllowed', { actor: 'instructor', command: type });
-      setSession(replayed.value.session);
+      setSession(wrapSession(replayed.value.session, { submit: rejectObserver }));
     };
     void connect();
     return () => {

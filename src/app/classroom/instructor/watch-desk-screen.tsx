@@ -204,5 +204,5 @@ export function SeatDebrief({
       {t(attempt === undefined ? 'follow.toAll' : 'attempts.back', { name: log.seat.name, attempt })}
     </a>
   );
-  return <DebriefView session={session} back={back} />;
+  return <DebriefView mode="watch" session={session} back={back} />;
 }

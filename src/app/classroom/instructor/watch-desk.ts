@@ -1,9 +1,10 @@
 import type { DeskView, Seat } from '#classroom';
-import { type Command, rejectedVerdict } from '#domain';
+import type { Command } from '#domain';
 import { ok, type Result } from '#kernel';
 import type { Pacer } from '#session';
 import { activateSessionWithContext } from '../../game/active-game.ts';
 import type { Game } from '../../game/game.ts';
+import { rejectObserver } from '../../game/wrap-session.ts';
 import type { ApiError } from '../../platform/api/api-request.ts';
 import type { AppServices } from '../../platform/services.ts';
 import { createStore, type ReadableStore as Store } from '../../platform/store/external-store.ts';
@@ -71,21 +72,20 @@ export async function watchDesk(
     stopFollowing();
     control.close();
   };
-  session.submit = (command: Command) => {
+  const submit = (command: Command) => {
     const verdict = session.query(command);
-    if (control.status.get() !== 'have')
-      return rejectedVerdict('command.notAllowed', { actor: 'instructor', command: command.type });
+    if (control.status.get() !== 'have') return rejectObserver(command);
     if (verdict.ok) void sendCommand({ do: command });
     return verdict;
   };
   const game = await activateSessionWithContext(
     services,
-    session,
-    { hints: {}, joined: [] },
+    { mode: 'watch', key: seatId },
     {
-      isOwn: false,
+      session,
+      submit,
       home: { screen: 'trainer', classId, view: { seat: seatId } },
-      saveRun: async () => {},
+      exit: { screen: 'trainer', classId, view: { seat: seatId, isPast: true } },
       createPacer: () => pausedPacer,
     },
   );

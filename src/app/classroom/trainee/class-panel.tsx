@@ -53,9 +53,9 @@ function CourseLink({ activeSeat: { seat, game } }: { readonly activeSeat: Activ
   const { t } = useTranslation('class');
   const { storage } = useServices();
   const coursePin = seat.settings.parent?.coursePin;
-  const labPin = game.home?.screen === 'class' ? game.home.pin : null;
+  const labPin = game.key;
   useEffect(() => {
-    if (coursePin !== undefined && labPin !== null) followCourse(storage, coursePin, labPin);
+    if (coursePin !== undefined) followCourse(storage, coursePin, labPin);
   }, [storage, coursePin, labPin]);
   if (coursePin === undefined) return null;
   return (
@@ -104,7 +104,7 @@ function MessageHistory({ activeSeat }: { readonly activeSeat: ActiveSeat }) {
 /** Names the aids that the instructor turned off, so that the trainee does not look for them. */
 function DisabledAids({ activeSeat: { game } }: { readonly activeSeat: ActiveSeat }) {
   const { t } = useTranslation('class');
-  const aids = (['hints', 'coach', 'clusterView'] as const).filter((aid) => !game.aids[aid]);
+  const aids = (['hints', 'coach', 'clusterView'] as const).filter((aid) => !game.can[aid]);
   if (aids.length === 0) return null;
   const list = aids.map((aid) => t(`strip.aid.${aid}`)).join(', ');
   return <p className="class-quiet">{t('strip.aidsOff', { list })}</p>;

@@ -8,7 +8,7 @@ import {
   type Seat,
 } from '#classroom';
 import type { Result } from '#kernel';
-import { fullLog, hasSeenAnswerHint, isRealTime, type Session } from '#session';
+import { fullLog, hasSeenAnswerHint, isRealTime, type PacerHost, type Session } from '#session';
 import { activateSessionWithContext, closeActiveGame } from '../../game/active-game.ts';
 import { isLocalLevel } from '../../game/custom-levels/level-identity.ts';
 import type { Game } from '../../game/game.ts';
@@ -169,18 +169,23 @@ async function activateSeat(
   const save = (stored: Partial<StoredSeat> & Pick<StoredSeat, 'run'>) =>
     writeSeat(storage, pin, { version: 1, token, seat, ...desk.getSavedState(), ...stored });
   const saveRun = (record: RunRecord) => save({ run: record });
-  const game = await activateSessionWithContext(services, session, run ?? { hints: {}, joined: [] }, {
-    isOwn: true,
-    isForeignLevel,
-    home: { screen: 'class', pin },
-    debrief: { screen: 'class', pin, path: [DEBRIEF_PAGE] },
-    aids,
-    isReview,
-    grading: isGradedLab(seat.settings) ? { hasSeenAnswer: memory.hasSeenAnswer === true } : null,
-    createPacer: (_session, host) =>
-      new InstructorControlledPacer(desk, host, seat.settings.clock === 'class'),
-    saveRun: isForeignLevel ? saveRun : withPersonalCopy(services, saveRun),
-  });
+  const discard = () => save({ ...desk.getRestartState(getRestartKind(seat.settings)), run: null });
+  const game = await activateSessionWithContext(
+    services,
+    { mode: 'class', key: pin },
+    {
+      session,
+      extras: run,
+      home: { screen: 'class', pin },
+      exit: { screen: 'class', pin, path: [DEBRIEF_PAGE] },
+      limits: { ...aids, progress: !isForeignLevel },
+      isReview,
+      grading: isGradedLab(seat.settings) ? { hasSeenAnswer: memory.hasSeenAnswer === true } : null,
+      createPacer: (host: PacerHost) => new InstructorControlledPacer(desk, host, seat.settings.clock === 'class'),
+      discard,
+      save: isForeignLevel ? saveRun : withPersonalCopy(services, saveRun),
+    },
+  );
   const connection = new DeskConnection(desk, token, browserSocketHost, {
     onState: state.set,
     onEnded: (why) => {
@@ -202,7 +207,7 @@ async function activateSeat(
     async restart() {
       close();
       await closeActiveGame();
-      await save({ ...desk.getRestartState(getRestartKind(seat.settings)), run: null });
+      await discard();
     },
     close,
   };

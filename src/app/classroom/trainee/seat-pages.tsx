@@ -60,7 +60,7 @@ export function SeatPages(props: {
 
 function SeatDebriefPage(props: { readonly activeSeat: ActiveSeat; readonly onRestart: () => void }) {
   const { t } = useTranslation(['class', 'room']);
-  const { session, view, aids } = props.activeSeat.game;
+  const { session, view, can } = props.activeSeat.game;
   const [isConfirming, setConfirming] = useState(false);
   useEffect(() => {
     view.set({ kind: 'debrief' });
@@ -97,5 +97,11 @@ function SeatDebriefPage(props: { readonly activeSeat: ActiveSeat; readonly onRe
       <TraineeClassPanel activeSeat={props.activeSeat} />
     </div>
   );
-  return <DebriefView session={session} classRun={{ panel, retry, hasClusterView: aids.clusterView }} />;
+  return (
+    <DebriefView
+      mode="class"
+      session={session}
+      classRun={{ panel, retry, hasClusterView: can.clusterView }}
+    />
+  );
 }

@@ -1,12 +1,13 @@
 import type { ReactNode } from 'react';
 import type { Session } from '#session';
+import type { ModeId } from '../../game/modes.ts';
 
 export interface DebriefViewProps {
   readonly session: Session;
+  /** The mode in which the run was played or watched. */
+  readonly mode: ModeId;
   /** A link to the previous page, when showing another person's run. */
   readonly back?: ReactNode;
-  /** Whether the run was a lab in an exam. */
-  readonly isExam?: boolean;
   /** Present for the trainee's own run in a class. */
   readonly classRun?: {
     /** The class status, shown below the heading. */

@@ -30,7 +30,7 @@ export function DebriefScreen({ levelId }: { readonly levelId: string }) {
       />
     );
   }
-  if (opened.kind === 'session') return <DebriefView session={opened.session} />;
+  if (opened.kind === 'session') return <DebriefView mode="solo" session={opened.session} />;
   return (
     <NoticePage
       tone="neutral"

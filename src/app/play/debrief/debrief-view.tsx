@@ -44,7 +44,7 @@ export function DebriefView(props: DebriefViewProps) {
 
 /** Shows the verdict on a run. The causes, mistakes, timeline and figures open on request. */
 function LabDebrief(props: DebriefViewProps) {
-  const { session, back, classRun, isExam = false } = props;
+  const { session, mode, back, classRun } = props;
   const { t, i18n } = useTranslation('debrief');
   const services = useServices();
   // The run may still be in progress, so take a snapshot when the debrief opens.
@@ -64,7 +64,7 @@ function LabDebrief(props: DebriefViewProps) {
     });
     document.getElementById('debrief-timeline')?.scrollIntoView({ block: 'start' });
   };
-  const isSolo = back === undefined && classRun === undefined;
+  const isSolo = mode === 'solo';
   // A fork is stored as a solo run, so this browser must have its level.
   const canFork = useResolvedValue(async () => isSolo || isLocalLevel(services, session), session.level.hash);
   const resumeFrom = async (time: number) => {
@@ -124,7 +124,7 @@ function LabDebrief(props: DebriefViewProps) {
               classRun={classRun}
             />
           </DebriefSection>
-          {offersFailureTest(session.level, world, { isExam, isSupervised: classRun !== undefined }) && (
+          {offersFailureTest(session.level, world, mode) && (
             <DebriefSection {...section('failureTest')}>
               <FailureTestCard session={session} world={world} firstFaultAt={firstFaultAt(world)} />
             </DebriefSection>

@@ -35,7 +35,7 @@ export function WorldSnapshotView(props: {
   // The debrief of an unfinished run must not reveal more than the run itself.
   const isRunning = session.frame().world.goal.outcome === 'running';
   const disclosure = useMemo(
-    () => (isRunning ? getRunDisclosure(session.level, false, props.hasClusterView) : fullDisclosure),
+    () => (isRunning ? getRunDisclosure(session.level, 'solo', props.hasClusterView) : fullDisclosure),
     [session, isRunning, props.hasClusterView],
   );
   const time = formatSimulatedClock(world, deferredAt);

@@ -11,7 +11,7 @@ import { startFailureTest } from './start-failure-test.ts';
 const QUIET_MS = 1500;
 
 /** Returns the content of the "At risk" indicator, and repeats the failure test behind it after each change. */
-export function useRiskIndicator({ session, isExam, disclosure }: Game): RiskIndicator {
+export function useRiskIndicator({ session, can, disclosure }: Game): RiskIndicator {
   const sample = useRef(session.frame().world);
   const world = useSessionValue(session, (next) => {
     if (!isSameExceptForTime(sample.current, next)) sample.current = next;
@@ -20,7 +20,8 @@ export function useRiskIndicator({ session, isExam, disclosure }: Game): RiskInd
   const [tested, setTested] = useState<{ world: World; trials: readonly Trial[] } | null>(null);
   // During an outage, every trial would end with users down.
   const canTest =
-    allowsFailureTest(session.level, isExam) &&
+    can.failureTest &&
+    allowsFailureTest(session.level) &&
     disclosure.internals &&
     countScoredUsers(world) > 0 &&
     Object.keys(world.ledger.open).length === 0;

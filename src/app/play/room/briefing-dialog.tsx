@@ -2,6 +2,7 @@ import { useTranslation } from 'react-i18next';
 import { isChallenge, isRealTime } from '#session';
 import type { Game } from '../../game/game.ts';
 import { useCompiledLevelTitle } from '../../game/level-text.ts';
+import { modes } from '../../game/modes.ts';
 import { useStore } from '../../platform/store/external-store.ts';
 import { ModalDialog } from '../../shell/confirm-dialog.tsx';
 import { BriefingContent, BriefingTopologyAndObjectives } from '../briefing/briefing-sections.tsx';
@@ -18,13 +19,15 @@ export function BriefingDialog(props: { readonly game: Game; readonly onClose: (
   return (
     <ModalDialog title={<span lang={lang}>{title}</span>} onClose={onClose} size="page">
       {!isChallenge(level) && (
-        <p className="app-notice briefing-clock">{game.isExam ? <ExamClockNote /> : clockNote}</p>
+        <p className="app-notice briefing-clock">
+          {modes[game.mode].clock === 'exam' ? <ExamClockNote /> : clockNote}
+        </p>
       )}
       {/* biome-ignore lint/a11y/noNoninteractiveTabindex: scrollable regions must be keyboard focusable */}
       <section className="briefing-sheet" tabIndex={0} aria-label={t('room:play.menuBriefing')}>
-        <BriefingContent level={level} explainsTerms={!game.isExam} isPlanFirst />
+        <BriefingContent level={level} explainsTerms={game.can.handbook} isPlanFirst />
         <div className="briefing-column">
-          <BriefingTopologyAndObjectives level={level} explainsTerms={!game.isExam} />
+          <BriefingTopologyAndObjectives level={level} explainsTerms={game.can.handbook} />
         </div>
       </section>
       <div className="app-row app-dialog-actions">

@@ -5,7 +5,6 @@ import { isCase, isChallenge } from '#session';
 import { lazyView } from '#ui';
 import type { Game } from '../../game/game.ts';
 import { useSettings } from '../../platform/services.ts';
-import { parseEditorPlayMode } from '../../platform/store/custom-level-index.ts';
 import { createStore, useStore } from '../../platform/store/external-store.ts';
 import { ErrorBoundary } from '../../shell/error-boundary.tsx';
 import type { RoomHandle } from '../rack-room/room-pane.tsx';
@@ -28,17 +27,14 @@ function useRequest(game: Game) {
 }
 
 /**
- * Returns the coach's state, its menu command and a toggle, or null in a skills test, a sandbox, a design
- * challenge, the level editor or a lab without a coach. In a case and in a level that only offers it, the
- * coach ignores the saved setting and appears only on request.
+ * Returns the coach's state, its menu command and a toggle, or null if the mode or the level has no coach. In
+ * a case and in a level that only offers it, the coach ignores the saved setting and appears only on request.
  */
 export function useCoachToggle(game: Game) {
-  const { session, isTrial } = game;
+  const { session } = game;
   const [{ coach }, change] = useSettings();
   const [isAsked, setAsked] = useRequest(game);
-  if (!game.aids.coach || isChallenge(session.level)) return null;
-  // Sandboxes have no solution to follow, and a level that is being edited does not have one yet.
-  if (session.level.isTest === true || isTrial || parseEditorPlayMode(session.level.id) !== null) return null;
+  if (!game.can.coach || isChallenge(session.level) || session.level.isTest === true) return null;
   if (isCase(game.session.level) || session.level.coach === 'offered') {
     const isOn = isAsked === true;
     return { isOn, label: isOn ? 'coach:switchOff' : 'coach:ask', toggle: () => setAsked(!isOn) } as const;
@@ -80,7 +76,7 @@ export function CoachOffer({ game }: { readonly game: Game }) {
     // The focused button is about to be removed, so move focus to the heading.
     document.querySelector('h1')?.focus();
   };
-  const isOffered = game.aids.coach && game.session.level.coach === 'offered';
+  const isOffered = game.can.coach && game.session.level.coach === 'offered';
   if (!isOffered || isCase(game.session.level) || isAsked !== null || settings.coach === 'off') return null;
   return (
     <p className="coach-offer" role="status">

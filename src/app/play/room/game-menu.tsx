@@ -39,8 +39,7 @@ export function GameMenu({ game, onHelp, onBriefing, onRestart }: GameMenuProps)
   const [isOpen, setIsOpen] = useState(false);
   const root = useRef<HTMLDivElement>(null);
   const isWithheld = useSessionValue(game.session, (world) => isSealed(game, world));
-  const hasDebrief = !game.isExam && !game.isTrial && !isWithheld;
-  const isSandbox = game.home?.screen === 'sandbox';
+  const { can } = game;
   const close = () => setIsOpen(false);
   useCloseOnOutsideClick(root, isOpen, setIsOpen);
   const button = (text: string, run: () => void) => (
@@ -89,13 +88,13 @@ export function GameMenu({ game, onHelp, onBriefing, onRestart }: GameMenuProps)
               change({ showsAllPanels: !showsAllPanels }),
             )}
           {button(t('room:play.menuHelp'), onHelp)}
-          {!game.isTrial && button(t('room:play.menuBriefing'), onBriefing)}
-          {hasDebrief && link(t('room:play.menuDebrief'), hrefOf(game.debrief))}
-          {(hasDebrief || isSandbox) &&
+          {can.objectives && button(t('room:play.menuBriefing'), onBriefing)}
+          {can.debrief && !isWithheld && link(t('room:play.menuDebrief'), hrefOf(game.exit))}
+          {can.export &&
+            !isWithheld &&
             button(t('room:play.menuExport'), () => void exportRun(storage, game.session))}
-          {game.isOwn &&
-            !game.isExam &&
-            button(t(isSandbox ? 'room:play.restartConfirm' : 'room:play.menuRestart'), onRestart)}
+          {can.restart &&
+            button(t(can.faults ? 'room:play.restartConfirm' : 'room:play.menuRestart'), onRestart)}
           {openHandbook && button(t('course.handbook'), () => openHandbook(null))}
           {link(t('room:play.menuSettings'), hrefOf({ screen: 'settings' }))}
           {canOpenRoute(COURSE) && link(t('room:play.menuCourse'), hrefOf(COURSE))}

@@ -12,7 +12,7 @@ export function HandbookProvider({ game, children }: { readonly game: Game; read
   const [opened, setOpened] = useState<{ readonly at: HandbookTarget } | null>(null);
   const open = useCallback((at: HandbookTarget) => setOpened({ at }), []);
   return (
-    <OpenHandbookContext value={game.isExam ? undefined : open}>
+    <OpenHandbookContext value={game.can.handbook ? open : undefined}>
       {children}
       {opened !== null && (
         <PausingHandbookDialog game={game} at={opened.at} onClose={() => setOpened(null)} />

@@ -11,9 +11,9 @@ const views = [
 ] as const;
 
 /** Returns the tab that opens the sidebar. In the sandbox, the sidebar's main purpose is to inject faults. */
-export function getSidebarTab({ home }: Game, { outage: hasPager }: VisiblePanels) {
+export function getSidebarTab({ can }: Game, { outage: hasPager }: VisiblePanels) {
   if (!hasPager) return { id: 'pager', key: 'objectives.title', sign: '✓' } as const;
-  return home?.screen === 'sandbox'
+  return can.faults
     ? ({ id: 'pager', key: 'play.viewFaults', sign: '△' } as const)
     : ({ id: 'pager', key: 'play.viewPager', sign: '☎' } as const);
 }

@@ -14,13 +14,13 @@ export function NextHint(props: {
 }) {
   const { t } = useTranslation('room');
   const { game, view, title: objective } = props;
-  const { director, grading, aids, session } = game;
+  const { director, grading, can, session } = game;
   const [isConfirming, setConfirming] = useState(false);
   const hasForfeited = useHasSeenAnswer(game);
   const answerHint = useMemo(() => findAnswerHints(session.level)[view.id], [session, view.id]);
   const isAnswerNext = view.hintsShown + 1 === answerHint;
-  if (isAnswerNext && !aids.answerHint) return <p className="hint-cost">{t('objectives.answer.off')}</p>;
-  const hasCost = grading !== null && answerHint !== undefined && aids.answerHint;
+  if (isAnswerNext && !can.answerHint) return <p className="hint-cost">{t('objectives.answer.off')}</p>;
+  const hasCost = grading !== null && answerHint !== undefined && can.answerHint;
   const warns = hasCost && isAnswerNext && !hasForfeited;
   const label = view.hintsShown === 0 ? 'hint' : 'moreHint';
   const reveal = () => {

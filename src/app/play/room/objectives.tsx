@@ -53,7 +53,7 @@ export function ObjectivesPanel({
             {view.state === 'open' && (view.id === director.current()?.id || !view.progress.isAwaited) && (
               <ObjectiveChecklist view={view} names={text?.objectives[view.id]?.steps} />
             )}
-            {view.state === 'open' && game.aids.hints && (
+            {view.state === 'open' && game.can.hints && (
               <Hints
                 view={view}
                 hints={text?.objectives[view.id]?.hints ?? []}

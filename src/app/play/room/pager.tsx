@@ -152,7 +152,7 @@ const Message = memo(function Message({ game, message, startsAtMs }: MessageProp
       {message.replyTo !== undefined && (
         <PagerReply
           session={game.session}
-          isOwn={game.isOwn}
+          canReply={game.can.controls}
           to={message.replyTo}
           name={message.title}
           since={message.at}

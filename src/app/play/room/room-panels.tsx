@@ -76,7 +76,7 @@ function Dialog(props: DialogsProps) {
     );
   if (open === 'briefing') return <BriefingDialog game={props.game} onClose={onClose} />;
   if (open === 'none') return null;
-  const isSandbox = props.game.home?.screen === 'sandbox';
+  const isSandbox = props.game.can.faults;
   return (
     <ConfirmDialog
       title={t(isSandbox ? 'play.restartSandboxTitle' : 'play.restartTitle')}
@@ -163,7 +163,7 @@ export function Overlays(props: {
           onClose={props.onClose}
         />
       )}
-      {!props.game.isExam && !props.game.isTrial && <MilestoneCard session={session} />}
+      {props.game.can.debrief && <MilestoneCard session={session} />}
     </>
   );
 }
@@ -190,7 +190,9 @@ export function Sidebar(props: {
       <ErrorBoundary name={t('pager.title')}>
         {visible.outage && (
           <PagerPanel game={game} world={world} isCompact={hasSelection}>
-            {visible.all && !game.isTrial && <CallTechnicianButton session={game.session} world={world} />}
+            {visible.all && game.can.objectives && (
+              <CallTechnicianButton session={game.session} world={world} />
+            )}
           </PagerPanel>
         )}
         {visible.all && <RunningJobsPanel game={game} world={world} />}
@@ -198,7 +200,7 @@ export function Sidebar(props: {
           {props.aside}
           {!isNarrow && <GameInspector game={game} onScreen={props.onScreen} />}
           {props.afterInspector}
-          {!game.isTrial && <ObjectivesPanel game={game} onBriefing={props.onBriefing} />}
+          {game.can.objectives && <ObjectivesPanel game={game} onBriefing={props.onBriefing} />}
           <EvidencePanel game={game} world={world} />
           {visible.all && (
             <>

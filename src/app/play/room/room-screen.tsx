@@ -81,7 +81,7 @@ function Room(props: GameLayoutProps) {
           <StorageWarning />
           <NewBuildNotice />
           <NewerRulesNotice session={session} />
-          <BackToEditorLink session={session} />
+          <BackToEditorLink game={game} />
           <ActionFeedback session={session} />
         </div>
         {Panels !== null && (

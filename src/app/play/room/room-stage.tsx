@@ -61,8 +61,8 @@ export function RoomStage(props: RoomStageProps) {
         <RoomPane
           session={game.session}
           disclosure={game.disclosure}
-          hasClusterView={game.aids.clusterView && panels.clusterView}
-          aside={game.aids.clusterView && !panels.clusterView ? props.diagram : undefined}
+          hasClusterView={game.can.clusterView && panels.clusterView}
+          aside={game.can.clusterView && !panels.clusterView ? props.diagram : undefined}
           layout={dock === 'none' ? layout : 'cluster'}
           onLayout={setLayout}
           onOpenScreen={props.onOpenScreen}

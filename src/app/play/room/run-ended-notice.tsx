@@ -10,7 +10,7 @@ import { showNotice } from '../rack-room/notices.ts';
  * Announces the end of the run and links to the debrief. A run can end at any moment, so the link appears
  * away from other controls, where it cannot intercept a click.
  */
-export function RunEndedNotice({ game: { session, tasks, debrief } }: { readonly game: Game }) {
+export function RunEndedNotice({ game: { session, exit, can } }: { readonly game: Game }) {
   const { t } = useTranslation('room');
   const { wrapUpFrom } = useSessionValue(session, ({ goal }) => goal);
   const outcome = getOutcome(session);
@@ -32,14 +32,8 @@ export function RunEndedNotice({ game: { session, tasks, debrief } }: { readonly
   return (
     <div className="top-ended">
       <h2 className="u-hidden">{t(`play.ended.${outcome}`)}</h2>
-      <a
-        ref={link}
-        className="app-button"
-        data-kind="primary"
-        data-size="small"
-        href={hrefOf(tasks ?? debrief)}
-      >
-        {tasks !== null ? <BackToTasksLabel /> : t('play.toDebrief')}
+      <a ref={link} className="app-button" data-kind="primary" data-size="small" href={hrefOf(exit)}>
+        {can.debrief ? t('play.toDebrief') : <BackToTasksLabel />}
       </a>
     </div>
   );

@@ -45,7 +45,7 @@ export function TopBar({
   return (
     <header className="top" aria-label={t('play.topBar')}>
       {visible.speed && <Clock session={session} />}
-      {visible.speed && game.isOwn && <SpeedControl game={game} />}
+      {visible.speed && game.can.controls && <SpeedControl game={game} />}
       {visible.outage && <Readings game={game} isBrief={!visible.all} />}
       {visible.all && (
         <p className="top-level" title={title} lang={lang}>
@@ -54,7 +54,7 @@ export function TopBar({
       )}
       <div className="top-actions">
         {!visible.speed && <ShowAllPanelsButton />}
-        {game.isOwn && <UndoButton game={game} />}
+        {game.can.controls && <UndoButton game={game} />}
         <RunEndedNotice game={game} />
         <FullScreenButton />
       </div>
@@ -77,7 +77,7 @@ function Clock({ session }: { readonly session: Session }) {
 /** Shows the affected users, the score and the risks. Empty mailboxes count only while everyone has access. */
 function Readings({ game, isBrief }: { readonly game: Game; readonly isBrief: boolean }) {
   const { t } = useTranslation('room');
-  const { session, isTrial } = game;
+  const { session, can } = game;
   const world = useThrottledWorld(session);
   const affected = countAllAffectedUsers(world);
   const empty = countAllEmptyMailboxes(world);
@@ -92,7 +92,7 @@ function Readings({ game, isBrief }: { readonly game: Game; readonly isBrief: bo
       >
         {formatNumber(affected || empty)}
       </Metric>
-      {!isTrial && <Score session={session} isBrief={isBrief} />}
+      {can.objectives && <Score session={session} isBrief={isBrief} />}
       {!isBrief && <Risks game={game} degraded={degraded} />}
     </div>
   );

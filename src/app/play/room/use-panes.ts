@@ -26,7 +26,7 @@ export function usePanes(game: Game, panels: VisiblePanels) {
   const dock = useClusterDock(game, {
     screen: view === 'kvm' ? node : null,
     isWide: useMinWidth(stage, SIDE_BY_SIDE_MIN_WIDTH),
-    hasClusterView: game.aids.clusterView && panels.clusterView && canDrawCluster,
+    hasClusterView: game.can.clusterView && panels.clusterView && canDrawCluster,
   });
   const show = (next: PlayScreenPaneId) => {
     if (next === 'kvm' && node === null) setNode(rows(session.frame().world, 'node')[0]?.id ?? null);

@@ -28,16 +28,16 @@ export function useSlowdownNotice(game: Game): void {
 }
 
 /** Shows a notice when the objectives are met and the wrap-up begins. */
-export function useWrapUpNotice({ session }: Game): void {
+export function useWrapUpNotice(game: Game): void {
   useEffect(
     () =>
-      session.subscribe(({ world, events, jump }) => {
+      game.session.subscribe(({ world, events, jump }) => {
         if (jump || !events.some(({ type }) => type === 'incident.resolved')) return;
         const isUnfinished = hasOpenWork(world);
         const holds = (later: World) => isWrappingUp(later) && hasOpenWork(later) === isUnfinished;
         if (isUnfinished) showNotice('warning', t('incident:wrapUp.unfinished'), holds);
-        else showNotice('done', `${t('incident:wrapUp.title')} ${describeWrapUp(session)}`, holds);
+        else showNotice('done', `${t('incident:wrapUp.title')} ${describeWrapUp(game)}`, holds);
       }),
-    [session],
+    [game],
   );
 }

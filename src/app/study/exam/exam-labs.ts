@@ -1,7 +1,7 @@
 import type { ExamAttempt, ExamTask, GradableRunReport } from '#exam';
 import type { CompiledLevel } from '#levels';
 import { openAnySave } from '#released';
-import { closeOpenIncident, createPacer, createSession, getExamReport, type Session } from '#session';
+import { closeOpenIncident, createSession, getExamReport, type Session } from '#session';
 import { activateSessionWithContext, closeActiveGame } from '../../game/active-game.ts';
 import type { Game } from '../../game/game.ts';
 import { acquireRunLock, waitForRunLock } from '../../game/run-lock.ts';
@@ -18,7 +18,7 @@ export type LabTask = Extract<ExamTask, { kind: 'room' }>;
 export type LabRef = Pick<LabTask, 'id' | 'seed'>;
 
 /** Defines where a run is stored and shown. `pageOf('room')` is the run, and `pageOf()` is the task list. */
-export type LabSource = Pick<ExamPageContext, 'rooms' | 'pageOf'>;
+export type LabSource = Pick<ExamPageContext, 'rooms' | 'pageOf'> & { readonly mode?: 'exam' | 'task' };
 
 /** Returns a copy of the level with the coach, hints, step list and undo disabled. */
 function toExamLevel({ coach: _, ...level }: CompiledLevel): CompiledLevel {
@@ -67,16 +67,17 @@ async function enter(services: AppServices, source: LabSource, task: LabRef): Pr
   const run = await readLabRun(services.storage, rooms, task.id);
   const session =
     run === null ? createSession({ level, seed: task.seed }) : await openLabSave(run.save, level);
-  return activateSessionWithContext(services, session, run ?? { hints: {}, joined: [] }, {
-    isOwn: true,
-    home: pageOf('room'),
-    tasks: pageOf(),
-    createPacer,
-    async saveRun(record) {
-      await services.storage.write(key, record);
-      rooms.onSaved?.(record);
+  return activateSessionWithContext(
+    services,
+    { mode: source.mode ?? 'exam', key },
+    {
+      session,
+      extras: run,
+      home: pageOf('room'),
+      exit: pageOf(),
+      onSaved: (record: RunRecord) => rooms.onSaved?.(record),
     },
-  });
+  );
 }
 
 /**

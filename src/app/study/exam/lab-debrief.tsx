@@ -18,5 +18,5 @@ export function LabDebrief(props: {
   if (session === null) return <LoadingScreen />;
   if (session.level.task !== undefined)
     return <TaskDebrief session={session} title={textOf(levelId).title} back={props.back} />;
-  return <DebriefView session={session} back={props.back} isExam />;
+  return <DebriefView session={session} back={props.back} mode="exam" />;
 }

@@ -4,7 +4,7 @@ import type { ExamQuestion } from '#exam';
 import { currentLanguage, loadTranslations, translate } from '#i18n';
 import { hashOf } from '#kernel';
 import { buildLabFromDefinition, type LabDefinition, type ScenarioLab, toQuestionSetup } from '#scenarios';
-import { createPacer, type SaveFile } from '#session';
+import type { SaveFile } from '#session';
 import { activateSessionWithContext } from '../../game/active-game.ts';
 import type { Game } from '../../game/game.ts';
 import { buildHandbookDemo, handbookDemos } from '../../handbook/demos/handbook-demos.ts';
@@ -55,13 +55,12 @@ export async function openSandbox(
   activeToken = token;
   const game = await activateSessionWithContext(
     services,
-    session,
-    { hints: {}, joined: [] },
+    { mode: 'exercise', key },
     {
-      isOwn: true,
+      session,
       home,
-      createPacer,
-      saveRun: async ({ save }) => {
+      discard: async () => discardSandboxProgress(),
+      save: async ({ save }: { save: unknown }) => {
         const { at, log } = save as SaveFile;
         if (activeToken === token) writeSessionValue(KEY, { key, at, log } satisfies StoredProgress);
       },

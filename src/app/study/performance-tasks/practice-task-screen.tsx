@@ -31,6 +31,7 @@ export function PracticeTaskScreen(props: PracticeTaskProps) {
   const { storage } = useServices();
   const [attempt, setAttempt] = useState(0);
   const source: LabSource = {
+    mode: 'task',
     rooms: { load: loadTask, keyOf },
     pageOf: (...page) => (page.length === 0 ? taskRoute() : taskRoute(id)),
   };

@@ -2,7 +2,6 @@ import { createContext, useMemo } from 'react';
 import type { Game } from '../../../game/game.ts';
 import { useSessionValue } from '../../../game/use-frame.ts';
 import { useSettings } from '../../../platform/services.ts';
-import { parseEditorPlayMode } from '../../../platform/store/custom-level-index.ts';
 import { useCoachToggle } from '../coach-switch.tsx';
 import { type IntroducedPanel, introducedPanels, listNeededPanels } from './needed-panels.ts';
 
@@ -19,14 +18,14 @@ const ALL_PANELS: VisiblePanels = {
 
 export const VisiblePanelsContext = createContext(ALL_PANELS);
 
-/** Whether the run hides panels by default. Candidates, instructors and level authors always see them all. */
-export function hasGradualPanels({ session: { level }, isOwn, isExam }: Game): boolean {
-  return level.hasGradualPanels === true && isOwn && !isExam && parseEditorPlayMode(level.id) === null;
+/** Whether the run hides panels by default. */
+export function hasGradualPanels({ session: { level }, can }: Game): boolean {
+  return level.hasGradualPanels === true && can.gradualPanels;
 }
 
 /** Derives the visible panels from the run, so that they are correct after a reload or an undo. */
 export function useVisiblePanels(game: Game, hasClassPanel: boolean): VisiblePanels {
-  const { session, aids } = game;
+  const { session, can } = game;
   const [{ showsAllPanels }] = useSettings();
   const isCoached = useCoachToggle(game)?.isOn === true;
   const isGradual = hasGradualPanels(game) && !showsAllPanels;
@@ -40,6 +39,6 @@ export function useVisiblePanels(game: Game, hasClassPanel: boolean): VisiblePan
     if (needed === null) return ALL_PANELS;
     const panels = { ...ALL_PANELS, all: false };
     for (const panel of introducedPanels) panels[panel] = needed.split(',').includes(panel);
-    return { ...panels, clusterView: panels.clusterView && aids.clusterView };
-  }, [needed, aids.clusterView]);
+    return { ...panels, clusterView: panels.clusterView && can.clusterView };
+  }, [needed, can.clusterView]);
 }

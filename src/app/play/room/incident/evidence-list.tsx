@@ -14,7 +14,7 @@ import './incident.css';
 export function EvidencePanel({ game, world }: { readonly game: Game; readonly world: World }) {
   const { t } = useTranslation('incident');
   if (world.goal.incident === undefined) return null;
-  const canRemove = game.isOwn && world.goal.outcome === 'running';
+  const canRemove = game.can.controls && world.goal.outcome === 'running';
   return (
     <section className="side-part" aria-labelledby="evidence-title">
       <h2 className="app-eyebrow" id="evidence-title">

@@ -18,7 +18,7 @@ interface ReplyProps {
 }
 
 /** Shows the latest answer to a pager message, and a button that sends a status update. */
-export function PagerReply(props: ReplyProps & { readonly since: number; readonly isOwn: boolean }) {
+export function PagerReply(props: ReplyProps & { readonly since: number; readonly canReply: boolean }) {
   const { t } = useTranslation('incident');
   const { goal, startsAtMs } = useThrottledWorld(props.session);
   const [isOpen, setOpen] = useState(false);
@@ -33,7 +33,7 @@ export function PagerReply(props: ReplyProps & { readonly since: number; readonl
             text: t(`update.status.${sent.status}`),
           })}
       </p>
-      {props.isOwn && goal.outcome === 'running' && (
+      {props.canReply && goal.outcome === 'running' && (
         <button
           type="button"
           className="app-button"

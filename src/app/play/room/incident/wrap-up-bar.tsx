@@ -34,10 +34,10 @@ export function WrapUpBar({ game, world }: { readonly game: Game; readonly world
         <strong data-unfinished={isUnfinished}>
           {t(isUnfinished ? 'wrapUp.unfinished' : 'wrapUp.title')}
         </strong>{' '}
-        {isCase && describeWrapUp(game.session)}
+        {isCase && describeWrapUp(game)}
       </p>
       <ClosingWarning world={world} />
-      {game.isOwn && (
+      {game.can.controls && (
         <button
           type="button"
           className="app-button"

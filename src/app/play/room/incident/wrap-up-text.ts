@@ -1,7 +1,6 @@
 import { t } from '#i18n';
-import type { Session } from '#session';
-import { parseEditorPlayMode } from '../../../platform/store/custom-level-index.ts';
+import type { Game } from '../../../game/game.ts';
 
 /** Returns the instruction that follows a case's last objective. An author's recording ends in the editor. */
-export const describeWrapUp = ({ level }: Session): string =>
-  t(parseEditorPlayMode(level.id) === null ? 'incident:wrapUp.next' : 'incident:wrapUp.nextInEditor');
+export const describeWrapUp = ({ can }: Game): string =>
+  t(can.recording ? 'incident:wrapUp.nextInEditor' : 'incident:wrapUp.next');

@@ -1,0 +1,32 @@
+import { type Command, rejectedVerdict, type Verdict } from '#domain';
+import type { Session } from '#session';
+
+/** Returns a view of a session in which some methods are replaced. The session itself is unchanged. */
+export function wrapSession(session: Session, overrides: Partial<Session>): Session {
+  return {
+    level: session.level,
+    seed: session.seed,
+    base: session.base,
+    frame: () => session.frame(),
+    subscribe: (listener) => session.subscribe(listener),
+    query: (command) => session.query(command),
+    submit: (command, actor) => session.submit(command, actor),
+    advanceTo: (at) => session.advanceTo(at),
+    nextEventAt: () => session.nextEventAt(),
+    log: () => session.log(),
+    deeds: () => session.deeds(),
+    takeBack: (seq) => session.takeBack(seq),
+    rewindTo: (at) => session.rewindTo(at),
+    takenBack: () => session.takenBack(),
+    hash: () => session.hash(),
+    worldAt: (at) => session.worldAt(at),
+    report: () => session.report(),
+    save: () => session.save(),
+    fork: (at) => session.fork(at),
+    ...overrides,
+  };
+}
+
+/** Rejects a command from an instructor who does not control the desk. */
+export const rejectObserver = ({ type }: Command): Verdict =>
+  rejectedVerdict('command.notAllowed', { actor: 'instructor', command: type });
