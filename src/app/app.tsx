@@ -23,6 +23,7 @@ import {
 import { useStore } from './platform/store/external-store.ts';
 import { ChallengeViewsContext } from './play/challenge-views.ts';
 import { Announcer } from './shell/announcer.tsx';
+import { BlockedEditNotice } from './shell/blocked-edit-notice.tsx';
 import { ErrorBoundary } from './shell/error-boundary.tsx';
 import { lazyWithTexts } from './shell/lazy-with-texts.ts';
 import { useLevelTitle } from './shell/level-title.ts';
@@ -126,6 +127,7 @@ export function App() {
       </ErrorBoundary>
       {/* The play screen has controls along every edge, so it positions this notice itself. */}
       {route.screen !== 'play' && (route.screen !== 'sandbox' || route.design === null) && <NewBuildNotice />}
+      <BlockedEditNotice />
       <Announcer />
     </>
   );

@@ -2,11 +2,11 @@ import { type ReactNode, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { type DesignScores, findCountedAttempt, getChallengeState, type Medal } from '#domain';
 import { awardDesignMedal, getChallengeRules, type RatedTrial, type Session } from '#session';
-import { activateSession, getResumeRoute } from '../game/active-game.ts';
 import { findGradedDesign } from '../game/design-scores/design-tests.ts';
+import { useResumeRoute } from '../game/level-runs.ts';
 import { getLocalizedLevelText } from '../game/level-text.ts';
+import { continueInSolo } from '../game/solo-run.ts';
 import { hrefOf } from '../platform/routes/route.ts';
-import { navigate } from '../platform/routes/use-route.ts';
 import { useServices } from '../platform/services.ts';
 import { DebriefHeading } from '../play/debrief/debrief-header.tsx';
 import type { DebriefViewProps } from '../play/debrief/debrief-props.ts';
@@ -33,6 +33,7 @@ import { type ControlledDesignTest, useDesignScores, useDesignTest } from './res
 export function ChallengeDebrief({ session, mode, back, classRun }: DebriefViewProps) {
   const { t, i18n } = useTranslation('design-results');
   const { level } = session;
+  const resumeRoute = useResumeRoute(session);
   const [{ world, design }] = useState(() => ({
     world: session.frame().world,
     design: findGradedDesign(session) ?? null,
@@ -57,7 +58,7 @@ export function ChallengeDebrief({ session, mode, back, classRun }: DebriefViewP
         >
           {back}
           {!isOver && back === undefined && (
-            <a className="app-button" data-kind="primary" href={hrefOf(getResumeRoute(session))}>
+            <a className="app-button" data-kind="primary" href={hrefOf(resumeRoute)}>
               {t('resume')}
             </a>
           )}
@@ -142,10 +143,7 @@ function SoloActions({ session, medal }: { readonly session: Session; readonly m
   const { t } = useTranslation('design-results');
   const services = useServices();
   const levelId = session.level.id;
-  const retry = async () => {
-    await activateSession(services, continueChallenge(session));
-    navigate({ screen: 'play', levelId, seed: session.seed });
-  };
+  const retry = () => continueInSolo(services, continueChallenge(session));
   return (
     <>
       <button

@@ -2,7 +2,7 @@ import { type ReactNode, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { EditorPlayMode } from '#authoring';
 import type { Session } from '#session';
-import { closeAndArchiveRun, loadLatestRun } from '../game/active-game.ts';
+import { archiveLevelRun, loadLatestRun } from '../game/level-runs.ts';
 import { useServices } from '../platform/services.ts';
 import { toEditorPlayLevelId } from '../platform/store/custom-level-index.ts';
 import { deleteRunsForLevel } from '../platform/store/runs.ts';
@@ -39,18 +39,14 @@ export function PendingRecordingPrompt(props: {
   const services = useServices();
   const { draft } = useDraft();
   const runId = toEditorPlayLevelId(draft.levelId, props.mode);
-  const [count, setCount] = useState(0);
-  const record = useResolvedValue(
-    () => loadLatestRun(services, runId).catch(() => null),
-    `${runId}#${count}`,
-  );
-  if (record?.kind !== 'session' || record.session.deeds().length === 0) return null;
-  const { session } = record;
+  const [finishedId, setFinishedId] = useState<string | null>(null);
+  const record = useResolvedValue(() => loadLatestRun(services, runId).catch(() => null), runId);
+  const session = record?.ok && finishedId !== runId ? record.value : null;
+  if (session === null || session.deeds().length === 0) return null;
   const finish = async () => {
     focusSection(sectionOf[props.mode]);
-    await closeAndArchiveRun(services, runId);
-    await deleteRunsForLevel(services.storage, runId);
-    setCount(count + 1);
+    await archiveLevelRun(services, runId, () => deleteRunsForLevel(services.storage, runId));
+    setFinishedId(runId);
   };
   return (
     <div className="app-notice editor-pending" tabIndex={-1} ref={focusOnArrival}>

@@ -56,8 +56,12 @@ export function startAutosave(
     if (savedLogLength > 0) void requestPersistentStorage();
   };
   const flush = () => {
-    chain = chain.then(write);
-    return chain;
+    const written = chain.then(write);
+    // The caller sees the error, and the next flush tries again.
+    chain = written.catch(() => {
+      savedWorld = null;
+    });
+    return written;
   };
   const unsubscribe = session.subscribe((frame) => {
     const hasEnded = frame.world.goal.outcome !== 'running';

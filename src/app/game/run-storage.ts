@@ -1,6 +1,12 @@
 import type { KeyValueStore } from '../platform/store/key-value-store.ts';
 import { isRecord } from '../platform/store/parse.ts';
-import { archiveRun, type RunRecord, readCurrentRun, writeCurrentRun } from '../platform/store/runs.ts';
+import {
+  archiveRun,
+  isCurrentRunStored,
+  type RunRecord,
+  readCurrentRun,
+  writeCurrentRun,
+} from '../platform/store/runs.ts';
 import { type Mode, type ModeId, modes } from './modes.ts';
 
 /** Identifies a run. The key is a level ID or, in a mode with `lab` storage, a storage key. */
@@ -13,6 +19,8 @@ export interface RunStorage {
   read(): Promise<RunRecord | null>;
   save(run: RunRecord): Promise<void>;
   discard(): Promise<void>;
+  /** Retries a failed save. Resolves to whether other tabs would read the latest one. */
+  isStored(): Promise<boolean>;
 }
 
 type OpenStorage = (store: KeyValueStore, key: string) => RunStorage;
@@ -21,6 +29,7 @@ const level: OpenStorage = (store, levelId) => ({
   read: () => readCurrentRun(store, levelId),
   save: (run) => writeCurrentRun(store, run),
   discard: () => archiveRun(store, levelId),
+  isStored: () => isCurrentRunStored(store, levelId),
 });
 
 const lab: OpenStorage = (store, key) => ({
@@ -30,9 +39,15 @@ const lab: OpenStorage = (store, key) => ({
   },
   save: (run) => store.write(key, run),
   discard: () => store.remove(key),
+  isStored: () => store.isStored(key),
 });
 
-const none: OpenStorage = () => ({ read: async () => null, save: async () => {}, discard: async () => {} });
+const none: OpenStorage = () => ({
+  read: async () => null,
+  save: async () => {},
+  discard: async () => {},
+  isStored: async () => true,
+});
 
 /** Seats and exercises have formats of their own, which their openers read and write. */
 const storages = { level, package: level, lab, seat: none, tab: none, none } satisfies Record<

@@ -2,9 +2,9 @@ import { loadLevel } from 'virtual:levels';
 import { getLabGrade, getLabWeight, getRemainingRuns } from '#lms';
 import { openAnySave } from '#released';
 import { createSession, type Session } from '#session';
-import { activateSessionWithContext, closeActiveGame, type OpenGameResult } from '../game/active-game.ts';
+import { acquireRunLock, activateSessionWithContext, type OpenGameResult } from '../game/active-game.ts';
 import { createRandomSeed } from '../game/random-seed.ts';
-import { acquireRunLock } from '../game/run-lock.ts';
+import { closeGame } from '../game/run-actor.ts';
 import type { Route } from '../platform/routes/route.ts';
 import type { AppServices } from '../platform/services.ts';
 import { hasGradedRunInProgress, type RunExtras, readCurrentRun } from '../platform/store/runs.ts';
@@ -47,8 +47,8 @@ async function resumeOrStart(
   { levelId, seed, realTime }: PlayRoute,
 ): Promise<OpenLabResult> {
   const level = await loadLevel(levelId);
-  await closeActiveGame();
-  if (!(await acquireRunLock(levelId))) return { kind: 'otherTab' };
+  await closeGame(services);
+  if (!(await acquireRunLock(services, { mode: 'lms', key: levelId }))) return { kind: 'otherTab' };
   const run = await readCurrentRun(services.storage, levelId);
   if (run !== null) {
     if (run.outcome !== 'running') return { kind: 'ended' };

@@ -1,8 +1,8 @@
-import { useEffect } from 'react';
 import { useTranslation } from 'react-i18next';
 import { getOutcome, type Session } from '#session';
-import { closeActiveGame, closeAndArchiveRun, loadLatestRun } from '../game/active-game.ts';
+import { archiveLevelRun, loadLatestRun } from '../game/level-runs.ts';
 import { createRandomSeed } from '../game/random-seed.ts';
+import { closeGame } from '../game/run-actor.ts';
 import { navigate } from '../platform/routes/use-route.ts';
 import { useServices } from '../platform/services.ts';
 import { hasGradedRunInProgress } from '../platform/store/runs.ts';
@@ -10,6 +10,7 @@ import { DebriefScreen } from '../play/debrief/debrief-screen.tsx';
 import { DebriefView } from '../play/debrief/debrief-view.tsx';
 import { ContinueLink } from '../shell/continue-link.tsx';
 import { LoadingScreen } from '../shell/loading-screen.tsx';
+import { Redirect } from '../shell/redirect.tsx';
 import { useResolvedValue } from '../shell/use-resolved-value.ts';
 import { canStartGradedRun } from './open-package-lab.ts';
 import type { PackageAttempt } from './package-attempt.ts';
@@ -25,16 +26,14 @@ export function PackageDebriefScreen({ attempt, levelId }: Props) {
   const hasRestrictions = attempt.grades.get().policy === 2;
   const opened = useResolvedValue(async () => {
     // Closing the game stores its final state, and discards a run that has not started.
-    await closeActiveGame();
+    await closeGame(services);
     const isWithheld = hasRestrictions && (await hasGradedRunInProgress(services.storage, levelId));
-    return isWithheld ? ({ kind: 'withheld' } as const) : loadLatestRun(services, levelId);
+    return isWithheld ? 'withheld' : loadLatestRun(services, levelId);
   }, levelId);
-  useEffect(() => {
-    if (opened?.kind === 'withheld') navigate({ screen: 'play', levelId, seed: null }, 'replace');
-  }, [opened, levelId]);
-  if (opened === null || opened.kind === 'withheld') return <LoadingScreen />;
-  if (opened.kind !== 'session') return <DebriefScreen levelId={levelId} />;
-  const { session } = opened;
+  if (opened === null) return <LoadingScreen />;
+  if (opened === 'withheld') return <Redirect to={{ screen: 'play', levelId, seed: null }} />;
+  if (!opened.ok || opened.value === null) return <DebriefScreen levelId={levelId} />;
+  const session = opened.value;
   const retry = <NextRunActions attempt={attempt} levelId={levelId} session={session} />;
   const hasClusterView = attempt.config.outline?.labs[levelId]?.clusterView ?? true;
   return <DebriefView mode="lms" session={session} classRun={{ panel: null, retry, hasClusterView }} />;
@@ -47,7 +46,7 @@ function NextRunActions({ attempt, levelId, session }: Props & { readonly sessio
   const isGraded = canStartGradedRun(attempt, levelId);
   const isSameSeedGraded = isGraded && attempt.grades.get().policy === 1;
   const start = async (seed: number | null) => {
-    await closeAndArchiveRun(services, levelId);
+    await archiveLevelRun(services, levelId);
     navigate({ screen: 'play', levelId, seed });
   };
   return (

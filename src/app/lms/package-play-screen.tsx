@@ -1,7 +1,8 @@
 import { useCallback, useEffect, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { getRemainingRuns } from '#lms';
-import { closeAndArchiveRun, tabHandoverCount } from '../game/active-game.ts';
+import { tabHandoverCount } from '../game/active-game.ts';
+import { archiveLevelRun } from '../game/level-runs.ts';
 import { SaveErrorPage } from '../game/saves/save-error-page.tsx';
 import { navigate } from '../platform/routes/use-route.ts';
 import { useServices } from '../platform/services.ts';
@@ -38,7 +39,7 @@ export function PackagePlayScreen(props: { readonly attempt: PackageAttempt; rea
 
   const reopen = useCallback(() => setOpenings((count) => count + 1), []);
   const restart = async () => {
-    await closeAndArchiveRun(services, levelId);
+    await archiveLevelRun(services, levelId);
     setRestarted(true);
     reopen();
   };
@@ -46,7 +47,7 @@ export function PackagePlayScreen(props: { readonly attempt: PackageAttempt; rea
   if (entry === null || entry.kind === 'ended') return <LoadingScreen />;
   if (entry.kind === 'otherTab') return <OpenInOtherTabNotice levelId={levelId} onLockAcquired={reopen} />;
   if (entry.kind === 'saveProblem')
-    return <SaveErrorPage levelId={levelId} error={entry.error} save={entry.save} onRestart={onRestart} />;
+    return <SaveErrorPage levelId={levelId} problem={entry} onRestart={onRestart} />;
   const next = Number.isFinite(remaining)
     ? t(remaining > 0 ? 'restart.usesAttempt' : 'restart.noneLeft')
     : '';

@@ -26,6 +26,7 @@ export function createPrefixedStore(
       return value;
     },
     remove: (key) => write(key, undefined),
+    isStored: (key) => browser.isStored(prefix + key),
     async keys() {
       const all = await browser.keys();
       return all.filter((key) => key.startsWith(prefix)).map((key) => key.slice(prefix.length));

@@ -57,9 +57,12 @@ function DesignCard(props: {
   const route = { screen: 'sandbox', design } as const;
   /** Archives the saved run and opens `replacement`, or a new run. */
   const replaceRun = async (replacement?: ArchivedRun) => {
-    const { closeAndArchiveRun } = await import('../game/active-game.ts');
-    await closeAndArchiveRun(services, toSandboxLevelId(design));
-    if (replacement !== undefined) await restoreArchivedRun(services.storage, replacement);
+    const { archiveLevelRun } = await import('../game/level-runs.ts');
+    await archiveLevelRun(
+      services,
+      toSandboxLevelId(design),
+      replacement && (() => restoreArchivedRun(services.storage, replacement)),
+    );
     navigate(route);
   };
   const button = (label: string, replacement?: ArchivedRun) => (

@@ -1,12 +1,8 @@
 import { useCallback, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { createSession, DESIGN_SEED } from '#session';
-import {
-  closeAndArchiveRun,
-  openSandboxGame,
-  replaceCurrentRun,
-  tabHandoverCount,
-} from '../game/active-game.ts';
+import { openSandboxGame, tabHandoverCount } from '../game/active-game.ts';
+import { archiveLevelRun, replaceLevelRun } from '../game/level-runs.ts';
 import { SaveErrorPage } from '../game/saves/save-error-page.tsx';
 import { hrefOf } from '../platform/routes/route.ts';
 import {
@@ -49,14 +45,14 @@ export function DesignScreen({ design }: { readonly design: SandboxId }) {
     const level = design === CHALLENGE_DESIGN && entry?.kind === 'game' ? entry.game.session.level : null;
     const closed =
       level === null
-        ? closeAndArchiveRun(services, levelId)
-        : replaceCurrentRun(services, createSession({ level, seed: DESIGN_SEED }));
+        ? archiveLevelRun(services, levelId)
+        : replaceLevelRun(services, createSession({ level, seed: DESIGN_SEED }));
     void closed.then(reopen);
   };
   if (entry?.kind === 'none') return <NoChallengeDesign />;
   if (entry?.kind === 'otherTab') return <OpenInOtherTabNotice levelId={levelId} onLockAcquired={reopen} />;
   if (entry?.kind === 'saveProblem')
-    return <SaveErrorPage levelId={levelId} error={entry.error} save={entry.save} onRestart={restart} />;
+    return <SaveErrorPage levelId={levelId} problem={entry} onRestart={restart} />;
   if (entry?.kind !== 'game') return <LoadingScreen />;
   const { game } = entry;
   return (

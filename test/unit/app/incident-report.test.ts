@@ -26,6 +26,7 @@ import {
 import { parseReviewSchedule } from '../../../src/app/platform/progress/review-schedule.ts';
 import { listSkillProgress } from '../../../src/app/platform/progress/skills.ts';
 import { hrefOf, parseRoute } from '../../../src/app/platform/routes/route.ts';
+import type { AppServices } from '../../../src/app/platform/services.ts';
 import { createInMemoryStore } from '../../../src/app/platform/store/key-value-store.ts';
 import { readCurrentRun, writeCurrentRun } from '../../../src/app/platform/store/runs.ts';
 import { listPagerMessages } from '../../../src/app/play/pager/pager-messages.ts';
@@ -104,14 +105,14 @@ describe('the wrap-up', () => {
   });
 
   it('counts as completed in a self-study exam', async () => {
-    vi.stubGlobal('location', { hash: '' });
+    vi.stubGlobal('BroadcastChannel', undefined);
     onTestFinished(() => void vi.unstubAllGlobals());
     const { collectLabResults } = await import('../../../src/app/study/exam/exam-labs.ts');
     const store = createInMemoryStore();
     await store.write(CASE, { save: wrappingUpSession(CASE, SEED).save() });
     const task = { kind: 'room', id: CASE, objective: '', seed: SEED, begunAt: 0, endedAt: 1 };
     const { saves, reports } = await collectLabResults(
-      store,
+      { storage: store } as AppServices,
       { keyOf: (id) => id, load: async (id) => getBuiltInLevel(id) },
       { tasks: [task] } as never,
     );

@@ -66,7 +66,8 @@ const winRun = (level: CompiledLevel) => solve(createSession({ level, seed: 7 })
 // The router reads `location` when it is imported.
 const loadModules = async () => ({
   ...(await import('../../../src/app/classroom/trainee/open-seat.ts')),
-  ...(await import('../../../src/app/game/active-game.ts')),
+  ...(await import('../../../src/app/game/level-runs.ts')),
+  ...(await import('../../../src/app/game/run-actor.ts')),
   ...(await import('../../../src/app/game/saves/import-file.ts')),
 });
 
@@ -85,7 +86,7 @@ beforeEach(async () => {
   services = await openBrowser();
   await addCustomLevels(services, [mine.files]);
 });
-afterEach(() => app.closeActiveGame());
+afterEach(() => app.closeGame(services));
 afterAll(() => vi.unstubAllGlobals());
 
 const listResults = async () => ({
@@ -127,8 +128,8 @@ describe('a class run', () => {
     async (id) => {
       await winInClass({ ...theirs.level, id });
       expect(await listResults()).toEqual(NO_RESULTS);
-      expect(app.findClassDebriefRoute(id)).toBeNull();
-      expect(await app.loadLatestRun(services, ID)).toEqual({ kind: 'none' });
+      expect(app.findClassDebriefRoute(services, id)).toBeNull();
+      expect(await app.loadLatestRun(services, ID)).toEqual({ ok: true, value: null });
     },
   );
 });
@@ -149,7 +150,7 @@ describe('an imported file', () => {
     expect(Object.keys(services.ownLevels.get())).toEqual([ID, added]);
     expect(await listResults()).toEqual({ medals: [added], runs: [added] });
     const opened = await app.loadLatestRun(services, added);
-    const session = opened.kind === 'session' ? opened.session : expect.fail(opened.kind);
+    const session = (opened.ok && opened.value) || expect.fail('The level has no run');
     expect([session.level.id, session.report()]).toEqual([added, winRun(theirs.level).report()]);
   });
 

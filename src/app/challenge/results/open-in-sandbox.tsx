@@ -5,8 +5,8 @@ import type { Design } from '#domain';
 import { loadTranslations, translate } from '#i18n';
 import type { CompiledLevel } from '#levels';
 import { buildDesign, createSession, DESIGN_SEED } from '#session';
-import { replaceCurrentRun } from '../../game/active-game.ts';
 import { createAddressPlan } from '../../game/generated-address-plan.ts';
+import { replaceLevelRun } from '../../game/level-runs.ts';
 import { getLocalizedLevelText } from '../../game/level-text.ts';
 import { canOpenRoute } from '../../platform/routes/page-host.ts';
 import { CHALLENGE_DESIGN, toSandboxLevelId } from '../../platform/routes/sandbox-designs.ts';
@@ -48,7 +48,7 @@ export function OpenInSandboxButton(props: {
     // Every language falls back to the text that is stored as English.
     const texts = { en: { title, summary: title, briefing: [], plan, objectives: {}, lessons: [] } };
     await storeSandboxOrigin(services.storage, window.location.hash);
-    await replaceCurrentRun(services, createSession({ level: { ...built.value, texts }, seed: DESIGN_SEED }));
+    await replaceLevelRun(services, createSession({ level: { ...built.value, texts }, seed: DESIGN_SEED }));
     clearNotices();
     navigate(SANDBOX);
   };

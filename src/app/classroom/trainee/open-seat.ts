@@ -9,10 +9,11 @@ import {
 } from '#classroom';
 import type { Result } from '#kernel';
 import { fullLog, hasSeenAnswerHint, isRealTime, type PacerHost, type Session } from '#session';
-import { activateSessionWithContext, closeActiveGame } from '../../game/active-game.ts';
+import { activateSessionWithContext } from '../../game/active-game.ts';
 import { isLocalLevel } from '../../game/custom-levels/level-identity.ts';
 import type { Game } from '../../game/game.ts';
 import { getLabOptions, getRestartKind, isGradedLab } from '../../game/lab-rules.ts';
+import { closeGame } from '../../game/run-actor.ts';
 import { type ApiError, apiRequest } from '../../platform/api/api-request.ts';
 import { browserSocketHost } from '../../platform/api/browser-socket-host.ts';
 import type { AppServices } from '../../platform/services.ts';
@@ -82,7 +83,7 @@ export async function openSeat(
   onOver: (why: DisconnectReason) => void,
 ): Promise<OpenSeatResult> {
   // Save any open game first, because it may belong to this seat.
-  await closeActiveGame();
+  await closeGame(services);
   const request = await fetchSeatRequestStatus(services.storage, pin);
   if (request !== null) return { kind: request };
   const stored = await readSeat(services.storage, pin);
@@ -181,7 +182,8 @@ async function activateSeat(
       limits: { ...aids, progress: !isForeignLevel },
       isReview,
       grading: isGradedLab(seat.settings) ? { hasSeenAnswer: memory.hasSeenAnswer === true } : null,
-      createPacer: (host: PacerHost) => new InstructorControlledPacer(desk, host, seat.settings.clock === 'class'),
+      createPacer: (host: PacerHost) =>
+        new InstructorControlledPacer(desk, host, seat.settings.clock === 'class'),
       discard,
       save: isForeignLevel ? saveRun : withPersonalCopy(services, saveRun),
     },
@@ -189,7 +191,7 @@ async function activateSeat(
   const connection = new DeskConnection(desk, token, browserSocketHost, {
     onState: state.set,
     onEnded: (why) => {
-      void closeActiveGame();
+      void closeGame(services);
       onOver(why);
     },
   });
@@ -206,7 +208,7 @@ async function activateSeat(
     rename: (name) => apiRequest('POST', 'seat/name', { token, body: { name } }),
     async restart() {
       close();
-      await closeActiveGame();
+      await closeGame(services);
       await discard();
     },
     close,

@@ -1,7 +1,6 @@
 import { Suspense, useEffect, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { lazyView } from '#ui';
-import { getResumeRoute } from '../../game/active-game.ts';
 import { isSealed } from '../../game/sealed-run.ts';
 import { useSessionValue } from '../../game/use-frame.ts';
 import { hrefOf } from '../../platform/routes/route.ts';
@@ -28,7 +27,7 @@ export function SeatPages(props: {
   const isWithheld = useSessionValue(game.session, (world) => isSealed(game, world));
   const showsDebrief = props.showsDebrief && !isWithheld;
   useEffect(() => {
-    if (props.showsDebrief && isWithheld) navigate(getResumeRoute(game.session), 'replace');
+    if (props.showsDebrief && isWithheld) navigate({ screen: 'class', pin: game.key }, 'replace');
   }, [props.showsDebrief, isWithheld, game]);
   const isGradedAgain = useIsGradedAgain(activeSeat);
   useEffect(() => {
@@ -60,7 +59,7 @@ export function SeatPages(props: {
 
 function SeatDebriefPage(props: { readonly activeSeat: ActiveSeat; readonly onRestart: () => void }) {
   const { t } = useTranslation(['class', 'room']);
-  const { session, view, can } = props.activeSeat.game;
+  const { key, session, view, can } = props.activeSeat.game;
   const [isConfirming, setConfirming] = useState(false);
   useEffect(() => {
     view.set({ kind: 'debrief' });
@@ -77,7 +76,7 @@ function SeatDebriefPage(props: { readonly activeSeat: ActiveSeat; readonly onRe
         {t('class:strip.nextAttempt')}
       </button>
       {!isRunning && (
-        <a className="app-button" href={hrefOf(getResumeRoute(session))}>
+        <a className="app-button" href={hrefOf({ screen: 'class', pin: key })}>
           {t('class:strip.backToLab')}
         </a>
       )}

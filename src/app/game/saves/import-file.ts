@@ -18,8 +18,8 @@ import {
   writeCurrentRun,
 } from '../../platform/store/runs.ts';
 import { getLevelTitleAndSummary } from '../../shell/level-title.ts';
-import { replaceCurrentRun } from '../active-game.ts';
 import { isLocalLevel, sharesTitle } from '../custom-levels/level-identity.ts';
+import { replaceLevelRun } from '../level-runs.ts';
 
 /** The outcome of importing a save or a progress file. */
 export type ImportResult =
@@ -58,7 +58,7 @@ async function importRun(value: unknown, services: AppServices): Promise<ImportR
     return { kind: 'refused', text: t('app:import.runExists', { level: title }) };
   }
   const { outcome } = session.frame().world.goal;
-  await replaceCurrentRun(services, session, value);
+  await replaceLevelRun(services, session, value);
   return { kind: 'run', levelId, hasEnded: outcome !== 'running' };
 }
 

@@ -1,22 +1,18 @@
 import { useTranslation } from 'react-i18next';
 import { describeSaveFileError } from '#content';
 import { translate } from '#i18n';
-import type { SaveError } from '#session';
-import { useServices } from '../../platform/services.ts';
 import { CourseMapLink } from '../../shell/course-map-link.tsx';
 import { downloadJson } from '../../shell/download.ts';
 import { NoticePage } from '../../shell/notice-page.tsx';
-import { closeAndArchiveRun } from '../active-game.ts';
+import type { SaveProblem } from '../run-request.ts';
 
 /** Explains why a save cannot be opened. Offers to export it, or to archive it and restart the level. */
 export function SaveErrorPage(props: {
   readonly levelId: string;
-  readonly error: SaveError;
-  readonly save: unknown;
+  readonly problem: SaveProblem;
   readonly onRestart: () => void;
 }) {
   const { t } = useTranslation('app');
-  const services = useServices();
   return (
     <NoticePage
       tone="alarm"
@@ -27,15 +23,11 @@ export function SaveErrorPage(props: {
             type="button"
             className="app-button"
             data-kind="primary"
-            onClick={() => downloadJson(`${props.levelId}-damaged.json`, props.save ?? null)}
+            onClick={() => downloadJson(`${props.levelId}-damaged.json`, props.problem.save ?? null)}
           >
             {t('problem.export')}
           </button>
-          <button
-            type="button"
-            className="app-button"
-            onClick={() => void closeAndArchiveRun(services, props.levelId).then(props.onRestart)}
-          >
+          <button type="button" className="app-button" onClick={props.onRestart}>
             {t('problem.startAnew')}
           </button>
           <CourseMapLink />
@@ -43,7 +35,7 @@ export function SaveErrorPage(props: {
       }
     >
       <p className="notice-problem" role="alert">
-        {t('problem.body', { problem: describeSaveFileError(props.error, translate) })}
+        {t('problem.body', { problem: describeSaveFileError(props.problem.error, translate) })}
       </p>
       <p>{t('problem.kept')}</p>
     </NoticePage>

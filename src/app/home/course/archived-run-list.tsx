@@ -70,9 +70,8 @@ function ArchivedRunItem(props: {
   const { levelId } = run;
   const open = async () => {
     // Swap the level's current run with the archived one.
-    const { closeAndArchiveRun } = await import('../../game/active-game.ts');
-    await closeAndArchiveRun(services, levelId);
-    await restoreArchivedRun(services.storage, props.archivedRun);
+    const { archiveLevelRun } = await import('../../game/level-runs.ts');
+    await archiveLevelRun(services, levelId, () => restoreArchivedRun(services.storage, props.archivedRun));
     const isRunning = run.outcome === 'running';
     navigate(isRunning ? { screen: 'play', levelId, seed: null } : { screen: 'debrief', levelId });
   };

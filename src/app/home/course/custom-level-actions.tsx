@@ -100,7 +100,6 @@ async function closeAndDeleteLevel(
   services: Parameters<typeof deleteCustomLevel>[0],
   levelId: string,
 ): Promise<void> {
-  const { closeAndArchiveRun } = await import('../../game/active-game.ts');
-  await closeAndArchiveRun(services, levelId);
-  await deleteCustomLevel(services, levelId);
+  const { archiveLevelRun } = await import('../../game/level-runs.ts');
+  await archiveLevelRun(services, levelId, () => deleteCustomLevel(services, levelId));
 }

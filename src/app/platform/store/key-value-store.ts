@@ -20,6 +20,8 @@ export interface KeyValueStore {
   update(key: string, updater: Updater): Promise<unknown>;
   remove(key: string): Promise<void>;
   keys(): Promise<readonly string[]>;
+  /** Retries a failed write. Resolves to false if the key's latest value still exists only in memory. */
+  isStored(key: string): Promise<boolean>;
 }
 
 /** The IndexedDB database name. */
@@ -71,7 +73,7 @@ interface PendingWrite {
   readonly steps: readonly Updater[];
 }
 
-class IndexedDbStore implements KeyValueStore {
+export class IndexedDbStore implements KeyValueStore {
   readonly isPersistent: Store<boolean>;
   private readonly pendingWrites = new Map<string, PendingWrite>();
   /** Keys that could not be read. They may hold valuable data, so `write` does not overwrite them. */
@@ -133,6 +135,13 @@ class IndexedDbStore implements KeyValueStore {
       else all.add(key);
     }
     return [...all];
+  }
+
+  isStored(key: string): Promise<boolean> {
+    return this.enqueue(async () => {
+      if (this.pendingWrites.has(key)) await this.retryPendingWrites();
+      return !this.pendingWrites.has(key);
+    });
   }
 
   /** Serializes changes so that no pending update is applied twice. */

@@ -41,6 +41,9 @@ export async function writeCurrentRun(store: KeyValueStore, run: RunRecord): Pro
   await store.write(RUN_PREFIX + run.levelId, run);
 }
 
+export const isCurrentRunStored = (store: KeyValueStore, levelId: string): Promise<boolean> =>
+  store.isStored(RUN_PREFIX + levelId);
+
 export async function writeGradedRun(store: KeyValueStore, run: RunRecord): Promise<void> {
   await store.write(RUN_PREFIX + run.levelId, { ...run, isGraded: true } satisfies StoredRun);
 }

@@ -69,7 +69,7 @@ function StartForm({ levelId, seed: linkedSeed, setup }: BriefingProps & Pick<Co
   const start = async () => {
     if (!isValid) return;
     // A finished run stays open for its debrief, and the same seed would lead back to it.
-    if (isFinished) await (await import('../../game/active-game.ts')).closeAndArchiveRun(services, levelId);
+    if (isFinished) await (await import('../../game/level-runs.ts')).archiveLevelRun(services, levelId);
     navigate({ screen: 'play', levelId, seed: seed.trim() === '' ? null : Number(seed), realTime });
   };
   return (

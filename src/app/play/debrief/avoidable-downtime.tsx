@@ -8,8 +8,7 @@ import {
   type Session,
   type SingleFixCounterfactual,
 } from '#session';
-import { activateSession } from '../../game/active-game.ts';
-import { navigate } from '../../platform/routes/use-route.ts';
+import { continueInSolo } from '../../game/solo-run.ts';
 import { useServices } from '../../platform/services.ts';
 import { formatSimulatedClock } from '../room/clock-text.ts';
 import type { CounterfactualSearchState } from './use-replays.ts';
@@ -80,10 +79,7 @@ function SavingItem(
   const { t } = useTranslation('debrief');
   const services = useServices();
   const { session, world, saving, parts } = props;
-  const retryWithFixes = async () => {
-    await activateSession(services, forkWithFixes(session, parts));
-    navigate({ screen: 'play', levelId: session.level.id, seed: session.seed });
-  };
+  const retryWithFixes = () => continueInSolo(services, forkWithFixes(session, parts));
   const minutes = (value: number) => formatNumber(value, value < 10 ? 1 : 0);
   return (
     <li className="spared-line">

@@ -3,7 +3,7 @@ import { useTranslation } from 'react-i18next';
 import type { Medal, ScoreReport } from '#domain';
 import type { CompiledLevel } from '#levels';
 import type { Session } from '#session';
-import { closeAndArchiveRun, getResumeRoute } from '../../game/active-game.ts';
+import { archiveLevelRun, useResumeRoute } from '../../game/level-runs.ts';
 import { useCompiledLevelTitle } from '../../game/level-text.ts';
 import { createRandomSeed } from '../../game/random-seed.ts';
 import { hrefOf } from '../../platform/routes/route.ts';
@@ -27,6 +27,7 @@ interface Props {
 export function DebriefHeader({ session, report, rootCauses, back, classControls }: Props) {
   const { t } = useTranslation('debrief');
   const { outcome, medal, diagnosis } = report;
+  const resumeRoute = useResumeRoute(session);
   const summary = rootCauses[0] !== undefined && (
     <p>
       {t('verdict.rootCause', { cause: rootCauses[0], count: rootCauses.length })}{' '}
@@ -42,7 +43,7 @@ export function DebriefHeader({ session, report, rootCauses, back, classControls
     >
       {back}
       {outcome === 'running' && back === undefined && (
-        <a className="app-button" data-kind="primary" href={hrefOf(getResumeRoute(session))}>
+        <a className="app-button" data-kind="primary" href={hrefOf(resumeRoute)}>
           {t('actions.goOn')}
         </a>
       )}
@@ -90,7 +91,7 @@ function SoloActions({ session, report }: Pick<Props, 'session' | 'report'>) {
   const services = useServices();
   const levelId = session.level.id;
   const retry = async (seed: number) => {
-    await closeAndArchiveRun(services, levelId);
+    await archiveLevelRun(services, levelId);
     navigate({ screen: 'play', levelId, seed });
   };
   return (

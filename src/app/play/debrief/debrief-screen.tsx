@@ -1,12 +1,12 @@
-import { useEffect } from 'react';
 import { useTranslation } from 'react-i18next';
-import { findClassDebriefRoute, loadLatestRun } from '../../game/active-game.ts';
+import { archiveLevelRun, findClassDebriefRoute, loadLatestRun } from '../../game/level-runs.ts';
 import { SaveErrorPage } from '../../game/saves/save-error-page.tsx';
 import { hrefOf } from '../../platform/routes/route.ts';
 import { navigate } from '../../platform/routes/use-route.ts';
 import { useServices } from '../../platform/services.ts';
 import { LoadingScreen } from '../../shell/loading-screen.tsx';
 import { NoticePage } from '../../shell/notice-page.tsx';
+import { Redirect } from '../../shell/redirect.tsx';
 import { useResolvedValue } from '../../shell/use-resolved-value.ts';
 import { DebriefView } from './debrief-view.tsx';
 
@@ -15,22 +15,17 @@ export function DebriefScreen({ levelId }: { readonly levelId: string }) {
   const { t } = useTranslation('debrief');
   const services = useServices();
   const opened = useResolvedValue(() => loadLatestRun(services, levelId), levelId);
-  const classDebrief = findClassDebriefRoute(levelId);
-  useEffect(() => {
-    if (classDebrief !== null) navigate(classDebrief, 'replace');
-  }, [classDebrief]);
-  if (opened === null || classDebrief !== null) return <LoadingScreen />;
-  if (opened.kind === 'saveProblem') {
-    return (
-      <SaveErrorPage
-        levelId={levelId}
-        error={opened.error}
-        save={opened.save}
-        onRestart={() => navigate({ screen: 'play', levelId, seed: null })}
-      />
-    );
+  const classDebrief = findClassDebriefRoute(services, levelId);
+  if (classDebrief !== null) return <Redirect to={classDebrief} />;
+  if (opened === null) return <LoadingScreen />;
+  if (!opened.ok) {
+    const restart = async () => {
+      await archiveLevelRun(services, levelId);
+      navigate({ screen: 'play', levelId, seed: null });
+    };
+    return <SaveErrorPage levelId={levelId} problem={opened.error} onRestart={() => void restart()} />;
   }
-  if (opened.kind === 'session') return <DebriefView mode="solo" session={opened.session} />;
+  if (opened.value !== null) return <DebriefView mode="solo" session={opened.value} />;
   return (
     <NoticePage
       tone="neutral"

@@ -5,10 +5,9 @@ import type { World } from '#domain';
 import { eventsSinceRunStart } from '#domain/selectors';
 import { ms } from '#kernel';
 import { isChallenge } from '#session';
-import { activateSession } from '../../game/active-game.ts';
 import { isLocalLevel } from '../../game/custom-levels/level-identity.ts';
 import { getLocalizedLevelText } from '../../game/level-text.ts';
-import { navigate } from '../../platform/routes/use-route.ts';
+import { continueInSolo } from '../../game/solo-run.ts';
 import { useServices } from '../../platform/services.ts';
 import { LoadingScreen } from '../../shell/loading-screen.tsx';
 import { useResolvedValue } from '../../shell/use-resolved-value.ts';
@@ -67,10 +66,7 @@ function LabDebrief(props: DebriefViewProps) {
   const isSolo = mode === 'solo';
   // A fork is stored as a solo run, so this browser must have its level.
   const canFork = useResolvedValue(async () => isSolo || isLocalLevel(services, session), session.level.hash);
-  const resumeFrom = async (time: number) => {
-    await activateSession(services, session.fork(ms(time)));
-    navigate({ screen: 'play', levelId: session.level.id, seed: session.seed });
-  };
+  const resumeFrom = (time: number) => continueInSolo(services, session.fork(ms(time)));
   const text = useMemo(
     () => getLocalizedLevelText(session.level, i18n.language, world),
     [session, i18n.language, world],

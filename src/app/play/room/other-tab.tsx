@@ -1,6 +1,7 @@
 import { useEffect } from 'react';
 import { useTranslation } from 'react-i18next';
-import { forceAcquireRunLock, waitForRunLock } from '../../game/run-lock.ts';
+import { waitForRunLock } from '../../game/active-game.ts';
+import { getRunActor } from '../../game/run-actor.ts';
 import { navigate } from '../../platform/routes/use-route.ts';
 import { useServices } from '../../platform/services.ts';
 import { readCurrentRun } from '../../platform/store/runs.ts';
@@ -16,12 +17,12 @@ export function OpenInOtherTabNotice({
   readonly onLockAcquired: () => void;
 }) {
   const { t } = useTranslation('app');
-  const { storage } = useServices();
+  const services = useServices();
   useEffect(() => {
     let isActive = true;
     const resumeWhenReleased = async () => {
-      await waitForRunLock(levelId);
-      const run = await readCurrentRun(storage, levelId);
+      await waitForRunLock(services, { mode: 'solo', key: levelId });
+      const run = await readCurrentRun(services.storage, levelId);
       if (!isActive) return;
       // Opening a level whose run has ended would start a new run, so show the debrief instead.
       if (run === null || run.outcome === 'running') onFree();
@@ -31,7 +32,7 @@ export function OpenInOtherTabNotice({
     return () => {
       isActive = false;
     };
-  }, [storage, levelId, onFree]);
+  }, [services, levelId, onFree]);
   return (
     <NoticePage
       tone="warning"
@@ -42,7 +43,7 @@ export function OpenInOtherTabNotice({
             type="button"
             className="app-button"
             data-kind="primary"
-            onClick={() => void forceAcquireRunLock(levelId)}
+            onClick={() => getRunActor(services).getSnapshot().context.locks.insist()}
           >
             {t('otherTab.take')}
           </button>

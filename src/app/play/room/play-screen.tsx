@@ -1,17 +1,13 @@
-import { useCallback, useEffect, useState } from 'react';
-import {
-  closeAndArchiveRun,
-  findActiveSoloGame,
-  openGame,
-  tabHandoverCount,
-} from '../../game/active-game.ts';
-import { SaveErrorPage } from '../../game/saves/save-error-page.tsx';
+import { useEffect, useMemo } from 'react';
+import type { Game } from '../../game/game.ts';
+import { findRestrictedAttempt } from '../../game/restricted-attempt.ts';
+import { createSoloRequest, type SoloRefusal } from '../../game/solo-run.ts';
+import type { RunActions } from '../../game/use-run.ts';
 import { navigate } from '../../platform/routes/use-route.ts';
 import { useServices } from '../../platform/services.ts';
-import { useStore } from '../../platform/store/external-store.ts';
-import { LoadingScreen } from '../../shell/loading-screen.tsx';
+import { Redirect } from '../../shell/redirect.tsx';
 import { useResolvedValue } from '../../shell/use-resolved-value.ts';
-import { OpenInOtherTabNotice } from './other-tab.tsx';
+import { GameScreen } from './game-screen.tsx';
 import { RestrictedLevelNotice } from './restricted-level.tsx';
 import { GameLayout } from './room-screen.tsx';
 import { SeedConflictPrompt } from './seed-conflict.tsx';
@@ -23,52 +19,46 @@ interface PlayScreenProps {
   readonly realTime: boolean;
 }
 
-/** Opens the level and shows the game, or explains why it cannot be opened. */
-export function PlayScreen({ levelId, seed, realTime }: PlayScreenProps) {
-  const services = useServices();
-  const [attempt, setAttempt] = useState(0);
-  const handovers = useStore(tabHandoverCount);
-  const entry = useResolvedValue(
-    () => openGame(services, levelId, seed),
-    `${levelId}?${seed ?? 'any'}#${attempt}/${handovers}`,
-  );
-  // Adding a generated seed to the URL triggers another load. Keep showing the active game meanwhile.
-  const game = findActiveSoloGame(levelId, seed) ?? (entry?.kind === 'game' ? entry.game : null);
-  const generatedSeed = game !== null && seed === null ? game.session.seed : null;
-  useEffect(() => {
-    if (generatedSeed !== null)
-      navigate({ screen: 'play', levelId, seed: generatedSeed, realTime }, 'replace');
-  }, [generatedSeed, levelId, realTime]);
-  useEffect(() => {
-    const start = { type: 'startRealTime' } as const;
-    if (realTime && game?.session.query(start).ok === true) game.session.submit(start);
-  }, [game, realTime]);
-
-  const reopen = useCallback(() => setAttempt((count) => count + 1), []);
-  const restart = async () => {
-    await closeAndArchiveRun(services, levelId);
-    reopen();
-  };
-  if (entry?.kind === 'restricted') return <RestrictedLevelNotice pin={entry.pin} />;
-  if (game !== null) return <GameLayout key={attempt} game={game} onRestart={() => void restart()} />;
-  if (entry === null || entry.kind === 'game') return <LoadingScreen />;
-  if (entry.kind === 'otherTab') return <OpenInOtherTabNotice levelId={levelId} onLockAcquired={reopen} />;
-  if (entry.kind === 'saveProblem') {
+/** Plays a level alone, or records it for the editor. */
+export function PlayScreen(props: PlayScreenProps) {
+  const { levelId, seed } = props;
+  const request = useMemo(() => createSoloRequest(levelId, seed), [levelId, seed]);
+  const renderRefusal = (refusal: SoloRefusal, { restart }: RunActions<SoloRefusal>) => {
+    if (refusal.kind === 'restricted') return <RestrictedLevelNotice pin={refusal.pin} />;
+    if (refusal.kind === 'ended') return <Redirect to={{ screen: 'debrief', levelId }} />;
     return (
-      <SaveErrorPage
-        levelId={levelId}
-        error={entry.error}
-        save={entry.save}
-        onRestart={() => void restart()}
+      <SeedConflictPrompt
+        currentSeed={refusal.running}
+        requestedSeed={refusal.wanted}
+        onResume={() => navigate({ screen: 'play', levelId, seed: refusal.running }, 'replace')}
+        onStartNew={restart}
       />
     );
-  }
+  };
   return (
-    <SeedConflictPrompt
-      currentSeed={entry.running}
-      requestedSeed={entry.wanted}
-      onResume={() => navigate({ screen: 'play', levelId, seed: entry.running }, 'replace')}
-      onStartNew={() => void restart()}
-    />
+    <GameScreen request={request} renderRefusal={renderRefusal}>
+      {(game, actions) => <SoloGame {...props} game={game} actions={actions} />}
+    </GameScreen>
   );
+}
+
+function SoloGame(
+  props: PlayScreenProps & { readonly game: Game; readonly actions: RunActions<SoloRefusal> },
+) {
+  const { levelId, seed, realTime, game, actions } = props;
+  const { session } = game;
+  const { storage } = useServices();
+  useEffect(() => {
+    if (seed === null) navigate({ screen: 'play', levelId, seed: session.seed, realTime }, 'replace');
+  }, [seed, session, levelId, realTime]);
+  useEffect(() => {
+    const start = { type: 'startRealTime' } as const;
+    if (realTime && session.query(start).ok) session.submit(start);
+  }, [session, realTime]);
+  // The game may have stayed open while a graded attempt was started in another tab.
+  const pin = useResolvedValue(() => findRestrictedAttempt(storage, levelId), levelId);
+  useEffect(() => {
+    if (pin !== null) actions.end({ kind: 'restricted', pin });
+  }, [pin, actions]);
+  return <GameLayout game={game} onRestart={actions.restart} />;
 }

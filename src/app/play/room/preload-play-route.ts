@@ -19,11 +19,11 @@ export function preloadPlayRoute(): FinishPreload {
   const route = currentRoute();
   if (route.screen !== 'play') return async () => {};
   const { levelId, seed } = route;
-  const game = import('../../game/active-game.ts');
+  const game = import('../../game/solo-run.ts');
   for (const pending of [game, prepareRoom(levelId)]) pending.catch(() => {});
   return async (services, preloadScreen) => {
     prefetchTranslations(getEffectiveLanguage(services.settings.get()), 'game');
-    const entered = game.then(({ openGame }) => openGame(services, levelId, seed));
+    const entered = game.then(({ preloadSoloRun }) => preloadSoloRun(services, levelId, seed));
     const timeout = new Promise<void>((resolve) => setTimeout(resolve, TIMEOUT_MS));
     await Promise.race([timeout, Promise.allSettled([entered, preloadScreen()])]);
   };

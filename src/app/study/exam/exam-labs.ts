@@ -2,9 +2,9 @@ import type { ExamAttempt, ExamTask, GradableRunReport } from '#exam';
 import type { CompiledLevel } from '#levels';
 import { openAnySave } from '#released';
 import { closeOpenIncident, createSession, getExamReport, type Session } from '#session';
-import { activateSessionWithContext, closeActiveGame } from '../../game/active-game.ts';
+import { acquireRunLock, activateSessionWithContext, waitForRunLock } from '../../game/active-game.ts';
 import type { Game } from '../../game/game.ts';
-import { acquireRunLock, waitForRunLock } from '../../game/run-lock.ts';
+import { closeGame } from '../../game/run-actor.ts';
 import type { AppServices } from '../../platform/services.ts';
 import type { KeyValueStore } from '../../platform/store/key-value-store.ts';
 import { isRecord } from '../../platform/store/parse.ts';
@@ -33,8 +33,8 @@ async function openLabSave(save: unknown, level: CompiledLevel): Promise<Session
 }
 
 /** Resolves when the lab is no longer open in another tab. */
-export const waitForLabLock = ({ rooms }: LabSource, task: LabRef): Promise<void> =>
-  waitForRunLock(rooms.keyOf(task.id));
+export const waitForLabLock = (services: AppServices, { rooms }: LabSource, task: LabRef): Promise<void> =>
+  waitForRunLock(services, { mode: 'exam', key: rooms.keyOf(task.id) });
 
 /** Returns the locally stored run of a lab, or null if there is none. */
 export async function readLabRun(
@@ -61,8 +61,8 @@ async function enter(services: AppServices, source: LabSource, task: LabRef): Pr
   const { rooms, pageOf } = source;
   const key = rooms.keyOf(task.id);
   // Save any open game first, because it may be this lab.
-  await closeActiveGame();
-  if (!(await acquireRunLock(key))) return null;
+  await closeGame(services);
+  if (!(await acquireRunLock(services, { mode: 'exam', key }))) return null;
   const level = toExamLevel(await rooms.load(task.id));
   const run = await readLabRun(services.storage, rooms, task.id);
   const session =
@@ -85,7 +85,7 @@ async function enter(services: AppServices, source: LabSource, task: LabRef): Pr
  * but left open. Labs without a saved run are omitted.
  */
 export async function collectLabResults(
-  store: KeyValueStore,
+  services: AppServices,
   source: LabStorage,
   attempt: ExamAttempt,
 ): Promise<{
@@ -93,12 +93,12 @@ export async function collectLabResults(
   readonly reports: ReadonlyMap<string, GradableRunReport>;
 }> {
   await entering;
-  await closeActiveGame();
+  await closeGame(services);
   const saves: Record<string, unknown> = {};
   const reports = new Map<string, GradableRunReport>();
   for (const task of attempt.tasks) {
     if (task.kind !== 'room') continue;
-    const run = await readLabRun(store, source, task.id);
+    const run = await readLabRun(services.storage, source, task.id);
     if (run === null) continue;
     const session = await openLabSave(run.save, await source.load(task.id));
     saves[task.id] = closeOpenIncident(session) ? session.save() : run.save;

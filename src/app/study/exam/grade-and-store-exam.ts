@@ -9,6 +9,7 @@ import {
   type QuestionBank,
 } from '#exam';
 import { parseReviewSchedule, recordReview } from '../../platform/progress/review-schedule.ts';
+import type { AppServices } from '../../platform/services.ts';
 import { type CrossTabStore, openCrossTabStore } from '../../platform/store/cross-tab-store.ts';
 import type { KeyValueStore } from '../../platform/store/key-value-store.ts';
 import type { ExamPageContext } from './exam-page-context.ts';
@@ -24,32 +25,33 @@ type Environment = Pick<ExamPageContext, 'exam' | 'rooms'>;
 
 /** Grades a finished exam and stores its evidence. Returns the certificate number. */
 export function gradeAndStoreExam(
-  store: KeyValueStore,
+  services: AppServices,
   environment: Environment,
   record: CrossTabStore<ExamRecord>,
   running: RunningExam,
 ): Promise<string> {
   const begunAt = record.get().begun.at(-1) ?? running.seenAt;
-  const known = inProgress.get(begunAt) ?? gradeAndStore(store, environment, record, running, begunAt);
+  const known = inProgress.get(begunAt) ?? gradeAndStore(services, environment, record, running, begunAt);
   inProgress.set(begunAt, known);
   known.catch(() => inProgress.delete(begunAt));
   return known;
 }
 
 async function gradeAndStore(
-  store: KeyValueStore,
+  services: AppServices,
   environment: Environment,
   record: CrossTabStore<ExamRecord>,
   running: RunningExam,
   begunAt: number,
 ): Promise<string> {
+  const store = services.storage;
   const { sitting, seenAt: finishedAt } = running;
   const bank = await loadBankForRunningExam(running);
   const { exam, rooms: labStorage } = environment;
   const hasLabs = sitting.tasks.some((task) => task.kind === 'room' && task.begunAt !== null);
   // Load the replay code only if the candidate started a lab.
   const labs = hasLabs ? await import('./exam-labs.ts') : null;
-  const { saves, reports } = (await labs?.collectLabResults(store, labStorage, sitting)) ?? {
+  const { saves, reports } = (await labs?.collectLabResults(services, labStorage, sitting)) ?? {
     saves: {},
     reports: new Map(),
   };

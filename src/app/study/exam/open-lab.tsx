@@ -32,10 +32,11 @@ export function OpenLab(
 
 function OtherTabNotice({ source, task, onFree }: LabProps & { readonly onFree: () => void }) {
   const { t } = useTranslation(['app', 'exam']);
+  const services = useServices();
   // biome-ignore lint/correctness/useExhaustiveDependencies: every action creates a new task object
   useEffect(() => {
     let isActive = true;
-    void waitForLabLock(source, task).then(() => isActive && onFree());
+    void waitForLabLock(services, source, task).then(() => isActive && onFree());
     return () => {
       isActive = false;
     };

@@ -65,12 +65,12 @@ function useExam(
 /** Grades a finished exam and navigates to the result. */
 function Grading({ exam, record, running }: RunningProps) {
   const { t } = useTranslation('exam');
-  const { storage } = useServices();
+  const services = useServices();
   const { rooms } = useExamPageContext();
   const [problem, setProblem] = useState<{ readonly error: unknown } | null>(null);
   // biome-ignore lint/correctness/useExhaustiveDependencies: a finished exam is graded only once
   useEffect(() => {
-    gradeAndStoreExam(storage, { exam, rooms }, record, running).then(
+    gradeAndStoreExam(services, { exam, rooms }, record, running).then(
       (number) => navigate(examRoute(exam.id, number), 'replace'),
       (error: unknown) => setProblem({ error }),
     );

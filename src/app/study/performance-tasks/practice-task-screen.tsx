@@ -2,8 +2,8 @@ import { loadTask } from 'virtual:performance-tasks';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { gradeTask, type TaskResult } from '#session';
-import { closeActiveGame } from '../../game/active-game.ts';
 import type { Game } from '../../game/game.ts';
+import { closeGame } from '../../game/run-actor.ts';
 import { hrefOf } from '../../platform/routes/route.ts';
 import { useServices } from '../../platform/services.ts';
 import type { CrossTabStore } from '../../platform/store/cross-tab-store.ts';
@@ -28,7 +28,7 @@ interface PracticeTaskProps {
 /** An untimed performance task. The run is saved, so the trainee can leave and continue later. */
 export function PracticeTaskScreen(props: PracticeTaskProps) {
   const { id } = props;
-  const { storage } = useServices();
+  const services = useServices();
   const [attempt, setAttempt] = useState(0);
   const source: LabSource = {
     mode: 'task',
@@ -36,8 +36,8 @@ export function PracticeTaskScreen(props: PracticeTaskProps) {
     pageOf: (...page) => (page.length === 0 ? taskRoute() : taskRoute(id)),
   };
   const restart = async () => {
-    await closeActiveGame();
-    await storage.remove(keyOf(id));
+    await closeGame(services);
+    await services.storage.remove(keyOf(id));
     setAttempt((count) => count + 1);
   };
   return (

@@ -1,0 +1,80 @@
+import { err, ok, type Result } from '#kernel';
+import type { CompiledLevel } from '#levels';
+import { openAnySave } from '#released';
+import { isRealTime, type Session } from '#session';
+import type { Route } from '../platform/routes/route.ts';
+import { type AppServices, useServices } from '../platform/services.ts';
+import { archiveRun, type RunRecord, readCurrentRun, writeCurrentRun } from '../platform/store/runs.ts';
+import { loadAnyLevel } from './custom-levels/load-any-level.ts';
+import type { Game } from './game.ts';
+import { modes } from './modes.ts';
+import { getPinnedOutputStore } from './pinned-output.ts';
+import { editRun, findOpenGame, getRunActor } from './run-actor.ts';
+import type { SaveProblem } from './run-request.ts';
+
+/** Opens a stored run. Without `level`, the run uses the level that its save contains. */
+export async function openStoredRun(
+  { save }: Pick<RunRecord, 'save'>,
+  level: CompiledLevel | null,
+): Promise<Result<Session, SaveProblem>> {
+  const opened = await openAnySave(save, (id) => (id === level?.id ? level : null));
+  return opened.ok ? opened : err({ kind: 'saveProblem', error: opened.error, save });
+}
+
+/** Archives the level's run, so that the level starts over. `next` can replace or delete more before that. */
+export function archiveLevelRun(
+  services: AppServices,
+  levelId: string,
+  next = async (): Promise<void> => {},
+): Promise<void> {
+  return editRun(getRunActor(services), { mode: 'solo', key: levelId }, async () => {
+    await archiveRun(services.storage, levelId);
+    await next();
+  });
+}
+
+/** Archives the level's run, and stores `save` as its current run. */
+export function replaceLevelRun(
+  services: AppServices,
+  session: Session,
+  save: unknown = session.save(),
+): Promise<void> {
+  const levelId = session.level.id;
+  const { outcome } = session.frame().world.goal;
+  const run = { version: 1, levelId, save, outcome, hints: {}, joined: [], updatedAt: Date.now() } as const;
+  return archiveLevelRun(services, levelId, () => writeCurrentRun(services.storage, run));
+}
+
+function findLevelGame(services: AppServices, levelId: string): Game | null {
+  const game = findOpenGame(services);
+  return game?.session.level.id === levelId ? game : null;
+}
+
+/** Returns the level's latest run, finished or not, or null if it has none. */
+export async function loadLatestRun(
+  services: AppServices,
+  levelId: string,
+): Promise<Result<Session | null, SaveProblem>> {
+  const game = findLevelGame(services, levelId);
+  if (game !== null && modes[game.mode].storage === 'level') return ok(game.session);
+  const level = await loadAnyLevel(services.storage, levelId);
+  const run = await readCurrentRun(services.storage, levelId);
+  if (run === null) return ok(null);
+  const opened = await openStoredRun(run, level);
+  if (opened.ok) getPinnedOutputStore(opened.value).set(run.pinnedOutput ?? {});
+  return opened;
+}
+
+/** Returns the debrief route of an open class run that counts for this level, or null if there is none. */
+export function findClassDebriefRoute(services: AppServices, levelId: string): Route | null {
+  const game = findLevelGame(services, levelId);
+  return game?.mode === 'class' && game.can.progress ? game.exit : null;
+}
+
+/** Returns the route at which a session can be resumed. */
+export function useResumeRoute(session: Session): Route {
+  const game = findOpenGame(useServices());
+  const home = game?.session === session ? game.home : null;
+  const realTime = isRealTime(session.frame().world) ? { realTime: true } : {};
+  return home ?? { screen: 'play', levelId: session.level.id, seed: session.seed, ...realTime };
+}

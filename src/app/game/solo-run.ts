@@ -1,0 +1,63 @@
+import { err, ok } from '#kernel';
+import { createSession, type Session, withoutRealTime } from '#session';
+import { navigate } from '../platform/routes/use-route.ts';
+import type { AppServices } from '../platform/services.ts';
+import { parseEditorPlayMode } from '../platform/store/custom-level-index.ts';
+import { getRunSeed } from '../platform/store/runs.ts';
+import { loadAnyLevel } from './custom-levels/load-any-level.ts';
+import { archiveLevelRun, openStoredRun } from './level-runs.ts';
+import { createRandomSeed } from './random-seed.ts';
+import { findRestrictedAttempt } from './restricted-attempt.ts';
+import { findOpenGame, openInAdvance } from './run-actor.ts';
+import type { RunRequest } from './run-request.ts';
+
+export type SoloRefusal =
+  /** The requested seed differs from the seed of the run in progress. */
+  | { readonly kind: 'conflict'; readonly running: number; readonly wanted: number }
+  /** The level is being played for a grade, with restricted hints, in the lab that has this PIN. */
+  | { readonly kind: 'restricted'; readonly pin: string }
+  /** The run was finished in the tab that this one waited for. */
+  | { readonly kind: 'ended' };
+
+/** The editor saves its recordings under the level's ID with a suffix. */
+const getMode = (levelId: string) => (parseEditorPlayMode(levelId) === null ? 'solo' : 'editor');
+
+/** Resumes the level's run or starts a new one. It never overwrites a run in progress. */
+export function createSoloRequest(levelId: string, seed: number | null): RunRequest<SoloRefusal> {
+  const mode = getMode(levelId);
+  return {
+    mode,
+    key: levelId,
+    canReuse: ({ session, ...game }) =>
+      game.mode === mode &&
+      game.key === levelId &&
+      (seed === null ? session.frame().world.goal.outcome === 'running' : session.seed === seed),
+    async restore({ services: { storage }, stored, cause }) {
+      const pin = await findRestrictedAttempt(storage, levelId);
+      if (pin !== null) return err({ kind: 'restricted', pin } as const);
+      const level = await loadAnyLevel(storage, levelId);
+      if (stored?.outcome !== 'running') {
+        if (stored !== null && cause === 'handover') return err({ kind: 'ended' } as const);
+        return ok({ session: createSession({ level, seed: seed ?? createRandomSeed() }) });
+      }
+      const running = getRunSeed(stored);
+      if (seed !== null && running !== null && running !== seed)
+        return err({ kind: 'conflict', running, wanted: seed } as const);
+      const opened = await openStoredRun(stored, level);
+      return opened.ok ? ok({ session: opened.value, extras: stored }) : opened;
+    },
+  };
+}
+
+export const preloadSoloRun = (services: AppServices, levelId: string, seed: number | null): Promise<void> =>
+  openInAdvance(services, createSoloRequest(levelId, seed));
+
+/** Archives the level's run, and goes to the play screen with another session of it, such as a fork. */
+export async function continueInSolo(services: AppServices, session: Session): Promise<void> {
+  const levelId = session.level.id;
+  await archiveLevelRun(services, levelId);
+  const restore = async () => ok({ session: withoutRealTime(session) });
+  await openInAdvance(services, { mode: getMode(levelId), key: levelId, restore });
+  await findOpenGame(services)?.flush();
+  navigate({ screen: 'play', levelId, seed: session.seed });
+}

@@ -1,0 +1,70 @@
+import { Fragment, type ReactNode } from 'react';
+import { useTranslation } from 'react-i18next';
+import type { Game } from '../../game/game.ts';
+import { getPermissions } from '../../game/modes.ts';
+import { getRunActor } from '../../game/run-actor.ts';
+import type { Refusal, RunRequest, SaveProblem } from '../../game/run-request.ts';
+import { SaveErrorPage } from '../../game/saves/save-error-page.tsx';
+import { type RunActions, useRun } from '../../game/use-run.ts';
+import { useServices } from '../../platform/services.ts';
+import { CourseMapLink } from '../../shell/course-map-link.tsx';
+import { LoadingScreen } from '../../shell/loading-screen.tsx';
+import { NoticePage } from '../../shell/notice-page.tsx';
+
+interface GameScreenProps<Reason extends Refusal, Details> {
+  /** Must be memoized, because a new object opens the run again. */
+  readonly request: RunRequest<Reason, Details>;
+  readonly children: (game: Game, actions: RunActions<Reason>, details: Details) => ReactNode;
+  readonly renderRefusal?: (refusal: Reason, actions: RunActions<Reason>) => ReactNode;
+  /** The way out while the run is open in another tab. Defaults to the course map. */
+  readonly back?: ReactNode;
+}
+
+const isSaveProblem = (refusal: Refusal): refusal is SaveProblem => refusal.kind === 'saveProblem';
+
+/** Opens a run in any mode, and shows the game or the reason why it cannot be played. */
+export function GameScreen<Reason extends Refusal = never, Details = unknown>(
+  props: GameScreenProps<Reason, Details>,
+) {
+  const { request, children, renderRefusal, back = <CourseMapLink /> } = props;
+  const [status, actions] = useRun(getRunActor(useServices()), request);
+  switch (status.state) {
+    case 'loading':
+      return <LoadingScreen />;
+    case 'playing':
+      return <Fragment key={status.game.id}>{children(status.game, actions, status.details)}</Fragment>;
+    case 'inOtherTab':
+      return <OtherTabNotice isBlocked={status.isBlocked} onTakeOver={actions.takeOver} back={back} />;
+    case 'refused': {
+      const { refusal } = status;
+      if (!isSaveProblem(refusal)) return renderRefusal?.(refusal, actions);
+      // The error page would let an exam candidate export the solution and start over.
+      if (!getPermissions(request.mode).restart) throw new Error(`${request.key}: ${refusal.error.detail}`);
+      return <SaveErrorPage levelId={request.key} problem={refusal} onRestart={actions.restart} />;
+    }
+  }
+}
+
+function OtherTabNotice(props: {
+  readonly isBlocked: boolean;
+  readonly onTakeOver: () => void;
+  readonly back: ReactNode;
+}) {
+  const { t } = useTranslation('app');
+  return (
+    <NoticePage
+      tone="warning"
+      title={t('otherTab.title')}
+      actions={
+        <>
+          <button type="button" className="app-button" data-kind="primary" onClick={props.onTakeOver}>
+            {t('otherTab.take')}
+          </button>
+          {props.back}
+        </>
+      }
+    >
+      <p role="status">{t(props.isBlocked ? 'otherTab.blocked' : 'otherTab.body')}</p>
+    </NoticePage>
+  );
+}
