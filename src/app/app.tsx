@@ -67,12 +67,12 @@ const DesignListScreen = lazyWithTexts(
   async () => (await import('./sandbox/design-list-screen.tsx')).DesignListScreen,
   'sandbox',
 );
-const DesignScreen = lazyWithTexts(
-  async () => (await import('./sandbox/design-screen.tsx')).DesignScreen,
+const SandboxScreen = lazyWithTexts(
+  async () => (await import('./sandbox/sandbox-screen.tsx')).SandboxScreen,
   'sandbox',
 );
-const TryScreen = lazyWithTexts(
-  async () => (await import('./study/exercises/sandbox-screen.tsx')).SandboxScreen,
+const ExerciseScreen = lazyWithTexts(
+  async () => (await import('./study/exercises/exercise-screen.tsx')).ExerciseScreen,
   'practice',
 );
 const ClassScreen = lazyWithTexts(
@@ -177,10 +177,10 @@ function Screen({ route }: { readonly route: Route }) {
       return route.design === null ? (
         <DesignListScreen />
       ) : (
-        <DesignScreen key={route.design} design={route.design} />
+        <SandboxScreen key={route.design} design={route.design} />
       );
     case 'try':
-      return <TryScreen key={route.room} room={route.room} back={route.back} />;
+      return <ExerciseScreen key={route.room} room={route.room} back={route.back} />;
     case 'class':
       return <ClassScreen pin={route.pin} path={route.path ?? []} />;
     case 'certificate':

@@ -1,15 +1,11 @@
 // Adapts the run actor for the openers that do not use `GameScreen` yet.
 import { waitFor } from 'xstate';
 import { err, ok } from '#kernel';
-import type { CompiledLevel } from '#levels';
-import { createSession } from '#session';
 import type { AppServices } from '../platform/services.ts';
 import { createStore } from '../platform/store/external-store.ts';
-import { readCurrentRun } from '../platform/store/runs.ts';
 import type { Game } from './game.ts';
 import type { AnySetup } from './game-setup.ts';
-import { openStoredRun } from './level-runs.ts';
-import { closeGame, getRunActor } from './run-actor.ts';
+import { getRunActor } from './run-actor.ts';
 import { LOCK_TIMEOUT_MS } from './run-locks.ts';
 import type { AnyRequest, SaveProblem } from './run-request.ts';
 import { openRunStorage, type RunId } from './run-storage.ts';
@@ -48,19 +44,4 @@ export async function activateSessionWithContext(
   actor.send({ type: 'open', request: { ...run, restore } });
   const { context } = await waitFor(actor, (state) => state.context.open?.setup === setup);
   return context.open?.game as Game;
-}
-
-export async function openSandboxGame(
-  services: AppServices,
-  level: CompiledLevel,
-  seed: number,
-): Promise<OpenGameResult> {
-  const run = { mode: 'sandbox', key: level.id } as const;
-  await closeGame(services);
-  if (!(await acquireRunLock(services, run))) return { kind: 'otherTab' };
-  const stored = await readCurrentRun(services.storage, level.id);
-  const opened = stored === null ? ok(createSession({ level, seed })) : await openStoredRun(stored, level);
-  if (!opened.ok) return opened.error;
-  const game = await activateSessionWithContext(services, run, { session: opened.value, extras: stored });
-  return { kind: 'game', game };
 }

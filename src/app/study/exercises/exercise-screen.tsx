@@ -10,14 +10,14 @@ import { HandbookSandboxPanel } from './handbook-sandbox-panel.tsx';
 import { discardSandboxProgress, openSandbox } from './open-sandbox.ts';
 import { QuestionSandboxPanel } from './question-sandbox-panel.tsx';
 
-interface SandboxScreenProps {
+interface ExerciseScreenProps {
   readonly room: string;
   /** The URL of the page that linked to this sandbox. */
   readonly back: string | null;
 }
 
 /** An unscored rack room in the state that a question or handbook page describes. */
-export function SandboxScreen({ room, back }: SandboxScreenProps) {
+export function ExerciseScreen({ room, back }: ExerciseScreenProps) {
   const { t } = useTranslation('practice');
   const services = useServices();
   const [attempt, setAttempt] = useState(0);
