@@ -2,30 +2,30 @@ import { rooms } from 'virtual:rooms';
 import { simVersion } from '#domain';
 import type { ExamQuestion } from '#exam';
 import { currentLanguage, loadTranslations, translate } from '#i18n';
-import { hashOf } from '#kernel';
+import { err, hashOf, ok } from '#kernel';
 import { buildLabFromDefinition, type LabDefinition, type ScenarioLab, toQuestionSetup } from '#scenarios';
 import type { SaveFile } from '#session';
-import { activateSessionWithContext } from '../../game/active-game.ts';
 import type { Game } from '../../game/game.ts';
+import type { RunRequest } from '../../game/run-request.ts';
 import { buildHandbookDemo, handbookDemos } from '../../handbook/demos/handbook-demos.ts';
 import { getDemoRouteName, type HandbookPageMetadata, handbookPages } from '../../handbook/pages.ts';
 import type { Route } from '../../platform/routes/route.ts';
-import type { AppServices } from '../../platform/services.ts';
+import type { RunRecord } from '../../platform/store/runs.ts';
 import { readSessionValue, writeSessionValue } from '../../platform/store/session-value.ts';
 import { loadBuiltInQuestion } from '../questions/retired-questions.ts';
 import { createSandboxSession, type SavedSandboxRun } from '../questions/sandbox-session.ts';
 
 /** An unscored game for experimenting, and the simulation setup from which it was created. */
-export interface Sandbox {
+export interface Exercise {
   readonly game: Game;
-  /** The question or handbook page that the sandbox illustrates. */
+  /** The question or handbook page that the exercise illustrates. */
   readonly about:
     | { readonly question: ExamQuestion; readonly setup: LabDefinition }
     | { readonly page: HandbookPageMetadata };
   readonly lab: ScenarioLab;
 }
 
-/** Sandbox progress in session storage, where it survives a reload but is not shared with other tabs. */
+/** Exercise progress in session storage, where it survives a reload but is not shared with other tabs. */
 interface StoredProgress extends SavedSandboxRun {
   /** A hash of the starting state and the rules version. */
   readonly key: string;
@@ -33,48 +33,38 @@ interface StoredProgress extends SavedSandboxRun {
 
 const KEY = 'cluster-room:try';
 
-/** Identifies the active sandbox, so that one that has been closed cannot save its progress. */
-let activeToken: object | null = null;
-
-/**
- * Opens the sandbox for a question or handbook page, restoring its progress after a reload. Returns null if
- * the name is unknown.
- */
-export async function openSandbox(
-  services: AppServices,
+/** Builds the exercise for a question or handbook page. Its progress survives a reload, but not leaving it. */
+export function createExerciseRequest(
   home: Extract<Route, { screen: 'try' }>,
-): Promise<Sandbox | null> {
-  const found = (await buildForPage(home.room)) ?? (await buildForQuestion(home.room));
-  if (found === null) return null;
-  const { about, room, built, titles } = found;
-  if (!built.ok) throw new Error(`${home.room}: ${built.error}`);
-  const lab = built.value;
-  const key = hashOf({ room, simVersion });
-  const session = createSandboxSession(`try.${home.room}`, lab, titles, readProgress(key));
-  const token = {};
-  activeToken = token;
-  const game = await activateSessionWithContext(
-    services,
-    { mode: 'exercise', key },
-    {
-      session,
-      home,
-      discard: async () => discardSandboxProgress(),
-      save: async ({ save }: { save: unknown }) => {
-        const { at, log } = save as SaveFile;
-        if (activeToken === token) writeSessionValue(KEY, { key, at, log } satisfies StoredProgress);
-      },
+): RunRequest<{ readonly kind: 'unknown' }, Omit<Exercise, 'game'>> {
+  return {
+    mode: 'exercise',
+    key: home.room,
+    async restore() {
+      const found = (await buildForPage(home.room)) ?? (await buildForQuestion(home.room));
+      if (found === null) return err({ kind: 'unknown' } as const);
+      const { about, room, built, titles } = found;
+      if (!built.ok) throw new Error(`${home.room}: ${built.error}`);
+      const key = hashOf({ room, simVersion });
+      let isDiscarded = false;
+      const discard = async () => {
+        isDiscarded = true;
+        writeSessionValue(KEY, null);
+      };
+      return ok({
+        session: createSandboxSession(`try.${home.room}`, built.value, titles, readProgress(key)),
+        home,
+        about,
+        lab: built.value,
+        async save({ save }: RunRecord) {
+          const { at, log } = save as SaveFile;
+          if (!isDiscarded) writeSessionValue(KEY, { key, at, log } satisfies StoredProgress);
+        },
+        discard,
+        connect: () => discard,
+      });
     },
-  );
-  return { game, about, lab };
-}
-
-/**
- * Discards the sandbox's progress and stops saving it, so that the next visit starts from the initial state.
- */
-export function discardSandboxProgress(): void {
-  activeToken = null;
-  writeSessionValue(KEY, null);
+  };
 }
 
 async function buildForPage(name: string) {

@@ -5,25 +5,25 @@ import { handbookDemos, runDemoSteps } from '../../handbook/demos/handbook-demos
 import { HandbookMarkdown } from '../../handbook/handbook-markdown.tsx';
 import type { HandbookPageMetadata } from '../../handbook/pages.ts';
 import { clearNotices, showNotice } from '../../play/rack-room/notices.ts';
-import type { Sandbox } from './open-sandbox.ts';
-import { sandboxToScenarioLab } from './sandbox-step-context.ts';
+import type { Exercise } from './exercise-request.ts';
+import { exerciseToScenarioLab } from './exercise-steps.ts';
 import { SuggestedAction } from './suggested-action.tsx';
 
-/** The side panel of a handbook sandbox. It describes the starting state and suggests actions. */
-export function HandbookSandboxPanel({
-  sandbox: trial,
+/** The side panel of a handbook exercise. It describes the starting state and suggests actions. */
+export function HandbookExercisePanel({
+  exercise,
   page,
 }: {
-  readonly sandbox: Sandbox;
+  readonly exercise: Exercise;
   readonly page: HandbookPageMetadata;
 }) {
   const { t } = useTranslation('handbook');
   const lines = t(`room.${page.room}.acts`).split('\n');
-  const { completed, markCompleted } = useCompletedSteps(trial.game.session);
+  const { completed, markCompleted } = useCompletedSteps(exercise.game.session);
   const act = (index: number) => {
     clearNotices();
     const steps = handbookDemos[page.room].acts[index] ?? [];
-    if (runDemoSteps(sandboxToScenarioLab(trial), steps) === null) markCompleted(index);
+    if (runDemoSteps(exerciseToScenarioLab(exercise), steps) === null) markCompleted(index);
     else showNotice('refused', t('trial.otherwise'));
   };
   return (

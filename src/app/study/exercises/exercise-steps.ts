@@ -4,13 +4,13 @@ import { translate } from '#i18n';
 import type { ScenarioLab } from '#scenarios';
 import { sessionToScriptTarget } from '#session';
 import { showNotice } from '../../play/rack-room/notices.ts';
-import type { Sandbox } from './open-sandbox.ts';
+import type { Exercise } from './exercise-request.ts';
 
 /**
- * Lets scenario steps run in the sandbox's game. Commands are issued as the trainee where permitted, and
+ * Lets scenario steps run in the exercise's game. Commands are issued as the trainee where permitted, and
  * rejections are shown as notifications.
  */
-export function sandboxToScenarioLab({ game, lab }: Sandbox): ScenarioLab {
+export function exerciseToScenarioLab({ game, lab }: Exercise): ScenarioLab {
   const stage = sessionToScriptTarget(game.session, ({ type }) =>
     isCommandAllowedForActor('trainee:1', type) ? 'trainee:1' : 'script',
   );

@@ -7,26 +7,26 @@ import { CaseStudyPanel } from '../questions/case-study-panel.tsx';
 import { describeStep } from '../questions/describe-step.ts';
 import { Exhibit } from '../questions/exhibit/exhibit.tsx';
 import { QuestionStem } from '../questions/question-stem.tsx';
-import type { Sandbox } from './open-sandbox.ts';
-import { sandboxToScenarioLab } from './sandbox-step-context.ts';
+import type { Exercise } from './exercise-request.ts';
+import { exerciseToScenarioLab } from './exercise-steps.ts';
 import { SuggestedAction } from './suggested-action.tsx';
 import './try.css';
 
 /**
- * The side panel of a question's sandbox. It lists the question's steps and options, each with a button that
+ * The side panel of a question's exercise. It lists the question's steps and options, each with a button that
  * runs it.
  */
-export function QuestionSandboxPanel({
-  sandbox: trial,
+export function QuestionExercisePanel({
+  exercise,
   labDefinition: room,
   question,
 }: {
-  readonly sandbox: Sandbox;
+  readonly exercise: Exercise;
   readonly labDefinition: LabDefinition;
   readonly question: ExamQuestion;
 }) {
   const { t, i18n } = useTranslation('practice');
-  const { lab } = trial;
+  const { lab } = exercise;
   const text = selectTranslation(question.text, i18n.language);
   const stepCommands = useMemo(() => previewStepCommands(lab, room.steps), [lab, room]);
   const steps = room.steps.flatMap((step, index) => {
@@ -42,14 +42,14 @@ export function QuestionSandboxPanel({
       <div className="app-card try-panel">
         {text?.story !== undefined && <CaseStudyPanel story={text.story} isOpen={false} />}
         <QuestionStem text={text?.question} />
-        {/* A picture would only repeat what the sandbox itself shows. */}
+        {/* A picture would only repeat what the exercise itself shows. */}
         {text?.exhibitLines !== undefined && <Exhibit item={question} />}
         {steps.length > 0 && (
           <>
             <h3>{t('try.steps')}</h3>
             <ol>
               {steps.map(({ step, words, key }) => (
-                <SuggestedAction key={key} label={words} onRun={() => play(trial, [step])} />
+                <SuggestedAction key={key} label={words} onRun={() => play(exercise, [step])} />
               ))}
             </ol>
           </>
@@ -59,7 +59,11 @@ export function QuestionSandboxPanel({
             <h3>{t('try.deeds')}</h3>
             <ul>
               {optionSteps.map(([id, list]) => (
-                <SuggestedAction key={id} label={text?.options[id] ?? id} onRun={() => play(trial, list)} />
+                <SuggestedAction
+                  key={id}
+                  label={text?.options[id] ?? id}
+                  onRun={() => play(exercise, list)}
+                />
               ))}
             </ul>
           </>
@@ -69,7 +73,7 @@ export function QuestionSandboxPanel({
   );
 }
 
-function play(trial: Sandbox, steps: readonly ScenarioStep[]): void {
-  const runStep = createStepRunner(sandboxToScenarioLab(trial));
+function play(exercise: Exercise, steps: readonly ScenarioStep[]): void {
+  const runStep = createStepRunner(exerciseToScenarioLab(exercise));
   for (const step of steps) runStep(step);
 }
