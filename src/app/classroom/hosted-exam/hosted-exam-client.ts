@@ -13,12 +13,12 @@ import {
 import { err, ok, type Result } from '#kernel';
 import type { CompiledLevel } from '#levels';
 import { type SaveFile, saveToRecordedRun } from '#session';
+import { findOpenGame } from '../../game/run-actor.ts';
 import { type ApiError, apiRequest } from '../../platform/api/api-request.ts';
 import type { AppServices } from '../../platform/services.ts';
 import type { CrossTabStore } from '../../platform/store/cross-tab-store.ts';
 import { createStore, type Store } from '../../platform/store/external-store.ts';
 import type { RunRecord } from '../../platform/store/runs.ts';
-import { flushActiveLabSave } from '../../study/exam/active-lab.ts';
 import {
   type CandidatePaper,
   cacheExamPaper,
@@ -136,7 +136,10 @@ export class HostedExamClient {
     const before = this.pendingAction ?? Promise.resolve();
     const own = before.then(async () => {
       // If the save fails, continue with the last autosave.
-      if (ends) await flushActiveLabSave().catch(() => {});
+      if (ends)
+        await findOpenGame(this.services)
+          ?.flush()
+          .catch(() => {});
       this.add(act);
       if (this.pendingAction === own) this.pendingAction = null;
     });

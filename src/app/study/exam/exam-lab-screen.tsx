@@ -38,12 +38,12 @@ export function ExamLabScreen({ task, time, onEnd }: ExamLabScreenProps) {
     </section>
   );
   return (
-    <OpenLab source={environment} task={task}>
-      {(game, reopen) =>
+    <OpenLab key={task.id} mode="exam" source={environment} task={task}>
+      {(game, restart) =>
         game.session.level.task === undefined ? (
           <GameLayout
             game={game}
-            onRestart={reopen}
+            onRestart={restart}
             aside={<ExamPanel game={game} onEnd={onEnd} />}
             // The sidebar scrolls or is hidden on small screens, so the timer goes above the objective.
             goal={

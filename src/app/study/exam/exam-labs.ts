@@ -1,15 +1,14 @@
 import type { ExamAttempt, ExamTask, GradableRunReport } from '#exam';
+import { ok } from '#kernel';
 import type { CompiledLevel } from '#levels';
-import { openAnySave } from '#released';
 import { closeOpenIncident, createSession, getExamReport, type Session } from '#session';
-import { acquireRunLock, activateSessionWithContext, waitForRunLock } from '../../game/active-game.ts';
-import type { Game } from '../../game/game.ts';
+import { openStoredRun } from '../../game/level-runs.ts';
 import { closeGame } from '../../game/run-actor.ts';
+import type { RunRequest } from '../../game/run-request.ts';
+import { openRunStorage } from '../../game/run-storage.ts';
 import type { AppServices } from '../../platform/services.ts';
 import type { KeyValueStore } from '../../platform/store/key-value-store.ts';
-import { isRecord } from '../../platform/store/parse.ts';
 import type { RunRecord } from '../../platform/store/runs.ts';
-import { setActiveLab } from './active-lab.ts';
 import type { ExamPageContext, LabStorage } from './exam-page-context.ts';
 
 export type LabTask = Extract<ExamTask, { kind: 'room' }>;
@@ -18,7 +17,7 @@ export type LabTask = Extract<ExamTask, { kind: 'room' }>;
 export type LabRef = Pick<LabTask, 'id' | 'seed'>;
 
 /** Defines where a run is stored and shown. `pageOf('room')` is the run, and `pageOf()` is the task list. */
-export type LabSource = Pick<ExamPageContext, 'rooms' | 'pageOf'> & { readonly mode?: 'exam' | 'task' };
+export type LabSource = Pick<ExamPageContext, 'rooms' | 'pageOf'>;
 
 /** Returns a copy of the level with the coach, hints, step list and undo disabled. */
 function toExamLevel({ coach: _, ...level }: CompiledLevel): CompiledLevel {
@@ -27,57 +26,30 @@ function toExamLevel({ coach: _, ...level }: CompiledLevel): CompiledLevel {
 
 /** Opens a lab's save. Throws if the save is invalid. */
 async function openLabSave(save: unknown, level: CompiledLevel): Promise<Session> {
-  const opened = await openAnySave(save, (id) => (id === level.id ? level : null));
-  if (!opened.ok) throw new Error(`${level.id}: ${opened.error.path} ${opened.error.detail}`);
-  return opened.value;
+  const opened = await openStoredRun({ save }, level);
+  if (opened.ok) return opened.value;
+  const { path, detail } = opened.error.error;
+  throw new Error(`${level.id}: ${path} ${detail}`);
 }
 
-/** Resolves when the lab is no longer open in another tab. */
-export const waitForLabLock = (services: AppServices, { rooms }: LabSource, task: LabRef): Promise<void> =>
-  waitForRunLock(services, { mode: 'exam', key: rooms.keyOf(task.id) });
-
-/** Returns the locally stored run of a lab, or null if there is none. */
-export async function readLabRun(
-  store: KeyValueStore,
-  { keyOf }: Pick<LabStorage, 'keyOf'>,
-  levelId: string,
-): Promise<RunRecord | null> {
-  const run = await store.read(keyOf(levelId));
-  return isRecord(run) ? (run as unknown as RunRecord) : null;
-}
-
-let entering: Promise<unknown> = Promise.resolve();
-
-/** Starts or resumes a lab. Returns null if it is open in another tab. */
-export function enterLab(services: AppServices, source: LabSource, task: LabRef): Promise<Game | null> {
-  // Serialize the calls. Otherwise, an overlapping call could leave a game open that keeps autosaving.
-  const entry = entering.then(() => enter(services, source, task));
-  entering = entry.catch(() => {});
-  setActiveLab(entry);
-  return entry;
-}
-
-async function enter(services: AppServices, source: LabSource, task: LabRef): Promise<Game | null> {
-  const { rooms, pageOf } = source;
-  const key = rooms.keyOf(task.id);
-  // Save any open game first, because it may be this lab.
-  await closeGame(services);
-  if (!(await acquireRunLock(services, { mode: 'exam', key }))) return null;
-  const level = toExamLevel(await rooms.load(task.id));
-  const run = await readLabRun(services.storage, rooms, task.id);
-  const session =
-    run === null ? createSession({ level, seed: task.seed }) : await openLabSave(run.save, level);
-  return activateSessionWithContext(
-    services,
-    { mode: source.mode ?? 'exam', key },
-    {
-      session,
-      extras: run,
-      home: pageOf('room'),
-      exit: pageOf(),
-      onSaved: (record: RunRecord) => rooms.onSaved?.(record),
+/** Starts or resumes a lab or performance task. */
+export function createLabRequest(
+  mode: 'exam' | 'task',
+  { rooms, pageOf }: LabSource,
+  task: LabRef,
+): RunRequest {
+  return {
+    mode,
+    key: rooms.keyOf(task.id),
+    async restore({ stored }) {
+      const level = toExamLevel(await rooms.load(task.id));
+      const opened =
+        stored === null ? ok(createSession({ level, seed: task.seed })) : await openStoredRun(stored, level);
+      if (!opened.ok) return opened;
+      const onSaved = (run: RunRecord) => rooms.onSaved?.(run);
+      return ok({ session: opened.value, extras: stored, home: pageOf('room'), exit: pageOf(), onSaved });
     },
-  );
+  };
 }
 
 /**
@@ -92,13 +64,12 @@ export async function collectLabResults(
   readonly saves: Record<string, unknown>;
   readonly reports: ReadonlyMap<string, GradableRunReport>;
 }> {
-  await entering;
   await closeGame(services);
   const saves: Record<string, unknown> = {};
   const reports = new Map<string, GradableRunReport>();
   for (const task of attempt.tasks) {
     if (task.kind !== 'room') continue;
-    const run = await readLabRun(services.storage, source, task.id);
+    const run = await openRunStorage(services.storage, { mode: 'exam', key: source.keyOf(task.id) }).read();
     if (run === null) continue;
     const session = await openLabSave(run.save, await source.load(task.id));
     saves[task.id] = closeOpenIncident(session) ? session.save() : run.save;

@@ -3,9 +3,7 @@ import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { gradeTask, type TaskResult } from '#session';
 import type { Game } from '../../game/game.ts';
-import { closeGame } from '../../game/run-actor.ts';
 import { hrefOf } from '../../platform/routes/route.ts';
-import { useServices } from '../../platform/services.ts';
 import type { CrossTabStore } from '../../platform/store/cross-tab-store.ts';
 import { ConfirmDialog, ModalDialog } from '../../shell/confirm-dialog.tsx';
 import type { LabSource } from '../exam/exam-labs.ts';
@@ -28,21 +26,13 @@ interface PracticeTaskProps {
 /** An untimed performance task. The run is saved, so the trainee can leave and continue later. */
 export function PracticeTaskScreen(props: PracticeTaskProps) {
   const { id } = props;
-  const services = useServices();
-  const [attempt, setAttempt] = useState(0);
   const source: LabSource = {
-    mode: 'task',
     rooms: { load: loadTask, keyOf },
     pageOf: (...page) => (page.length === 0 ? taskRoute() : taskRoute(id)),
   };
-  const restart = async () => {
-    await closeGame(services);
-    await services.storage.remove(keyOf(id));
-    setAttempt((count) => count + 1);
-  };
   return (
-    <OpenLab key={attempt} source={source} task={{ id, seed: PRACTICE_SEED }}>
-      {(game) => <PracticeTask {...props} game={game} onRestart={() => void restart()} />}
+    <OpenLab key={id} mode="task" source={source} task={{ id, seed: PRACTICE_SEED }}>
+      {(game, restart) => <PracticeTask {...props} game={game} onRestart={restart} />}
     </OpenLab>
   );
 }
