@@ -12,8 +12,8 @@ import { ContinueLink } from '../shell/continue-link.tsx';
 import { LoadingScreen } from '../shell/loading-screen.tsx';
 import { Redirect } from '../shell/redirect.tsx';
 import { useResolvedValue } from '../shell/use-resolved-value.ts';
-import { canStartGradedRun } from './open-package-lab.ts';
 import type { PackageAttempt } from './package-attempt.ts';
+import { canStartGradedRun } from './package-lab-request.ts';
 
 interface Props {
   readonly attempt: PackageAttempt;
