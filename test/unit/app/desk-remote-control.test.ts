@@ -11,6 +11,7 @@ function watch() {
     async () => calls.push('renew'),
     null,
   );
+  control.start();
   return { calls, control };
 }
 

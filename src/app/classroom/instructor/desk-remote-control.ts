@@ -26,7 +26,7 @@ export class DeskRemoteControl {
   private requestNumber: number | null = null;
   private readonly sendCommand: (body: Partial<InstructorCommandBody>) => Promise<number | null>;
   private readonly renewLease: () => Promise<unknown>;
-  private readonly renewalTimer: ReturnType<typeof setInterval>;
+  private renewalTimer: ReturnType<typeof setInterval> | undefined;
 
   /** `sendCommand` sends a command to the desk and resolves to its number, or to null if it fails. */
   constructor(
@@ -38,7 +38,11 @@ export class DeskRemoteControl {
     this.sendCommand = sendCommand;
     this.renewLease = renewLease;
     this.update(state);
-    this.renewalTimer = setInterval(() => this.isEngaged() && void renewLease(), RENEW_MS);
+  }
+
+  /** Keeps the lease alive until `close` is called. */
+  start(): void {
+    this.renewalTimer = setInterval(() => this.isEngaged() && void this.renewLease(), RENEW_MS);
   }
 
   /** Returns control to the trainee, or withdraws the request for it. */

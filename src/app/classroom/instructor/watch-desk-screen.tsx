@@ -1,24 +1,24 @@
-import { useEffect, useState } from 'react';
+import { useEffect, useMemo } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { DeskView } from '#classroom';
-import { loadTranslations, selectTranslation } from '#i18n';
-import type { Result } from '#kernel';
+import { selectTranslation } from '#i18n';
 import { type CompiledLevel, consoleIds } from '#levels';
 import { isChallenge } from '#session';
+import type { Game } from '../../game/game.ts';
 import { ApiErrorNotice } from '../../platform/api/api-error-notice.tsx';
 import type { ApiError } from '../../platform/api/api-request.ts';
 import { formatApiError } from '../../platform/api/error-text.ts';
 import { hrefOf } from '../../platform/routes/route.ts';
-import { useServices } from '../../platform/services.ts';
 import { useStore } from '../../platform/store/external-store.ts';
 import { DebriefView } from '../../play/debrief/debrief-view.tsx';
+import { GameScreen } from '../../play/room/game-screen.tsx';
 import { GameLayout } from '../../play/room/room-screen.tsx';
 import { LoadingScreen } from '../../shell/loading-screen.tsx';
 import { NoticePage } from '../../shell/notice-page.tsx';
 import { useResolvedValue } from '../../shell/use-resolved-value.ts';
 import { useInstructorApi } from './instructor-api.ts';
 import { replaySeatAttempt } from './seat-runs.ts';
-import { type WatchedDesk, watchDesk } from './watch-desk.ts';
+import { createWatchRequest, type WatchedDesk } from './watch-desk.ts';
 
 const RETRY_MS = 2000;
 
@@ -29,56 +29,48 @@ interface SeatProps {
 
 /** Shows a trainee's desk live by replaying its log in the instructor's browser. */
 export function WatchDeskScreen({ classId, seatId }: SeatProps) {
-  const services = useServices();
   const api = useInstructorApi();
-  const [found, setFound] = useState<Result<WatchedDesk, ApiError> | null>(null);
-  useEffect(() => {
-    let isActive = true;
-    let stop = () => {};
-    const connect = async () => {
-      const [next] = await Promise.all([
-        watchDesk(services, api, classId, seatId, reconnect),
-        loadTranslations('consoles').catch(() => {}),
-      ]);
-      if (next.ok) stop = next.value.stop;
-      else if (next.error.code === 'noServer') {
-        const timer = setTimeout(() => void connect(), RETRY_MS);
-        stop = () => clearTimeout(timer);
-      }
-      if (isActive) setFound(next);
-      else stop();
-    };
-    const reconnect = () => {
-      stop();
-      setFound(null);
-      void connect();
-    };
-    void connect();
-    return () => {
-      isActive = false;
-      stop();
-    };
-  }, [services, api, classId, seatId]);
-  if (found === null) return <LoadingScreen />;
-  if (!found.ok) return <NoSeat problem={found.error} classId={classId} />;
-  return <LiveDesk desk={found.value} classId={classId} />;
+  const request = useMemo(() => createWatchRequest(api, classId, seatId), [api, classId, seatId]);
+  return (
+    <GameScreen
+      request={request}
+      renderRefusal={({ problem }, { reopen }) => (
+        <NoSeat problem={problem} classId={classId} onRetry={reopen} />
+      )}
+    >
+      {(game, _actions, desk) => <LiveDesk game={game} desk={desk} classId={classId} />}
+    </GameScreen>
+  );
 }
 
-function LiveDesk({ desk: followed, classId }: { readonly desk: WatchedDesk; readonly classId: string }) {
-  const problem = useStore(followed.problem);
-  if (problem?.code === 'noSeat') return <NoSeat problem={problem} classId={classId} />;
+interface DeskProps {
+  readonly game: Game;
+  readonly desk: WatchedDesk;
+  readonly classId: string;
+}
+
+function LiveDesk(props: DeskProps) {
+  const problem = useStore(props.desk.problem);
+  if (problem?.code === 'noSeat') return <NoSeat problem={problem} classId={props.classId} />;
   return (
-    <GameLayout
-      game={followed.game}
-      onRestart={() => {}}
-      aside={<WatchPanel desk={followed} classId={classId} problem={problem} />}
-    />
+    <GameLayout game={props.game} onRestart={() => {}} aside={<WatchPanel {...props} problem={problem} />} />
   );
 }
 
 /** Explains why the desk cannot be shown, and links back to the dashboard. */
-function NoSeat({ problem, classId }: { readonly problem: ApiError; readonly classId: string }) {
+function NoSeat(props: {
+  readonly problem: ApiError;
+  readonly classId: string;
+  /** Called after a delay if the server could not be reached. */
+  readonly onRetry?: () => void;
+}) {
   const { t } = useTranslation('class');
+  const { problem, classId, onRetry } = props;
+  useEffect(() => {
+    if (problem.code !== 'noServer' || onRetry === undefined) return;
+    const timer = setTimeout(onRetry, RETRY_MS);
+    return () => clearTimeout(timer);
+  }, [problem, onRetry]);
   return (
     <NoticePage
       tone="warning"
@@ -99,21 +91,17 @@ function DashboardLink({ classId, size }: { readonly classId: string; readonly s
   );
 }
 
-function WatchPanel(props: {
-  readonly desk: WatchedDesk;
-  readonly classId: string;
-  readonly problem: ApiError | null;
-}) {
+function WatchPanel(props: DeskProps & { readonly problem: ApiError | null }) {
   const { t } = useTranslation('class');
-  const { desk: followed, classId, problem } = props;
-  const { name } = followed.seat;
-  const controlStatus = useStore(followed.keyboard.status);
+  const { game, desk, classId, problem } = props;
+  const { name } = desk.seat;
+  const controlStatus = useStore(desk.keyboard.status);
   const hasControl = controlStatus === 'have';
   return (
     <section className="side-part class-strip" aria-label={t('follow.title', { name })}>
       <h2 className="app-eyebrow">{t('follow.title', { name })}</h2>
-      <TraineeScreen view={useStore(followed.view)} level={followed.game.session.level} />
-      <RunVariants level={followed.game.session.level} />
+      <TraineeScreen view={useStore(desk.view)} level={game.session.level} />
+      <RunVariants level={game.session.level} />
       <p role="status">{controlStatus !== 'own' && t(`follow.${controlStatus}`, { name })}</p>
       {hasControl && <p className="class-quiet">{t('follow.body')}</p>}
       <ApiErrorNotice problem={problem} />
@@ -122,7 +110,7 @@ function WatchPanel(props: {
           type="button"
           className="app-button"
           data-size="small"
-          onClick={() => void followed.keyboard.setRequested(!hasControl)}
+          onClick={() => void desk.keyboard.setRequested(!hasControl)}
         >
           {t(hasControl ? 'follow.giveBack' : 'follow.ask')}
         </button>
