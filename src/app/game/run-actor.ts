@@ -35,7 +35,11 @@ export function findOpenGame(services: AppServices): Game | null {
  * Saves and closes the open game, takes `run` from any other tab, and calls `work` before another game can open.
  * A screen that is showing a run then opens it again. If the other tab keeps the run, tells the user and rejects.
  */
-export function editRun(actor: RunActor, run: RunId | null, work: () => Promise<void>): Promise<void> {
+export function editRun(
+  actor: RunActor,
+  run: RunId | null,
+  work = async (): Promise<void> => {},
+): Promise<void> {
   return new Promise((onDone, onError) => {
     const onBlocked = () => {
       blockedEditStore.set(true);
@@ -47,7 +51,7 @@ export function editRun(actor: RunActor, run: RunId | null, work: () => Promise<
 
 /** Saves and closes the open game, if any. */
 export function closeGame(services: AppServices): Promise<void> {
-  return editRun(getRunActor(services), null, async () => {});
+  return editRun(getRunActor(services), null);
 }
 
 /** Opens a run before its screen appears. The screen's request must be able to reuse the game. */

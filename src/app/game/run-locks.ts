@@ -17,6 +17,9 @@ export interface LockHost {
   onRequest(listener: (request: LockRequest) => void): void;
 }
 
+/** The host for an actor whose modes take no locks. */
+export const noLocks: LockHost = { lock: async () => () => {}, broadcast: () => {}, onRequest: () => {} };
+
 interface Lock {
   readonly key: string;
   /** Whether the run's latest save has reached the storage that the tabs share. */

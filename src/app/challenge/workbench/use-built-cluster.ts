@@ -1,7 +1,7 @@
-import { useEffect, useRef, useState } from 'react';
+import { useEffect, useMemo, useRef, useState } from 'react';
 import { designLimits, getChallengeState, readDesign } from '#domain';
 import { t } from '#i18n';
-import { hashOf, ok, type Result } from '#kernel';
+import { err, hashOf, ok, type Result } from '#kernel';
 import {
   buildDesign,
   createSession,
@@ -10,7 +10,11 @@ import {
   isConsoleChange,
   type Session,
 } from '#session';
-import { type Game, startGame } from '../../game/game.ts';
+import type { Game } from '../../game/game.ts';
+import { editRun, startRunActor } from '../../game/run-actor.ts';
+import { noLocks } from '../../game/run-locks.ts';
+import type { RunRequest } from '../../game/run-request.ts';
+import { useRun } from '../../game/use-run.ts';
 import { useServices } from '../../platform/services.ts';
 import { submitWithFeedback } from '../../play/rack-room/hardware-commands.ts';
 import { showNotice } from '../../play/rack-room/notices.ts';
@@ -38,49 +42,58 @@ function recordConsoleChanges(built: Session, run: Session, onRecorded: () => vo
   });
 }
 
+interface NotBuilt {
+  readonly kind: 'notBuilt';
+  readonly problems: readonly DesignProblem[];
+}
+
+/** `onCurrent` is called whenever the built cluster matches the challenge's design. */
+function createPreviewRequest(challenge: Session, onCurrent: () => void): RunRequest<NotBuilt> {
+  const { level } = challenge;
+  return {
+    mode: 'preview',
+    key: level.id,
+    async restore({ signal }) {
+      await afterPaint();
+      signal.throwIfAborted();
+      onCurrent();
+      const built = buildDesign(level, readDesign(challenge.frame().world));
+      if (!built.ok) return err({ kind: 'notBuilt', problems: built.error } as const);
+      return ok({
+        session: createSession({ level: { ...built.value, tools: level.tools }, seed: DESIGN_SEED }),
+        connect({ session, pacer }: Game) {
+          pacer.setPace(1);
+          return recordConsoleChanges(session, challenge, onCurrent);
+        },
+      });
+    },
+  };
+}
+
 /** Builds the design and runs it in real time. Returns null while it is building. */
 export function useBuiltCluster({
   session,
   design,
 }: Workbench): Result<Game, readonly DesignProblem[]> | null {
   const services = useServices();
-  const [built, setBuilt] = useState<Result<Game, readonly DesignProblem[]> | null>(null);
-  const [revision, setRevision] = useState(0);
-  // The running cluster already has its own console changes, so only other edits require a new build.
+  // The challenge occupies the tab's run actor, so the preview has its own.
+  const [actor] = useState(() => startRunActor(services, noLocks));
   const builtHash = useRef(hashOf(design));
+  const request = useMemo(
+    () =>
+      createPreviewRequest(session, () => {
+        builtHash.current = hashOf(readDesign(session.frame().world));
+      }),
+    [session],
+  );
+  const [status, { reopen }] = useRun(actor, request);
+  // The running cluster already has its own console changes, so only other edits require a new build.
   useEffect(() => {
-    if (hashOf(design) !== builtHash.current) setRevision((count) => count + 1);
-  }, [design]);
-  // biome-ignore lint/correctness/useExhaustiveDependencies: a new revision requests a new build
-  useEffect(() => {
-    let isActive = true;
-    let stop = () => {};
-    const markBuilt = () => {
-      builtHash.current = hashOf(readDesign(session.frame().world));
-    };
-    setBuilt(null);
-    void afterPaint().then(() => {
-      if (!isActive) return;
-      markBuilt();
-      const result = buildDesign(session.level, readDesign(session.frame().world));
-      if (!result.ok) return setBuilt(result);
-      const cluster = createSession({
-        level: { ...result.value, tools: session.level.tools },
-        seed: DESIGN_SEED,
-      });
-      const game = startGame(services, { mode: 'preview', key: cluster.level.id }, { session: cluster });
-      const stopRecording = recordConsoleChanges(cluster, session, markBuilt);
-      stop = () => {
-        stopRecording();
-        void game.close();
-      };
-      game.pacer.setPace(1);
-      setBuilt(ok(game));
-    });
-    return () => {
-      isActive = false;
-      stop();
-    };
-  }, [services, session, revision]);
-  return built;
+    if (hashOf(design) !== builtHash.current) reopen();
+  }, [design, reopen]);
+  useEffect(() => () => void editRun(actor, null), [actor]);
+  if (status.state === 'playing') return ok(status.game);
+  return status.state === 'refused' && status.refusal.kind === 'notBuilt'
+    ? err(status.refusal.problems)
+    : null;
 }
