@@ -65,7 +65,8 @@ const winRun = (level: CompiledLevel) => solve(createSession({ level, seed: 7 })
 
 // The router reads `location` when it is imported.
 const loadModules = async () => ({
-  ...(await import('../../../src/app/classroom/trainee/open-seat.ts')),
+  ...(await import('../../../src/app/classroom/trainee/seat-request.ts')),
+  ...(await import('../../../src/app/classroom/trainee/find-seat.ts')),
   ...(await import('../../../src/app/game/level-runs.ts')),
   ...(await import('../../../src/app/game/run-actor.ts')),
   ...(await import('../../../src/app/game/saves/import-file.ts')),
@@ -103,14 +104,17 @@ describe('a class run', () => {
       Response.json({ ...body, simVersion: winRun(level).save().simVersion }),
     );
     await storeSeatToken(services.storage, PIN, 'token');
-    const opened = await app.openSeat(services, PIN, () => {});
-    const { game, close } = opened.kind === 'seat' ? opened.open : expect.fail(opened.kind);
+    const found = await app.findSeat(services.storage, PIN);
+    await app.openInAdvance(
+      services,
+      app.createSeatRequest(PIN, found.kind === 'lab' ? found : expect.fail(found.kind)),
+    );
+    const game = app.findOpenGame(services) ?? expect.fail('No game is open');
     expect(solve(game.session).report().medal).toBe('gold');
     // The result is recorded in a later task, after the run has been saved.
     await new Promise((resolve) => setTimeout(resolve));
     await game.flush();
     await game.flush();
-    close();
   }
 
   it('counts for the same level in this browser', async () => {

@@ -5,7 +5,7 @@ import { useServices } from '../../platform/services.ts';
 import { useStore } from '../../platform/store/external-store.ts';
 import { followCourse } from './course-access.ts';
 import { LabGradingStatus } from './lab-status.tsx';
-import type { ActiveSeat } from './open-seat.ts';
+import type { ActiveSeat } from './seat-request.ts';
 import { TraineeName } from './trainee-name.tsx';
 
 /** How long changes can wait to be synced before the panel reports a delay. */
@@ -17,7 +17,7 @@ const LATE_MS = 3000;
  */
 export function TraineeClassPanel({ activeSeat: open }: { readonly activeSeat: ActiveSeat }) {
   const { t } = useTranslation('class');
-  const connection = useStore(open.line);
+  const connection = useStore(open.syncState);
   const isRaised = useStore(open.instructorChannel.isHandRaised);
   const isLate = useIsLate(connection.waitsSince);
   const state = connection.isUp ? (isLate ? 'late' : 'up') : 'down';

@@ -3,17 +3,18 @@ import { useTranslation } from 'react-i18next';
 import type { DisconnectReason } from '#classroom';
 import { loadTranslations } from '#i18n';
 import { lazyView } from '#ui';
+import { closeGame } from '../../game/run-actor.ts';
 import { hrefOf } from '../../platform/routes/route.ts';
-import { navigate } from '../../platform/routes/use-route.ts';
 import { useServices } from '../../platform/services.ts';
 import { useHiddenNavigation } from '../../shell/hidden-navigation.ts';
 import { LoadingScreen } from '../../shell/loading-screen.tsx';
 import { NoticePage } from '../../shell/notice-page.tsx';
 import { CoursePage } from './course-page.tsx';
+import { abandonSeat, type FoundSeat, findSeat } from './find-seat.ts';
 import { JoinForm } from './join-form.tsx';
 import { renderLtiLaunchPage } from './lti-launch.tsx';
-import { abandonSeat, DEBRIEF_PAGE, type OpenSeatResult, openSeat } from './open-seat.ts';
-import { SeatPages } from './seat-pages.tsx';
+import { SeatScreen } from './seat-pages.tsx';
+import { DEBRIEF_PAGE } from './seat-request.ts';
 import './class.css';
 
 /** The hosted exam screen, loaded on demand so that only candidates download the exam code and texts. */
@@ -42,44 +43,28 @@ export function TraineeClassScreen({ pin, path }: TraineeClassScreenProps) {
 /** Shows the join form, a waiting page or the trainee's seat. */
 function SeatView({ pin, path }: TraineeClassScreenProps) {
   const services = useServices();
-  const [attempt, setAttempt] = useState(0);
-  const [entry, setEntry] = useState<OpenSeatResult | null>(null);
-  const enterAgain = useCallback(() => setAttempt((count) => count + 1), []);
-  const onReopen = () => {
-    setEntry(null);
-    if (path.length > 0) navigate({ screen: 'class', pin }, 'replace');
-    enterAgain();
-  };
-  // biome-ignore lint/correctness/useExhaustiveDependencies: changing `attempt` reopens the seat
-  useEffect(() => {
+  const [entry, setEntry] = useState<FoundSeat | null>(null);
+  const lookUp = useCallback(async () => {
     if (pin === null) return setEntry({ kind: 'join' });
-    let isActive = true;
-    let close = () => {};
-    const onOver = (why: DisconnectReason) => isActive && setEntry({ kind: 'over', why });
-    void openSeat(services, pin, onOver).then((found) => {
-      if (found.kind === 'seat') close = found.open.close;
-      if (isActive) setEntry(found);
-      else close();
-    });
-    return () => {
-      isActive = false;
-      close();
-    };
-  }, [services, pin, attempt]);
-  const isWaiting = entry?.kind === 'waits' || entry?.kind === 'noServer';
+    // Save any open game first, because it may belong to this seat.
+    await closeGame(services);
+    setEntry(await findSeat(services.storage, pin));
+  }, [services, pin]);
+  const enterAgain = useCallback(() => void lookUp(), [lookUp]);
+  useEffect(enterAgain, [enterAgain]);
   useEffect(() => {
-    if (!isWaiting) return;
-    const timer = setInterval(enterAgain, RETRY_MS);
-    return () => clearInterval(timer);
-  }, [isWaiting, enterAgain]);
+    if (entry?.kind !== 'waits' && entry?.kind !== 'noServer') return;
+    const timer = setTimeout(enterAgain, RETRY_MS);
+    return () => clearTimeout(timer);
+  }, [entry, enterAgain]);
   const showsDebrief = path[0] === DEBRIEF_PAGE;
-  useHiddenNavigation(!showsDebrief && (entry === null ? pin !== null : entry.kind === 'seat'));
+  useHiddenNavigation(!showsDebrief && (entry === null ? pin !== null : entry.kind === 'lab'));
 
   switch (entry?.kind) {
     case undefined:
       return <LoadingScreen />;
-    case 'seat':
-      return <SeatPages activeSeat={entry.open} showsDebrief={showsDebrief} onReopen={onReopen} />;
+    case 'lab':
+      return <SeatScreen pin={pin ?? ''} lab={entry} showsDebrief={showsDebrief} onRefused={setEntry} />;
     case 'exam':
       return (
         <HostedExamScreen

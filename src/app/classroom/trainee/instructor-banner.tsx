@@ -2,7 +2,7 @@ import { type RefObject, useEffect, useRef } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useStore } from '../../platform/store/external-store.ts';
 import { TopLayer } from '../../shell/top-layer.tsx';
-import type { ActiveSeat } from './open-seat.ts';
+import type { ActiveSeat } from './seat-request.ts';
 
 const JUMP_KEY = 'F8';
 

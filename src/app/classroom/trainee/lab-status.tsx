@@ -12,7 +12,7 @@ import { useApiQuery } from '../../platform/api/use-api-query.ts';
 import { useServices } from '../../platform/services.ts';
 import { useResolvedValue } from '../../shell/use-resolved-value.ts';
 import { describePoints } from './grade-text.ts';
-import type { ActiveSeat } from './open-seat.ts';
+import type { ActiveSeat } from './seat-request.ts';
 
 const POLL_MS = 5000;
 

@@ -6,8 +6,8 @@ import { useServices } from '../../platform/services.ts';
 import { useHiddenNavigation } from '../../shell/hidden-navigation.ts';
 import { LoadingScreen } from '../../shell/loading-screen.tsx';
 import { NoticePage } from '../../shell/notice-page.tsx';
+import { storeLtiSeatToken } from './find-seat.ts';
 import { InstructorLaunch } from './lti-instructor-launch.tsx';
-import { storeLtiSeatToken } from './open-seat.ts';
 
 const LtiPicker = lazyView(async () => (await import('./lti-picker.tsx')).LtiPicker);
 

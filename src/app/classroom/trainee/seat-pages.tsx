@@ -1,42 +1,79 @@
-import { Suspense, useEffect, useState } from 'react';
+import { Suspense, useCallback, useEffect, useMemo, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { lazyView } from '#ui';
 import { isSealed } from '../../game/sealed-run.ts';
 import { useSessionValue } from '../../game/use-frame.ts';
+import type { RunActions } from '../../game/use-run.ts';
 import { hrefOf } from '../../platform/routes/route.ts';
 import { navigate } from '../../platform/routes/use-route.ts';
+import { GameScreen } from '../../play/room/game-screen.tsx';
 import { GameLayout } from '../../play/room/room-screen.tsx';
 import { ConfirmDialog } from '../../shell/confirm-dialog.tsx';
 import { LoadingScreen } from '../../shell/loading-screen.tsx';
 import { TraineeClassPanel } from './class-panel.tsx';
+import type { FoundSeat, LabSeat } from './find-seat.ts';
 import { InstructorBanner } from './instructor-banner.tsx';
 import { useIsGradedAgain, useRestartWarning } from './lab-status.tsx';
-import type { ActiveSeat } from './open-seat.ts';
+import { type ActiveSeat, createSeatRequest } from './seat-request.ts';
 
 const DebriefView = lazyView(async () => (await import('../../play/debrief/debrief-view.tsx')).DebriefView);
 
+/** Opens a seat's lab. `onRefused` is called if the seat turns out to be in another state, or is lost. */
+export function SeatScreen(props: {
+  readonly pin: string;
+  readonly lab: LabSeat;
+  readonly showsDebrief: boolean;
+  readonly onRefused: (found: FoundSeat) => void;
+}) {
+  const { pin, lab, showsDebrief, onRefused } = props;
+  const request = useMemo(() => createSeatRequest(pin, lab), [pin, lab]);
+  return (
+    <GameScreen request={request} renderRefusal={(found) => <Refused found={found} onRefused={onRefused} />}>
+      {(game, actions, { details }) => (
+        <SeatPages activeSeat={{ ...details, game }} showsDebrief={showsDebrief} actions={actions} />
+      )}
+    </GameScreen>
+  );
+}
+
+function Refused({
+  found,
+  onRefused,
+}: {
+  readonly found: FoundSeat;
+  readonly onRefused: (found: FoundSeat) => void;
+}) {
+  useEffect(() => onRefused(found), [found, onRefused]);
+  return <LoadingScreen />;
+}
+
 /** Shows a seat's rack room or its debrief. The seat stays connected, so messages reach the trainee on both. */
-export function SeatPages(props: {
+function SeatPages(props: {
   readonly activeSeat: ActiveSeat;
   readonly showsDebrief: boolean;
-  /** Opens the seat again, after a restart or when its rules have changed. */
-  readonly onReopen: () => void;
+  readonly actions: RunActions<FoundSeat>;
 }) {
-  const { activeSeat, onReopen } = props;
+  const { activeSeat, actions } = props;
   const { game } = activeSeat;
+  const showRoom = useCallback(() => navigate({ screen: 'class', pin: game.key }, 'replace'), [game]);
   const isWithheld = useSessionValue(game.session, (world) => isSealed(game, world));
   const showsDebrief = props.showsDebrief && !isWithheld;
   useEffect(() => {
-    if (props.showsDebrief && isWithheld) navigate({ screen: 'class', pin: game.key }, 'replace');
-  }, [props.showsDebrief, isWithheld, game]);
+    if (props.showsDebrief && isWithheld) showRoom();
+  }, [props.showsDebrief, isWithheld, showRoom]);
   const isGradedAgain = useIsGradedAgain(activeSeat);
   useEffect(() => {
-    if (isGradedAgain) onReopen();
-  }, [isGradedAgain, onReopen]);
+    if (!isGradedAgain) return;
+    actions.reopen();
+    showRoom();
+  }, [isGradedAgain, actions, showRoom]);
   const restartWarning = useRestartWarning(activeSeat);
   const [needsBriefing, setNeedsBriefing] = useState(activeSeat.needsBriefing);
   if (showsDebrief && needsBriefing) setNeedsBriefing(false);
-  const restart = () => void activeSeat.restart().then(onReopen);
+  const restart = () => {
+    actions.restart();
+    showRoom();
+  };
   return (
     <>
       <Suspense fallback={<LoadingScreen />}>

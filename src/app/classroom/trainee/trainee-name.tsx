@@ -3,7 +3,7 @@ import { useTranslation } from 'react-i18next';
 import { isPlaceholderName } from '#classroom';
 import { ApiErrorNotice } from '../../platform/api/api-error-notice.tsx';
 import type { ApiError } from '../../platform/api/api-request.ts';
-import type { ActiveSeat } from './open-seat.ts';
+import type { ActiveSeat } from './seat-request.ts';
 
 /** Shows the trainee's name, and lets them choose one if they joined without it. */
 export function TraineeName({ activeSeat: open }: { readonly activeSeat: ActiveSeat }) {

@@ -1,0 +1,65 @@
+import type { DisconnectReason } from '#classroom';
+import { apiRequest } from '../../platform/api/api-request.ts';
+import type { AppServices } from '../../platform/services.ts';
+import type { KeyValueStore } from '../../platform/store/key-value-store.ts';
+import { deleteStoredSeat, readSeat, storeSeatToken } from '../../platform/store/stored-seat.ts';
+import { hasHostedExamRecord } from '../hosted-exam/hosted-exam-record.ts';
+import { followCourse } from './course-access.ts';
+import { cancelSeatRequest, fetchSeatRequestStatus } from './join-class.ts';
+import type { SeatResponse } from './restore-seat-run.ts';
+
+/** A seat in a lab. The response is null if the server cannot be reached but the run is stored locally. */
+export interface LabSeat {
+  readonly kind: 'lab';
+  readonly response: SeatResponse | null;
+}
+
+/** What this browser finds at a PIN. */
+export type FoundSeat =
+  | LabSeat
+  | { readonly kind: 'exam'; readonly token: string }
+  | { readonly kind: 'course'; readonly token: string }
+  /** This browser has not joined the class yet. */
+  | { readonly kind: 'join' }
+  /** The name is in use, and the instructor has not yet approved this browser's request for the seat. */
+  | { readonly kind: 'waits' }
+  | { readonly kind: 'denied' }
+  | { readonly kind: 'noServer' }
+  | { readonly kind: 'over'; readonly why: DisconnectReason };
+
+type SeatReply =
+  | SeatResponse
+  | { readonly waits: true }
+  | { readonly isExam: true; readonly coursePin?: string }
+  | { readonly isCourse: true };
+
+/** Looks up this browser's seat. If the server cannot be reached, local data decides. */
+export async function findSeat(storage: KeyValueStore, pin: string): Promise<FoundSeat> {
+  const request = await fetchSeatRequestStatus(storage, pin);
+  if (request !== null) return { kind: request };
+  const stored = await readSeat(storage, pin);
+  if (stored === null) return { kind: 'join' };
+  const { token } = stored;
+  const reply = await apiRequest<SeatReply>('GET', 'seat', { token });
+  if (!reply.ok) {
+    if (reply.error.code === 'noSeat') return { kind: 'over', why: 'removed' };
+    if (await hasHostedExamRecord(storage, pin, token)) return { kind: 'exam', token };
+    return stored.run === null ? { kind: 'noServer' } : { kind: 'lab', response: null };
+  }
+  const { value } = reply;
+  if ('waits' in value) return { kind: 'waits' };
+  if ('isCourse' in value) return { kind: 'course', token };
+  if (!('isExam' in value)) return { kind: 'lab', response: value };
+  if (value.coursePin !== undefined) followCourse(storage, value.coursePin, pin);
+  return { kind: 'exam', token };
+}
+
+/** Stores the seat token from an LTI launch. Earlier local progress in that seat is preserved. */
+export async function storeLtiSeatToken({ storage }: AppServices, pin: string, token: string): Promise<void> {
+  await storeSeatToken(storage, pin, token);
+}
+
+/** Withdraws a pending seat request or, if there is none, forgets this browser's seat. */
+export async function abandonSeat({ storage }: AppServices, pin: string): Promise<void> {
+  if (!(await cancelSeatRequest(storage, pin))) await deleteStoredSeat(storage, pin);
+}

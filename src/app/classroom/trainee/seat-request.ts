@@ -1,0 +1,149 @@
+import type { SavedDeskState } from '#classroom';
+import { type DeskSyncState, getAttemptNumber, getGradingOutlook, type Seat } from '#classroom';
+import type { Result } from '#kernel';
+import { err, ok } from '#kernel';
+import { fullLog, isRealTime, type Session } from '#session';
+import { isLocalLevel } from '../../game/custom-levels/level-identity.ts';
+import type { Game } from '../../game/game.ts';
+import type { GameSetup } from '../../game/game-setup.ts';
+import { getLabOptions, getRestartKind, isGradedLab } from '../../game/lab-rules.ts';
+import type { Connectable, RunRequest } from '../../game/run-request.ts';
+import { type ApiError, apiRequest } from '../../platform/api/api-request.ts';
+import type { AppServices } from '../../platform/services.ts';
+import type { ReadableStore } from '../../platform/store/external-store.ts';
+import { archiveRun, type RunRecord, writeCurrentRun } from '../../platform/store/runs.ts';
+import {
+  readMessageReceipts,
+  readSeat,
+  writeMessageReceipts,
+  writeSeat,
+} from '../../platform/store/stored-seat.ts';
+import { createDeskLink } from './desk-link.ts';
+import { type FoundSeat, findSeat, type LabSeat } from './find-seat.ts';
+import type { InstructorChannel } from './instructor-channel.ts';
+import { InstructorControlledPacer } from './instructor-controlled-pacer.ts';
+import { createMessageInbox, type MessageInbox } from './message-inbox.ts';
+import { type RestoredRun, restoreLatestRun, type SeatResponse, startRun } from './restore-seat-run.ts';
+
+const START_REAL_TIME = { type: 'startRealTime' } as const;
+
+/** The subroute of a class that shows the trainee's debrief. */
+export const DEBRIEF_PAGE = 'debrief';
+
+/** The seat that a trainee is using, with its game and its connection to the class server. */
+export interface ActiveSeat {
+  readonly seat: Seat;
+  readonly token: string;
+  readonly game: Game;
+  /** When this browser opened the seat, in wall-clock ms. */
+  readonly openedAt: number;
+  /** Whether the trainee has yet to begin this attempt, and therefore sees the briefing first. */
+  readonly needsBriefing: boolean;
+  readonly syncState: ReadableStore<DeskSyncState>;
+  readonly instructorChannel: InstructorChannel;
+  readonly inbox: MessageInbox;
+  /** Replaces a placeholder name with the trainee's chosen name. */
+  rename(name: string): Promise<Result<unknown, ApiError>>;
+}
+
+type SeatDetails = Omit<ActiveSeat, 'game'>;
+
+/** Resumes a lab from the local run or the server's copy. `found` saves the first request to the server. */
+export function createSeatRequest(
+  pin: string,
+  found: LabSeat,
+): RunRequest<FoundSeat, { readonly details: SeatDetails }> {
+  return {
+    mode: 'class',
+    key: pin,
+    async restore({ services, cause, signal }) {
+      const { storage } = services;
+      const lab = cause === 'open' ? found : await findSeat(storage, pin);
+      if (lab.kind !== 'lab') return err(lab);
+      const { response } = lab;
+      const stored = await readSeat(storage, pin);
+      if (stored === null) return err({ kind: 'join' } as const);
+      const latest = await restoreLatestRun(stored, response);
+      const seat = response?.seat ?? stored.seat;
+      if (latest === null || seat === null) return err({ kind: 'noServer' } as const);
+      signal.throwIfAborted();
+      // Store the current lab options, so that they also apply if the next visit is offline.
+      if (response !== null) await writeSeat(storage, pin, { ...stored, seat });
+      const needsBriefing = isUnstarted(latest.session, stored.seat === null);
+      const run = needsBriefing && response !== null ? withCurrentMode(latest, response) : latest;
+      const { notice } = response ?? getGradingOutlook([], seat.settings.grading ?? {}, Date.now());
+      const setup = await createSetup(services, pin, { token: stored.token, seat, needsBriefing }, run);
+      return ok({ ...setup, isReview: notice !== undefined });
+    },
+  };
+}
+
+/** Whether the trainee has done nothing yet. On a shared clock, time can pass before their first visit. */
+function isUnstarted(session: Session, isFirstVisit: boolean): boolean {
+  const { now, goal } = session.frame().world;
+  const hasActed = fullLog(session).some(
+    ({ actor, command }) => actor !== 'instructor' && command.type !== START_REAL_TIME.type,
+  );
+  return goal.outcome === 'running' && !hasActed && (now === 0 || isFirstVisit);
+}
+
+/** Replaces an unstarted real-time run if the trainee has since been exempted from that mode. */
+function withCurrentMode(found: RestoredRun, response: SeatResponse): RestoredRun {
+  const { session, memory } = found;
+  if (!isRealTime(session.frame().world) || getLabOptions(response.seat.settings).realTime) return found;
+  return startRun(response, { ...memory, restarts: getAttemptNumber(memory, session) });
+}
+
+async function createSetup(
+  services: AppServices,
+  pin: string,
+  { seat, token, needsBriefing }: Pick<ActiveSeat, 'seat' | 'token' | 'needsBriefing'>,
+  { session, memory, run }: RestoredRun,
+): Promise<GameSetup<'class'> & Connectable<FoundSeat> & { readonly details: SeatDetails }> {
+  const { storage } = services;
+  const isLocal = await isLocalLevel(services, session);
+  const receipts = await readMessageReceipts(storage, pin);
+  const saveReceipts = (next: readonly string[]) => void writeMessageReceipts(storage, pin, next);
+  const { realTime, fixedSeed: _, ...aids } = getLabOptions(seat.settings);
+  // Real-time mode must be the first command of a run, so it precedes the desk's scheduled faults.
+  if (realTime && session.query(START_REAL_TIME).ok) session.submit(START_REAL_TIME);
+  const { desk, channel, syncState, connect } = createDeskLink(session, memory, token);
+  const store = (state: SavedDeskState, record: RunRecord | null) =>
+    writeSeat(storage, pin, { version: 1, token, seat, ...state, run: record });
+  const save = (record: RunRecord) => store(desk.getSavedState(), record);
+  return {
+    session,
+    extras: run,
+    home: { screen: 'class', pin },
+    exit: { screen: 'class', pin, path: [DEBRIEF_PAGE] },
+    // A level that this browser lacks, or has in a different version, must not change its medals.
+    limits: { ...aids, progress: isLocal },
+    grading: isGradedLab(seat.settings) ? { hasSeenAnswer: memory.hasSeenAnswer === true } : null,
+    createPacer: (host) => new InstructorControlledPacer(desk, host, seat.settings.clock === 'class'),
+    save: isLocal ? withPersonalCopy(services, save) : save,
+    discard: () => store(desk.getRestartState(getRestartKind(seat.settings)), null),
+    connect: (game, { end }) => connect(game, (why) => end({ kind: 'over', why })),
+    details: {
+      seat,
+      token,
+      needsBriefing,
+      openedAt: Date.now(),
+      syncState,
+      instructorChannel: channel,
+      inbox: createMessageInbox(channel.messages, memory.restarts, receipts, saveReceipts),
+      rename: (name) => apiRequest('POST', 'seat/name', { token, body: { name } }),
+    },
+  };
+}
+
+/** Wraps `save` to also store a finished class run as a personal run, which outlasts the class. */
+function withPersonalCopy({ storage }: AppServices, save: (run: RunRecord) => Promise<void>) {
+  let isCopied = false;
+  return async (run: RunRecord) => {
+    await save(run);
+    if (run.outcome === 'running' || isCopied) return;
+    isCopied = true;
+    await archiveRun(storage, run.levelId);
+    await writeCurrentRun(storage, run);
+  };
+}
