@@ -22,7 +22,7 @@ export const FOLDERS = {
   classroom: {
     imports: ['session', 'domain', 'domain/selectors', 'kernel'],
     types: ['levels'],
-    npm: ['zod'],
+    npm: ['xstate', 'zod'],
   },
   exam: { imports: ['kernel'], types: ['session'], npm: ['zod'] },
   lms: { imports: ['exam', 'domain', 'kernel'], types: ['session'], npm: ['fflate'] },

@@ -6,7 +6,8 @@ export * from './class-record.ts';
 export { type ClassTiming, getCommandSimulatedTime, getTypicalSimulatedTime } from './command-time.ts';
 export * from './course-plan.ts';
 export { Desk, getAttemptNumber, type RestartKind, type SavedDeskState } from './desk.ts';
-export { DeskConnection, type Socket, type SocketHost } from './desk-connection.ts';
+export { DeskConnection } from './desk-connection.ts';
+export type { Socket, SocketHost } from './desk-connection-machine.ts';
 export { type DeskProgress, getDeskProgress } from './desk-progress.ts';
 export {
   attemptStatus,

@@ -138,10 +138,6 @@ export class DeskClient {
         };
       },
       now: Date.now,
-      schedule: (callback, wait) => {
-        const timer = setTimeout(callback, wait);
-        return () => clearTimeout(timer);
-      },
       random: Math.random,
     };
   }

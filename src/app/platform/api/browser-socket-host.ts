@@ -1,6 +1,6 @@
 import type { Socket, SocketHost } from '#classroom';
 
-/** Uses the browser's WebSocket and timers to connect to the server that served this page. */
+/** Uses the browser's WebSocket to connect to the server that served this page. */
 export const browserSocketHost: SocketHost = {
   open({ opened, heard, closed }): Socket {
     const url = new URL('./class/line', document.baseURI);
@@ -17,9 +17,5 @@ export const browserSocketHost: SocketHost = {
     };
   },
   now: () => Date.now(),
-  schedule(callback, ms) {
-    const timer = setTimeout(callback, ms);
-    return () => clearTimeout(timer);
-  },
   random: () => Math.random(),
 };
