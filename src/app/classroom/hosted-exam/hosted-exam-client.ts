@@ -1,3 +1,4 @@
+import { type ActorRefFrom, createActor } from 'xstate';
 import {
   applyExamActions,
   type CandidateExamStatus,
@@ -19,6 +20,7 @@ import type { AppServices } from '../../platform/services.ts';
 import type { CrossTabStore } from '../../platform/store/cross-tab-store.ts';
 import { createStore, type Store } from '../../platform/store/external-store.ts';
 import type { RunRecord } from '../../platform/store/runs.ts';
+import { type ExamSyncTasks, examSyncMachine } from './exam-sync-machine.ts';
 import {
   type CandidatePaper,
   cacheExamPaper,
@@ -31,9 +33,6 @@ import {
 } from './hosted-exam-record.ts';
 import { releaseExamLock, updateExamLock } from './update-exam-locks.ts';
 
-/** How often the exam timer is updated. */
-const TICK_MS = 1000;
-const SYNC_INTERVAL_MS = 5000;
 /** The timeout for a sync, short enough to allow a retry within the grace period at the end of an exam. */
 const SYNC_TIMEOUT_MS = 8000;
 
@@ -59,19 +58,13 @@ export class HostedExamClient {
   private readonly pin: string;
   private readonly token: string;
   private readonly onOver: () => void;
-  private readonly timer: ReturnType<typeof setInterval>;
+  private readonly actor: ActorRefFrom<typeof examSyncMachine>;
   private readonly unsubscribe: () => void;
   private base: { readonly clock: number; readonly at: number };
   /** Lab runs that the server has not acknowledged. */
   private unsentRuns: Map<string, LabRun>;
   /** The latest run of each lab. */
   private readonly runs: Map<string, LabRun>;
-  /**
-   * When the last sync started. The first tick syncs, because the previous page may have left work unsent.
-   */
-  private syncedAt = Number.NEGATIVE_INFINITY;
-  private pendingSync: Promise<void> | null = null;
-  private pendingAction: Promise<void> | null = null;
 
   constructor(services: AppServices, pin: string, { record, paper, runs }: StoredExam, onOver: () => void) {
     this.services = services;
@@ -86,13 +79,20 @@ export class HostedExamClient {
     this.unsentRuns = new Map(runs);
     this.base = { clock: Date.now() + record.get().aheadMs, at: performance.now() };
     this.clock = createStore(this.base.clock);
-    this.timer = setInterval(() => this.tick(), TICK_MS);
+    const tasks: ExamSyncTasks = {
+      tick: () => this.tick(),
+      endsLab: (action) => this.endsLab(action),
+      saveLab: async () => findOpenGame(services)?.flush(),
+      record: (action) => this.add(action),
+      send: async () => (await this.send()) && record.get().acts.length > record.get().now.kept,
+    };
+    this.actor = createActor(examSyncMachine, { input: tasks }).start();
     // Another tab replaces the record when it opens a different attempt.
     this.unsubscribe = record.subscribe(() => this.isOwn(record.get()) || this.end());
   }
 
   close(): void {
-    clearInterval(this.timer);
+    this.actor.send({ type: 'close' });
     this.unsubscribe();
   }
 
@@ -126,25 +126,7 @@ export class HostedExamClient {
    * Records an action. If it ends a lab or the exam, the lab's latest progress is saved first and sent with
    * it.
    */
-  readonly dispatch = (act: ExamAction): void => {
-    const ends = act.act === 'endRoom' || act.act === 'finish';
-    const hasLabs = this.attempt()?.tasks.some((task) => task.kind === 'room' && task.begunAt !== null);
-    if (this.pendingAction === null && !(ends && hasLabs === true)) {
-      this.add(act);
-      return;
-    }
-    const before = this.pendingAction ?? Promise.resolve();
-    const own = before.then(async () => {
-      // If the save fails, continue with the last autosave.
-      if (ends)
-        await findOpenGame(this.services)
-          ?.flush()
-          .catch(() => {});
-      this.add(act);
-      if (this.pendingAction === own) this.pendingAction = null;
-    });
-    this.pendingAction = own;
-  };
+  readonly dispatch = (action: ExamAction): void => this.actor.send({ type: 'act', action });
 
   /** Queues a saved lab run for upload. */
   readonly queueRun = (run: RunRecord): void => {
@@ -153,7 +135,7 @@ export class HostedExamClient {
     this.setRun(run.levelId, next);
     this.unsentRuns.set(run.levelId, next);
     // Send new commands immediately. If only time has advanced, the periodic sync is enough.
-    if (before?.entries.length !== next.entries.length) void this.sync();
+    if (before?.entries.length !== next.entries.length) this.actor.send({ type: 'sync' });
   };
 
   /** Records a lab's latest run without queuing it for upload. */
@@ -226,7 +208,11 @@ export class HostedExamClient {
     if (begunAt === null || endsAt === null) return;
     const at = Math.round(Math.max(0, Math.min(this.readClock(), endsAt) - begunAt));
     void this.change((current) => ({ ...current, acts: [...current.acts, { at, act }] }));
-    void this.sync();
+  }
+
+  private endsLab({ act }: ExamAction): boolean {
+    const hasLabs = this.attempt()?.tasks.some((task) => task.kind === 'room' && task.begunAt !== null);
+    return (act === 'endRoom' || act === 'finish') && hasLabs === true;
   }
 
   private tick(): void {
@@ -234,22 +220,9 @@ export class HostedExamClient {
     const { now } = this.record.get();
     const isDone = this.attempt()?.finishedAt !== null;
     if (now.endsAt !== null && !isDone && this.clock.get() >= now.endsAt) this.dispatch({ act: 'finish' });
-    if (performance.now() - this.syncedAt >= SYNC_INTERVAL_MS) void this.sync();
-  }
-
-  /** Sends all unacknowledged data. Concurrent callers share one request. */
-  private sync(): Promise<void> {
-    this.pendingSync ??= this.send().then((isAccepted) => {
-      this.pendingSync = null;
-      // Immediately send any actions that were added during the request.
-      const { acts, now } = this.record.get();
-      if (isAccepted && acts.length > now.kept) void this.sync();
-    });
-    return this.pendingSync;
   }
 
   private async send(): Promise<boolean> {
-    this.syncedAt = performance.now();
     const { now, acts } = this.record.get();
     if (now.begunAt === null) return this.refreshSeat();
     const rooms = Object.fromEntries(this.unsentRuns);
