@@ -106,4 +106,20 @@ describe.each([
     await inRoom(other);
     expect((await exportRun(other)).log).toHaveLength(halfWay().log().length);
   });
+
+  it('leave a run in the tab that cannot save it, until storage recovers', async () => {
+    await importRun(one, halfWay());
+    await one.evaluate(`{
+      window.workingPut = IDBObjectStore.prototype.put;
+      IDBObjectStore.prototype.put = () => { throw new DOMException('Simulated', 'QuotaExceededError'); };
+    }`);
+    await one.getByRole('button', { name: 'Open wiring list' }).click();
+    await unplug(one, 'NODE1 · NIC1');
+    const other = await openTab(`#/play/${DEFAULT_LEVEL_ID}`);
+    await other.getByRole('button', { name: 'Continue here' }).click();
+    await other.getByText('The other tab has not released this run').waitFor();
+    await one.evaluate('void (IDBObjectStore.prototype.put = window.workingPut)');
+    await other.getByText('15 cables are connected.').waitFor();
+    await otherTabNotice(one).waitFor();
+  });
 });
