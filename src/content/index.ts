@@ -31,6 +31,7 @@ export { createPagerCard, type PagerCard, type PagerSeverity } from './pager.ts'
 export { formatPortLabel } from './port-label.ts';
 export { configAnalysisMessageKey, describeReason, reasonMessageKey } from './reason-text.ts';
 export { describeResourceFailure } from './resource-failure-text.ts';
+export { resourceTypeTextKeys } from './resource-type-text.ts';
 export { faultTargetName } from './target-name.ts';
 export { downtimeKindMessageKey, localizeEnumValue } from './values.ts';
 export { describeConstraint, describeSafePractice, describeUnsafeAct } from './verdict-text.ts';

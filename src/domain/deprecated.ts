@@ -62,14 +62,21 @@ export {
   getActiveNetworkName as networkNameOf,
 } from './cluster/network-names.ts';
 export {
+  /** @deprecated */ INFORMATION_STORE_TYPE as storeType,
+  isInformationStore as isStore,
+  isSystemAttendant as isAttendant,
+  MTA_TYPE as mtaType,
+  SYSTEM_ATTENDANT_TYPE as attendantType,
+} from './cluster/resource-types/exchange-type-names.ts';
+export {
+  /** @deprecated */ builtInResourceTypeNames as resourceTypeNames,
+} from './cluster/resource-types/resource-type-specs.ts';
+export {
   /** @deprecated */ findMissingRequirement as missingPart,
 } from './cluster/resources/completeness.ts';
 export {
   /** @deprecated */ findMountPointProblem as mountProblem,
 } from './cluster/resources/mount-points.ts';
-export {
-  /** @deprecated */ builtInResourceTypeNames as resourceTypeNames,
-} from './cluster/resources/resource-type-rules.ts';
 export {
   /** @deprecated */
   canCreateResourceOfType as mayBeMade,
@@ -78,19 +85,9 @@ export {
   /** @deprecated */
   getTypePollIntervals as pollsOfType,
   /** @deprecated */
-  INFORMATION_STORE_TYPE as storeType,
-  /** @deprecated */
-  isInformationStore as isStore,
-  /** @deprecated */
   isResourceTypeAtLimit as isOnlyOneThere,
   /** @deprecated */
-  isSystemAttendant as isAttendant,
-  /** @deprecated */
   listRegisteredResourceTypes as resourceTypesOf,
-  /** @deprecated */
-  MTA_TYPE as mtaType,
-  /** @deprecated */
-  SYSTEM_ATTENDANT_TYPE as attendantType,
 } from './cluster/resources/resource-types.ts';
 export {
   /** @deprecated */

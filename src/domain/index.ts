@@ -4,13 +4,18 @@ export type {
   VirtualServerResourceFields,
 } from './cluster/commands/configure-application.ts';
 export { shouldBeOnline } from './cluster/groups/persistent-state.ts';
+export type { ParameterKind } from './cluster/resource-types/parameter-spec.ts';
+export type {
+  BasicParameterKey,
+  Parameter,
+  ParameterKey,
+  RequiredParameter,
+} from './cluster/resource-types/resource-type-specs.ts';
 export { findMissingRequirement } from './cluster/resources/completeness.ts';
 export type { ResourceParameterFields } from './cluster/resources/parameter-fields.ts';
-export { builtInResourceTypeNames } from './cluster/resources/resource-type-rules.ts';
 export type * from './cluster/world.ts';
 export type * from './core/chart-transition.ts';
 export type * from './core/command-spec.ts';
-export { defaultTiming } from './core/default-timing.ts';
 export type * from './core/domain-event.ts';
 export type * from './core/event-types.ts';
 export type { ManualRepair } from './core/fault-spec.ts';
@@ -38,6 +43,7 @@ export {
   parseCommand,
 } from './engine/command-specs.ts';
 export { beginRun, createBaseWorld, createWorld } from './engine/create-world.ts';
+export { defaultTiming } from './engine/default-timing.ts';
 export { advanceWorldTo, executeCommand, nextEventAt, simVersion } from './engine/engine.ts';
 export {
   currentRulesMigrationPlan,

@@ -19,6 +19,16 @@ export { tallyVotes } from './cluster/membership/quorum-votes.ts';
 export { isClusterAuthenticationBroken } from './cluster/membership/service-logon.ts';
 export * from './cluster/missing-hardware.ts';
 export * from './cluster/network-names.ts';
+export * from './cluster/resource-types/exchange-type-names.ts';
+export {
+  builtInResourceTypeNames,
+  isBuiltInResourceType,
+  listAllParameters,
+  listBasicParameters,
+  listParameters,
+  listRequiredParameters,
+  resourceTypeSpecs,
+} from './cluster/resource-types/resource-type-specs.ts';
 export {
   COMPUTER_OBJECT_QUOTA,
   countCreatedComputerObjects,
@@ -37,6 +47,7 @@ export {
   listStaticDnsRecords,
   listStaticWinsMappings,
 } from './cluster/resources/name-registration.ts';
+export { listResourceFolders } from './cluster/resources/parameters.ts';
 export { listPrincipalNames } from './cluster/resources/principal-names.ts';
 export * from './cluster/resources/resource-types.ts';
 export * from './cluster/resources/resources.ts';

@@ -6,7 +6,7 @@ import {
   listGroupResources,
 } from '#domain';
 import type { GivenEvs } from './given-schema.ts';
-import { type LabBuilder, systemAttendantParameters } from './lab-builder.ts';
+import type { LabBuilder } from './lab-builder.ts';
 import { groupPropertiesCommand, omitUndefined } from './properties.ts';
 
 /** The short names of an EVS's resources, by resource type (E-8 to E-19). */
@@ -49,16 +49,11 @@ export function buildEvs(builder: LabBuilder, evs: GivenEvs): void {
   builder.submitWhenAllowed({ type: 'onlineGroup', group: name });
   builder.awaitState(resourceName('Name'), 'Online');
   for (const disk of disks) builder.awaitState(disk, 'Online');
-  builder.submitWhenAllowed({
-    type: 'createResource',
-    resource: resourceName('SA'),
-    description: '',
-    resourceType: 'Microsoft Exchange System Attendant',
-    group: name,
-    separateMonitor: false,
-    possibleOwners: possibleOwners ?? [],
+  builder.addResource(name, {
+    name: resourceName('SA'),
+    type: 'Microsoft Exchange System Attendant',
     dependsOn: [resourceName('Name'), ...disks],
-    parameters: systemAttendantParameters(builder.world, [resourceName('Disk')]),
+    ...owners,
   });
   const group = findGroupByName(builder.world, name);
   for (const resource of group === undefined ? [] : listGroupResources(builder.world, group)) {

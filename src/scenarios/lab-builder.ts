@@ -1,7 +1,6 @@
 import {
   type Command,
   type CommandOf,
-  findDiskResource,
   findGroupByName,
   findNodeByName,
   findResourceByName,
@@ -21,6 +20,7 @@ import {
 } from '#domain';
 import { getGroupOwnerName } from '#domain/selectors';
 import { type ScriptTarget, simulateUntil } from '#session';
+import { getDefaultParameters } from './default-parameters.ts';
 import type { GivenResource } from './given-schema.ts';
 import { listLabControllers, witnessShare } from './lab-directory.ts';
 import {
@@ -337,53 +337,8 @@ export function newResourceCommands(
       separateMonitor: resource.separateMonitor ?? false,
       possibleOwners,
       dependsOn,
-      parameters: defaultParameters({ world, plan }, resource, before),
+      parameters: getDefaultParameters({ world, plan, resource: { ...resource, type }, before }),
     },
     ...configureResourceCommands(name, rest),
   ];
-}
-
-type Parameters = Extract<Command, { type: 'createResource' }>['parameters'];
-
-/** Supplies the parameters that a resource type requires but a scenario can omit. */
-function defaultParameters(
-  { world, plan }: { readonly world: World; readonly plan: LabInventory },
-  { name, type = 'Generic Application', dependsOn = [], disk }: GivenResource,
-  before: number,
-): Parameters {
-  if (type === 'Microsoft Exchange System Attendant') return systemAttendantParameters(world, dependsOn);
-  if (type === 'IP Address') {
-    const used = rows(world, 'resource').filter((row) => row.resourceType === type).length + before;
-    return { address: `10.1.1.${used}`, mask: '255.255.0.0', network: getPublicNetworkName(plan) };
-  }
-  if (type === 'Network Name') return { networkName: name.replaceAll(/[^A-Za-z0-9-]/g, '').slice(0, 15) };
-  if (type !== 'Physical Disk') return programParameters[type]?.(name) ?? {};
-  if (disk !== undefined) return { disk };
-  const free = rows(world, 'disk').filter(
-    ({ id, number }) => number > 1 && findDiskResource(world, id) === undefined,
-  );
-  return { disk: free[before]?.volume?.letter ?? '' };
-}
-
-/**
- * Defaults for File Share, Print Spooler and the generic types. They use drive C, so no shared disk is
- * needed.
- */
-const programParameters: Readonly<Record<string, (name: string) => Parameters>> = {
-  'File Share': (name) => ({ shareName: name, sharePath: `C:\\Shares\\${name}` }),
-  'Print Spooler': () => ({ spoolDirectory: 'C:\\Spool' }),
-  'Generic Application': (name) => ({ commandLine: `${name}.exe`, currentDirectory: 'C:\\Programs' }),
-  'Generic Service': (name) => ({ serviceName: name }),
-  'Generic Script': (name) => ({ scriptFilePath: `C:\\Scripts\\${name}.vbs` }),
-};
-
-/** Returns the System Attendant parameters, with the data directory on a disk that it depends on (E-30). */
-export function systemAttendantParameters(world: World, dependsOn: readonly string[]): Parameters {
-  const disks = dependsOn.map((name) => findResourceByName(world, name)?.parameters.disk);
-  const letters = disks.flatMap((disk) => world.entities.disk[disk ?? 'disk:']?.volume?.letter ?? []);
-  return {
-    administrativeGroup: 'First Administrative Group',
-    routingGroup: 'First Routing Group',
-    dataDirectory: `${letters[0] ?? ''}:\\Exchsrvr`,
-  };
 }

@@ -36,6 +36,22 @@ describe('a new fault kind', () => {
   });
 });
 
+describe('a new resource type', () => {
+  const mutation = {
+    path: 'src/domain/cluster/resource-types/exchange-types.ts',
+    find: '  [MTA_TYPE]: mtaType,',
+    replace: '  [MTA_TYPE]: mtaType, NNTP: optionalProtocolType,',
+  };
+
+  it.each([
+    ['its name', 'src/content/resource-type-text.ts'],
+    ["Exchange's online check", 'src/domain/exchange/resource-dll.ts'],
+  ])('does not compile without %s', (_, path) => {
+    const includedPaths = [...ENGINE, 'src/content', 'src/i18n'];
+    expect(getTypeErrors(path, includedPaths, mutation)).toContainEqual(expect.stringContaining("'NNTP'"));
+  });
+});
+
 describe('a job kind', () => {
   it('does not compile unless a subject finishes it', () => {
     const path = 'src/domain/engine/handlers.ts';

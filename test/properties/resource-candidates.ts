@@ -1,4 +1,12 @@
-import { type Command, rows, type World } from '#domain';
+import {
+  builtInResourceTypeNames,
+  type Command,
+  listRequiredParameters,
+  type ResourceTypeName,
+  resourceTypeSpecs,
+  rows,
+  type World,
+} from '#domain';
 import { pickFrom } from './pick-from.ts';
 
 type Names = readonly string[];
@@ -16,7 +24,24 @@ const share = (pick: number) => ({
   sharePath: pickFrom(['C:\\Share', 'S:\\Share', 'X:\\Share'], pick),
 });
 
-/** Generates commands that create resources of most types, with complete or incomplete parameters. */
+/** Returns the example values from a type's spec, and the group's resources on which the type must depend. */
+function describeFromSpec(world: World, resourceType: ResourceTypeName, group: string) {
+  const examples = listRequiredParameters(resourceType).flatMap((parameter) =>
+    'example' in parameter ? [[parameter.key, parameter.example('Extra')]] : [],
+  );
+  const dependencies = rows(world, 'resource').filter(
+    (row) =>
+      world.entities.group[row.group]?.name === group &&
+      resourceTypeSpecs[resourceType].dependencies.includes(row.resourceType),
+  );
+  return {
+    resourceType,
+    parameters: Object.fromEntries(examples),
+    dependsOn: dependencies.map(({ name }) => name),
+  };
+}
+
+/** Generates commands that create resources of every type, with complete or incomplete parameters. */
 export function generateResourceCommands(world: World, pick: number): readonly Command[] {
   const group = pickFrom(groupNames(world), pick);
   const defaults = {
@@ -46,6 +71,12 @@ export function generateResourceCommands(world: World, pick: number): readonly C
       ...defaults,
       parameters: {},
       incomplete: true,
+    },
+    {
+      type,
+      resource,
+      ...defaults,
+      ...describeFromSpec(world, pickFrom(builtInResourceTypeNames, pick), group),
     },
     ...letters.map((disk) => ({
       type,

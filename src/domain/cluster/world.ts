@@ -1,8 +1,7 @@
 import type { SimTime } from '#kernel';
-import type { DiskId, GroupId, NetworkId, NodeId, ResourceId } from '../core/ids.ts';
+import type { GroupId, NetworkId, NodeId, ResourceId } from '../core/ids.ts';
 import type { CheckpointCopy } from '../windows/registry-values.ts';
 import type { StartMode } from '../windows/world.ts';
-import type { ProgramParameters } from './resources/program-parameters.ts';
 
 /** The cluster database that all members share. A world has at most one cluster. */
 export interface Cluster {
@@ -100,31 +99,15 @@ export interface Group {
   readonly keptOffline?: boolean;
 }
 
+/**
+ * Has a key for each built-in resource type. `resource-types/resource-type-specs.ts` adds the keys through
+ * declaration merging, because the specs depend on `World`, which in turn contains resource types.
+ */
+// biome-ignore lint/suspicious/noEmptyInterface: Only an interface supports declaration merging.
+export interface ResourceTypeRegistry {}
+
 /** The built-in resource types, spelled as in Cluster Administrator. */
-export type ResourceTypeName =
-  | 'IP Address'
-  | 'Network Name'
-  | 'Physical Disk'
-  | 'Distributed Transaction Coordinator'
-  | 'File Share'
-  | 'Print Spooler'
-  | 'Generic Application'
-  | 'Generic Service'
-  | 'Generic Script'
-  | 'DHCP Service'
-  | 'WINS Service'
-  | 'MSMQ'
-  | 'Local Quorum'
-  | 'Majority Node Set'
-  | 'Microsoft Exchange System Attendant'
-  | 'Microsoft Exchange Information Store'
-  | 'Microsoft Exchange Message Transfer Agent'
-  | 'Microsoft Exchange Routing Service'
-  | 'Microsoft Search Service Instance'
-  | 'Microsoft Exchange SMTP Server Instance'
-  | 'Microsoft Exchange HTTP Server Instance'
-  | 'Microsoft Exchange POP3 Server Instance'
-  | 'Microsoft Exchange IMAP4 Server Instance';
+export type ResourceTypeName = keyof ResourceTypeRegistry & string;
 
 /** Overrides for how a resource starts and stops in a test scenario. */
 export interface ScriptedResourceBehavior {
@@ -147,26 +130,10 @@ export type ResourceProcessFault =
   /** The process does not respond, even to a stop request (E-42, E-45). */
   | { readonly kind: 'hung'; readonly since: SimTime };
 
-/** A resource's type-specific private properties. */
-export interface ResourceParameters extends ProgramParameters {
-  readonly address?: string;
-  readonly mask?: string;
-  readonly network?: NetworkId;
-  readonly enableNetbios?: boolean;
-  /** Network Name: the name on the network. */
-  readonly networkName?: string;
-  readonly requireDns?: boolean;
-  readonly requireKerberos?: boolean;
-  readonly disk?: DiskId;
+/** A resource's private properties. The parameters of every type's spec are merged into this interface. */
+export interface ResourceParameters {
   /** Physical Disk: the signature that identifies the disk. Absent for the disk's original one (H-28). */
   readonly signature?: string | undefined;
-  readonly administrativeGroup?: string;
-  readonly routingGroup?: string;
-  readonly dataDirectory?: string;
-  /** Majority Node Set: the file share witness (Q-37). */
-  readonly mnsFileShare?: string;
-  /** How long an Exchange resource can be unresponsive before it fails (E-42). */
-  readonly isAliveTimeoutMs?: number;
 }
 
 /** The response to a resource failure, corresponding to RestartAction values 0, 1 and 2 (R-39). */

@@ -63,9 +63,9 @@ export interface TimingProfile {
   readonly looksAliveMs: number;
   /** The default IsAlive interval. */
   readonly isAliveMs: number;
-  /** The range of random startup times for each resource type (F-50). */
+  /** The range of random startup times by resource type (F-50). It takes precedence over the type's spec. */
   readonly onlineMs: Readonly<Record<string, readonly [number, number]>>;
-  /** The range of random stop times for each resource type (F-50). */
+  /** The range of random stop times by resource type (F-50). It takes precedence over the type's spec. */
   readonly offlineMs: Readonly<Record<string, readonly [number, number]>>;
   /** The polling interval of the Exchange health thread (E-41). */
   readonly exchangeHealthMs: number;

@@ -1,5 +1,9 @@
+import { isBuiltInResourceType, resourceTypeSpecs } from '../cluster/resource-types/resource-type-specs.ts';
 import { sameName } from '../core/tables.ts';
 import type { Command } from './command-specs.ts';
+
+const requiresPermissions = (type: string): boolean =>
+  isBuiltInResourceType(type) && resourceTypeSpecs[type].checkPermissions !== undefined;
 
 /**
  * Whether the command depends on the logged-on user's permissions but does not identify that user's computer.
@@ -10,9 +14,9 @@ function needsSourceComputer(command: Command, node: string): boolean {
     case 'addNode':
       return !sameName(command.node, node);
     case 'createResource':
-      return command.resourceType === 'Microsoft Exchange System Attendant';
+      return requiresPermissions(command.resourceType);
     case 'configureApplication':
-      return command.application?.resourceType === 'Microsoft Exchange System Attendant';
+      return command.application != null && requiresPermissions(command.application.resourceType);
     case 'createUser':
     case 'setUserProperties':
     case 'resetPassword':

@@ -1,4 +1,8 @@
-import { isInformationStore, isSystemAttendant, MTA_TYPE } from '../cluster/resources/resource-types.ts';
+import {
+  isInformationStore,
+  isSystemAttendant,
+  MTA_TYPE,
+} from '../cluster/resource-types/exchange-type-names.ts';
 import { listGroupResources } from '../cluster/resources/resources.ts';
 import type { Group, Resource } from '../cluster/world.ts';
 import { rows } from '../core/tables.ts';

@@ -1,4 +1,4 @@
-import { isInformationStore, isSystemAttendant } from '../cluster/resources/resource-types.ts';
+import { isInformationStore, isSystemAttendant } from '../cluster/resource-types/exchange-type-names.ts';
 import { listGroupResources } from '../cluster/resources/resources.ts';
 import type { Resource } from '../cluster/world.ts';
 import type { NodeId } from '../core/ids.ts';

@@ -1,5 +1,5 @@
 import { findNicOnNetwork, isNodeOperational } from '../cluster/connectivity.ts';
-import { INFORMATION_STORE_TYPE, isInformationStore } from '../cluster/resources/resource-types.ts';
+import { INFORMATION_STORE_TYPE, isInformationStore } from '../cluster/resource-types/exchange-type-names.ts';
 import { listDirectDependents, listGroupResources } from '../cluster/resources/resources.ts';
 import { resourceState } from '../cluster/states.ts';
 import type { Resource } from '../cluster/world.ts';

@@ -1,5 +1,5 @@
+import { isSystemAttendant, SYSTEM_ATTENDANT_TYPE } from '../cluster/resource-types/exchange-type-names.ts';
 import type { ResourceDll } from '../cluster/resources/resource-dll.ts';
-import { isSystemAttendant, SYSTEM_ATTENDANT_TYPE } from '../cluster/resources/resource-types.ts';
 import type { Resource } from '../cluster/world.ts';
 import { assertDefined, type CheckResult, rejectIf } from '../core/checks.ts';
 import { findEvsByName } from '../core/tables.ts';

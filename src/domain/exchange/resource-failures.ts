@@ -1,5 +1,7 @@
-import { runtimeFailures } from '../cluster/resources/failure-events.ts';
-import type { ResourceNames } from '../cluster/resources/resource-dll.ts';
+import { exresLibrary } from '../cluster/resource-types/exchange-types.ts';
+import type { ResourceNames } from '../cluster/resource-types/resource-type-spec.ts';
+import { resourceTypeSpecs } from '../cluster/resource-types/resource-type-specs.ts';
+import { runtimeFailures } from '../cluster/resources/runtime-failures.ts';
 import type { Resource } from '../cluster/world.ts';
 import { findNodeByName } from '../core/tables.ts';
 import type { Tx } from '../core/tx.ts';
@@ -32,7 +34,7 @@ const reports: Readonly<Record<string, Report>> = {
 /** Logs the cause of an Exchange resource's failure, and the failure itself (V-51, V-73, V-74, V-85). */
 export function logExchangeFailure(tx: Tx, resource: Resource, reason: string, names: ResourceNames): void {
   reports[reason]?.(tx, resource, names);
-  if (!resource.resourceType.startsWith('Microsoft Exchange')) return;
+  if (resourceTypeSpecs[resource.resourceType].library !== exresLibrary) return;
   if (reason === 'crashed') tx.emit('exchange.serviceDied', resource.id, { ...names }, 'error');
   if (runtimeFailures.includes(reason)) tx.emit('exchange.checkFailed', resource.id, { ...names }, 'error');
   else tx.emit('exchange.onlineFailed', resource.id, { ...names }, 'error');

@@ -1,4 +1,4 @@
-import { isInformationStore } from '../cluster/resources/resource-types.ts';
+import { isInformationStore } from '../cluster/resource-types/exchange-type-names.ts';
 import { resourceState } from '../cluster/states.ts';
 import type { Group, Resource } from '../cluster/world.ts';
 import type { NodeId } from '../core/ids.ts';

@@ -1,5 +1,5 @@
+import { isSystemAttendant, MTA_TYPE } from '../cluster/resource-types/exchange-type-names.ts';
 import { addResource } from '../cluster/resources/add-resource.ts';
-import { isSystemAttendant, MTA_TYPE } from '../cluster/resources/resource-types.ts';
 import type { Group, Resource, ResourceTypeName } from '../cluster/world.ts';
 import type { ResourceId } from '../core/ids.ts';
 import { findEvsByName, rows } from '../core/tables.ts';

@@ -1,5 +1,6 @@
 import { hashOf, hours, ms, type SimTime } from '#kernel';
 import { quorumResource } from '../cluster/members.ts';
+import { isBuiltInResourceType, resourceTypeSpecs } from '../cluster/resource-types/resource-type-specs.ts';
 import type { DomainEvent } from '../core/domain-event.ts';
 import type { DomainEventType } from '../core/event-types.ts';
 import { findNodeByName, rows } from '../core/tables.ts';
@@ -109,8 +110,8 @@ function isLoggedOnNode(
   return data[loggedOn] === tracker.node;
 }
 
-/** Resource types that can serve as the quorum resource. */
-const quorumTypes: readonly string[] = ['Physical Disk', 'Local Quorum', 'Majority Node Set'];
+const isQuorumCapable = (type: string): boolean =>
+  isBuiltInResourceType(type) && resourceTypeSpecs[type].quorum !== undefined;
 
 /** Builds log lines, adding resource types, the quorum name, state codes, and process and thread IDs. */
 class LogLineBuilder {
@@ -141,7 +142,7 @@ class LogLineBuilder {
     if (event.type === 'resource.created') {
       const { resource, resourceType } = event.data;
       this.types.set(resource, resourceType);
-      if (quorumTypes.includes(resourceType) && this.candidate?.at !== event.at)
+      if (isQuorumCapable(resourceType) && this.candidate?.at !== event.at)
         this.candidate = { at: event.at, name: resource };
     } else if (event.type === 'cluster.created') this.quorum = this.candidate?.name ?? null;
     else if (event.type === 'quorum.changed') this.quorum = event.data.resource;

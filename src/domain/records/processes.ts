@@ -1,4 +1,4 @@
-import { INFORMATION_STORE_TYPE, isInformationStore } from '../cluster/resources/resource-types.ts';
+import { INFORMATION_STORE_TYPE, isInformationStore } from '../cluster/resource-types/exchange-type-names.ts';
 import { isRunningAsClusterMember } from '../cluster/states.ts';
 import type { Resource, ResourceTypeName } from '../cluster/world.ts';
 import { chartStatePath, clusterServiceChartId, resourceChartId } from '../core/charts.ts';

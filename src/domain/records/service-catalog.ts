@@ -1,3 +1,4 @@
+import type { ResourceTypeName } from '../cluster/world.ts';
 import { sameName } from '../core/tables.ts';
 import type { World } from '../core/world.ts';
 import { isIisInstalled } from '../windows/components.ts';
@@ -18,7 +19,7 @@ export type ServiceCategory =
    * Runs on the node where a resource of this type is online (E-6). `outside` is its startup type on a
    * nonclustered computer.
    */
-  | { readonly kind: 'resource'; readonly resourceType: string; readonly outside: StartType }
+  | { readonly kind: 'resource'; readonly resourceType: ResourceTypeName; readonly outside: StartType }
   /** The virus scanner, which an administrator can start and stop (K-2). */
   | { readonly kind: 'scanner' }
   /** Runs only on the node where a Generic Service resource that names it is online. */
@@ -60,7 +61,7 @@ const windows = { kind: 'windows' } as const;
 const idle = { kind: 'idle' } as const;
 const svchost = 'System32\\svchost.exe';
 const inetinfo = 'System32\\inetsrv\\inetinfo.exe';
-const resource = (resourceType: string, outside: StartType = 'manual') =>
+const resource = (resourceType: ResourceTypeName, outside: StartType = 'manual') =>
   ({ kind: 'resource', resourceType, outside }) as const;
 const standard = (name: string, rule: ServiceCategory, program = svchost) =>
   ({ ...system, name, rule, program, dependsOn: [] }) as const;

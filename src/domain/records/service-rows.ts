@@ -1,3 +1,4 @@
+import { isExchangeResourceType } from '../cluster/resources/resource-types.ts';
 import { isRunningAsClusterMember, type ResourceState, resourceState } from '../cluster/states.ts';
 import type { Resource } from '../cluster/world.ts';
 import { chartStatePath, clusterServiceChartId } from '../core/charts.ts';
@@ -173,7 +174,7 @@ function evaluateRule<K extends RuleKind>(
  * Whether the cluster manages the service: DTC on any cluster node, the others once Exchange is installed.
  */
 function isClustered(rule: RuleOf<'resource'>, node: ComputerNode): boolean {
-  if (rule.resourceType.startsWith('Microsoft ')) return node.clusterMember && node.exchange !== null;
+  if (isExchangeResourceType(rule.resourceType)) return node.clusterMember && node.exchange !== null;
   return node.clusterMember;
 }
 

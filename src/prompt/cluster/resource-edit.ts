@@ -1,4 +1,5 @@
 import {
+  builtInResourceTypeNames,
   findMissingRequirement,
   findNodeByName,
   findResourceByName,
@@ -19,9 +20,10 @@ import {
 import { usageErrorResponse } from './cluster-command-line.ts';
 import { nodeName, resourceTable } from './listings.ts';
 import { getOptionValue, getOptionValues, hasOption, type SubcommandCall } from './options.ts';
+import { getPrivatePropertySpecs } from './private-properties.ts';
 import { type PropertyTable, parsePropertyChanges } from './properties.ts';
 import { mergePatches, type PropertyTarget } from './property-commands.ts';
-import { commonProperties, getPrivatePropertySpecs, type ResourcePatch } from './resource-properties.ts';
+import { commonProperties, type ResourcePatch } from './resource-properties.ts';
 
 /**
  * All resource changes on one command line. They are sent as one command, as they are from the property
@@ -119,21 +121,17 @@ const postCreationProperties: readonly (keyof ResourcePatch)[] = [
  * Handles `/create` with the same command as the New Resource wizard. Required parameters and dependencies
  * can be supplied later (C-4).
  */
-export function handleCreateResource(
-  call: SubcommandCall,
-  name: string,
-  typeNames: readonly string[],
-): ProgramResponse {
+export function handleCreateResource(call: SubcommandCall, name: string): ProgramResponse {
   const group = getOptionValue(call, 'group');
   const typed = getOptionValue(call, 'type');
   if (group === undefined) return usageErrorResponse('resource', 'usage.missingOption', { option: '/group' });
   if (typed === undefined) return usageErrorResponse('resource', 'usage.missingOption', { option: '/type' });
-  const resourceType = typeNames.find((one) => one.toLowerCase() === typed.toLowerCase());
+  const resourceType = builtInResourceTypeNames.find((one) => one.toLowerCase() === typed.toLowerCase());
   const registeredType = findResourceTypeByName(call.world, typed);
   if (registeredType?.isBuiltIn === false)
     return systemErrorResponse(5079, messageLine('resourceType.noLibrary', { dll: registeredType.dll }));
   if (resourceType === undefined) return systemErrorResponse(5078);
-  const changes = parsePropertyChanges(call, getPropertyTable(name, resourceType as ResourceTypeName));
+  const changes = parsePropertyChanges(call, getPropertyTable(name, resourceType));
   if (!changes.ok) return changes.error;
   const { patches, stored } = changes.value;
   const edit = parseResourceEdit(call, mergePatches(patches), null);
@@ -149,12 +147,7 @@ export function handleCreateResource(
   } = edit.value;
   const fields = { description, separateMonitor, possibleOwners, dependsOn, parameters };
   const dependencies = dependsOn.flatMap((one) => findResourceByName(call.world, one) ?? []);
-  const isComplete =
-    findMissingRequirement({
-      resourceType: resourceType as ResourceTypeName,
-      dependsOn: dependencies,
-      parameters,
-    }) === null;
+  const isComplete = findMissingRequirement({ resourceType, dependsOn: dependencies, parameters }) === null;
   const command = tryBuildCommand({
     type: 'createResource',
     resource: name,

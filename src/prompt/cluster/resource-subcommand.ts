@@ -1,5 +1,4 @@
 import {
-  builtInResourceTypeNames,
   findGroupByName,
   findResourceByName,
   listClusterNodes,
@@ -133,7 +132,7 @@ function create(call: SubcommandCall, name: string): ProgramResponse {
   const startsResource = hasOption(call, 'online');
   if (!startsResource && hasOption(call, 'wait'))
     return usageErrorResponse('resource', 'usage.notAlone', { option: '/wait' });
-  const creation = handleCreateResource(withCanonicalGroupName(call), name, builtInResourceTypeNames);
+  const creation = handleCreateResource(withCanonicalGroupName(call), name);
   if (!startsResource || creation.commands === undefined) return creation;
   const online = issueAndWait(call, name, 'onlineResource');
   return {

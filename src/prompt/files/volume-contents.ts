@@ -3,6 +3,7 @@ import {
   buildClusterLog,
   type ComputerNode,
   clockOffset,
+  listResourceFolders,
   quorumResource,
   rows,
   usableDiskSpaceMb,
@@ -58,9 +59,9 @@ function clusterFiles(
 
 /** Returns the folders of cluster resources on all shared disks, whether or not they are mounted. */
 export function listSharedFolders(world: World): readonly FolderContents[] {
-  const ofResources = rows(world, 'resource').flatMap(({ parameters: { sharePath, spoolDirectory } }) =>
-    [sharePath, spoolDirectory].flatMap((path) => (path === undefined ? [] : [{ path }])),
-  );
+  const ofResources = rows(world, 'resource')
+    .flatMap(listResourceFolders)
+    .map((path) => ({ path }));
   const current = quorumResource(world)?.parameters.disk;
   const ofOldQuorums = rows(world, 'disk').flatMap(({ id, volume }) =>
     volume?.hasOldQuorumFolder === true && id !== current

@@ -1,9 +1,8 @@
 import { beforeAll, describe, expect, it } from 'vitest';
 import { type Disclosure, fullDisclosure } from '#cluster-view';
-import { rows, type World } from '#domain';
+import { builtInResourceTypeNames, rows, type World } from '#domain';
 import { createSession } from '#session';
 import { inspect } from '../../../src/app/play/inspector/inspect.ts';
-import { requirementsByResourceType } from '../../../src/domain/cluster/resources/resource-type-rules.ts';
 import { deviceModels } from '../../../src/levels/device-models.ts';
 import { getBuiltInLevel } from '../../levels/support.ts';
 import { localeFolders, readLocaleFile } from '../../support/locale-files.ts';
@@ -25,7 +24,7 @@ describe("an object's purpose", () => {
     expect(new Set(Object.keys(device))).toEqual(
       new Set(Object.values(deviceModels).map(({ deviceKind }) => deviceKind)),
     );
-    expect(Object.keys(resource).sort()).toEqual(Object.keys(requirementsByResourceType).sort());
+    expect(Object.keys(resource).sort()).toEqual(builtInResourceTypeNames.toSorted());
   });
 
   it('is given for everything that can be selected', () => {

@@ -112,10 +112,10 @@ function tryDuplicateNetworkName(run: EngineHarness): string | undefined {
     resource: 'EVS1 Name again',
     resourceType: 'Network Name',
     dependsOn: ['EVS1 IP Address'],
-    networkName: 'EVS1',
+    parameters: { networkName: 'EVS1' },
   };
-  const state = { page: 'networkName', fields } as const;
-  return validateWizardPage(newResourceWizardSpec, state, 'networkName', createCommandQuery(run.world))
+  const state = { page: 'parameters', fields } as const;
+  return validateWizardPage(newResourceWizardSpec, state, 'parameters', createCommandQuery(run.world))
     ?.reason;
 }
 
@@ -133,9 +133,13 @@ function createAttendant(run: EngineHarness): void {
   wizard.next('owners');
   const dependsOn = ['EVS1 Network Name', 'Disk S:'];
   wizard.next('dependencies', (fields) => withDerivedResourceFields(run.world, fields, { dependsOn }));
-  wizard.next('adminGroup', () => ({ administrativeGroup: 'First Administrative Group' }));
-  wizard.next('routingGroup', () => ({ routingGroup: 'First Routing Group' }));
-  expect(wizard.fields.dataDirectory).toBe('S:\\Exchsrvr');
+  wizard.next('adminGroup', ({ parameters }) => ({
+    parameters: { ...parameters, administrativeGroup: 'First Administrative Group' },
+  }));
+  wizard.next('routingGroup', ({ parameters }) => ({
+    parameters: { ...parameters, routingGroup: 'First Routing Group' },
+  }));
+  expect(wizard.fields.parameters.dataDirectory).toBe('S:\\Exchsrvr');
   wizard.next('dataDirectory');
   wizard.next('summary');
   wizard.finish();

@@ -25,6 +25,10 @@ import { WizardDriver } from '../../support/wizard-driver.ts';
 
 const bothNodes = ['NODE1', 'NODE2'];
 
+const enter =
+  (values: NewResourceFields['parameters']) =>
+  ({ parameters }: NewResourceFields) => ({ parameters: { ...parameters, ...values } });
+
 /** Runs New ▸ Resource for EVS1 through the Dependencies page, which lists only resources in that group. */
 function startResourceWizard(
   run: EngineHarness,
@@ -63,13 +67,13 @@ describe('creating an Exchange Virtual Server manually (E-25 to E-31)', () => {
     expect(createdGroup && groupState(run.world, createdGroup)).toBe('Offline'); // G-9
 
     const address = startResourceWizard(run, 'IP Address', 'EVS1 IP Address', []);
-    address.next('tcpip', () => ({ address: '10.1.0.21', mask: '255.255.0.0', network: 'Public' }));
+    address.next('parameters', enter({ address: '10.1.0.21', mask: '255.255.0.0', network: 'Public' }));
     address.finish();
     const name = startResourceWizard(run, 'Network Name', 'EVS1 Network Name', ['EVS1 IP Address']);
-    name.next('networkName', () => ({ networkName: 'EVS1' }));
+    name.next('parameters', enter({ networkName: 'EVS1' }));
     name.finish();
     const disk = startResourceWizard(run, 'Physical Disk', 'EVS1 Disk', []);
-    disk.next('disk', () => ({ disk: 'S' }));
+    disk.next('parameters', enter({ disk: 'S' }));
     disk.finish();
     run.do({ type: 'onlineGroup', group: 'EVS1' }); // E-29
     run.wait(minutes(1));
@@ -86,7 +90,7 @@ describe('creating an Exchange Virtual Server manually (E-25 to E-31)', () => {
     );
     attendant.next('adminGroup');
     attendant.next('routingGroup');
-    attendant.next('dataDirectory', () => ({ dataDirectory: 'S:\\Exchsrvr' }));
+    attendant.next('dataDirectory', enter({ dataDirectory: 'S:\\Exchsrvr' }));
     attendant.next('summary');
     attendant.finish();
     expect(

@@ -1,15 +1,13 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { builtInResourceTypeNames, detectionProperties, type ResourceTypeName } from '#domain';
+import { builtInResourceTypeNames, detectionProperties } from '#domain';
 import { clusterProperties } from '../../../src/prompt/cluster/cluster-properties.ts';
 import { groupProperties } from '../../../src/prompt/cluster/group-properties.ts';
 import { interfaceProperties, networkProperties } from '../../../src/prompt/cluster/network-subcommands.ts';
 import { nodeProperties } from '../../../src/prompt/cluster/node-subcommand.ts';
+import { getPrivatePropertySpecs } from '../../../src/prompt/cluster/private-properties.ts';
 import type { PropertySpec } from '../../../src/prompt/cluster/properties.ts';
-import {
-  commonProperties,
-  getPrivatePropertySpecs,
-} from '../../../src/prompt/cluster/resource-properties.ts';
+import { commonProperties } from '../../../src/prompt/cluster/resource-properties.ts';
 import { resourceTypeProperties } from '../../../src/prompt/cluster/resource-type-subcommand.ts';
 
 const tables: readonly (readonly [object: string, specs: readonly PropertySpec<never, unknown>[]])[] = [
@@ -22,10 +20,7 @@ const tables: readonly (readonly [object: string, specs: readonly PropertySpec<n
   ['Network interface', interfaceProperties],
   ...builtInResourceTypeNames.map(
     (type) =>
-      [
-        type.startsWith('Microsoft Exchange') ? 'Exchange' : type,
-        getPrivatePropertySpecs(type as ResourceTypeName),
-      ] as const,
+      [type.startsWith('Microsoft Exchange') ? 'Exchange' : type, getPrivatePropertySpecs(type)] as const,
   ),
 ];
 

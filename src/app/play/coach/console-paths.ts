@@ -1,4 +1,5 @@
-import type { CommandOf, CommandType, World } from '#domain';
+import { resourceTypeTextKeys } from '#content';
+import type { CommandOf, CommandType, ResourceTypeName, World } from '#domain';
 import {
   findClusterServiceAccount,
   findNodeByName,
@@ -107,22 +108,11 @@ const choice = (label: string, value: string, why?: string) =>
 const passwordOf = (world: World, account: string): string =>
   listDomainAccounts(world).find(({ name }) => name === account)?.password ?? '';
 
-const typeKeys = {
-  'IP Address': 'ipAddress',
-  'Network Name': 'networkName',
-  'Physical Disk': 'physicalDisk',
-  'Majority Node Set': 'majorityNodeSet',
-  'Local Quorum': 'localQuorum',
-  'Microsoft Exchange POP3 Server Instance': 'pop3',
-  'Distributed Transaction Coordinator': 'dtc',
-  'Microsoft Exchange System Attendant': 'systemAttendant',
-} as const;
-
-function resourceTypeField(type: string): GuidedField {
-  const label = t('consoles-cluadmin:field.resourceType');
-  if (!(type in typeKeys)) return choice(label, type);
-  return choice(label, t(`consoles-cluadmin:resourceType.${typeKeys[type as keyof typeof typeKeys]}`));
-}
+const resourceTypeField = (type: ResourceTypeName): GuidedField =>
+  choice(
+    t('consoles-cluadmin:field.resourceType'),
+    t(`consoles-cluadmin:resourceType.${resourceTypeTextKeys[type]}`),
+  );
 
 const parameterFields = ({ parameters }: CommandOf<'createResource'>): readonly GuidedField[] => {
   const field = (key: 'address' | 'mask' | 'network' | 'dataDirectory') =>

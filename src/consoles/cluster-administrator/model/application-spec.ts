@@ -20,6 +20,7 @@ import {
 } from './application.ts';
 import {
   buildCreateResourceCommand,
+  isNetworkNameError,
   isResourceNameError,
   type NewResourcePageId,
   newResourceWizardSpec,
@@ -121,8 +122,7 @@ function missingFields(page: ApplicationWizardPageId, fields: ApplicationWizardF
     }
     case 'resourceName':
       return validateRequiredNames(fields.application.resource);
-    case 'networkName':
-    case 'disk':
+    case 'parameters':
     case 'dataDirectory':
       return newResourceWizardSpec.findMissingInput(page, fields.application);
     default:
@@ -182,11 +182,10 @@ function findApplicationResourcePage(
   fields: ApplicationWizardFields,
   params: ReasonParams,
 ): ApplicationWizardPageId | null {
-  const { resource, resourceType } = withPlaceholderName(fields).application;
-  if (reason.startsWith('name.')) {
-    const isNetworkName = resourceType === 'Network Name' && !isResourceNameError(resource.trim(), params);
-    return isNetworkName ? 'networkName' : 'resourceName';
-  }
+  if (reason.startsWith('name.') && params['parameter'] === undefined)
+    return isNetworkNameError(withPlaceholderName(fields).application, params)
+      ? 'parameters'
+      : 'resourceName';
   const page = newResourceWizardSpec.findErrorPage(reason, fields.application, params);
   if (page === null || page === 'summary') return null;
   return equivalentPages[page] ?? (page as ApplicationWizardPageId);

@@ -1,5 +1,9 @@
 import type {
+  BasicParameterKey,
   CommandOf,
+  Parameter,
+  ParameterKey,
+  Reason,
   ReasonCode,
   ReasonParams,
   ResourceParameterFields,
@@ -10,19 +14,16 @@ import {
   canCreateResourceOfType,
   findGroupByName,
   findResourceByName,
+  listAllParameters,
+  listBasicParameters,
   listClusterNodes,
   listGroupResources,
   rows,
+  SYSTEM_ATTENDANT_TYPE,
   volumeAccessPath,
 } from '#domain/selectors';
-import {
-  validateRequiredNames,
-  validateRequiredParameter,
-  type WizardSpec,
-  type WizardState,
-} from '../../shared/wizard-machine.ts';
-import { findParameterPageId, type ParameterPageId, withPageParameterDefaults } from './parameter-pages.ts';
-import { resourceTypesWithRegistryTab } from './resource-draft.ts';
+import { validateRequiredNames, type WizardSpec, type WizardState } from '../../shared/wizard-machine.ts';
+import { hasRegistryPage } from './resource-draft.ts';
 import { listBuiltInResourceTypes } from './resource-types.ts';
 
 /** The input fields of the New Resource wizard (U-24, U-26). */
@@ -34,19 +35,8 @@ export interface NewResourceFields {
   readonly separateMonitor: boolean;
   readonly possibleOwners: readonly string[];
   readonly dependsOn: readonly string[];
-  readonly address: string;
-  readonly mask: string;
-  readonly network: string;
-  readonly enableNetbios: boolean;
-  readonly networkName: string;
-  readonly requireDns: boolean;
-  readonly requireKerberos: boolean;
-  readonly disk: string;
-  readonly administrativeGroup: string;
-  readonly routingGroup: string;
-  readonly dataDirectory: string;
-  /** The parameters entered for a File Share, Print Spooler or generic resource. */
-  readonly program: ResourceParameterFields;
+  /** The input for all types, so that it survives a change of type. */
+  readonly parameters: ResourceParameterFields;
   /** The root keys on the Registry Replication page (R-59). */
   readonly checkpoints: readonly string[];
 }
@@ -55,21 +45,20 @@ export type NewResourcePageId =
   | 'resource'
   | 'owners'
   | 'dependencies'
-  | 'tcpip'
-  | 'networkName'
-  | 'disk'
+  | 'parameters'
   | 'adminGroup'
   | 'routingGroup'
   | 'dataDirectory'
   | 'summary'
-  | ParameterPageId
   | 'registryReplication';
 
-const typePages: Partial<Readonly<Record<ResourceTypeName, readonly NewResourcePageId[]>>> = {
-  'IP Address': ['tcpip'],
-  'Network Name': ['networkName'],
-  'Physical Disk': ['disk'],
-  'Microsoft Exchange System Attendant': ['adminGroup', 'routingGroup', 'dataDirectory', 'summary'],
+/** The System Attendant has a page for each parameter, followed by a summary (U-26). */
+const attendantPages = ['adminGroup', 'routingGroup', 'dataDirectory', 'summary'] as const;
+
+const parameterByAttendantPage: Partial<Readonly<Record<NewResourcePageId, ParameterKey>>> = {
+  adminGroup: 'administrativeGroup',
+  routingGroup: 'routingGroup',
+  dataDirectory: 'dataDirectory',
 };
 
 const pageByReason: Partial<Readonly<Record<ReasonCode, NewResourcePageId>>> = {
@@ -92,17 +81,17 @@ const pageByReason: Partial<Readonly<Record<ReasonCode, NewResourcePageId>>> = {
   'resource.notOnline': 'dependencies',
   'exchange.nameNotOnline': 'dependencies',
   'exchange.diskNotOnline': 'dependencies',
-  'address.invalid': 'tcpip',
-  'mask.invalid': 'tcpip',
-  'address.taken': 'tcpip',
-  'address.wrongSubnet': 'tcpip',
-  'network.unknown': 'tcpip',
-  'network.notForClients': 'tcpip',
-  'disk.unknown': 'disk',
-  'disk.alreadyResource': 'disk',
-  'disk.dynamic': 'disk',
-  'disk.noVolume': 'disk',
-  'disk.notVisible': 'disk',
+  'address.invalid': 'parameters',
+  'mask.invalid': 'parameters',
+  'address.taken': 'parameters',
+  'address.wrongSubnet': 'parameters',
+  'network.unknown': 'parameters',
+  'network.notForClients': 'parameters',
+  'disk.unknown': 'parameters',
+  'disk.alreadyResource': 'parameters',
+  'disk.dynamic': 'parameters',
+  'disk.noVolume': 'parameters',
+  'disk.notVisible': 'parameters',
   'exchange.adminGroupUnknown': 'adminGroup',
   'exchange.routingGroupUnknown': 'routingGroup',
   'exchange.dataDirectoryInvalid': 'dataDirectory',
@@ -114,17 +103,40 @@ const pageByReason: Partial<Readonly<Record<ReasonCode, NewResourcePageId>>> = {
   'cluster.startedWithoutQuorum': 'registryReplication',
 };
 
+function listParameterPageIds(resourceType: ResourceTypeName): readonly NewResourcePageId[] {
+  if (resourceType === SYSTEM_ATTENDANT_TYPE) return attendantPages;
+  return listBasicParameters(resourceType).length > 0 ? ['parameters'] : [];
+}
+
 /** Returns the wizard's pages for the selected resource type. */
 export function listNewResourcePageIds({ resourceType }: NewResourceFields): readonly NewResourcePageId[] {
-  const program = findParameterPageId(resourceType);
   return [
     'resource',
     'owners',
     'dependencies',
-    ...(typePages[resourceType] ?? []),
-    ...(program === undefined ? [] : [program]),
-    ...(resourceTypesWithRegistryTab.includes(resourceType) ? (['registryReplication'] as const) : []),
+    ...listParameterPageIds(resourceType),
+    ...(hasRegistryPage(resourceType) ? (['registryReplication'] as const) : []),
   ];
+}
+
+/** Lists the parameters that the user enters on a page. */
+export const listPageParameters = (
+  page: NewResourcePageId,
+  resourceType: ResourceTypeName,
+): readonly Parameter<BasicParameterKey>[] =>
+  listBasicParameters(resourceType).filter(
+    ({ key }) => page === 'parameters' || key === parameterByAttendantPage[page],
+  );
+
+function findBlankParameter(page: NewResourcePageId, fields: NewResourceFields): Reason | null {
+  const values = parametersOf(fields);
+  const blank = listPageParameters(page, fields.resourceType).find(
+    (parameter) => !('default' in parameter) && values[parameter.key] === '',
+  );
+  if (blank === undefined) return null;
+  return blank.kind === 'netbiosName'
+    ? { reason: 'name.empty', params: {} }
+    : { reason: 'parameter.missing', params: { parameter: blank.key } };
 }
 
 /** Defines the New Resource wizard, which submits `createResource`. */
@@ -132,17 +144,15 @@ export const newResourceWizardSpec: WizardSpec<NewResourceFields, NewResourcePag
   getPages: listNewResourcePageIds,
   buildCommand: buildCreateResourceCommand,
   findErrorPage: (reason, fields, params) => {
-    if (params['parameter'] !== undefined) return findParameterPageId(fields.resourceType) ?? null;
-    if (reason.startsWith('name.')) return isNetworkNameError(fields, params) ? 'networkName' : 'resource';
+    if (params['parameter'] !== undefined)
+      return fields.resourceType === SYSTEM_ATTENDANT_TYPE ? null : 'parameters';
+    if (reason.startsWith('name.')) return isNetworkNameError(fields, params) ? 'parameters' : 'resource';
     return pageByReason[reason] ?? null;
   },
-  findMissingInput: (page, fields) => {
-    if (page === 'resource') return validateRequiredNames(fields.resource, fields.group);
-    if (page === 'networkName') return validateRequiredNames(fields.networkName);
-    if (page === 'disk') return validateRequiredParameter('disk', fields.disk);
-    if (page === 'dataDirectory') return validateRequiredParameter('dataDirectory', fields.dataDirectory);
-    return null;
-  },
+  findMissingInput: (page, fields) =>
+    page === 'resource'
+      ? validateRequiredNames(fields.resource, fields.group)
+      : findBlankParameter(page, fields),
 };
 
 /**
@@ -153,6 +163,7 @@ export function initialResourceWizardState(
   world: World,
   group: string,
 ): WizardState<NewResourceFields, NewResourcePageId> {
+  const network = listClientNetworkNames(world)[0] ?? '';
   return {
     page: 'resource',
     fields: {
@@ -163,22 +174,19 @@ export function initialResourceWizardState(
       separateMonitor: false,
       possibleOwners: listClusterNodes(world).map((node) => node.name),
       dependsOn: [],
-      address: '',
-      mask: maskOf(world, listClientNetworkNames(world)[0] ?? '') ?? '',
-      network: listClientNetworkNames(world)[0] ?? '',
-      enableNetbios: true,
-      networkName: '',
-      requireDns: false,
-      requireKerberos: false,
-      disk: '',
-      administrativeGroup: world.directory.administrativeGroups[0] ?? '',
-      routingGroup: world.directory.routingGroups[0] ?? '',
-      dataDirectory: '',
-      program: {},
+      parameters: { network, mask: maskOf(world, network) ?? '', ...selectFirstOptions(world) },
       checkpoints: [],
     },
   };
 }
+
+/** Selects the first option of every parameter that offers a choice. */
+const selectFirstOptions = (world: World): ResourceParameterFields =>
+  Object.fromEntries(
+    listAllParameters().flatMap((parameter) =>
+      parameter.kind === 'choice' ? [[parameter.key, parameter.listOptions(world)[0] ?? '']] : [],
+    ),
+  );
 
 /** Returns the first listed type that allows another resource to be created. */
 function firstType(world: World): ResourceTypeName {
@@ -205,14 +213,18 @@ export function withDerivedResourceFields(
 ): Partial<NewResourceFields> {
   const movesGroup = change.group !== undefined && change.group !== before.group;
   const dependsOn = movesGroup ? [] : (change.dependsOn ?? before.dependsOn);
-  const isProposal = before.dataDirectory === proposedDirectory(world, before.dependsOn);
+  const parameters = change.parameters ?? before.parameters;
+  const { network = '', dataDirectory = '' } = parameters;
+  const mask = network === before.parameters.network ? undefined : maskOf(world, network);
+  const isProposal = dataDirectory === proposedDirectory(world, before.dependsOn);
   return {
     ...change,
-    ...(movesGroup ? { dependsOn } : {}),
-    ...(change.network === undefined ? {} : { mask: maskOf(world, change.network) ?? before.mask }),
-    ...(isProposal && change.dataDirectory === undefined
-      ? { dataDirectory: proposedDirectory(world, dependsOn) }
-      : {}),
+    dependsOn,
+    parameters: {
+      ...parameters,
+      ...(mask === undefined ? {} : { mask }),
+      ...(isProposal ? { dataDirectory: proposedDirectory(world, dependsOn) } : {}),
+    },
   };
 }
 
@@ -240,7 +252,7 @@ export function listClientNetworkNames(world: World): readonly string[] {
 
 /** Builds the `createResource` command, including only the parameters for the selected type. */
 export function buildCreateResourceCommand(fields: NewResourceFields): CommandOf<'createResource'> {
-  const hasKeys = resourceTypesWithRegistryTab.includes(fields.resourceType) && fields.checkpoints.length > 0;
+  const hasKeys = hasRegistryPage(fields.resourceType) && fields.checkpoints.length > 0;
   return {
     type: 'createResource',
     resource: fields.resource.trim(),
@@ -255,45 +267,30 @@ export function buildCreateResourceCommand(fields: NewResourceFields): CommandOf
   };
 }
 
-/** Picks the parameters for the selected resource type from the wizard's fields. */
-function parametersOf(fields: NewResourceFields): ResourceParameterFields {
-  switch (fields.resourceType) {
-    case 'IP Address':
-      return {
-        address: fields.address,
-        mask: fields.mask,
-        network: fields.network,
-        enableNetbios: fields.enableNetbios,
-      };
-    case 'Network Name':
-      return {
-        networkName: fields.networkName.trim(),
-        requireDns: fields.requireDns,
-        requireKerberos: fields.requireKerberos,
-      };
-    case 'Physical Disk':
-      return { disk: fields.disk };
-    case 'Microsoft Exchange System Attendant':
-      return {
-        administrativeGroup: fields.administrativeGroup,
-        routingGroup: fields.routingGroup,
-        dataDirectory: fields.dataDirectory.trim(),
-      };
-    default:
-      return programOf(fields);
-  }
+/** Picks the selected type's parameters from the input. Each one that was not entered has its default. */
+function parametersOf({ resourceType, parameters }: NewResourceFields): ResourceParameterFields {
+  return Object.fromEntries(
+    listBasicParameters(resourceType).map((parameter) => {
+      const value = getParameterValue(parameter, parameters);
+      return [parameter.key, typeof value === 'string' ? value.trim() : value];
+    }),
+  );
 }
 
-function programOf({ resourceType, program }: NewResourceFields): ResourceParameterFields {
-  const page = findParameterPageId(resourceType);
-  return page === undefined ? {} : withPageParameterDefaults(page, program);
-}
+/** Returns the value that a parameter's control displays. */
+export const getParameterValue = (parameter: Parameter, values: ResourceParameterFields) =>
+  values[parameter.key] ?? ('default' in parameter ? parameter.default : '');
 
 /** Whether a name error refers to the resource name rather than the network name (15 characters at most). */
 export function isResourceNameError(resource: string, params: ReasonParams): boolean {
   return params['longest'] === undefined ? params['name'] === resource : params['longest'] !== 15;
 }
 
-function isNetworkNameError({ resource, resourceType }: NewResourceFields, params: ReasonParams): boolean {
-  return resourceType === 'Network Name' && !isResourceNameError(resource.trim(), params);
+/** Whether a name error refers to the type's NetBIOS name parameter. */
+export function isNetworkNameError(
+  { resource, resourceType }: NewResourceFields,
+  params: ReasonParams,
+): boolean {
+  const hasNetworkName = listBasicParameters(resourceType).some(({ kind }) => kind === 'netbiosName');
+  return hasNetworkName && !isResourceNameError(resource.trim(), params);
 }

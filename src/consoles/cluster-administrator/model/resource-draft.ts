@@ -6,7 +6,7 @@ import type {
   RestartAction,
   World,
 } from '#domain';
-import { diskLetterOrMountPath, isSignatureRecognized } from '#domain/selectors';
+import { diskLetterOrMountPath, isSignatureRecognized, resourceTypeSpecs } from '#domain/selectors';
 
 /** The editable values on a resource's property sheet (U-32). */
 export interface ResourceDraft {
@@ -80,11 +80,9 @@ export function resourceDraftToCommands(
   ];
 }
 
-/** The types that have a Registry Replication tab. For other types, checkpoints require the command line. */
-export const resourceTypesWithRegistryTab: readonly ResourceTypeName[] = [
-  'Generic Application',
-  'Generic Service',
-];
+/** Whether the type has a Registry Replication page. For other types, checkpoints require the command line. */
+export const hasRegistryPage = (type: ResourceTypeName): boolean =>
+  resourceTypeSpecs[type].replicatesRegistry === true;
 
 /** Whether the list contains a registry key, ignoring case. */
 function hasKey(keys: readonly string[], key: string): boolean {

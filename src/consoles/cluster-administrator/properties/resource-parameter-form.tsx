@@ -1,99 +1,169 @@
-import type { ReactNode } from 'react';
+import type { ComponentType, ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
-import type { ResourceParameterFields } from '#domain';
-import { CheckBox, NumberField, RadioGroup, TextField } from '#ui';
-import type { ParameterPageId } from '../model/parameter-pages.ts';
+import type { BasicParameterKey, Parameter, ParameterKind, ResourceParameterFields, World } from '#domain';
+import { diskLetterOrMountPath, rows } from '#domain/selectors';
+import { CheckBox, IpAddressField, ListBox, NumberField, RadioGroup, Select, TextField } from '#ui';
+import { getParameterValue, listClientNetworkNames } from '../model/new-resource.ts';
+import { formatSharedDiskLabel } from '../views/disk-label.ts';
+import { parameterLabel } from '../views/resource-texts.ts';
 
 export interface ResourceParameterFormProps {
-  readonly page: ParameterPageId;
-  readonly parameters: ResourceParameterFields;
+  readonly world: World;
+  readonly parameters: readonly Parameter<BasicParameterKey>[];
+  readonly values: ResourceParameterFields;
   readonly onChange: (part: ResourceParameterFields) => void;
 }
 
-type TextKey =
-  | 'shareName'
-  | 'sharePath'
-  | 'remark'
-  | 'spoolDirectory'
-  | 'commandLine'
-  | 'currentDirectory'
-  | 'serviceName'
-  | 'startupParameters'
-  | 'scriptFilePath';
+type Value = ReturnType<typeof getParameterValue>;
 
-const textFieldsByPage: Readonly<Record<ParameterPageId, readonly TextKey[]>> = {
-  fileShare: ['shareName', 'sharePath', 'remark'],
-  printSpooler: ['spoolDirectory'],
-  genericApplication: ['commandLine', 'currentDirectory'],
-  genericService: ['serviceName', 'startupParameters'],
-  genericScript: ['scriptFilePath'],
+interface ControlProps {
+  readonly world: World;
+  readonly parameter: Parameter;
+  readonly label: string;
+  readonly value: Value;
+  readonly onChange: (value: Value) => void;
+}
+
+const controlByKind: Readonly<Record<ParameterKind, ComponentType<ControlProps>>> = {
+  text: TextControl,
+  path: TextControl,
+  folder: TextControl,
+  sharedFolder: SharedFolderControl,
+  netbiosName: TextControl,
+  ipAddress: AddressControl,
+  subnetMask: AddressControl,
+  network: ChoiceControl,
+  disk: DiskControl,
+  choice: ChoiceControl,
+  optionalText: TextControl,
+  flag: FlagControl,
+  seconds: DurationControl,
+  milliseconds: DurationControl,
+  limit: LimitControl,
 };
 
-type FlagKey = 'interactWithDesktop' | 'useNetworkName';
-
-const checkBoxesByPage: { readonly [P in ParameterPageId]?: readonly FlagKey[] } = {
-  genericApplication: ['interactWithDesktop', 'useNetworkName'],
-  genericService: ['useNetworkName'],
-};
-
-/** The parameter inputs for File Share, Print Spooler and generic resources, in both sheet and wizard. */
-export function ResourceParameterForm({ page, parameters, onChange }: ResourceParameterFormProps): ReactNode {
+/** The inputs for a resource's parameters, in both the property sheet and the wizards. */
+export function ResourceParameterForm({
+  world,
+  parameters,
+  values,
+  onChange,
+}: ResourceParameterFormProps): ReactNode {
   const { t } = useTranslation('consoles-cluadmin');
+  return parameters.map((parameter) => {
+    const Control = controlByKind[parameter.kind];
+    return (
+      <Control
+        key={parameter.key}
+        world={world}
+        parameter={parameter}
+        label={parameterLabel(t, parameter.key)}
+        value={getParameterValue(parameter, values)}
+        onChange={(value) => onChange({ [parameter.key]: value })}
+      />
+    );
+  });
+}
+
+function TextControl({ parameter: { kind }, label, value, onChange }: ControlProps): ReactNode {
+  const isMono = kind !== 'netbiosName' && kind !== 'optionalText';
+  return <TextField label={label} value={String(value)} onChange={onChange} isMono={isMono} />;
+}
+
+function SharedFolderControl({ label, value, onChange }: ControlProps): ReactNode {
+  const { t } = useTranslation('consoles-cluadmin');
+  const hint = t('field.dataDirectoryHint');
   return (
-    <>
-      {textFieldsByPage[page].map((key) => (
-        <TextField
-          key={key}
-          label={t(`field.${key}`)}
-          value={parameters[key] ?? ''}
-          onChange={(value) => onChange({ [key]: value })}
-          isMono={key !== 'remark'}
-        />
-      ))}
-      {(checkBoxesByPage[page] ?? []).map((key) => (
-        <CheckBox
-          key={key}
-          isChecked={parameters[key] ?? false}
-          onChange={(isChecked) => onChange({ [key]: isChecked })}
-        >
-          {t(`field.${key}`)}
-        </CheckBox>
-      ))}
-      {page === 'fileShare' ? <UserLimit parameters={parameters} onChange={onChange} /> : null}
-      {page === 'printSpooler' ? (
-        <NumberField
-          label={t('field.jobCompletionTimeout')}
-          value={parameters.jobCompletionTimeoutS ?? 160}
-          onChange={(jobCompletionTimeoutS) => onChange({ jobCompletionTimeoutS })}
-          min={0}
-          max={9999}
-          unit={t('unit.seconds')}
-        />
-      ) : null}
-    </>
+    <TextField
+      label={label}
+      description={hint}
+      value={String(value)}
+      onChange={onChange}
+      isMono
+      shouldFocus
+    />
   );
 }
 
-/** A file share's user limit: either the maximum allowed or a specific number. */
-function UserLimit({ parameters, onChange }: Omit<ResourceParameterFormProps, 'page'>): ReactNode {
+function AddressControl({ label, value, onChange }: ControlProps): ReactNode {
+  return <IpAddressField label={label} value={String(value)} onChange={onChange} />;
+}
+
+/** Nothing is selected if the resource's network has been deleted (I-3). */
+function ChoiceControl({ world, parameter, label, value, onChange }: ControlProps): ReactNode {
+  const names = parameter.kind === 'choice' ? parameter.listOptions(world) : listClientNetworkNames(world);
+  return (
+    <Select
+      label={label}
+      value={value === '' ? null : String(value)}
+      onChange={onChange}
+      options={names.map((name) => ({ id: name, label: name }))}
+    />
+  );
+}
+
+function DiskControl({ world, label, value, onChange }: ControlProps): ReactNode {
   const { t } = useTranslation('consoles-cluadmin');
-  const { maxUsers = null } = parameters;
+  const disks = rows(world, 'disk').flatMap((disk) =>
+    disk.volume === null || disk.dynamic === true || disk.gpt === true ? [] : [{ disk, volume: disk.volume }],
+  );
+  return (
+    <ListBox
+      label={label}
+      options={disks.map(({ disk, volume }) => ({
+        id: diskLetterOrMountPath(world, disk.id),
+        label: formatSharedDiskLabel(t, world, disk, volume),
+      }))}
+      selectedIds={value === '' ? [] : [String(value)]}
+      onSelect={([disk]) => disk !== undefined && onChange(disk)}
+      emptyText={t('field.noDisks')}
+    />
+  );
+}
+
+function FlagControl({ label, value, onChange }: ControlProps): ReactNode {
+  return (
+    <CheckBox isChecked={value === true} onChange={onChange}>
+      {label}
+    </CheckBox>
+  );
+}
+
+const durationRanges = { seconds: { min: 0, max: 9999 }, milliseconds: { min: 1, max: 9_999_000 } };
+
+function DurationControl({ parameter, label, value, onChange }: ControlProps): ReactNode {
+  const { t } = useTranslation('consoles-cluadmin');
+  const unit = parameter.kind === 'seconds' ? 'seconds' : 'milliseconds';
+  return (
+    <NumberField
+      label={label}
+      value={Number(value)}
+      onChange={onChange}
+      {...durationRanges[unit]}
+      unit={t(`unit.${unit}`)}
+    />
+  );
+}
+
+/** A user limit: either the maximum allowed or a specific number. */
+function LimitControl({ label, value, onChange }: ControlProps): ReactNode {
+  const { t } = useTranslation('consoles-cluadmin');
   return (
     <div className="wizard-row">
       <RadioGroup
-        label={t('field.maxUsers')}
-        value={maxUsers === null ? 'all' : 'some'}
-        onChange={(id) => onChange({ maxUsers: id === 'all' ? null : 1 })}
+        label={label}
+        value={value === null ? 'all' : 'some'}
+        onChange={(id) => onChange(id === 'all' ? null : 1)}
         options={[
           { id: 'all', label: t('properties.usersAll') },
           { id: 'some', label: t('properties.usersSome') },
         ]}
       />
-      {maxUsers === null ? null : (
+      {value === null ? null : (
         <NumberField
           label={t('properties.users')}
-          value={maxUsers}
-          onChange={(users) => onChange({ maxUsers: users })}
+          value={Number(value)}
+          onChange={onChange}
           min={1}
           max={99_999}
         />

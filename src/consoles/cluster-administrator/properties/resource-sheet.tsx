@@ -1,18 +1,14 @@
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { Resource } from '#domain';
+import { listBasicParameters } from '#domain/selectors';
 import { CommandSheet } from '../../shared/command-dialogs.tsx';
 import { useDraft } from '../../shared/draft.ts';
 import type { ClusterDialogProps } from '../cluster-dialog-props.ts';
-import { findParameterPageId } from '../model/parameter-pages.ts';
-import {
-  createResourceDraft,
-  resourceDraftToCommands,
-  resourceTypesWithRegistryTab,
-} from '../model/resource-draft.ts';
+import { createResourceDraft, hasRegistryPage, resourceDraftToCommands } from '../model/resource-draft.ts';
 import { RegistryReplicationPage } from './registry-replication-page.tsx';
 import { AdvancedPage } from './resource-advanced-page.tsx';
-import { DependenciesPage, GeneralPage, ParametersPage, parametersTabKeys } from './resource-pages.tsx';
+import { DependenciesPage, GeneralPage, ParametersPage } from './resource-pages.tsx';
 
 /** A resource's property sheet (U-32). Some types also have a Registry Replication tab. */
 export function ResourceSheet({
@@ -24,10 +20,7 @@ export function ResourceSheet({
   const { t } = useTranslation('consoles-cluadmin');
   const draft = useDraft(() => createResourceDraft(world, resource));
   const page = { world, resource, ...draft };
-  const hasParameters =
-    resource.resourceType === 'Physical Disk' ||
-    findParameterPageId(resource.resourceType) !== undefined ||
-    parametersTabKeys.some((key) => resource.parameters[key] !== undefined);
+  const hasParameters = listBasicParameters(resource.resourceType).length > 0;
   return (
     <CommandSheet
       title={t('properties.title', { name: resource.name })}
@@ -44,7 +37,7 @@ export function ResourceSheet({
         ...(hasParameters
           ? [{ id: 'parameters', label: t('tab.parameters'), content: <ParametersPage {...page} /> }]
           : []),
-        ...(resourceTypesWithRegistryTab.includes(resource.resourceType)
+        ...(hasRegistryPage(resource.resourceType)
           ? [
               {
                 id: 'registryReplication',

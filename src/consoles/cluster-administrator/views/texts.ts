@@ -1,8 +1,9 @@
 import type { TFunction } from 'i18next';
+import { resourceTypeTextKeys } from '#content';
+import { isBuiltInResourceType } from '#domain/selectors';
 import type { IconName } from '#ui';
 import type { ClusterObject, ObjectDisplayName } from '../model/cluster-object.ts';
 import type { DetailsListCell } from '../model/list.ts';
-import { isBuiltInType, resourceTypeLabelKeys } from '../model/resource-types.ts';
 
 /** The translation function for Cluster Administrator's namespace. */
 export type ClusterAdminTranslator = TFunction<'consoles-cluadmin'>;
@@ -22,7 +23,7 @@ export function formatListCell(t: ClusterAdminTranslator, cell: DetailsListCell 
 
 /** Returns a resource type's display name. Custom types are not translated. */
 export function resourceTypeLabel(t: ClusterAdminTranslator, name: string): string {
-  return isBuiltInType(name) ? t(`resourceType.${resourceTypeLabelKeys[name]}`) : name;
+  return isBuiltInResourceType(name) ? t(`resourceType.${resourceTypeTextKeys[name]}`) : name;
 }
 
 const icons: Readonly<Record<ClusterObject['kind'], IconName>> = {

@@ -2,6 +2,7 @@ import type { TFunction } from 'i18next';
 import { type ReactNode, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { World } from '#domain';
+import { listBasicParameters } from '#domain/selectors';
 import { Button, ListBox, PropertySheet, TextField } from '#ui';
 import { createDraft, type Draft, useDraft } from '../../shared/draft.ts';
 import {
@@ -13,7 +14,7 @@ import {
 } from '../model/application.ts';
 import { FailbackPage, FailoverPage } from '../properties/group-sheet.tsx';
 import { OwnersField } from '../properties/owners-field.tsx';
-import { NetworkNamePage, TcpipPage } from './resource-pages.tsx';
+import { ResourceParameterForm } from '../properties/resource-parameter-form.tsx';
 
 export interface ApplicationPageProps extends Draft<ApplicationWizardFields> {
   readonly world: World;
@@ -85,12 +86,14 @@ function groupTabs(t: Text, { world, fields, change }: ApplicationPageProps) {
 
 function resourceTabs(t: Text, page: ApplicationPageProps, category: 'ipAddress' | 'networkName') {
   const { world, fields, change } = page;
-  const parameters =
-    category === 'ipAddress' ? (
-      <TcpipPage world={world} {...createDraft(fields, (part) => change(withMatchingNetwork(world, part)))} />
-    ) : (
-      <NetworkNamePage {...page} />
-    );
+  const parameters = (
+    <ResourceParameterForm
+      world={world}
+      parameters={listBasicParameters(category === 'ipAddress' ? 'IP Address' : 'Network Name')}
+      values={fields}
+      onChange={(part) => change(withMatchingNetwork(world, part))}
+    />
+  );
   return [
     { id: 'general', label: t('tab.general'), content: <ResourceGeneralTab {...page} category={category} /> },
     { id: 'parameters', label: t('tab.parameters'), content: parameters },

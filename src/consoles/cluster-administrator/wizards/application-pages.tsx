@@ -13,7 +13,8 @@ import {
   withMatchingNetwork,
 } from '../model/application.ts';
 import { type NewResourceFields, withDerivedResourceFields } from '../model/new-resource.ts';
-import { listBuiltInResourceTypes, resourceTypeLabelKeys } from '../model/resource-types.ts';
+import { listBuiltInResourceTypes } from '../model/resource-types.ts';
+import { resourceTypeLabel } from '../views/texts.ts';
 import type { ApplicationPageProps } from './application-advanced.tsx';
 
 /** The Select or Create a Virtual Server page. */
@@ -127,7 +128,7 @@ export function ResourceTypePage(props: ApplicationPageProps): ReactNode {
     <Select
       label={t('field.resourceType')}
       {...getResourceDraft(props).bind('resourceType')}
-      options={types.map((id) => ({ id, label: t(`resourceType.${resourceTypeLabelKeys[id]}`) }))}
+      options={types.map((id) => ({ id, label: resourceTypeLabel(t, id) }))}
     />
   );
 }
@@ -181,10 +182,7 @@ export function SummaryPage({ fields }: ApplicationPageProps): ReactNode {
     ...(fields.wantsApplication
       ? [
           [t('application.resource'), application.resource] as const,
-          [
-            t('field.resourceType'),
-            t(`resourceType.${resourceTypeLabelKeys[application.resourceType]}`),
-          ] as const,
+          [t('field.resourceType'), resourceTypeLabel(t, application.resourceType)] as const,
           [t('application.dependsOn'), application.dependsOn.join(', ') || '-'] as const,
         ]
       : [[t('application.resource'), t('application.none')] as const]),

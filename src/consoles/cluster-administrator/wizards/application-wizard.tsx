@@ -11,6 +11,7 @@ import {
   type TypeSpecificPageId as TypePageId,
 } from '../model/application.ts';
 import { applicationWizardSpec } from '../model/application-spec.ts';
+import { resourcePageHeading } from '../views/resource-texts.ts';
 import { ApplicationAdvancedPage, type ApplicationPageProps } from './application-advanced.tsx';
 import {
   ApplicationDependenciesPage,
@@ -89,8 +90,7 @@ export function ApplicationWizard({
     const Page = resourcePageComponents[id];
     return wizard.withValidation({
       id,
-      title: t(`newResource.page.${id}.title`),
-      subtitle: t(`newResource.page.${id}.subtitle`, { name: fields.application.resource }),
+      ...resourcePageHeading(t, id, fields.application),
       content: <Page world={world} {...getResourceDraft(props)} />,
     });
   };

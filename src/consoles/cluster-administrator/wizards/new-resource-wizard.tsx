@@ -10,6 +10,7 @@ import {
   newResourceWizardSpec,
   withDerivedResourceFields,
 } from '../model/new-resource.ts';
+import { resourcePageHeading } from '../views/resource-texts.ts';
 import { resourcePageComponents } from './resource-pages.tsx';
 
 /** The New Resource wizard (U-24), including the System Attendant pages (U-26, E-26 to E-30). */
@@ -42,8 +43,7 @@ export function NewResourceWizard({
         const Page = resourcePageComponents[id];
         return wizard.withValidation({
           id,
-          title: t(`newResource.page.${id}.title`),
-          subtitle: t(`newResource.page.${id}.subtitle`, { name: fields.resource }),
+          ...resourcePageHeading(t, id, fields),
           content: <Page world={world} {...draft} />,
         });
       })}

@@ -1,10 +1,18 @@
 import { type ReactNode, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { World } from '#domain';
-import { detectNetworks, resolveQuorumChoice, suitableQuorumDisks } from '#domain/selectors';
+import {
+  builtInResourceTypeNames,
+  detectNetworks,
+  isBuiltInResourceType,
+  resolveQuorumChoice,
+  resourceTypeSpecs,
+  suitableQuorumDisks,
+} from '#domain/selectors';
 import { Button, FormDialog, Select } from '#ui';
 import { formatSharedDiskLabel } from '../views/disk-label.ts';
 import type { ClusterAdminTranslator } from '../views/texts.ts';
+import { resourceTypeLabel } from '../views/texts.ts';
 import { LogDialog } from './analysis-page.tsx';
 
 export interface ProposedConfigurationPageProps {
@@ -83,17 +91,13 @@ export function ProposedConfigurationPage(props: ProposedConfigurationPageProps)
   );
 }
 
-/** Maps the quorum types that need no shared disk (Q-1, Q-3) to their translation keys. */
-const disklessQuorumKeys = { 'Local Quorum': 'localQuorum', 'Majority Node Set': 'majorityNodeSet' } as const;
+const disklessQuorumTypes = builtInResourceTypeNames.filter(
+  (type) => (resourceTypeSpecs[type].quorum ?? 'disk') !== 'disk',
+);
 
-function isDisklessQuorum(choice: string): choice is keyof typeof disklessQuorumKeys {
-  return Object.hasOwn(disklessQuorumKeys, choice);
-}
-
+/** The choice is a drive letter, or the name of a type that needs no shared disk (Q-1, Q-3). */
 function quorumText(t: ClusterAdminTranslator, choice: string): string {
-  return isDisklessQuorum(choice)
-    ? t(`resourceType.${disklessQuorumKeys[choice]}`)
-    : t('quorum.disk', { letter: choice });
+  return isBuiltInResourceType(choice) ? resourceTypeLabel(t, choice) : t('quorum.disk', { letter: choice });
 }
 
 function QuorumDialog({
@@ -125,7 +129,7 @@ function QuorumDialog({
             id: volume.letter,
             label: formatSharedDiskLabel(t, world, disk, volume),
           })),
-          ...Object.keys(disklessQuorumKeys).map((id) => ({ id, label: quorumText(t, id) })),
+          ...disklessQuorumTypes.map((id) => ({ id, label: quorumText(t, id) })),
         ]}
       />
     </FormDialog>

@@ -1,28 +1,23 @@
 import type { ComponentType, ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { World } from '#domain';
-import { diskLetterOrMountPath, listClusterNodes, rows } from '#domain/selectors';
-import { CheckBox, DualListBox, IpAddressField, ListBox, Select, TextField } from '#ui';
+import { listClusterNodes, rows } from '#domain/selectors';
+import { CheckBox, DualListBox, Select, TextField } from '#ui';
 import type { Draft } from '../../shared/draft.ts';
 import {
-  listClientNetworkNames,
   listDependencyOptions,
+  listPageParameters,
   type NewResourceFields,
   type NewResourcePageId,
 } from '../model/new-resource.ts';
-import { findParameterPageId, withPageParameterDefaults } from '../model/parameter-pages.ts';
-import { listBuiltInResourceTypes, resourceTypeLabelKeys } from '../model/resource-types.ts';
+import { listBuiltInResourceTypes } from '../model/resource-types.ts';
 import { ReadOnlyPropertyList } from '../properties/read-only-property-list.tsx';
 import { RegistryReplicationPage } from '../properties/registry-replication-page.tsx';
 import { ResourceParameterForm } from '../properties/resource-parameter-form.tsx';
-import { formatSharedDiskLabel } from '../views/disk-label.ts';
+import { describeParameters } from '../views/resource-texts.ts';
+import { resourceTypeLabel } from '../views/texts.ts';
 
 export interface ResourcePageProps extends Draft<NewResourceFields> {
-  readonly world: World;
-}
-
-/** Page props limited to a subset of the fields, so that other wizards can reuse the page. */
-interface FieldSubsetProps<Key extends keyof NewResourceFields> extends Draft<Pick<NewResourceFields, Key>> {
   readonly world: World;
 }
 
@@ -31,19 +26,12 @@ export const resourcePageComponents: Readonly<Record<NewResourcePageId, Componen
   resource: ResourcePage,
   owners: OwnersPage,
   dependencies: DependenciesPage,
-  tcpip: TcpipPage,
-  networkName: NetworkNamePage,
-  disk: DiskPage,
-  adminGroup: AdminGroupPage,
-  routingGroup: RoutingGroupPage,
-  dataDirectory: DataDirectoryPage,
+  parameters: (props) => <ParametersPage page="parameters" {...props} />,
+  adminGroup: (props) => <ParametersPage page="adminGroup" {...props} />,
+  routingGroup: (props) => <ParametersPage page="routingGroup" {...props} />,
+  dataDirectory: (props) => <ParametersPage page="dataDirectory" {...props} />,
   summary: SummaryPage,
   registryReplication: ReplicationPage,
-  fileShare: TypeParametersPage,
-  printSpooler: TypeParametersPage,
-  genericApplication: TypeParametersPage,
-  genericService: TypeParametersPage,
-  genericScript: TypeParametersPage,
 };
 
 function ResourcePage({ world, bind, bindCheckBox }: ResourcePageProps): ReactNode {
@@ -56,7 +44,7 @@ function ResourcePage({ world, bind, bindCheckBox }: ResourcePageProps): ReactNo
       <Select
         label={t('field.resourceType')}
         {...bind('resourceType')}
-        options={types.map((id) => ({ id, label: t(`resourceType.${resourceTypeLabelKeys[id]}`) }))}
+        options={types.map((id) => ({ id, label: resourceTypeLabel(t, id) }))}
       />
       <Select
         label={t('field.group')}
@@ -94,106 +82,18 @@ function DependenciesPage({ world, fields, change }: ResourcePageProps): ReactNo
   );
 }
 
-/** The TCP/IP Address Parameters page (E-26). */
-export function TcpipPage({
+function ParametersPage({
+  page,
   world,
   fields,
   change,
-  bind,
-  bindCheckBox,
-}: FieldSubsetProps<'address' | 'mask' | 'network' | 'enableNetbios'>): ReactNode {
-  const { t } = useTranslation('consoles-cluadmin');
+}: ResourcePageProps & { readonly page: NewResourcePageId }): ReactNode {
   return (
-    <>
-      <IpAddressField label={t('field.address')} {...bind('address')} />
-      <IpAddressField label={t('field.mask')} {...bind('mask')} />
-      <Select
-        label={t('field.network')}
-        value={fields.network === '' ? null : fields.network}
-        onChange={(network) => change({ network })}
-        options={listClientNetworkNames(world).map((name) => ({ id: name, label: name }))}
-      />
-      <CheckBox {...bindCheckBox('enableNetbios')}>{t('field.enableNetbios')}</CheckBox>
-    </>
-  );
-}
-
-/** The Network Name Parameters page (E-27). */
-export function NetworkNamePage({
-  bind,
-  bindCheckBox,
-}: Omit<FieldSubsetProps<'networkName' | 'requireDns' | 'requireKerberos'>, 'world'>): ReactNode {
-  const { t } = useTranslation('consoles-cluadmin');
-  return (
-    <>
-      <TextField label={t('field.name')} {...bind('networkName')} />
-      <CheckBox {...bindCheckBox('requireDns')}>{t('field.requireDns')}</CheckBox>
-      <CheckBox {...bindCheckBox('requireKerberos')}>{t('field.requireKerberos')}</CheckBox>
-    </>
-  );
-}
-
-function DiskPage({ world, fields, change }: ResourcePageProps): ReactNode {
-  const { t } = useTranslation('consoles-cluadmin');
-  const disks = rows(world, 'disk').flatMap((disk) =>
-    disk.volume === null || disk.dynamic === true || disk.gpt === true ? [] : [{ disk, volume: disk.volume }],
-  );
-  return (
-    <ListBox
-      label={t('field.disk')}
-      options={disks.map(({ disk, volume }) => ({
-        id: diskLetterOrMountPath(world, disk.id),
-        label: formatSharedDiskLabel(t, world, disk, volume),
-      }))}
-      selectedIds={fields.disk === '' ? [] : [fields.disk]}
-      onSelect={([disk]) => disk !== undefined && change({ disk })}
-      emptyText={t('field.noDisks')}
-    />
-  );
-}
-
-function AdminGroupPage({ world, bind }: ResourcePageProps): ReactNode {
-  const { t } = useTranslation('consoles-cluadmin');
-  return (
-    <Select
-      label={t('field.administrativeGroup')}
-      {...bind('administrativeGroup')}
-      options={world.directory.administrativeGroups.map((name) => ({ id: name, label: name }))}
-    />
-  );
-}
-
-function RoutingGroupPage({ world, bind }: ResourcePageProps): ReactNode {
-  const { t } = useTranslation('consoles-cluadmin');
-  return (
-    <Select
-      label={t('field.routingGroup')}
-      {...bind('routingGroup')}
-      options={world.directory.routingGroups.map((name) => ({ id: name, label: name }))}
-    />
-  );
-}
-
-function DataDirectoryPage({ bind }: ResourcePageProps): ReactNode {
-  const { t } = useTranslation('consoles-cluadmin');
-  return (
-    <TextField
-      label={t('field.dataDirectory')}
-      description={t('field.dataDirectoryHint')}
-      {...bind('dataDirectory')}
-      isMono
-      shouldFocus
-    />
-  );
-}
-
-function TypeParametersPage({ fields, change }: ResourcePageProps): ReactNode {
-  const page = findParameterPageId(fields.resourceType);
-  return page === undefined ? null : (
     <ResourceParameterForm
-      page={page}
-      parameters={withPageParameterDefaults(page, fields.program)}
-      onChange={(part) => change({ program: { ...fields.program, ...part } })}
+      world={world}
+      parameters={listPageParameters(page, fields.resourceType)}
+      values={fields.parameters}
+      onChange={(part) => change({ parameters: { ...fields.parameters, ...part } })}
     />
   );
 }
@@ -207,9 +107,7 @@ function SummaryPage({ fields }: ResourcePageProps): ReactNode {
   const lines = [
     [t('field.name'), fields.resource],
     [t('field.group'), fields.group],
-    [t('field.administrativeGroup'), fields.administrativeGroup],
-    [t('field.routingGroup'), fields.routingGroup],
-    [t('field.dataDirectory'), fields.dataDirectory],
+    ...describeParameters(t, fields.resourceType, fields.parameters),
   ] as const;
   return <ReadOnlyPropertyList lines={lines} />;
 }

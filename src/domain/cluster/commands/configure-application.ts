@@ -6,7 +6,7 @@ import { Tx } from '../../core/tx.ts';
 import type { World } from '../../core/world.ts';
 import type { SourceComputerFields } from '../../windows/commands/directory-support.ts';
 import { sourceComputerSchemaFields } from '../../windows/commands/directory-support.ts';
-import { resourceParametersSchema } from '../resources/parameter-fields.ts';
+import { resourceParametersSchema } from '../resources/parameter-schema.ts';
 import type { ResourceDll } from '../resources/resource-dll.ts';
 import { isVirtualServer } from '../virtual-servers.ts';
 import { checkClusterReachable, checkGroupExists, getGroupByName } from './cluster-checks.ts';

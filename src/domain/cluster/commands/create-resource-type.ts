@@ -3,7 +3,7 @@ import { checkNameValid, rejectIf, runChecks } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
 import { sameName } from '../../core/tables.ts';
 import type { World } from '../../core/world.ts';
-import { builtInResourceTypeNames } from '../resources/resource-type-rules.ts';
+import { builtInResourceTypeNames } from '../resource-types/resource-type-specs.ts';
 import { findResourceTypeByName } from '../resources/resource-types.ts';
 import { checkClusterReachable } from './cluster-checks.ts';
 

@@ -3,22 +3,26 @@ import { assertDefined, type CheckResult, checkNameValid, rejectIf, runChecks } 
 import type { CommandSpec } from '../../core/command-spec.ts';
 import type { ResourceId } from '../../core/ids.ts';
 import { rejectedVerdict, type Verdict } from '../../core/reasons.ts';
-import { findResourceByName, rows } from '../../core/tables.ts';
+import { findResourceByName } from '../../core/tables.ts';
 import type { World } from '../../core/world.ts';
 import { getNodeByName } from '../../windows/commands/computer-checks.ts';
 import {
   type SourceComputerFields,
   sourceComputerSchemaFields,
 } from '../../windows/commands/directory-support.ts';
-import { checkCanManageEvs } from '../../windows/commands/permission-checks.ts';
+import {
+  builtInResourceTypeNames,
+  isBuiltInResourceType,
+  resourceTypeSpecs,
+} from '../resource-types/resource-type-specs.ts';
 import { addResource } from '../resources/add-resource.ts';
 import { findMissingRequirement } from '../resources/completeness.ts';
-import { type ResourceParameterFields, resourceParametersSchema } from '../resources/parameter-fields.ts';
+import type { ResourceParameterFields } from '../resources/parameter-fields.ts';
+import { resourceParametersSchema } from '../resources/parameter-schema.ts';
 import { checkResourceParameters, toStoredParameters } from '../resources/parameters.ts';
 import { addCheckpoint, checkNewRegistryCheckpoint } from '../resources/registry-checkpoints.ts';
 import type { ResourceDll } from '../resources/resource-dll.ts';
-import { requirementsByResourceType } from '../resources/resource-type-rules.ts';
-import { isResourceTypeAtLimit, SYSTEM_ATTENDANT_TYPE } from '../resources/resource-types.ts';
+import { isResourceTypeAtLimit } from '../resources/resource-types.ts';
 import { changeStoredProperties, type StoredPropertyChange } from '../stored-properties.ts';
 import type { Resource, ResourceTypeName } from '../world.ts';
 import {
@@ -57,7 +61,7 @@ export interface CreateResource extends SourceComputerFields {
 export const newResourceSchemaFields = {
   resource: z.string(),
   description: z.string(),
-  resourceType: z.enum(Object.keys(requirementsByResourceType) as [ResourceTypeName, ...ResourceTypeName[]]),
+  resourceType: z.enum(builtInResourceTypeNames),
   separateMonitor: z.boolean(),
   possibleOwners: z.array(z.string()),
   dependsOn: z.array(z.string()),
@@ -73,36 +77,27 @@ function checkDependencies(world: World, command: CreateResource): CheckResult {
   const group = getGroupByName(world, command.group);
   const depends = dependenciesOf(world, command);
   const outsideGroup = depends.find((row) => row.group !== group.id);
-  // Reject a System Attendant that does not depend on every disk in its group (E-11).
-  const disks = rows(world, 'resource').filter(
-    (row) => row.group === group.id && row.resourceType === 'Physical Disk',
-  );
-  const disk =
-    command.resourceType === SYSTEM_ATTENDANT_TYPE ? disks.find((row) => !depends.includes(row)) : undefined;
   return (
     rejectIf(outsideGroup !== undefined, 'resource.otherGroup', { resource: outsideGroup?.name ?? '' }) ??
-    checkComplete(command, depends) ??
-    rejectIf(disk !== undefined, 'resource.dependencyMissing', { resourceType: disk?.name ?? '' })
+    checkComplete(command, depends)
   );
 }
 
-/**
- * Rejects missing parameters or dependencies unless `incomplete` is set. A System Attendant must always be
- * complete, because it creates its virtual server immediately (E-29).
- */
+/** Rejects missing parameters or dependencies, unless `incomplete` is set and the type allows it. */
 function checkComplete(
   { resourceType, parameters, incomplete }: CreateResource,
   dependsOn: readonly Resource[],
 ): CheckResult {
   const missing = findMissingRequirement({ resourceType, dependsOn, parameters });
-  if (missing === null || (incomplete === true && resourceType !== SYSTEM_ATTENDANT_TYPE)) return null;
+  const canBeIncomplete = incomplete === true && resourceTypeSpecs[resourceType].creation !== 'completeOnly';
+  if (missing === null || canBeIncomplete) return null;
   return rejectIf(true, missing.reason, missing.params);
 }
 
 function checkTypeCreatable(world: World, resourceType: ResourceTypeName): CheckResult {
-  const { automatic } = requirementsByResourceType[resourceType];
+  const isAutomatic = resourceTypeSpecs[resourceType].creation === 'automatic';
   return (
-    rejectIf(automatic, 'exchange.automaticType', { resourceType }) ??
+    rejectIf(isAutomatic, 'exchange.automaticType', { resourceType }) ??
     rejectIf(isResourceTypeAtLimit(world, resourceType), 'resource.tooManyOfType', { resourceType })
   );
 }
@@ -122,27 +117,21 @@ function checkRegistryKeys(world: World, command: CreateResource): CheckResult {
   return null;
 }
 
-/**
- * Requires Exchange Full Administrator permissions to create a System Attendant, because this adds a virtual
- * server to the organization (E-29, E-35).
- */
-function checkAttendantPermissions(world: World, { resourceType, group, from }: CreateResource): CheckResult {
-  if (resourceType !== SYSTEM_ATTENDANT_TYPE) return null;
+function checkPermissions(world: World, { resourceType, group, from }: CreateResource): CheckResult {
   const owner = assertDefined(world.entities.node[getGroupByName(world, group).owner]);
-  return checkCanManageEvs(world, from, owner);
+  return resourceTypeSpecs[resourceType].checkPermissions?.(world, from, owner) ?? null;
 }
 
 function query(world: World, command: CreateResource, dll: ResourceDll): Verdict {
   const { resource, group, resourceType, parameters } = command;
-  if (requirementsByResourceType[resourceType] === undefined)
-    return rejectedVerdict('resource.typeUnknown', { resourceType });
+  if (!isBuiltInResourceType(resourceType)) return rejectedVerdict('resource.typeUnknown', { resourceType });
   return runChecks([
     () => checkClusterReachable(world),
     () => checkNameValid(resource),
     () => rejectIf(findResourceByName(world, resource) !== undefined, 'name.taken', { name: resource }),
     () => checkGroupExists(world, group),
     () => checkTypeCreatable(world, resourceType),
-    () => checkAttendantPermissions(world, command),
+    () => checkPermissions(world, command),
     ...command.possibleOwners.map((node) => () => checkNodeIsMember(world, node)),
     ...command.dependsOn.map((name) => () => checkResourceExists(world, name)),
     () => checkDependencies(world, command),

@@ -8,10 +8,11 @@ import type { World } from '../../core/world.ts';
 import { getNodeByName } from '../../windows/commands/computer-checks.ts';
 import { diskLetterOrMountPath } from '../../windows/volumes.ts';
 import { clusterNameResource } from '../network-names.ts';
+import { listAllParameters } from '../resource-types/resource-type-specs.ts';
 import { findMissingDependencyType, getResourceConfig } from '../resources/completeness.ts';
 import { keepDnsRecords } from '../resources/name-registration.ts';
 import type { ResourceParameterFields } from '../resources/parameter-fields.ts';
-import { resourceParametersSchema } from '../resources/parameter-fields.ts';
+import { resourceParametersSchema } from '../resources/parameter-schema.ts';
 import { checkResourceParameters, toStoredParameters } from '../resources/parameters.ts';
 import { rebindAddressToNetwork } from '../settle-networks.ts';
 import { resourceState } from '../states.ts';
@@ -88,12 +89,12 @@ function currentFields(world: World, row: Resource): ResourceParameterFields {
   };
 }
 
-/** Private properties that can be changed while online, and apply at the next start (E-42, Q-37). */
-const deferredParameters: readonly string[] = ['isAliveTimeoutMs', 'mnsFileShare'];
+/** Whether a parameter can be changed while its resource is online. */
+const isAdvancedParameter = (key: string): boolean =>
+  listAllParameters().some((parameter) => parameter.key === key && 'isAdvanced' in parameter);
 
 function checkParameterChange(world: World, row: Resource, parameters: ResourceParameterFields): CheckResult {
-  const requiresOffline = Object.keys(parameters).some((key) => !deferredParameters.includes(key));
-  if (!requiresOffline) return null;
+  if (Object.keys(parameters).every(isAdvancedParameter)) return null;
   return (
     rejectIf(!['Offline', 'Failed'].includes(resourceState(world, row.id)), 'resource.notOffline', {
       resource: row.name,

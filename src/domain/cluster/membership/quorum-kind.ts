@@ -1,19 +1,12 @@
 import type { World } from '../../core/world.ts';
 import { quorumResource } from '../members.ts';
+import type { QuorumKind } from '../resource-types/resource-type-spec.ts';
+import { resourceTypeSpecs } from '../resource-types/resource-type-specs.ts';
 import type { Resource } from '../world.ts';
-
-/** The quorum model: shared disk, local quorum or majority node set (Q-1 to Q-3). */
-export type QuorumKind = 'disk' | 'local' | 'mns';
-
-const kinds: Readonly<Record<string, QuorumKind>> = {
-  'Physical Disk': 'disk',
-  'Local Quorum': 'local',
-  'Majority Node Set': 'mns',
-};
 
 /** Returns the quorum model that a resource provides, or null if it is not quorum-capable (R-56). */
 export function resourceQuorumKind(resource: Resource): QuorumKind | null {
-  return kinds[resource.resourceType] ?? null;
+  return resourceTypeSpecs[resource.resourceType].quorum ?? null;
 }
 
 /** Returns the cluster's quorum model. Defaults to `disk` if there is no quorum resource. */

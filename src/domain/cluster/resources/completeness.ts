@@ -1,9 +1,9 @@
 import type { Reason } from '../../core/reasons.ts';
 import { rows } from '../../core/tables.ts';
 import type { World } from '../../core/world.ts';
+import { listRequiredParameters, resourceTypeSpecs } from '../resource-types/resource-type-specs.ts';
 import type { Resource, ResourceParameters, ResourceTypeName } from '../world.ts';
 import type { ResourceParameterFields } from './parameter-fields.ts';
-import { requirementsByResourceType } from './resource-type-rules.ts';
 
 /** The type, dependencies and parameters of an existing or proposed resource. */
 export interface ResourceConfig {
@@ -20,8 +20,9 @@ export function findMissingDependencyType({
   dependsOn,
   isOld = false,
 }: Pick<ResourceConfig, 'resourceType' | 'dependsOn' | 'isOld'>): ResourceTypeName | undefined {
-  const { needs, needsIn2000 = needs } = requirementsByResourceType[resourceType];
-  return (isOld ? needsIn2000 : needs).find((type) => !dependsOn.some((row) => row.resourceType === type));
+  const { dependencies, exchange2000Dependencies = dependencies } = resourceTypeSpecs[resourceType];
+  const required = isOld ? exchange2000Dependencies : dependencies;
+  return required.find((type) => !dependsOn.some((row) => row.resourceType === type));
 }
 
 /** Returns the name of the first required parameter that has no value. */
@@ -29,7 +30,7 @@ export function findMissingParameterName({
   resourceType,
   parameters,
 }: Pick<ResourceConfig, 'resourceType' | 'parameters'>): keyof ResourceParameterFields | undefined {
-  return requirementsByResourceType[resourceType].parameters.find((key) => (parameters[key] ?? '') === '');
+  return listRequiredParameters(resourceType).find(({ key }) => (parameters[key] ?? '') === '')?.key;
 }
 
 /**

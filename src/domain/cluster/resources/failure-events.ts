@@ -4,8 +4,10 @@ import type { Tx } from '../../core/tx.ts';
 import { getExpectedSignature } from '../../hardware/disk-signatures.ts';
 import { clockSkewErrorParams } from '../../windows/clock.ts';
 import { quorumResource } from '../members.ts';
+import type { ResourceNames } from '../resource-types/resource-type-spec.ts';
+import { resourceTypeSpecs } from '../resource-types/resource-type-specs.ts';
 import type { Resource } from '../world.ts';
-import type { ResourceDll, ResourceNames } from './resource-dll.ts';
+import type { ResourceDll } from './resource-dll.ts';
 import { findDiskProblem } from './volume-checks.ts';
 
 type Report = (tx: Tx, resource: Resource, names: ResourceNames) => void;
@@ -63,9 +65,6 @@ const reports: Readonly<Record<string, Report>> = {
   maskInvalid: (tx, { id }, names) =>
     tx.emit('resource.addressInvalid', id, { ...names, part: 'mask' }, 'error'),
   networkMissing: (tx, { id }, names) => tx.emit('resource.adapterInvalid', id, { ...names }, 'error'),
-  dependencyMissing: (tx, { id, resourceType }, names) => {
-    if (resourceType === 'Network Name') tx.emit('resource.nowhereToRegister', id, { ...names }, 'error');
-  },
   adapterInvalid: (tx, { id }, names) => tx.emit('resource.adapterInvalid', id, { ...names }, 'error'),
   diskNotFound: (tx, { id }, names) => tx.emit('resource.diskNotFound', id, { ...names }, 'error'),
   signatureChanged: (tx, { id, parameters }, names) =>
@@ -80,12 +79,6 @@ const reports: Readonly<Record<string, Report>> = {
   reservationLost: (tx, { id }, names) => tx.emit('resource.reservationLost', id, { ...names }, 'error'),
 };
 
-/** Failure reasons that are logged as a failure to create the share (V-20). */
-const shareCreationFailures: readonly string[] = ['scripted', 'folderMissing', 'shareNameTaken'];
-
-/** Failure reasons that the health thread detects while the resource is online (E-40, E-45). */
-export const runtimeFailures: readonly string[] = ['sick', 'hung', 'crashed'];
-
 /**
  * Logs a resource failure and its cause (V-9, V-10, V-12, V-15 to V-20, V-25, V-28, V-44 to V-48, V-51, V-73,
  * V-74, V-85).
@@ -98,13 +91,7 @@ export function logResourceFailure(
   dll: ResourceDll | null,
 ): void {
   reports[reason]?.(tx, resource, names);
-  if (
-    resource.resourceType === 'File Share' &&
-    [...runtimeFailures, ...shareCreationFailures].includes(reason)
-  ) {
-    const made = !shareCreationFailures.includes(reason);
-    tx.emit('resource.shareFailed', resource.id, { ...names, made }, 'error');
-  }
+  resourceTypeSpecs[resource.resourceType].onFailed?.(tx, resource, reason, names);
   dll?.onFailed(tx, resource, reason, names);
   tx.emit('resource.failed', resource.id, { ...names, reason }, 'error');
 }

@@ -11,10 +11,11 @@ import type { ResourceId } from '../../core/ids.ts';
 import type { MachineSpec } from '../../core/machine-spec.ts';
 import type { Tx } from '../../core/tx.ts';
 import type { World } from '../../core/world.ts';
-import { canReachDomainController } from '../../windows/network.ts';
 import { breakVolumeLock } from '../../windows/volume-locks.ts';
 import { mountPath } from '../../windows/volumes.ts';
 import { shouldBeOnline } from '../groups/persistent-state.ts';
+import type { ResourceNames } from '../resource-types/resource-type-spec.ts';
+import { resourceTypeSpecs } from '../resource-types/resource-type-specs.ts';
 import {
   isGroupBusy,
   isGroupStopping,
@@ -23,14 +24,12 @@ import {
   resourceState,
 } from '../states.ts';
 import type { Group, Resource } from '../world.ts';
-import { ensureComputerObject } from './computer-objects.ts';
 import { isCoreResource, isFixQuorumMode } from './core-resources.ts';
 import { logResourceFailure } from './failure-events.ts';
 import { findOnlineBlocker, predictHealthFailure } from './health.ts';
 import { findMountPointProblem } from './mount-points.ts';
-import { registerName } from './name-registration.ts';
 import { restoreCheckpoints } from './registry-checkpoints.ts';
-import type { ResourceDll, ResourceNames } from './resource-dll.ts';
+import type { ResourceDll } from './resource-dll.ts';
 import { type ResourceFacts, resourceMachine } from './resource-machine.ts';
 import {
   getStartTimeoutMs,
@@ -170,14 +169,6 @@ function reportMountPoint(tx: Tx, chartId: string, { id, parameters }: Resource)
   tx.emit('resource.mountPointInvalid', id, { ...names(tx, chartId), path }, 'error');
 }
 
-/** Updates a name's computer object, or logs that no domain controller was found to do so (V-47, V-48). */
-function updateOwnComputerObject(tx: Tx, chartId: string): void {
-  const { resource, group } = rowOf(tx.world, chartId);
-  if (canReachDomainController(tx.world, group.owner)) ensureComputerObject(tx, resource);
-  else if (resource.parameters.requireKerberos === true)
-    tx.emit('resource.noComputerObject', resource.id, { ...names(tx, chartId), existed: true }, 'warning');
-}
-
 /** Applies the effects of coming online, and starts any dependents that should be online. */
 function cameOnline(tx: Tx, chartId: string, dll: ResourceDll): void {
   const { resource, group } = rowOf(tx.world, chartId);
@@ -186,10 +177,7 @@ function cameOnline(tx: Tx, chartId: string, dll: ResourceDll): void {
   if (resource.replayMs > 0 || resource.hangLimitMs !== hangLimitMs)
     tx.patch('resource', resource.id, { replayMs: 0, hangLimitMs });
   reportMountPoint(tx, chartId, resource);
-  if (resource.resourceType === 'Network Name') {
-    updateOwnComputerObject(tx, chartId);
-    registerName(tx, resource);
-  }
+  resourceTypeSpecs[resource.resourceType].onOnline?.(tx, resource, group.owner, names(tx, chartId));
   const core = isFixQuorumMode(tx.world); // only core resources start automatically
   for (const other of listDirectDependents(tx.world, resourceIdFromChartId(chartId))) {
     if (core && !isCoreResource(tx.world, other)) continue;

@@ -1,8 +1,8 @@
-import { invariant } from '#kernel';
 import type { Tx } from '../../core/tx.ts';
 import type { World } from '../../core/world.ts';
+import { isInformationStore } from '../resource-types/exchange-type-names.ts';
+import { resourceTypeSpecs } from '../resource-types/resource-type-specs.ts';
 import type { Resource } from '../world.ts';
-import { isInformationStore } from './resource-types.ts';
 import { getVolumeCheckMs } from './volume-checks.ts';
 
 /** Names a resource's own random stream, so that operating on one does not change the timing of others. */
@@ -10,8 +10,8 @@ const streamOf = (purpose: string, { resourceType, serial }: Resource): string =
   `${purpose}:${resourceType}#${serial}`;
 
 function drawTime(tx: Tx, resource: Resource, table: 'onlineMs' | 'offlineMs'): number {
-  const range = tx.world.timing[table][resource.resourceType];
-  invariant(range !== undefined, `no ${table} for ${resource.resourceType}`);
+  const { resourceType } = resource;
+  const range = tx.world.timing[table][resourceType] ?? resourceTypeSpecs[resourceType][table];
   return tx.draw(streamOf(table, resource), range);
 }
 

@@ -1,8 +1,12 @@
 import { rows, sameName } from '../../core/tables.ts';
 import type { World } from '../../core/world.ts';
 import { listClusterNodes } from '../members.ts';
-import type { Resource, ResourceTypeName } from '../world.ts';
-import { builtInResourceTypeNames, requirementsByResourceType } from './resource-type-rules.ts';
+import {
+  builtInResourceTypeNames,
+  isBuiltInResourceType,
+  resourceTypeSpecs,
+} from '../resource-types/resource-type-specs.ts';
+import type { ResourceTypeName } from '../world.ts';
 
 /** A resource type that is registered in the cluster database (C-5). */
 export interface RegisteredResourceType {
@@ -32,10 +36,19 @@ export function getTypePollIntervals(
   };
 }
 
-/** Lists the registered types: Windows types, Exchange types if any node has Exchange, then custom types. */
-export function listRegisteredResourceTypes(world: World): readonly RegisteredResourceType[] {
+/** Whether the type is installed with Exchange, instead of being part of Windows. */
+export const isExchangeResourceType = (type: ResourceTypeName): boolean =>
+  resourceTypeSpecs[type].library.product === 'exchange';
+
+/** Lists the Windows types, followed by the Exchange types if any node has Exchange. */
+export function listAvailableResourceTypes(world: World): readonly ResourceTypeName[] {
   const hasExchange = listClusterNodes(world).some(({ exchange }) => exchange !== null);
-  const builtIn = builtInResourceTypeNames.filter((name) => hasExchange || !isExchangeType(name));
+  return builtInResourceTypeNames.filter((type) => hasExchange || !isExchangeResourceType(type));
+}
+
+/** Lists the registered types: the available built-in types, followed by the custom types. */
+export function listRegisteredResourceTypes(world: World): readonly RegisteredResourceType[] {
+  const builtIn = listAvailableResourceTypes(world);
   const named = Object.entries(world.cluster?.resourceTypes ?? {}).filter(([, { dll }]) => dll !== undefined);
   return [...builtIn, ...named.map(([name]) => name)].map((name) => knownType(world, name));
 }
@@ -48,50 +61,28 @@ export function findResourceTypeByName(world: World, name: string): RegisteredRe
 /** Whether the type is limited to one resource per cluster and that resource exists (R-57, E-13). */
 export function isResourceTypeAtLimit(world: World, resourceType: ResourceTypeName): boolean {
   const exists = rows(world, 'resource').some((row) => row.resourceType === resourceType);
-  return requirementsByResourceType[resourceType].single && exists;
+  return resourceTypeSpecs[resourceType].isSingleInstance === true && exists;
 }
 
 /** Whether an administrator can create a resource of this type. Does not check dependencies or parameters. */
 export function canCreateResourceOfType(world: World, resourceType: ResourceTypeName): boolean {
-  return !requirementsByResourceType[resourceType].automatic && !isResourceTypeAtLimit(world, resourceType);
+  return (
+    resourceTypeSpecs[resourceType].creation !== 'automatic' && !isResourceTypeAtLimit(world, resourceType)
+  );
 }
 
 function knownType(world: World, name: string): RegisteredResourceType {
   const entry = world.cluster?.resourceTypes?.[name];
-  const isBuiltIn = builtInResourceTypeNames.includes(name);
-  const has = listClusterNodes(world).filter(({ exchange }) => !isExchangeType(name) || exchange !== null);
+  const isBuiltIn = isBuiltInResourceType(name);
+  const nodes = listClusterNodes(world).filter(
+    ({ exchange }) => isBuiltIn && (exchange !== null || !isExchangeResourceType(name)),
+  );
   return {
     name,
-    dll: entry?.dll ?? builtInDll(name),
+    dll: entry?.dll ?? (isBuiltIn ? resourceTypeSpecs[name].library.file : ''),
     description: entry?.description ?? '',
     ...getTypePollIntervals(world, name),
     isBuiltIn,
-    nodes: isBuiltIn ? has.map((node) => node.name) : [],
+    nodes: nodes.map((node) => node.name),
   };
-}
-
-function isExchangeType(name: string): boolean {
-  return builtInResourceTypeNames.includes(name) && name.startsWith('Microsoft ');
-}
-
-function builtInDll(name: string): string {
-  if (name === 'Microsoft Search Service Instance') return 'gathercl.dll';
-  return isExchangeType(name) ? 'exres.dll' : 'clusres.dll';
-}
-
-export const SYSTEM_ATTENDANT_TYPE = 'Microsoft Exchange System Attendant';
-
-export const MTA_TYPE = 'Microsoft Exchange Message Transfer Agent';
-
-/**
- * Whether this is a System Attendant, on which the other Exchange resources in an EVS depend (E-11, E-22).
- */
-export function isSystemAttendant({ resourceType }: Resource): boolean {
-  return resourceType === SYSTEM_ATTENDANT_TYPE;
-}
-
-export const INFORMATION_STORE_TYPE = 'Microsoft Exchange Information Store';
-
-export function isInformationStore({ resourceType }: Resource): boolean {
-  return resourceType === INFORMATION_STORE_TYPE;
 }

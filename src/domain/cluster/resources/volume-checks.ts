@@ -17,7 +17,6 @@ import { clearDirtyBit, volumeAccessPath } from '../../windows/volumes.ts';
 import type { Job, JobOf } from '../../windows/world.ts';
 import { quorumResource } from '../members.ts';
 import { resourceState } from '../states.ts';
-import { listStoredProperties } from '../stored-properties.ts';
 import type { Resource } from '../world.ts';
 
 declare module '../../windows/world.ts' {
@@ -34,8 +33,8 @@ export function findDiskProblem(world: World, { parameters }: Resource, node: No
   return (world.entities.disk[disk]?.volume?.fileSystem ?? 'RAW') === 'RAW' ? 'volumeUnreadable' : null; // H-8
 }
 
-const skipsChkdsk = (world: World, { name }: Resource): boolean =>
-  listStoredProperties(world, { kind: 'resource', name }).some(
+const skipsChkdsk = (world: World, { id }: Resource): boolean =>
+  (world.cluster?.storedProperties?.[id] ?? []).some(
     (property) =>
       property.scope === 'private' && sameName(property.name, 'SkipChkdsk') && property.value === 1,
   );

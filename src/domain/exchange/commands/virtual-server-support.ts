@@ -4,8 +4,8 @@ import {
   checkResourceExists,
   getResourceByName,
 } from '../../cluster/commands/cluster-checks.ts';
+import { isSystemAttendant } from '../../cluster/resource-types/exchange-type-names.ts';
 import { findResourceBlockingDeletion } from '../../cluster/resources/resource-removal.ts';
-import { isSystemAttendant } from '../../cluster/resources/resource-types.ts';
 import { assertDefined, type CheckResult, rejectIf } from '../../core/checks.ts';
 import { findResourceByName } from '../../core/tables.ts';
 import type { World } from '../../core/world.ts';

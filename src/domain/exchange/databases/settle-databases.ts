@@ -1,5 +1,5 @@
 import type { QueuedEvent } from '#kernel';
-import { isInformationStore } from '../../cluster/resources/resource-types.ts';
+import { isInformationStore } from '../../cluster/resource-types/exchange-type-names.ts';
 import { listSteppedResources } from '../../cluster/states.ts';
 import { assertDefined } from '../../core/checks.ts';
 import type { EvsId, GroupId } from '../../core/ids.ts';

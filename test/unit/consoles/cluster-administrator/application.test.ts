@@ -37,7 +37,7 @@ const filled: ApplicationWizardFields = {
     ...initialFields.application,
     resource: 'Spooler',
     resourceType: 'Generic Service',
-    program: { serviceName: 'Spooler' },
+    parameters: { serviceName: 'Spooler' },
   },
 };
 
@@ -63,7 +63,7 @@ describe('Cluster Application wizard (U-25)', () => {
       ...server,
       'application',
       ...resource,
-      'genericService',
+      'parameters',
       'registryReplication',
       'completing',
     ]);
@@ -74,7 +74,7 @@ describe('Cluster Application wizard (U-25)', () => {
     ]);
     const typed = (resourceType: ApplicationWizardFields['application']['resourceType']) =>
       listApplicationWizardPages({ ...filled, application: { ...filled.application, resourceType } });
-    expect(typed('Physical Disk').slice(-2)).toEqual(['disk', 'completing']);
+    expect(typed('Physical Disk').slice(-2)).toEqual(['parameters', 'completing']);
     expect(typed('Microsoft Exchange System Attendant').slice(-4)).toEqual([
       'adminGroup',
       'routingGroup',
@@ -126,7 +126,7 @@ describe('Cluster Application wizard (U-25)', () => {
       'application.nothingToDo',
       { server: 'existing', existingServer: 'Cluster Group', wantsApplication: false },
     ],
-    ['genericService', 'parameter.missing', { application: { ...filled.application, program: {} } }],
+    ['parameters', 'parameter.missing', { application: { ...filled.application, parameters: {} } }],
     [
       'registryReplication',
       'registry.keyInvalid',

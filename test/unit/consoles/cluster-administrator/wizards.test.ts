@@ -240,6 +240,7 @@ describe('New Group (U-23)', () => {
 describe('New Resource (U-24, U-26)', () => {
   const { world } = cluster;
   const start = initialResourceWizardState(world, 'Disk Group 1').fields;
+  const withAddress = (address: string) => ({ parameters: { ...start.parameters, address } });
   const rejectionOn = (page: NewResourcePageId, fields: Partial<NewResourceFields>) => {
     const all = { ...start, resource: 'New', ...fields };
     const last = listNewResourcePageIds(all).at(-1) ?? 'dependencies';
@@ -253,14 +254,18 @@ describe('New Resource (U-24, U-26)', () => {
     const pages = (resourceType: NewResourceFields['resourceType']) =>
       listNewResourcePageIds({ ...start, resourceType });
     expect(pages('Distributed Transaction Coordinator')).toEqual(['resource', 'owners', 'dependencies']);
-    expect(pages('IP Address').at(-1)).toBe('tcpip');
-    expect(pages('Network Name').at(-1)).toBe('networkName');
-    expect(pages('Physical Disk').at(-1)).toBe('disk');
-    expect(pages('Generic Application').slice(-2)).toEqual(['genericApplication', 'registryReplication']);
-    expect(pages('Generic Service').slice(-2)).toEqual(['genericService', 'registryReplication']);
-    expect(pages('Generic Script').at(-1)).toBe('genericScript');
-    expect(pages('File Share').at(-1)).toBe('fileShare');
-    expect(pages('Print Spooler').at(-1)).toBe('printSpooler');
+    expect(pages('Majority Node Set')).toEqual(['resource', 'owners', 'dependencies']);
+    for (const type of [
+      'IP Address',
+      'Network Name',
+      'Physical Disk',
+      'File Share',
+      'Print Spooler',
+      'Generic Script',
+    ] as const)
+      expect(pages(type).slice(3), type).toEqual(['parameters']);
+    for (const type of ['Generic Application', 'Generic Service'] as const)
+      expect(pages(type).slice(3), type).toEqual(['parameters', 'registryReplication']);
     expect(pages('Microsoft Exchange System Attendant').slice(3)).toEqual([
       'adminGroup',
       'routingGroup',
@@ -273,8 +278,7 @@ describe('New Resource (U-24, U-26)', () => {
     expect(start).toMatchObject({
       group: 'Disk Group 1',
       possibleOwners: ['NODE1', 'NODE2'],
-      network: 'Public',
-      mask: '255.255.0.0',
+      parameters: { network: 'Public', mask: '255.255.0.0' },
     });
   });
 
@@ -300,8 +304,8 @@ describe('New Resource (U-24, U-26)', () => {
     expect(rejectionOn('dependencies', name)).toBe('resource.dependencyMissing');
     const ip = { resourceType: 'IP Address' } as const;
     expect(rejectionOn('dependencies', ip)).toBeNull();
-    expect(rejectionOn('tcpip', { ...ip, address: '10.9.0.1' })).toBe('address.wrongSubnet');
-    expect(rejectionOn('tcpip', { ...ip, address: '10.1.0.21' })).toBeNull();
+    expect(rejectionOn('parameters', { ...ip, ...withAddress('10.9.0.1') })).toBe('address.wrongSubnet');
+    expect(rejectionOn('parameters', { ...ip, ...withAddress('10.1.0.21') })).toBeNull();
     expect(rejectionOn('resource', { ...ip, resource: 'Cluster Name' })).toBe('name.taken');
   });
 
@@ -313,28 +317,33 @@ describe('New Resource (U-24, U-26)', () => {
     const typed = { ...start, ...name, resource: 'New' };
     const pageOf = (reason: ReasonCode, params: ReasonParams) =>
       newResourceWizardSpec.findErrorPage(reason, typed, params);
-    expect(pageOf('name.taken', { name: 'MAILCLUS' })).toBe('networkName');
-    expect(pageOf('name.tooLong', { longest: 15 })).toBe('networkName');
+    expect(pageOf('name.taken', { name: 'MAILCLUS' })).toBe('parameters');
+    expect(pageOf('name.tooLong', { longest: 15 })).toBe('parameters');
     expect(pageOf('name.taken', { name: 'New' })).toBe('resource');
   });
 
   it.each<readonly [string, NewResourcePageId, Partial<NewResourceFields>, string | null]>([
-    ['no input', 'fileShare', { program: {} }, 'parameter.missing'],
-    ['no path', 'fileShare', { program: { shareName: 'Public' } }, 'parameter.missing'],
+    ['no input', 'parameters', { parameters: {} }, 'parameter.missing'],
+    ['no path', 'parameters', { parameters: { shareName: 'Public' } }, 'parameter.missing'],
     [
       'a relative path',
-      'fileShare',
-      { program: { shareName: 'Public', sharePath: 'Public' } },
+      'parameters',
+      { parameters: { shareName: 'Public', sharePath: 'Public' } },
       'parameter.noPath',
     ],
-    ['a slash', 'fileShare', { program: { shareName: 'A/B', sharePath: 'C:\\A' } }, 'name.invalidCharacters'],
+    [
+      'a slash',
+      'parameters',
+      { parameters: { shareName: 'A/B', sharePath: 'C:\\A' } },
+      'name.invalidCharacters',
+    ],
     [
       '81 characters',
-      'fileShare',
-      { program: { shareName: 'x'.repeat(81), sharePath: 'C:\\A' } },
+      'parameters',
+      { parameters: { shareName: 'x'.repeat(81), sharePath: 'C:\\A' } },
       'name.tooLong',
     ],
-    ['valid input', 'fileShare', { program: { shareName: 'Public', sharePath: 'C:\\A' } }, null],
+    ['valid input', 'parameters', { parameters: { shareName: 'Public', sharePath: 'C:\\A' } }, null],
   ])('validates the file share page: %s', (_, page, fields, reason) => {
     const share = { resourceType: 'File Share', ...fields } as const;
     expect(rejectionOn('dependencies', share)).toBeNull();
@@ -344,7 +353,7 @@ describe('New Resource (U-24, U-26)', () => {
   it('includes registry checkpoints only for generic resource types (R-59)', () => {
     const app = {
       resourceType: 'Generic Application',
-      program: { commandLine: 'app.exe', currentDirectory: 'C:\\App' },
+      parameters: { commandLine: 'app.exe', currentDirectory: 'C:\\App' },
       checkpoints: ['Software\\Gone'],
     } as const;
     expect(rejectionOn('dependencies', app)).toBeNull();
@@ -358,16 +367,21 @@ describe('New Resource (U-24, U-26)', () => {
   it('clears dependencies when the group changes and suggests a data directory on the selected disk', () => {
     expect(listDependencyOptions(world, 'Disk Group 1')).toEqual(['Disk S:']);
     const withDisk = { ...start, ...withDerivedResourceFields(world, start, { dependsOn: ['Disk S:'] }) };
-    expect(withDisk.dataDirectory).toBe('S:\\Exchsrvr');
+    expect(withDisk.parameters.dataDirectory).toBe('S:\\Exchsrvr');
     expect(withDerivedResourceFields(world, withDisk, { group: 'Cluster Group' })).toMatchObject({
       dependsOn: [],
     });
-    const own = { ...withDisk, dataDirectory: 'S:\\Mail' };
-    expect(withDerivedResourceFields(world, own, { dependsOn: [] })).not.toHaveProperty('dataDirectory');
+    const own = { ...withDisk, parameters: { dataDirectory: 'S:\\Mail' } };
+    expect(withDerivedResourceFields(world, own, { dependsOn: [] }).parameters).toEqual(own.parameters);
   });
 
   it('sends only the parameters for the selected resource type', () => {
-    const fields = { ...start, resource: 'IP', resourceType: 'IP Address', address: '10.1.0.21' } as const;
+    const fields = {
+      ...start,
+      resource: 'IP',
+      resourceType: 'IP Address',
+      ...withAddress('10.1.0.21'),
+    } as const;
     expect(buildCreateResourceCommand(fields).parameters).toEqual({
       address: '10.1.0.21',
       mask: '255.255.0.0',
