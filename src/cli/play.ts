@@ -161,8 +161,8 @@ function rejectRemainingSteps(
 ): ScriptResult['refused'] {
   if (session.frame().world.goal.outcome === 'running') return [];
   return script.slice(run.given).flatMap(({ command }, index) => {
-    const verdict = session.submit(command, 'script');
-    return verdict.ok ? [] : [{ step: run.given + index + 1, command, verdict }];
+    const result = session.submit(command, 'script');
+    return result.ok ? [] : [{ step: run.given + index + 1, command, verdict: result }];
   });
 }
 

@@ -14,6 +14,7 @@ export {
   formatClusterLogMessage,
 } from './cluster-log-text.ts';
 export { commandNameKey, describeCommand } from './command-text.ts';
+export { describeConstraint, describeSafePractice, describeUnsafeAct } from './conduct-text.ts';
 export {
   describeLevelError,
   describeLevelValidationFinding,
@@ -34,7 +35,6 @@ export { describeResourceFailure } from './resource-failure-text.ts';
 export { resourceTypeTextKeys } from './resource-type-text.ts';
 export { faultTargetName } from './target-name.ts';
 export { downtimeKindMessageKey, localizeEnumValue } from './values.ts';
-export { describeConstraint, describeSafePractice, describeUnsafeAct } from './verdict-text.ts';
 export {
   explainWindowsEvent,
   findWindowsEventFactId,

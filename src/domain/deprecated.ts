@@ -127,9 +127,15 @@ export {
 export { /** @deprecated */ nameFromId as nameOf } from './core/ids.ts';
 export {
   /** @deprecated */
-  allowedVerdict as allowed,
+  acceptedResult as allowed,
   /** @deprecated */
-  rejectedVerdict as refused,
+  acceptedResult as allowedVerdict,
+  /** @deprecated */
+  type CommandResult as Verdict,
+  /** @deprecated */
+  rejectedResult as refused,
+  /** @deprecated */
+  rejectedResult as rejectedVerdict,
 } from './core/reasons.ts';
 export {
   /** @deprecated */

@@ -54,9 +54,9 @@ export function planPipeline(context: ProgramContext, stages: readonly Stage[]):
     // Each stage of a pipeline runs in its own shell, so it cannot change this one.
     ...(filters.length === 0 ? {} : { effect: 'none', place: context.at }),
     opening: keepsWindow ? plan.opening : [],
-    outcome: (verdicts, world) => {
+    outcome: (results, world) => {
       const opening = keepsWindow ? [] : plan.opening;
-      const { files = plan.place.files, ...result } = plan.outcome(verdicts, world);
+      const { files = plan.place.files, ...result } = plan.outcome(results, world);
       return runFilters({ ...context, world, at: { ...context.at, files } }, stages, { ...result, opening });
     },
   };

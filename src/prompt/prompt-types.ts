@@ -1,4 +1,4 @@
-import type { ClusterLogLine, Command, ReasonCode, ReasonParams, Verdict, World } from '#domain';
+import type { ClusterLogLine, Command, CommandResult, ReasonCode, ReasonParams, World } from '#domain';
 import type { PromptMessageKey } from './text-keys.ts';
 
 /** Shell state that persists between command lines. */
@@ -116,7 +116,7 @@ export interface CommandLinePlan {
   readonly opening: readonly PromptOutputItem[];
   readonly waitFor: PromptWait | null;
   /** Computes the final output. Call it with the current world after submitting the commands and waiting. */
-  readonly outcome: (verdicts: readonly Verdict[], world: World) => PromptOutputAndExitCode;
+  readonly outcome: (results: readonly CommandResult[], world: World) => PromptOutputAndExitCode;
   readonly effect: PromptEffect;
   /** The ID of a console to open. */
   readonly opensConsole: string | null;

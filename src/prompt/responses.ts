@@ -1,4 +1,4 @@
-import { type Command, parseCommand, type Verdict, type World } from '#domain';
+import { type Command, type CommandResult, parseCommand, type World } from '#domain';
 import { toWindowsErrorCode, type WindowsErrorCode } from './errors.ts';
 import type {
   ProgramResponse,
@@ -111,15 +111,15 @@ export function commandResponse(plan: CommandResponseOptions): ProgramResponse {
     commands,
     opening,
     waitFor: wait,
-    outcome: (verdicts, world) => {
-      const rejected = verdicts.find((verdict) => !verdict.ok);
+    outcome: (results, world) => {
+      const rejected = results.find((result) => !result.ok);
       if (rejected !== undefined && !rejected.ok) {
         const { reason, params } = rejected;
         const code = mapErrorCode(toWindowsErrorCode(reason));
         return { output: [...formatError(code), { kind: 'reason', reason, params }], exitCode: code };
       }
       const failed = getFailureCode?.(world) ?? null;
-      const warned = plan.tellsWarnings === true ? verdicts.flatMap(warningLines) : [];
+      const warned = plan.tellsWarnings === true ? results.flatMap(warningLines) : [];
       const shown = [...(getOutput?.(world) ?? []), ...warned];
       if (failed !== null) return { output: [...formatError(failed), ...shown], exitCode: failed };
       const isStillPending = plan.waitWasAsked === true && wait !== null && !wait.done(world);
@@ -130,8 +130,8 @@ export function commandResponse(plan: CommandResponseOptions): ProgramResponse {
   };
 }
 
-function warningLines(verdict: Verdict): readonly PromptOutputItem[] {
-  return verdict.ok ? verdict.warnings.map((warning) => ({ kind: 'reason' as const, ...warning })) : [];
+function warningLines(result: CommandResult): readonly PromptOutputItem[] {
+  return result.ok ? result.warnings.map((warning) => ({ kind: 'reason' as const, ...warning })) : [];
 }
 
 /** Builds an engine command from user input. Returns null if it fails schema validation. */

@@ -1,4 +1,4 @@
-import type { Verdict, World } from '#domain';
+import type { CommandResult, World } from '#domain';
 import { type ChainLink, parseCommandLine, skipLinks } from './command-line.ts';
 import { createPlan, planPipeline } from './pipeline.ts';
 import { expandVariables } from './programs/environment.ts';
@@ -68,9 +68,9 @@ function planChain(context: ProgramContext, [first, ...rest]: readonly ChainLink
 /** Returns a command's final output and the shell state after it, whose `errorLevel` is the exit code. */
 export function finishCommand(
   plan: CommandLinePlan,
-  verdicts: readonly Verdict[],
+  results: readonly CommandResult[],
   world: World,
 ): { readonly output: readonly PromptOutputItem[]; readonly place: ShellState } {
-  const { output, exitCode, files = plan.place.files } = plan.outcome(verdicts, world);
+  const { output, exitCode, files = plan.place.files } = plan.outcome(results, world);
   return { output, place: { ...plan.place, errorLevel: exitCode, files } };
 }

@@ -1,6 +1,7 @@
 import {
   type Command,
   type CommandOf,
+  type CommandResult,
   findGroupByName,
   findNodeByName,
   findResourceByName,
@@ -14,7 +15,6 @@ import {
   rows,
   runningJobs,
   sameName,
-  type Verdict,
   type World,
   type WorldSetup,
 } from '#domain';
@@ -52,7 +52,7 @@ export interface ScenarioLab {
 }
 
 /** Formats a rejection as its reason code followed by its parameter values. */
-export function formatRejection({ reason, params }: Extract<Verdict, { ok: false }>): string {
+export function formatRejection({ reason, params }: Extract<CommandResult, { ok: false }>): string {
   const values = Object.values(params).join(', ');
   return values === '' ? reason : `${reason} (${values})`;
 }
@@ -250,9 +250,9 @@ export class LabBuilder {
    */
   submitWhenAllowed(command: Command): void {
     simulateUntil(this.stage, this.world.now + hourMs / 2, () => this.stage.query(command).ok);
-    const verdict = this.stage.submit(command);
-    if (!verdict.ok)
-      throw new LabBuildError(`${command.type} was rejected: ${formatRejection(verdict)}`, verdict);
+    const result = this.stage.submit(command);
+    if (!result.ok)
+      throw new LabBuildError(`${command.type} was rejected: ${formatRejection(result)}`, result);
   }
 
   /**

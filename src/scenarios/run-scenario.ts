@@ -260,9 +260,9 @@ class StepRunner {
     const { stage, plan } = this.#lab;
     for (const command of stepToCommands(step, this.#world, plan)) {
       if (isAlreadyDone(step, stage.query(command))) continue;
-      const verdict = stage.submit(command);
-      if (!verdict.ok)
-        return this.#reject(findUnknownStepName(step, this.#world) ?? formatRejection(verdict), verdict);
+      const result = stage.submit(command);
+      if (!result.ok)
+        return this.#reject(findUnknownStepName(step, this.#world) ?? formatRejection(result), result);
     }
     return null;
   }
@@ -270,8 +270,8 @@ class StepRunner {
   /** A line that only displays something is not a request, so later checks still refer to the previous one. */
   #runCommandStep(given: NonNullable<ScenarioStep['run']>): ExpectationCheckResult {
     const { events, now } = this.#world;
-    const { exitCode, verdicts } = this.#runCommandLine(given);
-    if (verdicts.length > 0) [this.#eventsBefore, this.#lastRequest] = [events.length, now];
+    const { exitCode, results } = this.#runCommandLine(given);
+    if (results.length > 0) [this.#eventsBefore, this.#lastRequest] = [events.length, now];
     return isFailureExitCode(exitCode) ? `the command failed with error ${exitCode}` : null;
   }
 
@@ -312,9 +312,9 @@ class StepRunner {
     if (commands.length === 0) return 'the step produced no commands';
     for (const command of commands) {
       if (isAlreadyDone(step, trial.stage.query(command))) continue;
-      const verdict = trial.stage.submit(command);
-      if (!verdict.ok)
-        return matchesCode(verdict.reason, code) ? null : this.#reject(formatRejection(verdict), verdict);
+      const result = trial.stage.submit(command);
+      if (!result.ok)
+        return matchesCode(result.reason, code) ? null : this.#reject(formatRejection(result), result);
     }
     return 'the step was accepted';
   }
@@ -380,11 +380,11 @@ class StepRunner {
 }
 
 function checkCommandLineFailure(
-  { exitCode, verdicts }: ReturnType<ScenarioShell['run']>,
+  { exitCode, results }: ReturnType<ScenarioShell['run']>,
   code: string | number | undefined,
 ): ExpectationCheckResult {
   if (!isFailureExitCode(exitCode)) return 'the step was accepted';
-  const reasons = verdicts.flatMap((verdict) => (verdict.ok ? [] : [verdict.reason]));
+  const reasons = results.flatMap((result) => (result.ok ? [] : [result.reason]));
   const matches = code === exitCode || reasons.some((reason) => matchesCode(reason, code));
   return matches || code === undefined ? null : `the command failed with error ${exitCode}`;
 }

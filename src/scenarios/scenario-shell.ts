@@ -1,4 +1,4 @@
-import type { Verdict, World } from '#domain';
+import type { CommandResult, World } from '#domain';
 import { hours, minutes } from '#kernel';
 import {
   type CommandLinePlan,
@@ -72,7 +72,7 @@ export class ScenarioShell {
     };
     const prompt = formatPromptString(at);
     const printed: PromptOutputItem[] = [];
-    const verdicts: Verdict[] = [];
+    const results: CommandResult[] = [];
     let plan: CommandLinePlan | null = planCommandLine(stage.world(), at, line, formatter);
     while (plan !== null) {
       const own = plan.commands.map((command) => stage.submit(command));
@@ -83,7 +83,7 @@ export class ScenarioShell {
         );
       const { output, place } = finishCommand(plan, own, stage.world());
       printed.push(...plan.opening, ...output);
-      verdicts.push(...own);
+      results.push(...own);
       at = place;
       plan = plan.next(stage.world(), at);
     }
@@ -91,7 +91,7 @@ export class ScenarioShell {
     this.#files = at.files;
     const exitCode = at.errorLevel;
     this.trace.push({ atMs, node, prompt, line, output: renderOutput(printed, formatter), exitCode });
-    return { exitCode, verdicts };
+    return { exitCode, results };
   }
 }
 

@@ -1,5 +1,5 @@
 import type { z } from 'zod';
-import type { Command, Verdict, World } from '#domain';
+import type { Command, CommandResult, World } from '#domain';
 import { type StepBehavior, toShape } from './definitions.ts';
 import type { LabInventory } from './lab-setup.ts';
 import { backupSteps } from './subjects/backups.ts';
@@ -63,9 +63,9 @@ export function stepToCommands(step: CommandStep, world: World, plan: LabInvento
 }
 
 /** Whether the rejection of one of a step's commands only means that there is nothing to do. */
-export function isAlreadyDone(step: CommandStep, verdict: Verdict): boolean {
-  if (verdict.ok) return false;
-  return withBehavior(step, (behavior) => behavior.isAlreadyDone?.(verdict.reason)) ?? false;
+export function isAlreadyDone(step: CommandStep, result: CommandResult): boolean {
+  if (result.ok) return false;
+  return withBehavior(step, (behavior) => behavior.isAlreadyDone?.(result.reason)) ?? false;
 }
 
 /** Describes a name in a rejected step that matches nothing in the world, or returns null. */

@@ -1,14 +1,14 @@
 import {
   type Command,
   type CommandParseError,
+  type CommandResult,
   CopyOnWriteTables,
   executeCommand,
   isCommandAllowedForActor,
   nextEventAt,
   parseCommand,
-  rejectedVerdict,
+  rejectedResult,
   type ScoreReport,
-  type Verdict,
   validateCommand,
   type World,
 } from '#domain';
@@ -140,20 +140,20 @@ class LiveSession implements Session {
     return () => this.listeners.delete(listener);
   }
 
-  query(command: Command): Verdict {
+  query(command: Command): CommandResult {
     return validateCommand(this.world, command);
   }
 
-  submit(input: Command, actor: Actor = 'trainee:1'): Verdict {
+  submit(input: Command, actor: Actor = 'trainee:1'): CommandResult {
     // A finished run is read-only. Use `fork` to continue from an earlier time.
-    if (this.world.goal.outcome !== 'running') return rejectedVerdict('run.ended');
+    if (this.world.goal.outcome !== 'running') return rejectedResult('run.ended');
     // Malformed and unauthorized commands are not logged, because they would make the save impossible to
     // open.
     const parsed = parseCommand(input);
-    if (!parsed.ok) return rejectedVerdict('command.malformed', { problem: describeProblem(parsed.error) });
+    if (!parsed.ok) return rejectedResult('command.malformed', { problem: describeProblem(parsed.error) });
     const command = parsed.value;
     if (!isActor(actor) || !isCommandAllowedForActor(actor, command.type))
-      return rejectedVerdict('command.notAllowed', { actor: String(actor), command: command.type });
+      return rejectedResult('command.notAllowed', { actor: String(actor), command: command.type });
     const envelope = { seq: this.entries.length + 1, at: this.world.now, actor, command };
     const { world, verdict } = executeCommand(this.world, envelope, this.writableTables);
     this.entries.push(envelope);

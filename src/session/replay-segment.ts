@@ -25,9 +25,9 @@ export function replaySegment(
     if (seq !== first + index) return { seq, why: 'order' };
     if (at < session.frame().world.now) return { seq, why: 'time' };
     session.advanceTo(ms(at));
-    const verdict = session.submit(command, actor);
+    const result = session.submit(command, actor);
     // A rejected command is still logged, unless it is malformed or the run has ended.
-    if (!verdict.ok && offset + session.log().length !== seq) return { seq, why: 'command' };
+    if (!result.ok && offset + session.log().length !== seq) return { seq, why: 'command' };
   }
   if (now < session.frame().world.now) return { seq: null, why: 'hash' };
   session.advanceTo(ms(now));

@@ -1,4 +1,4 @@
-import type { Command, Verdict, World } from '#domain';
+import type { Command, CommandResult, World } from '#domain';
 import { faultIdStartedBy, isWrappingUp, listUnfixedRequiredCauseIds } from '#domain/selectors';
 import { exhaust, ms, type SimTime } from '#kernel';
 import type { CompiledScriptStep } from '#levels';
@@ -7,8 +7,8 @@ import { hasUnresolvedPlaceholders, resolvePlaceholders } from './script-placeho
 /** The simulation that a script runs against, backed by either a session or a plain world. */
 export interface ScriptTarget {
   world(): World;
-  query(command: Command): Verdict;
-  submit(command: Command): Verdict;
+  query(command: Command): CommandResult;
+  submit(command: Command): CommandResult;
   advanceTo(at: SimTime): void;
   nextEventAt(): SimTime | null;
 }
@@ -18,7 +18,7 @@ export interface RejectedStep {
   /** The one-based step number. */
   readonly step: number;
   readonly command: Command;
-  readonly verdict: Extract<Verdict, { ok: false }>;
+  readonly verdict: Extract<CommandResult, { ok: false }>;
 }
 
 export interface ScriptResult {
@@ -50,9 +50,9 @@ export function* runStepwise(
   for (const [index, step] of script.entries()) {
     if (!(yield* waitFor(target, step, untilMs))) break;
     const command = resolvePlaceholders(target.world(), step.command);
-    const verdict = target.submit(command);
+    const result = target.submit(command);
     given = index + 1;
-    if (!verdict.ok) refused.push({ step: index + 1, command, verdict });
+    if (!result.ok) refused.push({ step: index + 1, command, verdict: result });
   }
   yield* advanceUntil(target, untilMs, () => isWrappingUp(target.world()) && isRepaired(target.world()));
   yield* close(target);

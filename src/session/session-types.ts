@@ -1,4 +1,4 @@
-import type { Command, DomainEvent, MedalMargins, ScoreReport, Verdict, World } from '#domain';
+import type { Command, CommandResult, DomainEvent, MedalMargins, ScoreReport, World } from '#domain';
 import type { Actor, CommandLogEntry, SimTime } from '#kernel';
 import type { CompiledLevel } from '#levels';
 
@@ -22,12 +22,12 @@ export interface Session {
   /** Calls `listener` after each change. Returns an unsubscribe function. */
   subscribe(listener: (frame: Frame) => void): () => void;
   /** Checks whether a command would be accepted, without executing it. */
-  query(command: Command): Verdict;
+  query(command: Command): CommandResult;
   /**
    * Logs a command and executes it if it is accepted. Malformed and unauthorized commands are rejected
    * without being logged.
    */
-  submit(command: Command, actor?: Actor): Verdict;
+  submit(command: Command, actor?: Actor): CommandResult;
   /** Advances the simulation to the given time. */
   advanceTo(at: SimTime): void;
   /** Returns the time of the next queued event, or null if the queue is empty. */

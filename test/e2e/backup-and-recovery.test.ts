@@ -21,8 +21,8 @@ function runWithTwoAsrSets(): Session {
     [floppy, 30],
     [{ type: 'holdPowerButton', device: 'NODE1' }, 5],
   ] as const) {
-    const verdict = session.submit(command);
-    if (!verdict.ok) throw new Error(`${command.type}: ${verdict.reason}`);
+    const result = session.submit(command);
+    if (!result.ok) throw new Error(`${command.type}: ${result.reason}`);
     session.advanceTo(ms(session.frame().world.now + minutes(wait)));
   }
   return session;

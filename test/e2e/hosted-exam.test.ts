@@ -9,7 +9,7 @@ import { readQuestionBank } from '../../src/courseware/questions/read-question-b
 import { getBuiltInLevel } from '../levels/support.ts';
 import { launchBrowser, newPage, pageProblems } from '../support/browser.ts';
 import { Candidate } from '../support/class/candidate.ts';
-import { evidenceVerdict } from '../support/class/evidence-verdict.ts';
+import { runEvidenceCommand } from '../support/class/evidence-command.ts';
 import { InstructorClient } from '../support/class/instructor-client.ts';
 import { signInAsInstructor } from '../support/class/pages.ts';
 import { ServerProcess } from '../support/class/server-process.ts';
@@ -174,7 +174,7 @@ it('an exam with ten candidates handles a tab crash, extra time and a question w
   const after = await Promise.all(eight.map((one) => one.result()));
   for (const [index, { evidence }] of after.entries())
     expect(evidence.result.points).toBeGreaterThan(before[index]?.evidence.result.points ?? 1000);
-  expect(await evidenceVerdict(after[0]?.evidence, server.url)).toMatch(
+  expect(await runEvidenceCommand(after[0]?.evidence, server.url)).toMatch(
     /^0 [\s\S]*Signed with the key that you specified/,
   );
   await check.reload();

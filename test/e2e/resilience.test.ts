@@ -51,13 +51,13 @@ describe('a running game', () => {
   it('shows markup in names as text', async () => {
     const page = await sharedDesktopPage();
     const session = sessionNearEvent('fault.struck', -5000);
-    const verdict = session.submit({
+    const result = session.submit({
       type: 'createGroup',
       group: ESCAPED,
       description: MARKUP,
       preferredOwners: [],
     });
-    expect(verdict.ok).toBe(true);
+    expect(result.ok).toBe(true);
     session.advanceTo(ms(session.frame().world.now + SECOND_MS));
     await importRun(page, session);
     const desk = new DesktopDriver(page);

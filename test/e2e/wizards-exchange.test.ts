@@ -26,8 +26,8 @@ const PASSWORD = 'Heart-8eat';
 
 function submitInOrder(session: Session, commands: readonly Command[]): Session {
   for (const command of commands) {
-    const verdict = session.submit(command);
-    if (!verdict.ok) throw new Error(`${command.type}: ${verdict.reason}`);
+    const result = session.submit(command);
+    if (!result.ok) throw new Error(`${command.type}: ${result.reason}`);
     const wait = command.type === 'removeExchange' ? 15 : 3;
     session.advanceTo(ms(session.frame().world.now + minutes(wait)));
   }

@@ -110,8 +110,8 @@ function submit(tab: Tab, { games, reached }: System, model: Model): void {
   const game = [...games].findLast(([, owner]) => owner === tab)?.[0];
   if (game === undefined) return;
   const marker = `NODE${++lastMarker + 10}`;
-  const verdict = game.session.submit(markerCommand(marker));
-  if (!verdict.ok && verdict.reason === 'run.ended') reached.lateCommand += 1;
+  const result = game.session.submit(markerCommand(marker));
+  if (!result.ok && result.reason === 'run.ended') reached.lateCommand += 1;
   else if (game.mode !== 'preview') model.set(game.key, [...(model.get(game.key) ?? []), marker]);
 }
 

@@ -7,7 +7,7 @@ import type { HostedExamResult } from '#exam';
 import { runClusterRoomCli } from '../../src/cli/run.ts';
 import { Candidate } from '../support/class/candidate.ts';
 import { compiledProgram } from '../support/class/compiled-program.ts';
-import { evidenceVerdict } from '../support/class/evidence-verdict.ts';
+import { runEvidenceCommand } from '../support/class/evidence-command.ts';
 import { InstructorClient } from '../support/class/instructor-client.ts';
 import { LtiPlatform } from '../support/class/lti-platform.ts';
 import { ServerProcess } from '../support/class/server-process.ts';
@@ -128,5 +128,5 @@ describe.each(Object.entries(SOURCES))('the %s of release 265d97c9', (_, fillDat
 
 it.each(['signed', 'unsigned', 'continued'])('%s evidence from release 265d97c9 is valid', async (name) => {
   const key = name === 'signed' ? center.signingKey : undefined;
-  expect(await evidenceVerdict(readJsonFixture(`11/evidence-${name}.json`), key)).toMatch(/^0 /);
+  expect(await runEvidenceCommand(readJsonFixture(`11/evidence-${name}.json`), key)).toMatch(/^0 /);
 });

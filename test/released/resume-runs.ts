@@ -8,7 +8,7 @@ import { restoreLabRun } from '../../src/app/classroom/hosted-exam/restore-lab-r
 import { getBuiltInLevel } from '../levels/support.ts';
 import { pollUntil } from '../support/class/crash-test.ts';
 import { DeskClient, type StoredSeat } from '../support/class/desk-client.ts';
-import { evidenceVerdict } from '../support/class/evidence-verdict.ts';
+import { runEvidenceCommand } from '../support/class/evidence-command.ts';
 import { InstructorClient } from '../support/class/instructor-client.ts';
 import { play, type Solution, solutionOf } from '../support/class/solution.ts';
 import { readJsonFixture } from './fixtures.ts';
@@ -104,4 +104,4 @@ export async function resumeExam(url: string, { tokens, remaining }: ServerFixtu
 }
 
 export const verifyEvidence = (files: readonly unknown[]) =>
-  Promise.all(files.map((file) => evidenceVerdict(file)));
+  Promise.all(files.map((file) => runEvidenceCommand(file)));

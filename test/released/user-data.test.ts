@@ -15,7 +15,7 @@ import { parseRun, type RunRecord } from '../../src/app/platform/store/runs.ts';
 import { readSeat } from '../../src/app/platform/store/stored-seat.ts';
 import { parseExamRecord } from '../../src/app/study/exam/exam-record.ts';
 import { hashQuestionBank, loadBankForRunningExam } from '../../src/app/study/exam/question-bank.ts';
-import { evidenceVerdict } from '../support/class/evidence-verdict.ts';
+import { runEvidenceCommand } from '../support/class/evidence-command.ts';
 import { play } from '../support/class/solution.ts';
 import { readFixture, readJsonFixture } from './fixtures.ts';
 import { openSaveOrThrow } from './saved-runs.ts';
@@ -51,7 +51,7 @@ describe('a browser profile from release 265d97c9', () => {
       if (record.running !== null)
         expect(hashQuestionBank(await loadBankForRunningExam(record.running))).toBe(record.running.bank);
     },
-    evidence: async (value) => expect(await evidenceVerdict(value)).toMatch(/^0 /),
+    evidence: async (value) => expect(await runEvidenceCommand(value)).toMatch(/^0 /),
     practice: (value) => expect(parseReviewSchedule(value)).toMatchObject(value),
     study: (value) => expect(parseAnswerHistory(value)).toMatchObject(value),
     async seat(value, key) {
@@ -106,6 +106,6 @@ describe('a course archive from release 265d97c9', () => {
   it.each(Object.entries(work))('opens %s', async (_path, content) => {
     const file = JSON.parse(strFromU8(content)) as SaveFile | ExamEvidence;
     if (file.format === 'cluster-room-save') await expectSaveToOpen(file);
-    else expect(await evidenceVerdict(file, center.signingKey)).toMatch(/^0 /);
+    else expect(await runEvidenceCommand(file, center.signingKey)).toMatch(/^0 /);
   });
 });

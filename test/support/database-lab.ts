@@ -1,10 +1,10 @@
 import {
   advanceWorldTo,
   type Command,
+  type CommandResult,
   executeCommand,
   findEvsByName,
   rows,
-  type Verdict,
   type World,
 } from '#domain';
 import { ms } from '#kernel';
@@ -45,7 +45,7 @@ export class DatabaseLab {
     return evs;
   }
 
-  attempt(command: Command): Verdict {
+  attempt(command: Command): CommandResult {
     const { world, verdict } = executeCommand(this.world, {
       seq: this.world.seq,
       at: this.world.now,
@@ -59,8 +59,8 @@ export class DatabaseLab {
   /** Runs commands that must be accepted, and waits for each job that they start. */
   run(...commands: readonly Command[]): this {
     for (const command of commands) {
-      const verdict = this.attempt(command);
-      if (!verdict.ok) throw new Error(`${command.type} was rejected: ${verdict.reason}`);
+      const result = this.attempt(command);
+      if (!result.ok) throw new Error(`${command.type} was rejected: ${result.reason}`);
       const ends = rows(this.world, 'job').flatMap(({ state, endsAt }) =>
         state === 'running' ? [endsAt] : [],
       );

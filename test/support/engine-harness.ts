@@ -1,11 +1,11 @@
 import {
   advanceWorldTo,
   type Command,
+  type CommandResult,
   createWorld,
   executeCommand,
   listInvariantViolations,
   nextEventAt,
-  type Verdict,
   type World,
   type WorldSetup,
 } from '#domain';
@@ -21,8 +21,8 @@ export class EngineHarness {
     this.check();
   }
 
-  /** Executes a command at the current time and returns its verdict. */
-  try(command: Command): Verdict {
+  /** Executes a command at the current time and returns its result. */
+  try(command: Command): CommandResult {
     const envelope: CommandLogEntry<Command> = {
       seq: this.log.length + 1,
       at: this.world.now,
@@ -38,10 +38,10 @@ export class EngineHarness {
 
   /** Executes a command and throws if it is rejected. */
   do(command: Command): void {
-    const verdict = this.try(command);
-    if (!verdict.ok)
+    const result = this.try(command);
+    if (!result.ok)
       throw new Error(
-        `${JSON.stringify(command)} was rejected: ${verdict.reason} ${JSON.stringify(verdict.params)}`,
+        `${JSON.stringify(command)} was rejected: ${result.reason} ${JSON.stringify(result.params)}`,
       );
   }
 

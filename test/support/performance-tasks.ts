@@ -19,8 +19,8 @@ export function performTask(level: CompiledLevel, steps: readonly CompiledScript
   for (const { command, waitMs, patienceMs } of steps) {
     simulateUntil(target, target.world().now + waitMs, () => false);
     simulateUntil(target, target.world().now + patienceMs, () => target.query(command).ok);
-    const verdict = target.submit(command);
-    if (!verdict.ok) throw new Error(`${command.type} was rejected: ${JSON.stringify(verdict)}`);
+    const result = target.submit(command);
+    if (!result.ok) throw new Error(`${command.type} was rejected: ${JSON.stringify(result)}`);
   }
   return session;
 }

@@ -14,8 +14,8 @@ export function playTimed(
   const session = createSession({ level, seed });
   for (const [minute, command] of steps) {
     session.advanceTo(ms(minute * 60_000));
-    const verdict = session.submit(command, command.type === 'injectFault' ? 'instructor' : 'trainee:local');
-    if (!verdict.ok) throw new Error(`${command.type} was rejected: ${verdict.reason}`);
+    const result = session.submit(command, command.type === 'injectFault' ? 'instructor' : 'trainee:local');
+    if (!result.ok) throw new Error(`${command.type} was rejected: ${result.reason}`);
   }
   session.advanceTo(ms(untilMinute * 60_000));
   return session;

@@ -1,4 +1,4 @@
-import { rejectedVerdict, type World } from '#domain';
+import { rejectedResult, type World } from '#domain';
 import type { Frame, Session } from '#session';
 import { wrapSession } from './wrap-session.ts';
 
@@ -19,8 +19,8 @@ export function createFrozenSession(run: Session, world: World): FrozenSession {
       listeners.add(listener);
       return () => listeners.delete(listener);
     },
-    query: () => rejectedVerdict('run.ended'),
-    submit: () => rejectedVerdict('run.ended'),
+    query: () => rejectedResult('run.ended'),
+    submit: () => rejectedResult('run.ended'),
     advanceTo: () => {},
     nextEventAt: () => null,
     takeBack: () => {},

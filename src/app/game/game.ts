@@ -1,6 +1,6 @@
 import type { DeskView } from '#classroom';
 import { type Disclosure, hasVisibleChange } from '#cluster-view';
-import { rejectedVerdict } from '#domain';
+import { rejectedResult } from '#domain';
 import {
   createObjectiveTracker,
   createPacer,
@@ -65,7 +65,7 @@ export function startGame(services: AppServices, { mode, key }: RunId, setup: An
   let isOpen = true;
   // A command that arrives after the last save would be lost, so it must not appear to succeed.
   const session = wrapSession(setup.session, {
-    submit: (command, actor) => (isOpen ? submit(command, actor) : rejectedVerdict('run.ended')),
+    submit: (command, actor) => (isOpen ? submit(command, actor) : rejectedResult('run.ended')),
   });
   const director = createObjectiveTracker(session, hints);
   const disclosure = getRunDisclosure(session.level, mode, can.clusterView);

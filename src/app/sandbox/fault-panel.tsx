@@ -2,7 +2,7 @@ import { type FormEvent, memo, useId, useMemo, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { isSameSelection, type Selection } from '#cluster-view';
 import { describeReason } from '#content';
-import type { Verdict, World } from '#domain';
+import type { CommandResult, World } from '#domain';
 import { faultSpecs } from '#domain';
 import { translate } from '#i18n';
 import type { Session } from '#session';
@@ -83,7 +83,7 @@ function useLastChangedWorld(session: Session): World {
   return useMemo(() => world, [entities, charts, surroundings, cluster, nlb, directory]);
 }
 
-function report(verdict: Verdict, successText: string): void {
+function report(verdict: CommandResult, successText: string): void {
   if (verdict.ok) showNotice('done', successText);
   else showNotice('refused', translate('room:play.refused', { reason: describeReason(verdict, translate) }));
 }

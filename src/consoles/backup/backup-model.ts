@@ -3,9 +3,9 @@ import type {
   BackupKind,
   BackupSet,
   CommandOf,
+  CommandResult,
   ComputerNode,
   Job,
-  Verdict,
   World,
 } from '#domain';
 import { listComputerBackups, rows, runningJobs } from '#domain/selectors';
@@ -92,11 +92,11 @@ export function getBackupContents({ contents }: BackupSet): readonly BackupConte
   return contents;
 }
 
-/** Returns the verdict on commands that run in parallel: the first rejection, or the longest duration. */
-export function combineVerdicts(verdicts: readonly Verdict[]): Verdict {
-  const accepted = verdicts.filter((one) => one.ok);
+/** Returns the result of commands that run in parallel: the first rejection, or the longest duration. */
+export function combineResults(results: readonly CommandResult[]): CommandResult {
+  const accepted = results.filter((one) => one.ok);
   return (
-    verdicts.find((one) => !one.ok) ?? {
+    results.find((one) => !one.ok) ?? {
       ok: true,
       warnings: accepted.flatMap(({ warnings }) => warnings),
       simSeconds: Math.max(0, ...accepted.map(({ simSeconds }) => simSeconds ?? 0)),

@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
-import type { Verdict } from '#domain';
+import type { CommandResult } from '#domain';
 import { storeBackupTypes } from '#domain/selectors';
 import { CheckTree, Select, type TreeNode } from '#ui';
 import type { BackupDraft } from './backup-selection.ts';
@@ -12,11 +12,11 @@ export interface BackupOptionsProps {
   readonly onChange: (draft: BackupDraft) => void;
   /** Whether the tree contains stores. The backup type does not apply to the System State. */
   readonly hasStores: boolean;
-  readonly verdict: Verdict;
+  readonly result: CommandResult;
 }
 
 /** The selection tree, backup type and destination of a backup that runs now or on a schedule. */
-export function BackupOptions({ nodes, draft, onChange, hasStores, verdict }: BackupOptionsProps): ReactNode {
+export function BackupOptions({ nodes, draft, onChange, hasStores, result }: BackupOptionsProps): ReactNode {
   const { t } = useTranslation('consoles-backup');
   return (
     <div className="bk-options">
@@ -43,7 +43,7 @@ export function BackupOptions({ nodes, draft, onChange, hasStores, verdict }: Ba
         <DestinationFields
           destination={draft.destination}
           onChange={(destination) => onChange({ ...draft, destination })}
-          verdict={verdict}
+          result={result}
         />
       </div>
     </div>

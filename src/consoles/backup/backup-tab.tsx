@@ -7,7 +7,7 @@ import { getRejectionMessage } from '../shared/reason-text.ts';
 import {
   type BackupContext,
   buildBackupCommand,
-  combineVerdicts,
+  combineResults,
   defaultDestination,
 } from './backup-model.ts';
 import { BackupOptions } from './backup-options.tsx';
@@ -46,8 +46,8 @@ export function BackupTab({ draft, onChange, onStart, onScheduled, ...context }:
       (evs): Command => ({ type: 'backUpStores', node, server: evs.name, ...toBackupSelection(evs, draft) }),
     ),
   ];
-  const verdict = combineVerdicts(backups.map(commands.query));
-  const blocked = backups.length === 0 ? t('backupTab.nothing') : getRejectionMessage(verdict);
+  const result = combineResults(backups.map(commands.query));
+  const blocked = backups.length === 0 ? t('backupTab.nothing') : getRejectionMessage(result);
   const canSchedule = servers.length > 0 && !hasSystemState;
   // The proposed file name follows the selection until the user changes it.
   const getProposedPath = (one: BackupDraft) =>
@@ -65,13 +65,13 @@ export function BackupTab({ draft, onChange, onStart, onScheduled, ...context }:
         draft={draft}
         onChange={change}
         hasStores={available.length > 0}
-        verdict={verdict}
+        result={result}
       />
       {hasSystemState ? <p className="k-note">{t('backupTab.hint')}</p> : null}
-      <RejectionMessage text={getRejectionMessage(verdict)} />
+      <RejectionMessage text={getRejectionMessage(result)} />
       <div className="bk-actions">
-        {verdict.ok && backups.length > 0 ? (
-          <p>{t('backupTab.estimate', { time: formatDuration((verdict.simSeconds ?? 0) * 1000) })}</p>
+        {result.ok && backups.length > 0 ? (
+          <p>{t('backupTab.estimate', { time: formatDuration((result.simSeconds ?? 0) * 1000) })}</p>
         ) : null}
         {available.length === 0 ? null : (
           <Button

@@ -27,8 +27,8 @@ export function BackupWizard(props: BackupWizardProps): ReactNode {
   const [kind, setKind] = useState<BackupKind>('asr');
   const [destination, setDestination] = useState<BackupDestination>(defaultDestination);
   const command = buildBackupCommand(node, kind, destination);
-  const verdict = commands.query(command);
-  const blocked = getRejectionMessage(verdict);
+  const result = commands.query(command);
+  const blocked = getRejectionMessage(result);
   const pages: readonly WizardPage[] = [
     {
       id: 'welcome',
@@ -75,11 +75,11 @@ export function BackupWizard(props: BackupWizardProps): ReactNode {
       id: 'destination',
       title: t('destination.title'),
       subtitle: t('destination.sub'),
-      canNext: verdict.ok,
+      canNext: result.ok,
       nextDisabledReason: blocked,
       content: (
         <div className="k-stack">
-          <DestinationFields destination={destination} onChange={setDestination} verdict={verdict} />
+          <DestinationFields destination={destination} onChange={setDestination} result={result} />
           <WizardError reason={blocked} />
         </div>
       ),
@@ -88,7 +88,7 @@ export function BackupWizard(props: BackupWizardProps): ReactNode {
       id: 'completing',
       kind: 'finish',
       title: t(`wizard.${variant}.completing`),
-      canNext: verdict.ok,
+      canNext: result.ok,
       nextDisabledReason: blocked,
       content: (
         <div className="k-stack">

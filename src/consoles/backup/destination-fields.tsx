@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
-import type { Reason, Verdict } from '#domain';
+import type { CommandResult, Reason } from '#domain';
 import { Icon, RadioGroup, TextField } from '#ui';
 import { translateReason } from '../shared/reason-text.ts';
 import type { BackupDestination } from './backup-model.ts';
@@ -8,15 +8,15 @@ import type { BackupDestination } from './backup-model.ts';
 export interface DestinationFieldsProps {
   readonly destination: BackupDestination;
   readonly onChange: (destination: BackupDestination) => void;
-  /** The engine's verdict on backing up to this destination. */
-  readonly verdict: Verdict;
+  /** The result of validating a backup to this destination. */
+  readonly result: CommandResult;
 }
 
 /** The inputs for the media type and file name, with any warnings about the destination. */
-export function DestinationFields({ destination, onChange, verdict }: DestinationFieldsProps): ReactNode {
+export function DestinationFields({ destination, onChange, result }: DestinationFieldsProps): ReactNode {
   const { t } = useTranslation('consoles-backup');
   const { mediaType, path } = destination;
-  const warnings: readonly Reason[] = verdict.ok ? verdict.warnings : [];
+  const warnings: readonly Reason[] = result.ok ? result.warnings : [];
   return (
     <div className="k-stack">
       <RadioGroup

@@ -42,7 +42,7 @@ export function RecreateFloppyDialog({
     computer: chosen.computer,
     backup: chosen.set.number,
   };
-  const verdict = commands.query(command);
+  const result = commands.query(command);
   return (
     <CommandDialog
       title={t('recreate.title')}
@@ -60,7 +60,7 @@ export function RecreateFloppyDialog({
           value={chosen.id}
           onChange={setSelected}
         />
-        {verdict.ok ? null : <p role="alert">{getRejectionMessage(verdict)}</p>}
+        {result.ok ? null : <p role="alert">{getRejectionMessage(result)}</p>}
       </div>
     </CommandDialog>
   );

@@ -43,8 +43,8 @@ export function RestoreStoreDialog(props: RestoreStoreDialogProps): ReactNode {
     lastRestoreSet,
     mountAfterRestore,
   };
-  const verdict = props.commands.query(command);
-  const blocked = folder.trim() === '' ? t('restoreStore.noFolder') : getRejectionMessage(verdict);
+  const result = props.commands.query(command);
+  const blocked = folder.trim() === '' ? t('restoreStore.noFolder') : getRejectionMessage(result);
   return (
     <FormDialog
       title={t('restoreStore.title')}
@@ -80,7 +80,7 @@ export function RestoreStoreDialog(props: RestoreStoreDialogProps): ReactNode {
         >
           {t('restoreStore.mount')}
         </CheckBox>
-        <WarningList texts={warningTexts(verdict)} />
+        <WarningList texts={warningTexts(result)} />
         <RejectionMessage text={blocked} />
       </div>
     </FormDialog>

@@ -8,7 +8,7 @@ import { useDraft } from '../shared/draft.ts';
 import { getRejectionMessage } from '../shared/reason-text.ts';
 import { WarningList } from '../shared/warning-list.tsx';
 import { formatWeekday, weekdays } from './backup-formats.ts';
-import { type BackupContext, combineVerdicts } from './backup-model.ts';
+import { type BackupContext, combineResults } from './backup-model.ts';
 import { BackupOptions } from './backup-options.tsx';
 import { type BackupDraft, buildServerNodes, listCheckedStores } from './backup-selection.ts';
 import { RejectionMessage } from './rejection-message.tsx';
@@ -35,11 +35,11 @@ export function ScheduleDialog(props: ScheduleDialogProps): ReactNode {
   const name = schedule.name.trim();
   const selected = servers.filter((evs) => listCheckedStores(evs, draft).length > 0);
   const tasks = selected.map((evs) => buildScheduleCommand(computer.name, evs, draft, schedule));
-  const verdict = combineVerdicts(tasks.map(commands.query));
+  const result = combineResults(tasks.map(commands.query));
   const getRejection = () => {
     if (tasks.length === 0) return t('schedule.noStores');
     if (days.length === 0) return t('schedule.noDays');
-    return name === '' ? '' : getRejectionMessage(verdict);
+    return name === '' ? '' : getRejectionMessage(result);
   };
   const rejection = getRejection();
   const replaced = selected.filter((evs) => isNew && findBackupSchedule(evs, name) !== undefined);
@@ -89,7 +89,7 @@ export function ScheduleDialog(props: ScheduleDialogProps): ReactNode {
         draft={draft}
         onChange={setDraft}
         hasStores
-        verdict={verdict}
+        result={result}
       />
       <RejectionMessage text={rejection} />
     </div>

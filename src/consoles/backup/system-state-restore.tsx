@@ -34,8 +34,8 @@ export function SystemStateRestore({
     node: computer.name,
     backup: Number(selected ?? 0),
   };
-  const verdict = commands.query(command);
-  const reason = selected === null ? t('restore.choose') : getRejectionMessage(verdict);
+  const result = commands.query(command);
+  const reason = selected === null ? t('restore.choose') : getRejectionMessage(result);
   return (
     <div className="bk-tab">
       <p>{rows.length === 0 ? t('restore.none') : t('restore.text')}</p>
@@ -53,7 +53,7 @@ export function SystemStateRestore({
       <p className="k-note">{t('restore.note')}</p>
       <div className="k-end">
         <Button
-          isDisabled={selected === null || !verdict.ok}
+          isDisabled={selected === null || !result.ok}
           reason={reason === '' ? undefined : reason}
           onPress={() => onStart(command)}
         >

@@ -324,9 +324,9 @@ function confirmAndSubmit(
   commands: CommandRunner,
   setDialog: (dialog: DialogRequest | null) => void,
 ): void {
-  const verdict = commands.query(command);
-  const warnings = warningTexts(verdict);
-  if (verdict.ok && (question !== null || warnings.length > 0)) {
+  const result = commands.query(command);
+  const warnings = warningTexts(result);
+  if (result.ok && (question !== null || warnings.length > 0)) {
     setDialog({ kind: 'question', command, question, warnings });
   } else {
     commands.submit(command);
@@ -347,7 +347,7 @@ function onShortcut(
   const id =
     event.altKey && event.key === 'Enter' ? 'properties' : event.altKey ? undefined : shortcuts[event.key];
   const item = items.find((each) => each.kind === 'action' && each.id === id);
-  if (item?.kind !== 'action' || !item.verdict.ok) return;
+  if (item?.kind !== 'action' || !item.result.ok) return;
   event.preventDefault();
   run(item.action);
 }

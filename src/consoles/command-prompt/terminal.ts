@@ -1,4 +1,4 @@
-import type { Verdict, World } from '#domain';
+import type { CommandResult, World } from '#domain';
 import {
   type CommandLinePlan,
   finishCommand,
@@ -41,7 +41,7 @@ export interface TerminalState {
 /** A command that is waiting for the cluster, and any pasted lines queued behind it. */
 export interface PendingCommand {
   readonly run: CommandLinePlan;
-  readonly verdicts: readonly Verdict[];
+  readonly results: readonly CommandResult[];
   /** The simulated time in ms at which the wait times out, or null for no timeout. */
   readonly untilMs: number | null;
   readonly rest: readonly string[];
@@ -128,18 +128,18 @@ function runChain(
       next = { ...next, startedConsoles: [...next.startedConsoles, run.opensConsole] };
     if (run.effect === 'clear') next = { ...next, entries: [] };
     next = print(next, run.opening);
-    const verdicts: Verdict[] = [];
+    const results: CommandResult[] = [];
     for (const command of run.commands) {
-      verdicts.push(session.submit(command));
-      if (verdicts.at(-1)?.ok === false) break;
+      results.push(session.submit(command));
+      if (results.at(-1)?.ok === false) break;
     }
     const { world } = session.frame();
     const { waitFor } = run;
-    if (waitFor !== null && verdicts.every(({ ok }) => ok) && !waitFor.done(world)) {
+    if (waitFor !== null && results.every(({ ok }) => ok) && !waitFor.done(world)) {
       const untilMs = waitFor.timeoutMs === null ? null : world.now + waitFor.timeoutMs;
-      return { terminal: next, waiting: { run, verdicts, untilMs, rest }, isOver: false };
+      return { terminal: next, waiting: { run, results, untilMs, rest }, isOver: false };
     }
-    next = finish(next, run, verdicts, world);
+    next = finish(next, run, results, world);
   }
   return { terminal: next, waiting: null, isOver: false };
 }
@@ -147,10 +147,10 @@ function runChain(
 function finish(
   terminal: TerminalState,
   run: CommandLinePlan,
-  verdicts: readonly Verdict[],
+  results: readonly CommandResult[],
   world: World,
 ): TerminalState {
-  const { output, place } = finishCommand(run, verdicts, world);
+  const { output, place } = finishCommand(run, results, world);
   return { ...print(terminal, output), place };
 }
 
@@ -167,7 +167,7 @@ export function completePendingCommand(
   waiting: PendingCommand,
 ): TerminalResult {
   const { world } = session.frame();
-  const ended = finish(terminal, waiting.run, waiting.verdicts, world);
+  const ended = finish(terminal, waiting.run, waiting.results, world);
   const result = runChain(session, ended, waiting.run.next(world, ended.place), waiting.rest);
   return result.waiting !== null || result.isOver
     ? result
@@ -178,12 +178,12 @@ export function completePendingCommand(
 export function interruptWait(
   session: SimCommandTarget,
   terminal: TerminalState,
-  { run, verdicts }: PendingCommand,
+  { run, results }: PendingCommand,
 ): TerminalResult {
   const cancel = run.waitFor?.cancel;
   const isStopped = cancel !== undefined && session.submit(cancel).ok;
   const interrupted = isStopped
-    ? finish(terminal, run, verdicts, session.frame().world)
+    ? finish(terminal, run, results, session.frame().world)
     : { ...terminal, place: run.place };
   return { terminal: print(interrupted, [{ kind: 'raw', text: '^C' }]), waiting: null, isOver: false };
 }

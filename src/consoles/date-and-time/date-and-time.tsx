@@ -39,13 +39,13 @@ export function DateAndTime({ session, node }: ConsoleProps): ReactNode {
   const ahead = seconds === null ? null : timeOfDayToClockOffsetSeconds(world, seconds);
   const command: CommandOf<'setClock'> | null =
     ahead === null ? null : { type: 'setClock', node, aheadSeconds: ahead };
-  const verdict = command === null ? null : commands.query(command);
+  const result = command === null ? null : commands.query(command);
   const isInvalid = typed !== null && ahead === null;
   const blocked = isInvalid
     ? t('clock.invalid')
-    : verdict === null
+    : result === null
       ? undefined
-      : getRejectionMessage(verdict) || undefined;
+      : getRejectionMessage(result) || undefined;
   const apply = () => {
     if (command !== null && !commands.submit(command).ok) return false;
     setTyped(null);
@@ -68,7 +68,7 @@ export function DateAndTime({ session, node }: ConsoleProps): ReactNode {
           maxLength={8}
           description={t('clock.hint')}
         />
-        <WarningList texts={verdict === null ? [] : warningTexts(verdict)} />
+        <WarningList texts={result === null ? [] : warningTexts(result)} />
         <p className="k-note">{t('clock.note')}</p>
       </div>
       <div className="c-dialog-buttons">

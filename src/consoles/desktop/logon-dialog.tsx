@@ -36,8 +36,8 @@ export function LogonDialog({ session, node, onClose, onShutDown }: LogonDialogP
   const user = fields.user.trim();
   const send = () => {
     const command = logonCommand(node, fields);
-    const verdict = commands.query(command);
-    if (!verdict.ok && verdict.reason === 'logon.mustChangePassword') setStep('mustChange');
+    const result = commands.query(command);
+    if (!result.ok && result.reason === 'logon.mustChangePassword') setStep('mustChange');
     else if (!commands.submit(command).ok) change({ password: '' });
   };
   return (

@@ -52,7 +52,7 @@ export function ChangeDriveLetterDialog({
     remove: { type: 'removeMountPoint', node, disk },
   };
   const command = commandFor[kind];
-  const verdict = commands.query(command);
+  const result = commands.query(command);
   const [isConfirming, setConfirming] = useState(false);
   const submit = () => {
     if (commands.submit(command).ok) onClose();
@@ -66,7 +66,7 @@ export function ChangeDriveLetterDialog({
       >
         <div className="k-stack">
           <p>{t('disk.letterDialog.removeQuestion', { letter: bar.letter })}</p>
-          <WarningList texts={warningTexts(verdict)} />
+          <WarningList texts={warningTexts(result)} />
         </div>
       </ConfirmationBox>
     );
@@ -74,7 +74,7 @@ export function ChangeDriveLetterDialog({
     <FormDialog
       title={t('disk.letterDialog.title', { volume: bar.place === '' ? bar.label : bar.place })}
       width={27}
-      blockedReason={getRejectionMessage(verdict)}
+      blockedReason={getRejectionMessage(result)}
       onOk={kind === 'removeLetter' ? () => setConfirming(true) : submit}
       onCancel={onClose}
     >
@@ -96,7 +96,7 @@ export function ChangeDriveLetterDialog({
           onPath={setPath}
         />
         <p className="k-note">{t('disk.letterDialog.warning')}</p>
-        <WarningList texts={warningTexts(verdict)} />
+        <WarningList texts={warningTexts(result)} />
       </div>
     </FormDialog>
   );

@@ -1,5 +1,5 @@
 import type { TFunction } from 'i18next';
-import type { Command, Verdict } from '#domain';
+import type { Command, CommandResult } from '#domain';
 import type { MenuItem } from '#ui';
 import { getRejectionMessage } from '../shared/reason-text.ts';
 import type { CommandRunner } from '../shared/use-commands.tsx';
@@ -105,7 +105,10 @@ function item(
 }
 
 /** Validates a command using the first free drive letter. */
-function queryWithFreeLetter(commands: CommandRunner, commandFor: (letter: string) => Command): Verdict {
+function queryWithFreeLetter(
+  commands: CommandRunner,
+  commandFor: (letter: string) => Command,
+): CommandResult {
   const free = listAvailableDriveLetters((letter) => commands.query(commandFor(letter)))[0] ?? 'Z';
   return commands.query(commandFor(free));
 }

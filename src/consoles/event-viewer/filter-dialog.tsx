@@ -79,7 +79,7 @@ export function FilterDialog(props: FilterDialogProps): ReactNode {
               {t(`viewer.level.${level}`)}
             </CheckBox>
           ))}
-          <p className="k-verdict" role="status">
+          <p className="k-validation" role="status">
             {problemText('levels')}
           </p>
         </GroupBox>
@@ -162,7 +162,7 @@ function TimeBoundFields(props: {
           maxLength={8}
         />
       </div>
-      <p className="k-verdict" role="status">
+      <p className="k-validation" role="status">
         {props.error}
       </p>
     </GroupBox>

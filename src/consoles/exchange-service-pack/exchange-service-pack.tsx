@@ -35,9 +35,9 @@ export function ExchangeServicePackSetup({ session, node, world }: ConsoleProps)
   const cancel = { type: 'cancelExchangeServicePack', node } as const;
   if (computer === undefined) return null;
   const { exchange } = computer;
-  const verdict = commands.query(install);
-  const guard = { canNext: verdict.ok, nextDisabledReason: getRejectionMessage(verdict) };
-  const duration = formatDuration(((verdict.ok ? verdict.simSeconds : undefined) ?? 0) * 1000);
+  const result = commands.query(install);
+  const guard = { canNext: result.ok, nextDisabledReason: getRejectionMessage(result) };
+  const duration = formatDuration(((result.ok ? result.simSeconds : undefined) ?? 0) * 1000);
   const isDone = job?.state === 'done';
   return (
     <>
@@ -90,16 +90,16 @@ export function ExchangeServicePackSetup({ session, node, world }: ConsoleProps)
             id: 'checks',
             title: t('setup.checks'),
             subtitle: t('setup.checksSub'),
-            content: <PrerequisiteCheckPage verdict={verdict} action="update" />,
+            content: <PrerequisiteCheckPage result={result} action="update" />,
             ...guard,
           },
           {
             id: 'summary',
             title: t('setup.summary'),
             subtitle: t('setup.summarySub'),
-            content: verdict.ok ? (
+            content: result.ok ? (
               <div className="k-stack">
-                <WarningList texts={warningTexts(verdict)} />
+                <WarningList texts={warningTexts(result)} />
                 <p>
                   {t('update.summaryText', { node, version: describeExchangeVersion({ servicePack: pack }) })}
                 </p>
@@ -107,7 +107,7 @@ export function ExchangeServicePackSetup({ session, node, world }: ConsoleProps)
                 <p>{t('update.next')}</p>
               </div>
             ) : (
-              <PrerequisiteCheckPage verdict={verdict} action="update" />
+              <PrerequisiteCheckPage result={result} action="update" />
             ),
             ...guard,
             onNext: () => {

@@ -52,7 +52,7 @@ export function ExchangeSetup({ session, node, world }: ConsoleProps): ReactNode
   useEffect(() => {
     if (isRunning) goTo('progress');
   }, [isRunning, goTo]);
-  const verdict = commands.query(buildExchangeSetupCommand(fields, node));
+  const result = commands.query(buildExchangeSetupCommand(fields, node));
   const content: Readonly<Record<ExchangeSetupPageId, ReactNode>> = {
     welcome: <WelcomePage node={node} installed={computer?.exchange ?? null} />,
     licence: (
@@ -80,7 +80,7 @@ export function ExchangeSetup({ session, node, world }: ConsoleProps): ReactNode
       />
     ),
     account: <ForestPrepAccountPage world={world} {...draft} />,
-    checks: <PrerequisiteCheckPage verdict={verdict} action={fields.action} />,
+    checks: <PrerequisiteCheckPage result={result} action={fields.action} />,
     summary: <SummaryPage form={fields} world={world} computer={computer} />,
     progress: job === null ? null : <ExchangeProgressPage node={node} job={job} now={world.now} />,
     completion: <CompletionPage node={node} job={job} world={world} />,

@@ -23,7 +23,7 @@ export function AddToRecoveryDialog(props: Omit<StorageGroupSheetProps, 'group'>
   if (chosen === undefined) return null;
   const path = typedPath ?? chosen.command.database;
   const command = { ...chosen.command, database: path.trim() };
-  const verdict = commands.query(command);
+  const result = commands.query(command);
   const freeMb = formatNumber(freeSpaceAtPathMb(world, command.database));
   const content = (
     <div className="k-stack">
@@ -35,8 +35,8 @@ export function AddToRecoveryDialog(props: Omit<StorageGroupSheetProps, 'group'>
       />
       <TextField label={t('store.databasePath')} value={path} onChange={setTypedPath} />
       <TextField label={t('store.streamingPath')} value={getStreamingFilePath(command.database)} isReadOnly />
-      {verdict.ok ? <p className="k-note">{t('recovery.addNote', { freeMb })}</p> : null}
-      <RejectionOrWarnings verdict={verdict} />
+      {result.ok ? <p className="k-note">{t('recovery.addNote', { freeMb })}</p> : null}
+      <RejectionOrWarnings result={result} />
     </div>
   );
   return (

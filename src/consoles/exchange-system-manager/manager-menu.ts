@@ -2,10 +2,10 @@ import type { TFunction } from 'i18next';
 import type {
   Command,
   CommandOf,
+  CommandResult,
   ExchangeVirtualServer,
   StorageGroup,
   StoreRefFields,
-  Verdict,
   World,
 } from '#domain';
 import { findEvsByName, findStorageGroupByName, hasServerRole, publicStoreOf } from '#domain/selectors';
@@ -111,8 +111,8 @@ const blockingReasons: readonly string[] = [
   'server.unknown',
 ];
 
-function getBlockingReason(verdict: Verdict): string {
-  return !verdict.ok && blockingReasons.includes(verdict.reason) ? getRejectionMessage(verdict) : '';
+function getBlockingReason(result: CommandResult): string {
+  return !result.ok && blockingReasons.includes(result.reason) ? getRejectionMessage(result) : '';
 }
 
 function item(id: string, label: string, reason: string, onAction: () => void): MenuItem {

@@ -21,7 +21,7 @@ export function MergeWizard({
   const job = findLatestMerge(world, place);
   const [pageId, setPageId] = useState(job?.state === 'running' ? 'progress' : 'welcome');
   const command = buildRecoverMailboxDataCommand(place, node);
-  const verdict = commands.query(command);
+  const result = commands.query(command);
   const originalGroup = findEvsByName(world, place.server)?.recoveryGroup?.recovers ?? '';
   const pages: readonly WizardPage[] = [
     { id: 'welcome', kind: 'welcome', title: t('move.welcome'), content: <p>{t('merge.welcomeText')}</p> },
@@ -29,18 +29,18 @@ export function MergeWizard({
       id: 'target',
       title: t('merge.title'),
       subtitle: t('merge.targetSub'),
-      canNext: verdict.ok,
-      nextDisabledReason: getRejectionMessage(verdict),
+      canNext: result.ok,
+      nextDisabledReason: getRejectionMessage(result),
       onNext: () => commands.submit(command).ok,
       content: (
         <div className="k-stack">
           <TextField label={t('merge.from')} value={`${place.storageGroup} / ${place.store}`} isReadOnly />
           <TextField label={t('merge.to')} value={`${originalGroup} / ${place.store}`} isReadOnly />
           <p>{t('merge.help')}</p>
-          {verdict.ok ? (
-            <p>{t('move.summaryTakes', { time: formatDuration((verdict.simSeconds ?? 0) * 1000) })}</p>
+          {result.ok ? (
+            <p>{t('move.summaryTakes', { time: formatDuration((result.simSeconds ?? 0) * 1000) })}</p>
           ) : null}
-          <RejectionOrWarnings verdict={verdict} />
+          <RejectionOrWarnings result={result} />
         </div>
       ),
     },

@@ -53,14 +53,14 @@ export function MoveMailboxWizard({
   );
   const { draft } = wizard;
   const form = draft.fields;
-  const verdict = commands.query(buildMoveMailboxesCommand(form));
+  const result = commands.query(buildMoveMailboxesCommand(form));
   const content: Readonly<Record<MailboxMovePageId, ReactNode>> = {
     welcome: <p>{t('move.welcomeText')}</p>,
     task: <TaskPage {...draft} mailboxes={mailboxes} />,
     target: <TargetPage {...draft} world={world} />,
     corrupt: <CorruptItemsPage {...draft} />,
     schedule: <SchedulePage {...draft} />,
-    completing: <SummaryPage form={form} seconds={verdict.ok ? (verdict.simSeconds ?? 0) : 0} />,
+    completing: <SummaryPage form={form} seconds={result.ok ? (result.simSeconds ?? 0) : 0} />,
   };
   const pages = mailboxMovePageIds.map((id): WizardPage<MailboxMovePageId> => {
     const gate = wizard.gate(id);

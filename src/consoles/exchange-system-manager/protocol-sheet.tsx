@@ -35,7 +35,7 @@ export function ProtocolSheet({
   const { fields, change, bind, bindCheckBox } = useDraft(saved);
   const edits = getEdits(saved, fields);
   const command = { type: 'setProtocolProperties', node, server: evs.name, protocol, ...edits } as const;
-  const verdict = commands.query(command);
+  const result = commands.query(command);
   const general = (
     <div className="k-stack">
       <Select
@@ -75,7 +75,7 @@ export function ProtocolSheet({
           onChange={(hostHeaders) => change({ hostHeaders })}
         />
       ) : null}
-      <RejectionOrWarnings verdict={verdict} isShown={'unassigned' in edits || 'logDirectory' in edits} />
+      <RejectionOrWarnings result={result} isShown={'unassigned' in edits || 'logDirectory' in edits} />
     </div>
   );
   const httpTabs = [
@@ -91,7 +91,7 @@ export function ProtocolSheet({
           requiresSsl={fields.requireSsl}
           onChange={(requireSsl) => change({ requireSsl })}
         >
-          <RejectionOrWarnings verdict={verdict} isShown={'requireSsl' in edits} />
+          <RejectionOrWarnings result={result} isShown={'requireSsl' in edits} />
         </SslSettingsPage>
       ),
     },
@@ -104,7 +104,7 @@ export function ProtocolSheet({
             <CheckBox {...bindCheckBox('formsAuthentication')}>{t('protocolSheet.forms')}</CheckBox>
           </GroupBox>
           <p className="k-note">{t('protocolSheet.formsNote')}</p>
-          <RejectionOrWarnings verdict={verdict} isShown={'formsAuthentication' in edits} />
+          <RejectionOrWarnings result={result} isShown={'formsAuthentication' in edits} />
         </div>
       ),
     },

@@ -14,7 +14,7 @@ export function RecoveryGroupSheet(props: StorageGroupSheetProps): ReactNode {
   const { t } = useTranslation('consoles-esm');
   const { fields: draft, bind } = useDraft(() => buildCreateRecoveryGroupCommand(world, evs, node));
   const command = { ...draft, logPath: draft.logPath.trim(), systemPath: draft.systemPath.trim() };
-  const verdict = commands.query(command);
+  const result = commands.query(command);
   const isNew = group === null;
   const content = (
     <div className="k-stack">
@@ -33,7 +33,7 @@ export function RecoveryGroupSheet(props: StorageGroupSheetProps): ReactNode {
         <p className="k-note">{t('path.letters', { letters: formatDataDriveLetters(world, evs) })}</p>
       ) : null}
       <p className="k-note">{t('recovery.redirects', { server: evs.name })}</p>
-      <RejectionOrWarnings verdict={verdict} isShown={isNew} />
+      <RejectionOrWarnings result={result} isShown={isNew} />
     </div>
   );
   return (

@@ -52,7 +52,7 @@ export function TransferRoleSheet({
       ? { type: 'moveReplicas', node, server: currentHolder, toServer: server }
       : { type: 'setServerRole', node, role: kind, server };
   const isChanged = server !== currentHolder;
-  const verdict = commands.query(command);
+  const result = commands.query(command);
   return (
     <CommandSheet
       title={t(`roles.title.${kind}`, { routingGroup: place.routingGroup })}
@@ -74,7 +74,7 @@ export function TransferRoleSheet({
                 options={offered.map((name) => ({ id: name, label: name }))}
               />
               <p className="k-note">{t(`roles.note.${kind}`)}</p>
-              <RejectionOrWarnings verdict={verdict} isShown={isChanged} />
+              <RejectionOrWarnings result={result} isShown={isChanged} />
             </div>
           ),
         },

@@ -63,7 +63,7 @@ export function ServerSheet({ evs, world, node, commands, onClose }: ServerSheet
                 onChange={(next) => change({ manual: next })}
               />
               {accessProblem === '' ? null : (
-                <p className="k-verdict" role="status">
+                <p className="k-validation" role="status">
                   {accessProblem}
                 </p>
               )}
@@ -81,7 +81,7 @@ export function ServerSheet({ evs, world, node, commands, onClose }: ServerSheet
                 watchMta={watchMta}
                 setWatchMta={(next) => change({ watchMta: next })}
               />
-              <RejectionOrWarnings verdict={commands.query(monitoring)} isShown={isMonitoringChanged} />
+              <RejectionOrWarnings result={commands.query(monitoring)} isShown={isMonitoringChanged} />
             </div>
           ),
         },

@@ -1,7 +1,7 @@
 import type { TFunction } from 'i18next';
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
-import type { Command, ExchangeVirtualServer, StorageGroup, Verdict, World } from '#domain';
+import type { Command, CommandResult, ExchangeVirtualServer, StorageGroup, World } from '#domain';
 import { getLogPrefix, listAllowedDataDriveLetters, logsShareDatabaseDisk } from '#domain/selectors';
 import { CheckBox, TextField } from '#ui';
 import { CommandSheet, type Confirmation, type ConsoleDialogProps } from '../shared/command-dialogs.tsx';
@@ -52,7 +52,7 @@ export function StorageGroupSheet({
   };
   const isChanged =
     group === null || group.logPath !== paths.logPath || group.systemPath !== paths.systemPath;
-  const verdict = commands.query(command);
+  const result = commands.query(command);
   const { circularLogging } = fields;
   const setCircular: Command = { type: 'setStorageGroupProperties', ...names, circularLogging };
   const content = (
@@ -77,10 +77,10 @@ export function StorageGroupSheet({
       {group === null ? null : (
         <>
           <CheckBox {...bindCheckBox('circularLogging')}>{t('group.circular')}</CheckBox>
-          <RejectionOrWarnings verdict={commands.query(setCircular)} />
+          <RejectionOrWarnings result={commands.query(setCircular)} />
         </>
       )}
-      <RejectionOrWarnings verdict={verdict} isShown={isChanged} />
+      <RejectionOrWarnings result={result} isShown={isChanged} />
     </div>
   );
   return (
@@ -89,8 +89,8 @@ export function StorageGroupSheet({
       width={32}
       tabs={[{ id: 'general', label: t('general'), content }]}
       validation="onSubmit"
-      problem={isChanged ? getRejectionMessage(verdict) : ''}
-      confirmation={group !== null && isChanged ? getMoveConfirmation(t, verdict) : undefined}
+      problem={isChanged ? getRejectionMessage(result) : ''}
+      confirmation={group !== null && isChanged ? getMoveConfirmation(t, result) : undefined}
       commands={commands}
       changes={[...(circularLogging === wasCircular ? [] : [setCircular]), ...(isChanged ? [command] : [])]}
       onClose={onClose}
@@ -101,9 +101,9 @@ export function StorageGroupSheet({
 /** Returns the question to ask before database or log files are moved, if the engine warns about the move. */
 export function getMoveConfirmation(
   t: TFunction<'consoles-esm'>,
-  verdict: Verdict,
+  result: CommandResult,
 ): Confirmation | undefined {
-  const warnings = warningTexts(verdict);
+  const warnings = warningTexts(result);
   return warnings.length === 0 ? undefined : { text: [...warnings, t('question.move')].join(' ') };
 }
 

@@ -66,7 +66,7 @@ export function StoreSheet(props: StoreSheetProps): ReactNode {
   const create = storeKind === 'public' ? 'createPublicStore' : 'createMailboxStore';
   const command: Command = { type: store === null ? create : 'setStorePath', ...names, database };
   const isChanged = store === null || store.database !== database;
-  const verdict = commands.query(command);
+  const result = commands.query(command);
   const changes: Command[] = [];
   if (store?.storeKind === 'mailbox' && publicServer !== savedServer)
     changes.push({ type: 'setDefaultPublicStore', ...names, publicServer });
@@ -111,7 +111,7 @@ export function StoreSheet(props: StoreSheetProps): ReactNode {
         </CheckBox>
       )}
       {sharesDisk ? <p className="k-note">{t('group.beside')}</p> : null}
-      <RejectionOrWarnings verdict={verdict} isShown={isChanged} />
+      <RejectionOrWarnings result={result} isShown={isChanged} />
     </div>
   );
   const newTitle = storeKind === 'public' ? t('store.newPublic') : t('store.new');
@@ -120,8 +120,8 @@ export function StoreSheet(props: StoreSheetProps): ReactNode {
       title={store === null ? newTitle : t('properties', { name: store.name })}
       width={32}
       validation="onSubmit"
-      problem={isChanged ? getRejectionMessage(verdict) : ''}
-      confirmation={store !== null && isChanged ? getMoveConfirmation(t, verdict) : undefined}
+      problem={isChanged ? getRejectionMessage(result) : ''}
+      confirmation={store !== null && isChanged ? getMoveConfirmation(t, result) : undefined}
       commands={commands}
       changes={changes}
       onDone={() => {

@@ -1,27 +1,27 @@
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
-import type { Verdict } from '#domain';
+import type { CommandResult } from '#domain';
 import { Icon } from '#ui';
 import { getRejectionMessage, warningTexts } from '../shared/reason-text.ts';
 
 /** Shows the engine's rejection reason or warnings for the current input, if any. */
 export function RejectionOrWarnings({
-  verdict,
+  result,
   isShown = true,
 }: {
-  verdict: Verdict;
+  result: CommandResult;
   isShown?: boolean;
 }): ReactNode {
   const { t } = useTranslation('consoles-esm');
   if (!isShown) return null;
-  if (!verdict.ok) {
+  if (!result.ok) {
     return (
-      <p className="k-verdict" role="status">
-        {getRejectionMessage(verdict)}
+      <p className="k-validation" role="status">
+        {getRejectionMessage(result)}
       </p>
     );
   }
-  const texts = warningTexts(verdict);
+  const texts = warningTexts(result);
   if (texts.length === 0) return null;
   return (
     <div className="k-warnings">

@@ -72,7 +72,7 @@ export function NewJobDialog(
         <p className="k-status" role="status">
           {t('job.cost', { duration: formatDuration(takesMs), users })}
         </p>
-        <ValidationMessages verdict={commands.query(command)} />
+        <ValidationMessages result={commands.query(command)} />
       </div>
     </CommandDialog>
   );
@@ -108,7 +108,7 @@ export function ScheduleJobDialog({
   } as const;
   const { nextAt } = buildMaintenanceSchedule(world, command);
   const end = nextAt + estimateMaintenanceImpact(world, computer, job).takesMs;
-  const verdict = commands.query(command);
+  const result = commands.query(command);
   return (
     <CommandDialog
       title={t('plan.title', { job: row })}
@@ -127,11 +127,11 @@ export function ScheduleJobDialog({
         />
         <TextField label={t('plan.endsAt')} description={t('plan.endsAtNote')} {...bind('endsAt')} />
         <p className="k-status" role="status">
-          {verdict.ok
+          {result.ok
             ? t('plan.first', { from: formatDateAndTime(world, nextAt), to: formatDateAndTime(world, end) })
             : null}
         </p>
-        <ValidationMessages verdict={verdict} />
+        <ValidationMessages result={result} />
       </div>
     </CommandDialog>
   );

@@ -56,15 +56,15 @@ function AddPortal({ computer, commands, onClose }: PageProps & { readonly onClo
   const { t } = useTranslation('consoles-windows');
   const [address, setAddress] = useState('');
   const command: Command = { type: 'addTargetPortal', node: computer.name, address };
-  const verdict = commands.query(command);
+  const result = commands.query(command);
   // As in Windows, connection errors appear only after the user clicks OK.
-  const isInvalid = !verdict.ok && verdict.reason === 'address.invalid';
+  const isInvalid = !result.ok && result.reason === 'address.invalid';
   return (
     <CommandDialog
       title={t('iscsi.addTitle')}
       width={24}
       validation="onSubmit"
-      problem={isInvalid ? getRejectionMessage(verdict) : ''}
+      problem={isInvalid ? getRejectionMessage(result) : ''}
       commands={commands}
       changes={[command]}
       onClose={onClose}

@@ -17,10 +17,10 @@ export function TargetsPage(props: PageProps): ReactNode {
   const chosen = rows.find(({ id }) => id === selected);
   const target = chosen?.array ?? '';
   const logOff: Command = { type: 'logOffTarget', node: computer.name, target };
-  const logOnVerdict = commands.query(buildLogOnTargetCommand(computer.name, target, false));
-  const logOffVerdict = commands.query(logOff);
-  const reasonOf = (verdict: typeof logOnVerdict) =>
-    chosen === undefined ? t('iscsi.chooseTarget') : getRejectionMessage(verdict);
+  const logOnResult = commands.query(buildLogOnTargetCommand(computer.name, target, false));
+  const logOffResult = commands.query(logOff);
+  const reasonOf = (result: typeof logOnResult) =>
+    chosen === undefined ? t('iscsi.chooseTarget') : getRejectionMessage(result);
   return (
     <div className="ii-page">
       <p>{rows.length === 0 ? t('iscsi.noTargets') : t('iscsi.targetsText')}</p>
@@ -44,15 +44,15 @@ export function TargetsPage(props: PageProps): ReactNode {
       </div>
       <div className="k-row">
         <Button
-          isDisabled={!logOnVerdict.ok}
-          reason={reasonOf(logOnVerdict)}
+          isDisabled={!logOnResult.ok}
+          reason={reasonOf(logOnResult)}
           onPress={() => setLoggingOn(true)}
         >
           {t('iscsi.logOn')}
         </Button>
         <Button
-          isDisabled={!logOffVerdict.ok}
-          reason={reasonOf(logOffVerdict)}
+          isDisabled={!logOffResult.ok}
+          reason={reasonOf(logOffResult)}
           onPress={() => commands.submit(logOff)}
         >
           {t('iscsi.logOff')}

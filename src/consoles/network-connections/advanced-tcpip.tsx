@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
-import type { Verdict } from '#domain';
+import type { CommandResult } from '#domain';
 import { CheckBox, GroupBox, IpAddressField, ListBox, PropertySheet, RadioGroup } from '#ui';
 import { IpAddressListEditor } from '../shared/address-list.tsx';
 import { useDraft } from '../shared/draft.ts';
@@ -14,10 +14,10 @@ import { WinsServerEditor } from './wins-servers.tsx';
 
 export interface AdvancedTcpipDialogProps {
   readonly form: TcpipForm;
-  /** Returns the engine's verdict on the proposed settings. */
-  readonly validate: (form: TcpipForm) => Verdict;
-  /** Returns the engine's verdict on a proposed WINS server address. */
-  readonly validateWins: (server: string) => Verdict;
+  /** Asks the engine to validate the proposed settings. */
+  readonly validate: (form: TcpipForm) => CommandResult;
+  /** Asks the engine to validate a proposed WINS server address. */
+  readonly validateWins: (server: string) => CommandResult;
   readonly onOk: (form: TcpipForm) => void;
   readonly onCancel: () => void;
 }

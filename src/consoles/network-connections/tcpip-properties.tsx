@@ -1,6 +1,6 @@
 import { type ReactNode, useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import type { Verdict } from '#domain';
+import type { CommandResult } from '#domain';
 import { Button, IpAddressField, type IpAddressFieldProps, MessageBox, PropertySheet, RadioGroup } from '#ui';
 import { ConfirmationBox } from '../shared/confirmation-box.tsx';
 import { createDraft, type Draft } from '../shared/draft.ts';
@@ -10,8 +10,8 @@ import { prefillMask, type TcpipForm, updateTcpipForm } from './tcpip-form.ts';
 
 export interface TcpipPropertiesProps {
   readonly form: TcpipForm;
-  /** Returns the engine's verdict on the proposed settings. */
-  readonly validate: (form: TcpipForm) => Verdict;
+  /** Asks the engine to validate the proposed settings. */
+  readonly validate: (form: TcpipForm) => CommandResult;
   readonly onOk: (form: TcpipForm) => void;
   readonly onCancel: () => void;
 }
@@ -26,11 +26,11 @@ export function TcpipProperties({ form, validate, onOk, onCancel }: TcpipPropert
   const [isAdvanced, setAdvanced] = useState(false);
   const [message, setMessage] = useState<{ kind: 'error' | 'warning'; text: string } | null>(null);
   const fields = createDraft(draft, (patch) => setDraft((before) => updateTcpipForm(before, patch)));
-  const verdict = validate(draft);
+  const result = validate(draft);
   const isTouched = JSON.stringify(draft) !== JSON.stringify(form);
   const ok = () => {
-    const warnings = warningTexts(verdict);
-    if (!verdict.ok) setMessage({ kind: 'error', text: getRejectionMessage(verdict) });
+    const warnings = warningTexts(result);
+    if (!result.ok) setMessage({ kind: 'error', text: getRejectionMessage(result) });
     else if (warnings.length > 0 && isTouched) setMessage({ kind: 'warning', text: warnings.join('\n') });
     else onOk(draft);
   };
@@ -50,8 +50,8 @@ export function TcpipProperties({ form, validate, onOk, onCancel }: TcpipPropert
                 <div className="k-end">
                   <Button onPress={() => setAdvanced(true)}>{t('network.tcpip.advanced')}</Button>
                 </div>
-                <p className="k-verdict" role="status">
-                  {isTouched && !verdict.ok ? getRejectionMessage(verdict) : ''}
+                <p className="k-validation" role="status">
+                  {isTouched && !result.ok ? getRejectionMessage(result) : ''}
                 </p>
               </div>
             ),

@@ -53,7 +53,7 @@ function NewTeam({ node, rows, commands }: Omit<TeamingDialogProps, 'onClose'>):
   const single = rows.filter(({ isTeam }) => !isTeam);
   const adapters = single.map(({ adapter }) => adapter).filter((adapter) => chosen.includes(adapter));
   const command: Command = { type: 'teamAdapters', node, adapters, name };
-  const verdict = commands.query(command);
+  const result = commands.query(command);
   const toggle = (adapter: string, isChosen: boolean) =>
     setChosen(isChosen ? [...chosen, adapter] : chosen.filter((each) => each !== adapter));
   return (
@@ -71,8 +71,8 @@ function NewTeam({ node, rows, commands }: Omit<TeamingDialogProps, 'onClose'>):
         <TextField label={t('network.teaming.name')} value={name} onChange={setName} maxLength={255} />
         <div className="k-end">
           <Button
-            isDisabled={!verdict.ok}
-            reason={getRejectionMessage(verdict)}
+            isDisabled={!result.ok}
+            reason={getRejectionMessage(result)}
             onPress={() => commands.submit(command).ok && setChosen([])}
           >
             {t('network.teaming.form')}

@@ -1,6 +1,6 @@
 import { type ReactNode, useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import type { Verdict } from '#domain';
+import type { CommandResult } from '#domain';
 import { Button, FormDialog, IpAddressField, ListBox } from '#ui';
 import { getRejectionMessage } from '../shared/reason-text.ts';
 import {
@@ -14,8 +14,8 @@ import {
 
 export interface WinsServerEditorProps {
   readonly value: readonly string[];
-  /** Returns the engine's verdict on a proposed server address. */
-  readonly validate: (server: string) => Verdict;
+  /** Asks the engine to validate a proposed server address. */
+  readonly validate: (server: string) => CommandResult;
   readonly onChange: (servers: readonly string[]) => void;
 }
 
@@ -92,7 +92,7 @@ export function WinsServerEditor({ value: servers, validate, onChange }: WinsSer
 interface WinsServerProps {
   readonly server: string;
   readonly okText: string;
-  readonly validate: (server: string) => Verdict;
+  readonly validate: (server: string) => CommandResult;
   readonly onOk: (server: string) => void;
   readonly onClose: () => void;
 }
@@ -101,15 +101,15 @@ interface WinsServerProps {
 function WinsServerDialog({ server, okText, validate, onOk, onClose }: WinsServerProps): ReactNode {
   const { t } = useTranslation(['consoles-windows', 'ui']);
   const [address, setAddress] = useState(server);
-  const verdict = validate(address);
+  const result = validate(address);
   // Show only WINS address errors here. The parent sheets report the others.
-  const isInvalid = !verdict.ok && verdict.reason === 'wins.invalid';
+  const isInvalid = !result.ok && result.reason === 'wins.invalid';
   return (
     <FormDialog
       title={t('network.advanced.winsTitle')}
       width={24}
       okLabel={okText}
-      blockedReason={isInvalid ? getRejectionMessage(verdict) : ''}
+      blockedReason={isInvalid ? getRejectionMessage(result) : ''}
       onOk={() => onOk(address)}
       onCancel={onClose}
     >

@@ -84,7 +84,7 @@ export function NlbClusterSheet({ nlb, commands, onClose }: NlbClusterSheetProps
           content: (
             <div className="k-stack">
               <PortRuleListEditor rules={rules} onChange={(next) => change({ rules: next })} />
-              <p className="k-verdict" role="status">
+              <p className="k-validation" role="status">
                 {getBlockedReason({ commands, changes })}
               </p>
             </div>

@@ -63,7 +63,7 @@ export function HostRuleDialog(props: HostRuleDialogProps): ReactNode {
             </CheckBox>
           </div>
         )}
-        <p className="k-verdict" role="status">
+        <p className="k-validation" role="status">
           {errorText}
         </p>
       </div>

@@ -91,12 +91,12 @@ function controlEntries(
   const reachable = nodes.filter((node) => !isHostSeparatedFrom(world, node, from));
   const orders = nlbHostActions.map((action): MenuEntry => {
     const orders = reachable.map((node): Command => ({ type: 'controlNlbHost', node, action }));
-    const verdicts = orders.map((command) => commands.query(command));
+    const results = orders.map((command) => commands.query(command));
     return {
       id: action,
       label: t(`control.${action}`),
-      isDisabled: !verdicts.some(({ ok }) => ok),
-      reason: verdicts.map(getRejectionMessage).find((reason) => reason !== '') ?? t('reason.separated'),
+      isDisabled: !results.some(({ ok }) => ok),
+      reason: results.map(getRejectionMessage).find((reason) => reason !== '') ?? t('reason.separated'),
       onAction: () => {
         for (const command of orders) if (commands.query(command).ok) commands.submit(command);
       },

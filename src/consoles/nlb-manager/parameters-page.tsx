@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
-import type { BoundAddress, NlbMode, Verdict } from '#domain';
+import type { BoundAddress, CommandResult, NlbMode } from '#domain';
 import { GroupBox, IpAddressField, RadioGroup, TextField } from '#ui';
 import { IpAddressListEditor } from '../shared/address-list.tsx';
 import type { Draft } from '../shared/draft.ts';
@@ -45,7 +45,7 @@ export interface ClusterAddressesPageProps {
   /** The primary cluster IP address, which is set on the Cluster Parameters page. */
   readonly first: BoundAddress;
   readonly moreAddresses: readonly BoundAddress[];
-  readonly validate: (moreAddresses: readonly BoundAddress[]) => Verdict;
+  readonly validate: (moreAddresses: readonly BoundAddress[]) => CommandResult;
   readonly onChange: (moreAddresses: readonly BoundAddress[]) => void;
 }
 

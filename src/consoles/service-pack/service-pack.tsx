@@ -33,8 +33,8 @@ export function ServicePackSetup({ session, node, world }: ConsoleProps): ReactN
   if (computer === undefined) return null;
   const job = findLatestJob(world, computer, ['installServicePack']);
   const command: CommandOf<'installServicePack'> = { type: 'installServicePack', node, pack };
-  const verdict = commands.query(command);
-  const blocked = verdict.ok ? undefined : getRejectionMessage(verdict);
+  const result = commands.query(command);
+  const blocked = result.ok ? undefined : getRejectionMessage(result);
   const isDone = job?.state === 'done';
   const pages: readonly WizardPage<Page>[] = [
     {
@@ -58,11 +58,11 @@ export function ServicePackSetup({ session, node, world }: ConsoleProps): ReactN
               label: t('servicePack.name', { pack: each }),
             }))}
           />
-          <WarningList texts={warningTexts(verdict)} />
+          <WarningList texts={warningTexts(result)} />
           <WizardError reason={blocked} />
         </div>
       ),
-      canNext: verdict.ok,
+      canNext: result.ok,
       nextDisabledReason: blocked,
       onNext: () => {
         if (commands.submit(command).ok) setPage('progress');

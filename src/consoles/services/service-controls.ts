@@ -1,4 +1,4 @@
-import type { Command, Verdict, World } from '#domain';
+import type { Command, CommandResult, World } from '#domain';
 import { listWindowsEvents, type ServiceReadOnlyReason, type ServiceRow } from '#domain/selectors';
 
 export type ServiceAction = 'start' | 'stop';
@@ -6,7 +6,7 @@ export type ServiceAction = 'start' | 'stop';
 /** Whether Start or Stop is available (`isOpen`), with the command to submit or the reason why it is not. */
 export type ServiceActionAvailability =
   | { readonly isOpen: true; readonly command: Command }
-  | { readonly isOpen: false; readonly verdict: Verdict }
+  | { readonly isOpen: false; readonly result: CommandResult }
   | { readonly isOpen: false; readonly key: `reason.${'alreadyStarted' | 'notStarted'}` }
   | { readonly isOpen: false; readonly key: `untouchable.${ServiceReadOnlyReason}` };
 
@@ -19,11 +19,11 @@ export function checkServiceAction(
   action: ServiceAction,
   node: string,
   parameters: string,
-  query: (command: Command) => Verdict,
+  query: (command: Command) => CommandResult,
 ): ServiceActionAvailability {
   const check = (command: Command): ServiceActionAvailability => {
-    const verdict = query(command);
-    return verdict.ok ? { isOpen: true, command } : { isOpen: false, verdict };
+    const result = query(command);
+    return result.ok ? { isOpen: true, command } : { isOpen: false, result };
   };
   const command =
     action === 'start'

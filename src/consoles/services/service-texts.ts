@@ -8,7 +8,7 @@ export type ServicesTranslator = TFunction<'consoles-services'>;
 /** Returns why a service action is unavailable, or an empty string if it is available. */
 export function formatUnavailableReason(t: ServicesTranslator, control: ServiceActionAvailability): string {
   if (control.isOpen) return '';
-  return 'verdict' in control ? getRejectionMessage(control.verdict) : t(control.key);
+  return 'result' in control ? getRejectionMessage(control.result) : t(control.key);
 }
 
 /** Returns a service's display name. An application's service is listed under its service name. */

@@ -15,9 +15,9 @@ export function useServiceCommands(
   const [error, setError] = useState<StartError | null>(null);
   const submit: CommandRunner['submit'] = (command) => {
     const before = session.frame().world;
-    const verdict = commands.submit(command);
+    const result = commands.submit(command);
     if (command.type === 'startClusterService') setError(findStartError(before, session.frame().world, node));
-    return verdict;
+    return result;
   };
   const startErrorBox =
     error === null ? null : (

@@ -1,6 +1,6 @@
 import { type ReactNode, useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import type { BoundAddress, Verdict } from '#domain';
+import type { BoundAddress, CommandResult } from '#domain';
 import { Button, FormDialog, IpAddressField, ListBox } from '#ui';
 import { defaultSubnetMask } from './default-subnet-mask.ts';
 import { useDraft } from './draft.ts';
@@ -9,8 +9,8 @@ import { getRejectionMessage } from './reason-text.ts';
 export interface IpAddressListEditorProps {
   readonly label: string;
   readonly addresses: readonly BoundAddress[];
-  /** Returns the engine's verdict on a proposed address list. */
-  readonly validate: (addresses: readonly BoundAddress[]) => Verdict;
+  /** Asks the engine to validate a proposed address list. */
+  readonly validate: (addresses: readonly BoundAddress[]) => CommandResult;
   readonly onChange: (addresses: readonly BoundAddress[]) => void;
   /** If set, the list is read-only and this text explains why. */
   readonly blocked?: string | undefined;
@@ -81,7 +81,7 @@ export function IpAddressListEditor(props: IpAddressListEditorProps): ReactNode 
 interface AddressDialogProps {
   /** The address being edited, or undefined when adding one. */
   readonly before: BoundAddress | undefined;
-  readonly validate: (bound: BoundAddress) => Verdict;
+  readonly validate: (bound: BoundAddress) => CommandResult;
   readonly onOk: (bound: BoundAddress) => void;
   readonly onClose: () => void;
 }
@@ -90,10 +90,10 @@ interface AddressDialogProps {
 function AddressDialog({ before, validate, onOk, onClose }: AddressDialogProps): ReactNode {
   const { t } = useTranslation(['consoles-windows', 'ui']);
   const { fields: bound, change, bind } = useDraft<BoundAddress>(before ?? { address: '', mask: '' });
-  const verdict = validate(bound);
+  const result = validate(bound);
   // Show only address and mask errors here. The parent page reports the others.
-  const isInvalid = !verdict.ok && /^(address|mask)\./.test(verdict.reason);
-  const errorText = isInvalid ? getRejectionMessage(verdict) : undefined;
+  const isInvalid = !result.ok && /^(address|mask)\./.test(result.reason);
+  const errorText = isInvalid ? getRejectionMessage(result) : undefined;
   const isTouched = bound.address !== (before?.address ?? '');
   const fillMask = () => bound.mask === '' && change({ mask: defaultSubnetMask(bound.address) });
   return (
@@ -111,7 +111,7 @@ function AddressDialog({ before, validate, onOk, onClose }: AddressDialogProps):
           <IpAddressField label={t('network.tcpip.mask')} labelPlacement="side" {...bind('mask')} />
         </div>
       </div>
-      <p className="k-verdict" role="status">
+      <p className="k-validation" role="status">
         {isTouched ? errorText : ''}
       </p>
     </FormDialog>

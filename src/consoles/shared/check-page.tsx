@@ -1,12 +1,12 @@
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
-import type { Verdict } from '#domain';
+import type { CommandResult } from '#domain';
 import { TaskList, type TaskListItem } from '#ui';
 import {
   type CheckedAction,
   listPrerequisitesForAction,
   type PrerequisiteResult,
-  verdictToPrerequisiteResults,
+  toPrerequisiteResults,
 } from './prerequisites.ts';
 import { translateReason } from './reason-text.ts';
 
@@ -14,14 +14,14 @@ const taskStatus = { ok: 'ok', warning: 'warning', error: 'error', notChecked: '
 
 /** Shows the prerequisite check results. The list updates as soon as a problem is fixed. */
 export function PrerequisiteCheckPage({
-  verdict,
+  result,
   action,
 }: {
-  verdict: Verdict;
+  result: CommandResult;
   action: CheckedAction;
 }): ReactNode {
   const { t } = useTranslation('consoles-exchange');
-  const tasks = verdictToPrerequisiteResults(verdict, listPrerequisitesForAction(action)).map(
+  const tasks = toPrerequisiteResults(result, listPrerequisitesForAction(action)).map(
     (result, index): TaskListItem => ({
       id: `${result.id}:${index}`, // A node with several virtual servers has one warning for each.
       label: labelOf(result),
@@ -32,8 +32,8 @@ export function PrerequisiteCheckPage({
   return (
     <div className="k-stack">
       <p role="status">
-        {verdict.ok
-          ? t(verdict.warnings.length === 0 ? 'setup.checksOk' : 'setup.checksWarn')
+        {result.ok
+          ? t(result.warnings.length === 0 ? 'setup.checksOk' : 'setup.checksWarn')
           : t('setup.checksFailed')}
       </p>
       <div className="k-checks">

@@ -1,6 +1,6 @@
 import { type ReactNode, useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import type { Verdict } from '#domain';
+import type { CommandResult } from '#domain';
 import { Button, FormDialog, ListBox, TextField } from '#ui';
 import { getRejectionMessage } from './reason-text.ts';
 
@@ -9,8 +9,8 @@ export interface HostHeadersButtonProps {
   readonly networkName: string;
   /** The additional host headers. */
   readonly hostHeaders: readonly string[];
-  /** Returns the engine's verdict on a proposed list. */
-  readonly validate: (hostHeaders: string[]) => Verdict;
+  /** Asks the engine to validate a proposed list. */
+  readonly validate: (hostHeaders: string[]) => CommandResult;
   readonly onChange: (hostHeaders: string[]) => void;
 }
 
@@ -39,13 +39,13 @@ function HostHeadersDialog(props: HostHeadersButtonProps & { readonly onClose: (
     if (others.some((other) => other.toLowerCase() === name.toLowerCase()))
       return t('hostHeaders.duplicate', { name });
     const next = names.toSpliced(index, 1, name);
-    const verdict = validate(next);
-    if (verdict.ok) {
+    const result = validate(next);
+    if (result.ok) {
       setNames(next);
       setSelected(index);
       setEditing(null);
     }
-    return getRejectionMessage(verdict);
+    return getRejectionMessage(result);
   };
   const remove = () => {
     setNames(names.toSpliced(selected, 1));

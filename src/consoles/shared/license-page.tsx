@@ -1,6 +1,6 @@
 import { type ReactNode, useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import type { ComputerNode, Verdict, World } from '#domain';
+import type { CommandResult, ComputerNode, World } from '#domain';
 import { listEvssOnNode } from '#domain/selectors';
 import { NumberField, RadioGroup, WizardError, type WizardPage } from '#ui';
 import { getRejectionMessage, warningTexts } from './reason-text.ts';
@@ -26,7 +26,7 @@ export function useLicenseSelectionPage(
   const bought = world.boughtLicences;
   const mailboxes = bought?.mailboxes ?? typed ?? chosen?.users ?? 0;
   const command = { type, node, mailboxes, ...(chosen === undefined ? {} : { evs: chosen.name }) };
-  const verdict = commands.query(command);
+  const result = commands.query(command);
   const fields = (
     <div className="k-stack">
       <RadioGroup
@@ -44,26 +44,26 @@ export function useLicenseSelectionPage(
       ) : (
         <p className="k-status">{t('licence.bought', { count: bought.licences, mailboxes })}</p>
       )}
-      <ValidationMessages verdict={verdict} />
+      <ValidationMessages result={result} />
     </div>
   );
   const page: WizardPage = {
     id: 'server',
     title: t('licence.page'),
     subtitle: t('licence.pageSub'),
-    content: offered.length === 0 ? <p role="status">{getRejectionMessage(verdict)}</p> : fields,
-    canNext: verdict.ok,
-    nextDisabledReason: getRejectionMessage(verdict),
+    content: offered.length === 0 ? <p role="status">{getRejectionMessage(result)}</p> : fields,
+    canNext: result.ok,
+    nextDisabledReason: getRejectionMessage(result),
   };
   return { page, command };
 }
 
 /** Shows the engine's warnings or rejection reason below a form. */
-export function ValidationMessages({ verdict }: { readonly verdict: Verdict }): ReactNode {
+export function ValidationMessages({ result }: { readonly result: CommandResult }): ReactNode {
   return (
     <>
-      <WarningList texts={warningTexts(verdict)} />
-      <WizardError reason={getRejectionMessage(verdict)} />
+      <WarningList texts={warningTexts(result)} />
+      <WizardError reason={getRejectionMessage(result)} />
     </>
   );
 }

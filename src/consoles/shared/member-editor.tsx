@@ -92,10 +92,10 @@ function SelectMember(props: SelectMemberProps): ReactNode {
   const send = () => {
     const name = normalizeName(typed);
     // A member whose removal has not been saved can be added back without validation.
-    const verdict = before.includes(name) ? null : commands.query(commandOf(name, true));
+    const result = before.includes(name) ? null : commands.query(commandOf(name, true));
     if (typed.trim() === '') setProblem(t('members.nameMissing'));
     else if (members.includes(name)) setProblem(t('members.already', { name: formatName(name) }));
-    else if (verdict?.ok === false) setProblem(getRejectionMessage(verdict));
+    else if (result?.ok === false) setProblem(getRejectionMessage(result));
     else onChoose(name);
   };
   return (

@@ -19,12 +19,12 @@ export function PinButton({ session, evidence, onPin }: PinButtonProps): ReactNo
   if (world.goal.incident === undefined || world.goal.outcome !== 'running') return null;
   const isOn = isPinned(world, evidence);
   const command = { type: isOn ? 'unpinEvidence' : 'pinEvidence', ...evidence } as const;
-  const verdict = session.query(command);
+  const result = session.query(command);
   return (
     <Button
       className="k-pin"
-      isDisabled={!verdict.ok}
-      reason={verdict.ok ? undefined : translateReason(verdict)}
+      isDisabled={!result.ok}
+      reason={result.ok ? undefined : translateReason(result)}
       onPress={() => {
         if (!isOn) onPin?.();
         session.submit(command);

@@ -1,4 +1,4 @@
-import type { ReasonCode, ReasonParams, Verdict } from '#domain';
+import type { CommandResult, ReasonCode, ReasonParams } from '#domain';
 
 /** Setup's prerequisite checks in display order, each with the reason codes that it covers (E-33 to E-39). */
 const prerequisites = [
@@ -74,13 +74,13 @@ export function listPrerequisitesForAction(action: CheckedAction): readonly Prer
   return installChecks;
 }
 
-/** Derives the check results from the engine's verdict on the command that Setup will submit. */
-export function verdictToPrerequisiteResults(
-  verdict: Verdict,
+/** Derives the check results from the engine's validation of the command that Setup will submit. */
+export function toPrerequisiteResults(
+  result: CommandResult,
   shown: readonly PrerequisiteId[] = installChecks,
 ): readonly PrerequisiteResult[] {
-  if (verdict.ok) {
-    const warned = verdict.warnings.map((warning) => ({
+  if (result.ok) {
+    const warned = result.warnings.map((warning) => ({
       id: findPrerequisiteByReason(warning.reason),
       status: 'warning' as const,
       reason: warning.reason,
@@ -90,8 +90,8 @@ export function verdictToPrerequisiteResults(
     const passed = passedIds.map((id) => ({ id, status: 'ok' as const, reason: null, params: {} }));
     return inOrder([...warned, ...passed]);
   }
-  const failed = findPrerequisiteByReason(verdict.reason);
-  const error = { id: failed, status: 'error' as const, reason: verdict.reason, params: verdict.params };
+  const failed = findPrerequisiteByReason(result.reason);
+  const error = { id: failed, status: 'error' as const, reason: result.reason, params: result.params };
   const others = shown.filter((id) => id !== failed);
   const skipped = others.map((id) => ({ id, status: 'notChecked' as const, reason: null, params: {} }));
   return inOrder([error, ...skipped]);

@@ -1,5 +1,5 @@
 import { describeReason } from '#content';
-import type { Reason, Verdict } from '#domain';
+import type { CommandResult, Reason } from '#domain';
 import { translate } from '#i18n';
 
 /** Formats a rejection or warning reason in the current language. */
@@ -8,11 +8,11 @@ export function translateReason(reason: Reason): string {
 }
 
 /** Returns the message for a rejected command, or an empty string if it is accepted. */
-export function getRejectionMessage(verdict: Verdict): string {
-  return verdict.ok ? '' : translateReason(verdict);
+export function getRejectionMessage(result: CommandResult): string {
+  return result.ok ? '' : translateReason(result);
 }
 
 /** Returns the warning messages for an accepted command, or an empty list if it is rejected. */
-export function warningTexts(verdict: Verdict): readonly string[] {
-  return verdict.ok ? verdict.warnings.map(translateReason) : [];
+export function warningTexts(result: CommandResult): readonly string[] {
+  return result.ok ? result.warnings.map(translateReason) : [];
 }

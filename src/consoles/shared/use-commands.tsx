@@ -1,5 +1,5 @@
 import { createContext, type ReactNode, use, useCallback, useMemo, useState } from 'react';
-import type { Command, Reason, Verdict } from '#domain';
+import type { Command, CommandResult, Reason } from '#domain';
 import { addSourceComputerToCommand } from '#domain/selectors';
 import type { Session } from '#session';
 import { MessageBox } from '#ui';
@@ -8,11 +8,11 @@ import { translateReason } from './reason-text.ts';
 /** A console's interface for validating and submitting engine commands. */
 export interface CommandRunner {
   /** Validates a command without running it. Used to disable menu items and wizard buttons. */
-  readonly query: (command: Command) => Verdict;
-  /** Submits a command and returns the verdict. A rejection is also shown in a message box. */
-  readonly submit: (command: Command) => Verdict;
+  readonly query: (command: Command) => CommandResult;
+  /** Submits a command and returns the result. A rejection is also shown in a message box. */
+  readonly submit: (command: Command) => CommandResult;
   /** Like `submit`, but also shows warnings, for example that a saved change has not taken effect yet. */
-  readonly submitAndWarn: (command: Command) => Verdict;
+  readonly submitAndWarn: (command: Command) => CommandResult;
 }
 
 interface CommandMessage {
@@ -55,18 +55,17 @@ export function useCommands(session: Session, node?: string): CommandRunner {
   const query = useCallback((command: Command) => session.query(withOrigin(command)), [session, withOrigin]);
   const submit = useCallback(
     (command: Command) => {
-      const verdict = session.submit(withOrigin(command));
-      if (!verdict.ok)
-        show?.({ kind: 'error', reasons: [{ reason: verdict.reason, params: verdict.params }] });
-      return verdict;
+      const result = session.submit(withOrigin(command));
+      if (!result.ok) show?.({ kind: 'error', reasons: [{ reason: result.reason, params: result.params }] });
+      return result;
     },
     [session, show, withOrigin],
   );
   const submitAndWarn = useCallback(
     (command: Command) => {
-      const verdict = submit(command);
-      if (verdict.ok && verdict.warnings.length > 0) show?.({ kind: 'warning', reasons: verdict.warnings });
-      return verdict;
+      const result = submit(command);
+      if (result.ok && result.warnings.length > 0) show?.({ kind: 'warning', reasons: result.warnings });
+      return result;
     },
     [submit, show],
   );

@@ -1,4 +1,11 @@
-import type { Command, Reason, ReasonCode, ReasonParams, ResourceParameterFields, Verdict } from '#domain';
+import type {
+  Command,
+  CommandResult,
+  Reason,
+  ReasonCode,
+  ReasonParams,
+  ResourceParameterFields,
+} from '#domain';
 
 /** The name of a cluster resource parameter, which rejection messages can show as a field label. */
 type ParameterName = keyof ResourceParameterFields;
@@ -29,17 +36,17 @@ export function validateWizardPage<Fields, Page extends string>(
   spec: WizardSpec<Fields, Page>,
   state: WizardState<Fields, Page>,
   lastInputPage: Page,
-  query: (command: Command) => Verdict,
+  query: (command: Command) => CommandResult,
 ): Reason | null {
   const missing = spec.findMissingInput(state.page, state.fields);
   if (missing !== null) return missing;
-  const verdict = query(spec.buildCommand(state.fields));
-  if (verdict.ok) return null;
+  const result = query(spec.buildCommand(state.fields));
+  if (result.ok) return null;
   const pages = spec.getPages(state.fields);
   const pageIndex = pages.indexOf(state.page);
-  const errorPage = spec.findErrorPage(verdict.reason, state.fields, verdict.params);
+  const errorPage = spec.findErrorPage(result.reason, state.fields, result.params);
   const errorIndex = errorPage === null ? pages.indexOf(lastInputPage) : pages.indexOf(errorPage);
-  return errorIndex <= pageIndex ? { reason: verdict.reason, params: verdict.params } : null;
+  return errorIndex <= pageIndex ? { reason: result.reason, params: result.params } : null;
 }
 
 /** Returns an error if any of the names is blank. */

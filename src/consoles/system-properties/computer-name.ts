@@ -1,4 +1,4 @@
-import type { CommandOf, ComputerNode, Reason, Verdict } from '#domain';
+import type { CommandOf, CommandResult, ComputerNode, Reason } from '#domain';
 
 /** A computer's name and its domain or workgroup, as shown in System Properties. */
 export interface ComputerIdentity {
@@ -38,8 +38,8 @@ const blockingReasons: readonly Reason['reason'][] = [
   'domain.restartPending',
 ];
 
-/** Returns why the Change button is disabled, given a `joinDomain` verdict, or null if it is enabled. */
-export function getChangeDisabledReason(verdict: Verdict): Reason | null {
-  if (verdict.ok || !blockingReasons.includes(verdict.reason)) return null;
-  return { reason: verdict.reason, params: verdict.params };
+/** Returns why the Change button is disabled, given a `joinDomain` result, or null if it is enabled. */
+export function getChangeDisabledReason(result: CommandResult): Reason | null {
+  if (result.ok || !blockingReasons.includes(result.reason)) return null;
+  return { reason: result.reason, params: result.params };
 }

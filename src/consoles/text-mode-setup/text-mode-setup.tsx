@@ -47,8 +47,8 @@ function SetupPrompts({ session, world, computer }: SetupPromptsProps): ReactNod
   // The page on which the user pressed Enter without inserting any media.
   const [emptyAt, setEmptyAt] = useState<TextModePageId | null>(null);
   const command = commandOf(computer.name, state);
-  const verdict = command === null ? null : session.query(command);
-  const rejection = verdict === null ? '' : (getRejectionMessage(verdict) ?? '');
+  const result = command === null ? null : session.query(command);
+  const rejection = result === null ? '' : (getRejectionMessage(result) ?? '');
   const press = (key: SetupKeyboardKey) => {
     const answer = getKeyPressResult(state, key);
     setEmptyAt(key === 'enter' && needsMediaSelection(state) ? page : null);

@@ -37,7 +37,7 @@ export function AccountProperties({ account, world, commands, onClose }: Account
   const [groups, setGroups] = useState<readonly string[]>(before);
   const groupChanges = buildMembershipCommands(before, groups, createMembershipCommandFactory(account.name));
   const changes = [...accountChanges, ...groupChanges];
-  const verdict = commands.query(accountChanges[0] ?? { type: 'setUserProperties', name: account.name });
+  const result = commands.query(accountChanges[0] ?? { type: 'setUserProperties', name: account.name });
   const hasConflict = accountChanges.length > 0 && validatePasswordPage(draft.fields) !== null;
   const page = { world, account, ...draft };
   return (
@@ -45,7 +45,7 @@ export function AccountProperties({ account, world, commands, onClose }: Account
       title={t('users.properties.title', { name: account.displayName || account.name })}
       hasApply
       validation="onSubmit"
-      problem={changes.length === 0 ? '' : getRejectionMessage(verdict)}
+      problem={changes.length === 0 ? '' : getRejectionMessage(result)}
       problemOnSubmit={hasConflict ? t('users.problem.mustChangeAndNeverExpires') : ''}
       commands={commands}
       changes={changes}

@@ -29,10 +29,10 @@ export function DelegateExchangeRoleDialog({
   const formatName = (name: string) => formatPrincipal(world, name);
   const send = () => {
     const account = entry?.account ?? toStoredPrincipalName(world, typed);
-    const verdict = commands.query({ type: 'delegateExchange', account, role });
+    const result = commands.query({ type: 'delegateExchange', account, role });
     if (account === '') setProblem(t('delegation.nameMissing'));
     // The wizard page reports role errors, because the role can still change before Finish.
-    else if (!verdict.ok && verdict.reason === 'account.unknown') setProblem(getRejectionMessage(verdict));
+    else if (!result.ok && result.reason === 'account.unknown') setProblem(getRejectionMessage(result));
     else onChoose({ account, role });
   };
   const title = t('delegation.control');

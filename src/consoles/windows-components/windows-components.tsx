@@ -29,8 +29,8 @@ export function WindowsComponentsWizard({ session, node, world }: ConsoleProps):
   const job = findLatestJob(world, computer, ['installWindowsComponents']);
   const isRunning = job?.state === 'running';
   const command = buildInstallComponentsCommand(node, chosen);
-  const verdict = commands.query(command);
-  const blocked = chosen.length === 0 ? t('components.nothing') : getRejectionMessage(verdict);
+  const result = commands.query(command);
+  const blocked = chosen.length === 0 ? t('components.nothing') : getRejectionMessage(result);
   const startInstall = () => {
     if (!commands.submit(command).ok) return false;
     setPage('progress');
@@ -47,7 +47,7 @@ export function WindowsComponentsWizard({ session, node, world }: ConsoleProps):
           <WizardError reason={blocked === '' ? undefined : blocked} />
         </div>
       ),
-      canNext: chosen.length > 0 && verdict.ok,
+      canNext: chosen.length > 0 && result.ok,
       nextDisabledReason: blocked === '' ? undefined : blocked,
       onNext: startInstall,
     },

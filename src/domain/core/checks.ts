@@ -1,20 +1,20 @@
 import { z } from 'zod/mini';
 import type { PortId } from './ids.ts';
-import { type ReasonCode, type ReasonParams, rejectedVerdict, type Verdict } from './reasons.ts';
+import { type CommandResult, type ReasonCode, type ReasonParams, rejectedResult } from './reasons.ts';
 
 /** The result of a check: a rejection, or null if the check passed. */
-export type CheckResult = Extract<Verdict, { ok: false }> | null;
+export type CheckResult = Extract<CommandResult, { ok: false }> | null;
 
 /** Returns a rejection if the condition is true, or null otherwise. */
 export function rejectIf(condition: boolean, reason: ReasonCode, params: ReasonParams = {}): CheckResult {
-  return condition ? (rejectedVerdict(reason, params) as CheckResult) : null;
+  return condition ? (rejectedResult(reason, params) as CheckResult) : null;
 }
 
 /**
  * Returns the first rejection, or allows the command if all checks pass. List checks in the order in which
  * the real product reports errors.
  */
-export function runChecks(checks: readonly (() => CheckResult)[]): Verdict {
+export function runChecks(checks: readonly (() => CheckResult)[]): CommandResult {
   for (const check of checks) {
     const rejection = check();
     if (rejection !== null) return rejection;

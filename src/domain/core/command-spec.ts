@@ -1,7 +1,7 @@
 import type { z } from 'zod/mini';
 import type { Actor } from '#kernel';
 import type { RuleViolation } from '../run/conduct/unsafe-act.ts';
-import type { ReasonCode, Verdict } from './reasons.ts';
+import type { CommandResult, ReasonCode } from './reasons.ts';
 import type { Tx } from './tx.ts';
 import type { Entities, World } from './world.ts';
 
@@ -48,7 +48,7 @@ export interface CommandSpec<C extends BaseCommand> {
   /** The command writes to the cluster database (Q-34), so it fails while the quorum disk is full (Q-50). */
   readonly writesDatabase?: true;
   /** Validates the command without changing the world. */
-  readonly query: (world: World, command: C) => Verdict;
+  readonly query: (world: World, command: C) => CommandResult;
   /** Applies the command. Called only immediately after `query` has allowed it. */
   readonly execute: (tx: Tx, command: C) => void;
   /** Returns the rule of safe work that the command would break. Called only after `query` has allowed it. */

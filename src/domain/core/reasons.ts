@@ -545,14 +545,14 @@ export interface Reason {
  * The result of validating a command. The UI uses it to disable menu items, show tooltips and block wizard
  * pages.
  */
-export type Verdict =
+export type CommandResult =
   | { readonly ok: true; readonly warnings: readonly Reason[]; readonly simSeconds?: number }
   | { readonly ok: false; readonly reason: ReasonCode; readonly params: ReasonParams };
 
-/** The verdict that allows a command without warnings. */
-export const allowedVerdict: Verdict = { ok: true, warnings: [] };
+/** The result of a command that is accepted without warnings. */
+export const acceptedResult: CommandResult = { ok: true, warnings: [] };
 
-/** Creates a verdict that rejects a command. */
-export function rejectedVerdict(reason: ReasonCode, params: ReasonParams = {}): Verdict {
+/** Creates the result of a command that is rejected. */
+export function rejectedResult(reason: ReasonCode, params: ReasonParams = {}): CommandResult {
   return { ok: false, reason, params };
 }

@@ -2,7 +2,7 @@ import { type CommandLogEntry, invariant, type QueueItem, type SimTime } from '#
 import { deliverStatechartEvent } from '../core/chart-runner.ts';
 import type { TransitionObserver } from '../core/chart-transition.ts';
 import type { Cause } from '../core/domain-event.ts';
-import type { Verdict } from '../core/reasons.ts';
+import type { CommandResult } from '../core/reasons.ts';
 import { CopyOnWriteTables, Tx } from '../core/tx.ts';
 import { updateWorld } from '../core/update-world.ts';
 import type { World } from '../core/world.ts';
@@ -90,23 +90,23 @@ export function advanceWorldTo(
 
 /**
  * Validates and executes a logged command, or records its rejection, and returns the new world and the
- * verdict. `world.now` must equal the entry's timestamp.
+ * result. `world.now` must equal the entry's timestamp.
  */
 export function executeCommand(
   world: World,
   envelope: CommandLogEntry<Command>,
   own = new CopyOnWriteTables(),
   observer?: TransitionObserver,
-): { readonly world: World; readonly verdict: Verdict } {
+): { readonly world: World; readonly verdict: CommandResult } {
   invariant(
     world.now === envelope.at,
     `command ${envelope.seq} is for ${envelope.at} ms, but the current time is ${world.now} ms`,
   );
   const { command, seq, actor } = envelope;
-  const verdict = validateCommand(world, command);
-  if (world.goal.outcome !== 'running') return { world, verdict };
+  const result = validateCommand(world, command);
+  if (world.goal.outcome !== 'running') return { world, verdict: result };
   const tx = new Tx(world, { kind: 'command', seq, actor }, own, observer);
-  if (verdict.ok) {
+  if (result.ok) {
     tx.emit('command.accepted', command.type, { seq, command: command.type }, 'debug');
     const spec = getCommandSpec(command.type);
     const hardware = spec.cutsPower?.(world, command as never) ?? null;
@@ -115,9 +115,9 @@ export function executeCommand(
     noteIncidentsAtCommand(tx);
     spec.execute(tx, command as never);
   } else {
-    tx.emit('command.refused', command.type, { seq, command: command.type, reason: verdict.reason }, 'debug');
-    getCommandSpec(command.type).logRejection?.(tx, command as never, verdict.reason);
+    tx.emit('command.refused', command.type, { seq, command: command.type, reason: result.reason }, 'debug');
+    getCommandSpec(command.type).logRejection?.(tx, command as never, result.reason);
   }
   settleDerivedState(tx);
-  return { world: advanceWorldTo(tx.world, tx.world.now, own, observer), verdict };
+  return { world: advanceWorldTo(tx.world, tx.world.now, own, observer), verdict: result };
 }

@@ -1,5 +1,5 @@
 import type { PortId } from '../core/ids.ts';
-import { allowedVerdict, rejectedVerdict, type Verdict } from '../core/reasons.ts';
+import { acceptedResult, type CommandResult, rejectedResult } from '../core/reasons.ts';
 import type { World } from '../core/world.ts';
 import { getDerivedWiringState, isSwitchOrHub } from './wiring-graph.ts';
 import type { CableKind, Port, PortKind } from './world.ts';
@@ -17,20 +17,20 @@ const plugPairs: Readonly<Record<CableKind, readonly (readonly [PortKind, PortKi
 };
 
 /** Checks that a cable physically fits two free ports. Wiring mistakes are left for the trainee to find. */
-export function checkCableFits(world: World, from: PortId, to: PortId, cableKind: CableKind): Verdict {
+export function checkCableFits(world: World, from: PortId, to: PortId, cableKind: CableKind): CommandResult {
   const a = world.entities.port[from];
   const b = world.entities.port[to];
-  if (a === undefined) return rejectedVerdict('port.unknown', { port: from });
-  if (b === undefined) return rejectedVerdict('port.unknown', { port: to });
-  if (from === to) return rejectedVerdict('plug.samePort', { port: from });
-  if (a.device === b.device) return rejectedVerdict('plug.sameDevice', { from, to });
+  if (a === undefined) return rejectedResult('port.unknown', { port: from });
+  if (b === undefined) return rejectedResult('port.unknown', { port: to });
+  if (from === to) return rejectedResult('plug.samePort', { port: from });
+  if (a.device === b.device) return rejectedResult('plug.sameDevice', { from, to });
   if (!plugPairs[cableKind].some(([one, other]) => a.portKind === one && b.portKind === other)) {
-    return rejectedVerdict('plug.doesNotFit', { from, to, cableKind });
+    return rejectedResult('plug.doesNotFit', { from, to, cableKind });
   }
   const { cableAt } = getDerivedWiringState(world);
-  if (cableAt.has(from)) return rejectedVerdict('port.occupied', { port: from });
-  if (cableAt.has(to)) return rejectedVerdict('port.occupied', { port: to });
-  return allowedVerdict;
+  if (cableAt.has(from)) return rejectedResult('port.occupied', { port: from });
+  if (cableAt.has(to)) return rejectedResult('port.occupied', { port: to });
+  return acceptedResult;
 }
 
 function isAdapter(world: World, port: Port): boolean {
@@ -63,7 +63,7 @@ export interface PlugCandidate {
   /** The requested cable type, or the recommended type if `auto` was requested. */
   readonly cableKind: CableKind;
   /** Whether the connection is allowed and, if not, the reason. */
-  readonly verdict: Verdict;
+  readonly verdict: CommandResult;
 }
 
 /**

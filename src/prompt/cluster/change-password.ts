@@ -40,13 +40,13 @@ export function changePassword(call: SubcommandCall): ProgramResponse {
 /** An unquoted `&` cuts off the line, and the shortened password usually violates the policy (O-23). */
 function rejectPasswords({ world }: SubcommandCall, password: string): ProgramResponse {
   const name = findClusterServiceAccount(world)?.name ?? '';
-  const verdict = validateCommand(world, {
+  const result = validateCommand(world, {
     type: 'resetPassword',
     name,
     password,
     mustChangePassword: false,
   });
-  return !verdict.ok && verdict.reason === 'password.tooShort'
+  return !result.ok && result.reason === 'password.tooShort'
     ? systemErrorResponse(2245, messageLine('usage.twoPasswords'))
     : usageErrorResponse('cluster', 'usage.twoPasswords');
 }

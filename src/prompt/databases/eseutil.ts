@@ -131,8 +131,8 @@ const runTool =
     ];
     const report = tool === 'checksum' ? reportChecksums(switches) : reports[tool];
     const start: Program = ({ world }) => toolResponse(world, command, heading, report);
-    const verdict = validateCommand(call.world, command);
-    const warnings = verdict.ok ? verdict.warnings.map((one) => ({ kind: 'reason' as const, ...one })) : [];
+    const result = validateCommand(call.world, command);
+    const warnings = result.ok ? result.warnings.map((one) => ({ kind: 'reason' as const, ...one })) : [];
     return warnings.length === 0 ? start(call) : askToProceed(call, warnings, start);
   };
 
@@ -209,8 +209,8 @@ const softRecovery: ModeHandler = (call, { target, switches }) => {
   return {
     commands: [command],
     opening: [databaseLine('eseutil.mode.softRecovery', { prefix: prefix.toUpperCase(), folder }), blankLine],
-    outcome: ([verdict], after) => {
-      if (verdict?.ok === false) return jetRejection(verdict);
+    outcome: ([result], after) => {
+      if (result?.ok === false) return jetRejection(result);
       const earlier = new Set(world.events);
       const replayed = after.events.flatMap((event) =>
         event.type === 'logs.replayed' && !earlier.has(event)

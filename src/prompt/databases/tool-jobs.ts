@@ -73,13 +73,13 @@ export function toolResponse(
       },
       cancel: { type: 'stopDatabaseTool', node: command.node, program: getToolProgram(command.tool) },
     },
-    outcome: ([verdict], world) => {
-      if (verdict?.ok === false && verdict.reason === 'file.noSpace')
+    outcome: ([result], world) => {
+      if (result?.ok === false && result.reason === 'file.noSpace')
         return jetFailure(
           'DiskFull',
-          databaseLine('eseutil.noTemporarySpace', { neededMb: verdict.params.neededMb ?? 0 }),
+          databaseLine('eseutil.noTemporarySpace', { neededMb: result.params.neededMb ?? 0 }),
         );
-      if (verdict?.ok === false) return jetRejection(verdict);
+      if (result?.ok === false) return jetRejection(result);
       const job = findJob(world);
       return job === undefined ? { output: [], exitCode: IO_PENDING } : reportJob(world, job, report);
     },

@@ -70,8 +70,8 @@ function askAboutFirst(call: ProgramCall, [name, ...others]: readonly string[]):
     return {
       ...next,
       ...restored,
-      outcome: (verdicts, world) => {
-        const { output = [], exitCode = 0 } = restored.outcome?.(verdicts, world) ?? {};
+      outcome: (results, world) => {
+        const { output = [], exitCode = 0 } = restored.outcome?.(results, world) ?? {};
         return { output: [...output, blankLine, ...(next.output ?? [])], exitCode };
       },
     };

@@ -90,9 +90,9 @@ function repair(
       done: (world) => findJob(world)?.state !== 'running',
       cancel: { type: 'stopVolumeCheck', node, disk: volume.number },
     },
-    outcome: ([verdict], world) => {
-      if (verdict?.ok === false) {
-        const { reason, params } = verdict;
+    outcome: ([result], world) => {
+      if (result?.ok === false) {
+        const { reason, params } = result;
         return {
           output: [messageLine('chkdsk.inUse'), { kind: 'reason', reason, params }],
           exitCode: NOT_CHECKED,

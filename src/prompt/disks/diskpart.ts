@@ -1,4 +1,4 @@
-import { executeCommand, findNodeByName, type Verdict } from '#domain';
+import { type CommandResult, executeCommand, findNodeByName } from '#domain';
 import { readSimulatedFile } from '../files/file-access.ts';
 import { asksForHelp, parseSwitches } from '../programs/switches.ts';
 import type {
@@ -164,25 +164,25 @@ function planScript(context: ProgramContext, lines: readonly string[]): readonly
   return steps;
 }
 
-function reportChange({ success }: DiskChange, verdict: Verdict | undefined): Step {
-  if (verdict === undefined) return failure('diskpart.failed');
-  if (verdict.ok)
+function reportChange({ success }: DiskChange, result: CommandResult | undefined): Step {
+  if (result === undefined) return failure('diskpart.failed');
+  if (result.ok)
     return print(
       systemLine(success),
-      ...verdict.warnings.map((each) => ({ kind: 'reason' as const, ...each })),
+      ...result.warnings.map((each) => ({ kind: 'reason' as const, ...each })),
     );
-  const { reason, params } = verdict;
+  const { reason, params } = result;
   return { output: [systemLine('diskpart.failed'), { kind: 'reason', reason, params }], failed: true };
 }
 
 /** Submits the changes of the steps, and prints `separator` and the result of each step until one fails. */
 function toResponse(steps: readonly Step[], separator: readonly PromptOutputItem[]): ProgramResponse {
   const changes = steps.flatMap(({ change }) => change ?? []);
-  const outcome = (verdicts: readonly Verdict[]) => {
+  const outcome = (results: readonly CommandResult[]) => {
     const output: PromptOutputItem[] = [];
     for (const step of steps) {
       const { change } = step;
-      const result = change === undefined ? step : reportChange(change, verdicts[changes.indexOf(change)]);
+      const result = change === undefined ? step : reportChange(change, results[changes.indexOf(change)]);
       output.push(...separator, ...result.output);
       if (result.failed) return { output, exitCode: COMMAND_FAILED };
     }

@@ -32,8 +32,8 @@ export function fileResponse({ selections, commands, files, output }: FileOperat
   if (selections.every(({ names }) => names.length === 0)) return outputResponse(omissions, 1);
   return {
     commands,
-    outcome: (verdicts) => {
-      const rejected = verdicts.find((verdict) => !verdict.ok);
+    outcome: (results) => {
+      const rejected = results.find((result) => !result.ok);
       if (rejected !== undefined)
         return {
           output: [{ kind: 'reason', reason: rejected.reason, params: rejected.params }],

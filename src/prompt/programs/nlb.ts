@@ -161,12 +161,12 @@ type ControlCommand = Extract<Command, { type: 'controlNlbHost' | 'controlNlbPor
 function control(call: NlbCall, toCommand: (node: string) => ControlCommand): ProgramResponse {
   const results = call.hosts.map((host) => {
     const command = toCommand(hostName(call.world, host));
-    const verdict = validateCommand(call.world, command);
-    const isFailure = !verdict.ok && !['nlb.alreadySo', 'nlb.notSuspended'].includes(verdict.reason);
-    const line: PromptOutputItem = verdict.ok
+    const result = validateCommand(call.world, command);
+    const isFailure = !result.ok && !['nlb.alreadySo', 'nlb.notSuspended'].includes(result.reason);
+    const line: PromptOutputItem = result.ok
       ? messageLine(`nlb.did.${command.action}`)
-      : { kind: 'reason', reason: verdict.reason, params: verdict.params };
-    return { command, isAccepted: verdict.ok, isFailure, output: hostReport(call, host, line) };
+      : { kind: 'reason', reason: result.reason, params: result.params };
+    return { command, isAccepted: result.ok, isFailure, output: hostReport(call, host, line) };
   });
   const hasFailed = results.every(({ isFailure }) => isFailure);
   return commandResponse({

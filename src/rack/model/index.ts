@@ -38,7 +38,7 @@ export {
 } from './layout.ts';
 export { BLINK_STEP_MS, hasBlinkingLeds, isLitAtBlinkStep, type Led, listActiveLeds } from './leds.ts';
 export type {
-  CableTargetVerdict,
+  CableTargetResult,
   CableView,
   ClusterAnnotation,
   DeviceDisplayStatus,

@@ -112,8 +112,8 @@ export interface RackViewModel {
   readonly cables: readonly CableView[];
 }
 
-/** The engine's verdict on connecting a cable to a port. */
-export interface CableTargetVerdict {
+/** The result of validating a port as the target of a cable. */
+export interface CableTargetResult {
   readonly port: PortId;
   readonly ok: boolean;
   /** The cable type that would be used, with `auto` resolved. */

@@ -1,6 +1,6 @@
 import type { Game } from 'phaser';
 import type {
-  CableTargetVerdict,
+  CableTargetResult,
   ClickableArea,
   DeviceId,
   Point,
@@ -46,7 +46,7 @@ export interface RackSceneOptions {
     port: PortId,
     cable: SelectedCableKind,
     lifted: string | null,
-  ) => readonly CableTargetVerdict[];
+  ) => readonly CableTargetResult[];
   /**
    * Called with true if a lost WebGL context is not restored in time, and with false once it is restored. In
    * between, the application should show the wiring list.

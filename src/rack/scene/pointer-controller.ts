@@ -1,7 +1,7 @@
 import type { Scene } from 'phaser';
 import {
   type CableKind,
-  type CableTargetVerdict,
+  type CableTargetResult,
   type ClickableArea,
   canvasToRoom,
   createGestureTracker,
@@ -37,7 +37,7 @@ export interface PointerControllerHost {
     port: PortId,
     cable: SelectedCableKind,
     lifted: string | null,
-  ) => readonly CableTargetVerdict[];
+  ) => readonly CableTargetResult[];
   readonly pixelRatio: number;
   readonly reducedMotion: () => boolean;
 }
@@ -53,7 +53,7 @@ export class PointerController {
   readonly #holdRing: HoldProgressRing;
   #viewModel: RackViewModel = { racks: [], devices: [], cables: [] };
   #layout: RoomLayout | null = null;
-  #targets: ReadonlyMap<PortId, CableTargetVerdict> = new Map();
+  #targets: ReadonlyMap<PortId, CableTargetResult> = new Map();
   #targetsFor = '';
   #hover: HitTestResult = NO_HIT;
   #pointer: Point | null = null;
@@ -233,7 +233,7 @@ export class PointerController {
     );
   }
 
-  #draggedCableKind(target: CableTargetVerdict | undefined): CableKind {
+  #draggedCableKind(target: CableTargetResult | undefined): CableKind {
     const { lifted, shelf } = this.#gesture.context();
     if (lifted !== null) return lifted.cableKind;
     if (shelf !== 'auto') return shelf;

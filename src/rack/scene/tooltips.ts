@@ -1,5 +1,5 @@
 import type {
-  CableTargetVerdict,
+  CableTargetResult,
   CableView,
   DeviceId,
   DeviceView,
@@ -60,7 +60,7 @@ export function getPowerHoldTooltip(
 
 /** Returns the tooltip shown while a plug is dragged over a port. */
 export function getDropTooltip(
-  { port, note, ok }: CableTargetVerdict,
+  { port, note, ok }: CableTargetResult,
   viewModel: RackViewModel,
   text: RackTranslator,
 ): readonly TooltipLine[] {

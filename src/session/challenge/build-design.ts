@@ -107,8 +107,8 @@ function assemble(
   const target = worldToScriptTarget(createBaseWorld(setup, DESIGN_SEED, ms(0)));
   const submitAll = (commands: readonly Command[]): readonly DesignProblem[] =>
     commands.flatMap((command) => {
-      const verdict = target.submit(command);
-      return verdict.ok ? [] : { reason: verdict.reason, params: verdict.params, command };
+      const result = target.submit(command);
+      return result.ok ? [] : { reason: result.reason, params: result.params, command };
     });
   const stages = [
     () => submitAll(listAssemblyCommands(design)),

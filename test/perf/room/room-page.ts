@@ -2,7 +2,7 @@ import '@fontsource/ibm-plex-mono/latin-500.css';
 import '@fontsource/ibm-plex-mono/latin-600.css';
 import '@fontsource/ibm-plex-sans/latin-400.css';
 import '@fontsource/ibm-plex-sans/latin-600.css';
-import type { CableTargetVerdict, RackIntent, RackViewModel } from '#rack/model';
+import type { CableTargetResult, RackIntent, RackViewModel } from '#rack/model';
 import { createRackScene, type RackScene, type RackTranslator } from '#rack/scene';
 import texts from '../../../src/i18n/locales/en/rack.json';
 import { createFullRoom, createPowerFailureRoom } from './fixture-rooms.ts';
@@ -29,7 +29,7 @@ const translate: RackTranslator = (key, values = {}) => {
 };
 
 /** Approximates the engine's rules: a valid target is a free, compatible port on another device. */
-function listTargets(viewModel: RackViewModel, from: string): CableTargetVerdict[] {
+function listTargets(viewModel: RackViewModel, from: string): CableTargetResult[] {
   const all = viewModel.devices.flatMap((device) => device.ports.map((port) => ({ device, port })));
   const start = all.find((each) => each.port.id === from);
   if (start === undefined) return [];

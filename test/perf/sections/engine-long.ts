@@ -41,8 +41,8 @@ export const longRunBenchmark: BenchSection = {
 function moveGroupRepeatedly(session: Session, moves: number): void {
   let { now } = session.frame().world;
   for (let move = 0; move < moves; move += 1) {
-    const verdict = session.submit({ type: 'moveGroup', group: 'EVS1', to: '' });
-    if (!verdict.ok) throw new Error(`Move ${move} was rejected: ${verdict.reason}`);
+    const result = session.submit({ type: 'moveGroup', group: 'EVS1', to: '' });
+    if (!result.ok) throw new Error(`Move ${move} was rejected: ${result.reason}`);
     now = ms(now + BETWEEN_MOVES_MS);
     session.advanceTo(now);
   }

@@ -64,8 +64,8 @@ function play(session: Session, steps: number): void {
       if (next === null) break;
       session.advanceTo(next);
     }
-    const verdict = session.submit(command, 'script');
-    if (!verdict.ok) throw new Error(`${JSON.stringify(command)}: ${verdict.reason}`);
+    const result = session.submit(command, 'script');
+    if (!result.ok) throw new Error(`${JSON.stringify(command)}: ${result.reason}`);
   }
   session.advanceTo(ms(session.frame().world.now + 1000 * Number(query.get('wait') ?? 0)));
 }

@@ -28,8 +28,8 @@ export const plainRecipe: Recipe = {
 /** Starts a challenge and loads a design. */
 export function startWithDesign(level: CompiledLevel, design: Design): Session {
   const session = createSession({ level, seed: 1 });
-  const verdict = session.submit({ type: 'loadDesign', design });
-  invariant(verdict.ok, `the design was rejected: ${JSON.stringify(verdict)}`);
+  const result = session.submit({ type: 'loadDesign', design });
+  invariant(result.ok, `the design was rejected: ${JSON.stringify(result)}`);
   return session;
 }
 

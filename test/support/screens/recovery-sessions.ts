@@ -23,9 +23,9 @@ const restoreSmallStore: Command = {
 /** Submits commands that must be accepted, and waits for the jobs that they start. */
 export function submitAndWait(session: Session, ...commands: readonly Command[]): Session {
   for (const command of commands) {
-    const verdict = session.submit(command);
-    if (!verdict.ok) throw new Error(`${command.type} was rejected: ${verdict.reason}`);
-    session.advanceTo(ms(session.frame().world.now + (verdict.simSeconds ?? 0) * 1000 + minutes(1)));
+    const result = session.submit(command);
+    if (!result.ok) throw new Error(`${command.type} was rejected: ${result.reason}`);
+    session.advanceTo(ms(session.frame().world.now + (result.simSeconds ?? 0) * 1000 + minutes(1)));
   }
   return session;
 }
@@ -72,8 +72,8 @@ export function restoredToRecoveryGroupSession(): Session {
 /** Level 12 while `eseutil` repairs the mailbox database of EVS2. */
 export function runningRepairSession(): Session {
   const session = submitAndWait(fullEvsSession(), { type: 'dismountStore', ...smallStore });
-  const verdict = session.submit({ type: 'runDatabaseTool', ...smallStore, tool: 'repair' });
-  if (!verdict.ok) throw new Error(`The repair was rejected: ${verdict.reason}`);
+  const result = session.submit({ type: 'runDatabaseTool', ...smallStore, tool: 'repair' });
+  if (!result.ok) throw new Error(`The repair was rejected: ${result.reason}`);
   session.advanceTo(ms(session.frame().world.now + minutes(1)));
   return session;
 }

@@ -6,9 +6,9 @@ import { getBuiltInLevel } from '../../levels/support.ts';
 /** Submits commands that must be accepted, and waits after each one. */
 function submitAll(session: Session, commands: readonly Command[], waitMinutes: number): void {
   for (const command of commands) {
-    const verdict =
+    const result =
       command.type === 'injectFault' ? session.submit(command, 'instructor') : session.submit(command);
-    if (!verdict.ok) throw new Error(`${command.type}: ${verdict.reason}`);
+    if (!result.ok) throw new Error(`${command.type}: ${result.reason}`);
     session.advanceTo(ms(session.frame().world.now + minutes(waitMinutes)));
   }
 }

@@ -164,8 +164,8 @@ export function genericServiceSession(): Session {
     },
     { type: 'addRegistryCheckpoint', resource, key },
   ] as const) {
-    const verdict = session.submit(command);
-    if (!verdict.ok) throw new Error(`${command.type}: ${verdict.reason}`);
+    const result = session.submit(command);
+    if (!result.ok) throw new Error(`${command.type}: ${result.reason}`);
   }
   return session;
 }
@@ -223,8 +223,8 @@ export function recoverySessionBeforeCommand(type: Command['type']): Session {
 function fourNodesAfter(commands: readonly Command[]): Session {
   const session = createSession({ level: getBuiltInLevel('07-three-and-one'), seed: SEED });
   for (const command of commands) {
-    const verdict = session.submit(command);
-    if (!verdict.ok) throw new Error(`${command.type}: ${verdict.reason}`);
+    const result = session.submit(command);
+    if (!result.ok) throw new Error(`${command.type}: ${result.reason}`);
     session.advanceTo(ms(session.frame().world.now + minutes(3)));
   }
   return session;

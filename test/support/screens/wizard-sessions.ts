@@ -11,8 +11,8 @@ export function sessionWithoutDataDisk(): Session {
     (command) => command.type === 'createResource' && command.resource === SYSTEM_ATTENDANT,
   );
   const submitAndWait = (command: Command) => {
-    const verdict = session.submit(command);
-    if (!verdict.ok) throw new Error(`${command.type}: ${verdict.reason}`);
+    const result = session.submit(command);
+    if (!result.ok) throw new Error(`${command.type}: ${result.reason}`);
     session.advanceTo(ms(session.frame().world.now + minutes(1)));
   };
   submitAndWait({ type: 'offlineResource', resource: 'Disk S:' });
@@ -30,8 +30,8 @@ export function sessionBeforeExchangeSetup(): Session {
     { type: 'offlineResource', resource: 'MSDTC' },
     { type: 'stopClusterService', node: 'NODE2' },
   ] as const) {
-    const verdict = session.submit(command);
-    if (!verdict.ok) throw new Error(`${command.type}: ${verdict.reason}`);
+    const result = session.submit(command);
+    if (!result.ok) throw new Error(`${command.type}: ${result.reason}`);
     session.advanceTo(ms(session.frame().world.now + minutes(3)));
   }
   return session;

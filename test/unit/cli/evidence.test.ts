@@ -80,8 +80,8 @@ it('grades a completed lab by its medal, but only if a trainee completed it', as
   expect(evidence.result.rooms[lab.id]).toBe(100);
   expect(await runEvidenceCommand(JSON.stringify(evidence))).toMatch(/^0 [\s\S]*Verification succeeded/);
   const scripted = playSolution('script');
-  const verdict = await runEvidenceCommand(JSON.stringify(evidenceOf(scripted.save(), scripted.report())));
-  expect(verdict).toMatch(/^1 [\s\S]*actions that the candidate did not perform/);
+  const output = await runEvidenceCommand(JSON.stringify(evidenceOf(scripted.save(), scripted.report())));
+  expect(output).toMatch(/^1 [\s\S]*actions that the candidate did not perform/);
 });
 
 it('replays a lab with the variant that its seed selects', async () => {
@@ -99,10 +99,10 @@ it('replays a lab with the variant that its seed selects', async () => {
   };
   const result = gradeExam(exam, { tasks }, questionBank, new Map([[known.id, session.report()]]));
   const old = { ...questionBank, rooms: [] };
-  const verdict = await runEvidenceCommand(
+  const output = await runEvidenceCommand(
     JSON.stringify(createExamEvidence(exam, old, { ...content, result })),
   );
-  expect(verdict).toMatch(/^0 [\s\S]*Verification succeeded/);
+  expect(output).toMatch(/^0 [\s\S]*Verification succeeded/);
 });
 
 it("grades a lab from an earlier release under that release's rules", async () => {
@@ -124,11 +124,11 @@ it("grades a lab from an earlier release under that release's rules", async () =
     rooms: { [releasedLab.id]: JSON.parse(save) },
   };
   const result = gradeExam(exam, { tasks }, questionBank, new Map([[releasedLab.id, session.report()]]));
-  const verdict = await runEvidenceCommand(
+  const output = await runEvidenceCommand(
     JSON.stringify(createExamEvidence(exam, old, { ...content, result })),
   );
   expect(result.rooms[releasedLab.id]).toBeGreaterThanOrEqual(70);
-  expect(verdict).toMatch(/^0 [\s\S]*task selection was not verified[\s\S]*Played with rules version 9/);
+  expect(output).toMatch(/^0 [\s\S]*task selection was not verified[\s\S]*Played with rules version 9/);
 });
 
 it('verifies the task selection with the bank of the draw, even if the current bank has the same keys', async () => {
@@ -142,9 +142,9 @@ it('verifies the task selection with the bank of the draw, even if the current b
     const result = gradeExam(planning, sitting, bank, new Map());
     return createExamEvidence(planning, bank, { begunAt: 1, finishedAt: 2, sitting, rooms: {}, result });
   }).find((one) => canRegradeWithBank(one, questionBank));
-  const verdict = await runEvidenceCommand(JSON.stringify(evidence));
-  expect(verdict).toMatch(/^0 /);
-  expect(verdict).not.toContain('task selection was not verified');
+  const output = await runEvidenceCommand(JSON.stringify(evidence));
+  expect(output).toMatch(/^0 /);
+  expect(output).not.toContain('task selection was not verified');
 });
 
 it('rejects an invalid evidence file and explains why', async () => {

@@ -4,7 +4,7 @@ import { listExamInteractions } from '#lms';
 import { createSession } from '#session';
 import { getBuiltInLevel } from '../../levels/support.ts';
 import { readBankOf8a3d0fce } from '../../released/released-banks.ts';
-import { evidenceVerdict } from '../../support/class/evidence-verdict.ts';
+import { runEvidenceCommand } from '../../support/class/evidence-command.ts';
 import { labRunOf, solvedLab } from '../../support/class/solution.ts';
 import {
   questionBank,
@@ -67,7 +67,7 @@ describe('hosted exam', () => {
     const grades = { [first]: 100, [second]: 100, [untouched]: 0 };
     // Two tasks are worth 4 of 46 points, and 65% of the points scale to 700.
     expect(evidence.result).toMatchObject({ points: 93, rooms: grades });
-    expect(await evidenceVerdict(evidence, server.url)).toMatch(/^0 [\s\S]*3 performance tasks, 2 labs/);
+    expect(await runEvidenceCommand(evidence, server.url)).toMatch(/^0 [\s\S]*3 performance tasks, 2 labs/);
 
     const exam = exams[1] ?? expect.fail();
     expect(getLevelWorth({ ...exam, performanceTaskWorth: 3 }, first)).toBe(3);
@@ -81,6 +81,6 @@ describe('hosted exam', () => {
     });
     const regraded = (await anna.result()).evidence;
     expect(regraded.result).toMatchObject({ points: 97, rooms: grades });
-    expect(await evidenceVerdict(regraded, server.url)).toMatch(/^0 /);
+    expect(await runEvidenceCommand(regraded, server.url)).toMatch(/^0 /);
   });
 });

@@ -55,7 +55,7 @@ describe('configuring Exchange 2003 with the Cluster Application Wizard', () => 
       (each) => each.kind === 'action' && each.id === 'configureApplication',
     );
     expect(item).toMatchObject({
-      verdict: { ok: true },
+      result: { ok: true },
       action: { kind: 'configureApplication', group: '' },
     });
     // Steps 4 and 5: pass the Welcome page.

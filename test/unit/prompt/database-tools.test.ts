@@ -151,7 +151,7 @@ describe('isinteg', () => {
     prompt.type('isinteg -s EVS1 -test alltests');
     expect(prompt.type('9').exitCode).toBe(1);
     for (const line of ['isinteg -s EVS1 -test alltests', '1']) prompt.type(line);
-    expect(prompt.type('y').verdicts).toMatchObject([{ reason: 'database.mounted' }]);
+    expect(prompt.type('y').results).toMatchObject([{ reason: 'database.mounted' }]);
   });
 });
 
@@ -186,9 +186,9 @@ describe('ntbackup', () => {
     '"JET EVS1" /p LTO',
     '@missing.bks /p LTO',
   ])('rejects %s', (rest) => {
-    const { exitCode, verdicts } = createDatabasePrompt().type(`ntbackup backup ${rest}`);
+    const { exitCode, results } = createDatabasePrompt().type(`ntbackup backup ${rest}`);
     expect(exitCode).not.toBe(0);
-    expect(verdicts.filter(({ ok }) => ok)).toEqual([]);
+    expect(results.filter(({ ok }) => ok)).toEqual([]);
   });
 });
 

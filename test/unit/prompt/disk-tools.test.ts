@@ -43,8 +43,8 @@ describe('a dirty volume', () => {
   it('stays dirty after Ctrl+C (H-9, H-10)', () => {
     const run = runWith('dirty');
     const plan = planCommandLine(run.world, initialShellState('NODE1'), 'chkdsk s: /x');
-    const verdicts = [...plan.commands, plan.waitFor?.cancel ?? []].flat().map((command) => run.try(command));
-    expect(finishCommand(plan, verdicts, run.world).place.errorLevel).toBe(3_221_225_786);
+    const results = [...plan.commands, plan.waitFor?.cancel ?? []].flat().map((command) => run.try(command));
+    expect(finishCommand(plan, results, run.world).place.errorLevel).toBe(3_221_225_786);
     expect(typeLine(run, 'fsutil dirty query s:').text).toBe('Volume - S: is Dirty');
   });
 
@@ -132,7 +132,7 @@ test('invalid command lines fail and change nothing', () => {
     [`${DISK} /priv Signature=1`]: 5089,
   })) {
     const result = typeLine(run, line);
-    expect([line, result.exitCode, result.verdicts.some(({ ok }) => ok)]).toEqual([line, exitCode, false]);
+    expect([line, result.exitCode, result.results.some(({ ok }) => ok)]).toEqual([line, exitCode, false]);
   }
 });
 

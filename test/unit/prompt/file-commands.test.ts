@@ -44,7 +44,7 @@ describe('transaction logs', () => {
     const prompt = createDatabasePrompt('logDriveFull');
     const committed = countLogs(prompt) - 1;
     expect(prompt.type('net view \\\\dc1').text).toContain('Archive');
-    expect(prompt.type('move E000*.log C:\\').verdicts).toMatchObject([{ reason: 'file.noSpace' }]);
+    expect(prompt.type('move E000*.log C:\\').results).toMatchObject([{ reason: 'file.noSpace' }]);
     expect(prompt.type('move E000*.log \\\\dc1\\archive\\EVS1').text).toContain('first create it with md');
     const { text } = prompt.type(
       'md \\\\dc1\\archive\\EVS1\\Logs && move E000*.log \\\\DC1\\Archive\\evs1\\logs\\',
@@ -120,7 +120,7 @@ describe('databases', () => {
     prompt.act({ type: 'setStoreProperties', ...mailboxStore, canBeOverwritten: true });
     expect(prompt.canMount()).toBe(true);
     expect(mail()).not.toBe('none');
-    expect(prompt.type('del dialtone.edb dialtone.stm').verdicts).toMatchObject([{ ok: true }, { ok: true }]);
+    expect(prompt.type('del dialtone.edb dialtone.stm').results).toMatchObject([{ ok: true }, { ok: true }]);
   });
 
   test('the documented lines swap a database with the one in the recovery storage group (D-62)', () => {

@@ -86,8 +86,8 @@ describe('500 mutated command lines', () => {
       const run = clusterRun();
       const before = stateOf(run.world);
       const read = planCommandLine(run.world, initialShellState('NODE1'), line);
-      const verdicts = read.commands.map((command) => run.try(command));
-      const { output, exitCode } = read.outcome(verdicts, run.world);
+      const results = read.commands.map((command) => run.try(command));
+      const { output, exitCode } = read.outcome(results, run.world);
       const text = renderEnglish([...read.opening, ...output]);
       if (isFailureExitCode(exitCode)) {
         counts.failed += 1;
@@ -96,7 +96,7 @@ describe('500 mutated command lines', () => {
       } else if (read.commands.length > 0) {
         counts.changed += 1;
         expect(
-          verdicts.every(({ ok }) => ok),
+          results.every(({ ok }) => ok),
           line,
         ).toBe(true);
       } else {

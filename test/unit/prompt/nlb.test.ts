@@ -48,7 +48,7 @@ test('nlb drainstop, suspend and resume submit the same commands as the menu (B-
     { type: 'controlNlbHost', node: 'WEB1', action: 'drainstop' },
   ]);
   expect(typeLine(run, 'nlb suspend', web).exitCode).toBe(0);
-  expect(typeLine(run, 'nlb start', web).verdicts).toMatchObject([{ ok: false, reason: 'nlb.suspended' }]);
+  expect(typeLine(run, 'nlb start', web).results).toMatchObject([{ ok: false, reason: 'nlb.suspended' }]);
   expect(typeLine(run, 'nlb resume', web).text).toContain('NLB START');
 });
 

@@ -1,6 +1,6 @@
 import { assert } from 'vitest';
 import { translateEnglish } from '#courseware/translate';
-import type { Command, Verdict, World } from '#domain';
+import type { Command, CommandResult, World } from '#domain';
 import { hours, minutes } from '#kernel';
 import {
   type CommandLinePlan,
@@ -20,7 +20,7 @@ import { EngineHarness } from '../../support/engine-harness.ts';
 /** The result of executing a command line. */
 export interface CommandLineResult {
   readonly commands: readonly Command[];
-  readonly verdicts: readonly Verdict[];
+  readonly results: readonly CommandResult[];
   readonly exitCode: number;
   /** Everything that was printed, in English. */
   readonly text: string;
@@ -72,7 +72,7 @@ export function typeLine(
   }
   return {
     commands: results.flatMap(({ commands }) => commands),
-    verdicts: results.flatMap(({ verdicts }) => verdicts),
+    results: results.flatMap(({ results }) => results),
     exitCode: at.errorLevel,
     text: results.flatMap(({ text }) => text || []).join('\n'),
     place: at,
@@ -80,13 +80,13 @@ export function typeLine(
 }
 
 function runPlan(run: EngineHarness, read: CommandLinePlan): CommandLineResult {
-  const verdicts: Verdict[] = [];
+  const results: CommandResult[] = [];
   for (const command of read.commands) {
-    verdicts.push(run.try(command));
-    if (verdicts.at(-1)?.ok !== true) break;
+    results.push(run.try(command));
+    if (results.at(-1)?.ok !== true) break;
   }
   const { waitFor } = read;
-  const isWaiting = waitFor !== null && verdicts.every((verdict) => verdict.ok);
+  const isWaiting = waitFor !== null && results.every((result) => result.ok);
   if (isWaiting) {
     const knownMs = minutes(waitFor.progress?.(run.world).remainingMinutes ?? 0);
     const until = run.world.now + (waitFor.timeoutMs ?? hours(1) + knownMs);
@@ -94,9 +94,9 @@ function runPlan(run: EngineHarness, read: CommandLinePlan): CommandLineResult {
     while (!waitFor.done(run.world) && run.world.now < until)
       run.wait(Math.min(stepMs, until - run.world.now));
   }
-  const { output, place } = finishCommand(read, verdicts, run.world);
+  const { output, place } = finishCommand(read, results, run.world);
   const text = renderEnglish([...read.opening, ...output]);
-  return { commands: read.commands, verdicts, exitCode: place.errorLevel, text, place };
+  return { commands: read.commands, results, exitCode: place.errorLevel, text, place };
 }
 
 /** Returns a run in which NODE1 and NODE2 are up and NODE1 hosts EVS1. */

@@ -160,7 +160,7 @@ test('cluster res /create /online keeps a resource that fails to start', () => {
   const line = 'cluster res X /create /group:EVS1 /type:"Generic Service" /priv ServiceName=none /on';
   expect(typeLine(own, `${line} /wait`).exitCode).toBe(5018);
   expect(typeLine(own, 'cluster res X').exitCode).toBe(0);
-  expect(typeLine(own, line).verdicts).toMatchObject([{ ok: false }]);
+  expect(typeLine(own, line).results).toMatchObject([{ ok: false }]);
 });
 
 test('dir dates a dismounted database to the time of the dismount', () => {

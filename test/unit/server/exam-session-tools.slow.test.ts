@@ -10,7 +10,7 @@ import {
 import { getBuiltInLevel } from '../../levels/support.ts';
 import { Candidate } from '../../support/class/candidate.ts';
 import { CourseClient } from '../../support/class/course.ts';
-import { evidenceVerdict } from '../../support/class/evidence-verdict.ts';
+import { runEvidenceCommand } from '../../support/class/evidence-command.ts';
 import type { InstructorClient } from '../../support/class/instructor-client.ts';
 import { solvedLab } from '../../support/class/solution.ts';
 import {
@@ -130,7 +130,7 @@ describe('extra time for everyone', () => {
     now += MINUTE;
     const { evidence } = await bert.result();
     expect(evidence.result.points).toBe(1000);
-    expect(await evidenceVerdict(evidence, server.url)).toMatch(/^0 /);
+    expect(await runEvidenceCommand(evidence, server.url)).toMatch(/^0 /);
     expect((await anna.result()).code).toBe(code);
   });
 });

@@ -2,7 +2,7 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import type { SignedExamEvidence } from '#exam';
 import { getBuiltInLevel } from '../../levels/support.ts';
 import { Candidate } from '../../support/class/candidate.ts';
-import { evidenceVerdict } from '../../support/class/evidence-verdict.ts';
+import { runEvidenceCommand } from '../../support/class/evidence-command.ts';
 import { InstructorClient } from '../../support/class/instructor-client.ts';
 import { solvedLab } from '../../support/class/solution.ts';
 import {
@@ -124,7 +124,7 @@ it.each([
     expect(await outcomeOf(anna.result())).toBe('409 labUnverified');
     await post(`candidates/${(await row()).id}/lab`, { task, decision });
     expect(await row()).toMatchObject({ points, unverified: [] });
-    expect(await evidenceVerdict((await anna.result()).evidence)).toMatch(/^0 /);
+    expect(await runEvidenceCommand((await anna.result()).evidence)).toMatch(/^0 /);
   },
 );
 
@@ -134,7 +134,9 @@ it("evidence whose answer keys are no longer available is confirmed by the serve
   bank = questionBank();
   await finish();
   const evidence = (await anna.result()).evidence as SignedExamEvidence;
-  expect(await evidenceVerdict(evidence, server.url)).toMatch(/^0 [\s\S]*The signature confirms the result/);
-  expect(await evidenceVerdict(evidence)).toMatch(/^1 [\s\S]*Use --key/);
-  expect(await evidenceVerdict(evidence, 'A'.repeat(43))).toMatch(/^1 /);
+  expect(await runEvidenceCommand(evidence, server.url)).toMatch(
+    /^0 [\s\S]*The signature confirms the result/,
+  );
+  expect(await runEvidenceCommand(evidence)).toMatch(/^1 [\s\S]*Use --key/);
+  expect(await runEvidenceCommand(evidence, 'A'.repeat(43))).toMatch(/^1 /);
 });

@@ -27,10 +27,10 @@ describe('command authorization', () => {
     (command) => {
       const session = startSession();
       const before = session.hash();
-      const verdict = session.submit(command);
-      expect(verdict).toMatchObject({ ok: false, reason: 'command.notAllowed' });
-      if (!verdict.ok)
-        expect(describeReason(verdict, translateEnglish)).toBe(
+      const result = session.submit(command);
+      expect(result).toMatchObject({ ok: false, reason: 'command.notAllowed' });
+      if (!result.ok)
+        expect(describeReason(result, translateEnglish)).toBe(
           `The "trainee:1" role is not allowed to run the "${command.type}" command.`,
         );
       expect(session.submit(command, 'tutorial')).toMatchObject({ ok: false, reason: 'command.notAllowed' });
@@ -85,9 +85,9 @@ describe('command validation', () => {
     [{ type: 'pauseNode', node: 'NODE1', now: true }, 'now: unknown key now'],
   ])('rejects %j without throwing and identifies the invalid field', (given, problem) => {
     const session = startSession();
-    const verdict = session.submit(given as unknown as Command);
-    expect(verdict).toMatchObject({ ok: false, reason: 'command.malformed' });
-    if (!verdict.ok) expect(describeReason(verdict, translateEnglish)).toContain(`not valid: ${problem}`);
+    const result = session.submit(given as unknown as Command);
+    expect(result).toMatchObject({ ok: false, reason: 'command.malformed' });
+    if (!result.ok) expect(describeReason(result, translateEnglish)).toContain(`not valid: ${problem}`);
     expect(session.log()).toEqual([]);
   });
 

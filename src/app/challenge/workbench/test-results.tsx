@@ -19,7 +19,7 @@ interface Selection {
 export function TestResults(props: Selection & { readonly bench: Workbench; readonly attempts: Attempts }) {
   const { t } = useTranslation(['challenge', 'failure-test']);
   const { test, shown, isOutdated } = props.attempts;
-  const verdict = props.bench.session.query({ type: 'testDesign' });
+  const result = props.bench.session.query({ type: 'testDesign' });
   const world = test?.states[0]?.fork;
   return (
     <section className="app-card challenge-card" aria-label={t('failure-test:title')} tabIndex={-1}>
@@ -39,7 +39,7 @@ export function TestResults(props: Selection & { readonly bench: Workbench; read
       </div>
       {isOutdated && <p className="app-notice">{t('results.outdated')}</p>}
       <Status test={test} />
-      {!verdict.ok && verdict.reason === 'design.tooLarge' && <ProblemList problems={[verdict]} />}
+      {!result.ok && result.reason === 'design.tooLarge' && <ProblemList problems={[result]} />}
       {test !== null && test.problems.length > 0 && <ProblemList problems={test.problems} />}
       {test !== null && <LargestRiskNote test={test} />}
       {test !== null && world !== undefined && (

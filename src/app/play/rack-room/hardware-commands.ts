@@ -1,5 +1,5 @@
 import { describeReason } from '#content';
-import type { Command, DeviceId, PortId, Reason, Verdict, World } from '#domain';
+import type { Command, CommandResult, DeviceId, PortId, Reason, World } from '#domain';
 import {
   deviceOperatingStatus,
   findCableAtPort,
@@ -25,20 +25,25 @@ export function submitWithFeedback(
   command: Command,
   successText?: (world: World) => string,
   isStillTrue?: (world: World) => boolean,
-): Verdict {
-  const verdict = session.submit(command);
-  if (!verdict.ok) {
-    showReason('refused', verdict);
-    return verdict;
+): CommandResult {
+  const result = session.submit(command);
+  if (!result.ok) {
+    showReason('refused', result);
+    return result;
   }
-  const [warning] = verdict.warnings;
+  const [warning] = result.warnings;
   if (warning !== undefined) showReason('warning', warning);
   else if (successText !== undefined) showNotice('done', successText(session.frame().world), isStillTrue);
-  return verdict;
+  return result;
 }
 
 /** Connects two ports. `auto` selects the appropriate cable type. */
-export function plugInCable(session: Session, from: PortId, to: PortId, cable: SelectedCableKind): Verdict {
+export function plugInCable(
+  session: Session,
+  from: PortId,
+  to: PortId,
+  cable: SelectedCableKind,
+): CommandResult {
   const { world } = session.frame();
   const cableKind = cable === 'auto' ? recommendCableKind(world, from, to) : cable;
   let link = 'none';
@@ -78,7 +83,7 @@ function describeLinkState(world: World, from: PortId, to: PortId): string {
 }
 
 /** Disconnects the cable from a port. */
-export function unplugCable(session: Session, port: PortId): Verdict {
+export function unplugCable(session: Session, port: PortId): CommandResult {
   return submitWithFeedback(session, { type: 'disconnectCable', port }, (after) =>
     t('room:wiring.done.disconnected', { port: formatPortName(after, port) }),
   );

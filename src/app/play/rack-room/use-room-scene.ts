@@ -10,12 +10,7 @@ import { describeReason } from '#content';
 import type { World } from '#domain';
 import { evaluatePlugCandidates, findComputerByDevice, type PlugCandidate } from '#domain/selectors';
 import { onLanguageChange, translate } from '#i18n';
-import {
-  buildRackViewModel,
-  type CableTargetVerdict,
-  type RackIntent,
-  type RackViewModel,
-} from '#rack/model';
+import { buildRackViewModel, type CableTargetResult, type RackIntent, type RackViewModel } from '#rack/model';
 import type { RackScene, RackSceneOptions } from '#rack/scene';
 import type { Session } from '#session';
 import { isMotionReduced } from '#ui';
@@ -170,7 +165,7 @@ function optionsFor(
 }
 
 /** Converts a candidate port to a drop target for cable dragging, with any rejection reason or warning. */
-function toLegalTarget({ port, cableKind, verdict }: PlugCandidate): CableTargetVerdict {
+function toLegalTarget({ port, cableKind, verdict }: PlugCandidate): CableTargetResult {
   const reason = verdict.ok ? verdict.warnings[0] : verdict;
   const note = reason === undefined ? '' : describeReason(reason, translate);
   return { port, ok: verdict.ok, cableKind, note };

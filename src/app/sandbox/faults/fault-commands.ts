@@ -1,4 +1,4 @@
-import { type Command, faultSpecs, findAffectedObjectName, type Verdict } from '#domain';
+import { type Command, type CommandResult, faultSpecs, findAffectedObjectName } from '#domain';
 import {
   findEvsByName,
   findTargetDevice,
@@ -14,10 +14,10 @@ import type { Session } from '#session';
 import type { ActiveFault } from './active-faults.ts';
 import type { FaultOffer } from './fault-offers.ts';
 
-const accepted: Verdict = { ok: true, warnings: [] };
+const accepted: CommandResult = { ok: true, warnings: [] };
 
 /** Submits commands until one is rejected. A rejected command is not logged, so Undo never offers it. */
-function submitAll(session: Session, commands: readonly Command[]): Verdict {
+function submitAll(session: Session, commands: readonly Command[]): CommandResult {
   for (const command of commands) {
     const verdict = session.query(command);
     if (!verdict.ok) return verdict;
@@ -27,7 +27,7 @@ function submitAll(session: Session, commands: readonly Command[]): Verdict {
   return accepted;
 }
 
-export function injectFaults(session: Session, offer: FaultOffer): Verdict {
+export function injectFaults(session: Session, offer: FaultOffer): CommandResult {
   return submitAll(
     session,
     offer.map((one) => ({ type: 'injectFault', ...one })),
@@ -35,7 +35,7 @@ export function injectFaults(session: Session, offer: FaultOffer): Verdict {
 }
 
 /** Repairs a fault. If the engine has no repair for it, performs the steps that an administrator would. */
-export function repairFault(session: Session, { id, fault, target }: ActiveFault): Verdict {
+export function repairFault(session: Session, { id, fault, target }: ActiveFault): CommandResult {
   const heal: readonly Command[] =
     faultSpecs[fault].heal === undefined ? [] : [{ type: 'healFault', fault, target }];
   if (target.kind === 'evs' && faultSpecs[fault].leavesStoresDismounted) {
@@ -68,7 +68,7 @@ export function repairFault(session: Session, { id, fault, target }: ActiveFault
 }
 
 /** Restores a site and turns on its servers, which stay off after a power loss. */
-function restoreSite(session: Session, heal: readonly Command[], site: string): Verdict {
+function restoreSite(session: Session, heal: readonly Command[], site: string): CommandResult {
   const verdict = submitAll(session, heal);
   if (!verdict.ok) return verdict;
   const { world } = session.frame();
@@ -82,7 +82,7 @@ function restoreSite(session: Session, heal: readonly Command[], site: string): 
 }
 
 /** Mounts the dismounted stores that can be mounted. A store without files would come back empty, so it is left. */
-function mountStores(session: Session, server: string): Verdict {
+function mountStores(session: Session, server: string): CommandResult {
   const { world } = session.frame();
   const evs = findEvsByName(world, server);
   if (evs === undefined) return accepted;
@@ -102,13 +102,13 @@ function mountStores(session: Session, server: string): Verdict {
 }
 
 /** Submits the commands that are allowed. If none is, returns the first rejection. */
-function submitPossible(session: Session, commands: readonly Command[]): Verdict {
+function submitPossible(session: Session, commands: readonly Command[]): CommandResult {
   const possible = commands.filter((command) => session.query(command).ok);
   return submitAll(session, possible.length > 0 ? possible : commands);
 }
 
 /** Reconnects the cables that a fault unplugged. One power cord is enough if the other outlet is now in use. */
-function reconnectCables(session: Session, faultId: string): Verdict {
+function reconnectCables(session: Session, faultId: string): CommandResult {
   const commands = session
     .frame()
     .world.events.flatMap(({ type, data, cause }) =>

@@ -17,10 +17,10 @@ export function exerciseToScenarioLab({ game, lab }: Exercise): ScenarioLab {
   const notifyingStage = {
     ...stage,
     submit: (command: Command) => {
-      const verdict = stage.submit(command);
-      if (!verdict.ok)
-        showNotice('refused', translate('room:play.refused', { reason: describeReason(verdict, translate) }));
-      return verdict;
+      const result = stage.submit(command);
+      if (!result.ok)
+        showNotice('refused', translate('room:play.refused', { reason: describeReason(result, translate) }));
+      return result;
     },
   };
   return { ...lab, stage: notifyingStage };

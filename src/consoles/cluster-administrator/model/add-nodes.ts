@@ -1,4 +1,4 @@
-import type { Command, CommandOf, Reason, ReasonCode, Verdict } from '#domain';
+import type { Command, CommandOf, CommandResult, Reason, ReasonCode } from '#domain';
 
 /** The input fields of the Add Nodes wizard (U-22). */
 export interface AddNodesFields {
@@ -53,7 +53,7 @@ export function buildAddNodeCommand(fields: AddNodesFields, node: string): Comma
 /** Returns why the typed computer cannot be added to the list, or null. Ignores errors on later pages. */
 export function validateTypedComputer(
   fields: AddNodesFields,
-  query: (command: Command) => Verdict,
+  query: (command: Command) => CommandResult,
 ): Reason | null {
   const typed = fields.typed.trim();
   if (typed === '') return { reason: 'name.empty', params: {} };
@@ -66,7 +66,7 @@ export function validateTypedComputer(
 export function validateAddNodesPage(
   page: AddNodesPageId,
   fields: AddNodesFields,
-  query: (command: Command) => Verdict,
+  query: (command: Command) => CommandResult,
 ): Reason | null {
   if (page === 'welcome') return null;
   if (fields.nodes.length === 0) return { reason: 'name.notInList', params: {} };
@@ -86,14 +86,14 @@ function findRejectionUpToPage(
   page: AddNodesPageId,
   fields: AddNodesFields,
   nodes: readonly string[],
-  query: (command: Command) => Verdict,
+  query: (command: Command) => CommandResult,
 ): Reason | null {
   const pageIndex = addNodesPageIds.indexOf(page);
   for (const node of nodes) {
-    const verdict = query(buildAddNodeCommand(fields, node));
-    if (verdict.ok) continue;
-    const at = addNodesPageIds.indexOf(pageByReason[verdict.reason] ?? 'proposed');
-    if (at <= pageIndex) return { reason: verdict.reason, params: verdict.params };
+    const result = query(buildAddNodeCommand(fields, node));
+    if (result.ok) continue;
+    const at = addNodesPageIds.indexOf(pageByReason[result.reason] ?? 'proposed');
+    if (at <= pageIndex) return { reason: result.reason, params: result.params };
   }
   return null;
 }

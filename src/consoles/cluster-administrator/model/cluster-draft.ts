@@ -1,4 +1,4 @@
-import type { Command, Resource, Verdict, World } from '#domain';
+import type { Command, CommandResult, Resource, World } from '#domain';
 import { rows } from '#domain/selectors';
 
 /** The editable values on the cluster's property sheet (U-30). */
@@ -46,11 +46,11 @@ export function clusterDraftToCommands(world: World, draft: ClusterDraft): reado
 /** Lists the resources whose type can hold the quorum, even if they are currently offline. */
 export function listQuorumCapableResources(
   world: World,
-  query: (command: Command) => Verdict,
+  query: (command: Command) => CommandResult,
 ): readonly Resource[] {
   return rows(world, 'resource').filter((resource) => {
-    const verdict = query({ type: 'setQuorum', resource: resource.name });
-    return verdict.ok || verdict.reason !== 'quorum.typeCannot';
+    const result = query({ type: 'setQuorum', resource: resource.name });
+    return result.ok || result.reason !== 'quorum.typeCannot';
   });
 }
 

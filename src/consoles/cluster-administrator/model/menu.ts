@@ -1,4 +1,4 @@
-import type { Command, Group, NodeId, Resource, Verdict, World } from '#domain';
+import type { Command, CommandResult, Group, NodeId, Resource, World } from '#domain';
 import { listClusterNodes, listGroupResources, nodeState, resourceState, rows } from '#domain/selectors';
 import type { ClusterObject } from './cluster-object.ts';
 
@@ -69,7 +69,7 @@ export type MenuItemModel =
       readonly kind: 'action';
       readonly id: string;
       readonly label: { readonly key: MenuLabelKey } | { readonly text: string };
-      readonly verdict: Verdict;
+      readonly result: CommandResult;
       readonly action: MenuAction;
       readonly isDefault?: boolean;
     }
@@ -81,9 +81,9 @@ export type MenuItemModel =
     };
 
 /** Checks whether the engine would accept a command, without running it. */
-export type CommandValidator = (command: Command) => Verdict;
+export type CommandValidator = (command: Command) => CommandResult;
 
-const accepted: Verdict = { ok: true, warnings: [] };
+const accepted: CommandResult = { ok: true, warnings: [] };
 const separator: MenuItemModel = { kind: 'line' };
 
 /** Builds an object's context menu. Commands that the engine would reject are disabled (U-16). */
@@ -354,7 +354,7 @@ function exchangeItems(
 }
 
 function dialogItem(key: MenuLabelKey, action: MenuAction): MenuItemModel {
-  return { kind: 'action', id: key, label: { key }, verdict: accepted, action };
+  return { kind: 'action', id: key, label: { key }, result: accepted, action };
 }
 
 function properties(object: ClusterObject): MenuItemModel {
@@ -362,7 +362,7 @@ function properties(object: ClusterObject): MenuItemModel {
     kind: 'action',
     id: 'properties',
     label: { key: 'properties' },
-    verdict: accepted,
+    result: accepted,
     action: { kind: 'properties', object },
     isDefault: object.kind === 'resource',
   };
@@ -379,7 +379,7 @@ function command(
     kind: 'action',
     id,
     label,
-    verdict: query(engineCommand),
+    result: query(engineCommand),
     action: { kind: 'command', command: engineCommand, question },
   };
 }

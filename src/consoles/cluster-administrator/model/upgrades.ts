@@ -65,7 +65,5 @@ export function buildAttendantsMenu(
   const command = { type: 'upgradeVirtualServer', resource, together } as const;
   const question = { key: 'upgradeSeveral', name: resource, others: together } as const;
   const action = { kind: 'command', command, question } as const;
-  return [
-    { kind: 'action', id: 'upgradeEvs', label: { key: 'upgradeEvs' }, verdict: query(command), action },
-  ];
+  return [{ kind: 'action', id: 'upgradeEvs', label: { key: 'upgradeEvs' }, result: query(command), action }];
 }

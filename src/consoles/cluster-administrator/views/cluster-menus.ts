@@ -82,12 +82,12 @@ export function buildClusterToolbar(context: ClusterMenuBarContext): readonly To
   const tool = (id: string, icon: 'up' | 'offline' | 'properties') => {
     const item = items.find((each) => each.kind === 'action' && each.id === id);
     const isAction = item?.kind === 'action';
-    const reason = isAction ? getRejectionMessage(item.verdict) : t('menu.notForSelection');
+    const reason = isAction ? getRejectionMessage(item.result) : t('menu.notForSelection');
     return {
       id,
       label: t(`menu.${id as 'bringOnline' | 'takeOffline' | 'properties'}`),
       icon: icon === 'offline' ? ('shutdown' as const) : icon,
-      isDisabled: !isAction || !item.verdict.ok,
+      isDisabled: !isAction || !item.result.ok,
       reason,
       onPress: () => isAction && run(item.action),
     };

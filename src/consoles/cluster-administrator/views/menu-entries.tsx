@@ -16,12 +16,12 @@ export function toMenuEntries(
       if (item.items.length === 0) return { id: item.id, label, isDisabled: true, reason: t('menu.nothing') };
       return { id: item.id, label, children: toMenuEntries(item.items, t, run) };
     }
-    const { verdict } = item;
+    const { result } = item;
     return {
       id: item.id,
       label,
       ...(item.isDefault === true ? { isDefault: true } : {}),
-      ...(verdict.ok ? {} : { isDisabled: true, reason: getRejectionMessage(verdict) }),
+      ...(result.ok ? {} : { isDisabled: true, reason: getRejectionMessage(result) }),
       onAction: () => run(item.action),
     };
   });

@@ -40,9 +40,9 @@ export function useAddNodeJobs(
   useEffect(() => {
     if (!isActive || !isIdle || next === undefined || sent.current > started.length) return;
     sent.current = started.length + 1;
-    const verdict = session.submit(getCommand(next));
-    const jobId = verdict.ok ? findLatestJobId(session.frame().world, 'addNode', next) : null;
-    const problem = verdict.ok ? null : getRejectionMessage(verdict);
+    const result = session.submit(getCommand(next));
+    const jobId = result.ok ? findLatestJobId(session.frame().world, 'addNode', next) : null;
+    const problem = result.ok ? null : getRejectionMessage(result);
     setStarted((before) => [...before, { node: next, jobId, problem }]);
   }, [isActive, isIdle, next, started.length, session]);
   const isOver = started.length === nodes.length && parts.every(isNodeFinished);

@@ -21,9 +21,9 @@ export const setNlbMode: CommandSpec<SetNlbMode> = {
   schema: () => z.strictObject({ mode: z.enum(['unicast', 'multicast', 'igmp']) }),
   place: 'Network Load Balancing Manager ▸ Cluster Properties ▸ Cluster Parameters',
   query(world, { mode }) {
-    const verdict = checkNlbExists(world);
-    if (!verdict.ok || world.nlb?.mode === mode) return verdict;
-    return { ...verdict, warnings: [{ reason: 'nlb.macAddressChanges', params: {} }] };
+    const result = checkNlbExists(world);
+    if (!result.ok || world.nlb?.mode === mode) return result;
+    return { ...result, warnings: [{ reason: 'nlb.macAddressChanges', params: {} }] };
   },
   execute(tx, { mode }) {
     const nlb = getNlbCluster(tx.world);

@@ -3,7 +3,7 @@ import { findNlbHostByName } from '../../balancing/hosts.ts';
 import { clusterServiceChartId } from '../../core/charts.ts';
 import { rejectIf, runChecks } from '../../core/checks.ts';
 import type { CommandPayload, CommandSpec } from '../../core/command-spec.ts';
-import type { Verdict } from '../../core/reasons.ts';
+import type { CommandResult } from '../../core/reasons.ts';
 import { rows } from '../../core/tables.ts';
 import type { Tx } from '../../core/tx.ts';
 import type { World } from '../../core/world.ts';
@@ -31,7 +31,10 @@ export interface AddNode extends SourceComputerFields {
   readonly password: string;
 }
 
-function validateAddNode(world: World, { node, from = node, password }: CommandPayload<AddNode>): Verdict {
+function validateAddNode(
+  world: World,
+  { node, from = node, password }: CommandPayload<AddNode>,
+): CommandResult {
   const { cluster } = world;
   return runChecks([
     () => checkClusterReachable(world),
@@ -76,8 +79,8 @@ declare module '../../windows/world.ts' {
  */
 export function finishAddNode(tx: Tx, job: JobOf<'addNode'>): string | null {
   const command = job.payload;
-  const verdict = validateAddNode(tx.world, command);
-  if (!verdict.ok) return verdict.reason;
+  const result = validateAddNode(tx.world, command);
+  if (!result.ok) return result.reason;
   const { id, name } = getNodeByName(tx.world, command.node);
   const before = rows(tx.world, 'node')
     .filter((row) => row.clusterMember)
@@ -108,8 +111,8 @@ export const addNode: CommandSpec<AddNode> = {
   place: 'Cluster Administrator ▸ Open Connection to Cluster ▸ Add nodes to cluster',
   prompt: 'cluster /addnodes:<node> /pass:<password>',
   query(world, command) {
-    const verdict = checkNoRunningJob(world, command.node) ?? validateAddNode(world, command);
-    return verdict.ok ? { ...verdict, simSeconds: world.timing.addNodeMs / 1000 } : verdict;
+    const result = checkNoRunningJob(world, command.node) ?? validateAddNode(world, command);
+    return result.ok ? { ...result, simSeconds: world.timing.addNodeMs / 1000 } : result;
   },
   execute(tx, { type: _type, ...fields }) {
     startJob(

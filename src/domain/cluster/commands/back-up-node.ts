@@ -82,14 +82,14 @@ export const backUpNode: CommandSpec<BackUpNode> = {
   prompt: 'ntbackup backup systemstate /f "<path>"',
   query(world, command) {
     const { node, kind, media } = command;
-    const verdict = runChecks([
+    const result = runChecks([
       () => checkNodeRunning(world, node),
       () => rejectIf(backupDriveLetter(media) === undefined, 'backup.mediaInvalid', { media }),
       () =>
         rejectIf(!canWriteMedia(world, getNodeByName(world, node), media), 'backup.mediaMissing', { media }),
       () => checkNoRunningJob(world, node),
     ]);
-    if (!verdict.ok) return verdict;
+    if (!result.ok) return result;
     const { asrBackupMs, systemStateBackupMs } = world.timing;
     const simSeconds = (kind === 'asr' ? asrBackupMs : systemStateBackupMs) / 1000;
     return { ok: true, warnings: warningsOf(world, command), simSeconds };

@@ -69,14 +69,14 @@ export const changeServicePassword: CommandSpec<ChangeServicePassword> = {
   prompt: 'cluster /changepassword:<new>,<old>',
   query(world, command) {
     const missed = listMissedNodes(world, command).map(({ name }) => ({ node: name }));
-    const verdict = runChecks([
+    const result = runChecks([
       () => checkClusterReachable(world),
       () => rejectIf(command.force === false && missed.length > 0, 'servicePassword.nodeDown', missed[0]),
       () => checkDomainControllerOn(world),
       () => checkPasswords(world, command),
     ]);
     const warnings = missed.map((params): Reason => ({ reason: 'servicePassword.nodeMissed', params }));
-    return verdict.ok ? { ok: true, warnings } : verdict;
+    return result.ok ? { ok: true, warnings } : result;
   },
   execute(tx, command) {
     const { password, skipDirectory } = command;

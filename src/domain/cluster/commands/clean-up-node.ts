@@ -45,13 +45,13 @@ export const cleanUpNode: CommandSpec<CleanUpNode> = {
   place: 'Command Prompt',
   prompt: 'cluster node <node> /forcecleanup',
   query(world, { node }) {
-    const verdict = runChecks([
+    const result = runChecks([
       () => checkNodeRunning(world, node),
       () => checkCleanup(world, getNodeByName(world, node)),
     ]);
-    if (!verdict.ok || !getNodeByName(world, node).clusterMember) return verdict;
+    if (!result.ok || !getNodeByName(world, node).clusterMember) return result;
     const isLast = holdsLastConfiguration(world, getNodeByName(world, node));
-    return { ...verdict, warnings: nodeRemovalWarnings(world, node, isLast) };
+    return { ...result, warnings: nodeRemovalWarnings(world, node, isLast) };
   },
   execute(tx, { node }) {
     const row = getNodeByName(tx.world, node);

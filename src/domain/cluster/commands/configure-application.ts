@@ -1,7 +1,7 @@
 import { z } from 'zod/mini';
 import { rejectIf, runChecks } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
-import { rejectedVerdict, type Verdict } from '../../core/reasons.ts';
+import { type CommandResult, rejectedResult } from '../../core/reasons.ts';
 import { Tx } from '../../core/tx.ts';
 import type { World } from '../../core/world.ts';
 import type { SourceComputerFields } from '../../windows/commands/directory-support.ts';
@@ -111,21 +111,21 @@ function stepsOf({ group, virtualServer, application, ...at }: ConfigureApplicat
 }
 
 /** Runs the steps in order in a transaction that is then discarded. */
-function dryRunSteps(world: World, steps: readonly Step[], dll: ResourceDll): Verdict {
+function dryRunSteps(world: World, steps: readonly Step[], dll: ResourceDll): CommandResult {
   const tx = new Tx(world, { kind: 'start' });
   for (const [part, command] of steps) {
-    const verdict = specOf(command, dll).query(tx.world, command as never);
-    if (!verdict.ok) return rejectedVerdict(verdict.reason, { ...verdict.params, part });
+    const result = specOf(command, dll).query(tx.world, command as never);
+    if (!result.ok) return rejectedResult(result.reason, { ...result.params, part });
     specOf(command, dll).execute(tx, command as never);
   }
   return { ok: true, warnings: [] };
 }
 
-function query(world: World, command: ConfigureApplication, dll: ResourceDll): Verdict {
+function query(world: World, command: ConfigureApplication, dll: ResourceDll): CommandResult {
   const { group, virtualServer, application } = command;
   const usesExistingServer = virtualServer === null;
   const used = usesExistingServer ? group : virtualServer.existingGroup;
-  const verdict = runChecks([
+  const result = runChecks([
     () => checkClusterReachable(world),
     () => (usesExistingServer || used !== '' ? checkGroupExists(world, used) : null),
     () =>
@@ -138,7 +138,7 @@ function query(world: World, command: ConfigureApplication, dll: ResourceDll): V
       ),
     () => rejectIf(usesExistingServer && application === null, 'application.nothingToDo'),
   ]);
-  return verdict.ok ? dryRunSteps(world, stepsOf(command), dll) : verdict;
+  return result.ok ? dryRunSteps(world, stepsOf(command), dll) : result;
 }
 
 /**

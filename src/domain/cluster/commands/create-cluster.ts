@@ -6,7 +6,7 @@ import { clusterServiceChartId, resourceChartId } from '../../core/charts.ts';
 import { assertDefined, rejectIf, runChecks } from '../../core/checks.ts';
 import type { CommandPayload, CommandSpec } from '../../core/command-spec.ts';
 import type { DiskId, NodeId } from '../../core/ids.ts';
-import type { Verdict } from '../../core/reasons.ts';
+import type { CommandResult } from '../../core/reasons.ts';
 import { findDiskByLetter, rows } from '../../core/tables.ts';
 import type { Tx } from '../../core/tx.ts';
 import type { World } from '../../core/world.ts';
@@ -89,7 +89,7 @@ function nicForAddress(world: World, node: string, address: string): Nic | undef
   );
 }
 
-function validateCreateCluster(world: World, command: CommandPayload<CreateCluster>): Verdict {
+function validateCreateCluster(world: World, command: CommandPayload<CreateCluster>): CommandResult {
   const { node, from = node, cluster, domain, address, account, password } = command;
   return runChecks([
     () => checkNodeRunning(world, node),
@@ -239,8 +239,8 @@ declare module '../../windows/world.ts' {
 /** Completes the job by creating a one-node cluster. Returns the failure reason, or null on success. */
 export function finishCreateCluster(tx: Tx, job: JobOf<'createCluster'>): string | null {
   const command = job.payload;
-  const verdict = validateCreateCluster(tx.world, command);
-  if (!verdict.ok) return verdict.reason;
+  const result = validateCreateCluster(tx.world, command);
+  if (!result.ok) return result.reason;
   const node = getNodeByName(tx.world, command.node);
   const disk = quorumDisk(tx.world, command);
   if (tx.world.cluster !== null) dissolveStoppedCluster(tx, node.id);
@@ -285,13 +285,13 @@ export const createCluster: CommandSpec<CreateCluster> = {
   place: 'Cluster Administrator ▸ Open Connection to Cluster ▸ Create new cluster',
   prompt: 'cluster /create /ipaddr:<address> /user:<account> /pass:<password>',
   query(world, command) {
-    const verdict = checkNoRunningJob(world, command.node) ?? validateCreateCluster(world, command);
-    if (!verdict.ok) return verdict;
+    const result = checkNoRunningJob(world, command.node) ?? validateCreateCluster(world, command);
+    if (!result.ok) return result;
     const warnings =
       world.cluster === null
         ? []
         : [{ reason: 'cluster.replaced' as const, params: { cluster: world.cluster.name } }];
-    return { ...verdict, warnings, simSeconds: world.timing.createClusterMs / 1000 };
+    return { ...result, warnings, simSeconds: world.timing.createClusterMs / 1000 };
   },
   execute(tx, { type: _type, ...fields }) {
     startJob(

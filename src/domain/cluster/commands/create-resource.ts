@@ -2,7 +2,7 @@ import { z } from 'zod/mini';
 import { assertDefined, type CheckResult, checkNameValid, rejectIf, runChecks } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
 import type { ResourceId } from '../../core/ids.ts';
-import { rejectedVerdict, type Verdict } from '../../core/reasons.ts';
+import { type CommandResult, rejectedResult } from '../../core/reasons.ts';
 import { findResourceByName } from '../../core/tables.ts';
 import type { World } from '../../core/world.ts';
 import { getNodeByName } from '../../windows/commands/computer-checks.ts';
@@ -122,9 +122,9 @@ function checkPermissions(world: World, { resourceType, group, from }: CreateRes
   return resourceTypeSpecs[resourceType].checkPermissions?.(world, from, owner) ?? null;
 }
 
-function query(world: World, command: CreateResource, dll: ResourceDll): Verdict {
+function query(world: World, command: CreateResource, dll: ResourceDll): CommandResult {
   const { resource, group, resourceType, parameters } = command;
-  if (!isBuiltInResourceType(resourceType)) return rejectedVerdict('resource.typeUnknown', { resourceType });
+  if (!isBuiltInResourceType(resourceType)) return rejectedResult('resource.typeUnknown', { resourceType });
   return runChecks([
     () => checkClusterReachable(world),
     () => checkNameValid(resource),

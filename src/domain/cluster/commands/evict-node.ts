@@ -51,14 +51,14 @@ export const evictNode: CommandSpec<EvictNode> = {
   place: 'Cluster Administrator ▸ node ▸ Evict Node',
   prompt: 'cluster node <node> /evict',
   query(world, { node }) {
-    const verdict = runChecks([
+    const result = runChecks([
       () => checkClusterReachable(world),
       () => checkNodeIsMember(world, node),
       () => (isSingleNodeCluster(world) ? null : checkNodeState(world, node, ['Down'], 'node.notDown')),
     ]);
-    return verdict.ok
-      ? { ...verdict, warnings: nodeRemovalWarnings(world, node, isSingleNodeCluster(world)) }
-      : verdict;
+    return result.ok
+      ? { ...result, warnings: nodeRemovalWarnings(world, node, isSingleNodeCluster(world)) }
+      : result;
   },
   execute(tx, { node }) {
     const { id, name, lacksConfiguration } = getNodeByName(tx.world, node);

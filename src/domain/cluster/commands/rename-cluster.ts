@@ -1,6 +1,6 @@
 import { rejectIf, runChecks, singleNameCommandSchema } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
-import type { Verdict } from '../../core/reasons.ts';
+import type { CommandResult } from '../../core/reasons.ts';
 import { rows, sameName } from '../../core/tables.ts';
 import type { World } from '../../core/world.ts';
 import { checkNetbiosName } from '../../windows/commands/computer-checks.ts';
@@ -22,11 +22,11 @@ function registeredName(world: World): Resource | undefined {
 }
 
 /** Adds a warning that the old name stays in use until the resource is restarted. */
-function withWarning(world: World, verdict: Verdict): Verdict {
+function withWarning(world: World, result: CommandResult): CommandResult {
   const resource = registeredName(world);
-  if (!verdict.ok || resource === undefined) return verdict;
+  if (!result.ok || resource === undefined) return result;
   const params = { resource: resource.name, name: getActiveNetworkName(resource) ?? '' };
-  return { ...verdict, warnings: [{ reason: 'resource.nameTakenLater', params }] };
+  return { ...result, warnings: [{ reason: 'resource.nameTakenLater', params }] };
 }
 
 /** Renames the cluster. The name takes effect when the Cluster Name resource next comes online. */

@@ -72,11 +72,11 @@ export const restoreNode: CommandSpec<RestoreNode> = {
     }),
   place: 'Windows Setup ▸ F2 ▸ Automated System Recovery',
   query(world, command) {
-    const verdict = runChecks([
+    const result = runChecks([
       () => checkReadyForTextSetup(world, command.node),
       () => checkRecoveryMedia(world, command),
     ]);
-    return verdict.ok ? { ...verdict, simSeconds: world.timing.restoreNodeMs / 1000 } : verdict;
+    return result.ok ? { ...result, simSeconds: world.timing.restoreNodeMs / 1000 } : result;
   },
   execute(tx, { type: _type, ...fields }) {
     const { id } = getNodeByName(tx.world, fields.node);

@@ -88,12 +88,12 @@ export const restoreSystemState: CommandSpec<RestoreSystemState> = {
     z.strictObject({ node: z.string().check(z.minLength(1)), backup: z.int().check(z.nonnegative()) }),
   place: 'Backup ▸ Restore and Manage Media ▸ Start Restore',
   query(world, command) {
-    const verdict = runChecks([
+    const result = runChecks([
       () => checkNodeRunning(world, command.node),
       () => checkRestorable(world, command),
       () => checkNoRunningJob(world, command.node),
     ]);
-    return verdict.ok ? { ...verdict, simSeconds: world.timing.restoreSystemStateMs / 1000 } : verdict;
+    return result.ok ? { ...result, simSeconds: world.timing.restoreSystemStateMs / 1000 } : result;
   },
   execute(tx, { type: _type, ...fields }) {
     startJob(

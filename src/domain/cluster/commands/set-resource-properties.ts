@@ -2,7 +2,7 @@ import { z } from 'zod/mini';
 import { assertDefined, type CheckResult, rejectIf, runChecks } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
 import type { ResourceId } from '../../core/ids.ts';
-import type { Verdict } from '../../core/reasons.ts';
+import type { CommandResult } from '../../core/reasons.ts';
 import type { Tx } from '../../core/tx.ts';
 import type { World } from '../../core/world.ts';
 import { getNodeByName } from '../../windows/commands/computer-checks.ts';
@@ -115,7 +115,7 @@ function checkMaintenanceMode(world: World, row: Resource): CheckResult {
   return rejectIf(!isSupported, 'resource.noMaintenance', { resource: row.name });
 }
 
-function query(world: World, command: SetResourceProperties): Verdict {
+function query(world: World, command: SetResourceProperties): CommandResult {
   const { resource, possibleOwners, dependsOn, parameters, maintenance } = command;
   const { looksAliveMs, isAliveMs, pendingTimeoutMs } = command;
   const tooShort = (value: number | undefined, zero: boolean): boolean =>

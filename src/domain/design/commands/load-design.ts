@@ -1,7 +1,7 @@
 import { z } from 'zod/mini';
 import type { BaseCommand, CommandSpec } from '../../core/command-spec.ts';
 import type { PortId } from '../../core/ids.ts';
-import { allowedVerdict, type Verdict } from '../../core/reasons.ts';
+import { acceptedResult, type CommandResult } from '../../core/reasons.ts';
 import { rows } from '../../core/tables.ts';
 import { Tx } from '../../core/tx.ts';
 import { connectCable } from '../../hardware/commands/connect-cable.ts';
@@ -31,16 +31,16 @@ function executeAll<C extends BaseCommand>(
   tx: Tx,
   spec: CommandSpec<C>,
   commands: readonly NoInfer<C>[],
-): Verdict | null {
+): CommandResult | null {
   for (const command of commands) {
-    const verdict = spec.query(tx.world, command);
-    if (!verdict.ok) return verdict;
+    const result = spec.query(tx.world, command);
+    if (!result.ok) return result;
     spec.execute(tx, command);
   }
   return null;
 }
 
-function replaceHardware(tx: Tx, { devices, cards, cables }: Design): Verdict | null {
+function replaceHardware(tx: Tx, { devices, cards, cables }: Design): CommandResult | null {
   clearRacks(tx);
   const placements = devices.map((device) => ({ type: 'placeDevice' as const, ...device }));
   const fittings = cards.map((card) => ({ type: 'fitCard' as const, ...card }));
@@ -63,7 +63,7 @@ export const loadDesign: CommandSpec<LoadDesign> = {
   schema: () => z.strictObject({ design: designSchema() }),
   place: 'Design challenge ▸ Your designs ▸ Restore',
   query: (world, { design }) =>
-    checkIsChallenge(world) ?? replaceHardware(new Tx(world, { kind: 'start' }), design) ?? allowedVerdict,
+    checkIsChallenge(world) ?? replaceHardware(new Tx(world, { kind: 'start' }), design) ?? acceptedResult,
   execute(tx, { design }) {
     replaceHardware(tx, design);
     updateChallenge(tx, { sheet: design.sheet });

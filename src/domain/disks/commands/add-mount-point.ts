@@ -30,7 +30,7 @@ export const addMountPoint: CommandSpec<AddMountPoint> = {
   place: 'Disk Management ▸ volume ▸ Change Drive Letter and Paths ▸ Mount in a folder',
   prompt: 'mountvol <path> <volume>',
   query(world, { node, disk, path }) {
-    const verdict = runChecks([
+    const result = runChecks([
       () => checkDiskManageable(world, node, disk),
       () => checkHasVolume(world, disk),
       () =>
@@ -39,7 +39,7 @@ export const addMountPoint: CommandSpec<AddMountPoint> = {
         }),
       () => checkMountPath(world, node, path, disk),
     ]);
-    return verdict.ok ? { ...verdict, warnings: concurrentAccessWarnings(world, node, disk) } : verdict;
+    return result.ok ? { ...result, warnings: concurrentAccessWarnings(world, node, disk) } : result;
   },
   execute(tx, { node, disk, path }) {
     const { id, volume } = getDiskByNumber(tx.world, disk);

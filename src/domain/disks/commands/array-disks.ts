@@ -61,12 +61,12 @@ export const replaceArrayDisk: CommandSpec<ReplaceArrayDisk> = {
   schema: () => z.strictObject({ disk: z.int().check(z.nonnegative()) }),
   place: 'Array Manager ▸ LUN ▸ Re-create',
   query(world, { disk }) {
-    const verdict = runChecks([() => checkArrayDisk(world, disk)]);
-    if (!verdict.ok) return verdict;
+    const result = runChecks([() => checkArrayDisk(world, disk)]);
+    if (!result.ok) return result;
     const row = getDiskByNumber(world, disk);
-    if (row.volume === null || row.destroyed === true) return verdict;
+    if (row.volume === null || row.destroyed === true) return result;
     return {
-      ...verdict,
+      ...result,
       warnings: [{ reason: 'volume.dataLost', params: { disk, volume: volumeAccessPath(world, row) } }],
     };
   },

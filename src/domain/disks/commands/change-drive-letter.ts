@@ -37,16 +37,16 @@ export const changeDriveLetter: CommandSpec<ChangeDriveLetter> = {
   place: 'Disk Management ▸ volume ▸ Change Drive Letter and Paths',
   prompt: 'diskpart: assign letter=<letter>',
   query(world, { node, disk, letter }) {
-    const verdict = runChecks([
+    const result = runChecks([
       () => checkDiskManageable(world, node, disk),
       () => checkHasVolume(world, disk),
       () => checkLetterFreeLocally(world, node, letter),
       () => checkDriveLetterAvailable(world, letter, disk),
     ]);
-    if (!verdict.ok) return verdict;
+    if (!result.ok) return result;
     const letterChanges = getDiskByNumber(world, disk).volume?.letter !== normalizeDriveLetter(letter);
     const exchangeWarnings = letterChanges ? listExchangeFilesOnDriveWarnings(world, disk) : [];
-    return { ...verdict, warnings: [...concurrentAccessWarnings(world, node, disk), ...exchangeWarnings] };
+    return { ...result, warnings: [...concurrentAccessWarnings(world, node, disk), ...exchangeWarnings] };
   },
   execute(tx, { node, disk, letter }) {
     const { id, volume } = getDiskByNumber(tx.world, disk);

@@ -50,17 +50,17 @@ export const convertDisk: CommandSpec<ConvertDisk> = {
   prompt: 'diskpart: convert basic|dynamic|mbr',
   query(world, command) {
     const { node, disk, to } = command;
-    const verdict = runChecks([
+    const result = runChecks([
       () => checkDiskManageable(world, node, disk),
       () => rejectIf(!getDiskByNumber(world, disk).initialised, 'disk.notInitialised', { disk }),
       () => checkNotClusterDisk(world, node, disk),
       () => checkVolumeNotLocked(world, disk),
       () => checkConvertible(world, command),
     ]);
-    if (!verdict.ok) return verdict;
+    if (!result.ok) return result;
     const dynamicWarnings: readonly Reason[] =
       to === 'dynamic' ? [{ reason: 'disk.dynamic', params: { disk } }] : [];
-    return { ...verdict, warnings: [...dynamicWarnings, ...concurrentAccessWarnings(world, node, disk)] };
+    return { ...result, warnings: [...dynamicWarnings, ...concurrentAccessWarnings(world, node, disk)] };
   },
   execute(tx, { node, disk, to }) {
     const before = getDiskByNumber(tx.world, disk);

@@ -28,7 +28,7 @@ export const convertFileSystem: CommandSpec<ConvertFileSystem> = {
   place: 'Command Prompt',
   prompt: 'convert <letter>: /fs:ntfs',
   query(world, { node, disk }) {
-    const verdict = runChecks([
+    const result = runChecks([
       () => checkDiskManageable(world, node, disk),
       () => checkNotClusterDisk(world, node, disk),
       () => checkVolumeNotLocked(world, disk),
@@ -38,7 +38,7 @@ export const convertFileSystem: CommandSpec<ConvertFileSystem> = {
       () =>
         rejectIf(getDiskByNumber(world, disk).volume?.fileSystem === 'NTFS', 'volume.alreadyNtfs', { disk }),
     ]);
-    return verdict.ok ? { ...verdict, warnings: concurrentAccessWarnings(world, node, disk) } : verdict;
+    return result.ok ? { ...result, warnings: concurrentAccessWarnings(world, node, disk) } : result;
   },
   execute(tx, { node, disk }) {
     const { id, volume } = getDiskByNumber(tx.world, disk);

@@ -28,13 +28,13 @@ export const createPartition: CommandSpec<CreatePartition> = {
   place: 'Command Prompt',
   prompt: 'diskpart ▸ create partition primary align=64',
   query(world, { node, disk }) {
-    const verdict = runChecks([
+    const result = runChecks([
       () => checkDiskManageable(world, node, disk),
       () => rejectIf(!getDiskByNumber(world, disk).initialised, 'disk.notInitialised', { disk }),
       () => checkNotClusterDisk(world, node, disk),
       () => rejectIf(getDiskByNumber(world, disk).volume !== null, 'disk.hasPartition', { disk }),
     ]);
-    return verdict.ok ? { ...verdict, warnings: concurrentAccessWarnings(world, node, disk) } : verdict;
+    return result.ok ? { ...result, warnings: concurrentAccessWarnings(world, node, disk) } : result;
   },
   execute(tx, { disk, alignKb }) {
     const { id } = getDiskByNumber(tx.world, disk);

@@ -26,16 +26,16 @@ export const deleteVolume: CommandSpec<DeleteVolume> = {
   place: 'Disk Management ▸ volume ▸ Delete Partition, Delete Volume',
   prompt: 'diskpart: delete volume',
   query(world, { node, disk }) {
-    const verdict = runChecks([
+    const result = runChecks([
       () => checkDiskManageable(world, node, disk),
       () => checkNotClusterDisk(world, node, disk),
       () => checkVolumeNotLocked(world, disk),
       () => checkHasVolume(world, disk),
     ]);
-    if (!verdict.ok) return verdict;
+    if (!result.ok) return result;
     const volume = volumeAccessPath(world, getDiskByNumber(world, disk));
     const dataLossWarning = { reason: 'volume.dataLost', params: { disk, volume } } as const;
-    return { ...verdict, warnings: [dataLossWarning, ...concurrentAccessWarnings(world, node, disk)] };
+    return { ...result, warnings: [dataLossWarning, ...concurrentAccessWarnings(world, node, disk)] };
   },
   execute(tx, { disk }) {
     const { mountedOn: _mountedOn, unallocatedMb = 0, ...empty } = getDiskByNumber(tx.world, disk);

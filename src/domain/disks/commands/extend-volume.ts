@@ -26,7 +26,7 @@ export const extendVolume: CommandSpec<ExtendVolume> = {
   place: 'Command Prompt',
   prompt: 'diskpart: extend',
   query(world, { node, disk }) {
-    const verdict = runChecks([
+    const result = runChecks([
       () => checkDiskManageable(world, node, disk),
       () => checkHasVolume(world, disk),
       () =>
@@ -37,11 +37,11 @@ export const extendVolume: CommandSpec<ExtendVolume> = {
       () =>
         rejectIf(getDiskByNumber(world, disk).unallocatedMb === undefined, 'volume.noSpaceBehind', { disk }),
     ]);
-    const resource = verdict.ok ? findDiskResource(world, getDiskByNumber(world, disk).id) : undefined;
+    const resource = result.ok ? findDiskResource(world, getDiskByNumber(world, disk).id) : undefined;
     const dependent = resource && findActiveDiskDependent(world, resource);
-    if (!verdict.ok || dependent === undefined) return verdict;
+    if (!result.ok || dependent === undefined) return result;
     return {
-      ...verdict,
+      ...result,
       warnings: [{ reason: 'volume.extendedInUse', params: { resource: dependent.name } }],
     };
   },

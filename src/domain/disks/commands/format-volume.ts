@@ -102,7 +102,7 @@ export const formatVolume: CommandSpec<FormatVolume> = {
   place: 'Disk Management ▸ disk ▸ New Partition, Format',
   query(world, command) {
     const { node, disk } = command;
-    const verdict = runChecks([
+    const result = runChecks([
       () => checkDiskManageable(world, node, disk),
       () => rejectIf(!getDiskByNumber(world, disk).initialised, 'disk.notInitialised', { disk }),
       () => checkClusterDiskFormattable(world, command),
@@ -110,7 +110,7 @@ export const formatVolume: CommandSpec<FormatVolume> = {
       () => checkMountLocation(world, command),
       () => checkVolumeLabel(command),
     ]);
-    if (!verdict.ok) return verdict;
+    if (!result.ok) return result;
     return { ok: true, warnings: warningsOf(world, command), simSeconds: world.timing.formatVolumeMs / 1000 };
   },
   execute(tx, { node: name, disk, fileSystem, label, letter, mountPath }) {

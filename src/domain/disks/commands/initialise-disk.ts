@@ -20,11 +20,11 @@ export const initialiseDisk: CommandSpec<InitialiseDisk> = {
     z.strictObject({ node: z.string().check(z.minLength(1)), disk: z.int().check(z.nonnegative()) }),
   place: 'Disk Management ▸ disk ▸ Initialize Disk',
   query(world, { node, disk }) {
-    const verdict = runChecks([
+    const result = runChecks([
       () => checkDiskManageable(world, node, disk),
       () => rejectIf(getDiskByNumber(world, disk).initialised, 'disk.alreadyInitialised', { disk }),
     ]);
-    return verdict.ok ? { ...verdict, warnings: concurrentAccessWarnings(world, node, disk) } : verdict;
+    return result.ok ? { ...result, warnings: concurrentAccessWarnings(world, node, disk) } : result;
   },
   execute(tx, { disk }) {
     const { id } = getDiskByNumber(tx.world, disk);

@@ -69,13 +69,13 @@ export const removeDriveLetter: CommandSpec<RemoveDriveLetter> = {
   place: 'Disk Management ▸ volume ▸ Change Drive Letter and Paths ▸ Remove',
   prompt: 'mountvol <letter>: /d',
   query(world, { node, disk }) {
-    const verdict = runChecks([
+    const result = runChecks([
       () => checkDiskManageable(world, node, disk),
       () => checkHasVolume(world, disk),
       () => checkHasDriveLetter(world, node, disk),
       () => checkVolumeNotLocked(world, disk),
     ]);
-    return verdict.ok ? { ...verdict, warnings: warningsOf(world, disk) } : verdict;
+    return result.ok ? { ...result, warnings: warningsOf(world, disk) } : result;
   },
   execute(tx, { node: name, disk: number }) {
     const node = getNodeByName(tx.world, name);

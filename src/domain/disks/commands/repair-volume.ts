@@ -63,7 +63,7 @@ export const repairVolume: CommandSpec<RepairVolume> = {
   prompt: 'chkdsk <letter>: /f',
   query(world, command) {
     const { node, disk, forceDismount } = command;
-    const verdict = runChecks([
+    const result = runChecks([
       () => checkDiskManageable(world, node, disk),
       () => {
         const mountedOn = listNodesWithDiskMounted(world, getDiskByNumber(world, disk).id);
@@ -75,7 +75,7 @@ export const repairVolume: CommandSpec<RepairVolume> = {
       () => checkQuorumLogNotOpen(world, disk),
       () => (forceDismount === true ? null : checkNoOpenFiles(world, disk)),
     ]);
-    return verdict.ok ? { ...verdict, simSeconds: repairMs(world, command) / 1000 } : verdict;
+    return result.ok ? { ...result, simSeconds: repairMs(world, command) / 1000 } : result;
   },
   execute(tx, command) {
     const { id } = getNodeByName(tx.world, command.node);

@@ -61,13 +61,13 @@ export const createMailboxStore: CommandSpec<CreateMailboxStore> = {
   place: 'Exchange System Manager ▸ storage group ▸ New ▸ Mailbox Store',
   query(world, command) {
     const { node, server, storageGroup, database } = command;
-    const verdict = runChecks([
+    const result = runChecks([
       () => checkServerManageable(world, node, server),
       () => checkNewStore(world, command),
     ]);
-    if (!verdict.ok) return verdict;
+    if (!result.ok) return result;
     return {
-      ...verdict,
+      ...result,
       warnings: logsOnDatabaseDiskWarnings(getStorageGroupByName(world, server, storageGroup), { database }),
     };
   },

@@ -25,7 +25,7 @@ export const createPublicStore: CommandSpec<CreatePublicStore> = {
   place: 'Exchange System Manager ▸ storage group ▸ New ▸ Public Store',
   query(world, command) {
     const { node, server, storageGroup, database } = command;
-    const verdict = runChecks([
+    const result = runChecks([
       () => checkServerManageable(world, node, server),
       () => {
         const store = publicStoreOf(getEvsByName(world, server))?.store.name;
@@ -33,9 +33,9 @@ export const createPublicStore: CommandSpec<CreatePublicStore> = {
       },
       () => checkNewStore(world, command),
     ]);
-    if (!verdict.ok) return verdict;
+    if (!result.ok) return result;
     return {
-      ...verdict,
+      ...result,
       warnings: logsOnDatabaseDiskWarnings(getStorageGroupByName(world, server, storageGroup), { database }),
     };
   },

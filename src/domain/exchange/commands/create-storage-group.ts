@@ -36,7 +36,7 @@ export const createStorageGroup: CommandSpec<CreateStorageGroup> = {
     z.strictObject({ ...storageGroupRefSchemaFields, logPath: z.string(), systemPath: z.string() }),
   place: 'Exchange System Manager ▸ server ▸ New ▸ Storage Group',
   query(world, { node, server, storageGroup, logPath, systemPath }) {
-    const verdict = runChecks([
+    const result = runChecks([
       () => checkServerManageable(world, node, server),
       () =>
         rejectIf(
@@ -59,7 +59,7 @@ export const createStorageGroup: CommandSpec<CreateStorageGroup> = {
       () => checkDataPath(world, server, logPath),
       () => checkDataPath(world, server, systemPath),
     ]);
-    return verdict.ok ? { ...verdict, warnings: warningsOf(world, server) } : verdict;
+    return result.ok ? { ...result, warnings: warningsOf(world, server) } : result;
   },
   execute(tx, { server, storageGroup, logPath, systemPath }) {
     const evs = getEvsByName(tx.world, server);

@@ -21,7 +21,7 @@ export const deleteStorageGroup: CommandSpec<DeleteStorageGroup> = {
   schema: () => z.strictObject(storageGroupRefSchemaFields),
   place: 'Exchange System Manager ▸ storage group ▸ Delete',
   query(world, { node, server, storageGroup }) {
-    const verdict = runChecks([
+    const result = runChecks([
       () => checkServerManageable(world, node, server),
       () => checkStorageGroupExists(world, server, storageGroup, 'anyGroup'),
       () => {
@@ -29,9 +29,9 @@ export const deleteStorageGroup: CommandSpec<DeleteStorageGroup> = {
         return rejectIf(stores > 0, 'storageGroup.notEmpty', { storageGroup, stores });
       },
     ]);
-    if (!verdict.ok) return verdict;
+    if (!result.ok) return result;
     const path = getStorageGroupByName(world, server, storageGroup).logPath;
-    return { ...verdict, warnings: [{ reason: 'storageGroup.filesStay', params: { path } }] };
+    return { ...result, warnings: [{ reason: 'storageGroup.filesStay', params: { path } }] };
   },
   execute(tx, { server, storageGroup }) {
     const evs = getEvsByName(tx.world, server);

@@ -63,15 +63,15 @@ export const deleteStore: CommandSpec<DeleteStore> = {
     const placed = getStoreByName(world, server, storageGroup, store);
     const problem = getDismountReason(world, getEvsByName(world, server), placed);
     const { mailboxes, storeKind, database, file } = placed.store;
-    const verdict = runChecks([
+    const result = runChecks([
       () => rejectIf(mailboxes > 0, 'store.hasMailboxes', { store, mailboxes }),
       () => (storeKind === 'public' ? checkPublicStoreDeletable(world, command) : null),
       () => rejectIf(problem === 'moving', 'store.beingMoved', { store }),
       () => checkStoresNotInMaintenance(world, [placed.store]),
       () => rejectIf(problem === null, 'store.stillMounted', { store }),
     ]);
-    if (!verdict.ok || file === null) return verdict;
-    return { ...verdict, warnings: [{ reason: 'store.filesStay', params: { path: database } }] };
+    if (!result.ok || file === null) return result;
+    return { ...result, warnings: [{ reason: 'store.filesStay', params: { path: database } }] };
   },
   execute(tx, { server, storageGroup, store }) {
     const evs = getEvsByName(tx.world, server);

@@ -1,6 +1,6 @@
 import { type CheckResult, rejectIf, runChecks } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
-import type { Reason, Verdict } from '../../core/reasons.ts';
+import type { CommandResult, Reason } from '../../core/reasons.ts';
 import { rows } from '../../core/tables.ts';
 import type { TimingProfile } from '../../core/timing.ts';
 import type { Tx } from '../../core/tx.ts';
@@ -67,7 +67,7 @@ function validateDirectoryPrep(
   world: World,
   { node, administrator }: { readonly node: string; readonly administrator?: string },
   { first, groups }: DirectoryPrepConfig,
-): Verdict {
+): CommandResult {
   return runChecks([
     () => checkNodeRunning(world, node),
     () => rejectIf(getNodeByName(world, node).domain === null, 'node.notInDomain', { node }),
@@ -90,8 +90,8 @@ export function finishDirectoryPrep(
   { payload }: Job,
 ): string | null {
   const command = payload as unknown as DirectoryPrepCommand;
-  const verdict = validateDirectoryPrep(tx.world, command, preparation);
-  if (!verdict.ok) return verdict.reason;
+  const result = validateDirectoryPrep(tx.world, command, preparation);
+  if (!result.ok) return result.reason;
   preparation.finish?.(tx, command);
   tx.setDirectory({ ...tx.world.directory, [preparation.sets]: true });
   return null;
@@ -108,9 +108,9 @@ export function createDirectoryPrepSpec(
     place: 'Exchange Setup on a domain member',
     prompt,
     query(world, command) {
-      const verdict =
+      const result =
         checkNoRunningJob(world, command.node) ?? validateDirectoryPrep(world, command, preparation);
-      if (!verdict.ok) return verdict;
+      if (!result.ok) return result;
       const repeatWarnings: readonly Reason[] = [{ reason: 'exchange.alreadyPrepared', params: {} }];
       const warnings = world.directory[sets] ? repeatWarnings : [];
       return { ok: true, warnings, simSeconds: world.timing[duration] / 1000 };

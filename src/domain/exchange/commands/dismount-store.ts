@@ -32,15 +32,15 @@ export const dismountStore: CommandSpec<DismountStore> = {
     if (!known.ok) return known;
     const placed = getStoreByName(world, server, storageGroup, store);
     const problem = getDismountReason(world, getEvsByName(world, server), placed);
-    const verdict = runChecks([
+    const result = runChecks([
       () => rejectIf(problem === 'serverDown', 'store.serverDown', { server }),
       () => rejectIf(problem === 'moving', 'store.beingMoved', { store }),
       () => checkStoresNotInMaintenance(world, [placed.store]),
       () => rejectIf(problem !== null, 'store.alreadyDismounted', { store }),
     ]);
     const users = placed.store.mailboxes;
-    if (!verdict.ok || users === 0) return verdict;
-    return { ...verdict, warnings: [{ reason: 'store.usersLoseMail', params: { store, users } }] };
+    if (!result.ok || users === 0) return result;
+    return { ...result, warnings: [{ reason: 'store.usersLoseMail', params: { store, users } }] };
   },
   execute(tx, { server, storageGroup, store }) {
     const evs = getEvsByName(tx.world, server);

@@ -1,6 +1,6 @@
 import { z } from 'zod/mini';
 import { assertDefined, type CheckResult, rejectIf } from '../../core/checks.ts';
-import { type Reason, rejectedVerdict } from '../../core/reasons.ts';
+import { type Reason, rejectedResult } from '../../core/reasons.ts';
 import { findEvsByName, sameName } from '../../core/tables.ts';
 import type { World } from '../../core/world.ts';
 import { checkNodeRunning, getNodeByName } from '../../windows/commands/computer-checks.ts';
@@ -123,7 +123,7 @@ export const getStoreByName = (
  */
 export function checkDataPath(world: World, server: string, path: string): CheckResult {
   const isAbsolute = /^[A-Za-z]:\\[^"*?<>|/:]+$/.test(path) && !path.endsWith('\\');
-  if (!isAbsolute) return rejectedVerdict('path.invalid', { path }) as CheckResult;
+  if (!isAbsolute) return rejectedResult('path.invalid', { path }) as CheckResult;
   const letters = listAllowedDataDriveLetters(world, getEvsByName(world, server));
   return rejectIf(!letters.includes(driveLetterOfPath(path)), 'path.notOnServersDisk', {
     path,

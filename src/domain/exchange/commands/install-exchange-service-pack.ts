@@ -80,8 +80,8 @@ export function finishInstallExchangeServicePack(
   job: JobOf<'installExchangeServicePack'>,
 ): string | null {
   const { id, name, exchange } = tx.get('node', job.node);
-  const verdict = runChecks(clusterSetupChecks(tx.world, name));
-  if (!verdict.ok) return verdict.reason;
+  const result = runChecks(clusterSetupChecks(tx.world, name));
+  if (!result.ok) return result.reason;
   const { partlyUpdated: _done, ...files } = assertDefined(exchange ?? undefined);
   const { pack } = job.payload;
   tx.patch('node', id, { exchange: { ...files, servicePack: pack } });
@@ -99,7 +99,7 @@ export const installExchangeServicePack: CommandSpec<InstallExchangeServicePack>
   place: 'Exchange Service Pack Setup on the node',
   prompt: 'update.exe',
   query(world, { node, pack }) {
-    const verdict = runChecks([
+    const result = runChecks([
       () => checkNodeRunning(world, node),
       () => checkNoRunningJob(world, node),
       () => checkInstallation(world, getNodeByName(world, node), pack),
@@ -110,7 +110,7 @@ export const installExchangeServicePack: CommandSpec<InstallExchangeServicePack>
       ...clusterSetupChecks(world, node), // Y-24
       () => checkNoConcurrentSetup(world, getNodeByName(world, node)),
     ]);
-    if (!verdict.ok) return verdict;
+    if (!result.ok) return result;
     const warnings = listActiveAttendants(world, getNodeByName(world, node)).map(
       ({ evs }): Reason => ({ reason: 'exchangeUpdate.activeNode', params: { node, evs: evs.name } }),
     );

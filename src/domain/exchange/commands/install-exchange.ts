@@ -2,7 +2,7 @@ import { z } from 'zod/mini';
 import { listClusterNodes } from '../../cluster/members.ts';
 import { type CheckResult, rejectIf, runChecks } from '../../core/checks.ts';
 import type { CommandPayload, CommandSpec } from '../../core/command-spec.ts';
-import type { Verdict } from '../../core/reasons.ts';
+import type { CommandResult } from '../../core/reasons.ts';
 import { sameName } from '../../core/tables.ts';
 import type { Tx } from '../../core/tx.ts';
 import type { World } from '../../core/world.ts';
@@ -68,7 +68,7 @@ function checkEvsCount(world: World): CheckResult {
   return rejectIf(nodes >= 3 && listNonOrphanedEvss(world).length > nodes - 1, 'exchange.tooManyEvs');
 }
 
-function validateInstall(world: World, command: CommandPayload<InstallExchange>): Verdict {
+function validateInstall(world: World, command: CommandPayload<InstallExchange>): CommandResult {
   const { node, components, path, version } = command;
   return runChecks([
     () => checkNodeRunning(world, node),
@@ -98,8 +98,8 @@ declare module '../../windows/world.ts' {
 /** Completes Exchange Setup, so that the node can host Exchange resources. Returns null or a failure code. */
 export function finishInstallExchange(tx: Tx, job: JobOf<'installExchange'>): string | null {
   const command = job.payload;
-  const verdict = validateInstall(tx.world, command);
-  if (!verdict.ok) return verdict.reason;
+  const result = validateInstall(tx.world, command);
+  if (!result.ok) return result.reason;
   const { path, components, version } = command;
   const { id, name, exchange, lacksExchangeGroup } = getNodeByName(tx.world, command.node);
   if (version === '2000') {
@@ -128,8 +128,8 @@ export const installExchange: CommandSpec<InstallExchange> = {
   place: 'Exchange Setup on the node',
   prompt: 'setup.exe',
   query(world, command) {
-    const verdict = checkNoRunningJob(world, command.node) ?? validateInstall(world, command);
-    return verdict.ok ? { ...verdict, simSeconds: world.timing.installExchangeMs / 1000 } : verdict;
+    const result = checkNoRunningJob(world, command.node) ?? validateInstall(world, command);
+    return result.ok ? { ...result, simSeconds: world.timing.installExchangeMs / 1000 } : result;
   },
   execute(tx, { type: _type, ...fields }) {
     startJob(

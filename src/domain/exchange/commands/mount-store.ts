@@ -1,7 +1,7 @@
 import { z } from 'zod/mini';
 import { rejectIf, runChecks } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
-import type { ReasonCode, Verdict } from '../../core/reasons.ts';
+import type { CommandResult, ReasonCode } from '../../core/reasons.ts';
 import type { World } from '../../core/world.ts';
 import { createEmptyDatabase, findFileProblem, logMountFailure } from '../databases/mounting.ts';
 import { signalStore } from '../databases/store-actions.ts';
@@ -43,7 +43,7 @@ const locate = (world: World, { server, storageGroup, store }: MountStore) => ({
   ...getStoreByName(world, server, storageGroup, store),
 });
 
-function query(world: World, command: MountStore): Verdict {
+function query(world: World, command: MountStore): CommandResult {
   const { node, server, storageGroup, store } = command;
   const known = runChecks([
     () => checkServerManageable(world, node, server),
@@ -56,7 +56,7 @@ function query(world: World, command: MountStore): Verdict {
   const path = findUnresolvedStorePath(world, placed.group, placed.store);
   const fileProblem = findFileProblem(world, evs, placed);
   const isFull = problem === 'nodeFull' && !canMountAnotherStorageGroup(world, evs);
-  const verdict = runChecks([
+  const result = runChecks([
     () => rejectIf(problem === null, 'store.alreadyMounted', { store }),
     () => rejectIf(problem === 'serverDown', 'store.serverDown', { server }),
     () => rejectIf(problem === 'logDriveFull', 'store.logDriveFull', { storageGroup }),
@@ -69,8 +69,8 @@ function query(world: World, command: MountStore): Verdict {
     () => rejectIf(isFull, 'storageGroup.nodeFull', { storageGroup, limit: MAX_STORAGE_GROUPS }), // L-6
   ]);
   const isEmpty = placed.store.file === null;
-  if (!verdict.ok || !isEmpty) return verdict;
-  return { ...verdict, warnings: [{ reason: 'store.filesMissing', params: { store } }] };
+  if (!result.ok || !isEmpty) return result;
+  return { ...result, warnings: [{ reason: 'store.filesMissing', params: { store } }] };
 }
 
 /**

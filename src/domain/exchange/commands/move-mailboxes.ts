@@ -2,7 +2,7 @@ import { z } from 'zod/mini';
 import { hours } from '#kernel';
 import { type CheckResult, rejectIf, runChecks } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
-import type { Verdict } from '../../core/reasons.ts';
+import type { CommandResult } from '../../core/reasons.ts';
 import { sameName } from '../../core/tables.ts';
 import { checkTimeOfDay, msUntilTimeOfDay } from '../../core/time-of-day.ts';
 import type { World } from '../../core/world.ts';
@@ -73,11 +73,11 @@ function checkMailboxCount(
   );
 }
 
-function query(world: World, command: MoveMailboxes): Verdict {
+function query(world: World, command: MoveMailboxes): CommandResult {
   const { node, server, storageGroup, store, toServer, toStorageGroup, toStore } = command;
   const isSame =
     sameName(server, toServer) && sameName(storageGroup, toStorageGroup) && sameName(store, toStore);
-  const verdict = runChecks([
+  const result = runChecks([
     () => checkServerManageable(world, node, server),
     () => checkStoreExists(world, server, storageGroup, store),
     () => checkMailboxCount(world, command),
@@ -97,9 +97,9 @@ function query(world: World, command: MoveMailboxes): Verdict {
     () => checkTimeOfDay(world, command.beginsAt),
     () => checkTimeOfDay(world, command.endsAt),
   ]);
-  if (!verdict.ok) return verdict;
+  if (!result.ok) return result;
   const count = command.mailboxes ?? getStoreByName(world, server, storageGroup, store).store.mailboxes;
-  return { ...verdict, simSeconds: (count * world.timing.moveMailboxMs) / 1000 };
+  return { ...result, simSeconds: (count * world.timing.moveMailboxMs) / 1000 };
 }
 
 /** Moves mailboxes one at a time. Each user loses access while their own mailbox is being moved (E-68). */

@@ -34,7 +34,7 @@ export const moveReplicas: CommandSpec<MoveReplicas> = {
   schema: () => z.strictObject({ node: z.string(), server: z.string(), toServer: z.string() }),
   place: 'Exchange System Manager ▸ public folder store ▸ Move All Replicas',
   query(world, { node, server, toServer }) {
-    const verdict = runChecks([
+    const result = runChecks([
       () => checkServerManageable(world, node, server),
       () => checkPublicStoreMounted(world, server),
       () =>
@@ -46,7 +46,7 @@ export const moveReplicas: CommandSpec<MoveReplicas> = {
       () => rejectIf(sameName(server, toServer), 'publicFolders.sameServer', { server }),
       () => checkPublicStoreMounted(world, toServer),
     ]);
-    return verdict.ok ? { ...verdict, simSeconds: moveReplicasMs / 1000 } : verdict;
+    return result.ok ? { ...result, simSeconds: moveReplicasMs / 1000 } : result;
   },
   execute(tx, { node, server, toServer }) {
     beginMoveReplicas(tx, { node, server, toServer });

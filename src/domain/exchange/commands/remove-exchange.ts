@@ -2,7 +2,7 @@ import { listClusterNodes } from '../../cluster/members.ts';
 import { isRunningAsClusterMember } from '../../cluster/states.ts';
 import { type CheckResult, rejectIf, runChecks, singleNameCommandSchema } from '../../core/checks.ts';
 import type { CommandPayload, CommandSpec } from '../../core/command-spec.ts';
-import type { Verdict } from '../../core/reasons.ts';
+import type { CommandResult } from '../../core/reasons.ts';
 import type { Tx } from '../../core/tx.ts';
 import type { World } from '../../core/world.ts';
 import {
@@ -37,7 +37,7 @@ function checkNoEvsRemains(world: World, node: ComputerNode): CheckResult {
   return rejectIf(isBlocked, 'exchange.evsStillThere', { evs: remaining?.name ?? '', node: node.name });
 }
 
-function validateRemoval(world: World, name: string): Verdict {
+function validateRemoval(world: World, name: string): CommandResult {
   return runChecks([
     () => checkNodeRunning(world, name),
     () => rejectIf(getNodeByName(world, name).exchange === null, 'exchange.notInstalled', { node: name }),
@@ -66,8 +66,8 @@ declare module '../../windows/world.ts' {
  */
 export function finishRemoveExchange(tx: Tx, { payload }: JobOf<'removeExchange'>): string | null {
   const { node } = payload;
-  const verdict = validateRemoval(tx.world, node);
-  if (!verdict.ok) return verdict.reason;
+  const result = validateRemoval(tx.world, node);
+  if (!result.ok) return result.reason;
   const { startTypes: _startTypes, ...computer } = getNodeByName(tx.world, node);
   const last = computer.clusterMember && isLastExchangeNode(tx.world, computer);
   tx.put('node', computer.id, { ...computer, exchange: null });
@@ -81,8 +81,8 @@ export const removeExchange: CommandSpec<RemoveExchange> = {
   schema: () => singleNameCommandSchema('node'),
   place: 'Exchange Setup on the node ▸ Remove',
   query(world, { node }) {
-    const verdict = checkNoRunningJob(world, node) ?? validateRemoval(world, node);
-    return verdict.ok ? { ...verdict, simSeconds: world.timing.removeExchangeMs / 1000 } : verdict;
+    const result = checkNoRunningJob(world, node) ?? validateRemoval(world, node);
+    return result.ok ? { ...result, simSeconds: world.timing.removeExchangeMs / 1000 } : result;
   },
   execute(tx, { node }) {
     startJob(

@@ -21,16 +21,16 @@ export const setMonitoring: CommandSpec<SetMonitoring> = {
   schema: () => z.strictObject({ node: z.string(), server: z.string(), watchMta: z.boolean() }),
   place: 'Exchange System Manager ▸ server ▸ Properties ▸ Monitoring',
   query(world, { node, server, watchMta }) {
-    const verdict = runChecks([
+    const result = runChecks([
       () => checkServerManageable(world, node, server),
       () =>
         rejectIf((getEvsByName(world, server).mtaUnwatched !== true) === watchMta, 'monitoring.unchanged', {
           server,
         }),
     ]);
-    if (!verdict.ok || watchMta || !isMonitoredServiceRunning(world, getEvsByName(world, server), 'mta'))
-      return verdict;
-    return { ...verdict, warnings: [{ reason: 'monitoring.mtaRuns', params: { server } }] };
+    if (!result.ok || watchMta || !isMonitoredServiceRunning(world, getEvsByName(world, server), 'mta'))
+      return result;
+    return { ...result, warnings: [{ reason: 'monitoring.mtaRuns', params: { server } }] };
   },
   execute(tx, { server, watchMta }) {
     const evs = getEvsByName(tx.world, server);

@@ -2,7 +2,7 @@ import { z } from 'zod/mini';
 import { type CheckResult, rejectIf, runChecks } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
 import type { Reason } from '../../core/reasons.ts';
-import { rejectedVerdict } from '../../core/reasons.ts';
+import { rejectedResult } from '../../core/reasons.ts';
 import type { World } from '../../core/world.ts';
 import { nodesWithoutCertificate } from '../certificates.ts';
 import { mailProtocols, protocolResource, protocolSettings } from '../exchange-servers.ts';
@@ -35,9 +35,9 @@ function checkLogDirectory(
   { server, protocol, logDirectory }: SetProtocolProperties,
 ): CheckResult {
   if (typeof logDirectory !== 'string') return null;
-  if (protocol !== 'smtp') return rejectedVerdict('protocol.noLog', { protocol }) as CheckResult;
+  if (protocol !== 'smtp') return rejectedResult('protocol.noLog', { protocol }) as CheckResult;
   if (!/^[A-Za-z]:\\[^"*?<>|/:]+$/.test(logDirectory))
-    return rejectedVerdict('path.invalid', { path: logDirectory }) as CheckResult;
+    return rejectedResult('path.invalid', { path: logDirectory }) as CheckResult;
   return isOnSharedDisk(world, logDirectory) ? checkDataPath(world, server, logDirectory) : null;
 }
 
@@ -88,7 +88,7 @@ export const setProtocolProperties: CommandSpec<SetProtocolProperties> = {
   place: 'Exchange System Manager ▸ protocol virtual server ▸ Properties ▸ General',
   query(world, command) {
     const { node, server, protocol } = command;
-    const verdict = runChecks([
+    const result = runChecks([
       () => checkServerManageable(world, node, server),
       () =>
         rejectIf(
@@ -112,7 +112,7 @@ export const setProtocolProperties: CommandSpec<SetProtocolProperties> = {
         }),
       () => checkHostHeaders(command.hostHeaders ?? []),
     ]);
-    return verdict.ok ? { ...verdict, warnings: warningsOf(world, command) } : verdict;
+    return result.ok ? { ...result, warnings: warningsOf(world, command) } : result;
   },
   execute(tx, { server, protocol, unassigned, logDirectory, requireSsl, formsAuthentication, hostHeaders }) {
     if (protocol === 'http') discardIisHostHeaders(tx, getEvsByName(tx.world, server).id);

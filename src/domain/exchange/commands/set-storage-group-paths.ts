@@ -31,7 +31,7 @@ export const setStorageGroupPaths: CommandSpec<SetStorageGroupPaths> = {
     z.strictObject({ ...storageGroupRefSchemaFields, logPath: z.string(), systemPath: z.string() }),
   place: 'Exchange System Manager ▸ storage group ▸ Properties ▸ General',
   query(world, { node, server, storageGroup, logPath, systemPath }) {
-    const verdict = runChecks([
+    const result = runChecks([
       () => checkServerManageable(world, node, server),
       () => checkStorageGroupExists(world, server, storageGroup),
       () => {
@@ -48,14 +48,14 @@ export const setStorageGroupPaths: CommandSpec<SetStorageGroupPaths> = {
         return rejectIf(busy, 'store.beingMoved', { store: storageGroup });
       },
     ]);
-    if (!verdict.ok) return verdict;
+    if (!result.ok) return result;
     const group = getStorageGroupByName(world, server, storageGroup);
     const simSeconds = world.timing.moveLogsMs / 1000;
     const warnings = [
       ...databaseMoveWarnings(storageGroup, group.stores),
       ...logsOnDatabaseDiskWarnings(group, { logPath }),
     ];
-    return { ...verdict, warnings, simSeconds };
+    return { ...result, warnings, simSeconds };
   },
   execute(tx, { type: _type, ...fields }) {
     beginMoveDatabase(tx, fields, tx.world.timing.moveLogsMs);

@@ -27,7 +27,7 @@ export const setStorePath: CommandSpec<SetStorePath> = {
   schema: () => z.strictObject({ ...storeRefSchemaFields, database: z.string() }),
   place: 'Exchange System Manager ▸ store ▸ Properties ▸ Database',
   query(world, { node, server, storageGroup, store, database }) {
-    const verdict = runChecks([
+    const result = runChecks([
       () => checkServerManageable(world, node, server),
       () => checkStoreExists(world, server, storageGroup, store),
       () => {
@@ -43,10 +43,10 @@ export const setStorePath: CommandSpec<SetStorePath> = {
         return rejectIf(busy, 'store.beingMoved', { store });
       },
     ]);
-    if (!verdict.ok) return verdict;
+    if (!result.ok) return result;
     const { store: row, group } = getStoreByName(world, server, storageGroup, store);
     return {
-      ...verdict,
+      ...result,
       warnings: [...databaseMoveWarnings(store, [row]), ...logsOnDatabaseDiskWarnings(group, { database })],
       simSeconds: databaseMoveMs(world, row) / 1000,
     };

@@ -3,7 +3,7 @@ import { getResourceByName } from '../../cluster/commands/cluster-checks.ts';
 import { resourceState } from '../../cluster/states.ts';
 import { assertDefined, type CheckResult, rejectIf, runChecks } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
-import type { Verdict } from '../../core/reasons.ts';
+import type { CommandResult } from '../../core/reasons.ts';
 import { findEvsByName, rows } from '../../core/tables.ts';
 import type { Tx } from '../../core/tx.ts';
 import type { World } from '../../core/world.ts';
@@ -71,12 +71,12 @@ const overlaps = (world: World, resources: readonly string[]): boolean =>
   new Set(resources.map((name) => getEvsByAttendant(world, name))).size + listBlockedUpgrades(world).length >
   1;
 
-function validateUpgrade(world: World, { together = [], ...fields }: UpgradeVirtualServer): Verdict {
+function validateUpgrade(world: World, { together = [], ...fields }: UpgradeVirtualServer): CommandResult {
   const resources = [fields.resource, ...together];
-  const verdict = runChecks(resources.flatMap((resource) => upgradeChecks(world, { ...fields, resource })));
-  return verdict.ok && overlaps(world, resources)
+  const result = runChecks(resources.flatMap((resource) => upgradeChecks(world, { ...fields, resource })));
+  return result.ok && overlaps(world, resources)
     ? { ok: true, warnings: [{ reason: 'exchangeUpdate.oneAtATime', params: {} }] }
-    : verdict;
+    : result;
 }
 
 /** Upgrades an EVS. Afterward, it can run only on nodes with the same version (E-77, Y-18). */

@@ -1,6 +1,6 @@
 import { z } from 'zod/mini';
 import { assertDefined, rejectIf, runChecks } from '../../core/checks.ts';
-import type { Reason, Verdict } from '../../core/reasons.ts';
+import type { CommandResult, Reason } from '../../core/reasons.ts';
 import { sameName } from '../../core/tables.ts';
 import type { Tx } from '../../core/tx.ts';
 import type { World } from '../../core/world.ts';
@@ -68,11 +68,11 @@ function warningsOf(world: World, command: LicensingFields): readonly Reason[] {
  * Validates the EVS and mailbox count. The EVS must be in the node's Active Groups, and must be named if
  * there is more than one (X-3, X-5, GX-44).
  */
-export function validateLicensing(world: World, command: LicensingFields): Verdict {
+export function validateLicensing(world: World, command: LicensingFields): CommandResult {
   const { node, evs, mailboxes = 0 } = command;
   const offered = listEvssOnNode(world, getNodeByName(world, node)).length;
   const maxMailboxes = world.boughtLicences?.mailboxes ?? mailboxes;
-  const verdict = runChecks([
+  const result = runChecks([
     () => rejectIf(offered === 0, 'goexchange.noServerHere', { node }),
     () => rejectIf(offered > 1 && evs === undefined, 'goexchange.chooseServer', { node }),
     () =>
@@ -82,7 +82,7 @@ export function validateLicensing(world: World, command: LicensingFields): Verdi
       }),
     () => rejectIf(mailboxes > maxMailboxes, 'goexchange.notBought', { most: maxMailboxes }),
   ]);
-  return verdict.ok ? { ok: true, warnings: warningsOf(world, command) } : verdict;
+  return result.ok ? { ok: true, warnings: warningsOf(world, command) } : result;
 }
 
 /** Licenses the node's agent and assigns it to the selected EVS. Existing jobs and history are preserved. */

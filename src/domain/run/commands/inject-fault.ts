@@ -4,7 +4,7 @@ import { assertDefined } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
 import type { FaultKind, FaultTarget } from '../../core/faults.ts';
 import { firewallTrafficKinds } from '../../core/network-environment.ts';
-import { rejectedVerdict } from '../../core/reasons.ts';
+import { rejectedResult } from '../../core/reasons.ts';
 import type { Tx } from '../../core/tx.ts';
 import { faultSpecs, findAffectedObjectName } from '../faults/fault-specs.ts';
 
@@ -89,7 +89,7 @@ export const injectFault: CommandSpec<InjectFault> = {
   by: ['instructor', 'script'],
   query: (world, { fault, target }) =>
     findAffectedObjectName(world, fault, target) === null
-      ? rejectedVerdict('fault.noTarget', { fault })
+      ? rejectedResult('fault.noTarget', { fault })
       : { ok: true, warnings: [] },
   execute(tx, { fault: faultKind, target }) {
     const { cause, world } = tx;

@@ -54,14 +54,14 @@ export const fitCard: CommandSpec<FitCard> = {
   query(world, { device: name, slot, card }) {
     const device = (): Device => assertDefined(findDeviceByName(world, name));
     const part = findShelfCard(world, card);
-    const verdict = runChecks([
+    const result = runChecks([
       () => checkDeviceExists(world, name),
       () => checkSlotExists(device(), slot),
       () => checkPartInStock(part),
       () => rejectIf(device().cards?.some((each) => each.slot === slot) === true, 'slot.occupied', { slot }),
       () => checkDeviceOff(world, device()),
     ]);
-    return verdict.ok ? { ok: true, warnings: certificationWarnings(assertDefined(part).listing) } : verdict;
+    return result.ok ? { ok: true, warnings: certificationWarnings(assertDefined(part).listing) } : result;
   },
   execute(tx, { device: name, slot, card }) {
     const device = assertDefined(findDeviceByName(tx.world, name));

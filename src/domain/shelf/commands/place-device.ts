@@ -69,12 +69,12 @@ export const placeDevice: CommandSpec<PlaceDevice> = {
   place: 'Rack room ▸ Parts shelf ▸ Install in rack',
   query(world, command) {
     const part = findShelfDevice(world, command.model);
-    const verdict = runChecks([
+    const result = runChecks([
       () => checkPartInStock(part),
       () => checkDeviceName(world, command.name),
       () => checkRackSpace(world, command),
     ]);
-    return verdict.ok ? { ok: true, warnings: certificationWarnings(assertDefined(part).listing) } : verdict;
+    return result.ok ? { ok: true, warnings: certificationWarnings(assertDefined(part).listing) } : result;
   },
   execute(tx, { model, name, rack, unit }) {
     const part = assertDefined(findShelfDevice(tx.world, model));

@@ -1,7 +1,7 @@
 import { z } from 'zod/mini';
 import { type CheckResult, rejectIf, runChecks } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
-import type { Verdict } from '../../core/reasons.ts';
+import type { CommandResult } from '../../core/reasons.ts';
 import { sameName } from '../../core/tables.ts';
 import type { Tx } from '../../core/tx.ts';
 import type { World } from '../../core/world.ts';
@@ -63,7 +63,12 @@ function checkMembershipChange(
 const includesName = (list: readonly string[], name: string): boolean =>
   list.some((entry) => sameName(entry, name));
 
-function validateLocalChange(world: World, command: GroupCommand, node: string, isAdding: boolean): Verdict {
+function validateLocalChange(
+  world: World,
+  command: GroupCommand,
+  node: string,
+  isAdding: boolean,
+): CommandResult {
   const { from = node, group } = command;
   const account = normalizePrincipalName(world, command.account);
   const row = () => getNodeByName(world, node);
@@ -92,7 +97,7 @@ function isLastMember(world: World, group: DomainAdministratorGroup, account: st
   return groupMembers.length === 1 && groupMembers.every((row) => sameName(row.name, account));
 }
 
-function validateDomainChange(world: World, command: GroupCommand, isAdding: boolean): Verdict {
+function validateDomainChange(world: World, command: GroupCommand, isAdding: boolean): CommandResult {
   const account = normalizePrincipalName(world, command.account);
   // The command names no computer, so it must refer to a domain group.
   const group = domainAdministratorGroups.find((name) => name === command.group);

@@ -58,7 +58,7 @@ export const installServicePack: CommandSpec<InstallServicePack> = {
     }),
   place: 'Windows CD ▸ Service Pack Setup',
   query(world, { node, pack }) {
-    const verdict = runChecks([
+    const result = runChecks([
       () => checkNodeRunning(world, node),
       () => rejectIf(world.servicePacks?.includes(pack) !== true, 'servicePack.noCd', { pack }),
       () =>
@@ -67,7 +67,7 @@ export const installServicePack: CommandSpec<InstallServicePack> = {
           pack: servicePackLevel(world, node),
         }),
     ]);
-    if (!verdict.ok) return verdict;
+    if (!result.ok) return result;
     const simSeconds = durationMs(world) / 1000;
     return checkNoRunningJob(world, node) ?? { ok: true, warnings: warningsOf(world, node), simSeconds };
   },

@@ -39,7 +39,7 @@ export const installWindowsComponents: CommandSpec<InstallWindowsComponents> = {
     z.strictObject({ node: z.string(), components: z.array(z.enum(exchangePrerequisiteComponents)) }),
   place: 'Control Panel ▸ Add or Remove Programs ▸ Windows Components',
   query(world, { node, components }) {
-    const verdict = runChecks([
+    const result = runChecks([
       () => checkNodeRunning(world, node),
       () =>
         rejectIf(
@@ -48,9 +48,9 @@ export const installWindowsComponents: CommandSpec<InstallWindowsComponents> = {
           { node },
         ),
     ]);
-    if (!verdict.ok) return verdict;
+    if (!result.ok) return result;
     const simSeconds = world.timing.windowsComponentsMs / 1000;
-    return checkNoRunningJob(world, node) ?? { ...verdict, simSeconds };
+    return checkNoRunningJob(world, node) ?? { ...result, simSeconds };
   },
   execute(tx, { type: _type, ...fields }) {
     startJob(

@@ -105,7 +105,7 @@ export const installWindows: CommandSpec<InstallWindows> = {
   prompt: 'winnt32.exe',
   query(world, command) {
     const { node, edition, name, workgroup } = command;
-    const verdict = runChecks([
+    const result = runChecks([
       () => checkNodeExists(world, node),
       () => checkSetupCanRun(world, node),
       () => rejectIf(world.windowsCds?.includes(edition) !== true, 'windows.noCd', { edition }),
@@ -113,7 +113,7 @@ export const installWindows: CommandSpec<InstallWindows> = {
       () => checkComputerNameAvailable(world, node, name),
       () => checkWorkgroupName(workgroup),
     ]);
-    if (!verdict.ok) return verdict;
+    if (!result.ok) return result;
     const simSeconds = (world.timing.installWindowsMs + world.timing.bootMs) / 1000;
     return checkNoRunningJob(world, node) ?? { ok: true, warnings: warningsOf(world, command), simSeconds };
   },

@@ -23,7 +23,7 @@ export const controlVirusScanner: CommandSpec<ControlVirusScanner> = {
   place: 'Services ▸ Virus Scanner; Change or Remove Programs ▸ Virus Scanner ▸ Remove',
   prompt: 'net stop VirusScanner',
   query(world, { node, action }) {
-    const verdict = runChecks([
+    const result = runChecks([
       () => checkNodeRunning(world, node),
       () =>
         rejectIf(
@@ -32,8 +32,8 @@ export const controlVirusScanner: CommandSpec<ControlVirusScanner> = {
           { node },
         ),
     ]);
-    if (!verdict.ok || action !== 'uninstall') return verdict;
-    return { ...verdict, warnings: [{ reason: 'software.restartRequired', params: { node } }] };
+    if (!result.ok || action !== 'uninstall') return result;
+    return { ...result, warnings: [{ reason: 'software.restartRequired', params: { node } }] };
   },
   execute(tx, { node, action }) {
     const { id, name, virusScanner } = getNodeByName(tx.world, node);
@@ -55,9 +55,9 @@ export const disableOffloading: CommandSpec<DisableOffloading> = {
   place: 'Network Connections ▸ connection ▸ Properties ▸ Configure',
   prompt: 'netsh int ip set chimney disabled',
   query(world, { node }) {
-    const verdict = runChecks([() => checkNodeRunning(world, node)]);
-    if (!verdict.ok || getNodeByName(world, node).offloading === 'off') return verdict;
-    return { ...verdict, warnings: [{ reason: 'software.restartRequired', params: { node } }] };
+    const result = runChecks([() => checkNodeRunning(world, node)]);
+    if (!result.ok || getNodeByName(world, node).offloading === 'off') return result;
+    return { ...result, warnings: [{ reason: 'software.restartRequired', params: { node } }] };
   },
   execute(tx, { node }) {
     const { id, name, offloading } = getNodeByName(tx.world, node);

@@ -40,15 +40,15 @@ export const pressPowerButton: CommandSpec<PressPowerButton> = {
   schema: () => singleNameCommandSchema('device'),
   place: 'Rack room ▸ power button; wiring list ▸ Press power button',
   query(world, { device: name }) {
-    const verdict = runChecks([
+    const result = runChecks([
       () => checkHasPowerButton(world, name),
       () => checkButtonResponds(world, assertDefined(findDeviceByName(world, name))),
     ]);
     const device = findDeviceByName(world, name);
-    if (!verdict.ok || device === undefined || findComputerByDevice(world, device.id) === undefined)
-      return verdict;
+    if (!result.ok || device === undefined || findComputerByDevice(world, device.id) === undefined)
+      return result;
     const durationMs = isDeviceOn(world, device.id) ? world.timing.shutdownMs : world.timing.bootMs;
-    return { ...verdict, simSeconds: durationMs / 1000 };
+    return { ...result, simSeconds: durationMs / 1000 };
   },
   cutsPower(world, { device: name }) {
     const device = assertDefined(findDeviceByName(world, name));

@@ -55,8 +55,8 @@ export const reinstallWindows: CommandSpec<ReinstallWindows> = {
   schema: () => singleNameCommandSchema('node'),
   place: 'Windows Setup ▸ ENTER',
   query(world, { node }) {
-    const verdict = runChecks([() => checkReadyForTextSetup(world, node)]);
-    return verdict.ok ? { ...verdict, simSeconds: world.timing.reinstallWindowsMs / 1000 } : verdict;
+    const result = runChecks([() => checkReadyForTextSetup(world, node)]);
+    return result.ok ? { ...result, simSeconds: world.timing.reinstallWindowsMs / 1000 } : result;
   },
   execute(tx, { node }) {
     const { id } = getNodeByName(tx.world, node);

@@ -21,14 +21,14 @@ export const setClock: CommandSpec<SetClock> = {
   place: 'Control Panel ▸ Date and Time',
   prompt: 'time <hh:mm:ss>',
   query(world, { node, aheadSeconds }) {
-    const verdict = runChecks([
+    const result = runChecks([
       () => checkNodeRunning(world, node),
       () => rejectIf(Math.abs(aheadSeconds) > MAX_OFFSET_SECONDS, 'clock.outOfRange'),
     ]);
     const tooFar = Math.abs(aheadSeconds) * 1000 > MAX_KERBEROS_SKEW_MS;
     const minutes = Math.trunc(Math.abs(aheadSeconds) / 60);
-    if (!verdict.ok || !tooFar) return verdict;
-    return { ...verdict, warnings: [{ reason: 'clock.farOff', params: { node, minutes } }] };
+    if (!result.ok || !tooFar) return result;
+    return { ...result, warnings: [{ reason: 'clock.farOff', params: { node, minutes } }] };
   },
   execute: (tx, { node, aheadSeconds }) =>
     setClockOffset(tx, getNodeByName(tx.world, node).id, aheadSeconds * 1000),

@@ -50,7 +50,7 @@ export const setUserRight: CommandSpec<SetUserRight> = {
   query(world, command) {
     const { node, granted } = command;
     const holder = holderName(world, command.account);
-    const verdict = runChecks([
+    const result = runChecks([
       () => checkNodeRunning(world, node),
       () => checkLocalAdmin(world, node, node),
       () =>
@@ -62,9 +62,9 @@ export const setUserRight: CommandSpec<SetUserRight> = {
       () =>
         rejectIf(isRightAssigned(world, command, holder) === granted, 'right.alreadySo', { account: holder }),
     ]);
-    return verdict.ok && isRightDefinedByPolicy(world, command.right)
+    return result.ok && isRightDefinedByPolicy(world, command.right)
       ? { ok: true, warnings: [{ reason: 'policy.overwritesRight', params: {} }] }
-      : verdict;
+      : result;
   },
   execute(tx, { node: name, right, account, granted }) {
     const node = getNodeByName(tx.world, name);

@@ -1,7 +1,7 @@
 import { computerChartId } from '../../core/charts.ts';
 import { runChecks, singleNameCommandSchema } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
-import type { Reason, Verdict } from '../../core/reasons.ts';
+import type { CommandResult, Reason } from '../../core/reasons.ts';
 import { findNodeByName } from '../../core/tables.ts';
 import type { World } from '../../core/world.ts';
 import { runningJobs } from '../computers.ts';
@@ -13,10 +13,10 @@ export interface ShutDownComputer {
 }
 
 /** Checks that Windows can be shut down, and warns if that would abort a running job. */
-export function validateShutdown(world: World, name: string, durationMs: number): Verdict {
-  const verdict = runChecks([() => checkNodeRunning(world, name)]);
+export function validateShutdown(world: World, name: string, durationMs: number): CommandResult {
+  const result = runChecks([() => checkNodeRunning(world, name)]);
   const node = findNodeByName(world, name);
-  if (!verdict.ok || node === undefined) return verdict;
+  if (!result.ok || node === undefined) return result;
   const busy = runningJobs(world, node).length > 0;
   const warnings: readonly Reason[] = busy ? [{ reason: 'job.running', params: { node: name } }] : [];
   return { ok: true, warnings, simSeconds: durationMs / 1000 };

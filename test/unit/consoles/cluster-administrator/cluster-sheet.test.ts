@@ -99,7 +99,7 @@ describe('cluster menus and resource types', () => {
     );
     const items = buildContextMenu(world, attendant, query);
     expect(items.find((item) => item.kind === 'action' && item.id === 'removeEvs')).toMatchObject({
-      verdict: { ok: false, reason: 'resource.notOffline' },
+      result: { ok: false, reason: 'resource.notOffline' },
       action: { question: { key: 'removeEvs', others: expect.arrayContaining(['SA (EVS1)']) } },
     });
     const disk = { kind: 'resource', id: getResourceByName(world, 'Disk S:').id } as const;

@@ -23,7 +23,7 @@ function enabledActionIds(items: readonly MenuItemModel[], path = ''): string[] 
   return items.flatMap((item) => {
     if (item.kind === 'line') return [];
     if (item.kind === 'submenu') return enabledActionIds(item.items, `${path}${item.id}/`);
-    return item.verdict.ok ? [path + item.id] : [];
+    return item.result.ok ? [path + item.id] : [];
   });
 }
 
@@ -78,7 +78,7 @@ describe('menu command availability (U-16)', () => {
   it('explains why a command is disabled', () => {
     const group: ClusterObject = { kind: 'group', id: getGroupByName(world, 'Cluster Group').id };
     const remove = menu(world, group).find((item) => item.kind === 'action' && item.id === 'delete');
-    expect(remove?.kind === 'action' && !remove.verdict.ok ? remove.verdict.reason : null).toBe(
+    expect(remove?.kind === 'action' && !remove.result.ok ? remove.result.reason : null).toBe(
       'group.isClusterGroup',
     );
   });

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { allowedVerdict, findNodeByName, type Job, rejectedVerdict, type World } from '#domain';
+import { acceptedResult, findNodeByName, type Job, rejectedResult, type World } from '#domain';
 import { ms } from '#kernel';
 import {
   buildExchangeSetupCommand,
@@ -22,7 +22,7 @@ import {
 import {
   findPrerequisiteByReason,
   listPrerequisitesForAction,
-  verdictToPrerequisiteResults,
+  toPrerequisiteResults,
 } from '../../../../src/consoles/shared/prerequisites.ts';
 import { findLatestJob, getSetupProgress } from '../../../../src/consoles/shared/setup-progress.ts';
 import { validateWizardPage } from '../../../../src/consoles/shared/wizard-machine.ts';
@@ -79,8 +79,8 @@ describe('Setup actions', () => {
     expect(getActionLabelKey('typical', { ...computer, exchange: old })).toBe('upgrade');
     expect(getComponentActionLabelKey({ ...computer, exchange: old })).toBe('upgrade');
     expect(getComponentActionLabelKey({ ...computer, exchange: null })).toBe('install');
-    const onNode = rejectedVerdict('exchange.evsOnNode', { evs: 'EVS1', node: 'NODE1' });
-    expect(verdictToPrerequisiteResults(onNode, listPrerequisitesForAction('remove'))).toContainEqual(
+    const onNode = rejectedResult('exchange.evsOnNode', { evs: 'EVS1', node: 'NODE1' });
+    expect(toPrerequisiteResults(onNode, listPrerequisitesForAction('remove'))).toContainEqual(
       expect.objectContaining({ id: 'virtualServers', status: 'error' }),
     );
   });
@@ -102,7 +102,7 @@ describe('Setup actions', () => {
 
   it('check only the Active Directory prerequisites for ForestPrep and DomainPrep', () => {
     const shown = (action: SetupAction) =>
-      verdictToPrerequisiteResults(allowedVerdict, listPrerequisitesForAction(action)).map(({ id }) => id);
+      toPrerequisiteResults(acceptedResult, listPrerequisitesForAction(action)).map(({ id }) => id);
     expect(shown('forestPrep')).toEqual(['computer', 'directory', 'permissions', 'oneAtATime']);
     expect(shown('domainPrep')).toEqual([
       'computer',
@@ -112,7 +112,7 @@ describe('Setup actions', () => {
       'oneAtATime',
     ]);
     const again = { ok: true, warnings: [{ reason: 'exchange.alreadyPrepared', params: {} }] } as const;
-    expect(verdictToPrerequisiteResults(again, listPrerequisitesForAction('forestPrep'))).toContainEqual({
+    expect(toPrerequisiteResults(again, listPrerequisitesForAction('forestPrep'))).toContainEqual({
       id: 'preparation',
       status: 'warning',
       reason: 'exchange.alreadyPrepared',
@@ -125,20 +125,20 @@ describe('prerequisites', () => {
   const prerequisites = listPrerequisitesForAction('typical');
 
   it('are all met when the command is allowed', () => {
-    const results = verdictToPrerequisiteResults({ ok: true, warnings: [] });
+    const results = toPrerequisiteResults({ ok: true, warnings: [] });
     expect(results.map((result) => result.id)).toEqual(prerequisites);
     expect(results.every((result) => result.status === 'ok')).toBe(true);
   });
 
   it('show a warning on the corresponding check', () => {
     const warnings = [{ reason: 'exchange.otherNodeInstalling', params: {} }] as const;
-    const results = verdictToPrerequisiteResults({ ok: true, warnings });
+    const results = toPrerequisiteResults({ ok: true, warnings });
     expect(results.find((result) => result.id === 'oneAtATime')?.status).toBe('warning');
     expect(results).toHaveLength(prerequisites.length);
   });
 
   it('show a rejection on the corresponding check and mark the others as not checked', () => {
-    const results = verdictToPrerequisiteResults(rejectedVerdict('exchange.noMsdtc'));
+    const results = toPrerequisiteResults(rejectedResult('exchange.noMsdtc'));
     expect(results.find((result) => result.id === 'msdtc')).toMatchObject({
       status: 'error',
       reason: 'exchange.noMsdtc',
@@ -147,15 +147,15 @@ describe('prerequisites', () => {
   });
 
   it('show an unrecognized rejection as a separate entry', () => {
-    const results = verdictToPrerequisiteResults(rejectedVerdict('run.ended'));
+    const results = toPrerequisiteResults(rejectedResult('run.ended'));
     expect(results[0]).toMatchObject({ id: 'other', status: 'error', reason: 'run.ended' });
   });
 
   it('cover the rejections that the engine returns for an unprepared server', () => {
     const room = new RackRoomFixture().boot();
     const reasonOf = (node: string) => {
-      const verdict = room.query(buildExchangeSetupCommand(defaultExchangeSetupForm, node));
-      return verdict.ok ? null : verdict.reason;
+      const result = room.query(buildExchangeSetupCommand(defaultExchangeSetupForm, node));
+      return result.ok ? null : result.reason;
     };
     expect(reasonOf('NODE2')).toBe('exchange.noPrerequisites');
     expect(reasonOf('NODE1')).toBe('directory.unreachable');
@@ -168,9 +168,9 @@ describe('prerequisites', () => {
 describe('wizard pages', () => {
   it('report each error where it can be corrected', () => {
     const spec = createSetupWizardSpec('NODE1');
-    const rejectionOn = (page: ExchangeSetupPageId, reason: Parameters<typeof rejectedVerdict>[0]) =>
+    const rejectionOn = (page: ExchangeSetupPageId, reason: Parameters<typeof rejectedResult>[0]) =>
       validateWizardPage(spec, { page, fields: defaultSetupWizardState.fields }, 'checks', () =>
-        rejectedVerdict(reason),
+        rejectedResult(reason),
       )?.reason ?? null;
     expect(rejectionOn('welcome', 'exchange.alreadyInstalled')).toBeNull();
     expect(rejectionOn('components', 'exchange.alreadyInstalled')).toBe('exchange.alreadyInstalled');

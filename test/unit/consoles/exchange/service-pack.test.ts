@@ -13,7 +13,7 @@ import { describeExchangeVersion } from '../../../../src/consoles/shared/exchang
 import { installedConsoles } from '../../../../src/consoles/shared/installed-consoles.ts';
 import {
   listPrerequisitesForAction,
-  verdictToPrerequisiteResults,
+  toPrerequisiteResults,
 } from '../../../../src/consoles/shared/prerequisites.ts';
 import { buildEndProcessCommand } from '../../../../src/consoles/task-manager/end-process.ts';
 import { createClusterRun } from '../../../support/build-cluster.ts';
@@ -51,8 +51,8 @@ describe('Exchange service pack Setup', () => {
   });
 
   it('flags the active node in the prerequisites (Y-23)', () => {
-    const verdict = createClusterRun().try({ type: 'installExchangeServicePack', node: 'NODE1', pack: 2 });
-    const results = verdictToPrerequisiteResults(verdict, listPrerequisitesForAction('update'));
+    const result = createClusterRun().try({ type: 'installExchangeServicePack', node: 'NODE1', pack: 2 });
+    const results = toPrerequisiteResults(result, listPrerequisitesForAction('update'));
     expect(results.filter(({ status }) => status !== 'ok')).toMatchObject([
       { id: 'passiveNode', status: 'warning' },
     ]);
@@ -125,7 +125,7 @@ describe('update.exe', () => {
     expect(typeLine(run, 'update /sp:2', passive).text).toContain('NODE2 restarts when Setup completes');
     expect(typeLine(run, 'update /sp:2')).toMatchObject({
       exitCode: 5023,
-      verdicts: [{ reason: 'exchange.otherNodeInstalling' }],
+      results: [{ reason: 'exchange.otherNodeInstalling' }],
     });
   });
 });

@@ -62,9 +62,9 @@ function locate(world: World, { server, storageGroup, store }: StoreNames) {
 function openMenu(lab: DatabaseLab, place: TreeLocation) {
   const results: string[] = [];
   const submit = (command: Command) => {
-    const verdict = lab.attempt(command);
-    results.push(verdict.ok ? 'ok' : verdict.reason);
-    return verdict;
+    const result = lab.attempt(command);
+    results.push(result.ok ? 'ok' : result.reason);
+    return result;
   };
   const query = (command: Command) => new DatabaseLab(lab.world).attempt(command);
   const items = buildManagerMenu({

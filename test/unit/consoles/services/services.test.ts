@@ -131,7 +131,7 @@ describe('Start and Stop', () => {
     });
     expect(checkServiceAction(row, 'start', 'NODE1', '', queryIn(world))).toMatchObject({
       isOpen: false,
-      verdict: { reason: 'node.serviceRunning' },
+      result: { reason: 'node.serviceRunning' },
     });
   });
 

@@ -1,5 +1,5 @@
 import { beforeAll, describe, expect, it, vi } from 'vitest';
-import type { Command, Verdict } from '#domain';
+import type { Command, CommandResult } from '#domain';
 import { initI18n, loadTranslations } from '#i18n';
 import { translateReason } from '../../../../src/consoles/shared/reason-text.ts';
 import { getBlockedReason, submitChanges } from '../../../../src/consoles/shared/submission.ts';
@@ -9,7 +9,7 @@ const unknownNode = (node: string) => translateReason({ reason: 'node.unknown', 
 
 /** A command runner that accepts commands for NODE1 and NODE2, and rejects all others. */
 function createRunner() {
-  const validate = (command: Command): Verdict => {
+  const validate = (command: Command): CommandResult => {
     const node = command.type === 'restartComputer' ? command.node : '';
     return node === 'NODE1' || node === 'NODE2'
       ? { ok: true, warnings: [] }

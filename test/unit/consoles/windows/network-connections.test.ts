@@ -252,8 +252,8 @@ describe('TCP/IP property sheet', () => {
     const room = new RackRoomFixture().boot();
     const base = updateTcpipForm(empty(), { isAutomatic: false, address: '10.1.0.21', mask: '255.255.0.0' });
     const reasonOf = (patch: Partial<TcpipForm>) => {
-      const verdict = room.query(buildConfigureConnectionCommand({ ...base, ...patch }, 'NODE1', 'nic1'));
-      return verdict.ok ? 'ok' : verdict.reason;
+      const result = room.query(buildConfigureConnectionCommand({ ...base, ...patch }, 'NODE1', 'nic1'));
+      return result.ok ? 'ok' : result.reason;
     };
     expect(reasonOf({})).toBe('ok');
     expect(reasonOf({ address: '10.1..' })).toBe('address.invalid');

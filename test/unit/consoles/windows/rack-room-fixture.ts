@@ -1,12 +1,12 @@
 import {
   advanceWorldTo,
   type Command,
+  type CommandResult,
   createWorld,
   type DeviceSetup,
   defaultTiming,
   exchangePrerequisiteComponents,
   executeCommand,
-  type Verdict,
   validateCommand,
   type World,
   type WorldSetup,
@@ -25,11 +25,11 @@ export class RackRoomFixture {
 
   /** Executes a command and throws if it is rejected. */
   execute(command: Command): void {
-    const verdict = this.tryExecute(command);
-    if (!verdict.ok) throw new Error(`${command.type}: ${verdict.reason} ${JSON.stringify(verdict.params)}`);
+    const result = this.tryExecute(command);
+    if (!result.ok) throw new Error(`${command.type}: ${result.reason} ${JSON.stringify(result.params)}`);
   }
 
-  tryExecute(command: Command): Verdict {
+  tryExecute(command: Command): CommandResult {
     this.seq += 1;
     const envelope = { seq: this.seq, at: this.world.now, actor: 'script' as const, command };
     const { world, verdict } = executeCommand(this.world, envelope);
@@ -37,7 +37,7 @@ export class RackRoomFixture {
     return verdict;
   }
 
-  readonly query = (command: Command): Verdict => validateCommand(this.world, command);
+  readonly query = (command: Command): CommandResult => validateCommand(this.world, command);
 
   advanceMinutes(minutes: number): void {
     this.world = advanceWorldTo(this.world, ms(this.world.now + minutes * 60_000));

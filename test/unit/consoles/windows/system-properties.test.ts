@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { ComputerNode, Verdict } from '#domain';
+import type { CommandResult, ComputerNode } from '#domain';
 import {
   buildJoinDomainCommand,
   getChangeDisabledReason,
@@ -26,7 +26,7 @@ describe('System Properties', () => {
   });
 
   it('disables Change only if every domain name would be rejected', () => {
-    const rejection = (reason: 'domain.alreadyMember' | 'directory.unreachable'): Verdict => ({
+    const rejection = (reason: 'domain.alreadyMember' | 'directory.unreachable'): CommandResult => ({
       ok: false,
       reason,
       params: {},

@@ -236,9 +236,9 @@ describe('configureApplication (U-25, A-53)', () => {
   ])('rejects %s and changes nothing', (_what, command, reason, partOf) => {
     const run = createRunAfterExchangeSetup();
     const before = run.world.entities;
-    const verdict = run.try(command);
-    expect(verdict).toMatchObject({ ok: false, reason });
-    expect(verdict.ok ? null : verdict.params['part']).toBe(partOf);
+    const result = run.try(command);
+    expect(result).toMatchObject({ ok: false, reason });
+    expect(result.ok ? null : result.params['part']).toBe(partOf);
     expect(run.world.entities).toBe(before);
   });
 

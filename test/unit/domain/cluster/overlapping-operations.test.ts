@@ -131,8 +131,8 @@ test('a resource cannot move to a group on another node while it shares a depend
   run.do({ type: 'offlineResource', resource: mta });
   run.do({ type: 'moveGroup', group: 'Disk Group 1', to: 'NODE2' });
   run.wait(minutes(1));
-  const verdict = run.try({ type: 'changeResourceGroup', resource: mta, group: 'Disk Group 1' });
-  expect(verdict).toMatchObject({ ok: false, reason: 'resource.notOffline' });
+  const result = run.try({ type: 'changeResourceGroup', resource: mta, group: 'Disk Group 1' });
+  expect(result).toMatchObject({ ok: false, reason: 'resource.notOffline' });
 });
 
 /** Pauses NODE2, then cuts power to the node that owns every group. */

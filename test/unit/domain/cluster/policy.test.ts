@@ -206,7 +206,7 @@ describe('rejected commands', () => {
 
   test('allows only one Distributed Transaction Coordinator per cluster (R-57)', () => {
     const run = fromBuilt();
-    const verdict = run.try({
+    const result = run.try({
       type: 'createResource',
       resource: 'MSDTC 2',
       description: '',
@@ -217,6 +217,6 @@ describe('rejected commands', () => {
       dependsOn: ['Cluster Name', 'Disk Q:'],
       parameters: {},
     });
-    expect(verdict).toMatchObject({ ok: false, reason: 'resource.tooManyOfType' });
+    expect(result).toMatchObject({ ok: false, reason: 'resource.tooManyOfType' });
   });
 });

@@ -66,8 +66,8 @@ describe('File Share, Print Spooler and generic resource parameters', () => {
       { reason: 'parameter.missing', params: { parameter: 'scriptFilePath' } },
     ],
   ];
-  it.each(rejections)('rejects %s', (_, command, verdict) => {
-    expect(createClusterRun(7).try(command)).toMatchObject({ ok: false, ...verdict });
+  it.each(rejections)('rejects %s', (_, command, expected) => {
+    expect(createClusterRun(7).try(command)).toMatchObject({ ok: false, ...expected });
   });
 
   it('brings a share online if its folder is on a local volume or a shared disk that the node owns', () => {

@@ -42,8 +42,8 @@ function lastNode(): EngineHarness {
 describe('evicting the last node (N-32)', () => {
   it('warns that the cluster will be removed and that Exchange will remain installed (N-33)', () => {
     const run = lastNode();
-    const verdict = validateCommand(run.world, evict('NODE1'));
-    expect(verdict).toMatchObject({
+    const result = validateCommand(run.world, evict('NODE1'));
+    expect(result).toMatchObject({
       ok: true,
       warnings: [
         { reason: 'cluster.lastNode', params: { node: 'NODE1', cluster: 'MAILCLUS' } },

@@ -40,8 +40,8 @@ const logOn = (node: string, persistent = true): Command => ({
   persistent,
 });
 const reasonOf = (run: EngineHarness, command: Command) => {
-  const verdict = run.try(command);
-  return verdict.ok ? 'ok' : verdict.reason;
+  const result = run.try(command);
+  return result.ok ? 'ok' : result.reason;
 };
 
 /**

@@ -30,8 +30,8 @@ const cable = (cableKind: 'power' | 'lan', from: PortId, to: PortId): Command =>
   to,
 });
 const reasonOf = (run: EngineHarness, command: Command) => {
-  const verdict = run.try(command);
-  return verdict.ok ? verdict.warnings.map(({ reason }) => reason) : verdict.reason;
+  const result = run.try(command);
+  return result.ok ? result.warnings.map(({ reason }) => reason) : result.reason;
 };
 const remainingCount = (world: World, model: string) =>
   world.shelf?.devices.find((each) => each.model === model)?.left;
@@ -176,8 +176,8 @@ describe('free rack positions', () => {
     const array = fullShelf.devices.find(({ model }) => model === 'storage-array');
     const free = listFreeRackPositions(run.world, array ?? { heightUnits: 3 }).map(({ unit }) => unit);
     const accepted = Array.from({ length: 32 }, (_, unit) => unit).filter((unit) => {
-      const verdict = new EngineHarness(roomWithShelf()).try(place('storage-array', 'NEW', unit));
-      return verdict.ok;
+      const result = new EngineHarness(roomWithShelf()).try(place('storage-array', 'NEW', unit));
+      return result.ok;
     });
     expect(free.toReversed()).toEqual(accepted);
   });

@@ -99,8 +99,8 @@ describe('a parallel SCSI bus (T-15)', () => {
   it('accepts only valid IDs, and can be configured only while the device is off', () => {
     const run = bus();
     const reasonOf = (command: Command) => {
-      const verdict = run.try(command);
-      return verdict.ok ? 'ok' : verdict.reason;
+      const result = run.try(command);
+      return result.ok ? 'ok' : result.reason;
     };
     expect(reasonOf(id('S1/scsi1', 16))).toBe('scsi.idInvalid');
     expect(reasonOf(id('S1/scsi1', -1))).toBe('scsi.idInvalid');

@@ -24,8 +24,8 @@ const currentArrays = ({ world }: EngineHarness) => [
 ];
 
 function reasonOf(run: EngineHarness, command: Command): string | null {
-  const verdict = run.try(command);
-  return verdict.ok ? null : verdict.reason;
+  const result = run.try(command);
+  return result.ok ? null : result.reason;
 }
 
 function createRoom(): EngineHarness {

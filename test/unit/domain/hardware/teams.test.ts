@@ -22,8 +22,8 @@ const team = (...adapters: string[]): Command => ({
 const dissolve = (adapter: string): Command => ({ type: 'dissolveTeam', node: 'NODE1', adapter });
 const unplug = (port: PortId): Command => ({ type: 'disconnectCable', port });
 const reasonOf = (run: EngineHarness, command: Command) => {
-  const verdict = run.try(command);
-  return verdict.ok ? 'ok' : verdict.reason;
+  const result = run.try(command);
+  return result.ok ? 'ok' : result.reason;
 };
 
 /** Sets up two nodes, with both NODE1 adapters configured and connected to the public switch. */

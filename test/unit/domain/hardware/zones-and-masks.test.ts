@@ -38,8 +38,8 @@ const diskVisibility = (run: EngineHarness) =>
       .join(' '),
   );
 const reasonOf = (run: EngineHarness, command: Command) => {
-  const verdict = run.try(command);
-  return verdict.ok ? 'ok' : verdict.reason;
+  const result = run.try(command);
+  return result.ok ? 'ok' : result.reason;
 };
 
 describe('Fibre Channel zoning (T-17)', () => {

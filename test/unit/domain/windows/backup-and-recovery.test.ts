@@ -78,9 +78,9 @@ describe('a backup', () => {
   it('warns if it is stored on the system disk or if the Cluster service is stopped (A-10)', () => {
     const run = createRunAfterExchangeSetup();
     const reasons = () => {
-      const verdict = run.try(backUp('C:\\Backup.bkf'));
+      const result = run.try(backUp('C:\\Backup.bkf'));
       run.do({ type: 'cancelBackup', node: 'NODE2' });
-      return verdict.ok ? verdict.warnings.map(({ reason }) => reason) : [];
+      return result.ok ? result.warnings.map(({ reason }) => reason) : [];
     };
     expect(reasons()).toEqual(['backup.onSystemDisk']);
     run.do({ type: 'stopClusterService', node: 'NODE2' });

@@ -23,8 +23,8 @@ import { typeLine } from '../../prompt/support.ts';
 
 const clock = (node: string, aheadSeconds: number): Command => ({ type: 'setClock', node, aheadSeconds });
 const reasonOf = (world: World, command: Command) => {
-  const verdict = validateCommand(world, command);
-  return verdict.ok ? null : verdict.reason;
+  const result = validateCommand(world, command);
+  return result.ok ? null : result.reason;
 };
 const at = (node: string) => ({ node, cwd: 'C:\\', errorLevel: 0 });
 const offset = ({ world }: EngineHarness, node: string) => findNodeByName(world, node)?.clockOffsetMs;

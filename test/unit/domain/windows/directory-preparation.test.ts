@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { rejectedVerdict, validateCommand } from '#domain';
+import { rejectedResult, validateCommand } from '#domain';
 import { minutes, seconds } from '#kernel';
 import { powerOnDevices, prepareWindows, wiringCommands } from '../../../support/build-cluster.ts';
 import { EngineHarness } from '../../../support/engine-harness.ts';
@@ -29,16 +29,16 @@ describe('ForestPrep and DomainPrep (E-39b)', () => {
   it('must run in that order before Exchange Setup', () => {
     const run = unpreparedDomain();
     expect(validateCommand(run.world, { ...setup, components: [...setup.components] })).toEqual(
-      rejectedVerdict('exchange.forestNotPrepared'),
+      rejectedResult('exchange.forestNotPrepared'),
     );
-    expect(validateCommand(run.world, domain())).toEqual(rejectedVerdict('exchange.forestNotPrepared'));
+    expect(validateCommand(run.world, domain())).toEqual(rejectedResult('exchange.forestNotPrepared'));
     run.do(forest());
     run.wait(run.world.timing.prepareForestMs - seconds(1));
     expect(run.world.directory.forestPrepared).toBe(false);
     run.wait(seconds(2));
     expect(run.world.directory).toMatchObject({ forestPrepared: true, domainPrepared: false });
     expect(validateCommand(run.world, { ...setup, components: [...setup.components] })).toEqual(
-      rejectedVerdict('exchange.domainNotPrepared'),
+      rejectedResult('exchange.domainNotPrepared'),
     );
     run.do(domain('NODE2'));
     run.wait(minutes(3));
@@ -52,7 +52,7 @@ describe('ForestPrep and DomainPrep (E-39b)', () => {
     const run = unpreparedDomain();
     run.do(forest());
     expect(validateCommand(run.world, forest('NODE2'))).toEqual(
-      rejectedVerdict('exchange.otherNodePreparing', { node: 'NODE1' }),
+      rejectedResult('exchange.otherNodePreparing', { node: 'NODE1' }),
     );
     expect(validateCommand(run.world, forest())).toMatchObject({ reason: 'job.running' });
     run.wait(minutes(11));
@@ -72,6 +72,6 @@ describe('ForestPrep and DomainPrep (E-39b)', () => {
     expect(run.world.events.findLast(({ type }) => type === 'job.failed')?.data).toMatchObject({
       reason: 'directory.unreachable',
     });
-    expect(validateCommand(run.world, forest())).toEqual(rejectedVerdict('directory.unreachable'));
+    expect(validateCommand(run.world, forest())).toEqual(rejectedResult('directory.unreachable'));
   });
 });

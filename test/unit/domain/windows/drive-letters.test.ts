@@ -35,12 +35,12 @@ const mount: Command = {
 };
 const dataDisk = ({ world }: EngineHarness) => world.entities.disk['disk:2'];
 const reasonOf = (run: EngineHarness, command: Command) => {
-  const verdict = validateCommand(run.world, command);
-  return verdict.ok ? null : verdict.reason;
+  const result = validateCommand(run.world, command);
+  return result.ok ? null : result.reason;
 };
 const warningsOf = (run: EngineHarness, command: Command) => {
-  const verdict = validateCommand(run.world, command);
-  return verdict.ok ? verdict.warnings.map(({ reason }) => reason) : [];
+  const result = validateCommand(run.world, command);
+  return result.ok ? result.warnings.map(({ reason }) => reason) : [];
 };
 const store = ({ world }: EngineHarness) => findEvsByName(world, 'EVS1')?.storageGroups[0]?.stores[0];
 const affectedUsers = ({ world }: EngineHarness) => countAllAffectedUsers(world);

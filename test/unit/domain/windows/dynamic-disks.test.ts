@@ -47,8 +47,8 @@ function started(setup: WorldSetup): EngineHarness {
 
 const dataDisk = (run: EngineHarness) => run.world.entities.disk['disk:2'];
 const reasonsOf = (run: EngineHarness, command: Command) => {
-  const verdict = run.try(command);
-  return verdict.ok ? verdict.warnings.map(({ reason }) => reason) : verdict.reason;
+  const result = run.try(command);
+  return result.ok ? result.warnings.map(({ reason }) => reason) : result.reason;
 };
 
 const flatten = (tasks: readonly AnalysisTask[]): readonly AnalysisTask[] =>

@@ -106,8 +106,8 @@ describe('storage groups and stores', () => {
   it('reject duplicate names, invalid paths and disks outside the group (E-4, E-32)', () => {
     const run = withStore();
     const reasonOf = (command: Command) => {
-      const verdict = run.try(command);
-      return verdict.ok ? null : verdict.reason;
+      const result = run.try(command);
+      return result.ok ? null : result.reason;
     };
     expect(reasonOf(newGroup)).toBe('name.taken');
     expect(reasonOf(newStore)).toBe('name.taken');
@@ -128,8 +128,8 @@ describe('storage groups and stores', () => {
   it('warn if logs and databases share a disk, or if a dismount would affect users (A-37)', () => {
     const run = withStore();
     const warningsOf = (command: Command) => {
-      const verdict = validateCommand(run.world, command);
-      return verdict.ok ? verdict.warnings.map(({ reason }) => reason) : verdict.reason;
+      const result = validateCommand(run.world, command);
+      return result.ok ? result.warnings.map(({ reason }) => reason) : result.reason;
     };
     expect(warningsOf({ ...newStore, store: 'Other', database: 'S:\\o.edb' } as Command)).toEqual([
       'storageGroup.logsBesideData',
@@ -140,7 +140,7 @@ describe('storage groups and stores', () => {
 
   it('also warn when logs are moved to the database disk (A-37)', () => {
     const run = withStore();
-    const verdict = validateCommand(run.world, {
+    const result = validateCommand(run.world, {
       type: 'setStorageGroupPaths',
       node,
       server,
@@ -148,15 +148,15 @@ describe('storage groups and stores', () => {
       logPath: 'S:\\Logs',
       systemPath: 'S:\\Logs',
     });
-    expect(verdict).toMatchObject({ ok: true, warnings: [{ reason: 'storageGroup.logsBesideData' }] });
+    expect(result).toMatchObject({ ok: true, warnings: [{ reason: 'storageGroup.logsBesideData' }] });
   });
 
   it('can be deleted only when empty, and leave their files on disk', () => {
     const run = withStore();
     const { store: _store, ...group } = second;
     const reasonOf = (command: Command) => {
-      const verdict = run.try(command);
-      return verdict.ok ? null : verdict.reason;
+      const result = run.try(command);
+      return result.ok ? null : result.reason;
     };
     expect(reasonOf({ type: 'deleteStore', ...first })).toBe('store.hasMailboxes');
     expect(reasonOf({ type: 'deleteStore', ...second })).toBe('store.stillMounted');
@@ -268,8 +268,8 @@ describe('moving mailboxes', () => {
   it('rejects invalid stores, mailbox counts and start times', () => {
     const run = withStore();
     const reasonOf = (overrides: object) => {
-      const verdict = run.try(move(overrides));
-      return verdict.ok ? null : verdict.reason;
+      const result = run.try(move(overrides));
+      return result.ok ? null : result.reason;
     };
     expect(reasonOf({ toStorageGroup: first.storageGroup, toStore: first.store })).toBe('store.sameStore');
     expect(reasonOf({ toStorageGroup: first.storageGroup, toStore: 'Public Folder Store (EVS1)' })).toBe(

@@ -36,8 +36,8 @@ const createAda = (mustChangePassword = false): Command => ({
   mustChangePassword,
 });
 const reason = (command: Command) => {
-  const verdict = run.try(command);
-  return verdict.ok ? null : verdict.reason;
+  const result = run.try(command);
+  return result.ok ? null : result.reason;
 };
 
 describe('interactive logon', () => {

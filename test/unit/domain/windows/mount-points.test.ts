@@ -78,8 +78,8 @@ describe('a volume mount point (L-14)', () => {
   it('requires an unused folder on another shared NTFS volume', () => {
     const run = prepared();
     const rejectionFor = (path: string) => {
-      const verdict = run.try(mount(path));
-      return verdict.ok ? null : verdict.reason;
+      const result = run.try(mount(path));
+      return result.ok ? null : result.reason;
     };
     expect(run.try(mount('S:\\Logs'))).toMatchObject({ reason: 'disk.noVolume' });
     run.do(format('S:\\Logs'));

@@ -36,8 +36,8 @@ const service = (name = 'NODE2') => run.world.charts[`clussvc:node:${name}`]?.va
 const events = <T extends DomainEvent['type']>(type: T) =>
   run.world.events.filter((event) => event.type === type) as Extract<DomainEvent, { type: T }>[];
 const reason = (command: Command) => {
-  const verdict = run.try(command);
-  return verdict.ok ? null : verdict.reason;
+  const result = run.try(command);
+  return result.ok ? null : result.reason;
 };
 const createAda: Command = { ...createServiceAccount, name: 'ada', password: 'Heart-8eat' };
 const setRight = (name: string, granted: boolean, account = 'clussvc') =>

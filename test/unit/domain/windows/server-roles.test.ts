@@ -46,14 +46,14 @@ function startSession(): Session {
 }
 
 function submitOrThrow(session: Session, command: Command): void {
-  const verdict = session.submit(command);
-  if (!verdict.ok) throw new Error(`${command.type}: ${verdict.reason}`);
+  const result = session.submit(command);
+  if (!result.ok) throw new Error(`${command.type}: ${result.reason}`);
 }
 
 const advanceBy = (session: Session, time: number) => session.advanceTo(ms(session.frame().world.now + time));
 const reasonOf = (world: World, command: Command) => {
-  const verdict = validateCommand(world, command);
-  return verdict.ok ? null : verdict.reason;
+  const result = validateCommand(world, command);
+  return result.ok ? null : result.reason;
 };
 const evs = (world: World, name: string) => {
   const found = findEvsByName(world, name);

@@ -25,8 +25,8 @@ function cluster(): EngineHarness {
 }
 
 const reasonOf = (run: EngineHarness, command: Command) => {
-  const verdict = validateCommand(run.world, command);
-  return verdict.ok ? null : verdict.reason;
+  const result = validateCommand(run.world, command);
+  return result.ok ? null : result.reason;
 };
 
 function installAndRestart(run: EngineHarness, node: string, pack: 1 | 2): void {

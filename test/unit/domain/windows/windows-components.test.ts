@@ -4,7 +4,7 @@ import { translateEnglish } from '#courseware/translate';
 import {
   type exchangePrerequisiteComponents,
   findNodeByName,
-  rejectedVerdict,
+  rejectedResult,
   validateCommand,
 } from '#domain';
 import { minutes, seconds } from '#kernel';
@@ -43,7 +43,7 @@ describe('Windows components (E-33)', () => {
   it('cannot be installed twice or on a computer that is off', () => {
     const run = runningRoom(['www']);
     expect(validateCommand(run.world, add('www'))).toEqual(
-      rejectedVerdict('components.nothingNew', { node: 'NODE1' }),
+      rejectedResult('components.nothingNew', { node: 'NODE1' }),
     );
     expect(validateCommand(run.world, add())).toMatchObject({ reason: 'components.nothingNew' });
     run.do({ type: 'holdPowerButton', device: 'NODE1' });
@@ -61,17 +61,17 @@ describe('Windows components (E-33)', () => {
 
   it('are listed by their display names when Exchange Setup finds them missing', () => {
     const run = runningRoom(['www']);
-    const verdict = validateCommand(run.world, {
+    const result = validateCommand(run.world, {
       type: 'installExchange',
       node: 'NODE1',
       components: ['messaging', 'systemManagement'],
       path: 'C:\\Exchsrvr',
     });
-    expect(verdict).toEqual(
-      rejectedVerdict('exchange.noPrerequisites', { node: 'NODE1', components: 'dotNet,aspNet,smtp,nntp' }),
+    expect(result).toEqual(
+      rejectedResult('exchange.noPrerequisites', { node: 'NODE1', components: 'dotNet,aspNet,smtp,nntp' }),
     );
-    if (verdict.ok) return;
-    expect(describeReason(verdict, translateEnglish)).toBe(
+    if (result.ok) return;
+    expect(describeReason(result, translateEnglish)).toBe(
       'Required Windows components are missing on NODE1: Microsoft .NET Framework, ASP.NET, SMTP Service, NNTP Service.',
     );
   });

@@ -1,7 +1,7 @@
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { describeReason } from '#content';
-import type { Command, Device, Verdict, World } from '#domain';
+import type { Command, CommandResult, Device, World } from '#domain';
 import { getScsiPortStatus, listStorageArrayPortals, rows } from '#domain/selectors';
 import { translate } from '#i18n';
 import type { Session } from '#session';
@@ -38,13 +38,13 @@ export function DeviceSettingsDialog(props: {
 }) {
   const { t } = useTranslation(['app', 'room']);
   const { session, world, device, onClose } = props;
-  const [lastVerdict, setLastVerdict] = useState<Verdict | null>(null);
+  const [lastResult, setLastResult] = useState<CommandResult | null>(null);
   const [recreating, setRecreating] = useState<number | null>(null);
   const has = sectionsOf(world, device);
   const onSet = (command: Command) => {
-    const verdict = session.submit(command);
-    setLastVerdict(verdict);
-    if (verdict.ok && command.type === 'removeDevice') onClose();
+    const result = session.submit(command);
+    setLastResult(result);
+    if (result.ok && command.type === 'removeDevice') onClose();
   };
   const section = { session, world, device, onSet };
   return (
@@ -58,9 +58,9 @@ export function DeviceSettingsDialog(props: {
           {has.mirror && <MirrorSettings {...section} />}
           {has.disks && <LunList {...section} onRecreate={setRecreating} />}
         </div>
-        <p className="parts-reason" role="status" data-ok={lastVerdict?.ok}>
-          {lastVerdict !== null &&
-            (lastVerdict.ok ? t('room:parts.done') : describeReason(lastVerdict, translate))}
+        <p className="parts-reason" role="status" data-ok={lastResult?.ok}>
+          {lastResult !== null &&
+            (lastResult.ok ? t('room:parts.done') : describeReason(lastResult, translate))}
         </p>
         <DialogCloseActions onClose={onClose}>
           {has.remove && (

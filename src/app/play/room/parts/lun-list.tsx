@@ -98,8 +98,8 @@ export function RecreateLunDialog(
   const { t } = useTranslation('room');
   const { session, disk, onSet, onClose } = props;
   const command = { type: 'replaceArrayDisk', disk } as const;
-  const verdict = session.query(command);
-  const warnings = verdict.ok ? verdict.warnings.map((warning) => describeReason(warning, translate)) : [];
+  const result = session.query(command);
+  const warnings = result.ok ? result.warnings.map((warning) => describeReason(warning, translate)) : [];
   return (
     <ConfirmDialog
       title={t('parts.lun.recreateTitle', { disk })}

@@ -10,8 +10,8 @@ export function LunMask({ world, session, onSet, disk }: DeviceSectionProps & { 
   const nodes = rows(world, 'node');
   const shown = nodes.filter(({ id }) => presentedTo?.includes(id) ?? true).map(({ name }) => name);
   const set = (names: string[] | null) => onSet({ type: 'setLunMask', disk: number, nodes: names });
-  const verdict = session.query({ type: 'setLunMask', disk: number, nodes: null });
-  const canMask = verdict.ok || verdict.reason !== 'disk.noMasking';
+  const result = session.query({ type: 'setLunMask', disk: number, nodes: null });
+  const canMask = result.ok || result.reason !== 'disk.noMasking';
   return (
     <>
       {canMask && (

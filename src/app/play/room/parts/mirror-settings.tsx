@@ -65,7 +65,7 @@ function MirrorForm({ session, world, device, onSet }: DeviceSectionProps) {
   if (mirror === undefined) return <p>{t('parts.mirror.noPartner')}</p>;
   if (!rows(world, 'disk').some(({ array }) => array === device.id)) return null;
   const command = { type: 'mirrorArray', array: device.name, mirror } as const;
-  const verdict = session.query(command);
+  const result = session.query(command);
   return (
     <>
       <form
@@ -90,8 +90,8 @@ function MirrorForm({ session, world, device, onSet }: DeviceSectionProps) {
           {t('parts.mirror.start')}
         </button>
       </form>
-      {!verdict.ok && verdict.reason !== 'mirror.exists' && (
-        <p className="parts-reason">{describeReason(verdict, translate)}</p>
+      {!result.ok && result.reason !== 'mirror.exists' && (
+        <p className="parts-reason">{describeReason(result, translate)}</p>
       )}
     </>
   );

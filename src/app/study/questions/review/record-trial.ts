@@ -1,5 +1,5 @@
 import { fullDisclosure, hasVisibleChange } from '#cluster-view';
-import type { Command, Verdict, World } from '#domain';
+import type { Command, CommandResult, World } from '#domain';
 import type { AnswerTrial } from '#exam';
 import { minutes } from '#kernel';
 import { createStepRunner, type ScenarioLab, type ScenarioStep } from '#scenarios';
@@ -26,7 +26,7 @@ export interface Recording {
   /** The number of the trial's test steps that ran, including one that failed. */
   readonly testStepsRun: number;
   /** The rejection that ended the trial, if there was one. */
-  readonly rejection: (Extract<Verdict, { ok: false }> & { readonly command: Command }) | null;
+  readonly rejection: (Extract<CommandResult, { ok: false }> & { readonly command: Command }) | null;
 }
 
 /** A check can end on the first change of state, so the recording continues to show the consequences. */
@@ -52,10 +52,10 @@ export function recordTrial(lab: ScenarioLab, scenario: readonly unknown[], tria
   const stage: ScriptTarget = {
     ...target,
     submit(command) {
-      const verdict = target.submit(command);
-      if (verdict.ok) accepted.push(command);
-      else rejection = { ...verdict, command };
-      return verdict;
+      const result = target.submit(command);
+      if (result.ok) accepted.push(command);
+      else rejection = { ...result, command };
+      return result;
     },
     advanceTo(at) {
       target.advanceTo(at);

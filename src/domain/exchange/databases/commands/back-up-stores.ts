@@ -1,7 +1,7 @@
 import { z } from 'zod/mini';
 import { runChecks } from '../../../core/checks.ts';
 import type { CommandSpec } from '../../../core/command-spec.ts';
-import { rejectedVerdict } from '../../../core/reasons.ts';
+import { rejectedResult } from '../../../core/reasons.ts';
 import { getNodeByName } from '../../../windows/commands/computer-checks.ts';
 import { getEvsByName } from '../../commands/exchange-support.ts';
 import { beginBackup, estimateBackupMs, findBusyStorageGroup } from '../backups.ts';
@@ -17,12 +17,12 @@ export const backUpStores: CommandSpec<BackUpStores> = {
   schema: () => z.strictObject(backupSchemaFields()),
   place: 'Backup ▸ Backup ▸ Microsoft Exchange Server ▸ Start Backup',
   query(world, command) {
-    const verdict = runChecks([() => checkBackupSelection(world, command)]);
-    if (!verdict.ok) return verdict;
+    const result = runChecks([() => checkBackupSelection(world, command)]);
+    if (!result.ok) return result;
     const evs = getEvsByName(world, command.server);
     const busy = findBusyStorageGroup(evs, command);
-    if (busy !== undefined) return rejectedVerdict('storeBackup.active', { storageGroup: busy.name });
-    return { ...verdict, simSeconds: Math.ceil(estimateBackupMs(world, evs, command) / 1000) };
+    if (busy !== undefined) return rejectedResult('storeBackup.active', { storageGroup: busy.name });
+    return { ...result, simSeconds: Math.ceil(estimateBackupMs(world, evs, command) / 1000) };
   },
   execute(tx, command) {
     beginBackup(

@@ -51,7 +51,7 @@ export const recoverMailboxData: CommandSpec<RecoverMailboxData> = {
   schema: () => z.strictObject({ ...serverRefSchemaFields, store: z.string().check(z.minLength(1)) }),
   place: 'Exchange System Manager ▸ Recovery Storage Group ▸ store ▸ Recover Mailbox Data',
   query(world, command) {
-    const verdict = runChecks([
+    const result = runChecks([
       () => checkServerManageable(world, command.node, command.server),
       () =>
         rejectIf(
@@ -62,8 +62,8 @@ export const recoverMailboxData: CommandSpec<RecoverMailboxData> = {
       () => checkStoreExists(world, command.server, RECOVERY_GROUP_NAME, command.store, 'anyGroup'),
       () => checkStores(world, locateSource(world, command)),
     ]);
-    if (!verdict.ok) return verdict;
-    return { ...verdict, simSeconds: Math.ceil(estimateMergeMs(locateSource(world, command).store) / 1000) };
+    if (!result.ok) return result;
+    return { ...result, simSeconds: Math.ceil(estimateMergeMs(locateSource(world, command).store) / 1000) };
   },
   execute(tx, command) {
     const source = locateSource(tx.world, command);

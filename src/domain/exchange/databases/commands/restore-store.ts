@@ -126,7 +126,7 @@ export const restoreStore: CommandSpec<RestoreStore> = {
     ]);
     if (!known.ok) return known;
     const { evs, backup, plan, target } = resolve(world, command);
-    const verdict = runChecks([
+    const result = runChecks([
       () => rejectIf(plan === undefined, 'storeRestore.noBackup', { store }),
       () => rejectIf(hasMediaProblem(evs, backup?.media), 'storeRestore.tapeFailed'),
       () =>
@@ -135,7 +135,7 @@ export const restoreStore: CommandSpec<RestoreStore> = {
       () => checkTarget(world, assertDefined(target), assertDefined(plan)),
       () => checkFolder(world, assertDefined(target), folder),
     ]);
-    if (!verdict.ok || target === undefined || plan === undefined) return verdict;
+    if (!result.ok || target === undefined || plan === undefined) return result;
     const warnings: readonly Reason[] = isOnSystemDrive(folder)
       ? [{ reason: 'storeRestore.folderNotShared', params: { folder } }]
       : [];

@@ -119,13 +119,13 @@ export const runDatabaseTool: CommandSpec<RunDatabaseTool> = {
   prompt: 'eseutil /p <database>',
   query(world, command) {
     const { node, server, storageGroup, store, tool, path } = command;
-    const verdict = runChecks([
+    const result = runChecks([
       () => checkToolsInstalled(world, command),
       () => (path === undefined ? checkStoreExists(world, server, storageGroup, store, 'anyGroup') : null),
       () => checkAccess(world, node, toToolRun(world, command)),
       () => checkDatabase(world, command, toToolRun(world, command)),
     ]);
-    if (!verdict.ok) return verdict;
+    if (!result.ok) return result;
     const run = toToolRun(world, command);
     const warning: Reason =
       run.copy === undefined

@@ -22,12 +22,12 @@ export const setStorageGroupProperties: CommandSpec<SetStorageGroupProperties> =
   schema: () => z.strictObject({ ...storageGroupRefSchemaFields, circularLogging: z.boolean() }),
   place: 'Exchange System Manager ▸ storage group ▸ Properties ▸ General',
   query(world, { node, server, storageGroup, circularLogging }) {
-    const verdict = runChecks([
+    const result = runChecks([
       () => checkServerManageable(world, node, server),
       () => checkStorageGroupExists(world, server, storageGroup),
     ]);
-    if (!verdict.ok || !circularLogging) return verdict;
-    return { ...verdict, warnings: [{ reason: 'logs.circularLogging', params: { storageGroup } }] };
+    if (!result.ok || !circularLogging) return result;
+    return { ...result, warnings: [{ reason: 'logs.circularLogging', params: { storageGroup } }] };
   },
   execute(tx, { server, storageGroup, circularLogging }) {
     updateGroup(tx, getEvsByName(tx.world, server).id, storageGroup, (old) => {

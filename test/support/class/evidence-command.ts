@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { runSimCli } from '../../../src/cli/run.ts';
 
 /** Runs `sim evidence`, and returns its exit code followed by its output. */
-export async function evidenceVerdict(evidence: unknown, key?: string): Promise<string> {
+export async function runEvidenceCommand(evidence: unknown, key?: string): Promise<string> {
   const folder = mkdtempSync(join(tmpdir(), 'cluster-room-evidence-'));
   const file = join(folder, 'exam.json');
   const lines: string[] = [];
