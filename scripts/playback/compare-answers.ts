@@ -1,7 +1,7 @@
 import { type ClusterViewModel, fullDisclosure, type GroupView, getClusterSnapshot } from '#cluster-view';
 import type { World } from '#domain';
 import { countAllAffectedUsers } from '#domain/selectors';
-import { type AnswerTrial, listAllTrials, type QuestionSimulation } from '#exam';
+import { type AnswerTest, listAllAnswerTests, type QuestionSimulation } from '#exam';
 import {
   buildLabFromDefinition,
   createStepRunner,
@@ -12,7 +12,7 @@ import {
 } from '#scenarios';
 import { worldToScriptTarget } from '#session';
 import { findNextAction, isCheck } from '../../src/app/study/questions/review/goal-steps.ts';
-import { AFTERMATH_MS } from '../../src/app/study/questions/review/record-trial.ts';
+import { AFTERMATH_MS } from '../../src/app/study/questions/review/record-playback.ts';
 import type { Contrasts } from '../../src/app/study/questions/review/select-contrast.ts';
 
 /** The state after the answer or after one step of its test, and the number of outages since the decision. */
@@ -28,13 +28,13 @@ export function listContrasts(simulation: QuestionSimulation): Contrasts {
   const built = buildLabFromDefinition(toQuestionSetup(simulation));
   if (!built.ok) throw new Error(built.error);
   const goal = simulation.goal as readonly ScenarioStep[];
-  const run = (trial: AnswerTrial) => runTrial(built.value, simulation.steps ?? [], trial);
-  const trials = listAllTrials(simulation);
-  const correctRuns = trials.filter(({ isRight }) => isRight).map(run);
-  const entries = trials
+  const run = (test: AnswerTest) => runAnswerTest(built.value, simulation.steps ?? [], test);
+  const tests = listAllAnswerTests(simulation);
+  const correctRuns = tests.filter(({ isRight }) => isRight).map(run);
+  const entries = tests
     .filter(({ isRight }) => !isRight)
-    .flatMap((trial) => {
-      const { checkpoints, aftermath } = run(trial);
+    .flatMap((test) => {
+      const { checkpoints, aftermath } = run(test);
       const failed = checkpoints.at(-1);
       const place = findComparableCheckpoint(goal, checkpoints.length - 1);
       const expected = correctRuns.flatMap((correct) => correct.checkpoints[place] ?? []);
@@ -42,13 +42,13 @@ export function listContrasts(simulation: QuestionSimulation): Contrasts {
       // An answer that only lags behind, and has caught up when the playback ends, does not look different.
       if (expected.some((one) => looksAlike(one, failed) || looksAlike(one, aftermath))) return [];
       const group = findSubjectGroup(viewOf(expected[0]), viewOf(failed), goal);
-      return [[trial.options.join(' '), group]];
+      return [[test.options.join(' '), group]];
     });
   return Object.fromEntries(entries);
 }
 
-/** Runs a trial until a step fails. The first checkpoint follows the answer, and one follows each test step. */
-function runTrial(lab: ScenarioLab, scenario: readonly unknown[], trial: AnswerTrial) {
+/** Runs an answer test until a step fails. The first checkpoint follows the answer, and one follows each test step. */
+function runAnswerTest(lab: ScenarioLab, scenario: readonly unknown[], test: AnswerTest) {
   const target = worldToScriptTarget(lab.stage.world());
   let [outages, wasDown] = [0, false];
   const advanceTo: typeof target.advanceTo = (at) => {
@@ -61,7 +61,7 @@ function runTrial(lab: ScenarioLab, scenario: readonly unknown[], trial: AnswerT
   const passes = (steps: readonly unknown[]) => steps.every((step) => runStep(step as ScenarioStep) === null);
   passes(scenario);
   const checkpoints: Checkpoint[] = [];
-  for (const steps of [trial.actions, ...trial.checks.map((step) => [step])]) {
+  for (const steps of [test.actions, ...test.checks.map((step) => [step])]) {
     const hasPassed = passes(steps);
     checkpoints.push({ world: target.world(), outages });
     if (!hasPassed) break;

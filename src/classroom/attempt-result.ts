@@ -10,7 +10,7 @@ export interface VerificationFailure {
 }
 
 /** A shortcoming of a graded attempt. `id` names an objective or a cause in the level, and is otherwise empty. */
-export interface Mistake {
+export interface AttemptMistake {
   readonly kind:
     | 'unmetObjective'
     | 'unfixedCause'
@@ -52,5 +52,5 @@ export interface AttemptResult {
   /** When the server received the end of the attempt or its latest change, in wall-clock ms. */
   readonly endedAt?: number;
   /** Present if the attempt was played to the end or graded as it stood. */
-  readonly mistakes?: readonly Mistake[];
+  readonly mistakes?: readonly AttemptMistake[];
 }

@@ -1,5 +1,5 @@
 import type { AdjustmentRecord } from './adjustment.ts';
-import type { AttemptResult, Mistake } from './attempt-result.ts';
+import type { AttemptMistake, AttemptResult } from './attempt-result.ts';
 import type { ClassRecord, GradingPolicy, GradingRule } from './class-record.ts';
 import type { ActivityKind, ActivitySettings, ActivityState } from './course-plan.ts';
 
@@ -122,7 +122,7 @@ export interface CourseReview {
   /** `trainees` made the mistake, out of the `participants` who started that lab. */
   readonly mistakes: readonly {
     readonly activity: string;
-    readonly kind: Mistake['kind'] | 'unfinished';
+    readonly kind: AttemptMistake['kind'] | 'unfinished';
     readonly titles: Titles;
     readonly trainees: number;
     readonly participants: number;

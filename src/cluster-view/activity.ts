@@ -61,7 +61,7 @@ export type ActivityCode =
   | 'idle';
 
 /** The step that the cluster is waiting for, or the reason that it is stuck. */
-export interface Activity {
+export interface ClusterActivity {
   readonly code: ActivityCode;
   readonly isStuck: boolean;
   readonly params: Readonly<Record<string, string | number>>;
@@ -69,7 +69,11 @@ export interface Activity {
   readonly failure: string | null;
 }
 
-const activity = (code: ActivityCode, params: Activity['params'] = {}, failure: string | null = null) => ({
+const activity = (
+  code: ActivityCode,
+  params: ClusterActivity['params'] = {},
+  failure: string | null = null,
+) => ({
   code,
   isStuck: (stuckCodes as readonly string[]).includes(code),
   params,
@@ -81,7 +85,7 @@ const nodeName = (world: World, id: NodeId | null): string =>
   id === null ? '' : (world.entities.node[id]?.name ?? '');
 
 /** Describes what the cluster is doing. `model` must have been built with full disclosure. */
-export function getActivity(world: World, model: ClusterViewModel): Activity {
+export function getActivity(world: World, model: ClusterViewModel): ClusterActivity {
   const urgent =
     model.status === 'shown' ? (getMembershipActivity(world, model) ?? getGroupActivity(world)) : null;
   const joining = model.nodes.filter(
@@ -101,7 +105,7 @@ export function getActivity(world: World, model: ClusterViewModel): Activity {
   return members.length > 1 ? activity('idle') : activity('alone', { node: listNames(members) });
 }
 
-function getMembershipActivity(world: World, { nodes, quorum }: ClusterViewModel): Activity | null {
+function getMembershipActivity(world: World, { nodes, quorum }: ClusterViewModel): ClusterActivity | null {
   const membership = chartStatePath(world, 'membership');
   const members = nodes.filter(({ state }) => state === 'Up' || state === 'Paused');
   const silent = nodes.filter(({ isSilent }) => isSilent);
@@ -131,7 +135,7 @@ function getMembershipActivity(world: World, { nodes, quorum }: ClusterViewModel
 }
 
 /** Prefers groups whose users are affected, and then groups that are making progress. */
-function getGroupActivity(world: World): Activity | null {
+function getGroupActivity(world: World): ClusterActivity | null {
   const found = rows(world, 'group').flatMap((group) => {
     const evs = rows(world, 'evs').find((row) => row.group === group.id);
     const hasOutage = evs !== undefined && (world.ledger.open[evs.id]?.users ?? 0) > 0;
@@ -141,7 +145,7 @@ function getGroupActivity(world: World): Activity | null {
   return found.toSorted((a, b) => a.rank - b.rank)[0]?.current ?? null;
 }
 
-function describeGroup(world: World, group: Group, hasOutage: boolean): Activity | null {
+function describeGroup(world: World, group: Group, hasOutage: boolean): ClusterActivity | null {
   const resources = listGroupResources(world, group);
   const inState = (path: string) =>
     resources.filter(({ id }) => chartStatePath(world, resourceChartId(id)) === path);
@@ -179,7 +183,7 @@ function describeGroup(world: World, group: Group, hasOutage: boolean): Activity
 }
 
 /** Describes the cluster's response to a resource failure (R-30, R-39, P-7, P-22), if it is still relevant. */
-function describeFailure(world: World, group: Group, resource: Resource): Activity | null {
+function describeFailure(world: World, group: Group, resource: Resource): ClusterActivity | null {
   const reason = findLastFailureReason(world, resource);
   const params = {
     resource: resource.name,
@@ -208,7 +212,7 @@ function describeFailure(world: World, group: Group, resource: Resource): Activi
   );
 }
 
-function getNlbActivity({ nlb }: ClusterViewModel): Activity | null {
+function getNlbActivity({ nlb }: ClusterViewModel): ClusterActivity | null {
   if (nlb === null) return null;
   const withStatus = (wanted: string) => listNames(nlb.hosts.filter(({ status }) => status === wanted));
   if (

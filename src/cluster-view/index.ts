@@ -1,4 +1,4 @@
-export type { Activity } from './activity.ts';
+export type { ClusterActivity } from './activity.ts';
 export { countAllEmptyMailboxes } from './build-view-model.ts';
 export { findConnectableNode } from './connectable-node.ts';
 export { type Disclosure, exhibitDisclosure, fullDisclosure, getLevelDisclosure } from './disclosure.ts';

@@ -1,6 +1,6 @@
 import type { World } from '#domain';
 import { isSameExceptForTime } from '#domain/selectors';
-import { type Activity, getActivity } from './activity.ts';
+import { type ClusterActivity, getActivity } from './activity.ts';
 import { buildClusterViewModel } from './build-view-model.ts';
 import type { Disclosure } from './disclosure.ts';
 import { findLatestRecovery, type Recovery } from './phases.ts';
@@ -10,7 +10,7 @@ import type { ClusterViewModel } from './view-model.ts';
 export interface ClusterSnapshot {
   readonly model: ClusterViewModel;
   readonly recovery: Recovery | null;
-  readonly activity: Activity | null;
+  readonly activity: ClusterActivity | null;
 }
 
 const cache = new WeakMap<Disclosure, { readonly world: World; readonly snapshot: ClusterSnapshot }>();

@@ -1,5 +1,5 @@
 export * from './answer.ts';
-export * from './answer-trials.ts';
+export * from './answer-tests.ts';
 export { createExamAttempt, listObjectiveCaseStudyIds } from './draw-tasks.ts';
 export * from './evidence.ts';
 export * from './exam-attempt.ts';

@@ -1,5 +1,6 @@
 // Names that earlier releases exported. In new code, use the name before `as`.
 
+export { /** @deprecated */ faultKinds } from '#domain';
 export { /** @deprecated */ findDeviceModel as deviceModel } from './device-models.ts';
 export { /** @deprecated */ examObjectiveIds as examObjectives } from './exam-objectives.ts';
 export {

@@ -69,7 +69,5 @@ export const getFaultTargetFormFields = (): FormFieldsByKind => formsOf(faultTar
 /** Returns the target kinds that a fault kind supports. */
 export const getFaultTargetKinds = (kind: FaultKind): readonly string[] => faultSpecs[kind].hits;
 
-export const faultKinds = Object.keys(faultSpecs) as readonly FaultKind[];
-
 /** The durations that a level can override. */
 export const timingKeys = levelSchema.shape.timing.unwrap().keyof().options;

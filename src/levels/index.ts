@@ -19,7 +19,6 @@ export { examObjectiveIds } from './exam-objectives.ts';
 export {
   type FormField,
   type FormFieldsByKind,
-  faultKinds,
   getChecklistStepFormFields,
   getConstraintFormFields,
   getFaultTargetFormFields,

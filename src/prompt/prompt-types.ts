@@ -86,12 +86,12 @@ export interface PromptWait {
   readonly timeoutMs: number | null;
   readonly done: (world: World) => boolean;
   /** Measures a job that has a known duration. */
-  readonly progress?: (world: World) => JobProgress;
+  readonly progress?: (world: World) => PromptJobProgress;
   /** The command that Ctrl+C submits. Without one, the operation continues in the background. */
   readonly cancel?: Command;
 }
 
-export interface JobProgress {
+export interface PromptJobProgress {
   readonly percent: number;
   readonly remainingMinutes: number;
 }

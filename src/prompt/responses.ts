@@ -38,7 +38,7 @@ export function columnar(...lines: readonly PromptOutputText[]): readonly Prompt
 }
 
 /** Formats an integer for the language. The translator applies `Intl`, which the engine must not call. */
-export function formatNumber(texts: PromptTranslator, value: number): string {
+export function formatInteger(texts: PromptTranslator, value: number): string {
   return texts.text('prompt-system:format.integer', { value: Math.round(value) });
 }
 

@@ -62,7 +62,7 @@ export const resourceProperties = {
     ),
 };
 
-export const groupProperties = {
+export const groupPropertyFields = {
   preferredOwners: namesSchema.optional().describe('The preferred owners, in order.'),
   failover: z
     .strictObject({
@@ -107,7 +107,7 @@ export const groupSchema = z.strictObject({
     .optional()
     .describe('The number of groups to create. In names, `{n}` is replaced by 1, 2 and so on.'),
   owner: nameSchema.optional().describe('The initial owner. Defaults to the first node.'),
-  ...groupProperties,
+  ...groupPropertyFields,
   resources: z.array(resourceSchema).optional().describe('The resources in the group.'),
 });
 
@@ -139,7 +139,7 @@ export const evsSchema = z.strictObject({
   possibleOwners: namesSchema
     .optional()
     .describe('The nodes that can host the server. Defaults to all nodes.'),
-  ...groupProperties,
+  ...groupPropertyFields,
 });
 
 const nodeSchema = z.union([

@@ -299,20 +299,20 @@ class StepRunner {
 
   /** Checks that a step is rejected. It runs on a copy of the lab, so accepted commands have no effect. */
   #expectRejection({ step, code }: NonNullable<ScenarioStep['refused']>): ExpectationCheckResult {
-    const trial: ScenarioLab = { ...this.#lab, stage: worldToScriptTarget(this.#world) };
+    const copy: ScenarioLab = { ...this.#lab, stage: worldToScriptTarget(this.#world) };
     if (step.run !== undefined)
       return checkCommandLineFailure(
-        new StepRunner(trial, this.#shell.fork()).#runCommandLine(step.run),
+        new StepRunner(copy, this.#shell.fork()).#runCommandLine(step.run),
         code,
       );
     const evs = expandNameShorthand<GivenEvs>(step.create?.evs);
     if (evs !== undefined)
-      return new StepRunner(trial).#createEvs(evs) === null ? 'the step was accepted' : null;
+      return new StepRunner(copy).#createEvs(evs) === null ? 'the step was accepted' : null;
     const commands = stepToCommands(step, this.#world, this.#lab.plan);
     if (commands.length === 0) return 'the step produced no commands';
     for (const command of commands) {
-      if (isAlreadyDone(step, trial.stage.query(command))) continue;
-      const result = trial.stage.submit(command);
+      if (isAlreadyDone(step, copy.stage.query(command))) continue;
+      const result = copy.stage.submit(command);
       if (!result.ok)
         return matchesCode(result.reason, code) ? null : this.#reject(formatRejection(result), result);
     }

@@ -46,7 +46,7 @@ export class ScenarioShell {
     this.#createFormatter = createFormatter;
   }
 
-  /** Returns a copy for a trial run. It shares the trace but no other state. */
+  /** Returns a copy for a dry run. It shares the trace but no other state. */
   fork(): ScenarioShell {
     const copy = Object.assign(new ScenarioShell(this.#createFormatter), { trace: this.trace });
     copy.#places = new Map(this.#places);

@@ -22,7 +22,7 @@ interface ExamSessionFields extends ActivityFields {
   readonly resultsKeptUntil: number;
 }
 
-export interface LabDefinition
+export interface ClassLabDefinition
   extends ActivityFields,
     Pick<
       ClassSettings,
@@ -45,7 +45,7 @@ interface CourseDefinition extends CommonFields, CourseSettings {
   readonly keptUntil: number;
 }
 
-export type ActivityDefinition = LabDefinition | QuizDefinition | ExamDefinition;
+export type ActivityDefinition = ClassLabDefinition | QuizDefinition | ExamDefinition;
 export type ClassDefinition = ActivityDefinition | CourseDefinition;
 
 /** The fields that a class receives when it is stored. */
@@ -60,7 +60,7 @@ interface StoredFields {
 
 /** A lab, quiz, exam or course. `class-format.ts` converts it to and from its stored and wire format. */
 export type AnyClass = StoredFields & ClassDefinition;
-export type Lab = StoredFields & LabDefinition;
+export type Lab = StoredFields & ClassLabDefinition;
 export type ExamSession = StoredFields & (QuizDefinition | ExamDefinition);
 /** A class that trainees work in, either on its own or as part of a course. */
 export type Activity = Lab | ExamSession;

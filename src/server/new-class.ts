@@ -3,7 +3,7 @@ import type { InstructorCommandBody } from '#classroom';
 import { simVersion } from '#domain';
 import type { CompiledLevel } from '#levels';
 import { isCase, isChallenge } from '#session';
-import type { ActivityDefinition, AnyClass, ClassDefinition, LabDefinition } from './class-kinds.ts';
+import type { ActivityDefinition, AnyClass, ClassDefinition, ClassLabDefinition } from './class-kinds.ts';
 import { hashToken, newId, newPin } from './secrets.ts';
 import { appendCommand, type ClassStore } from './store/class-store.ts';
 import type { Queries } from './store/database.ts';
@@ -36,8 +36,8 @@ export interface ClassDraft<Definition extends ClassDefinition = ClassDefinition
 export function draftLab(
   id: string,
   level: CompiledLevel,
-  options: Pick<LabDefinition, 'title' | 'owner' | 'levelId' | 'seeds' | 'clock' | 'keptUntil'>,
-): ClassDraft<LabDefinition> {
+  options: Pick<ClassLabDefinition, 'title' | 'owner' | 'levelId' | 'seeds' | 'clock' | 'keptUntil'>,
+): ClassDraft<ClassLabDefinition> {
   // Levels compiled on the server also contain their validation runs, which players do not need.
   const body = toJson({ ...level, blunders: undefined });
   const levelDigest = createHash('sha256').update(body).digest('hex');

@@ -20,7 +20,7 @@ import { toSaveFile } from './save-file.ts';
 import { isActor } from './save-shape.ts';
 import { scoreRun } from './scoring/score-run.ts';
 import type { Frame, RunStateAtMigration, Session } from './session-types.ts';
-import { advanceWorld, type Checkpoint, replayFromCheckpoint, Timeline } from './timeline.ts';
+import { advanceWorld, replayFromCheckpoint, Timeline, type TimelineCheckpoint } from './timeline.ts';
 
 /** Starts a new session at time 0 with an empty log. */
 export function createSession(options: { readonly level: CompiledLevel; readonly seed: number }): Session {
@@ -70,7 +70,7 @@ export function restoreSessionFromLog(
   }: Partial<Pick<SessionState, 'base' | 'takenBack' | 'report'>> = {},
 ): Session {
   const level = instantiateLevel(template, seed);
-  const first: Checkpoint = { world: base?.world ?? getInitialWorld(level, seed), logLength: 0 };
+  const first: TimelineCheckpoint = { world: base?.world ?? getInitialWorld(level, seed), logLength: 0 };
   const timeline = Timeline.from(first);
   const world = replayFromCheckpoint(first, log, at, (seen, logLength) => timeline.note(seen, logLength));
   return new LiveSession(level, seed, { world, log, timeline, base, report, takenBack });

@@ -11,13 +11,13 @@ import {
 import { type CommandLogEntry, ms, type SimTime } from '#kernel';
 
 /** A world snapshot and the number of log entries that have been applied to it. */
-export interface Checkpoint {
+export interface TimelineCheckpoint {
   readonly world: World;
   readonly logLength: number;
 }
 
 /** A checkpoint stored without its events, which are restored from the run's shared event list. */
-interface StoredCheckpoint extends Checkpoint {
+interface StoredCheckpoint extends TimelineCheckpoint {
   readonly eventCount: number;
 }
 
@@ -25,7 +25,7 @@ interface StoredCheckpoint extends Checkpoint {
 const CHECKPOINT_LIMIT = 720;
 const CHECKPOINT_INTERVAL_MS = 60_000;
 
-const toStoredCheckpoint = ({ world, logLength }: Checkpoint): StoredCheckpoint => ({
+const toStoredCheckpoint = ({ world, logLength }: TimelineCheckpoint): StoredCheckpoint => ({
   world: { ...world, events: [] },
   logLength,
   eventCount: world.events.length,
@@ -40,7 +40,7 @@ export class Timeline {
   }
 
   /** Creates a timeline with one initial checkpoint. */
-  static from(first: Checkpoint): Timeline {
+  static from(first: TimelineCheckpoint): Timeline {
     return new Timeline([toStoredCheckpoint(first)]);
   }
 
@@ -62,7 +62,7 @@ export class Timeline {
    * Returns the latest checkpoint that exceeds neither `at` nor `logLength`. `events` is the run's complete
    * event list.
    */
-  before(at: SimTime, logLength: number, events: readonly DomainEvent[]): Checkpoint {
+  before(at: SimTime, logLength: number, events: readonly DomainEvent[]): TimelineCheckpoint {
     const found = this.checkpoints.findLast(
       (checkpoint) => checkpoint.world.now <= at && checkpoint.logLength <= logLength,
     );
@@ -101,7 +101,7 @@ export function advanceWorld(
 
 /** Replays the log from a checkpoint up to `at`. */
 export function replayFromCheckpoint(
-  from: Checkpoint,
+  from: TimelineCheckpoint,
   log: readonly CommandLogEntry<Command>[],
   at: SimTime,
   visit: WorldVisitor = () => false,

@@ -3,12 +3,12 @@ import { ms } from '#kernel';
 import type { Session } from '#session';
 import type { DesignId } from '../../src/app/platform/routes/sandbox-designs.ts';
 import { createDesignSession } from '../../src/app/sandbox/designs/design-level.ts';
-import { type Activity, fullDisclosure, getClusterSnapshot } from '../../src/cluster-view/index.ts';
+import { type ClusterActivity, fullDisclosure, getClusterSnapshot } from '../../src/cluster-view/index.ts';
 
 /** A step of a story: submit commands, and then run until the cluster view reports an activity. */
 interface Scene {
   readonly commands?: readonly Command[];
-  readonly until: Activity['code'];
+  readonly until: ClusterActivity['code'];
   /** How much longer to run after that, in milliseconds. */
   readonly thenMs?: number;
 }
@@ -95,7 +95,7 @@ export const clusterStories = {
 
 export type StoryName = keyof typeof clusterStories;
 
-export const activityOf = (world: World): Activity['code'] | undefined =>
+export const activityOf = (world: World): ClusterActivity['code'] | undefined =>
   getClusterSnapshot(world, fullDisclosure).activity?.code;
 
 const SCENE_LIMIT_MS = 15 * 60_000;

@@ -1,5 +1,6 @@
 import { useTranslation } from 'react-i18next';
-import { faultKinds, getFaultTargetKinds, getObjectiveFormFields, type LevelFileInput } from '#levels';
+import { faultKinds } from '#domain';
+import { getFaultTargetKinds, getObjectiveFormFields, type LevelFileInput } from '#levels';
 import {
   type ConditionOrFaultTarget,
   ConditionOrFaultTargetField,

@@ -10,10 +10,10 @@ import {
   type World,
 } from '#domain';
 import { minutes, seconds } from '#kernel';
-import type { Interlude } from './quiet-moments.ts';
+import type { PausedRun } from './quiet-moments.ts';
 
 /** Inserts actions into a run. Returns false if they are not possible at that moment. */
-export type Insertion = (run: Interlude) => boolean;
+export type Insertion = (run: PausedRun) => boolean;
 
 const FAILOVER_MS = minutes(3);
 
@@ -41,7 +41,7 @@ function findTargets(world: World) {
 }
 
 /** A test counts as verification only if the cluster passes it. */
-const hasPassed = (run: Interlude, since: number): boolean =>
+const hasPassed = (run: PausedRun, since: number): boolean =>
   Object.keys(run.world.ledger.open).length === 0 &&
   listOwnOutages(run.world).every(({ at, failover }) => at < since || failover?.isClean === true);
 

@@ -8,7 +8,7 @@ const QUIET_MS = minutes(10);
 const SETTLE_MS = minutes(5);
 
 /** A run of the reference solution that is paused at a time when something can be inserted into it. */
-export class Interlude {
+export class PausedRun {
   readonly session: Session;
   private readonly given: number;
 
@@ -21,8 +21,8 @@ export class Interlude {
     return this.session.frame().world;
   }
 
-  copy(): Interlude {
-    return new Interlude(this.session.fork(this.world.now), this.given);
+  copy(): PausedRun {
+    return new PausedRun(this.session.fork(this.world.now), this.given);
   }
 
   /** Submits each command and lets the given time pass after it. Returns false if one is rejected or a fault occurs. */
@@ -61,7 +61,7 @@ function isQuiet(world: World): boolean {
 }
 
 /** Lists the quiet moments of a reference run in order: before the work, between its steps, and before closing. */
-export function listQuietMoments(reference: Session): readonly Interlude[] {
+export function listQuietMoments(reference: Session): readonly PausedRun[] {
   const { level, seed } = reference;
   const { events, now } = reference.frame().world;
   const log = reference.log();
@@ -77,5 +77,5 @@ export function listQuietMoments(reference: Session): readonly Interlude[] {
     wrapUp.advanceTo(ms(last.at + SETTLE_MS));
     sessions.push(wrapUp);
   }
-  return sessions.map((session) => new Interlude(session)).filter(({ world }) => isQuiet(world));
+  return sessions.map((session) => new PausedRun(session)).filter(({ world }) => isQuiet(world));
 }

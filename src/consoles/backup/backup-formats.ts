@@ -7,7 +7,7 @@ import { formatDate } from '../shared/calendar.ts';
 const DAY_MS = 86_400_000;
 
 /** The days of the week, where 0 is Monday. */
-export const weekdays: readonly number[] = [0, 1, 2, 3, 4, 5, 6];
+export const weekdayIndexes: readonly number[] = [0, 1, 2, 3, 4, 5, 6];
 
 export const formatWeekday = (day: number, weekday: 'long' | 'short'): string =>
   new Intl.DateTimeFormat(currentLanguage().tag, { weekday, timeZone: 'UTC' }).format(

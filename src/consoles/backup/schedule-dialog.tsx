@@ -7,7 +7,7 @@ import { CommandSheet } from '../shared/command-dialogs.tsx';
 import { useDraft } from '../shared/draft.ts';
 import { getRejectionMessage } from '../shared/reason-text.ts';
 import { WarningList } from '../shared/warning-list.tsx';
-import { formatWeekday, weekdays } from './backup-formats.ts';
+import { formatWeekday, weekdayIndexes } from './backup-formats.ts';
 import { type BackupContext, combineResults } from './backup-model.ts';
 import { BackupOptions } from './backup-options.tsx';
 import { type BackupDraft, buildServerNodes, listCheckedStores } from './backup-selection.ts';
@@ -61,7 +61,7 @@ export function ScheduleDialog(props: ScheduleDialogProps): ReactNode {
       <fieldset className="k-ticks">
         <legend>{t('schedule.days')}</legend>
         <div className="bk-days">
-          {weekdays.map((day) => (
+          {weekdayIndexes.map((day) => (
             <CheckBox
               key={day}
               isChecked={days.includes(day)}

@@ -1,5 +1,5 @@
 import type { BackupSchedule, CommandOf, ExchangeVirtualServer } from '#domain';
-import { weekdays } from './backup-formats.ts';
+import { weekdayIndexes } from './backup-formats.ts';
 import { type BackupDraft, toBackupSelection } from './backup-selection.ts';
 
 /** The fields on the Schedule tab of a scheduled backup. */
@@ -13,7 +13,7 @@ export interface ScheduleDraft {
 export const toScheduleDraft = (schedule?: BackupSchedule): ScheduleDraft => ({
   name: schedule?.name ?? '',
   time: schedule?.time ?? '23:00',
-  days: schedule?.days ?? weekdays,
+  days: schedule?.days ?? weekdayIndexes,
   followsServer: schedule?.followsServer ?? false,
 });
 
@@ -31,7 +31,9 @@ export function buildScheduleCommand(
     ...toBackupSelection(evs, draft),
     name: name.trim(),
     time: time.trim().replace(/^\d:/, '0$&'),
-    ...(days.length === weekdays.length ? {} : { days: weekdays.filter((day) => days.includes(day)) }),
+    ...(days.length === weekdayIndexes.length
+      ? {}
+      : { days: weekdayIndexes.filter((day) => days.includes(day)) }),
     followsServer,
   };
 }

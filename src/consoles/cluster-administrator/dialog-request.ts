@@ -1,6 +1,6 @@
 import type { Command } from '#domain';
 import type { ClusterObject } from './model/cluster-object.ts';
-import type { Confirmation } from './model/menu.ts';
+import type { MenuConfirmation } from './model/menu.ts';
 
 /** Identifies the dialog or wizard that is open in Cluster Administrator. Only one can be open at a time. */
 export type DialogRequest =
@@ -15,7 +15,7 @@ export type DialogRequest =
   | {
       readonly kind: 'question';
       readonly command: Command;
-      readonly question: Confirmation | null;
+      readonly question: MenuConfirmation | null;
       readonly warnings: readonly string[];
     }
   | {

@@ -12,7 +12,7 @@ export const directoryContainerIds = ['builtin', 'computers', 'domainControllers
 
 export type DirectoryContainerId = (typeof directoryContainerIds)[number];
 
-export type TreeLocation = 'root' | 'domain' | DirectoryContainerId;
+export type DirectoryLocation = 'root' | 'domain' | DirectoryContainerId;
 
 /** A value in the Type column. */
 export type ObjectType = 'user' | 'computer' | 'builtinGroup' | 'globalGroup' | 'domainLocalGroup';

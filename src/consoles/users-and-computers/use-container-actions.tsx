@@ -4,7 +4,7 @@ import type { World } from '#domain';
 import type { MenuItem } from '#ui';
 import type { CommandRunner } from '../shared/use-commands.tsx';
 import { ComputersContainerProperties, NewComputerDialog } from './computer-dialogs.tsx';
-import type { TreeLocation } from './directory-tree.ts';
+import type { DirectoryLocation } from './directory-tree.ts';
 import { ExchangeDelegationWizard } from './exchange-delegation-wizard.tsx';
 import { UserWizard } from './user-wizard.tsx';
 
@@ -18,8 +18,8 @@ const dialogs = {
 /** The commands for the domain and its containers. */
 export interface ContainerActions {
   /** Builds the Action menu's first items, which are present for every tree item. */
-  readonly menuEntriesFor: (place: TreeLocation) => readonly MenuItem[];
-  readonly contextEntriesFor: (place: TreeLocation) => readonly MenuItem[];
+  readonly menuEntriesFor: (place: DirectoryLocation) => readonly MenuItem[];
+  readonly contextEntriesFor: (place: DirectoryLocation) => readonly MenuItem[];
   readonly properties: MenuItem;
   /** The open dialog, or null. */
   readonly dialog: ReactNode;
@@ -34,7 +34,7 @@ export function useContainerActions(world: World, commands: CommandRunner): Cont
     label: t(`users.menu.${id}`),
     onAction: () => setOpen(id),
   });
-  const create = (place: TreeLocation): MenuItem => ({
+  const create = (place: DirectoryLocation): MenuItem => ({
     id: 'new',
     label: t('users.menu.new'),
     isDisabled: place !== 'users' && place !== 'computers',
@@ -47,7 +47,7 @@ export function useContainerActions(world: World, commands: CommandRunner): Cont
     reason: t('users.menu.notPrepared'),
   };
   const properties = item('properties');
-  const contextEntries: Partial<Record<TreeLocation, readonly MenuItem[]>> = {
+  const contextEntries: Partial<Record<DirectoryLocation, readonly MenuItem[]>> = {
     domain: [delegate],
     users: [create('users')],
     computers: [create('computers'), properties],

@@ -11,10 +11,10 @@ import type { ConsoleProps } from '../shared/console-props.ts';
 import { canUseDirectory, DirectoryNotice } from '../shared/directory-notice.tsx';
 import { useCommands } from '../shared/use-commands.tsx';
 import {
+  type DirectoryLocation,
   type DirectoryObject,
   directoryContainerIds,
   listDirectoryObjects,
-  type TreeLocation,
 } from './directory-tree.ts';
 import { useContainerActions } from './use-container-actions.tsx';
 import { useObjectActions } from './use-object-actions.tsx';
@@ -28,7 +28,7 @@ interface ListRow {
   readonly description: string;
   readonly icon: 'domain' | 'folder' | 'user' | 'users' | 'computer';
   /** The tree item that the row opens, or the object that it represents. */
-  readonly opens?: TreeLocation;
+  readonly opens?: DirectoryLocation;
   readonly object?: DirectoryObject;
 }
 
@@ -36,7 +36,7 @@ interface ListRow {
 export function UsersAndComputers({ session, node, world }: ConsoleProps): ReactNode {
   const { t } = useTranslation('consoles-windows');
   const commands = useCommands(session, node);
-  const [place, setPlace] = useState<TreeLocation>('users');
+  const [place, setPlace] = useState<DirectoryLocation>('users');
   const [expanded, setExpanded] = useState<readonly string[]>(['root', 'domain']);
   const [selected, setSelected] = useState<string | null>(null);
   const containers = useContainerActions(world, commands);
@@ -51,7 +51,7 @@ export function UsersAndComputers({ session, node, world }: ConsoleProps): React
       : objects.entriesFor(row?.object);
   const open = (row: ListRow | undefined) =>
     row?.opens === undefined ? objects.run('properties', row?.object) : setPlace(row.opens);
-  const nameOf = (location: TreeLocation) => placeName(location, world, node, t);
+  const nameOf = (location: DirectoryLocation) => placeName(location, world, node, t);
   return (
     <ConsoleFrame
       menuBar={
@@ -71,10 +71,10 @@ export function UsersAndComputers({ session, node, world }: ConsoleProps): React
             onExpandedChange={setExpanded}
             selectedId={place}
             onSelect={(id) => {
-              setPlace(id as TreeLocation);
+              setPlace(id as DirectoryLocation);
               setSelected(null);
             }}
-            contextMenu={(id) => containers.contextEntriesFor(id as TreeLocation)}
+            contextMenu={(id) => containers.contextEntriesFor(id as DirectoryLocation)}
           />
         }
         second={
@@ -97,14 +97,14 @@ export function UsersAndComputers({ session, node, world }: ConsoleProps): React
   );
 }
 
-function treeNodes(nameOf: (place: TreeLocation) => string): readonly TreeNode[] {
+function treeNodes(nameOf: (place: DirectoryLocation) => string): readonly TreeNode[] {
   const folders = directoryContainerIds.map((id): TreeNode => ({ id, label: nameOf(id), icon: 'folder' }));
   const domain: TreeNode = { id: 'domain', label: nameOf('domain'), icon: 'domain', children: folders };
   return [{ id: 'root', label: nameOf('root'), icon: 'users', children: [domain] }];
 }
 
 /** Returns a tree item's label. The root shows the domain controller to which the console is connected. */
-function placeName(place: TreeLocation, world: World, node: string, t: Translate): string {
+function placeName(place: DirectoryLocation, world: World, node: string, t: Translate): string {
   const { domain, controller } = world.directory;
   if (place === 'domain') return domain;
   if (place !== 'root') return t(`users.container.${place}`);
@@ -114,7 +114,7 @@ function placeName(place: TreeLocation, world: World, node: string, t: Translate
   return t('users.root', { controller: name.toLowerCase(), domain });
 }
 
-function listRows(world: World, place: TreeLocation, t: Translate): readonly ListRow[] {
+function listRows(world: World, place: DirectoryLocation, t: Translate): readonly ListRow[] {
   if (place === 'root') {
     const { domain } = world.directory;
     const type = t('users.domainType');

@@ -1,4 +1,4 @@
-import { listAllTrials, type QuestionDefinition } from '#exam';
+import { listAllAnswerTests, type QuestionDefinition } from '#exam';
 import { err, ok, type Result } from '#kernel';
 import type { LevelError, SourceLocator } from '#levels';
 import {
@@ -25,12 +25,12 @@ export function simulateAnswers(
   createFormatter?: Parameters<typeof runScenario>[2],
 ): Result<readonly AnswerOutcome[], readonly LevelError[]> {
   const { id, kind, cites, given, steps = [] } = item;
-  const trials = listAllTrials(item);
-  const cases = trials.map((trial, index) => ({
+  const tests = listAllAnswerTests(item);
+  const cases = tests.map((test, index) => ({
     id: `${id}/${index}`,
     cites,
     given,
-    steps: [...steps, ...trial.actions, ...trial.checks],
+    steps: [...steps, ...test.actions, ...test.checks],
   }));
   const parsed = parseScenarios({ cases }, locate);
   if (!parsed.ok) return err(parsed.error);
@@ -40,7 +40,7 @@ export function simulateAnswers(
     const { failure } = runScenario(scenario, room, createFormatter);
     if (failure !== null && failure.step <= steps.length)
       return ok([{ item: id, option: null, isRight: true, failure }]);
-    const { options = [], isRight = false } = trials[index] ?? {};
+    const { options = [], isRight = false } = tests[index] ?? {};
     const option = options.join(kind === 'match' ? ' with ' : ', ');
     outcomes.push({ item: id, option, isRight, failure });
   }

@@ -12,10 +12,10 @@ import { messageLine, systemErrorResponse } from '../responses.ts';
 import { splitList, splitOnce, stripQuotes } from '../tokens.ts';
 import { getOptionValueAndArgs, hasOption, type SubcommandCall } from './options.ts';
 import {
+  type ClusterPropertyValue,
   joinPropertyWords,
   maxDword,
   type PropertyFormat,
-  type PropertyValue,
   propertyFormats,
   splitFormatSuffix,
 } from './property-values.ts';
@@ -31,18 +31,18 @@ export const propertyScopes: readonly PropertyScope[] = ['common', 'private'];
 export interface FieldProperty<Row, Patch> {
   readonly name: string;
   readonly format: PropertyFormat;
-  readonly read: (world: World, row: Row) => PropertyValue;
+  readonly read: (world: World, row: Row) => ClusterPropertyValue;
   /** Converts a new value to a patch, or to null if it is out of range. Omitted for read-only properties. */
   readonly write?: (value: never) => Patch | null;
   /** The default value, which `/usedefault` restores. */
-  readonly usual?: PropertyValue;
+  readonly usual?: ClusterPropertyValue;
 }
 
 /** A property whose value is kept in the cluster's list of stored properties. */
 export interface StoredPropertySpec {
   readonly name: string;
   readonly format: PropertyFormat;
-  readonly usual: PropertyValue;
+  readonly usual: ClusterPropertyValue;
   /** The maximum value of a DWORD. */
   readonly high?: number;
   /** The scope that holds the value, for a property that is listed in both scopes. */
@@ -79,7 +79,7 @@ export function findStoredValue(
   object: ClusterObjectRef,
   scope: PropertyScope,
   name: string,
-): PropertyValue | undefined {
+): ClusterPropertyValue | undefined {
   return listStoredProperties(world, object).find((one) => one.scope === scope && sameName(one.name, name))
     ?.value;
 }
@@ -164,8 +164,8 @@ function describeUserDefined(
 function parseValue(
   { name, format }: Pick<StoredPropertySpec, 'name' | 'format'>,
   tail: string,
-  before?: PropertyValue,
-): Result<PropertyValue, ProgramResponse> {
+  before?: ClusterPropertyValue,
+): Result<ClusterPropertyValue, ProgramResponse> {
   const [text, typed = format] = splitFormatSuffix(tail);
   const params = { name, value: stripQuotes(text), format: format.toUpperCase() };
   if (typed !== format && !(typed === 'expandString' && format === 'string'))

@@ -2,7 +2,7 @@ import { type StoredProperty, sameName } from '#domain';
 import { hasUnquotedSeparator, matchesAbbreviation, splitList, stripQuotes } from '../tokens.ts';
 
 export type PropertyFormat = StoredProperty['format'];
-export type PropertyValue = StoredProperty['value'];
+export type ClusterPropertyValue = StoredProperty['value'];
 
 /** The maximum DWORD (−1). Depending on the property, it means "never" or "use the resource type's value". */
 export const maxDword = 4_294_967_295;
@@ -13,7 +13,7 @@ interface FormatSpec {
   /** The type code shown in listings. */
   readonly code: string;
   /** Returns null if the text is invalid. `before` is the current value, which a permission list edits. */
-  readonly parse: (text: string, before: PropertyValue | undefined) => PropertyValue | null;
+  readonly parse: (text: string, before: ClusterPropertyValue | undefined) => ClusterPropertyValue | null;
 }
 
 export const propertyFormats: Readonly<Record<PropertyFormat, FormatSpec>> = {
@@ -52,7 +52,7 @@ function parseBytes(text: string): string | null {
  * Applies `account,grant|deny|set,mask` and `account,revoke` items to an access control list. Each entry of
  * the list has the form `account,grant|deny,mask`.
  */
-function editPermissions(text: string, before: PropertyValue | undefined): readonly string[] | null {
+function editPermissions(text: string, before: ClusterPropertyValue | undefined): readonly string[] | null {
   let entries = (typeof before === 'object' ? before : []).map((entry) => entry.split(','));
   const words = [...splitList(text)];
   while (words.length > 0) {
@@ -92,7 +92,7 @@ export function joinPropertyWords(words: readonly string[]): readonly string[] {
   return joined;
 }
 
-export function formatPropertyValue(value: PropertyValue): string {
+export function formatPropertyValue(value: ClusterPropertyValue): string {
   if (typeof value === 'number') return `${value} (0x${value.toString(16)})`;
   return typeof value === 'string' ? value : value.join('; ');
 }

@@ -15,7 +15,7 @@ const invalid = (line: PromptOutputItem): ProgramResponse => outputResponse([lin
 export const isStoreSelection = (word: string): boolean => /^(@|JET |\\\\)/i.test(word);
 
 /** Simulates `ntbackup backup {selection | @file.bks} [/m type] {/f file | /p pool | /t tape}` (D-10, D-21 to D-24). */
-export function backUpStores(
+export function runStoreBackup(
   call: ProgramCall,
   selection: string,
   words: readonly string[],

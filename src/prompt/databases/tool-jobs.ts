@@ -8,8 +8,8 @@ import {
 } from '#domain';
 import { progressDots, progressScale } from '../progress.ts';
 import type {
-  JobProgress,
   ProgramResponse,
+  PromptJobProgress,
   PromptOutputAndExitCode,
   PromptOutputItem,
 } from '../prompt-types.ts';
@@ -34,7 +34,7 @@ const interruptions: Readonly<Record<string, () => PromptOutputAndExitCode>> = {
   storeStopped: () => jetFailure('TermInProgress', databaseLine('tool.storeStopped')),
 };
 
-function measureProgress({ startedAt, endsAt }: ToolJob, at: number): JobProgress {
+function measureProgress({ startedAt, endsAt }: ToolJob, at: number): PromptJobProgress {
   const percent = Math.min(100, Math.floor(((at - startedAt) * 100) / (endsAt - startedAt)));
   return { percent, remainingMinutes: Math.max(0, Math.ceil((endsAt - at) / 60_000)) };
 }

@@ -4,10 +4,10 @@ import { listDomainGroups } from './groups.ts';
 
 export const objectTypes = ['computer', 'group', 'user'] as const;
 
-export type ObjectType = (typeof objectTypes)[number];
+export type LdapObjectType = (typeof objectTypes)[number];
 
-export interface DirectoryObject {
-  readonly type: ObjectType;
+export interface LdapObject {
+  readonly type: LdapObjectType;
   readonly name: string;
   readonly dn: string;
   readonly disabled: boolean;
@@ -18,15 +18,15 @@ export const inDomain = ({ directory }: World, relativeName: string): string =>
   [relativeName, ...directory.domain.split('.').map((label) => `DC=${label}`)].join(',');
 
 /** Returns the name that an object has in the default container for its type. */
-export const toDistinguishedName = (world: World, type: ObjectType, name: string): string =>
+export const toDistinguishedName = (world: World, type: LdapObjectType, name: string): string =>
   inDomain(world, `CN=${name},CN=${type === 'computer' ? 'Computers' : 'Users'}`);
 
 /** Removes the optional spaces around the separators. */
 export const normalizeDn = (typed: string): string => typed.trim().replaceAll(/\s*([,=])\s*/g, '$1');
 
 /** Lists the objects that have not been deleted. A user's common name is the logon name [SIM]. */
-export function listDirectoryObjects(world: World): readonly DirectoryObject[] {
-  const create = (type: ObjectType, name: string, disabled = false): DirectoryObject => ({
+export function listLdapObjects(world: World): readonly LdapObject[] {
+  const create = (type: LdapObjectType, name: string, disabled = false): LdapObject => ({
     type,
     name,
     dn: toDistinguishedName(world, type, name),
@@ -46,5 +46,5 @@ export function listDirectoryObjects(world: World): readonly DirectoryObject[] {
   ];
 }
 
-export const findDirectoryObject = (world: World, typed: string): DirectoryObject | undefined =>
-  listDirectoryObjects(world).find(({ dn }) => sameName(dn, normalizeDn(typed)));
+export const findDirectoryObject = (world: World, typed: string): LdapObject | undefined =>
+  listLdapObjects(world).find(({ dn }) => sameName(dn, normalizeDn(typed)));

@@ -4,18 +4,18 @@ import type { ProgramResponse } from '../prompt-types.ts';
 import { systemLine } from '../responses.ts';
 import {
   findDirectoryObject,
+  type LdapObjectType,
   normalizeDn,
-  type ObjectType,
   toDistinguishedName,
 } from './distinguished-names.ts';
 import {
   type DsAction,
   type DsCall,
   defineDsTool,
+  directoryChangeResponse,
   failOn,
   readYesNo,
   rejectSyntax,
-  submitChanges,
 } from './ds-command-line.ts';
 import { createMembershipCommand, listDomainGroups } from './groups.ts';
 
@@ -23,7 +23,7 @@ type Change = (call: DsCall, name: string) => ProgramResponse;
 
 /** Passes on the name of a new object, which must be in the default container. */
 const withNewName =
-  (type: ObjectType, change: Change): DsAction['run'] =>
+  (type: LdapObjectType, change: Change): DsAction['run'] =>
   (call) => {
     const dn = normalizeDn(call.target);
     const name = /^cn=([^,]+),/i.exec(dn)?.[1];
@@ -35,7 +35,7 @@ const withNewName =
 
 /** Passes on the name of an existing object. */
 const withObject =
-  (type: ObjectType, change: Change): DsAction['run'] =>
+  (type: LdapObjectType, change: Change): DsAction['run'] =>
   (call) => {
     const object = findDirectoryObject(call.world, call.target);
     return object?.type === type ? change(call, object.name) : failOn(call, call.target, 8240);
@@ -43,14 +43,14 @@ const withObject =
 
 /** Prestages an object. As in Windows, the Cluster service account gets no permissions on it (O-5, O-6). */
 const addComputer: Change = (call, name) =>
-  submitChanges(
+  directoryChangeResponse(
     call,
     [{ type: 'createComputerObject', name, grantsPermissions: false }],
     systemLine('ds.needsPermissions'),
   );
 
 const addUser: Change = (call, name) =>
-  submitChanges(call, [
+  directoryChangeResponse(call, [
     {
       type: 'createUser',
       name,
@@ -65,7 +65,7 @@ const modifyComputer: Change = (call, name) => {
   const disabled = readYesNo(call, 'disabled');
   const actions: CommandOf<'changeComputerObject'>['action'][] = call.switches.has('reset') ? ['reset'] : [];
   if (disabled !== undefined) actions.push(disabled ? 'disable' : 'enable');
-  return submitChanges(
+  return directoryChangeResponse(
     call,
     actions.map((action) => ({ type: 'changeComputerObject', name, action })),
   );
@@ -83,7 +83,7 @@ const modifyUser: Change = (call, name) => {
   if (password !== undefined)
     commands.push({ type: 'resetPassword', name, password, mustChangePassword: false });
   if (changes.length > 0) commands.push({ type: 'setUserProperties', name, ...Object.fromEntries(changes) });
-  return submitChanges(call, commands);
+  return directoryChangeResponse(call, commands);
 };
 
 const modifyGroup: Change = (call, name) => {
@@ -96,7 +96,7 @@ const modifyGroup: Change = (call, name) => {
     if (member === undefined) return failOn(call, dn, 8240);
     commands.push(createMembershipCommand(group, member.name, switches.has('addmbr')));
   }
-  return submitChanges(call, commands);
+  return directoryChangeResponse(call, commands);
 };
 
 function remove(call: DsCall): ProgramResponse {
@@ -105,7 +105,7 @@ function remove(call: DsCall): ProgramResponse {
     return failOn(call, call.target, object === undefined ? 8240 : 50);
   const { type, name, dn } = object;
   const proceed = () =>
-    submitChanges(call, [
+    directoryChangeResponse(call, [
       type === 'user'
         ? { type: 'deleteUser', name }
         : { type: 'changeComputerObject', name, action: 'delete' },

@@ -5,7 +5,7 @@ import type { ProgramCall, ProgramEntry, ProgramResponse, PromptOutputItem } fro
 import { commandResponse, messageLine, outputResponse, systemLine } from '../responses.ts';
 import { stripQuotes } from '../tokens.ts';
 import { findDirectoryError } from './connection.ts';
-import { listDirectoryObjects, type ObjectType, objectTypes } from './distinguished-names.ts';
+import { type LdapObjectType, listLdapObjects, objectTypes } from './distinguished-names.ts';
 
 type DsTool = 'dsadd' | 'dsget' | 'dsmod' | 'dsquery' | 'dsrm';
 
@@ -47,7 +47,7 @@ export const failOn = ({ tool }: DsCall, dn: string, code: WindowsErrorCode): Pr
   outputResponse(errorLines(tool, dn, code), code);
 
 /** Submits the commands and reports the result for the target. */
-export function submitChanges(
+export function directoryChangeResponse(
   { tool, target: dn }: DsCall,
   commands: readonly Command[],
   ...notes: readonly PromptOutputItem[]
@@ -89,7 +89,7 @@ function runAction(
 /** Defines a directory service tool, which has either one action or one for each type of object. */
 export function defineDsTool(
   tool: DsTool,
-  actions: DsAction | Partial<Record<ObjectType, DsAction>>,
+  actions: DsAction | Partial<Record<LdapObjectType, DsAction>>,
 ): ProgramEntry {
   const findAction = (word = ''): DsAction | undefined => {
     if ('run' in actions) return actions;
@@ -99,7 +99,7 @@ export function defineDsTool(
   const complete = (world: World, [word]: readonly string[]): readonly string[] => {
     const action = findAction(word);
     if (action === undefined) return Object.keys(actions);
-    const names = listDirectoryObjects(world).map(({ name, dn }) => (tool === 'dsquery' ? name : dn));
+    const names = listLdapObjects(world).map(({ name, dn }) => (tool === 'dsquery' ? name : dn));
     return [...names, ...Object.keys(action.switches).map((name) => `-${name}`), 'yes', 'no'];
   };
   return {

@@ -2,21 +2,21 @@ import { sameName } from '#domain';
 import { createWildcardTest } from '../files/paths.ts';
 import type { ProgramResponse } from '../prompt-types.ts';
 import { outputResponse, rawLine } from '../responses.ts';
-import { findDirectoryObject, listDirectoryObjects, type ObjectType } from './distinguished-names.ts';
+import { findDirectoryObject, type LdapObjectType, listLdapObjects } from './distinguished-names.ts';
 import { type DsAction, type DsCall, defineDsTool, failOn, rejectSyntax } from './ds-command-line.ts';
 import { listDomainGroups, listMemberNames } from './groups.ts';
 
 const printQuoted = (names: readonly string[]): ProgramResponse =>
   outputResponse(names.map((name) => rawLine(`"${name}"`)));
 
-const query = (type: ObjectType): DsAction => ({
+const query = (type: LdapObjectType): DsAction => ({
   switches: { name: 'value', o: 'value', ...(type === 'group' ? {} : { disabled: 'flag' }) },
   run: ({ world, switches }) => {
     const [pattern = '*'] = switches.get('name') ?? [];
     const [format = 'dn'] = switches.get('o') ?? [];
     if (!/^r?dn$/i.test(format)) return rejectSyntax('dsquery');
     return printQuoted(
-      listDirectoryObjects(world)
+      listLdapObjects(world)
         .filter((object) => object.type === type && createWildcardTest(pattern)(object.name))
         .filter(({ disabled }) => disabled || !switches.has('disabled'))
         .map(({ name, dn }) => (sameName(format, 'dn') ? dn : name)),
@@ -31,9 +31,7 @@ function listMembers(call: DsCall): ProgramResponse {
   const group = listDomainGroups(world).find((name) => name === object?.name);
   if (group === undefined) return failOn(call, target, 8240);
   const members = listMemberNames(world, group);
-  return printQuoted(
-    listDirectoryObjects(world).flatMap(({ name, dn }) => (members.includes(name) ? [dn] : [])),
-  );
+  return printQuoted(listLdapObjects(world).flatMap(({ name, dn }) => (members.includes(name) ? [dn] : [])));
 }
 
 export const dsquery = defineDsTool('dsquery', {

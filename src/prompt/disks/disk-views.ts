@@ -11,7 +11,7 @@ import {
 import { getAccessPaths, listLocalDisks } from '../files/drives.ts';
 
 /** A disk as one server sees it. Each disk has at most one partition. */
-export interface DiskView extends Pick<Disk, 'number' | 'dynamic' | 'gpt'>, Pick<LocalDisk, 'drive'> {
+export interface ServerDiskView extends Pick<Disk, 'number' | 'dynamic' | 'gpt'>, Pick<LocalDisk, 'drive'> {
   /** The size of the whole disk, including the unallocated space. */
   readonly sizeMb: number;
   readonly unallocatedMb: number;
@@ -32,7 +32,7 @@ export interface DiskView extends Pick<Disk, 'number' | 'dynamic' | 'gpt'>, Pick
 }
 
 /** Returns the disks that a server can see, in the order of their numbers. */
-export function listDiskViews(world: World, node: ComputerNode): readonly DiskView[] {
+export function listDiskViews(world: World, node: ComputerNode): readonly ServerDiskView[] {
   return [
     ...listLocalDisks(world, node).map((disk) => toLocalView(node, disk)),
     ...visibleDisks(world, node.id).map((disk) => toSharedView(world, node, disk)),
@@ -45,7 +45,7 @@ function deriveLocalSignature({ id }: ComputerNode, number: number): string {
   return (hash >>> 0).toString(16).toUpperCase().padStart(8, '0');
 }
 
-function toLocalView(node: ComputerNode, disk: LocalDisk): DiskView {
+function toLocalView(node: ComputerNode, disk: LocalDisk): ServerDiskView {
   return {
     ...disk,
     unallocatedMb: 0,
@@ -56,7 +56,7 @@ function toLocalView(node: ComputerNode, disk: LocalDisk): DiskView {
   };
 }
 
-function toSharedView(world: World, node: ComputerNode, disk: Disk): DiskView {
+function toSharedView(world: World, node: ComputerNode, disk: Disk): ServerDiskView {
   const sizeMb = disk.sizeMb + (disk.unallocatedMb ?? 0);
   const isReadable = canModifyDisk(world, node.id, disk.id);
   const signature = isReadable && disk.initialised ? getDiskSignature(disk) : null;

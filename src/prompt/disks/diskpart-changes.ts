@@ -1,6 +1,6 @@
 import type { Command } from '#domain';
 import type { SystemMessageName } from '../text-keys.ts';
-import type { DiskView } from './disk-views.ts';
+import type { ServerDiskView } from './disk-views.ts';
 
 /** An engine command that `diskpart` submits, and the message that reports its success. */
 export interface DiskChange {
@@ -11,7 +11,7 @@ export interface DiskChange {
 export interface ChangeRequest {
   readonly node: string;
   /** The disk of the selected volume. */
-  readonly disk: DiskView;
+  readonly disk: ServerDiskView;
   /** The lowercase arguments, split at spaces and equal signs. */
   readonly args: readonly string[];
 }

@@ -10,7 +10,7 @@ import type {
 } from '../prompt-types.ts';
 import { blankLine, outputResponse, systemLine, tableOutput } from '../responses.ts';
 import type { SystemMessageName } from '../text-keys.ts';
-import { type DiskView, formatSize, listDiskViews } from './disk-views.ts';
+import { formatSize, listDiskViews, type ServerDiskView } from './disk-views.ts';
 import {
   type ChangeParser,
   type DiskChange,
@@ -21,10 +21,10 @@ import {
 } from './diskpart-changes.ts';
 
 interface Session extends ProgramContext {
-  readonly disks: readonly DiskView[];
-  readonly volumes: readonly DiskView[];
+  readonly disks: readonly ServerDiskView[];
+  readonly volumes: readonly ServerDiskView[];
   /** The disk that has the focus. Selecting a volume also selects its disk. */
-  readonly selected: DiskView | undefined;
+  readonly selected: ServerDiskView | undefined;
 }
 
 interface Step {
@@ -248,9 +248,9 @@ function table(widths: Readonly<Partial<Record<ColumnName, number>>>, rows: read
 
 const text = ({ reader }: Session, name: SystemMessageName, number = 0): string =>
   reader.text(`prompt-system:${name}`, { number });
-const marker = ({ selected }: Session, disk: DiskView): string => (disk === selected ? '* ' : '  ');
+const marker = ({ selected }: Session, disk: ServerDiskView): string => (disk === selected ? '* ' : '  ');
 
-function diskTable(session: Session, disks: readonly DiskView[]): PromptOutputItem {
+function diskTable(session: Session, disks: readonly ServerDiskView[]): PromptOutputItem {
   return table(
     { disk: 10, status: 10, size: 8, free: 8, dynamic: 3, gpt: 3 },
     disks.map((disk) => [
@@ -264,7 +264,7 @@ function diskTable(session: Session, disks: readonly DiskView[]): PromptOutputIt
   );
 }
 
-function volumeTable(session: Session, disks: readonly DiskView[]): PromptOutputItem {
+function volumeTable(session: Session, disks: readonly ServerDiskView[]): PromptOutputItem {
   return table(
     { volume: 12, letter: 3, label: 11, fileSystem: 5, type: 10, size: 8, status: 9, info: 8 },
     disks.map((disk) => [

@@ -10,7 +10,7 @@ import {
   systemLine,
 } from '../responses.ts';
 import { stripQuotes } from '../tokens.ts';
-import { type DiskView, listDiskViews } from './disk-views.ts';
+import { listDiskViews, type ServerDiskView } from './disk-views.ts';
 
 /** Returns the volume GUID path for a disk number. The system volume is number 0. */
 function volumeId(number: number): string {
@@ -18,12 +18,12 @@ function volumeId(number: number): string {
 }
 
 /** Returns the volumes that this node can access, excluding disks owned by another cluster node. */
-function accessibleVolumes(world: World, node: ComputerNode): readonly DiskView[] {
+function accessibleVolumes(world: World, node: ComputerNode): readonly ServerDiskView[] {
   return listDiskViews(world, node).filter(({ volume }) => volume !== null);
 }
 
 /** Returns the volume's drive letter and mount point on this node. */
-function mountPointsOf({ volume }: DiskView): readonly string[] {
+function mountPointsOf({ volume }: ServerDiskView): readonly string[] {
   const { letter = '', path = '' } = volume ?? {};
   return [...(letter === '' ? [] : [`${letter}:\\`]), ...(path === '' ? [] : [`${path}\\`])];
 }

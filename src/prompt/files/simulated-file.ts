@@ -1,6 +1,6 @@
 import type { DataFile, ExchangeVirtualServer, StorageGroup, StoreWithStorageGroup } from '#domain';
 
-export const BYTES_PER_MB = 1_048_576;
+export const BYTES_PER_MIB = 1_048_576;
 
 /** The timestamp of everything that was created before the simulation began: 30 days earlier [SIM]. */
 export const INSTALLED_AT = -30 * 86_400_000;
@@ -43,6 +43,6 @@ export function textFile(name: string, lines: readonly string[], writtenAt: numb
 }
 
 export function binaryFile(name: string, mb: number, writtenAt: number, origin?: FileOrigin): SimulatedFile {
-  const file = { name, bytes: Math.round(mb * BYTES_PER_MB), writtenAt };
+  const file = { name, bytes: Math.round(mb * BYTES_PER_MIB), writtenAt };
   return origin === undefined ? file : { ...file, origin };
 }

@@ -28,7 +28,7 @@ import {
 } from './reachability.ts';
 
 /** A host (A) record. The name is fully qualified and lowercase. */
-export interface DnsRecord {
+export interface HostRecord {
   readonly name: string;
   readonly address: string;
 }
@@ -64,7 +64,7 @@ export function findCachedAddress(world: World, user: number, name: string): str
 }
 
 /** Lists the host records on the domain controllers. A record remains while its owner is offline. */
-export function listDnsRecords(world: World): readonly DnsRecord[] {
+export function listDnsRecords(world: World): readonly HostRecord[] {
   const { directory, nlb } = world;
   const servers = rows(world, 'node').flatMap((node) => {
     const nics = nicsOf(world, node).filter(({ address }) => address !== '');
@@ -99,7 +99,7 @@ export function listDnsRecords(world: World): readonly DnsRecord[] {
 export const getZoneName = ({ directory }: World): string => directory.domain.toLowerCase();
 
 /** Lists the records in that zone. An NLB cluster can have a name outside it. */
-export const listZoneRecords = (world: World): readonly DnsRecord[] =>
+export const listZoneRecords = (world: World): readonly HostRecord[] =>
   listDnsRecords(world).filter(({ name }) => `.${name}`.endsWith(`.${getZoneName(world)}`));
 
 /** Lists the sender's DNS servers in the order in which it tries them. */

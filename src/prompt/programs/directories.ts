@@ -10,11 +10,11 @@ import {
   parentOf,
   resolveWindowsPath,
 } from '../files/paths.ts';
-import { BYTES_PER_MB, INSTALLED_AT } from '../files/simulated-file.ts';
+import { BYTES_PER_MIB, INSTALLED_AT } from '../files/simulated-file.ts';
 import type { Program, ProgramCall, ProgramResponse, PromptOutputItem, ShellState } from '../prompt-types.ts';
 import {
   blankLine,
-  formatNumber,
+  formatInteger,
   messageLine,
   outputResponse,
   preformatted,
@@ -175,7 +175,7 @@ function fullListing(
   listings: readonly Listing[],
   switches: DirSwitches,
 ): readonly PromptOutputItem[] {
-  const number = (value: number) => (switches.includes('-c') ? String(value) : formatNumber(reader, value));
+  const number = (value: number) => (switches.includes('-c') ? String(value) : formatInteger(reader, value));
   const fileTotal = (entries: readonly Entry[]) =>
     systemLine('dir.files', {
       files: String(entries.filter(({ bytes }) => bytes !== null).length).padStart(16),
@@ -202,7 +202,7 @@ function fullListing(
     ...(switches.includes('s') ? [blankLine, systemLine('dir.total'), fileTotal(all)] : []),
     systemLine('dir.free', {
       folders: String(all.filter(({ bytes }) => bytes === null).length).padStart(16),
-      bytes: number(freeMb * BYTES_PER_MB).padStart(15),
+      bytes: number(freeMb * BYTES_PER_MIB).padStart(15),
     }),
   ];
 }

@@ -1,5 +1,5 @@
 import { databaseLine } from '../databases/messages.ts';
-import { backUpStores, isStoreSelection } from '../databases/ntbackup-stores.ts';
+import { isStoreSelection, runStoreBackup } from '../databases/ntbackup-stores.ts';
 import type { Program, SwitchGroup } from '../prompt-types.ts';
 import { blankLine, commandResponse, messageLine, outputResponse } from '../responses.ts';
 import { stripQuotes } from '../tokens.ts';
@@ -37,7 +37,7 @@ export const ntbackup: Program = (call) => {
     };
   if (asksForHelp(call)) return outputResponse([messageLine('help.ntbackup')]);
   if (verb === 'backup' && isStoreSelection(selection ?? ''))
-    return backUpStores(call, args[1] ?? '', args.slice(2));
+    return runStoreBackup(call, args[1] ?? '', args.slice(2));
   if (verb === 'backup' && /^[a-z]:/.test(selection ?? ''))
     return outputResponse([databaseLine('ntbackup.noFileBackups')], NOT_SUPPORTED);
   const switches = parseSwitches(args.slice(2), [], ['f']);

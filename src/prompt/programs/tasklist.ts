@@ -1,7 +1,7 @@
 import { type ComputerNode, loggedOnUser, type Process, qualifiedUserName, serviceRows } from '#domain';
 import { createWildcardTest } from '../files/paths.ts';
 import type { Program, ProgramCall } from '../prompt-types.ts';
-import { formatNumber, messageLine, outputResponse, preformatted, systemLine } from '../responses.ts';
+import { formatInteger, messageLine, outputResponse, preformatted, systemLine } from '../responses.ts';
 import { findServer } from './remote-server.ts';
 import { findServiceProcess, listProcesses } from './services.ts';
 import { asksForHelp, parseSwitches } from './switches.ts';
@@ -105,7 +105,7 @@ function formatTasks(
       pid: String(task.pid),
       session: 'Console',
       sessionNumber: '0',
-      memory: `${formatNumber(reader, task.memoryKb)} K`,
+      memory: `${formatInteger(reader, task.memoryKb)} K`,
       user: task.account,
       services: task.services.join(', ') || reader.text('prompt-system:notApplicable', {}),
     };

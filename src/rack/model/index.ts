@@ -45,7 +45,7 @@ export type {
   DeviceView,
   DiskView,
   LedState,
-  PortLinkState,
+  PortLedState,
   PortView,
   RackHighlight,
   RackIntent,

@@ -4,7 +4,7 @@ import type { CableId, CableKind, DeviceId, DeviceKind, PortId, PortKind } from 
 export type RackSide = 'front' | 'rear';
 
 /** A port's link state. `empty` means that no cable is connected. */
-export type PortLinkState = 'empty' | 'down' | 'up' | 'off' | 'noPower';
+export type PortLedState = 'empty' | 'down' | 'up' | 'off' | 'noPower';
 
 /** The status shown next to a device's status LED. Each value has a translation in the `rack` namespace. */
 export type DeviceDisplayStatus =
@@ -34,7 +34,7 @@ export interface PortView {
   readonly connection: string;
   readonly portKind: PortKind;
   readonly cable: CableId | null;
-  readonly link: PortLinkState;
+  readonly link: PortLedState;
   /** Whether the link carries traffic, which makes its activity LED blink. */
   readonly active: boolean;
   readonly broken: boolean;

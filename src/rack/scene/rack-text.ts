@@ -1,11 +1,11 @@
-import type { CableKind, DeviceDisplayStatus, PortLinkState } from '#rack/model';
+import type { CableKind, DeviceDisplayStatus, PortLedState } from '#rack/model';
 
 /** Keys in the `rack` translation namespace for text that is drawn on the canvas. */
 export type RackTextKey =
   | `status.${DeviceDisplayStatus}`
   | `side.${'front' | 'rear'}`
   | `cable.${CableKind}`
-  | `link.${PortLinkState}`
+  | `link.${PortLedState}`
   | `lcd.${'load' | 'onBattery' | 'until'}`
   | 'plate.screen'
   | 'rack.title'

@@ -2,7 +2,7 @@ import { z } from 'zod';
 import type { Command, CommandOf, VirtualServerResourceFields, World } from '#domain';
 import type { StepContext } from '../definitions.ts';
 import { nameSchema, namesSchema } from '../fields.ts';
-import { type GivenResource, groupProperties, resourceSchema } from '../given-schema.ts';
+import { type GivenResource, groupPropertyFields, resourceSchema } from '../given-schema.ts';
 import { newResourceCommands } from '../lab-builder.ts';
 import type { LabInventory } from '../lab-setup.ts';
 import { groupPropertiesCommand, omitUndefined } from '../properties.ts';
@@ -13,9 +13,9 @@ export const virtualServerSchema = z.strictObject({
   existing: z.boolean().optional(),
   inGroup: nameSchema.optional(),
   possibleOwners: namesSchema.optional(),
-  preferredOwners: groupProperties.preferredOwners,
-  failover: groupProperties.failover,
-  failback: groupProperties.failback,
+  preferredOwners: groupPropertyFields.preferredOwners,
+  failover: groupPropertyFields.failover,
+  failback: groupPropertyFields.failback,
   application: z.union([nameSchema, resourceSchema]).optional(),
 });
 

@@ -22,7 +22,7 @@ import {
   evsSchema,
   type GivenGroup,
   type GivenResource,
-  groupProperties,
+  groupPropertyFields,
   groupSchema,
   networkRoleSchema,
   resourceProperties,
@@ -132,7 +132,7 @@ const setSchema = z.strictObject({
   role: networkRoleSchema.optional(),
   priority: z.number().int().min(1).optional(),
   ...resourceProperties,
-  ...groupProperties,
+  ...groupPropertyFields,
 });
 
 function setCommands(

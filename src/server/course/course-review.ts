@@ -1,4 +1,4 @@
-import { type CourseReview, getLevelStorageKey, isFinishedAttempt, type Mistake } from '#classroom';
+import { type AttemptMistake, type CourseReview, getLevelStorageKey, isFinishedAttempt } from '#classroom';
 import { isCorrectAnswer } from '#exam';
 import type { LevelText } from '#levels';
 import type { Course, Lab } from '../class-kinds.ts';
@@ -33,7 +33,7 @@ async function countMistakes(services: ServerServices, lab: Lab): Promise<Course
   const reading = readLabRecords(services, 'class', lab.id);
   const records = [...((await (lab.isChallenge ? waitForDesigns(reading) : reading))?.values() ?? [])];
   const finishers = records.filter(({ attempts }) => attempts.some(isFinishedAttempt));
-  const found = new Map<string, { readonly mistake: Mistake; readonly trainees: Set<unknown> }>();
+  const found = new Map<string, { readonly mistake: AttemptMistake; readonly trainees: Set<unknown> }>();
   for (const finisher of finishers)
     for (const mistake of finisher.attempts.flatMap(({ mistakes = [] }) => mistakes)) {
       const key = `${mistake.kind} ${mistake.id}`;
@@ -57,7 +57,7 @@ async function countMistakes(services: ServerServices, lab: Lab): Promise<Course
   return [...unfinished, ...made];
 }
 
-function nameSubject({ kind, id }: Mistake, { objectives, causes, twists }: LevelText): string {
+function nameSubject({ kind, id }: AttemptMistake, { objectives, causes, twists }: LevelText): string {
   return (kind === 'unmetObjective' ? objectives[id]?.title : (causes?.[id]?.summary ?? twists?.[id])) ?? id;
 }
 

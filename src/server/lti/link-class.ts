@@ -1,5 +1,5 @@
 import { DAY_MS, type GradingRule, gradingRules } from '#classroom';
-import type { Activity, ExamDefinition, LabDefinition } from '../class-kinds.ts';
+import type { Activity, ClassLabDefinition, ExamDefinition } from '../class-kinds.ts';
 import { draftExamSession } from '../exam/exam-session.ts';
 import { type ClassDraft, draftLab, getOrCreateClass } from '../new-class.ts';
 import { HttpError } from '../requests.ts';
@@ -59,7 +59,7 @@ function draftLinkLab(
   id: string,
   levelId: string,
   { client, link }: LinkLaunch,
-): ClassDraft<LabDefinition> {
+): ClassDraft<ClassLabDefinition> {
   const level = loadLevel(levelId);
   if (level === null)
     throw new LaunchError(

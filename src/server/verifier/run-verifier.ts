@@ -1,9 +1,9 @@
 import {
+  type AttemptMistake,
   type AttemptResult,
   getDeskProgress,
   type InjectableFault,
   type LogReplayer,
-  type Mistake,
 } from '#classroom';
 import {
   type Design,
@@ -176,8 +176,8 @@ export function listMistakes({
   dataLoss,
   medal,
   assessment,
-}: ScoreReport): readonly Mistake[] {
-  const when = (isMade: boolean, kind: Mistake['kind']) => (isMade ? [{ kind, id: '' }] : []);
+}: ScoreReport): readonly AttemptMistake[] {
+  const when = (isMade: boolean, kind: AttemptMistake['kind']) => (isMade ? [{ kind, id: '' }] : []);
   // Later objectives often depend on the first one that was missed.
   const unmet = objectives.filter(({ metAtMs }) => metAtMs === null).slice(0, 1);
   const undone = assessment?.undoneObjectives ?? [];

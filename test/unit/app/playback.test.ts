@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
-import { listTrialsForAnswer, type QuestionSimulation } from '#exam';
+import { listTestsForAnswer, type QuestionSimulation } from '#exam';
 import { buildLabFromDefinition, toQuestionSetup } from '#scenarios';
 import { listContrasts } from '../../../scripts/playback/compare-answers.ts';
 import { trimGoal } from '../../../src/app/study/questions/review/goal-steps.ts';
 import { toPlaybackFrames } from '../../../src/app/study/questions/review/playback-frames.ts';
-import { recordTrial } from '../../../src/app/study/questions/review/record-trial.ts';
+import { recordPlayback } from '../../../src/app/study/questions/review/record-playback.ts';
 import { selectContrast } from '../../../src/app/study/questions/review/select-contrast.ts';
 import { createQuestion } from '../../support/study-fixtures.ts';
 
@@ -36,8 +36,8 @@ it('finds only the incorrect answers that look different, and the group that sho
 
 it('starts a playback at the decision, and captions only actions with a visible effect', () => {
   const built = buildLabFromDefinition(toQuestionSetup(simulation));
-  const [trial = expect.fail()] = listTrialsForAnswer(simulation, ['start']);
-  const recording = recordTrial(built.ok ? built.value : expect.fail(), simulation.steps ?? [], trial);
+  const [trial = expect.fail()] = listTestsForAnswer(simulation, ['start']);
+  const recording = recordPlayback(built.ok ? built.value : expect.fail(), simulation.steps ?? [], trial);
   const [first = expect.fail(), second, ...later] = toPlaybackFrames(recording.frames);
   expect(first).toMatchObject({
     part: 'decision',

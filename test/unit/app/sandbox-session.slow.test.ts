@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { getCorrectAnswer, listAllTrials, listTrialsForAnswer, type QuestionSimulation } from '#exam';
+import { getCorrectAnswer, listAllAnswerTests, listTestsForAnswer, type QuestionSimulation } from '#exam';
 import { buildRackViewModel, layoutRoom } from '#rack/model';
 import {
   buildLabFromDefinition,
@@ -10,7 +10,7 @@ import {
 } from '#scenarios';
 import { sessionToScriptTarget } from '#session';
 import { listContrasts } from '../../../scripts/playback/compare-answers.ts';
-import { recordTrial } from '../../../src/app/study/questions/review/record-trial.ts';
+import { recordPlayback } from '../../../src/app/study/questions/review/record-playback.ts';
 import { loadContrasts } from '../../../src/app/study/questions/review/select-contrast.ts';
 import { createSandboxSession } from '../../../src/app/study/questions/sandbox-session.ts';
 import {
@@ -47,7 +47,7 @@ describe('question sandbox', () => {
     expect(racks.every(({ units }) => units <= 42)).toBe(true);
     // The correct answer must also work when a user tries it in the sandbox.
     const simulation = simulationOf(item.id);
-    const [right = expect.fail()] = listTrialsForAnswer(simulation, getCorrectAnswer(item));
+    const [right = expect.fail()] = listTestsForAnswer(simulation, getCorrectAnswer(item));
     const scenario = simulation.steps ?? [];
     const runStep = createStepRunner({ ...lab, stage: sessionToScriptTarget(session) });
     const failed = [...scenario, ...right.actions, ...right.checks].map((step) =>
@@ -55,8 +55,8 @@ describe('question sandbox', () => {
     );
     expect(failed.filter((wrong) => wrong !== null)).toEqual([]);
     // The playback in the review must reach the same verdict as the answer key.
-    const wrong = listAllTrials(simulation).find(({ isRight }) => !isRight) ?? expect.fail();
-    expect([right, wrong].map((trial) => recordTrial(lab, scenario, trial).hasSucceeded)).toEqual([
+    const wrong = listAllAnswerTests(simulation).find(({ isRight }) => !isRight) ?? expect.fail();
+    expect([right, wrong].map((trial) => recordPlayback(lab, scenario, trial).hasSucceeded)).toEqual([
       true,
       false,
     ]);

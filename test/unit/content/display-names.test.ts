@@ -1,8 +1,8 @@
 import { beforeAll, describe, expect, it } from 'vitest';
 import { describeCommand, describeDomainEvent, describeReason } from '#content';
 import type { Command, DomainEvent } from '#domain';
+import { faultKinds } from '#domain';
 import { initI18n, loadTranslations, translate } from '#i18n';
-import { faultKinds } from '#levels';
 import de from '../../../src/i18n/locales/de/values.json' with { type: 'json' };
 import en from '../../../src/i18n/locales/en/values.json' with { type: 'json' };
 

@@ -1,4 +1,4 @@
-import type { Activity, ClusterSnapshot, Phase, Recovery } from '#cluster-view';
+import type { ClusterActivity, ClusterSnapshot, Phase, Recovery } from '#cluster-view';
 import { describeResourceFailure } from '#content';
 import type { World } from '#domain';
 import { getClusterTiming } from '#domain/selectors';
@@ -18,7 +18,7 @@ function getTimingParams(world: World) {
 }
 
 /** Says what the cluster is waiting for or why it is stuck. The text contains no countdown. */
-export function describeActivity(world: World, { code, params, failure }: Activity): string {
+export function describeActivity(world: World, { code, params, failure }: ClusterActivity): string {
   const text = t(`cluster-view:activity.${code}`, {
     ...getTimingParams(world),
     ...params,

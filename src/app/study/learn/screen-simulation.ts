@@ -1,10 +1,10 @@
 import type { LearningModule, ModuleScreen } from 'virtual:learning-path';
 import type { World } from '#domain';
-import { listTrialsForAnswer, type QuestionSimulation } from '#exam';
+import { listTestsForAnswer, type QuestionSimulation } from '#exam';
 import { buildLabFromDefinition, type ScenarioStep, toQuestionSetup } from '#scenarios';
 import type { Session } from '#session';
 import { runDemoSteps } from '../../handbook/demos/handbook-demos.ts';
-import { recordTrial } from '../questions/review/record-trial.ts';
+import { recordPlayback } from '../questions/review/record-playback.ts';
 import { createSandboxSession } from '../questions/sandbox-session.ts';
 
 export interface ScreenSimulation {
@@ -33,8 +33,8 @@ export function simulateScreen(module: LearningModule, screen: ModuleScreen): Sc
   return {
     session: createSandboxSession('learning-path', built.value, {}, null),
     playAnswer: () =>
-      listTrialsForAnswer(simulation, key).flatMap((trial) => {
-        const { frames } = recordTrial(built.value, [], { ...trial, actions: [...steps, ...trial.actions] });
+      listTestsForAnswer(simulation, key).flatMap((test) => {
+        const { frames } = recordPlayback(built.value, [], { ...test, actions: [...steps, ...test.actions] });
         return frames.map(({ world }) => world);
       }),
   };

@@ -31,7 +31,7 @@ export type MenuLabelKey =
 export interface CommandAction {
   readonly kind: 'command';
   readonly command: Command;
-  readonly question: Confirmation | null;
+  readonly question: MenuConfirmation | null;
 }
 
 /** The action to perform when the user selects a menu item. */
@@ -46,7 +46,7 @@ export type MenuAction =
   | { readonly kind: 'properties'; readonly object: ClusterObject };
 
 /** A confirmation that the user must accept before a command is submitted. */
-export interface Confirmation {
+export interface MenuConfirmation {
   readonly key:
     | 'delete'
     | 'offlineDependents'
@@ -373,7 +373,7 @@ function command(
   label: { readonly key: MenuLabelKey } | { readonly text: string },
   engineCommand: Command,
   query: CommandValidator,
-  question: Confirmation | null = null,
+  question: MenuConfirmation | null = null,
 ): MenuItemModel {
   return {
     kind: 'action',

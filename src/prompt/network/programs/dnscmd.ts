@@ -5,8 +5,8 @@ import type { ProgramResponse, SwitchGroup } from '../../prompt-types.ts';
 import { blankLine, commandResponse, outputResponse, preformatted } from '../../responses.ts';
 import { listControllerNames } from '../domain-controller.ts';
 import {
-  type DnsRecord,
   getZoneName,
+  type HostRecord,
   listDnsServers,
   listZoneRecords,
   qualifyName,
@@ -34,7 +34,7 @@ function getNodeName(world: World, name: string): string {
   return name === zone ? '@' : name.replace(`.${zone}`, '');
 }
 
-const findRecords = (world: World, typed: string): readonly DnsRecord[] =>
+const findRecords = (world: World, typed: string): readonly HostRecord[] =>
   listZoneRecords(world).filter(({ name }) => name === qualifyName(world, typed));
 
 /** Handles `/enumrecords zone node [/type A]`. The node `@` lists the whole zone. */

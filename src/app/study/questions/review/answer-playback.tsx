@@ -3,22 +3,22 @@ import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import {
   type Answer,
-  type AnswerTrial,
+  type AnswerTest,
   type ExamQuestion,
   getCorrectAnswer,
-  listTrialsForAnswer,
+  listTestsForAnswer,
   type QuestionSimulation,
 } from '#exam';
 import { selectTranslation } from '#i18n';
 import { buildLabFromDefinition, type ScenarioLab, toQuestionSetup } from '#scenarios';
 import { createSandboxSession } from '../sandbox-session.ts';
 import { trimGoal } from './goal-steps.ts';
-import { type Recording, recordTrial } from './record-trial.ts';
+import { type Recording, recordPlayback } from './record-playback.ts';
 import { RecordingPlayer } from './recording-player.tsx';
 import { type Contrast, includesOptions } from './select-contrast.ts';
 
 interface Track {
-  readonly trial: AnswerTrial;
+  readonly test: AnswerTest;
   readonly recording: Recording;
   readonly role: 'chosen' | 'correct' | 'both' | 'example';
 }
@@ -35,18 +35,18 @@ function recordTracks(
   simulation: QuestionSimulation,
   { item, answer, contrast }: AnswerPlaybackProps,
 ): readonly Track[] {
-  const isChosen = ({ options }: Pick<AnswerTrial, 'options'>) => includesOptions(item, answer, options);
-  const record = (trial: AnswerTrial, role: Track['role']): Track => ({
-    trial,
+  const isChosen = ({ options }: Pick<AnswerTest, 'options'>) => includesOptions(item, answer, options);
+  const record = (test: AnswerTest, role: Track['role']): Track => ({
+    test,
     role,
-    recording: recordTrial(lab, simulation.steps ?? [], trial),
+    recording: recordPlayback(lab, simulation.steps ?? [], test),
   });
-  const incorrect = listTrialsForAnswer(simulation, contrast.options).map((trial) =>
-    record(trial, isChosen(trial) ? 'chosen' : 'example'),
+  const incorrect = listTestsForAnswer(simulation, contrast.options).map((test) =>
+    record(test, isChosen(test) ? 'chosen' : 'example'),
   );
   const checks = trimGoal(simulation.goal ?? [], incorrect[0]?.recording.testStepsRun ?? 0);
-  const correct = listTrialsForAnswer(simulation, getCorrectAnswer(item)).map((trial) =>
-    record({ ...trial, checks }, isChosen(trial) ? 'both' : 'correct'),
+  const correct = listTestsForAnswer(simulation, getCorrectAnswer(item)).map((test) =>
+    record({ ...test, checks }, isChosen(test) ? 'both' : 'correct'),
   );
   return isChosen(contrast) ? [...incorrect, ...correct] : [...correct, ...incorrect];
 }
@@ -59,10 +59,10 @@ export function AnswerPlayback(props: AnswerPlaybackProps) {
   const [index, setIndex] = useState(0);
   const track = tracks[index];
   const text = selectTranslation(item.text, i18n.language);
-  const describe = ({ options }: AnswerTrial) =>
+  const describe = ({ options }: AnswerTest) =>
     options.map((id) => text?.options[id]).join(item.kind === 'sequence' ? ' → ' : ' + ');
   // The explanations of the options in an ordering question describe the correct order.
-  const played = item.kind === 'sequence' ? [] : (track?.trial.options ?? []);
+  const played = item.kind === 'sequence' ? [] : (track?.test.options ?? []);
   const explanations = played.map((id) => ({
     subject: played.length > 1 ? (text?.options[id] ?? '') : '',
     text: text?.why[id] ?? '',
@@ -71,11 +71,11 @@ export function AnswerPlayback(props: AnswerPlaybackProps) {
     <div className="playback">
       <fieldset className="playback-tracks">
         <legend className="u-hidden">{t('review.tracks')}</legend>
-        {tracks.map(({ trial, role }, place) => (
-          <label key={trial.options.join()}>
+        {tracks.map(({ test, role }, place) => (
+          <label key={test.options.join()}>
             <input type="radio" name="track" checked={place === index} onChange={() => setIndex(place)} />
             <span>
-              <strong>{t(`review.role.${role}`)}</strong> {describe(trial)}
+              <strong>{t(`review.role.${role}`)}</strong> {describe(test)}
             </span>
           </label>
         ))}

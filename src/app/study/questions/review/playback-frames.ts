@@ -1,7 +1,7 @@
 import { fullDisclosure, hasVisibleChange } from '#cluster-view';
 import type { Command, World } from '#domain';
 import type { ScenarioStep } from '#scenarios';
-import type { RecordedFrame } from './record-trial.ts';
+import type { RecordedFrame } from './record-playback.ts';
 
 export interface PlaybackFrame {
   readonly world: World;

@@ -8,7 +8,7 @@ import { ClusterDisplay } from '../../../play/cluster-view/cluster-display.tsx';
 import { commandLabel } from '../describe-step.ts';
 import { PlaybackControls, usePlayback } from './playback.tsx';
 import { type PlaybackFrame, toPlaybackFrames } from './playback-frames.ts';
-import type { Recording } from './record-trial.ts';
+import type { Recording } from './record-playback.ts';
 
 /** A frame that has a new caption stays long enough for it to be read. */
 const NEW_STEP_MS = 1600;
@@ -23,7 +23,7 @@ interface RecordingPlayerProps {
   readonly explanations: readonly { readonly subject: string; readonly text: string }[];
 }
 
-/** Plays a recorded trial in the cluster view, with controls to pause and seek. */
+/** Plays a recorded answer test in the cluster view, with controls to pause and seek. */
 export function RecordingPlayer(props: RecordingPlayerProps) {
   const frames = useMemo(() => toPlaybackFrames(props.recording.frames), [props.recording]);
   const worlds = frames.map(({ world }) => world);

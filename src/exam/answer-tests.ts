@@ -10,20 +10,20 @@ export type QuestionSimulation = Pick<
 type Steps = NonNullable<QuestionDefinition['steps']>;
 
 /** One simulation that tests an answer or part of one. It starts after the question's own steps. */
-export interface AnswerTrial {
-  /** The IDs of the tested options, in order. A matching trial has an option and its partner. */
+export interface AnswerTest {
+  /** The IDs of the tested options, in order. A matching test has an option and its partner. */
   readonly options: readonly string[];
   readonly actions: Steps;
   readonly checks: Steps;
-  /** Whether the answer key expects the trial to succeed. */
+  /** Whether the answer key expects the test to succeed. */
   readonly isRight: boolean;
 }
 
-/** Returns the trials that test an answer. Unknown options are ignored. */
-export function listTrialsForAnswer(
+/** Returns the tests for an answer. Unknown options are ignored. */
+export function listTestsForAnswer(
   { kind, options, goal = [], combined }: QuestionSimulation,
   answer: Answer,
-): readonly AnswerTrial[] {
+): readonly AnswerTest[] {
   const find = (id: string | undefined) => options.filter((option) => option.id === id);
   if (kind === 'match')
     return options.flatMap((option, place) =>
@@ -43,13 +43,13 @@ export function listTrialsForAnswer(
       isRight: right === true,
     }));
   const key = kind === 'sequence' ? options : options.filter(({ right }) => right);
-  const trial = {
+  const test = {
     options: chosen.map(({ id }) => id),
     actions: chosen.flatMap((option) => option.do ?? []),
     checks: goal,
     isRight: chosen.length === key.length && chosen.every((option, place) => option === key[place]),
   };
-  return chosen.length === 0 ? [] : [trial];
+  return chosen.length === 0 ? [] : [test];
 }
 
 function permutations<T>(list: readonly T[]): readonly (readonly T[])[] {
@@ -74,6 +74,6 @@ function listCoveringAnswers({ kind, options, combined }: QuestionSimulation): r
   return combined === true ? combinations(ids, options.filter(({ right }) => right).length) : [ids];
 }
 
-/** Returns the trials that validate a question's answer key. */
-export const listAllTrials = (question: QuestionSimulation): readonly AnswerTrial[] =>
-  listCoveringAnswers(question).flatMap((answer) => listTrialsForAnswer(question, answer));
+/** Returns the tests that validate a question's answer key. */
+export const listAllAnswerTests = (question: QuestionSimulation): readonly AnswerTest[] =>
+  listCoveringAnswers(question).flatMap((answer) => listTestsForAnswer(question, answer));

@@ -1,6 +1,6 @@
 import { fullDisclosure, hasVisibleChange } from '#cluster-view';
 import type { Command, CommandResult, World } from '#domain';
-import type { AnswerTrial } from '#exam';
+import type { AnswerTest } from '#exam';
 import { minutes } from '#kernel';
 import { createStepRunner, type ScenarioLab, type ScenarioStep } from '#scenarios';
 import { type ScriptTarget, simulateUntil, worldToScriptTarget } from '#session';
@@ -23,9 +23,9 @@ export interface RecordedFrame {
 export interface Recording {
   readonly frames: readonly RecordedFrame[];
   readonly hasSucceeded: boolean;
-  /** The number of the trial's test steps that ran, including one that failed. */
+  /** The number of the answer test's checks that ran, including one that failed. */
   readonly testStepsRun: number;
-  /** The rejection that ended the trial, if there was one. */
+  /** The rejection that ended the answer test, if there was one. */
   readonly rejection: (Extract<CommandResult, { ok: false }> & { readonly command: Command }) | null;
 }
 
@@ -34,8 +34,8 @@ export const AFTERMATH_MS = minutes(2);
 /** Limits the frames of one step, such as a long wait during which a resource keeps restarting. */
 const MAX_FRAMES_PER_STEP = 60;
 
-/** Runs a question's steps and a trial in a copy of the lab, and records every visible change. */
-export function recordTrial(lab: ScenarioLab, scenario: readonly unknown[], trial: AnswerTrial): Recording {
+/** Runs a question's steps and an answer test in a copy of the lab, and records every visible change. */
+export function recordPlayback(lab: ScenarioLab, scenario: readonly unknown[], test: AnswerTest): Recording {
   const target = worldToScriptTarget(lab.stage.world());
   const frames: RecordedFrame[] = [{ world: target.world(), during: null, commands: [] }];
   let during: RecordedStep | null = null;
@@ -72,7 +72,7 @@ export function recordTrial(lab: ScenarioLab, scenario: readonly unknown[], tria
       capture(true);
       return failure === null;
     });
-  const hasSucceeded = run(scenario, 'scenario') && run(trial.actions, 'answer') && run(trial.checks, 'test');
+  const hasSucceeded = run(scenario, 'scenario') && run(test.actions, 'answer') && run(test.checks, 'test');
   const ending = { hasSucceeded, testStepsRun, rejection: hasSucceeded ? null : rejection };
   [during, limit] = [{ step: {}, part: 'test' }, frames.length + MAX_FRAMES_PER_STEP];
   simulateUntil(stage, target.world().now + AFTERMATH_MS, () => false);
