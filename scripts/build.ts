@@ -1,32 +1,18 @@
 // Usage: tsx scripts/build.ts [game] [program]
 // Builds the game (the default) or the packaged program, unless the last build is up to date and intact.
 // Progress goes to stderr, because stdout belongs to npm.
-import { join } from 'node:path';
-import { readCacheFile, writeCacheFile } from '../src/courseware/cache/cache-file.ts';
-import { hashFiles } from '../src/courseware/cache/hash-files.ts';
-import { productRoot } from '../src/courseware/product-root.ts';
+import { type BuildTarget, isBuildTarget, openBuildRecords } from './build-records.ts';
+import type { ContentPart } from './content/worker.ts';
 
-/** The outputs of each target. The packaged program reads the built-in content from the cache. */
-const OUTPUTS = { game: ['dist'], program: ['program', '.cache/content'] };
-type Target = keyof typeof OUTPUTS;
+/** A message to the parent process, if `npm start` started this one. */
+export type BuildMessage = { readonly finished: ContentPart | BuildTarget } | { readonly error: string };
 
-const inputHash = hashFiles(productRoot, [
-  ...['src', 'scripts', 'public', 'levels', 'learning-path', 'items', 'exams'],
-  ...[
-    'index.html',
-    'vite.config.ts',
-    'tsconfig.json',
-    'tsconfig.base.json',
-    'package.json',
-    'package-lock.json',
-  ],
-]);
-const recordOf = (target: Target) => join(productRoot, '.cache/build', target);
-const hashOutput = (target: Target) => hashFiles(productRoot, OUTPUTS[target]);
+const sendToParent = (message: BuildMessage) =>
+  new Promise((sent) => (process.send === undefined ? sent(null) : process.send(message, sent)));
 const report = (text: string) =>
   console.error(`[${(performance.now() / 1000).toFixed(1).padStart(5)} s] ${text}`);
 
-async function buildTargets(targets: readonly Target[]): Promise<void> {
+async function buildTargets(targets: readonly BuildTarget[]): Promise<void> {
   report(`Building the ${targets.join(' and the ')}. The result is reused until a file changes.`);
   process.env['NODE_ENV'] = 'production';
   // Vite loads only now, so that an up-to-date build starts immediately.
@@ -38,23 +24,31 @@ async function buildTargets(targets: readonly Target[]): Promise<void> {
     program: async () => (await import('./vite/program.config.ts')).default,
   };
   await Promise.all([
-    ...CONTENT_PARTS.map((part) => compile(part).then(() => report(`Compiled the ${part}.`))),
+    ...CONTENT_PARTS.map(async (part) => {
+      await compile(part);
+      report(`Compiled the ${part}.`);
+      await sendToParent({ finished: part });
+    }),
     ...targets.map(async (target) => {
       await build({ ...(await loadConfig[target]()), configFile: false, logLevel: 'warn' });
       report(`Bundled the ${target}.`);
+      await sendToParent({ finished: target });
     }),
   ]);
-  for (const target of targets) writeCacheFile(recordOf(target), inputHash, hashOutput(target));
 }
 
+// Stop if the parent process is killed. The channel to it must not keep this process running.
+process.once('disconnect', () => process.exit(1));
+process.channel?.unref();
+
 const names = process.argv.length > 2 ? process.argv.slice(2) : ['game'];
-const requested = names.filter((name): name is Target => Object.hasOwn(OUTPUTS, name));
-if (requested.length < names.length) throw new Error('Usage: tsx scripts/build.ts [game] [program]');
-const outdated = requested.filter(
-  (target) => readCacheFile(recordOf(target), inputHash) !== hashOutput(target),
-);
+if (!names.every(isBuildTarget)) throw new Error('Usage: tsx scripts/build.ts [game] [program]');
+const records = openBuildRecords();
+const outdated = names.filter((target) => !records.isUpToDate(target));
 if (outdated.length > 0)
-  await buildTargets(outdated).catch((error: Error) => {
+  await buildTargets(outdated).catch(async (error: Error) => {
     console.error(`The build failed.\n${error.message}`);
+    await sendToParent({ error: error.message });
     process.exit(1);
   });
+for (const target of outdated) records.markAsBuilt(target);

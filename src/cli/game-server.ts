@@ -1,5 +1,11 @@
 import { readFileSync } from 'node:fs';
-import { createServer, type IncomingMessage, type Server, type ServerResponse } from 'node:http';
+import {
+  createServer,
+  type IncomingMessage,
+  type RequestListener,
+  type Server,
+  type ServerResponse,
+} from 'node:http';
 import { dirname, join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import sirv from 'sirv';
@@ -8,6 +14,12 @@ import sirv from 'sirv';
 export const DIST_FOLDER = resolve(dirname(fileURLToPath(import.meta.url)), '../../dist');
 /** The Content-Security-Policy header: the strictest policy that the game supports. */
 const CONTENT_SECURITY_POLICY = "default-src 'self'";
+/** The headers of a page that the server generates. */
+export const PAGE_HEADERS = {
+  'Content-Security-Policy': CONTENT_SECURITY_POLICY,
+  'Cache-Control': 'no-cache',
+  'Content-Type': 'text/html;charset=utf-8',
+};
 /** Accept local connections only. */
 const HOST = '127.0.0.1';
 /** The page title, which shows that a port is in use by any release of this game. */
@@ -46,17 +58,16 @@ export function createClassroomStaticHandler() {
       '<html',
       '<html data-class=""',
     );
-    const headers = { 'Content-Security-Policy': CONTENT_SECURITY_POLICY, 'Cache-Control': 'no-cache' };
-    response.writeHead(200, { ...headers, 'Content-Type': 'text/html;charset=utf-8' }).end(page);
+    response.writeHead(200, PAGE_HEADERS).end(page);
   };
 }
 
 /**
- * Serves the built game on localhost, or returns why it cannot. It never falls back to another port, where
+ * Serves the game on localhost, or returns why it cannot. It never falls back to another port, where
  * the player's progress would appear to be lost.
  */
-export async function serveGame(port: number): Promise<Server | ListenFailure> {
-  const server = createServer(createGameStaticHandler());
+export async function serveGame(port: number, handler: RequestListener): Promise<Server | ListenFailure> {
+  const server = createServer(handler);
   return new Promise((done, failed) => {
     server.once('listening', () => done(server));
     server.once('error', (error: NodeJS.ErrnoException) => {

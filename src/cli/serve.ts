@@ -1,5 +1,6 @@
+import type { Server } from 'node:http';
 import open from 'open';
-import { type ListenFailure, localGameUrl, serveGame } from './game-server.ts';
+import { createGameStaticHandler, type ListenFailure, localGameUrl, serveGame } from './game-server.ts';
 import { MAX_PORT } from './option-parsers.ts';
 import { exitCodes, type Output, reportUsageError } from './output.ts';
 
@@ -11,7 +12,14 @@ export interface ServeOptions {
 /** Starts the game server, which runs until it is interrupted. Returns the exit code. */
 export async function runServeCommand(options: ServeOptions, output: Output): Promise<number> {
   const { port } = options;
-  const server = await serveGame(port);
+  const exitCode = reportServerStart(await serveGame(port, createGameStaticHandler()), port, output);
+  // If no browser can be opened, the user can still use the printed URL.
+  if (exitCode === exitCodes.ok && options.open) await open(localGameUrl(port)).catch(() => {});
+  return exitCode;
+}
+
+/** Prints the game's URL, or the reason why the server did not start. Returns the exit code. */
+export function reportServerStart(server: Server | ListenFailure, port: number, output: Output): number {
   if (typeof server === 'string' && server !== 'alreadyRuns')
     return reportUsageError(output, describeListenFailure(server, port));
   output.line(
@@ -19,8 +27,6 @@ export async function runServeCommand(options: ServeOptions, output: Output): Pr
       ? `Cluster Room is already running at ${localGameUrl(port)}`
       : `Cluster Room: ${localGameUrl(port)}\nPress Ctrl+C to stop the server.`,
   );
-  // If no browser can be opened, the user can still use the printed URL.
-  if (options.open) await open(localGameUrl(port)).catch(() => {});
   return exitCodes.ok;
 }
 

@@ -1,6 +1,7 @@
 import type app from './locales/en/app.json';
 import type archive from './locales/en/archive.json';
 import type audio from './locales/en/audio.json';
+import type build from './locales/en/build.json';
 import type caseCoach from './locales/en/case-coach.json';
 import type challenge from './locales/en/challenge.json';
 import type classTexts from './locales/en/class.json';
@@ -63,6 +64,7 @@ export interface Resources {
   app: typeof app;
   archive: typeof archive;
   audio: typeof audio;
+  build: typeof build;
   debrief: typeof debrief;
   'design-results': typeof designResults;
   editor: typeof editor;

@@ -18,6 +18,7 @@ export type TranslationChunkName =
   | 'inspector'
   | 'sandbox';
 
+/** The game does not include `build`, which is the text of the progress page that `npm start` shows. */
 export const chunkByNamespace = {
   common: 'shell',
   ui: 'shell',
@@ -76,7 +77,7 @@ export const chunkByNamespace = {
   'consoles-workstation': 'consoles',
   'event-reference': 'consoles',
   'windows-events': 'consoles',
-} as const satisfies Readonly<Record<Namespace, TranslationChunkName>>;
+} as const satisfies Readonly<Record<Exclude<Namespace, 'build'>, TranslationChunkName>>;
 
 /** The chunks that load along with a chunk. */
 export const requiredChunks: Partial<Record<TranslationChunkName, readonly TranslationChunkName[]>> = {
