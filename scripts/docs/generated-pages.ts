@@ -4,12 +4,16 @@ import { faultsPage } from './faults-page.ts';
 import { glossaryPage } from './glossary-page.ts';
 import { keyPages } from './key-pages.ts';
 import { levelPartsPage } from './level-parts-page.ts';
+import { levelsPage } from './levels-page.ts';
 import { type GeneratedPage, joinBlocks, wrapLine } from './markdown.ts';
 import { proceduresPage } from './procedures-page.ts';
 import { scenarioPages } from './scenario-pages.ts';
 
 /** The folder that contains the generated pages and nothing else. */
 export const GENERATED_FOLDER = 'docs/reference/generated';
+
+/** The only generated page outside that folder. */
+export const LEVELS_PAGE = 'levels/README.md';
 
 const pages: Readonly<Record<string, GeneratedPage>> = {
   ...keyPages,
@@ -27,6 +31,8 @@ function renderPage({ title, source, introduction, renderBody }: GeneratedPage):
   return `${joinBlocks(wrapLine(notice), `# ${title}`, wrapLine(introduction), renderBody())}\n`;
 }
 
-/** Returns the contents of the generated pages, by file name. */
+/** Returns the contents of the generated pages, by path. */
 export const renderGeneratedPages = (): ReadonlyMap<string, string> =>
-  new Map(Object.entries(pages).map(([name, page]) => [`${name}.md`, renderPage(page)]));
+  new Map(
+    Object.entries(pages).map(([name, page]) => [`${GENERATED_FOLDER}/${name}.md`, renderPage(page)]),
+  ).set(LEVELS_PAGE, renderPage(levelsPage));

@@ -5,7 +5,7 @@ import { parse } from 'yaml';
 import { z } from 'zod';
 import { readLearningModules } from '#courseware';
 import { examSchema, questionFileSchema, syllabusSchema } from '#exam';
-import { GENERATED_FOLDER, renderGeneratedPages } from '../../scripts/docs/generated-pages.ts';
+import { GENERATED_FOLDER, LEVELS_PAGE, renderGeneratedPages } from '../../scripts/docs/generated-pages.ts';
 import { renderKeyTables } from '../../scripts/docs/key-tables.ts';
 import { anchorOf, MAX_LINE_LENGTH } from '../../scripts/docs/markdown.ts';
 import { coursePlanSchema, lessonStepSchema } from '../../src/classroom/course-plan.ts';
@@ -20,11 +20,11 @@ const MAX_INSTRUCTOR_WORDS = 9_000;
 const pages = readdirSync('docs', { recursive: true, encoding: 'utf8' })
   .filter((name) => name.endsWith('.md'))
   .map((name) => join('docs', name))
-  .concat('README.md')
+  .concat('README.md', join(LEVELS_PAGE))
   .map((path) => ({ path, text: readFileSync(path, 'utf8') }));
 
 const listPagesIn = (folder: string) => pages.filter(({ path }) => dirname(path) === join(folder));
-const generatedPages = listPagesIn(GENERATED_FOLDER);
+const generatedPages = [GENERATED_FOLDER, dirname(LEVELS_PAGE)].flatMap(listPagesIn);
 const writtenPages = pages.filter((page) => !generatedPages.includes(page));
 
 /** Counts words as `wc -w` does. */
@@ -187,8 +187,8 @@ describe('README and docs', () => {
 });
 
 describe('the generated pages', () => {
-  it('are up to date (run scripts/make-docs.ts)', () => {
-    const expected = [...renderGeneratedPages()].map(([name, text]) => [join(GENERATED_FOLDER, name), text]);
+  it('are up to date (run npx tsx scripts/make-docs.ts)', () => {
+    const expected = [...renderGeneratedPages()].map(([path, text]) => [join(path), text]);
     const actual = generatedPages.map(({ path, text }) => [path, text]);
     expect(Object.fromEntries(actual)).toEqual(Object.fromEntries(expected));
   });
