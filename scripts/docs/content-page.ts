@@ -3,7 +3,7 @@ import { join, parse as parsePath } from 'node:path';
 import { parse } from 'yaml';
 import { productRoot, readLearningModules } from '#courseware';
 import { type Exam, examSchema, syllabusSchema } from '#exam';
-import { designIds } from '../../src/app/platform/routes/sandbox-designs.ts';
+import { sandboxTemplateIds } from '../../src/app/platform/routes/sandbox-ids.ts';
 import sandbox from '../../src/i18n/locales/en/sandbox.json' with { type: 'json' };
 import { code, type GeneratedPage, joinBlocks, table } from './markdown.ts';
 
@@ -67,15 +67,19 @@ function renderObjectives(): string {
   );
 }
 
-const renderDesigns = (): string =>
+const renderTemplates = (): string =>
   table(
-    ['Link', 'Design', 'Contents'],
-    designIds.map((id) => [code(`#/sandbox/${id}`), sandbox.design[id].title, sandbox.design[id].summary]),
+    ['Link', 'Template', 'Contents'],
+    sandboxTemplateIds.map((id) => [
+      code(`#/sandbox/${id}`),
+      sandbox.template[id].title,
+      sandbox.template[id].summary,
+    ]),
   );
 
 export const contentPage: GeneratedPage = {
   title: 'Built-in content',
-  source: 'the files in learning-path, courses and exams, and the list of sandbox designs',
+  source: 'the files in learning-path, courses and exams, and the list of sandbox templates',
   introduction:
     "Links, plans and the `scorm` command refer to content by these IDs. A level's number is permanent and does not indicate its position. Its ID is the name of its folder in `levels`.",
   renderBody() {
@@ -89,8 +93,8 @@ export const contentPage: GeneratedPage = {
       renderExams(),
       '## Exam objectives',
       renderObjectives(),
-      '## Sandbox designs',
-      renderDesigns(),
+      '## Sandbox templates',
+      renderTemplates(),
     );
   },
 };

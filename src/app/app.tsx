@@ -63,8 +63,8 @@ const HandbookScreen = lazyWithTexts(
   'handbook',
   'consoles',
 );
-const DesignListScreen = lazyWithTexts(
-  async () => (await import('./sandbox/design-list-screen.tsx')).DesignListScreen,
+const TemplateListScreen = lazyWithTexts(
+  async () => (await import('./sandbox/template-list-screen.tsx')).TemplateListScreen,
   'sandbox',
 );
 const SandboxScreen = lazyWithTexts(
@@ -126,7 +126,9 @@ export function App() {
         </Suspense>
       </ErrorBoundary>
       {/* The play screen has controls along every edge, so it positions this notice itself. */}
-      {route.screen !== 'play' && (route.screen !== 'sandbox' || route.design === null) && <NewBuildNotice />}
+      {route.screen !== 'play' && (route.screen !== 'sandbox' || route.sandboxId === null) && (
+        <NewBuildNotice />
+      )}
       <BlockedEditNotice />
       <Announcer />
     </>
@@ -174,10 +176,10 @@ function Screen({ route }: { readonly route: Route }) {
     case 'handbook':
       return <HandbookScreen page={route.page} />;
     case 'sandbox':
-      return route.design === null ? (
-        <DesignListScreen />
+      return route.sandboxId === null ? (
+        <TemplateListScreen />
       ) : (
-        <SandboxScreen key={route.design} design={route.design} />
+        <SandboxScreen key={route.sandboxId} sandboxId={route.sandboxId} />
       );
     case 'try':
       return <ExerciseScreen key={route.room} room={route.room} back={route.back} />;

@@ -3,7 +3,7 @@ import { expect, inject, it } from 'vitest';
 import { minutes } from '#kernel';
 import { createSession } from '#session';
 import { getBuiltInLevel } from '../levels/support.ts';
-import { operateDatabases } from '../support/backup-design.ts';
+import { operateDatabases } from '../support/backup-template.ts';
 import { pageProblems } from '../support/browser.ts';
 import { importText } from '../support/screens/game-page.ts';
 import { findScreenProblems } from '../support/screens/screen-problems.ts';

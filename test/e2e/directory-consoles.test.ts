@@ -2,7 +2,7 @@ import { describe, expect } from 'vitest';
 import type { Command } from '#domain';
 import { minutes, ms } from '#kernel';
 import type { Session } from '#session';
-import { createDesignSession } from '../../src/app/sandbox/designs/design-level.ts';
+import { createTemplateSession } from '../../src/app/sandbox/templates/template-level.ts';
 import { defineScreenTests } from '../support/screens/define-screen-tests.ts';
 import { SystemManagerDriver } from '../support/screens/system-manager-driver.ts';
 import { desktopTour } from '../support/screens/tours/tour.ts';
@@ -11,7 +11,7 @@ const SHORT_PASSWORD = 'Short-0ne';
 
 /** The password was reset only in Active Directory, without an LM hash, and NODE2 has left the cluster. */
 function resetPasswordSession(): Session {
-  const session = createDesignSession('active-passive');
+  const session = createTemplateSession('active-passive');
   const name = session.frame().world.cluster?.serviceAccount ?? '';
   const commands: readonly Command[] = [
     { type: 'setDomainPolicy', noLmHash: true },

@@ -3,8 +3,8 @@ import type { Command } from '#domain';
 import { findDiskByLetter, findDiskResource } from '#domain/selectors';
 import { minutes, ms } from '#kernel';
 import type { Session } from '#session';
-import { createDesignSession } from '../../src/app/sandbox/designs/design-level.ts';
 import { injectFaults } from '../../src/app/sandbox/faults/fault-commands.ts';
+import { createTemplateSession } from '../../src/app/sandbox/templates/template-level.ts';
 import { resourceDefaults } from '../support/build-cluster.ts';
 import { defineScreenTests } from '../support/screens/define-screen-tests.ts';
 import { importRun } from '../support/screens/game-page.ts';
@@ -24,7 +24,7 @@ function findDataDisk(session: Session) {
 
 /** The data disk has been replaced and formatted, and it has a new resource that nothing depends on yet. */
 function replacedDiskSession(): Session {
-  const session = createDesignSession('backups');
+  const session = createTemplateSession('backups');
   const disk = findDataDisk(session);
   const commands: readonly Command[] = [
     { type: 'offlineGroup', group: 'EVS1' },
@@ -48,7 +48,7 @@ function replacedDiskSession(): Session {
 
 /** The data disk is dirty and has been expanded, and a USB disk on NODE1 is waiting for its drive letter. */
 function usbDiskSession(): Session {
-  const session = createDesignSession('backups');
+  const session = createTemplateSession('backups');
   injectFaults(session, [
     { fault: 'dirty', target: { kind: 'resource', resource: OLD } },
     { fault: 'letterTaken', target: { kind: 'resource', resource: OLD, node: 'NODE1' } },
@@ -59,7 +59,7 @@ function usbDiskSession(): Session {
 const array = pageTour(
   'LUN management',
   async (page, check) => {
-    const session = createDesignSession('backups');
+    const session = createTemplateSession('backups');
     const disk = findDataDisk(session);
     await importRun(page, session);
     await page.getByRole('complementary').getByRole('button', { name: 'Open wiring list' }).click();

@@ -5,7 +5,7 @@ import { exportRun, importRun, importText, openGamePage } from '../support/scree
 import { findScreenProblems } from '../support/screens/screen-problems.ts';
 import { almostWonSession, wonSession } from '../support/screens/session-fixtures.ts';
 
-it('tests a sandbox design by keyboard and a finished run, but not a case', async () => {
+it('tests a sandbox template by keyboard and a finished run, but not a case', async () => {
   const page = await openGamePage(await workerBrowser(), inject('baseUrl'), '#/sandbox/active-passive');
   const button = (name: string) => page.getByRole('button', { name, exact: true });
   await page.getByText('Accepted: power feed, storage, domain controller, switch').waitFor();
@@ -38,7 +38,7 @@ it('tests a sandbox design by keyboard and a finished run, but not a case', asyn
   await page.keyboard.press('Escape');
   expect(await exportRun(page)).toEqual(before);
 
-  await page.getByRole('link', { name: 'Change design' }).click();
+  await page.getByRole('link', { name: 'Change template' }).click();
   await importText(page, JSON.stringify(wonSession().save()));
   await page.locator('summary', { hasText: 'Failure test' }).press('Enter');
   await page.getByRole('radio', { name: 'Before the first fault' }).click();

@@ -3,11 +3,11 @@ import { expect, inject, it } from 'vitest';
 import { chartStatePath, rows } from '#domain';
 import { minutes, ms } from '#kernel';
 import { createSession, instantiateLevel, runScript, type Session } from '#session';
-import { createDesignSession } from '../../src/app/sandbox/designs/design-level.ts';
+import { createTemplateSession } from '../../src/app/sandbox/templates/template-level.ts';
 import { hasStateChanged } from '../../src/session/state-change.ts';
 import { getBuiltInLevel } from '../levels/support.ts';
 import { axeViolations } from '../support/axe.ts';
-import { mailboxStore, startBackupDesign } from '../support/backup-design.ts';
+import { mailboxStore, startBackupTemplate } from '../support/backup-template.ts';
 import { pageProblems, VIEWPORTS, workerBrowser } from '../support/browser.ts';
 import { isInView, layoutProblems } from '../support/layout.ts';
 import { exportRun, importRun, openGamePage } from '../support/screens/game-page.ts';
@@ -155,7 +155,7 @@ it('opens NLB Manager from the NLB cluster', async () => {
 });
 
 it("shows a store's statechart during a restore", async () => {
-  const run = startBackupDesign();
+  const run = startBackupTemplate();
   run.submit({ type: 'dismountStore', ...mailboxStore });
   run.restoreInPlace();
   run.wait(minutes(2));
@@ -168,7 +168,7 @@ it("shows a store's statechart during a restore", async () => {
 });
 
 it("shows an NLB host's statechart during convergence", async () => {
-  const session = createDesignSession('nlb');
+  const session = createTemplateSession('nlb');
   session.submit({ type: 'controlNlbHost', node: 'WEB3', action: 'stop' });
   session.advanceTo(ms(session.frame().world.now + 1000));
   const page = await openRun(session);

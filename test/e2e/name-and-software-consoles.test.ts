@@ -1,7 +1,7 @@
 import { describe, expect } from 'vitest';
 import type { Session } from '#session';
-import { createDesignSession } from '../../src/app/sandbox/designs/design-level.ts';
 import { injectFaults } from '../../src/app/sandbox/faults/fault-commands.ts';
+import { createTemplateSession } from '../../src/app/sandbox/templates/template-level.ts';
 import { tabAndPress } from '../support/class/pages.ts';
 import { defineScreenTests } from '../support/screens/define-screen-tests.ts';
 import { desktopTour } from '../support/screens/tours/tour.ts';
@@ -11,7 +11,7 @@ const name = { kind: 'resource', resource: 'EVS1 Network Name' } as const;
 const node = { kind: 'node', node: 'NODE1' } as const;
 
 const sessionWith = (faults: Parameters<typeof injectFaults>[1]) => (): Session => {
-  const session = createDesignSession('backups');
+  const session = createTemplateSession('backups');
   injectFaults(session, faults);
   return session;
 };

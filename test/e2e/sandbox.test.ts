@@ -1,7 +1,7 @@
 import type { Page } from 'playwright-core';
 import { afterEach, beforeEach, describe, expect, inject, it } from 'vitest';
 import { openSave } from '#session';
-import { createDesignSession } from '../../src/app/sandbox/designs/design-level.ts';
+import { createTemplateSession } from '../../src/app/sandbox/templates/template-level.ts';
 import germanValues from '../../src/i18n/locales/de/values.json' with { type: 'json' };
 import englishValues from '../../src/i18n/locales/en/values.json' with { type: 'json' };
 import { pageProblems, VIEWPORTS, workerBrowser } from '../support/browser.ts';
@@ -34,7 +34,7 @@ async function injectPowerLoss(page: Page): Promise<void> {
 
 /** Returns to the list of designs, which offers Continue only after the run has been stored. */
 async function leaveDesign(page: Page): Promise<void> {
-  await page.getByRole('link', { name: 'Change design' }).click();
+  await page.getByRole('link', { name: 'Change template' }).click();
   await page.getByRole('link', { name: 'Continue: Active/passive' }).waitFor();
 }
 
@@ -122,11 +122,11 @@ describe('the sandbox', () => {
     await button(page, '☰ Menu').click();
     await button(page, /^Restart$/).click();
     await page
-      .getByRole('dialog', { name: 'Restart this design?' })
+      .getByRole('dialog', { name: 'Restart the sandbox?' })
       .getByRole('button', { name: 'Restart' })
       .click();
     await waitForNoFaults(page);
-    await page.getByRole('link', { name: 'Change design' }).click();
+    await page.getByRole('link', { name: 'Change template' }).click();
     await button(page, 'Restore previous run: Active/passive').click();
     await repairButton(page).waitFor();
     for (const hash of ['#/', '#/course']) {
@@ -181,7 +181,7 @@ it('explains that the empty racks have no server screens yet', async () => {
 });
 
 it('mirrors a storage array by keyboard', async () => {
-  const session = createDesignSession('empty-racks');
+  const session = createTemplateSession('empty-racks');
   for (const [index, name] of ['ARRAY1', 'ARRAY2'].entries()) {
     session.submit({
       type: 'placeDevice',

@@ -1,6 +1,6 @@
 import type { Locator } from 'playwright-core';
 import { expect, it } from 'vitest';
-import { createDesignSession } from '../../src/app/sandbox/designs/design-level.ts';
+import { createTemplateSession } from '../../src/app/sandbox/templates/template-level.ts';
 import { pageProblems } from '../support/browser.ts';
 import { createKeyboardDriver } from '../support/play/keyboard-driver.ts';
 import { createPointerDriver } from '../support/play/pointer-driver.ts';
@@ -97,7 +97,7 @@ async function changeOperationMode(driver: UiDriver): Promise<void> {
 }
 
 it('finds, stops and repairs a hung front-end server (F2-60)', async () => {
-  const session = createDesignSession('nlb');
+  const session = createTemplateSession('nlb');
   session.submit(
     { type: 'injectFault', fault: 'webHang', target: { kind: 'node', node: 'WEB2' } },
     'instructor',
@@ -135,7 +135,7 @@ it('finds, stops and repairs a hung front-end server (F2-60)', async () => {
 });
 
 it('repairs host headers, switch flooding and the ARP entry in the consoles (F2-41, F2-57, F2-58)', async () => {
-  const session = createDesignSession('nlb');
+  const session = createTemplateSession('nlb');
   for (const fault of ['newOwaName', 'multicastArp', 'switchFlooding'] as const)
     session.submit({ type: 'injectFault', fault, target: { kind: 'cluster' } }, 'instructor');
   const page = await sharedDesktopPage();

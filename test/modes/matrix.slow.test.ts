@@ -20,7 +20,7 @@ import { openServices } from '../../src/app/platform/services.ts';
 import { createInMemoryStore, type KeyValueStore } from '../../src/app/platform/store/key-value-store.ts';
 import { readCurrentRun, writeCurrentRun } from '../../src/app/platform/store/runs.ts';
 import { getBuiltInLevel } from '../levels/support.ts';
-import { mailboxStore } from '../support/backup-design.ts';
+import { mailboxStore } from '../support/backup-template.ts';
 import { diagnosedSolutionOf, unclosedSolutionOf } from '../support/cases.ts';
 import { DeskClient } from '../support/class/desk-client.ts';
 import { InstructorClient } from '../support/class/instructor-client.ts';

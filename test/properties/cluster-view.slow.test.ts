@@ -6,8 +6,8 @@ import { initI18n, loadTranslations } from '#i18n';
 import { ms } from '#kernel';
 import { consoleIds } from '#levels';
 import { createSession, instantiateLevel, runScript, type Session } from '#session';
-import { type DesignId, designIds } from '../../src/app/platform/routes/sandbox-designs.ts';
-import { createDesignSession } from '../../src/app/sandbox/designs/design-level.ts';
+import { type SandboxTemplateId, sandboxTemplateIds } from '../../src/app/platform/routes/sandbox-ids.ts';
+import { createTemplateSession } from '../../src/app/sandbox/templates/template-level.ts';
 import { listBuiltInLevelIds } from '../../src/courseware/load-level.ts';
 import { getBuiltInLevel } from '../levels/support.ts';
 import { createSeededRandomInt } from '../support/seeded-random.ts';
@@ -43,8 +43,8 @@ function checkRun(run: Session): void {
 }
 
 /** Injects faults, moves groups and presses power buttons, often while the cluster is still recovering. */
-function playRandomly(design: DesignId, seed: number): Session {
-  const session = createDesignSession(design);
+function playRandomly(design: SandboxTemplateId, seed: number): Session {
+  const session = createTemplateSession(design);
   const random = createSeededRandomInt(seed);
   const pick = <T>(items: readonly T[]): T | undefined => items[random(Math.max(1, items.length))];
   for (let step = 0; step < RANDOM_STEPS; step += 1) {
@@ -75,8 +75,8 @@ describe('the cluster view agrees with the machines and reveals nothing that is 
     checkRun(run);
   });
 
-  it.each(designIds)('in random runs of the %s design', (design) => {
+  it.each(sandboxTemplateIds)('in random runs of the %s design', (design) => {
     for (let seed = 1; seed <= RANDOM_RUNS; seed++)
-      checkRun(playRandomly(design, seed * 100 + designIds.indexOf(design)));
+      checkRun(playRandomly(design, seed * 100 + sandboxTemplateIds.indexOf(design)));
   });
 });

@@ -19,13 +19,13 @@ import {
   TRIAL_LIMIT_MS,
   type Trial,
 } from '#session';
-import { designIds } from '../../src/app/platform/routes/sandbox-designs.ts';
-import { createDesignSession } from '../../src/app/sandbox/designs/design-level.ts';
+import { sandboxTemplateIds } from '../../src/app/platform/routes/sandbox-ids.ts';
+import { createTemplateSession } from '../../src/app/sandbox/templates/template-level.ts';
 import { listBuiltInLevelIds } from '../../src/courseware/load-level.ts';
 import { getBuiltInLevel } from '../levels/support.ts';
 import { randomSteps, resolveRandomStep } from './random-steps.ts';
 
-/** Every nth trial is repeated manually, except in a healthy sandbox design, where all are. */
+/** Every nth trial is repeated manually, except in a healthy sandbox template, where all are. */
 const INTERVAL = Number(process.env['TRIAL_INTERVAL'] ?? 12);
 /** Longer than the ten hours after which a domain controller outage affects everyone (O-57). */
 const LONG_LIMIT_MS = hours(11);
@@ -79,8 +79,8 @@ function expectTruthfulIndicator(world: World, trials: readonly Trial[]): void {
 }
 
 describe('the failure test', () => {
-  it.each(designIds)('equals manually injected faults in the %s design', (id) => {
-    const session = createDesignSession(id);
+  it.each(sandboxTemplateIds)('equals manually injected faults in the %s design', (id) => {
+    const session = createTemplateSession(id);
     const [{ world }, json] = [session.frame(), JSON.stringify(session.frame().world)];
     const trials = runAllTrials(world);
     expect(JSON.stringify(world)).toBe(json);
@@ -94,7 +94,7 @@ describe('the failure test', () => {
 
   it('equals manually injected faults in a cluster that is already damaged', () => {
     const property = fc.property(randomSteps, (steps) => {
-      const session = createDesignSession('n-plus-one');
+      const session = createTemplateSession('n-plus-one');
       for (const step of steps) {
         const action = resolveRandomStep(session.frame().world, step);
         if (action !== null)

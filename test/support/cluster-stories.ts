@@ -1,8 +1,8 @@
 import type { Command, FaultKind, FaultTarget, World } from '#domain';
 import { ms } from '#kernel';
 import type { Session } from '#session';
-import type { DesignId } from '../../src/app/platform/routes/sandbox-designs.ts';
-import { createDesignSession } from '../../src/app/sandbox/designs/design-level.ts';
+import type { SandboxTemplateId } from '../../src/app/platform/routes/sandbox-ids.ts';
+import { createTemplateSession } from '../../src/app/sandbox/templates/template-level.ts';
 import { type ClusterActivity, fullDisclosure, getClusterSnapshot } from '../../src/cluster-view/index.ts';
 
 /** A step of a story: submit commands, and then run until the cluster view reports an activity. */
@@ -14,7 +14,7 @@ interface Scene {
 }
 
 interface Story {
-  readonly design: DesignId;
+  readonly design: SandboxTemplateId;
   readonly scenes: readonly Scene[];
 }
 
@@ -103,7 +103,7 @@ const SCENE_LIMIT_MS = 15 * 60_000;
 /** Plays a story and yields the session at the end of each scene. Throws if an activity does not occur. */
 export function* playStory(name: StoryName): Generator<Session> {
   const { design, scenes }: Story = clusterStories[name];
-  const session = createDesignSession(design);
+  const session = createTemplateSession(design);
   const now = () => session.frame().world.now;
   session.advanceTo(ms(60_000));
   for (const { commands = [], until, thenMs = 0 } of scenes) {

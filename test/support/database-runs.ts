@@ -2,7 +2,7 @@ import { minutes, ms } from '#kernel';
 import type { CompiledLevel } from '#levels';
 import { createSession, filterByVariants, runScript, type Session } from '#session';
 import { getBuiltInLevel } from '../levels/support.ts';
-import { mailboxStore, operateDatabases } from './backup-design.ts';
+import { mailboxStore, operateDatabases } from './backup-template.ts';
 
 function startVariant(level: CompiledLevel, variants: readonly string[]): Session {
   for (let seed = 1; seed < 100; seed += 1) {

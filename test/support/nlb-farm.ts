@@ -1,10 +1,14 @@
 import { ms } from '#kernel';
 import { levelHashOf } from '#levels';
 import { createSession, type Session } from '#session';
-import { type Design, designs, listDevices } from '../../src/app/sandbox/designs/catalog.ts';
-import { createDesignLevel } from '../../src/app/sandbox/designs/design-level.ts';
-import { createCables, createDevices } from '../../src/app/sandbox/designs/hardware.ts';
-import { listSetupCommands } from '../../src/app/sandbox/designs/setup-commands.ts';
+import {
+  listDevices,
+  type SandboxTemplate,
+  sandboxTemplates,
+} from '../../src/app/sandbox/templates/catalog.ts';
+import { createCables, createDevices } from '../../src/app/sandbox/templates/hardware.ts';
+import { listSetupCommands } from '../../src/app/sandbox/templates/setup-commands.ts';
+import { createTemplateLevel } from '../../src/app/sandbox/templates/template-level.ts';
 
 const RACKS = 8;
 const HOSTS_PER_RACK = 4;
@@ -15,8 +19,11 @@ export function createNlbFarmSession(): Session {
     `LAN-SW${rack + 2}`,
     ...Array.from({ length: HOSTS_PER_RACK }, (_, index) => `WEB${rack * HOSTS_PER_RACK + index + 1}`),
   ]);
-  const design: Design = { ...designs.nlb, racks: [...designs.nlb.racks.slice(0, 1), ...hostRacks] };
-  const { setup, past, ...level } = createDesignLevel('nlb');
+  const design: SandboxTemplate = {
+    ...sandboxTemplates.nlb,
+    racks: [...sandboxTemplates.nlb.racks.slice(0, 1), ...hostRacks],
+  };
+  const { setup, past, ...level } = createTemplateLevel('nlb');
   const [step, computer] = [past?.steps[0], setup.computers[0]];
   if (past == null || step === undefined || computer === undefined) throw new Error('Empty design');
   const frontEnds = listDevices(design, 'WEB');

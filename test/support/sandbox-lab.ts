@@ -13,7 +13,7 @@ import { ms, type Result } from '#kernel';
 import type { LevelWithFaultyRuns } from '#levels';
 import { createSession, type Session, sessionToScriptTarget, simulateUntil } from '#session';
 import { listActiveFaults } from '../../src/app/sandbox/faults/active-faults.ts';
-import { repairFault } from '../../src/app/sandbox/faults/fault-commands.ts';
+import { submitFaultRepair } from '../../src/app/sandbox/faults/fault-commands.ts';
 import { type FaultOffer, listFaultOffers } from '../../src/app/sandbox/faults/fault-offers.ts';
 import { listSelectableTargets } from '../../src/app/sandbox/faults/fault-targets.ts';
 import type { RunAnalysis } from '../../src/app/sandbox/lab/analyze-run.ts';
@@ -73,7 +73,7 @@ export function playRepair(session: Session): void {
   wait(session, 60_000);
   for (const active of listActiveFaults(worldOf(session))) {
     const { visitMs } = faultSpecs[active.fault];
-    if (visitMs === undefined) repairFault(session, active);
+    if (visitMs === undefined) submitFaultRepair(session, active);
     else session.submit({ type: 'callTechnician', fault: active.fault, target: active.target }, 'trainee:1');
     waitForObjectives(visitMs ?? 0);
   }

@@ -18,7 +18,7 @@ import { countTrials } from '../play/failure-test/trial-text.ts';
 import { ContinueLink } from '../shell/continue-link.tsx';
 import { formatAvailability, formatDollars, formatDowntime } from '../shell/design-scores-text.ts';
 import { AttemptsPlot } from './results/attempts-plot.tsx';
-import { MedalLimits } from './results/challenge-brief.tsx';
+import { MedalLimitTable } from './results/challenge-brief.tsx';
 import { continueChallenge } from './results/continue-challenge.ts';
 import { describeCountedDesign, explainMedal } from './results/design-verdict.ts';
 import { findTrialWorld } from './results/largest-risk.ts';
@@ -77,7 +77,7 @@ export function ChallengeDebrief({ session, mode, back, classRun }: DebriefViewP
             {design === null && <p>{t('noDesign')}</p>}
             {scores && <Scores session={session} scores={scores} />}
             {test && <TestStatus test={test} />}
-            <MedalLimits level={level} />
+            <MedalLimitTable level={level} />
             <p className="design-note">{t('modelValues')}</p>
           </Card>
           <Card id="plot" title={t(medal === 'none' ? 'attempts' : 'attemptsAndReferences')}>

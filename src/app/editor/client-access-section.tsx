@@ -3,7 +3,7 @@ import { browserLocations, clientKinds, nlbPlugs } from '#domain';
 import { toLevelKey } from './draft-errors.ts';
 import { CheckboxGroupField, DebouncedTextField, parseWholeNumber, SelectField } from './fields.tsx';
 import { EditorItem, EditorSection } from './section.tsx';
-import { useDraft } from './use-draft.ts';
+import { useLevelDraft } from './use-level-draft.ts';
 
 type Mapping = Readonly<Record<string, unknown>>;
 
@@ -19,7 +19,7 @@ function findKeyToDelete(level: object, path: readonly string[]): readonly strin
 
 /** Returns a function that sets an optional value in `level.yaml`, or deletes it if it is undefined. */
 function useSetOptional() {
-  const { draft } = useDraft();
+  const { draft } = useLevelDraft();
   return (path: readonly string[], value: unknown) => {
     const { level } = draft.state.get();
     if (value === valueAt(level, path)) return;
@@ -32,7 +32,7 @@ function useSetOptional() {
 /** Edits the client types, the front-end servers, and how browsers reach Outlook Web Access. */
 export function ClientAccessSection() {
   const { t } = useTranslation(['editor', 'room', 'consoles-nlb']);
-  const { level } = useDraft().state;
+  const { level } = useLevelDraft().state;
   const set = useSetOptional();
   return (
     <EditorSection id="access" title={t('room:ways.title')} text={t('editor:access.text')}>
@@ -79,7 +79,7 @@ function ShareFields(props: {
   readonly path: readonly string[];
   readonly options: readonly { readonly id: string; readonly text: string }[];
 }) {
-  const { level } = useDraft().state;
+  const { level } = useLevelDraft().state;
   const set = useSetOptional();
   return (
     <EditorItem name={props.name}>

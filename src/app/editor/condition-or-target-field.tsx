@@ -4,7 +4,7 @@ import type { FormField, FormFieldsByKind, LevelFileInput } from '#levels';
 import { choiceLabelKeys, type FieldChoiceValue } from './choice-labels.ts';
 import { toLevelKey } from './draft-errors.ts';
 import { CheckboxGroupField, DebouncedTextField, parseWholeNumber, SelectField } from './fields.tsx';
-import { useDraft } from './use-draft.ts';
+import { useLevelDraft } from './use-level-draft.ts';
 
 /** A condition, constraint or fault target from `level.yaml`: a `kind` and the fields for that kind. */
 export type ConditionOrFaultTarget = Readonly<Record<string, unknown>> & { readonly kind: string };
@@ -51,7 +51,7 @@ export function ConditionOrFaultTargetField(props: {
   readonly kinds?: readonly string[];
 }) {
   const { t } = useTranslation('editor');
-  const { draft, state } = useDraft();
+  const { draft, state } = useLevelDraft();
   const { path, value, forms } = props;
   // A design challenge has exactly one condition, which no other level can use.
   const isOffered = (kind: string) => (kind === 'designSubmitted') === (state.level.challenge !== undefined);
@@ -96,7 +96,7 @@ function ValueField(props: {
   readonly value: unknown;
 }) {
   const { t } = useTranslation(['editor', 'consoles-cluadmin', 'values']);
-  const { draft, state } = useDraft();
+  const { draft, state } = useLevelDraft();
   const { name, type, choices, optional } = props.field;
   const label = t(`field.${name}` as 'field.nodes');
   const set = (value: unknown) => draft.edit([{ file: 'level.yaml', path: props.path, value }]);

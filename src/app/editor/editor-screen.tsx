@@ -21,7 +21,7 @@ import { ObjectivesSection } from './objectives-section.tsx';
 import { ScoringSection } from './scoring-section.tsx';
 import { SolutionSection } from './solution-section.tsx';
 import { StartingStateSection } from './starting-state-section.tsx';
-import { DraftProvider, useDraft } from './use-draft.ts';
+import { DraftProvider, useLevelDraft } from './use-level-draft.ts';
 import { ValidationSection } from './validation-section.tsx';
 import './editor.css';
 
@@ -48,7 +48,7 @@ const labsWithAllSettings = new Set<string>();
 
 function Editor({ levelId }: { readonly levelId: string }) {
   const { t } = useTranslation(['editor', 'lab']);
-  const { draft } = useDraft();
+  const { draft } = useLevelDraft();
   const [showsAll, setShowsAll] = useState(() => labsWithAllSettings.has(levelId));
   const showsSteps = isSandboxLab(levelId) && !showsAll;
   const toggleView = () => {
@@ -96,7 +96,7 @@ function AllSettings() {
 /** A challenge has no running cluster, so the sections that describe one would only make it invalid. */
 function ContentSections() {
   const { t } = useTranslation('editor');
-  const { state } = useDraft();
+  const { state } = useLevelDraft();
   if (state.level.challenge !== undefined)
     return (
       <>
@@ -120,7 +120,7 @@ function ContentSections() {
 function Toolbar({ levelId, children }: { readonly levelId: string; readonly children: ReactNode }) {
   const { t } = useTranslation('editor');
   const { storage } = useServices();
-  const { draft, state } = useDraft();
+  const { draft, state } = useLevelDraft();
   return (
     <div className="app-row">
       <button

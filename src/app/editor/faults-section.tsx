@@ -13,7 +13,7 @@ import { adaptTarget, getTargetForms } from './fault-targets.ts';
 import { DebouncedTextField, SelectField } from './fields.tsx';
 import { nextUnusedId } from './objectives-section.tsx';
 import { EditorItem, EditorList, EditorSection, RemoveButton } from './section.tsx';
-import { useDraft } from './use-draft.ts';
+import { useLevelDraft } from './use-level-draft.ts';
 
 type Fault = NonNullable<LevelFileInput['faults']>[number];
 
@@ -22,7 +22,7 @@ const conditions = getObjectiveFormFields();
 /** Edits the level's faults, including their targets and timing. */
 export function FaultsSection() {
   const { t } = useTranslation('editor');
-  const { draft, state } = useDraft();
+  const { draft, state } = useLevelDraft();
   const { faults = [] } = state.level;
   const add = () => {
     const value = {
@@ -56,7 +56,7 @@ export function FaultsSection() {
 
 function FaultCard({ fault, index }: { readonly fault: Fault; readonly index: number }) {
   const { t } = useTranslation(['editor', 'values']);
-  const { draft, state } = useDraft();
+  const { draft, state } = useLevelDraft();
   const path = ['faults', index];
   const name = t('editor:faults.item', { number: index + 1 });
   const set = (edits: Readonly<Record<string, unknown>>) =>

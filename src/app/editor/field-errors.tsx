@@ -2,20 +2,20 @@ import { useEffect } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useStore } from '../platform/store/external-store.ts';
 import { describeDraftError, type ErrorTarget, findErrorTarget } from './draft-errors.ts';
-import { useDraft } from './use-draft.ts';
+import { useLevelDraft } from './use-level-draft.ts';
 
 const SUMMARY_ID = 'editor-problems';
 
 /** Returns the draft's errors with the places that show them. */
 function useLocatedErrors() {
-  const { draft, state } = useDraft();
+  const { draft, state } = useLevelDraft();
   const targets = useStore(draft.errorTargets);
   return state.problems.map((error) => ({ error, target: findErrorTarget(error, targets) }));
 }
 
 /** Registers a control or section as the place for the errors in some values. Returns their messages. */
 export function useFieldErrors(keys: readonly string[], target: Omit<ErrorTarget, 'key'>): readonly string[] {
-  const { errorTargets } = useDraft().draft;
+  const { errorTargets } = useLevelDraft().draft;
   const { elementId, label, isSection } = target;
   const keyList = keys.join('\n');
   useEffect(() => {

@@ -8,12 +8,12 @@ import { toEditorPlayLevelId } from '../platform/store/custom-level-index.ts';
 import { toLevelKey } from './draft-errors.ts';
 import { PendingRecordingPrompt } from './pending-recording.tsx';
 import { EditorSection } from './section.tsx';
-import { useDraft } from './use-draft.ts';
+import { useLevelDraft } from './use-level-draft.ts';
 
 /** Counts the level's devices and cables, and lets the author change them in the rack room. */
 export function HardwareSection() {
   const { t } = useTranslation('editor');
-  const { draft, state } = useDraft();
+  const { draft, state } = useLevelDraft();
   const { devices = [], cables = [] } = state.level;
   return (
     <EditorSection
@@ -46,7 +46,7 @@ export function HardwareSection() {
 /** A button that opens the rack room in an authoring mode, or lists the errors that prevent it. */
 export function EditorPlayModeButton(props: { readonly mode: EditorPlayMode; readonly text: string }) {
   const { t } = useTranslation('editor');
-  const { draft } = useDraft();
+  const { draft } = useLevelDraft();
   const [problems, setProblems] = useState<readonly LocalizedLevelError[]>([]);
   const open = () => {
     const found = draft.problemsOf(props.mode);

@@ -3,7 +3,7 @@ import { consoleIds } from '#levels';
 import { toLevelKey } from './draft-errors.ts';
 import { CheckboxGroupField, DebouncedTextField, parseWholeNumber, SelectField } from './fields.tsx';
 import { EditorSection } from './section.tsx';
-import { useDraft } from './use-draft.ts';
+import { useLevelDraft } from './use-level-draft.ts';
 
 const weekdays = ['monday', 'tuesday', 'wednesday', 'thursday', 'friday', 'saturday', 'sunday'] as const;
 const backupChoices = ['automatic', 'nightly', 'none'] as const;
@@ -26,7 +26,7 @@ const skills = [
 /** Edits the level's times, users, default backup job, course map details, coach setting and consoles. */
 export function LevelSettingsSection() {
   const { t } = useTranslation(['editor', 'common', 'consoles-cluadmin']);
-  const { draft, state } = useDraft();
+  const { draft, state } = useLevelDraft();
   const { level } = state;
   const set = (path: readonly string[], value: unknown) => draft.edit([{ file: 'level.yaml', path, value }]);
   return (
@@ -82,7 +82,7 @@ export function LevelSettingsSection() {
 /** Edits the level's course map details and coach setting. */
 function CourseFields() {
   const { t } = useTranslation(['editor', 'app']);
-  const { draft, state } = useDraft();
+  const { draft, state } = useLevelDraft();
   const { course, coach } = state.level;
   // A level without course map details gets the difficulty that the form shows.
   const defaults =

@@ -2,7 +2,7 @@ import { formatLanguageName } from '#i18n';
 import { type DraftLanguage, type DraftLevelText, textFileOf } from './draft.ts';
 import { toValueKey } from './draft-errors.ts';
 import { DebouncedTextField } from './fields.tsx';
-import { useDraft } from './use-draft.ts';
+import { useLevelDraft } from './use-level-draft.ts';
 
 /** Edits one level text in each of the level's languages, side by side. */
 export function LevelTextField(props: {
@@ -14,7 +14,7 @@ export function LevelTextField(props: {
   readonly lines?: number;
   readonly hint?: string;
 }) {
-  const { draft, state } = useDraft();
+  const { draft, state } = useLevelDraft();
   const change = (language: DraftLanguage, typed: string) =>
     draft.edit([
       { file: textFileOf(language), path: props.path, value: props.write?.(typed) ?? typed.trim() },

@@ -7,7 +7,7 @@ import { FieldErrors } from './field-errors.tsx';
 import { CheckboxGroupField } from './fields.tsx';
 import { joinParagraphs, LevelTextField, splitParagraphs } from './level-text-field.tsx';
 import { EditorSection } from './section.tsx';
-import { useDraft } from './use-draft.ts';
+import { useLevelDraft } from './use-level-draft.ts';
 
 /** Edits the texts that the trainee reads before and after a run. */
 export function LevelTextsSection() {
@@ -47,7 +47,7 @@ export function LevelTextsSection() {
 
 function LanguageField() {
   const { t } = useTranslation('editor');
-  const { draft, state } = useDraft();
+  const { draft, state } = useLevelDraft();
   const [isLastLanguage, setLastLanguage] = useState(false);
   return (
     <div>

@@ -10,7 +10,7 @@ import { toLevelKey } from './draft-errors.ts';
 import { CheckboxGroupField, SelectField } from './fields.tsx';
 import { LevelTextField } from './level-text-field.tsx';
 import { EditorItem, EditorList, EditorSection, RemoveButton } from './section.tsx';
-import { useDraft } from './use-draft.ts';
+import { useLevelDraft } from './use-level-draft.ts';
 
 type Objective = LevelFileInput['objectives'][number];
 
@@ -30,7 +30,7 @@ const persistenceIds = Object.keys(persistence) as readonly (keyof typeof persis
 /** Edits the level's objectives, with their conditions, titles, hints and steps. */
 export function ObjectivesSection() {
   const { t } = useTranslation('editor');
-  const { draft, state } = useDraft();
+  const { draft, state } = useLevelDraft();
   const { objectives = [] } = state.level;
   const add = () => {
     const id = nextUnusedId(
@@ -69,7 +69,7 @@ const textEdits = (
 
 function ObjectiveCard({ objective, index }: { readonly objective: Objective; readonly index: number }) {
   const { t } = useTranslation('editor');
-  const { draft, state } = useDraft();
+  const { draft, state } = useLevelDraft();
   const { id, need, after = [] } = objective;
   const name = t('objectives.item', { number: index + 1 });
   const path = ['objectives', index];
@@ -156,7 +156,7 @@ function parseHint(typed: string): string | readonly string[] {
 /** Edits an objective's steps, which are checked off automatically during a run. */
 function Steps({ objective, index }: { readonly objective: Objective; readonly index: number }) {
   const { t } = useTranslation('editor');
-  const { draft, state } = useDraft();
+  const { draft, state } = useLevelDraft();
   const { id, steps = [] } = objective;
   const path = ['objectives', index, 'steps'];
   const add = () => {

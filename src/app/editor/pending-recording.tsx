@@ -9,7 +9,7 @@ import { deleteRunsForLevel } from '../platform/store/runs.ts';
 import { announce } from '../shell/announcements.ts';
 import { useResolvedValue } from '../shell/use-resolved-value.ts';
 import { focusSection } from './section.tsx';
-import { useDraft } from './use-draft.ts';
+import { useLevelDraft } from './use-level-draft.ts';
 
 /** A button that applies a recorded run to the draft. */
 export interface ApplyRecordingAction {
@@ -37,7 +37,7 @@ export function PendingRecordingPrompt(props: {
 }) {
   const { t } = useTranslation('editor');
   const services = useServices();
-  const { draft } = useDraft();
+  const { draft } = useLevelDraft();
   const runId = toEditorPlayLevelId(draft.levelId, props.mode);
   const [finishedId, setFinishedId] = useState<string | null>(null);
   const record = useResolvedValue(() => loadLatestRun(services, runId).catch(() => null), runId);

@@ -5,14 +5,14 @@ import { createAppendEdits } from './draft.ts';
 import { toLevelKey } from './draft-errors.ts';
 import { DebouncedTextField } from './fields.tsx';
 import { EditorItem, EditorList, EditorSection, RemoveButton } from './section.tsx';
-import { useDraft } from './use-draft.ts';
+import { useLevelDraft } from './use-level-draft.ts';
 
 const forms = getConstraintFormFields();
 
 /** Edits the diagnosis allowance and the constraints of the briefing. */
 export function ScoringSection() {
   const { t } = useTranslation('editor');
-  const { draft, state } = useDraft();
+  const { draft, state } = useLevelDraft();
   const { constraints = [], diagnosisTime = '' } = state.level;
   const set = (path: readonly (string | number)[], value: unknown) =>
     draft.edit([{ file: 'level.yaml', path, value }]);

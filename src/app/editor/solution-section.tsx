@@ -8,12 +8,12 @@ import { nextUnusedId } from './objectives-section.tsx';
 import { PendingRecordingPrompt } from './pending-recording.tsx';
 import { addGeneratedFaultyRuns } from './search-faulty-runs.ts';
 import { EditorSection, RemoveButton } from './section.tsx';
-import { useDraft } from './use-draft.ts';
+import { useLevelDraft } from './use-level-draft.ts';
 
 /** Manages the reference solution and the faulty runs, which the author records by playing the level. */
 export function SolutionSection() {
   const { t } = useTranslation(['editor', 'app']);
-  const { draft, state } = useDraft();
+  const { draft, state } = useLevelDraft();
   const { solution, mistakes } = state;
   const saveAsSolution = (session: Session) =>
     draft.edit([{ file: 'solution.yaml', path: ['steps'], value: recordSolutionSteps(session) }]);
@@ -62,7 +62,7 @@ export function SolutionSection() {
 
 function FaultyRuns() {
   const { t } = useTranslation(['editor', 'app']);
-  const { draft, state } = useDraft();
+  const { draft, state } = useLevelDraft();
   const [search, setSearch] = useState<'idle' | 'running' | number>('idle');
   const { mistakes, solution } = state;
   const find = async () => {

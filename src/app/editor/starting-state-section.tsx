@@ -11,12 +11,12 @@ import { SelectField } from './fields.tsx';
 import { EditorPlayModeButton } from './hardware-section.tsx';
 import { PendingRecordingPrompt } from './pending-recording.tsx';
 import { EditorSection, focusSection } from './section.tsx';
-import { useDraft } from './use-draft.ts';
+import { useLevelDraft } from './use-level-draft.ts';
 
 /** Edits the level's starting state, which consists of presets and any recorded setup steps. */
 export function StartingStateSection() {
   const { t } = useTranslation('editor');
-  const { draft, state } = useDraft();
+  const { draft, state } = useLevelDraft();
   const { past } = state.level;
   const steps = past?.steps ?? [];
   const ids = Object.keys(startingStates) as StartingStateId[];

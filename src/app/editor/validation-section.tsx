@@ -4,12 +4,12 @@ import { LazyValidationPanel } from '../game/custom-levels/lazy-validation-panel
 import { isPlayable } from './draft.ts';
 import { ErrorSummaryButton } from './field-errors.tsx';
 import { EditorSection, focusSection } from './section.tsx';
-import { useDraft } from './use-draft.ts';
+import { useLevelDraft } from './use-level-draft.ts';
 
 /** Offers validation when the draft has no errors. */
 export function ValidationSection() {
   const { t } = useTranslation(['editor', 'app']);
-  const { draft, state } = useDraft();
+  const { draft, state } = useLevelDraft();
   const [isValidating, setValidating] = useState(false);
   const close = () => {
     setValidating(false);

@@ -27,7 +27,7 @@ export function ChallengeGoal({ level }: { readonly level: CompiledLevel }) {
 export function NoChallengeDesign() {
   const { t } = useTranslation('sandbox');
   const link = (
-    <a className="app-button" data-kind="primary" href={hrefOf({ screen: 'sandbox', design: null })}>
+    <a className="app-button" data-kind="primary" href={hrefOf({ screen: 'sandbox', sandboxId: null })}>
       {t('challenge.toList')}
     </a>
   );

@@ -14,7 +14,7 @@ import { showNotice } from '../play/rack-room/notices.ts';
 import { describeEffect, formatFault, formatOffer } from './fault-labels.ts';
 import { useFaultScope } from './fault-scope.tsx';
 import { type ActiveFault, findManualRepair, listActiveFaults } from './faults/active-faults.ts';
-import { injectFaults, repairFault } from './faults/fault-commands.ts';
+import { injectFaults, submitFaultRepair } from './faults/fault-commands.ts';
 import { type FaultOffer, listFaultOffers } from './faults/fault-offers.ts';
 import { listSelectableTargets, type SelectableTarget } from './faults/fault-targets.ts';
 
@@ -29,7 +29,7 @@ export function FaultPanel({ game }: { readonly game: Game }) {
     // The button is about to disappear, so keep the keyboard focus in the panel.
     heading.current?.focus();
     const done = `faults.${faultSpecs[fault.fault].repairResult ?? 'repaired'}` as const;
-    report(repairFault(game.session, fault), t(done, { fault: formatFault(world, fault) }));
+    report(submitFaultRepair(game.session, fault), t(done, { fault: formatFault(world, fault) }));
   };
   return (
     <section className="side-part" aria-labelledby="sandbox-faults">
@@ -121,7 +121,7 @@ const InjectForm = memo(function InjectForm(props: {
   const chosenLabel = choice?.offer && formatOffer(world, choice.offer, choice.target?.name ?? '');
   // An injected fault leaves the list. Do not substitute the next one, which a double-click would inject.
   const hasChosen = choice !== null && keyOf(choice.target) === keyOf(selected);
-  // Nothing is preselected until a target is, because the design's suggestion can name any target.
+  // Nothing is preselected until a target is, because the template's suggestion can name any target.
   const fallback = hasChosen || selected === undefined ? undefined : offers[0];
   const chosen = offers.find(({ label }) => label === chosenLabel) ?? fallback;
   const { offer, scopeField } = useFaultScope(world, chosen?.offer);

@@ -9,36 +9,38 @@ import type { RunRequest } from '../game/run-request.ts';
 import { hrefOf } from '../platform/routes/route.ts';
 import {
   CHALLENGE_DESIGN,
-  type DesignId,
   type SandboxId,
+  type SandboxTemplateId,
   toSandboxLevelId,
-} from '../platform/routes/sandbox-designs.ts';
+} from '../platform/routes/sandbox-ids.ts';
 import { useServices } from '../platform/services.ts';
 import { GameScreen } from '../play/room/game-screen.tsx';
 import { GameLayout } from '../play/room/room-screen.tsx';
 import { ChallengeGoal, NoChallengeDesign } from './challenge-design.tsx';
-import { createDesignText } from './design-text.ts';
-import { createDesignLevel, SANDBOX_SEED } from './designs/design-level.ts';
 import { FailureTestButton } from './failure-test-button.tsx';
 import { FaultPanel } from './fault-panel.tsx';
 import { SaveAsLabPanel } from './lab/save-as-lab-panel.tsx';
 import { RewindPanel } from './rewind-panel.tsx';
 import { SkipPanel } from './skip-panel.tsx';
+import { createTemplateText } from './template-text.ts';
+import { createTemplateLevel, SANDBOX_SEED } from './templates/template-level.ts';
 import './sandbox-panels.css';
 
-/** Resumes a design's run or starts a new one. The design from a challenge exists only as a saved run. */
+/** Resumes a template's run or starts a new one. The design from a challenge exists only as a saved run. */
 function createSandboxRequest(
-  design: SandboxId,
+  sandboxId: SandboxId,
   t: TFunction<'sandbox'>,
 ): RunRequest<{ readonly kind: 'noDesign' }> {
   return {
     mode: 'sandbox',
-    key: toSandboxLevelId(design),
+    key: toSandboxLevelId(sandboxId),
     async restore({ stored }) {
       // Only the current language is loaded, so store its text under the key that every language falls back to.
       const level =
-        design === CHALLENGE_DESIGN ? null : createDesignLevel(design, { en: createDesignText(design, t) });
-      const home = { screen: 'sandbox', design } as const;
+        sandboxId === CHALLENGE_DESIGN
+          ? null
+          : createTemplateLevel(sandboxId, { en: createTemplateText(sandboxId, t) });
+      const home = { screen: 'sandbox', sandboxId } as const;
       if (stored === null)
         return level === null
           ? err({ kind: 'noDesign' } as const)
@@ -49,26 +51,26 @@ function createSandboxRequest(
   };
 }
 
-export function SandboxScreen({ design }: { readonly design: SandboxId }) {
+export function SandboxScreen({ sandboxId }: { readonly sandboxId: SandboxId }) {
   const { t } = useTranslation('sandbox');
   // A change of language must not open the run again.
-  const [request] = useState(() => createSandboxRequest(design, t));
+  const [request] = useState(() => createSandboxRequest(sandboxId, t));
   return (
     <GameScreen request={request} renderRefusal={() => <NoChallengeDesign />}>
-      {(game, { restart }) => <SandboxRoom design={design} game={game} onRestart={restart} />}
+      {(game, { restart }) => <SandboxRoom sandboxId={sandboxId} game={game} onRestart={restart} />}
     </GameScreen>
   );
 }
 
 function SandboxRoom(props: {
-  readonly design: SandboxId;
+  readonly sandboxId: SandboxId;
   readonly game: Game;
   readonly onRestart: () => void;
 }) {
-  const { design, game } = props;
+  const { sandboxId, game } = props;
   const services = useServices();
   const restart = () => {
-    if (design !== CHALLENGE_DESIGN) return props.onRestart();
+    if (sandboxId !== CHALLENGE_DESIGN) return props.onRestart();
     void replaceLevelRun(services, createSession({ level: game.session.level, seed: DESIGN_SEED }));
   };
   return (
@@ -76,10 +78,10 @@ function SandboxRoom(props: {
       game={game}
       onRestart={restart}
       goal={
-        design === CHALLENGE_DESIGN ? (
+        sandboxId === CHALLENGE_DESIGN ? (
           <ChallengeGoal level={game.session.level} />
         ) : (
-          <DesignGoal design={design} />
+          <TemplateGoal template={sandboxId} />
         )
       }
       aside={<FaultPanel game={game} />}
@@ -95,15 +97,15 @@ function SandboxRoom(props: {
   );
 }
 
-function DesignGoal({ design }: { readonly design: DesignId }) {
+function TemplateGoal({ template }: { readonly template: SandboxTemplateId }) {
   const { t } = useTranslation('sandbox');
   return (
     <section className="goal sandbox-goal" aria-label={t('title')}>
-      <p className="goal-title">{t(`design.${design}.title`)}</p>
-      <a className="app-button" data-size="small" href={hrefOf({ screen: 'sandbox', design: null })}>
-        {t('changeDesign')}
+      <p className="goal-title">{t(`template.${template}.title`)}</p>
+      <a className="app-button" data-size="small" href={hrefOf({ screen: 'sandbox', sandboxId: null })}>
+        {t('changeTemplate')}
       </a>
-      <p className="goal-next">{t(`design.${design}.suggestion`)}</p>
+      <p className="goal-next">{t(`template.${template}.suggestion`)}</p>
     </section>
   );
 }

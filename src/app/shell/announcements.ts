@@ -1,13 +1,13 @@
 import { createStore } from '../platform/store/external-store.ts';
 
 /** A message for screen readers. */
-export interface Announcement {
+export interface LiveRegionMessage {
   readonly id: number;
   readonly text: string;
 }
 
 /** The queue of pending announcements, oldest first. */
-export const announcementQueueStore = createStore<readonly Announcement[]>([]);
+export const announcementQueueStore = createStore<readonly LiveRegionMessage[]>([]);
 
 /** The most messages that are read out per batch. Any further ones are reported only as a count. */
 const MAX_PER_BATCH = 3;
@@ -26,7 +26,7 @@ export function clearAnnouncements(): void {
 }
 
 /** Deduplicates a batch and returns its first few messages, plus the number omitted. */
-export function summarizeAnnouncements(waiting: readonly Announcement[]): {
+export function summarizeAnnouncements(waiting: readonly LiveRegionMessage[]): {
   readonly texts: readonly string[];
   readonly more: number;
 } {

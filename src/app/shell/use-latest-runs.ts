@@ -1,5 +1,5 @@
 import { useEffect, useState } from 'react';
-import { isSandboxLevelId } from '../platform/routes/sandbox-designs.ts';
+import { isSandboxLevelId } from '../platform/routes/sandbox-ids.ts';
 import { useServices } from '../platform/services.ts';
 import { type RunRecord, readLatestRuns } from '../platform/store/runs.ts';
 

@@ -1,6 +1,6 @@
 import type { Browser, Page } from 'playwright-core';
 import { ms } from '#kernel';
-import { createDesignSession } from '../../../src/app/sandbox/designs/design-level.ts';
+import { createTemplateSession } from '../../../src/app/sandbox/templates/template-level.ts';
 import { launchWithGpuCompositing, newPage } from '../../support/browser.ts';
 import { importRun } from '../../support/screens/game-page.ts';
 import { loopProbe } from '../bench-page.ts';
@@ -74,7 +74,7 @@ async function openEightNodes(
   url: string,
   { hasFailure = false, reducedMotion = false },
 ): Promise<Page> {
-  const session = createDesignSession('eight-nodes');
+  const session = createTemplateSession('eight-nodes');
   if (hasFailure) {
     session.submit(
       { type: 'injectFault', fault: 'power', target: { kind: 'node', node: 'NODE3' } },

@@ -1,18 +1,23 @@
 import { hours } from '#kernel';
 import { forkForFailureTest, listFailures, runTrial, TRIAL_LIMIT_MS } from '#session';
-import type { DesignId } from '../../../src/app/platform/routes/sandbox-designs.ts';
-import { createDesignSession } from '../../../src/app/sandbox/designs/design-level.ts';
+import type { SandboxTemplateId } from '../../../src/app/platform/routes/sandbox-ids.ts';
+import { createTemplateSession } from '../../../src/app/sandbox/templates/template-level.ts';
 import { costRow, measureCost } from '../baseline.ts';
 import type { BenchSection, Measurement } from '../measure.ts';
 
 /** The longest repair time in a design challenge. */
 const LONGEST_TRIAL_MS = hours(72);
 
-function measureTest(name: string, design: DesignId, limitMs: number, baselines: number): Measurement {
+function measureTest(
+  name: string,
+  design: SandboxTemplateId,
+  limitMs: number,
+  baselines: number,
+): Measurement {
   let trials = 0;
   const cost = measureCost(() => {
     // A copy has no cached derived state, like the world that the worker receives.
-    const world = structuredClone(createDesignSession(design).frame().world);
+    const world = structuredClone(createTemplateSession(design).frame().world);
     return () => {
       const fork = forkForFailureTest(world);
       trials = listFailures(fork).map((failure) => runTrial(fork, failure, limitMs)).length;
@@ -21,7 +26,7 @@ function measureTest(name: string, design: DesignId, limitMs: number, baselines:
   return costRow(`${name}, ${trials} trials of ${limitMs / hours(1)} h: cost`, cost, baselines);
 }
 
-/** Times the complete failure test for the smallest and largest sandbox designs. */
+/** Times the complete failure test for the smallest and largest sandbox templates. */
 export const failureTestBenchmark: BenchSection = {
   name: 'stress',
   run: async () =>

@@ -2,15 +2,15 @@ import { expect } from 'vitest';
 import type { Command } from '#domain';
 import { ms } from '#kernel';
 import type { Session } from '#session';
-import { createDesignSession } from '../../../src/app/sandbox/designs/design-level.ts';
 import { injectFaults } from '../../../src/app/sandbox/faults/fault-commands.ts';
+import { createTemplateSession } from '../../../src/app/sandbox/templates/template-level.ts';
 
 /**
- * The sandbox design with two domain controllers. The Cluster service account is disabled and locked out, NODE2
+ * The sandbox template with two domain controllers. The Cluster service account is disabled and locked out, NODE2
  * is not in Exchange Domain Servers, and the Exchange servers have lost the auditing right.
  */
 export function brokenDirectorySession(): Session {
-  const session = createDesignSession('backups');
+  const session = createTemplateSession('backups');
   const commands: readonly Command[] = [
     { type: 'setUserProperties', name: 'svc-cluster', disabled: true, locked: true },
     {

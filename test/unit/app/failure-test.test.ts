@@ -17,15 +17,15 @@ import { isLockedDuringExams } from '../../../src/app/platform/routes/locked-rou
 import { allowsFailureTest, offersFailureTest } from '../../../src/app/play/failure-test/availability.ts';
 import { createPlayback, findPartHardware, LEAD_IN_MS } from '../../../src/app/play/failure-test/playback.ts';
 import { describeResult, formatPart } from '../../../src/app/play/failure-test/trial-text.ts';
-import { createDesignSession } from '../../../src/app/sandbox/designs/design-level.ts';
+import { createTemplateSession } from '../../../src/app/sandbox/templates/template-level.ts';
 import { listBuiltInLevelIds } from '../../../src/courseware/load-level.ts';
 import { getBuiltInLevel, getFirstLevel } from '../../levels/support.ts';
 
-const design = createDesignSession('active-passive');
-const healthy = forkForFailureTest(design.frame().world);
+const template = createTemplateSession('active-passive');
+const healthy = forkForFailureTest(template.frame().world);
 
 function after(waitMs: number, ...commands: readonly Command[]): World {
-  const session = design.fork(ms(0));
+  const session = template.fork(ms(0));
   for (const command of commands) expect(session.submit(command, 'instructor')).toMatchObject({ ok: true });
   session.advanceTo(ms(waitMs));
   return forkForFailureTest(session.frame().world);
@@ -77,7 +77,7 @@ describe('a trial', () => {
 
   it('fails a disk that has only a mount point', () => {
     const [quorum, data] = Object.values(healthy.entities.disk);
-    if (quorum === undefined || data?.volume == null) throw new Error('The design has no data disk.');
+    if (quorum === undefined || data?.volume == null) throw new Error('The template has no data disk.');
     const volume = { ...data.volume, letter: '', mountedAt: { disk: quorum.id, folder: 'Data' } };
     const disk = { ...healthy.entities.disk, [data.id]: { ...data, volume } };
     const fork = { ...healthy, entities: { ...healthy.entities, disk } };
@@ -108,7 +108,7 @@ describe('the playback', () => {
 });
 
 describe('the risk indicator', () => {
-  it('accepts the parts of which the active/passive design has only one', () => {
+  it('accepts the parts of which the active/passive template has only one', () => {
     const { fixable, accepted } = readRiskIndicator(healthy, 'full', runAll(healthy));
     expect([fixable, accepted.toSorted()]).toEqual([[], ['domainController', 'power', 'storage', 'switch']]);
   });
@@ -140,7 +140,7 @@ describe('the availability of the failure test', () => {
     for (const one of cases)
       expect(allowsFailureTest({ ...one, showsInternals: true, monitoring: 'full' }), one.id).toBe(false);
     expect(allowsFailureTest({ ...level, monitoring: 'alarms' })).toBe(false);
-    expect(allowsFailureTest(design.level)).toBe(true);
+    expect(allowsFailureTest(template.level)).toBe(true);
   });
 
   it.each([
@@ -155,7 +155,7 @@ describe('the availability of the failure test', () => {
 
   it('locks the pages that offer it during a hosted exam', () => {
     const exams = [{ pin: '123456' }];
-    expect(isLockedDuringExams({ screen: 'sandbox', design: 'active-passive' }, exams)).toBe(true);
+    expect(isLockedDuringExams({ screen: 'sandbox', sandboxId: 'active-passive' }, exams)).toBe(true);
     expect(isLockedDuringExams({ screen: 'debrief', levelId: level.id }, exams)).toBe(true);
   });
 });

@@ -12,7 +12,7 @@ import { failoverStages } from '../../../src/app/handbook/drawings/sequences.ts'
 import { getPageForHelpTopic, listWindowsEventsForPage } from '../../../src/app/handbook/links.ts';
 import { type DemoId, handbookPages } from '../../../src/app/handbook/pages.ts';
 import { recommendPagesForRun } from '../../../src/app/handbook/recommended-pages.ts';
-import { createSandboxSession } from '../../../src/app/study/questions/sandbox-session.ts';
+import { createScenarioSession } from '../../../src/app/study/questions/scenario-session.ts';
 import de from '../../../src/i18n/locales/de/handbook.json' with { type: 'json' };
 import en from '../../../src/i18n/locales/en/handbook.json' with { type: 'json' };
 import { getBuiltInLevel } from '../../levels/support.ts';
@@ -21,7 +21,7 @@ import { getBuiltInLevel } from '../../levels/support.ts';
 function runSandbox(id: DemoId) {
   const built = buildHandbookDemo(handbookDemos[id]);
   if (!built.ok) throw new Error(built.error);
-  const session = createSandboxSession(id, built.value, {}, null);
+  const session = createScenarioSession(id, built.value, {}, null);
   const wrong = handbookDemos[id].acts.flatMap(
     (act) => runDemoSteps({ ...built.value, stage: sessionToScriptTarget(session) }, act) ?? [],
   );
@@ -72,7 +72,7 @@ describe('handbook sandboxes', () => {
 
   it('resume after a reload, even if they have setup steps', () => {
     const { world, lab, log } = runSandbox('failback');
-    expect(createSandboxSession('failback', lab, {}, { at: world.now, log }).frame().world).toEqual(world);
+    expect(createScenarioSession('failback', lab, {}, { at: world.now, log }).frame().world).toEqual(world);
   });
 
   it('fail over with the timing shown in the table and diagram', () => {

@@ -6,11 +6,11 @@ import { buildClusterLog, type Command, type FaultKind, type FaultTarget, listWi
 import { minutes, ms } from '#kernel';
 import { listComplaintReports } from '../../../src/app/play/pager/complaints.ts';
 import { listPagerMessages } from '../../../src/app/play/pager/pager-messages.ts';
-import { createDesignSession } from '../../../src/app/sandbox/designs/design-level.ts';
+import { createTemplateSession } from '../../../src/app/sandbox/templates/template-level.ts';
 
 type Steps = readonly (Command | number)[];
 
-const start = createDesignSession('nlb');
+const start = createTemplateSession('nlb');
 const cluster: FaultTarget = { kind: 'cluster' };
 const evs: FaultTarget = { kind: 'evs', evs: 'EVS1' };
 const node1: FaultTarget = { kind: 'node', node: 'NODE1' };
@@ -18,7 +18,7 @@ const name: FaultTarget = { kind: 'resource', resource: 'EVS1 Network Name' };
 const inject = (fault: FaultKind, target: FaultTarget): Command => ({ type: 'injectFault', fault, target });
 const move = (group: string): Command => ({ type: 'moveGroup', group, to: 'NODE2' });
 
-/** Runs commands in the NLB design. A number waits for that many minutes. */
+/** Runs commands in the NLB template. A number waits for that many minutes. */
 function play(...steps: Steps) {
   const session = start.fork(ms(0));
   for (const step of steps)
@@ -105,7 +105,7 @@ describe('the help desk', () => {
   });
 
   it('combines the reports from several servers', () => {
-    const session = createDesignSession('active-active');
+    const session = createTemplateSession('active-active');
     session.submit(inject('memoryFragmented', cluster), 'instructor');
     const reports = listComplaintReports(session.frame().world.events, ms(minutes(3)));
     expect(reports.map(({ params }) => params.servers)).toEqual(['EVS1, EVS2']);

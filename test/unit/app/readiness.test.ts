@@ -94,7 +94,7 @@ describe('the credit for a question', () => {
 
 describe('careless study', () => {
   it('is not started if only labs are completed', () => {
-    expect(assess(emptyHistory, won('02-both'))).toMatchObject({ verdict: 'notStarted', completedLabs: 1 });
+    expect(assess(emptyHistory, won('02-both'))).toMatchObject({ status: 'notStarted', completedLabs: 1 });
   });
 
   it('gives no rating for three correct answers, however often they are repeated', () => {
@@ -102,16 +102,16 @@ describe('careless study', () => {
       (all, day) => answer(all, run.slice(0, 3), 'correct', day),
       emptyHistory,
     );
-    const { verdict, objectives } = assess(history);
-    expect(verdict).toBe('insufficient');
+    const { status, objectives } = assess(history);
+    expect(status).toBe('insufficient');
     expect(objectives[0]).toMatchObject({ rating: 'unrated', score: null, answered: 3, answersNeeded: 2 });
   });
 
   it('gives no credit for repeating answers after seeing the key, even in a passed exam', () => {
     const drilled = answer(answer(emptyHistory, bank.items, 'incorrect'), bank.items, 'correct', 0.1);
-    const { verdict, objectives, attempts } = assess(takeExam(drilled, ['a'], 1), won('02-both'));
+    const { status, objectives, attempts } = assess(takeExam(drilled, ['a'], 1), won('02-both'));
     expect(attempts).toMatchObject([{ isPassed: true }]);
-    expect(verdict).toBe('gaps');
+    expect(status).toBe('gaps');
     expect(objectives[0]).toMatchObject({ rating: 'weak', score: 0, relearning: 20 });
   });
 
@@ -162,15 +162,15 @@ describe('thorough study', () => {
     expect(rateAfter(10)).toMatchObject({ rating: 'strong', answersNeeded: 0 });
   });
 
-  it('needs a lab in each objective and a pass in the latest exam for the highest verdict', () => {
+  it('needs a lab in each objective and a pass in the latest exam for the highest status', () => {
     const passed = takeExam(allCorrect, ['a'], 1);
-    expect(assess(allCorrect, won('02-both'))).toMatchObject({ verdict: 'progressing', focus: null });
+    expect(assess(allCorrect, won('02-both'))).toMatchObject({ status: 'progressing', focus: null });
     expect(assess(passed, won('01-run'))).toMatchObject({
-      verdict: 'progressing',
+      status: 'progressing',
       focus: { objective: { id: 'plan' }, nextLab: '02-both' },
     });
-    expect(assess(passed, won('02-both'))).toMatchObject({ verdict: 'strong', answered: 40, labs: 2 });
-    expect(assess(takeExam(passed, ['b'], 2), won('02-both')).verdict).toBe('progressing');
+    expect(assess(passed, won('02-both'))).toMatchObject({ status: 'strong', answered: 40, labs: 2 });
+    expect(assess(takeExam(passed, ['b'], 2), won('02-both')).status).toBe('progressing');
   });
 
   it('recovers from incorrect answers through spaced reviews', () => {

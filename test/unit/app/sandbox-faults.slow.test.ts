@@ -20,16 +20,16 @@ import {
 } from '#domain/selectors';
 import { ms } from '#kernel';
 import type { Session } from '#session';
-import { designIds } from '../../../src/app/platform/routes/sandbox-designs.ts';
-import { createDesignSession } from '../../../src/app/sandbox/designs/design-level.ts';
+import { sandboxTemplateIds } from '../../../src/app/platform/routes/sandbox-ids.ts';
 import {
   type ActiveFault,
   findManualRepair,
   listActiveFaults,
 } from '../../../src/app/sandbox/faults/active-faults.ts';
-import { injectFaults, repairFault } from '../../../src/app/sandbox/faults/fault-commands.ts';
+import { injectFaults, submitFaultRepair } from '../../../src/app/sandbox/faults/fault-commands.ts';
 import { type FaultOffer, listFaultOffers } from '../../../src/app/sandbox/faults/fault-offers.ts';
 import { listSelectableTargets } from '../../../src/app/sandbox/faults/fault-targets.ts';
+import { createTemplateSession } from '../../../src/app/sandbox/templates/template-level.ts';
 
 const faultKinds = Object.keys(faultSpecs) as FaultKind[];
 const worldOf = (session: Session): World => session.frame().world;
@@ -42,9 +42,9 @@ function listAllOffers(world: World): readonly FaultOffer[] {
   return [...new Map(offers.map((offer) => [JSON.stringify(offer), offer])).values()];
 }
 
-const starts = new Map(designIds.map((id) => [id, createDesignSession(id)]));
-const offersByDesign = new Map([...starts].map(([id, session]) => [id, listAllOffers(worldOf(session))]));
-const start = (id: (typeof designIds)[number]): Session => starts.get(id)?.fork(ms(0)) as Session;
+const starts = new Map(sandboxTemplateIds.map((id) => [id, createTemplateSession(id)]));
+const offersByTemplate = new Map([...starts].map(([id, session]) => [id, listAllOffers(worldOf(session))]));
+const start = (id: (typeof sandboxTemplateIds)[number]): Session => starts.get(id)?.fork(ms(0)) as Session;
 
 function repairAll(session: Session): void {
   for (const fault of listActiveFaults(worldOf(session)))
@@ -52,7 +52,7 @@ function repairAll(session: Session): void {
     else if (findManualRepair(worldOf(session), fault) === 'recoverDatabase')
       repairDatabase(session, fault.target.kind === 'evs' ? fault.target.evs : '');
     else if (!needsRestart(worldOf(session), fault))
-      expect(repairFault(session, fault), fault.id).toMatchObject({ ok: true });
+      expect(submitFaultRepair(session, fault), fault.id).toMatchObject({ ok: true });
   restartAffectedNodes(session);
 }
 
@@ -109,8 +109,8 @@ function recoversAutomatically(world: World, [{ fault, target }]: FaultOffer): b
   );
 }
 
-describe.each(designIds)('faults in the %s design', (id) => {
-  const offers = offersByDesign.get(id) ?? [];
+describe.each(sandboxTemplateIds)('faults in the %s template', (id) => {
+  const offers = offersByTemplate.get(id) ?? [];
   const offeredKinds = faultKinds.filter((kind) => offers.some(([{ fault }]) => fault === kind));
 
   it.each(offeredKinds)('accepts, lists and repairs every %s fault', (kind) => {
@@ -153,8 +153,8 @@ describe.each(designIds)('faults in the %s design', (id) => {
 describe('sandbox faults', () => {
   const node1: Selection = { kind: 'node', id: 'node:NODE1' };
 
-  it('offers every fault kind in at least one design', () => {
-    const offered = new Set([...offersByDesign.values()].flat(2).map(({ fault }) => fault));
+  it('offers every fault kind in at least one template', () => {
+    const offered = new Set([...offersByTemplate.values()].flat(2).map(({ fault }) => fault));
     expect([...offered].toSorted()).toEqual(faultKinds.toSorted());
   });
 

@@ -21,20 +21,23 @@ import {
 } from '#session';
 import {
   CHALLENGE_DESIGN,
-  type DesignId,
-  designIds,
+  type SandboxTemplateId,
+  sandboxTemplateIds,
   toSandboxLevelId,
-} from '../../../src/app/platform/routes/sandbox-designs.ts';
-import { designs } from '../../../src/app/sandbox/designs/catalog.ts';
-import { createDesignLevel, createDesignSession } from '../../../src/app/sandbox/designs/design-level.ts';
+} from '../../../src/app/platform/routes/sandbox-ids.ts';
 import { listActiveFaults } from '../../../src/app/sandbox/faults/active-faults.ts';
-import { injectFaults, repairFault } from '../../../src/app/sandbox/faults/fault-commands.ts';
+import { injectFaults, submitFaultRepair } from '../../../src/app/sandbox/faults/fault-commands.ts';
 import {
   analyzeRun,
   listUngradedStoppedServers,
   SETTLE_MS,
 } from '../../../src/app/sandbox/lab/analyze-run.ts';
 import { describeOversizedDesign } from '../../../src/app/sandbox/lab/lab-files.ts';
+import { sandboxTemplates } from '../../../src/app/sandbox/templates/catalog.ts';
+import {
+  createTemplateLevel,
+  createTemplateSession,
+} from '../../../src/app/sandbox/templates/template-level.ts';
 import { getBuiltInLevel } from '../../levels/support.ts';
 import {
   compileWithPlaceholders,
@@ -50,8 +53,8 @@ import {
 } from '../../support/sandbox-lab.ts';
 
 const MINUTE_MS = 60_000;
-const starts = new Map(designIds.map((id) => [id, createDesignSession(id)]));
-const start = (id: DesignId): Session => starts.get(id)?.fork(ms(0)) as Session;
+const starts = new Map(sandboxTemplateIds.map((id) => [id, createTemplateSession(id)]));
+const start = (id: SandboxTemplateId): Session => starts.get(id)?.fork(ms(0)) as Session;
 const inject = (session: Session, fault: FaultOnTarget) =>
   expect(injectFaults(session, [fault]).ok).toBe(true);
 const unplug = (port: string): FaultOnTarget => ({ fault: 'cable', target: { kind: 'port', port } });
@@ -79,11 +82,11 @@ beforeAll(async () => {
   await loadTranslations('game', 'editor');
 });
 
-describe('a lab from each design', () => {
-  it.each(designIds)('starts in the state of the %s sandbox, and can be repaired', (id) => {
+describe('a lab from each template', () => {
+  it.each(sandboxTemplateIds)('starts in the state of the %s sandbox, and can be repaired', (id) => {
     const run = start(id);
     wait(run, 90_000);
-    inject(run, unplug(designs[id].hasShelf ? 'DC1/nic1' : 'NODE2/hba1'));
+    inject(run, unplug(sandboxTemplates[id].hasShelf ? 'DC1/nic1' : 'NODE2/hba1'));
     const hash = run.hash();
     const analysis = analyzeRun(run);
     expect(run.hash()).toBe(hash);
@@ -153,7 +156,7 @@ describe('a sandbox lab', () => {
   it('passes validation with two faults, and grades the diagnosis of either', () => {
     const run = start('active-passive');
     inject(run, { fault: 'hang', target: { kind: 'node', node: 'NODE2' } });
-    for (const fault of listActiveFaults(worldOf(run))) repairFault(run, fault);
+    for (const fault of listActiveFaults(worldOf(run))) submitFaultRepair(run, fault);
     wait(run, 30 * MINUTE_MS);
     expect(run.submit({ type: 'moveGroup', group: 'Missing', to: '' }, 'trainee:1').ok).toBe(false);
     inject(run, { fault: 'nic', target: { kind: 'port', port: 'NODE1/nic1' } });
@@ -189,7 +192,7 @@ describe('a sandbox lab', () => {
 
   it('keeps the cluster that was built in the empty racks', () => {
     const run = start('empty-racks');
-    const { setup, past } = createDesignLevel('active-passive');
+    const { setup, past } = createTemplateLevel('active-passive');
     const servers = ['NODE1', 'NODE2'];
     for (const [index, name] of [...servers, 'ARRAY1'].entries()) {
       const model = servers.includes(name) ? 'server-2u' : 'storage-array';
@@ -272,7 +275,7 @@ describe('a sandbox lab', () => {
   });
 
   it('explains that a design has too many servers or devices', () => {
-    const { setup } = createDesignLevel('eight-nodes');
+    const { setup } = createTemplateLevel('eight-nodes');
     expect(describeOversizedDesign(setup)).toBeNull();
     const computers = [...setup.computers, ...setup.computers.slice(0, 1)];
     expect(describeOversizedDesign({ ...setup, computers })).toMatch(/has 9 servers.* at most 8\./);

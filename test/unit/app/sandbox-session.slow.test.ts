@@ -12,7 +12,7 @@ import { sessionToScriptTarget } from '#session';
 import { listContrasts } from '../../../scripts/playback/compare-answers.ts';
 import { recordPlayback } from '../../../src/app/study/questions/review/record-playback.ts';
 import { loadContrasts } from '../../../src/app/study/questions/review/select-contrast.ts';
-import { createSandboxSession } from '../../../src/app/study/questions/sandbox-session.ts';
+import { createScenarioSession } from '../../../src/app/study/questions/scenario-session.ts';
 import {
   readCompiledQuestions,
   readQuestionBank,
@@ -32,7 +32,7 @@ const simulationOf = (id: string) => rooms[id] ?? expect.fail(id);
 function enter(id: string) {
   const built = buildLabFromDefinition(toQuestionSetup(simulationOf(id)));
   if (!built.ok) throw new Error(`${id}: ${built.error}`);
-  return { lab: built.value, session: createSandboxSession(id, built.value, {}, null) };
+  return { lab: built.value, session: createScenarioSession(id, built.value, {}, null) };
 }
 
 describe('question sandbox', () => {
@@ -80,8 +80,8 @@ describe('question sandbox', () => {
     session.submit(failure);
     session.advanceTo((session.frame().world.now + 60_000) as never);
     const snapshot = { at: session.frame().world.now, log: session.log() };
-    expect(createSandboxSession('again', lab, {}, snapshot).hash()).toBe(session.hash());
+    expect(createScenarioSession('again', lab, {}, snapshot).hash()).toBe(session.hash());
     const foreign = { ...snapshot, log: [{ ...snapshot.log[0], command: { type: 'nonsense' } }] };
-    expect(createSandboxSession('again', lab, {}, foreign as never).log()).toEqual([]);
+    expect(createScenarioSession('again', lab, {}, foreign as never).log()).toEqual([]);
   });
 });

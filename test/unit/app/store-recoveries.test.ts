@@ -2,11 +2,11 @@ import { describe, expect, it } from 'vitest';
 import { listMailLosses } from '#domain/selectors';
 import { hours, minutes } from '#kernel';
 import { listStoreRecoveries } from '../../../src/app/play/debrief/store-recoveries.ts';
-import { mailboxStore, startBackupDesign } from '../../support/backup-design.ts';
+import { mailboxStore, startBackupTemplate } from '../../support/backup-template.ts';
 
 /** Damages the mailbox store an hour into the run, and waits ten minutes. */
 function loseStore() {
-  const run = startBackupDesign();
+  const run = startBackupTemplate();
   run.wait(hours(1));
   run.inject('storeDamaged');
   run.wait(minutes(10));
@@ -55,7 +55,7 @@ describe('the recovery times in the debrief', () => {
   });
 
   it('ignores failovers and the public folder store', () => {
-    const run = startBackupDesign();
+    const run = startBackupTemplate();
     run.inject('storeLeftDismounted');
     run.submit({ type: 'holdPowerButton', device: 'NODE1' });
     run.wait(hours(1));

@@ -6,8 +6,8 @@ import { hours, minutes } from '#kernel';
 import { consoleIds } from '#levels';
 import { layoutWall } from '../../../src/app/play/cluster-view/layout-wall.ts';
 import { describeActivity } from '../../../src/app/play/cluster-view/phase-text.ts';
-import { createDesignSession } from '../../../src/app/sandbox/designs/design-level.ts';
-import { startBackupDesign } from '../../support/backup-design.ts';
+import { createTemplateSession } from '../../../src/app/sandbox/templates/template-level.ts';
+import { startBackupTemplate } from '../../support/backup-template.ts';
 
 const inExam = getLevelDisclosure({ tools: consoleIds }, true);
 
@@ -39,7 +39,7 @@ beforeAll(async () => {
 
 describe('logs and backups in the cluster view', () => {
   it('shows the logs growing during the day and shrinking after the nightly backup', () => {
-    const run = startBackupDesign();
+    const run = startBackupTemplate();
     const freeAfter = (spanMs: number) => {
       run.wait(spanMs);
       return projectLogDisks(run.world(), fullDisclosure)[0]?.freeMb ?? Number.NaN;
@@ -54,7 +54,7 @@ describe('logs and backups in the cluster view', () => {
   });
 
   it('moves the log and backup cards to the top only if they would need scrolling', () => {
-    const run = startBackupDesign();
+    const run = startBackupTemplate();
     run.inject('tapeDrive');
     run.wait(hours(72));
     const world = run.world();
@@ -73,7 +73,7 @@ describe('logs and backups in the cluster view', () => {
   });
 
   it('predicts when the log drive fills up if backups fail', () => {
-    const run = startBackupDesign();
+    const run = startBackupTemplate();
     run.inject('tapeDrive');
     const fullAt = projectLogDisks(run.world(), fullDisclosure)[0]?.fullAt ?? 0;
     run.wait(fullAt - minutes(30));
@@ -88,7 +88,7 @@ describe('logs and backups in the cluster view', () => {
   });
 
   it('follows a dial-tone recovery', () => {
-    const run = startBackupDesign();
+    const run = startBackupTemplate();
     run.inject('storeDamaged');
     expect(readActivity(run.world())).toContain('its database is damaged');
     run.mountDialTone();
@@ -105,7 +105,7 @@ describe('logs and backups in the cluster view', () => {
   });
 
   it('shows neither causes nor a forecast in an exam, and nothing with reduced monitoring', () => {
-    const run = startBackupDesign();
+    const run = startBackupTemplate();
     run.inject('storeDamaged');
     expect(readWall(run.world(), inExam)).toMatch(
       /GB free\. The disk has enough space.*\(EVS1\)\. Dismounted\. /,
@@ -120,7 +120,7 @@ describe('logs and backups in the cluster view', () => {
   });
 
   it('does not reveal a fault in an exam by starting to show the server', () => {
-    const session = createDesignSession('active-passive');
+    const session = createTemplateSession('active-passive');
     session.advanceTo(minutes(1));
     const before = readWall(session.frame().world, inExam);
     session.submit(

@@ -11,7 +11,7 @@ import { findDeviceByName, findGroupByName, findNetworkByName } from '#domain/se
 import { initI18n, loadTranslations } from '#i18n';
 import { ms } from '#kernel';
 import { describeActivity, explainPhase } from '../../../src/app/play/cluster-view/phase-text.ts';
-import { createDesignSession } from '../../../src/app/sandbox/designs/design-level.ts';
+import { createTemplateSession } from '../../../src/app/sandbox/templates/template-level.ts';
 import { expectAgreementWithMachines, expectReadableLayout } from '../../properties/cluster-view-checks.ts';
 import { clusterStories, playStory, type StoryName } from '../../support/cluster-stories.ts';
 
@@ -134,7 +134,7 @@ describe('a cluster that is stuck', () => {
     ],
     ['clusterDown', [off('NODE2'), off('NODE1')]],
   ])('reports the reason %s', (code, commands) => {
-    const session = createDesignSession('active-passive');
+    const session = createTemplateSession('active-passive');
     for (const command of commands) {
       expect(session.submit(command, 'script')).toMatchObject({ ok: true });
       session.advanceTo(ms(session.frame().world.now + 120_000));
@@ -157,7 +157,7 @@ describe('a finished recovery', () => {
   });
 
   it('fails if no NLB host is left', () => {
-    const session = createDesignSession('nlb');
+    const session = createTemplateSession('nlb');
     for (const node of ['WEB1', 'WEB2', 'WEB3'])
       session.submit({ type: 'controlNlbHost', node, action: 'stop' });
     session.advanceTo(ms(10_000));
@@ -182,7 +182,7 @@ describe('the layout', () => {
 });
 
 describe('a selection', () => {
-  const { world } = createDesignSession('active-passive').frame();
+  const { world } = createTemplateSession('active-passive').frame();
   const { model } = view(world);
   const ends = (selection: Selection) =>
     findRelatedHardware(world, model, selection).cables.map(

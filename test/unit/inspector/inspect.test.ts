@@ -11,8 +11,8 @@ import {
   getHighlight,
 } from '../../../src/app/play/inspector/chart-activity.ts';
 import { findConsoleServer, inspect } from '../../../src/app/play/inspector/inspect.ts';
-import type { Fact } from '../../../src/app/play/inspector/inspection.ts';
-import { createDesignSession } from '../../../src/app/sandbox/designs/design-level.ts';
+import type { InspectorRow } from '../../../src/app/play/inspector/inspection.ts';
+import { createTemplateSession } from '../../../src/app/sandbox/templates/template-level.ts';
 import { getMachineSpec } from '../../../src/domain/engine/machine-specs.ts';
 import { getBuiltInLevel } from '../../levels/support.ts';
 import { playStory } from '../../support/cluster-stories.ts';
@@ -21,7 +21,7 @@ import { listSelections, loadEnglish } from './support.ts';
 const restricted: Disclosure = { ...fullDisclosure, internals: false };
 const quorum: Selection = { kind: 'quorum', id: 'quorum' };
 const worldOf = (session: Session): World => session.frame().world;
-const byLabel = (facts: readonly Fact[] = []) =>
+const byLabel = (facts: readonly InspectorRow[] = []) =>
   Object.fromEntries(facts.map(({ label, value }) => [label, value]));
 const factsOf = (session: Session, selection: Selection, disclosure = fullDisclosure) =>
   byLabel(inspect(worldOf(session), selection, disclosure)?.facts);
@@ -145,7 +145,7 @@ describe('the inspector', () => {
   });
 
   it('shows no cluster states while the last member is shutting down', () => {
-    const session = createDesignSession('active-passive');
+    const session = createTemplateSession('active-passive');
     submit(session, { type: 'shutDownComputer', node: 'NODE2' });
     wait(session, 300_000);
     submit(session, { type: 'shutDownComputer', node: 'NODE1' });

@@ -17,9 +17,9 @@ import { ClassStore, createBackup, openPostgres, openSqlite, restoreBackup } fro
 import { getDesignScores } from '#session';
 import { readArchive } from '../../../src/app/classroom/instructor/retention/read-archive.ts';
 import { replaySeatAttempt } from '../../../src/app/classroom/instructor/seat-runs.ts';
-import { createDesignSession } from '../../../src/app/sandbox/designs/design-level.ts';
 import { injectFaults } from '../../../src/app/sandbox/faults/fault-commands.ts';
 import { analyzeRun } from '../../../src/app/sandbox/lab/analyze-run.ts';
+import { createTemplateSession } from '../../../src/app/sandbox/templates/template-level.ts';
 import {
   ARCHIVE_TABLES,
   type ArchiveRecords,
@@ -221,7 +221,7 @@ describe('an archive', () => {
 
 describe('a course with a challenge and a lab from the sandbox', () => {
   function createSandboxLab() {
-    const sandbox = createDesignSession('active-passive');
+    const sandbox = createTemplateSession('active-passive');
     injectFaults(sandbox, [{ fault: 'cable', target: { kind: 'port', port: 'NODE2/hba1' } }]);
     const files = createFiles(analyzeRun(sandbox));
     const recording = openRecording(files);

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { hours, minutes } from '#kernel';
 import { findMistakes, listMailLossCauses, listRequiredDismounts, type Session } from '#session';
-import { mailboxStore, startBackupDesign } from '../../support/backup-design.ts';
+import { mailboxStore, startBackupTemplate } from '../../support/backup-template.ts';
 import {
   playDialToneLevel,
   playFaultyVariant,
@@ -38,7 +38,7 @@ describe('a dismount', () => {
   });
 
   it('is not required for the restore of a healthy store', () => {
-    const run = startBackupDesign();
+    const run = startBackupTemplate();
     run.wait(minutes(1));
     run.submit({ type: 'dismountStore', ...mailboxStore });
     run.restoreInPlace();

@@ -2,10 +2,10 @@ import { describe, expect, it } from 'vitest';
 import { rows } from '#domain/selectors';
 import { hours, minutes } from '#kernel';
 import { createPacer, listScopedFaults } from '#session';
-import { startBackupDesign } from '../../support/backup-design.ts';
+import { startBackupTemplate } from '../../support/backup-template.ts';
 
 function start() {
-  const run = startBackupDesign();
+  const run = startBackupTemplate();
   let now = 0;
   const callbacks = new Set<() => void>();
   const pacer = createPacer(run.session, {
@@ -70,7 +70,7 @@ describe('skipping ahead with nightly backups', () => {
 });
 
 it('offers a choice of store or storage group only if the server has several', () => {
-  const world = startBackupDesign().world();
+  const world = startBackupTemplate().world();
   const target = { kind: 'evs', evs: 'EVS1' } as const;
   expect(listScopedFaults(world, { fault: 'badPage', target })).toMatchObject([
     { target: { store: 'Mailbox Store (EVS1)' } },

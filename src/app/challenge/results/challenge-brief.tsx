@@ -54,7 +54,7 @@ export function ChallengeRequirements({ level }: Props) {
 }
 
 /** The highest cost and downtime that each medal allows. */
-export function MedalLimits({ level }: Props) {
+export function MedalLimitTable({ level }: Props) {
   const { t } = useTranslation('design-results');
   return (
     <table className="data-table">
@@ -86,7 +86,7 @@ export function ChallengeScoring({ level }: Props) {
   return (
     <div className="design-stack">
       <p>{t('brief.scoring')}</p>
-      <MedalLimits level={level} />
+      <MedalLimitTable level={level} />
       <p className="design-note">{t('modelValues')}</p>
     </div>
   );

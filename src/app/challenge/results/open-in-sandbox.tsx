@@ -9,14 +9,14 @@ import { createAddressPlan } from '../../game/generated-address-plan.ts';
 import { replaceLevelRun } from '../../game/level-runs.ts';
 import { getLocalizedLevelText } from '../../game/level-text.ts';
 import { canOpenRoute } from '../../platform/routes/page-host.ts';
-import { CHALLENGE_DESIGN, toSandboxLevelId } from '../../platform/routes/sandbox-designs.ts';
+import { CHALLENGE_DESIGN, toSandboxLevelId } from '../../platform/routes/sandbox-ids.ts';
 import { navigate } from '../../platform/routes/use-route.ts';
 import { useServices } from '../../platform/services.ts';
 import { storeSandboxOrigin } from '../../platform/store/sandbox-origin.ts';
 import { clearNotices, showNotice } from '../../play/rack-room/notices.ts';
 import { afterPaint } from '../../shell/after-paint.ts';
 
-const SANDBOX = { screen: 'sandbox', design: CHALLENGE_DESIGN } as const;
+const SANDBOX = { screen: 'sandbox', sandboxId: CHALLENGE_DESIGN } as const;
 
 /** Starts a sandbox run of a design. Its save contains the built level, so the run needs nothing else. */
 export function OpenInSandboxButton(props: {

@@ -4,7 +4,7 @@ import { type DesignSheet, designLimits, parseCommand, type VirtualServerPlan } 
 import { formatNumber, translate } from '#i18n';
 import { evsName, listDesignParts } from '#session';
 import { submitWithFeedback } from '../../play/rack-room/hardware-commands.ts';
-import { ChallengeRequirements, MedalLimits } from '../results/challenge-brief.tsx';
+import { ChallengeRequirements, MedalLimitTable } from '../results/challenge-brief.tsx';
 import { listChangedValues } from './console-change-text.ts';
 import { keepFocusInSection, SelectField, SmallButton } from './controls.tsx';
 import { listDevicesByRole } from './purchases.ts';
@@ -40,7 +40,7 @@ export function SheetTab({ bench }: { readonly bench: Workbench }) {
       <section className="challenge-section">
         <h2>{t('sheet.requirements')}</h2>
         <ChallengeRequirements level={session.level} />
-        <MedalLimits level={session.level} />
+        <MedalLimitTable level={session.level} />
       </section>
     </div>
   );

@@ -21,15 +21,15 @@ export function HostedExamProvider(props: {
   readonly levelOf?: (id: string) => CompiledLevel | undefined;
   readonly children: ReactNode;
 }) {
-  const { client: held, pin, exam, questions: items, objectives, levelOf, children } = props;
+  const { client, pin, exam, questions, objectives, levelOf, children } = props;
   const { i18n } = useTranslation();
-  const paper = useStore(held.paper);
+  const paper = useStore(client.paper);
   const { language } = i18n;
   const environment = useMemo((): ExamPageContext => {
     const find = (id: string) => levelOf?.(id) ?? paper?.levels.find((level) => level.id === id);
     return {
       exam,
-      items,
+      items: questions,
       objectives,
       wayOut: null,
       pageOf: (...path): Route => ({ screen: 'class', pin, ...(path.length === 0 ? {} : { path }) }),
@@ -45,10 +45,10 @@ export function HostedExamProvider(props: {
           return level;
         },
         keyOf: (id) => labRunStorageKey(pin, id),
-        onSaved: held.queueRun,
+        onSaved: client.queueRun,
       },
     };
-  }, [held, pin, exam, items, objectives, levelOf, paper, language]);
+  }, [client, pin, exam, questions, objectives, levelOf, paper, language]);
   const label = useTaskTitleLabel();
   const textOf = (id: string) => {
     const text = environment.textOf(id);

@@ -24,21 +24,15 @@ interface HostedExamScreenProps {
 }
 
 /** Shows a hosted exam, from the lobby through to the result. */
-export function HostedExamScreen({
-  pin,
-  token,
-  path,
-  onSeatLost: onOver,
-  onNoServer,
-}: HostedExamScreenProps) {
+export function HostedExamScreen({ pin, token, path, onSeatLost, onNoServer }: HostedExamScreenProps) {
   const services = useServices();
   const [held, setHeld] = useState<HostedExamClient | null>(null);
   // biome-ignore lint/correctness/useExhaustiveDependencies: the callbacks change on every render
   useEffect(() => {
     let isActive = true;
     let close = () => {};
-    void openHostedExamClient(services, pin, token, () => isActive && onOver()).then((opened) => {
-      if (!opened.ok) return isActive && (opened.error.code === 'noServer' ? onNoServer() : onOver());
+    void openHostedExamClient(services, pin, token, () => isActive && onSeatLost()).then((opened) => {
+      if (!opened.ok) return isActive && (opened.error.code === 'noServer' ? onNoServer() : onSeatLost());
       close = () => opened.value.close();
       if (isActive) setHeld(opened.value);
       else close();
@@ -63,36 +57,36 @@ function CurrentPage(props: {
   readonly pin: string;
   readonly path: readonly string[];
 }) {
-  const { client: held, pin, path } = props;
-  const { now, facts } = useStore(held.record);
-  const paper = useStore(held.paper);
-  const clock = useStore(held.clock);
-  const attempt = held.attempt();
+  const { client, pin, path } = props;
+  const { now, facts } = useStore(client.record);
+  const paper = useStore(client.paper);
+  const clock = useStore(client.clock);
+  const attempt = client.attempt();
   useEffect(() => {
     if (paper !== null) preloadTaskModules(paper).catch(() => {});
   }, [paper]);
   const hasResult = now.isOver && now.begunAt !== null;
   useHiddenNavigation(!hasResult);
-  if (hasResult) return <HostedResultPage client={held} pin={pin} part={path[0] ?? null} />;
-  if (attempt === null || paper === null || now.endsAt === null) return <Lobby client={held} />;
-  if (attempt.finishedAt !== null) return <SubmittingPage client={held} />;
+  if (hasResult) return <HostedResultPage client={client} pin={pin} part={path[0] ?? null} />;
+  if (attempt === null || paper === null || now.endsAt === null) return <Lobby client={client} />;
+  if (attempt.finishedAt !== null) return <SubmittingPage client={client} />;
   return (
-    <HostedExamProvider client={held} pin={pin} exam={facts.exam} questions={paper.items} objectives={[]}>
+    <HostedExamProvider client={client} pin={pin} exam={facts.exam} questions={paper.items} objectives={[]}>
       <ExamAttemptView
         attempt={attempt}
         remainingMs={Math.max(0, now.endsAt - clock)}
         isInLab={path[0] === 'room'}
-        act={held.dispatch}
-        note={<OfflineNotice client={held} />}
+        act={client.dispatch}
+        note={<OfflineNotice client={client} />}
       />
     </HostedExamProvider>
   );
 }
 
 /** When offline, tells the candidate that they can keep working and that their answers will be sent later. */
-function OfflineNotice({ client: held }: { readonly client: HostedExamClient }) {
+function OfflineNotice({ client }: { readonly client: HostedExamClient }) {
   const { t } = useTranslation('exam');
-  const isOnline = useStore(held.isOnline);
+  const isOnline = useStore(client.isOnline);
   return (
     <p className="exam-line" role="status">
       {!isOnline && t('held.goOn')}

@@ -28,10 +28,10 @@ interface HostedResultProps {
 }
 
 /** Shows a hosted exam's result, which can change if the instructor withdraws a question. */
-export function HostedResultPage({ client: held, pin, part }: HostedResultProps) {
-  const { known, pending, look } = useResult(held);
-  const { facts, now } = useStore(held.record);
-  if (known === null) return <PendingResultPage client={held} pending={pending} />;
+export function HostedResultPage({ client, pin, part }: HostedResultProps) {
+  const { known, pending, look } = useResult(client);
+  const { facts, now } = useStore(client.record);
+  if (known === null) return <PendingResultPage client={client} pending={pending} />;
   const { result, news } = known;
   const { evidence, items, objectives } = result;
   const { exam } = facts;
@@ -44,7 +44,7 @@ export function HostedResultPage({ client: held, pin, part }: HostedResultProps)
   });
   return (
     <HostedExamProvider
-      client={held}
+      client={client}
       pin={pin}
       exam={exam}
       questions={items}
@@ -69,11 +69,11 @@ export function HostedResultPage({ client: held, pin, part }: HostedResultProps)
           part={part !== null && part in evidence.rooms ? part : null}
           missing={null}
           actions={facts.coursePin !== undefined && <CourseLink pin={facts.coursePin} />}
-          lead={<ResultNotices client={held} result={result} />}
+          lead={<ResultNotices client={client} result={result} />}
           below={(task) => (
             <TaskAppealPanel
               key={task}
-              client={held}
+              client={client}
               task={task}
               resultUpdate={news}
               isExcluded={evidence.version === 2 && evidence.held.withdrawn.includes(task)}
@@ -130,19 +130,19 @@ function useResult(held: HostedExamClient): {
  * Notifies the candidate of answers that arrived too late, and of regrading since they last saw the result.
  */
 function ResultNotices({
-  client: held,
+  client,
   result,
 }: {
   readonly client: HostedExamClient;
   readonly result: HostedExamResult;
 }) {
   const { t } = useTranslation('exam');
-  const { seen, now, facts } = useStore(held.record);
+  const { seen, now, facts } = useStore(client.record);
   useHeadingFocus();
   const { code } = result;
   useEffect(() => {
-    if (seen === null) void held.markResultSeen(code);
-  }, [held, seen, code]);
+    if (seen === null) void client.markResultSeen(code);
+  }, [client, seen, code]);
   return (
     <>
       {seen !== null && seen !== code && (
@@ -152,7 +152,7 @@ function ResultNotices({
             type="button"
             className="app-button"
             data-size="small"
-            onClick={() => void held.markResultSeen(code)}
+            onClick={() => void client.markResultSeen(code)}
           >
             {t('held.seen')}
           </button>

@@ -17,11 +17,11 @@ import type { HostedExamClient } from './hosted-exam-client.ts';
 const DAY_MS = 24 * 3_600_000;
 
 /** Shows a hosted exam's rules, and enables the start button when the session opens. */
-export function Lobby({ client: held }: { readonly client: HostedExamClient }) {
+export function Lobby({ client }: { readonly client: HostedExamClient }) {
   const { t, i18n } = useTranslation('exam');
   const { t: classText } = useTranslation('class');
-  const { facts } = useStore(held.record);
-  const clock = useStore(held.clock);
+  const { facts } = useStore(client.record);
+  const clock = useStore(client.clock);
   const formatTime = useDateTimeFormatter();
   const [problem, setProblem] = useState<ApiError | null>(null);
   useHeadingFocus();
@@ -30,7 +30,7 @@ export function Lobby({ client: held }: { readonly client: HostedExamClient }) {
   const text = selectTranslation(exam.text, i18n.language);
   const size = useExamLengthText(exam);
   const begin = async () => {
-    const response = await held.begin();
+    const response = await client.begin();
     setProblem(response.ok ? null : response.error);
   };
   const state = clock >= until ? 'closed' : clock < from ? 'early' : 'open';
@@ -45,7 +45,7 @@ export function Lobby({ client: held }: { readonly client: HostedExamClient }) {
         <section className="app-card exam-rules" aria-labelledby="exam-rules">
           <h2 id="exam-rules">{t(keyOf('start.rules'))}</h2>
           <p>{size}</p>
-          <Rules client={held} />
+          <Rules client={client} />
           <ApiErrorNotice problem={problem} />
           <div className="app-row">
             <button
@@ -101,10 +101,10 @@ function Rules({ client }: { readonly client: HostedExamClient }) {
 }
 
 /** Shown after the candidate finishes, until the server confirms the submission. */
-export function SubmittingPage({ client: held }: { readonly client: HostedExamClient }) {
+export function SubmittingPage({ client }: { readonly client: HostedExamClient }) {
   const { t } = useTranslation('exam');
-  const isOnline = useStore(held.isOnline);
-  const { exam } = held.record.get().facts;
+  const isOnline = useStore(client.isOnline);
+  const { exam } = client.record.get().facts;
   useHeadingFocus();
   return (
     <NoticePage

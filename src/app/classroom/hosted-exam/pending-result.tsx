@@ -26,16 +26,16 @@ export async function fetchPendingResultState(
 }
 
 export function PendingResultPage({
-  client: held,
+  client,
   pending,
 }: {
   readonly client: HostedExamClient;
   readonly pending: PendingResultState;
 }) {
   const { t } = useTranslation(['exam', 'exam-session']);
-  const isOnline = useStore(held.isOnline);
+  const isOnline = useStore(client.isOnline);
   const formatTime = useDateTimeFormatter();
-  const { exam, until, coursePin } = useStore(held.record).facts;
+  const { exam, until, coursePin } = useStore(client.record).facts;
   const keyOf = activityTextKeys(exam);
   const heldReason =
     coursePin === undefined || isQuiz(exam)

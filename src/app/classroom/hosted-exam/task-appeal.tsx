@@ -15,10 +15,10 @@ export function TaskAppealPanel(props: {
   readonly onSubmitted: () => void;
 }) {
   const { t } = useTranslation('exam');
-  const { client: held, task, resultUpdate: news, onSubmitted: onSaid } = props;
+  const { client, task, resultUpdate, onSubmitted } = props;
   const [isWriting, setWriting] = useState(false);
-  const withdrawn = news.withdrawn.find((one) => one.task === task);
-  const appeal = news.appeals.find((one) => one.task === task);
+  const withdrawn = resultUpdate.withdrawn.find((one) => one.task === task);
+  const appeal = resultUpdate.appeals.find((one) => one.task === task);
   return (
     <div className="exam-appeal">
       {withdrawn !== undefined && (
@@ -37,7 +37,9 @@ export function TaskAppealPanel(props: {
           {t('appeal.open')}
         </button>
       )}
-      {appeal === undefined && isWriting && <AppealForm client={held} task={task} onSubmitted={onSaid} />}
+      {appeal === undefined && isWriting && (
+        <AppealForm client={client} task={task} onSubmitted={onSubmitted} />
+      )}
     </div>
   );
 }

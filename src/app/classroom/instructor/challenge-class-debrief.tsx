@@ -19,26 +19,26 @@ const compareDesks = (a: DeskOverview, b: DeskOverview): number => {
 };
 
 /** Shows all designs in a class on one plot. The instructor can toggle ranking and names. */
-export function ChallengeClassDebrief({ snapshot: now }: { readonly snapshot: ClassSnapshot }) {
+export function ChallengeClassDebrief({ snapshot }: { readonly snapshot: ClassSnapshot }) {
   const { t } = useTranslation('class');
   const [isRanked, setRanked] = useState(false);
   const [isNamed, setNamed] = useState(true);
-  const desks = now.desks.filter(
+  const desks = snapshot.desks.filter(
     ({ row, doubt, isVerifying }) => (row !== null || isVerifying) && doubt === null,
   );
-  const unverified = now.desks.filter(({ doubt }) => doubt !== null).length;
+  const unverified = snapshot.desks.filter(({ doubt }) => doubt !== null).length;
   const nameOf = (desk: DeskOverview) =>
-    isNamed ? desk.name : t('debrief.desk', { number: now.desks.indexOf(desk) + 1 });
+    isNamed ? desk.name : t('debrief.desk', { number: snapshot.desks.indexOf(desk) + 1 });
   return (
     <div className="app-screen">
       <main className="app-page trainer trainer-wide" id="main" tabIndex={-1}>
-        <ClassDebriefHeader snapshot={now} />
+        <ClassDebriefHeader snapshot={snapshot} />
         {unverified > 0 && <p className="app-notice">{t('debrief.unverified', { count: unverified })}</p>}
         <div className="app-row">
           <Switch label={t('debrief.ranking')} isOn={isRanked} onSwitch={setRanked} />
           <Switch label={t('debrief.names')} isOn={isNamed} onSwitch={setNamed} />
         </div>
-        <ClassDesigns snapshot={now} nameOf={nameOf} />
+        <ClassDesigns snapshot={snapshot} nameOf={nameOf} />
         <ul className="class-list">
           {(isRanked ? desks.toSorted(compareDesks) : desks).map((desk) => {
             const medal = findSubmittedScore(desk)?.medal ?? 'none';
@@ -48,7 +48,7 @@ export function ChallengeClassDebrief({ snapshot: now }: { readonly snapshot: Cl
                 <div>
                   <strong>{nameOf(desk)}</strong> {medal !== 'none' && <MedalBadge medal={medal} />}
                   <p className="class-quiet">
-                    {formatDeskStatus(desk, now.clock)}
+                    {formatDeskStatus(desk, snapshot.clock)}
                     {design && ` · ${formatDesignScores(design)}`}
                   </p>
                 </div>
@@ -57,7 +57,7 @@ export function ChallengeClassDebrief({ snapshot: now }: { readonly snapshot: Cl
                   data-size="small"
                   href={hrefOf({
                     screen: 'trainer',
-                    classId: now.class.id,
+                    classId: snapshot.class.id,
                     view: { seat: desk.id, isPast: true },
                   })}
                 >

@@ -12,7 +12,7 @@ import type { ClassSnapshot } from './use-class.ts';
 
 /** Shows the desk table and the controls for the selected desks or the whole class. */
 export function ClassDashboard({
-  snapshot: now,
+  snapshot,
   problem,
 }: {
   readonly snapshot: ClassSnapshot;
@@ -20,27 +20,27 @@ export function ClassDashboard({
 }) {
   const { t } = useTranslation('class');
   const [chosen, setChosen] = useState<ReadonlySet<string>>(new Set());
-  const seats = now.desks.filter(({ id }) => chosen.has(id)).map(({ id }) => id);
-  const { parent, isChallenge } = now.class.settings;
+  const seats = snapshot.desks.filter(({ id }) => chosen.has(id)).map(({ id }) => id);
+  const { parent, isChallenge } = snapshot.class.settings;
   return (
     <div className="app-screen">
       <main className="app-page trainer trainer-wide" id="main" tabIndex={-1}>
-        <ClassHeader snapshot={now} />
+        <ClassHeader snapshot={snapshot} />
         <ApiErrorNotice problem={problem} />
-        <ClassToolbar snapshot={now} seats={seats} />
+        <ClassToolbar snapshot={snapshot} seats={seats} />
         {parent === undefined && (
           <AdmissionControls
-            classId={now.class.id}
-            isLocked={now.class.isLocked === true}
-            seats={now.desks}
+            classId={snapshot.class.id}
+            isLocked={snapshot.class.isLocked === true}
+            seats={snapshot.desks}
           />
         )}
-        {now.desks.length === 0 ? (
+        {snapshot.desks.length === 0 ? (
           <p className="app-card class-empty">{t('desk.empty')}</p>
         ) : (
-          <DeskTable snapshot={now} chosen={chosen} onChoose={setChosen} />
+          <DeskTable snapshot={snapshot} chosen={chosen} onChoose={setChosen} />
         )}
-        {isChallenge && <ClassDesigns snapshot={now} nameOf={({ name }) => name} />}
+        {isChallenge && <ClassDesigns snapshot={snapshot} nameOf={({ name }) => name} />}
         <p className="class-quiet">
           <a
             href={hrefOf({

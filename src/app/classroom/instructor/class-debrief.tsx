@@ -17,22 +17,22 @@ import { useSeatRuns } from './use-seat-runs.ts';
 import './class-timeline.css';
 
 /** Shows all runs in a class on one timeline. The instructor can toggle ranking and names. */
-export function ClassDebrief({ snapshot: now }: { readonly snapshot: ClassSnapshot }) {
+export function ClassDebrief({ snapshot }: { readonly snapshot: ClassSnapshot }) {
   const { t } = useTranslation('class');
   const [isRanked, setRanked] = useState(false);
   const [isNamed, setNamed] = useState(true);
   const [compared, setCompared] = useState<readonly string[]>([]);
-  const desks = now.desks.filter(({ row, doubt }) => row !== null && doubt === null);
-  const unverified = now.desks.filter(({ doubt }) => doubt !== null).length;
+  const desks = snapshot.desks.filter(({ row, doubt }) => row !== null && doubt === null);
+  const unverified = snapshot.desks.filter(({ doubt }) => doubt !== null).length;
   const { runs, done, problem } = useSeatRuns(desks.map(({ id }) => id));
-  const endMs = Math.max(1, ...runs.map(({ endMs: end }) => end));
+  const endMs = Math.max(1, ...runs.map(({ endMs }) => endMs));
   const shown = isRanked ? rankDesks(desks).flatMap(({ id }) => runs.filter((run) => run.id === id)) : runs;
   const nameOf = (run: SeatRunSummary) =>
     isNamed ? run.name : t('debrief.desk', { number: runs.indexOf(run) + 1 });
   return (
     <div className="app-screen">
       <main className="app-page trainer trainer-wide" id="main" tabIndex={-1}>
-        <ClassDebriefHeader snapshot={now} />
+        <ClassDebriefHeader snapshot={snapshot} />
         {desks.length === 0 && <p>{t('debrief.nobody')}</p>}
         {unverified > 0 && <p className="app-notice">{t('debrief.unverified', { count: unverified })}</p>}
         {done < desks.length && <p role="status">{t('debrief.reading', { done, all: desks.length })}</p>}
@@ -48,7 +48,7 @@ export function ClassDebrief({ snapshot: now }: { readonly snapshot: ClassSnapsh
               run={run}
               endMs={endMs}
               name={nameOf(run)}
-              classId={now.class.id}
+              classId={snapshot.class.id}
               isCompared={compared.includes(run.id)}
               // Selecting a third run deselects the first.
               onCompareChange={(isOn) =>
@@ -69,19 +69,22 @@ export function ClassDebrief({ snapshot: now }: { readonly snapshot: ClassSnapsh
         <div className="class-columns">
           <Causes runs={runs} />
           <Diagnoses desks={desks} runs={shown} nameOf={nameOf} />
-          <InjectedFaults classId={now.class.id} endMs={endMs} />
+          <InjectedFaults classId={snapshot.class.id} endMs={endMs} />
         </div>
       </main>
     </div>
   );
 }
 
-export function ClassDebriefHeader({ snapshot: now }: { readonly snapshot: ClassSnapshot }) {
+export function ClassDebriefHeader({ snapshot }: { readonly snapshot: ClassSnapshot }) {
   const { t } = useTranslation('class');
   return (
     <header className="app-page-header">
-      <h1>{t('debrief.title', { title: now.class.settings.title })}</h1>
-      <a className="app-button" href={hrefOf({ screen: 'trainer', classId: now.class.id, view: 'desks' })}>
+      <h1>{t('debrief.title', { title: snapshot.class.settings.title })}</h1>
+      <a
+        className="app-button"
+        href={hrefOf({ screen: 'trainer', classId: snapshot.class.id, view: 'desks' })}
+      >
         {t('follow.back')}
       </a>
     </header>
@@ -91,15 +94,15 @@ export function ClassDebriefHeader({ snapshot: now }: { readonly snapshot: Class
 /** Lists the instructor's faults up to the latest time that any desk has reached. */
 function InjectedFaults({ classId, endMs }: { readonly classId: string; readonly endMs: number }) {
   const { t } = useTranslation('class');
-  const { data: orders = [], problem } = useInstructorCommandList(classId);
-  const withdrawn = getCanceledCommandNumbers(orders);
-  const faults = orders.filter(
+  const { data: commands = [], problem } = useInstructorCommandList(classId);
+  const withdrawn = getCanceledCommandNumbers(commands);
+  const faults = commands.filter(
     ({ do: command, at }) => command?.type === 'injectFault' && (at ?? 0) <= endMs,
   );
   if (faults.length === 0) return <ApiErrorNotice problem={problem} />;
   return (
-    <section className="app-card class-card" aria-labelledby="class-orders">
-      <h2 id="class-orders">{t('debrief.orders')}</h2>
+    <section className="app-card class-card" aria-labelledby="class-commands">
+      <h2 id="class-commands">{t('debrief.orders')}</h2>
       <ul>
         {faults.map((order) => (
           <li key={order.n}>

@@ -30,18 +30,18 @@ const speeds = ['paused', '1', '10', '60'] as const;
  * Speed changes always apply to the whole class. A design challenge has neither faults nor a clock.
  */
 export function ClassToolbar({
-  snapshot: now,
+  snapshot,
   seats,
 }: {
   readonly snapshot: ClassSnapshot;
   readonly seats: readonly string[];
 }) {
   const { t } = useTranslation('class');
-  const { commands, sendError, clearError, send } = useCommandSender(now.class.id);
+  const { commands, sendError, clearError, send } = useCommandSender(snapshot.class.id);
   const [open, setOpen] = useState<'none' | 'inject' | 'say' | 'plan'>('none');
   const to = seats.length === 0 ? ('all' as const) : seats;
   const recipients = to === 'all' ? t('desk.toAll') : t('desk.toChosen', { count: seats.length });
-  const hasSimulation = now.class.settings.isChallenge !== true;
+  const hasSimulation = snapshot.class.settings.isChallenge !== true;
   const close = () => setOpen('none');
   const sendAndClose = async (bodies: readonly Omit<InstructorCommandBody, 'id'>[]) => {
     if ((await send(bodies)) === null) close();
@@ -63,8 +63,8 @@ export function ClassToolbar({
     <section className="class-tools" aria-label={t('trainer.title')}>
       {hasSimulation && (
         <SpeedControls
-          snapshot={now}
-          time={computeClassClockState(commands.data ?? [], now.clock)}
+          snapshot={snapshot}
+          time={computeClassClockState(commands.data ?? [], snapshot.clock)}
           onSpeedChange={(pace) => void sendAndClose([{ to: 'all', at: null, pace }])}
         />
       )}
@@ -72,11 +72,11 @@ export function ClassToolbar({
       {dialogButton('say')}
       {hasSimulation && dialogButton('plan')}
       <span className="class-quiet">{recipients}</span>
-      <ViewLinks snapshot={now} />
+      <ViewLinks snapshot={snapshot} />
       {open === 'none' && <ApiErrorNotice problem={sendError} />}
       {open === 'inject' && (
         <InjectFaultDialog
-          snapshot={now}
+          snapshot={snapshot}
           seats={seats}
           recipientLabel={recipients}
           problem={sendError}
@@ -93,7 +93,7 @@ export function ClassToolbar({
         />
       )}
       {open === 'plan' && (
-        <LessonPlanDialog snapshot={now} commands={commands} onSend={send} onClose={close} />
+        <LessonPlanDialog snapshot={snapshot} commands={commands} onSend={send} onClose={close} />
       )}
     </section>
   );

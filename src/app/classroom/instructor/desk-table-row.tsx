@@ -40,10 +40,10 @@ interface DeskTableRowProps {
 
 export function DeskTableRow(props: DeskTableRowProps) {
   const { t } = useTranslation('class');
-  const { desk, snapshot: now } = props;
+  const { desk, snapshot } = props;
   const { acted, attempts } = desk;
   return (
-    <tr data-need={getDeskStatus(desk, now.clock)}>
+    <tr data-need={getDeskStatus(desk, snapshot.clock)}>
       <td>
         <input
           type="checkbox"
@@ -53,12 +53,12 @@ export function DeskTableRow(props: DeskTableRowProps) {
         />
       </td>
       <th scope="row">{desk.name}</th>
-      <StatusCell desk={desk} clock={now.clock} />
-      {now.class.settings.isChallenge ? <DesignCells {...props} /> : <LabCells {...props} />}
+      <StatusCell desk={desk} clock={snapshot.clock} />
+      {snapshot.class.settings.isChallenge ? <DesignCells {...props} /> : <LabCells {...props} />}
       <td>
         {acted === null
           ? t('desk.never')
-          : t('desk.ago', { time: formatDuration(Math.max(0, now.clock - acted)) })}
+          : t('desk.ago', { time: formatDuration(Math.max(0, snapshot.clock - acted)) })}
       </td>
       <td className="desk-number">{desk.hints}</td>
       <td>
@@ -147,19 +147,19 @@ function StatusCell({ desk, clock }: { readonly desk: DeskOverview; readonly clo
 function Objective({ desk: { row, doubt }, titles }: Pick<DeskTableRowProps, 'desk' | 'titles'>) {
   const { t } = useTranslation('class');
   if (row === null || doubt !== null) return null;
-  const { objective, objectives: all, met } = row;
+  const { objective, objectives, met } = row;
   const result = formatDiagnosisGrade({ row, doubt });
   if (objective === null)
     return (
       <>
-        {t('desk.allMet', { all })}
+        {t('desk.allMet', { all: objectives })}
         {result !== '' && <small>{t('desk.diagnosis', { result })}</small>}
       </>
     );
-  return t('desk.objectiveOf', { met, all, title: titles[objective] ?? objective });
+  return t('desk.objectiveOf', { met, all: objectives, title: titles[objective] ?? objective });
 }
 
-function Actions({ desk, snapshot: now, onRemove }: DeskTableRowProps) {
+function Actions({ desk, snapshot, onRemove }: DeskTableRowProps) {
   const { t } = useTranslation('class');
   const name = <span className="u-hidden"> {desk.name}</span>;
   return (
@@ -168,7 +168,7 @@ function Actions({ desk, snapshot: now, onRemove }: DeskTableRowProps) {
         <a
           className="app-button"
           data-size="small"
-          href={hrefOf({ screen: 'trainer', classId: now.class.id, view: { seat: desk.id } })}
+          href={hrefOf({ screen: 'trainer', classId: snapshot.class.id, view: { seat: desk.id } })}
         >
           {t('desk.follow')}
           {name}

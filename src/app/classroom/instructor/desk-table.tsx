@@ -18,21 +18,21 @@ export function DeskTable(props: {
   readonly onChoose: (chosen: ReadonlySet<string>) => void;
 }) {
   const { t } = useTranslation('class');
-  const { snapshot: now, chosen } = props;
+  const { snapshot, chosen } = props;
   const [dialog, setDialog] = useState<{
     readonly kind: 'attempts' | 'remove';
     readonly seat: string;
   } | null>(null);
-  const selected = now.desks.find(({ id }) => id === dialog?.seat);
+  const selected = snapshot.desks.find(({ id }) => id === dialog?.seat);
   const close = () => setDialog(null);
-  const titles = useObjectiveTitles(getLevelStorageKey(now.class.settings));
-  const desks = sortDesksByUrgency(now.desks, now.clock);
+  const titles = useObjectiveTitles(getLevelStorageKey(snapshot.class.settings));
+  const desks = sortDesksByUrgency(snapshot.desks, snapshot.clock);
   const toggle = (id: string) => {
     const next = new Set(chosen);
     if (!next.delete(id)) next.add(id);
     props.onChoose(next);
   };
-  const figures = now.class.settings.isChallenge ? CHALLENGE_COLUMNS : LAB_COLUMNS;
+  const figures = snapshot.class.settings.isChallenge ? CHALLENGE_COLUMNS : LAB_COLUMNS;
   const columns = ['name', 'needs', ...figures, 'idle', 'hints', 'attempts', 'actions'] as const;
   const isAll = desks.every(({ id }) => chosen.has(id));
   return (
@@ -60,7 +60,7 @@ export function DeskTable(props: {
             <DeskTableRow
               key={desk.id}
               desk={desk}
-              snapshot={now}
+              snapshot={snapshot}
               titles={titles}
               isChosen={chosen.has(desk.id)}
               onToggle={() => toggle(desk.id)}
@@ -71,7 +71,7 @@ export function DeskTable(props: {
         </tbody>
       </table>
       {dialog?.kind === 'attempts' && selected && (
-        <AttemptsDialog classId={now.class.id} desk={selected} onClose={close} />
+        <AttemptsDialog classId={snapshot.class.id} desk={selected} onClose={close} />
       )}
       {dialog?.kind === 'remove' && selected && <RemoveDialog desk={selected} onClose={close} />}
     </section>

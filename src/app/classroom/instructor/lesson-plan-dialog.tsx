@@ -61,17 +61,17 @@ export function LessonPlanDialog(props: {
   readonly onClose: () => void;
 }) {
   const { t } = useTranslation('class');
-  const { snapshot: now, commands } = props;
+  const { snapshot, commands } = props;
   const orders = commands.data ?? [];
   const chooser = useRef<HTMLButtonElement>(null);
-  const { problem, done, rejected, give, load, take } = usePlanActions(now, props.onSend);
+  const { problem, done, rejected, give, load, take } = usePlanActions(snapshot, props.onSend);
   return (
     <ModalDialog title={t('plan.title')} onClose={props.onClose} size="wide">
       {commands.data === undefined && commands.problem === null && <p>{anyText('app:shell.loading')}</p>}
       {commands.data?.length === 0 && <p>{t('plan.none')}</p>}
       {orders.length > 0 && (
         <CommandTable
-          snapshot={now}
+          snapshot={snapshot}
           commands={orders}
           onWithdraw={(order) =>
             give(
@@ -94,7 +94,7 @@ export function LessonPlanDialog(props: {
       <p role="status">{done}</p>
       <div className="app-row app-dialog-actions">
         <LoadButton ref={chooser} onFile={(file) => void take(file)} />
-        {orders.length > 0 && <SaveButtons snapshot={now} commands={orders} />}
+        {orders.length > 0 && <SaveButtons snapshot={snapshot} commands={orders} />}
         <button type="button" className="app-button" data-kind="primary" onClick={props.onClose}>
           {anyText('app:shell.close')}
         </button>
@@ -135,16 +135,16 @@ function LoadButton({
 
 /** Buttons that save the lesson as a file or as a custom level. */
 function SaveButtons({
-  snapshot: now,
-  commands: orders,
+  snapshot,
+  commands,
 }: {
   readonly snapshot: ClassSnapshot;
   readonly commands: readonly InstructorCommand[];
 }) {
   const { t } = useTranslation('class');
   const services = useServices();
-  const { settings } = now.class;
-  const steps = commandsToLessonSteps(orders, now.class);
+  const { settings } = snapshot.class;
+  const steps = commandsToLessonSteps(commands, snapshot.class);
   const hasLocalLevel =
     levelIndex.some(({ id }) => id === settings.levelId) || settings.levelId in services.ownLevels.get();
   const makeLevel = async () => {
@@ -161,7 +161,7 @@ function SaveButtons({
       <button
         type="button"
         className="app-button"
-        onClick={() => downloadText(`${settings.title}.yaml`, formatLessonFile(orders, now.class))}
+        onClick={() => downloadText(`${settings.title}.yaml`, formatLessonFile(commands, snapshot.class))}
       >
         {t('plan.save')}
       </button>
@@ -175,9 +175,9 @@ function CommandTable(props: {
   readonly onWithdraw: (order: InstructorCommand) => Promise<void>;
 }) {
   const { t } = useTranslation('class');
-  const { snapshot: now, commands: orders } = props;
+  const { snapshot, commands } = props;
   const [canceling, setCanceling] = useState<InstructorCommand | null>(null);
-  const withdrawn = getCanceledCommandNumbers(orders);
+  const withdrawn = getCanceledCommandNumbers(commands);
   return (
     <div className="desk-scroll">
       <table className="desk-table">
@@ -190,12 +190,12 @@ function CommandTable(props: {
           </tr>
         </thead>
         <tbody>
-          {orders.map((order) =>
+          {commands.map((order) =>
             order.withdraw === undefined ? (
               <CommandRow
                 key={order.n}
                 command={order}
-                snapshot={now}
+                snapshot={snapshot}
                 isWithdrawn={withdrawn.has(order.n)}
                 onWithdraw={() => setCanceling(order)}
               />
@@ -228,28 +228,28 @@ function CommandRow(props: {
   readonly onWithdraw: () => void;
 }) {
   const { t } = useTranslation('class');
-  const { command: order, snapshot: now, isWithdrawn } = props;
-  const { desks } = now;
-  const recipients = desks.filter(({ id }) => order.to === 'all' || order.to.includes(id));
+  const { command, snapshot, isWithdrawn } = props;
+  const { desks } = snapshot;
+  const recipients = desks.filter(({ id }) => command.to === 'all' || command.to.includes(id));
   const nameOf = (seat: string) => desks.find(({ id }) => id === seat)?.name ?? '–';
   return (
     <tr>
-      <td>{formatCommandTime(order, t)}</td>
-      <th scope="row">{describeInstructorCommand(order, t)}</th>
-      <td>{order.to === 'all' ? t('plan.all') : order.to.map(nameOf).join(', ')}</td>
+      <td>{formatCommandTime(command, t)}</td>
+      <th scope="row">{describeInstructorCommand(command, t)}</th>
+      <td>{command.to === 'all' ? t('plan.all') : command.to.map(nameOf).join(', ')}</td>
       <td>
         {isWithdrawn
           ? t('plan.withdrawn')
           : t('plan.arrived', {
-              count: recipients.filter(({ have }) => have >= order.n).length,
+              count: recipients.filter(({ have }) => have >= command.n).length,
               all: recipients.length,
             })}{' '}
-        {order.at !== null && !isWithdrawn && (
+        {command.at !== null && !isWithdrawn && (
           <button type="button" className="app-button" data-size="small" onClick={props.onWithdraw}>
             {t('plan.withdraw')}
             <span className="u-hidden">
               {' '}
-              {describeInstructorCommand(order, t)}, {formatCommandTime(order, t)}
+              {describeInstructorCommand(command, t)}, {formatCommandTime(command, t)}
             </span>
           </button>
         )}

@@ -7,23 +7,23 @@ import { ProjectedCluster } from './projected-cluster.tsx';
 import type { ClassSnapshot } from './use-class.ts';
 
 /** Shows anonymous class totals and one desk's cluster, or the class's designs, for display on a projector. */
-export function ProjectorView({ snapshot: now }: { readonly snapshot: ClassSnapshot }) {
+export function ProjectorView({ snapshot }: { readonly snapshot: ClassSnapshot }) {
   const { t } = useTranslation('class');
   const [chosen, setChosen] = useState<string | null>(null);
-  const seats = now.desks.flatMap(({ id, row }) => (row === null ? [] : [id]));
+  const seats = snapshot.desks.flatMap(({ id, row }) => (row === null ? [] : [id]));
   const shown = chosen === '' || seats.includes(chosen ?? '') ? (chosen ?? '') : (seats[0] ?? '');
-  const rows = now.desks.flatMap(({ row }) => row ?? []);
+  const rows = snapshot.desks.flatMap(({ row }) => row ?? []);
   const sum = (value: (row: (typeof rows)[number]) => number) =>
     rows.reduce((total, row) => total + value(row), 0);
-  const { isChallenge = false } = now.class.settings;
-  const submitted = now.desks.flatMap((desk) => findSubmittedScore(desk) ?? []);
+  const { isChallenge = false } = snapshot.class.settings;
+  const submitted = snapshot.desks.flatMap((desk) => findSubmittedScore(desk) ?? []);
   const gold = submitted.filter(({ medal }) => medal === 'gold');
   const figures = [
-    { name: t('projector.desks'), value: rows.length, all: now.desks.length },
+    { name: t('projector.desks'), value: rows.length, all: snapshot.desks.length },
     ...(isChallenge
       ? [
-          { name: t('designs.submitted'), value: submitted.length, all: now.desks.length },
-          { name: t('designs.gold'), value: gold.length, all: now.desks.length },
+          { name: t('designs.submitted'), value: submitted.length, all: snapshot.desks.length },
+          { name: t('designs.gold'), value: gold.length, all: snapshot.desks.length },
         ]
       : [
           {
@@ -37,10 +37,13 @@ export function ProjectorView({ snapshot: now }: { readonly snapshot: ClassSnaps
   return (
     <div className="app-screen">
       <main className="app-page trainer trainer-wide projector" id="main" tabIndex={-1}>
-        <ClassHeader snapshot={now} />
+        <ClassHeader snapshot={snapshot} />
         <div className={isChallenge ? 'projector-challenge' : undefined}>
           {isChallenge && (
-            <ClassDesigns snapshot={now} nameOf={(_, index) => t('projector.desk', { number: index + 1 })} />
+            <ClassDesigns
+              snapshot={snapshot}
+              nameOf={(_, index) => t('projector.desk', { number: index + 1 })}
+            />
           )}
           <dl className="projector-figures">
             {figures.map(({ name, value, all }) => (

@@ -7,7 +7,7 @@ import type { Game } from '../../game/game.ts';
 import type { RunControls, RunRequest } from '../../game/run-request.ts';
 import { rejectObserver } from '../../game/wrap-session.ts';
 import type { ApiError } from '../../platform/api/api-request.ts';
-import { createStore, type ReadableStore as Store } from '../../platform/store/external-store.ts';
+import { createStore, type ReadableStore } from '../../platform/store/external-store.ts';
 import { DeskRemoteControl } from './desk-remote-control.ts';
 import { followDesk } from './follow-desk.ts';
 import type { InstructorApi } from './instructor-api.ts';
@@ -19,9 +19,9 @@ export interface WatchedDesk {
   readonly seat: Seat;
   readonly keyboard: Pick<DeskRemoteControl, 'status' | 'setRequested'>;
   /** The screen that the trainee has open. Undefined if their browser does not report it. */
-  readonly view: Store<DeskView | undefined>;
+  readonly view: ReadableStore<DeskView | undefined>;
   /** The error from the last request, or null if it succeeded. */
-  readonly problem: Store<ApiError | null>;
+  readonly problem: ReadableStore<ApiError | null>;
 }
 
 interface Unavailable {

@@ -15,35 +15,35 @@ const LATE_MS = 3000;
  * The class side panel, with the sync status, the raise-hand button and instructor messages. It never blocks
  * the game.
  */
-export function TraineeClassPanel({ activeSeat: open }: { readonly activeSeat: ActiveSeat }) {
+export function TraineeClassPanel({ activeSeat }: { readonly activeSeat: ActiveSeat }) {
   const { t } = useTranslation('class');
-  const connection = useStore(open.syncState);
-  const isRaised = useStore(open.instructorChannel.isHandRaised);
+  const connection = useStore(activeSeat.syncState);
+  const isRaised = useStore(activeSeat.instructorChannel.isHandRaised);
   const isLate = useIsLate(connection.waitsSince);
   const state = connection.isUp ? (isLate ? 'late' : 'up') : 'down';
   return (
     <section className="side-part class-strip" aria-labelledby="class-strip">
       <h2 className="app-eyebrow" id="class-strip">
-        {t('strip.title')}: {open.seat.settings.title}
+        {t('strip.title')}: {activeSeat.seat.settings.title}
       </h2>
-      <TraineeName activeSeat={open} />
+      <TraineeName activeSeat={activeSeat} />
       <p className="class-line" data-state={state} role="status">
         {t(`strip.${state}`)}
       </p>
-      <LabGradingStatus activeSeat={open} />
-      <DisabledAids activeSeat={open} />
+      <LabGradingStatus activeSeat={activeSeat} />
+      <DisabledAids activeSeat={activeSeat} />
       <button
         type="button"
         className="app-button"
         data-size="small"
         aria-pressed={isRaised}
-        onClick={() => open.instructorChannel.raiseHand(!isRaised)}
+        onClick={() => activeSeat.instructorChannel.raiseHand(!isRaised)}
       >
         {t(isRaised ? 'strip.handUp' : 'strip.hand')}
       </button>
-      <CourseLink activeSeat={open} />
-      <ControlNotice activeSeat={open} />
-      <MessageHistory activeSeat={open} />
+      <CourseLink activeSeat={activeSeat} />
+      <ControlNotice activeSeat={activeSeat} />
+      <MessageHistory activeSeat={activeSeat} />
     </section>
   );
 }

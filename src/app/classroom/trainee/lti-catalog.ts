@@ -19,7 +19,7 @@ export const catalogSchema = z.object({
     }),
   ),
 });
-export type Catalog = z.infer<typeof catalogSchema>;
+export type LtiCatalog = z.infer<typeof catalogSchema>;
 
 /** A lab or exam that an instructor can add to an LMS course, described in the current language. */
 export interface CatalogEntry {
@@ -34,7 +34,7 @@ export interface CatalogEntry {
 
 /** Lists the built-in labs in teaching order, followed by the custom labs and the exams. */
 export function listCatalogEntries(
-  { customLevels, exams }: Catalog,
+  { customLevels, exams }: LtiCatalog,
   t: TFunction<['lti', 'app']>,
   language: string,
 ): readonly CatalogEntry[] {

@@ -9,9 +9,9 @@ import { useHiddenNavigation } from '../../shell/hidden-navigation.ts';
 import { LoadingScreen } from '../../shell/loading-screen.tsx';
 import { NoticePage } from '../../shell/notice-page.tsx';
 import {
-  type Catalog,
   type CatalogEntry,
   catalogSchema,
+  type LtiCatalog,
   listCatalogEntries,
   searchCatalog,
 } from './lti-catalog.ts';
@@ -61,7 +61,7 @@ function PickerError({ problem }: { readonly problem: ApiError | null }) {
   );
 }
 
-function PickerForm({ ticket, isUnauthorized, catalog }: PickerProps & { readonly catalog: Catalog }) {
+function PickerForm({ ticket, isUnauthorized, catalog }: PickerProps & { readonly catalog: LtiCatalog }) {
   const { t, i18n } = useTranslation(['lti', 'app']);
   const searchId = useId();
   const [query, setQuery] = useState('');
@@ -143,7 +143,7 @@ function EntryOption(props: {
 
 /** The settings for the selected activities, and the buttons that return to the LMS. */
 function SelectionBar(props: { readonly ticket: string; readonly selected: readonly CatalogEntry[] }) {
-  const { ticket: token, selected } = props;
+  const { ticket, selected } = props;
   const { t, i18n } = useTranslation('lti');
   const ruleId = useId();
   const [rule, setRule] = useState<GradingRule>('best');
@@ -155,7 +155,7 @@ function SelectionBar(props: { readonly ticket: string; readonly selected: reado
     setSending(true);
     const items = entries.map(({ kind, id }) => ({ kind, id }));
     const body = { items, rule, holdReview, language: i18n.language.split('-')[0] };
-    const response = await apiRequest('POST', 'lti/selection', { token, body });
+    const response = await apiRequest('POST', 'lti/selection', { token: ticket, body });
     const signed = validateResponse(response, signedSelectionSchema);
     if (signed.ok) return returnToPlatform(signed.value);
     setProblem(signed.error);

@@ -6,16 +6,16 @@ import type { ApiError } from '../../platform/api/api-request.ts';
 import type { ActiveSeat } from './seat-request.ts';
 
 /** Shows the trainee's name, and lets them choose one if they joined without it. */
-export function TraineeName({ activeSeat: open }: { readonly activeSeat: ActiveSeat }) {
+export function TraineeName({ activeSeat }: { readonly activeSeat: ActiveSeat }) {
   const { t } = useTranslation('class');
-  const [name, setName] = useState(open.seat.name);
+  const [name, setName] = useState(activeSeat.seat.name);
   const [isChoosing, setChoosing] = useState(false);
   return (
     <>
       <p className="class-quiet">{t('strip.name', { name })}</p>
       {isPlaceholderName(name) &&
         (isChoosing ? (
-          <NameForm rename={open.rename} onNamed={setName} />
+          <NameForm rename={activeSeat.rename} onNamed={setName} />
         ) : (
           <button type="button" className="app-button" data-size="small" onClick={() => setChoosing(true)}>
             {t('strip.chooseName')}

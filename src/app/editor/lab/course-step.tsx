@@ -3,7 +3,7 @@ import { useTranslation } from 'react-i18next';
 import { loadTranslations } from '#i18n';
 import { lazyView } from '#ui';
 import { EditorSection } from '../section.tsx';
-import { useDraft } from '../use-draft.ts';
+import { useLevelDraft } from '../use-level-draft.ts';
 
 const AddToCourseDialog = lazyView(async () => {
   const [module] = await Promise.all([import('./add-to-course-dialog.tsx'), loadTranslations('class')]);
@@ -19,7 +19,7 @@ export function CourseStep({
   readonly isValidated: boolean;
 }) {
   const { t } = useTranslation('lab');
-  const { draft, state } = useDraft();
+  const { draft, state } = useLevelDraft();
   const [isOpen, setOpen] = useState(false);
   return (
     <EditorSection id="course" title={t('course.title')} text={t('course.text')}>

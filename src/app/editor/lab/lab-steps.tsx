@@ -2,7 +2,7 @@ import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { LevelFileContents } from '../../game/custom-levels/level-store.ts';
 import { ErrorSummary } from '../field-errors.tsx';
-import { useDraft } from '../use-draft.ts';
+import { useLevelDraft } from '../use-level-draft.ts';
 import { CourseStep } from './course-step.tsx';
 import { RepairStep } from './repair-step.tsx';
 import { TicketStep } from './ticket-step.tsx';
@@ -11,7 +11,7 @@ import { ValidationStep } from './validation-step.tsx';
 /** The editor's short form for a lab from the sandbox: ticket, repair, validation and course. */
 export function LabSteps() {
   const { t } = useTranslation('lab');
-  const { state } = useDraft();
+  const { state } = useLevelDraft();
   const [validated, setValidated] = useState<LevelFileContents | null>(null);
   const isIncomplete = state.problems.length > 0 || state.solution.length === 0;
   return (

@@ -9,7 +9,7 @@ import { EditorPlayModeButton } from '../hardware-section.tsx';
 import { LevelTextField } from '../level-text-field.tsx';
 import { PendingRecordingPrompt } from '../pending-recording.tsx';
 import { EditorSection } from '../section.tsx';
-import { useDraft } from '../use-draft.ts';
+import { useLevelDraft } from '../use-level-draft.ts';
 
 const isComplete = (session: Session): boolean => areObjectivesMet(session.frame().world);
 const splitLines = (typed: string) => typed.split('\n').flatMap((line) => line.trim() || []);
@@ -17,7 +17,7 @@ const splitLines = (typed: string) => typed.split('\n').flatMap((line) => line.t
 /** Records the reference solution, from which the time limit and each cause's fix follow. */
 export function RepairStep() {
   const { t } = useTranslation('lab');
-  const { draft, state } = useDraft();
+  const { draft, state } = useLevelDraft();
   const { solution, languages, texts, level } = state;
   const save = (session: Session) => {
     const repair = recordRepair(session);

@@ -2,12 +2,12 @@ import { useTranslation } from 'react-i18next';
 import { serviceComponents } from '#domain/selectors';
 import { joinParagraphs, LevelTextField, splitParagraphs } from '../level-text-field.tsx';
 import { EditorSection } from '../section.tsx';
-import { useDraft } from '../use-draft.ts';
+import { useLevelDraft } from '../use-level-draft.ts';
 
 /** Edits the title and the ticket, which is the level's briefing, and shows the diagnoses that count. */
 export function TicketStep() {
   const { t } = useTranslation(['lab', 'editor', 'incident']);
-  const { state } = useDraft();
+  const { state } = useLevelDraft();
   const formatComponent = (name: string) => {
     const service = serviceComponents.find((one) => one === name);
     return service === undefined ? name : t(`incident:service.${service}`);

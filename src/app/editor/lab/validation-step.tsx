@@ -6,7 +6,7 @@ import type { LevelFileContents } from '../../game/custom-levels/level-store.ts'
 import { isPlayable } from '../draft.ts';
 import { addGeneratedFaultyRuns } from '../search-faulty-runs.ts';
 import { EditorSection, focusSection } from '../section.tsx';
-import { useDraft } from '../use-draft.ts';
+import { useLevelDraft } from '../use-level-draft.ts';
 
 /** The advice for each finding, in place of a change to the level files. */
 const remedies: { readonly [Code in ValidationCode]?: 'repair' | 'blindGold' | 'noMedal' | 'start' } = {
@@ -41,7 +41,7 @@ export function ValidationStep({
   readonly onPassed: (files: LevelFileContents) => void;
 }) {
   const { t } = useTranslation(['lab', 'app']);
-  const { draft, state } = useDraft();
+  const { draft, state } = useLevelDraft();
   const [status, setStatus] = useState<Status>({ kind: 'idle' });
   const current = status.kind === 'validating' && status.files === state.files ? status : null;
   const start = async () => {

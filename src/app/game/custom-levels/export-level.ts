@@ -4,7 +4,7 @@ import { download } from '../../shell/download.ts';
 
 /** Downloads a custom level as a ZIP file. The compression module is loaded on demand. */
 export async function downloadLevelZip(store: KeyValueStore, levelId: string): Promise<void> {
-  const { createLevelZip: zipOfLevel } = await import('./zip-of-level.ts');
-  const zip = await zipOfLevel(store, levelId);
+  const { createLevelZip } = await import('./zip-of-level.ts');
+  const zip = await createLevelZip(store, levelId);
   download(`${stripCustomPrefix(levelId)}.zip`, new Blob([zip], { type: 'application/zip' }));
 }

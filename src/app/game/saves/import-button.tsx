@@ -1,6 +1,6 @@
 import { useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import { findDesignByLevelId } from '../../platform/routes/sandbox-designs.ts';
+import { findSandboxId } from '../../platform/routes/sandbox-ids.ts';
 import { navigate } from '../../platform/routes/use-route.ts';
 import { useServices } from '../../platform/services.ts';
 
@@ -19,12 +19,12 @@ export function ImportButton({ className }: { readonly className: string }) {
       setMessage({ kind: 'error', text: text.error });
       return;
     }
-    const { importSaveOrProgress: importFile } = await import('./import-file.ts');
-    const result = await importFile(text.value, services);
+    const { importSaveOrProgress } = await import('./import-file.ts');
+    const result = await importSaveOrProgress(text.value, services);
     if (result.kind === 'run') {
       const { levelId } = result;
-      const design = findDesignByLevelId(levelId);
-      if (design !== null) navigate({ screen: 'sandbox', design });
+      const sandboxId = findSandboxId(levelId);
+      if (sandboxId !== null) navigate({ screen: 'sandbox', sandboxId });
       else
         navigate(result.hasEnded ? { screen: 'debrief', levelId } : { screen: 'play', levelId, seed: null });
       return;

@@ -7,7 +7,7 @@ import { restoreSessionFromLog, type SaveFile, type Session } from '#session';
 import { mergeProgress } from '../../platform/progress/merge-progress.ts';
 import { isProgressFile, parseProgressFile } from '../../platform/progress/parse-progress-file.ts';
 import type { ProgressFile } from '../../platform/progress/progress-file.ts';
-import { findDesignByLevelId, isSandboxLevelId } from '../../platform/routes/sandbox-designs.ts';
+import { findSandboxId, isSandboxLevelId } from '../../platform/routes/sandbox-ids.ts';
 import type { AppServices } from '../../platform/services.ts';
 import { isCustomLevelId } from '../../platform/store/custom-level-index.ts';
 import { isRecord } from '../../platform/store/parse.ts';
@@ -128,10 +128,10 @@ async function storeImportedRun({ storage }: AppServices, run: RunRecord): Promi
   else await writeCurrentRun(storage, run);
 }
 
-/** Returns the ID of a run's level, or null if this browser lacks that custom level or sandbox design. */
+/** Returns the ID of a run's level, or null if this browser lacks that custom level or sandbox template. */
 async function findLevelId(services: AppServices, session: Session): Promise<string | null> {
   const { id } = session.level;
-  if (isSandboxLevelId(id)) return findDesignByLevelId(id) === null ? null : id;
+  if (isSandboxLevelId(id)) return findSandboxId(id) === null ? null : id;
   // The author may have edited the level since the run was saved, so the same title is enough.
   const isKnown = !isCustomLevelId(id) || sharesTitle(session, services.ownLevels.get()[id]?.text);
   return isKnown || (await isLocalLevel(services, session)) ? id : null;

@@ -81,9 +81,9 @@ function Stroke({
 /** The vertical radius of the ellipse at the top of a disk symbol. */
 const DISK_CAP_RADIUS = 6;
 
-function LabeledShapeView({ shape: thing }: { readonly shape: LabeledShape }) {
+function LabeledShapeView({ shape }: { readonly shape: LabeledShape }) {
   const { t } = useTranslation('handbook');
-  const { kind, x, y, width, height, lines, tone, anchor = 'middle' } = thing;
+  const { kind, x, y, width, height, lines, tone, anchor = 'middle' } = shape;
   const [rx, capY] = [width / 2, DISK_CAP_RADIUS - height / 2];
   const firstY = (kind === 'disk' ? DISK_CAP_RADIUS - 1 : 0) - ((lines.length - 1) * TEXT_LINE_HEIGHT) / 2;
   return (

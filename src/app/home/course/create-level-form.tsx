@@ -15,8 +15,8 @@ export function CreateLevelForm() {
   const id = useId();
   const [from, setFrom] = useState('');
   const create = async () => {
-    const { createCustomLevel: createLevel } = await import('../../game/custom-levels/create-level.ts');
-    navigate({ screen: 'editor', levelId: await createLevel(services, from === '' ? null : from) });
+    const { createCustomLevel } = await import('../../game/custom-levels/create-level.ts');
+    navigate({ screen: 'editor', levelId: await createCustomLevel(services, from === '' ? null : from) });
   };
   return (
     <div className="own-write">

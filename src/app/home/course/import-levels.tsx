@@ -38,8 +38,8 @@ function useLevelImport() {
       setState({ kind: 'idle' });
       return;
     }
-    const { readLevelImport: readLevels } = await import('../../game/custom-levels/import-levels.ts');
-    const found = await readLevels(chosen);
+    const { readLevelImport } = await import('../../game/custom-levels/import-levels.ts');
+    const found = await readLevelImport(chosen);
     const known = found.levels.map(({ levelId }) => levelId).filter(isKnown);
     if (known.length > 0) setState({ kind: 'asking', found, known });
     else await keep(found);

@@ -1,5 +1,5 @@
 import { useCallback, useEffect, useState } from 'react';
-import { isSandboxLevelId } from '../../platform/routes/sandbox-designs.ts';
+import { isSandboxLevelId } from '../../platform/routes/sandbox-ids.ts';
 import { useServices } from '../../platform/services.ts';
 import { type ArchivedRun, readArchivedRuns } from '../../platform/store/runs.ts';
 

@@ -53,7 +53,7 @@ function Skills({ store }: { readonly store: CrossTabStore<ReviewSchedule> }) {
         </div>
         <ul className="skills">
           {listSkillProgress(levelsInTeachingOrder, progress, practice, now).map((standing) => (
-            <Row key={standing.skill} progress={standing} nameOf={(id) => textsOf(id).title} />
+            <SkillRow key={standing.skill} progress={standing} nameOf={(id) => textsOf(id).title} />
           ))}
         </ul>
       </main>
@@ -61,7 +61,7 @@ function Skills({ store }: { readonly store: CrossTabStore<ReviewSchedule> }) {
   );
 }
 
-function Row(props: { readonly progress: SkillProgress; readonly nameOf: (levelId: string) => string }) {
+function SkillRow(props: { readonly progress: SkillProgress; readonly nameOf: (levelId: string) => string }) {
   const { t } = useTranslation(['practice', 'app']);
   const { skill, won, levels, reported, diagnosed, due, next } = props.progress;
   const name = t(`app:course.skill.${skill}`);

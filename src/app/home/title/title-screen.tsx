@@ -94,7 +94,10 @@ function SandboxChoice() {
   const { t } = useTranslation('app');
   return (
     <li>
-      <a className="app-button title-choice title-sandbox" href={hrefOf({ screen: 'sandbox', design: null })}>
+      <a
+        className="app-button title-choice title-sandbox"
+        href={hrefOf({ screen: 'sandbox', sandboxId: null })}
+      >
         {t('navigation.sandbox')}
         <small>{t('title.sandboxHint')}</small>
       </a>

@@ -30,7 +30,7 @@ const examSummarySchema = z.object({
 });
 
 export type AnswerEvent = z.output<typeof eventSchema>;
-export type AnswerOutcome = Exclude<AnswerEvent['outcome'], 'revealed'>;
+export type AnswerGrade = Exclude<AnswerEvent['outcome'], 'revealed'>;
 export type GradedExamSummary = z.output<typeof examSummarySchema>;
 
 /** The evidence for readiness. Unlike a review card, it shows when each answer was given. */
@@ -105,7 +105,7 @@ export function mergeAnswerHistories(mine: AnswerHistory, theirs: AnswerHistory)
   };
 }
 
-export function getAnswerOutcome(item: ExamQuestion, answer: Answer): AnswerOutcome {
+export function getAnswerGrade(item: ExamQuestion, answer: Answer): AnswerGrade {
   if (answer.length === 0) return 'skipped';
   return isCorrectAnswer(item, answer) ? 'correct' : 'incorrect';
 }
@@ -147,7 +147,7 @@ export function recordExamReview(
     if (task.kind !== 'item' || item === undefined) return [];
     // The candidate might not have opened a blank question, so it does not count toward readiness.
     const isCounted = task.answer.length > 0 && !withdrawn.includes(task.id);
-    const outcome = isCounted ? getAnswerOutcome(item, task.answer) : 'revealed';
+    const outcome = isCounted ? getAnswerGrade(item, task.answer) : 'revealed';
     return [[task.id, [{ at: finishedAt, outcome }]] as const];
   });
   const questions = answers.map(([id]) => id);

@@ -31,7 +31,7 @@ const COMPLETED_LAB_GRADE = 70;
 const RATINGS = ['weak', 'unrated', 'fair', 'strong'] as const;
 
 export type ObjectiveRating = (typeof RATINGS)[number];
-export type ReadinessVerdict = 'notStarted' | 'insufficient' | 'gaps' | 'progressing' | 'strong';
+export type ReadinessStatus = 'notStarted' | 'insufficient' | 'gaps' | 'progressing' | 'strong';
 
 export interface ReadinessInput {
   readonly bank: QuestionBank;
@@ -75,7 +75,7 @@ export interface ObjectiveReadiness extends Recommendation {
 }
 
 export interface ExamReadiness {
-  readonly verdict: ReadinessVerdict;
+  readonly status: ReadinessStatus;
   readonly objectives: readonly ObjectiveReadiness[];
   readonly answered: number;
   readonly questions: number;
@@ -196,7 +196,7 @@ export function assessReadiness(certification: string, input: ReadinessInput): E
   const focus = objectives.filter(needsWork).toSorted(byUrgency)[0] ?? null;
   const isConfirmed = focus === null && attempts.at(-1)?.isPassed === true;
   return {
-    verdict: times.length === 0 ? 'notStarted' : isConfirmed ? 'strong' : getOpenVerdict(objectives),
+    status: times.length === 0 ? 'notStarted' : isConfirmed ? 'strong' : getOpenStatus(objectives),
     objectives,
     answered: times.length,
     questions: objectives.reduce((sum, { questions }) => sum + questions, 0),
@@ -221,7 +221,7 @@ const needsWork = ({ rating, labs, completedLabs }: ObjectiveReadiness): boolean
 const byUrgency = (a: ObjectiveReadiness, b: ObjectiveReadiness): number =>
   RATINGS.indexOf(a.rating) - RATINGS.indexOf(b.rating) || (a.score ?? 0) - (b.score ?? 0);
 
-function getOpenVerdict(objectives: readonly ObjectiveReadiness[]): ReadinessVerdict {
+function getOpenStatus(objectives: readonly ObjectiveReadiness[]): ReadinessStatus {
   if (objectives.some(({ rating }) => rating === 'weak')) return 'gaps';
   return objectives.some(({ rating }) => rating === 'unrated') ? 'insufficient' : 'progressing';
 }

@@ -1,12 +1,12 @@
 import { type ModuleIndexEntry, moduleIndex } from 'virtual:learning-path';
 import type { ExamQuestion } from '#exam';
-import type { AnswerOutcome } from './answer-history.ts';
+import type { AnswerGrade } from './answer-history.ts';
 import { findModuleOfLevel, levelsInTeachingOrder } from './course-order.ts';
 import { findLabForQuestion } from './topic-labs.ts';
 
 export interface PlacementAnswer {
   readonly item: ExamQuestion;
-  readonly outcome: AnswerOutcome;
+  readonly outcome: AnswerGrade;
 }
 
 /** Fewer correct answers than this do not show enough knowledge to skip a module. */

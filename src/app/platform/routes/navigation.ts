@@ -5,7 +5,7 @@ import { hrefOf, type Route } from './route.ts';
 /** The sections of the application, in navigation bar order. */
 const SECTIONS = [
   ['course', { screen: 'course', unknown: null }],
-  ['sandbox', { screen: 'sandbox', design: null }],
+  ['sandbox', { screen: 'sandbox', sandboxId: null }],
   ['practice', { screen: 'practice' }],
   ['exams', { screen: 'exams' }],
   ['handbook', { screen: 'handbook', page: null }],
@@ -71,6 +71,6 @@ export function listNavigationLinks(
 export function hasNavigationBar(route: Route): boolean {
   // An instructor often projects the pages of a class or an exam session.
   if (route.screen === 'trainer') return route.classId === null;
-  if (route.screen === 'sandbox') return route.design === null;
+  if (route.screen === 'sandbox') return route.sandboxId === null;
   return !['play', 'try', 'learn'].includes(route.screen);
 }

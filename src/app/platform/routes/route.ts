@@ -1,5 +1,5 @@
 import { type ModuleRoute, moduleHref, parseModuleRoute } from './module-route.ts';
-import { type SandboxId, sandboxIds } from './sandbox-designs.ts';
+import { type SandboxId, sandboxIds } from './sandbox-ids.ts';
 
 /** A screen and its URL parameters. Every screen has its own URL. */
 export type Route =
@@ -31,9 +31,9 @@ export type Route =
   | { readonly screen: 'exams' }
   /** A handbook page, or the table of contents if `page` is null. */
   | { readonly screen: 'handbook'; readonly page: string | null }
-  /** Free play in one of the sandbox designs, or the list of designs if `design` is null. */
-  | { readonly screen: 'sandbox'; readonly design: SandboxId | null }
-  /** A sandbox for a handbook page or exam question. `back` is the URL to return to. */
+  /** Free play in the sandbox, or the list of templates if `sandboxId` is null. */
+  | { readonly screen: 'sandbox'; readonly sandboxId: SandboxId | null }
+  /** An exercise for a handbook page or exam question. `back` is the URL to return to. */
   | { readonly screen: 'try'; readonly room: string; readonly back: string | null }
   /** The trainee's class page. Prompts for the PIN if it is null. `path` selects a page of a hosted exam. */
   | { readonly screen: 'class'; readonly pin: string | null; readonly path?: readonly string[] }
@@ -108,7 +108,7 @@ export function hrefOf(route: Route): string {
     case 'handbook':
       return `#/handbook${route.page === null ? '' : `/${route.page}`}`;
     case 'sandbox':
-      return `#/sandbox${route.design === null ? '' : `/${route.design}`}`;
+      return `#/sandbox${route.sandboxId === null ? '' : `/${route.sandboxId}`}`;
     case 'try':
       return `#/try/${route.room}${route.back === null ? '' : `?back=${encodeURIComponent(route.back)}`}`;
     case 'class':
@@ -130,8 +130,8 @@ export function hrefOf(route: Route): string {
 const ID = /^[\w-]+$/;
 
 function parseSandboxRoute([name, ...rest]: readonly string[]): Route | null {
-  const design = name === undefined ? null : sandboxIds.find((id) => id === name);
-  return design === undefined || rest.length > 0 ? null : { screen: 'sandbox', design };
+  const sandboxId = name === undefined ? null : sandboxIds.find((id) => id === name);
+  return sandboxId === undefined || rest.length > 0 ? null : { screen: 'sandbox', sandboxId };
 }
 
 function parseTryRoute([room = '', ...rest]: readonly string[], query: string): Route | null {

@@ -18,7 +18,7 @@ import type { WallTone } from '#rack/model';
 import { getGroupTone, hostTones, isGroupUnresponsive, type ObjectState, stateTones } from './tones.ts';
 
 /** The text and status of one object in the cluster view. */
-export interface Card {
+export interface ObjectCard {
   readonly title: string;
   readonly status: string;
   readonly tone: WallTone;
@@ -39,11 +39,14 @@ const sideName = (side: number): string =>
 export const formatCountdown = (endsAt: number, now: number): string =>
   formatDuration(Math.max(1, Math.ceil((endsAt - now) / 1000)) * 1000);
 
-export function describeUsers(users: UsersView): Pick<Card, 'title' | 'tone'> {
-  const { total, affected, waitingFor, withEmptyMailboxes: empty } = users;
-  if (affected === 0 && empty > 0)
+export function describeUsers(users: UsersView): Pick<ObjectCard, 'title' | 'tone'> {
+  const { total, affected, waitingFor, withEmptyMailboxes } = users;
+  if (affected === 0 && withEmptyMailboxes > 0)
     return {
-      title: t('cluster-view:users.empty', { count: empty, users: formatNumber(empty) }),
+      title: t('cluster-view:users.empty', {
+        count: withEmptyMailboxes,
+        users: formatNumber(withEmptyMailboxes),
+      }),
       tone: 'warning',
     };
   if (total === 0 && affected === 0) return { title: t('cluster-view:users.none'), tone: 'idle' };
@@ -62,7 +65,7 @@ export function describeUsers(users: UsersView): Pick<Card, 'title' | 'tone'> {
   };
 }
 
-export function describeController({ name, address, problem }: ControllerView): Card {
+export function describeController({ name, address, problem }: ControllerView): ObjectCard {
   const status =
     problem === null || problem === 'unreachable' || problem === 'unsuitable'
       ? t(`cluster-view:controller.${problem ?? 'available'}`)
@@ -72,7 +75,7 @@ export function describeController({ name, address, problem }: ControllerView): 
   return { title: t('cluster-view:controller.title', { name }), status, tone, detail: '', description };
 }
 
-export function describeNetwork(model: ClusterViewModel, network: NetworkView): Card {
+export function describeNetwork(model: ClusterViewModel, network: NetworkView): ObjectCard {
   const status = stateText(network.state);
   const beating = [...new Set(network.heartbeats.flat())].map((id) => nodeName(model, id));
   const description = sentences(
@@ -88,7 +91,7 @@ export const describeSite = ({ number, name, racks }: SiteView): string =>
     ? t('cluster-view:site', { number, rack: racks.join(', ') })
     : t('cluster-view:namedSite', { name, rack: racks.join(', ') });
 
-export function describeNode(model: ClusterViewModel, node: NodeView): Card {
+export function describeNode(model: ClusterViewModel, node: NodeView): ObjectCard {
   const { name, state, condition, side, isSilent } = node;
   const status = state === 'NotMember' ? '' : stateText(state);
   const details = [
@@ -119,7 +122,7 @@ export function describeNode(model: ClusterViewModel, node: NodeView): Card {
   return { title: name, status, tone, detail: details.join(' · '), description };
 }
 
-export function describeGroup(model: ClusterViewModel, group: GroupView): Card {
+export function describeGroup(model: ClusterViewModel, group: GroupView): ObjectCard {
   const owner = model.nodes.find(({ id }) => id === group.owner);
   const status = isGroupUnresponsive(group, owner)
     ? t('cluster-view:group.notResponding')
@@ -137,7 +140,7 @@ export function describeGroup(model: ClusterViewModel, group: GroupView): Card {
 }
 
 /** Summarizes the groups on one node that have no resources. */
-export function describeEmptyGroups(groups: readonly GroupView[]): Pick<Card, 'title' | 'description'> {
+export function describeEmptyGroups(groups: readonly GroupView[]): Pick<ObjectCard, 'title' | 'description'> {
   const title = t('cluster-view:group.empty', { count: groups.length });
   return { title, description: sentences(`${title}: ${groups.map(({ name }) => name).join(', ')}`) };
 }
@@ -165,7 +168,11 @@ export function getResourceLabel({ resources }: GroupView, { name, resourceType 
     : name;
 }
 
-export function describeResource(group: GroupView, resource: ResourceView, isOwnerSilent: boolean): Card {
+export function describeResource(
+  group: GroupView,
+  resource: ResourceView,
+  isOwnerSilent: boolean,
+): ObjectCard {
   const status = stateText(resource.state);
   const dependencies = group.resources
     .filter(({ id }) => resource.dependsOn.includes(id))
@@ -199,7 +206,7 @@ export const getCheckProgress = (check: SharedDiskView['check'], now: number): n
 function describeVolumeProblem(
   { check, isUnrecognized }: SharedDiskView | QuorumView,
   now: number,
-): Pick<Card, 'status' | 'tone' | 'detail'> | null {
+): Pick<ObjectCard, 'status' | 'tone' | 'detail'> | null {
   if (isUnrecognized) return { status: '', tone: 'alarm', detail: t('cluster-view:disk.unrecognized') };
   const progress = getCheckProgress(check, now);
   return progress === null
@@ -207,7 +214,7 @@ function describeVolumeProblem(
     : { status: formatPercent(progress, 0), tone: 'warning', detail: t('cluster-view:disk.checking') };
 }
 
-export function describeDisk(model: ClusterViewModel, disk: SharedDiskView, now: number): Card {
+export function describeDisk(model: ClusterViewModel, disk: SharedDiskView, now: number): ObjectCard {
   const { path, label, number, state, reservedBy } = disk;
   const title = path === '' ? t('cluster-view:disk.number', { number }) : `${path} ${label}`.trim();
   const clustered = state === null ? t('cluster-view:disk.notClustered') : stateText(state);
@@ -230,7 +237,7 @@ export function describeDisk(model: ClusterViewModel, disk: SharedDiskView, now:
   };
 }
 
-export function describeQuorum(model: ClusterViewModel, quorum: QuorumView, now: number): Card {
+export function describeQuorum(model: ClusterViewModel, quorum: QuorumView, now: number): ObjectCard {
   const title = t(`cluster-view:quorum.kind.${quorum.kind}`, { path: quorum.path }).trim();
   const owner = model.nodes.find(({ id }) => id === quorum.owner);
   const location = describeLocation(model, quorum.disk);
@@ -262,7 +269,7 @@ export function describeQuorum(model: ClusterViewModel, quorum: QuorumView, now:
 }
 
 /** Describes one side of a majority node set. `index` is null if the cluster is not partitioned. */
-export function describeSide(model: ClusterViewModel, side: VotingSide, index: number | null): Card {
+export function describeSide(model: ClusterViewModel, side: VotingSide, index: number | null): ObjectCard {
   const voters = side.nodes.map((id) => nodeName(model, id));
   if (side.reachesWitness === true) voters.push(t('cluster-view:quorum.witness'));
   const title = `${index === null ? '' : `${sideName(index)}: `}${voters.join(', ')}`;
@@ -279,7 +286,7 @@ export function describeSide(model: ClusterViewModel, side: VotingSide, index: n
   };
 }
 
-export function describeHost({ name, status, share, drainsAt }: NlbHostView, now: number): Card {
+export function describeHost({ name, status, share, drainsAt }: NlbHostView, now: number): ObjectCard {
   const state = t(`cluster-view:nlb.status.${status}`);
   const percent = share === null || share === 0 ? '' : formatPercent(share, 0);
   const description = sentences(

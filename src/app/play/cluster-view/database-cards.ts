@@ -1,7 +1,7 @@
 import type { DatabaseJobView, LogDiskView, ServerDatabasesView, StoreProblemView } from '#cluster-view';
 import { formatDuration, formatNumber, formatPercent, t } from '#i18n';
 import type { WallTone } from '#rack/model';
-import type { Card } from './cards.ts';
+import type { ObjectCard } from './cards.ts';
 
 const MINUTE_MS = 60_000;
 const HOUR_MS = 60 * MINUTE_MS;
@@ -13,7 +13,7 @@ const FULL_SOON_MS = 24 * HOUR_MS;
 const NEARLY_FULL = 0.9;
 
 /** A card with a bar that shows used space or progress. */
-export interface GaugeCard extends Card {
+export interface GaugeCard extends ObjectCard {
   readonly fraction: number | null;
 }
 

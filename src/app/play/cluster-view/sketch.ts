@@ -1,6 +1,6 @@
 import type { ClusterViewModel, LogDiskView, Selection } from '#cluster-view';
 import type { Point, WallFigure, WallRect, WallText, WallWire } from '#rack/model';
-import type { Card } from './cards.ts';
+import type { ObjectCard } from './cards.ts';
 
 /** A part of the drawing that can be selected with a pointer or the keyboard. */
 export interface Hotspot {
@@ -36,7 +36,11 @@ export const PADDING = 8;
 export const CARD_HEIGHT = 42;
 
 /** Returns a card's title line, with its status at the right end. */
-export function titleLine({ title, status, tone }: Card, box: WallRect, style: WallText['style']): WallText {
+export function titleLine(
+  { title, status, tone }: ObjectCard,
+  box: WallRect,
+  style: WallText['style'],
+): WallText {
   const line = {
     x: box.x + PADDING,
     y: box.y + 14,
@@ -65,7 +69,7 @@ export function detailLine(text: string, box: WallRect): WallText {
 /** Draws a card, with its detail if it is tall enough. A bar along the bottom edge shows `fraction`. */
 export function cardFigure(
   key: string,
-  card: Card,
+  card: ObjectCard,
   bounds: WallRect,
   fraction: number | null = null,
 ): WallFigure {

@@ -35,7 +35,7 @@ type Control =
 export type GuidedField = Control & { readonly why?: string | undefined };
 
 /** The Start menu folder of each console. */
-export const startMenuFolders = {
+export const startMenuFolderByConsole = {
   'cluster-administrator': 'administrativeTools',
   'disk-management': 'administrativeTools',
   'users-and-computers': 'administrativeTools',
@@ -48,7 +48,7 @@ export const startMenuFolders = {
 /** The navigation steps that issue a command from a server's desktop. */
 export interface ConsolePath {
   readonly node: string;
-  readonly console: keyof typeof startMenuFolders;
+  readonly console: keyof typeof startMenuFolderByConsole;
   /** The reason for the values in `fields`, if the command's own reason does not cover them. */
   readonly valuesReason?: string | undefined;
   /** The title of a dialog that precedes the path and only needs to be confirmed. */

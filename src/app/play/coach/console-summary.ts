@@ -1,12 +1,12 @@
 import { t } from '#i18n';
-import { type ConsolePath, type GuidedField, startMenuFolders } from './console-paths.ts';
+import { type ConsolePath, type GuidedField, startMenuFolderByConsole } from './console-paths.ts';
 import type { GuidedValue, Summary } from './guidance.ts';
 
 export const getConsoleTitle = ({ console }: ConsolePath): string =>
   t(`consoles-cluadmin:desktop.console.${console}`);
 
 export function listStartMenuEntries(path: ConsolePath): readonly string[] {
-  const folder = t(`consoles-cluadmin:desktop.folder.${startMenuFolders[path.console]}`);
+  const folder = t(`consoles-cluadmin:desktop.folder.${startMenuFolderByConsole[path.console]}`);
   const isSetup = path.console === 'exchange-setup';
   return [
     t('ui:taskbar.start'),

@@ -151,7 +151,7 @@ function ProcessNotes({
 
 function MistakeItem({ mistake, ...props }: Props & { readonly mistake: Mistake }) {
   const { t } = useTranslation('debrief');
-  const { together = [], lostUserMinutes: lost, without, rule, subject = '' } = mistake;
+  const { together = [], lostUserMinutes, without, rule, subject = '' } = mistake;
   return (
     <ActionItem {...props} actions={[mistake, ...together]}>
       {rule !== undefined && (
@@ -160,17 +160,17 @@ function MistakeItem({ mistake, ...props }: Props & { readonly mistake: Mistake 
           {describeSafePractice({ ...mistake, rule }, translate)}
         </p>
       )}
-      {without < lost && (
+      {without < lostUserMinutes && (
         <>
           <p>
             {t('mistakes.without', {
               count: 1 + together.length,
               without: formatMinutes(without),
-              lost: formatMinutes(lost),
+              lost: formatMinutes(lostUserMinutes),
             })}
           </p>
           <div className="spared-bar" aria-hidden="true">
-            <span style={{ inlineSize: `${(100 * without) / lost}%` }} />
+            <span style={{ inlineSize: `${(100 * without) / lostUserMinutes}%` }} />
           </div>
         </>
       )}

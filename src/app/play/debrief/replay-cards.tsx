@@ -7,14 +7,14 @@ import type { EventFormatter } from './event-formatter.ts';
 import { createEventFormatter } from './event-formatter.ts';
 import { DebriefEventList } from './event-log.tsx';
 import { ExportRunButton } from './export-run-button.tsx';
-import type { ReferenceRun } from './replay-worker.ts';
+import type { ReferenceTimeline } from './replay-worker.ts';
 import { WorldSnapshotView } from './snapshot-views.tsx';
 import { DebriefTimeline } from './timeline.tsx';
 
 interface Props {
   readonly session: Session;
   readonly world: World;
-  readonly reference: ReferenceRun | null;
+  readonly reference: ReferenceTimeline | null;
   readonly titleOf: (objective: string) => string;
   readonly formatEvent: EventFormatter;
   /** The selected time. */

@@ -19,7 +19,7 @@ import {
 import { listOutages, type Outage } from './timeline-model.ts';
 
 /** Timeline data from playing the reference solution with the same seed. */
-export interface ReferenceRun {
+export interface ReferenceTimeline {
   readonly events: readonly DomainEvent[];
   readonly log: readonly CommandLogEntry<Command>[];
   readonly outages: readonly Outage[];
@@ -31,7 +31,7 @@ export interface ReferenceRun {
 
 /** A message from the worker: first the reference run, then search progress, then the search result. */
 export type ReplayWorkerMessage =
-  | { readonly kind: 'reference'; readonly run: ReferenceRun }
+  | { readonly kind: 'reference'; readonly run: ReferenceTimeline }
   | { readonly kind: 'progress'; readonly share: number }
   | {
       readonly kind: 'found';
@@ -47,7 +47,7 @@ const send = (message: ReplayWorkerMessage): void => self.postMessage(message);
 /** The reference run's event types that appear on the timeline. */
 const referenceEventTypes: readonly DomainEventType[] = ['command.accepted', 'objective.met'];
 
-function playReferenceRun(own: Session): ReferenceRun {
+function playReferenceRun(own: Session): ReferenceTimeline {
   const { level, seed } = own;
   const session = createSession({ level, seed });
   runScript(session, level.reference, level.setup.deadlineMs);

@@ -6,7 +6,7 @@ import { formatNumber } from '#i18n';
 import { useElementSize } from '../../shell/use-element-size.ts';
 import { formatSimulatedClock } from '../room/clock-text.ts';
 import type { EventFormatter } from './event-formatter.ts';
-import type { ReferenceRun } from './replay-worker.ts';
+import type { ReferenceTimeline } from './replay-worker.ts';
 import { TimelineChart } from './timeline-chart.tsx';
 import {
   countAffectedUsersAt,
@@ -30,7 +30,7 @@ export function DebriefTimeline(props: {
   readonly onSeek: (at: number) => void;
   readonly formatEvent: EventFormatter;
   /** The reference run. Null until it has been computed, and while the trainee's run is in progress. */
-  readonly reference: ReferenceRun | null;
+  readonly reference: ReferenceTimeline | null;
   readonly formatReferenceEvent: EventFormatter;
 }) {
   const { t } = useTranslation('debrief');

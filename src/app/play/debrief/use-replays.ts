@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'react';
 import type { Session } from '#session';
-import type { ReferenceRun, ReplayWorkerMessage } from './replay-worker.ts';
+import type { ReferenceTimeline, ReplayWorkerMessage } from './replay-worker.ts';
 
 /** The state of the search for avoidable downtime. `share` is its progress, from 0 to 1. */
 export type CounterfactualSearchState =
@@ -10,13 +10,13 @@ export type CounterfactualSearchState =
 /** The results received from the replay worker so far. */
 export interface ReplayResults {
   readonly search: CounterfactualSearchState;
-  readonly reference: ReferenceRun | null;
+  readonly reference: ReferenceTimeline | null;
 }
 
 /** Plays the reference solution in a worker, and replays the run without its mistakes and weaknesses. */
 export function useBackgroundReplays(session: Session): ReplayResults {
   const [search, setSearch] = useState<CounterfactualSearchState>({ kind: 'searching', share: 0 });
-  const [reference, setReference] = useState<ReferenceRun | null>(null);
+  const [reference, setReference] = useState<ReferenceTimeline | null>(null);
   useEffect(() => {
     const worker = new Worker(new URL('./replay-worker.ts', import.meta.url), { type: 'module' });
     worker.addEventListener('message', ({ data }: MessageEvent<ReplayWorkerMessage>) => {

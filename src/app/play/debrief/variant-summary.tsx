@@ -17,10 +17,10 @@ interface Props {
 }
 
 /** Explains the run's variants and compares possible approaches. Hidden until the run ends. */
-export function VariantSummaryCard({ variants, text, report, approaches: answers, closestMistake }: Props) {
+export function VariantSummaryCard({ variants, text, report, approaches, closestMistake }: Props) {
   const { t } = useTranslation('debrief');
   const describedVariants = variants.filter((id) => text?.twists?.[id] !== undefined);
-  if (report.outcome === 'running' || (describedVariants.length === 0 && answers === null)) return null;
+  if (report.outcome === 'running' || (describedVariants.length === 0 && approaches === null)) return null;
   return (
     <section className="app-card debrief-card" aria-labelledby="case">
       <h2 id="case">{t(describedVariants.length > 0 ? 'case.title' : 'case.costs')}</h2>
@@ -31,8 +31,13 @@ export function VariantSummaryCard({ variants, text, report, approaches: answers
           ))}
         </ul>
       )}
-      {answers !== null && (
-        <DowntimeComparison text={text} report={report} answers={answers} closestMistake={closestMistake} />
+      {approaches !== null && (
+        <DowntimeComparison
+          text={text}
+          report={report}
+          answers={approaches}
+          closestMistake={closestMistake}
+        />
       )}
     </section>
   );

@@ -24,7 +24,7 @@ export interface JudgedRun {
 }
 
 /** The answer to one of the verdict's four questions. */
-export interface Answer {
+export interface VerdictAnswer {
   readonly question: keyof MedalLimits;
   /** The best medal that this answer allows. */
   readonly limit: Medal;
@@ -49,7 +49,7 @@ function listAvoidableOutages({ assessment }: ScoreReport) {
   return sumLoss(avoidable) > medalMargins.graceUserMs.gold ? avoidable : [];
 }
 
-type Text = Pick<Answer, 'title' | 'detail'>;
+type Text = Pick<VerdictAnswer, 'title' | 'detail'>;
 
 function describeService({ report, world }: JudgedRun): Text {
   const count = report.assessment?.usersDown ?? 0;
@@ -131,11 +131,11 @@ function describeCompleteness(run: JudgedRun): Text {
 export const endedBeforeService = ({ outcome, served }: ScoreReport): boolean => outcome === 'won' && !served;
 
 /** Answers the questions that apply, in order. An unmet objective belongs to the last one. */
-export function listAnswers(run: JudgedRun): readonly Answer[] {
+export function listAnswers(run: JudgedRun): readonly VerdictAnswer[] {
   const { report } = run;
   const limits = getMedalLimits(report);
   const isServing = report.served && report.assessment?.usersDown === 0;
-  const aboutUsers: readonly Answer[] = [
+  const aboutUsers: readonly VerdictAnswer[] = [
     { question: 'service', limit: isServing ? 'gold' : limits.service, ...describeService(run) },
     { question: 'downtime', limit: limits.downtime, ...describeDowntime(run, limits.downtime) },
   ];

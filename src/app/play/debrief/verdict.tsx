@@ -5,12 +5,12 @@ import { formatPercent } from '#i18n';
 import type { CounterfactualSearchState } from './use-replays.ts';
 import {
   type Advice,
-  type Answer,
   endedBeforeService,
   findAdvice,
   formatUserMinutes,
   type JudgedRun,
   listAnswers,
+  type VerdictAnswer,
 } from './verdict-text.ts';
 import './verdict.css';
 
@@ -73,7 +73,7 @@ export function Verdict({ run, search, onShow, onRetry }: VerdictProps) {
 }
 
 /** Lists the answers to the four questions that decide the medal. */
-function AnswersCard({ answers }: { readonly answers: readonly Answer[] }) {
+function AnswersCard({ answers }: { readonly answers: readonly VerdictAnswer[] }) {
   const { t } = useTranslation('debrief');
   return (
     <section className="app-card debrief-card" aria-label={t('verdict.title')}>

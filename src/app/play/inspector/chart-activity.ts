@@ -4,7 +4,7 @@ import { faultIdStartedBy, getClusterTiming } from '#domain/selectors';
 import { formatClock, i18n, t, translate } from '#i18n';
 import { type ChartTransition, listTransitions, type Session } from '#session';
 import { type ChartLabels, createChartLabels, type TextLookup } from './chart-labels.ts';
-import { type Fact, formatSeconds } from './inspection.ts';
+import { formatSeconds, type InspectorRow } from './inspection.ts';
 import { findDefinitions, parseDelayName, type Statechart, type TransitionDefinition } from './statechart.ts';
 
 /** The transition to highlight, with the state in which it started and a short label. */
@@ -48,7 +48,7 @@ export function describeTimers(
   world: World,
   chart: string,
   last: ChartTransition | undefined,
-): readonly Fact[] {
+): readonly InspectorRow[] {
   return world.queue.flatMap(({ to, event, at }) => {
     const delay = to === chart ? parseDelayName(event.type) : null;
     if (delay === null) return [];
@@ -104,7 +104,7 @@ export function describeLastTransition(
   session: Session,
   chart: Statechart,
   last: ChartTransition | undefined,
-): readonly Fact[] {
+): readonly InspectorRow[] {
   if (last === undefined)
     return [{ id: 'transition', label: t('inspector:last.title'), value: t('inspector:last.none') }];
   const labels = getChartLabels(chart.machine);

@@ -1,7 +1,7 @@
 import { ToneIcon } from '#ui';
-import type { Fact } from './inspection.ts';
+import type { InspectorRow } from './inspection.ts';
 
-export function FactList({ facts }: { readonly facts: readonly Fact[] }) {
+export function FactList({ facts }: { readonly facts: readonly InspectorRow[] }) {
   if (facts.length === 0) return null;
   return (
     <dl className="inspector-facts">

@@ -22,13 +22,13 @@ import { t, translate } from '#i18n';
 import { describeStores, listStoreCharts } from './inspect-stores.ts';
 import {
   describeStatus,
-  type Fact,
   fact,
   formatNames,
   formatNodeNames,
   formatSeconds,
   type Inspection,
   type InspectionContext,
+  type InspectorRow,
   when,
 } from './inspection.ts';
 
@@ -76,7 +76,7 @@ export function inspectGroup(context: InspectionContext, id: GroupId): Inspectio
   };
 }
 
-function describeRestarts({ world, shows }: InspectionContext, resource: Resource): Fact {
+function describeRestarts({ world, shows }: InspectionContext, resource: Resource): InspectorRow {
   if (resource.restartAction === 'doNotRestart') return fact('restartAction', t('inspector:value.noRestart'));
   const limit = { threshold: resource.restartThreshold, period: formatSeconds(resource.restartPeriodMs) };
   if (!shows.internals) return fact('restartThreshold', t('inspector:value.threshold', limit));
@@ -87,7 +87,7 @@ function describeRestarts({ world, shows }: InspectionContext, resource: Resourc
 }
 
 /** Explains a failure for as long as the resource is failed or the failure counts toward its threshold. */
-function describeFailure(world: World, resource: Resource): readonly Fact[] {
+function describeFailure(world: World, resource: Resource): readonly InspectorRow[] {
   const isFailed = resourceState(world, resource.id) === 'Failed';
   if (!isFailed && countRecentFailures(world, resource) === 0) return [];
   const code = findLastFailureReason(world, resource);
@@ -127,7 +127,7 @@ export function inspectResource(context: InspectionContext, id: ResourceId): Ins
   };
 }
 
-function describeVotes({ world, model }: InspectionContext): readonly Fact[] {
+function describeVotes({ world, model }: InspectionContext): readonly InspectorRow[] {
   return (model.quorum?.sides ?? []).map(({ nodes, votes, total, needed }) => ({
     id: `votes:${nodes[0]}`,
     label: t('inspector:fact.votes', { nodes: formatNodeNames(world, nodes) }),

@@ -24,16 +24,16 @@ import { formatDuration, formatNumber, t } from '#i18n';
 import { describeNlbHost } from './inspect-nlb.ts';
 import {
   describeStatus,
-  type Fact,
   fact,
   formatNames,
   formatNodeNames,
   type Inspection,
   type InspectionContext,
+  type InspectorRow,
   when,
 } from './inspection.ts';
 
-function describeMember({ world, shows }: InspectionContext, node: ComputerNode): readonly Fact[] {
+function describeMember({ world, shows }: InspectionContext, node: ComputerNode): readonly InspectorRow[] {
   const groups = rows(world, 'group')
     .filter(({ owner }) => owner === node.id)
     .map((group) => ({ name: `${group.name} (${describeStatus(groupState(world, group)).value})` }));
@@ -77,7 +77,7 @@ export function inspectDisk({ world, shows }: InspectionContext, id: DiskId): In
   const resource = findDiskResource(world, id);
   const owner = resource === undefined ? undefined : world.entities.group[resource.group]?.owner;
   const members = listClusterNodes(world);
-  const paths = (members.length > 0 ? members : rows(world, 'node')).map((node): Fact => {
+  const paths = (members.length > 0 ? members : rows(world, 'node')).map((node): InspectorRow => {
     const count = storagePathCount(world, node.id, id);
     const label = t('inspector:fact.paths', { node: node.name });
     return {

@@ -3,15 +3,18 @@ import { getNlbPhase, NLB_CHART_ID } from '#domain/selectors';
 import { formatNumber, formatPercent } from '#i18n';
 import {
   describeStatus,
-  type Fact,
   fact,
   type Inspection,
   type InspectionContext,
+  type InspectorRow,
   when,
 } from './inspection.ts';
 
 /** Returns a server's NLB properties, or nothing if it is not an NLB host. */
-export function describeNlbHost({ world, model, shows }: InspectionContext, node: NodeId): readonly Fact[] {
+export function describeNlbHost(
+  { world, model, shows }: InspectionContext,
+  node: NodeId,
+): readonly InspectorRow[] {
   const host = model.nlb?.hosts.find(({ id }) => id === node);
   const priority = world.nlb?.hosts.find((one) => one.node === node)?.priority;
   if (host === undefined || priority === undefined) return [];

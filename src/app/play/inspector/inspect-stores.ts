@@ -9,7 +9,7 @@ import {
 } from '#domain/selectors';
 import { t } from '#i18n';
 import { getChartLabels } from './chart-activity.ts';
-import { type Fact, fact, type InspectionContext } from './inspection.ts';
+import { fact, type InspectionContext, type InspectorRow } from './inspection.ts';
 
 /** Lists a server's stores. One in the recovery storage group has the same name as its original. */
 const listNamedStores = (evs: ExchangeVirtualServer) =>
@@ -34,11 +34,11 @@ export function listStoreCharts(world: World, group: Group | undefined): readonl
 export function describeStores(
   { world, shows }: InspectionContext,
   group: Group | undefined,
-): readonly Fact[] {
+): readonly InspectorRow[] {
   const evs = group && findEvsInGroup(world, group);
   if (evs === undefined || !shows.internals) return [];
   const labels = getChartLabels('store');
-  const stores = listNamedStores(evs).map(({ store, name }): Fact => {
+  const stores = listNamedStores(evs).map(({ store, name }): InspectorRow => {
     const state = getStoreState(world, store).replace('.idle', '');
     return {
       id: store.id,

@@ -5,7 +5,7 @@ import type { StatusTone } from '#ui';
 import type { PageId } from '../../handbook/pages.ts';
 
 /** One row of the inspector's property list. */
-export interface Fact {
+export interface InspectorRow {
   /** Identifies the row within its list. */
   readonly id: string;
   readonly label: string;
@@ -28,7 +28,7 @@ export interface Inspection {
   readonly status: Status | null;
   /** The keys in `world.charts` of the statecharts to offer. */
   readonly charts: readonly string[];
-  readonly facts: readonly Fact[];
+  readonly facts: readonly InspectorRow[];
   readonly console: ConsoleLink | null;
   readonly page: PageId;
 }
@@ -64,7 +64,7 @@ export function describeStatus(status: Status): { readonly value: string; readon
 
 type PlainFactId = Exclude<keyof Resources['inspector']['fact'], 'interface' | 'votes' | 'paths'>;
 
-export function fact(id: PlainFactId, value: string, tone: StatusTone = 'neutral'): Fact {
+export function fact(id: PlainFactId, value: string, tone: StatusTone = 'neutral'): InspectorRow {
   return { id, label: t(`inspector:fact.${id}`), value, tone };
 }
 

@@ -166,17 +166,17 @@ function useRoomHandle(
  * import.
  */
 function RoomUnavailable({
-  error: trouble,
+  error,
   onWiring,
 }: { readonly error: RoomSceneError } & Pick<RoomPaneProps, 'onWiring'>) {
   const { t } = useTranslation(['app', 'room']);
   return (
-    <div className="app-notice room-unavailable" data-trouble={trouble}>
-      <p>{t(`room:rackTools.${trouble}`)}</p>
+    <div className="app-notice room-unavailable" data-trouble={error}>
+      <p>{t(`room:rackTools.${error}`)}</p>
       <button type="button" className="app-button" onClick={() => globalThis.location.reload()}>
         {t('crash.reload')}
       </button>{' '}
-      {onWiring !== undefined && trouble !== 'lostContext' && (
+      {onWiring !== undefined && error !== 'lostContext' && (
         <button type="button" className="app-button" onClick={onWiring}>
           {t('room:wiring.open')}
         </button>

@@ -129,11 +129,11 @@ function Hint(props: {
   readonly text: string | readonly string[] | null;
 }) {
   const { t } = useTranslation('room');
-  const { stage, stageCount: all, text } = props;
+  const { stage, stageCount, text } = props;
   return (
     <li className="hint" data-shown={text !== null}>
       <strong>
-        {t('objectives.hintStage', { stage, all })}:{' '}
+        {t('objectives.hintStage', { stage, all: stageCount })}:{' '}
         {t(`objectives.stage.${stageNames[stage - 1] ?? 'steps'}`)}
       </strong>
       {text === null || typeof text === 'string' ? (

@@ -9,7 +9,7 @@ export function SeedConflictPrompt(props: {
   readonly onStartNew: () => void;
 }) {
   const { t } = useTranslation('app');
-  const { currentSeed: running, requestedSeed: wanted } = props;
+  const { currentSeed, requestedSeed } = props;
   return (
     <NoticePage
       tone="warning"
@@ -17,15 +17,15 @@ export function SeedConflictPrompt(props: {
       actions={
         <>
           <button type="button" className="app-button" data-kind="primary" onClick={props.onResume}>
-            {t('conflict.goOn', { running })}
+            {t('conflict.goOn', { running: currentSeed })}
           </button>
           <button type="button" className="app-button" onClick={props.onStartNew}>
-            {t('conflict.startNew', { wanted })}
+            {t('conflict.startNew', { wanted: requestedSeed })}
           </button>
         </>
       }
     >
-      <p>{t('conflict.body', { running, wanted })}</p>
+      <p>{t('conflict.body', { running: currentSeed, wanted: requestedSeed })}</p>
     </NoticePage>
   );
 }

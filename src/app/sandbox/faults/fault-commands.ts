@@ -35,7 +35,7 @@ export function injectFaults(session: Session, offer: FaultOffer): CommandResult
 }
 
 /** Repairs a fault. If the engine has no repair for it, performs the steps that an administrator would. */
-export function repairFault(session: Session, { id, fault, target }: ActiveFault): CommandResult {
+export function submitFaultRepair(session: Session, { id, fault, target }: ActiveFault): CommandResult {
   const heal: readonly Command[] =
     faultSpecs[fault].heal === undefined ? [] : [{ type: 'healFault', fault, target }];
   if (target.kind === 'evs' && faultSpecs[fault].leavesStoresDismounted) {

@@ -11,7 +11,7 @@ import { t } from '#i18n';
 import { type LevelText, levelSizeLimits, msToDuration } from '#levels';
 import { fullLog, getBackupPolicy, type Session } from '#session';
 import type { LevelFileContents } from '../../game/custom-levels/level-store.ts';
-import { CHALLENGE_DESIGN, findDesignByLevelId } from '../../platform/routes/sandbox-designs.ts';
+import { CHALLENGE_DESIGN, findSandboxId } from '../../platform/routes/sandbox-ids.ts';
 import { formatFault } from '../fault-labels.ts';
 import type { LabCause, RunAnalysis } from './analyze-run.ts';
 import { causeKindsByFault } from './fault-causes.ts';
@@ -40,7 +40,7 @@ export function createLabFiles(
   analysis: RunAnalysis,
   id: string,
   language: string,
-  design: Pick<LevelText, 'title' | 'plan'>,
+  sandboxText: Pick<LevelText, 'title' | 'plan'>,
 ): LevelFileContents {
   const { session, causes } = analysis;
   const objectives = listObjectives(analysis);
@@ -67,13 +67,15 @@ export function createLabFiles(
   };
   const { world } = session.frame();
   // The title of a challenge's design names the challenge, which means nothing to the lab's trainees.
-  const isFromChallenge = findDesignByLevelId(session.level.id) === CHALLENGE_DESIGN;
-  const title = isFromChallenge ? t('lab:text.genericTitle') : t('lab:text.title', { design: design.title });
+  const isFromChallenge = findSandboxId(session.level.id) === CHALLENGE_DESIGN;
+  const title = isFromChallenge
+    ? t('lab:text.genericTitle')
+    : t('lab:text.title', { template: sandboxText.title });
   const text = {
     title: title.slice(0, MAX_TITLE_LENGTH),
     summary: t('lab:text.summary'),
     briefing: [],
-    plan: design.plan,
+    plan: sandboxText.plan,
     objectives: Object.fromEntries(objectives.map((objective) => [objective.id, objective.text])),
     causes: Object.fromEntries(
       causes.map(({ fault }, index) => [causeId(index), { summary: formatFault(world, fault) }]),
@@ -169,7 +171,7 @@ function listMailboxLayouts(setup: WorldSetup, world: World): Readonly<Record<st
   return { ...setup.mailboxes, ...Object.fromEntries(created) };
 }
 
-/** Returns the design's setup steps, followed by every accepted command and fault of the run. */
+/** Returns the sandbox's setup steps, followed by every accepted command and fault of the run. */
 function recordHistory({ session, causes }: RunAnalysis) {
   const { past } = session.level;
   const { world } = session.frame();

@@ -30,8 +30,8 @@ export async function saveLab(
   // A course plan refers to its labs by ID, so labs from different browsers must not share one.
   const id = getUnusedLevelId(services, `${SANDBOX_LAB_NAME}-${createRandomSeed()}`);
   const language = levelLanguages.find((one) => one === i18n.language) ?? 'en';
-  const design = selectTranslation(analysis.session.level.texts, language) ?? { title: '', plan: [] };
-  const files = createLabFiles(analysis, id, language, design);
+  const sandboxText = selectTranslation(analysis.session.level.texts, language) ?? { title: '', plan: [] };
+  const files = createLabFiles(analysis, id, language, sandboxText);
   const parsed = parseLevelFiles(createLevelFileReader(encodeFilesAsUtf8(files), ''));
   const level = compileForEditorPlayMode('solve', parsed, getEditorPlayModeText('solve'));
   if (!level.ok) return err({ kind: 'invalid', problems: level.error.map(localizeLevelError) });

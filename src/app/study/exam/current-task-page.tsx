@@ -18,8 +18,8 @@ export function CurrentTaskPage(props: {
 }) {
   const { t } = useTranslation('exam');
   const { exam, items, wayOut } = useExamPageContext();
-  const { attempt: sitting, task, time, act } = props;
-  const { now, tasks } = sitting;
+  const { attempt, task, time, act } = props;
+  const { now, tasks } = attempt;
   const heading = useRef<HTMLHeadingElement>(null);
   // biome-ignore lint/correctness/useExhaustiveDependencies: focuses the heading when the task changes
   useEffect(() => heading.current?.focus(), [now]);
@@ -46,7 +46,7 @@ export function CurrentTaskPage(props: {
             ) : (
               <QuestionView
                 item={item}
-                seed={sitting.seed}
+                seed={attempt.seed}
                 heading={heading}
                 answer={task.answer}
                 isExplained={false}

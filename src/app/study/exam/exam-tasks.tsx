@@ -20,25 +20,25 @@ export function ExamAttemptView(props: {
   /** A status message to show next to the timer. */
   readonly note?: ReactNode;
 }) {
-  const { attempt: sitting, remainingMs: leftMs, isInLab: isInRoom, act, note } = props;
+  const { attempt, remainingMs, isInLab, act, note } = props;
   const onLabEnd = useCallback(() => act({ act: 'endRoom' }), [act]);
-  const task = sitting.tasks[sitting.now];
+  const task = attempt.tasks[attempt.now];
   const time = (
     <>
       {note}
-      <TimeLeft remainingMs={leftMs} />
+      <TimeLeft remainingMs={remainingMs} />
     </>
   );
   if (task === undefined) return null;
-  if (isInRoom && task.kind === 'room' && task.begunAt !== null)
+  if (isInLab && task.kind === 'room' && task.begunAt !== null)
     return <ExamLabScreen key={task.id} task={task} time={time} onEnd={onLabEnd} />;
-  return <CurrentTaskPage attempt={sitting} task={task} time={time} act={act} />;
+  return <CurrentTaskPage attempt={attempt} task={task} time={time} act={act} />;
 }
 
 /** Shows the remaining time, and announces it to screen readers at each of `ANNOUNCE_AT_MINUTES`. */
-function TimeLeft({ remainingMs: leftMs }: { readonly remainingMs: number }) {
+function TimeLeft({ remainingMs }: { readonly remainingMs: number }) {
   const { t } = useTranslation('exam');
-  const minutes = Math.ceil(leftMs / 60_000);
+  const minutes = Math.ceil(remainingMs / 60_000);
   const before = useRef(minutes);
   useEffect(() => {
     if (minutes < before.current && ANNOUNCE_AT_MINUTES.includes(minutes))
@@ -47,7 +47,7 @@ function TimeLeft({ remainingMs: leftMs }: { readonly remainingMs: number }) {
   }, [minutes, t]);
   return (
     <p className="exam-time" data-short={minutes <= 5}>
-      {t('run.left')} <strong>{formatClock(leftMs)}</strong>
+      {t('run.left')} <strong>{formatClock(remainingMs)}</strong>
     </p>
   );
 }

@@ -34,7 +34,7 @@ export function ExamsScreen() {
         <RetirementNotice />
         <ul className="exam-list">
           {exams.map((exam, index) => (
-            <Row key={exam.id} exam={exam} record={records?.[index] ?? parseExamRecord(null)} />
+            <ExamRow key={exam.id} exam={exam} record={records?.[index] ?? parseExamRecord(null)} />
           ))}
         </ul>
         <ReadinessLinks certifications={CERTIFICATIONS} />
@@ -43,7 +43,7 @@ export function ExamsScreen() {
   );
 }
 
-function Row({ exam, record }: { readonly exam: Exam; readonly record: ExamRecord }) {
+function ExamRow({ exam, record }: { readonly exam: Exam; readonly record: ExamRecord }) {
   const { t, i18n } = useTranslation('exam');
   const { facts, attempts } = useExamLengthAndAttemptsText(exam, record.begun);
   const text = selectTranslation(exam.text, i18n.language);

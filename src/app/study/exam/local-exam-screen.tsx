@@ -63,7 +63,7 @@ function CurrentAttempt(props: {
   readonly record: CrossTabStore<ExamRecord>;
   readonly isInLab: boolean;
 }) {
-  const { examId, record, isInLab: isInRoom } = props;
+  const { examId, record, isInLab } = props;
   const { running, begun } = useStore(record);
   const bank = useResolvedValue(
     async () => (running === null ? stock : loadBankForRunningExam(running)),
@@ -75,7 +75,7 @@ function CurrentAttempt(props: {
   if (running === null) return <StartPage exam={exam} record={record} />;
   return (
     <LocalExamProvider exam={exam} bank={bank} seed={running.sitting.seed}>
-      <RunningExamPage key={begun.at(-1)} exam={exam} record={record} running={running} isInRoom={isInRoom} />
+      <RunningExamPage key={begun.at(-1)} exam={exam} record={record} running={running} isInRoom={isInLab} />
     </LocalExamProvider>
   );
 }

@@ -11,8 +11,8 @@ export const hashQuestionBank = ({ items, exams, rooms }: QuestionBank): string 
 
 async function findBank(matches: (bank: QuestionBank) => boolean): Promise<QuestionBank> {
   if (matches(stock)) return stock;
-  const { findArchivedQuestionBank: findArchivedQuestions } = await import('#released');
-  return (await findArchivedQuestions(matches)) ?? stock;
+  const { findArchivedQuestionBank } = await import('#released');
+  return (await findArchivedQuestionBank(matches)) ?? stock;
 }
 
 /** Loads the question bank, with its keys and exam rules, that was current when the exam started. */

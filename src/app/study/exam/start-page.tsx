@@ -44,7 +44,7 @@ export function StartPage({
       startAttempt(before, exam, { sitting, bank: hashQuestionBank(stock) }, now),
     );
   };
-  const { count, waitHours: hours } = exam.attempts;
+  const { count, waitHours } = exam.attempts;
   return (
     <div className="app-screen">
       <main className="app-page" id="main" tabIndex={-1}>
@@ -62,7 +62,7 @@ export function StartPage({
             <li>{t(exam.saveAndReturn ? 'start.stands' : 'start.goesOn')}</li>
             <GradingRuleListItems exam={exam} />
             {isGraded && (
-              <li>{isOneSitting ? t('lms.oneSitting') : t('start.attempts', { count, hours })}</li>
+              <li>{isOneSitting ? t('lms.oneSitting') : t('start.attempts', { count, hours: waitHours })}</li>
             )}
           </ul>
           <div className="app-row">

@@ -13,7 +13,7 @@ import type { Route } from '../../platform/routes/route.ts';
 import type { RunRecord } from '../../platform/store/runs.ts';
 import { readSessionValue, writeSessionValue } from '../../platform/store/session-value.ts';
 import { loadBuiltInQuestion } from '../questions/retired-questions.ts';
-import { createSandboxSession, type SavedSandboxRun } from '../questions/sandbox-session.ts';
+import { createScenarioSession, type ScenarioProgress } from '../questions/scenario-session.ts';
 
 /** An unscored game for experimenting, and the simulation setup from which it was created. */
 export interface Exercise {
@@ -26,7 +26,7 @@ export interface Exercise {
 }
 
 /** Exercise progress in session storage, where it survives a reload but is not shared with other tabs. */
-interface StoredProgress extends SavedSandboxRun {
+interface StoredProgress extends ScenarioProgress {
   /** A hash of the starting state and the rules version. */
   readonly key: string;
 }
@@ -52,7 +52,7 @@ export function createExerciseRequest(
         writeSessionValue(KEY, null);
       };
       return ok({
-        session: createSandboxSession(`try.${home.room}`, built.value, titles, readProgress(key)),
+        session: createScenarioSession(`try.${home.room}`, built.value, titles, readProgress(key)),
         home,
         about,
         lab: built.value,

@@ -39,7 +39,7 @@ export function ExerciseScreen({ room, back }: ExerciseScreenProps) {
               <p className="goal-title">{t('try.title')}</p>
               {link}
               <p className="goal-next">
-                {'page' in about ? translate('handbook:trial.lead', {}) : t('try.lead')}
+                {'page' in about ? translate('handbook:exercise.lead', {}) : t('try.lead')}
               </p>
             </section>
           }

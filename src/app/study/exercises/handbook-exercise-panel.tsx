@@ -24,7 +24,7 @@ export function HandbookExercisePanel({
     clearNotices();
     const steps = handbookDemos[page.room].acts[index] ?? [];
     if (runDemoSteps(exerciseToScenarioLab(exercise), steps) === null) markCompleted(index);
-    else showNotice('refused', t('trial.otherwise'));
+    else showNotice('refused', t('exercise.otherwise'));
   };
   return (
     <section className="side-part" aria-labelledby="try-page">
@@ -32,9 +32,9 @@ export function HandbookExercisePanel({
         {t(`page.${page.id}.title`)}
       </h2>
       <div className="app-card try-panel">
-        <h3>{t('trial.start')}</h3>
+        <h3>{t('exercise.start')}</h3>
         <HandbookMarkdown text={t(`room.${page.room}.state`)} />
-        <h3>{t('trial.acts')}</h3>
+        <h3>{t('exercise.acts')}</h3>
         <ol>
           {lines.map((line, index) => (
             <SuggestedAction

@@ -18,7 +18,7 @@ import './try.css';
  */
 export function QuestionExercisePanel({
   exercise,
-  labDefinition: room,
+  labDefinition,
   question,
 }: {
   readonly exercise: Exercise;
@@ -28,12 +28,12 @@ export function QuestionExercisePanel({
   const { t, i18n } = useTranslation('practice');
   const { lab } = exercise;
   const text = selectTranslation(question.text, i18n.language);
-  const stepCommands = useMemo(() => previewStepCommands(lab, room.steps), [lab, room]);
-  const steps = room.steps.flatMap((step, index) => {
+  const stepCommands = useMemo(() => previewStepCommands(lab, labDefinition.steps), [lab, labDefinition]);
+  const steps = labDefinition.steps.flatMap((step, index) => {
     const words = describeStep(step, stepCommands[index] ?? [], t);
     return words === '' ? [] : [{ step, words, key: `${index} ${words}` }];
   });
-  const optionSteps = Object.entries(room.deeds);
+  const optionSteps = Object.entries(labDefinition.deeds);
   return (
     <section className="side-part" aria-labelledby="try-question">
       <h2 className="app-eyebrow" id="try-question">

@@ -2,9 +2,9 @@ import { useTranslation } from 'react-i18next';
 
 /** A suggested action and a button that performs it. */
 export function SuggestedAction({
-  label: words,
+  label,
   isCompleted = false,
-  onRun: onDo,
+  onRun,
 }: {
   readonly label: string;
   readonly isCompleted?: boolean;
@@ -14,7 +14,7 @@ export function SuggestedAction({
   return (
     <li>
       <span>
-        {words}
+        {label}
         {isCompleted && (
           <strong className="try-completed">
             {' '}
@@ -27,8 +27,8 @@ export function SuggestedAction({
         type="button"
         className="app-button"
         data-size="small"
-        aria-label={`${t('try.do')}: ${words}`}
-        onClick={onDo}
+        aria-label={`${t('try.do')}: ${label}`}
+        onClick={onRun}
       >
         {t('try.do')}
       </button>

@@ -14,7 +14,7 @@ import { useServices } from '../../platform/services.ts';
 import { LoadingScreen } from '../../shell/loading-screen.tsx';
 import { localize } from '../../shell/module-title.ts';
 import { useResolvedValue } from '../../shell/use-resolved-value.ts';
-import { CheckResult, isCorrect } from './check-result.tsx';
+import { isCorrect, ModuleCheckScore } from './module-check-score.tsx';
 import { ModuleFrame, type PageAction, useExit } from './module-frame.tsx';
 import { ScreenPage } from './screen-page.tsx';
 import { TodayPage } from './today-page.tsx';
@@ -129,7 +129,7 @@ function Check(props: PartProps) {
         />
       )}
       {route.page === count + 1 && (
-        <CheckResult module={module} route={route} answers={answers} onRetry={retry} next={next} />
+        <ModuleCheckScore module={module} route={route} answers={answers} onRetry={retry} next={next} />
       )}
       {route.page === pageCount && <TodayPage module={module} route={route} next={next} />}
     </ModuleFrame>

@@ -5,7 +5,7 @@ import { buildLabFromDefinition, type ScenarioStep, toQuestionSetup } from '#sce
 import type { Session } from '#session';
 import { runDemoSteps } from '../../handbook/demos/handbook-demos.ts';
 import { recordPlayback } from '../questions/review/record-playback.ts';
-import { createSandboxSession } from '../questions/sandbox-session.ts';
+import { createScenarioSession } from '../questions/scenario-session.ts';
 
 export interface ScreenSimulation {
   /** The cluster as the screen describes it. */
@@ -31,7 +31,7 @@ export function simulateScreen(module: LearningModule, screen: ModuleScreen): Sc
   if (!built.ok || failure !== null) throw new Error(`${module.id}/${screen.id}: ${failure}`);
   const key = options.filter(({ right }) => right).map(({ id }) => id);
   return {
-    session: createSandboxSession('learning-path', built.value, {}, null),
+    session: createScenarioSession('learning-path', built.value, {}, null),
     playAnswer: () =>
       listTestsForAnswer(simulation, key).flatMap((test) => {
         const { frames } = recordPlayback(built.value, [], { ...test, actions: [...steps, ...test.actions] });

@@ -29,11 +29,11 @@ export function PracticeOverview({ stores }: { readonly stores: StudyStores }) {
   const isNewcomer = placement === null && stock.items.every(({ id }) => schedule.cards[id] === undefined);
   const isPlacementFirst = isNewcomer || placement?.isFinished === false;
   const statusOf = (certification: Certification) => {
-    const { verdict, answered, questions } = assessReadiness(certification, input);
+    const { status, answered, questions } = assessReadiness(certification, input);
     return (
       <>
-        <span className="study-badge" data-rating={verdict}>
-          {t(`readiness.verdict.${verdict}.title`)}
+        <span className="study-badge" data-rating={status}>
+          {t(`readiness.status.${status}.title`)}
         </span>
         <span className="study-quiet">{t('overview.answered', { answered, questions })}</span>
       </>

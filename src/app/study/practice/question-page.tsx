@@ -3,7 +3,7 @@ import { useEffect, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { type Answer, type ExamQuestion, isCorrectAnswer } from '#exam';
 import { createRandomSeed } from '../../game/random-seed.ts';
-import { getAnswerOutcome } from '../../platform/progress/answer-history.ts';
+import { getAnswerGrade } from '../../platform/progress/answer-history.ts';
 import { PRACTICE_ROUTE } from '../../platform/routes/study-routes.ts';
 import { navigate } from '../../platform/routes/use-route.ts';
 import { LoadingScreen } from '../../shell/loading-screen.tsx';
@@ -35,7 +35,7 @@ export function QuestionPage(props: { readonly stores: StudyStores; readonly rou
       seed={seed}
       answered={answer}
       onAnswer={(given) => {
-        void recordAnswers(stores, [{ id, outcome: getAnswerOutcome(item, given) }]);
+        void recordAnswers(stores, [{ id, outcome: getAnswerGrade(item, given) }]);
         navigate(questionRoute({ ...route, answer: given }), 'replace');
       }}
       onNext={() => navigate(getNextQuestionRoute(objective, stores.schedule.get()), 'replace')}

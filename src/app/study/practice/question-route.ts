@@ -3,7 +3,7 @@ import type { Route } from '../../platform/routes/route.ts';
 
 /**
  * A practice question's state. It is stored in the URL so that it survives a reload or a visit to the
- * sandbox.
+ * exercise.
  */
 export interface QuestionRouteState {
   readonly id: string;

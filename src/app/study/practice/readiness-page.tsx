@@ -34,15 +34,18 @@ export function ReadinessPage(props: {
   readonly certification: Certification;
 }) {
   const { t, i18n } = useTranslation(['study', 'practice']);
-  const { stores, certification: exam } = props;
-  const readiness = assessReadiness(exam, useReadinessInput(stores));
-  const { verdict } = readiness;
+  const { stores, certification } = props;
+  const readiness = assessReadiness(certification, useReadinessInput(stores));
+  const { status } = readiness;
   return (
-    <StudyPage title={t('readiness.title', { exam })} eyebrow={t(`certifications.${exam}`)}>
+    <StudyPage
+      title={t('readiness.title', { exam: certification })}
+      eyebrow={t(`certifications.${certification}`)}
+    >
       <RetirementNotice />
-      <section className="app-card study-card" data-featured data-rating={verdict}>
-        <h2>{t(`readiness.verdict.${verdict}.title`)}</h2>
-        <p className="app-text">{t(`readiness.verdict.${verdict}.body`, formatRules())}</p>
+      <section className="app-card study-card" data-featured data-rating={status}>
+        <h2>{t(`readiness.status.${status}.title`)}</h2>
+        <p className="app-text">{t(`readiness.status.${status}.body`, formatRules())}</p>
         <Evidence readiness={readiness} />
         <p className="study-quiet">{t('readiness.noPrediction')}</p>
       </section>
@@ -63,7 +66,7 @@ export function ReadinessPage(props: {
         <p className="app-text">{t('practice:outside.lead')}</p>
         <ul className="study-bullets">
           {stock.outside
-            ?.filter((topic) => topic.exam === exam)
+            ?.filter((topic) => topic.exam === certification)
             .map(({ text }) => (
               <li key={text['en']}>{selectTranslation(text, i18n.language)}</li>
             ))}
@@ -121,10 +124,10 @@ function Evidence({ readiness }: { readonly readiness: ExamReadiness }) {
 
 function Recommendation(props: { readonly stores: StudyStores; readonly readiness: ExamReadiness }) {
   const { t } = useTranslation('study');
-  const { verdict, focus, practiceExam } = props.readiness;
+  const { status, focus, practiceExam } = props.readiness;
   const nameOf = useObjectiveName();
   const placement = useStore(props.stores.placement);
-  if (verdict === 'notStarted' && placement?.isFinished !== true)
+  if (status === 'notStarted' && placement?.isFinished !== true)
     return (
       <div className="app-card study-objective">
         <p>{t('overview.placementNew')}</p>
@@ -143,7 +146,7 @@ function Recommendation(props: { readonly stores: StudyStores; readonly readines
         <NextSteps stores={props.stores} readiness={focus} />
       </div>
     );
-  if (verdict === 'strong' || practiceExam === null) return <p>{t('readiness.studyOutside')}</p>;
+  if (status === 'strong' || practiceExam === null) return <p>{t('readiness.studyOutside')}</p>;
   return (
     <div className="app-row">
       <p>{t('readiness.takeExam')}</p>

@@ -1,5 +1,5 @@
 import type { ExamObjective, ExamQuestion } from '#exam';
-import { type AnswerOutcome, getAnswerOutcome } from '../../platform/progress/answer-history.ts';
+import { type AnswerGrade, getAnswerGrade } from '../../platform/progress/answer-history.ts';
 import type { Quiz } from '../../platform/progress/quiz.ts';
 import {
   assessObjective,
@@ -10,7 +10,7 @@ import {
 
 export type GradedQuestion = Quiz['questions'][number] & {
   readonly item: ExamQuestion;
-  readonly outcome: AnswerOutcome;
+  readonly outcome: AnswerGrade;
 };
 
 /** The objectives whose placement question was missed, was not asked, or was answered correctly. */
@@ -19,9 +19,7 @@ export type StudyPlan = Readonly<Record<'start' | 'untested' | 'confirm', readon
 export const gradeQuiz = ({ questions }: Quiz, items: readonly ExamQuestion[]): readonly GradedQuestion[] =>
   questions.flatMap((question) => {
     const item = items.find(({ id }) => id === question.id);
-    return item === undefined
-      ? []
-      : [{ ...question, item, outcome: getAnswerOutcome(item, question.answer) }];
+    return item === undefined ? [] : [{ ...question, item, outcome: getAnswerGrade(item, question.answer) }];
   });
 
 /**
@@ -39,7 +37,7 @@ export function createStudyPlan(answers: readonly GradedQuestion[], input: Readi
       return isMissed ? { ...readiness, ...recommendForQuestion(answer.item) } : readiness;
     })
     .sort((a, b) => position(a) - position(b));
-  const withOutcome = (...outcomes: readonly (AnswerOutcome | undefined)[]) =>
+  const withOutcome = (...outcomes: readonly (AnswerGrade | undefined)[]) =>
     objectives.filter(({ objective }) => outcomes.includes(answerTo(objective)?.outcome));
   return {
     start: withOutcome('incorrect', 'skipped'),

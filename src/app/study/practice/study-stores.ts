@@ -1,7 +1,7 @@
 import type { ExamQuestion } from '#exam';
 import {
+  type AnswerGrade,
   type AnswerHistory,
-  type AnswerOutcome,
   openAnswerHistory,
   recordAnswerEvent,
 } from '../../platform/progress/answer-history.ts';
@@ -55,7 +55,7 @@ export async function openStudyStores(
 /** Adds answers to the review schedule and to the answer history. */
 export async function recordAnswers(
   { schedule, history }: StudyStores,
-  answers: readonly { readonly id: string; readonly outcome: AnswerOutcome }[],
+  answers: readonly { readonly id: string; readonly outcome: AnswerGrade }[],
 ): Promise<void> {
   if (answers.length === 0) return;
   const now = new Date();

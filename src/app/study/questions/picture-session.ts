@@ -1,7 +1,7 @@
 import type { PictureSetup } from '#exam';
 import { buildLabFromDefinition, createStepRunner, type LabDefinition } from '#scenarios';
 import { type Session, sessionToScriptTarget } from '#session';
-import { createSandboxSession } from './sandbox-session.ts';
+import { createScenarioSession } from './scenario-session.ts';
 
 /** Creates a paused session in a question's state, from which a hot area or an exhibit is drawn. */
 export function createPictureSession({ given, steps = [] }: PictureSetup): Session {
@@ -9,7 +9,7 @@ export function createPictureSession({ given, steps = [] }: PictureSetup): Sessi
   const lab = { given, steps, deeds: {}, checks: [] } as unknown as LabDefinition;
   const built = buildLabFromDefinition(lab);
   if (!built.ok) throw new Error(built.error);
-  const session = createSandboxSession('screen', built.value, {}, null);
+  const session = createScenarioSession('screen', built.value, {}, null);
   const runStep = createStepRunner({ ...built.value, stage: sessionToScriptTarget(session) });
   for (const step of lab.steps) runStep(step);
   return session;

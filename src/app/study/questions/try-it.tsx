@@ -3,10 +3,10 @@ import { useTranslation } from 'react-i18next';
 import { canOpenRoute } from '../../platform/routes/page-host.ts';
 import { hrefOf, type Route } from '../../platform/routes/route.ts';
 
-/** The ID of the question whose sandbox was opened last, so that focus can return to its link. */
+/** The ID of the question whose exercise was opened last, so that focus can return to its link. */
 let lastOpenedId: string | null = null;
 
-/** Links to a sandbox in the question's starting state. */
+/** Links to an exercise in the question's starting state. */
 export function TryItLink({ id }: { readonly id: string }) {
   const { t } = useTranslation('practice');
   const link = useRef<HTMLAnchorElement>(null);
@@ -16,14 +16,14 @@ export function TryItLink({ id }: { readonly id: string }) {
     // On a single-question page, leave focus on the button that continues to the next question.
     if (document.activeElement?.matches('[type=submit]') !== true) link.current?.focus();
   }, [id]);
-  const sandbox: Route = { screen: 'try', room: id, back: location.hash };
-  if (!canOpenRoute(sandbox)) return null;
+  const exercise: Route = { screen: 'try', room: id, back: location.hash };
+  if (!canOpenRoute(exercise)) return null;
   return (
     <a
       ref={link}
       className="app-button"
       data-size="small"
-      href={hrefOf(sandbox)}
+      href={hrefOf(exercise)}
       onClick={() => {
         lastOpenedId = id;
       }}

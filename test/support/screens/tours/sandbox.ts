@@ -11,7 +11,7 @@ export const sandboxTour: ScreenTour = pageTour(
     await page.getByRole('button', { name: 'Choose a time…' }).click();
     await check('sandbox, rewind');
     await page.keyboard.press('Escape');
-    await page.getByRole('link', { name: 'Change design' }).click();
+    await page.getByRole('link', { name: 'Change template' }).click();
     await page.getByRole('link', { name: 'Continue: Eight nodes' }).waitFor();
     await check('sandbox, designs');
   },

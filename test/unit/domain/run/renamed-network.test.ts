@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { type FaultTarget, faultSpecs } from '#domain';
 import { ms } from '#kernel';
-import { createDesignSession } from '../../../../src/app/sandbox/designs/design-level.ts';
+import { createTemplateSession } from '../../../../src/app/sandbox/templates/template-level.ts';
 
 const network = { kind: 'network', network: 'Private' } as const;
 
@@ -9,7 +9,7 @@ it.each<['cut' | 'gateway', FaultTarget]>([
   ['cut', { ...network, between: [['NODE1'], ['NODE2']] }],
   ['gateway', network],
 ])('a %s fault stays active after its network is renamed, until it is repaired', (fault, target) => {
-  const session = createDesignSession('active-passive');
+  const session = createTemplateSession('active-passive');
   session.submit({ type: 'injectFault', fault, target }, 'instructor');
   expect(session.submit({ type: 'setNetworkProperties', network: 'Private', name: 'Heartbeat' }).ok).toBe(
     true,

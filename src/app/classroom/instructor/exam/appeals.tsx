@@ -25,12 +25,12 @@ export function AppealList(props: {
   readonly act: SessionAction;
 }) {
   const { t } = useTranslation('class');
-  const { classId, overview: now, act } = props;
+  const { classId, overview, act } = props;
   const [open, setOpen] = useState<string | null>(null);
-  const nameOf = ({ seat }: Appeal) => now.candidates.find(({ id }) => id === seat)?.name ?? '';
-  const isWithdrawn = ({ task }: Appeal) => now.withdrawn.some((one) => one.task === task);
+  const nameOf = ({ seat }: Appeal) => overview.candidates.find(({ id }) => id === seat)?.name ?? '';
+  const isWithdrawn = ({ task }: Appeal) => overview.withdrawn.some((one) => one.task === task);
   const isDone = (appeal: Appeal) => appeal.answer !== null || isWithdrawn(appeal);
-  const appeals = now.appeals.toSorted((one, other) => Number(isDone(one)) - Number(isDone(other)));
+  const appeals = overview.appeals.toSorted((one, other) => Number(isDone(one)) - Number(isDone(other)));
   const shown = appeals.find((appeal) => keyOf(appeal) === open);
   const state = (appeal: Appeal) =>
     isWithdrawn(appeal) ? t('appeal.withdrawn') : (appeal.answer ?? t('appeal.open'));

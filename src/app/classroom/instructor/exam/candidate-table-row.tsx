@@ -14,10 +14,11 @@ export function CandidateTableRow(props: {
   readonly onRemove: () => void;
 }) {
   const { t } = useTranslation(['class', 'exam-session']);
-  const { candidate: one, clock } = props;
-  const { now, attempt, done, tasks, points, isPassed } = one;
-  const name = attempt === undefined ? one.name : t('exam-session:attempt.of', { name: one.name, attempt });
-  const state = getCandidateStatus(one, clock);
+  const { candidate, clock } = props;
+  const { now, attempt, done, tasks, points, isPassed } = candidate;
+  const name =
+    attempt === undefined ? candidate.name : t('exam-session:attempt.of', { name: candidate.name, attempt });
+  const state = getCandidateStatus(candidate, clock);
   const button = (text: string, onClick: () => void, kind?: 'primary' | 'quiet') => (
     <button
       type="button"

@@ -159,14 +159,17 @@ function Candidates(props: {
   readonly act: SessionAction;
 }) {
   const { t } = useTranslation(['class', 'exam-session']);
-  const { classId, overview: now, request, act } = props;
+  const { classId, overview, request, act } = props;
   const [dialog, setDialog] = useState<{
     readonly what: 'extra' | 'remove';
     readonly of: CandidateRow;
   } | null>(null);
   const close = () => setDialog(null);
   return (
-    <section className="desk-scroll app-card" aria-label={t('desk.seats', { count: now.candidates.length })}>
+    <section
+      className="desk-scroll app-card"
+      aria-label={t('desk.seats', { count: overview.candidates.length })}
+    >
       <table className="desk-table">
         <thead>
           <tr>
@@ -178,11 +181,11 @@ function Candidates(props: {
           </tr>
         </thead>
         <tbody>
-          {sortCandidatesByUrgency(now.candidates, now.clock).map((one) => (
+          {sortCandidatesByUrgency(overview.candidates, overview.clock).map((one) => (
             <CandidateTableRow
               key={one.id}
               candidate={one}
-              clock={now.clock}
+              clock={overview.clock}
               paperHref={hrefOfExamPage(classId, { paper: one.id })}
               onLate={() => act(`candidates/${one.id}/late`)}
               onExtraTime={() => setDialog({ what: 'extra', of: one })}

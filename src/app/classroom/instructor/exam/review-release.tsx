@@ -5,7 +5,7 @@ import { ConfirmDialog } from '../../../shell/confirm-dialog.tsx';
 
 /** A button that lets candidates review their answers before the exam session closes. */
 export function ReleaseAnswerReviewButton({
-  overview: now,
+  overview,
   onRelease,
 }: {
   readonly overview: ExamSessionOverview;
@@ -13,7 +13,7 @@ export function ReleaseAnswerReviewButton({
 }) {
   const { t } = useTranslation(['class', 'exam-session']);
   const [isConfirming, setConfirming] = useState(false);
-  const unfinished = now.candidates.filter((candidate) => !candidate.now.isOver).length;
+  const unfinished = overview.candidates.filter((candidate) => !candidate.now.isOver).length;
   return (
     <div className="class-tools">
       <button type="button" className="app-button" data-size="small" onClick={() => setConfirming(true)}>
@@ -23,7 +23,7 @@ export function ReleaseAnswerReviewButton({
       {isConfirming && (
         <ConfirmDialog
           title={t('review.confirmTitle')}
-          body={t(now.course ? 'exam-session:course.release' : 'review.confirmBody', { unfinished })}
+          body={t(overview.course ? 'exam-session:course.release' : 'review.confirmBody', { unfinished })}
           confirm={t('review.release')}
           onCancel={() => setConfirming(false)}
           onConfirm={() => {

@@ -6,7 +6,7 @@ import { formatDollars, formatDowntime } from '../../../shell/design-scores-text
 import type { HandoutLevel } from './lab-scripts.ts';
 
 /** The highest cost and expected downtime for each medal in a design challenge. */
-export function MedalLimits({ level }: { readonly level: HandoutLevel }) {
+export function MedalLimitTable({ level }: { readonly level: HandoutLevel }) {
   const { t } = useTranslation(['handout', 'app']);
   return (
     <SheetSection title={t('challenge.limits')}>

@@ -9,7 +9,7 @@ import { CablingDiagram } from '../../../play/print/cabling-diagram.tsx';
 import { SheetSection, StepList } from '../../../play/print/sheet-section.tsx';
 import { getAddressPlan } from './address-plan.ts';
 import { getCabling } from './cabling.ts';
-import { MedalLimits } from './challenge-brief.tsx';
+import { MedalLimitTable } from './challenge-brief.tsx';
 import { InstructorNotes } from './instructor-notes.tsx';
 import { type HandoutLevel, isTroubleshootingLab } from './lab-scripts.ts';
 
@@ -59,7 +59,7 @@ export function LabSheet({ level, context, plannedMinutes, isForInstructor }: Pr
       <SheetSection title={t('diagram.title')}>
         <CablingDiagram cabling={getCabling(level, isForInstructor)} />
       </SheetSection>
-      {isChallenge(level) ? <MedalLimits level={level} /> : <AddressPlan rows={getAddressPlan(level)} />}
+      {isChallenge(level) ? <MedalLimitTable level={level} /> : <AddressPlan rows={getAddressPlan(level)} />}
       <LabDetails text={text} />
       <SheetSection title={t('sheet.ownNotes')}>
         <div className="handout-lines">

@@ -6,7 +6,7 @@ import { addMinutes, listInterludes } from '../../trainee/timetable.ts';
 import { catalogSchema } from '../course/instructor-schemas.ts';
 import { useInstructorQuery } from '../instructor-api.ts';
 
-interface Row {
+interface TimetableRow {
   readonly name: string;
   readonly start: string | undefined;
   readonly minutes: number | undefined;
@@ -19,7 +19,7 @@ export function TimetableSheet(props: {
 }) {
   const { t } = useTranslation(['timetable', 'courses']);
   const { data: catalog } = useInstructorQuery('catalog', catalogSchema);
-  const rowsByDay = new Map<number, Row[]>();
+  const rowsByDay = new Map<number, TimetableRow[]>();
   let day = 1;
   for (const { name, kind, levelId, settings } of withNames(props.activities)) {
     const { start, optional } = settings;

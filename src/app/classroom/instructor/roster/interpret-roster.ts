@@ -10,9 +10,9 @@ import {
   keepBest,
   type RosterError,
   type RosterSource,
-  type Row,
   rosterLimits,
   type Sheet,
+  type SourceRow,
 } from './roster-source.ts';
 import { proposeSeparator, type Separator, splitRows } from './split-rows.ts';
 
@@ -106,11 +106,11 @@ function applyChoices(source: RosterSource, choices: RosterChoices) {
   };
 }
 
-const readText = (text: string, separator: Separator): Result<readonly Row[], RosterError> =>
+const readText = (text: string, separator: Separator): Result<readonly SourceRow[], RosterError> =>
   text.length > rosterLimits.fileMb * BYTES_PER_MB ? err({ code: 'tooLarge' }) : splitRows(text, separator);
 
 /** Drops the blank rows at the end, and turns a single line of full names into a column. */
-function toTable(read: Result<readonly Row[], RosterError>): Result<readonly Row[], RosterError> {
+function toTable(read: Result<readonly SourceRow[], RosterError>): Result<readonly SourceRow[], RosterError> {
   if (!read.ok) return read;
   const rows = read.value.slice(0, read.value.findLastIndex((row) => !isBlank(row)) + 1);
   if (rows.length > rosterLimits.rows) return err({ code: 'tooManyRows' });

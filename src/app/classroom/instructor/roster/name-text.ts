@@ -1,5 +1,5 @@
 import { toNameKey } from '#classroom';
-import type { Row } from './roster-source.ts';
+import type { SourceRow } from './roster-source.ts';
 
 /** Matches what surrounds a name in a pasted list: a number or bullet, an email address or a Teams label. */
 const DECORATION =
@@ -31,7 +31,7 @@ function putFirstNameFirst(name: string): string {
 }
 
 /** Joins the cells that form a name. */
-export function composeName(row: Row, columns: readonly number[], reordersNames: boolean): string {
+export function composeName(row: SourceRow, columns: readonly number[], reordersNames: boolean): string {
   const parts = columns.map((column) => removeDecoration(row[column])).filter(Boolean);
   const [name = ''] = parts;
   if (parts.length > 1) return parts.join(' ');

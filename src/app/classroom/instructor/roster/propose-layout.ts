@@ -1,6 +1,6 @@
 import { type ColumnRole, getColumnRole, isNameRole, isStaffRole } from './column-roles.ts';
 import { cleanCell, hasSeveralWords, isPartOfName, looksLikeName } from './name-text.ts';
-import { countFilledCells, isBlank, isMostly, keepBest, type Row } from './roster-source.ts';
+import { countFilledCells, isBlank, isMostly, keepBest, type SourceRow } from './roster-source.ts';
 
 /** Reports can have a title and a summary above the header. */
 export const MAX_HEADER_ROW = 50;
@@ -14,19 +14,19 @@ const ACCOUNT_NAME = /^\p{L}[^@]*\d/u;
 type Columns = readonly number[];
 
 /** Counts the known headers in a row. The score is 0 unless one of them stands for a name. */
-export function scoreHeader(row: Row): number {
+export function scoreHeader(row: SourceRow): number {
   const roles = row.map(getColumnRole).filter((role) => role !== null);
   return roles.some(isNameRole) && !row.some((cell) => /\w@\w/.test(cell)) ? roles.length : 0;
 }
 
-export const getTableWidth = (rows: readonly Row[]): number =>
+export const getTableWidth = (rows: readonly SourceRow[]): number =>
   rows.reduce((width, row) => Math.max(width, row.findLastIndex((cell) => cell.trim() !== '') + 1), 0);
 
-const listValues = (rows: readonly Row[], column: number): readonly string[] =>
+const listValues = (rows: readonly SourceRow[], column: number): readonly string[] =>
   rows.map((row) => cleanCell(row[column])).filter(Boolean);
 
 /** Whether a row's only known header is really data: the last name Student, or the role in "Anna Berg, Student". */
-function isDataRow(rows: readonly Row[], index: number): boolean {
+function isDataRow(rows: readonly SourceRow[], index: number): boolean {
   const [above = [], row = []] = [rows[index - 1], rows[index]];
   const column = row.findIndex((cell) => getColumnRole(cell) === 'person');
   if (column < 0 || scoreHeader(row) > 1) return false;
@@ -40,7 +40,7 @@ function isDataRow(rows: readonly Row[], index: number): boolean {
 }
 
 /** Returns the row that has known headers, counted from 1, or 0 if there is none. */
-export function findKnownHeaderRow(rows: readonly Row[]): number {
+export function findKnownHeaderRow(rows: readonly SourceRow[]): number {
   const candidates = rows
     .slice(0, MAX_HEADER_ROW)
     .filter((row, index) => scoreHeader(row) > 0 && !isDataRow(rows, index));
@@ -49,7 +49,7 @@ export function findKnownHeaderRow(rows: readonly Row[]): number {
 }
 
 /** Returns the possible header rows, counted from 1. A header of 0 means that the first row has a name. */
-export function proposeHeaderRows(rows: readonly Row[]): readonly number[] {
+export function proposeHeaderRows(rows: readonly SourceRow[]): readonly number[] {
   const known = findKnownHeaderRow(rows);
   if (known > 0) return [known];
   const filled = rows.filter((row) => !isBlank(row));
@@ -75,7 +75,7 @@ export function proposeHeaderRows(rows: readonly Row[]): readonly number[] {
 }
 
 /** Returns the possible sets of name columns, each in the order in which its cells are joined. */
-export function proposeColumns(rows: readonly Row[], headerRow: number): readonly Columns[] {
+export function proposeColumns(rows: readonly SourceRow[], headerRow: number): readonly Columns[] {
   const body = rows.slice(headerRow).filter((row) => !isBlank(row));
   const roles = (rows[headerRow - 1] ?? []).map(getColumnRole);
   const all = Array.from({ length: getTableWidth(rows) }, (_, column) => column);
@@ -93,7 +93,7 @@ export function proposeColumns(rows: readonly Row[], headerRow: number): readonl
 }
 
 /** Excludes IDs, initials, and columns such as a group or a role, whose values repeat. */
-function holdsNames(body: readonly Row[], column: number): boolean {
+function holdsNames(body: readonly SourceRow[], column: number): boolean {
   const values = listValues(body, column);
   const isVaried = new Set(values).size > 1 || body.length <= MAX_RELATIVES;
   const isName = (cell: string) => looksLikeName(cell) && !/^[a-z]$/i.test(cell) && !getColumnRole(cell);
@@ -101,7 +101,7 @@ function holdsNames(body: readonly Row[], column: number): boolean {
 }
 
 function proposeLabeledColumns(
-  body: readonly Row[],
+  body: readonly SourceRow[],
   roles: readonly (ColumnRole | null)[],
   unlabeled: Columns,
 ): readonly Columns[] | null {
@@ -131,7 +131,7 @@ function proposeLabeledColumns(
   return [...pairs, [only]];
 }
 
-function proposeUnlabeledColumns(body: readonly Row[], columns: Columns): readonly Columns[] {
+function proposeUnlabeledColumns(body: readonly SourceRow[], columns: Columns): readonly Columns[] {
   const [left, right] = columns;
   if (left === undefined || right === undefined) return columns.map((column) => [column]);
   const hasFullNames = isMostly(listValues(body, left), hasSeveralWords);

@@ -1,7 +1,7 @@
 import { createTextLineSchema, MAX_DISPLAY_NAME_LENGTH, toNameKey, toSimilarityKeys } from '#classroom';
 import { getColumnRole, isNameRole, isStaffRole } from './column-roles.ts';
 import { cleanCell, composeName, looksLikeName } from './name-text.ts';
-import { countFilledCells, isBlank, isMostly, type Row } from './roster-source.ts';
+import { countFilledCells, isBlank, isMostly, type SourceRow } from './roster-source.ts';
 
 export type SkipReason =
   | 'aboveHeader'
@@ -33,7 +33,7 @@ export interface Layout {
 export interface RosterRow {
   /** Counted from 1, as in a spreadsheet. */
   readonly number: number;
-  readonly cells: Row;
+  readonly cells: SourceRow;
   readonly name: string;
   /** Null if the name will be added. */
   readonly skipped: SkipReason | null;
@@ -56,7 +56,7 @@ const NOTE = /:|\d{4}|\d[./-]\d|^\d+ |^(?:page|seite|group|gruppe) \w{1,2}\b|^(?
 const nameSchema = createTextLineSchema(MAX_DISPLAY_NAME_LENGTH);
 
 /** Reads the name in each row of a table, and marks the rows that are not trainees. */
-export function readRows(table: readonly Row[], layout: Layout): readonly RosterRow[] {
+export function readRows(table: readonly SourceRow[], layout: Layout): readonly RosterRow[] {
   const { headerRow, columns, reordersNames } = layout;
   const header = table[headerRow - 1] ?? [];
   const rows = table.map((cells, index) => ({
@@ -68,7 +68,7 @@ export function readRows(table: readonly Row[], layout: Layout): readonly Roster
   const roleColumn = header.findIndex((cell) => getColumnRole(cell) === 'role');
   const hasPlainNames = !isMostly(body, ({ name }) => !looksLikeName(name));
   const hasSeveralCells = isMostly(body, ({ cells }) => countFilledCells(cells) > 1);
-  const isHeaderCell = (cells: Row, column: number) =>
+  const isHeaderCell = (cells: SourceRow, column: number) =>
     isNameRole(getColumnRole(cells[column] ?? '')) && cleanCell(cells[column]) === cleanCell(header[column]);
   const findReason = ({ number, cells, name }: Omit<RosterRow, 'skipped'>): SkipReason | null => {
     if (isBlank(cells)) return 'blank';

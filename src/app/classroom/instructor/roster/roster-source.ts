@@ -1,10 +1,10 @@
 import { MAX_ROSTER_SIZE } from '#classroom';
 
-export type Row = readonly string[];
+export type SourceRow = readonly string[];
 
 export interface Sheet {
   readonly name: string;
-  readonly rows: readonly Row[];
+  readonly rows: readonly SourceRow[];
 }
 
 /** A roster before any setting is applied: pasted text, a text file or a workbook. */
@@ -37,9 +37,9 @@ export const rosterLimits = {
   rows: 5 * MAX_ROSTER_SIZE,
 } as const;
 
-export const isBlank = (row: Row): boolean => row.every((cell) => cell.trim() === '');
+export const isBlank = (row: SourceRow): boolean => row.every((cell) => cell.trim() === '');
 
-export const countFilledCells = (row: Row): number => row.filter((cell) => cell.trim() !== '').length;
+export const countFilledCells = (row: SourceRow): number => row.filter((cell) => cell.trim() !== '').length;
 
 /** Whether more than half of the items pass a test. */
 export const isMostly = <T>(items: readonly T[], test: (item: T) => boolean): boolean =>

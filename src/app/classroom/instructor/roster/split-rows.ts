@@ -1,7 +1,7 @@
 import Papa from 'papaparse';
 import { err, ok, type Result } from '#kernel';
 import { scoreHeader } from './propose-layout.ts';
-import { isBlank, isMostly, keepBest, type RosterError, type Row } from './roster-source.ts';
+import { isBlank, isMostly, keepBest, type RosterError, type SourceRow } from './roster-source.ts';
 
 /** In order of preference. A comma is last because names and notes contain commas. */
 const DELIMITERS = { tab: '\t', semicolon: ';', bar: '|', comma: ',', none: '\x1f' } as const;
@@ -43,7 +43,7 @@ export function proposeSeparator(text: string): Separator {
   return keepBest(tables, ({ score }) => score)[0]?.separator ?? 'none';
 }
 
-export function splitRows(text: string, separator: Separator): Result<readonly Row[], RosterError> {
+export function splitRows(text: string, separator: Separator): Result<readonly SourceRow[], RosterError> {
   const recipients = separator === 'none' ? listRecipients(text) : null;
   if (recipients !== null) return ok(recipients.map((entry) => [entry]));
   const { data, errors } = parse(text, separator);

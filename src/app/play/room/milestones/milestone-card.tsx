@@ -59,24 +59,24 @@ function useMilestone(session: Session): Milestone | null {
   return moment;
 }
 
-function Picture({ milestone: moment }: { readonly milestone: Milestone }) {
+function Picture({ milestone }: { readonly milestone: Milestone }) {
   return (
     <svg
       viewBox="0 0 64 48"
       width="96"
       height="72"
       className="moment-picture"
-      data-medal={moment.kind === 'medal' ? moment.medal : undefined}
+      data-medal={milestone.kind === 'medal' ? milestone.medal : undefined}
     >
-      {moment.kind === 'firstMail' && <path d="M8 10h48v28H8z M8 10l24 17 24-17" />}
-      {moment.kind === 'held' && (
+      {milestone.kind === 'firstMail' && <path d="M8 10h48v28H8z M8 10l24 17 24-17" />}
+      {milestone.kind === 'held' && (
         <>
           <path d="M6 14h18v20H6z M10 19h10 M10 24h10" className="moment-gone" />
           <path d="M40 14h18v20H40z M44 19h10 M44 24h10" />
           <path d="M27 24h9 M32 19l5 5-5 5" />
         </>
       )}
-      {moment.kind === 'medal' && (
+      {milestone.kind === 'medal' && (
         <path d="M24 4l8 14 8-14 M32 44a13 13 0 1 0 0-26 13 13 0 0 0 0 26z M32 24v14 M25 31h14" />
       )}
     </svg>

@@ -26,7 +26,7 @@ export function ObjectiveChecklist(props: {
 }
 
 function RequiredItems({
-  condition: need,
+  condition,
   progress,
 }: {
   readonly condition: StepCondition;
@@ -39,7 +39,10 @@ function RequiredItems({
     <>
       {wanted > 1 && (
         <p className="steps-note">
-          {t(need.kind === 'redundancyRestored' ? 'progress.mended' : 'progress.count', { done, wanted })}
+          {t(condition.kind === 'redundancyRestored' ? 'progress.mended' : 'progress.count', {
+            done,
+            wanted,
+          })}
         </p>
       )}
       {parts.length > 0 && (
@@ -48,7 +51,7 @@ function RequiredItems({
             <ChecklistItem
               key={name}
               isComplete={isSatisfied}
-              name={formatRequiredItemName(need, name, translate)}
+              name={formatRequiredItemName(condition, name, translate)}
               detail=""
             />
           ))}

@@ -30,7 +30,7 @@ export function ShelfEntry(props: {
   readonly children: ReactNode;
 }) {
   const { t } = useTranslation('room');
-  const { name, specs: facts, certification: listing, remainingCount: left, picture, isChosen } = props;
+  const { name, specs, certification, remainingCount, picture, isChosen } = props;
   const button = useRef<HTMLButtonElement>(null);
   const wasChosen = useRef(isChosen);
   useEffect(() => {
@@ -43,21 +43,23 @@ export function ShelfEntry(props: {
       {picture !== undefined && <PartPicture svg={picture} />}
       <div className="parts-words">
         <strong>{name}</strong>
-        <span>{facts}</span>
-        <span className="parts-listing" data-listing={listing}>
-          <ToneIcon tone={listing === 'cluster' ? 'good' : listing === 'alone' ? 'warning' : 'alarm'} />{' '}
-          {t(`parts.listing.${listing}`)}
+        <span>{specs}</span>
+        <span className="parts-listing" data-listing={certification}>
+          <ToneIcon
+            tone={certification === 'cluster' ? 'good' : certification === 'alone' ? 'warning' : 'alarm'}
+          />{' '}
+          {t(`parts.listing.${certification}`)}
         </span>
-        <span>{left === null ? t('parts.plenty') : t('parts.left', { left })}</span>
+        <span>{remainingCount === null ? t('parts.plenty') : t('parts.left', { left: remainingCount })}</span>
       </div>
       <button
         ref={button}
         type="button"
         className="app-button"
         aria-expanded={isChosen}
-        aria-disabled={left === 0}
+        aria-disabled={remainingCount === 0}
         aria-label={t('parts.takeNamed', { part: name })}
-        onClick={() => left !== 0 && props.onChoose()}
+        onClick={() => remainingCount !== 0 && props.onChoose()}
       >
         {t('parts.take')}
       </button>

@@ -9,7 +9,7 @@ import {
 } from '../../rack-room/hardware-commands.ts';
 import { hasDeviceSettings } from '../parts/device-dialog.tsx';
 import { CellButton } from './cell-button.tsx';
-import { HoldPowerButton } from './hold-button.tsx';
+import { PressAndHoldButton } from './press-and-hold-button.tsx';
 
 /** A device's header row in the wiring list, with its type, status and buttons. */
 export function DeviceRow(props: {
@@ -52,7 +52,7 @@ export function DeviceRow(props: {
           )}
           {computer !== undefined && (
             <>
-              <HoldPowerButton
+              <PressAndHoldButton
                 device={name}
                 onHeld={() => submitWithFeedback(session, { type: 'holdPowerButton', device: name })}
               />

@@ -11,7 +11,7 @@ import {
 } from '#exam';
 import { selectTranslation } from '#i18n';
 import { buildLabFromDefinition, type ScenarioLab, toQuestionSetup } from '#scenarios';
-import { createSandboxSession } from '../sandbox-session.ts';
+import { createScenarioSession } from '../scenario-session.ts';
 import { trimGoal } from './goal-steps.ts';
 import { type Recording, recordPlayback } from './record-playback.ts';
 import { RecordingPlayer } from './recording-player.tsx';
@@ -101,6 +101,6 @@ function prepare(props: AnswerPlaybackProps) {
   if (!built.ok) throw new Error(`${id}: ${built.error}`);
   return {
     tracks: recordTracks(built.value, simulation, props),
-    session: createSandboxSession('playback', built.value, {}, null),
+    session: createScenarioSession('playback', built.value, {}, null),
   };
 }

@@ -2,7 +2,11 @@ import { useTranslation } from 'react-i18next';
 import { ImportButton } from '../game/saves/import-button.tsx';
 import { StorageWarning } from '../game/saves/storage-warning.tsx';
 import { hrefOf } from '../platform/routes/route.ts';
-import { type DesignId, designIds, toSandboxLevelId } from '../platform/routes/sandbox-designs.ts';
+import {
+  type SandboxTemplateId,
+  sandboxTemplateIds,
+  toSandboxLevelId,
+} from '../platform/routes/sandbox-ids.ts';
 import { navigate } from '../platform/routes/use-route.ts';
 import { useServices } from '../platform/services.ts';
 import {
@@ -12,11 +16,11 @@ import {
   restoreArchivedRun,
 } from '../platform/store/runs.ts';
 import { useResolvedValue } from '../shell/use-resolved-value.ts';
-import { DesignPicture } from './design-picture.tsx';
-import './design-list.css';
+import { TemplatePicture } from './template-picture.tsx';
+import './template-list.css';
 
-/** Lists the sandbox designs and offers to continue their saved runs. */
-export function DesignListScreen() {
+/** Lists the sandbox templates and offers to continue their saved runs. */
+export function TemplateListScreen() {
   const { t } = useTranslation('sandbox');
   const { storage } = useServices();
   const [saved = [], archived = []] =
@@ -30,13 +34,13 @@ export function DesignListScreen() {
         </header>
         <p className="app-text">{t('lead')}</p>
         <StorageWarning />
-        <ul className="sandbox-designs">
-          {designIds.map((design) => (
-            <DesignCard
-              key={design}
-              design={design}
-              hasSavedRun={saved.some(({ levelId }) => levelId === toSandboxLevelId(design))}
-              previousRun={archived.find(({ run }) => run.levelId === toSandboxLevelId(design))}
+        <ul className="sandbox-templates">
+          {sandboxTemplateIds.map((template) => (
+            <TemplateCard
+              key={template}
+              template={template}
+              hasSavedRun={saved.some(({ levelId }) => levelId === toSandboxLevelId(template))}
+              previousRun={archived.find(({ run }) => run.levelId === toSandboxLevelId(template))}
             />
           ))}
         </ul>
@@ -45,22 +49,22 @@ export function DesignListScreen() {
   );
 }
 
-function DesignCard(props: {
-  readonly design: DesignId;
+function TemplateCard(props: {
+  readonly template: SandboxTemplateId;
   readonly hasSavedRun: boolean;
   readonly previousRun: ArchivedRun | undefined;
 }) {
   const { t } = useTranslation('sandbox');
   const services = useServices();
-  const { design, hasSavedRun, previousRun } = props;
-  const title = t(`design.${design}.title`);
-  const route = { screen: 'sandbox', design } as const;
+  const { template, hasSavedRun, previousRun } = props;
+  const title = t(`template.${template}.title`);
+  const route = { screen: 'sandbox', sandboxId: template } as const;
   /** Archives the saved run and opens `replacement`, or a new run. */
   const replaceRun = async (replacement?: ArchivedRun) => {
     const { archiveLevelRun } = await import('../game/level-runs.ts');
     await archiveLevelRun(
       services,
-      toSandboxLevelId(design),
+      toSandboxLevelId(template),
       replacement && (() => restoreArchivedRun(services.storage, replacement)),
     );
     navigate(route);
@@ -78,10 +82,10 @@ function DesignCard(props: {
   );
   const openLabel = t(hasSavedRun ? 'continue' : 'start');
   return (
-    <li className="app-card sandbox-design">
-      <DesignPicture design={design} />
+    <li className="app-card sandbox-template">
+      <TemplatePicture id={template} />
       <h2>{title}</h2>
-      <p>{t(`design.${design}.summary`)}</p>
+      <p>{t(`template.${template}.summary`)}</p>
       <div className="app-row">
         <a
           className="app-button"

@@ -7,7 +7,7 @@ const DraftContext = createContext<LevelDraft | null>(null);
 export const DraftProvider = DraftContext.Provider;
 
 /** Returns the level being edited and subscribes to its state. */
-export function useDraft(): { readonly draft: LevelDraft; readonly state: DraftState } {
+export function useLevelDraft(): { readonly draft: LevelDraft; readonly state: DraftState } {
   const draft = useContext(DraftContext);
   if (draft === null) throw new Error('useDraft requires a DraftProvider');
   return { draft, state: useStore(draft.state) };

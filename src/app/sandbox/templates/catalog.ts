@@ -1,7 +1,7 @@
-import type { DesignId } from '../../platform/routes/sandbox-designs.ts';
+import type { SandboxTemplateId } from '../../platform/routes/sandbox-ids.ts';
 
 /** A cluster that the sandbox can start with. */
-export interface Design {
+export interface SandboxTemplate {
   /** The devices in each rack, from top to bottom. Every rack also has a power strip and a UPS. */
   readonly racks: readonly (readonly string[])[];
   /** The node that hosts each Exchange Virtual Server, starting with EVS1. */
@@ -19,7 +19,7 @@ const nodes = (first: number, last: number): readonly string[] =>
 
 const twoNodeRack = ['LAN-SW1', ...nodes(1, 2), 'DC1', 'ARRAY1'];
 
-export const designs: Readonly<Record<DesignId, Design>> = {
+export const sandboxTemplates: Readonly<Record<SandboxTemplateId, SandboxTemplate>> = {
   'active-passive': { racks: [twoNodeRack], evsOwners: nodes(1, 1) },
   'active-active': { racks: [twoNodeRack], evsOwners: nodes(1, 2) },
   'n-plus-one': {
@@ -54,10 +54,11 @@ export const designs: Readonly<Record<DesignId, Design>> = {
   'empty-racks': { racks: [['LAN-SW1', 'DC1'], []], evsOwners: [], hasShelf: true },
 };
 
-/** Returns the design's devices whose names start with `prefix`, such as `NODE` or `WEB`. */
-export function listDevices({ racks }: Design, prefix: string): readonly string[] {
+/** Returns the template's devices whose names start with `prefix`, such as `NODE` or `WEB`. */
+export function listDevices({ racks }: SandboxTemplate, prefix: string): readonly string[] {
   return racks.flat().filter((name) => name.startsWith(prefix));
 }
 
 /** Returns the domain controllers other than DC1, which every site has. */
-export const listOtherControllers = (design: Design): readonly string[] => listDevices(design, 'DC').slice(1);
+export const listOtherControllers = (template: SandboxTemplate): readonly string[] =>
+  listDevices(template, 'DC').slice(1);

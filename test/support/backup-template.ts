@@ -3,7 +3,7 @@ import type { Command, FaultKind } from '#domain';
 import { findEvsByName, rows } from '#domain/selectors';
 import { ms } from '#kernel';
 import type { Session } from '#session';
-import { createDesignSession } from '../../src/app/sandbox/designs/design-level.ts';
+import { createTemplateSession } from '../../src/app/sandbox/templates/template-level.ts';
 
 let initial: Session | undefined;
 
@@ -14,9 +14,9 @@ export const mailboxStore = {
   store: 'Mailbox Store (EVS1)',
 } as const;
 
-/** Starts the sandbox design that has a log drive and a nightly backup, on Monday at 09:00. */
-export function startBackupDesign() {
-  initial ??= createDesignSession('backups');
+/** Starts the sandbox template that has a log drive and a nightly backup, on Monday at 09:00. */
+export function startBackupTemplate() {
+  initial ??= createTemplateSession('backups');
   return operateDatabases(initial.fork(ms(0)));
 }
 

@@ -10,7 +10,7 @@ const HOLD_SECONDS = POWER_BUTTON_HOLD_MS / SECOND_MS;
  * Simulates holding a power button without requiring a long key press. One press starts a countdown, and a
  * second press cancels it.
  */
-export function HoldPowerButton(props: { readonly device: string; readonly onHeld: () => void }) {
+export function PressAndHoldButton(props: { readonly device: string; readonly onHeld: () => void }) {
   const { t } = useTranslation('room');
   const { device } = props;
   const [secondsLeft, setSecondsLeft] = useState<number | null>(null);

@@ -1,5 +1,5 @@
-import type { DesignId } from '../platform/routes/sandbox-designs.ts';
-import { type Design, designs, listDevices } from './designs/catalog.ts';
+import type { SandboxTemplateId } from '../platform/routes/sandbox-ids.ts';
+import { listDevices, type SandboxTemplate, sandboxTemplates } from './templates/catalog.ts';
 
 const WIDTH = 280;
 const HEIGHT = 120;
@@ -11,23 +11,23 @@ const SITE_GAP = 36;
 const spread = (count: number, step: number): readonly number[] =>
   Array.from({ length: count }, (_, index) => WIDTH / 2 + (index - (count - 1) / 2) * step);
 
-/** A decorative diagram of a design's network, nodes, virtual servers and storage. */
-export function DesignPicture({ design: id }: { readonly design: DesignId }) {
-  const design = designs[id];
+/** A decorative diagram of a template's network, nodes, virtual servers and storage. */
+export function TemplatePicture({ id }: { readonly id: SandboxTemplateId }) {
+  const template = sandboxTemplates[id];
   return (
     <svg className="sandbox-picture" viewBox={`0 0 ${WIDTH} ${HEIGHT}`} aria-hidden="true">
-      {design.hasShelf ? <EmptyRacks /> : <Cluster design={design} />}
+      {template.hasShelf ? <EmptyRacks /> : <Cluster template={template} />}
     </svg>
   );
 }
 
-function Cluster({ design }: { readonly design: Design }) {
-  const nodes = listDevices(design, 'NODE');
-  const frontEnds = spread(listDevices(design, 'WEB').length, 52);
+function Cluster({ template }: { readonly template: SandboxTemplate }) {
+  const nodes = listDevices(template, 'NODE');
+  const frontEnds = spread(listDevices(template, 'WEB').length, 52);
   const step = Math.min(64, (WIDTH - 16) / nodes.length);
   const width = step * 0.8;
   const offsetOf = (node: string) =>
-    design.isMultiSite ? (design.racks[0]?.includes(node) ? -SITE_GAP : SITE_GAP) / 2 : 0;
+    template.isMultiSite ? (template.racks[0]?.includes(node) ? -SITE_GAP : SITE_GAP) / 2 : 0;
   const centers = spread(nodes.length, step).map((x, index) => x + offsetOf(nodes[index] ?? ''));
   const [left = 0, right = 0] = [centers[0], centers.at(-1)];
   const siteBorder = right - (step + SITE_GAP) / 2;
@@ -37,7 +37,7 @@ function Cluster({ design }: { readonly design: Design }) {
       <path data-part="storage" d={`M${left} 92H${right}${centers.map((x) => `M${x} 82v10`).join('')}`} />
       <path data-part="storage" d={`M${WIDTH / 2} 92v8`} />
       <rect data-part="array" x={WIDTH / 2 - 24} y={100} width={48} height={13} rx={3} />
-      {design.isMultiSite && <path data-part="border" d={`M${siteBorder} 8V${HEIGHT - 8}`} />}
+      {template.isMultiSite && <path data-part="border" d={`M${siteBorder} 8V${HEIGHT - 8}`} />}
       {frontEnds.map((x) => (
         <g key={x}>
           <path data-part="network" d={`M${x} 22v8`} />
@@ -47,7 +47,7 @@ function Cluster({ design }: { readonly design: Design }) {
       {centers.map((x, index) => (
         <g key={x} transform={`translate(${x - width / 2} ${NODE_TOP})`}>
           <rect data-part="node" width={width} height={NODE_HEIGHT} rx={4} />
-          {design.evsOwners.includes(nodes[index] ?? '') && (
+          {template.evsOwners.includes(nodes[index] ?? '') && (
             <rect data-part="evs" x={5} y={12} width={width - 10} height={14} rx={3} />
           )}
         </g>

@@ -7,7 +7,7 @@ import {
 } from '#domain';
 import { cardModels, createDeviceSetup, type DeviceModel, type DeviceModelName, deviceModels } from '#levels';
 import { listDiskSizesMb } from '#session';
-import { type Design, listDevices, listOtherControllers } from './catalog.ts';
+import { listDevices, listOtherControllers, type SandboxTemplate } from './catalog.ts';
 
 type Cable = WorldSetup['cables'][number];
 
@@ -33,8 +33,8 @@ const NODES_PER_SWITCH_PAIR = 4;
 /** Without backups, the logs of 300 users fill this disk in less than a week. */
 export const LOG_DISK_MB = 3_072;
 
-/** Returns the design's devices, installed in their racks and switched on. */
-export function createDevices({ racks }: Design): readonly DeviceSetup[] {
+/** Returns the template's devices, installed in their racks and switched on. */
+export function createDevices({ racks }: SandboxTemplate): readonly DeviceSetup[] {
   return racks.flatMap((names, index) => {
     const rack = rackName(index);
     let nextUnit = 1;
@@ -56,8 +56,8 @@ export function createDevices({ racks }: Design): readonly DeviceSetup[] {
 }
 
 /** Returns the cables for two power feeds, two networks and two storage paths. */
-export function createCables(design: Design): readonly Cable[] {
-  return [...design.racks.flatMap(powerCables), ...networkCables(design), ...storageCables(design)];
+export function createCables(template: SandboxTemplate): readonly Cable[] {
+  return [...template.racks.flatMap(powerCables), ...networkCables(template), ...storageCables(template)];
 }
 
 /** Connects redundant power supplies to both feeds. Other devices alternate between the feeds. */
@@ -82,25 +82,28 @@ function powerCables(names: readonly string[], index: number): readonly Cable[] 
   ];
 }
 
-function networkCables(design: Design): readonly Cable[] {
-  const nodes = listDevices(design, 'NODE');
+function networkCables(template: SandboxTemplate): readonly Cable[] {
+  const nodes = listDevices(template, 'NODE');
   const siteOf = (name: string) =>
-    design.isMultiSite ? design.racks.findIndex((rack) => rack.includes(name)) + 1 : 1;
-  const publicCables = ['DC1', ...listOtherControllers(design), ...nodes, ...listDevices(design, 'WEB')].map(
-    (name, index) => cable('lan', `${name}/nic1`, `LAN-SW${siteOf(name)}/${index + 1}`),
-  );
+    template.isMultiSite ? template.racks.findIndex((rack) => rack.includes(name)) + 1 : 1;
+  const publicCables = [
+    'DC1',
+    ...listOtherControllers(template),
+    ...nodes,
+    ...listDevices(template, 'WEB'),
+  ].map((name, index) => cable('lan', `${name}/nic1`, `LAN-SW${siteOf(name)}/${index + 1}`));
   const privateCables =
     nodes.length === 2
       ? [cable('crossover', 'NODE1/nic2', 'NODE2/nic2')]
       : nodes.map((node, index) => cable('lan', `${node}/nic2`, `HUB${siteOf(node)}/${index + 1}`));
   const siteLinks = [cable('lan', 'LAN-SW1/16', 'LAN-SW2/16'), cable('lan', 'HUB1/8', 'HUB2/8')];
-  return [...publicCables, ...privateCables, ...(design.isMultiSite ? siteLinks : [])];
+  return [...publicCables, ...privateCables, ...(template.isMultiSite ? siteLinks : [])];
 }
 
-function storageCables(design: Design): readonly Cable[] {
-  const switches = listDevices(design, 'FC-SW');
+function storageCables(template: SandboxTemplate): readonly Cable[] {
+  const switches = listDevices(template, 'FC-SW');
   const arrayPort = (index: number) => `ARRAY1/${index % 2 === 0 ? 'a' : 'b'}${Math.floor(index / 2)}`;
-  const nodeCables = listDevices(design, 'NODE').flatMap((node, index) =>
+  const nodeCables = listDevices(template, 'NODE').flatMap((node, index) =>
     [0, 1].map((path) => {
       const fabricSwitch = switches[2 * Math.floor(index / NODES_PER_SWITCH_PAIR) + path];
       const switchPort = `${fabricSwitch}/${(index % NODES_PER_SWITCH_PAIR) + 1}`;

@@ -10,7 +10,7 @@ export const isCorrect = ({ id, question }: CheckScreen, answers: Answers): bool
   question.options.some((option) => option.right && option.id === answers[id]);
 
 /** Shows the score of a check, and links each missed question to the screen that teaches its answer. */
-export function CheckResult(props: {
+export function ModuleCheckScore(props: {
   readonly module: LearningModule;
   readonly route: ModuleRoute;
   readonly answers: Answers;

@@ -4,8 +4,8 @@ import { type CompiledLevel, consoleIds, type LevelText } from '#levels';
 import type { ScenarioLab } from '#scenarios';
 import { restoreSessionFromLog, type Session } from '#session';
 
-/** A sandbox's command log and the simulated time that it has reached. */
-export interface SavedSandboxRun {
+/** A scenario session's command log and the simulated time that it has reached. */
+export interface ScenarioProgress {
   readonly at: number;
   readonly log: readonly CommandLogEntry<Command>[];
 }
@@ -16,11 +16,11 @@ const DAY_MS = 86_400_000;
  * Creates a session without objectives from a prepared simulation state, and replays any earlier progress.
  * `titles` is keyed by language.
  */
-export function createSandboxSession(
+export function createScenarioSession(
   id: string,
   { stage, setup }: ScenarioLab,
   titles: Readonly<Record<string, string>>,
-  progress: SavedSandboxRun | null,
+  progress: ScenarioProgress | null,
 ): Session {
   const world = stage.world();
   const level: CompiledLevel = {
@@ -35,9 +35,9 @@ export function createSandboxSession(
     past: null,
     texts: Object.fromEntries(Object.entries(titles).map(([language, title]) => [language, textOf(title)])),
   };
-  const begin = ({ log, at }: SavedSandboxRun) =>
+  const begin = ({ log, at }: ScenarioProgress) =>
     restoreSessionFromLog(level, world.seed, log, ms(at), { base: { world, rules: simVersion } });
-  const initial: SavedSandboxRun = { log: [], at: world.now };
+  const initial: ScenarioProgress = { log: [], at: world.now };
   try {
     return begin(progress ?? initial);
   } catch {

@@ -14,14 +14,17 @@ import { consoleIds } from '#levels';
 import { openAnySave } from '#released';
 import { openSave, runScript, type Session, standardNames } from '#session';
 import { createUndoHistory, listSandboxActions } from '../../../src/app/game/undo-history.ts';
-import { designIds } from '../../../src/app/platform/routes/sandbox-designs.ts';
-import { createDesignText } from '../../../src/app/sandbox/design-text.ts';
-import { designs, listDevices } from '../../../src/app/sandbox/designs/catalog.ts';
-import { createDesignLevel, createDesignSession } from '../../../src/app/sandbox/designs/design-level.ts';
-import { createCables } from '../../../src/app/sandbox/designs/hardware.ts';
-import { listSetupCommands } from '../../../src/app/sandbox/designs/setup-commands.ts';
+import { sandboxTemplateIds } from '../../../src/app/platform/routes/sandbox-ids.ts';
 import { listActiveFaults } from '../../../src/app/sandbox/faults/active-faults.ts';
-import { injectFaults, repairFault } from '../../../src/app/sandbox/faults/fault-commands.ts';
+import { injectFaults, submitFaultRepair } from '../../../src/app/sandbox/faults/fault-commands.ts';
+import { createTemplateText } from '../../../src/app/sandbox/template-text.ts';
+import { listDevices, sandboxTemplates } from '../../../src/app/sandbox/templates/catalog.ts';
+import { createCables } from '../../../src/app/sandbox/templates/hardware.ts';
+import { listSetupCommands } from '../../../src/app/sandbox/templates/setup-commands.ts';
+import {
+  createTemplateLevel,
+  createTemplateSession,
+} from '../../../src/app/sandbox/templates/template-level.ts';
 
 const YEAR_MS = 365 * 86_400_000;
 const cutPower = (session: Session, device: string) =>
@@ -32,18 +35,18 @@ beforeAll(async () => {
   await loadTranslations('sandbox');
 });
 
-describe.each(designIds)('the %s design', (id) => {
-  const session = createDesignSession(id);
+describe.each(sandboxTemplateIds)('the %s template', (id) => {
+  const session = createTemplateSession(id);
   const { world } = session.frame();
 
   it('starts healthy, with every console and no objectives', () => {
     expect(listInvariantViolations(world)).toEqual([]);
     expect(listClusterNodes(world).map((node) => nodeState(world, node.id))).toEqual(
-      listDevices(designs[id], 'NODE').map(() => 'Up'),
+      listDevices(sandboxTemplates[id], 'NODE').map(() => 'Up'),
     );
     expect(rows(world, 'group').filter((group) => groupState(world, group) !== 'Online')).toEqual([]);
     const owners = rows(world, 'evs').map(({ group }) => world.entities.group[group]?.owner);
-    expect(owners).toEqual(designs[id].evsOwners.map((name) => `node:${name}`));
+    expect(owners).toEqual(sandboxTemplates[id].evsOwners.map((name) => `node:${name}`));
     expect(world.ledger).toMatchObject({ open: {}, riskReasons: [] });
     expect(session.level).toMatchObject({ tools: consoleIds, objectives: [] });
   });
@@ -52,11 +55,11 @@ describe.each(designIds)('the %s design', (id) => {
     const run = session.fork(ms(0));
     cutPower(run, 'ARRAY1');
     run.advanceTo(ms(300_000));
-    expect(run.report().lostUserMs > 0).toBe(designs[id].evsOwners.length > 0);
+    expect(run.report().lostUserMs > 0).toBe(sandboxTemplates[id].evsOwners.length > 0);
   });
 
   it('lists the address of every server and virtual server', () => {
-    const { plan } = createDesignText(id, i18n.getFixedT('en', 'sandbox'));
+    const { plan } = createTemplateText(id, i18n.getFixedT('en', 'sandbox'));
     const addressed = plan.filter(({ value }) => value.includes('10.1.0.')).map(({ label }) => label);
     const names = [...rows(world, 'node'), ...rows(world, 'evs')].map(({ name }) => name);
     expect(addressed).toEqual(expect.arrayContaining([...names, 'Cluster']));
@@ -70,7 +73,7 @@ describe.each(designIds)('the %s design', (id) => {
     expect(run.frame().world.goal.outcome).toBe('running');
   });
 
-  it('writes a save that replays from the start without the design', () => {
+  it('writes a save that replays from the start without the template', () => {
     const run = session.fork(ms(0));
     cutPower(run, 'DC1');
     run.advanceTo(ms(120_000));
@@ -80,8 +83,8 @@ describe.each(designIds)('the %s design', (id) => {
 });
 
 describe('a sandbox run', () => {
-  it('keeps Active Directory available if DC1 fails in the design with two domain controllers', () => {
-    const session = createDesignSession('backups');
+  it('keeps Active Directory available if DC1 fails in the template with two domain controllers', () => {
+    const session = createTemplateSession('backups');
     cutPower(session, 'DC1');
     session.advanceTo(ms(60_000));
     expect(listReachableControllers(session.frame().world, 'node:NODE1')).toEqual([
@@ -90,8 +93,8 @@ describe('a sandbox run', () => {
   });
 
   it('can build a working cluster in the empty racks', () => {
-    const session = createDesignSession('empty-racks');
-    const plan = { ...designs['active-passive'], racks: [[], ['NODE1', 'NODE2', 'ARRAY1']] };
+    const session = createTemplateSession('empty-racks');
+    const plan = { ...sandboxTemplates['active-passive'], racks: [[], ['NODE1', 'NODE2', 'ARRAY1']] };
     const servers = ['NODE1', 'NODE2'];
     const setup = listSetupCommands(plan);
     const afterNetworks = setup.findLastIndex(({ type }) => type === 'configureConnection') + 1;
@@ -120,16 +123,16 @@ describe('a sandbox run', () => {
     expect(session.report().lostUserMs).toBeGreaterThan(0);
   });
 
-  it('continues with the saved design if the design has since changed', () => {
-    const session = createDesignSession('active-passive');
+  it('continues with the saved template if the template has since changed', () => {
+    const session = createTemplateSession('active-passive');
     cutPower(session, 'NODE1');
-    const changed = { ...createDesignLevel('active-active'), id: session.level.id };
+    const changed = { ...createTemplateLevel('active-active'), id: session.level.id };
     const opened = openSave(session.save(), () => changed);
     expect(opened.ok && opened.value.hash()).toBe(session.hash());
   });
 
   it('can repair earlier faults after a rules upgrade, but cannot rewind past it', async () => {
-    const before = createDesignSession('active-passive');
+    const before = createTemplateSession('active-passive');
     cutPower(before, 'NODE1');
     before.advanceTo(ms(60_000));
     const rules = { version: simVersion + 1, migrations: { [simVersion]: structuredClone } };
@@ -139,15 +142,15 @@ describe('a sandbox run', () => {
     session.rewindTo(ms(0));
     expect(session.frame().world.now).toBe(60_000);
     const faults = listActiveFaults(session.frame().world);
-    expect(faults.map((fault) => repairFault(session, fault).ok)).toEqual([true]);
+    expect(faults.map((fault) => submitFaultRepair(session, fault).ok)).toEqual([true]);
     expect(listActiveFaults(session.frame().world)).toEqual([]);
   });
 
   it('starts a server after repairing its device failure', () => {
-    const session = createDesignSession('nlb');
+    const session = createTemplateSession('nlb');
     injectFaults(session, [{ fault: 'switch', target: { kind: 'device', device: 'WEB2' } }]);
     session.advanceTo(ms(60_000));
-    for (const fault of listActiveFaults(session.frame().world)) repairFault(session, fault);
+    for (const fault of listActiveFaults(session.frame().world)) submitFaultRepair(session, fault);
     session.advanceTo(ms(600_000));
     const { world } = session.frame();
     expect(listActiveFaults(world)).toEqual([]);
@@ -155,14 +158,14 @@ describe('a sandbox run', () => {
   });
 
   it('undoes an injected fault, and a repair of several steps as one action', async () => {
-    const session = createDesignSession('active-passive');
+    const session = createTemplateSession('active-passive');
     const history = createUndoHistory(session, [], listSandboxActions);
     const healthy = session.hash();
     cutPower(session, 'NODE1');
     await Promise.resolve();
     session.advanceTo(ms(60_000));
     const failed = session.hash();
-    for (const fault of listActiveFaults(session.frame().world)) repairFault(session, fault);
+    for (const fault of listActiveFaults(session.frame().world)) submitFaultRepair(session, fault);
     history.undo();
     expect(session.hash()).toBe(failed);
     history.undo();
@@ -170,7 +173,7 @@ describe('a sandbox run', () => {
   });
 
   it('rewinds to any time and continues exactly as if the later commands had never been issued', () => {
-    const session = createDesignSession('active-passive');
+    const session = createTemplateSession('active-passive');
     cutPower(session, 'NODE1');
     const expected = session.fork(ms(0));
     session.advanceTo(ms(400_000));
