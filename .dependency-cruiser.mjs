@@ -12,7 +12,7 @@ export const FOLDERS = {
   domain: { imports: ['kernel'], types: [], npm: ['xstate', 'zod'] },
   files: { imports: ['kernel'], types: [], npm: [] },
   levels: { imports: ['domain', 'domain/selectors', 'kernel', 'i18n/languages'], types: [], npm: ['zod'] },
-  prompt: { imports: ['domain', 'kernel'], types: ['i18n/resources'], npm: [] },
+  prompt: { imports: ['domain', 'domain/selectors', 'kernel'], types: ['i18n/resources'], npm: [] },
   scenarios: {
     imports: ['prompt', 'session', 'levels', 'domain', 'domain/selectors', 'kernel'],
     types: [],
@@ -27,7 +27,7 @@ export const FOLDERS = {
   exam: { imports: ['kernel'], types: ['session'], npm: ['zod'] },
   lms: { imports: ['exam', 'domain', 'kernel'], types: ['session'], npm: ['fflate'] },
   server: {
-    imports: ['classroom', 'exam', 'released', 'session', 'levels', 'domain', 'kernel'],
+    imports: ['classroom', 'exam', 'released', 'session', 'levels', 'domain', 'domain/selectors', 'kernel'],
     types: [],
     npm: ['fastify', 'kysely', 'ws', 'libsql', 'pg', 'zod', 'jose'],
     node: true,
@@ -38,7 +38,7 @@ export const FOLDERS = {
     npm: ['yaml', 'fflate'],
   },
   released: { imports: ['session', 'domain', 'kernel'], types: ['levels', 'exam'], npm: [] },
-  content: { imports: [], types: ['domain', 'i18n'], npm: [] },
+  content: { imports: [], types: ['domain', 'domain/selectors', 'i18n'], npm: [] },
   i18n: { imports: [], types: [], npm: ['i18next'] },
   ui: { imports: ['i18n'], types: [], npm: ['react', 'react-dom', 'react-aria-components', 'dequal'] },
   consoles: {
@@ -320,7 +320,8 @@ const generalRules = [
     error(
       `no-own-entry-point-in-${folder}`,
       'A folder cannot import its own index.ts, because that risks a circular dependency.',
-      { path: inside(folder), pathNot: entryPoint(folder) },
+      // `#domain` still exports the selectors, as deprecated names.
+      { path: inside(folder), pathNot: [entryPoint(folder), '^src/domain/deprecated\\.ts$'] },
       { path: [entryPoint(folder), ...(folder === 'domain' ? [entryPoint('domain/selectors')] : [])] },
     ),
   ),

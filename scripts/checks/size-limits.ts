@@ -53,9 +53,9 @@ function countExemptLines(ast: ts.SourceFile, node: ts.Node): number {
   return lines;
 }
 
-/** A registry is an object or array literal outside any function. */
+/** A registry is an export list, or an object or array literal outside any function. */
 const isRegistry = (node: ts.Node): boolean =>
-  (ts.isObjectLiteralExpression(node) || ts.isArrayLiteralExpression(node)) &&
+  (ts.isNamedExports(node) || ts.isObjectLiteralExpression(node) || ts.isArrayLiteralExpression(node)) &&
   ts.findAncestor(node, ts.isFunctionLike) === undefined;
 
 function isDescribeCallback(node: ts.Node): boolean {

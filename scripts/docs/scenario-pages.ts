@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import { productRoot } from '#courseware';
-import { analysisCodes } from '#domain';
+import { analysisCodes } from '#domain/selectors';
 import { expectations, expectSchema } from '../../src/scenarios/expectations.ts';
 import { clockSchema, sizeSchema, spanSchema } from '../../src/scenarios/fields.ts';
 import { evsSchema, groupSchema, resourceSchema } from '../../src/scenarios/given-schema.ts';

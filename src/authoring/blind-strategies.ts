@@ -1,5 +1,5 @@
+import type { Command, World } from '#domain';
 import {
-  type Command,
   computerState,
   countAllAffectedUsers,
   findComputerByDevice,
@@ -8,8 +8,7 @@ import {
   listTechnicianCallOptions,
   nodeState,
   rows,
-  type World,
-} from '#domain';
+} from '#domain/selectors';
 import { shuffled } from '#kernel';
 import type { CompiledLevel } from '#levels';
 import {

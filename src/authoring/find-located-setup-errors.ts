@@ -1,4 +1,5 @@
-import { type Reason, rows } from '#domain';
+import type { Reason } from '#domain';
+import { rows } from '#domain/selectors';
 import type {
   CompiledLevel,
   LevelError,

@@ -1,12 +1,12 @@
 import {
   type DeviceSetup,
   defaultTiming,
-  exchangePrerequisiteComponents,
   type InitialComputerConfig,
   type InitialMailboxLayout,
   type Shelf,
   type WorldSetup,
 } from '#domain';
+import { exchangePrerequisiteComponents } from '#domain/selectors';
 import { type CompiledScriptStep, findDeviceModel, msToDuration, timingKeys, weekdays } from '#levels';
 
 const MINUTE_MS = 60_000;

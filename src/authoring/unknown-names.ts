@@ -1,11 +1,5 @@
-import {
-  type Constraint,
-  findEvsByName,
-  findGroupByName,
-  findResourceByName,
-  type Predicate,
-  type World,
-} from '#domain';
+import type { Constraint, Predicate, World } from '#domain';
+import { findEvsByName, findGroupByName, findResourceByName } from '#domain/selectors';
 
 /** Returns the group, resource or address that a constraint names, if the world does not contain it. */
 export function findUnknownConstraintName(world: World, constraint: Constraint): string | null {

@@ -3,14 +3,13 @@ import {
   type EvsDowntimeRow,
   getChallengeState,
   listDowntimeRows,
-  listIncidentComponents,
   listInvariantViolations,
   type Medal,
   medalOrder,
-  rows,
   type ScoreReport,
   type World,
 } from '#domain';
+import { listIncidentComponents, rows } from '#domain/selectors';
 import { exhaust } from '#kernel';
 import type { CompiledLevel, CompiledScriptStep, FaultyRun, LevelWithFaultyRuns } from '#levels';
 import {

@@ -1,4 +1,5 @@
-import { getConditionProgress, type World } from '#domain';
+import type { World } from '#domain';
+import { getConditionProgress } from '#domain/selectors';
 import type { CompiledLevel } from '#levels';
 import type { Session } from '#session';
 

@@ -1,10 +1,67 @@
-export * from './adjustment.ts';
-export * from './archive.ts';
-export type * from './attempt-result.ts';
+export {
+  type Adjustment,
+  type AdjustmentRecord,
+  adjustmentSchema,
+  adjustOptions,
+  adjustPolicy,
+  getCutoff,
+} from './adjustment.ts';
+export {
+  ARCHIVE_LIMITS_MB,
+  BYTES_PER_MB,
+  type LegacyActivity,
+  type LegacyArchive,
+  type LegacyAttempt,
+  legacyArchiveSchema,
+} from './archive.ts';
+export type { AttemptMistake, AttemptResult, UngradedReason, VerificationFailure } from './attempt-result.ts';
 export { type ClassClockState, computeClassClockState } from './class-clock.ts';
-export * from './class-record.ts';
+export {
+  type ActivitySchedule,
+  type ClassRecord,
+  type ClassSettings,
+  type CourseSettings,
+  DEFAULT_LAB_OPTIONS,
+  type GradingPolicy,
+  type GradingRule,
+  getLevelStorageKey,
+  gradingRules,
+  type LabOptions,
+  type QuizReviewTime,
+  type QuizSelection,
+  questionSources,
+  quizReviewTimes,
+  type Seat,
+} from './class-record.ts';
 export { type ClassTiming, getCommandSimulatedTime, getTypicalSimulatedTime } from './command-time.ts';
-export * from './course-plan.ts';
+export {
+  ACTIVITY_MINUTES,
+  type ActivityKind,
+  type ActivitySettings,
+  type ActivityState,
+  type ActivityUpdate,
+  activityStates,
+  activityUpdateSchema,
+  type CoursePlan,
+  coursePlanSchema,
+  courseUpdateSchema,
+  enterActivitySchema,
+  gradingUpgradeSchema,
+  MAX_ATTEMPT_LIMIT,
+  MAX_COURSE_ACTIVITIES,
+  MAX_COURSE_DAY,
+  MAX_QUIZ_QUESTIONS,
+  MAX_ROSTER_SIZE,
+  MAX_WEIGHT,
+  type NewCourseRequest,
+  newCourseSchema,
+  type PlannedActivity,
+  type PlannedLab,
+  type PlannedQuiz,
+  plannedActivitySchema,
+  plannedActivitySchemas,
+  rosterRequestSchema,
+} from './course-plan.ts';
 export { Desk, getAttemptNumber, type RestartKind, type SavedDeskState } from './desk.ts';
 export { DeskConnection } from './desk-connection.ts';
 export type { Socket, SocketHost } from './desk-connection-machine.ts';
@@ -17,16 +74,90 @@ export {
   sortDesksByUrgency,
 } from './desk-status.ts';
 export { createTextLineSchema, MAX_DISPLAY_NAME_LENGTH, MAX_TEXT_LENGTH, toNameKey } from './fields.ts';
-export * from './gradebook.ts';
-export * from './grading.ts';
+export {
+  type CourseActivity,
+  type CourseCatalog,
+  type CourseProgress,
+  type CourseReview,
+  type ExamSitting,
+  type Grade,
+  type Gradebook,
+  type GradebookCell,
+  type GradebookRow,
+  type GradeStatus,
+  gradeStatuses,
+} from './gradebook.ts';
+export {
+  adjustActivity,
+  findUngradedAttempts,
+  getCountedAttempt,
+  getGradingOutlook,
+  hasPassed,
+  isAssigned,
+  isFinishedAttempt,
+  isGradableAttempt,
+  isUnfinished,
+  selectCountedAttempt,
+} from './grading.ts';
 export { LogReplayer } from './log-replayer.ts';
-export * from './messages.ts';
+export {
+  type ClassSpeed,
+  CONTROL_LEASE_MS,
+  clientMessageSchema,
+  type DeskOverview,
+  type DeskSyncState,
+  type DeskView,
+  type DisconnectReason,
+  deskViewSchema,
+  type InjectableFault,
+  type InstructorCommand,
+  type InstructorCommandBody,
+  instructorCommandSchema,
+  type LogAck,
+  type LogEntry,
+  type LogUploadMessage,
+  logEntrySchema,
+  MAX_CLIENT_MESSAGE_LENGTH,
+  rulesVersionFields,
+  type ServerMessage,
+} from './messages.ts';
 export { isPlaceholderName, placeholderName } from './placeholder-name.ts';
 export { getQuizReviewTime } from './quiz-review.ts';
-export * from './requests.ts';
-export * from './retention.ts';
+export {
+  ADMINISTRATOR_NAME,
+  classLockRequestSchema,
+  instructorSignInSchema,
+  type JoinRequest,
+  joinRequestSchema,
+  MIN_PASSWORD_LENGTH,
+  type NewClassRequest,
+  newClassSchema,
+  newInstructorSchema,
+  passwordChangeSchema,
+  requestIdSchema,
+  seatNameRequestSchema,
+  seatSelectionSchema,
+} from './requests.ts';
+export {
+  DAY_MS,
+  getDeletionTime,
+  getExpiryTime,
+  getLatestDeletionTime,
+  isExpiring,
+  MAX_RETENTION_DAYS,
+  omitActivities,
+  retentionRequestSchema,
+} from './retention.ts';
 export { locksAdmissionOnImport } from './roster.ts';
 export { getRoundSeed, type Round } from './round.ts';
 export { getCanceledCommandNumbers } from './scheduled-commands.ts';
 export { findSimilarNames, toPlainLetters, toSimilarityKeys } from './similar-names.ts';
-export * from './total.ts';
+export {
+  computeTotal,
+  DEFAULT_WEIGHT,
+  determineGrade,
+  getCountedWeight,
+  getWeight,
+  isCounted,
+  sumGrades,
+} from './total.ts';

@@ -2,7 +2,8 @@ import { existsSync, statSync } from 'node:fs';
 import { describeReason } from '#content';
 import { type LoadError, loadLevel, readYamlFile } from '#courseware';
 import { translateEnglish } from '#courseware/translate';
-import { type ScoreReport, WRAP_UP_MS } from '#domain';
+import type { ScoreReport } from '#domain';
+import { WRAP_UP_MS } from '#domain/selectors';
 import { err, ok, type Result } from '#kernel';
 import {
   type CompiledLevel,

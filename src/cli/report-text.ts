@@ -7,15 +7,8 @@ import {
   getFaultEndMessageParams,
 } from '#content';
 import { translateEnglish } from '#courseware/translate';
-import {
-  type DowntimeAccount,
-  eventsSinceRunStart,
-  getMedalLimits,
-  listUnfixedCauses,
-  type ScoreReport,
-  type UnsafeAct,
-  type World,
-} from '#domain';
+import { type DowntimeAccount, getMedalLimits, type ScoreReport, type UnsafeAct, type World } from '#domain';
+import { eventsSinceRunStart, listUnfixedCauses } from '#domain/selectors';
 import { getCauseText, type LevelText } from '#levels';
 import {
   type CounterfactualList,

@@ -13,5 +13,24 @@ export { projectLogDisks } from './project-databases.ts';
 export { type NodeOverview, projectOverview } from './project-overview.ts';
 export { isSameSelection, type Selection } from './selection.ts';
 export { type ClusterSnapshot, getClusterSnapshot } from './snapshot.ts';
-export type * from './view-model.ts';
+export type {
+  ClusterViewModel,
+  ControllerView,
+  DatabaseJobView,
+  GroupView,
+  LogDiskView,
+  NetworkView,
+  NlbHostView,
+  NlbView,
+  NodeView,
+  QuorumView,
+  ResourceView,
+  ServerDatabasesView,
+  SharedDiskView,
+  SiteView,
+  StorageArrayView,
+  StoreProblemView,
+  UsersView,
+  VotingSide,
+} from './view-model.ts';
 export { hasVisibleChange } from './visible-change.ts';

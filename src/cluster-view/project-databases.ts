@@ -1,4 +1,5 @@
-import type { ExchangeVirtualServer, Job, StoreWithStorageGroup, World } from '#domain';
+import type { ExchangeVirtualServer, Job, World } from '#domain';
+import type { StoreWithStorageGroup } from '#domain/selectors';
 import {
   findDiskContainingPath,
   findFileProblem,

@@ -1,21 +1,23 @@
 import type {
-  DatabaseTool,
   DeviceId,
-  DeviceOperatingStatus,
   DiskId,
   GroupId,
-  GroupState,
-  InterfaceState,
   NetworkId,
   NetworkRole,
-  NetworkState,
-  NlbHostStatus,
   NodeId,
-  NodeState,
   ResourceId,
-  ResourceState,
   ResourceTypeName,
 } from '#domain';
+import type {
+  DatabaseTool,
+  DeviceOperatingStatus,
+  GroupState,
+  InterfaceState,
+  NetworkState,
+  NlbHostStatus,
+  NodeState,
+  ResourceState,
+} from '#domain/selectors';
 
 /**
  * Everything that the cluster view displays, as plain data. A value that the level hides is null, and a

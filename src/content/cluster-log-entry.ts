@@ -1,4 +1,4 @@
-import type { ClusterLogLine } from '#domain';
+import type { ClusterLogLine } from '#domain/selectors';
 import type { Translate } from '#i18n';
 import { formatClusterLogMessage } from './cluster-log-text.ts';
 

@@ -1,4 +1,9 @@
-import type { ClusterLogComponent, ClusterLogLevel, ClusterLogLine, ClusterLogMessageKey } from '#domain';
+import type {
+  ClusterLogComponent,
+  ClusterLogLevel,
+  ClusterLogLine,
+  ClusterLogMessageKey,
+} from '#domain/selectors';
 import type { Translate } from '#i18n';
 import type { AssertTranslated, TranslationKeyOf } from './message-key.ts';
 

@@ -1,4 +1,5 @@
-import type { AnalysisCode, Reason, ReasonCode, ResourceParameterFields } from '#domain';
+import type { Reason, ReasonCode, ResourceParameterFields } from '#domain';
+import type { AnalysisCode } from '#domain/selectors';
 import type { Translate } from '#i18n';
 import type { AssertTranslated, TranslationKeyOf } from './message-key.ts';
 import { localizePortIds } from './port-label.ts';

@@ -3,7 +3,6 @@ import type {
   BackupProblem,
   CableKind,
   CommandOf,
-  DatabaseTool,
   DowntimeKind,
   ExchangeRole,
   FaultKind,
@@ -16,6 +15,7 @@ import type {
   WindowsComponent,
   WindowsEdition,
 } from '#domain';
+import type { DatabaseTool } from '#domain/selectors';
 import type { LeafPath, Resources, Translate } from '#i18n';
 import { localizeBuiltInGroupParams } from './built-in-names.ts';
 import type { AssertTranslated } from './message-key.ts';

@@ -1,4 +1,4 @@
-import type { WindowsEventSourceAndId } from '#domain';
+import type { WindowsEventSourceAndId } from '#domain/selectors';
 import type { Translate } from '#i18n';
 import type { AssertTranslated, TranslationKeyOf } from './message-key.ts';
 

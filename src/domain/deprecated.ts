@@ -160,6 +160,10 @@ export {
   memoizeByIdentity as keptWith,
 } from './core/tables.ts';
 export { /** @deprecated */ CopyOnWriteTables as OwnTables } from './core/tx.ts';
+export * from './deprecated-databases.ts';
+export * from './deprecated-exchange.ts';
+export * from './deprecated-unused.ts';
+export * from './deprecated-windows.ts';
 export { /** @deprecated */ isCommandAllowedForActor as mayGive } from './engine/command-specs.ts';
 export { /** @deprecated */ createBaseWorld as bareWorld } from './engine/create-world.ts';
 export { /** @deprecated */ advanceWorldTo as drainUntil } from './engine/engine.ts';
@@ -248,3 +252,7 @@ export {
   listWeaknesses as weaknesses,
 } from './run/weaknesses/weaknesses.ts';
 export { /** @deprecated */ findClusterServiceAccount as serviceAccount } from './windows/accounts.ts';
+
+// Earlier releases also exported the selectors from `#domain`. In new code, import them from `#domain/selectors`.
+
+export * from './selectors.ts';

@@ -1,38 +1,8 @@
-export type * from './balancing/world.ts';
-export type {
-  NewVirtualServerFields,
-  VirtualServerResourceFields,
-} from './cluster/commands/configure-application.ts';
-export { shouldBeOnline } from './cluster/groups/persistent-state.ts';
-export type { ParameterKind } from './cluster/resource-types/parameter-spec.ts';
-export type {
-  BasicParameterKey,
-  Parameter,
-  ParameterKey,
-  RequiredParameter,
-} from './cluster/resource-types/resource-type-specs.ts';
-export { findMissingRequirement } from './cluster/resources/completeness.ts';
-export type { ResourceParameterFields } from './cluster/resources/parameter-fields.ts';
-export type * from './cluster/world.ts';
-export type * from './core/chart-transition.ts';
-export type * from './core/command-spec.ts';
-export type * from './core/domain-event.ts';
-export type * from './core/event-types.ts';
-export type { ManualRepair } from './core/fault-spec.ts';
-export type { FaultKind, FaultTarget } from './core/faults.ts';
-export * from './core/ids.ts';
-export * from './core/reasons.ts';
-export type * from './core/timing.ts';
-export { CopyOnWriteTables } from './core/tx.ts';
-export type * from './core/world.ts';
-export * from './deprecated.ts';
-export * from './deprecated-databases.ts';
-export * from './deprecated-exchange.ts';
-export * from './deprecated-windows.ts';
-export type * from './design/challenge-rules.ts';
-export { designLimits, designSchema } from './design/design-schema.ts';
-export { emptyDesignSheet, findCountedAttempt, getChallengeState, readDesign } from './design/read-design.ts';
-export type * from './design/world.ts';
+// The simulation engine: the functions that create and advance a world, and the types of its state and commands.
+// The functions with which views read a world are in `selectors.ts`.
+
+// Running the simulation
+
 export {
   type Command,
   type CommandOf,
@@ -52,34 +22,215 @@ export {
   type RulesMigrationPlan,
 } from './engine/migrations.ts';
 export { validateCommand } from './engine/validate-command.ts';
-export type * from './engine/world-setup.ts';
-export { clientKinds } from './exchange/client-kinds.ts';
-export type * from './exchange/client-shares.ts';
-export type { StoreRefFields } from './exchange/commands/exchange-support.ts';
-export type * from './exchange/databases/world.ts';
-export type * from './exchange/world.ts';
-export type * from './goexchange/world.ts';
-export type { DeviceSetup } from './hardware/device-setup.ts';
-export type * from './hardware/world.ts';
-export type * from './records/clue.ts';
-export { listUnsafeActs } from './run/conduct/record-unsafe-acts.ts';
+export type { DiskSetup, WorldSetup } from './engine/world-setup.ts';
+
+// World state, IDs, events and rejection reasons
+
+export type { ChartTransition, TransitionObserver } from './core/chart-transition.ts';
+export type { Cause, DomainEvent } from './core/domain-event.ts';
+export type { DomainEventDataByType, DomainEventType } from './core/event-types.ts';
+export type { ManualRepair } from './core/fault-spec.ts';
+export type { FaultKind, FaultTarget } from './core/faults.ts';
 export {
-  type Constraint,
-  isTraineeCause,
-  type UnsafeAct,
-  type UnsafeRule,
-  unsafeRules,
-} from './run/conduct/unsafe-act.ts';
-export { faultKinds, faultSpecs, findAffectedObjectName, findFaultSpec } from './run/faults/fault-specs.ts';
+  type CableId,
+  type DeviceId,
+  type DiskId,
+  deviceId,
+  type EvsId,
+  type GroupId,
+  type JobId,
+  type NetworkId,
+  type NicId,
+  type NodeId,
+  nicId,
+  nodeId,
+  type PortId,
+  portId,
+  type ResourceId,
+} from './core/ids.ts';
+export {
+  acceptedResult,
+  type CommandResult,
+  type Reason,
+  type ReasonCode,
+  type ReasonParams,
+  reasonCodes,
+  rejectedResult,
+} from './core/reasons.ts';
+export type { TimingProfile } from './core/timing.ts';
+export { CopyOnWriteTables } from './core/tx.ts';
+export type { World } from './core/world.ts';
+
+// Hardware
+
+export type { DeviceSetup } from './hardware/device-setup.ts';
+export type {
+  Battery,
+  Cable,
+  CableKind,
+  Device,
+  DeviceKind,
+  Disk,
+  DiskMirror,
+  HardwareCertification,
+  PartPort,
+  Port,
+  PortKind,
+  Volume,
+  Zone,
+} from './hardware/world.ts';
+export type { Shelf, ShelfCard, ShelfDevice } from './shelf/world.ts';
+
+// Windows and Active Directory
+
+export type { InitialComputerConfig } from './windows/clean-install.ts';
+export type { ComputerObject, Directory, DomainController, PolicyScope } from './windows/directory/world.ts';
+export type { ServerRole } from './windows/directory-roles.ts';
+export { withNamedServicesInstalled } from './windows/installed-services.ts';
+export type {
+  DomainAdministratorGroup,
+  ExchangeDelegation,
+  ExchangeGroup,
+  ExchangeRole,
+  UserRight,
+} from './windows/principals.ts';
+export type { RegistryValue, RegistryValueType } from './windows/registry-values.ts';
+export type {
+  Account,
+  AnswerFile,
+  BackupContent,
+  BackupKind,
+  BackupSet,
+  BoundAddress,
+  ComputerNode,
+  ExchangeComponent,
+  Job,
+  JobOf,
+  JobStep,
+  Nic,
+  ServicePack,
+  ServiceStartType,
+  WindowsComponent,
+  WindowsEdition,
+} from './windows/world.ts';
+
+// Network Load Balancing
+
+export type {
+  NlbAffinity,
+  NlbCluster,
+  NlbFiltering,
+  NlbHost,
+  NlbHostAction,
+  NlbMode,
+  NlbPortAction,
+  NlbPortRule,
+} from './balancing/world.ts';
+
+// Server cluster
+
+export type {
+  NewVirtualServerFields,
+  VirtualServerResourceFields,
+} from './cluster/commands/configure-application.ts';
+export { shouldBeOnline } from './cluster/groups/persistent-state.ts';
+export type { ParameterKind } from './cluster/resource-types/parameter-spec.ts';
+export type {
+  BasicParameterKey,
+  Parameter,
+  ParameterKey,
+  RequiredParameter,
+} from './cluster/resource-types/resource-type-specs.ts';
+export { findMissingRequirement } from './cluster/resources/completeness.ts';
+export type { ResourceParameterFields } from './cluster/resources/parameter-fields.ts';
+export type {
+  Cluster,
+  ClusterNetwork,
+  FailbackPolicy,
+  Group,
+  NetworkRole,
+  Resource,
+  ResourceTypeName,
+  RestartAction,
+  ScriptedResourceBehavior,
+  StoredProperty,
+} from './cluster/world.ts';
+
+// Exchange and store maintenance
+
+export { clientKinds } from './exchange/client-kinds.ts';
+export type { ClientKind, ClientShares } from './exchange/client-shares.ts';
+export type { StoreRefFields } from './exchange/commands/exchange-support.ts';
+export type {
+  BackedUpStore,
+  BackupPolicy,
+  BackupProblem,
+  BackupSchedule,
+  BackupSelection,
+  DatabaseFile,
+  DatabaseImage,
+  LooseFile,
+  Range,
+  StoreBackup,
+  StoreBackupType,
+} from './exchange/databases/world.ts';
+export type {
+  ExchangeVirtualServer,
+  InitialMailboxLayout,
+  MailProtocol,
+  MessageStore,
+  StorageGroup,
+} from './exchange/world.ts';
+export type {
+  MaintenanceJob,
+  MaintenanceResult,
+  MaintenanceRun,
+  MaintenanceScript,
+  StoreName,
+  StoreReport,
+} from './goexchange/world.ts';
+
+// Design challenges
+
+export type {
+  Catalog,
+  ChallengeRules,
+  LicenseKind,
+  MaintenanceState,
+  Reliability,
+} from './design/challenge-rules.ts';
+export { designLimits, designSchema } from './design/design-schema.ts';
+export { emptyDesignSheet, findCountedAttempt, getChallengeState, readDesign } from './design/read-design.ts';
+export type { Design, DesignAttempt, DesignSheet, VirtualServerPlan } from './design/world.ts';
+
+// Logs
+
+export type { Clue, LocatedClue, StateClue } from './records/clue.ts';
+
+// Faults, objectives and scoring
+
+export { listUnsafeActs } from './run/conduct/record-unsafe-acts.ts';
+export { type Constraint, isTraineeCause, type UnsafeAct } from './run/conduct/unsafe-act.ts';
+export { faultKinds, faultSpecs, findAffectedObjectName } from './run/faults/fault-specs.ts';
 export { type FaultOccurrence, pinFaultsToOccurrences, pinFaultTarget } from './run/faults/pin-faults.ts';
 export { type FaultOnTarget, listInjectableFaults } from './run/faults/possible-faults.ts';
 export { listUnrepairedFaults } from './run/faults/unrepaired-faults.ts';
 export { forecastDowntime, isBackgroundEvent, type LossInterval } from './run/forecast.ts';
-export type * from './run/goal.ts';
-export type * from './run/incident/incident.ts';
-export { causeKinds, causeRoles, incidentStatuses } from './run/incident/incident.ts';
+export type { ColleagueAction, DelayedTrigger, FlappingCycle, Objective } from './run/goal.ts';
+export {
+  type CauseKind,
+  type CauseRole,
+  type CauseSetup,
+  causeKinds,
+  causeRoles,
+  type Diagnosis,
+  type Evidence,
+  type IncidentCause,
+  incidentStatuses,
+  type StatusUpdate,
+} from './run/incident/incident.ts';
 export { listInvariantViolations } from './run/invariants.ts';
-export type * from './run/ledger.ts';
+export type { DowntimeKind, OngoingOutage, RiskReason } from './run/ledger.ts';
 export {
   getMedalLimits,
   type MedalLimits,
@@ -89,21 +240,22 @@ export {
 } from './run/medal.ts';
 export {
   countOwnUsers,
-  type FailoverTest,
   isVersionMismatch,
   listFailoverTests,
   listOwnOutages,
   type OwnOutage,
 } from './run/own-outages.ts';
-export type * from './run/predicate.ts';
-export {
-  buildScoreReport,
-  type EvsDowntimeRow,
-  getSlaCreditBand,
-  listDowntimeRows,
-} from './run/score.ts';
-export type * from './run/score-report.ts';
-export type { RemedyCommand } from './run/weaknesses/weakness.ts';
+export type { Predicate } from './run/predicate.ts';
+export { buildScoreReport, type EvsDowntimeRow, getSlaCreditBand, listDowntimeRows } from './run/score.ts';
+export type {
+  Assessment,
+  AvoidableOutage,
+  DesignScores,
+  DowntimeAccount,
+  DowntimeCauseRow,
+  Medal,
+  ScoreReport,
+} from './run/score-report.ts';
 export type { WeaknessId } from './run/weaknesses/weakness-id.ts';
 export {
   getRemedyCommands,
@@ -112,13 +264,7 @@ export {
   type Weakness,
   weaknessIds,
 } from './run/weaknesses/weaknesses.ts';
-export * from './selectors.ts';
-export type * from './shelf/world.ts';
-export type { InitialComputerConfig } from './windows/clean-install.ts';
-export type * from './windows/directory/world.ts';
-export type * from './windows/directory-roles.ts';
-export { withNamedServicesInstalled } from './windows/installed-services.ts';
-export type * from './windows/iscsi-world.ts';
-export type * from './windows/principals.ts';
-export type * from './windows/registry-values.ts';
-export type * from './windows/world.ts';
+
+// Names from earlier releases
+
+export * from './deprecated.ts';

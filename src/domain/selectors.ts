@@ -1,5 +1,230 @@
+// The functions and constants with which other layers read a world. None of them changes it.
+
+// World tables and statecharts
+
+export { isValidMask, isValidUnicastAddress, networkAddress } from './core/addresses.ts';
+export {
+  chartStatePath,
+  clusterServiceChartId,
+  computerChartId,
+  groupChartId,
+  interfaceChartId,
+  NLB_CHART_ID,
+  nlbHostChartId,
+  resourceChartId,
+} from './core/charts.ts';
+export {
+  type BrowserLocation,
+  blocksExternalPing,
+  browserLocations,
+  type FirewallTraffic,
+  firewallTrafficKinds,
+  isBlockedByFirewall,
+  type NlbPlug,
+  nlbPlugs,
+} from './core/network-environment.ts';
+export { type ResourceState, resourceState, resourceStateFromStatePath } from './core/resource-state.ts';
+export {
+  findCableAtPort,
+  findDeviceByName,
+  findDiskByLetter,
+  findEvsByName,
+  findGroupByName,
+  findNetworkByName,
+  findNodeByName,
+  findResourceByName,
+  listDevicePorts,
+  memoizeByIdentity,
+  rows,
+  sameName,
+} from './core/tables.ts';
+export { isSameExceptForTime } from './core/world-equality.ts';
+export { addSourceComputerToCommand } from './engine/source-computer.ts';
+
+// Hardware
+
+export { getBatteryChargeMs } from './hardware/batteries.ts';
+export {
+  getPortSegmentId,
+  hasInputPower,
+  hasPower,
+  isDeviceOn,
+  listLiveFeedsForDevice,
+  portLinkState,
+  segmentHasUplink,
+} from './hardware/devices.ts';
+export { getDiskSignature, getExpectedSignature, isSignatureRecognized } from './hardware/disk-signatures.ts';
+export { findTargetDevice } from './hardware/faults.ts';
+export { serversOnLoop } from './hardware/fibre-channel-loops.ts';
+export { listCurrentArrays } from './hardware/mirrors.ts';
+export { getScsiPortStatus, listFreeRackPositions, type ScsiPortStatus } from './hardware/parts.ts';
+export { findSiteOfRack, listSiteDevices } from './hardware/sites.ts';
+export {
+  checkCableFits,
+  compatibleCableKinds,
+  evaluatePlugCandidates,
+  type PlugCandidate,
+  recommendCableKind,
+} from './hardware/wiring.ts';
+export { hasPowerButton, isPowerSource, isSwitchOrHub } from './hardware/wiring-graph.ts';
+
+// Active Directory
+
+export {
+  findControllerByName,
+  getControllerName,
+  listDomainControllers,
+} from './windows/directory/controllers.ts';
+export {
+  hasExchangeGroupToken,
+  listExchangeGroupMembers,
+  toPlainMemberName,
+} from './windows/directory/exchange-groups.ts';
+export { isRightDefinedByPolicy, listPolicyRightHolders } from './windows/directory/group-policy.ts';
+export { policyScopes } from './windows/directory/world.ts';
+
+// Windows
+
+export {
+  DEFAULT_ADMIN_PASSWORD,
+  findAccountByName,
+  findClusterServiceAccount,
+  listDomainAccounts,
+} from './windows/accounts.ts';
+export { findAddressOwner } from './windows/address-conflicts.ts';
+export { findBackupByNumber, findLatestAsrSet, listComputerBackups } from './windows/backups.ts';
+export {
+  clockOffset,
+  clockSkewErrorParams,
+  exceedsKerberosSkew,
+  parseTimeOfDaySeconds,
+  timeOfDayToClockOffsetSeconds,
+  withLocalTimestamps,
+} from './windows/clock.ts';
+export {
+  componentsToInstall,
+  exchangePrerequisiteComponents,
+  withComponentDependencies,
+} from './windows/components.ts';
+export {
+  computerState,
+  findComputerByDevice,
+  isWindowsRunning,
+  listClusterNodes,
+  listJobsByKind,
+  nicsInBindingOrder,
+  nicsOf,
+  runningJobs,
+} from './windows/computers.ts';
+export {
+  cableStatusAtPort,
+  type DeviceOperatingStatus,
+  deviceOperatingStatus,
+  visibleDeviceStatus,
+} from './windows/device-status.ts';
+export { acceptsDnsUpdates, DNS_TTL_MINUTES, findDnsRecord } from './windows/dns-records.ts';
+export { windowsEditions } from './windows/editions.ts';
+export {
+  allPortals,
+  findIscsiTarget,
+  type IscsiPortal,
+  initiatorIqn,
+  initiatorOf,
+  iscsiPathCount,
+  listDiscoveredTargets,
+  listReachableArrayPortals,
+  listStorageArrayPortals,
+  targetIqn,
+} from './windows/iscsi.ts';
+export { type LocalDisk, listUsbDisks } from './windows/local-disks.ts';
+export {
+  canReachDomainController,
+  domainControllerSegments,
+  findConflictingNic,
+  isNicOperational,
+  isNicReachableByUsers,
+  isWindowsResponsive,
+  listReachableControllers,
+  nicHasLink,
+  nicReachesDomainController,
+  nicsReachEachOther,
+} from './windows/network.ts';
+export { nicAddresses, portsOfNic } from './windows/nic-teams.ts';
+export {
+  domainAdministratorGroups,
+  exchangeGroups,
+  exchangeRoles,
+  localAdministratorsGroup,
+  simulatedUserRights,
+} from './windows/principals.ts';
+export {
+  findCanonicalRegistryKey,
+  listAllRegistryValues,
+  listRegistryKeyValues,
+  subkeysOf,
+} from './windows/registry.ts';
+export {
+  domainAdministratorGroupsOf,
+  exchangeDelegations,
+  exchangeRoleOf,
+  hasUserRight,
+  isLocalAccountName,
+  isLocalAdministrator,
+  isServiceAccountLocalAdmin,
+  listUserRightHolders,
+  localAdministrators,
+  loggedOnUser,
+  missingClusterServiceRights,
+  normalizePrincipalName,
+  qualifiedLocalAdminName,
+  qualifiedUserName,
+} from './windows/security.ts';
+export {
+  canModifyDisk,
+  diskUnreachableReason,
+  findDiskResource,
+  hasStoragePath,
+  isDiskVisible,
+  listNodesWithDiskMounted,
+  storagePathCount,
+  visibleDisks,
+} from './windows/storage.ts';
+export { findVolumeLock } from './windows/volume-locks.ts';
+export {
+  diskLetterOrMountPath,
+  findDiskByLetterOrMountPath,
+  findDiskContainingPath,
+  isLetterTakenLocally,
+  mountPath,
+  volumeAccessPath,
+} from './windows/volumes.ts';
+
+// Network Load Balancing
+
 export { NLB_HEARTBEAT_TIMEOUT_MS } from './balancing/convergence.ts';
-export * from './balancing/hosts.ts';
+export {
+  canServeOwa,
+  defaultPortRule,
+  failedOwaConnectionFraction,
+  findDefaultNlbHost,
+  findNlbHostByName,
+  findNlbHostState,
+  findRuleForTcpPort,
+  getHostPortSettings,
+  getNlbHostState,
+  getNlbPhase,
+  hostsForPort,
+  hostTrafficShare,
+  isHostBalancing,
+  listNlbHostNodes,
+  type NlbHostStatus,
+  nlbHostActions,
+  nlbHostStatus,
+  nlbMacAddress,
+  nlbPortActions,
+  OWA_PORT,
+  trafficSharesForPort,
+} from './balancing/hosts.ts';
 export {
   areHostsSeparated,
   findLearnedHost,
@@ -8,18 +233,14 @@ export {
   resolvesClusterAddress,
   revealsMacAddress,
 } from './balancing/lan.ts';
-export * from './cluster/analysis/analysis.ts';
-export * from './cluster/connectivity.ts';
-export { countRecentFailovers } from './cluster/groups/failover.ts';
-export * from './cluster/groups/group-policy.ts';
-export * from './cluster/members.ts';
-export { isQuorumDefended } from './cluster/membership/quorum-actions.ts';
-export { quorumKind } from './cluster/membership/quorum-kind.ts';
-export { tallyVotes } from './cluster/membership/quorum-votes.ts';
-export { isClusterAuthenticationBroken } from './cluster/membership/service-logon.ts';
-export * from './cluster/missing-hardware.ts';
-export * from './cluster/network-names.ts';
-export * from './cluster/resource-types/exchange-type-names.ts';
+
+// Cluster resources and their types
+
+export {
+  isInformationStore,
+  isSystemAttendant,
+  SYSTEM_ATTENDANT_TYPE,
+} from './cluster/resource-types/exchange-type-names.ts';
 export {
   builtInResourceTypeNames,
   isBuiltInResourceType,
@@ -37,7 +258,7 @@ export {
   isKerberosBroken,
   listComputerObjects,
 } from './cluster/resources/computer-objects.ts';
-export * from './cluster/resources/mount-points.ts';
+export { findMountPointProblem } from './cluster/resources/mount-points.ts';
 export {
   findManagedDnsRecord,
   findNameResource,
@@ -49,16 +270,66 @@ export {
 } from './cluster/resources/name-registration.ts';
 export { listResourceFolders } from './cluster/resources/parameters.ts';
 export { listPrincipalNames } from './cluster/resources/principal-names.ts';
-export * from './cluster/resources/resource-types.ts';
-export * from './cluster/resources/resources.ts';
+export {
+  canCreateResourceOfType,
+  findResourceTypeByName,
+  getTypePollIntervals,
+  isExchangeResourceType,
+  listAvailableResourceTypes,
+  listRegisteredResourceTypes,
+  type RegisteredResourceType,
+} from './cluster/resources/resource-types.ts';
+export { listGroupPossibleOwners, listGroupResources } from './cluster/resources/resources.ts';
 export {
   countRecentFailures,
   decideFailureResponse,
   findLastFailureReason,
 } from './cluster/resources/restart-policy.ts';
 export { findCheckedDisk, findVolumeCheck } from './cluster/resources/volume-checks.ts';
-export * from './cluster/states.ts';
-export * from './cluster/stopped-cluster.ts';
+
+// Cluster nodes, networks, groups and quorum
+
+export { analyzeConfiguration, hasAnalysisErrors } from './cluster/analysis/analysis.ts';
+export { detectNetworks } from './cluster/analysis/networks.ts';
+export { defaultQuorumDisk, resolveQuorumChoice, suitableQuorumDisks } from './cluster/analysis/storage.ts';
+export {
+  type AnalysisCode,
+  type AnalysisRequest,
+  type AnalysisStatus,
+  type AnalysisTask,
+  analysisCodes,
+} from './cluster/analysis/task.ts';
+export {
+  canReachOverNetwork,
+  findNicOnNetwork,
+  interfaceState,
+  isNodeOperational,
+  isSplitByInjectedPartition,
+  listAgreedMemberIds,
+  listClusterPartitions,
+  listOperationalMemberIds,
+  networkState,
+  quorumOwner,
+} from './cluster/connectivity.ts';
+export { countRecentFailovers } from './cluster/groups/failover.ts';
+export { defaultFailoverPolicy } from './cluster/groups/group-policy.ts';
+export { quorumResource } from './cluster/members.ts';
+export { isQuorumDefended } from './cluster/membership/quorum-actions.ts';
+export { quorumKind } from './cluster/membership/quorum-kind.ts';
+export { tallyVotes } from './cluster/membership/quorum-votes.ts';
+export { isClusterAuthenticationBroken } from './cluster/membership/service-logon.ts';
+export { listMissingClusterHardware } from './cluster/missing-hardware.ts';
+export { activeClusterName, clusterNameResource, getActiveNetworkName } from './cluster/network-names.ts';
+export {
+  type GroupState,
+  groupState,
+  type InterfaceState,
+  isGroupBusy,
+  isRunningAsClusterMember,
+  type NetworkState,
+  type NodeState,
+  nodeState,
+} from './cluster/states.ts';
 export {
   type ClusterObjectRef,
   detectionProperties,
@@ -66,74 +337,224 @@ export {
   listStoredProperties,
   type StoredPropertyChange,
 } from './cluster/stored-properties.ts';
-export * from './cluster/virtual-servers.ts';
-export * from './core/charts.ts';
 export {
-  type BrowserLocation,
-  blocksExternalPing,
-  browserLocations,
-  type FirewallTraffic,
-  firewallTrafficKinds,
-  isBlockedByFirewall,
-  type NlbPlug,
-  nlbPlugs,
-} from './core/network-environment.ts';
-export * from './core/tables.ts';
-export * from './core/world-equality.ts';
-export * from './engine/source-computer.ts';
-export * from './exchange/availability.ts';
-export * from './exchange/certificates.ts';
+  findClientNetworkForAddress,
+  isVirtualServer,
+  listVirtualServerGroups,
+} from './cluster/virtual-servers.ts';
+
+// Databases, logs and backups
+
+export {
+  canRollForward,
+  findLastBackupTime,
+  findSavedStore,
+  getBackupState,
+  isBackupInHistory,
+  storeBackupTypes,
+} from './exchange/databases/backup-history.ts';
+export { getDefaultBackupPolicy, isDatabaseFault } from './exchange/databases/backup-policy.ts';
+export { findBackupSchedule, msUntilScheduledBackup } from './exchange/databases/backup-schedules.ts';
+export { listSelectedStores, RETAINED_BACKUPS } from './exchange/databases/backups.ts';
+export { freeSpaceOnComputerMb } from './exchange/databases/commands/file-support.ts';
+export {
+  type DataFile,
+  findStoreAt,
+  isDataFileLocked,
+  listDatabases,
+  listDataFiles,
+} from './exchange/databases/data-files.ts';
+export {
+  countEmptyMailboxes,
+  getMailCompleteness,
+  getShutdownState,
+  listMissingLogs,
+  unusedDatabaseMb,
+} from './exchange/databases/database-files.ts';
+export { toStreamingPath } from './exchange/databases/database-sizes.ts';
+export { type DatabaseTool, findToolDatabase, getToolProgram } from './exchange/databases/database-tools.ts';
+export { DEFAULT_BACKUP_TIME } from './exchange/databases/default-backup.ts';
+export { predictFreeSpaceTime } from './exchange/databases/disk-space.ts';
+export {
+  type FileLocation,
+  getArchiveShare,
+  isAtLocation,
+  isInFolder,
+  looseFileMb,
+  QUARANTINE_FOLDER,
+} from './exchange/databases/loose-files.ts';
+export { findFileProblem } from './exchange/databases/mounting.ts';
+export { countInRanges, intersectRanges, mergeRanges, subtractRanges } from './exchange/databases/ranges.ts';
+export {
+  areStoresBackedUp,
+  hasLostMail,
+  listMailLosses,
+  type MailLoss,
+} from './exchange/databases/recovery-status.ts';
+export { getHostName, isStoreRunning } from './exchange/databases/store-host.ts';
+export { getStoreState, hasDatabaseJob, isKeptDismounted } from './exchange/databases/store-state.ts';
+export {
+  formatLogFileName,
+  formatLogGeneration,
+  getCheckpointLog,
+  getCurrentLog,
+  getLogPrefix,
+  INITIAL_LOGS_MB,
+  LOG_FILE_MB,
+  listLogFiles,
+} from './exchange/databases/transaction-logs.ts';
+
+// Exchange servers and clients
+
+export {
+  availabilityOverHorizon,
+  countAffectedEvsUsers,
+  countAllAffectedUsers,
+  countScoredUsers,
+  countUnavailableMailboxes,
+  countWeightedAffectedEvsUsers,
+  countWeightedEmptyMailboxUsers,
+  getClientUserCounts,
+  getLossWeightedUserCount,
+  hasMailServiceStarted,
+  listScoredEvss,
+  lostUserMs,
+  lostUserMsForEvs,
+} from './exchange/availability.ts';
+export { meetsSslRequirement, nodesWithoutCertificate } from './exchange/certificates.ts';
 export { EMPTY_MAILBOX_WEIGHT_PERCENT } from './exchange/client-kinds.ts';
 export { findCachedDnsRecord } from './exchange/client-problems.ts';
-export * from './exchange/clients.ts';
-export { listBlockedUpgrades } from './exchange/commands/upgrade-virtual-server.ts';
-export * from './exchange/connected-users.ts';
-export { freeSpaceOnComputerMb } from './exchange/databases/commands/file-support.ts';
-export * from './exchange/databases/selectors.ts';
-export { hasExchangeAuditingRight, listRespondingControllers } from './exchange/directory-access.ts';
 export {
-  countUsersUnableToLogOn,
-  isMailAwaitingDirectoryLookup,
-} from './exchange/directory-outage.ts';
-export * from './exchange/disk-stalls.ts';
-export { isDiskIoSlow } from './exchange/disk-stalls.ts';
-export * from './exchange/exchange-resources.ts';
-export * from './exchange/exchange-servers.ts';
-export * from './exchange/free-space.ts';
+  computeClientUserCounts,
+  isInboundMailDelayed,
+  isProtocolAvailable,
+  splitUsersByClient,
+  sumAffectedUsers,
+} from './exchange/clients.ts';
+export { listBlockedUpgrades } from './exchange/commands/upgrade-virtual-server.ts';
+export { type EvsUserCounts, listEvsUserCountsOnNode } from './exchange/connected-users.ts';
+export { hasExchangeAuditingRight, listRespondingControllers } from './exchange/directory-access.ts';
+export { countUsersUnableToLogOn, isMailAwaitingDirectoryLookup } from './exchange/directory-outage.ts';
+export { isDiskIoStalled } from './exchange/disk-stalls.ts';
+export { findEvsInGroup, findSystemAttendant, listNonOrphanedEvss } from './exchange/exchange-resources.ts';
+export {
+  defaultMonitoredServices,
+  type EvsMonitoringStatus,
+  findEvsResource,
+  getEvsIpAddress,
+  getEvsMonitoringStatus,
+  hasSystemManager,
+  isMonitoredServiceRunning,
+  listExchangeVirtualServers,
+  type MonitoredService,
+  mailProtocols,
+  protocolResource,
+  protocolSettings,
+  resourceTypeByProtocol,
+} from './exchange/exchange-servers.ts';
+export {
+  freeDiskSpaceMb,
+  freeSpaceAtPathMb,
+  requiredDiskSizeMb,
+  systemDiskSize,
+  usableDiskSpaceMb,
+} from './exchange/free-space.ts';
 export { answersToOwaName, listActiveHostHeaders } from './exchange/host-headers.ts';
 export { areUsersPromptedForPassword } from './exchange/kerberos.ts';
 export { serverLoadParameters } from './exchange/load-model.ts';
-export * from './exchange/mail-state.ts';
+export { mailServiceState } from './exchange/mail-state.ts';
 export { findProtocolLogNode } from './exchange/protocol-bindings.ts';
-export * from './exchange/protocol-services.ts';
-export { exchangeServices } from './exchange/protocol-services.ts';
+export { exchangeServices, serviceStartTypes, startTypeOf } from './exchange/protocol-services.ts';
 export { listUsersWithoutAddress } from './exchange/recipient-updates.ts';
-export * from './exchange/server-roles.ts';
-export * from './exchange/stores.ts';
-export * from './exchange/versions.ts';
-export * from './goexchange/agents.ts';
+export {
+  type AssignableRole,
+  assignableRoles,
+  findDefaultPublicStoreServer,
+  findEvsHoldingRole,
+  hasServerRole,
+  publicStoreOf,
+  routingGroupHasConnector,
+  routingGroupMembers,
+} from './exchange/server-roles.ts';
+export {
+  baseNameOf,
+  countDismountedMailboxes,
+  countMailboxes,
+  type DismountReason,
+  databaseMb,
+  driveLetterOfPath,
+  findMailboxMoveFromStore,
+  findOriginalStore,
+  findStorageGroupByName,
+  findStoreByName,
+  getDismountReason,
+  getStoreDismountReason,
+  isRecoveryGroup,
+  listAllowedDataDriveLetters,
+  listAllStorageGroups,
+  listAllStores,
+  logsShareDatabaseDisk,
+  MAX_STORAGE_GROUPS,
+  RECOVERY_GROUP_NAME,
+  type StoreWithStorageGroup,
+  storesOf,
+} from './exchange/stores.ts';
+export {
+  canRunExchangeVersion,
+  compareExchangeVersions,
+  type ExchangeVersion,
+  getExchangeBuild,
+  hasExchangeServicePack,
+} from './exchange/versions.ts';
+
+// Store maintenance
+
+export {
+  findActiveMaintenanceRun,
+  findDesignatedEvs,
+  findLicenseProblem,
+  findMaintenanceJobByName,
+  findNodeLicense,
+  hostsDesignatedEvs,
+  listEvssOnNode,
+  listIgnoredEvsNames,
+  listJobStoreNames,
+} from './goexchange/agents.ts';
 export { buildMaintenanceSchedule } from './goexchange/commands/plan-maintenance-job.ts';
 export { predictMaintenanceRunStatus } from './goexchange/readiness.ts';
-export * from './goexchange/scripts.ts';
-export { getBatteryChargeMs } from './hardware/batteries.ts';
-export * from './hardware/devices.ts';
-export { getDiskSignature, getExpectedSignature, isSignatureRecognized } from './hardware/disk-signatures.ts';
-export { findTargetDevice } from './hardware/faults.ts';
-export * from './hardware/fibre-channel-loops.ts';
-export { listCurrentArrays } from './hardware/mirrors.ts';
-export * from './hardware/parts.ts';
-export { findSiteOfRack, listSiteDevices } from './hardware/sites.ts';
-export { isPowerSource, isSwitchOrHub } from './hardware/wiring-graph.ts';
-export * from './records/cluster-log.ts';
+export {
+  estimateMaintenanceImpact,
+  maintenanceEndTime,
+  maintenanceScriptIds,
+  repeatIntervals,
+} from './goexchange/scripts.ts';
+
+// Event logs, services and performance data
+
+export { buildClusterLog, type ClusterLogLine, MAX_CLUSTER_LOG_LINES } from './records/cluster-log.ts';
+export type {
+  ClusterLogComponent,
+  ClusterLogLevel,
+  ClusterLogMessageKey,
+} from './records/cluster-log-catalog.ts';
 export { failureStatus } from './records/failure-status.ts';
-export * from './records/pinned-entries.ts';
-export * from './records/processes.ts';
-export * from './records/service-catalog.ts';
-export * from './records/service-rows.ts';
-export * from './records/store-memory.ts';
-export * from './records/system-load.ts';
-export { missingRightsStatus } from './records/windows-event-catalog.ts';
-export * from './records/windows-events.ts';
+export { findPinnedEvent, findPinnedLogLine } from './records/pinned-entries.ts';
+export { type Process, type ProcessCategory, runningProcesses } from './records/processes.ts';
+export {
+  getServiceEntry,
+  installedServices,
+  type ServiceId,
+  type StartType,
+} from './records/service-catalog.ts';
+export { type ServiceReadOnlyReason, type ServiceRow, serviceRows } from './records/service-rows.ts';
+export { readStoreMemoryCounters, type StoreMemoryCounters } from './records/store-memory.ts';
+export { type ComputerLoad, computerLoad, listNicLoads, type NicLoad } from './records/system-load.ts';
+export { missingRightsStatus, type WindowsEventSourceAndId } from './records/windows-event-catalog.ts';
+export type { WindowsEventLevel } from './records/windows-event-definition.ts';
+export { listWindowsEvents, type WindowsEvent } from './records/windows-events.ts';
+
+// Faults, incidents, objectives and downtime
+
 export {
   areObjectivesMet,
   CLOSING_MS,
@@ -142,60 +563,34 @@ export {
   isWrappingUp,
   WRAP_UP_MS,
 } from './run/closing.ts';
-export { listComplaints } from './run/complaints.ts';
-export * from './run/failure-detection.ts';
-export * from './run/fault-outcome.ts';
+export { listDetectedNodeFailures } from './run/failure-detection.ts';
+export { getFaultTargetAndNewOwner } from './run/fault-outcome.ts';
 export { findFaultSpec } from './run/faults/fault-specs.ts';
 export { listTechnicianCallOptions } from './run/faults/technician-calls.ts';
-export * from './run/incident/diagnosis.ts';
+export {
+  type GradedDiagnosis,
+  gradeDiagnosis,
+  type IncidentComponent,
+  listCauseComponents,
+  listIncidentComponents,
+  serviceComponents,
+} from './run/incident/diagnosis.ts';
 export {
   isIncidentCommand,
   isPinned,
   MAX_EVIDENCE,
   MAX_STATUS_UPDATES,
 } from './run/incident/incident-commands.ts';
-export {
-  listUnfixedCauses,
-  listUnfixedRequiredCauseIds,
-} from './run/incident/incident-state.ts';
+export { listUnfixedCauses, listUnfixedRequiredCauseIds } from './run/incident/incident-state.ts';
 export { listLatentDefects } from './run/latent-defects.ts';
-export * from './run/monitoring.ts';
+export { listReportedRisks, type RiskReportingMode, riskReportingModes } from './run/monitoring.ts';
 export { getGroupOwnerName } from './run/object-conditions.ts';
-export * from './run/progress.ts';
+export { type ConditionProgress, getConditionProgress, type StepCondition } from './run/progress.ts';
 export { isSettling } from './run/recovery-phase.ts';
-export * from './run/risk.ts';
-export * from './run/run-events.ts';
+export { listCurrentRiskReasons } from './run/risk.ts';
+export { eventsSinceRunStart, faultIdStartedBy } from './run/run-events.ts';
 export { isUndone, listUndoneObjectiveIds } from './run/standing-objectives.ts';
-export * from './windows/accounts.ts';
-export { findAddressOwner } from './windows/address-conflicts.ts';
-export * from './windows/backups.ts';
-export * from './windows/clock.ts';
-export * from './windows/components.ts';
-export * from './windows/computers.ts';
-export * from './windows/device-status.ts';
-export * from './windows/directory/controllers.ts';
-export {
-  hasExchangeGroupToken,
-  listExchangeGroupMembers,
-  toPlainMemberName,
-} from './windows/directory/exchange-groups.ts';
-export { isRightDefinedByPolicy, listPolicyRightHolders } from './windows/directory/group-policy.ts';
-export { policyScopes } from './windows/directory/world.ts';
-export { acceptsDnsUpdates, DNS_TTL_MINUTES, findDnsRecord } from './windows/dns-records.ts';
-export * from './windows/editions.ts';
-export * from './windows/iscsi.ts';
-export * from './windows/local-disks.ts';
-export * from './windows/network.ts';
-export * from './windows/nic-teams.ts';
-export {
-  domainAdministratorGroups,
-  exchangeGroups,
-  exchangeRoles,
-  localAdministratorsGroup,
-  simulatedUserRights,
-} from './windows/principals.ts';
-export * from './windows/registry.ts';
-export * from './windows/security.ts';
-export * from './windows/storage.ts';
-export { findVolumeLock } from './windows/volume-locks.ts';
-export * from './windows/volumes.ts';
+
+// Names from earlier releases
+
+export * from './deprecated-selectors.ts';

@@ -11,3 +11,8 @@ export {
 } from './rng.ts';
 export { /** @deprecated */ toStatePath as pathOf } from './statechart-host.ts';
 export { /** @deprecated */ addDelay as after } from './time.ts';
+
+// Released names that no other folder uses. To use one, move it to `index.ts`.
+
+export { InvariantError } from './assert.ts';
+export type { QueuePriority } from './queue.ts';

@@ -1,18 +1,19 @@
-export { InvariantError, invariant } from './assert.ts';
+export { invariant } from './assert.ts';
 export { findClosestMatch } from './closest-match.ts';
 export * from './deprecated.ts';
 export { exhaust } from './exhaust.ts';
 export { hashOf, IncrementalHasher, serializeCanonical } from './hash.ts';
 export type { Actor, CommandLogEntry } from './log.ts';
-export type { QueuedEvent, QueueItem, QueuePriority } from './queue.ts';
-export { cancelTimer, enqueue, queuePriorities } from './queue.ts';
-export type { Result } from './result.ts';
-export { err, ok } from './result.ts';
-export type { RngState } from './rng.ts';
-export { drawRandom, drawRandomBetween } from './rng.ts';
+export { cancelTimer, enqueue, type QueuedEvent, type QueueItem, queuePriorities } from './queue.ts';
+export { err, ok, type Result } from './result.ts';
+export { drawRandom, drawRandomBetween, type RngState } from './rng.ts';
 export { shuffled } from './shuffled.ts';
 export type { StatechartEffect } from './statechart-actions.ts';
-export type { ChartState, ChartStepResult } from './statechart-host.ts';
-export { startChart, stepChart, toStatePath } from './statechart-host.ts';
-export type { SimTime } from './time.ts';
-export { addDelay, hours, minutes, ms, seconds } from './time.ts';
+export {
+  type ChartState,
+  type ChartStepResult,
+  startChart,
+  stepChart,
+  toStatePath,
+} from './statechart-host.ts';
+export { addDelay, hours, minutes, ms, type SimTime, seconds } from './time.ts';

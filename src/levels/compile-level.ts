@@ -2,13 +2,12 @@ import {
   type Directory,
   type DiskSetup,
   defaultTiming,
-  exchangePrerequisiteComponents,
   type InitialComputerConfig,
   type Shelf,
   type TimingProfile,
   type WorldSetup,
-  withComponentDependencies,
 } from '#domain';
+import { exchangePrerequisiteComponents, withComponentDependencies } from '#domain/selectors';
 import { err, ok, type Result } from '#kernel';
 import { applyCausesToTexts } from './cause-text.ts';
 import { compileChallenge } from './challenge/compile-challenge.ts';

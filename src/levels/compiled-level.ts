@@ -1,12 +1,5 @@
-import type {
-  Clue,
-  Command,
-  DowntimeKind,
-  Medal,
-  RiskReportingMode,
-  StepCondition,
-  WorldSetup,
-} from '#domain';
+import type { Clue, Command, DowntimeKind, Medal, WorldSetup } from '#domain';
+import type { RiskReportingMode, StepCondition } from '#domain/selectors';
 import type { ConsoleId } from './console-ids.ts';
 import type { CourseMetadata } from './course-metadata.ts';
 import type { TaskDefinition } from './tasks/task-types.ts';

@@ -22,3 +22,9 @@ export {
   /** @deprecated */
   timeOfDayToMs as timeOfDayMs,
 } from './units.ts';
+
+// Released names that no other folder uses. To use one, move it to `index.ts`.
+
+export type { LevelSetupSteps, ObjectiveStep } from './compiled-level.ts';
+export type { SchemaFieldSummary } from './json-schema.ts';
+export { sizePattern, sizeToMb } from './units.ts';

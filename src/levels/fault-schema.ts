@@ -1,5 +1,6 @@
 import { z } from 'zod';
-import { type FaultKind, type FaultTarget, faultSpecs, firewallTrafficKinds } from '#domain';
+import { type FaultKind, type FaultTarget, faultSpecs } from '#domain';
+import { firewallTrafficKinds } from '#domain/selectors';
 import {
   durationSchema,
   evsNameSchema,

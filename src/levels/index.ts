@@ -2,7 +2,18 @@ export { applyCausesToTexts, type CauseText, getCauseText, withoutPendingFixes }
 export type { ChapterId } from './chapters.ts';
 export { compileLevel } from './compile-level.ts';
 export { compileSteps } from './compile-script.ts';
-export type * from './compiled-level.ts';
+export type {
+  CompiledLevel,
+  CompiledScriptStep,
+  FaultyRun,
+  LevelVariant,
+  LevelWithFaultyRuns,
+  ObjectiveDisplayData,
+  ScriptedMistake,
+  ScriptVariation,
+  UncheckedLevelData,
+  VariantPool,
+} from './compiled-level.ts';
 export { type ConsoleId, consoleIds } from './console-ids.ts';
 export type { CourseMetadata, Skill } from './course-metadata.ts';
 export * from './deprecated.ts';
@@ -26,7 +37,7 @@ export {
   getObjectiveFormFields,
   timingKeys,
 } from './forms.ts';
-export { levelJsonSchema, listSchemaFields, type SchemaFieldSummary } from './json-schema.ts';
+export { levelJsonSchema, listSchemaFields } from './json-schema.ts';
 export {
   type LevelError,
   type LevelErrorCode,
@@ -51,8 +62,6 @@ export {
   durationPattern,
   durationToMs,
   msToDuration,
-  sizePattern,
-  sizeToMb,
   timeOfDayPattern,
   timeOfDayToMs,
   weekdays,

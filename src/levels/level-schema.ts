@@ -1,5 +1,6 @@
 import { z } from 'zod';
-import { clientKinds, exchangePrerequisiteComponents, riskReportingModes, windowsEditions } from '#domain';
+import { clientKinds } from '#domain';
+import { exchangePrerequisiteComponents, riskReportingModes, windowsEditions } from '#domain/selectors';
 import { causeSchema } from './cause-schema.ts';
 import { challengeSchema } from './challenge/challenge-schema.ts';
 import { chapters, defaultChapter } from './chapters.ts';

@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { browserLocations, nlbPlugs } from '#domain';
+import { browserLocations, nlbPlugs } from '#domain/selectors';
 import { dnsNameSchema } from './field-schemas.ts';
 
 /** The schema for a level's `webAccess` key. */

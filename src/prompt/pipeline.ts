@@ -1,4 +1,5 @@
-import { addSourceComputerToCommand, validateCommand } from '#domain';
+import { validateCommand } from '#domain';
+import { addSourceComputerToCommand } from '#domain/selectors';
 import type { Stage } from './command-line.ts';
 import { isFailureExitCode } from './errors.ts';
 import { fileErrorLine, readSimulatedFile } from './files/file-access.ts';

@@ -1,4 +1,5 @@
-import type { ClusterLogLine, Command, CommandResult, ReasonCode, ReasonParams, World } from '#domain';
+import type { Command, CommandResult, ReasonCode, ReasonParams, World } from '#domain';
+import type { ClusterLogLine } from '#domain/selectors';
 import type { PromptMessageKey } from './text-keys.ts';
 
 /** Shell state that persists between command lines. */

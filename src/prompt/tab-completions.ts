@@ -1,11 +1,11 @@
+import type { World } from '#domain';
 import {
   builtInResourceTypeNames,
   listAllRegistryValues,
   listClusterNodes,
   listRegisteredResourceTypes,
   rows,
-  type World,
-} from '#domain';
+} from '#domain/selectors';
 import { type ClusterObjectType, parseClusterCommandLine } from './cluster/cluster-command-line.ts';
 import { clusterSubcommands } from './cluster/cluster-program.ts';
 import { lastStageText } from './command-line.ts';

@@ -4,7 +4,7 @@ import {
   getHostName,
   listAllowedDataDriveLetters,
   listGroupResources,
-} from '#domain';
+} from '#domain/selectors';
 import type { GivenEvs } from './given-schema.ts';
 import type { LabBuilder } from './lab-builder.ts';
 import { groupPropertiesCommand, omitUndefined } from './properties.ts';

@@ -1,12 +1,12 @@
 import {
   beginRun,
   createBaseWorld,
-  findNetworkByName,
   type Reason,
   type World,
   type WorldSetup,
   withNamedServicesInstalled,
 } from '#domain';
+import { findNetworkByName } from '#domain/selectors';
 import { err, hours, ms, ok, type Result } from '#kernel';
 import { worldToScriptTarget } from '#session';
 import { buildEvs, configureLogs } from './build-evs.ts';

@@ -1,12 +1,11 @@
+import type { Command, World } from '#domain';
 import {
-  type Command,
   defaultPortRule,
   findNlbHostState,
   getNlbPhase,
   isWindowsRunning,
   nlbHostStatus,
-  type World,
-} from '#domain';
+} from '#domain/selectors';
 import type { LabBuilder } from './lab-builder.ts';
 import { getAdapterPortForNetwork, getPublicNetworkName, type LabInventory } from './lab-setup.ts';
 import { expandNlbHosts, type GivenNlb, type GivenPortRule, toNlbPortRule } from './nlb-schema.ts';

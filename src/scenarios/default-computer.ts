@@ -1,13 +1,12 @@
+import { nodeId, type World } from '#domain';
 import {
   findDiskContainingPath,
   findEvsByName,
   getHostName,
   listNodesWithDiskMounted,
-  nodeId,
   nodeState,
   rows,
-  type World,
-} from '#domain';
+} from '#domain/selectors';
 import { listProgramCalls } from '#prompt';
 
 const diskPrograms = ['eseutil', 'isinteg', 'chkdsk', 'dir'];

@@ -1,13 +1,11 @@
+import type { RequiredParameter, ResourceParameterFields, World } from '#domain';
 import {
   findDiskResource,
   findResourceByName,
   isBuiltInResourceType,
   listRequiredParameters,
-  type RequiredParameter,
-  type ResourceParameterFields,
   rows,
-  type World,
-} from '#domain';
+} from '#domain/selectors';
 import type { GivenResource } from './given-schema.ts';
 import { getPublicNetworkName, type LabInventory } from './lab-setup.ts';
 

@@ -1,5 +1,6 @@
 import { z } from 'zod';
-import { browserLocations, clientKinds, exchangePrerequisiteComponents, windowsEditions } from '#domain';
+import { clientKinds } from '#domain';
+import { browserLocations, exchangePrerequisiteComponents, windowsEditions } from '#domain/selectors';
 import { clockSchema, countSchema, nameSchema, namesSchema, sizeSchema, spanSchema } from './fields.ts';
 import { nlbSchema } from './nlb-schema.ts';
 

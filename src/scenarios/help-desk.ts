@@ -1,16 +1,15 @@
+import type { ExchangeVirtualServer, World } from '#domain';
 import {
   areUsersPromptedForPassword,
   countAffectedEvsUsers,
   countEmptyMailboxes,
-  type ExchangeVirtualServer,
   isMailAwaitingDirectoryLookup,
   isProtocolAvailable,
   listUsersWithoutAddress,
   mailServiceState,
   rows,
   sameName,
-  type World,
-} from '#domain';
+} from '#domain/selectors';
 import { minutes } from '#kernel';
 
 export const complaints = [

@@ -1,24 +1,18 @@
+import type { Command, CommandOf, CommandResult, Reason, ResourceTypeName, World, WorldSetup } from '#domain';
 import {
-  type Command,
-  type CommandOf,
-  type CommandResult,
   findGroupByName,
   findNodeByName,
   findResourceByName,
+  getGroupOwnerName,
   groupState,
   listClusterNodes,
   listGroupResources,
   nodeState,
-  type Reason,
-  type ResourceTypeName,
   resourceState,
   rows,
   runningJobs,
   sameName,
-  type World,
-  type WorldSetup,
-} from '#domain';
-import { getGroupOwnerName } from '#domain/selectors';
+} from '#domain/selectors';
 import { type ScriptTarget, simulateUntil } from '#session';
 import { getDefaultParameters } from './default-parameters.ts';
 import type { GivenResource } from './given-schema.ts';

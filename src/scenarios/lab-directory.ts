@@ -1,10 +1,5 @@
-import {
-  countCreatedComputerObjects,
-  type Directory,
-  deviceId,
-  listComputerObjects,
-  type World,
-} from '#domain';
+import { type Directory, deviceId, type World } from '#domain';
+import { countCreatedComputerObjects, listComputerObjects } from '#domain/selectors';
 
 /** The name of the first domain controller, which hosts the file share witness. */
 export const DOMAIN_CONTROLLER_NAME = 'DC';

@@ -6,7 +6,6 @@ import {
   type DeviceSetup,
   defaultTiming,
   deviceId,
-  exchangePrerequisiteComponents,
   type InitialMailboxLayout,
   type PartPort,
   type PortKind,
@@ -14,6 +13,7 @@ import {
   type WindowsEdition,
   type WorldSetup,
 } from '#domain';
+import { exchangePrerequisiteComponents } from '#domain/selectors';
 import { timeOfDayToMs } from '#levels';
 import type { InitialState } from './given-schema.ts';
 import { DOMAIN_CONTROLLER_NAME, exampleActiveDirectory, listLabControllers } from './lab-directory.ts';

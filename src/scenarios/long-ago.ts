@@ -1,4 +1,5 @@
-import { rows, type World } from '#domain';
+import type { World } from '#domain';
+import { rows } from '#domain/selectors';
 import { hours, minutes } from '#kernel';
 import { isFailureExitCode, untranslatedFormatter } from '#prompt';
 import { simulateUntil } from '#session';

@@ -1,5 +1,6 @@
 import { z } from 'zod';
-import { type NlbAffinity, type NlbFiltering, type NlbPortRule, nlbPlugs } from '#domain';
+import type { NlbAffinity, NlbFiltering, NlbPortRule } from '#domain';
+import { nlbPlugs } from '#domain/selectors';
 import { nameSchema } from './fields.ts';
 
 export const portSchema = z.number().int().min(0).max(65_535);

@@ -1,5 +1,5 @@
-import { type DomainEvent, deviceId, deviceOperatingStatus, type Reason, type ReasonCode } from '#domain';
-import { eventsSinceRunStart } from '#domain/selectors';
+import { type DomainEvent, deviceId, type Reason, type ReasonCode } from '#domain';
+import { deviceOperatingStatus, eventsSinceRunStart } from '#domain/selectors';
 import { timeOfDayToMs } from '#levels';
 import { isFailureExitCode, toWindowsErrorCode, untranslatedFormatter } from '#prompt';
 import { simulateUntil, worldToScriptTarget } from '#session';

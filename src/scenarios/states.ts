@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { sameName } from '#domain';
+import { sameName } from '#domain/selectors';
 import type { ExpectationCheckResult, PropertyValues } from './definitions.ts';
 import { nameSchema, namesSchema } from './fields.ts';
 

@@ -1,11 +1,5 @@
-import {
-  type BackupPolicy,
-  databaseMb,
-  INITIAL_LOGS_MB,
-  type InitialMailboxLayout,
-  isDatabaseFault,
-  requiredDiskSizeMb,
-} from '#domain';
+import type { BackupPolicy, InitialMailboxLayout } from '#domain';
+import { databaseMb, INITIAL_LOGS_MB, isDatabaseFault, requiredDiskSizeMb } from '#domain/selectors';
 import { listProgramCalls } from '#prompt';
 import { scenarioSizeToMb } from './fields.ts';
 import type { GivenEvs } from './given-schema.ts';

@@ -1,4 +1,4 @@
-import { builtInResourceTypeNames, sameName } from '#domain';
+import { builtInResourceTypeNames, sameName } from '#domain/selectors';
 import { findClosestMatch } from '#kernel';
 import type { LevelError, LevelErrorCode, LevelErrorCollector, LevelValuePath } from '#levels';
 

@@ -38,3 +38,19 @@ export {
   resolvePlaceholders as withNames,
 } from './script-placeholders.ts';
 export { /** @deprecated */ simulateUntil as passUntil } from './script-runner.ts';
+
+// Released names that no other folder uses. To use one, move it to `index.ts`.
+
+export type { AnswerHints } from './answer-hints.ts';
+export type { Bill } from './challenge/bill.ts';
+export type { DesignParts } from './challenge/design-parts.ts';
+export type { EvaluationProgress } from './challenge/evaluate-design.ts';
+export type { ReferenceDesign } from './challenge/reference-designs.ts';
+export type { DesignMedalLimit } from './challenge/score-design.ts';
+export { addressOf } from './cluster-plan/cluster-plan.ts';
+export type { MailLossCause } from './counterfactual/counterfactual-types.ts';
+export type { TrialOutage } from './failure-test/run-trial.ts';
+export { isReplayableFromStart } from './recorded-run.ts';
+export type { RunSnapshot } from './save-file.ts';
+export type { RejectedStep } from './script-runner.ts';
+export type { RunStateAtMigration } from './session-types.ts';

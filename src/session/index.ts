@@ -1,8 +1,28 @@
-export { type AnswerHints, findAnswerHints, hasSeenAnswerHint, isCase } from './answer-hints.ts';
-export * from './challenge/index.ts';
+export { findAnswerHints, hasSeenAnswerHint, isCase } from './answer-hints.ts';
+export { type BillLine, getBill } from './challenge/bill.ts';
+export { buildDesign, DESIGN_SEED } from './challenge/build-design.ts';
+export { isConsoleChange } from './challenge/console-changes.ts';
+export { getChallengeRules, isChallenge, listDesignParts } from './challenge/design-parts.ts';
+export type { DesignProblem } from './challenge/design-problem.ts';
+export {
+  type DesignEvaluation,
+  evaluateDesign,
+  evaluateDesignStepwise,
+  type RatedTrial,
+} from './challenge/evaluate-design.ts';
+export { listReferenceDesigns } from './challenge/reference-designs.ts';
+export {
+  awardDesignMedal,
+  findBestAttempt,
+  findDesignScores,
+  getDesignKey,
+  getDesignScores,
+  listDesignMedalLimits,
+  rememberDesignScores,
+} from './challenge/score-design.ts';
+export { listTestStates, type TestState } from './challenge/test-states.ts';
 export { listClusterCommands } from './cluster-plan/cluster-commands.ts';
 export {
-  addressOf,
   type ClusterPlan,
   createDomainSetup,
   evsName,
@@ -21,7 +41,14 @@ export {
   computeCounterfactuals,
   computeCounterfactualsStepwise,
 } from './counterfactual/compute-counterfactuals.ts';
-export type * from './counterfactual/counterfactual-types.ts';
+export type {
+  AllFixesCounterfactual,
+  CounterfactualList,
+  ExistingWeakness,
+  Mistake,
+  SingleFixCounterfactual,
+  TimedCommand,
+} from './counterfactual/counterfactual-types.ts';
 export {
   findClosedLogGap,
   listMailLossCauses,
@@ -51,7 +78,6 @@ export {
   sortTrials,
   TRIAL_LIMIT_MS,
   type Trial,
-  type TrialOutage,
 } from './failure-test/run-trial.ts';
 export { listNlbHostFaults, listScopedFaults } from './fault-scopes.ts';
 export { getExamReport, gradeTask, type TaskResult } from './grade-task.ts';
@@ -71,7 +97,6 @@ export { runScript, sessionToScriptTarget, worldToScriptTarget } from './play-sc
 export {
   FIRST_RECORDED_RULES_VERSION,
   fullLog,
-  isReplayableFromStart,
   listRunSegments,
   saveToRecordedRun,
   sessionToRecordedRun,
@@ -79,11 +104,22 @@ export {
 } from './recorded-run.ts';
 export { type ReplayFailure, replaySegment } from './replay-segment.ts';
 export { fillRunPlaceholders } from './run-placeholders.ts';
-export { type RunSnapshot, upgradeVersion1Save } from './save-file.ts';
+export { upgradeVersion1Save } from './save-file.ts';
 export { sumLoss } from './scoring/allowances.ts';
 export { slowToHumanPace } from './scoring/reference-run.ts';
 export { getOutcome } from './scoring/score-run.ts';
 export { hasUnresolvedPlaceholders, resolvePlaceholders } from './script-placeholders.ts';
-export { type RejectedStep, type ScriptResult, type ScriptTarget, simulateUntil } from './script-runner.ts';
-export type * from './session-types.ts';
+export { type ScriptResult, type ScriptTarget, simulateUntil } from './script-runner.ts';
+export type {
+  AdvanceableSession,
+  Frame,
+  MedalCriteria,
+  Pace,
+  RecordedRun,
+  RunSegment,
+  SaveError,
+  SaveFile,
+  SaveFileV1,
+  Session,
+} from './session-types.ts';
 export { type ChartTransition, listTransitions } from './transitions.ts';

@@ -1,4 +1,5 @@
-import { type BackupPolicy, faultIdStartedBy, getDefaultBackupPolicy, type World } from '#domain';
+import type { BackupPolicy, World } from '#domain';
+import { faultIdStartedBy, getDefaultBackupPolicy } from '#domain/selectors';
 import { shuffled } from '#kernel';
 import {
   applyCausesToTexts,

@@ -1,10 +1,10 @@
+import type { World } from '#domain';
 import {
   type ConditionProgress,
   getConditionProgress,
   isUndone,
   type StepCondition,
-  type World,
-} from '#domain';
+} from '#domain/selectors';
 import { ms, type SimTime } from '#kernel';
 import type { ObjectiveDisplayData } from '#levels';
 import { getWorldAtLogStart } from './initial-world.ts';

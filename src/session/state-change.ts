@@ -1,5 +1,5 @@
 import type { World } from '#domain';
-import { canonical } from '#kernel';
+import { serializeCanonical } from '#kernel';
 
 /** Whether a statechart's state differs between two worlds. Changes to a statechart's context do not count. */
 export function hasStateChanged(before: World, after: World): boolean {
@@ -7,5 +7,5 @@ export function hasStateChanged(before: World, after: World): boolean {
 }
 
 function serializeStates({ charts }: World): string {
-  return canonical(Object.fromEntries(Object.entries(charts).map(([id, { value }]) => [id, value])));
+  return serializeCanonical(Object.fromEntries(Object.entries(charts).map(([id, { value }]) => [id, value])));
 }

@@ -2,6 +2,7 @@ import { readFileSync } from 'node:fs';
 import ts from 'typescript';
 import { describe, expect, it } from 'vitest';
 import { ENGINE_FOLDERS, findNondeterministicCode } from '../../scripts/checks/determinism.ts';
+import { findDeprecatedImports, findWildcardExports } from '../../scripts/checks/entry-points.ts';
 import { findPhaserGlobal } from '../../scripts/checks/phaser-global.ts';
 import { findSizeViolations } from '../../scripts/checks/size-limits.ts';
 import { formatFinding, readSources } from '../../scripts/checks/source-files.ts';
@@ -70,6 +71,28 @@ describe('the Phaser global', () => {
   it('is detected in a fixture outside the rack scene', () => {
     const found = findPhaserGlobal(readSources(`${FIXTURES}/phaser-global`, ['src'])).map(formatFinding);
     expect(found).toEqual(['src/rack/model/global-type.ts:1: Phaser can be used only in src/rack/scene']);
+  });
+});
+
+describe('entry points', () => {
+  const { imports } = JSON.parse(readFileSync('package.json', 'utf8'));
+  const planted = readSources(`${FIXTURES}/entry-points`, ['src']);
+
+  it('list their exports by name', () => {
+    expect(findWildcardExports(productSources, imports).map(formatFinding)).toEqual([]);
+    expect(findWildcardExports(planted, imports).map(formatFinding)).toEqual([
+      'src/kernel/index.ts:3: an entry point must list its exports by name',
+      'src/kernel/index.ts:4: an entry point must list its exports by name',
+    ]);
+  });
+
+  it('have deprecated names that product code does not use', () => {
+    expect(findDeprecatedImports(productSources, imports).map(formatFinding)).toEqual([]);
+    expect(findDeprecatedImports(planted, imports).map(formatFinding)).toEqual([
+      'src/kernel/hash.ts:1: lanes is deprecated in ./deprecated.ts',
+      'src/session/replay.ts:1: canonical is deprecated in #kernel',
+      'src/session/replay.ts:4: lanes is deprecated in #kernel',
+    ]);
   });
 });
 

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { buildClusterLog, listWindowsEvents } from '#domain';
+import { buildClusterLog, listWindowsEvents } from '#domain/selectors';
 import { createSession, instantiateLevel } from '#session';
 import { getBuiltInLevel } from './support.ts';
 

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { translateEnglish } from '#courseware/translate';
-import { getConditionProgress } from '#domain';
+import { getConditionProgress } from '#domain/selectors';
 import { minutes, ms } from '#kernel';
 import {
   explainsExcessDowntime,

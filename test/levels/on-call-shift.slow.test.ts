@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { type Command, lostUserMs } from '#domain';
+import type { Command } from '#domain';
+import { lostUserMs } from '#domain/selectors';
 import { compareSolutionToAlternatives, findClosestMistake, runScript, type Session } from '#session';
 import { gradeDiagnosis } from '../../src/domain/run/incident/diagnosis.ts';
 import { startVariant } from '../support/level-variants.ts';

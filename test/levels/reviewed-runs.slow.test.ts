@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest';
-import { type Command, findEvsByName, listLatentDefects, listUnfixedCauses } from '#domain';
+import type { Command } from '#domain';
+import { findEvsByName, listLatentDefects, listUnfixedCauses } from '#domain/selectors';
 import { minutes } from '#kernel';
 import type { CompiledScriptStep } from '#levels';
 import {

@@ -1,5 +1,5 @@
+import type { Command, World } from '#domain';
 import {
-  type Command,
   domainAdministratorGroups,
   exchangeGroups,
   exchangeRoles,
@@ -8,8 +8,7 @@ import {
   listDomainControllers,
   rows,
   simulatedUserRights,
-  type World,
-} from '#domain';
+} from '#domain/selectors';
 import { computerObjectActions } from '../../src/domain/cluster/resources/computer-objects.ts';
 import { pickFrom } from './pick-from.ts';
 

@@ -1,4 +1,5 @@
-import { type Command, rows, type World } from '#domain';
+import type { Command, World } from '#domain';
+import { rows } from '#domain/selectors';
 
 type CommandGenerator = (world: World, pick: number) => readonly Command[];
 

@@ -1,13 +1,10 @@
+import type { Command, CommandType, PortId, World } from '#domain';
 import {
-  type Command,
-  type CommandType,
   evaluatePlugCandidates,
   listClusterNodes,
   listRegisteredResourceTypes,
-  type PortId,
   rows,
-  type World,
-} from '#domain';
+} from '#domain/selectors';
 import { listAllFaultTargetPairs } from '../../src/domain/run/faults/possible-faults.ts';
 import { createServiceAccount } from '../support/build-cluster.ts';
 import { accountCommandGenerators } from './account-candidates.ts';

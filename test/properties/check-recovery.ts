@@ -1,12 +1,5 @@
-import {
-  chartStatePath,
-  groupState,
-  listGroupResources,
-  type Resource,
-  resourceState,
-  rows,
-  type World,
-} from '#domain';
+import type { Resource, World } from '#domain';
+import { chartStatePath, groupState, listGroupResources, resourceState, rows } from '#domain/selectors';
 import {
   listNodeIdsInSamePartition,
   listOperationalMemberIds,

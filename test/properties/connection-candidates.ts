@@ -1,4 +1,5 @@
-import { type Command, type CommandType, rows, type World } from '#domain';
+import type { Command, CommandType, World } from '#domain';
+import { rows } from '#domain/selectors';
 
 type CommandGenerator = (world: World, pick: number) => readonly Command[];
 

@@ -1,13 +1,5 @@
-import {
-  type Command,
-  type ExchangeVirtualServer,
-  getArchiveShare,
-  listAllStores,
-  QUARANTINE_FOLDER,
-  rows,
-  storeBackupTypes,
-  type World,
-} from '#domain';
+import type { Command, ExchangeVirtualServer, World } from '#domain';
+import { getArchiveShare, listAllStores, QUARANTINE_FOLDER, rows, storeBackupTypes } from '#domain/selectors';
 import { databaseTools } from '../../src/domain/exchange/databases/database-tools.ts';
 import { pickFrom } from './pick-from.ts';
 

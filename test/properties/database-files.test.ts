@@ -1,6 +1,7 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { freeSpaceAtPathMb, listInvariantViolations, rows, usableDiskSpaceMb, type World } from '#domain';
+import { listInvariantViolations, type World } from '#domain';
+import { freeSpaceAtPathMb, rows, usableDiskSpaceMb } from '#domain/selectors';
 import { hours } from '#kernel';
 import { createDatabasePrompt, DATA, mailboxStore } from '../unit/prompt/database-support.ts';
 

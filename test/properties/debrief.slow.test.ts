@@ -6,16 +6,18 @@ import {
   advanceWorldTo,
   causeRoles,
   executeCommand,
-  faultIdStartedBy,
   isCommandAllowedForActor,
+  pinFaultsToOccurrences,
+  type World,
+} from '#domain';
+import {
+  faultIdStartedBy,
   listWindowsEvents,
   lostUserMs,
-  pinFaultsToOccurrences,
   rows,
-  type World,
   WRAP_UP_MS,
   withLocalTimestamps,
-} from '#domain';
+} from '#domain/selectors';
 import { contentLanguageIds } from '#i18n/languages';
 import { ms, type SimTime } from '#kernel';
 import type { CompiledLevel } from '#levels';

@@ -1,4 +1,5 @@
-import { type Command, rows, type World } from '#domain';
+import type { Command, World } from '#domain';
+import { rows } from '#domain/selectors';
 import { pickFrom } from './pick-from.ts';
 
 const deviceNames = (world: World): readonly string[] => rows(world, 'device').map(({ name }) => name);

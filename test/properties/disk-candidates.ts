@@ -1,4 +1,5 @@
-import { type Command, getExpectedSignature, rows, type World } from '#domain';
+import type { Command, World } from '#domain';
+import { getExpectedSignature, rows } from '#domain/selectors';
 import { pickFrom } from './pick-from.ts';
 
 const nodeNames = (world: World): readonly string[] => rows(world, 'node').map(({ name }) => name);

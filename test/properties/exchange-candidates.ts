@@ -1,11 +1,5 @@
-import {
-  type Command,
-  exchangePrerequisiteComponents,
-  exchangeServices,
-  rows,
-  serviceStartTypes,
-  type World,
-} from '#domain';
+import type { Command, World } from '#domain';
+import { exchangePrerequisiteComponents, exchangeServices, rows, serviceStartTypes } from '#domain/selectors';
 import { pickFrom } from './pick-from.ts';
 
 const nodeNames = (world: World): readonly string[] => rows(world, 'node').map(({ name }) => name);

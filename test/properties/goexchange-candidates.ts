@@ -1,12 +1,11 @@
+import type { Command, World } from '#domain';
 import {
-  type Command,
   findDesignatedEvs,
   listJobStoreNames,
   maintenanceScriptIds,
   repeatIntervals,
   rows,
-  type World,
-} from '#domain';
+} from '#domain/selectors';
 import { pickFrom } from './pick-from.ts';
 
 type CommandGenerator = (world: World, pick: number) => readonly Command[];

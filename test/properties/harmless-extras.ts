@@ -1,5 +1,6 @@
 import fc from 'fast-check';
-import { type Command, type CommandType, rows, validateCommand, type World } from '#domain';
+import { type Command, type CommandType, validateCommand, type World } from '#domain';
+import { rows } from '#domain/selectors';
 import type { CompiledScriptStep } from '#levels';
 
 const spareGroup = 'Spare Parts';

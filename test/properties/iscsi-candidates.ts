@@ -1,4 +1,5 @@
-import { allPortals, type Command, type CommandType, rows, type World } from '#domain';
+import type { Command, CommandType, World } from '#domain';
+import { allPortals, rows } from '#domain/selectors';
 
 type CommandGenerator = (world: World, pick: number) => readonly Command[];
 const nodeNames = (world: World) => rows(world, 'node').map(({ name }) => name);

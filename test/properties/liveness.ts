@@ -2,15 +2,13 @@ import fc from 'fast-check';
 import {
   advanceWorldTo,
   type Command,
-  computerState,
   executeCommand,
-  getDiskSignature,
   listInvariantViolations,
   nextEventAt,
-  rows,
   validateCommand,
   type World,
 } from '#domain';
+import { computerState, getDiskSignature, rows } from '#domain/selectors';
 import { ms } from '#kernel';
 import { type FaultOnTarget, listAllFaultTargetPairs } from '../../src/domain/run/faults/possible-faults.ts';
 import { checkRecovery, FailureTracker, type OfflineReason } from './check-recovery.ts';

@@ -1,4 +1,5 @@
-import { type Command, listClusterDnsRecords, nlbPlugs, rows, type World } from '#domain';
+import type { Command, World } from '#domain';
+import { listClusterDnsRecords, nlbPlugs, rows } from '#domain/selectors';
 import { pickFrom } from './pick-from.ts';
 
 type CommandGenerator = (world: World, pick: number) => readonly Command[];

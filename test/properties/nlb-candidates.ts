@@ -1,12 +1,5 @@
-import {
-  type Command,
-  defaultPortRule,
-  type NlbPortRule,
-  nlbHostActions,
-  nlbPortActions,
-  rows,
-  type World,
-} from '#domain';
+import type { Command, NlbPortRule, World } from '#domain';
+import { defaultPortRule, nlbHostActions, nlbPortActions, rows } from '#domain/selectors';
 
 type CommandGenerator = (world: World, pick: number) => readonly Command[];
 

@@ -1,12 +1,11 @@
+import type { Command, World } from '#domain';
 import {
   assignableRoles,
-  type Command,
   listExchangeVirtualServers,
   mailProtocols,
   rows,
   storesOf,
-  type World,
-} from '#domain';
+} from '#domain/selectors';
 import { pickFrom } from './pick-from.ts';
 
 const nodeOf = (world: World, pick: number): string => pickFrom(rows(world, 'node'), pick).name;

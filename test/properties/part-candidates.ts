@@ -1,11 +1,5 @@
-import {
-  type Command,
-  type CommandType,
-  listFreeRackPositions,
-  type PortId,
-  rows,
-  type World,
-} from '#domain';
+import type { Command, CommandType, PortId, World } from '#domain';
+import { listFreeRackPositions, rows } from '#domain/selectors';
 
 type CommandGenerator = (world: World, pick: number) => readonly Command[];
 const pickFrom = <T>(list: readonly T[], pick: number): T | undefined =>

@@ -1,6 +1,7 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { type MaintenanceResult, rows } from '#domain';
+import type { MaintenanceResult } from '#domain';
+import { rows } from '#domain/selectors';
 import { minutes } from '#kernel';
 import { createGoExchangeSession, jobSetupCommands, monthlyJob } from '../support/goexchange-session.ts';
 import { RandomRun, sequencesPerPart } from './random-runs.ts';

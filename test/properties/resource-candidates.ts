@@ -1,12 +1,5 @@
-import {
-  builtInResourceTypeNames,
-  type Command,
-  listRequiredParameters,
-  type ResourceTypeName,
-  resourceTypeSpecs,
-  rows,
-  type World,
-} from '#domain';
+import type { Command, ResourceTypeName, World } from '#domain';
+import { builtInResourceTypeNames, listRequiredParameters, resourceTypeSpecs, rows } from '#domain/selectors';
 import { pickFrom } from './pick-from.ts';
 
 type Names = readonly string[];

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
+import type { Command, StoreBackupType } from '#domain';
 import {
-  type Command,
   findStoreByName,
   getArchiveShare,
   getBackupState,
@@ -9,8 +9,7 @@ import {
   getMailCompleteness,
   hasLostMail,
   isStoreRunning,
-  type StoreBackupType,
-} from '#domain';
+} from '#domain/selectors';
 import { hours, minutes } from '#kernel';
 import { buildDatabaseWorld, DatabaseLab, mailboxStore } from '../support/database-lab.ts';
 

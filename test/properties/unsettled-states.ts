@@ -1,4 +1,5 @@
-import { chartStatePath, groupState, listGroupResources, resourceState, rows, type World } from '#domain';
+import type { World } from '#domain';
+import { chartStatePath, groupState, listGroupResources, resourceState, rows } from '#domain/selectors';
 
 /**
  * The states in which a statechart may remain indefinitely. It must always leave any other state without

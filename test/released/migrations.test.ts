@@ -2,17 +2,19 @@ import { describe, expect, it } from 'vitest';
 import {
   advanceWorldTo,
   currentRulesMigrationPlan,
+  listInvariantViolations,
+  migrateWorld,
+  type OldWorld,
+  type World,
+} from '#domain';
+import {
   findEvsByName,
   freeSpaceAtPathMb,
   getArchiveShare,
   getHostName,
   getNlbPhase,
   hasLostMail,
-  listInvariantViolations,
-  migrateWorld,
-  type OldWorld,
-  type World,
-} from '#domain';
+} from '#domain/selectors';
 import { hours, minutes, ms } from '#kernel';
 import { DatabaseLab, mailboxStore } from '../support/database-lab.ts';
 import { listSavedLevelIds, readSaveFixture } from './saved-runs.ts';

@@ -1,12 +1,5 @@
-import {
-  type Command,
-  findResourceByName,
-  isDeviceOn,
-  listScoredEvss,
-  resourceState,
-  type World,
-  type WorldSetup,
-} from '#domain';
+import type { Command, World, WorldSetup } from '#domain';
+import { findResourceByName, isDeviceOn, listScoredEvss, resourceState } from '#domain/selectors';
 import { hours, minutes } from '#kernel';
 import { EngineHarness } from './engine-harness.ts';
 import { twoNodeRoom } from './worlds.ts';

@@ -1,12 +1,5 @@
-import {
-  advanceWorldTo,
-  type Command,
-  type CommandResult,
-  executeCommand,
-  findEvsByName,
-  rows,
-  type World,
-} from '#domain';
+import { advanceWorldTo, type Command, type CommandResult, executeCommand, type World } from '#domain';
+import { findEvsByName, rows } from '#domain/selectors';
 import { ms } from '#kernel';
 import { buildLabFromDefinition, type LabDefinition } from '#scenarios';
 

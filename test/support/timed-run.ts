@@ -1,4 +1,5 @@
-import { type Command, type Diagnosis, isWrappingUp } from '#domain';
+import type { Command, Diagnosis } from '#domain';
+import { isWrappingUp } from '#domain/selectors';
 import { ms } from '#kernel';
 import type { CompiledLevel } from '#levels';
 import { createSession, type Session } from '#session';

@@ -3,11 +3,11 @@ import {
   type DeviceId,
   type DeviceSetup,
   defaultTiming,
-  exchangePrerequisiteComponents,
   type PortId,
   type World,
   type WorldSetup,
 } from '#domain';
+import { exchangePrerequisiteComponents } from '#domain/selectors';
 import { hours } from '#kernel';
 import { createDeviceSetup, type DeviceModelName } from '#levels';
 import { exampleActiveDirectory } from '../../src/scenarios/lab-directory.ts';

@@ -1,5 +1,6 @@
 import { useTranslation } from 'react-i18next';
-import { browserLocations, clientKinds, nlbPlugs } from '#domain';
+import { clientKinds } from '#domain';
+import { browserLocations, nlbPlugs } from '#domain/selectors';
 import { toLevelKey } from './draft-errors.ts';
 import { CheckboxGroupField, DebouncedTextField, parseWholeNumber, SelectField } from './fields.tsx';
 import { EditorItem, EditorSection } from './section.tsx';

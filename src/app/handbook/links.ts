@@ -1,5 +1,5 @@
 import type { HelpTopicRef } from '#consoles';
-import type { WindowsEventSourceAndId } from '#domain';
+import type { WindowsEventSourceAndId } from '#domain/selectors';
 import type { ConsoleId } from '#levels';
 import { handbookPages, type PageId } from './pages.ts';
 

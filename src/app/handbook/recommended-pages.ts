@@ -1,6 +1,6 @@
 import type { CauseKind, DomainEvent, IncidentCause, WeaknessId, World } from '#domain';
-import { findFaultSpec, listUnsafeActs } from '#domain';
-import { eventsSinceRunStart } from '#domain/selectors';
+import { listUnsafeActs } from '#domain';
+import { eventsSinceRunStart, findFaultSpec } from '#domain/selectors';
 import { handbookPages, type PageId } from './pages.ts';
 
 function findPageForFault(kind: string): PageId | undefined {

@@ -1,4 +1,5 @@
-import { countUsersDown, faultIdStartedBy, listUnfixedCauses, type ScoreReport } from '#domain';
+import type { ScoreReport } from '#domain';
+import { countUsersDown, faultIdStartedBy, listUnfixedCauses } from '#domain/selectors';
 import { ms, serializeCanonical } from '#kernel';
 import type { CompiledLevel, CompiledScriptStep } from '#levels';
 import {

@@ -1,14 +1,12 @@
+import { type Command, listOwnOutages, type World } from '#domain';
 import {
-  type Command,
   getGroupOwnerName,
   listClusterNodes,
   listGroupResources,
-  listOwnOutages,
   listScoredEvss,
   nodeState,
   rows,
-  type World,
-} from '#domain';
+} from '#domain/selectors';
 import { minutes, seconds } from '#kernel';
 import type { PausedRun } from './quiet-moments.ts';
 

@@ -1,4 +1,5 @@
-import { type Command, faultIdStartedBy, isSettling, listScoredEvss, type World } from '#domain';
+import type { Command, World } from '#domain';
+import { faultIdStartedBy, isSettling, listScoredEvss } from '#domain/selectors';
 import { minutes, ms } from '#kernel';
 import { createSession, restoreSessionFromLog, runScript, type Session } from '#session';
 

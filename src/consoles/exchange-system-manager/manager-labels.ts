@@ -1,6 +1,7 @@
 import type { TFunction } from 'i18next';
 import { useTranslation } from 'react-i18next';
-import type { DismountReason, EvsMonitoringStatus, MailProtocol, MonitoredService } from '#domain';
+import type { MailProtocol } from '#domain';
+import type { DismountReason, EvsMonitoringStatus, MonitoredService } from '#domain/selectors';
 import type { TreeLocation } from './tree-location.ts';
 
 /** Label formatters shared by the tree, the list and the dialogs. */

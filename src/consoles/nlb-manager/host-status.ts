@@ -1,4 +1,5 @@
-import type { NlbCluster, NlbHost, NlbHostStatus, World } from '#domain';
+import type { NlbCluster, NlbHost, World } from '#domain';
+import type { NlbHostStatus } from '#domain/selectors';
 import { areHostsSeparated, findNodeByName, nlbHostStatus } from '#domain/selectors';
 
 /** A host's response to NLB Manager. */

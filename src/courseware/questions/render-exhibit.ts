@@ -1,7 +1,8 @@
 import { describeWindowsEvent, formatClusterLogEntry, toCalendarDate } from '#content';
-import { deviceOperatingStatus, type World } from '#domain';
+import type { World } from '#domain';
 import {
   buildClusterLog,
+  deviceOperatingStatus,
   findNodeByName,
   listWindowsEvents,
   type WindowsEvent,

@@ -1,9 +1,5 @@
-import {
-  findClusterServiceAccount,
-  isRunningAsClusterMember,
-  listClusterNodes,
-  validateCommand,
-} from '#domain';
+import { validateCommand } from '#domain';
+import { findClusterServiceAccount, isRunningAsClusterMember, listClusterNodes } from '#domain/selectors';
 import type { ProgramResponse, PromptOutputItem } from '../prompt-types.ts';
 import {
   commandResponse,

@@ -1,4 +1,5 @@
-import { type Resource, sameName, type World } from '#domain';
+import type { Resource, World } from '#domain';
+import { sameName } from '#domain/selectors';
 import type { ProgramResponse, PromptOutputItem } from '../prompt-types.ts';
 import {
   blankLine,

@@ -1,3 +1,4 @@
+import type { NodeId, World } from '#domain';
 import {
   activeClusterName,
   clusterNameResource,
@@ -9,13 +10,11 @@ import {
   isNodeOperational,
   listOperationalMemberIds,
   loggedOnUser,
-  type NodeId,
   nicsOf,
   resourceState,
   rows,
   sameName,
-  type World,
-} from '#domain';
+} from '#domain/selectors';
 import type { Program, ProgramResponse } from '../prompt-types.ts';
 import { messageLine, outputResponse, systemErrorResponse, systemLine } from '../responses.ts';
 import type { PromptMessageKey } from '../text-keys.ts';

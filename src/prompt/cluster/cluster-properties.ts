@@ -1,4 +1,5 @@
-import { type Cluster, detectionProperties } from '#domain';
+import type { Cluster } from '#domain';
+import { detectionProperties } from '#domain/selectors';
 import { type PropertyTable, storedDword, storedString } from './properties.ts';
 
 const detection = (name: keyof typeof detectionProperties) =>

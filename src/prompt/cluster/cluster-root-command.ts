@@ -1,13 +1,12 @@
+import type { Resource, World } from '#domain';
 import {
   findDiskByLetter,
   findNetworkByName,
   findNodeByName,
   findResourceByName,
-  type Resource,
   runningJobs,
   sameName,
-  type World,
-} from '#domain';
+} from '#domain/selectors';
 import type { ProgramResponse } from '../prompt-types.ts';
 import {
   blankLine,

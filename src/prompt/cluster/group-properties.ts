@@ -1,4 +1,5 @@
-import { type CommandOf, type FailbackPolicy, type Group, listGroupResources, type World } from '#domain';
+import type { CommandOf, FailbackPolicy, Group, World } from '#domain';
+import { listGroupResources } from '#domain/selectors';
 import {
   definePersistentStateProperty,
   findStoredValue,

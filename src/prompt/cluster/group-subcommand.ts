@@ -1,14 +1,13 @@
+import type { Group, World } from '#domain';
 import {
   findGroupByName,
   findNodeByName,
-  type Group,
   groupState,
   isGroupBusy,
   listClusterNodes,
   rows,
   sameName,
-  type World,
-} from '#domain';
+} from '#domain/selectors';
 import { ok } from '#kernel';
 import type { ProgramResponse } from '../prompt-types.ts';
 import {

@@ -1,18 +1,14 @@
+import type { ClusterNetwork, ComputerNode, Group, Resource, World } from '#domain';
 import {
-  type ClusterNetwork,
-  type ComputerNode,
   findNicOnNetwork,
-  type Group,
   groupState,
   interfaceState,
   listClusterNodes,
   networkState,
   nodeState,
-  type Resource,
   resourceState,
   rows,
-  type World,
-} from '#domain';
+} from '#domain/selectors';
 import type { PromptOutputItem } from '../prompt-types.ts';
 import { tableOutput } from '../responses.ts';
 import { columns } from './columns.ts';

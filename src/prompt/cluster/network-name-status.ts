@@ -1,3 +1,4 @@
+import type { Resource, World } from '#domain';
 import {
   acceptsDnsUpdates,
   failureStatus,
@@ -5,9 +6,7 @@ import {
   findDnsRecord,
   findRegistrationProblem,
   isKerberosBroken,
-  type Resource,
-  type World,
-} from '#domain';
+} from '#domain/selectors';
 import { hasFailedRegistration } from '../network/names.ts';
 import type { FieldProperty } from './properties.ts';
 

@@ -1,12 +1,5 @@
-import {
-  type ClusterNetwork,
-  type CommandOf,
-  findNetworkByName,
-  findNicOnNetwork,
-  type NetworkRole,
-  rows,
-  type World,
-} from '#domain';
+import type { ClusterNetwork, CommandOf, NetworkRole, World } from '#domain';
+import { findNetworkByName, findNicOnNetwork, rows } from '#domain/selectors';
 import { ok } from '#kernel';
 import type { ProgramResponse, PromptOutputItem } from '../prompt-types.ts';
 import { blankLine, messageLine, outputResponse, systemErrorResponse } from '../responses.ts';

@@ -1,12 +1,11 @@
+import type { ComputerNode, World } from '#domain';
 import {
-  type ComputerNode,
   chartStatePath,
   clusterServiceChartId,
   findNodeByName,
   listClusterNodes,
   nodeState,
-  type World,
-} from '#domain';
+} from '#domain/selectors';
 import type { ProgramResponse } from '../prompt-types.ts';
 import {
   blankLine,

@@ -1,14 +1,11 @@
+import type { Parameter, Resource, ResourceTypeName, World } from '#domain';
 import {
   getExpectedSignature,
   isSignatureRecognized,
   listParameters,
-  type Parameter,
-  type Resource,
-  type ResourceTypeName,
   resourceTypeSpecs,
   volumeAccessPath,
-  type World,
-} from '#domain';
+} from '#domain/selectors';
 import { networkNameStatusProperties } from './network-name-status.ts';
 import { dwordToBoolean, type StoredPropertySpec, storedDword } from './properties.ts';
 import { maxDword } from './property-values.ts';

@@ -1,11 +1,10 @@
+import type { StoredProperty, World } from '#domain';
 import {
   type ClusterObjectRef,
   listStoredProperties,
-  type StoredProperty,
   type StoredPropertyChange,
   sameName,
-  type World,
-} from '#domain';
+} from '#domain/selectors';
 import { err, ok, type Result } from '#kernel';
 import type { ProgramResponse } from '../prompt-types.ts';
 import { messageLine, systemErrorResponse } from '../responses.ts';

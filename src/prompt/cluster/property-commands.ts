@@ -1,4 +1,5 @@
-import { type ClusterObjectRef, type StoredPropertyChange, sameName, type World } from '#domain';
+import type { World } from '#domain';
+import { type ClusterObjectRef, type StoredPropertyChange, sameName } from '#domain/selectors';
 import { ok, type Result } from '#kernel';
 import type { ProgramResponse, PromptOutputItem } from '../prompt-types.ts';
 import {

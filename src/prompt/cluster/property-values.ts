@@ -1,4 +1,5 @@
-import { type StoredProperty, sameName } from '#domain';
+import type { StoredProperty } from '#domain';
+import { sameName } from '#domain/selectors';
 import { hasUnquotedSeparator, matchesAbbreviation, splitList, stripQuotes } from '../tokens.ts';
 
 export type PropertyFormat = StoredProperty['format'];

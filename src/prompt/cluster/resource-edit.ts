@@ -1,13 +1,10 @@
+import { findMissingRequirement, type Resource, type ResourceTypeName, type World } from '#domain';
 import {
   builtInResourceTypeNames,
-  findMissingRequirement,
   findNodeByName,
   findResourceByName,
   findResourceTypeByName,
-  type Resource,
-  type ResourceTypeName,
-  type World,
-} from '#domain';
+} from '#domain/selectors';
 import { err, ok, type Result } from '#kernel';
 import type { ProgramResponse } from '../prompt-types.ts';
 import {

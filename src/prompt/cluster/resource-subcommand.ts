@@ -1,13 +1,12 @@
+import type { Resource, World } from '#domain';
 import {
   findGroupByName,
   findResourceByName,
   listClusterNodes,
-  type Resource,
   resourceState,
   rows,
   sameName,
-  type World,
-} from '#domain';
+} from '#domain/selectors';
 import type { ProgramResponse } from '../prompt-types.ts';
 import {
   blankLine,

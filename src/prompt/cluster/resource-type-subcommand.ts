@@ -1,9 +1,9 @@
+import type { CommandOf } from '#domain';
 import {
-  type CommandOf,
   findResourceTypeByName,
   listRegisteredResourceTypes,
   type RegisteredResourceType,
-} from '#domain';
+} from '#domain/selectors';
 import { ok } from '#kernel';
 import type { ProgramResponse } from '../prompt-types.ts';
 import { blankLine, messageLine, outputResponse, systemErrorResponse } from '../responses.ts';

@@ -1,7 +1,5 @@
+import type { DatabaseFile, DatabaseImage, ExchangeVirtualServer, Range, StoreBackupType } from '#domain';
 import {
-  type DatabaseFile,
-  type DatabaseImage,
-  type ExchangeVirtualServer,
   findOriginalStore,
   findSavedStore,
   findStorageGroupByName,
@@ -14,11 +12,9 @@ import {
   listAllStores,
   listMissingLogs,
   mergeRanges,
-  type Range,
-  type StoreBackupType,
   sameName,
   subtractRanges,
-} from '#domain';
+} from '#domain/selectors';
 import { formatTimestamp } from '../calendar.ts';
 import { parentOf } from '../files/paths.ts';
 import type { FileOrigin } from '../files/simulated-file.ts';

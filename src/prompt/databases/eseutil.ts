@@ -1,7 +1,7 @@
 import type { Command } from '#domain';
+import { type ExchangeVirtualServer, validateCommand } from '#domain';
 import {
   type DatabaseTool,
-  type ExchangeVirtualServer,
   findNodeByName,
   findOriginalStore,
   findToolDatabase,
@@ -13,8 +13,7 @@ import {
   type StoreWithStorageGroup,
   sameName,
   toStreamingPath,
-  validateCommand,
-} from '#domain';
+} from '#domain/selectors';
 import { askToProceed } from '../confirmation.ts';
 import { createTransferProgram } from '../file-commands/transfer.ts';
 import { resolveWindowsPath } from '../files/paths.ts';

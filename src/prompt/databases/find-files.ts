@@ -1,3 +1,4 @@
+import type { World } from '#domain';
 import {
   baseNameOf,
   type DataFile,
@@ -9,8 +10,7 @@ import {
   type StoreWithStorageGroup,
   sameName,
   toStreamingPath,
-  type World,
-} from '#domain';
+} from '#domain/selectors';
 import { listExchangeFolders } from '../files/exchange-files.ts';
 import { openFolder } from '../files/file-access.ts';
 import { parentOf, resolveWindowsPath } from '../files/paths.ts';

@@ -1,11 +1,5 @@
-import {
-  type ExchangeVirtualServer,
-  findEvsByName,
-  isStoreRunning,
-  listAllStores,
-  type StoreWithStorageGroup,
-  type World,
-} from '#domain';
+import type { ExchangeVirtualServer, World } from '#domain';
+import { findEvsByName, isStoreRunning, listAllStores, type StoreWithStorageGroup } from '#domain/selectors';
 import { askToProceed } from '../confirmation.ts';
 import { checkWritable, writeUserFile } from '../files/file-access.ts';
 import { asksForHelp, parseSwitches } from '../programs/switches.ts';

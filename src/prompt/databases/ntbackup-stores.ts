@@ -1,4 +1,5 @@
-import { type Command, sameName, storeBackupTypes } from '#domain';
+import type { Command } from '#domain';
+import { sameName, storeBackupTypes } from '#domain/selectors';
 import { fileErrorLine, readSimulatedFile } from '../files/file-access.ts';
 import { resolveWindowsPath } from '../files/paths.ts';
 import { notSimulatedResponse } from '../programs/switch-table.ts';

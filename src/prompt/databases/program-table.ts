@@ -1,4 +1,4 @@
-import { rows } from '#domain';
+import { rows } from '#domain/selectors';
 import type { ProgramEntry } from '../prompt-types.ts';
 import { eseutil } from './eseutil.ts';
 import { eseutilModes, eseutilSwitches } from './eseutil-arguments.ts';

@@ -1,11 +1,5 @@
-import {
-  type Command,
-  getToolProgram,
-  type JobOf,
-  listJobsByKind,
-  validateCommand,
-  type World,
-} from '#domain';
+import { type Command, type JobOf, validateCommand, type World } from '#domain';
+import { getToolProgram, listJobsByKind } from '#domain/selectors';
 import { progressDots, progressScale } from '../progress.ts';
 import type {
   ProgramResponse,

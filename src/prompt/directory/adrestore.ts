@@ -1,4 +1,5 @@
-import { listComputerObjects, type World } from '#domain';
+import type { World } from '#domain';
+import { listComputerObjects } from '#domain/selectors';
 import { hashOf } from '#kernel';
 import { parseAnswer } from '../confirmation.ts';
 import { asksForHelp } from '../programs/switches.ts';

@@ -1,4 +1,9 @@
-import { canReachDomainController, exceedsKerberosSkew, findNodeByName, getControllerName } from '#domain';
+import {
+  canReachDomainController,
+  exceedsKerberosSkew,
+  findNodeByName,
+  getControllerName,
+} from '#domain/selectors';
 import type { WindowsErrorCode } from '../errors.ts';
 import { locateController } from '../network/domain-controller.ts';
 import type { ProgramContext } from '../prompt-types.ts';

@@ -1,4 +1,4 @@
-import { findNodeByName, listClusterNodes } from '#domain';
+import { findNodeByName, listClusterNodes } from '#domain/selectors';
 import type { Program } from '../prompt-types.ts';
 import { outputResponse, systemLine } from '../responses.ts';
 

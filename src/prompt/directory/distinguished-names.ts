@@ -1,4 +1,5 @@
-import { listComputerObjects, listDomainAccounts, rows, sameName, type World } from '#domain';
+import type { World } from '#domain';
+import { listComputerObjects, listDomainAccounts, rows, sameName } from '#domain/selectors';
 import { listControllerNames } from '../network/domain-controller.ts';
 import { listDomainGroups } from './groups.ts';
 

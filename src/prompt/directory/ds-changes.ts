@@ -1,4 +1,5 @@
-import { type Command, type CommandOf, sameName } from '#domain';
+import type { Command, CommandOf } from '#domain';
+import { sameName } from '#domain/selectors';
 import { askToProceed } from '../confirmation.ts';
 import type { ProgramResponse } from '../prompt-types.ts';
 import { systemLine } from '../responses.ts';

@@ -1,4 +1,4 @@
-import { sameName } from '#domain';
+import { sameName } from '#domain/selectors';
 import { createWildcardTest } from '../files/paths.ts';
 import type { ProgramResponse } from '../prompt-types.ts';
 import { outputResponse, rawLine } from '../responses.ts';

@@ -1,15 +1,12 @@
+import type { Command, DomainAdministratorGroup, ExchangeGroup, World } from '#domain';
 import {
-  type Command,
-  type DomainAdministratorGroup,
   domainAdministratorGroups,
   domainAdministratorGroupsOf,
-  type ExchangeGroup,
   exchangeGroups,
   listDomainAccounts,
   listExchangeGroupMembers,
   rows,
-  type World,
-} from '#domain';
+} from '#domain/selectors';
 
 type DomainGroup = DomainAdministratorGroup | ExchangeGroup;
 

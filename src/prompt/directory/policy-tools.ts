@@ -1,4 +1,4 @@
-import { getControllerName, hasExchangeAuditingRight, listDomainControllers } from '#domain';
+import { getControllerName, hasExchangeAuditingRight, listDomainControllers } from '#domain/selectors';
 import { SITE_NAME } from '../network/domain-controller.ts';
 import { findRespondingController } from '../programs/remote-server.ts';
 import { asksForHelp } from '../programs/switches.ts';

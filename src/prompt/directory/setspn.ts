@@ -1,4 +1,4 @@
-import { findAccountByName, listComputerObjects, listPrincipalNames } from '#domain';
+import { findAccountByName, listComputerObjects, listPrincipalNames } from '#domain/selectors';
 import { asksForHelp } from '../programs/switches.ts';
 import type { Program, ProgramEntry } from '../prompt-types.ts';
 import {

@@ -1,4 +1,5 @@
-import { listJobsByKind, type World } from '#domain';
+import type { World } from '#domain';
+import { listJobsByKind } from '#domain/selectors';
 import type { MountedVolume } from '../files/drives.ts';
 import type { Program, ProgramResponse, PromptOutputItem, ShellState } from '../prompt-types.ts';
 import { blankLine, messageLine, outputResponse, systemLine } from '../responses.ts';

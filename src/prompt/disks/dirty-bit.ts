@@ -1,4 +1,4 @@
-import { findNodeByName, findVolumeLock } from '#domain';
+import { findNodeByName, findVolumeLock } from '#domain/selectors';
 import { findMountedVolume, type MountedVolume } from '../files/drives.ts';
 import { asksForHelp } from '../programs/switches.ts';
 import type { Program, ProgramContext } from '../prompt-types.ts';

@@ -1,13 +1,11 @@
+import type { ComputerNode, Disk, World } from '#domain';
 import {
-  type ComputerNode,
   canModifyDisk,
-  type Disk,
   freeDiskSpaceMb,
   getDiskSignature,
   type LocalDisk,
   visibleDisks,
-  type World,
-} from '#domain';
+} from '#domain/selectors';
 import { getAccessPaths, listLocalDisks } from '../files/drives.ts';
 
 /** A disk as one server sees it. Each disk has at most one partition. */

@@ -1,4 +1,5 @@
-import { type CommandResult, executeCommand, findNodeByName } from '#domain';
+import { type CommandResult, executeCommand } from '#domain';
+import { findNodeByName } from '#domain/selectors';
 import { readSimulatedFile } from '../files/file-access.ts';
 import { asksForHelp, parseSwitches } from '../programs/switches.ts';
 import type {

@@ -1,4 +1,5 @@
-import { type ComputerNode, findNodeByName } from '#domain';
+import type { ComputerNode } from '#domain';
+import { findNodeByName } from '#domain/selectors';
 import { asksForHelp } from '../programs/switches.ts';
 import type { Program, ProgramCall, PromptOutputItem } from '../prompt-types.ts';
 import { blankLine, commandResponse, outputResponse, systemLine } from '../responses.ts';

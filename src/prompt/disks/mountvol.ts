@@ -1,4 +1,5 @@
-import { type Command, type ComputerNode, findNodeByName, type World } from '#domain';
+import type { Command, ComputerNode, World } from '#domain';
+import { findNodeByName } from '#domain/selectors';
 import { findMountedVolume } from '../files/drives.ts';
 import type { Program, ProgramResponse, PromptOutputItem } from '../prompt-types.ts';
 import {

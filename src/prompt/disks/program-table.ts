@@ -1,4 +1,5 @@
-import { rows, volumeAccessPath, type World } from '#domain';
+import type { World } from '#domain';
+import { rows, volumeAccessPath } from '#domain/selectors';
 import type { ProgramEntry } from '../prompt-types.ts';
 import { chkdsk } from './chkdsk.ts';
 import { chkntfs, fsutil } from './dirty-bit.ts';

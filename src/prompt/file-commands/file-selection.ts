@@ -1,4 +1,5 @@
-import { mergeRanges, type Range } from '#domain';
+import type { Range } from '#domain';
+import { mergeRanges } from '#domain/selectors';
 import { databaseLine } from '../databases/messages.ts';
 import { type FileError, type Folder, findFiles, isUserFile, openFolder } from '../files/file-access.ts';
 import { parentOf, resolveWindowsPath } from '../files/paths.ts';

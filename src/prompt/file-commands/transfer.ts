@@ -1,4 +1,5 @@
-import { baseNameOf, type Command, sameName } from '#domain';
+import type { Command } from '#domain';
+import { baseNameOf, sameName } from '#domain/selectors';
 import { askToProceed } from '../confirmation.ts';
 import { databaseLine } from '../databases/messages.ts';
 import {

@@ -1,6 +1,5 @@
+import type { ComputerNode, Disk, World } from '#domain';
 import {
-  type ComputerNode,
-  type Disk,
   findDiskByLetterOrMountPath,
   isLetterTakenLocally,
   type LocalDisk,
@@ -9,8 +8,7 @@ import {
   mountPath,
   sameName,
   systemDiskSize,
-  type World,
-} from '#domain';
+} from '#domain/selectors';
 
 /** Returns the system disk, followed by the USB disks. */
 export function listLocalDisks(world: World, node: ComputerNode): readonly LocalDisk[] {

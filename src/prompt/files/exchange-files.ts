@@ -1,9 +1,8 @@
+import type { ComputerNode, ExchangeVirtualServer, LooseFile, Range, StorageGroup, World } from '#domain';
 import {
   baseNameOf,
-  type ComputerNode,
   countInRanges,
   type DataFile,
-  type ExchangeVirtualServer,
   type FileLocation,
   findOriginalStore,
   findStorageGroupByName,
@@ -13,7 +12,6 @@ import {
   isDataFileLocked,
   isStoreRunning,
   LOG_FILE_MB,
-  type LooseFile,
   listAllStorageGroups,
   listAllStores,
   listDataFiles,
@@ -21,12 +19,9 @@ import {
   looseFileMb,
   mergeRanges,
   QUARANTINE_FOLDER,
-  type Range,
   rows,
-  type StorageGroup,
   type StoreWithStorageGroup,
-  type World,
-} from '#domain';
+} from '#domain/selectors';
 import { createLogClock, USUAL_LOG_INTERVAL_MS } from './log-times.ts';
 import { applyMask, parentOf } from './paths.ts';
 import { binaryFile, type FolderContents, INSTALLED_AT, type SimulatedFile } from './simulated-file.ts';

@@ -1,8 +1,7 @@
+import type { ComputerNode, Disk } from '#domain';
 import {
   baseNameOf,
-  type ComputerNode,
   clockOffset,
-  type Disk,
   findDiskContainingPath,
   findNodeByName,
   freeDiskSpaceMb,
@@ -11,7 +10,7 @@ import {
   mountPath,
   sameName,
   volumeAccessPath,
-} from '#domain';
+} from '#domain/selectors';
 import { findRespondingController, findServer } from '../programs/remote-server.ts';
 import type { ProgramContext, PromptOutputItem, ShellState, UserFile } from '../prompt-types.ts';
 import { messageLine } from '../responses.ts';

@@ -1,11 +1,5 @@
-import {
-  type ExchangeVirtualServer,
-  getCurrentLog,
-  INITIAL_LOGS_MB,
-  LOG_FILE_MB,
-  type StorageGroup,
-  type World,
-} from '#domain';
+import type { ExchangeVirtualServer, StorageGroup, World } from '#domain';
+import { getCurrentLog, INITIAL_LOGS_MB, LOG_FILE_MB } from '#domain/selectors';
 
 /** 200 logs a day (D-6). */
 export const USUAL_LOG_INTERVAL_MS = 432_000;

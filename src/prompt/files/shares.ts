@@ -1,14 +1,11 @@
+import type { ComputerNode, Disk, Resource, World } from '#domain';
 import {
-  type ComputerNode,
-  type Disk,
   findSystemAttendant,
   listNodesWithDiskMounted,
   listUsbDisks,
-  type Resource,
   resourceState,
   rows,
-  type World,
-} from '#domain';
+} from '#domain/selectors';
 import type { PromptOutputText } from '../prompt-types.ts';
 import { rawLine, systemLine } from '../responses.ts';
 

@@ -1,4 +1,5 @@
-import type { DataFile, ExchangeVirtualServer, StorageGroup, StoreWithStorageGroup } from '#domain';
+import type { ExchangeVirtualServer, StorageGroup } from '#domain';
+import type { DataFile, StoreWithStorageGroup } from '#domain/selectors';
 
 export const BYTES_PER_MIB = 1_048_576;
 

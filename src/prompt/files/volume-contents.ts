@@ -1,15 +1,14 @@
+import type { ComputerNode, World } from '#domain';
 import {
   baseNameOf,
   buildClusterLog,
-  type ComputerNode,
   clockOffset,
   listResourceFolders,
   quorumResource,
   rows,
   usableDiskSpaceMb,
-  type World,
   withLocalTimestamps,
-} from '#domain';
+} from '#domain/selectors';
 import { formatAnswerFile } from '../programs/answer-files.ts';
 import type { PipedTextFormatter } from '../prompt-types.ts';
 import { parentOf } from './paths.ts';

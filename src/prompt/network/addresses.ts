@@ -1,16 +1,13 @@
+import type { ComputerNode, Nic, Resource, World } from '#domain';
 import {
-  type ComputerNode,
   findNicOnNetwork,
   getActiveNetworkName,
   listDomainControllers,
-  type Nic,
   networkAddress,
   nicAddresses,
-  type Resource,
   resourceState,
   rows,
-  type World,
-} from '#domain';
+} from '#domain/selectors';
 
 export const LOOPBACK_ADDRESS = '127.0.0.1';
 export const ANY_ADDRESS = '0.0.0.0';

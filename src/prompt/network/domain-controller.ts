@@ -1,12 +1,10 @@
+import type { ComputerNode, DomainController, World } from '#domain';
 import {
-  type ComputerNode,
-  type DomainController,
   getControllerName,
   listDomainControllers,
   listReachableControllers,
   sameName,
-  type World,
-} from '#domain';
+} from '#domain/selectors';
 
 export const SITE_NAME = 'Default-First-Site-Name';
 

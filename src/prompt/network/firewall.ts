@@ -1,10 +1,5 @@
-import {
-  blocksExternalPing,
-  type ComputerNode,
-  type FirewallTraffic,
-  isBlockedByFirewall,
-  type World,
-} from '#domain';
+import type { ComputerNode, World } from '#domain';
+import { blocksExternalPing, type FirewallTraffic, isBlockedByFirewall } from '#domain/selectors';
 import type { NetworkHost } from './hosts.ts';
 
 /** Whether Windows Firewall is turned on for a server (K-23). */

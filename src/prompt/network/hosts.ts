@@ -1,7 +1,6 @@
+import type { ComputerNode, DomainController, Nic, World } from '#domain';
 import {
   allPortals,
-  type ComputerNode,
-  type DomainController,
   domainControllerSegments,
   findAddressOwner,
   getControllerName,
@@ -12,7 +11,6 @@ import {
   isWindowsResponsive,
   listDomainControllers,
   listReachableArrayPortals,
-  type Nic,
   networkAddress,
   nicAddresses,
   nicReachesDomainController,
@@ -22,8 +20,7 @@ import {
   resolvesClusterAddress,
   rows,
   segmentHasUplink,
-  type World,
-} from '#domain';
+} from '#domain/selectors';
 import { hashOf } from '#kernel';
 import { addressOnClientNetwork, clusterAddressesOn, isInSubnet } from './addresses.ts';
 

@@ -1,10 +1,14 @@
 import {
-  answersToOwaName,
   type ClientKind,
-  canServeOwa,
   clientKinds,
-  countUsersUnableToLogOn,
   type ExchangeVirtualServer,
+  type MailProtocol,
+  type World,
+} from '#domain';
+import {
+  answersToOwaName,
+  canServeOwa,
+  countUsersUnableToLogOn,
   findDnsRecord,
   findMailboxMoveFromStore,
   findNameResource,
@@ -15,7 +19,6 @@ import {
   isMailAwaitingDirectoryLookup,
   isProtocolAvailable,
   listNameAddresses,
-  type MailProtocol,
   mailServiceState,
   meetsSslRequirement,
   OWA_PORT,
@@ -24,8 +27,7 @@ import {
   rows,
   type StoreWithStorageGroup,
   storesOf,
-  type World,
-} from '#domain';
+} from '#domain/selectors';
 import { findCachedAddress } from './names.ts';
 import { type Connection, chooseNlbHost, connectTcp, portByProtocol, STORE_RPC_PORT } from './ports.ts';
 import { workstationName } from './reachability.ts';

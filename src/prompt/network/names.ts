@@ -1,3 +1,4 @@
+import type { Resource, World } from '#domain';
 import {
   DNS_TTL_MINUTES,
   findCachedDnsRecord,
@@ -9,11 +10,9 @@ import {
   listStaticDnsRecords,
   nicsInBindingOrder,
   nicsOf,
-  type Resource,
   rows,
   sameName,
-  type World,
-} from '#domain';
+} from '#domain/selectors';
 import { clusterAddressesOn, isDottedQuad, LOOPBACK_ADDRESS } from './addresses.ts';
 import { listControllerNames } from './domain-controller.ts';
 import { listNetworkHosts, type NetworkHost } from './hosts.ts';

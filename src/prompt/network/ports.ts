@@ -1,24 +1,26 @@
+import type {
+  ComputerNode,
+  ExchangeVirtualServer,
+  MailProtocol,
+  NodeId,
+  ResourceTypeName,
+  World,
+} from '#domain';
 import {
-  type ComputerNode,
-  type ExchangeVirtualServer,
   findEvsResource,
   findLearnedHost,
   findNicOnNetwork,
   getEvsIpAddress,
   isNodeOperational,
-  type MailProtocol,
   mailProtocols,
-  type NodeId,
   protocolSettings,
-  type ResourceTypeName,
   resourceState,
   resourceTypeByProtocol,
   rows,
   runningProcesses,
   sameName,
   trafficSharesForPort,
-  type World,
-} from '#domain';
+} from '#domain/selectors';
 import { ANY_ADDRESS, clusterAddressesOn } from './addresses.ts';
 import { findTrafficOnPort } from './firewall.ts';
 import { listNetworkHosts, type NetworkHost } from './hosts.ts';

@@ -1,11 +1,5 @@
-import {
-  type ExchangeVirtualServer,
-  listActiveHostHeaders,
-  type MailProtocol,
-  protocolSettings,
-  sameName,
-  type World,
-} from '#domain';
+import type { ExchangeVirtualServer, MailProtocol, World } from '#domain';
+import { listActiveHostHeaders, protocolSettings, sameName } from '#domain/selectors';
 import { hashOf } from '#kernel';
 import {
   findBackEndSymptom,

@@ -1,13 +1,11 @@
+import type { ComputerNode, Nic, World } from '#domain';
 import {
-  type ComputerNode,
   type FirewallTraffic,
   findNodeByName,
   isNicOperational,
-  type Nic,
   nicsInBindingOrder,
   rows,
-  type World,
-} from '#domain';
+} from '#domain/selectors';
 import type { ShellState } from '../prompt-types.ts';
 import { addressOnClientNetwork, isInSubnet, LOOPBACK_ADDRESS } from './addresses.ts';
 import { isFiltered } from './firewall.ts';

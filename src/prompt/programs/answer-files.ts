@@ -1,4 +1,5 @@
-import { type AnswerFile, findNodeByName, sameName, type World } from '#domain';
+import type { AnswerFile, World } from '#domain';
+import { findNodeByName, sameName } from '#domain/selectors';
 import { resolveWindowsPath } from '../files/paths.ts';
 import { canReachServer } from '../network/hosts.ts';
 import type { ShellState } from '../prompt-types.ts';

@@ -1,4 +1,4 @@
-import { findNodeByName } from '#domain';
+import { findNodeByName } from '#domain/selectors';
 import { findMountedVolume } from '../files/drives.ts';
 import type { Program } from '../prompt-types.ts';
 import { commandResponse, messageLine, outputResponse } from '../responses.ts';

@@ -1,4 +1,4 @@
-import { baseNameOf, freeDiskSpaceMb, freeSpaceOnComputerMb } from '#domain';
+import { baseNameOf, freeDiskSpaceMb, freeSpaceOnComputerMb } from '#domain/selectors';
 import { formatTimestamp } from '../calendar.ts';
 import { findUsbDisk } from '../files/drives.ts';
 import { type Folder, fileErrorLine, openFolder } from '../files/file-access.ts';

@@ -1,4 +1,5 @@
-import { findNodeByName, getControllerName, listDomainControllers, type World } from '#domain';
+import type { World } from '#domain';
+import { findNodeByName, getControllerName, listDomainControllers } from '#domain/selectors';
 import type { Program, ShellState } from '../prompt-types.ts';
 import { outputResponse, preformatted, systemLine } from '../responses.ts';
 import { notSimulatedResponse } from './switch-table.ts';

@@ -1,4 +1,4 @@
-import { baseNameOf } from '#domain';
+import { baseNameOf } from '#domain/selectors';
 import { findFiles } from '../files/file-access.ts';
 import { hasWildcard } from '../files/paths.ts';
 import type { Program, ProgramCall, ProgramResponse } from '../prompt-types.ts';

@@ -1,4 +1,4 @@
-import { sameName } from '#domain';
+import { sameName } from '#domain/selectors';
 import { failWith, line, rejectArgument, serverProgram } from '../network/output.ts';
 import { blankLine, columnar, outputResponse, rawLine } from '../responses.ts';
 

@@ -1,5 +1,5 @@
+import type { ComputerNode, UserRight } from '#domain';
 import {
-  type ComputerNode,
   domainAdministratorGroupsOf,
   exceedsKerberosSkew,
   exchangeGroups,
@@ -19,8 +19,7 @@ import {
   qualifiedUserName,
   sameName,
   simulatedUserRights,
-  type UserRight,
-} from '#domain';
+} from '#domain/selectors';
 import { getControllerHostName, locateController } from '../network/domain-controller.ts';
 import type { Program, ProgramCall, PromptOutputItem } from '../prompt-types.ts';
 import { blankLine, messageLine, outputResponse, systemLine } from '../responses.ts';

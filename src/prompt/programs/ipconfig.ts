@@ -1,11 +1,5 @@
-import {
-  type ComputerNode,
-  findNodeByName,
-  type Nic,
-  nicHasLink,
-  nicsInBindingOrder,
-  type World,
-} from '#domain';
+import type { ComputerNode, Nic, World } from '#domain';
+import { findNodeByName, nicHasLink, nicsInBindingOrder } from '#domain/selectors';
 import { clusterAddressesOn } from '../network/addresses.ts';
 import { macAddressOf } from '../network/hosts.ts';
 import { line } from '../network/output.ts';

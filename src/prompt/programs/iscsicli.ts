@@ -1,13 +1,5 @@
-import {
-  type Command,
-  type ComputerNode,
-  type DeviceId,
-  findNodeByName,
-  initiatorOf,
-  listDiscoveredTargets,
-  targetIqn,
-  type World,
-} from '#domain';
+import type { Command, ComputerNode, DeviceId, World } from '#domain';
+import { findNodeByName, initiatorOf, listDiscoveredTargets, targetIqn } from '#domain/selectors';
 import type { Program, ProgramResponse, PromptOutputItem } from '../prompt-types.ts';
 import { commandResponse, messageLine, outputResponse, rawLine } from '../responses.ts';
 import { stripQuotes } from '../tokens.ts';

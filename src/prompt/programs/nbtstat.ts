@@ -1,4 +1,5 @@
-import { type ComputerNode, isNicOperational, nicsOf, type World } from '#domain';
+import type { ComputerNode, World } from '#domain';
+import { isNicOperational, nicsOf } from '#domain/selectors';
 import { isDottedQuad } from '../network/addresses.ts';
 import { listNetworkHosts, type NetworkHost } from '../network/hosts.ts';
 import { findHostByNetbiosName, listNetbiosNames, resolveHostName } from '../network/names.ts';

@@ -1,4 +1,4 @@
-import { sameName } from '#domain';
+import { sameName } from '#domain/selectors';
 import { findDirectoryError, getLogonServerName } from '../directory/connection.ts';
 import { createMembershipCommand, listGlobalGroups, listMemberNames } from '../directory/groups.ts';
 import type { WindowsErrorCode } from '../errors.ts';

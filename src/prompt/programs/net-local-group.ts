@@ -1,11 +1,11 @@
+import type { Command } from '#domain';
 import {
-  type Command,
   findNodeByName,
   isLocalAccountName,
   localAdministrators,
   localAdministratorsGroup,
   sameName,
-} from '#domain';
+} from '#domain/selectors';
 import type { ProgramCall, ProgramResponse } from '../prompt-types.ts';
 import { blankLine, commandResponse, messageLine, outputResponse, rawLine } from '../responses.ts';
 import { stripQuotes } from '../tokens.ts';

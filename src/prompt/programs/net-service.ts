@@ -1,11 +1,11 @@
+import type { World } from '#domain';
 import {
   chartStatePath,
   clusterServiceChartId,
   findNodeByName,
   sameName,
   serviceRows,
-  type World,
-} from '#domain';
+} from '#domain/selectors';
 import { isClusterServiceSettled } from '../cluster/node-subcommand.ts';
 import type { WindowsErrorCode } from '../errors.ts';
 import type { ProgramCall, ProgramResponse, PromptOutputItem } from '../prompt-types.ts';

@@ -1,4 +1,4 @@
-import { findNodeByName, sameName } from '#domain';
+import { findNodeByName, sameName } from '#domain/selectors';
 import { listShares } from '../files/shares.ts';
 import type { ProgramCall, ProgramResponse } from '../prompt-types.ts';
 import { renderOutput } from '../render.ts';

@@ -1,6 +1,5 @@
+import type { Account, ComputerNode, World } from '#domain';
 import {
-  type Account,
-  type ComputerNode,
   domainAdministratorGroupsOf,
   findAccountByName,
   findClusterServiceAccount,
@@ -8,8 +7,7 @@ import {
   listDomainAccounts,
   localAdministratorsGroup,
   sameName,
-  type World,
-} from '#domain';
+} from '#domain/selectors';
 import { formatTimestamp } from '../calendar.ts';
 import { findDirectoryError, getLogonServerName } from '../directory/connection.ts';
 import { INSTALLED_AT } from '../files/simulated-file.ts';

@@ -1,4 +1,4 @@
-import { baseNameOf, getArchiveShare, rows } from '#domain';
+import { baseNameOf, getArchiveShare, rows } from '#domain/selectors';
 import { listShares } from '../files/shares.ts';
 import { listControllerNames } from '../network/domain-controller.ts';
 import type { ProgramCall, ProgramResponse } from '../prompt-types.ts';

@@ -1,4 +1,5 @@
-import { findNodeByName, listDomainAccounts, sameName, serviceRows, type World } from '#domain';
+import type { World } from '#domain';
+import { findNodeByName, listDomainAccounts, sameName, serviceRows } from '#domain/selectors';
 import { listAccountNames, listGlobalGroups } from '../directory/groups.ts';
 import { type WindowsErrorCode, windowsErrorCodes } from '../errors.ts';
 import type { Program, ProgramCall, ProgramResponse } from '../prompt-types.ts';

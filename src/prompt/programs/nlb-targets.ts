@@ -1,11 +1,5 @@
-import {
-  type ComputerNode,
-  findDefaultNlbHost,
-  type NlbCluster,
-  type NlbHost,
-  sameName,
-  type World,
-} from '#domain';
+import type { ComputerNode, NlbCluster, NlbHost, World } from '#domain';
+import { findDefaultNlbHost, sameName } from '#domain/selectors';
 import { isDottedQuad } from '../network/addresses.ts';
 
 /** What follows a command name: nothing, one port or `all` ports. */

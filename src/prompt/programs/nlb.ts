@@ -1,25 +1,27 @@
 import {
-  areHostsSeparated,
   type Command,
   type ComputerNode,
+  type NlbCluster,
+  type NlbHost,
+  type NlbMode,
+  type NodeId,
+  validateCommand,
+  type World,
+} from '#domain';
+import {
+  areHostsSeparated,
   findNodeByName,
   findRuleForTcpPort,
   getHostPortSettings,
   getNlbPhase,
   isNicOperational,
-  type NlbCluster,
-  type NlbHost,
-  type NlbMode,
-  type NodeId,
   nicsOf,
   nlbHostActions,
   nlbHostStatus,
   nlbMacAddress,
   nlbPortActions,
   revealsMacAddress,
-  validateCommand,
-  type World,
-} from '#domain';
+} from '#domain/selectors';
 import { isDottedQuad } from '../network/addresses.ts';
 import type { Program, ProgramResponse, PromptOutputItem } from '../prompt-types.ts';
 import {

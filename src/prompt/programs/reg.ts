@@ -1,14 +1,11 @@
+import type { ComputerNode, RegistryValue, RegistryValueType, World } from '#domain';
 import {
-  type ComputerNode,
   findCanonicalRegistryKey,
   findNodeByName,
   listRegistryKeyValues,
-  type RegistryValue,
-  type RegistryValueType,
   sameName,
   subkeysOf,
-  type World,
-} from '#domain';
+} from '#domain/selectors';
 import type { Program, ProgramResponse, PromptOutputItem } from '../prompt-types.ts';
 import { blankLine, commandResponse, messageLine, outputResponse, rawLine } from '../responses.ts';
 import { stripQuotes } from '../tokens.ts';

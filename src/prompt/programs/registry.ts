@@ -1,4 +1,4 @@
-import { listDomainAccounts } from '#domain';
+import { listDomainAccounts } from '#domain/selectors';
 import { clusterProgram } from '../cluster/cluster-program.ts';
 import { databasePrograms } from '../databases/program-table.ts';
 import { directoryPrograms } from '../directory/program-table.ts';

@@ -1,12 +1,5 @@
-import {
-  type ComputerNode,
-  type DomainController,
-  type FirewallTraffic,
-  findNodeByName,
-  nicsOf,
-  rows,
-  type World,
-} from '#domain';
+import type { ComputerNode, DomainController, World } from '#domain';
+import { type FirewallTraffic, findNodeByName, nicsOf, rows } from '#domain/selectors';
 import { clusterAddressesOn } from '../network/addresses.ts';
 import { findControllerByAddress } from '../network/domain-controller.ts';
 import { canReachServer } from '../network/hosts.ts';

@@ -1,15 +1,12 @@
+import type { Command, ComputerNode, ServiceStartType, World } from '#domain';
 import {
-  type Command,
-  type ComputerNode,
   findNodeByName,
   getServiceEntry,
   normalizePrincipalName,
   type ServiceRow,
-  type ServiceStartType,
   sameName,
   serviceRows,
-  type World,
-} from '#domain';
+} from '#domain/selectors';
 import type { WindowsErrorCode } from '../errors.ts';
 import type { Program, ProgramCall, ProgramResponse, PromptOutputItem } from '../prompt-types.ts';
 import {

@@ -1,6 +1,5 @@
+import type { ComputerNode, DomainEvent, World } from '#domain';
 import {
-  type ComputerNode,
-  type DomainEvent,
   missingRightsStatus,
   type Process,
   rows,
@@ -8,8 +7,7 @@ import {
   type ServiceRow,
   sameName,
   serviceRows,
-  type World,
-} from '#domain';
+} from '#domain/selectors';
 import type { WindowsErrorCode } from '../errors.ts';
 import type { ProgramContext } from '../prompt-types.ts';
 

@@ -1,4 +1,5 @@
-import { findNodeByName, loggedOnUser, qualifiedUserName, type World } from '#domain';
+import type { World } from '#domain';
+import { findNodeByName, loggedOnUser, qualifiedUserName } from '#domain/selectors';
 import type { Program, ProgramResponse } from '../prompt-types.ts';
 import { blankLine, messageLine, outputResponse, rawLine } from '../responses.ts';
 

@@ -1,4 +1,5 @@
-import { type ComputerNode, findNodeByName, isBlockedByFirewall, type World } from '#domain';
+import type { ComputerNode, World } from '#domain';
+import { findNodeByName, isBlockedByFirewall } from '#domain/selectors';
 import { canReachServer } from '../network/hosts.ts';
 import { resolveHostName } from '../network/names.ts';
 import { findRespondingHost, serverSender } from '../network/reachability.ts';

@@ -1,4 +1,4 @@
-import { findNodeByName } from '#domain';
+import { findNodeByName } from '#domain/selectors';
 import type { Program, PromptOutputItem, PromptOutputText } from '../prompt-types.ts';
 import { blankLine, messageLine, outputResponse, rawLine } from '../responses.ts';
 import type { PromptMessageKey } from '../text-keys.ts';

@@ -1,11 +1,5 @@
-import {
-  type Command,
-  type ComputerNode,
-  findCheckedDisk,
-  type Process,
-  runningJobs,
-  type World,
-} from '#domain';
+import type { Command, ComputerNode, World } from '#domain';
+import { findCheckedDisk, type Process, runningJobs } from '#domain/selectors';
 import { createWildcardTest } from '../files/paths.ts';
 import type { Program } from '../prompt-types.ts';
 import { commandResponse, messageLine, outputResponse, systemLine } from '../responses.ts';

@@ -1,4 +1,5 @@
-import { type ComputerNode, loggedOnUser, type Process, qualifiedUserName, serviceRows } from '#domain';
+import type { ComputerNode } from '#domain';
+import { loggedOnUser, type Process, qualifiedUserName, serviceRows } from '#domain/selectors';
 import { createWildcardTest } from '../files/paths.ts';
 import type { Program, ProgramCall } from '../prompt-types.ts';
 import { formatInteger, messageLine, outputResponse, preformatted, systemLine } from '../responses.ts';

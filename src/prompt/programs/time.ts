@@ -1,5 +1,5 @@
+import type { ComputerNode, World } from '#domain';
 import {
-  type ComputerNode,
   clockOffset,
   findControllerByName,
   findNodeByName,
@@ -7,8 +7,7 @@ import {
   listDomainControllers,
   parseTimeOfDaySeconds,
   timeOfDayToClockOffsetSeconds,
-  type World,
-} from '#domain';
+} from '#domain/selectors';
 import {
   findControllerByAddress,
   getControllerHostName,

@@ -1,13 +1,12 @@
 import { z } from 'zod';
+import { clientKinds, type ExchangeVirtualServer, type World } from '#domain';
 import {
   type BrowserLocation,
   browserLocations,
-  clientKinds,
   computeClientUserCounts,
   countDismountedMailboxes,
   countMailboxes,
   countUnavailableMailboxes,
-  type ExchangeVirtualServer,
   findEvsByName,
   findStorageGroupByName,
   getBrowserShare,
@@ -15,8 +14,7 @@ import {
   lostUserMsForEvs,
   rows,
   sameName,
-  type World,
-} from '#domain';
+} from '#domain/selectors';
 import { defineExpectation } from '../definitions.ts';
 import { boundFields, isSchema, nameSchema } from '../fields.ts';
 import { complaints } from '../help-desk.ts';

@@ -1,14 +1,13 @@
 import { z } from 'zod';
+import type { Command, World } from '#domain';
 import {
-  type Command,
   findBackupByNumber,
   findEvsByName,
   findNodeByName,
   getBackupState,
   sameName,
   storeBackupTypes,
-  type World,
-} from '#domain';
+} from '#domain/selectors';
 import {
   defineExpectation,
   defineStep,

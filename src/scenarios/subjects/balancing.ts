@@ -1,6 +1,6 @@
 import { z } from 'zod';
+import type { Command, World } from '#domain';
 import {
-  type Command,
   findNetworkByName,
   findNlbHostByName,
   hostTrafficShare,
@@ -9,8 +9,7 @@ import {
   nlbHostStatus,
   nlbPlugs,
   nlbPortActions,
-  type World,
-} from '#domain';
+} from '#domain/selectors';
 import { hostFields, maskCommands } from '../build-nlb.ts';
 import { defineExpectation, defineStep, type StepContext } from '../definitions.ts';
 import { nameSchema, namesSchema } from '../fields.ts';

@@ -17,7 +17,7 @@ import {
   nodeState,
   quorumOwner,
   rows,
-} from '#domain';
+} from '#domain/selectors';
 import { defineExpectation, defineNodeStep, defineStep } from '../definitions.ts';
 import { countSchema, isSchema, nameSchema } from '../fields.ts';
 import { omitUndefined } from '../properties.ts';

@@ -1,17 +1,14 @@
 import { z } from 'zod';
+import { type Command, deviceId, nicId, portId } from '#domain';
 import {
-  type Command,
   computerLoad,
-  deviceId,
   deviceOperatingStatus,
   findNodeByName,
   listWindowsEvents,
-  nicId,
-  portId,
   rows,
   sameName,
   type WindowsEvent,
-} from '#domain';
+} from '#domain/selectors';
 import { defineExpectation, defineNodeStep, defineStep, type StepContext } from '../definitions.ts';
 import { boundFields, countSchema, nameSchema, namesSchema } from '../fields.ts';
 import { componentsSchema } from '../given-schema.ts';

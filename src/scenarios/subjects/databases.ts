@@ -1,6 +1,6 @@
 import { z } from 'zod';
+import type { Command, Job, World } from '#domain';
 import {
-  type Command,
   findEvsByName,
   getArchiveShare,
   getDismountReason,
@@ -9,13 +9,11 @@ import {
   getShutdownState,
   getToolProgram,
   isWindowsRunning,
-  type Job,
   listAllStores,
   rows,
   type StoreWithStorageGroup,
   sameName,
-  type World,
-} from '#domain';
+} from '#domain/selectors';
 import { defineExpectation, defineNodeStep, defineStep } from '../definitions.ts';
 import { countSchema, isSchema, nameSchema } from '../fields.ts';
 import { fieldsReferTo } from '../validator.ts';

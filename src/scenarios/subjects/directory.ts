@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import type { World } from '#domain';
 import {
   domainAdministratorGroups,
   exchangeGroups,
@@ -9,8 +10,7 @@ import {
   normalizePrincipalName,
   policyScopes,
   simulatedUserRights,
-  type World,
-} from '#domain';
+} from '#domain/selectors';
 import { defineStep } from '../definitions.ts';
 import { nameSchema } from '../fields.ts';
 import { servicePassword } from '../lab-builder.ts';

@@ -1,13 +1,12 @@
 import { z } from 'zod';
+import type { Command, World } from '#domain';
 import {
-  type Command,
   findEvsByName,
   findNodeByName,
   findSystemAttendant,
   getEvsMonitoringStatus,
   listExchangeVirtualServers,
-  type World,
-} from '#domain';
+} from '#domain/selectors';
 import { defineExpectation, defineNodeStep, defineStep } from '../definitions.ts';
 import { isSchema, nameSchema, namesSchema } from '../fields.ts';
 import { installExchangeCommand } from '../lab-builder.ts';

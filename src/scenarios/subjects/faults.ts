@@ -1,14 +1,6 @@
 import { z } from 'zod';
-import {
-  type Command,
-  type FaultKind,
-  type FaultTarget,
-  type FirewallTraffic,
-  faultSpecs,
-  findResourceByName,
-  firewallTrafficKinds,
-  type World,
-} from '#domain';
+import { type Command, type FaultKind, type FaultTarget, faultSpecs, type World } from '#domain';
+import { type FirewallTraffic, findResourceByName, firewallTrafficKinds } from '#domain/selectors';
 import { defineStep, type StepContext } from '../definitions.ts';
 import { expectSchema } from '../expectations.ts';
 import {

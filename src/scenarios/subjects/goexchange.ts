@@ -1,16 +1,13 @@
 import { z } from 'zod';
+import type { Command, MaintenanceResult, StoreName, World } from '#domain';
 import {
-  type Command,
   findDesignatedEvs,
   findNodeByName,
   listJobStoreNames,
-  type MaintenanceResult,
   maintenanceScriptIds,
   repeatIntervals,
-  type StoreName,
   sameName,
-  type World,
-} from '#domain';
+} from '#domain/selectors';
 import { defineExpectation, defineStep } from '../definitions.ts';
 import { clockSchema, nameSchema } from '../fields.ts';
 import { omitUndefined } from '../properties.ts';

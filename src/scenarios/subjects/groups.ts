@@ -1,15 +1,14 @@
 import { z } from 'zod';
+import type { Command, World } from '#domain';
 import {
-  type Command,
   findGroupByName,
   findResourceByName,
+  getGroupOwnerName,
   groupState,
   resourceState,
   resourceStateFromStatePath,
   rows,
-  type World,
-} from '#domain';
-import { getGroupOwnerName } from '#domain/selectors';
+} from '#domain/selectors';
 import {
   defineExpectation,
   defineStep,

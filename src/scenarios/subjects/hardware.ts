@@ -1,5 +1,6 @@
 import { z } from 'zod';
-import { findResourceByName, isDiskVisible, type PortId, rows, type World } from '#domain';
+import type { PortId, World } from '#domain';
+import { findResourceByName, isDiskVisible, rows } from '#domain/selectors';
 import { defineExpectation, defineStep } from '../definitions.ts';
 import { nameSchema, namesSchema, scenarioSizeToMb, sizeSchema } from '../fields.ts';
 import { FIRST_RACK_NAME } from '../lab-racks.ts';

@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { findNodeByName } from '#domain';
+import { findNodeByName } from '#domain/selectors';
 import { defineStep } from '../definitions.ts';
 import { countSchema, nameSchema } from '../fields.ts';
 import { omitUndefined } from '../properties.ts';

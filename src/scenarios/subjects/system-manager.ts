@@ -1,14 +1,6 @@
 import { z } from 'zod';
-import {
-  assignableRoles,
-  type Command,
-  findNodeByName,
-  isWindowsRunning,
-  mailProtocols,
-  nodeId,
-  parseCommand,
-  type World,
-} from '#domain';
+import { type Command, nodeId, parseCommand, type World } from '#domain';
+import { assignableRoles, findNodeByName, isWindowsRunning, mailProtocols } from '#domain/selectors';
 import { defineStep } from '../definitions.ts';
 import { nameSchema, namesSchema } from '../fields.ts';
 import { FIRST_GROUP, findWorkingNode, resolveStoreNames } from './databases.ts';

@@ -1,6 +1,6 @@
 import { z } from 'zod';
+import type { Command, World } from '#domain';
 import {
-  type Command,
   findResourceByName,
   freeDiskSpaceMb,
   getDiskSignature,
@@ -9,8 +9,7 @@ import {
   listNodesWithDiskMounted,
   rows,
   volumeAccessPath,
-  type World,
-} from '#domain';
+} from '#domain/selectors';
 import { defineExpectation, defineNodeStep, defineStep } from '../definitions.ts';
 import { nameSchema, namesSchema, scenarioSizeToMb, sizeSchema } from '../fields.ts';
 import { omitUndefined } from '../properties.ts';

@@ -1,5 +1,5 @@
 import type { LogEntry, VerificationFailure } from '#classroom';
-import { CLOSING_MS, WRAP_UP_MS } from '#domain';
+import { CLOSING_MS, WRAP_UP_MS } from '#domain/selectors';
 import type { GradableRunReport, LabRun } from '#exam';
 import type { CompiledLevel } from '#levels';
 import { closeOpenIncident, FIRST_RECORDED_RULES_VERSION, getExamReport } from '#session';

@@ -2,12 +2,11 @@ import {
   type Command,
   createBaseWorld,
   type Design,
-  exchangePrerequisiteComponents,
   type PortId,
   type World,
   type WorldSetup,
 } from '#domain';
-import { countScoredUsers, MAX_STORAGE_GROUPS } from '#domain/selectors';
+import { countScoredUsers, exchangePrerequisiteComponents, MAX_STORAGE_GROUPS } from '#domain/selectors';
 import { err, ms, ok, type Result } from '#kernel';
 import type { CompiledLevel } from '#levels';
 import { listClusterCommands } from '../cluster-plan/cluster-commands.ts';

@@ -1,4 +1,4 @@
-import { type Command, listUnsafeActs, type MailLoss, type UnsafeAct, type World } from '#domain';
+import { type Command, listUnsafeActs, type UnsafeAct, type World } from '#domain';
 import {
   areStoresBackedUp,
   canRollForward,
@@ -6,6 +6,7 @@ import {
   getMailCompleteness,
   listMailLosses,
   listMissingLogs,
+  type MailLoss,
   sameName,
   storesOf,
 } from '#domain/selectors';

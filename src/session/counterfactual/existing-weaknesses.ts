@@ -4,12 +4,12 @@ import {
   CopyOnWriteTables,
   type DomainEvent,
   executeCommand,
-  faultIdStartedBy,
   listWeaknesses,
   nextEventAt,
   type Weakness,
   type World,
 } from '#domain';
+import { faultIdStartedBy } from '#domain/selectors';
 import type { SimTime } from '#kernel';
 import { getWorldAtLogStart } from '../initial-world.ts';
 import type { Session } from '../session-types.ts';

@@ -2,11 +2,11 @@ import {
   type DowntimeCauseRow,
   listDowntimeRows,
   listOwnOutages,
-  lostUserMs,
   type OwnOutage,
   type ScoreReport,
   type UnsafeAct,
 } from '#domain';
+import { lostUserMs } from '#domain/selectors';
 import { exhaust } from '#kernel';
 import { sumLoss } from '../scoring/allowances.ts';
 import { assessConduct } from '../scoring/assess-run.ts';

@@ -1,14 +1,10 @@
+import { type Command, listOwnOutages, listUnrepairedFaults, listWeaknesses, type World } from '#domain';
 import {
-  type Command,
   eventsSinceRunStart,
   listCurrentRiskReasons,
-  listOwnOutages,
   listUnfixedCauses,
-  listUnrepairedFaults,
-  listWeaknesses,
   lostUserMs,
-  type World,
-} from '#domain';
+} from '#domain/selectors';
 import { serializeCanonical } from '#kernel';
 import { getReferenceRun } from '../scoring/reference-run.ts';
 import { getOutcome } from '../scoring/score-run.ts';

@@ -1,18 +1,14 @@
 import {
   type Command,
   type FaultOccurrence,
-  findCableAtPort,
-  findComputerByDevice,
-  findDeviceByName,
   getRemedyCommands,
   hasWeakness,
-  isDeviceOn,
   type PortId,
   pinFaultsToOccurrences,
   pinFaultTarget,
-  rows,
   type World,
 } from '#domain';
+import { findCableAtPort, findComputerByDevice, findDeviceByName, isDeviceOn, rows } from '#domain/selectors';
 import { type Actor, type CommandLogEntry, ms, serializeCanonical } from '#kernel';
 import { worldToScriptTarget } from '../play-script.ts';
 import type { ScriptTarget } from '../script-runner.ts';

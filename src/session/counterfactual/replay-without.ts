@@ -1,16 +1,18 @@
 import {
   type Command,
   CopyOnWriteTables,
-  countAllAffectedUsers,
   executeCommand,
   type FaultOccurrence,
-  hasLostMail,
-  listUnfixedRequiredCauseIds,
-  lostUserMs,
   type Objective,
   pinFaultsToOccurrences,
   type World,
 } from '#domain';
+import {
+  countAllAffectedUsers,
+  hasLostMail,
+  listUnfixedRequiredCauseIds,
+  lostUserMs,
+} from '#domain/selectors';
 import { type CommandLogEntry, ms, type SimTime } from '#kernel';
 import { getWorldAtLogStart } from '../initial-world.ts';
 import type { Session } from '../session-types.ts';

@@ -1,12 +1,11 @@
 import {
   type DowntimeCauseRow,
-  eventsSinceRunStart,
   isCommandAllowedForActor,
-  isIncidentCommand,
   listDowntimeRows,
   listOwnOutages,
   type World,
 } from '#domain';
+import { eventsSinceRunStart, isIncidentCommand } from '#domain/selectors';
 import { serializeCanonical } from '#kernel';
 import { sumLoss } from '../scoring/allowances.ts';
 import type { Conduct } from '../scoring/assess-run.ts';

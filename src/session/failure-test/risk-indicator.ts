@@ -1,4 +1,5 @@
-import type { CableKind, DeviceKind, RiskReason, RiskReportingMode, World } from '#domain';
+import type { CableKind, DeviceKind, RiskReason, World } from '#domain';
+import type { RiskReportingMode } from '#domain/selectors';
 import { listReportedRisks, rows } from '#domain/selectors';
 import type { FailedPart } from './list-failures.ts';
 import type { Trial } from './run-trial.ts';

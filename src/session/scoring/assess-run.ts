@@ -1,13 +1,5 @@
-import {
-  type Assessment,
-  countUsersDown,
-  listOwnOutages,
-  listUndoneObjectiveIds,
-  listUnsafeActs,
-  lostUserMs,
-  medalMargins,
-  type UnsafeAct,
-} from '#domain';
+import { type Assessment, listOwnOutages, listUnsafeActs, medalMargins, type UnsafeAct } from '#domain';
+import { countUsersDown, listUndoneObjectiveIds, lostUserMs } from '#domain/selectors';
 import { ms } from '#kernel';
 import type { Session } from '../session-types.ts';
 import { sumLoss } from './allowances.ts';

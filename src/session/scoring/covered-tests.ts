@@ -1,4 +1,5 @@
-import { eventsSinceRunStart, type OwnOutage, type World } from '#domain';
+import type { OwnOutage, World } from '#domain';
+import { eventsSinceRunStart } from '#domain/selectors';
 import { NORMAL_FAILOVER_MS } from './allowances.ts';
 
 /** The commands with which an administrator tests failover. A restart or a pulled plug is not a test. */

@@ -1,4 +1,5 @@
-import { type DowntimeCauseRow, rows, type World } from '#domain';
+import type { DowntimeCauseRow, World } from '#domain';
+import { rows } from '#domain/selectors';
 import { serializeCanonical } from '#kernel';
 
 /** Whether the downtime was spent on automatic recovery, rather than waiting for an administrator. */

@@ -1,13 +1,12 @@
 import {
   type DomainEvent,
   type EvsDowntimeRow,
-  eventsSinceRunStart,
-  faultIdStartedBy,
   isTraineeCause,
   listDowntimeRows,
   type WeaknessId,
   type World,
 } from '#domain';
+import { eventsSinceRunStart, faultIdStartedBy } from '#domain/selectors';
 import { findWeaknessesBeforeOutages } from '../counterfactual/existing-weaknesses.ts';
 import { replayWithFixes } from '../counterfactual/replay-with-fixes.ts';
 import type { Session } from '../session-types.ts';

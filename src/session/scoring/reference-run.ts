@@ -1,20 +1,22 @@
 import {
-  areObjectivesMet,
   type Command,
   countOwnUsers,
-  countUsersDown,
   type EvsId,
-  getLossWeightedUserCount,
   listDowntimeRows,
   listOwnOutages,
-  listUndoneObjectiveIds,
   listUnsafeActs,
-  lostUserMs,
   type OngoingOutage,
   type OwnOutage,
   type UnsafeAct,
   type World,
 } from '#domain';
+import {
+  areObjectivesMet,
+  countUsersDown,
+  getLossWeightedUserCount,
+  listUndoneObjectiveIds,
+  lostUserMs,
+} from '#domain/selectors';
 import { serializeCanonical } from '#kernel';
 import type { CompiledLevel, CompiledScriptStep, ScriptVariation } from '#levels';
 import { canStartLevel, getInitialWorld } from '../initial-world.ts';

@@ -1,4 +1,5 @@
-import { areObjectivesMet, buildScoreReport, type ScoreReport } from '#domain';
+import { buildScoreReport, type ScoreReport } from '#domain';
+import { areObjectivesMet } from '#domain/selectors';
 import { isChallenge } from '../challenge/design-parts.ts';
 import { scoreChallenge } from '../challenge/score-design.ts';
 import type { Session } from '../session-types.ts';

@@ -1,4 +1,5 @@
-import { advanceWorldTo, getBackupState, type World } from '#domain';
+import { advanceWorldTo, type World } from '#domain';
+import { getBackupState } from '#domain/selectors';
 import { ms } from '#kernel';
 import { DatabaseLab } from '../../support/database-lab.ts';
 import { type BenchSection, type Measurement, measureCpuMs, median } from '../measure.ts';

@@ -1,4 +1,5 @@
-import { advanceWorldTo, type Command, rows, type World } from '#domain';
+import { advanceWorldTo, type Command, type World } from '#domain';
+import { rows } from '#domain/selectors';
 import { measureCost } from '../baseline.ts';
 import {
   advanceTime,

@@ -1,12 +1,6 @@
 import fc from 'fast-check';
-import {
-  type Command,
-  type Design,
-  evaluatePlugCandidates,
-  getChallengeState,
-  rows,
-  type World,
-} from '#domain';
+import { type Command, type Design, getChallengeState, type World } from '#domain';
+import { evaluatePlugCandidates, rows } from '#domain/selectors';
 import { hashOf } from '#kernel';
 import type { CompiledLevel } from '#levels';
 import { buildDesign, createSession, getBill, getChallengeRules, listReferenceDesigns } from '#session';

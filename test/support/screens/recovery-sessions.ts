@@ -1,4 +1,5 @@
-import { type Command, RECOVERY_GROUP_NAME } from '#domain';
+import type { Command } from '#domain';
+import { RECOVERY_GROUP_NAME } from '#domain/selectors';
 import { minutes, ms } from '#kernel';
 import type { Session } from '#session';
 import { fullEvsSession } from './session-fixtures.ts';

@@ -2,8 +2,15 @@ import { describe, expect, it } from 'vitest';
 import { fullDisclosure, getClusterSnapshot } from '#cluster-view';
 import { describeWindowsEvent, formatClusterLogMessage } from '#content';
 import { translateEnglish } from '#courseware/translate';
-import { buildClusterLog, type FaultKind, type FaultTarget, listWindowsEvents, type World } from '#domain';
-import { findDiskByLetter, findResourceByName, getExpectedSignature, rows } from '#domain/selectors';
+import type { FaultKind, FaultTarget, World } from '#domain';
+import {
+  buildClusterLog,
+  findDiskByLetter,
+  findResourceByName,
+  getExpectedSignature,
+  listWindowsEvents,
+  rows,
+} from '#domain/selectors';
 import { minutes } from '#kernel';
 import { listPagerMessages, type PagerOptions } from '../../../src/app/play/pager/pager-messages.ts';
 import { listFaultOffers } from '../../../src/app/sandbox/faults/fault-offers.ts';

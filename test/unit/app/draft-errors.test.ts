@@ -1,7 +1,7 @@
 import { beforeAll, describe, expect, it } from 'vitest';
+import { faultKinds } from '#domain';
 import { initI18n, loadTranslations, translate } from '#i18n';
 import {
-  faultKinds,
   getChecklistStepFormFields,
   getConstraintFormFields,
   getFaultTargetFormFields,

@@ -1,7 +1,8 @@
 import { beforeAll, describe, expect, it } from 'vitest';
 import { fullDisclosure, getClusterSnapshot, getLevelDisclosure } from '#cluster-view';
 import { describeWindowsEvent } from '#content';
-import { type Command, findNodeByName, listWindowsEvents } from '#domain';
+import type { Command } from '#domain';
+import { findNodeByName, listWindowsEvents } from '#domain/selectors';
 import { initI18n, loadTranslations, translate } from '#i18n';
 import { minutes } from '#kernel';
 import { consoleIds } from '#levels';

@@ -10,7 +10,8 @@ import {
   reasonMessageKey,
 } from '#content';
 import { translateEnglish } from '#courseware/translate';
-import { analysisCodes, type CommandType, commandSpecs, reasonCodes } from '#domain';
+import { type CommandType, commandSpecs, reasonCodes } from '#domain';
+import { analysisCodes } from '#domain/selectors';
 import type { Translate } from '#i18n';
 import { hours } from '#kernel';
 import { deviceModels } from '#levels';

@@ -1,6 +1,7 @@
 import { beforeAll, describe, expect, it } from 'vitest';
 import { type Disclosure, fullDisclosure } from '#cluster-view';
-import { builtInResourceTypeNames, rows, type World } from '#domain';
+import type { World } from '#domain';
+import { builtInResourceTypeNames, rows } from '#domain/selectors';
 import { createSession } from '#session';
 import { inspect } from '../../../src/app/play/inspector/inspect.ts';
 import { deviceModels } from '../../../src/levels/device-models.ts';

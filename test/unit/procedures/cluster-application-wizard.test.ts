@@ -1,5 +1,11 @@
 import { describe, expect, it } from 'vitest';
-import { findGroupByName, findResourceByName, groupState, listScoredEvss, resourceState } from '#domain';
+import {
+  findGroupByName,
+  findResourceByName,
+  groupState,
+  listScoredEvss,
+  resourceState,
+} from '#domain/selectors';
 import { minutes } from '#kernel';
 import {
   type ApplicationWizardFields,

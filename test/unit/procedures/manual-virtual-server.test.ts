@@ -6,7 +6,7 @@ import {
   listGroupResources,
   listScoredEvss,
   resourceState,
-} from '#domain';
+} from '#domain/selectors';
 import { minutes } from '#kernel';
 import {
   initialGroupWizardState,

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { findGroupByName, nodeState } from '#domain';
+import { findGroupByName, nodeState } from '#domain/selectors';
 import type { ClusterObject } from '../../../src/consoles/cluster-administrator/model/cluster-object.ts';
 import {
   createGroupDraft,

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { findVolumeLock } from '#domain';
+import { findVolumeLock } from '#domain/selectors';
 import { clusterRun, typeLine } from './support.ts';
 
 describe('chkdsk /f', () => {

@@ -1,5 +1,6 @@
 import { assert } from 'vitest';
-import { type Command, findEvsByName, RECOVERY_GROUP_NAME, storesOf } from '#domain';
+import type { Command } from '#domain';
+import { findEvsByName, RECOVERY_GROUP_NAME, storesOf } from '#domain/selectors';
 import { hours, minutes } from '#kernel';
 import { initialShellState, type ShellState } from '#prompt';
 import { type CommandLineResult, clusterRun, typeLine } from './support.ts';

@@ -1,5 +1,5 @@
 import { describe, expect, it, test } from 'vitest';
-import { getCheckpointLog } from '#domain';
+import { getCheckpointLog } from '#domain/selectors';
 import { hours } from '#kernel';
 import { getTabCompletions, initialShellState } from '#prompt';
 import { createDatabasePrompt, createRestoredPrompt, DATA, mailboxStore } from './database-support.ts';

@@ -1,5 +1,5 @@
 import { assert, describe, expect, it, test } from 'vitest';
-import { findAccountByName, findComputerObject } from '#domain';
+import { findAccountByName, findComputerObject } from '#domain/selectors';
 import { minutes } from '#kernel';
 import { initialShellState } from '#prompt';
 import { buildInitialLab } from '../../../src/scenarios/build-initial-state.ts';

@@ -1,5 +1,5 @@
 import { describe, expect, it, test } from 'vitest';
-import { findResourceByName, resourceState } from '#domain';
+import { findResourceByName, resourceState } from '#domain/selectors';
 import { minutes } from '#kernel';
 import { finishCommand, getTabCompletions, initialShellState, planCommandLine } from '#prompt';
 import type { EngineHarness } from '../../support/engine-harness.ts';

@@ -1,5 +1,5 @@
 import { describe, expect, it, test } from 'vitest';
-import { countInRanges, getMailCompleteness, listLogFiles } from '#domain';
+import { countInRanges, getMailCompleteness, listLogFiles } from '#domain/selectors';
 import { hours } from '#kernel';
 import { initialShellState } from '#prompt';
 import { createDatabasePrompt, createSwapPrompt, DATA, mailboxStore } from './database-support.ts';

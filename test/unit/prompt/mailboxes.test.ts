@@ -1,5 +1,6 @@
 import { describe, expect, it, test } from 'vitest';
-import { type ClientKind, getClientUserCounts, type World } from '#domain';
+import type { ClientKind, World } from '#domain';
+import { getClientUserCounts } from '#domain/selectors';
 import { minutes, ms } from '#kernel';
 import { findMailSymptom, listClientKindsInUse, listMailboxes, SAMPLE_MAILBOXES } from '#prompt';
 import { addTestMessage, connect } from '../../../src/consoles/workstation/mail-session.ts';

@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { findResourceByName, type World } from '#domain';
+import type { World } from '#domain';
+import { findResourceByName } from '#domain/selectors';
 import { minutes } from '#kernel';
 import { clusterRun, typeLine } from './support.ts';
 

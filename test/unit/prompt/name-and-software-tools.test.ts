@@ -1,5 +1,6 @@
 import { assert, describe, expect, it, test } from 'vitest';
-import { type ClientKind, type Command, type FirewallTraffic, isSwitchFlooded } from '#domain';
+import type { ClientKind, Command } from '#domain';
+import { type FirewallTraffic, isSwitchFlooded } from '#domain/selectors';
 import { minutes } from '#kernel';
 import {
   findMailSymptom,

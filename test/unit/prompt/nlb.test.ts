@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { defaultPortRule } from '#domain';
+import { defaultPortRule } from '#domain/selectors';
 import { minutes, seconds } from '#kernel';
 import { initialShellState } from '#prompt';
 import { getBuiltInLevel } from '../../levels/support.ts';

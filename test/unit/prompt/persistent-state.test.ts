@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { findGroupByName, findResourceByName, type World } from '#domain';
+import type { World } from '#domain';
+import { findGroupByName, findResourceByName } from '#domain/selectors';
 import { minutes } from '#kernel';
 import { clusterRun, typeLine } from './support.ts';
 

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { builtInResourceTypeNames, detectionProperties } from '#domain';
+import { builtInResourceTypeNames, detectionProperties } from '#domain/selectors';
 import { clusterProperties } from '../../../src/prompt/cluster/cluster-properties.ts';
 import { groupProperties } from '../../../src/prompt/cluster/group-properties.ts';
 import { interfaceProperties, networkProperties } from '../../../src/prompt/cluster/network-subcommands.ts';

@@ -1,6 +1,6 @@
 // Each test types the commands of a recovery procedure as published guides give them, with this lab's paths.
 import { expect, it } from 'vitest';
-import { RECOVERY_GROUP_NAME } from '#domain';
+import { RECOVERY_GROUP_NAME } from '#domain/selectors';
 import { hours } from '#kernel';
 import { createDatabasePrompt, createRestoredPrompt, DATA, mailboxStore } from './database-support.ts';
 

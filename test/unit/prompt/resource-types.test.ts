@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { findResourceTypeByName } from '#domain';
+import { findResourceTypeByName } from '#domain/selectors';
 import { listAllResourceTypes } from '../../../src/consoles/cluster-administrator/model/resource-types.ts';
 import { clusterRun, typeLine } from './support.ts';
 

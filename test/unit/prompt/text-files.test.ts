@@ -1,5 +1,5 @@
 import { describe, expect, it, test } from 'vitest';
-import { buildClusterLog } from '#domain';
+import { buildClusterLog } from '#domain/selectors';
 import { initialShellState } from '#prompt';
 import { EngineHarness } from '../../support/engine-harness.ts';
 import { twoNodeRoom } from '../../support/worlds.ts';

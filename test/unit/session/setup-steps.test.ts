@@ -2,7 +2,7 @@ import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:f
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
-import { eventsSinceRunStart } from '#domain';
+import { eventsSinceRunStart } from '#domain/selectors';
 import { hashOf } from '#kernel';
 import { createSession, getInitialWorld, openSave, runScript, runSetupSteps } from '#session';
 import { levelsRoot, loadLevel } from '../../../src/courseware/load-level.ts';

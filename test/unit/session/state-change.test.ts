@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { NLB_CHART_ID, nlbHostChartId } from '#domain';
+import { NLB_CHART_ID, nlbHostChartId } from '#domain/selectors';
 import { createSession, runScript } from '#session';
 import { hasStateChanged } from '../../../src/session/state-change.ts';
 import { getBuiltInLevel } from '../../levels/support.ts';

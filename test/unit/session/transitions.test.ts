@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { type Command, chartStatePath } from '#domain';
+import type { Command } from '#domain';
+import { chartStatePath } from '#domain/selectors';
 import { ms } from '#kernel';
 import { createSession, instantiateLevel, listTransitions, runScript, type Session } from '#session';
 import { createFrozenSession } from '../../../src/app/game/frozen-session.ts';

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { type Command, type Constraint, isWrappingUp, listUndoneObjectiveIds, listUnsafeActs } from '#domain';
+import { type Command, type Constraint, listUnsafeActs } from '#domain';
+import { isWrappingUp, listUndoneObjectiveIds } from '#domain/selectors';
 import { type Actor, minutes, ms } from '#kernel';
 import type { CompiledLevel } from '#levels';
 import { closeOpenIncident, createSession, getOutcome, runScript, type Session } from '#session';

@@ -6,7 +6,7 @@ import type {
   NlbHostStatus,
   NodeState,
   ResourceState,
-} from '#domain';
+} from '#domain/selectors';
 import type { WallTone } from '#rack/model';
 
 export type ObjectState = NodeState | GroupState | ResourceState | NetworkState | InterfaceState;

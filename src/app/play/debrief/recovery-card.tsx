@@ -1,6 +1,7 @@
 import { useMemo } from 'react';
 import { useTranslation } from 'react-i18next';
-import type { MailLoss, World } from '#domain';
+import type { World } from '#domain';
+import type { MailLoss } from '#domain/selectors';
 import { EMPTY_MAILBOX_WEIGHT_PERCENT, listMailLosses } from '#domain/selectors';
 import { t as anyText, formatDuration, formatNumber, formatPercent } from '#i18n';
 import type { Session } from '#session';

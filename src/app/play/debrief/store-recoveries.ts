@@ -1,4 +1,5 @@
-import type { ExchangeVirtualServer, StoreWithStorageGroup, World } from '#domain';
+import type { ExchangeVirtualServer, World } from '#domain';
+import type { StoreWithStorageGroup } from '#domain/selectors';
 import {
   findFileProblem,
   getDismountReason,

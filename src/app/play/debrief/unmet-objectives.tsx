@@ -1,5 +1,6 @@
 import { useTranslation } from 'react-i18next';
-import { getConditionProgress, type ScoreReport, type World } from '#domain';
+import type { ScoreReport, World } from '#domain';
+import { getConditionProgress } from '#domain/selectors';
 import { translate } from '#i18n';
 import type { LevelText } from '#levels';
 import { formatMissingItems } from '../room/objectives/progress-text.ts';

@@ -1,5 +1,6 @@
 import { createPagerCard, formatJobName, type PagerCard, type PagerSeverity } from '#content';
-import type { DomainEvent, JobId, RiskReportingMode, World } from '#domain';
+import type { DomainEvent, JobId, World } from '#domain';
+import type { RiskReportingMode } from '#domain/selectors';
 import { eventsSinceRunStart } from '#domain/selectors';
 import type { Translate } from '#i18n';
 import type { SimTime } from '#kernel';

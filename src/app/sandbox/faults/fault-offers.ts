@@ -6,7 +6,6 @@ import {
   faultSpecs,
   findAffectedObjectName,
   listInjectableFaults,
-  listNlbHostNodes,
   type World,
 } from '#domain';
 import {
@@ -14,6 +13,7 @@ import {
   findDiskResource,
   listClusterNodes,
   listGroupResources,
+  listNlbHostNodes,
   quorumResource,
   rows,
 } from '#domain/selectors';

@@ -1,10 +1,5 @@
-import {
-  type CableKind,
-  type DeviceSetup,
-  exchangePrerequisiteComponents,
-  type Shelf,
-  type WorldSetup,
-} from '#domain';
+import type { CableKind, DeviceSetup, Shelf, WorldSetup } from '#domain';
+import { exchangePrerequisiteComponents } from '#domain/selectors';
 import { cardModels, createDeviceSetup, type DeviceModel, type DeviceModelName, deviceModels } from '#levels';
 import { listDiskSizesMb } from '#session';
 import { listDevices, listOtherControllers, type SandboxTemplate } from './catalog.ts';

@@ -1,4 +1,5 @@
-import { defaultTiming, exchangePrerequisiteComponents, type WorldSetup, windowsEditions } from '#domain';
+import { defaultTiming, type WorldSetup } from '#domain';
+import { exchangePrerequisiteComponents, windowsEditions } from '#domain/selectors';
 import type { CompiledLevel } from '#levels';
 import {
   createDomainSetup,

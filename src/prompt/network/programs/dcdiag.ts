@@ -1,15 +1,13 @@
+import type { ComputerNode, DomainController, World } from '#domain';
 import {
-  type ComputerNode,
   canReachDomainController,
-  type DomainController,
   domainControllerSegments,
   exceedsKerberosSkew,
   findNodeByName,
   getControllerName,
   listDomainControllers,
   sameName,
-  type World,
-} from '#domain';
+} from '#domain/selectors';
 import type { ProgramResponse, PromptOutputItem } from '../../prompt-types.ts';
 import { blankLine, outputResponse } from '../../responses.ts';
 import {

@@ -1,4 +1,5 @@
-import { type ComputerNode, DNS_TTL_MINUTES, listClusterDnsRecords, sameName, type World } from '#domain';
+import type { ComputerNode, World } from '#domain';
+import { DNS_TTL_MINUTES, listClusterDnsRecords, sameName } from '#domain/selectors';
 import { askToProceed } from '../../confirmation.ts';
 import { notSimulatedResponse } from '../../programs/switch-table.ts';
 import type { ProgramResponse, SwitchGroup } from '../../prompt-types.ts';

@@ -1,5 +1,5 @@
+import type { ComputerNode, Nic, World } from '#domain';
 import {
-  type ComputerNode,
   canReachDomainController,
   clockSkewErrorParams,
   exceedsKerberosSkew,
@@ -7,13 +7,11 @@ import {
   getActiveNetworkName,
   listDomainControllers,
   listReachableControllers,
-  type Nic,
   nicHasLink,
   nicsInBindingOrder,
   rows,
   sameName,
-  type World,
-} from '#domain';
+} from '#domain/selectors';
 import type { PromptOutputItem } from '../../prompt-types.ts';
 import { blankLine, outputResponse } from '../../responses.ts';
 import { ANY_ADDRESS } from '../addresses.ts';

@@ -1,4 +1,4 @@
-import type { FirewallTraffic } from '#domain';
+import type { FirewallTraffic } from '#domain/selectors';
 import type { PromptOutputItem } from '../../prompt-types.ts';
 import { blankLine, columnar, outputResponse } from '../../responses.ts';
 import { isBehindFirewall } from '../firewall.ts';

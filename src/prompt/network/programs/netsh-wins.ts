@@ -1,4 +1,5 @@
-import { canReachDomainController, listStaticWinsMappings, sameName, type World } from '#domain';
+import type { World } from '#domain';
+import { canReachDomainController, listStaticWinsMappings, sameName } from '#domain/selectors';
 import type { PromptOutputItem } from '../../prompt-types.ts';
 import { blankLine, columnar, outputResponse } from '../../responses.ts';
 import { listNetworkHosts } from '../hosts.ts';

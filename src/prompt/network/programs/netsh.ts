@@ -1,12 +1,5 @@
-import {
-  type ComputerNode,
-  type Nic,
-  nicHasLink,
-  nicsInBindingOrder,
-  rows,
-  sameName,
-  type World,
-} from '#domain';
+import type { ComputerNode, Nic, World } from '#domain';
+import { nicHasLink, nicsInBindingOrder, rows, sameName } from '#domain/selectors';
 import { findRespondingController } from '../../programs/remote-server.ts';
 import type { ProgramResponse, PromptOutputItem } from '../../prompt-types.ts';
 import { blankLine, columnar, outputResponse } from '../../responses.ts';

@@ -1,12 +1,5 @@
-import {
-  type ClientKind,
-  type ComputerNode,
-  getEvsIpAddress,
-  listRespondingControllers,
-  rows,
-  runningProcesses,
-  type World,
-} from '#domain';
+import type { ClientKind, ComputerNode, World } from '#domain';
+import { getEvsIpAddress, listRespondingControllers, rows, runningProcesses } from '#domain/selectors';
 import { blankLine, columnar, outputResponse, rawLine } from '../../responses.ts';
 import { ANY_ADDRESS, compareAddresses } from '../addresses.ts';
 import { findMailSymptom, listClientKindsInUse, listMailboxes, SAMPLE_MAILBOXES } from '../mailboxes.ts';

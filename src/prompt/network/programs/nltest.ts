@@ -1,10 +1,5 @@
-import {
-  type ComputerNode,
-  type DomainController,
-  findNodeByName,
-  listDomainControllers,
-  type World,
-} from '#domain';
+import type { ComputerNode, DomainController, World } from '#domain';
+import { findNodeByName, listDomainControllers } from '#domain/selectors';
 import type { ProgramResponse, PromptOutputItem } from '../../prompt-types.ts';
 import { outputResponse, rawLine } from '../../responses.ts';
 import {

@@ -1,4 +1,5 @@
-import { getEvsIpAddress, listDomainControllers, rows, type World } from '#domain';
+import type { World } from '#domain';
+import { getEvsIpAddress, listDomainControllers, rows } from '#domain/selectors';
 import type { InteractiveProgram, ProgramResponse, PromptOutputItem } from '../../prompt-types.ts';
 import { blankLine, outputResponse, rawLine } from '../../responses.ts';
 import { stripQuotes } from '../../tokens.ts';

@@ -1,4 +1,5 @@
-import { type ComputerNode, type Nic, networkAddress, nicsOf, type World } from '#domain';
+import type { ComputerNode, Nic, World } from '#domain';
+import { networkAddress, nicsOf } from '#domain/selectors';
 import { createWildcardTest } from '../../files/paths.ts';
 import { columnar, outputResponse, rawLine } from '../../responses.ts';
 import { ANY_ADDRESS, clusterAddressesOn, compareAddresses, LOOPBACK_ADDRESS } from '../addresses.ts';

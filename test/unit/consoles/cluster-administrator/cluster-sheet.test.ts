@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { findResourceTypeByName } from '#domain';
+import { findResourceTypeByName } from '#domain/selectors';
 import { minutes } from '#kernel';
 import {
   clusterDraftToCommands,

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { findNetworkByName, findResourceTypeByName } from '#domain';
+import { findNetworkByName, findResourceTypeByName } from '#domain/selectors';
 import {
   createGroupDraft,
   groupDraftToCommands,

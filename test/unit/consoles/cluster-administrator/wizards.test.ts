@@ -1,13 +1,11 @@
 import { describe, expect, it } from 'vitest';
+import type { ReasonCode, ReasonParams, World } from '#domain';
 import {
   analyzeConfiguration,
   canCreateResourceOfType,
   hasAnalysisErrors,
-  type ReasonCode,
-  type ReasonParams,
   resolveQuorumChoice,
-  type World,
-} from '#domain';
+} from '#domain/selectors';
 import { minutes } from '#kernel';
 import {
   addTypedComputer,

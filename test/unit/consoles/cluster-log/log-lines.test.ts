@@ -1,7 +1,8 @@
 import { beforeAll, describe, expect, it } from 'vitest';
 import { explainClusterLogLine, formatClusterLogMessage } from '#content';
 import { translateEnglish } from '#courseware/translate';
-import { buildClusterLog, type ClusterLogMessageKey, type World } from '#domain';
+import type { World } from '#domain';
+import { buildClusterLog, type ClusterLogMessageKey } from '#domain/selectors';
 import { minutes } from '#kernel';
 import {
   emptyLogFilter,

@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { buildClusterLog, type Command } from '#domain';
+import type { Command } from '#domain';
+import { buildClusterLog } from '#domain/selectors';
 import { seconds } from '#kernel';
 import { findLastCommand } from '../../../../src/consoles/command-prompt/last-command.ts';
 import {

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { acceptedResult, findNodeByName, type Job, rejectedResult, type World } from '#domain';
+import { acceptedResult, type Job, rejectedResult, type World } from '#domain';
+import { findNodeByName } from '#domain/selectors';
 import { ms } from '#kernel';
 import {
   buildExchangeSetupCommand,

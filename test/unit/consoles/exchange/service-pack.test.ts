@@ -1,5 +1,6 @@
 import { beforeAll, describe, expect, it } from 'vitest';
-import { buildClusterLog, type Command, listWindowsEvents, runningProcesses } from '#domain';
+import type { Command } from '#domain';
+import { buildClusterLog, listWindowsEvents, runningProcesses } from '#domain/selectors';
 import { initI18n, loadTranslations } from '#i18n';
 import { minutes } from '#kernel';
 import { initialShellState, planCommandLine } from '#prompt';

@@ -1,14 +1,13 @@
 import { beforeAll, describe, expect, it } from 'vitest';
+import type { Command, World } from '#domain';
 import {
-  type Command,
   findEvsByName,
   findStoreByName,
   listWindowsEvents,
   RECOVERY_GROUP_NAME,
   rows,
   storesOf,
-  type World,
-} from '#domain';
+} from '#domain/selectors';
 import { initI18n, loadTranslations, t } from '#i18n';
 import { hours } from '#kernel';
 import { getInitialWorld, type Session } from '#session';

@@ -1,5 +1,6 @@
 import { beforeAll, describe, expect, it } from 'vitest';
-import { type Command, findEvsByName, type World } from '#domain';
+import type { Command, World } from '#domain';
+import { findEvsByName } from '#domain/selectors';
 import { initI18n, loadTranslations, t } from '#i18n';
 import { createSession, type Session } from '#session';
 import {

@@ -1,6 +1,12 @@
 import { describe, expect, it } from 'vitest';
-import { type Command, exchangeServices, validateCommand, type World } from '#domain';
-import { getServiceEntry, installedServices, type ServiceRow, serviceRows } from '#domain/selectors';
+import { type Command, validateCommand, type World } from '#domain';
+import {
+  exchangeServices,
+  getServiceEntry,
+  installedServices,
+  type ServiceRow,
+  serviceRows,
+} from '#domain/selectors';
 import { minutes, seconds } from '#kernel';
 import {
   buildStartIfClusterService,

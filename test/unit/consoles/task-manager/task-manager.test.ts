@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { runningProcesses } from '#domain';
+import { runningProcesses } from '#domain/selectors';
 import { minutes, ms, seconds } from '#kernel';
 import { createSession, runScript } from '#session';
 import { getEndProcessDisabledReason } from '../../../../src/consoles/task-manager/end-process.ts';

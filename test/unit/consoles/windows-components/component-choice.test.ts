@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { exchangePrerequisiteComponents } from '#domain';
+import { exchangePrerequisiteComponents } from '#domain/selectors';
 import {
   areExchangePrerequisitesInstalled,
   buildInstallComponentsCommand,

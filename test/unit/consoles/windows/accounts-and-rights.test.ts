@@ -1,5 +1,6 @@
 import { beforeAll, beforeEach, describe, expect, it } from 'vitest';
-import { type Command, listUserRightHolders, localAdministrators } from '#domain';
+import type { Command } from '#domain';
+import { listUserRightHolders, localAdministrators } from '#domain/selectors';
 import { initI18n, loadTranslations } from '#i18n';
 import { createAdminMembershipCommandBuilder } from '../../../../src/consoles/computer-management/local-groups.ts';
 import {

@@ -1,5 +1,6 @@
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { type Command, listWindowsEvents, runningProcesses } from '#domain';
+import type { Command } from '#domain';
+import { listWindowsEvents, runningProcesses } from '#domain/selectors';
 import { initI18n, loadTranslations } from '#i18n';
 import { translatedLanguageIds } from '#i18n/languages';
 import { hours } from '#kernel';

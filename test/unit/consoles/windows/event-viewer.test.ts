@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { DEFAULT_ADMIN_PASSWORD } from '#domain';
+import { DEFAULT_ADMIN_PASSWORD } from '#domain/selectors';
 import { getInitialWorld } from '#session';
 import { getEventTimeSortKey } from '../../../../src/consoles/event-viewer/event-columns.ts';
 import { findAdjacentEvent, readEventLog } from '../../../../src/consoles/event-viewer/event-rows.ts';

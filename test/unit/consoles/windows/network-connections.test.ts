@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { type Command, canReachDomainController } from '#domain';
+import type { Command } from '#domain';
+import { canReachDomainController } from '#domain/selectors';
 import { i18n, initI18n, loadTranslations } from '#i18n';
 import {
   buildSetBindingOrderCommand,

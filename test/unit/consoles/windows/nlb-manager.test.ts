@@ -1,12 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import {
-  type Command,
-  defaultPortRule,
-  findNlbHostByName,
-  getNlbHostState,
-  type NlbCluster,
-  type NlbHost,
-} from '#domain';
+import type { Command, NlbCluster, NlbHost } from '#domain';
+import { defaultPortRule, findNlbHostByName, getNlbHostState } from '#domain/selectors';
 import { minutes, ms } from '#kernel';
 import { createSession, type Session } from '#session';
 import { isSeparator } from '#ui';

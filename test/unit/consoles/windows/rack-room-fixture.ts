@@ -5,12 +5,12 @@ import {
   createWorld,
   type DeviceSetup,
   defaultTiming,
-  exchangePrerequisiteComponents,
   executeCommand,
   validateCommand,
   type World,
   type WorldSetup,
 } from '#domain';
+import { exchangePrerequisiteComponents } from '#domain/selectors';
 import { ms } from '#kernel';
 import { type DeviceModelName, deviceModels } from '#levels';
 import { exampleActiveDirectory } from '../../../../src/scenarios/lab-directory.ts';

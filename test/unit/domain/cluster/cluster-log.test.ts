@@ -1,12 +1,12 @@
 import { beforeAll, describe, expect, it } from 'vitest';
+import type { World } from '#domain';
 import {
   buildClusterLog,
   type ClusterLogLine,
   findNodeByName,
   MAX_CLUSTER_LOG_LINES,
   runningProcesses,
-  type World,
-} from '#domain';
+} from '#domain/selectors';
 import { minutes } from '#kernel';
 import { createClusterRun } from '../../../support/build-cluster.ts';
 import { EngineHarness } from '../../../support/engine-harness.ts';

@@ -2,16 +2,18 @@ import { describe, expect, it } from 'vitest';
 import {
   type Command,
   type CommandOf,
+  type NewVirtualServerFields,
+  validateCommand,
+  type World,
+} from '#domain';
+import {
   findGroupByName,
   findResourceByName,
   isVirtualServer,
   listGroupResources,
-  type NewVirtualServerFields,
   resourceState,
   rows,
-  validateCommand,
-  type World,
-} from '#domain';
+} from '#domain/selectors';
 import { minutes } from '#kernel';
 import { createRunAfterExchangeSetup } from '../../../support/after-exchange-setup.ts';
 import type { EngineHarness } from '../../../support/engine-harness.ts';

@@ -1,14 +1,12 @@
 import { beforeAll, describe, expect, test } from 'vitest';
+import { advanceWorldTo, type DomainEventType, type World } from '#domain';
 import {
-  advanceWorldTo,
   countAllAffectedUsers,
-  type DomainEventType,
   findGroupByName,
   mailServiceState,
   nodeState,
   quorumOwner,
-  type World,
-} from '#domain';
+} from '#domain/selectors';
 import { minutes, ms, seconds } from '#kernel';
 import { createClusterRun } from '../../../support/build-cluster.ts';
 import { EngineHarness } from '../../../support/engine-harness.ts';

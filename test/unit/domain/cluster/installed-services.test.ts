@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
-import { migrateWorld, rows } from '#domain';
+import { migrateWorld } from '#domain';
+import { rows } from '#domain/selectors';
 import { installedServices, serviceCatalog } from '../../../../src/domain/records/service-catalog.ts';
 import { isServiceInstalled, windowsServices } from '../../../../src/domain/windows/installed-services.ts';
 import { createClusterRun } from '../../../support/build-cluster.ts';

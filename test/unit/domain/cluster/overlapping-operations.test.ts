@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest';
+import type { World } from '#domain';
 import {
   chartStatePath,
   findGroupByName,
@@ -8,8 +9,7 @@ import {
   nodeState,
   quorumOwner,
   resourceState,
-  type World,
-} from '#domain';
+} from '#domain/selectors';
 import { minutes, seconds } from '#kernel';
 import { createClusterRun } from '../../../support/build-cluster.ts';
 import type { EngineHarness } from '../../../support/engine-harness.ts';

@@ -1,14 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import {
-  type Command,
-  findGroupByName,
-  findResourceByName,
-  groupState,
-  nodeState,
-  type ReasonCode,
-  resourceState,
-  type World,
-} from '#domain';
+import type { Command, ReasonCode, World } from '#domain';
+import { findGroupByName, findResourceByName, groupState, nodeState, resourceState } from '#domain/selectors';
 import { minutes, seconds } from '#kernel';
 import { createClusterRun } from '../../../support/build-cluster.ts';
 import type { EngineHarness } from '../../../support/engine-harness.ts';

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { type Command, type CommandOf, findResourceByName, listWindowsEvents, resourceState } from '#domain';
+import type { Command, CommandOf } from '#domain';
+import { findResourceByName, listWindowsEvents, resourceState } from '#domain/selectors';
 import { minutes } from '#kernel';
 import { createClusterRun } from '../../../support/build-cluster.ts';
 import type { EngineHarness } from '../../../support/engine-harness.ts';

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
-import { type DomainEvent, findResourceByName, listGroupResources, rows, type World } from '#domain';
+import type { DomainEvent, World } from '#domain';
+import { findResourceByName, listGroupResources, rows } from '#domain/selectors';
 import { minutes } from '#kernel';
 import { createClusterRun } from '../../../support/build-cluster.ts';
 import type { EngineHarness } from '../../../support/engine-harness.ts';

@@ -5,7 +5,7 @@ import {
   listAllRegistryValues,
   listWindowsEvents,
   resourceState,
-} from '#domain';
+} from '#domain/selectors';
 import { hashOf, minutes } from '#kernel';
 import { createClusterRun } from '../../../support/build-cluster.ts';
 import type { EngineHarness } from '../../../support/engine-harness.ts';

@@ -1,7 +1,7 @@
 import { describe, expect, it, test } from 'vitest';
+import { type Command, validateCommand } from '#domain';
 import {
   activeClusterName,
-  type Command,
   canModifyDisk,
   countAllAffectedUsers,
   findNodeByName,
@@ -10,8 +10,7 @@ import {
   listNodesWithDiskMounted,
   lostUserMs,
   resourceState,
-  validateCommand,
-} from '#domain';
+} from '#domain/selectors';
 import { minutes, seconds } from '#kernel';
 import { buildEvs, createClusterRun } from '../../../support/build-cluster.ts';
 import type { EngineHarness } from '../../../support/engine-harness.ts';

@@ -1,11 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import {
-  type Command,
-  designLimits,
-  findCableAtPort,
-  getChallengeState,
-  listInvariantViolations,
-} from '#domain';
+import { type Command, designLimits, getChallengeState, listInvariantViolations } from '#domain';
+import { findCableAtPort } from '#domain/selectors';
 import { createSession, getBill, type Session } from '#session';
 import { getBuiltInLevel } from '../../../levels/support.ts';
 import { getCurrentDesign, startWithDesign, startWithRecipe } from '../../../support/designs/challenges.ts';

@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest';
-import { type Command, databaseMb, findStoreByName, hasLostMail } from '#domain';
+import type { Command } from '#domain';
+import { databaseMb, findStoreByName, hasLostMail } from '#domain/selectors';
 import { hours } from '#kernel';
 import { buildDatabaseWorld, DatabaseLab, mailboxStore } from '../../../support/database-lab.ts';
 

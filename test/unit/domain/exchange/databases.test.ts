@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
+import type { Command } from '#domain';
 import {
-  type Command,
   countInRanges,
   formatLogGeneration,
   freeSpaceAtPathMb,
@@ -13,7 +13,7 @@ import {
   RETAINED_BACKUPS,
   rows,
   subtractRanges,
-} from '#domain';
+} from '#domain/selectors';
 import { hours, minutes } from '#kernel';
 import { evaluatePredicate } from '../../../../src/domain/run/predicates.ts';
 import { buildDatabaseWorld, DatabaseLab, mailboxStore } from '../../../support/database-lab.ts';

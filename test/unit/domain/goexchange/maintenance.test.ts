@@ -1,11 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import {
-  type Command,
-  countAllAffectedUsers,
-  findNodeByName,
-  getConditionProgress,
-  type World,
-} from '#domain';
+import type { Command, World } from '#domain';
+import { countAllAffectedUsers, findNodeByName, getConditionProgress } from '#domain/selectors';
 import { hours, minutes } from '#kernel';
 import { EngineHarness } from '../../../support/engine-harness.ts';
 import {

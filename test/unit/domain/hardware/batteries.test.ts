@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { hasPower, listLiveFeedsForDevice, type PortId } from '#domain';
+import type { PortId } from '#domain';
+import { hasPower, listLiveFeedsForDevice } from '#domain/selectors';
 import { hours, minutes } from '#kernel';
 import { EngineHarness } from '../../../support/engine-harness.ts';
 import { roomWithShelf } from '../../../support/shelf.ts';

@@ -1,13 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import {
-  advanceWorldTo,
-  computerState,
-  type DomainEventType,
-  deviceOperatingStatus,
-  executeCommand,
-  runningJobs,
-  type World,
-} from '#domain';
+import { advanceWorldTo, type DomainEventType, executeCommand, type World } from '#domain';
+import { computerState, deviceOperatingStatus, runningJobs } from '#domain/selectors';
 import { ms, queuePriorities } from '#kernel';
 import { powerOnDevices, wiringCommands } from '../../../support/build-cluster.ts';
 import { EngineHarness } from '../../../support/engine-harness.ts';

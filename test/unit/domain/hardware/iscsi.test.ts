@@ -1,13 +1,11 @@
 import { describe, expect, it } from 'vitest';
+import type { Command, PortId, World } from '#domain';
 import {
-  type Command,
   diskUnreachableReason,
   isDiskVisible,
   listMissingClusterHardware,
-  type PortId,
   storagePathCount,
-  type World,
-} from '#domain';
+} from '#domain/selectors';
 import { minutes } from '#kernel';
 import { EngineHarness } from '../../../support/engine-harness.ts';
 import { roomWithShelf } from '../../../support/shelf.ts';

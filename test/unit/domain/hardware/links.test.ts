@@ -1,12 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import {
-  type CableKind,
-  cableStatusAtPort,
-  getPortSegmentId,
-  type PortId,
-  portLinkState,
-  segmentHasUplink,
-} from '#domain';
+import type { CableKind, PortId } from '#domain';
+import { cableStatusAtPort, getPortSegmentId, portLinkState, segmentHasUplink } from '#domain/selectors';
 import { powerOnDevices, wiringCommands } from '../../../support/build-cluster.ts';
 import { EngineHarness } from '../../../support/engine-harness.ts';
 import { breakPort, changeDevice, twoNodeRoom } from '../../../support/worlds.ts';

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { type Command, type DomainEvent, hasStoragePath, type PortId, serversOnLoop } from '#domain';
+import type { Command, DomainEvent, PortId } from '#domain';
+import { hasStoragePath, serversOnLoop } from '#domain/selectors';
 import { minutes, seconds } from '#kernel';
 import { powerOnDevices, wiringCommands } from '../../../support/build-cluster.ts';
 import { EngineHarness } from '../../../support/engine-harness.ts';

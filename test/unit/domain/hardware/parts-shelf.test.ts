@@ -1,14 +1,12 @@
 import { describe, expect, it } from 'vitest';
+import type { Command, PortId, World } from '#domain';
 import {
-  type Command,
   findNodeByName,
   listFreeRackPositions,
   listMissingClusterHardware,
   nicsOf,
-  type PortId,
   rows,
-  type World,
-} from '#domain';
+} from '#domain/selectors';
 import { minutes } from '#kernel';
 import { partCommandGenerators } from '../../../properties/part-candidates.ts';
 import { EngineHarness } from '../../../support/engine-harness.ts';

@@ -1,14 +1,12 @@
 import { describe, expect, it } from 'vitest';
+import type { DeviceId, PortId, World } from '#domain';
 import {
-  type DeviceId,
   deviceOperatingStatus,
   hasPower,
   isDeviceOn,
   listLiveFeedsForDevice,
-  type PortId,
   portLinkState,
-  type World,
-} from '#domain';
+} from '#domain/selectors';
 import { EngineHarness } from '../../../support/engine-harness.ts';
 import { changeDevice, twoNodeRoom } from '../../../support/worlds.ts';
 

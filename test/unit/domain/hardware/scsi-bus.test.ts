@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { type Command, diskUnreachableReason, getScsiPortStatus, type PortId, portLinkState } from '#domain';
+import type { Command, PortId } from '#domain';
+import { diskUnreachableReason, getScsiPortStatus, portLinkState } from '#domain/selectors';
 import { minutes } from '#kernel';
 import { EngineHarness } from '../../../support/engine-harness.ts';
 import { roomWithShelf } from '../../../support/shelf.ts';

@@ -1,13 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import {
-  type Command,
-  hasPower,
-  isDeviceOn,
-  listCurrentArrays,
-  listSiteDevices,
-  rows,
-  type World,
-} from '#domain';
+import type { Command, World } from '#domain';
+import { hasPower, isDeviceOn, listCurrentArrays, listSiteDevices, rows } from '#domain/selectors';
 import { EngineHarness } from '../../../support/engine-harness.ts';
 import { twoSiteRoom } from '../../../support/two-sites.ts';
 

@@ -1,11 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import {
-  hasStoragePath,
-  listNodesWithDiskMounted,
-  type PortId,
-  storagePathCount,
-  visibleDisks,
-} from '#domain';
+import type { PortId } from '#domain';
+import { hasStoragePath, listNodesWithDiskMounted, storagePathCount, visibleDisks } from '#domain/selectors';
 import { powerOnDevices, prepareWindows, wiringCommands } from '../../../support/build-cluster.ts';
 import { EngineHarness } from '../../../support/engine-harness.ts';
 import { breakPort, changeDevice, twoNodeRoom } from '../../../support/worlds.ts';

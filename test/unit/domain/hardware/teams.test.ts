@@ -1,13 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import {
-  type Command,
-  findNodeByName,
-  isNicOperational,
-  listWindowsEvents,
-  nicHasLink,
-  nicsOf,
-  type PortId,
-} from '#domain';
+import type { Command, PortId } from '#domain';
+import { findNodeByName, isNicOperational, listWindowsEvents, nicHasLink, nicsOf } from '#domain/selectors';
 import { minutes } from '#kernel';
 import { powerOnDevices, prepareWindows, wiringCommands } from '../../../support/build-cluster.ts';
 import { EngineHarness } from '../../../support/engine-harness.ts';

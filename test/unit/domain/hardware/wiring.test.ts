@@ -1,12 +1,11 @@
 import { describe, expect, it } from 'vitest';
+import type { CableKind, PortId } from '#domain';
 import {
-  type CableKind,
   checkCableFits,
   compatibleCableKinds,
   evaluatePlugCandidates,
-  type PortId,
   recommendCableKind,
-} from '#domain';
+} from '#domain/selectors';
 import { EngineHarness } from '../../../support/engine-harness.ts';
 import { twoNodeRoom } from '../../../support/worlds.ts';
 

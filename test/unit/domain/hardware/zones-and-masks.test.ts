@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { type Command, diskUnreachableReason, type NodeId, type PortId, serversOnLoop } from '#domain';
+import type { Command, NodeId, PortId } from '#domain';
+import { diskUnreachableReason, serversOnLoop } from '#domain/selectors';
 import { powerOnDevices, wiringCommands } from '../../../support/build-cluster.ts';
 import { EngineHarness } from '../../../support/engine-harness.ts';
 import { roomWithShelf } from '../../../support/shelf.ts';

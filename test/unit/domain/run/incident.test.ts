@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest';
+import type { Command } from '#domain';
 import {
-  type Command,
   isWrappingUp,
   listCauseComponents,
   listIncidentComponents,
   MAX_EVIDENCE,
   WRAP_UP_MS,
-} from '#domain';
+} from '#domain/selectors';
 import { ms } from '#kernel';
 import type { CompiledScriptStep } from '#levels';
 import { createSession, runScript, type Session, sessionToScriptTarget, simulateUntil } from '#session';

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { type Command, canReachDomainController, listFailoverTests, nodeId, type World } from '#domain';
+import { type Command, listFailoverTests, nodeId, type World } from '#domain';
+import { canReachDomainController } from '#domain/selectors';
 import { hours, minutes } from '#kernel';
 import { DatabaseLab } from '../../../support/database-lab.ts';
 

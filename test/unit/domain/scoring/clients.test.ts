@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
+import type { Command } from '#domain';
 import {
-  type Command,
   countAllAffectedUsers,
   countWeightedAffectedEvsUsers,
   getClientUserCounts,
@@ -8,7 +8,7 @@ import {
   listScoredEvss,
   lostUserMs,
   splitUsersByClient,
-} from '#domain';
+} from '#domain/selectors';
 import { hours, minutes, ms } from '#kernel';
 import { createSession, runScript, type Session } from '#session';
 import { getBuiltInLevel } from '../../../levels/support.ts';

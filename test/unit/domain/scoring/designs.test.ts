@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { type Command, listCurrentRiskReasons, type World } from '#domain';
+import type { Command, World } from '#domain';
+import { listCurrentRiskReasons } from '#domain/selectors';
 import { minutes, ms } from '#kernel';
 import { createSession, type Session } from '#session';
 import { loadLevel } from '../../../../src/courseware/load-level.ts';

@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest';
-import { getConditionProgress, type Predicate } from '#domain';
+import type { Predicate } from '#domain';
+import { getConditionProgress } from '#domain/selectors';
 import { createSession, type Session } from '#session';
 import { getBuiltInLevel } from '../../../levels/support.ts';
 

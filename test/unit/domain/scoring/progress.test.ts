@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { type Command, type ConditionProgress, getConditionProgress, type StepCondition } from '#domain';
+import type { Command } from '#domain';
+import { type ConditionProgress, getConditionProgress, type StepCondition } from '#domain/selectors';
 import { minutes, ms } from '#kernel';
 import { createObjectiveTracker, createSession, runScript, type Session } from '#session';
 import { getBuiltInLevel } from '../../../levels/support.ts';

@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { type Command, type CommandOf, listCurrentRiskReasons, type World } from '#domain';
+import type { Command, CommandOf, World } from '#domain';
+import { listCurrentRiskReasons } from '#domain/selectors';
 import { minutes } from '#kernel';
 import { evaluatePredicate } from '../../../../src/domain/run/predicates.ts';
 import { createClusterRun } from '../../../support/build-cluster.ts';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { isValidMask, isValidUnicastAddress, networkAddress } from '#domain';
+import { isValidMask, isValidUnicastAddress, networkAddress } from '#domain/selectors';
 import { isUsableHostAddress, sameSubnet } from '../../../../src/domain/core/addresses.ts';
 
 describe('IP address handling', () => {

@@ -1,19 +1,15 @@
 import { describe, expect, it } from 'vitest';
+import type { Command, ComputerNode, Disk, Nic, World } from '#domain';
 import {
   type AnalysisCode,
   type AnalysisRequest,
   type AnalysisTask,
   analyzeConfiguration,
-  type Command,
-  type ComputerNode,
-  type Disk,
   defaultQuorumDisk,
   detectNetworks,
   hasAnalysisErrors,
-  type Nic,
   suitableQuorumDisks,
-  type World,
-} from '#domain';
+} from '#domain/selectors';
 import { minutes } from '#kernel';
 import {
   buildCluster,

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { type Command, computerState, deviceOperatingStatus, findNodeByName, nodeState, rows } from '#domain';
+import type { Command } from '#domain';
+import { computerState, deviceOperatingStatus, findNodeByName, nodeState, rows } from '#domain/selectors';
 import { minutes } from '#kernel';
 import { buildRackViewModel } from '#rack/model';
 import { createRunAfterExchangeSetup } from '../../../support/after-exchange-setup.ts';

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { type Command, listNodesWithDiskMounted, listWindowsEvents, suitableQuorumDisks } from '#domain';
+import type { Command } from '#domain';
+import { listNodesWithDiskMounted, listWindowsEvents, suitableQuorumDisks } from '#domain/selectors';
 import { minutes } from '#kernel';
 import {
   buildCluster,

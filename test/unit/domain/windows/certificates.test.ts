@@ -1,13 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import {
-  type Command,
-  findEvsByName,
-  findGroupByName,
-  findNodeByName,
-  getClientUserCounts,
-  validateCommand,
-  type World,
-} from '#domain';
+import { type Command, validateCommand, type World } from '#domain';
+import { findEvsByName, findGroupByName, findNodeByName, getClientUserCounts } from '#domain/selectors';
 import { minutes, ms } from '#kernel';
 import { createSession, runScript, type Session } from '#session';
 import { getBuiltInLevel } from '../../../levels/support.ts';

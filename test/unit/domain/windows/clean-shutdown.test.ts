@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { findResourceByName, isWindowsRunning, listWindowsEvents, resourceState } from '#domain';
+import { findResourceByName, isWindowsRunning, listWindowsEvents, resourceState } from '#domain/selectors';
 import { minutes } from '#kernel';
 import { buildExchangeCluster } from '../../../support/build-cluster.ts';
 import { twoNodeRoom } from '../../../support/worlds.ts';

@@ -1,15 +1,13 @@
 import { describe, expect, it } from 'vitest';
+import { type Command, validateCommand, type World } from '#domain';
 import {
-  type Command,
   findNodeByName,
   findResourceByName,
   listWindowsEvents,
   nodeState,
   resourceState,
-  validateCommand,
-  type World,
   withLocalTimestamps,
-} from '#domain';
+} from '#domain/selectors';
 import { minutes } from '#kernel';
 import {
   createClusterRun,

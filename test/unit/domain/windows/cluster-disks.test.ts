@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest';
+import type { Command } from '#domain';
 import {
-  type Command,
   isWindowsRunning,
   listNodesWithDiskMounted,
   listWindowsEvents,
   nodeState,
   visibleDisks,
-} from '#domain';
+} from '#domain/selectors';
 import { minutes } from '#kernel';
 import {
   buildCluster,

@@ -1,5 +1,6 @@
 import { beforeEach, describe, expect, it } from 'vitest';
-import { type Command, type CommandOf, nicsInBindingOrder } from '#domain';
+import type { Command, CommandOf } from '#domain';
+import { nicsInBindingOrder } from '#domain/selectors';
 import { minutes } from '#kernel';
 import { powerOnDevices, wiringCommands } from '../../../support/build-cluster.ts';
 import { EngineHarness } from '../../../support/engine-harness.ts';

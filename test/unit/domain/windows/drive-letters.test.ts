@@ -1,14 +1,13 @@
 import { describe, expect, it } from 'vitest';
+import { type Command, validateCommand } from '#domain';
 import {
-  type Command,
   countAllAffectedUsers,
   findEvsByName,
   findResourceByName,
   getStoreState,
   resourceState,
-  validateCommand,
   volumeAccessPath,
-} from '#domain';
+} from '#domain/selectors';
 import { minutes } from '#kernel';
 import {
   createClusterRun,

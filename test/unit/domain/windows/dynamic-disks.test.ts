@@ -1,12 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import {
-  type AnalysisTask,
-  analyzeConfiguration,
-  type Command,
-  createWorld,
-  suitableQuorumDisks,
-  type WorldSetup,
-} from '#domain';
+import { type Command, createWorld, type WorldSetup } from '#domain';
+import { type AnalysisTask, analyzeConfiguration, suitableQuorumDisks } from '#domain/selectors';
 import { hashOf, minutes } from '#kernel';
 import {
   buildCluster,

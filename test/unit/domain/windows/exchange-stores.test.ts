@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
+import { type Command, validateCommand } from '#domain';
 import {
-  type Command,
   countAffectedEvsUsers,
   countAllAffectedUsers,
   countMailboxes,
@@ -10,8 +10,7 @@ import {
   getDismountReason,
   getEvsMonitoringStatus,
   rows,
-  validateCommand,
-} from '#domain';
+} from '#domain/selectors';
 import { minutes, seconds } from '#kernel';
 import { createClusterRun } from '../../../support/build-cluster.ts';
 import type { EngineHarness } from '../../../support/engine-harness.ts';

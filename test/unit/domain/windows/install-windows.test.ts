@@ -1,12 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import {
-  analyzeConfiguration,
-  type Command,
-  type CommandOf,
-  computerState,
-  type WindowsEdition,
-  type WorldSetup,
-} from '#domain';
+import type { Command, CommandOf, WindowsEdition, WorldSetup } from '#domain';
+import { analyzeConfiguration, computerState } from '#domain/selectors';
 import { minutes, seconds } from '#kernel';
 import {
   buildCluster,

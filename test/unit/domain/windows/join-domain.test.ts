@@ -1,11 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import {
-  type AnalysisTask,
-  analyzeConfiguration,
-  type Command,
-  type ComputerNode,
-  type WorldSetup,
-} from '#domain';
+import type { Command, ComputerNode, WorldSetup } from '#domain';
+import { type AnalysisTask, analyzeConfiguration } from '#domain/selectors';
 import { minutes } from '#kernel';
 import {
   buildCluster,

@@ -1,15 +1,13 @@
 import { describe, expect, it } from 'vitest';
+import type { ComputerNode, Resource, World } from '#domain';
 import {
-  type ComputerNode,
   computerLoad,
   findResourceByName,
   listEvsUserCountsOnNode,
   listNicLoads,
   type Process,
-  type Resource,
   runningProcesses,
-  type World,
-} from '#domain';
+} from '#domain/selectors';
 import { hours, minutes, seconds } from '#kernel';
 import { serverLoadParameters } from '../../../../src/domain/exchange/load-model.ts';
 import {

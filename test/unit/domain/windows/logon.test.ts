@@ -1,5 +1,6 @@
 import { beforeEach, describe, expect, it } from 'vitest';
-import { type Command, type ComputerNode, loggedOnUser } from '#domain';
+import type { Command, ComputerNode } from '#domain';
+import { loggedOnUser } from '#domain/selectors';
 import { minutes } from '#kernel';
 import {
   createClusterRun,

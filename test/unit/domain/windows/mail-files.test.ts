@@ -1,13 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import {
-  buildScoreReport,
-  type Command,
-  countAllAffectedUsers,
-  findEvsByName,
-  getStoreState,
-  validateCommand,
-  type World,
-} from '#domain';
+import { buildScoreReport, type Command, validateCommand, type World } from '#domain';
+import { countAllAffectedUsers, findEvsByName, getStoreState } from '#domain/selectors';
 import { hours, minutes } from '#kernel';
 import { createClusterRun } from '../../../support/build-cluster.ts';
 import type { EngineHarness } from '../../../support/engine-harness.ts';

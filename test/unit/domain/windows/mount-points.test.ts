@@ -1,13 +1,12 @@
 import { describe, expect, it } from 'vitest';
+import type { Command, WorldSetup } from '#domain';
 import {
-  type Command,
   findMountPointProblem,
   findResourceByName,
   listWindowsEvents,
   resourceState,
   volumeAccessPath,
-  type WorldSetup,
-} from '#domain';
+} from '#domain/selectors';
 import { minutes } from '#kernel';
 import {
   buildCluster,

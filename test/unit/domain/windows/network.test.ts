@@ -1,12 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import {
-  canReachDomainController,
-  isNicReachableByUsers,
-  type Nic,
-  type NicId,
-  nicsReachEachOther,
-  type World,
-} from '#domain';
+import type { Nic, NicId, World } from '#domain';
+import { canReachDomainController, isNicReachableByUsers, nicsReachEachOther } from '#domain/selectors';
 import { powerOnDevices, prepareWindows, wiringCommands } from '../../../support/build-cluster.ts';
 import { EngineHarness } from '../../../support/engine-harness.ts';
 import { twoNodeRoom } from '../../../support/worlds.ts';

@@ -1,15 +1,13 @@
 import { describe, expect, test } from 'vitest';
+import type { Command, NlbHost, NlbPortAction } from '#domain';
 import {
-  type Command,
   defaultPortRule,
   failedOwaConnectionFraction,
   getNlbPhase,
   hostsForPort,
-  type NlbHost,
-  type NlbPortAction,
   nlbHostStatus,
   trafficSharesForPort,
-} from '#domain';
+} from '#domain/selectors';
 import { minutes, ms, seconds } from '#kernel';
 import { createSession, type Session } from '#session';
 import { getBuiltInLevel } from '../../../levels/support.ts';

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { type Command, suitableQuorumDisks } from '#domain';
+import type { Command } from '#domain';
+import { suitableQuorumDisks } from '#domain/selectors';
 import { minutes } from '#kernel';
 import { powerOnDevices, wiringCommands } from '../../../support/build-cluster.ts';
 import { EngineHarness } from '../../../support/engine-harness.ts';

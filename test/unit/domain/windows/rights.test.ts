@@ -1,9 +1,6 @@
 import { beforeEach, describe, expect, it } from 'vitest';
+import type { Command, CommandOf, ComputerNode, DomainEvent } from '#domain';
 import {
-  type Command,
-  type CommandOf,
-  type ComputerNode,
-  type DomainEvent,
   exchangeDelegations,
   exchangeRoleOf,
   findGroupByName,
@@ -12,7 +9,7 @@ import {
   localAdministrators,
   missingClusterServiceRights,
   resourceState,
-} from '#domain';
+} from '#domain/selectors';
 import { minutes } from '#kernel';
 import {
   buildCluster,

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { buildClusterLog, listWindowsEvents } from '#domain';
+import { buildClusterLog, listWindowsEvents } from '#domain/selectors';
 import { hours } from '#kernel';
 import { createSession, getInitialWorld } from '#session';
 import { getBuiltInLevel } from '../../../levels/support.ts';

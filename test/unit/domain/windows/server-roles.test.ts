@@ -1,16 +1,13 @@
 import { describe, expect, it } from 'vitest';
+import { type Command, type ServerRole, validateCommand, type World } from '#domain';
 import {
   type AssignableRole,
-  type Command,
   findDefaultPublicStoreServer,
   findEvsByName,
   findEvsHoldingRole,
   findStoreByName,
   hasServerRole,
-  type ServerRole,
-  validateCommand,
-  type World,
-} from '#domain';
+} from '#domain/selectors';
 import { minutes, ms } from '#kernel';
 import { createSession, type Session } from '#session';
 import { getBuiltInLevel } from '../../../levels/support.ts';

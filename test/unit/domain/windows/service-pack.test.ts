@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { analyzeConfiguration, type Command, findNodeByName, validateCommand } from '#domain';
+import { type Command, validateCommand } from '#domain';
+import { analyzeConfiguration, findNodeByName } from '#domain/selectors';
 import { minutes } from '#kernel';
 import { createClusterRun, powerOnDevices, wiringCommands } from '../../../support/build-cluster.ts';
 import { EngineHarness } from '../../../support/engine-harness.ts';

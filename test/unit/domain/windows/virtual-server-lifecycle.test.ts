@@ -1,13 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import {
-  buildScoreReport,
-  findEvsByName,
-  findGroupByName,
-  listCurrentRiskReasons,
-  lostUserMs,
-  validateCommand,
-  type World,
-} from '#domain';
+import { buildScoreReport, validateCommand, type World } from '#domain';
+import { findEvsByName, findGroupByName, listCurrentRiskReasons, lostUserMs } from '#domain/selectors';
 import { hours, minutes } from '#kernel';
 import { createInitialStorageGroups } from '../../../../src/domain/exchange/new-stores.ts';
 import { evaluatePredicate } from '../../../../src/domain/run/predicates.ts';

@@ -1,12 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { describeReason } from '#content';
 import { translateEnglish } from '#courseware/translate';
-import {
-  type exchangePrerequisiteComponents,
-  findNodeByName,
-  rejectedResult,
-  validateCommand,
-} from '#domain';
+import { rejectedResult, validateCommand } from '#domain';
+import { type exchangePrerequisiteComponents, findNodeByName } from '#domain/selectors';
 import { minutes, seconds } from '#kernel';
 import { powerOnDevices, wiringCommands } from '../../../support/build-cluster.ts';
 import { EngineHarness } from '../../../support/engine-harness.ts';

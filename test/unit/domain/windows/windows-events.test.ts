@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { listWindowsEvents, type World } from '#domain';
+import type { World } from '#domain';
+import { listWindowsEvents } from '#domain/selectors';
 import { minutes } from '#kernel';
 import {
   buildCluster,

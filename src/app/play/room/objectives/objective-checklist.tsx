@@ -1,5 +1,5 @@
 import { useTranslation } from 'react-i18next';
-import type { ConditionProgress, StepCondition } from '#domain';
+import type { ConditionProgress, StepCondition } from '#domain/selectors';
 import { translate } from '#i18n';
 import type { ObjectiveView } from '#session';
 import { formatProgress, formatRequiredItemName } from './progress-text.ts';

@@ -1,4 +1,4 @@
-import type { ConditionProgress, StepCondition } from '#domain';
+import type { ConditionProgress, StepCondition } from '#domain/selectors';
 import type { Translate } from '#i18n';
 
 /** Returns the display name of one item that a requirement counts, such as a disk or node. */

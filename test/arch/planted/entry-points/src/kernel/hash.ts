@@ -1,0 +1,3 @@
+import { lanes } from './deprecated.ts';
+
+export const hashOf = lanes;

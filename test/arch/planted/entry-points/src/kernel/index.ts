@@ -1,0 +1,4 @@
+export { hashOf } from './hash.ts';
+export * from './deprecated.ts';
+export * from './time.ts';
+export type * from './log.ts';
