@@ -77,6 +77,7 @@ export const FOLDERS = {
     npm: [
       'react',
       'react-dom',
+      'react-aria',
       'react-aria-components',
       'react-i18next',
       '@xstate/react',

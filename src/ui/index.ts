@@ -1,6 +1,7 @@
 // The title screen uses only the lightweight components in shell/, which do not depend on React Aria.
 
 export { AriaLocaleProvider } from './aria-locale-provider.tsx';
+export { classNames } from './class-names.ts';
 export { CheckTree, type CheckTreeProps } from './collection/check-tree.tsx';
 export { findRowKey } from './collection/find-row-key.ts';
 export { type ListColumn, type ListSort, type RowIcon, sortRows } from './collection/list-model.ts';

@@ -28,7 +28,7 @@ function zipOf(folder: string, change: (text: string, name: string) => string = 
 
 async function chooseZip(page: Page, buffer: Buffer): Promise<void> {
   const file = { name: 'my-level.zip', mimeType: 'application/zip', buffer };
-  await page.getByLabel('Import ZIP file').last().setInputFiles(file);
+  await page.locator('input[accept*=zip]').setInputFiles(file);
 }
 
 async function openCourse(): Promise<Page> {
@@ -83,7 +83,7 @@ test('imports, plays, exports and deletes a level that has the same ID as a buil
 
 test('imports a folder, asks before replacing an existing level and stops a validation', async () => {
   const page = await openCourse();
-  const folder = page.getByLabel('Import folder').last();
+  const folder = page.locator('input[webkitdirectory]');
   await folder.setInputFiles(RELEASED);
   await page.getByText('Custom level 05').waitFor();
   await folder.setInputFiles(RELEASED);

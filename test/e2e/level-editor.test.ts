@@ -111,7 +111,7 @@ test('a new level is created, validated, exported and completed in another brows
   const other = await newPage(browser);
   await other.goto(`${baseUrl}#/course`);
   const file = { name: '30-my-level.zip', mimeType: 'application/zip', buffer: zip };
-  await other.getByLabel('Import ZIP file').last().setInputFiles(file);
+  await other.locator('input[accept*=zip]').setInputFiles(file);
   const card = other.getByRole('article', { name: 'The sleeping node' });
   await card.getByRole('link', { name: 'The sleeping node' }).click();
   await other.getByText('Do not unplug, turn off or restart NODE1.').waitFor();

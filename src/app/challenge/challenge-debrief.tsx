@@ -16,6 +16,7 @@ import { ShareResultCard } from '../play/debrief/share-result.tsx';
 import { FailureWatch } from '../play/failure-test/failure-watch.tsx';
 import { countTrials } from '../play/failure-test/trial-text.ts';
 import { ContinueLink } from '../shell/continue-link.tsx';
+import { ActionButton, LinkButton } from '../shell/controls/button.tsx';
 import { formatAvailability, formatDollars, formatDowntime } from '../shell/design-scores-text.ts';
 import { AttemptsPlot } from './results/attempts-plot.tsx';
 import { MedalLimitTable } from './results/challenge-brief.tsx';
@@ -58,9 +59,9 @@ export function ChallengeDebrief({ session, mode, back, classRun }: DebriefViewP
         >
           {back}
           {!isOver && back === undefined && (
-            <a className="app-button" data-kind="primary" href={hrefOf(resumeRoute)}>
+            <LinkButton kind="primary" href={hrefOf(resumeRoute)}>
               {t('resume')}
-            </a>
+            </LinkButton>
           )}
           {design !== null && test !== null && (
             <PrintReportButton level={level} design={design} test={test} />
@@ -146,14 +147,9 @@ function SoloActions({ session, medal }: { readonly session: Session; readonly m
   const retry = () => continueInSolo(services, continueChallenge(session));
   return (
     <>
-      <button
-        type="button"
-        className="app-button"
-        data-kind={medal === 'none' ? 'primary' : undefined}
-        onClick={() => void retry()}
-      >
+      <ActionButton kind={medal === 'none' ? 'primary' : undefined} onPress={() => void retry()}>
         {t('retry')}
-      </button>
+      </ActionButton>
       <ContinueLink afterId={levelId} kind={medal === 'none' ? undefined : 'primary'} />
     </>
   );
@@ -206,14 +202,9 @@ function TestStatus({ test }: { readonly test: ControlledDesignTest }) {
         {isRunning && (test.total === 0 ? t('building') : t('failure-test:progress', counts))}
         <span role="status">{test.status !== 'running' && t(`failure-test:${test.status}`, counts)}</span>
       </p>
-      <button
-        type="button"
-        className="app-button"
-        data-size="small"
-        onClick={isRunning ? test.cancel : test.restart}
-      >
+      <ActionButton size="small" onPress={isRunning ? test.cancel : test.restart}>
         {t(isRunning ? 'failure-test:cancel' : 'failure-test:again')}
-      </button>
+      </ActionButton>
     </div>
   );
 }

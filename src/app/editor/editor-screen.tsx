@@ -6,6 +6,7 @@ import { downloadLevelZip } from '../game/custom-levels/export-level.ts';
 import { hrefOf } from '../platform/routes/route.ts';
 import { useServices } from '../platform/services.ts';
 import { announce } from '../shell/announcements.ts';
+import { ActionButton, LinkButton } from '../shell/controls/button.tsx';
 import { useLevelTitle } from '../shell/level-title.ts';
 import { LoadingScreen } from '../shell/loading-screen.tsx';
 import { useResolvedValue } from '../shell/use-resolved-value.ts';
@@ -67,9 +68,9 @@ function Editor({ levelId }: { readonly levelId: string }) {
           </h1>
           <Toolbar levelId={levelId}>
             {isSandboxLab(levelId) && (
-              <button type="button" className="app-button" onClick={toggleView}>
+              <ActionButton onPress={toggleView}>
                 {t(showsSteps ? 'lab:page.showAll' : 'lab:page.showSteps')}
-              </button>
+              </ActionButton>
             )}
           </Toolbar>
         </header>
@@ -123,22 +124,16 @@ function Toolbar({ levelId, children }: { readonly levelId: string; readonly chi
   const { draft, state } = useLevelDraft();
   return (
     <div className="app-row">
-      <button
-        type="button"
-        className="app-button"
-        aria-disabled={!state.canUndo}
+      <ActionButton
+        isDisabled={!state.canUndo}
         aria-keyshortcuts="Control+Z"
-        onClick={() => undo(draft, t('undone'))}
+        onPress={() => undo(draft, t('undone'))}
       >
         {t('undo')}
-      </button>
-      <button type="button" className="app-button" onClick={() => void downloadLevelZip(storage, levelId)}>
-        {t('export')}
-      </button>
+      </ActionButton>
+      <ActionButton onPress={() => void downloadLevelZip(storage, levelId)}>{t('export')}</ActionButton>
       {isPlayable(state) && (
-        <a className="app-button" href={hrefOf({ screen: 'briefing', levelId })}>
-          {t('play')}
-        </a>
+        <LinkButton href={hrefOf({ screen: 'briefing', levelId })}>{t('play')}</LinkButton>
       )}
       {children}
     </div>

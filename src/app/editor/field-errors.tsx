@@ -1,6 +1,7 @@
 import { useEffect } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useStore } from '../platform/store/external-store.ts';
+import { ActionButton } from '../shell/controls/button.tsx';
 import { describeDraftError, type ErrorTarget, findErrorTarget } from './draft-errors.ts';
 import { useLevelDraft } from './use-level-draft.ts';
 
@@ -52,13 +53,9 @@ export function ErrorSummaryButton() {
   const { length } = useSummaryEntries();
   if (length === 0) return null;
   return (
-    <button
-      type="button"
-      className="app-button editor-problem-count"
-      onClick={() => focusElement(SUMMARY_ID)}
-    >
+    <ActionButton className="editor-problem-count" onPress={() => focusElement(SUMMARY_ID)}>
       {t('check.title')} ({length})
-    </button>
+    </ActionButton>
   );
 }
 

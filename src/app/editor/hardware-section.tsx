@@ -5,6 +5,7 @@ import type { LocalizedLevelError } from '../game/custom-levels/import-levels.ts
 import { LevelErrorList } from '../game/custom-levels/level-problems.tsx';
 import { navigate } from '../platform/routes/use-route.ts';
 import { toEditorPlayLevelId } from '../platform/store/custom-level-index.ts';
+import { ActionButton } from '../shell/controls/button.tsx';
 import { toLevelKey } from './draft-errors.ts';
 import { PendingRecordingPrompt } from './pending-recording.tsx';
 import { EditorSection } from './section.tsx';
@@ -57,9 +58,7 @@ export function EditorPlayModeButton(props: { readonly mode: EditorPlayMode; rea
   return (
     <>
       <div className="app-row">
-        <button type="button" className="app-button" onClick={open}>
-          {props.text}
-        </button>
+        <ActionButton onPress={open}>{props.text}</ActionButton>
       </div>
       {problems.length > 0 && (
         <LevelErrorList title={t('workshop.closed', { count: problems.length })} problems={problems} />

@@ -1,5 +1,6 @@
 import { useTranslation } from 'react-i18next';
 import { getChecklistStepFormFields, getObjectiveFormFields, type LevelFileInput } from '#levels';
+import { ActionButton } from '../shell/controls/button.tsx';
 import {
   type ConditionOrFaultTarget,
   ConditionOrFaultTargetField,
@@ -199,9 +200,9 @@ function Steps({ objective, index }: { readonly objective: Objective; readonly i
           </EditorItem>
         );
       })}
-      <button type="button" className="app-button" data-size="small" onClick={add}>
+      <ActionButton size="small" onPress={add}>
         {t('objectives.addStep')}
-      </button>
+      </ActionButton>
     </div>
   );
 }

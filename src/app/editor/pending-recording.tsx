@@ -7,6 +7,7 @@ import { useServices } from '../platform/services.ts';
 import { toEditorPlayLevelId } from '../platform/store/custom-level-index.ts';
 import { deleteRunsForLevel } from '../platform/store/runs.ts';
 import { announce } from '../shell/announcements.ts';
+import { ActionButton } from '../shell/controls/button.tsx';
 import { useResolvedValue } from '../shell/use-resolved-value.ts';
 import { focusSection } from './section.tsx';
 import { useLevelDraft } from './use-level-draft.ts';
@@ -55,23 +56,19 @@ export function PendingRecordingPrompt(props: {
         {props.actions
           .filter(({ isAvailable }) => isAvailable?.(session) ?? true)
           .map(({ text, apply }) => (
-            <button
+            <ActionButton
               key={text}
-              type="button"
-              className="app-button"
-              data-kind="primary"
-              onClick={() => {
+              kind="primary"
+              onPress={() => {
                 apply(session);
                 announce(t('pending.taken'));
                 void finish();
               }}
             >
               {text}
-            </button>
+            </ActionButton>
           ))}
-        <button type="button" className="app-button" onClick={() => void finish()}>
-          {t('pending.discard')}
-        </button>
+        <ActionButton onPress={() => void finish()}>{t('pending.discard')}</ActionButton>
       </div>
     </div>
   );

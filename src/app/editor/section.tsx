@@ -1,5 +1,6 @@
 import { createContext, type ReactNode, useContext } from 'react';
 import { useTranslation } from 'react-i18next';
+import { ActionButton } from '../shell/controls/button.tsx';
 import { FieldErrors, useFieldErrors } from './field-errors.tsx';
 
 /** Moves focus to a section heading. Use it when the focused element is about to be removed. */
@@ -40,9 +41,7 @@ export function EditorList(props: {
     <>
       <ol className="editor-list">{props.children}</ol>
       <div className="app-row">
-        <button type="button" className="app-button" onClick={props.onAdd}>
-          {props.addLabel}
-        </button>
+        <ActionButton onPress={props.onAdd}>{props.addLabel}</ActionButton>
       </div>
     </>
   );
@@ -71,16 +70,14 @@ export function RemoveButton(props: {
 }) {
   const { t } = useTranslation('editor');
   return (
-    <button
-      type="button"
-      className="app-button"
-      data-size="small"
-      onClick={() => {
+    <ActionButton
+      size="small"
+      onPress={() => {
         props.onRemove();
         focusSection(props.section);
       }}
     >
       {t('objectives.remove', { name: props.name })}
-    </button>
+    </ActionButton>
   );
 }

@@ -2,6 +2,7 @@ import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { recordFaultyRun, recordSolutionSteps } from '#authoring';
 import { reportAsItStands, type Session } from '#session';
+import { ActionButton } from '../shell/controls/button.tsx';
 import { createAppendEdits, isPlayable } from './draft.ts';
 import { EditorPlayModeButton } from './hardware-section.tsx';
 import { nextUnusedId } from './objectives-section.tsx';
@@ -93,14 +94,9 @@ function FaultyRuns() {
       </ul>
       {solution.length > 0 && isPlayable(state) && (
         <div className="app-row">
-          <button
-            type="button"
-            className="app-button"
-            aria-disabled={search === 'running'}
-            onClick={() => void (search === 'running' ? null : find())}
-          >
+          <ActionButton isDisabled={search === 'running'} onPress={() => void find()}>
             {t('editor:solution.find')}
-          </button>
+          </ActionButton>
         </div>
       )}
       <p role="status">

@@ -5,6 +5,7 @@ import {
   type StartingStateId,
   startingStates,
 } from '#authoring';
+import { ActionButton } from '../shell/controls/button.tsx';
 import { createAppendEdits } from './draft.ts';
 import { toLevelKey } from './draft-errors.ts';
 import { SelectField } from './fields.tsx';
@@ -44,17 +45,15 @@ export function StartingStateSection() {
       {steps.length > 0 && (
         <div className="app-row">
           <p>{t('start.steps', { count: steps.length })}</p>
-          <button
-            type="button"
-            className="app-button"
-            data-size="small"
-            onClick={() => {
+          <ActionButton
+            size="small"
+            onPress={() => {
               draft.edit([edit(['past', 'steps'], undefined)]);
               focusSection('start');
             }}
           >
             {t('start.clear')}
-          </button>
+          </ActionButton>
         </div>
       )}
       <PendingRecordingPrompt

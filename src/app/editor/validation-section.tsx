@@ -1,6 +1,7 @@
 import { Suspense, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { LazyValidationPanel } from '../game/custom-levels/lazy-validation-panel.tsx';
+import { ActionButton } from '../shell/controls/button.tsx';
 import { isPlayable } from './draft.ts';
 import { ErrorSummaryButton } from './field-errors.tsx';
 import { EditorSection, focusSection } from './section.tsx';
@@ -26,14 +27,9 @@ export function ValidationSection() {
       )}
       {!isValidating && isPlayable(state) && (
         <div className="app-row">
-          <button
-            type="button"
-            className="app-button"
-            data-kind="primary"
-            onClick={() => setValidating(true)}
-          >
+          <ActionButton kind="primary" onPress={() => setValidating(true)}>
             {t('app:own.prove')}
-          </button>
+          </ActionButton>
         </div>
       )}
     </EditorSection>

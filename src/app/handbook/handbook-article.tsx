@@ -2,6 +2,7 @@ import { use } from 'react';
 import { useTranslation } from 'react-i18next';
 import { translate } from '#i18n';
 import { hrefOf } from '../platform/routes/route.ts';
+import { LinkButton } from '../shell/controls/button.tsx';
 import { HandbookDiagram } from './drawings/drawing.tsx';
 import { HandbookMarkdown } from './handbook-markdown.tsx';
 import { PageLinks, PageNavigationContext } from './page-link.tsx';
@@ -36,9 +37,8 @@ export function HandbookArticle({ page }: { readonly page: HandbookPageMetadata 
         <section className="handbook-box">
           <h3>{t('tryTitle')}</h3>
           <HandbookMarkdown text={t(`room.${room}.state`)} />
-          <a
-            className="app-button"
-            data-kind="primary"
+          <LinkButton
+            kind="primary"
             target={isEmbedded ? '_blank' : undefined}
             href={hrefOf({
               screen: 'try',
@@ -47,7 +47,7 @@ export function HandbookArticle({ page }: { readonly page: HandbookPageMetadata 
             })}
           >
             {t(isEmbedded ? 'tryApart' : 'try')}
-          </a>
+          </LinkButton>
         </section>
         <section className="handbook-box">
           <h3>{t('today')}</h3>

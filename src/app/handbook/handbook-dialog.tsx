@@ -3,6 +3,7 @@ import { useTranslation } from 'react-i18next';
 import { loadTranslations } from '#i18n';
 import { lazyView } from '#ui';
 import { ModalDialog } from '../shell/confirm-dialog.tsx';
+import { ActionButton } from '../shell/controls/button.tsx';
 import { ErrorBoundary } from '../shell/error-boundary.tsx';
 import type { HandbookTarget } from './embedded-handbook.tsx';
 
@@ -33,9 +34,9 @@ export function HandbookDialog({
         </ErrorBoundary>
       </div>
       <div className="app-row app-dialog-actions">
-        <button type="button" className="app-button" data-kind="primary" onClick={onClose}>
+        <ActionButton kind="primary" onPress={onClose}>
           {t('shell.close')}
-        </button>
+        </ActionButton>
       </div>
     </ModalDialog>
   );

@@ -9,6 +9,7 @@ import { hasGradedRunInProgress } from '../platform/store/runs.ts';
 import { DebriefScreen } from '../play/debrief/debrief-screen.tsx';
 import { DebriefView } from '../play/debrief/debrief-view.tsx';
 import { ContinueLink } from '../shell/continue-link.tsx';
+import { ActionButton } from '../shell/controls/button.tsx';
 import { LoadingScreen } from '../shell/loading-screen.tsx';
 import { Redirect } from '../shell/redirect.tsx';
 import { useResolvedValue } from '../shell/use-resolved-value.ts';
@@ -51,16 +52,12 @@ function NextRunActions({ attempt, levelId, session }: Props & { readonly sessio
   };
   return (
     <>
-      <button type="button" className="app-button" onClick={() => void start(session.seed)}>
+      <ActionButton onPress={() => void start(session.seed)}>
         {t(isSameSeedGraded ? 'debrief:actions.sameSeed' : 'lms:run.practiceSeed')}
-      </button>
-      <button
-        type="button"
-        className="app-button"
-        onClick={() => void start(isGraded ? null : createRandomSeed())}
-      >
+      </ActionButton>
+      <ActionButton onPress={() => void start(isGraded ? null : createRandomSeed())}>
         {t(isGraded ? 'lms:run.startGraded' : 'debrief:actions.newSeed')}
-      </button>
+      </ActionButton>
       {outcome !== 'running' && (
         <ContinueLink afterId={levelId} kind={outcome === 'won' ? 'primary' : undefined} />
       )}

@@ -4,6 +4,7 @@ import { useCompiledLevelTitle } from '../game/level-text.ts';
 import { hrefOf } from '../platform/routes/route.ts';
 import { useServices } from '../platform/services.ts';
 import { readSandboxOrigin } from '../platform/store/sandbox-origin.ts';
+import { LinkButton } from '../shell/controls/button.tsx';
 import { NoticePage } from '../shell/notice-page.tsx';
 import { useResolvedValue } from '../shell/use-resolved-value.ts';
 
@@ -15,9 +16,9 @@ export function ChallengeGoal({ level }: { readonly level: CompiledLevel }) {
     <section className="goal sandbox-goal" aria-label={t('title')}>
       <p className="goal-title">{useCompiledLevelTitle(level).title}</p>
       {origin !== null && (
-        <a className="app-button" data-size="small" href={origin}>
+        <LinkButton size="small" href={origin}>
           {t('challenge.back')}
-        </a>
+        </LinkButton>
       )}
       <p className="goal-next">{t('challenge.suggestion')}</p>
     </section>
@@ -27,9 +28,9 @@ export function ChallengeGoal({ level }: { readonly level: CompiledLevel }) {
 export function NoChallengeDesign() {
   const { t } = useTranslation('sandbox');
   const link = (
-    <a className="app-button" data-kind="primary" href={hrefOf({ screen: 'sandbox', sandboxId: null })}>
+    <LinkButton kind="primary" href={hrefOf({ screen: 'sandbox', sandboxId: null })}>
       {t('challenge.toList')}
-    </a>
+    </LinkButton>
   );
   return (
     <NoticePage tone="warning" title={t('challenge.missingTitle')} actions={link}>

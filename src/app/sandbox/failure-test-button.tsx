@@ -5,6 +5,7 @@ import type { World } from '#domain';
 import type { Game } from '../game/game.ts';
 import { LazyFailureTest } from '../play/failure-test/lazy-failure-test.tsx';
 import { ModalDialog } from '../shell/confirm-dialog.tsx';
+import { ActionButton } from '../shell/controls/button.tsx';
 
 /** Pauses the sandbox and opens the failure test for its current state. */
 export function FailureTestButton({ game: { session, pacer } }: { readonly game: Game }) {
@@ -21,18 +22,18 @@ export function FailureTestButton({ game: { session, pacer } }: { readonly game:
         {t('title')}
       </h2>
       <div className="app-row">
-        <button type="button" className="app-button" data-size="small" onClick={open}>
+        <ActionButton size="small" onPress={open}>
           {t('open')}
-        </button>
+        </ActionButton>
       </div>
       <p className="side-quiet">{t('hint')}</p>
       {/* A narrow window hides the sidebar, and an invisible modal dialog would block the page. */}
       {world !== null &&
         createPortal(
           <ModalDialog title={t('title')} onClose={close}>
-            <button type="button" className="app-button sandbox-test-close" data-size="small" onClick={close}>
+            <ActionButton className="sandbox-test-close" size="small" onPress={close}>
               {t('close')}
-            </button>
+            </ActionButton>
             <LazyFailureTest session={session} world={world} />
           </ModalDialog>,
           document.querySelector('.play') ?? document.body,

@@ -11,6 +11,7 @@ import { getSelectionStore } from '../game/selection.ts';
 import { usePace, useThrottledWorld } from '../game/use-frame.ts';
 import { useStore } from '../platform/store/external-store.ts';
 import { showNotice } from '../play/rack-room/notices.ts';
+import { ActionButton } from '../shell/controls/button.tsx';
 import { describeEffect, formatFault, formatOffer } from './fault-labels.ts';
 import { useFaultScope } from './fault-scope.tsx';
 import { type ActiveFault, findManualRepair, listActiveFaults } from './faults/active-faults.ts';
@@ -57,15 +58,13 @@ export function FaultPanel({ game }: { readonly game: Game }) {
                 {manualRepair !== undefined ? (
                   <p className="side-quiet">{t(`faults.${manualRepair}`)}</p>
                 ) : (
-                  <button
-                    type="button"
-                    className="app-button"
-                    data-size="small"
+                  <ActionButton
+                    size="small"
                     aria-label={`${t('faults.repair')}: ${formatFault(world, fault)}`}
-                    onClick={() => repair(fault)}
+                    onPress={() => repair(fault)}
                   >
                     {t('faults.repair')}
-                  </button>
+                  </ActionButton>
                 )}
               </li>
             ))}
@@ -157,9 +156,9 @@ const InjectForm = memo(function InjectForm(props: {
         {offers.length === 0 && t('faults.noneOffered')}
         {chosen !== undefined && describeEffect(chosen.offer)}
       </p>
-      <button type="submit" className="app-button" data-kind="primary" aria-disabled={chosen === undefined}>
+      <ActionButton type="submit" kind="primary" isDisabled={chosen === undefined}>
         {t('faults.inject')}
-      </button>
+      </ActionButton>
     </form>
   );
 });

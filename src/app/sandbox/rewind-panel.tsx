@@ -10,6 +10,7 @@ import { listSandboxActions } from '../game/undo-history.ts';
 import { showNotice } from '../play/rack-room/notices.ts';
 import { formatSimulatedClock, weekdayKey } from '../play/room/clock-text.ts';
 import { ModalDialog } from '../shell/confirm-dialog.tsx';
+import { ActionButton } from '../shell/controls/button.tsx';
 
 const SECOND_MS = 1000;
 const STEP_BACK_SECONDS = 10;
@@ -43,12 +44,12 @@ export function RewindPanel({ game }: { readonly game: Game }) {
         {t('rewind.title')}
       </h2>
       <div className="app-row">
-        <button type="button" className="app-button" data-size="small" onClick={stepBack}>
+        <ActionButton size="small" onPress={stepBack}>
           {t('rewind.stepBack', { seconds: STEP_BACK_SECONDS })}
-        </button>
-        <button type="button" className="app-button" data-size="small" onClick={open}>
+        </ActionButton>
+        <ActionButton size="small" onPress={open}>
           {t('rewind.open')}
-        </button>
+        </ActionButton>
       </div>
       {/* A narrow window hides the sidebar, and an invisible modal dialog would block the page. */}
       {isOpen &&
@@ -92,15 +93,13 @@ function RewindDialog({ game, onClose }: { readonly game: Game; readonly onClose
           onChange={(event) => setSecond(Number(event.target.value))}
         />
         <div className="app-row">
-          <button type="button" className="app-button" data-kind="primary" onClick={rewind}>
+          <ActionButton kind="primary" onPress={rewind}>
             {t('rewind.toTime', { time })}
-          </button>
+          </ActionButton>
         </div>
         <ActionList game={game} onRewound={finish} />
         <div className="app-row app-dialog-actions">
-          <button type="button" className="app-button" onClick={onClose}>
-            {t('app:shell.cancel')}
-          </button>
+          <ActionButton onPress={onClose}>{t('app:shell.cancel')}</ActionButton>
         </div>
       </div>
     </ModalDialog>
@@ -132,15 +131,9 @@ function ActionList({
           return (
             <li key={seq}>
               <span>{label}</span>
-              <button
-                type="button"
-                className="app-button"
-                data-size="small"
-                aria-label={`${t('rewind.before')}: ${label}`}
-                onClick={rewind}
-              >
+              <ActionButton size="small" aria-label={`${t('rewind.before')}: ${label}`} onPress={rewind}>
                 {t('rewind.before')}
-              </button>
+              </ActionButton>
             </li>
           );
         })}

@@ -16,6 +16,7 @@ import {
 import { useServices } from '../platform/services.ts';
 import { GameScreen } from '../play/room/game-screen.tsx';
 import { GameLayout } from '../play/room/room-screen.tsx';
+import { LinkButton } from '../shell/controls/button.tsx';
 import { ChallengeGoal, NoChallengeDesign } from './challenge-design.tsx';
 import { FailureTestButton } from './failure-test-button.tsx';
 import { FaultPanel } from './fault-panel.tsx';
@@ -102,9 +103,9 @@ function TemplateGoal({ template }: { readonly template: SandboxTemplateId }) {
   return (
     <section className="goal sandbox-goal" aria-label={t('title')}>
       <p className="goal-title">{t(`template.${template}.title`)}</p>
-      <a className="app-button" data-size="small" href={hrefOf({ screen: 'sandbox', sandboxId: null })}>
+      <LinkButton size="small" href={hrefOf({ screen: 'sandbox', sandboxId: null })}>
         {t('changeTemplate')}
-      </a>
+      </LinkButton>
       <p className="goal-next">{t(`template.${template}.suggestion`)}</p>
     </section>
   );

@@ -2,6 +2,7 @@ import { useTranslation } from 'react-i18next';
 import { hours } from '#kernel';
 import type { Game } from '../game/game.ts';
 import { usePace } from '../game/use-frame.ts';
+import { ActionButton } from '../shell/controls/button.tsx';
 
 const spans = { hour: hours(1), day: hours(24), week: hours(7 * 24) } as const;
 const spanIds = ['hour', 'day', 'week'] as const;
@@ -17,16 +18,14 @@ export function SkipPanel({ game: { pacer } }: { readonly game: Game }) {
       </h2>
       <div className="app-row">
         {spanIds.map((id) => (
-          <button
+          <ActionButton
             key={id}
-            type="button"
-            className="app-button"
-            data-size="small"
-            aria-disabled={isSkipping}
-            onClick={() => pacer.setPace('nextEvent', spans[id])}
+            size="small"
+            isDisabled={isSkipping}
+            onPress={() => pacer.setPace('nextEvent', spans[id])}
           >
             {t(`skip.${id}`)}
-          </button>
+          </ActionButton>
         ))}
       </div>
       <p className="side-quiet">{t('skip.hint')}</p>

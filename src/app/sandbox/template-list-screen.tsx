@@ -15,6 +15,7 @@ import {
   readLatestRuns,
   restoreArchivedRun,
 } from '../platform/store/runs.ts';
+import { ActionButton, LinkButton } from '../shell/controls/button.tsx';
 import { useResolvedValue } from '../shell/use-resolved-value.ts';
 import { TemplatePicture } from './template-picture.tsx';
 import './template-list.css';
@@ -30,7 +31,7 @@ export function TemplateListScreen() {
       <main className="app-page sandbox-page" id="main" tabIndex={-1}>
         <header className="app-page-header">
           <h1>{t('title')}</h1>
-          <ImportButton className="app-button" />
+          <ImportButton />
         </header>
         <p className="app-text">{t('lead')}</p>
         <StorageWarning />
@@ -70,15 +71,9 @@ function TemplateCard(props: {
     navigate(route);
   };
   const button = (label: string, replacement?: ArchivedRun) => (
-    <button
-      type="button"
-      className="app-button"
-      data-kind="quiet"
-      aria-label={`${label}: ${title}`}
-      onClick={() => void replaceRun(replacement)}
-    >
+    <ActionButton kind="quiet" aria-label={`${label}: ${title}`} onPress={() => void replaceRun(replacement)}>
       {label}
-    </button>
+    </ActionButton>
   );
   const openLabel = t(hasSavedRun ? 'continue' : 'start');
   return (
@@ -87,14 +82,9 @@ function TemplateCard(props: {
       <h2>{title}</h2>
       <p>{t(`template.${template}.summary`)}</p>
       <div className="app-row">
-        <a
-          className="app-button"
-          data-kind="primary"
-          aria-label={`${openLabel}: ${title}`}
-          href={hrefOf(route)}
-        >
+        <LinkButton kind="primary" aria-label={`${openLabel}: ${title}`} href={hrefOf(route)}>
           {openLabel}
-        </a>
+        </LinkButton>
         {hasSavedRun && button(t('restart'))}
         {previousRun !== undefined && button(t('restorePrevious'), previousRun)}
       </div>

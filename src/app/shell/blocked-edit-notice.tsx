@@ -1,5 +1,6 @@
 import { useTranslation } from 'react-i18next';
 import { createStore, useStore } from '../platform/store/external-store.ts';
+import { ActionButton } from './controls/button.tsx';
 
 /** Whether an action on a run has failed because another tab did not release the run. */
 export const blockedEditStore = createStore(false);
@@ -11,14 +12,9 @@ export function BlockedEditNotice() {
     <div className="app-notice app-new-build" role="alert">
       <p>{t('otherTab.blocked')}</p>
       <div className="app-row">
-        <button
-          type="button"
-          className="app-button"
-          data-size="small"
-          onClick={() => blockedEditStore.set(false)}
-        >
+        <ActionButton size="small" onPress={() => blockedEditStore.set(false)}>
           {t('shell.close')}
-        </button>
+        </ActionButton>
       </div>
     </div>
   );

@@ -1,4 +1,5 @@
 import { useState } from 'react';
+import { ActionButton } from './controls/button.tsx';
 
 /** A dismissible notice with one action button. Once dismissed, it stays hidden until it is remounted. */
 export function ClosableNotice(props: {
@@ -17,24 +18,16 @@ export function ClosableNotice(props: {
     <div className={`app-notice ${props.className}`} role={props.role}>
       <p>{props.text}</p>
       <div className="app-row">
-        <button
-          type="button"
-          className="app-button"
-          data-size="small"
-          data-kind={props.isPrimary === true ? 'primary' : undefined}
-          onClick={props.onAction}
+        <ActionButton
+          size="small"
+          kind={props.isPrimary === true ? 'primary' : undefined}
+          onPress={props.onAction}
         >
           {props.action}
-        </button>
-        <button
-          type="button"
-          className="app-button"
-          data-size="small"
-          data-kind="quiet"
-          onClick={() => setIsClosed(true)}
-        >
+        </ActionButton>
+        <ActionButton size="small" kind="quiet" onPress={() => setIsClosed(true)}>
           {props.close}
-        </button>
+        </ActionButton>
       </div>
     </div>
   );

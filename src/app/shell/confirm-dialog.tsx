@@ -1,5 +1,6 @@
 import { type ReactNode, useEffect, useId, useRef } from 'react';
 import { useTranslation } from 'react-i18next';
+import { ActionButton } from './controls/button.tsx';
 import './dialog.css';
 
 /** A modal confirmation dialog. Cancel has the initial focus, and Escape also cancels. */
@@ -17,14 +18,13 @@ export function ConfirmDialog(props: {
     <ModalDialog title={props.title} onClose={props.onCancel}>
       <p className="app-text">{props.body}</p>
       <div className="app-row app-dialog-actions">
-        {/* biome-ignore lint/a11y/noAutofocus: a modal dialog must take focus, and Cancel is safe */}
-        <button type="button" className="app-button" autoFocus onClick={props.onCancel}>
+        <ActionButton autoFocus onPress={props.onCancel}>
           {t('shell.cancel')}
-        </button>
+        </ActionButton>
         {props.children}
-        <button type="button" className="app-button" data-kind="danger" onClick={props.onConfirm}>
+        <ActionButton kind="danger" onPress={props.onConfirm}>
           {props.confirm}
-        </button>
+        </ActionButton>
       </div>
     </ModalDialog>
   );
@@ -36,9 +36,7 @@ export function DialogCloseActions(props: { readonly onClose: () => void; readon
   return (
     <div className="app-row app-dialog-actions">
       {props.children}
-      <button type="button" className="app-button" onClick={props.onClose}>
-        {t('shell.close')}
-      </button>
+      <ActionButton onPress={props.onClose}>{t('shell.close')}</ActionButton>
     </div>
   );
 }

@@ -11,6 +11,7 @@ import { canOpenRoute, readLmsPackage } from '../platform/routes/page-host.ts';
 import { hrefOf } from '../platform/routes/route.ts';
 import { useServices } from '../platform/services.ts';
 import { useStore } from '../platform/store/external-store.ts';
+import { LinkButton } from './controls/button.tsx';
 import { useLevelTitleLookup } from './level-title.ts';
 import { localize } from './module-title.ts';
 
@@ -42,12 +43,12 @@ export function useStepAction() {
 }
 
 /** Opens a step and makes it the trainee's position on the path. */
-export function StepLink({ step, kind, className = 'app-button', children }: StepLinkProps) {
+export function StepLink({ step, kind, className, children }: StepLinkProps) {
   const { label, href, onOpen } = useStepAction()(step);
   return (
-    <a className={className} data-kind={kind} href={href} onClick={onOpen}>
+    <LinkButton className={className} kind={kind} href={href} onClick={onOpen}>
       {children ?? label}
-    </a>
+    </LinkButton>
   );
 }
 

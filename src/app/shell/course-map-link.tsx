@@ -1,6 +1,7 @@
 import { useTranslation } from 'react-i18next';
 import { canOpenRoute } from '../platform/routes/page-host.ts';
 import { hrefOf, type Route } from '../platform/routes/route.ts';
+import { LinkButton } from './controls/button.tsx';
 
 const COURSE: Route = { screen: 'course', unknown: null };
 
@@ -9,8 +10,8 @@ export function CourseMapLink() {
   const { t } = useTranslation('app');
   if (!canOpenRoute(COURSE)) return null;
   return (
-    <a className="app-button" data-kind="quiet" href={hrefOf(COURSE)}>
+    <LinkButton kind="quiet" href={hrefOf(COURSE)}>
       {t('problem.toCourse')}
-    </a>
+    </LinkButton>
   );
 }

@@ -1,4 +1,5 @@
 import { useTranslation } from 'react-i18next';
+import { ActionButton } from './controls/button.tsx';
 import { CourseMapLink } from './course-map-link.tsx';
 import { NoticePage } from './notice-page.tsx';
 
@@ -19,9 +20,7 @@ export function CrashNotice(props: CrashProps) {
       <p>{t('crash.body')}</p>
       <p className="app-crash-detail">{detailOf(props.problem)}</p>
       <p>
-        <button type="button" className="app-button" onClick={props.onRetry}>
-          {t('crash.rebuild')}
-        </button>
+        <ActionButton onPress={props.onRetry}>{t('crash.rebuild')}</ActionButton>
       </p>
     </div>
   );
@@ -36,17 +35,10 @@ export function CrashPage(props: CrashProps) {
       title={t('crash.title', { view: props.name })}
       actions={
         <>
-          <button
-            type="button"
-            className="app-button"
-            data-kind="primary"
-            onClick={() => globalThis.location.reload()}
-          >
+          <ActionButton kind="primary" onPress={() => globalThis.location.reload()}>
             {t('crash.reload')}
-          </button>
-          <button type="button" className="app-button" onClick={props.onRetry}>
-            {t('crash.rebuild')}
-          </button>
+          </ActionButton>
+          <ActionButton onPress={props.onRetry}>{t('crash.rebuild')}</ActionButton>
           <CourseMapLink />
         </>
       }

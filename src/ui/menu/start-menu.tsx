@@ -48,7 +48,9 @@ function useCloseOnOutsidePress(
   useEffect(() => {
     if (!isOpen) return;
     const onPointerDown = ({ target, pointerType }: PointerEvent) => {
-      if (!(target instanceof Element) || target.closest('.c-popover') !== null) return;
+      if (!(target instanceof Element)) return;
+      // Like React Aria's own menus, stay open for a press on an overlay such as the coach.
+      if (target.closest('.c-popover, [data-react-aria-top-layer]') !== null) return;
       const isButton = button.current?.contains(target) === true;
       if (isButton && pointerType === 'touch') return; // Touch presses are handled on release.
       stayClosed.current = isButton;

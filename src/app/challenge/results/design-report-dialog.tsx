@@ -1,6 +1,7 @@
 import { createPortal } from 'react-dom';
 import { useTranslation } from 'react-i18next';
 import { ModalDialog } from '../../shell/confirm-dialog.tsx';
+import { ActionButton } from '../../shell/controls/button.tsx';
 import { DesignReport, type DesignReportProps } from './design-report.tsx';
 import '../../play/print/handout.css';
 import './design-report.css';
@@ -18,12 +19,10 @@ export function DesignReportDialog({
         <DesignReport {...report} />
       </section>
       <div className="app-row app-dialog-actions">
-        <button type="button" className="app-button" onClick={onClose}>
-          {t('app:shell.close')}
-        </button>
-        <button type="button" className="app-button" data-kind="primary" onClick={() => window.print()}>
+        <ActionButton onPress={onClose}>{t('app:shell.close')}</ActionButton>
+        <ActionButton kind="primary" onPress={() => window.print()}>
           {t('handout:print')}
-        </button>
+        </ActionButton>
       </div>
       {createPortal(
         <div className="app-screen handout design-report-copy">

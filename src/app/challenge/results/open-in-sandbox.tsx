@@ -15,6 +15,7 @@ import { useServices } from '../../platform/services.ts';
 import { storeSandboxOrigin } from '../../platform/store/sandbox-origin.ts';
 import { clearNotices, showNotice } from '../../play/rack-room/notices.ts';
 import { afterPaint } from '../../shell/after-paint.ts';
+import { ActionButton } from '../../shell/controls/button.tsx';
 
 const SANDBOX = { screen: 'sandbox', sandboxId: CHALLENGE_DESIGN } as const;
 
@@ -53,14 +54,8 @@ export function OpenInSandboxButton(props: {
     navigate(SANDBOX);
   };
   return (
-    <button
-      type="button"
-      className="app-button"
-      data-size={props.size}
-      aria-disabled={isBuilding}
-      onClick={() => void open()}
-    >
+    <ActionButton size={props.size} isDisabled={isBuilding} onPress={() => void open()}>
       {t(isBuilding ? 'design-results:building' : 'sandbox.open')}
-    </button>
+    </ActionButton>
   );
 }

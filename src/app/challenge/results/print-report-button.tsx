@@ -2,6 +2,7 @@ import { Suspense, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { loadTranslations } from '#i18n';
 import { lazyView } from '#ui';
+import { ActionButton } from '../../shell/controls/button.tsx';
 import { ErrorBoundary } from '../../shell/error-boundary.tsx';
 import type { DesignReportProps } from './design-report.tsx';
 
@@ -17,9 +18,9 @@ export function PrintReportButton({ size, ...report }: DesignReportProps & { rea
   if (report.test.status !== 'finished' || report.test.trials.length === 0) return null;
   return (
     <>
-      <button type="button" className="app-button" data-size={size} onClick={() => setOpen(true)}>
+      <ActionButton size={size} onPress={() => setOpen(true)}>
         {t('report.print')}
-      </button>
+      </ActionButton>
       {isOpen && (
         <ErrorBoundary name={t('report.title')}>
           <Suspense>

@@ -15,6 +15,7 @@ import { ObjectivesPanel } from '../../play/room/objectives.tsx';
 import { Dialogs } from '../../play/room/room-panels.tsx';
 import { ActionFeedback } from '../../play/room/room-screen.tsx';
 import { DialogCloseActions, ModalDialog } from '../../shell/confirm-dialog.tsx';
+import { ActionButton } from '../../shell/controls/button.tsx';
 import { ErrorBoundary } from '../../shell/error-boundary.tsx';
 import { NewBuildNotice } from '../../shell/new-build-notice.tsx';
 import { useMinWidth } from '../../shell/use-min-width.ts';
@@ -22,7 +23,6 @@ import { findTrialWorld } from '../results/largest-risk.ts';
 import { OpenInSandboxButton } from '../results/open-in-sandbox.tsx';
 import { type ChallengeDialog, ChallengeTopBar } from './challenge-top-bar.tsx';
 import { ClusterTab } from './cluster-tab.tsx';
-import { SmallButton } from './controls.tsx';
 import { PartsTab } from './parts-tab.tsx';
 import { PreviousDesignOffer } from './previous-design.tsx';
 import { RackTab } from './rack-tab.tsx';
@@ -91,8 +91,14 @@ export function ChallengeLayout(props: GameLayoutProps) {
           segments={tabs.map((id) => ({ id, label: t(`tabs.${id}`) }))}
         />
         <div className="challenge-tools">
-          <SmallButton onClick={() => setDialog('briefing')}>{t('top.brief')}</SmallButton>
-          {game.can.hints && <SmallButton onClick={() => setDialog('hints')}>{t('top.hints')}</SmallButton>}
+          <ActionButton size="small" onPress={() => setDialog('briefing')}>
+            {t('top.brief')}
+          </ActionButton>
+          {game.can.hints && (
+            <ActionButton size="small" onPress={() => setDialog('hints')}>
+              {t('top.hints')}
+            </ActionButton>
+          )}
           {game.can.restart && (
             <OpenInSandboxButton level={session.level} design={bench.design} size="small" />
           )}
@@ -129,7 +135,9 @@ export function ChallengeLayout(props: GameLayoutProps) {
                     <p className="challenge-note">
                       {t('cluster.watching', { number: attempts.shown?.number ?? 0 })}
                     </p>
-                    <SmallButton onClick={stopWatching}>{t('cluster.stopWatching')}</SmallButton>
+                    <ActionButton size="small" onPress={stopWatching}>
+                      {t('cluster.stopWatching')}
+                    </ActionButton>
                   </div>
                   <FailureWatch
                     key={watched.trial?.maintenance?.id}

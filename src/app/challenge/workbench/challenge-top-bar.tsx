@@ -7,6 +7,7 @@ import { useSessionValue } from '../../game/use-frame.ts';
 import { hrefOf } from '../../platform/routes/route.ts';
 import { GameMenu } from '../../play/room/game-menu.tsx';
 import { UndoButton } from '../../play/room/undo.tsx';
+import { ActionButton, LinkButton } from '../../shell/controls/button.tsx';
 import { formatDollars, formatDowntime, formatMinutes } from '../../shell/design-scores-text.ts';
 import type { Attempts } from './use-attempts.ts';
 import type { Workbench } from './workbench.ts';
@@ -43,29 +44,21 @@ export function ChallengeTopBar(props: {
       <div className="challenge-actions">
         {isRunning ? (
           <>
-            <button
-              type="button"
-              className="app-button"
-              data-kind="primary"
-              aria-keyshortcuts="Control+Enter"
-              onClick={props.onTest}
-            >
+            <ActionButton kind="primary" aria-keyshortcuts="Control+Enter" onPress={props.onTest}>
               {t('top.test')}
               <span className="challenge-key" aria-hidden="true">
                 {t('room:help.challenge.keys.test')}
               </span>
-            </button>
+            </ActionButton>
             {game.can.controls && (
-              <button type="button" className="app-button" onClick={() => onDialog('submit')}>
-                {t('submit.title')}
-              </button>
+              <ActionButton onPress={() => onDialog('submit')}>{t('submit.title')}</ActionButton>
             )}
           </>
         ) : (
           game.can.controls && (
-            <a className="app-button" data-kind="primary" href={hrefOf(game.exit)}>
+            <LinkButton kind="primary" href={hrefOf(game.exit)}>
               {t(game.can.debrief ? 'room:play.toDebrief' : 'top.toTasks')}
-            </a>
+            </LinkButton>
           )
         )}
       </div>

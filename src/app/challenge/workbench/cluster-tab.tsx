@@ -6,8 +6,8 @@ import { useThrottledWorld } from '../../game/use-frame.ts';
 import { ReadOnlyRoom } from '../../play/rack-room/read-only-room.tsx';
 import { KvmPanel } from '../../play/room/kvm-panel.tsx';
 import type { ClusterDock } from '../../play/room/use-cluster-dock.ts';
+import { ActionButton } from '../../shell/controls/button.tsx';
 import { ProblemList } from '../results/problem-list.tsx';
-import { SmallButton } from './controls.tsx';
 import { useBuiltCluster } from './use-built-cluster.ts';
 import type { Workbench } from './workbench.ts';
 
@@ -43,9 +43,9 @@ function RunningCluster({ game }: { readonly game: Game }) {
     <div className="challenge-cluster">
       <div className="challenge-heading">
         <p className="challenge-note">{t('cluster.lead')}</p>
-        <SmallButton onClick={() => setNode(rows(world, 'node')[0]?.name ?? null)}>
+        <ActionButton size="small" onPress={() => setNode(rows(world, 'node')[0]?.name ?? null)}>
           {t('cluster.consoles')}
-        </SmallButton>
+        </ActionButton>
       </div>
       <div className="challenge-stage">
         <ReadOnlyRoom

@@ -2,8 +2,8 @@ import { useTranslation } from 'react-i18next';
 import type { Device } from '#domain';
 import { plugInCable, unplugCable } from '../../play/rack-room/hardware-commands.ts';
 import { clearNotices, showNotice } from '../../play/rack-room/notices.ts';
+import { ActionButton } from '../../shell/controls/button.tsx';
 import { type Consumer, planConsumerCable } from './cabling.ts';
-import { SmallButton } from './controls.tsx';
 import type { Workbench } from './workbench.ts';
 
 /** Cables a switch or a power source from its own end, with one check box for each device. */
@@ -39,13 +39,14 @@ export function ConsumerList(props: {
     <details className="challenge-consumers">
       <summary>{title}</summary>
       <fieldset className="challenge-checks" aria-label={title}>
-        <SmallButton
-          label={`${source.name}: ${t('devices.connectAll')}`}
+        <ActionButton
+          size="small"
+          aria-label={`${source.name}: ${t('devices.connectAll')}`}
           isDisabled={available.length === 0}
-          onClick={connectAll}
+          onPress={connectAll}
         >
           {t('devices.connectAll')}
-        </SmallButton>
+        </ActionButton>
         {consumers.map((consumer) => (
           <label key={consumer.device.id} className="challenge-check">
             <input

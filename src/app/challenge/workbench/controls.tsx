@@ -1,29 +1,3 @@
-import type { ReactNode } from 'react';
-
-/** A small button. While it is unavailable, it keeps the focus and ignores clicks. */
-export function SmallButton(props: {
-  readonly children: ReactNode;
-  readonly onClick: () => void;
-  /** The accessible name, if the text does not identify the object. It must contain the text. */
-  readonly label?: string;
-  readonly kind?: 'primary' | 'quiet';
-  readonly isDisabled?: boolean;
-}) {
-  return (
-    <button
-      type="button"
-      className="app-button"
-      data-size="small"
-      data-kind={props.kind}
-      aria-label={props.label}
-      aria-disabled={props.isDisabled}
-      onClick={props.isDisabled === true ? undefined : props.onClick}
-    >
-      {props.children}
-    </button>
-  );
-}
-
 /** A drop-down list with a visible label. An empty value stands for no choice. */
 export function SelectField(props: {
   readonly label: string;

@@ -8,10 +8,11 @@ import { ToneIcon } from '#ui';
 import { getMarkedHardwareStore } from '../../game/selection.ts';
 import { plugInCable, submitWithFeedback, unplugCable } from '../../play/rack-room/hardware-commands.ts';
 import { showNotice } from '../../play/rack-room/notices.ts';
+import { ActionButton } from '../../shell/controls/button.tsx';
 import { formatDollars } from '../../shell/design-scores-text.ts';
 import { type DeviceCabling, listDeviceCabling, listMissingCards, type PortCabling } from './cabling.ts';
 import { ConsumerList } from './consumer-list.tsx';
-import { keepFocusInSection, SelectField, SmallButton } from './controls.tsx';
+import { keepFocusInSection, SelectField } from './controls.tsx';
 import { listFreeSlots, planCardPurchase } from './purchases.ts';
 import type { Workbench } from './workbench.ts';
 
@@ -38,8 +39,12 @@ export function DeviceList(props: {
     <section className="challenge-devices" aria-label={t('devices.title')} tabIndex={-1}>
       <div className="challenge-heading">
         <h2>{t('devices.title')}</h2>
-        <SmallButton onClick={props.onParts}>{t('devices.buy')}</SmallButton>
-        <SmallButton onClick={props.onWiring}>{t('room:wiring.title')}</SmallButton>
+        <ActionButton size="small" onPress={props.onParts}>
+          {t('devices.buy')}
+        </ActionButton>
+        <ActionButton size="small" onPress={props.onWiring}>
+          {t('room:wiring.title')}
+        </ActionButton>
       </div>
       <p className="challenge-note">{t('devices.lead')}</p>
       {unpowered.length > 0 && (
@@ -104,9 +109,9 @@ function DeviceEntry(props: {
           </span>
         )}
         {device.fromShelf === true ? (
-          <SmallButton kind="quiet" label={t('removeNamed', { name })} onClick={remove}>
+          <ActionButton size="small" kind="quiet" aria-label={t('removeNamed', { name })} onPress={remove}>
             {t('remove')}
-          </SmallButton>
+          </ActionButton>
         ) : (
           <span className="challenge-note">{t('devices.owned')}</span>
         )}
@@ -168,9 +173,13 @@ function CopyButton(props: {
     showNotice('done', t('devices.copied', names));
   };
   return (
-    <SmallButton label={`${side === 'from' ? names.to : names.from}: ${text}`} onClick={copy}>
+    <ActionButton
+      size="small"
+      aria-label={`${side === 'from' ? names.to : names.from}: ${text}`}
+      onPress={copy}
+    >
       {text}
-    </SmallButton>
+    </ActionButton>
   );
 }
 
@@ -188,14 +197,15 @@ function Cards({ bench, device }: { readonly bench: Workbench; readonly device: 
   return (
     <div className="challenge-cards">
       {world.shelf?.cards.map(({ card }) => (
-        <SmallButton
+        <ActionButton
+          size="small"
           key={card}
-          label={t('devices.addCard', describe(card))}
+          aria-label={t('devices.addCard', describe(card))}
           isDisabled={listFreeSlots(device).length === 0}
-          onClick={() => add(card)}
+          onPress={() => add(card)}
         >
           + {describe(card).card}
-        </SmallButton>
+        </ActionButton>
       ))}
     </div>
   );
@@ -236,13 +246,14 @@ function PortField(props: {
         onChange={connect}
       />
       {slot !== undefined && (
-        <SmallButton
+        <ActionButton
+          size="small"
           kind="quiet"
-          label={t('devices.removeCard', { name, port: label })}
-          onClick={() => removeCard(slot)}
+          aria-label={t('devices.removeCard', { name, port: label })}
+          onPress={() => removeCard(slot)}
         >
           <span aria-hidden="true">✕</span>
-        </SmallButton>
+        </ActionButton>
       )}
     </div>
   );

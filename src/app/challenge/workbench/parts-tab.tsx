@@ -7,9 +7,10 @@ import { formatDuration, formatNumber, translate } from '#i18n';
 import { submitWithFeedback } from '../../play/rack-room/hardware-commands.ts';
 import { showNotice } from '../../play/rack-room/notices.ts';
 import { formatPartSpecs } from '../../play/room/parts/part-specs.ts';
+import { ActionButton } from '../../shell/controls/button.tsx';
 import { formatDollars } from '../../shell/design-scores-text.ts';
 import { BillTable } from './bill-table.tsx';
-import { SelectField, SmallButton } from './controls.tsx';
+import { SelectField } from './controls.tsx';
 import { listDevicesByRole, planCardPurchase, planPurchase } from './purchases.ts';
 import type { Workbench } from './workbench.ts';
 
@@ -80,9 +81,9 @@ function Offer(props: {
         ))}
       </div>
       <span>{formatDollars(props.price)}</span>
-      <SmallButton label={t('parts.buyNamed', { name })} onClick={props.onBuy}>
+      <ActionButton size="small" aria-label={t('parts.buyNamed', { name })} onPress={props.onBuy}>
         {t('parts.buy')}
-      </SmallButton>
+      </ActionButton>
     </li>
   );
 }

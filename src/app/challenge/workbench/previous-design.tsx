@@ -3,8 +3,9 @@ import { type Design, designSchema } from '#domain';
 import { useServices } from '../../platform/services.ts';
 import type { KeyValueStore } from '../../platform/store/key-value-store.ts';
 import { submitWithFeedback } from '../../play/rack-room/hardware-commands.ts';
+import { ActionButton } from '../../shell/controls/button.tsx';
 import { useResolvedValue } from '../../shell/use-resolved-value.ts';
-import { keepFocusInSection, SmallButton } from './controls.tsx';
+import { keepFocusInSection } from './controls.tsx';
 import type { Workbench } from './workbench.ts';
 
 /** Two custom levels can have the same ID, so the key is the level's hash. */
@@ -37,7 +38,9 @@ export function PreviousDesignOffer({ bench: { session } }: { readonly bench: Wo
   return (
     <p className="app-notice challenge-heading">
       <span>{t('previous.offer')}</span>
-      <SmallButton onClick={load}>{t('previous.load')}</SmallButton>
+      <ActionButton size="small" onPress={load}>
+        {t('previous.load')}
+      </ActionButton>
     </p>
   );
 }

@@ -4,9 +4,10 @@ import { type DesignSheet, designLimits, parseCommand, type VirtualServerPlan } 
 import { formatNumber, translate } from '#i18n';
 import { evsName, listDesignParts } from '#session';
 import { submitWithFeedback } from '../../play/rack-room/hardware-commands.ts';
+import { ActionButton } from '../../shell/controls/button.tsx';
 import { ChallengeRequirements, MedalLimitTable } from '../results/challenge-brief.tsx';
 import { listChangedValues } from './console-change-text.ts';
-import { keepFocusInSection, SelectField, SmallButton } from './controls.tsx';
+import { keepFocusInSection, SelectField } from './controls.tsx';
 import { listDevicesByRole } from './purchases.ts';
 import { addVirtualServer, promoteStandby, toggleStandby, withActiveNode } from './virtual-server-plans.ts';
 import type { Workbench } from './workbench.ts';
@@ -58,9 +59,13 @@ function VirtualServers(props: SectionProps & { readonly nodes: readonly string[
     <section className="challenge-section" tabIndex={-1}>
       <div className="challenge-heading">
         <h2>{t('sheet.virtualServers')}</h2>
-        <SmallButton isDisabled={extended === null} onClick={() => extended !== null && set(extended)}>
+        <ActionButton
+          size="small"
+          isDisabled={extended === null}
+          onPress={() => extended !== null && set(extended)}
+        >
           {t('sheet.add')}
-        </SmallButton>
+        </ActionButton>
       </div>
       <p className="challenge-note">
         {t('sheet.virtualServersLead')}{' '}
@@ -77,9 +82,14 @@ function VirtualServers(props: SectionProps & { readonly nodes: readonly string[
             <div className="challenge-heading">
               <h3>{name}</h3>
               <span className="challenge-note">{t('sheet.users', { users })}</span>
-              <SmallButton kind="quiet" label={t('removeNamed', { name })} onClick={remove}>
+              <ActionButton
+                size="small"
+                kind="quiet"
+                aria-label={t('removeNamed', { name })}
+                onPress={remove}
+              >
                 {t('remove')}
-              </SmallButton>
+              </ActionButton>
             </div>
             <Owners name={name} plan={plan} nodes={nodes} onChange={(next) => set(plans.with(index, next))} />
           </div>
@@ -127,14 +137,15 @@ function Owners(props: {
                 {rank > 0 ? `${rank}. ${node}` : node}
               </label>
               {rank > 0 && plan.standbyNodes.length > 1 && (
-                <SmallButton
+                <ActionButton
+                  size="small"
                   kind="quiet"
-                  label={t('sheet.promote', { node, name })}
+                  aria-label={t('sheet.promote', { node, name })}
                   isDisabled={rank === 1}
-                  onClick={() => onChange(promoteStandby(plan, node))}
+                  onPress={() => onChange(promoteStandby(plan, node))}
                 >
                   <span aria-hidden="true">←</span>
-                </SmallButton>
+                </ActionButton>
               )}
             </span>
           );
@@ -225,9 +236,14 @@ function ConsoleChanges({ sheet: { consoleChanges }, onChange }: SectionProps) {
           <div key={name} className="challenge-change">
             <p className="challenge-heading">
               <span>{name}</span>
-              <SmallButton kind="quiet" label={t('removeNamed', { name })} onClick={() => remove(index)}>
+              <ActionButton
+                size="small"
+                kind="quiet"
+                aria-label={t('removeNamed', { name })}
+                onPress={() => remove(index)}
+              >
                 {t('remove')}
-              </SmallButton>
+              </ActionButton>
             </p>
             {parsed.ok && <p className="challenge-note">{listChangedValues(parsed.value).join(' · ')}</p>}
           </div>

@@ -1,12 +1,13 @@
 import { useTranslation } from 'react-i18next';
 import type { RatedTrial } from '#session';
 import { countTrials } from '../../play/failure-test/trial-text.ts';
+import { ActionButton } from '../../shell/controls/button.tsx';
 import { LargestRiskNote } from '../results/largest-risk-note.tsx';
 import { PrintReportButton } from '../results/print-report-button.tsx';
 import { ProblemList } from '../results/problem-list.tsx';
 import { RatedTrials } from '../results/rated-trials.tsx';
 import type { ControlledDesignTest } from '../results/use-design-test.ts';
-import { keepFocusInSection, SmallButton } from './controls.tsx';
+import { keepFocusInSection } from './controls.tsx';
 import type { Attempts } from './use-attempts.ts';
 import type { Workbench } from './workbench.ts';
 
@@ -57,7 +58,11 @@ function TestButton({ test }: { readonly test: ControlledDesignTest }) {
     keepFocusInSection();
     test.restart();
   };
-  return <SmallButton onClick={toggle}>{t(isRunning ? 'cancel' : 'again')}</SmallButton>;
+  return (
+    <ActionButton size="small" onPress={toggle}>
+      {t(isRunning ? 'cancel' : 'again')}
+    </ActionButton>
+  );
 }
 
 /** Screen readers announce only the final result. */

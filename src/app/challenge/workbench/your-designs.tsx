@@ -2,10 +2,10 @@ import { useTranslation } from 'react-i18next';
 import type { ChallengeRules } from '#domain';
 import { awardDesignMedal } from '#session';
 import { submitWithFeedback } from '../../play/rack-room/hardware-commands.ts';
+import { ActionButton } from '../../shell/controls/button.tsx';
 import { formatDesignScores } from '../../shell/design-scores-text.ts';
 import { MedalBadge } from '../../shell/medal-badge.tsx';
 import { AttemptsPlot } from '../results/attempts-plot.tsx';
-import { SmallButton } from './controls.tsx';
 import type { Attempts, ScoredAttempt } from './use-attempts.ts';
 import type { Workbench } from './workbench.ts';
 
@@ -30,13 +30,14 @@ export function YourDesigns({ bench, attempts }: { readonly bench: Workbench; re
       {attempts.all.toReversed().map((attempt) => (
         <div key={attempt.number} className="challenge-attempt">
           <AttemptSummary attempt={attempt} rules={bench.rules} />
-          <SmallButton
-            label={t('designs.restoreNamed', { number: attempt.number })}
+          <ActionButton
+            size="small"
+            aria-label={t('designs.restoreNamed', { number: attempt.number })}
             isDisabled={isInRacks(attempt.number)}
-            onClick={() => restore(attempt)}
+            onPress={() => restore(attempt)}
           >
             {t('designs.restore')}
-          </SmallButton>
+          </ActionButton>
         </div>
       ))}
     </section>

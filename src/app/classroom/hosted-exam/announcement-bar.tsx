@@ -1,5 +1,6 @@
 import { useTranslation } from 'react-i18next';
 import { useStore } from '../../platform/store/external-store.ts';
+import { ActionButton } from '../../shell/controls/button.tsx';
 import { TopLayer } from '../../shell/top-layer.tsx';
 import type { HostedExamClient } from './hosted-exam-client.ts';
 
@@ -10,7 +11,7 @@ export function AnnouncementBar({ client }: { readonly client: HostedExamClient 
   const unread = now.session?.announcements.filter(({ id }) => id > dismissed).toReversed() ?? [];
   const [latest] = unread;
   if (latest === undefined) return null;
-  const dismiss = (button: HTMLElement) => {
+  const dismiss = (button: Element) => {
     if (document.activeElement === button) document.getElementById('main')?.focus({ preventScroll: true });
     void client.dismissAnnouncements(latest.id);
   };
@@ -31,17 +32,15 @@ export function AnnouncementBar({ client }: { readonly client: HostedExamClient 
               </p>
             ))}
           </div>
-          <button
-            type="button"
-            className="app-button"
-            data-size="small"
-            data-kind="primary"
+          <ActionButton
+            size="small"
+            kind="primary"
             // A click must not take the focus from the field in which the candidate is typing.
-            onMouseDown={(event) => event.preventDefault()}
-            onClick={({ currentTarget }) => dismiss(currentTarget)}
+            preventFocusOnPress
+            onPress={({ target }) => dismiss(target)}
           >
             {t('announce.dismiss')}
-          </button>
+          </ActionButton>
         </div>
       </section>
     </TopLayer>

@@ -3,6 +3,7 @@ import { useTranslation } from 'react-i18next';
 import { hrefOf } from '../../platform/routes/route.ts';
 import { useServices } from '../../platform/services.ts';
 import { useStore } from '../../platform/store/external-store.ts';
+import { LinkButton } from '../../shell/controls/button.tsx';
 import { LoadingScreen } from '../../shell/loading-screen.tsx';
 import { NoticePage } from '../../shell/notice-page.tsx';
 import { refreshExamLocks } from './update-exam-locks.ts';
@@ -30,9 +31,9 @@ export function ExamLockPage() {
       tone="warning"
       title={t(`lock.${kind}.title`)}
       actions={
-        <a className="app-button" data-kind="primary" href={hrefOf({ screen: 'class', pin: last.pin })}>
+        <LinkButton kind="primary" href={hrefOf({ screen: 'class', pin: last.pin })}>
           {t(`lock.${kind}.back`)}
-        </a>
+        </LinkButton>
       }
     >
       <p>{t(`lock.${kind}.reason`)}</p>

@@ -4,6 +4,7 @@ import { awardsCertificate, type ExamResultAmendments, type HostedExamResult } f
 import type { CompiledLevel } from '#levels';
 import type { Route } from '../../platform/routes/route.ts';
 import { useStore } from '../../platform/store/external-store.ts';
+import { ActionButton } from '../../shell/controls/button.tsx';
 import { CertificatePage } from '../../study/exam/certificate.tsx';
 import { activityTextKeys } from '../../study/exam/exam-summary.ts';
 import { ResultView } from '../../study/exam/result-view.tsx';
@@ -148,14 +149,9 @@ function ResultNotices({
       {seen !== null && seen !== code && (
         <div className="app-notice" role="status">
           <p>{t(activityTextKeys(facts.exam)('held.changed'))}</p>
-          <button
-            type="button"
-            className="app-button"
-            data-size="small"
-            onClick={() => void client.markResultSeen(code)}
-          >
+          <ActionButton size="small" onPress={() => void client.markResultSeen(code)}>
             {t('held.seen')}
-          </button>
+          </ActionButton>
         </div>
       )}
       {now.late > 0 && <p className="app-notice">{t('held.late', { count: now.late })}</p>}

@@ -6,6 +6,7 @@ import { ApiErrorNotice } from '../../platform/api/api-error-notice.tsx';
 import type { ApiError } from '../../platform/api/api-request.ts';
 import { hrefOf } from '../../platform/routes/route.ts';
 import { useStore } from '../../platform/store/external-store.ts';
+import { ActionButton, LinkButton } from '../../shell/controls/button.tsx';
 import { NoticePage } from '../../shell/notice-page.tsx';
 import { activityTextKeys, useDateTimeFormatter, useExamLengthText } from '../../study/exam/exam-summary.ts';
 import { GradingRuleListItems } from '../../study/exam/grading-rules.tsx';
@@ -48,19 +49,13 @@ export function Lobby({ client }: { readonly client: HostedExamClient }) {
           <Rules client={client} />
           <ApiErrorNotice problem={problem} />
           <div className="app-row">
-            <button
-              type="button"
-              className="app-button"
-              data-kind="primary"
-              disabled={state !== 'open'}
-              onClick={() => void begin()}
-            >
+            <ActionButton kind="primary" isDisabled={state !== 'open'} onPress={() => void begin()}>
               {t(keyOf('start.begin'))}
-            </button>
+            </ActionButton>
             {coursePin === undefined ? (
-              <a className="app-button" data-kind="quiet" href={hrefOf({ screen: 'class', pin: null })}>
+              <LinkButton kind="quiet" href={hrefOf({ screen: 'class', pin: null })}>
                 {classText('join.other')}
-              </a>
+              </LinkButton>
             ) : (
               <CourseLink pin={coursePin} />
             )}
@@ -111,9 +106,9 @@ export function SubmittingPage({ client }: { readonly client: HostedExamClient }
       tone={isOnline ? 'neutral' : 'warning'}
       title={t(activityTextKeys(exam)('held.handingIn'))}
       actions={
-        <a className="app-button" data-kind="quiet" href={hrefOf({ screen: 'course', unknown: null })}>
+        <LinkButton kind="quiet" href={hrefOf({ screen: 'course', unknown: null })}>
           {t('held.course')}
-        </a>
+        </LinkButton>
       }
     >
       <p role="status">{t(isOnline ? 'held.sending' : 'held.noLine')}</p>

@@ -3,6 +3,7 @@ import { useTranslation } from 'react-i18next';
 import type { ExamResultAmendments } from '#exam';
 import type { ApiError } from '../../platform/api/api-request.ts';
 import { formatApiError } from '../../platform/api/error-text.ts';
+import { ActionButton } from '../../shell/controls/button.tsx';
 import type { HostedExamClient } from './hosted-exam-client.ts';
 
 /** Shows whether a graded task has been withdrawn or appealed, and lets the candidate submit an appeal. */
@@ -33,9 +34,9 @@ export function TaskAppealPanel(props: {
         </p>
       )}
       {withdrawn === undefined && appeal === undefined && !isWriting && (
-        <button type="button" className="app-button" data-size="small" onClick={() => setWriting(true)}>
+        <ActionButton size="small" onPress={() => setWriting(true)}>
           {t('appeal.open')}
-        </button>
+        </ActionButton>
       )}
       {appeal === undefined && isWriting && (
         <AppealForm client={client} task={task} onSubmitted={onSubmitted} />
@@ -77,9 +78,9 @@ function AppealForm(props: {
           {formatApiError(problem, classText)}
         </p>
       )}
-      <button type="submit" className="app-button" data-size="small">
+      <ActionButton type="submit" size="small">
         {t('appeal.send')}
-      </button>
+      </ActionButton>
     </form>
   );
 }

@@ -4,6 +4,7 @@ import { MIN_PASSWORD_LENGTH } from '#classroom';
 import type { ApiError } from '../../platform/api/api-request.ts';
 import { formatApiError } from '../../platform/api/error-text.ts';
 import { ModalDialog } from '../../shell/confirm-dialog.tsx';
+import { ActionButton } from '../../shell/controls/button.tsx';
 import { useInstructorApi } from './instructor-api.ts';
 
 /**
@@ -34,14 +35,14 @@ export function AccountButtons({
       {name !== '' && (
         <>
           <span className="class-quiet">{t('courses:accounts.signedIn', { name })}</span>
-          <button type="button" className="app-button" data-kind="quiet" onClick={() => setState('editing')}>
+          <ActionButton kind="quiet" onPress={() => setState('editing')}>
             {t('account.change')}
-          </button>
+          </ActionButton>
         </>
       )}
-      <button type="button" className="app-button" data-kind="quiet" onClick={signOut}>
+      <ActionButton kind="quiet" onPress={signOut}>
         {t('trainer.leave')}
-      </button>
+      </ActionButton>
       {state === 'editing' && <PasswordDialog onChanged={onChanged} onClose={() => setState('idle')} />}
     </div>
   );
@@ -90,12 +91,10 @@ function PasswordDialog(props: {
           </p>
         )}
         <div className="app-row app-dialog-actions">
-          <button type="button" className="app-button" onClick={props.onClose}>
-            {t('account.cancel')}
-          </button>
-          <button type="submit" className="app-button" data-kind="primary">
+          <ActionButton onPress={props.onClose}>{t('account.cancel')}</ActionButton>
+          <ActionButton type="submit" kind="primary">
             {t('account.save')}
-          </button>
+          </ActionButton>
         </div>
       </form>
     </ModalDialog>

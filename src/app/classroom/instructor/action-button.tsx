@@ -2,6 +2,7 @@ import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { ApiError } from '../../platform/api/api-request.ts';
 import { formatApiError } from '../../platform/api/error-text.ts';
+import { ActionButton } from '../../shell/controls/button.tsx';
 import { useInstructorApi } from './instructor-api.ts';
 
 /** A button that posts to the instructor API and shows any error. The page's polling shows the effect. */
@@ -22,16 +23,10 @@ export function ApiPostButton(props: {
   };
   return (
     <>
-      <button
-        type="button"
-        className="app-button"
-        data-size="small"
-        data-kind={props.kind}
-        onClick={() => void post()}
-      >
+      <ActionButton size="small" kind={props.kind} onPress={() => void post()}>
         {props.label}
         {props.subject !== undefined && <span className="u-hidden"> {props.subject}</span>}
-      </button>
+      </ActionButton>
       {problem !== null && <span role="alert">{formatApiError(problem, t)}</span>}
     </>
   );

@@ -4,6 +4,7 @@ import { attemptStatus, isGradableAttempt } from '#classroom';
 import { formatClock, formatNumber } from '#i18n';
 import { hrefOf } from '../../platform/routes/route.ts';
 import { ModalDialog } from '../../shell/confirm-dialog.tsx';
+import { ActionButton, LinkButton } from '../../shell/controls/button.tsx';
 import { formatDesignScores } from '../../shell/design-scores-text.ts';
 import { USER_MS_PER_MINUTE } from '../../shell/user-minutes.ts';
 import { formatDateTime } from '../trainee/activity-text.ts';
@@ -66,22 +67,19 @@ export function AttemptsDialog(props: {
                   <p className="class-quiet">{t('desk.diagnosis', { result: diagnosis })}</p>
                 )}
               </div>
-              <a
-                className="app-button"
-                data-size="small"
+              <LinkButton
+                size="small"
                 href={hrefOf({ screen: 'trainer', classId, view: { seat: desk.id, isPast: true, attempt } })}
               >
                 {t('attempts.debrief')}
                 <span className="u-hidden"> {t('attempts.number', { attempt })}</span>
-              </a>
+              </LinkButton>
             </li>
           );
         })}
       </ul>
       <div className="app-row app-dialog-actions">
-        <button type="button" className="app-button" onClick={onClose}>
-          {t('attempts.close')}
-        </button>
+        <ActionButton onPress={onClose}>{t('attempts.close')}</ActionButton>
       </div>
     </ModalDialog>
   );

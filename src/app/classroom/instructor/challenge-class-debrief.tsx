@@ -2,6 +2,7 @@ import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { DeskOverview } from '#classroom';
 import { hrefOf } from '../../platform/routes/route.ts';
+import { LinkButton } from '../../shell/controls/button.tsx';
 import { formatDesignScores } from '../../shell/design-scores-text.ts';
 import { MedalBadge } from '../../shell/medal-badge.tsx';
 import { ClassDebriefHeader, Switch } from './class-debrief.tsx';
@@ -52,9 +53,8 @@ export function ChallengeClassDebrief({ snapshot }: { readonly snapshot: ClassSn
                     {design && ` · ${formatDesignScores(design)}`}
                   </p>
                 </div>
-                <a
-                  className="app-button"
-                  data-size="small"
+                <LinkButton
+                  size="small"
                   href={hrefOf({
                     screen: 'trainer',
                     classId: snapshot.class.id,
@@ -63,7 +63,7 @@ export function ChallengeClassDebrief({ snapshot }: { readonly snapshot: ClassSn
                 >
                   {t('debrief.whole')}
                   <span className="u-hidden"> {nameOf(desk)}</span>
-                </a>
+                </LinkButton>
               </li>
             );
           })}

@@ -4,6 +4,7 @@ import { type DeskOverview, getCanceledCommandNumbers, rankDesks } from '#classr
 import { formatNumber } from '#i18n';
 import { ApiErrorNotice } from '../../platform/api/api-error-notice.tsx';
 import { hrefOf } from '../../platform/routes/route.ts';
+import { LinkButton } from '../../shell/controls/button.tsx';
 import { USER_MS_PER_MINUTE } from '../../shell/user-minutes.ts';
 import { ClassTimeAxis } from './class-time-axis.tsx';
 import { describeInstructorCommand, formatCommandTime } from './command-labels.ts';
@@ -81,12 +82,9 @@ export function ClassDebriefHeader({ snapshot }: { readonly snapshot: ClassSnaps
   return (
     <header className="app-page-header">
       <h1>{t('debrief.title', { title: snapshot.class.settings.title })}</h1>
-      <a
-        className="app-button"
-        href={hrefOf({ screen: 'trainer', classId: snapshot.class.id, view: 'desks' })}
-      >
+      <LinkButton href={hrefOf({ screen: 'trainer', classId: snapshot.class.id, view: 'desks' })}>
         {t('follow.back')}
-      </a>
+      </LinkButton>
     </header>
   );
 }
@@ -141,14 +139,13 @@ function RunRow(props: {
         />{' '}
         {t('debrief.compare')}
       </label>
-      <a
-        className="app-button"
-        data-size="small"
+      <LinkButton
+        size="small"
         href={hrefOf({ screen: 'trainer', classId, view: { seat: run.id, isPast: true } })}
       >
         {t('debrief.whole')}
         <span className="u-hidden"> {name}</span>
-      </a>
+      </LinkButton>
     </li>
   );
 }

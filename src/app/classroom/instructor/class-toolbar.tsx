@@ -13,6 +13,7 @@ import type { ApiError } from '../../platform/api/api-request.ts';
 import { validateResponse } from '../../platform/api/use-api-query.ts';
 import { findModuleOfLevel } from '../../platform/progress/course-order.ts';
 import { hrefOf } from '../../platform/routes/route.ts';
+import { ActionButton, LinkButton, ToggleButton } from '../../shell/controls/button.tsx';
 import { IntroductionLink } from '../trainee/introduction-link.tsx';
 import { InjectFaultDialog } from './inject-fault-dialog.tsx';
 import { useInstructorApi } from './instructor-api.ts';
@@ -47,17 +48,15 @@ export function ClassToolbar({
     if ((await send(bodies)) === null) close();
   };
   const dialogButton = (name: 'inject' | 'say' | 'plan', kind?: 'primary') => (
-    <button
-      type="button"
-      className="app-button"
-      data-kind={kind}
-      onClick={() => {
+    <ActionButton
+      kind={kind}
+      onPress={() => {
         clearError();
         setOpen(name);
       }}
     >
       {t(`desk.${name}`)}
-    </button>
+    </ActionButton>
   );
   return (
     <section className="class-tools" aria-label={t('trainer.title')}>
@@ -132,14 +131,12 @@ function SpeedControls(props: {
   const { pace, at } = props.time;
   if (props.snapshot.class.settings.clock === 'own')
     return (
-      <button
-        type="button"
-        className="app-button"
-        aria-pressed={pace === 'paused'}
-        onClick={() => props.onSpeedChange(pace === 'paused' ? 'own' : 'paused')}
+      <ToggleButton
+        isSelected={pace === 'paused'}
+        onPress={() => props.onSpeedChange(pace === 'paused' ? 'own' : 'paused')}
       >
         {t(pace === 'paused' ? 'desk.goOn' : 'desk.pauseAll')}
-      </button>
+      </ToggleButton>
     );
   return (
     <div className="app-row">
@@ -162,13 +159,9 @@ function ViewLinks({ snapshot }: { readonly snapshot: ClassSnapshot }) {
   const { t } = useTranslation('class');
   const { schedule, levelId } = snapshot.class.settings;
   const link = (view: 'debrief' | 'projector' | 'handout' | 'notes') => (
-    <a
-      className="app-button"
-      data-kind="quiet"
-      href={hrefOf({ screen: 'trainer', classId: snapshot.class.id, view })}
-    >
+    <LinkButton kind="quiet" href={hrefOf({ screen: 'trainer', classId: snapshot.class.id, view })}>
       {t(`desk.${view}`)}
-    </a>
+    </LinkButton>
   );
   const api = useInstructorApi();
   // Fetch verified results. The live table may be incomplete, so it is exported only if the request fails.
@@ -188,9 +181,9 @@ function ViewLinks({ snapshot }: { readonly snapshot: ClassSnapshot }) {
       {link('projector')}
       {link('handout')}
       {link('notes')}
-      <button type="button" className="app-button" data-kind="quiet" onClick={() => void exportResults()}>
+      <ActionButton kind="quiet" onPress={() => void exportResults()}>
         {t('desk.csv')}
-      </button>
+      </ActionButton>
     </span>
   );
 }

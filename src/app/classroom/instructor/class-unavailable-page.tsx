@@ -2,6 +2,7 @@ import { useTranslation } from 'react-i18next';
 import type { ApiError } from '../../platform/api/api-request.ts';
 import { formatApiError } from '../../platform/api/error-text.ts';
 import { hrefOf } from '../../platform/routes/route.ts';
+import { LinkButton } from '../../shell/controls/button.tsx';
 import { NoticePage } from '../../shell/notice-page.tsx';
 
 /** Shown when a class has been deleted or cannot be loaded. */
@@ -12,9 +13,9 @@ export function ClassUnavailablePage({ problem }: { readonly problem: ApiError |
       tone="warning"
       title={problem === null ? '' : formatApiError(problem, t)}
       actions={
-        <a className="app-button" href={hrefOf({ screen: 'trainer', classId: null, view: 'desks' })}>
+        <LinkButton href={hrefOf({ screen: 'trainer', classId: null, view: 'desks' })}>
           {t('desk.back')}
-        </a>
+        </LinkButton>
       }
     >
       {null}

@@ -6,6 +6,7 @@ import { formatClock, formatDuration, formatNumber } from '#i18n';
 import { awardDesignMedal, getChallengeRules } from '#session';
 import { type StatusTone, ToneIcon } from '#ui';
 import { hrefOf } from '../../platform/routes/route.ts';
+import { ActionButton, LinkButton } from '../../shell/controls/button.tsx';
 import { formatDollars, formatDowntime } from '../../shell/design-scores-text.ts';
 import { MedalBadge } from '../../shell/medal-badge.tsx';
 import { USER_MS_PER_MINUTE } from '../../shell/user-minutes.ts';
@@ -63,15 +64,13 @@ export function DeskTableRow(props: DeskTableRowProps) {
       <td className="desk-number">{desk.hints}</td>
       <td>
         {attempts.length > 0 && (
-          <button
-            type="button"
-            className="app-button"
-            data-size="small"
+          <ActionButton
+            size="small"
             aria-label={t('attempts.show', { count: attempts.length, name: desk.name })}
-            onClick={props.onAttempts}
+            onPress={props.onAttempts}
           >
             {attempts.length}
-          </button>
+          </ActionButton>
         )}
       </td>
       <td>
@@ -165,19 +164,18 @@ function Actions({ desk, snapshot, onRemove }: DeskTableRowProps) {
   return (
     <div className="app-row">
       {desk.row !== null && (
-        <a
-          className="app-button"
-          data-size="small"
+        <LinkButton
+          size="small"
           href={hrefOf({ screen: 'trainer', classId: snapshot.class.id, view: { seat: desk.id } })}
         >
           {t('desk.follow')}
           {name}
-        </a>
+        </LinkButton>
       )}
-      <button type="button" className="app-button" data-size="small" data-kind="quiet" onClick={onRemove}>
+      <ActionButton size="small" kind="quiet" onPress={onRemove}>
         {t('desk.remove')}
         {name}
-      </button>
+      </ActionButton>
     </div>
   );
 }

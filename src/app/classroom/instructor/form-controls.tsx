@@ -5,15 +5,8 @@ import type { Result } from '#kernel';
 import { ApiErrorNotice } from '../../platform/api/api-error-notice.tsx';
 import type { ApiError } from '../../platform/api/api-request.ts';
 import { ModalDialog } from '../../shell/confirm-dialog.tsx';
+import { ActionButton } from '../../shell/controls/button.tsx';
 import '../trainee/course.css';
-
-export function SmallButton({ label, onClick }: { readonly label: string; readonly onClick: () => void }) {
-  return (
-    <button type="button" className="app-button" data-size="small" onClick={onClick}>
-      {label}
-    </button>
-  );
-}
 
 /** An input with its label and an optional hint. */
 export function Field({
@@ -81,18 +74,10 @@ export function FormDialog(props: {
         {props.children}
         <ApiErrorNotice problem={problem} />
         <div className="app-row app-dialog-actions">
-          <button type="button" className="app-button" onClick={props.onClose}>
-            {t('shell.cancel')}
-          </button>
-          <button
-            type="submit"
-            className="app-button"
-            data-kind="primary"
-            disabled={props.isIncomplete}
-            aria-disabled={isBusy}
-          >
+          <ActionButton onPress={props.onClose}>{t('shell.cancel')}</ActionButton>
+          <ActionButton type="submit" kind="primary" isDisabled={props.isIncomplete || isBusy}>
             {props.submit}
-          </button>
+          </ActionButton>
         </div>
       </form>
     </ModalDialog>

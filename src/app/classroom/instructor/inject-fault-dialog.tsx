@@ -9,6 +9,7 @@ import type { ApiError } from '../../platform/api/api-request.ts';
 import { type ResponseSchema, useApiQuery } from '../../platform/api/use-api-query.ts';
 import { describeEffect } from '../../sandbox/fault-labels.ts';
 import { ModalDialog } from '../../shell/confirm-dialog.tsx';
+import { ActionButton } from '../../shell/controls/button.tsx';
 import { faultTargetLabel } from './command-labels.ts';
 import { useInstructorApi } from './instructor-api.ts';
 import type { ClassSnapshot } from './use-class.ts';
@@ -106,16 +107,14 @@ function Actions(props: { readonly fault: FaultKind | undefined; readonly onCanc
   const { t } = useTranslation('class');
   return (
     <div className="app-row app-dialog-actions">
-      <button type="button" className="app-button" onClick={props.onCancel}>
-        {anyText('app:shell.cancel')}
-      </button>
-      <button type="submit" className="app-button" data-kind="primary" disabled={props.fault === undefined}>
+      <ActionButton onPress={props.onCancel}>{anyText('app:shell.cancel')}</ActionButton>
+      <ActionButton type="submit" kind="primary" isDisabled={props.fault === undefined}>
         {t('inject.go')}
-      </button>
+      </ActionButton>
       {props.fault !== undefined && faultSpecs[props.fault].heal !== undefined && (
-        <button type="submit" className="app-button" data-action="repair" title={t('inject.repairHint')}>
+        <ActionButton type="submit" data-action="repair" title={t('inject.repairHint')}>
           {t('inject.repair')}
-        </button>
+        </ActionButton>
       )}
     </div>
   );

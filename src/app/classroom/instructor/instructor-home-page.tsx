@@ -6,6 +6,7 @@ import { selectTranslation } from '#i18n';
 import { ApiErrorNotice } from '../../platform/api/api-error-notice.tsx';
 import { hrefOf } from '../../platform/routes/route.ts';
 import { ModalDialog } from '../../shell/confirm-dialog.tsx';
+import { ActionButton, LinkButton } from '../../shell/controls/button.tsx';
 import { RowButton } from '../trainee/activity-item.tsx';
 import { AccountButtons } from './account-buttons.tsx';
 import { classListSchema } from './course/instructor-schemas.ts';
@@ -87,9 +88,9 @@ function CreationForms({ onLoaded }: { readonly onLoaded: () => unknown }) {
   return (
     <>
       <div className="class-tools course-offer">
-        <a className="app-button" data-kind="primary" href={hrefOf(NEW_COURSE_ROUTE)}>
+        <LinkButton kind="primary" href={hrefOf(NEW_COURSE_ROUTE)}>
           {t('new')}
-        </a>
+        </LinkButton>
         <span className="class-quiet">{t('about')}</span>
         <LoadArchiveButton onLoaded={onLoaded} />
       </div>
@@ -128,15 +129,14 @@ function ClassItem(props: {
         <p className="class-quiet">{facts.join(' · ')}</p>
       </div>
       <div className="app-row">
-        <a
-          className="app-button"
-          data-kind="primary"
-          data-size="small"
+        <LinkButton
+          kind="primary"
+          size="small"
           href={hrefOf(getDashboardRoute(record))}
           aria-label={`${t('trainer.open')}: ${title}`}
         >
           {t('trainer.open')}
-        </a>
+        </LinkButton>
         <RetentionButtons record={record} send={props.send} />
         <RowButton label={t('trainer.delete')} subject={title} kind="quiet" onClick={props.onDelete} />
       </div>
@@ -157,13 +157,11 @@ function DeleteDialog(props: {
     >
       <p className="app-text">{t('trainer.deleteBody')}</p>
       <div className="app-row app-dialog-actions">
-        <button type="button" className="app-button" onClick={props.onClose}>
-          {t('app:shell.cancel')}
-        </button>
+        <ActionButton onPress={props.onClose}>{t('app:shell.cancel')}</ActionButton>
         <ArchiveButton record={props.record} />
-        <button type="button" className="app-button" data-kind="danger" onClick={props.onDelete}>
+        <ActionButton kind="danger" onPress={props.onDelete}>
           {t('trainer.delete')}
-        </button>
+        </ActionButton>
       </div>
     </ModalDialog>
   );

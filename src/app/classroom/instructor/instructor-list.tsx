@@ -4,8 +4,9 @@ import { z } from 'zod/mini';
 import { ApiErrorNotice } from '../../platform/api/api-error-notice.tsx';
 import { validateResponse } from '../../platform/api/use-api-query.ts';
 import { ConfirmDialog } from '../../shell/confirm-dialog.tsx';
+import { ActionButton } from '../../shell/controls/button.tsx';
 import { RowButton } from '../trainee/activity-item.tsx';
-import { FormDialog, NameField, SmallButton } from './form-controls.tsx';
+import { FormDialog, NameField } from './form-controls.tsx';
 import { useChanges, useInstructorQuery } from './instructor-api.ts';
 
 const instructorSchema = z.object({ id: z.string(), name: z.string() });
@@ -54,7 +55,9 @@ export function InstructorList() {
           </p>
         )}
       </div>
-      <SmallButton label={t('accounts.add')} onClick={() => setDialog('add')} />
+      <ActionButton size="small" onPress={() => setDialog('add')}>
+        {t('accounts.add')}
+      </ActionButton>
       {dialog === 'add' && (
         <FormDialog
           title={t('accounts.add')}

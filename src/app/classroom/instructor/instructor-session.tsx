@@ -16,6 +16,7 @@ import { type ApiError, apiRequest } from '../../platform/api/api-request.ts';
 import { formatApiError } from '../../platform/api/error-text.ts';
 import { INSTRUCTOR_TOKEN_KEY } from '../../platform/api/instructor-token.ts';
 import { useServices } from '../../platform/services.ts';
+import { ActionButton } from '../../shell/controls/button.tsx';
 import { useResolvedValue } from '../../shell/use-resolved-value.ts';
 import { Field } from './form-controls.tsx';
 import { createInstructorApi, InstructorApiProvider } from './instructor-api.ts';
@@ -104,9 +105,9 @@ export function SignInForm({ onToken }: { readonly onToken: (token: string) => v
               : formatApiError(problem, t)}
         </p>
       )}
-      <button type="submit" className="app-button" data-kind="primary">
+      <ActionButton type="submit" kind="primary">
         {t('trainer.enter')}
-      </button>
+      </ActionButton>
     </form>
   );
 }

@@ -1,5 +1,5 @@
 import { levelIndex } from 'virtual:levels';
-import { type Ref, useRef, useState } from 'react';
+import { useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import {
   getCanceledCommandNumbers,
@@ -14,6 +14,8 @@ import type { ApiQuery } from '../../platform/api/use-api-query.ts';
 import { navigate } from '../../platform/routes/use-route.ts';
 import { useServices } from '../../platform/services.ts';
 import { ConfirmDialog, ModalDialog } from '../../shell/confirm-dialog.tsx';
+import { ActionButton } from '../../shell/controls/button.tsx';
+import { FileButton } from '../../shell/controls/file-button.tsx';
 import { downloadText } from '../../shell/download.ts';
 import { describeInstructorCommand, formatCommandTime } from './command-labels.ts';
 import { useInstructorApi } from './instructor-api.ts';
@@ -93,43 +95,15 @@ export function LessonPlanDialog(props: {
       <ApiErrorNotice problem={problem ?? commands.problem} />
       <p role="status">{done}</p>
       <div className="app-row app-dialog-actions">
-        <LoadButton ref={chooser} onFile={(file) => void take(file)} />
+        <FileButton ref={chooser} accept={['.yaml', '.yml']} onSelect={([file]) => void take(file)}>
+          {t('plan.load')}
+        </FileButton>
         {orders.length > 0 && <SaveButtons snapshot={snapshot} commands={orders} />}
-        <button type="button" className="app-button" data-kind="primary" onClick={props.onClose}>
+        <ActionButton kind="primary" onPress={props.onClose}>
           {anyText('app:shell.close')}
-        </button>
+        </ActionButton>
       </div>
     </ModalDialog>
-  );
-}
-
-function LoadButton({
-  ref,
-  onFile,
-}: {
-  readonly ref: Ref<HTMLButtonElement>;
-  readonly onFile: (file: File) => void;
-}) {
-  const { t } = useTranslation('class');
-  const file = useRef<HTMLInputElement>(null);
-  return (
-    <>
-      <input
-        ref={file}
-        type="file"
-        accept=".yaml,.yml"
-        hidden
-        aria-label={t('plan.load')}
-        onChange={(event) => {
-          const chosen = event.target.files?.[0];
-          event.target.value = '';
-          if (chosen !== undefined) onFile(chosen);
-        }}
-      />
-      <button ref={ref} type="button" className="app-button" onClick={() => file.current?.click()}>
-        {t('plan.load')}
-      </button>
-    </>
   );
 }
 
@@ -154,17 +128,13 @@ function SaveButtons({
   return (
     <>
       {hasLocalLevel && steps.some((step) => 'fault' in step) && (
-        <button type="button" className="app-button" onClick={() => void makeLevel()}>
-          {t('plan.level')}
-        </button>
+        <ActionButton onPress={() => void makeLevel()}>{t('plan.level')}</ActionButton>
       )}
-      <button
-        type="button"
-        className="app-button"
-        onClick={() => downloadText(`${settings.title}.yaml`, formatLessonFile(commands, snapshot.class))}
+      <ActionButton
+        onPress={() => downloadText(`${settings.title}.yaml`, formatLessonFile(commands, snapshot.class))}
       >
         {t('plan.save')}
-      </button>
+      </ActionButton>
     </>
   );
 }
@@ -245,13 +215,13 @@ function CommandRow(props: {
               all: recipients.length,
             })}{' '}
         {command.at !== null && !isWithdrawn && (
-          <button type="button" className="app-button" data-size="small" onClick={props.onWithdraw}>
+          <ActionButton size="small" onPress={props.onWithdraw}>
             {t('plan.withdraw')}
             <span className="u-hidden">
               {' '}
               {describeInstructorCommand(command, t)}, {formatCommandTime(command, t)}
             </span>
-          </button>
+          </ActionButton>
         )}
       </td>
     </tr>

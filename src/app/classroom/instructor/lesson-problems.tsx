@@ -1,4 +1,5 @@
 import { useTranslation } from 'react-i18next';
+import { ActionButton } from '../../shell/controls/button.tsx';
 import { FileProblemList } from './file-problem-list.tsx';
 import type { LessonParseResult } from './read-lesson.ts';
 
@@ -18,11 +19,7 @@ export function LessonDiagnosticsNotice({
         title={t(hasErrors ? 'errors' : 'warnings')}
         problems={[...lesson.errors, ...lesson.warnings]}
       />
-      {!hasErrors && (
-        <button type="button" className="app-button" onClick={onLoad}>
-          {t('loadAnyway')}
-        </button>
-      )}
+      {!hasErrors && <ActionButton onPress={onLoad}>{t('loadAnyway')}</ActionButton>}
     </div>
   );
 }

@@ -8,6 +8,7 @@ import type { ApiError } from '../../platform/api/api-request.ts';
 import { createRequestId } from '../../platform/api/request-id.ts';
 import { navigate } from '../../platform/routes/use-route.ts';
 import { useServices } from '../../platform/services.ts';
+import { ActionButton } from '../../shell/controls/button.tsx';
 import { catalogSchema } from './course/instructor-schemas.ts';
 import { Choice, NameField } from './form-controls.tsx';
 import { useInstructorApi, useInstructorQuery } from './instructor-api.ts';
@@ -80,9 +81,9 @@ export function NewClassForm() {
           </>
         )}
         <ApiErrorNotice problem={problem ?? catalog.problem} />
-        <button type="submit" className="app-button" data-kind="primary">
+        <ActionButton type="submit" kind="primary">
           {t('trainer.make')}
-        </button>
+        </ActionButton>
       </form>
     </section>
   );

@@ -5,6 +5,7 @@ import { t as anyText } from '#i18n';
 import { ApiErrorNotice } from '../../platform/api/api-error-notice.tsx';
 import type { ApiError } from '../../platform/api/api-request.ts';
 import { ModalDialog } from '../../shell/confirm-dialog.tsx';
+import { ActionButton } from '../../shell/controls/button.tsx';
 
 /** Prompts for a message to send to the selected desks or the whole class. */
 export function SendMessageDialog(props: {
@@ -29,12 +30,10 @@ export function SendMessageDialog(props: {
         <input id={id} name="text" required maxLength={MAX_TEXT_LENGTH} autoComplete="off" autoFocus />
         <ApiErrorNotice problem={props.problem} />
         <div className="app-row app-dialog-actions">
-          <button type="button" className="app-button" onClick={props.onClose}>
-            {anyText('app:shell.cancel')}
-          </button>
-          <button type="submit" className="app-button" data-kind="primary">
+          <ActionButton onPress={props.onClose}>{anyText('app:shell.cancel')}</ActionButton>
+          <ActionButton type="submit" kind="primary">
             {t('say.send')}
-          </button>
+          </ActionButton>
         </div>
       </form>
     </ModalDialog>

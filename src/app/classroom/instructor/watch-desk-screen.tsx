@@ -13,6 +13,7 @@ import { useStore } from '../../platform/store/external-store.ts';
 import { DebriefView } from '../../play/debrief/debrief-view.tsx';
 import { GameScreen } from '../../play/room/game-screen.tsx';
 import { GameLayout } from '../../play/room/room-screen.tsx';
+import { ActionButton, LinkButton } from '../../shell/controls/button.tsx';
 import { LoadingScreen } from '../../shell/loading-screen.tsx';
 import { NoticePage } from '../../shell/notice-page.tsx';
 import { useResolvedValue } from '../../shell/use-resolved-value.ts';
@@ -85,9 +86,9 @@ function NoSeat(props: {
 function DashboardLink({ classId, size }: { readonly classId: string; readonly size?: 'small' }) {
   const { t } = useTranslation('class');
   return (
-    <a className="app-button" data-size={size} href={hrefOf({ screen: 'trainer', classId, view: 'desks' })}>
+    <LinkButton size={size} href={hrefOf({ screen: 'trainer', classId, view: 'desks' })}>
       {t('follow.back')}
-    </a>
+    </LinkButton>
   );
 }
 
@@ -106,14 +107,9 @@ function WatchPanel(props: DeskProps & { readonly problem: ApiError | null }) {
       {hasControl && <p className="class-quiet">{t('follow.body')}</p>}
       <ApiErrorNotice problem={problem} />
       <div className="app-row">
-        <button
-          type="button"
-          className="app-button"
-          data-size="small"
-          onClick={() => void desk.keyboard.setRequested(!hasControl)}
-        >
+        <ActionButton size="small" onPress={() => void desk.keyboard.setRequested(!hasControl)}>
           {t(hasControl ? 'follow.giveBack' : 'follow.ask')}
-        </button>
+        </ActionButton>
         <DashboardLink classId={classId} size="small" />
       </div>
     </section>
@@ -184,13 +180,9 @@ export function SeatDebrief({
   const classView = attempt === undefined ? 'debrief' : 'desks';
   const view = courseId === undefined ? classView : 'course';
   const back = (
-    <a
-      className="app-button"
-      data-kind="primary"
-      href={hrefOf({ screen: 'trainer', classId: courseId ?? classId, view })}
-    >
+    <LinkButton kind="primary" href={hrefOf({ screen: 'trainer', classId: courseId ?? classId, view })}>
       {t(attempt === undefined ? 'follow.toAll' : 'attempts.back', { name: log.seat.name, attempt })}
-    </a>
+    </LinkButton>
   );
   return <DebriefView mode="watch" session={session} back={back} />;
 }

@@ -1,6 +1,7 @@
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { ActivitySettings, ActivityState } from '#classroom';
+import { ActionButton } from '../../shell/controls/button.tsx';
 import { listInterludes } from './timetable.ts';
 import './course.css';
 
@@ -39,7 +40,7 @@ export function ActivityItem(props: {
   );
 }
 
-/** A button in a list. `subject` completes its accessible name. It stays focusable while it is unavailable. */
+/** A button in a list. `subject` completes its accessible name. */
 export function RowButton(props: {
   readonly label: string;
   readonly subject: string;
@@ -48,16 +49,14 @@ export function RowButton(props: {
   readonly onClick: () => void;
 }) {
   return (
-    <button
-      type="button"
-      className="app-button"
-      data-size="small"
-      data-kind={props.kind}
+    <ActionButton
+      size="small"
+      kind={props.kind}
       aria-label={`${props.label}: ${props.subject}`}
-      aria-disabled={props.isUnavailable}
-      onClick={props.isUnavailable ? undefined : props.onClick}
+      isDisabled={props.isUnavailable}
+      onPress={props.onClick}
     >
       {props.label}
-    </button>
+    </ActionButton>
   );
 }

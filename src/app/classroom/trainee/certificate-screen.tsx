@@ -6,6 +6,7 @@ import type { Result } from '#kernel';
 import { type ApiError, apiRequest } from '../../platform/api/api-request.ts';
 import { formatApiError } from '../../platform/api/error-text.ts';
 import { navigate } from '../../platform/routes/use-route.ts';
+import { ActionButton } from '../../shell/controls/button.tsx';
 import './class.css';
 
 /** A public page for checking whether this server issued a certificate and whether it is still valid. */
@@ -38,9 +39,9 @@ export function VerifyCertificateScreen({ code }: { readonly code: string | null
         <form key={code} onSubmit={submit}>
           <label htmlFor={id}>{t('certificate.code')}</label>
           <input id={id} name="code" defaultValue={code ?? ''} autoComplete="off" required maxLength={40} />
-          <button type="submit" className="app-button" data-kind="primary">
+          <ActionButton type="submit" kind="primary">
             {t('certificate.check')}
-          </button>
+          </ActionButton>
         </form>
         <p className="class-quiet">{t('certificate.honest')}</p>
       </main>

@@ -3,6 +3,7 @@ import { useTranslation } from 'react-i18next';
 import { hrefOf } from '../../platform/routes/route.ts';
 import { useServices } from '../../platform/services.ts';
 import { useStore } from '../../platform/store/external-store.ts';
+import { ActionButton, LinkButton, ToggleButton } from '../../shell/controls/button.tsx';
 import { followCourse } from './course-access.ts';
 import { LabGradingStatus } from './lab-status.tsx';
 import type { ActiveSeat } from './seat-request.ts';
@@ -32,15 +33,13 @@ export function TraineeClassPanel({ activeSeat }: { readonly activeSeat: ActiveS
       </p>
       <LabGradingStatus activeSeat={activeSeat} />
       <DisabledAids activeSeat={activeSeat} />
-      <button
-        type="button"
-        className="app-button"
-        data-size="small"
-        aria-pressed={isRaised}
-        onClick={() => activeSeat.instructorChannel.raiseHand(!isRaised)}
+      <ToggleButton
+        size="small"
+        isSelected={isRaised}
+        onPress={() => activeSeat.instructorChannel.raiseHand(!isRaised)}
       >
         {t(isRaised ? 'strip.handUp' : 'strip.hand')}
-      </button>
+      </ToggleButton>
       <CourseLink activeSeat={activeSeat} />
       <ControlNotice activeSeat={activeSeat} />
       <MessageHistory activeSeat={activeSeat} />
@@ -59,9 +58,9 @@ function CourseLink({ activeSeat: { seat, game } }: { readonly activeSeat: Activ
   }, [storage, coursePin, labPin]);
   if (coursePin === undefined) return null;
   return (
-    <a className="app-button" data-size="small" href={hrefOf({ screen: 'class', pin: coursePin })}>
+    <LinkButton size="small" href={hrefOf({ screen: 'class', pin: coursePin })}>
       {t('course.overview')}
-    </a>
+    </LinkButton>
   );
 }
 
@@ -72,14 +71,9 @@ function ControlNotice({ activeSeat: { instructorChannel } }: { readonly activeS
   return (
     <div className="app-notice">
       <p>{t('follow.lent')}</p>
-      <button
-        type="button"
-        className="app-button"
-        data-size="small"
-        onClick={() => instructorChannel.lend(false)}
-      >
+      <ActionButton size="small" onPress={() => instructorChannel.lend(false)}>
         {t('follow.takeBack')}
-      </button>
+      </ActionButton>
     </div>
   );
 }

@@ -6,6 +6,7 @@ import { lazyView } from '#ui';
 import { closeGame } from '../../game/run-actor.ts';
 import { hrefOf } from '../../platform/routes/route.ts';
 import { useServices } from '../../platform/services.ts';
+import { ActionButton, LinkButton } from '../../shell/controls/button.tsx';
 import { useHiddenNavigation } from '../../shell/hidden-navigation.ts';
 import { LoadingScreen } from '../../shell/loading-screen.tsx';
 import { NoticePage } from '../../shell/notice-page.tsx';
@@ -105,11 +106,7 @@ function Waiting({
     <NoticePage
       tone="warning"
       title={t(`join.${kind}Title`)}
-      actions={
-        <button type="button" className="app-button" onClick={onOther}>
-          {t('join.other')}
-        </button>
-      }
+      actions={<ActionButton onPress={onOther}>{t('join.other')}</ActionButton>}
     >
       <p>{t(`join.${kind}`)}</p>
       <p role="status">{t(kind === 'denied' ? 'join.deniedHint' : 'join.asking')}</p>
@@ -126,24 +123,17 @@ function DisconnectedPage({ why, onHere }: { readonly why: DisconnectReason; rea
       actions={
         <>
           {why === 'elsewhere' && (
-            <button type="button" className="app-button" data-kind="primary" onClick={onHere}>
+            <ActionButton kind="primary" onPress={onHere}>
               {t('over.here')}
-            </button>
+            </ActionButton>
           )}
           {(why === 'unknown' || why === 'removed') && (
-            <a className="app-button" href={hrefOf({ screen: 'class', pin: null })}>
-              {t('over.join')}
-            </a>
+            <LinkButton href={hrefOf({ screen: 'class', pin: null })}>{t('over.join')}</LinkButton>
           )}
           {why === 'reload' && (
-            <button
-              type="button"
-              className="app-button"
-              data-kind="primary"
-              onClick={() => location.reload()}
-            >
+            <ActionButton kind="primary" onPress={() => location.reload()}>
               {t('over.reloadNow')}
-            </button>
+            </ActionButton>
           )}
         </>
       }

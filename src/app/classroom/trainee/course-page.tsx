@@ -6,6 +6,7 @@ import { type ApiError, apiRequest } from '../../platform/api/api-request.ts';
 import { useApiQuery } from '../../platform/api/use-api-query.ts';
 import { useServices } from '../../platform/services.ts';
 import { ConfirmDialog } from '../../shell/confirm-dialog.tsx';
+import { ActionButton } from '../../shell/controls/button.tsx';
 import { LoadingScreen } from '../../shell/loading-screen.tsx';
 import { ActivityItem, RowButton } from './activity-item.tsx';
 import { ActivityResult } from './activity-result.tsx';
@@ -152,9 +153,7 @@ function PersonalCode(props: {
       <h2 id="personal-code">{t('code.yours')}</h2>
       <code>{code}</code>
       <p>{t('code.hint', { name: trainee.name, pin: props.pin })}</p>
-      <button type="button" className="app-button" onClick={() => setConfirming(true)}>
-        {t('code.signOut')}
-      </button>
+      <ActionButton onPress={() => setConfirming(true)}>{t('code.signOut')}</ActionButton>
       {isConfirming && (
         <ConfirmDialog
           title={t('code.signOutTitle')}

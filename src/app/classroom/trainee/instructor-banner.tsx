@@ -1,6 +1,7 @@
 import { type RefObject, useEffect, useRef } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useStore } from '../../platform/store/external-store.ts';
+import { ActionButton } from '../../shell/controls/button.tsx';
 import { TopLayer } from '../../shell/top-layer.tsx';
 import type { ActiveSeat } from './seat-request.ts';
 
@@ -25,14 +26,12 @@ function BannerContent({ activeSeat: { inbox, instructorChannel } }: { readonly 
   const banner = useRef<HTMLElement>(null);
   const restoreFocus = useJumpKey(banner);
   const button = (text: string, respond: () => void, kind?: 'primary') => (
-    <button
-      type="button"
-      className="app-button"
-      data-size="small"
-      data-kind={kind}
+    <ActionButton
+      size="small"
+      kind={kind}
       // A click must not take the focus from the field in which the trainee is typing.
-      onMouseDown={(event) => event.preventDefault()}
-      onClick={() => {
+      preventFocusOnPress
+      onPress={() => {
         restoreFocus();
         respond();
       }}
@@ -43,7 +42,7 @@ function BannerContent({ activeSeat: { inbox, instructorChannel } }: { readonly 
           {JUMP_KEY}
         </span>
       )}
-    </button>
+    </ActionButton>
   );
   return (
     <section ref={banner} aria-label={t('strip.said')}>

@@ -2,6 +2,7 @@ import { useTranslation } from 'react-i18next';
 import { findModule } from '../../platform/progress/course-order.ts';
 import { moduleRoute } from '../../platform/routes/module-route.ts';
 import { hrefOf } from '../../platform/routes/route.ts';
+import { LinkButton } from '../../shell/controls/button.tsx';
 import { localize } from '../../shell/module-title.ts';
 
 /** Opens a module's introduction, which ends by returning to this page. Renders nothing for an unknown module. */
@@ -17,14 +18,13 @@ export function IntroductionLink(props: {
   if (module === undefined) return null;
   const label = t(isPresented ? 'introduction.present' : 'introduction.open');
   return (
-    <a
-      className="app-button"
-      data-kind={isInToolbar ? 'quiet' : undefined}
-      data-size={isInToolbar ? undefined : 'small'}
+    <LinkButton
+      kind={isInToolbar ? 'quiet' : undefined}
+      size={isInToolbar ? undefined : 'small'}
       aria-label={`${label}: ${localize(module.title)}`}
       href={hrefOf(moduleRoute(module.id, 'introduction', { back: location.hash, isPresented }))}
     >
       {label}
-    </a>
+    </LinkButton>
   );
 }

@@ -6,6 +6,7 @@ import { isFromClassServer } from '../../platform/routes/page-host.ts';
 import { hrefOf } from '../../platform/routes/route.ts';
 import { navigate } from '../../platform/routes/use-route.ts';
 import { useServices } from '../../platform/services.ts';
+import { ActionButton, LinkButton } from '../../shell/controls/button.tsx';
 import { useResolvedValue } from '../../shell/use-resolved-value.ts';
 import { readLastCoursePin } from './course-access.ts';
 import { joinClass } from './join-class.ts';
@@ -86,9 +87,9 @@ export function JoinForm({ pin, onJoined }: { readonly pin: string | null; reado
                 : formatApiError(problem, t)}
             </p>
           )}
-          <button type="submit" className="app-button" data-kind="primary" disabled={isSubmitting}>
+          <ActionButton type="submit" kind="primary" isDisabled={isSubmitting}>
             {t('join.go')}
-          </button>
+          </ActionButton>
         </form>
         <InstructorLink />
       </main>
@@ -114,11 +115,7 @@ function LastCourseLink() {
   const { storage } = useServices();
   const pin = useResolvedValue(() => readLastCoursePin(storage), 'last-course');
   if (pin == null) return null;
-  return (
-    <a className="app-button" href={hrefOf({ screen: 'class', pin })}>
-      {t('course.return')}
-    </a>
-  );
+  return <LinkButton href={hrefOf({ screen: 'class', pin })}>{t('course.return')}</LinkButton>;
 }
 
 function InstructorLink() {
@@ -127,9 +124,9 @@ function InstructorLink() {
     <div className="class-form class-instructor">
       <p className="class-quiet">{t(isFromClassServer() ? 'join.instructor' : 'join.instructorNotHosted')}</p>
       {!isFromClassServer() && <code>npx cluster-room class</code>}
-      <a className="app-button" href={hrefOf({ screen: 'trainer', classId: null, view: 'desks' })}>
+      <LinkButton href={hrefOf({ screen: 'trainer', classId: null, view: 'desks' })}>
         {t('join.signIn')}
-      </a>
+      </LinkButton>
     </div>
   );
 }
@@ -165,12 +162,10 @@ function NameSuggestion(props: { readonly name: string; readonly onAnswer: (name
   return (
     <div className="app-notice class-form">
       <p role="alert">{t('join.similarName', { name })}</p>
-      <button type="button" className="app-button" ref={accept} onClick={() => onAnswer(name)}>
+      <ActionButton ref={accept} onPress={() => onAnswer(name)}>
         {t('join.joinAs', { name })}
-      </button>
-      <button type="button" className="app-button" onClick={() => onAnswer(null)}>
-        {t('join.keepName')}
-      </button>
+      </ActionButton>
+      <ActionButton onPress={() => onAnswer(null)}>{t('join.keepName')}</ActionButton>
     </div>
   );
 }

@@ -8,6 +8,7 @@ import { validateResponse } from '../../platform/api/use-api-query.ts';
 import { hrefOf, type Route } from '../../platform/routes/route.ts';
 import { navigate } from '../../platform/routes/use-route.ts';
 import { useServices } from '../../platform/services.ts';
+import { LinkButton } from '../../shell/controls/button.tsx';
 import { LoadingScreen } from '../../shell/loading-screen.tsx';
 import { NoticePage } from '../../shell/notice-page.tsx';
 
@@ -70,23 +71,22 @@ function LinkSetupPage({ query }: { readonly query: URLSearchParams }) {
       actions={
         <>
           {courseId !== null && (
-            <a className="app-button" data-kind="primary" href={hrefOf(gradebookOf(courseId))}>
+            <LinkButton kind="primary" href={hrefOf(gradebookOf(courseId))}>
               {t('instructor.gradebook')}
-            </a>
+            </LinkButton>
           )}
           {level && (
-            <a
-              className="app-button"
-              data-kind={courseId === null ? 'primary' : undefined}
+            <LinkButton
+              kind={courseId === null ? 'primary' : undefined}
               href={hrefOf({ screen: 'briefing', levelId: level.id })}
             >
               {t('instructor.preview')}
-            </a>
+            </LinkButton>
           )}
           {courseId === null && (
-            <a className="app-button" href={signIn} target="_blank" rel="noreferrer">
+            <LinkButton href={signIn} target="_blank" rel="noreferrer">
               {t('instructor.signIn')}
-            </a>
+            </LinkButton>
           )}
         </>
       }

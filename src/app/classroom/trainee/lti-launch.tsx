@@ -3,6 +3,7 @@ import { useTranslation } from 'react-i18next';
 import { lazyView } from '#ui';
 import { navigate } from '../../platform/routes/use-route.ts';
 import { useServices } from '../../platform/services.ts';
+import { ActionButton } from '../../shell/controls/button.tsx';
 import { useHiddenNavigation } from '../../shell/hidden-navigation.ts';
 import { LoadingScreen } from '../../shell/loading-screen.tsx';
 import { NoticePage } from '../../shell/notice-page.tsx';
@@ -80,9 +81,9 @@ function RegistrationPage({
       title={t(problem ? 'registration.failedTitle' : 'registration.title')}
       actions={
         platform !== window && (
-          <button type="button" className="app-button" data-kind="primary" onClick={close}>
+          <ActionButton kind="primary" onPress={close}>
             {t('registration.close')}
-          </button>
+          </ActionButton>
         )
       }
     >

@@ -5,6 +5,7 @@ import { type GradingRule, gradingRules } from '#classroom';
 import { ApiErrorNotice } from '../../platform/api/api-error-notice.tsx';
 import { type ApiError, apiRequest } from '../../platform/api/api-request.ts';
 import { useApiQuery, validateResponse } from '../../platform/api/use-api-query.ts';
+import { ActionButton } from '../../shell/controls/button.tsx';
 import { useHiddenNavigation } from '../../shell/hidden-navigation.ts';
 import { LoadingScreen } from '../../shell/loading-screen.tsx';
 import { NoticePage } from '../../shell/notice-page.tsx';
@@ -191,18 +192,10 @@ function SelectionBar(props: { readonly ticket: string; readonly selected: reado
         <p role="status">
           {isSending ? t('picker.sending') : t('picker.selected', { number: selected.length })}
         </p>
-        <button
-          type="button"
-          className="app-button"
-          data-kind="primary"
-          disabled={selected.length === 0}
-          onClick={() => void send(selected)}
-        >
+        <ActionButton kind="primary" isDisabled={selected.length === 0} onPress={() => void send(selected)}>
           {t('picker.add')}
-        </button>
-        <button type="button" className="app-button" onClick={() => void send([])}>
-          {t('picker.cancel')}
-        </button>
+        </ActionButton>
+        <ActionButton onPress={() => void send([])}>{t('picker.cancel')}</ActionButton>
       </div>
     </div>
   );

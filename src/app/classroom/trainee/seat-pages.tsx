@@ -9,6 +9,7 @@ import { navigate } from '../../platform/routes/use-route.ts';
 import { GameScreen } from '../../play/room/game-screen.tsx';
 import { GameLayout } from '../../play/room/room-screen.tsx';
 import { ConfirmDialog } from '../../shell/confirm-dialog.tsx';
+import { ActionButton, LinkButton } from '../../shell/controls/button.tsx';
 import { LoadingScreen } from '../../shell/loading-screen.tsx';
 import { TraineeClassPanel } from './class-panel.tsx';
 import type { FoundSeat, LabSeat } from './find-seat.ts';
@@ -105,17 +106,11 @@ function SeatDebriefPage(props: { readonly activeSeat: ActiveSeat; readonly onRe
   const isRunning = session.frame().world.goal.outcome === 'running';
   const retry = (
     <>
-      <button
-        type="button"
-        className="app-button"
-        onClick={isRunning ? () => setConfirming(true) : props.onRestart}
-      >
+      <ActionButton onPress={isRunning ? () => setConfirming(true) : props.onRestart}>
         {t('class:strip.nextAttempt')}
-      </button>
+      </ActionButton>
       {!isRunning && (
-        <a className="app-button" href={hrefOf({ screen: 'class', pin: key })}>
-          {t('class:strip.backToLab')}
-        </a>
+        <LinkButton href={hrefOf({ screen: 'class', pin: key })}>{t('class:strip.backToLab')}</LinkButton>
       )}
       {isConfirming && (
         <ConfirmDialog

@@ -3,6 +3,7 @@ import { useTranslation } from 'react-i18next';
 import { isPlaceholderName } from '#classroom';
 import { ApiErrorNotice } from '../../platform/api/api-error-notice.tsx';
 import type { ApiError } from '../../platform/api/api-request.ts';
+import { ActionButton } from '../../shell/controls/button.tsx';
 import type { ActiveSeat } from './seat-request.ts';
 
 /** Shows the trainee's name, and lets them choose one if they joined without it. */
@@ -17,9 +18,9 @@ export function TraineeName({ activeSeat }: { readonly activeSeat: ActiveSeat })
         (isChoosing ? (
           <NameForm rename={activeSeat.rename} onNamed={setName} />
         ) : (
-          <button type="button" className="app-button" data-size="small" onClick={() => setChoosing(true)}>
+          <ActionButton size="small" onPress={() => setChoosing(true)}>
             {t('strip.chooseName')}
-          </button>
+          </ActionButton>
         ))}
     </>
   );
@@ -45,9 +46,9 @@ function NameForm(props: {
       {/* biome-ignore lint/a11y/noAutofocus: the user has just opened this field */}
       <input id={id} name="name" autoComplete="nickname" required maxLength={40} autoFocus />
       <ApiErrorNotice problem={problem} />
-      <button type="submit" className="app-button" data-size="small">
+      <ActionButton type="submit" size="small">
         {t('strip.keepName')}
-      </button>
+      </ActionButton>
     </form>
   );
 }

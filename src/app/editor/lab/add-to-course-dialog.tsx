@@ -15,6 +15,7 @@ import { hrefOf } from '../../platform/routes/route.ts';
 import { navigate } from '../../platform/routes/use-route.ts';
 import { useServices } from '../../platform/services.ts';
 import { ModalDialog } from '../../shell/confirm-dialog.tsx';
+import { ActionButton, LinkButton } from '../../shell/controls/button.tsx';
 
 /** Adds a case to one of the instructor's courses or to a new one, after signing in if necessary. */
 export function AddToCourseDialog(props: {
@@ -24,11 +25,7 @@ export function AddToCourseDialog(props: {
 }) {
   const { t } = useTranslation(['lab', 'app', 'courses']);
   const activity = planLab({ id: props.levelId, minutes: props.minutes, isCase: true });
-  const cancel = (
-    <button type="button" className="app-button" onClick={props.onClose}>
-      {t('app:shell.cancel')}
-    </button>
-  );
+  const cancel = <ActionButton onPress={props.onClose}>{t('app:shell.cancel')}</ActionButton>;
   return (
     <ModalDialog title={t('course.dialog')} onClose={props.onClose}>
       <InstructorSession
@@ -110,18 +107,10 @@ function CourseForm({
       </p>
       <ApiErrorNotice problem={problem ?? failure} />
       <div className="app-row app-dialog-actions">
-        <button type="button" className="app-button" onClick={onClose}>
-          {t('app:shell.cancel')}
-        </button>
-        <button
-          type="submit"
-          className="app-button"
-          data-kind="primary"
-          disabled={data === undefined}
-          aria-disabled={isAdding}
-        >
+        <ActionButton onPress={onClose}>{t('app:shell.cancel')}</ActionButton>
+        <ActionButton type="submit" kind="primary" isDisabled={data === undefined || isAdding}>
           {t('course.add')}
-        </button>
+        </ActionButton>
       </div>
     </form>
   );
@@ -135,13 +124,12 @@ function Confirmation({ course, onClose }: { readonly course: ClassRecord; reado
         {t('course.added', { course: course.settings.title })}
       </p>
       <div className="app-row app-dialog-actions">
-        {/* biome-ignore lint/a11y/noAutofocus: the button that had the focus has been removed */}
-        <button type="button" className="app-button" autoFocus onClick={onClose}>
+        <ActionButton autoFocus onPress={onClose}>
           {t('app:shell.close')}
-        </button>
-        <a className="app-button" data-kind="primary" href={hrefOf(getDashboardRoute(course))}>
+        </ActionButton>
+        <LinkButton kind="primary" href={hrefOf(getDashboardRoute(course))}>
           {t('course.openCourse')}
-        </a>
+        </LinkButton>
       </div>
     </>
   );

@@ -2,6 +2,7 @@ import { Suspense, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { loadTranslations } from '#i18n';
 import { lazyView } from '#ui';
+import { ActionButton } from '../../shell/controls/button.tsx';
 import { EditorSection } from '../section.tsx';
 import { useLevelDraft } from '../use-level-draft.ts';
 
@@ -26,15 +27,13 @@ export function CourseStep({
       {!isValidated && <p>{t(isIncomplete ? 'incomplete' : 'course.notValidated')}</p>}
       {!isIncomplete && (
         <div className="app-row">
-          <button
-            type="button"
-            className="app-button"
-            data-kind={isValidated ? 'primary' : undefined}
-            aria-disabled={state.isChecking}
-            onClick={() => setOpen(!state.isChecking)}
+          <ActionButton
+            kind={isValidated ? 'primary' : undefined}
+            isDisabled={state.isChecking}
+            onPress={() => setOpen(true)}
           >
             {t('course.open')}
-          </button>
+          </ActionButton>
         </div>
       )}
       <Suspense fallback={null}>

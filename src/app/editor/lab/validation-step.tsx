@@ -3,6 +3,7 @@ import { useTranslation } from 'react-i18next';
 import type { LevelValidationResult, ValidationCode } from '#authoring';
 import { LazyValidationPanel } from '../../game/custom-levels/lazy-validation-panel.tsx';
 import type { LevelFileContents } from '../../game/custom-levels/level-store.ts';
+import { ActionButton } from '../../shell/controls/button.tsx';
 import { isPlayable } from '../draft.ts';
 import { addGeneratedFaultyRuns } from '../search-faulty-runs.ts';
 import { EditorSection, focusSection } from '../section.tsx';
@@ -81,15 +82,13 @@ export function ValidationStep({
       </div>
       {!isIncomplete && current === null && status.kind !== 'preparing' && (
         <div className="app-row">
-          <button
-            type="button"
-            className="app-button"
-            data-kind="primary"
-            aria-disabled={!isPlayable(state)}
-            onClick={() => isPlayable(state) && void start().catch(() => setStatus({ kind: 'failed' }))}
+          <ActionButton
+            kind="primary"
+            isDisabled={!isPlayable(state)}
+            onPress={() => void start().catch(() => setStatus({ kind: 'failed' }))}
           >
             {t('app:own.prove')}
-          </button>
+          </ActionButton>
         </div>
       )}
     </EditorSection>

@@ -7,10 +7,11 @@ export interface ChosenFile {
 /** The most files to read from a drop. A folder with more was probably selected by mistake. */
 const MAX_ENTRIES = 5_000;
 
-/** Returns the files of an `<input>`, with relative paths if a folder was selected. */
-export function getSelectedFiles(input: HTMLInputElement): readonly ChosenFile[] {
-  return [...(input.files ?? [])].map((file) => ({ path: file.webkitRelativePath || file.name, file }));
-}
+/** A file from a selected folder keeps its path in that folder. */
+export const toChosenFile = (file: File): ChosenFile => ({
+  path: file.webkitRelativePath || file.name,
+  file,
+});
 
 /**
  * Returns the dropped files, including those in folders. Call it during the drop event, while `transfer` is

@@ -3,6 +3,7 @@ import { defaultValidationOptions, type LevelValidationResult, type ValidationFi
 import { describeLevelValidationFinding } from '#content';
 import { translate } from '#i18n';
 import { useServices } from '../../platform/services.ts';
+import { ActionButton } from '../../shell/controls/button.tsx';
 import { loadCustomLevel } from './load-custom-level.ts';
 import { useLevelValidation } from './use-level-validation.ts';
 import './validation-panel.css';
@@ -35,9 +36,9 @@ export function ValidationPanel(props: {
         {state.kind === 'failed' && <p>{t('own.proofFailed')}</p>}
         {state.kind === 'done' && <ValidationSummary result={state.proof} />}
       </div>
-      <button type="button" className="app-button" data-size="small" onClick={props.onClose}>
+      <ActionButton size="small" onPress={props.onClose}>
         {t(state.kind === 'running' ? 'own.stopProof' : 'shell.close')}
-      </button>
+      </ActionButton>
     </section>
   );
 }

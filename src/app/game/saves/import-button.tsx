@@ -1,14 +1,14 @@
-import { useRef, useState } from 'react';
+import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { findSandboxId } from '../../platform/routes/sandbox-ids.ts';
 import { navigate } from '../../platform/routes/use-route.ts';
 import { useServices } from '../../platform/services.ts';
+import { FileButton } from '../../shell/controls/file-button.tsx';
 
 /** Imports a progress file or a save. The import code loads only after a file is selected. */
-export function ImportButton({ className }: { readonly className: string }) {
+export function ImportButton({ className }: { readonly className?: string }) {
   const { t } = useTranslation('app');
   const services = useServices();
-  const input = useRef<HTMLInputElement>(null);
   const [message, setMessage] = useState<{ readonly kind: 'done' | 'error'; readonly text: string } | null>(
     null,
   );
@@ -33,22 +33,13 @@ export function ImportButton({ className }: { readonly className: string }) {
   };
   return (
     <>
-      <button type="button" className={className} onClick={() => input.current?.click()}>
+      <FileButton
+        className={className}
+        accept={['application/json', '.json']}
+        onSelect={([file]) => void handleFile(file)}
+      >
         {t('import.button')}
-      </button>
-      <input
-        ref={input}
-        type="file"
-        accept="application/json,.json"
-        hidden
-        aria-label={t('import.file')}
-        onChange={(event) => {
-          const file = event.target.files?.[0];
-          // Reset the input so that selecting the same file again fires a change event.
-          event.target.value = '';
-          if (file !== undefined) void handleFile(file);
-        }}
-      />
+      </FileButton>
       {message !== null && (
         <p
           className="app-notice"

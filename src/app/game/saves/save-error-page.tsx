@@ -1,6 +1,7 @@
 import { useTranslation } from 'react-i18next';
 import { describeSaveFileError } from '#content';
 import { translate } from '#i18n';
+import { ActionButton } from '../../shell/controls/button.tsx';
 import { CourseMapLink } from '../../shell/course-map-link.tsx';
 import { downloadJson } from '../../shell/download.ts';
 import { NoticePage } from '../../shell/notice-page.tsx';
@@ -19,17 +20,13 @@ export function SaveErrorPage(props: {
       title={t('problem.title')}
       actions={
         <>
-          <button
-            type="button"
-            className="app-button"
-            data-kind="primary"
-            onClick={() => downloadJson(`${props.levelId}-damaged.json`, props.problem.save ?? null)}
+          <ActionButton
+            kind="primary"
+            onPress={() => downloadJson(`${props.levelId}-damaged.json`, props.problem.save ?? null)}
           >
             {t('problem.export')}
-          </button>
-          <button type="button" className="app-button" onClick={props.onRestart}>
-            {t('problem.startAnew')}
-          </button>
+          </ActionButton>
+          <ActionButton onPress={props.onRestart}>{t('problem.startAnew')}</ActionButton>
           <CourseMapLink />
         </>
       }

@@ -5,6 +5,7 @@ import { useServices } from '../../platform/services.ts';
 import { type ArchivedRun, getRunSeed, restoreArchivedRun } from '../../platform/store/runs.ts';
 import { announce } from '../../shell/announcements.ts';
 import { ConfirmDialog } from '../../shell/confirm-dialog.tsx';
+import { ActionButton } from '../../shell/controls/button.tsx';
 import { downloadJson } from '../../shell/download.ts';
 
 /** Lists a level's archived runs, which were abandoned, were replaced, or could not be opened. */
@@ -93,14 +94,8 @@ function ArchivedRunItem(props: {
 
 function RunButton(props: { readonly text: string; readonly about: string; readonly onPress: () => void }) {
   return (
-    <button
-      type="button"
-      className="app-button"
-      data-size="small"
-      aria-describedby={props.about}
-      onClick={props.onPress}
-    >
+    <ActionButton size="small" aria-describedby={props.about} onPress={props.onPress}>
       {props.text}
-    </button>
+    </ActionButton>
   );
 }

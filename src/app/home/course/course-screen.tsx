@@ -3,6 +3,7 @@ import { type ReactNode, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { ImportButton } from '../../game/saves/import-button.tsx';
 import { hrefOf } from '../../platform/routes/route.ts';
+import { LinkButton } from '../../shell/controls/button.tsx';
 import { DailyChallengeCard } from '../daily-challenge/daily-challenge-card.tsx';
 import { CustomLevelsSection } from './custom-levels-section.tsx';
 import { matchesFilter, NO_FILTER } from './level-filter.ts';
@@ -34,10 +35,8 @@ export function CourseScreen({
             <p className="course-lead">{t('course.lead')}</p>
           </div>
           <div className="app-row">
-            <a className="app-button" href={hrefOf({ screen: 'skills' })}>
-              {t('course.skillsPage')}
-            </a>
-            <ImportButton className="app-button" />
+            <LinkButton href={hrefOf({ screen: 'skills' })}>{t('course.skillsPage')}</LinkButton>
+            <ImportButton />
           </div>
         </header>
         {unknown !== null && (

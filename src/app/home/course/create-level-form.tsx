@@ -4,6 +4,7 @@ import { useTranslation } from 'react-i18next';
 import { navigate } from '../../platform/routes/use-route.ts';
 import { useServices } from '../../platform/services.ts';
 import { useStore } from '../../platform/store/external-store.ts';
+import { ActionButton } from '../../shell/controls/button.tsx';
 import { useLevelTitleLookup } from '../../shell/level-title.ts';
 
 /** Creates a custom level, from scratch or as a copy of an existing level, and opens the editor. */
@@ -29,9 +30,7 @@ export function CreateLevelForm() {
           </option>
         ))}
       </select>
-      <button type="button" className="app-button" onClick={() => void create()}>
-        {t('own.create.button')}
-      </button>
+      <ActionButton onPress={() => void create()}>{t('own.create.button')}</ActionButton>
     </div>
   );
 }

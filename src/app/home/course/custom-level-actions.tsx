@@ -8,6 +8,7 @@ import { useServices } from '../../platform/services.ts';
 import { useStore } from '../../platform/store/external-store.ts';
 import { announce } from '../../shell/announcements.ts';
 import { ConfirmDialog } from '../../shell/confirm-dialog.tsx';
+import { ActionButton, LinkButton } from '../../shell/controls/button.tsx';
 import { useLevelTitle } from '../../shell/level-title.ts';
 
 /** Buttons to edit, validate, export and delete a custom level. */
@@ -25,34 +26,21 @@ export function CustomLevelActions({ levelId }: { readonly levelId: string }) {
         </Suspense>
       )}
       <div className="app-row">
-        <a
-          className="app-button"
-          data-size="small"
-          aria-describedby={titleId}
-          href={hrefOf({ screen: 'editor', levelId })}
-        >
+        <LinkButton size="small" aria-describedby={titleId} href={hrefOf({ screen: 'editor', levelId })}>
           {t('own.edit')}
-        </a>
+        </LinkButton>
         {isReady && !isValidating && (
-          <button
-            type="button"
-            className="app-button"
-            data-size="small"
-            aria-describedby={titleId}
-            onClick={() => setIsValidating(true)}
-          >
+          <ActionButton size="small" aria-describedby={titleId} onPress={() => setIsValidating(true)}>
             {t('own.prove')}
-          </button>
+          </ActionButton>
         )}
-        <button
-          type="button"
-          className="app-button"
-          data-size="small"
+        <ActionButton
+          size="small"
           aria-describedby={titleId}
-          onClick={() => void downloadLevelZip(services.storage, levelId)}
+          onPress={() => void downloadLevelZip(services.storage, levelId)}
         >
           {t('own.export')}
-        </button>
+        </ActionButton>
         <DeleteButton levelId={levelId} />
       </div>
     </>
@@ -67,15 +55,9 @@ function DeleteButton({ levelId }: { readonly levelId: string }) {
   const [isConfirming, setIsConfirming] = useState(false);
   return (
     <>
-      <button
-        type="button"
-        className="app-button"
-        data-size="small"
-        aria-describedby={`level-${levelId}`}
-        onClick={() => setIsConfirming(true)}
-      >
+      <ActionButton size="small" aria-describedby={`level-${levelId}`} onPress={() => setIsConfirming(true)}>
         {t('own.delete')}
-      </button>
+      </ActionButton>
       {isConfirming && (
         <ConfirmDialog
           title={t('own.deleteTitle')}

@@ -1,14 +1,12 @@
-import { type DragEvent, useRef, useState } from 'react';
+import { type DragEvent, useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import {
-  type ChosenFile,
-  getSelectedFiles,
-  readDroppedFiles,
-} from '../../game/custom-levels/chosen-files.ts';
+import { type ChosenFile, readDroppedFiles, toChosenFile } from '../../game/custom-levels/chosen-files.ts';
 import type { LevelImportResult } from '../../game/custom-levels/import-levels.ts';
 import { LevelErrorList } from '../../game/custom-levels/level-problems.tsx';
 import { useServices } from '../../platform/services.ts';
 import { ConfirmDialog } from '../../shell/confirm-dialog.tsx';
+import { ActionButton } from '../../shell/controls/button.tsx';
+import { FileButton } from '../../shell/controls/file-button.tsx';
 import { useLevelTitleLookup } from '../../shell/level-title.ts';
 
 /** The state of the current import. */
@@ -53,6 +51,7 @@ export function LevelImportPanel() {
   const textsOf = useLevelTitleLookup();
   const { state, take, keep, cancel } = useLevelImport();
   const [isOver, setIsOver] = useState(false);
+  const select = (files: readonly File[]) => void take(files.map(toChosenFile));
   const drop = (event: DragEvent) => {
     event.preventDefault();
     setIsOver(false);
@@ -72,8 +71,12 @@ export function LevelImportPanel() {
     >
       <p className="course-lead">{t('own.lead')}</p>
       <div className="app-row">
-        <FilesButton text={t('own.folder')} isFolder onChoose={take} />
-        <FilesButton text={t('own.zip')} onChoose={take} />
+        <FileButton accept="folder" onSelect={select}>
+          {t('own.folder')}
+        </FileButton>
+        <FileButton accept={['.zip', 'application/zip']} onSelect={select}>
+          {t('own.zip')}
+        </FileButton>
       </div>
       <div role="status">
         {state.kind === 'reading' && <p>{t('own.reading')}</p>}
@@ -99,39 +102,9 @@ export function LevelImportPanel() {
           onCancel={cancel}
           onConfirm={() => void keep(state.found)}
         >
-          <button type="button" className="app-button" onClick={() => void keep(state.found, 'keep')}>
-            {t('own.keepBoth')}
-          </button>
+          <ActionButton onPress={() => void keep(state.found, 'keep')}>{t('own.keepBoth')}</ActionButton>
         </ConfirmDialog>
       )}
     </div>
-  );
-}
-
-function FilesButton(props: {
-  readonly text: string;
-  readonly isFolder?: boolean;
-  readonly onChoose: (files: readonly ChosenFile[]) => Promise<void>;
-}) {
-  const input = useRef<HTMLInputElement>(null);
-  return (
-    <>
-      <button type="button" className="app-button" onClick={() => input.current?.click()}>
-        {props.text}
-      </button>
-      <input
-        ref={input}
-        type="file"
-        hidden
-        aria-label={props.text}
-        {...(props.isFolder === true ? { webkitdirectory: '' } : { accept: '.zip,application/zip' })}
-        onChange={({ target }) => {
-          const files = getSelectedFiles(target);
-          // Reset the input so that selecting the same files again fires a change event.
-          target.value = '';
-          void props.onChoose(files);
-        }}
-      />
-    </>
   );
 }

@@ -6,6 +6,7 @@ import { hrefOf } from '../../platform/routes/route.ts';
 import { useServices } from '../../platform/services.ts';
 import { useStore } from '../../platform/store/external-store.ts';
 import { getRunSeed, type RunRecord } from '../../platform/store/runs.ts';
+import { LinkButton } from '../../shell/controls/button.tsx';
 import { formatDesignScores } from '../../shell/design-scores-text.ts';
 import { LevelMetadataLine } from '../../shell/level-metadata-line.tsx';
 import { formatLevelNumber, useLevelTitleLookup } from '../../shell/level-title.ts';
@@ -90,14 +91,14 @@ function LatestRunLink({ run, titleId }: { readonly run: RunRecord; readonly tit
   const seed = readLmsPackage() === null ? getRunSeed(run) : null;
   const resume = seed === null ? t('course.resume') : t('course.resumeSeed', { seed });
   return (
-    <a
-      className="app-button course-card-run"
-      data-size="small"
-      data-kind={isRunning ? 'primary' : undefined}
+    <LinkButton
+      className="course-card-run"
+      size="small"
+      kind={isRunning ? 'primary' : undefined}
       aria-describedby={titleId}
       href={hrefOf(isRunning ? { screen: 'play', levelId, seed: null } : { screen: 'debrief', levelId })}
     >
       {isRunning ? resume : t('course.lastDebrief')}
-    </a>
+    </LinkButton>
   );
 }

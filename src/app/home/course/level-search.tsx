@@ -1,6 +1,7 @@
 import { type RefObject, useId } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { Skill } from '#levels';
+import { ActionButton } from '../../shell/controls/button.tsx';
 import type { LevelFilter } from './level-filter.ts';
 
 /** The search box, the skill filter and the number of matching levels. */
@@ -64,9 +65,7 @@ export function NoMatchingLevels({ onClear }: { readonly onClear: () => void }) 
     <div className="app-card course-empty">
       <h2>{t('course.search.noneTitle')}</h2>
       <p>{t('course.search.none')}</p>
-      <button type="button" className="app-button" onClick={onClear}>
-        {t('course.search.clear')}
-      </button>
+      <ActionButton onPress={onClear}>{t('course.search.clear')}</ActionButton>
     </div>
   );
 }

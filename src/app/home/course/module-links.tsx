@@ -1,5 +1,6 @@
 import type { ModuleIndexEntry } from 'virtual:learning-path';
 import { useTranslation } from 'react-i18next';
+import { PlainButton } from '../../shell/controls/button.tsx';
 import { localize } from '../../shell/module-title.ts';
 import { CUSTOM_LEVELS_HEADING_ID } from './custom-levels-section.tsx';
 import { CompletionCount, moduleHeadingId, useModuleSteps } from './module-section.tsx';
@@ -14,9 +15,9 @@ export function ModuleLinks({ modules }: { readonly modules: readonly ModuleInde
           <ModuleLink key={module.id} module={module} />
         ))}
         <li>
-          <button type="button" onClick={() => scrollToHeading(CUSTOM_LEVELS_HEADING_ID)}>
+          <PlainButton onPress={() => scrollToHeading(CUSTOM_LEVELS_HEADING_ID)}>
             {t('own.title')}
-          </button>
+          </PlainButton>
         </li>
       </ul>
     </nav>
@@ -28,7 +29,7 @@ function ModuleLink({ module }: { readonly module: ModuleIndexEntry }) {
   const steps = useModuleSteps(module);
   return (
     <li>
-      <button type="button" onClick={() => scrollToHeading(moduleHeadingId(module.id))}>
+      <PlainButton onPress={() => scrollToHeading(moduleHeadingId(module.id))}>
         <span>
           {module.number}. {localize(module.title)}
         </span>
@@ -40,7 +41,7 @@ function ModuleLink({ module }: { readonly module: ModuleIndexEntry }) {
         <span className="u-hidden">
           <CompletionCount module={module} />
         </span>
-      </button>
+      </PlainButton>
     </li>
   );
 }

@@ -6,6 +6,7 @@ import { PLACEMENT_ROUTE } from '../../platform/routes/study-routes.ts';
 import { useServices } from '../../platform/services.ts';
 import { useStore } from '../../platform/store/external-store.ts';
 import { StepLink, useNextStep, useStepTitle } from '../../shell/continue-link.tsx';
+import { LinkButton } from '../../shell/controls/button.tsx';
 import { useLevelTitleLookup } from '../../shell/level-title.ts';
 import { formatModuleTitle, localize } from '../../shell/module-title.ts';
 import { StepMetadataLine } from './step-card.tsx';
@@ -35,9 +36,7 @@ export function NextStepCard() {
           <StepLink step={step} kind="primary">
             {t('title.continue')}
           </StepLink>
-          <a className="app-button" href={hrefOf(PLACEMENT_ROUTE)}>
-            {t('next.placement')}
-          </a>
+          <LinkButton href={hrefOf(PLACEMENT_ROUTE)}>{t('next.placement')}</LinkButton>
         </span>
       )}
     </section>
@@ -50,8 +49,8 @@ function BetterMedalLink() {
   const levelId = recommendNextLevel(levelsInTeachingOrder, useStore(useServices().progress));
   if (levelId === undefined) return null;
   return (
-    <a className="app-button" data-kind="primary" href={hrefOf({ screen: 'briefing', levelId })}>
+    <LinkButton kind="primary" href={hrefOf({ screen: 'briefing', levelId })}>
       {t('next.betterMedal', { level: textsOf(levelId).title })}
-    </a>
+    </LinkButton>
   );
 }

@@ -2,6 +2,7 @@ import { levelIndex } from 'virtual:levels';
 import { useTranslation } from 'react-i18next';
 import { formatLongDate } from '#i18n';
 import { hrefOf } from '../../platform/routes/route.ts';
+import { LinkButton } from '../../shell/controls/button.tsx';
 import { LevelMetadataLine } from '../../shell/level-metadata-line.tsx';
 import { useLevelTitleLookup } from '../../shell/level-title.ts';
 import { formatUtcDate, getDailyChallenge } from './daily-challenge.ts';
@@ -25,9 +26,7 @@ export function DailyChallengeCard() {
         <p>{t('day.body')}</p>
         <LevelMetadataLine levelId={today.levelId} />
       </div>
-      <a className="app-button" href={hrefOf({ screen: 'briefing', ...today })}>
-        {t('day.go')}
-      </a>
+      <LinkButton href={hrefOf({ screen: 'briefing', ...today })}>{t('day.go')}</LinkButton>
     </section>
   );
 }

@@ -11,6 +11,7 @@ import { motionChoices, type Settings, textSizes, themeChoices } from '../../pla
 import { evictsStorageAfterAWeek } from '../../platform/store/storage-persistence.ts';
 import { announce } from '../../shell/announcements.ts';
 import { ConfirmDialog } from '../../shell/confirm-dialog.tsx';
+import { ActionButton } from '../../shell/controls/button.tsx';
 import { LanguageSelect } from '../../shell/language-select.tsx';
 import { ShortcutSettings } from './shortcut-settings.tsx';
 import './settings.css';
@@ -23,9 +24,7 @@ export function SettingsScreen() {
       <main className="app-page settings" id="main" tabIndex={-1}>
         <header className="app-page-header">
           <h1>{t('settings.title')}</h1>
-          <button type="button" className="app-button" onClick={() => history.back()}>
-            {t('settings.back')}
-          </button>
+          <ActionButton onPress={() => history.back()}>{t('settings.back')}</ActionButton>
         </header>
         <AppearanceSettings />
         <TimeSettings />
@@ -118,20 +117,13 @@ function StorageSettings() {
       <p className="app-text">{t(isPersistent ? 'settings.kept' : 'settings.notKept')}</p>
       {isPersistent && evictsStorageAfterAWeek() && <p className="app-text">{t('settings.forgets')}</p>}
       <div className="app-row">
-        <button type="button" className="app-button" onClick={() => void exportAllData(services)}>
-          {t('settings.export')}
-        </button>
-        <ImportButton className="app-button" />
+        <ActionButton onPress={() => void exportAllData(services)}>{t('settings.export')}</ActionButton>
+        <ImportButton />
         {/* In a SCORM package, the data is the LMS attempt, which only an instructor can delete. */}
         {readLmsPackage() === null && (
-          <button
-            type="button"
-            className="app-button"
-            data-kind="danger"
-            onClick={() => setIsConfirming(true)}
-          >
+          <ActionButton kind="danger" onPress={() => setIsConfirming(true)}>
             {t('settings.reset')}
-          </button>
+          </ActionButton>
         )}
       </div>
       {isConfirming && (

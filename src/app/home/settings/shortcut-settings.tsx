@@ -8,6 +8,7 @@ import {
   type ShortcutAction,
   shortcutActions,
 } from '../../platform/store/shortcuts.ts';
+import { ActionButton, ToggleButton } from '../../shell/controls/button.tsx';
 import { formatKeyName } from '../../shell/key-text.ts';
 
 /** Lets the player remap or disable the single-key shortcuts. */
@@ -23,6 +24,8 @@ export function ShortcutSettings() {
     }
     if (!isBindableKey(event.key) || event.ctrlKey || event.altKey || event.metaKey) return;
     event.preventDefault();
+    // Space and Enter would otherwise also press the button.
+    event.stopPropagation();
     change({ shortcuts: remapShortcut(settings.shortcuts, action, event.key) });
     setWaitingFor(null);
   };
@@ -42,30 +45,23 @@ export function ShortcutSettings() {
         {shortcutActions.map((action) => (
           <li key={action}>
             <span id={`key-${action}`}>{t(`shortcut.${action}`)}</span>
-            <button
-              type="button"
-              className="app-button"
-              data-size="small"
+            <ToggleButton
+              size="small"
               aria-describedby={`key-${action}`}
-              aria-pressed={waitingFor === action}
-              onClick={() => setWaitingFor(waitingFor === action ? null : action)}
-              onKeyDown={captureKey(action)}
+              isSelected={waitingFor === action}
+              onPress={() => setWaitingFor(waitingFor === action ? null : action)}
+              onKeyDownCapture={captureKey(action)}
               onBlur={() => setWaitingFor(null)}
             >
               {waitingFor === action ? t('settings.pressKey') : formatKeyName(settings.shortcuts[action], t)}
-            </button>
+            </ToggleButton>
           </li>
         ))}
       </ul>
       <div>
-        <button
-          type="button"
-          className="app-button"
-          data-size="small"
-          onClick={() => change({ shortcuts: defaultShortcuts })}
-        >
+        <ActionButton size="small" onPress={() => change({ shortcuts: defaultShortcuts })}>
           {t('settings.keysDefault')}
-        </button>
+        </ActionButton>
       </div>
     </section>
   );

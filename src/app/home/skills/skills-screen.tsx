@@ -11,6 +11,7 @@ import { hrefOf } from '../../platform/routes/route.ts';
 import { useServices } from '../../platform/services.ts';
 import { type CrossTabStore, openCrossTabStore } from '../../platform/store/cross-tab-store.ts';
 import { useStore } from '../../platform/store/external-store.ts';
+import { LinkButton } from '../../shell/controls/button.tsx';
 import { useLevelTitleLookup } from '../../shell/level-title.ts';
 import { LoadingScreen } from '../../shell/loading-screen.tsx';
 import { useResolvedValue } from '../../shell/use-resolved-value.ts';
@@ -42,13 +43,9 @@ function Skills({ store }: { readonly store: CrossTabStore<ReviewSchedule> }) {
         <p className="app-text">{t('skills.lead')}</p>
         <div className="app-row skills-today">
           {today !== null && (
-            <a
-              className="app-button"
-              data-kind="primary"
-              href={hrefOf({ screen: 'briefing', levelId: today })}
-            >
+            <LinkButton kind="primary" href={hrefOf({ screen: 'briefing', levelId: today })}>
               {t('skills.today', { level: textsOf(today).title })}
-            </a>
+            </LinkButton>
           )}
         </div>
         <ul className="skills">
@@ -76,9 +73,7 @@ function SkillRow(props: { readonly progress: SkillProgress; readonly nameOf: (l
           {due.length > 0 && ` · ${t('practice:skills.due', { count: due.length })}`}
         </p>
       </div>
-      <a className="app-button" href={hrefOf({ screen: 'briefing', levelId: next })}>
-        {props.nameOf(next)}
-      </a>
+      <LinkButton href={hrefOf({ screen: 'briefing', levelId: next })}>{props.nameOf(next)}</LinkButton>
     </li>
   );
 }

@@ -8,6 +8,7 @@ import { useServices } from '../../platform/services.ts';
 import { useStore } from '../../platform/store/external-store.ts';
 import { evictsStorageAfterAWeek } from '../../platform/store/storage-persistence.ts';
 import { StepLink, useNextStep, useStepTitle } from '../../shell/continue-link.tsx';
+import { LinkButton } from '../../shell/controls/button.tsx';
 import { LanguageSelect } from '../../shell/language-select.tsx';
 import { useLevelTitleLookup } from '../../shell/level-title.ts';
 import { useLatestRuns } from '../../shell/use-latest-runs.ts';
@@ -42,19 +43,19 @@ export function TitleScreen() {
           <ul className="title-menu">
             {running !== undefined && (
               <li>
-                <a
-                  className="app-button title-choice"
-                  data-kind="primary"
+                <LinkButton
+                  className="title-choice"
+                  kind="primary"
                   href={hrefOf({ screen: 'play', levelId: running.levelId, seed: null })}
                 >
                   {t('title.continue')}
                   <small>{textsOf(running.levelId).title}</small>
-                </a>
+                </LinkButton>
               </li>
             )}
             {running === undefined && step !== null && (
               <li>
-                <StepLink step={step} kind="primary" className="app-button title-choice">
+                <StepLink step={step} kind="primary" className="title-choice">
                   {t(isNew ? 'title.start' : 'title.continue')}
                   <small>{titleOf(step)}</small>
                 </StepLink>
@@ -62,23 +63,23 @@ export function TitleScreen() {
             )}
             <SandboxChoice />
             <li>
-              <a
-                className="app-button title-choice"
-                data-kind={running === undefined && step === null ? 'primary' : undefined}
+              <LinkButton
+                className="title-choice"
+                kind={running === undefined && step === null ? 'primary' : undefined}
                 href={hrefOf({ screen: 'course', unknown: null })}
               >
                 {t('title.newGame')}
-              </a>
+              </LinkButton>
             </li>
             {isFromClassServer() && (
               <li>
-                <a className="app-button title-choice" href={hrefOf({ screen: 'class', pin: null })}>
+                <LinkButton className="title-choice" href={hrefOf({ screen: 'class', pin: null })}>
                   {t('title.class')}
-                </a>
+                </LinkButton>
               </li>
             )}
             <li>
-              <ImportButton className="app-button title-choice" />
+              <ImportButton className="title-choice" />
             </li>
           </ul>
         </nav>
@@ -94,13 +95,13 @@ function SandboxChoice() {
   const { t } = useTranslation('app');
   return (
     <li>
-      <a
-        className="app-button title-choice title-sandbox"
+      <LinkButton
+        className="title-choice title-sandbox"
         href={hrefOf({ screen: 'sandbox', sandboxId: null })}
       >
         {t('navigation.sandbox')}
         <small>{t('title.sandboxHint')}</small>
-      </a>
+      </LinkButton>
     </li>
   );
 }

@@ -8,6 +8,7 @@ import { hrefOf, MAX_SEED } from '../../platform/routes/route.ts';
 import { navigate } from '../../platform/routes/use-route.ts';
 import { useServices } from '../../platform/services.ts';
 import { ContinueLink } from '../../shell/continue-link.tsx';
+import { ActionButton, LinkButton } from '../../shell/controls/button.tsx';
 import { LoadingScreen } from '../../shell/loading-screen.tsx';
 import { formatModuleTitle } from '../../shell/module-title.ts';
 import { useLatestRuns } from '../../shell/use-latest-runs.ts';
@@ -80,9 +81,9 @@ function StartForm({ levelId, seed: linkedSeed, setup }: BriefingProps & Pick<Co
         void start();
       }}
     >
-      <button type="submit" className="app-button briefing-enter" data-kind="primary">
+      <ActionButton type="submit" className="briefing-enter" kind="primary">
         {isRunning ? t('brief.goOn') : t(isFinished ? 'brief.again' : 'brief.start')}
-      </button>
+      </ActionButton>
       {!isRunning && (hasSeed || isFinished) && (
         <div className="briefing-seed">
           {hasSeed && (
@@ -105,9 +106,9 @@ function StartForm({ levelId, seed: linkedSeed, setup }: BriefingProps & Pick<Co
           )}
           {setup.causes !== undefined && <RealTimeChoice isOn={realTime} onChange={setRealTime} />}
           {isFinished && (
-            <a className="app-button briefing-debrief" href={hrefOf({ screen: 'debrief', levelId })}>
+            <LinkButton className="briefing-debrief" href={hrefOf({ screen: 'debrief', levelId })}>
               {t('course.lastDebrief')}
-            </a>
+            </LinkButton>
           )}
         </div>
       )}

@@ -1,5 +1,6 @@
 import { type KeyboardEvent, memo, useState } from 'react';
 import { isSameSelection, type Selection } from '#cluster-view';
+import { PlainButton } from '../../shell/controls/button.tsx';
 import type { Hotspot } from './sketch.ts';
 
 interface HotspotsProps {
@@ -42,9 +43,8 @@ export const Hotspots = memo(function Hotspots(props: HotspotsProps) {
         const isSelected = isSameSelection(hotspot.selection, selection);
         const isMarked = isSelected || related.some((other) => isSameSelection(other, hotspot.selection));
         return (
-          <button
+          <PlainButton
             key={keyOf(hotspot.selection)}
-            type="button"
             data-selection={keyOf(hotspot.selection)}
             aria-label={hotspot.description}
             aria-pressed={isSelected}
@@ -57,10 +57,10 @@ export const Hotspots = memo(function Hotspots(props: HotspotsProps) {
               height: (hotspot.headerHeight ?? height) * scale,
             }}
             onFocus={() => setFocused(hotspot.selection)}
-            onClick={() => onSelect(isSelected ? null : hotspot.selection)}
+            onPress={() => onSelect(isSelected ? null : hotspot.selection)}
           >
             {isMarked && <span className="cluster-mark" style={{ height: height * scale }} />}
-          </button>
+          </PlainButton>
         );
       })}
     </div>

@@ -3,6 +3,7 @@ import { useTranslation } from 'react-i18next';
 import { type ClusterSnapshot, findCurrentPhase, type Phase, type PhaseId } from '#cluster-view';
 import type { World } from '#domain';
 import { formatClock } from '#i18n';
+import { PlainButton } from '../../shell/controls/button.tsx';
 import { describeActivity, describePhaseDuration, describeRecovery, explainPhase } from './phase-text.ts';
 
 type PhaseState = 'done' | 'current' | 'stuck' | 'later';
@@ -55,11 +56,10 @@ export function PhaseStrip({
                 data-state={state}
                 aria-current={phase === current ? 'step' : undefined}
               >
-                <button
-                  type="button"
+                <PlainButton
                   aria-pressed={phase === open}
                   title={t('explainPhase')}
-                  onClick={() => setExplained(phase === open ? null : phase.id)}
+                  onPress={() => setExplained(phase === open ? null : phase.id)}
                 >
                   <span className="phase-name">{t(`phase.${phase.id}`)}</span>
                   <span className="u-hidden">, {t(`phaseState.${state}`)}, </span>
@@ -67,7 +67,7 @@ export function PhaseStrip({
                     <span aria-hidden="true">{signs[state]} </span>
                     {describePhaseDuration(phase, world.now)}
                   </span>
-                </button>
+                </PlainButton>
               </li>
             );
           })}

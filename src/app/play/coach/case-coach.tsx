@@ -2,6 +2,7 @@ import { useEffect, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { Game } from '../../game/game.ts';
 import { getLocalizedLevelText } from '../../game/level-text.ts';
+import { ActionButton } from '../../shell/controls/button.tsx';
 import { listGuidingQuestions } from './guiding-questions.ts';
 import './coach.css';
 
@@ -35,28 +36,20 @@ export function CaseCoach({ game, onClose }: { readonly game: Game; readonly onC
         {questions[index % questions.length]}
       </p>
       <div className="coach-row">
-        <button
+        <ActionButton
           ref={next}
-          type="button"
-          className="app-button"
-          data-size="small"
+          size="small"
           aria-describedby="coach-question"
-          onClick={() => {
+          onPress={() => {
             setWorld(game.session.frame().world);
             setIndex((index + 1) % questions.length);
           }}
         >
           {t('next')}
-        </button>
-        <button
-          type="button"
-          className="app-button coach-close"
-          data-size="small"
-          data-kind="quiet"
-          onClick={close}
-        >
+        </ActionButton>
+        <ActionButton className="coach-close" size="small" kind="quiet" onPress={close}>
           {t('close')}
-        </button>
+        </ActionButton>
       </div>
     </section>
   );

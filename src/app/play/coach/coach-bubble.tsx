@@ -1,5 +1,6 @@
 import { type ReactNode, useLayoutEffect, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
+import { ActionButton } from '../../shell/controls/button.tsx';
 import { GlossaryText } from '../../shell/glossary/glossary-text.tsx';
 import { measureSurroundings } from './bubble-surroundings.ts';
 import { elementBounds, type Guidance, isDefinitionOpen, POLL_MS } from './guidance.ts';
@@ -73,17 +74,15 @@ function IconButton(props: {
   readonly children: string;
 }) {
   return (
-    <button
-      type="button"
-      className="app-button"
-      data-size="small"
-      data-kind="quiet"
+    <ActionButton
+      size="small"
+      kind="quiet"
       aria-label={props.label}
       title={props.label}
-      onClick={props.onClick}
+      onPress={props.onClick}
     >
       {props.children}
-    </button>
+    </ActionButton>
   );
 }
 

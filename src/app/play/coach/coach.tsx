@@ -1,10 +1,11 @@
-import { type CSSProperties, useCallback, useEffect, useRef, useState } from 'react';
+import { type CSSProperties, type MouseEvent, useCallback, useEffect, useRef, useState } from 'react';
 import { createPortal } from 'react-dom';
 import { useTranslation } from 'react-i18next';
 import { loadTranslations } from '#i18n';
 import { lazyView } from '#ui';
 import type { Game } from '../../game/game.ts';
 import { announce } from '../../shell/announcements.ts';
+import { ActionButton } from '../../shell/controls/button.tsx';
 import type { RoomHandle } from '../rack-room/room-pane.tsx';
 import type { PlayScreenPaneId } from '../rack-room/view.ts';
 import { CoachBubble } from './coach-bubble.tsx';
@@ -68,7 +69,6 @@ function StepCoach(props: CoachProps) {
   }, [read, onView]);
   useJumpKey(jump);
   useWalkthroughPauses(game);
-  usePreserveFocus();
   useInitialAnnouncement(guidance);
   const show = () => {
     setShowing(true);
@@ -83,7 +83,12 @@ function StepCoach(props: CoachProps) {
   if (host === null) return null;
   return createPortal(
     // The attribute stops open menus and lists from treating a click on the coach as an outside click.
-    <div className="coach" data-showing={isShowing} data-react-aria-top-layer="true">
+    <div
+      className="coach"
+      data-showing={isShowing}
+      data-react-aria-top-layer="true"
+      onMouseDownCapture={preserveFocus}
+    >
       {guidance.boxes.map((box, index) => (
         // biome-ignore lint/suspicious/noArrayIndexKey: the first place stays the first
         <span key={index} className="coach-mark" style={boxStyle(box)} aria-hidden="true" />
@@ -91,30 +96,23 @@ function StepCoach(props: CoachProps) {
       <CoachBubble guidance={guidance} onClose={props.onClose}>
         <PerformButton guidance={guidance} isShowing={isShowing} onShow={show} />
         {soloObjective !== undefined && (
-          <button
-            type="button"
-            className="app-button coach-guide"
-            data-size="small"
-            onClick={() => setGuidedObjective(soloObjective)}
+          <ActionButton
+            className="coach-guide"
+            size="small"
+            onPress={() => setGuidedObjective(soloObjective)}
           >
             {t('guide')}
-          </button>
+          </ActionButton>
         )}
         {guidance.perform !== undefined && (
-          <button type="button" className="app-button" data-size="small" data-kind="quiet" onClick={jump}>
+          <ActionButton size="small" kind="quiet" onPress={jump}>
             {t('jump')} <kbd>{JUMP_KEY}</kbd>
-          </button>
+          </ActionButton>
         )}
         {guidance.summary !== undefined && (
-          <button
-            type="button"
-            className="app-button"
-            data-size="small"
-            data-kind="quiet"
-            onClick={() => setShowsClicks(!showsClicks)}
-          >
+          <ActionButton size="small" kind="quiet" onPress={() => setShowsClicks(!showsClicks)}>
             {t(showsClicks ? 'showSummary' : 'showClicks')}
-          </button>
+          </ActionButton>
         )}
       </CoachBubble>
     </div>,
@@ -132,25 +130,13 @@ function PerformButton(props: {
   const { perform, isContinuation } = props.guidance;
   if (perform === undefined) return null;
   return isContinuation === true ? (
-    <button
-      type="button"
-      className="app-button coach-continue"
-      data-size="small"
-      data-kind="primary"
-      onClick={perform}
-    >
+    <ActionButton className="coach-continue" size="small" kind="primary" onPress={perform}>
       {t('continue')}
-    </button>
+    </ActionButton>
   ) : (
-    <button
-      type="button"
-      className="app-button"
-      data-size="small"
-      disabled={props.isShowing}
-      onClick={props.onShow}
-    >
+    <ActionButton size="small" isDisabled={props.isShowing} onPress={props.onShow}>
       {t('show')}
-    </button>
+    </ActionButton>
   );
 }
 
@@ -191,22 +177,10 @@ function useInitialAnnouncement({ goal, what, why, boxes }: Guidance): void {
   useEffect(() => announce(first.current.filter(Boolean).join(' ')), []);
 }
 
-/** Prevents a click on the bubble from closing a menu or moving focus out of a field. */
-function usePreserveFocus(): void {
-  useEffect(() => {
-    const kinds = ['pointerdown', 'mousedown', 'touchstart'] as const;
-    const onPress = (event: Event) => {
-      if (!(event.target instanceof Element) || event.target.closest('.coach') === null) return;
-      // A glossary term needs these events to open its definition.
-      if (event.target.closest('.glossary-term') !== null) return;
-      event.stopPropagation();
-      if (event.type === 'mousedown') event.preventDefault();
-    };
-    for (const kind of kinds) globalThis.addEventListener(kind, onPress, true);
-    return () => {
-      for (const kind of kinds) globalThis.removeEventListener(kind, onPress, true);
-    };
-  }, []);
+/** Keeps a click on the bubble from moving the focus out of a field or menu, unless it opens a definition. */
+function preserveFocus(event: MouseEvent): void {
+  if (event.target instanceof Element && event.target.closest('.glossary-term') === null)
+    event.preventDefault();
 }
 
 function useJumpKey(jump: () => void): void {

@@ -10,6 +10,7 @@ import {
 } from '#session';
 import { continueInSolo } from '../../game/solo-run.ts';
 import { useServices } from '../../platform/services.ts';
+import { ActionButton } from '../../shell/controls/button.tsx';
 import { formatSimulatedClock } from '../room/clock-text.ts';
 import type { CounterfactualSearchState } from './use-replays.ts';
 import './avoidable-downtime.css';
@@ -104,18 +105,11 @@ function SavingItem(
       </div>
       <div className="app-row">
         {props.canFork && (
-          <button type="button" className="app-button" onClick={() => void retryWithFixes()}>
-            {t('spared.try')}
-          </button>
+          <ActionButton onPress={() => void retryWithFixes()}>{t('spared.try')}</ActionButton>
         )}
-        <button
-          type="button"
-          className="app-button"
-          data-kind="quiet"
-          onClick={() => props.onSeek(Math.max(saving.since, saving.outage - 1))}
-        >
+        <ActionButton kind="quiet" onPress={() => props.onSeek(Math.max(saving.since, saving.outage - 1))}>
           {t('spared.show')}
-        </button>
+        </ActionButton>
       </div>
     </li>
   );

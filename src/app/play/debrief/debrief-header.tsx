@@ -10,6 +10,7 @@ import { hrefOf } from '../../platform/routes/route.ts';
 import { navigate } from '../../platform/routes/use-route.ts';
 import { useServices } from '../../platform/services.ts';
 import { ContinueLink } from '../../shell/continue-link.tsx';
+import { ActionButton, LinkButton } from '../../shell/controls/button.tsx';
 import { MedalBadge } from '../../shell/medal-badge.tsx';
 
 interface Props {
@@ -43,9 +44,9 @@ export function DebriefHeader({ session, report, rootCauses, back, classControls
     >
       {back}
       {outcome === 'running' && back === undefined && (
-        <a className="app-button" data-kind="primary" href={hrefOf(resumeRoute)}>
+        <LinkButton kind="primary" href={hrefOf(resumeRoute)}>
           {t('actions.goOn')}
-        </a>
+        </LinkButton>
       )}
       {classControls}
       {back === undefined && classControls === undefined && <SoloActions session={session} report={report} />}
@@ -96,12 +97,8 @@ function SoloActions({ session, report }: Pick<Props, 'session' | 'report'>) {
   };
   return (
     <>
-      <button type="button" className="app-button" onClick={() => void retry(session.seed)}>
-        {t('actions.sameSeed')}
-      </button>
-      <button type="button" className="app-button" onClick={() => void retry(createRandomSeed())}>
-        {t('actions.newSeed')}
-      </button>
+      <ActionButton onPress={() => void retry(session.seed)}>{t('actions.sameSeed')}</ActionButton>
+      <ActionButton onPress={() => void retry(createRandomSeed())}>{t('actions.newSeed')}</ActionButton>
       {report.outcome !== 'running' && (
         <ContinueLink afterId={levelId} kind={report.outcome === 'won' ? 'primary' : undefined} />
       )}

@@ -4,6 +4,7 @@ import { SaveErrorPage } from '../../game/saves/save-error-page.tsx';
 import { hrefOf } from '../../platform/routes/route.ts';
 import { navigate } from '../../platform/routes/use-route.ts';
 import { useServices } from '../../platform/services.ts';
+import { LinkButton } from '../../shell/controls/button.tsx';
 import { LoadingScreen } from '../../shell/loading-screen.tsx';
 import { NoticePage } from '../../shell/notice-page.tsx';
 import { Redirect } from '../../shell/redirect.tsx';
@@ -31,9 +32,9 @@ export function DebriefScreen({ levelId }: { readonly levelId: string }) {
       tone="neutral"
       title={t('none.title')}
       actions={
-        <a className="app-button" data-kind="primary" href={hrefOf({ screen: 'briefing', levelId })}>
+        <LinkButton kind="primary" href={hrefOf({ screen: 'briefing', levelId })}>
           {t('none.briefing')}
-        </a>
+        </LinkButton>
       }
     >
       <p>{t('none.body')}</p>

@@ -1,6 +1,7 @@
 import { useEffect, useMemo, useRef } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { World } from '#domain';
+import { PlainButton } from '../../shell/controls/button.tsx';
 import { formatSimulatedClock } from '../room/clock-text.ts';
 import type { EventFormatter } from './event-formatter.ts';
 import { createTimelineMarks } from './timeline-model.ts';
@@ -27,17 +28,16 @@ export function DebriefEventList(props: {
     <ol className="event-log" ref={list} aria-label={t('log.title')}>
       {marks.map(({ event, tone }) => (
         <li key={event.id} data-event={event.id}>
-          <button
-            type="button"
+          <PlainButton
             className="event-line"
             data-tone={tone}
             data-past={event.at <= at}
             aria-current={event.id === current ? 'true' : undefined}
-            onClick={() => props.onSeek(event.at)}
+            onPress={() => props.onSeek(event.at)}
           >
             <span className="event-time">{formatSimulatedClock(world, event.at)}</span>
             <span>{props.formatEvent(event)}</span>
-          </button>
+          </PlainButton>
         </li>
       ))}
     </ol>

@@ -14,6 +14,7 @@ import {
   sumLoss,
   type TimedCommand,
 } from '#session';
+import { ActionButton } from '../../shell/controls/button.tsx';
 import { USER_MS_PER_MINUTE } from '../../shell/user-minutes.ts';
 import { formatSimulatedClock } from '../room/clock-text.ts';
 import { listProcessNotes } from './process-notes.ts';
@@ -200,9 +201,9 @@ function ActionItem({ actions: [first, ...related], children, world, onSeek }: A
       ))}
       {children}
       <div className="app-row">
-        <button type="button" className="app-button" data-size="small" onClick={() => onSeek(first.at)}>
+        <ActionButton size="small" onPress={() => onSeek(first.at)}>
           {t('mistakes.show')}
-        </button>
+        </ActionButton>
       </div>
     </li>
   );

@@ -1,6 +1,7 @@
 import { useTranslation } from 'react-i18next';
 import type { World } from '#domain';
 import type { Session } from '#session';
+import { ActionButton } from '../../shell/controls/button.tsx';
 import { ErrorBoundary } from '../../shell/error-boundary.tsx';
 import { formatSimulatedClock } from '../room/clock-text.ts';
 import type { EventFormatter } from './event-formatter.ts';
@@ -61,9 +62,9 @@ export function ReplayCards({
       </section>
       <div className="app-row">
         {canInspect && onResume !== null && (
-          <button type="button" className="app-button" onClick={() => void onResume(at)}>
+          <ActionButton onPress={() => void onResume(at)}>
             {t(classRun === undefined ? 'actions.fork' : 'actions.forkUngraded')}
-          </button>
+          </ActionButton>
         )}
         <ExportRunButton session={session} />
       </div>

@@ -4,6 +4,7 @@ import { useTranslation } from 'react-i18next';
 import { formatDuration, formatNumber } from '#i18n';
 import type { Session } from '#session';
 import { hrefOf } from '../../platform/routes/route.ts';
+import { ActionButton } from '../../shell/controls/button.tsx';
 import { formatDesignScores } from '../../shell/design-scores-text.ts';
 import { useLevelTitle } from '../../shell/level-title.ts';
 import { USER_MS_PER_MINUTE } from '../../shell/user-minutes.ts';
@@ -48,9 +49,7 @@ export function ShareResultCard({ session }: { readonly session: Session }) {
         value={text}
       />
       <div className="app-row">
-        <button type="button" className="app-button" onClick={copy}>
-          {t('debrief:share.copy')}
-        </button>
+        <ActionButton onPress={copy}>{t('debrief:share.copy')}</ActionButton>
         <span role="status">{isCopied && t('debrief:share.copied')}</span>
       </div>
     </section>

@@ -3,6 +3,7 @@ import { useTranslation } from 'react-i18next';
 import type { World } from '#domain';
 import { listDetectedNodeFailures } from '#domain/selectors';
 import { formatNumber } from '#i18n';
+import { ToggleButton } from '../../shell/controls/button.tsx';
 import { useElementSize } from '../../shell/use-element-size.ts';
 import { formatSimulatedClock } from '../room/clock-text.ts';
 import type { EventFormatter } from './event-formatter.ts';
@@ -78,16 +79,14 @@ export function DebriefTimeline(props: {
         {canZoom && (
           <div className="app-row">
             {[true, false].map((zooms) => (
-              <button
+              <ToggleButton
                 key={String(zooms)}
-                type="button"
-                className="app-button"
-                data-size="small"
-                aria-pressed={isZoomed === zooms}
-                onClick={() => setIsZoomed(zooms)}
+                size="small"
+                isSelected={isZoomed === zooms}
+                onPress={() => setIsZoomed(zooms)}
               >
                 {t(zooms ? 'timeline.close' : 'timeline.whole')}
-              </button>
+              </ToggleButton>
             ))}
           </div>
         )}

@@ -1,5 +1,6 @@
 import { useTranslation } from 'react-i18next';
 import { listTransitions, type Session } from '#session';
+import { ActionButton } from '../../shell/controls/button.tsx';
 
 /** Moves the debrief's time to the previous or next change of state. */
 export function TransitionStepper(props: {
@@ -20,24 +21,12 @@ export function TransitionStepper(props: {
   const forward = () => onSeek(listTimes().find((time) => time > at) ?? world.now);
   return (
     <div className="app-row">
-      <button
-        type="button"
-        className="app-button"
-        data-size="small"
-        aria-disabled={at <= start}
-        onClick={back}
-      >
+      <ActionButton size="small" isDisabled={at <= start} onPress={back}>
         <span aria-hidden="true">◀</span> {t('moment.stepBack')}
-      </button>
-      <button
-        type="button"
-        className="app-button"
-        data-size="small"
-        aria-disabled={at >= world.now}
-        onClick={forward}
-      >
+      </ActionButton>
+      <ActionButton size="small" isDisabled={at >= world.now} onPress={forward}>
         {t('moment.stepForward')} <span aria-hidden="true">▶</span>
-      </button>
+      </ActionButton>
     </div>
   );
 }

@@ -2,6 +2,7 @@ import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { DowntimeAccount, Medal, ScoreReport } from '#domain';
 import { formatPercent } from '#i18n';
+import { ActionButton } from '../../shell/controls/button.tsx';
 import type { CounterfactualSearchState } from './use-replays.ts';
 import {
   type Advice,
@@ -52,17 +53,11 @@ export function Verdict({ run, search, onShow, onRetry }: VerdictProps) {
         <AdviceCard advice={advice} isCompleted={report.outcome === 'won'}>
           {at !== undefined && (
             <div className="app-row">
-              <button type="button" className="app-button" onClick={() => onShow(at)}>
-                {t('verdict.advice.watch')}
-              </button>
+              <ActionButton onPress={() => onShow(at)}>{t('verdict.advice.watch')}</ActionButton>
               {onRetry !== undefined && at > 0 && (
-                <button
-                  type="button"
-                  className="app-button"
-                  onClick={() => void onRetry(Math.max(0, at - RETRY_LEAD_MS))}
-                >
+                <ActionButton onPress={() => void onRetry(Math.max(0, at - RETRY_LEAD_MS))}>
                   {t('verdict.advice.retry')}
-                </button>
+                </ActionButton>
               )}
             </div>
           )}

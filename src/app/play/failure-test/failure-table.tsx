@@ -3,6 +3,7 @@ import { useTranslation } from 'react-i18next';
 import type { World } from '#domain';
 import type { Trial } from '#session';
 import { ToneIcon } from '#ui';
+import { ActionButton, ToggleButton } from '../../shell/controls/button.tsx';
 import { describePart, describeResult, formatPart, getFailureKey } from './trial-text.ts';
 import '../../shell/data-table.css';
 import './failure-test.css';
@@ -45,7 +46,7 @@ export function FailureTable<T extends Trial>(props: FailureTableProps<T>) {
           const state = props.describeState?.(trial) ?? null;
           const isSelected = selected !== null && keyOf(selected) === keyOf(trial);
           return (
-            // A click on the button bubbles to the row, so both select it.
+            // The button is the keyboard alternative to clicking the row.
             <tr key={keyOf(trial)} data-selected={isSelected} onClick={() => onSelect(trial)}>
               <th scope="row">
                 {part.text} {part.detail !== null && <small>{part.detail}</small>}{' '}
@@ -57,27 +58,21 @@ export function FailureTable<T extends Trial>(props: FailureTableProps<T>) {
               </td>
               {extraColumn && <td>{extraColumn.render(trial)}</td>}
               <td className="failure-action">
-                <button
-                  type="button"
-                  className="app-button"
-                  data-kind="quiet"
-                  data-size="small"
-                  aria-pressed={isSelected}
+                <ToggleButton
+                  kind="quiet"
+                  size="small"
+                  isSelected={isSelected}
+                  onPress={() => onSelect(trial)}
                   aria-label={t('watch.label', {
                     part: `${formatPart(world, trial.part)} ${state ?? ''}`.trim(),
                   })}
                 >
                   {t('watch.open')}
-                </button>
+                </ToggleButton>
                 {isSelected && (
-                  <button
-                    type="button"
-                    className="app-button failure-skip"
-                    data-size="small"
-                    onClick={focusPlayback}
-                  >
+                  <ActionButton className="failure-skip" size="small" onPress={focusPlayback}>
                     {t('watch.skip')}
-                  </button>
+                  </ActionButton>
                 )}
               </td>
             </tr>

@@ -4,6 +4,7 @@ import type { World } from '#domain';
 import { countScoredUsers } from '#domain/selectors';
 import { minutes } from '#kernel';
 import { forkForFailureTest, type Session, sortTrials, TRIAL_LIMIT_MS, type Trial } from '#session';
+import { ActionButton } from '../../shell/controls/button.tsx';
 import { FailureTable } from './failure-table.tsx';
 import { FailureWatch } from './failure-watch.tsx';
 import { type FailureTestProgress, startFailureTest } from './start-failure-test.ts';
@@ -50,14 +51,9 @@ function Results({ session, fork }: { readonly session: Session; readonly fork: 
               {isRunning && t('progress', counts)}
               <span role="status">{!isRunning && t(status === 'finished' ? 'summary' : status, counts)}</span>
             </p>
-            <button
-              type="button"
-              className="app-button"
-              data-size="small"
-              onClick={isRunning ? cancel : start}
-            >
+            <ActionButton size="small" onPress={isRunning ? cancel : start}>
               {t(isRunning ? 'cancel' : 'again')}
-            </button>
+            </ActionButton>
           </div>
           <p className="failure-lead">{t('lead', { minutes: TRIAL_LIMIT_MS / minutes(1) })}</p>
           {Object.keys(fork.ledger.open).length > 0 && <p className="app-notice">{t('existingOutage')}</p>}

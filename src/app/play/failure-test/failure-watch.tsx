@@ -7,6 +7,7 @@ import { formatDuration, formatNumber } from '#i18n';
 import type { Session, Trial } from '#session';
 import { createFrozenSession, type FrozenSession } from '../../game/frozen-session.ts';
 import { getMarkedHardwareStore, getSelectionStore } from '../../game/selection.ts';
+import { ActionButton } from '../../shell/controls/button.tsx';
 import { ErrorBoundary } from '../../shell/error-boundary.tsx';
 import { ReadOnlyRoom } from '../rack-room/read-only-room.tsx';
 import { createPlayback, findPartHardware, LEAD_IN_MS, STEP_MS } from './playback.ts';
@@ -84,9 +85,9 @@ function PlaybackControls(props: {
   return (
     <>
       <strong>{formatPart(fork, trial.part)}</strong>
-      <button type="button" className="app-button" data-size="small" onClick={toggle}>
+      <ActionButton size="small" onPress={toggle}>
         {t(hasEnded ? 'watch.replay' : isPaused ? 'watch.play' : 'watch.pause')}
-      </button>
+      </ActionButton>
       <input
         type="range"
         aria-label={t('watch.time')}

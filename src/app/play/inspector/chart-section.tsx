@@ -6,6 +6,7 @@ import { chartStatePath, listClusterNodes } from '#domain/selectors';
 import type { Session } from '#session';
 import { SegmentedControl } from '#ui';
 import { ModalDialog } from '../../shell/confirm-dialog.tsx';
+import { ActionButton } from '../../shell/controls/button.tsx';
 import {
   describeLastTransition,
   describeTimers,
@@ -87,9 +88,9 @@ function Chart(props: ChartSectionProps & { readonly chartId: string; readonly c
       <FactList
         facts={[...describeTimers(world, chartId, last), ...describeLastTransition(session, chart, last)]}
       />
-      <button type="button" className="app-button" data-size="small" onClick={() => setEnlarged(true)}>
+      <ActionButton size="small" onPress={() => setEnlarged(true)}>
         {t('chart.enlarge')}
-      </button>
+      </ActionButton>
       {isEnlarged && (
         <ChartDialog name={props.inspection.name} diagram={diagram} onClose={() => setEnlarged(false)} />
       )}
@@ -151,9 +152,7 @@ function ChartDialog(props: {
         <TransitionList label={t('chart.all')} labels={labels} transitions={chart.transitions} />
       </section>
       <div className="app-row app-dialog-actions">
-        <button type="button" className="app-button" onClick={props.onClose}>
-          {t('chart.closeDialog')}
-        </button>
+        <ActionButton onPress={props.onClose}>{t('chart.closeDialog')}</ActionButton>
       </div>
     </ModalDialog>
   );

@@ -7,6 +7,7 @@ import { ToneIcon } from '#ui';
 import { getSelectionStore } from '../../game/selection.ts';
 import { useWorld } from '../../game/use-frame.ts';
 import type { PageId } from '../../handbook/pages.ts';
+import { ActionButton } from '../../shell/controls/button.tsx';
 import { GlossaryText } from '../../shell/glossary/glossary-text.tsx';
 import { ChartSection } from './chart-section.tsx';
 import { FactList } from './fact-list.tsx';
@@ -47,16 +48,9 @@ export function Inspector(props: InspectorPanelProps & { readonly selection: Sel
         <h2 className="app-eyebrow" id={titleId}>
           {t('title')}
         </h2>
-        <button
-          type="button"
-          className="app-button"
-          data-size="small"
-          data-kind="quiet"
-          aria-label={t('close')}
-          onClick={close}
-        >
+        <ActionButton size="small" kind="quiet" aria-label={t('close')} onPress={close}>
           <span aria-hidden="true">×</span>
-        </button>
+        </ActionButton>
       </div>
       {inspection === null ? (
         <p className="inspector-note">{t('missing')}</p>
@@ -148,24 +142,14 @@ function Links(props: InspectorPanelProps & { readonly world: World; readonly in
   return (
     <>
       {link !== null && server !== undefined && onOpenScreen !== undefined && (
-        <button
-          type="button"
-          className="app-button"
-          data-size="small"
-          onClick={() => open(link, server.name)}
-        >
+        <ActionButton size="small" onPress={() => open(link, server.name)}>
           {t(`open.${link.id}`)}
-        </button>
+        </ActionButton>
       )}
       {onHandbook !== undefined && (
-        <button
-          type="button"
-          className="app-button"
-          data-size="small"
-          onClick={() => onHandbook(inspection.page)}
-        >
+        <ActionButton size="small" onPress={() => onHandbook(inspection.page)}>
           {t('open.handbook')}
-        </button>
+        </ActionButton>
       )}
     </>
   );

@@ -16,6 +16,7 @@ import type { RackSide, SelectedCableKind } from '#rack/model';
 import type { RackScene } from '#rack/scene';
 import type { Session } from '#session';
 import type { RoomLayoutChoice } from '../../platform/store/settings.ts';
+import { ActionButton } from '../../shell/controls/button.tsx';
 import { ErrorBoundary } from '../../shell/error-boundary.tsx';
 import { useMinWidth } from '../../shell/use-min-width.ts';
 import { LazyClusterDisplay } from '../cluster-view/lazy-cluster-display.ts';
@@ -173,13 +174,9 @@ function RoomUnavailable({
   return (
     <div className="app-notice room-unavailable" data-trouble={error}>
       <p>{t(`room:rackTools.${error}`)}</p>
-      <button type="button" className="app-button" onClick={() => globalThis.location.reload()}>
-        {t('crash.reload')}
-      </button>{' '}
+      <ActionButton onPress={() => globalThis.location.reload()}>{t('crash.reload')}</ActionButton>{' '}
       {onWiring !== undefined && error !== 'lostContext' && (
-        <button type="button" className="app-button" onClick={onWiring}>
-          {t('room:wiring.open')}
-        </button>
+        <ActionButton onPress={onWiring}>{t('room:wiring.open')}</ActionButton>
       )}
     </div>
   );

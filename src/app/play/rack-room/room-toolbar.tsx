@@ -1,6 +1,7 @@
 import { useTranslation } from 'react-i18next';
 import type { DeviceId } from '#domain';
 import type { RackSide, SelectedCableKind } from '#rack/model';
+import { PlainButton } from '../../shell/controls/button.tsx';
 
 const cableOptions: readonly SelectedCableKind[] = ['auto', 'lan', 'crossover', 'fc', 'scsi', 'power'];
 
@@ -36,53 +37,49 @@ export function RoomToolbar(props: RoomToolbarProps) {
       )}
       <div className="room-view" data-scroll-x>
         {props.onParts !== undefined && (
-          <button type="button" className="room-tool" onClick={props.onParts}>
+          <PlainButton className="room-tool" onPress={props.onParts}>
             {t('parts.title')}
-          </button>
+          </PlainButton>
         )}
-        <button
-          type="button"
+        <PlainButton
           className="room-tool"
-          onClick={props.onFlip}
+          onPress={props.onFlip}
           aria-label={t('rackTools.flip', { side: other })}
         >
           ⇄ {other}
-        </button>
-        <button
-          type="button"
+        </PlainButton>
+        <PlainButton
           className="room-tool"
-          onClick={() => props.onZoom(1.35)}
+          onPress={() => props.onZoom(1.35)}
           aria-label={t('rackTools.zoomIn')}
         >
           +
-        </button>
-        <button
-          type="button"
+        </PlainButton>
+        <PlainButton
           className="room-tool"
-          onClick={() => props.onZoom(1 / 1.35)}
+          onPress={() => props.onZoom(1 / 1.35)}
           aria-label={t('rackTools.zoomOut')}
         >
           −
-        </button>
-        <button type="button" className="room-tool" onClick={props.onFit}>
+        </PlainButton>
+        <PlainButton className="room-tool" onPress={props.onFit}>
           {t('rackTools.fit')}
-        </button>
+        </PlainButton>
         {props.onWiring === undefined ? (
           <>
             <ZoomToDeviceSelect devices={props.devices} onZoomToDevice={props.onZoomToDevice} />
-            <button
-              type="button"
+            <PlainButton
               className="room-tool"
               aria-pressed={props.showsLabels}
-              onClick={props.onToggleLabels}
+              onPress={props.onToggleLabels}
             >
               {t('rackTools.portNames')}
-            </button>
+            </PlainButton>
           </>
         ) : (
-          <button type="button" className="room-tool" onClick={props.onWiring}>
+          <PlainButton className="room-tool" onPress={props.onWiring}>
             {t('wiring.open')}
-          </button>
+          </PlainButton>
         )}
       </div>
     </div>
@@ -126,16 +123,15 @@ function CableSelector(props: {
       {cableOptions
         .filter((cable) => cable !== 'scsi' || props.hasScsi)
         .map((cable) => (
-          <button
+          <PlainButton
             key={cable}
-            type="button"
             className="room-tool"
             aria-pressed={props.cable === cable}
-            onClick={() => props.onCable(cable)}
+            onPress={() => props.onCable(cable)}
           >
             <span className="room-swatch" data-cable={cable} aria-hidden="true" />
             {t(`rackTools.cable.${cable}`)}
-          </button>
+          </PlainButton>
         ))}
     </div>
   );

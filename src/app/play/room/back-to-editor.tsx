@@ -2,18 +2,19 @@ import { useTranslation } from 'react-i18next';
 import type { Game } from '../../game/game.ts';
 import { hrefOf } from '../../platform/routes/route.ts';
 import { stripEditorPlaySuffix } from '../../platform/store/custom-level-index.ts';
+import { LinkButton } from '../../shell/controls/button.tsx';
 
 /** Links back to the level editor if the run was started from it. */
 export function BackToEditorLink({ game }: { readonly game: Game }) {
   const { t } = useTranslation('app');
   if (!game.can.recording) return null;
   return (
-    <a
-      className="app-button workshop-back"
-      data-kind="primary"
+    <LinkButton
+      className="workshop-back"
+      kind="primary"
       href={hrefOf({ screen: 'editor', levelId: stripEditorPlaySuffix(game.session.level.id) })}
     >
       {t('own.workshopBack')}
-    </a>
+    </LinkButton>
   );
 }

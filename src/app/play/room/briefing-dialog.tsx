@@ -5,6 +5,7 @@ import { useCompiledLevelTitle } from '../../game/level-text.ts';
 import { modes } from '../../game/modes.ts';
 import { useStore } from '../../platform/store/external-store.ts';
 import { ModalDialog } from '../../shell/confirm-dialog.tsx';
+import { ActionButton } from '../../shell/controls/button.tsx';
 import { BriefingContent, BriefingTopologyAndObjectives } from '../briefing/briefing-sections.tsx';
 import { usePauseWhileMounted } from './use-pause-while-mounted.ts';
 
@@ -31,9 +32,9 @@ export function BriefingDialog(props: { readonly game: Game; readonly onClose: (
         </div>
       </section>
       <div className="app-row app-dialog-actions">
-        <button type="button" className="app-button" data-kind="primary" onClick={onClose}>
+        <ActionButton kind="primary" onPress={onClose}>
           {t('shell.close')}
-        </button>
+        </ActionButton>
       </div>
     </ModalDialog>
   );

@@ -6,6 +6,7 @@ import { listTechnicianCallOptions } from '#domain/selectors';
 import type { Resources } from '#i18n';
 import type { Session } from '#session';
 import { ModalDialog } from '../../shell/confirm-dialog.tsx';
+import { ActionButton } from '../../shell/controls/button.tsx';
 import { submitWithFeedback } from '../rack-room/hardware-commands.ts';
 import { formatPortName } from '../rack-room/port-text.ts';
 import { DialogFormActions } from './dialog-form-actions.tsx';
@@ -23,9 +24,9 @@ export function CallTechnicianButton({
   if (world.cluster === null) return null;
   return (
     <>
-      <button type="button" className="app-button" data-size="small" onClick={() => setOpen(true)}>
+      <ActionButton size="small" onPress={() => setOpen(true)}>
         {t('room:call.open')}
-      </button>
+      </ActionButton>
       {isOpen && <CallDialog session={session} onClose={() => setOpen(false)} />}
     </>
   );

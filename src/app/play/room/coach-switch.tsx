@@ -6,6 +6,7 @@ import { lazyView } from '#ui';
 import type { Game } from '../../game/game.ts';
 import { useSettings } from '../../platform/services.ts';
 import { createStore, useStore } from '../../platform/store/external-store.ts';
+import { ActionButton } from '../../shell/controls/button.tsx';
 import { ErrorBoundary } from '../../shell/error-boundary.tsx';
 import type { RoomHandle } from '../rack-room/room-pane.tsx';
 import type { PlayScreenPaneId } from '../rack-room/view.ts';
@@ -81,18 +82,12 @@ export function CoachOffer({ game }: { readonly game: Game }) {
   return (
     <p className="coach-offer" role="status">
       {t('offer')}{' '}
-      <button
-        type="button"
-        className="app-button"
-        data-size="small"
-        data-kind="primary"
-        onClick={() => answer(true)}
-      >
+      <ActionButton size="small" kind="primary" onPress={() => answer(true)}>
         {t('accept')}
-      </button>{' '}
-      <button type="button" className="app-button" data-size="small" onClick={() => answer(false)}>
+      </ActionButton>{' '}
+      <ActionButton size="small" onPress={() => answer(false)}>
         {t('decline')}
-      </button>
+      </ActionButton>
     </p>
   );
 }

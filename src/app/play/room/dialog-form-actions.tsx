@@ -1,4 +1,5 @@
 import { useTranslation } from 'react-i18next';
+import { ActionButton } from '../../shell/controls/button.tsx';
 
 /** The Cancel and submit buttons at the end of a form in a dialog. */
 export function DialogFormActions(props: {
@@ -9,12 +10,10 @@ export function DialogFormActions(props: {
   const { t } = useTranslation('app');
   return (
     <div className="app-row app-dialog-actions">
-      <button type="button" className="app-button" onClick={props.onCancel}>
-        {t('shell.cancel')}
-      </button>
-      <button type="submit" className="app-button" data-kind="primary" aria-disabled={props.isDisabled}>
+      <ActionButton onPress={props.onCancel}>{t('shell.cancel')}</ActionButton>
+      <ActionButton type="submit" kind="primary" isDisabled={props.isDisabled}>
         {props.submitLabel}
-      </button>
+      </ActionButton>
     </div>
   );
 }

@@ -1,5 +1,6 @@
 import { useSyncExternalStore } from 'react';
 import { useTranslation } from 'react-i18next';
+import { ActionButton } from '../../shell/controls/button.tsx';
 import { showNotice } from '../rack-room/notices.ts';
 
 const ENTER_ICON = 'M1 5V1h4M9 1h4v4M13 9v4H9M5 13H1V9';
@@ -16,17 +17,15 @@ export function FullScreenButton() {
       showNotice('warning', t(`play.fullScreen.${action}Failed`)),
     );
   return (
-    <button
-      type="button"
-      className="app-button"
+    <ActionButton
       aria-label={t(`play.fullScreen.${action}`)}
       title={t(`play.fullScreen.${action}`)}
-      onClick={toggle}
+      onPress={toggle}
     >
       <svg width="14" height="14" viewBox="0 0 14 14" aria-hidden="true" fill="none" stroke="currentColor">
         <path d={isFullScreen ? EXIT_ICON : ENTER_ICON} strokeWidth="1.75" />
       </svg>
-    </button>
+    </ActionButton>
   );
 }
 

@@ -8,6 +8,7 @@ import { canOpenRoute } from '../../platform/routes/page-host.ts';
 import { hrefOf } from '../../platform/routes/route.ts';
 import { useServices, useSettings } from '../../platform/services.ts';
 import { OfflineStatusItem } from '../../platform/updates/offline-status.tsx';
+import { ActionButton, LinkButton } from '../../shell/controls/button.tsx';
 import { useCoachToggle } from './coach-switch.tsx';
 import { hasGradualPanels } from './gradual/visible-panels.ts';
 import { OpenHandbookContext } from './handbook-provider.tsx';
@@ -21,9 +22,9 @@ interface GameMenuProps {
 
 const link = (text: string, href: string) => (
   <li>
-    <a className="app-button" data-kind="quiet" href={href}>
+    <LinkButton kind="quiet" href={href}>
       {text}
-    </a>
+    </LinkButton>
   </li>
 );
 
@@ -44,11 +45,9 @@ export function GameMenu({ game, onHelp, onBriefing, onRestart }: GameMenuProps)
   useCloseOnOutsideClick(root, isOpen, setIsOpen);
   const button = (text: string, run: () => void) => (
     <li>
-      <button
-        type="button"
-        className="app-button"
-        data-kind="quiet"
-        onClick={() => {
+      <ActionButton
+        kind="quiet"
+        onPress={() => {
           close();
           // A closing dialog restores focus to its opener. This item will be gone, so focus the menu button.
           root.current?.querySelector('button')?.focus();
@@ -56,7 +55,7 @@ export function GameMenu({ game, onHelp, onBriefing, onRestart }: GameMenuProps)
         }}
       >
         {text}
-      </button>
+      </ActionButton>
     </li>
   );
   return (
@@ -71,15 +70,13 @@ export function GameMenu({ game, onHelp, onBriefing, onRestart }: GameMenuProps)
         root.current?.querySelector('button')?.focus();
       }}
     >
-      <button
-        type="button"
-        className="app-button"
+      <ActionButton
         aria-label={`☰ ${t('room:play.menu')}`}
         aria-expanded={isOpen}
-        onClick={() => setIsOpen(!isOpen)}
+        onPress={() => setIsOpen(!isOpen)}
       >
         ☰ <span className="top-word">{t('room:play.menu')}</span>
-      </button>
+      </ActionButton>
       {isOpen && (
         <ul className="menu-list app-card">
           {coach !== null && button(t(coach.label), coach.toggle)}
@@ -116,7 +113,7 @@ function useCloseOnOutsideClick(
     const onPointer = (event: PointerEvent) => {
       if (event.target instanceof Node && root.current?.contains(event.target) !== true) setIsOpen(false);
     };
-    document.addEventListener('pointerdown', onPointer);
-    return () => document.removeEventListener('pointerdown', onPointer);
+    document.addEventListener('pointerdown', onPointer, true);
+    return () => document.removeEventListener('pointerdown', onPointer, true);
   }, [root, isOpen, setIsOpen]);
 }

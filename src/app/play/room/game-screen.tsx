@@ -7,6 +7,7 @@ import type { Refusal, RunRequest, SaveProblem } from '../../game/run-request.ts
 import { SaveErrorPage } from '../../game/saves/save-error-page.tsx';
 import { type RunActions, useRun } from '../../game/use-run.ts';
 import { useServices } from '../../platform/services.ts';
+import { ActionButton } from '../../shell/controls/button.tsx';
 import { CourseMapLink } from '../../shell/course-map-link.tsx';
 import { LoadingScreen } from '../../shell/loading-screen.tsx';
 import { NoticePage } from '../../shell/notice-page.tsx';
@@ -57,9 +58,9 @@ function OtherTabNotice(props: {
       title={t('otherTab.title')}
       actions={
         <>
-          <button type="button" className="app-button" data-kind="primary" onClick={props.onTakeOver}>
+          <ActionButton kind="primary" onPress={props.onTakeOver}>
             {t('otherTab.take')}
-          </button>
+          </ActionButton>
           {props.back}
         </>
       }

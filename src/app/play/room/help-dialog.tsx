@@ -3,6 +3,7 @@ import { hrefOf } from '../../platform/routes/route.ts';
 import { useSettings } from '../../platform/services.ts';
 import { shortcutActions } from '../../platform/store/shortcuts.ts';
 import { ModalDialog } from '../../shell/confirm-dialog.tsx';
+import { ActionButton, LinkButton } from '../../shell/controls/button.tsx';
 import { formatKeyName } from '../../shell/key-text.ts';
 import './help-dialog.css';
 
@@ -67,12 +68,12 @@ export function HelpDialog(props: { readonly isChallenge: boolean; readonly onCl
       <p className="app-text">{t('room:rackTools.hint')}</p>
       <p className="app-text">{t('room:help.more')}</p>
       <div className="app-row app-dialog-actions">
-        <a className="app-button" data-kind="quiet" href={hrefOf({ screen: 'settings' })}>
+        <LinkButton kind="quiet" href={hrefOf({ screen: 'settings' })}>
           {t('room:help.change')}
-        </a>
-        <button type="button" className="app-button" data-kind="primary" onClick={onClose}>
+        </LinkButton>
+        <ActionButton kind="primary" onPress={onClose}>
           {t('shell.close')}
-        </button>
+        </ActionButton>
       </div>
     </ModalDialog>
   );

@@ -7,6 +7,7 @@ import { formatDuration, translate } from '#i18n';
 import type { Game } from '../../game/game.ts';
 import { usePace } from '../../game/use-frame.ts';
 import { ConfirmDialog } from '../../shell/confirm-dialog.tsx';
+import { ActionButton } from '../../shell/controls/button.tsx';
 
 const formatRemaining = (spanMs: number): string => formatDuration(Math.ceil(spanMs / 1000) * 1000);
 
@@ -92,15 +93,13 @@ function SkipButton(props: { readonly game: Game; readonly world: World; readonl
   };
   return (
     <>
-      <button
-        type="button"
-        className="app-button"
-        data-size="small"
-        aria-disabled={pace === 'nextEvent'}
-        onClick={() => (isToLimit ? setIsConfirming(true) : game.pacer.setPace('nextEvent'))}
+      <ActionButton
+        size="small"
+        isDisabled={pace === 'nextEvent'}
+        onPress={() => (isToLimit ? setIsConfirming(true) : game.pacer.setPace('nextEvent'))}
       >
         {t(isToLimit ? 'jobs.skipToLimit' : 'jobs.skip')}
-      </button>
+      </ActionButton>
       {isConfirming && isToLimit && (
         <ConfirmDialog
           title={t('jobs.skipToLimit')}

@@ -4,6 +4,7 @@ import type { World } from '#domain';
 import { rows } from '#domain/selectors';
 import { lazyView } from '#ui';
 import type { Game } from '../../game/game.ts';
+import { ActionButton, ToggleButton } from '../../shell/controls/button.tsx';
 import { ErrorBoundary } from '../../shell/error-boundary.tsx';
 import { OpenHandbookContext } from './handbook-provider.tsx';
 import { loadConsoles } from './load-consoles.ts';
@@ -55,18 +56,12 @@ export function KvmPanel(props: {
         <ScreenSelector world={props.world} shown={shown} onSelect={props.onNode} />
         <div className="app-row">
           {dock.isAvailable && <DockButton dock={dock} />}
-          <button
-            type="button"
-            className="app-button kvm-size"
-            data-size="small"
-            data-kind="quiet"
-            onClick={() => setIsLarge(!isLarge)}
-          >
+          <ActionButton className="kvm-size" size="small" kind="quiet" onPress={() => setIsLarge(!isLarge)}>
             {isLarge ? t('room:kvm.smaller') : t('room:kvm.larger')}
-          </button>
-          <button type="button" className="app-button" data-size="small" onClick={props.onClose}>
+          </ActionButton>
+          <ActionButton size="small" onPress={props.onClose}>
             {t('room:kvm.close')}
-          </button>
+          </ActionButton>
         </div>
       </div>
       <div className="kvm-body" hidden={isCovered}>
@@ -110,15 +105,9 @@ function ScreenSelector(props: {
     <ul className="kvm-servers" aria-label={t('kvm.choose')}>
       {screens.map((name) => (
         <li key={name}>
-          <button
-            type="button"
-            className="app-button"
-            data-size="small"
-            aria-pressed={name === props.shown}
-            onClick={() => props.onSelect(name)}
-          >
+          <ToggleButton size="small" isSelected={name === props.shown} onPress={() => props.onSelect(name)}>
             {name === WORKSTATION_SCREEN ? t('kvm.workstation') : name}
-          </button>
+          </ToggleButton>
         </li>
       ))}
     </ul>
@@ -139,13 +128,11 @@ export function NoServersPanel(props: {
       <p>{t('kvm.empty')}</p>
       <div className="app-row">
         {props.onParts !== undefined && (
-          <button type="button" className="app-button" data-kind="primary" onClick={props.onParts}>
+          <ActionButton kind="primary" onPress={props.onParts}>
             {t('kvm.openShelf')}
-          </button>
+          </ActionButton>
         )}
-        <button type="button" className="app-button" onClick={props.onClose}>
-          {t('kvm.close')}
-        </button>
+        <ActionButton onPress={props.onClose}>{t('kvm.close')}</ActionButton>
       </div>
     </section>
   );
@@ -154,14 +141,13 @@ export function NoServersPanel(props: {
 function DockButton({ dock }: { readonly dock: ClusterDock }) {
   const { t } = useTranslation('cluster-view');
   return (
-    <button
-      type="button"
-      className="app-button kvm-dock"
-      data-size="small"
-      aria-pressed={dock.placement !== 'none'}
-      onClick={dock.toggle}
+    <ToggleButton
+      className="kvm-dock"
+      size="small"
+      isSelected={dock.placement !== 'none'}
+      onPress={dock.toggle}
     >
       {t('layout.dock')}
-    </button>
+    </ToggleButton>
   );
 }

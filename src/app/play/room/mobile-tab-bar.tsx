@@ -1,6 +1,7 @@
 import { use } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { Game } from '../../game/game.ts';
+import { PlainButton } from '../../shell/controls/button.tsx';
 import type { PlayScreenPaneId } from '../rack-room/view.ts';
 import { type VisiblePanels, VisiblePanelsContext } from './gradual/visible-panels.ts';
 
@@ -34,16 +35,15 @@ export function MobileTabBar({
   return (
     <nav className="tabs" aria-label={t('play.views')}>
       {tabs.map((tab) => (
-        <button
+        <PlainButton
           key={tab.id}
-          type="button"
           className="tab"
           aria-current={view === tab.id ? 'true' : undefined}
-          onClick={() => onView(tab.id)}
+          onPress={() => onView(tab.id)}
         >
           <span aria-hidden="true">{tab.sign}</span>
           {t(tab.key)}
-        </button>
+        </PlainButton>
       ))}
     </nav>
   );

@@ -5,6 +5,7 @@ import { findAnswerHints, isChallenge, type ObjectiveView } from '#session';
 import type { Game } from '../../game/game.ts';
 import { useHasSeenAnswer } from '../../game/use-seen-answer.ts';
 import { ConfirmDialog } from '../../shell/confirm-dialog.tsx';
+import { ActionButton } from '../../shell/controls/button.tsx';
 
 /** The button that reveals an objective's next hint. In a graded case, it warns before it gives the answer. */
 export function NextHint(props: {
@@ -30,15 +31,13 @@ export function NextHint(props: {
   return (
     <>
       {view.hintsShown < view.hints && (
-        <button
-          type="button"
-          className="app-button"
-          data-size="small"
+        <ActionButton
+          size="small"
           aria-label={t(`objectives.${label}For`, { objective })}
-          onClick={warns ? () => setConfirming(true) : reveal}
+          onPress={warns ? () => setConfirming(true) : reveal}
         >
           {t(`objectives.${label}`)}
-        </button>
+        </ActionButton>
       )}
       <p className="hint-cost" hidden={isChallenge(session.level)}>
         {t(

@@ -5,6 +5,7 @@ import type { ObjectiveView } from '#session';
 import type { Game } from '../../game/game.ts';
 import { getLocalizedLevelText } from '../../game/level-text.ts';
 import { useThrottledWorld } from '../../game/use-frame.ts';
+import { ActionButton } from '../../shell/controls/button.tsx';
 import { GlossaryScope, GlossaryText } from '../../shell/glossary/glossary-text.tsx';
 import { NextHint } from './next-hint.tsx';
 import { ObjectiveChecklist } from './objectives/objective-checklist.tsx';
@@ -66,9 +67,9 @@ export function ObjectivesPanel({
         ))}
       </ol>
       {world.goal.incident !== undefined && (
-        <button type="button" className="app-button" data-size="small" onClick={onBriefing}>
+        <ActionButton size="small" onPress={onBriefing}>
           {t('objectives.readBriefing')}
-        </button>
+        </ActionButton>
       )}
     </section>
   );

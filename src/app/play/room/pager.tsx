@@ -10,6 +10,7 @@ import type { Game } from '../../game/game.ts';
 import { getLocalizedLevelText } from '../../game/level-text.ts';
 import { useSettings } from '../../platform/services.ts';
 import { announce } from '../../shell/announcements.ts';
+import { PlainButton } from '../../shell/controls/button.tsx';
 import { isOnCallLevel } from '../pager/calls.ts';
 import {
   createPagerMessageSelector,
@@ -83,14 +84,13 @@ export function PagerPanel(props: {
         </ul>
       </div>
       {overflowCount > 0 && (
-        <button
-          type="button"
+        <PlainButton
           className="pager-more"
           aria-expanded={isExpanded}
-          onClick={() => setWantsAll(!isExpanded)}
+          onPress={() => setWantsAll(!isExpanded)}
         >
           {isExpanded ? t('pager.fewer') : t('pager.more', { count: overflowCount })}
-        </button>
+        </PlainButton>
       )}
     </section>
   );

@@ -1,5 +1,6 @@
 import { useTranslation } from 'react-i18next';
 import { hrefOf } from '../../platform/routes/route.ts';
+import { LinkButton } from '../../shell/controls/button.tsx';
 import { CourseMapLink } from '../../shell/course-map-link.tsx';
 import { NoticePage } from '../../shell/notice-page.tsx';
 
@@ -12,9 +13,9 @@ export function RestrictedLevelNotice({ pin }: { readonly pin: string }) {
       title={t('play.restricted.title')}
       actions={
         <>
-          <a className="app-button" data-kind="primary" href={hrefOf({ screen: 'class', pin })}>
+          <LinkButton kind="primary" href={hrefOf({ screen: 'class', pin })}>
             {t('play.restricted.back')}
-          </a>
+          </LinkButton>
           <CourseMapLink />
         </>
       }

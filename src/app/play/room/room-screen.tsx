@@ -6,6 +6,7 @@ import type { Game } from '../../game/game.ts';
 import { StorageWarning } from '../../game/saves/storage-warning.tsx';
 import { useThrottledWorld } from '../../game/use-frame.ts';
 import { useStore } from '../../platform/store/external-store.ts';
+import { ActionButton } from '../../shell/controls/button.tsx';
 import { NewBuildNotice } from '../../shell/new-build-notice.tsx';
 import { type GameLayoutProps, useChallengeViews } from '../challenge-views.ts';
 import { currentNoticeStore } from '../rack-room/notices.ts';
@@ -143,9 +144,9 @@ function NewerRulesNotice({ session }: { readonly session: Session }) {
   return (
     <p className="app-notice" role="status">
       {t('play.newerRules', { time: formatSimulatedClock(session.base.world, session.base.world.now) })}{' '}
-      <button type="button" className="app-button" data-size="small" onClick={() => setRead(true)}>
+      <ActionButton size="small" onPress={() => setRead(true)}>
         {t('play.understood')}
-      </button>
+      </ActionButton>
     </p>
   );
 }

@@ -4,6 +4,7 @@ import { getOutcome } from '#session';
 import type { Game } from '../../game/game.ts';
 import { useSessionValue } from '../../game/use-frame.ts';
 import { hrefOf } from '../../platform/routes/route.ts';
+import { LinkButton } from '../../shell/controls/button.tsx';
 import { showNotice } from '../rack-room/notices.ts';
 
 /**
@@ -32,9 +33,9 @@ export function RunEndedNotice({ game: { session, exit, can } }: { readonly game
   return (
     <div className="top-ended">
       <h2 className="u-hidden">{t(`play.ended.${outcome}`)}</h2>
-      <a ref={link} className="app-button" data-kind="primary" data-size="small" href={hrefOf(exit)}>
+      <LinkButton ref={link} kind="primary" size="small" href={hrefOf(exit)}>
         {can.debrief ? t('play.toDebrief') : <BackToTasksLabel />}
-      </a>
+      </LinkButton>
     </div>
   );
 }

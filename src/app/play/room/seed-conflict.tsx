@@ -1,4 +1,5 @@
 import { useTranslation } from 'react-i18next';
+import { ActionButton } from '../../shell/controls/button.tsx';
 import { NoticePage } from '../../shell/notice-page.tsx';
 
 /** Asks whether to resume or start over when a link's seed differs from that of the run in progress. */
@@ -16,12 +17,12 @@ export function SeedConflictPrompt(props: {
       title={t('conflict.title')}
       actions={
         <>
-          <button type="button" className="app-button" data-kind="primary" onClick={props.onResume}>
+          <ActionButton kind="primary" onPress={props.onResume}>
             {t('conflict.goOn', { running: currentSeed })}
-          </button>
-          <button type="button" className="app-button" onClick={props.onStartNew}>
+          </ActionButton>
+          <ActionButton onPress={props.onStartNew}>
             {t('conflict.startNew', { wanted: requestedSeed })}
-          </button>
+          </ActionButton>
         </>
       }
     >

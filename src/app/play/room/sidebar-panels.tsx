@@ -1,6 +1,7 @@
 import { useTranslation } from 'react-i18next';
 import type { World } from '#domain';
 import { cableStatusAtPort, computerState, rows } from '#domain/selectors';
+import { ActionButton, ToggleButton } from '../../shell/controls/button.tsx';
 import { formatPortName, getLinkStateTextKeys } from '../rack-room/port-text.ts';
 import { hasWorkstation, type ScreenId, WORKSTATION_SCREEN } from './screens.ts';
 
@@ -22,30 +23,28 @@ export function ServerScreenButtons(props: {
           const state = computerState(props.world, node.id);
           return (
             <li key={node.id}>
-              <button
-                type="button"
-                className="app-button screen-button"
+              <ToggleButton
+                className="screen-button"
                 aria-label={t('kvm.open', { node: node.name })}
-                aria-pressed={props.shown === node.id}
-                onClick={() => props.onOpen(node.name)}
+                isSelected={props.shown === node.id}
+                onPress={() => props.onOpen(node.name)}
               >
                 <ScreenIcon isLit={state === 'running' || state === 'noSystem' || state === 'setup'} />
                 {node.name}
-              </button>
+              </ToggleButton>
             </li>
           );
         })}
         {hasWorkstation(props.world) && (
           <li>
-            <button
-              type="button"
-              className="app-button screen-button"
-              aria-pressed={props.shown === WORKSTATION_SCREEN}
-              onClick={() => props.onOpen(WORKSTATION_SCREEN)}
+            <ToggleButton
+              className="screen-button"
+              isSelected={props.shown === WORKSTATION_SCREEN}
+              onPress={() => props.onOpen(WORKSTATION_SCREEN)}
             >
               <ScreenIcon isLit />
               {t('kvm.workstation')}
-            </button>
+            </ToggleButton>
           </li>
         )}
       </ul>
@@ -85,9 +84,9 @@ export function WiringSummary({ world, onOpen }: { readonly world: World; readon
             {down.length > MAX_LISTED && <li>{t('wiring.darkMore', { count: down.length - MAX_LISTED })}</li>}
           </ul>
         )}
-        <button type="button" className="app-button" data-size="small" onClick={onOpen}>
+        <ActionButton size="small" onPress={onOpen}>
           {t('wiring.open')}
-        </button>
+        </ActionButton>
       </div>
     </section>
   );

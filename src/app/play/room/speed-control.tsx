@@ -4,6 +4,7 @@ import { SegmentedControl } from '#ui';
 import type { Game } from '../../game/game.ts';
 import { usePace, useSessionValue } from '../../game/use-frame.ts';
 import { useStore } from '../../platform/store/external-store.ts';
+import { ActionButton } from '../../shell/controls/button.tsx';
 
 const speeds = { paused: 'paused', quarter: 0.25, '1': 1, '10': 10, '60': 60 } as const;
 const speedIds = ['paused', 'quarter', '1', '10', '60'] as const;
@@ -40,26 +41,24 @@ export function SpeedControl({ game }: { readonly game: Game }) {
         }))}
       />
       {canPause && (
-        <button
-          type="button"
-          className="app-button top-step"
+        <ActionButton
+          className="top-step"
           title={t('play.paceLabel.step')}
-          onClick={() => game.pacer.setPace('step')}
+          onPress={() => game.pacer.setPace('step')}
         >
           {t('play.paceShort.step')}
-        </button>
+        </ActionButton>
       )}
-      <button
-        type="button"
-        className="app-button top-next"
+      <ActionButton
+        className="top-next"
         aria-label={t('play.paceLabel.nextEvent')}
         title={t('play.paceLabel.nextEvent')}
-        aria-disabled={pace === 'nextEvent'}
-        onClick={() => game.pacer.setPace('nextEvent')}
+        isDisabled={pace === 'nextEvent'}
+        onPress={() => game.pacer.setPace('nextEvent')}
       >
         <span className="top-word">{t('play.paceShort.nextEvent')}</span>
         <NextIcon />
-      </button>
+      </ActionButton>
     </div>
   );
 }

@@ -4,6 +4,7 @@ import { describeCommand } from '#content';
 import { translate } from '#i18n';
 import type { Game } from '../../game/game.ts';
 import { useSessionValue } from '../../game/use-frame.ts';
+import { ActionButton } from '../../shell/controls/button.tsx';
 import { showNotice } from '../rack-room/notices.ts';
 import { formatSimulatedClock } from './clock-text.ts';
 
@@ -19,10 +20,10 @@ export function UndoButton({ game }: { readonly game: Game }) {
   if (action === null) return null;
   const label = t('undo.button', { deed: describeCommand(action.command, translate) });
   return (
-    <button type="button" className="app-button top-undo" aria-label={label} title={label} onClick={onUndo}>
+    <ActionButton className="top-undo" aria-label={label} title={label} onPress={onUndo}>
       <span aria-hidden="true">↶</span>
       <span className="top-word">{t('undo.word')}</span>
-    </button>
+    </ActionButton>
   );
 }
 

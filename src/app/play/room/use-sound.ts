@@ -36,13 +36,13 @@ export function useSoundWithCaptions({ session, disclosure }: Game): readonly So
     [audio, session],
   );
   useEffect(() => {
-    // Browsers block audio until the first user gesture.
+    // Browsers block audio until the first user gesture. Listen in the capture phase, because presses do not bubble.
     const unlock = () => void audio.unlock();
-    document.addEventListener('pointerdown', unlock);
-    document.addEventListener('keydown', unlock);
+    document.addEventListener('pointerdown', unlock, true);
+    document.addEventListener('keydown', unlock, true);
     return () => {
-      document.removeEventListener('pointerdown', unlock);
-      document.removeEventListener('keydown', unlock);
+      document.removeEventListener('pointerdown', unlock, true);
+      document.removeEventListener('keydown', unlock, true);
     };
   }, [audio]);
   return settings.captions ? captions : [];

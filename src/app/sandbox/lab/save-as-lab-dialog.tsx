@@ -6,6 +6,7 @@ import { navigate } from '../../platform/routes/use-route.ts';
 import { useServices } from '../../platform/services.ts';
 import { afterPaint } from '../../shell/after-paint.ts';
 import { DialogCloseActions, ModalDialog } from '../../shell/confirm-dialog.tsx';
+import { ActionButton } from '../../shell/controls/button.tsx';
 import { useResolvedValue } from '../../shell/use-resolved-value.ts';
 import { formatFault } from '../fault-labels.ts';
 import { analyzeRun, listUngradedStoppedServers, type RunAnalysis, SETTLE_MS } from './analyze-run.ts';
@@ -60,19 +61,17 @@ function CreateLabDialog({ run, onClose }: Props) {
         )}
       </div>
       <div className="app-row app-dialog-actions">
-        <button type="button" className="app-button" onClick={onClose}>
+        <ActionButton onPress={onClose}>
           {t(analysis?.causes.length === 0 ? 'app:shell.close' : 'app:shell.cancel')}
-        </button>
+        </ActionButton>
         {analysis !== null && analysis.causes.length > 0 && (
-          <button
-            type="button"
-            className="app-button"
-            data-kind="primary"
-            aria-disabled={state === 'creating'}
-            onClick={() => void create().catch(() => setState('failed'))}
+          <ActionButton
+            kind="primary"
+            isDisabled={state === 'creating'}
+            onPress={() => void create().catch(() => setState('failed'))}
           >
             {t('dialog.create')}
-          </button>
+          </ActionButton>
         )}
       </div>
     </ModalDialog>

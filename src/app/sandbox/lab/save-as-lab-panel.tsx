@@ -5,6 +5,7 @@ import { loadTranslations } from '#i18n';
 import { lazyView } from '#ui';
 import type { Game } from '../../game/game.ts';
 import { canOpenRoute } from '../../platform/routes/page-host.ts';
+import { ActionButton } from '../../shell/controls/button.tsx';
 
 const SaveAsLabDialog = lazyView(async () => {
   const [module] = await Promise.all([import('./save-as-lab-dialog.tsx'), loadTranslations('editor')]);
@@ -26,9 +27,9 @@ export function SaveAsLabPanel({ game }: { readonly game: Game }) {
         {t('lab.title')}
       </h2>
       <div className="app-row">
-        <button type="button" className="app-button" data-size="small" onClick={open}>
+        <ActionButton size="small" onPress={open}>
           {t('lab.save')}
-        </button>
+        </ActionButton>
       </div>
       <Suspense fallback={null}>
         {/* On a narrow screen, the side panel can be hidden while the dialog is open. */}

@@ -3,6 +3,7 @@ import { useTranslation } from 'react-i18next';
 import { type Exam, type ExamEvidence, formatCertificateNumber } from '#exam';
 import { selectTranslation } from '#i18n';
 import { hrefOf, type Route } from '../../platform/routes/route.ts';
+import { ActionButton, LinkButton } from '../../shell/controls/button.tsx';
 import { useExamPageContext } from './exam-page-context.ts';
 
 /** One practice certificate. It is printed on its own page. */
@@ -50,18 +51,12 @@ export function CertificatePage(props: {
       <main className="app-page exam" id="main" tabIndex={-1}>
         <div className="app-row certificate-tools">
           {props.tools}
-          <button
-            type="button"
-            className="app-button"
-            data-kind="primary"
-            disabled={props.isIncomplete}
-            onClick={() => window.print()}
-          >
+          <ActionButton kind="primary" isDisabled={props.isIncomplete} onPress={() => window.print()}>
             {t('certificate.print')}
-          </button>
-          <a className="app-button" data-kind="quiet" href={hrefOf(props.back)}>
+          </ActionButton>
+          <LinkButton kind="quiet" href={hrefOf(props.back)}>
             {t('result.toResult')}
-          </a>
+          </LinkButton>
         </div>
         {props.children}
       </main>

@@ -4,6 +4,7 @@ import { type ExamAction, type ExamAttempt, type ExamTask, isTaskComplete } from
 import { hrefOf } from '../../platform/routes/route.ts';
 import { navigate } from '../../platform/routes/use-route.ts';
 import { ConfirmDialog } from '../../shell/confirm-dialog.tsx';
+import { ActionButton, LinkButton } from '../../shell/controls/button.tsx';
 import { ErrorBoundary } from '../../shell/error-boundary.tsx';
 import { QuestionView } from '../questions/question.tsx';
 import { useExamPageContext } from './exam-page-context.ts';
@@ -63,29 +64,25 @@ export function CurrentTaskPage(props: {
             {t('run.flag')}
           </label>
           <div className="app-row">
-            <button type="button" className="app-button" disabled={now === 0} onClick={() => goTo(now - 1)}>
+            <ActionButton isDisabled={now === 0} onPress={() => goTo(now - 1)}>
               {t('run.before')}
-            </button>
-            <button
-              type="button"
-              className="app-button"
-              data-kind={task.kind === 'item' || isTaskComplete(task, items) ? 'primary' : undefined}
-              disabled={now === tasks.length - 1}
-              onClick={() => goTo(now + 1)}
+            </ActionButton>
+            <ActionButton
+              kind={task.kind === 'item' || isTaskComplete(task, items) ? 'primary' : undefined}
+              isDisabled={now === tasks.length - 1}
+              onPress={() => goTo(now + 1)}
             >
               {t('run.next')}
-            </button>
+            </ActionButton>
           </div>
         </div>
         <TaskList tasks={tasks} currentIndex={now} onTask={goTo} />
         <div className="app-row">
-          <button type="button" className="app-button" onClick={() => setEnding(true)}>
-            {t(keyOf('run.finish'))}
-          </button>
+          <ActionButton onPress={() => setEnding(true)}>{t(keyOf('run.finish'))}</ActionButton>
           {wayOut !== null && (
-            <a className="app-button" data-kind="quiet" href={hrefOf(wayOut)}>
+            <LinkButton kind="quiet" href={hrefOf(wayOut)}>
               {t('run.leave')}
-            </a>
+            </LinkButton>
           )}
           {isEnding && (
             <ConfirmDialog
@@ -126,17 +123,15 @@ function LabIntro(props: {
       {minutes !== undefined && <p className="exam-quiet">{t('run.minutes', { minutes })}</p>}
       {task.endedAt === null ? (
         <div>
-          <button
-            type="button"
-            className="app-button"
-            data-kind="primary"
-            onClick={() => {
+          <ActionButton
+            kind="primary"
+            onPress={() => {
               act({ act: 'beginRoom' });
               navigate(pageOf('room'));
             }}
           >
             {t(task.begunAt === null ? `${keys}.enter` : `${keys}.goOn`)}
-          </button>
+          </ActionButton>
         </div>
       ) : (
         <p>{t(`${keys}.ended`)}</p>
@@ -164,17 +159,15 @@ function TaskList(props: {
           ];
           return (
             <li key={task.id}>
-              <button
-                type="button"
-                className="app-button"
+              <ActionButton
                 data-done={isTaskComplete(task, items)}
                 data-flagged={task.isFlagged}
                 aria-current={index === props.currentIndex ? 'step' : undefined}
                 aria-label={labelParts.join(', ')}
-                onClick={() => props.onTask(index)}
+                onPress={() => props.onTask(index)}
               >
                 {index + 1}
-              </button>
+              </ActionButton>
             </li>
           );
         })}

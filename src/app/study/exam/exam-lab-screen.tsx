@@ -7,6 +7,7 @@ import { navigate } from '../../platform/routes/use-route.ts';
 import { CurrentObjectiveBar } from '../../play/room/objectives/current-objective-bar.tsx';
 import { GameLayout } from '../../play/room/room-screen.tsx';
 import { ConfirmDialog } from '../../shell/confirm-dialog.tsx';
+import { ActionButton, LinkButton } from '../../shell/controls/button.tsx';
 import { LoadingScreen } from '../../shell/loading-screen.tsx';
 import type { LabTask } from './exam-labs.ts';
 import { useExamPageContext } from './exam-page-context.ts';
@@ -105,9 +106,9 @@ function FinishButton({ game, onEnd }: PanelProps) {
   };
   return (
     <>
-      <button type="button" className="app-button" data-size="small" onClick={() => setEnding(true)}>
+      <ActionButton size="small" onPress={() => setEnding(true)}>
         {t(`${keys}.endRoom`)}
-      </button>
+      </ActionButton>
       {isEnding && (
         <ConfirmDialog
           title={t(`${keys}.endSure`)}
@@ -125,13 +126,8 @@ function BackToTasks({ isNext = false }: { readonly isNext?: boolean }) {
   const { t } = useTranslation('exam');
   const { pageOf } = useExamPageContext();
   return (
-    <a
-      className="app-button"
-      data-size="small"
-      data-kind={isNext ? 'primary' : undefined}
-      href={hrefOf(pageOf())}
-    >
+    <LinkButton size="small" kind={isNext ? 'primary' : undefined} href={hrefOf(pageOf())}>
       {t('run.back')}
-    </a>
+    </LinkButton>
   );
 }

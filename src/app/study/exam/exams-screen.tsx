@@ -5,6 +5,7 @@ import { selectTranslation } from '#i18n';
 import { hrefOf } from '../../platform/routes/route.ts';
 import { CERTIFICATIONS } from '../../platform/routes/study-routes.ts';
 import { useServices } from '../../platform/services.ts';
+import { LinkButton } from '../../shell/controls/button.tsx';
 import { useResolvedValue } from '../../shell/use-resolved-value.ts';
 import { type ExamRecord, parseExamRecord } from './exam-record.ts';
 import { examRoute } from './exam-route.ts';
@@ -57,9 +58,9 @@ function ExamRow({ exam, record }: { readonly exam: Exam; readonly record: ExamR
           {facts} · {record.running === null ? attempts : t('list.running')}
         </p>
       </div>
-      <a className="app-button" aria-label={`${t('list.open')}: ${title}`} href={hrefOf(examRoute(exam.id))}>
+      <LinkButton aria-label={`${t('list.open')}: ${title}`} href={hrefOf(examRoute(exam.id))}>
         {t('list.open')}
-      </a>
+      </LinkButton>
     </li>
   );
 }

@@ -3,6 +3,7 @@ import { useTranslation } from 'react-i18next';
 import type { Game } from '../../game/game.ts';
 import { hrefOf } from '../../platform/routes/route.ts';
 import { GameScreen } from '../../play/room/game-screen.tsx';
+import { LinkButton } from '../../shell/controls/button.tsx';
 import { createLabRequest, type LabRef, type LabSource } from './exam-labs.ts';
 
 /** Starts or resumes a lab or performance task. Give it the task's ID as its `key`. */
@@ -16,11 +17,7 @@ export function OpenLab(props: {
   const { mode, source, task, children } = props;
   // Every exam action creates a new source and task, which must not open the lab again.
   const [request] = useState(() => createLabRequest(mode, source, task));
-  const back = (
-    <a className="app-button" href={hrefOf(source.pageOf())}>
-      {t('run.back')}
-    </a>
-  );
+  const back = <LinkButton href={hrefOf(source.pageOf())}>{t('run.back')}</LinkButton>;
   return (
     <GameScreen request={request} back={back}>
       {(game, { restart }) => children(game, restart)}

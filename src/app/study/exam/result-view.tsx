@@ -16,6 +16,7 @@ import { openAnswerHistory, recordExamReview } from '../../platform/progress/ans
 import { hrefOf, type Route } from '../../platform/routes/route.ts';
 import { listExamCertifications } from '../../platform/routes/study-routes.ts';
 import { useServices } from '../../platform/services.ts';
+import { ActionButton, LinkButton } from '../../shell/controls/button.tsx';
 import { downloadJson } from '../../shell/download.ts';
 import { ErrorBoundary } from '../../shell/error-boundary.tsx';
 import { QuestionView } from '../questions/question.tsx';
@@ -49,11 +50,7 @@ export function ResultView(props: ResultViewProps & { readonly missing: ReactNod
   const { part, evidence, partOf, missing } = props;
   if (part === null) return <Result {...props} />;
   const save = evidence.rooms[part];
-  const back = (
-    <a className="app-button" href={hrefOf(partOf())}>
-      {t('result.toResult')}
-    </a>
-  );
+  const back = <LinkButton href={hrefOf(partOf())}>{t('result.toResult')}</LinkButton>;
   return save === undefined ? missing : <LabDebrief save={save} levelId={part} back={back} />;
 }
 
@@ -86,17 +83,15 @@ function Result(props: ResultViewProps) {
           {result.points < 1000 && note !== undefined && <p>{note}</p>}
           <div className="app-row">
             {offersCertificate(evidence) && (
-              <a className="app-button" data-kind="primary" href={hrefOf(partOf('certificate'))}>
+              <LinkButton kind="primary" href={hrefOf(partOf('certificate'))}>
                 {t('certificate.title')}
-              </a>
+              </LinkButton>
             )}
-            <button
-              type="button"
-              className="app-button"
-              onClick={() => downloadJson(`${exam.id}-${formatCertificateNumber(evidence)}.json`, evidence)}
+            <ActionButton
+              onPress={() => downloadJson(`${exam.id}-${formatCertificateNumber(evidence)}.json`, evidence)}
             >
               {t('result.evidence')}
-            </button>
+            </ActionButton>
             {props.actions}
           </div>
           {!isQuiz(exam) && <p className="exam-quiet">{t('result.honest')}</p>}
@@ -199,13 +194,9 @@ function ReviewedTask(props: Pick<ResultViewProps, 'evidence' | 'partOf'> & { re
         <p>{t('result.grade', { grade: evidence.result.rooms[task.id] ?? 0 })}</p>
         {evidence.rooms[task.id] !== undefined && (
           <p>
-            <a
-              className="app-button"
-              aria-label={`${t('result.debrief')}: ${title}`}
-              href={hrefOf(partOf(task.id))}
-            >
+            <LinkButton aria-label={`${t('result.debrief')}: ${title}`} href={hrefOf(partOf(task.id))}>
               {t('result.debrief')}
-            </a>
+            </LinkButton>
           </p>
         )}
       </>

@@ -7,6 +7,7 @@ import { createRandomSeed } from '../../game/random-seed.ts';
 import { hrefOf } from '../../platform/routes/route.ts';
 import type { CrossTabStore } from '../../platform/store/cross-tab-store.ts';
 import { useStore } from '../../platform/store/external-store.ts';
+import { ActionButton } from '../../shell/controls/button.tsx';
 import type { ExamRecord, PastAttemptSummary } from './exam-record.ts';
 import { canStartAttempt, startAttempt } from './exam-record.ts';
 import { examRoute } from './exam-route.ts';
@@ -67,15 +68,9 @@ export function StartPage({
           </ul>
           <div className="app-row">
             {mode !== 'review' && (
-              <button
-                type="button"
-                className="app-button"
-                data-kind="primary"
-                disabled={!canStart}
-                onClick={begin}
-              >
+              <ActionButton kind="primary" isDisabled={!canStart} onPress={begin}>
                 {t(isGraded ? 'start.begin' : 'lms.beginPractice')}
-              </button>
+              </ActionButton>
             )}
             {!isGraded && <p>{t(`lms.${mode}`)}</p>}
             {isGraded && !isOneSitting && <p>{attempts}</p>}

@@ -3,6 +3,7 @@ import { useTranslation } from 'react-i18next';
 import { translate } from '#i18n';
 import { GameScreen } from '../../play/room/game-screen.tsx';
 import { GameLayout } from '../../play/room/room-screen.tsx';
+import { LinkButton } from '../../shell/controls/button.tsx';
 import { NoticePage } from '../../shell/notice-page.tsx';
 import { createExerciseRequest } from './exercise-request.ts';
 import { HandbookExercisePanel } from './handbook-exercise-panel.tsx';
@@ -19,9 +20,9 @@ export function ExerciseScreen({ room, back }: ExerciseScreenProps) {
   const { t } = useTranslation('practice');
   const request = useMemo(() => createExerciseRequest({ screen: 'try', room, back }), [room, back]);
   const link = (
-    <a className="app-button" data-kind="primary" data-size="small" href={back ?? '#/practice'}>
+    <LinkButton kind="primary" size="small" href={back ?? '#/practice'}>
       {t('try.back')}
-    </a>
+    </LinkButton>
   );
   const renderMissing = () => (
     <NoticePage tone="neutral" title={t('try.missing')} actions={link}>

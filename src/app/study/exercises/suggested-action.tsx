@@ -1,4 +1,5 @@
 import { useTranslation } from 'react-i18next';
+import { ActionButton } from '../../shell/controls/button.tsx';
 
 /** A suggested action and a button that performs it. */
 export function SuggestedAction({
@@ -23,15 +24,9 @@ export function SuggestedAction({
           </strong>
         )}
       </span>
-      <button
-        type="button"
-        className="app-button"
-        data-size="small"
-        aria-label={`${t('try.do')}: ${label}`}
-        onClick={onRun}
-      >
+      <ActionButton size="small" aria-label={`${t('try.do')}: ${label}`} onPress={onRun}>
         {t('try.do')}
-      </button>
+      </ActionButton>
     </li>
   );
 }

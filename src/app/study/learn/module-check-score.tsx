@@ -2,6 +2,7 @@ import type { CheckScreen, LearningModule } from 'virtual:learning-path';
 import { useTranslation } from 'react-i18next';
 import { type ModuleRoute, moduleRoute } from '../../platform/routes/module-route.ts';
 import { hrefOf } from '../../platform/routes/route.ts';
+import { ActionButton } from '../../shell/controls/button.tsx';
 import { localize } from '../../shell/module-title.ts';
 import { type PageAction, PageButtons } from './module-frame.tsx';
 import type { Answers } from './use-answers.ts';
@@ -41,11 +42,7 @@ export function ModuleCheckScore(props: {
         </ul>
       )}
       <PageButtons route={route} action={props.next}>
-        {missed.length > 0 && (
-          <button type="button" className="app-button" onClick={props.onRetry}>
-            {t('check.retry')}
-          </button>
-        )}
+        {missed.length > 0 && <ActionButton onPress={props.onRetry}>{t('check.retry')}</ActionButton>}
       </PageButtons>
     </div>
   );

@@ -4,6 +4,7 @@ import type { PathStep } from '../../platform/progress/learning-path.ts';
 import type { ModuleRoute } from '../../platform/routes/module-route.ts';
 import { hrefOf } from '../../platform/routes/route.ts';
 import { ContinueLink, useNextStep, useStepAction } from '../../shell/continue-link.tsx';
+import { ActionButton, LinkButton } from '../../shell/controls/button.tsx';
 import { formatModuleTitle } from '../../shell/module-title.ts';
 
 /** The label and effect of a page's main button. */
@@ -55,9 +56,9 @@ export function ModuleFrame(props: {
               {t('skip')}
             </ContinueLink>
           )}
-          <a className="app-button" data-kind="quiet" href={route.back ?? COURSE_MAP}>
+          <LinkButton kind="quiet" href={route.back ?? COURSE_MAP}>
             {t(route.back === null ? 'courseMap' : 'close')}
-          </a>
+          </LinkButton>
         </nav>
       </header>
       <main id="main" tabIndex={-1}>
@@ -67,7 +68,7 @@ export function ModuleFrame(props: {
   );
 }
 
-/** The buttons at the end of a page. The main button stays focusable while it is unavailable. */
+/** The buttons at the end of a page. */
 export function PageButtons(props: {
   readonly route: ModuleRoute;
   readonly action: PageAction;
@@ -79,24 +80,22 @@ export function PageButtons(props: {
   const { route, action, isUnavailable = false } = props;
   return (
     <div className="app-row learn-buttons">
-      <button
+      <ActionButton
         ref={props.ref}
         type="submit"
-        className="app-button"
-        data-kind="primary"
-        aria-disabled={isUnavailable}
-        onClick={(event) => {
-          event.preventDefault();
-          if (!isUnavailable) action.run();
-        }}
+        kind="primary"
+        isDisabled={isUnavailable}
+        // Being the submit button lets Enter press it from an answer option. The form is never sent.
+        onClickCapture={(event) => event.preventDefault()}
+        onPress={action.run}
       >
         {action.label}
-      </button>
+      </ActionButton>
       {props.children}
       {route.page > 1 && (
-        <a className="app-button" data-kind="quiet" href={hrefOf({ ...route, page: route.page - 1 })}>
+        <LinkButton kind="quiet" href={hrefOf({ ...route, page: route.page - 1 })}>
           {t('previous')}
-        </a>
+        </LinkButton>
       )}
     </div>
   );

@@ -8,6 +8,7 @@ import { hrefOf } from '../../platform/routes/route.ts';
 import { useServices } from '../../platform/services.ts';
 import type { CrossTabStore } from '../../platform/store/cross-tab-store.ts';
 import { useStore } from '../../platform/store/external-store.ts';
+import { LinkButton } from '../../shell/controls/button.tsx';
 import { LoadingScreen } from '../../shell/loading-screen.tsx';
 import { NoticePage } from '../../shell/notice-page.tsx';
 import { useResolvedValue } from '../../shell/use-resolved-value.ts';
@@ -45,9 +46,9 @@ export function PerformanceTasksScreen({ path }: { readonly path: readonly strin
       <PracticeTaskScreen key={id} id={id} nextId={orderedIds[orderedIds.indexOf(id) + 1]} solved={solved} />
     );
   const toList = (
-    <a className="app-button" data-kind="primary" href={hrefOf(taskRoute())}>
+    <LinkButton kind="primary" href={hrefOf(taskRoute())}>
       {t('task.toList')}
-    </a>
+    </LinkButton>
   );
   return (
     <NoticePage tone="neutral" title={t('task.missing')} actions={toList}>

@@ -6,6 +6,7 @@ import type { Game } from '../../game/game.ts';
 import { hrefOf } from '../../platform/routes/route.ts';
 import type { CrossTabStore } from '../../platform/store/cross-tab-store.ts';
 import { ConfirmDialog, ModalDialog } from '../../shell/confirm-dialog.tsx';
+import { ActionButton, LinkButton } from '../../shell/controls/button.tsx';
 import type { LabSource } from '../exam/exam-labs.ts';
 import { OpenLab } from '../exam/open-lab.tsx';
 import { TaskResultView } from '../exam/task/task-result.tsx';
@@ -49,15 +50,13 @@ function PracticeTask(props: PracticeTaskProps & { readonly game: Game; readonly
   };
   return (
     <TaskWorkspace game={game}>
-      <button type="button" className="app-button" data-kind="primary" onClick={check}>
+      <ActionButton kind="primary" onPress={check}>
         {t('task.check')}
-      </button>
-      <button type="button" className="app-button" onClick={() => setRestarting(true)}>
-        {t('task.restart')}
-      </button>
-      <a className="app-button" data-kind="quiet" href={hrefOf(taskRoute())}>
+      </ActionButton>
+      <ActionButton onPress={() => setRestarting(true)}>{t('task.restart')}</ActionButton>
+      <LinkButton kind="quiet" href={hrefOf(taskRoute())}>
         {t('task.toList')}
-      </a>
+      </LinkButton>
       {isRestarting && (
         <ConfirmDialog
           title={t('task.restartSure')}
@@ -76,21 +75,18 @@ function PracticeTask(props: PracticeTaskProps & { readonly game: Game; readonly
           <TaskResultView level={game.session.level} result={result} />
 
           <div className="app-row app-dialog-actions">
-            <button type="button" className="app-button" onClick={() => setResult(null)}>
+            <ActionButton onPress={() => setResult(null)}>
               {t(result.isSolved ? 'app:shell.close' : 'task.keepWorking')}
-            </button>
+            </ActionButton>
             {result.isSolved ? (
-              <a
-                className="app-button"
-                data-kind="primary"
+              <LinkButton
+                kind="primary"
                 href={hrefOf(nextId === undefined ? taskRoute() : taskRoute(nextId))}
               >
                 {t(nextId === undefined ? 'task.toList' : 'task.next')}
-              </a>
+              </LinkButton>
             ) : (
-              <button type="button" className="app-button" onClick={onRestart}>
-                {t('task.restart')}
-              </button>
+              <ActionButton onPress={onRestart}>{t('task.restart')}</ActionButton>
             )}
           </div>
         </ModalDialog>

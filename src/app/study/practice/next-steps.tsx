@@ -4,6 +4,7 @@ import type { PageId } from '../../handbook/pages.ts';
 import type { ObjectiveReadiness } from '../../platform/progress/readiness.ts';
 import { QUIZ_SETUP_ROUTE } from '../../platform/routes/study-routes.ts';
 import { navigate } from '../../platform/routes/use-route.ts';
+import { ActionButton } from '../../shell/controls/button.tsx';
 import { useLevelTitleLookup } from '../../shell/level-title.ts';
 import { useResolvedValue } from '../../shell/use-resolved-value.ts';
 import { useObjectiveName } from './study-hooks.ts';
@@ -28,14 +29,9 @@ export function NextSteps(props: { readonly stores: StudyStores; readonly readin
           {t('steps.lab', { title: levelTextOf(nextLab).title })}
         </RouteButton>
       )}
-      <button
-        type="button"
-        className="app-button"
-        aria-label={`${t('steps.quiz')}: ${nameOf(objective.id)}`}
-        onClick={createQuiz}
-      >
+      <ActionButton aria-label={`${t('steps.quiz')}: ${nameOf(objective.id)}`} onPress={createQuiz}>
         {t('steps.quiz')}
-      </button>
+      </ActionButton>
     </div>
   );
 }

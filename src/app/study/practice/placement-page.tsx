@@ -6,6 +6,7 @@ import { type ObjectiveReadiness, READINESS_RULES } from '../../platform/progres
 import { CERTIFICATIONS } from '../../platform/routes/study-routes.ts';
 import { useStore } from '../../platform/store/external-store.ts';
 import { ConfirmDialog } from '../../shell/confirm-dialog.tsx';
+import { ActionButton } from '../../shell/controls/button.tsx';
 import { ReadinessLinks } from '../exam/readiness-links.tsx';
 import { NextSteps } from './next-steps.tsx';
 import { QuizReview, QuizScore } from './quiz-review.tsx';
@@ -40,9 +41,9 @@ export function PlacementPage({ stores }: { readonly stores: StudyStores }) {
           <li>{t('placement.noAttempt')}</li>
         </ul>
         <div className="app-row">
-          <button type="button" className="app-button" data-kind="primary" onClick={start}>
+          <ActionButton kind="primary" onPress={start}>
             {t('placement.start')}
-          </button>
+          </ActionButton>
         </div>
       </section>
     </StudyPage>
@@ -64,9 +65,7 @@ function PlacementResult(props: {
       <QuizScore answers={answers}>
         <p className="app-text">{t('plan.caveat', { answers: READINESS_RULES.minAnswers })}</p>
         <div className="app-row">
-          <button type="button" className="app-button" onClick={() => setRetaking(true)}>
-            {t('placement.retake')}
-          </button>
+          <ActionButton onPress={() => setRetaking(true)}>{t('placement.retake')}</ActionButton>
         </div>
       </QuizScore>
       <StartingModuleCard answers={answers} />

@@ -14,6 +14,7 @@ import {
 } from '../../platform/routes/study-routes.ts';
 import { navigate } from '../../platform/routes/use-route.ts';
 import { useStore } from '../../platform/store/external-store.ts';
+import { ActionButton } from '../../shell/controls/button.tsx';
 import { ReadinessLinks } from '../exam/readiness-links.tsx';
 import { getNextQuestionRoute, getPracticeQueue } from './practice-queue.ts';
 import { useObjectiveName, useReadinessInput } from './study-hooks.ts';
@@ -162,16 +163,14 @@ function QueueRow(props: {
         <strong>{name}</strong>
         <p className="study-quiet">{t('standing', { due, fresh, known: queue.known })}</p>
       </div>
-      <button
-        type="button"
-        className="app-button"
-        data-kind={props.isPrimary ? 'primary' : undefined}
-        disabled={due + fresh === 0}
+      <ActionButton
+        kind={props.isPrimary ? 'primary' : undefined}
+        isDisabled={due + fresh === 0}
         aria-label={`${label}: ${name}`}
-        onClick={() => navigate(getNextQuestionRoute(objective, schedule))}
+        onPress={() => navigate(getNextQuestionRoute(objective, schedule))}
       >
         {label}
-      </button>
+      </ActionButton>
     </li>
   );
 }

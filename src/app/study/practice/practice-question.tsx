@@ -1,6 +1,7 @@
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { type Answer, type ExamQuestion, isCorrectAnswer } from '#exam';
+import { ActionButton } from '../../shell/controls/button.tsx';
 import { QuestionForm } from './question-form.tsx';
 
 interface PracticeQuestionViewProps {
@@ -34,9 +35,9 @@ export function PracticeQuestionView(props: PracticeQuestionViewProps) {
           onChoose={setChosen}
           onSubmit={() => (isAnswered ? onNext() : onAnswer(chosen))}
         >
-          <button type="button" className="app-button" data-kind="quiet" onClick={onEnd}>
+          <ActionButton kind="quiet" onPress={onEnd}>
             {t('end')}
-          </button>
+          </ActionButton>
         </QuestionForm>
       </main>
     </div>

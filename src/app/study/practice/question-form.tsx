@@ -1,5 +1,6 @@
 import { type FormEvent, type ReactNode, useEffect, useRef } from 'react';
 import { type Answer, type ExamQuestion, isCompleteAnswer } from '#exam';
+import { ActionButton } from '../../shell/controls/button.tsx';
 import { ErrorBoundary } from '../../shell/error-boundary.tsx';
 import { QuestionView } from '../questions/question.tsx';
 
@@ -48,15 +49,9 @@ export function QuestionForm(props: QuestionFormProps) {
       </ErrorBoundary>
       {feedback !== null && <p role="status">{isGraded && feedback}</p>}
       <div className="app-row">
-        <button
-          ref={submitButton}
-          type="submit"
-          className="app-button"
-          data-kind="primary"
-          disabled={!canSubmit}
-        >
+        <ActionButton ref={submitButton} type="submit" kind="primary" isDisabled={!canSubmit}>
           {props.submitLabel}
-        </button>
+        </ActionButton>
         {props.children}
       </div>
     </form>

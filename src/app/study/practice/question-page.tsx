@@ -6,6 +6,7 @@ import { createRandomSeed } from '../../game/random-seed.ts';
 import { getAnswerGrade } from '../../platform/progress/answer-history.ts';
 import { PRACTICE_ROUTE } from '../../platform/routes/study-routes.ts';
 import { navigate } from '../../platform/routes/use-route.ts';
+import { ActionButton } from '../../shell/controls/button.tsx';
 import { LoadingScreen } from '../../shell/loading-screen.tsx';
 import { useResolvedValue } from '../../shell/use-resolved-value.ts';
 import { QuestionView } from '../questions/question.tsx';
@@ -98,9 +99,9 @@ function RetiredQuestion({ item, route, seed }: InactiveQuestionProps & { readon
           <p role="status">{isAnswered && t(verdict)}</p>
           {!isAnswered && (
             <div className="app-row">
-              <button type="button" className="app-button" disabled={chosen.length === 0} onClick={check}>
+              <ActionButton isDisabled={chosen.length === 0} onPress={check}>
                 {t('practice:answer')}
-              </button>
+              </ActionButton>
             </div>
           )}
         </div>

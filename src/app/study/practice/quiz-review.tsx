@@ -1,6 +1,7 @@
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { QuizKind } from '../../platform/progress/quiz.ts';
+import { ActionButton, PlainButton } from '../../shell/controls/button.tsx';
 import { ErrorBoundary } from '../../shell/error-boundary.tsx';
 import { QuestionView } from '../questions/question.tsx';
 import { useObjectiveName, useRevealedKey } from './study-hooks.ts';
@@ -41,13 +42,13 @@ export function QuizReview({ stores, kind, seed, answers }: QuizReviewProps) {
       <h2>{t('review.title')}</h2>
       <div className="app-row">
         {missed.length > 0 && (
-          <button type="button" className="app-button" data-size="small" onClick={() => expand(missed, true)}>
+          <ActionButton size="small" onPress={() => expand(missed, true)}>
             {t('review.expandMissed')}
-          </button>
+          </ActionButton>
         )}
-        <button type="button" className="app-button" data-size="small" onClick={() => expand(answers, false)}>
+        <ActionButton size="small" onPress={() => expand(answers, false)}>
           {t('review.collapseAll')}
-        </button>
+        </ActionButton>
       </div>
       <ol className="study-stack">
         {answers.map((question, index) => (
@@ -78,14 +79,14 @@ function ReviewedQuestion(
   useRevealedKey(props.stores, item.id, isExpanded);
   return (
     <li className="app-card study-reviewed">
-      <button type="button" aria-expanded={isExpanded} onClick={props.onToggle}>
+      <PlainButton aria-expanded={isExpanded} onPress={props.onToggle}>
         <span>
           <strong>{props.name}</strong> · {nameOf(item.objective)}
         </span>
         <span className="study-badge" data-rating={outcome}>
           {t(`review.outcome.${outcome}`)}
         </span>
-      </button>
+      </PlainButton>
       {isExpanded && (
         <ErrorBoundary name={props.name}>
           <QuestionView item={item} answer={answer} seed={props.seed} isExplained />

@@ -9,6 +9,7 @@ import {
 } from '../../platform/progress/quiz.ts';
 import { PRACTICE_ROUTE } from '../../platform/routes/study-routes.ts';
 import { ConfirmDialog } from '../../shell/confirm-dialog.tsx';
+import { ActionButton } from '../../shell/controls/button.tsx';
 import { QuestionForm } from './question-form.tsx';
 import { useRevealedKey } from './study-hooks.ts';
 import { RouteButton } from './study-page.tsx';
@@ -46,13 +47,9 @@ export function QuizRunner({ stores, kind, quiz }: QuizRunnerProps) {
         </header>
         {question && <QuizQuestion key={question.id} kind={kind} quiz={quiz} question={question} act={act} />}
         <div className="app-row">
-          <button
-            type="button"
-            className="app-button"
-            onClick={() => (hasOpenQuestion ? setEnding(true) : act({ act: 'finish' }))}
-          >
+          <ActionButton onPress={() => (hasOpenQuestion ? setEnding(true) : act({ act: 'finish' }))}>
             {t(`${kind}.end`)}
-          </button>
+          </ActionButton>
           <RouteButton route={PRACTICE_ROUTE} kind="quiet">
             {t('run.leave')}
           </RouteButton>
@@ -94,15 +91,11 @@ function QuizQuestion(
       onChoose={(chosen) => act({ act: 'choose', answer: chosen })}
       onSubmit={() => act({ act: isGraded ? 'next' : 'submit' })}
     >
-      {!isGraded && (
-        <button type="button" className="app-button" onClick={() => act({ act: 'skip' })}>
-          {t('run.skip')}
-        </button>
-      )}
+      {!isGraded && <ActionButton onPress={() => act({ act: 'skip' })}>{t('run.skip')}</ActionButton>}
       {quiz.feedback === 'end' && quiz.current > 0 && (
-        <button type="button" className="app-button" data-kind="quiet" onClick={() => act({ act: 'back' })}>
+        <ActionButton kind="quiet" onPress={() => act({ act: 'back' })}>
           {t('run.back')}
-        </button>
+        </ActionButton>
       )}
     </QuestionForm>
   );

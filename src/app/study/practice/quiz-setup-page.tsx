@@ -7,6 +7,7 @@ import { CERTIFICATIONS, QUIZ_ROUTE } from '../../platform/routes/study-routes.t
 import { navigate } from '../../platform/routes/use-route.ts';
 import { useStore } from '../../platform/store/external-store.ts';
 import { ConfirmDialog } from '../../shell/confirm-dialog.tsx';
+import { ActionButton } from '../../shell/controls/button.tsx';
 import { drawQuizQuestions, listQuizCandidates } from './select-questions.ts';
 import { useObjectiveName, useStudyRecords } from './study-hooks.ts';
 import { RouteButton, StudyPage } from './study-page.tsx';
@@ -69,22 +70,12 @@ export function QuizSetupPage({ stores }: { readonly stores: StudyStores }) {
         <div className="app-card study-card">
           <h2>{t('setup.objectives')}</h2>
           <div className="app-row">
-            <button
-              type="button"
-              className="app-button"
-              data-size="small"
-              onClick={() => update({ objectives: null })}
-            >
+            <ActionButton size="small" onPress={() => update({ objectives: null })}>
               {t('setup.selectAll')}
-            </button>
-            <button
-              type="button"
-              className="app-button"
-              data-size="small"
-              onClick={() => update({ objectives: [] })}
-            >
+            </ActionButton>
+            <ActionButton size="small" onPress={() => update({ objectives: [] })}>
               {t('setup.selectNone')}
-            </button>
+            </ActionButton>
           </div>
           {CERTIFICATIONS.map((exam) => (
             <fieldset key={exam}>
@@ -128,13 +119,11 @@ export function QuizSetupPage({ stores }: { readonly stores: StudyStores }) {
             {available > 0 ? summary : t(`setup.empty.${hasObjectives ? settings.filter : 'all'}`)}
           </p>
           <div className="app-row">
-            <button type="submit" className="app-button" data-kind="primary" disabled={available === 0}>
+            <ActionButton type="submit" kind="primary" isDisabled={available === 0}>
               {t('quiz.start')}
-            </button>
+            </ActionButton>
             {available === 0 && hasObjectives && (
-              <button type="button" className="app-button" onClick={() => update({ filter: 'all' })}>
-                {t('setup.includeAll')}
-              </button>
+              <ActionButton onPress={() => update({ filter: 'all' })}>{t('setup.includeAll')}</ActionButton>
             )}
           </div>
         </div>

@@ -3,6 +3,7 @@ import { useTranslation } from 'react-i18next';
 import { canOpenRoute } from '../../platform/routes/page-host.ts';
 import { hrefOf, type Route } from '../../platform/routes/route.ts';
 import { PRACTICE_ROUTE } from '../../platform/routes/study-routes.ts';
+import { LinkButton } from '../../shell/controls/button.tsx';
 import { NoticePage } from '../../shell/notice-page.tsx';
 
 /** The layout of a study page. It focuses its heading, because it can replace a quiz without a URL change. */
@@ -43,9 +44,9 @@ export function RouteButton(props: {
 }) {
   if (!canOpenRoute(props.route)) return null;
   return (
-    <a className="app-button" data-kind={props.kind} href={hrefOf(props.route)}>
+    <LinkButton kind={props.kind} href={hrefOf(props.route)}>
       {props.children}
-    </a>
+    </LinkButton>
   );
 }
 

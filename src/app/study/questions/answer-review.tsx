@@ -4,6 +4,7 @@ import type { Answer, ExamQuestion } from '#exam';
 import { loadTranslations } from '#i18n';
 import { lazyView } from '#ui';
 import { ModalDialog } from '../../shell/confirm-dialog.tsx';
+import { ActionButton } from '../../shell/controls/button.tsx';
 import { ErrorBoundary } from '../../shell/error-boundary.tsx';
 import { useResolvedValue } from '../../shell/use-resolved-value.ts';
 import { loadBuiltInQuestion } from './retired-questions.ts';
@@ -62,9 +63,9 @@ function WatchButton(props: AnswerPlaybackProps) {
   const close = () => setOpen(false);
   const dialog = (
     <ModalDialog title={t('review.watch')} size="page" onClose={close}>
-      <button type="button" className="app-button playback-close" data-size="small" onClick={close}>
+      <ActionButton className="playback-close" size="small" onPress={close}>
         {t('app:shell.close')}
-      </button>
+      </ActionButton>
       <ErrorBoundary name={t('review.watch')}>
         <Suspense fallback={<p role="status">{t('app:shell.loading')}</p>}>
           <AnswerPlayback {...props} />
@@ -74,9 +75,9 @@ function WatchButton(props: AnswerPlaybackProps) {
   );
   return (
     <>
-      <button type="button" className="app-button" data-size="small" onClick={() => setOpen(true)}>
+      <ActionButton size="small" onPress={() => setOpen(true)}>
         {t('review.watch')}
-      </button>
+      </ActionButton>
       {isOpen && <OutsideForm>{dialog}</OutsideForm>}
     </>
   );

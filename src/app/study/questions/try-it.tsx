@@ -2,6 +2,7 @@ import { useEffect, useRef } from 'react';
 import { useTranslation } from 'react-i18next';
 import { canOpenRoute } from '../../platform/routes/page-host.ts';
 import { hrefOf, type Route } from '../../platform/routes/route.ts';
+import { LinkButton } from '../../shell/controls/button.tsx';
 
 /** The ID of the question whose exercise was opened last, so that focus can return to its link. */
 let lastOpenedId: string | null = null;
@@ -19,16 +20,15 @@ export function TryItLink({ id }: { readonly id: string }) {
   const exercise: Route = { screen: 'try', room: id, back: location.hash };
   if (!canOpenRoute(exercise)) return null;
   return (
-    <a
+    <LinkButton
       ref={link}
-      className="app-button"
-      data-size="small"
+      size="small"
       href={hrefOf(exercise)}
       onClick={() => {
         lastOpenedId = id;
       }}
     >
       {t('try.open')}
-    </a>
+    </LinkButton>
   );
 }

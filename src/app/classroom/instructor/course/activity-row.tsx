@@ -3,6 +3,7 @@ import { useTranslation } from 'react-i18next';
 import { type ActivityUpdate, type Gradebook, isUnfinished } from '#classroom';
 import { hrefOf } from '../../../platform/routes/route.ts';
 import { ConfirmDialog } from '../../../shell/confirm-dialog.tsx';
+import { LinkButton } from '../../../shell/controls/button.tsx';
 import { ActivityItem, RowButton } from '../../trainee/activity-item.tsx';
 import { describeOrderProblem, listSettingTexts, type NamedActivity } from '../../trainee/activity-text.ts';
 import { IntroductionLink } from '../../trainee/introduction-link.tsx';
@@ -48,14 +49,13 @@ export function ActivityRow({ isArranging, ...props }: RowProps & { readonly isA
         <>
           <IntroductionLink moduleId={settings.introduction} isPresented />
           {!isLms && <RunControls {...props} />}
-          <a
-            className="app-button"
-            data-size="small"
+          <LinkButton
+            size="small"
             aria-label={`${t('activities.dashboard')}: ${name}`}
             href={hrefOf({ screen: 'trainer', classId: id, view: kind === 'lab' ? 'desks' : 'exam' })}
           >
             {t('activities.dashboard')}
-          </a>
+          </LinkButton>
         </>
       )}
     </ActivityItem>

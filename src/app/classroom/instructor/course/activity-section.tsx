@@ -4,8 +4,8 @@ import { type Gradebook, isAssigned, type PlannedActivity } from '#classroom';
 import { ok } from '#kernel';
 import { ApiErrorNotice } from '../../../platform/api/api-error-notice.tsx';
 import { useServices } from '../../../platform/services.ts';
+import { ActionButton } from '../../../shell/controls/button.tsx';
 import { withNames } from '../../trainee/activity-text.ts';
-import { SmallButton } from '../form-controls.tsx';
 import { type SendChange, useInstructorQuery } from '../instructor-api.ts';
 import { ActivityRow } from './activity-row.tsx';
 import { AddActivityButtons } from './add-activity.tsx';
@@ -35,21 +35,18 @@ export function ActivitySection({ gradebook, send }: SectionProps) {
       {!isLms && (
         <div className="class-tools">
           {next !== undefined && (
-            <button
-              type="button"
-              className="app-button"
-              data-kind="primary"
-              onClick={() =>
+            <ActionButton
+              kind="primary"
+              onPress={() =>
                 void send('POST', `courses/${course.id}/activities/${next.id}`, { state: 'current' })
               }
             >
               {t('activities.next', { name: next.name })}
-            </button>
+            </ActionButton>
           )}
-          <SmallButton
-            label={t(isArranging ? 'activities.done' : 'activities.edit')}
-            onClick={() => setArranging(!isArranging)}
-          />
+          <ActionButton size="small" onPress={() => setArranging(!isArranging)}>
+            {t(isArranging ? 'activities.done' : 'activities.edit')}
+          </ActionButton>
           {isArranging && <AddToCourse courseId={course.id} send={send} />}
         </div>
       )}

@@ -2,7 +2,8 @@ import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { ActivityKind } from '#classroom';
 import { selectTranslation } from '#i18n';
-import { Choice, Field, FormDialog, SmallButton } from '../form-controls.tsx';
+import { ActionButton } from '../../../shell/controls/button.tsx';
+import { Choice, Field, FormDialog } from '../form-controls.tsx';
 import { groupLevelChoices, useLevelChoices } from '../level-choices.ts';
 import { type AddDialogProps, useSelection } from './add-dialog.ts';
 import { QuizDialog } from './quiz-dialog.tsx';
@@ -18,7 +19,9 @@ export function AddActivityButtons(props: Omit<AddDialogProps, 'onClose'>) {
   return (
     <>
       {(['lab', 'quiz', 'exam'] as const).map((kind) => (
-        <SmallButton key={kind} label={t(`add.${kind}`)} onClick={() => setAdding(kind)} />
+        <ActionButton size="small" key={kind} onPress={() => setAdding(kind)}>
+          {t(`add.${kind}`)}
+        </ActionButton>
       ))}
       {Dialog && <Dialog {...props} onClose={() => setAdding(null)} />}
     </>

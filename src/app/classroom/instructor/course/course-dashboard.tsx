@@ -11,12 +11,13 @@ import { ApiErrorNotice } from '../../../platform/api/api-error-notice.tsx';
 import { validateResponse } from '../../../platform/api/use-api-query.ts';
 import { hrefOf } from '../../../platform/routes/route.ts';
 import { navigate } from '../../../platform/routes/use-route.ts';
+import { ActionButton, LinkButton } from '../../../shell/controls/button.tsx';
 import { downloadText } from '../../../shell/download.ts';
 import { LoadingScreen } from '../../../shell/loading-screen.tsx';
 import { AdmissionControls } from '../admission.tsx';
 import { JoinDetailsHeader } from '../class-header.tsx';
 import { ClassUnavailablePage } from '../class-unavailable-page.tsx';
-import { FormDialog, NameField, SmallButton } from '../form-controls.tsx';
+import { FormDialog, NameField } from '../form-controls.tsx';
 import { type SendChange, useChanges, useInstructorQuery } from '../instructor-api.ts';
 import { ExpiryWarning, formatExpiry, RetentionButtons } from '../retention/retention-controls.tsx';
 import { RosterDialog } from '../roster/roster-dialog.tsx';
@@ -98,8 +99,12 @@ function RosterTools({ gradebook, send }: { readonly gradebook: Gradebook; reado
   };
   return (
     <div className="class-tools">
-      <SmallButton label={t('roster:title')} onClick={() => setImporting(true)} />
-      <SmallButton label={t('gradebook.show')} onClick={showGradebook} />
+      <ActionButton size="small" onPress={() => setImporting(true)}>
+        {t('roster:title')}
+      </ActionButton>
+      <ActionButton size="small" onPress={showGradebook}>
+        {t('gradebook.show')}
+      </ActionButton>
       {isImporting && <RosterDialog gradebook={gradebook} send={send} onClose={() => setImporting(false)} />}
     </div>
   );
@@ -121,9 +126,9 @@ function CourseTools({ course, send }: { readonly course: ClassRecord; readonly 
     navigate(NEW_COURSE_ROUTE);
   };
   const link = (label: string, classId: string | null, view: 'desks' | 'handout' | 'notes') => (
-    <a className="app-button" data-size="small" href={hrefOf({ screen: 'trainer', classId, view })}>
+    <LinkButton size="small" href={hrefOf({ screen: 'trainer', classId, view })}>
       {label}
-    </a>
+    </LinkButton>
   );
   return (
     <div className="class-tools">
@@ -132,12 +137,18 @@ function CourseTools({ course, send }: { readonly course: ClassRecord; readonly 
       {link(t('tools.notes'), id, 'notes')}
       {!settings.course?.isLms && (
         <>
-          <SmallButton label={t('tools.rename')} onClick={() => setRenaming(true)} />
-          <SmallButton label={t('tools.copy')} onClick={withPlan(copy)} />
-          <SmallButton
-            label={t('plan.export')}
-            onClick={withPlan((plan) => downloadText(`${plan.title}.yaml`, formatPlanFile(plan)))}
-          />
+          <ActionButton size="small" onPress={() => setRenaming(true)}>
+            {t('tools.rename')}
+          </ActionButton>
+          <ActionButton size="small" onPress={withPlan(copy)}>
+            {t('tools.copy')}
+          </ActionButton>
+          <ActionButton
+            size="small"
+            onPress={withPlan((plan) => downloadText(`${plan.title}.yaml`, formatPlanFile(plan)))}
+          >
+            {t('plan.export')}
+          </ActionButton>
         </>
       )}
       <RetentionButtons record={course} send={send} />

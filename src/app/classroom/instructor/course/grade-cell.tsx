@@ -2,6 +2,7 @@ import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { AttemptResult, GradebookCell, GradebookRow } from '#classroom';
 import { hrefOf } from '../../../platform/routes/route.ts';
+import { ActionButton, LinkButton } from '../../../shell/controls/button.tsx';
 import { ActivityResult } from '../../trainee/activity-result.tsx';
 import type { NamedActivity } from '../../trainee/activity-text.ts';
 import { describeSittings } from '../../trainee/exam-sittings.tsx';
@@ -31,17 +32,15 @@ export function GradeCell({ send, ...props }: GradeCellProps) {
       <div className="grade-cell">
         <WorkLink {...props} />
         {send !== null && (
-          <button
-            type="button"
-            className="app-button"
-            data-size="small"
-            data-kind="quiet"
+          <ActionButton
+            size="small"
+            kind="quiet"
             aria-label={label}
             title={label}
-            onClick={() => setAdjusting(true)}
+            onPress={() => setAdjusting(true)}
           >
             <span aria-hidden="true">✎</span>
-          </button>
+          </ActionButton>
         )}
       </div>
       {notes.length > 0 && <small className="grade-notes">{notes.join(' · ')}</small>}
@@ -71,10 +70,10 @@ function WorkLink({ row, activity, index }: Omit<GradeCellProps, 'send'>) {
         ? hrefOf({ screen: 'trainer', classId: activity.id, view: { seat: cell.seat } })
         : hrefOfExamPage(activity.id, { paper: cell.seat });
     return (
-      <a className="app-button" data-size="small" href={href}>
+      <LinkButton size="small" href={href}>
         {result}
         {subject}
-      </a>
+      </LinkButton>
     );
   }
   const noteOf = ({ attempt, ungraded }: AttemptResult) => {
@@ -83,10 +82,10 @@ function WorkLink({ row, activity, index }: Omit<GradeCellProps, 'send'>) {
   };
   return (
     <>
-      <button type="button" className="app-button" data-size="small" onClick={() => setOpen(true)}>
+      <ActionButton size="small" onPress={() => setOpen(true)}>
         {result}
         {subject}
-      </button>
+      </ActionButton>
       {isOpen && (
         <AttemptsDialog
           classId={activity.id}

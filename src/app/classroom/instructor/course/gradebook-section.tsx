@@ -1,7 +1,7 @@
 import { useTranslation } from 'react-i18next';
 import { type Gradebook, gradingRules } from '#classroom';
+import { ActionButton } from '../../../shell/controls/button.tsx';
 import { download, downloadText } from '../../../shell/download.ts';
-import { SmallButton } from '../form-controls.tsx';
 import type { SendChange } from '../instructor-api.ts';
 import { formatCsv } from '../spreadsheet/csv.ts';
 import { createGradebookWorkbook, gradebookTableNames, gradebookTables } from './gradebook-export.ts';
@@ -45,23 +45,27 @@ export function GradebookSection({
             </select>
           </label>
         )}
-        <SmallButton
-          label={t('export.xlsx')}
-          onClick={() =>
+        <ActionButton
+          size="small"
+          onPress={() =>
             void createGradebookWorkbook(gradebook).then((file) => download(`${title}.xlsx`, file))
           }
-        />
+        >
+          {t('export.xlsx')}
+        </ActionButton>
         {gradebookTableNames.map((name) => (
-          <SmallButton
+          <ActionButton
+            size="small"
             key={name}
-            label={t(`export.${name}`)}
-            onClick={() =>
+            onPress={() =>
               downloadText(
                 `${title} - ${t(`sheet.${name}`)}.csv`,
                 formatCsv(gradebookTables[name](gradebook)),
               )
             }
-          />
+          >
+            {t(`export.${name}`)}
+          </ActionButton>
         ))}
       </div>
       <GradebookTable activities={gradebook.activities} rows={gradebook.rows} send={send} />

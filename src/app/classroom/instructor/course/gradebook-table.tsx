@@ -2,6 +2,7 @@ import { memo, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { Gradebook, GradebookRow } from '#classroom';
 import { ConfirmDialog, ModalDialog } from '../../../shell/confirm-dialog.tsx';
+import { ActionButton } from '../../../shell/controls/button.tsx';
 import { RowButton } from '../../trainee/activity-item.tsx';
 import {
   formatPercentage,
@@ -171,9 +172,7 @@ function TotalButton({
         <ModalDialog title={title} size="wide" onClose={() => setOpen(false)}>
           <TotalBreakdown activities={activities} row={row} />
           <div className="app-row app-dialog-actions">
-            <button type="button" className="app-button" onClick={() => setOpen(false)}>
-              {t('app:shell.close')}
-            </button>
+            <ActionButton onPress={() => setOpen(false)}>{t('app:shell.close')}</ActionButton>
           </div>
         </ModalDialog>
       )}

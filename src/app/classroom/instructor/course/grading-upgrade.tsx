@@ -2,8 +2,9 @@ import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { type Gradebook, type GradebookRow, isCounted } from '#classroom';
 import { ApiErrorNotice } from '../../../platform/api/api-error-notice.tsx';
+import { ActionButton } from '../../../shell/controls/button.tsx';
 import { formatDecimal, formatPercentage, withNames } from '../../trainee/activity-text.ts';
-import { FormDialog, SmallButton } from '../form-controls.tsx';
+import { FormDialog } from '../form-controls.tsx';
 import { type SendChange, useInstructorQuery } from '../instructor-api.ts';
 import { sortByName } from './gradebook-export.ts';
 import { gradebookSchema } from './instructor-schemas.ts';
@@ -24,7 +25,9 @@ export function GradingUpgradeNotice({ gradebook, send }: UpgradeProps) {
   return (
     <div className="app-notice grading-upgrade">
       <p>{t('upgrade.notice')}</p>
-      <SmallButton label={t('upgrade.preview')} onClick={() => setOpen(true)} />
+      <ActionButton size="small" onPress={() => setOpen(true)}>
+        {t('upgrade.preview')}
+      </ActionButton>
       {isOpen && <UpgradeDialog gradebook={gradebook} send={send} onClose={() => setOpen(false)} />}
     </div>
   );

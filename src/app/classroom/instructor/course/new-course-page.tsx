@@ -8,11 +8,12 @@ import type { ApiError } from '../../../platform/api/api-request.ts';
 import { hrefOf } from '../../../platform/routes/route.ts';
 import { navigate } from '../../../platform/routes/use-route.ts';
 import { useServices } from '../../../platform/services.ts';
+import { ActionButton, LinkButton } from '../../../shell/controls/button.tsx';
 import { downloadText } from '../../../shell/download.ts';
 import { LoadingScreen } from '../../../shell/loading-screen.tsx';
 import { ClassUnavailablePage } from '../class-unavailable-page.tsx';
 import { FileProblemList } from '../file-problem-list.tsx';
-import { Field, NameField, SmallButton } from '../form-controls.tsx';
+import { Field, NameField } from '../form-controls.tsx';
 import { useInstructorApi, useInstructorQuery } from '../instructor-api.ts';
 import { useLevelChoices } from '../level-choices.ts';
 import { importPlan } from './import-plan.ts';
@@ -38,7 +39,11 @@ export function NewCoursePage() {
         <PlanSources catalog={catalog} onPlan={change} />
         <div className="class-tools">
           <h2>{t('activities.title')}</h2>
-          {undo !== null && <SmallButton label={t('plan.undo')} onClick={undo} />}
+          {undo !== null && (
+            <ActionButton size="small" onPress={undo}>
+              {t('plan.undo')}
+            </ActionButton>
+          )}
         </div>
         <PlanEditor
           catalog={catalog}
@@ -84,9 +89,9 @@ function PlanSources({
       <p className="class-quiet">{t('plan.hint')}</p>
       <div className="app-row">
         {builtIn.map((plan) => (
-          <button key={plan.title} type="button" className="app-button" onClick={() => onPlan(plan)}>
+          <ActionButton key={plan.title} onPress={() => onPlan(plan)}>
             {plan.title}
-          </button>
+          </ActionButton>
         ))}
       </div>
       <Field
@@ -153,24 +158,18 @@ function CreateForm({
       </div>
       <ApiErrorNotice problem={problem} />
       <div className="app-row">
-        <button type="submit" className="app-button" data-kind="primary" disabled={isSubmitting || isEmpty}>
+        <ActionButton type="submit" kind="primary" isDisabled={isSubmitting || isEmpty}>
           {t('plan.create')}
-        </button>
-        <button
-          type="button"
-          className="app-button"
-          disabled={isEmpty}
-          onClick={() => downloadText(`${title}.yaml`, formatPlanFile({ ...plan, title }))}
+        </ActionButton>
+        <ActionButton
+          isDisabled={isEmpty}
+          onPress={() => downloadText(`${title}.yaml`, formatPlanFile({ ...plan, title }))}
         >
           {t('plan.export')}
-        </button>
-        <a
-          className="app-button"
-          data-kind="quiet"
-          href={hrefOf({ screen: 'trainer', classId: null, view: 'desks' })}
-        >
+        </ActionButton>
+        <LinkButton kind="quiet" href={hrefOf({ screen: 'trainer', classId: null, view: 'desks' })}>
           {t('class:desk.back')}
-        </a>
+        </LinkButton>
         <span role="status">{isSubmitting && t('plan.creating')}</span>
       </div>
     </form>

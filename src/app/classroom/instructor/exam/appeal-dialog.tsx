@@ -7,6 +7,7 @@ import type { ApiError } from '../../../platform/api/api-request.ts';
 import { formatApiError } from '../../../platform/api/error-text.ts';
 import { validateResponse } from '../../../platform/api/use-api-query.ts';
 import { ModalDialog } from '../../../shell/confirm-dialog.tsx';
+import { ActionButton } from '../../../shell/controls/button.tsx';
 import { useInstructorApi } from '../instructor-api.ts';
 import { answerKeyValidationSchema } from './exam-schemas.ts';
 import { SubmittedTask, usePaperReview } from './paper-page.tsx';
@@ -50,19 +51,13 @@ export function AppealDialog(props: {
           onChange={({ target }) => setReply(target.value)}
         />
         <div className="app-row">
-          <button type="submit" className="app-button" data-kind="primary">
+          <ActionButton type="submit" kind="primary">
             {t('appeal.send')}
-          </button>
+          </ActionButton>
           {!isWithdrawn && (
-            <button
-              type="button"
-              className="app-button"
-              data-kind="danger"
-              disabled={reply.trim() === ''}
-              onClick={() => onWithdraw(reply)}
-            >
+            <ActionButton kind="danger" isDisabled={reply.trim() === ''} onPress={() => onWithdraw(reply)}>
               {t('appeal.withdraw')}
-            </button>
+            </ActionButton>
           )}
         </div>
         {!isWithdrawn && <p className="class-quiet">{t('appeal.withdrawHint')}</p>}
@@ -84,9 +79,9 @@ function AnswerKeyCheck({ id }: { readonly id: string }) {
   };
   return (
     <div className="class-form">
-      <button type="button" className="app-button" disabled={isValidating} onClick={() => void validate()}>
+      <ActionButton isDisabled={isValidating} onPress={() => void validate()}>
         {t('appeal.prove')}
-      </button>
+      </ActionButton>
       <div role="status">
         {isValidating && t('appeal.proving')}
         {validation?.ok === false && formatApiError(validation.error, t)}

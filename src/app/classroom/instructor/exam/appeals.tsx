@@ -3,6 +3,7 @@ import { useTranslation } from 'react-i18next';
 import type { ExamSessionOverview } from '#exam';
 import { loadTranslations } from '#i18n';
 import { lazyView } from '#ui';
+import { ActionButton } from '../../../shell/controls/button.tsx';
 import type { SessionAction } from './use-exam-session.ts';
 
 /** The appeal dialog, loaded on demand with the exam translations that its questions and labs need. */
@@ -44,15 +45,13 @@ export function AppealList(props: {
               <strong>{nameOf(appeal)}</strong>: {appeal.said}
               <p className="class-quiet">{state(appeal)}</p>
             </div>
-            <button
-              type="button"
-              className="app-button"
-              data-kind={isDone(appeal) ? 'quiet' : 'primary'}
+            <ActionButton
+              kind={isDone(appeal) ? 'quiet' : 'primary'}
               aria-label={`${t('appeal.look')}: ${nameOf(appeal)}, ${appeal.said}`}
-              onClick={() => setOpen(keyOf(appeal))}
+              onPress={() => setOpen(keyOf(appeal))}
             >
               {t('appeal.look')}
-            </button>
+            </ActionButton>
           </li>
         ))}
       </ul>

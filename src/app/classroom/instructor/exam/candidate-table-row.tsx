@@ -2,6 +2,7 @@ import { useTranslation } from 'react-i18next';
 import type { CandidateRow } from '#exam';
 import { getCandidateStatus } from '#exam';
 import { formatClock } from '#i18n';
+import { ActionButton, LinkButton } from '../../../shell/controls/button.tsx';
 
 /** Shows a candidate's status and the actions that the instructor can take. */
 export function CandidateTableRow(props: {
@@ -20,16 +21,9 @@ export function CandidateTableRow(props: {
     attempt === undefined ? candidate.name : t('exam-session:attempt.of', { name: candidate.name, attempt });
   const state = getCandidateStatus(candidate, clock);
   const button = (text: string, onClick: () => void, kind?: 'primary' | 'quiet') => (
-    <button
-      type="button"
-      className="app-button"
-      data-size="small"
-      data-kind={kind}
-      aria-label={`${text}: ${name}`}
-      onClick={onClick}
-    >
+    <ActionButton size="small" kind={kind} aria-label={`${text}: ${name}`} onPress={onClick}>
       {text}
-    </button>
+    </ActionButton>
   );
   return (
     <tr>
@@ -51,14 +45,13 @@ export function CandidateTableRow(props: {
       <td>
         <div className="app-row">
           {now.late > 0 && button(t('exam.letCount'), props.onLate, 'primary')}
-          <a
-            className="app-button"
-            data-size="small"
+          <LinkButton
+            size="small"
             href={props.paperHref}
             aria-label={`${t('exam-session:paper.open')}: ${name}`}
           >
             {t('exam-session:paper.open')}
-          </a>
+          </LinkButton>
           {!now.isOver && button(t('exam.giveExtra'), props.onExtraTime)}
           {button(t('desk.remove'), props.onRemove, 'quiet')}
         </div>

@@ -3,6 +3,7 @@ import { useTranslation } from 'react-i18next';
 import { MAX_CENTER_NAME_LENGTH } from '#exam';
 import { ApiErrorNotice } from '../../../platform/api/api-error-notice.tsx';
 import type { ApiError } from '../../../platform/api/api-request.ts';
+import { ActionButton } from '../../../shell/controls/button.tsx';
 import { HostedCertificateSheet } from '../../hosted-exam/hosted-exam-certificate.tsx';
 import { useInstructorQuery } from '../instructor-api.ts';
 import { ExamReportPage, type ExamReportProps } from './exam-report-page.tsx';
@@ -79,18 +80,10 @@ function CertificateTools(props: {
           aria-describedby={`${id}-hint`}
           onChange={({ target }) => setName(target.value)}
         />
-        <button type="submit" className="app-button">
-          {t('certificates.save')}
-        </button>
-        <button
-          type="button"
-          className="app-button"
-          data-kind="primary"
-          disabled={count === 0}
-          onClick={() => void print()}
-        >
+        <ActionButton type="submit">{t('certificates.save')}</ActionButton>
+        <ActionButton kind="primary" isDisabled={count === 0} onPress={() => void print()}>
           {t('certificates.print')}
-        </button>
+        </ActionButton>
       </div>
       <p className="class-quiet" id={`${id}-hint`} role="status">
         {t(center !== '' && name.trim() === center ? 'certificates.saved' : 'certificates.hint')}

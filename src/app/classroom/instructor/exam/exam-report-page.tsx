@@ -3,6 +3,7 @@ import { useTranslation } from 'react-i18next';
 import type { ExamSessionOverview } from '#exam';
 import { ApiErrorNotice } from '../../../platform/api/api-error-notice.tsx';
 import type { ApiQuery } from '../../../platform/api/use-api-query.ts';
+import { ActionButton, LinkButton } from '../../../shell/controls/button.tsx';
 import { hrefOfExamPage } from './exam-subpage.ts';
 import '../../../study/exam/exam.css';
 
@@ -37,12 +38,10 @@ export function ExamReportPage<T>(
             </h1>
           </div>
           <div className="app-row">
-            <button type="button" className="app-button" onClick={() => void refresh()}>
-              {t('report.refresh')}
-            </button>
-            <a className="app-button" data-kind="quiet" href={hrefOfExamPage(props.classId)}>
+            <ActionButton onPress={() => void refresh()}>{t('report.refresh')}</ActionButton>
+            <LinkButton kind="quiet" href={hrefOfExamPage(props.classId)}>
               {t('report.back')}
-            </a>
+            </LinkButton>
           </div>
         </header>
         <ApiErrorNotice problem={problem} />

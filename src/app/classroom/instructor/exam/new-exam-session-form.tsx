@@ -8,6 +8,7 @@ import { createRequestId } from '../../../platform/api/request-id.ts';
 import { classRecordSchema } from '../../../platform/api/response-schemas.ts';
 import { validateResponse } from '../../../platform/api/use-api-query.ts';
 import { navigate } from '../../../platform/routes/use-route.ts';
+import { ActionButton } from '../../../shell/controls/button.tsx';
 import { useInstructorApi, useInstructorQuery } from '../instructor-api.ts';
 import { formatDateTimeInput } from './date-time-input.ts';
 import { hostableExamsSchema } from './exam-schemas.ts';
@@ -53,9 +54,9 @@ export function NewExamSessionForm() {
           <p role="status">{t('exam-session:report.loading')}</p>
         )}
         <ApiErrorNotice problem={loadProblem ?? problem} />
-        <button type="submit" className="app-button" data-kind="primary">
+        <ActionButton type="submit" kind="primary">
           {t('exam.make')}
-        </button>
+        </ActionButton>
       </form>
     </section>
   );

@@ -2,6 +2,7 @@ import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { ExamSessionOverview } from '#exam';
 import { ConfirmDialog } from '../../../shell/confirm-dialog.tsx';
+import { ActionButton } from '../../../shell/controls/button.tsx';
 
 /** A button that lets candidates review their answers before the exam session closes. */
 export function ReleaseAnswerReviewButton({
@@ -16,9 +17,9 @@ export function ReleaseAnswerReviewButton({
   const unfinished = overview.candidates.filter((candidate) => !candidate.now.isOver).length;
   return (
     <div className="class-tools">
-      <button type="button" className="app-button" data-size="small" onClick={() => setConfirming(true)}>
+      <ActionButton size="small" onPress={() => setConfirming(true)}>
         {t('review.release')}
-      </button>
+      </ActionButton>
       <span className="class-quiet">{t('review.held')}</span>
       {isConfirming && (
         <ConfirmDialog

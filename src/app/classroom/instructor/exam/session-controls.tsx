@@ -3,6 +3,7 @@ import { useTranslation } from 'react-i18next';
 import { MAX_TEXT_LENGTH } from '#classroom';
 import { type ExamSessionOverview, getTimeLimitMs, isQuiz, isWorking } from '#exam';
 import { ConfirmDialog } from '../../../shell/confirm-dialog.tsx';
+import { ActionButton, LinkButton } from '../../../shell/controls/button.tsx';
 import { formatDateTimeInput } from './date-time-input.ts';
 import { downloadExamResults } from './exam-results.ts';
 import { hrefOfExamPage } from './exam-subpage.ts';
@@ -28,14 +29,12 @@ export function SessionControls(props: SessionControlsProps) {
   const { classId, overview } = props;
   const [open, setOpen] = useState<Control | null>(null);
   const button = (control: Control) => (
-    <button type="button" className="app-button" onClick={() => setOpen(control)}>
-      {t(`${control}.open`)}
-    </button>
+    <ActionButton onPress={() => setOpen(control)}>{t(`${control}.open`)}</ActionButton>
   );
   const link = (page: 'analysis' | 'certificates') => (
-    <a className="app-button" data-kind="quiet" href={hrefOfExamPage(classId, page)}>
+    <LinkButton kind="quiet" href={hrefOfExamPage(classId, page)}>
       {t(`${page}.title`)}
-    </a>
+    </LinkButton>
   );
   return (
     <div className="class-tools">
@@ -45,14 +44,9 @@ export function SessionControls(props: SessionControlsProps) {
       <span className="class-tools-end">
         {link('analysis')}
         {!isQuiz(overview.facts.exam) && link('certificates')}
-        <button
-          type="button"
-          className="app-button"
-          data-kind="quiet"
-          onClick={() => downloadExamResults(overview, classText)}
-        >
+        <ActionButton kind="quiet" onPress={() => downloadExamResults(overview, classText)}>
           {classText('desk.csv')}
-        </button>
+        </ActionButton>
       </span>
       {open !== null && <ControlDialog {...props} control={open} onClose={() => setOpen(null)} />}
     </div>

@@ -3,6 +3,7 @@ import { useTranslation } from 'react-i18next';
 import type { CandidateRow, UnverifiedLabDecision } from '#exam';
 import { selectTranslation } from '#i18n';
 import { ConfirmDialog } from '../../../shell/confirm-dialog.tsx';
+import { ActionButton } from '../../../shell/controls/button.tsx';
 
 /** Asks the instructor how to grade each lab that the server could not verify. */
 export function UnverifiedLabPrompts(props: {
@@ -37,16 +38,10 @@ function LabNotice(props: {
     <div className="app-notice class-tools" data-kind="error">
       <span role="alert">{t('unverified.notice', { name, lab })}</span>
       {(['exclude', 'noCredit'] as const).map((decision) => (
-        <button
-          key={decision}
-          type="button"
-          className="app-button"
-          data-size="small"
-          onClick={() => setChoice(decision)}
-        >
+        <ActionButton key={decision} size="small" onPress={() => setChoice(decision)}>
           {t(`unverified.${decision}`)}
           <span className="u-hidden"> {name}</span>
-        </button>
+        </ActionButton>
       ))}
       {choice !== null && (
         <ConfirmDialog

@@ -3,6 +3,7 @@ import { useTranslation } from 'react-i18next';
 import { z } from 'zod/mini';
 import { ApiErrorNotice } from '../../../platform/api/api-error-notice.tsx';
 import { hrefOf, type InstructorSubroute } from '../../../platform/routes/route.ts';
+import { ActionButton, LinkButton } from '../../../shell/controls/button.tsx';
 import { LoadingScreen } from '../../../shell/loading-screen.tsx';
 import { activitySchema } from '../../trainee/course-schemas.ts';
 import { ClassUnavailablePage } from '../class-unavailable-page.tsx';
@@ -54,15 +55,13 @@ export function HandoutPage(props: { readonly classId: string; readonly view: 'h
         <header className="handout-tools">
           <h1>{t(`title.${view}`, { title })}</h1>
           <div className="app-row">
-            <button type="button" className="app-button" data-kind="primary" onClick={() => window.print()}>
+            <ActionButton kind="primary" onPress={() => window.print()}>
               {t('print')}
-            </button>
-            <a className="app-button" href={hrefTo(otherView)}>
-              {t(`show.${otherView}`)}
-            </a>
-            <a className="app-button" href={hrefTo(isCourse ? 'course' : 'desks')}>
+            </ActionButton>
+            <LinkButton href={hrefTo(otherView)}>{t(`show.${otherView}`)}</LinkButton>
+            <LinkButton href={hrefTo(isCourse ? 'course' : 'desks')}>
               {t(isCourse ? 'backToCourse' : 'backToClass')}
-            </a>
+            </LinkButton>
           </div>
           <p className="app-text">{t(levels.length === 0 ? 'noLabs' : `lead.${view}`)}</p>
           <ApiErrorNotice problem={problem} />

@@ -4,6 +4,7 @@ import type { ClassRecord } from '#classroom';
 import { ApiErrorNotice } from '../../../platform/api/api-error-notice.tsx';
 import type { ApiError } from '../../../platform/api/api-request.ts';
 import { ModalDialog } from '../../../shell/confirm-dialog.tsx';
+import { ActionButton } from '../../../shell/controls/button.tsx';
 import { download } from '../../../shell/download.ts';
 import { RowButton } from '../../trainee/activity-item.tsx';
 import { useInstructorApi } from '../instructor-api.ts';
@@ -59,9 +60,9 @@ function ArchiveDialog(props: {
         <p role="status">{t(isTooLarge ? 'notLoadable' : 'about')}</p>
         {problem === null && !isTooLarge && <progress aria-label={t('creating')} {...progress} />}
         <ApiErrorNotice problem={problem} />
-        <button type="button" className="app-button" onClick={() => setOpen(false)}>
+        <ActionButton onPress={() => setOpen(false)}>
           {t(isTooLarge ? 'close' : 'app:shell.cancel')}
-        </button>
+        </ActionButton>
       </div>
     </ModalDialog>
   );

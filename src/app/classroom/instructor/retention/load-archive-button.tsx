@@ -1,4 +1,4 @@
-import { useRef, useState } from 'react';
+import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { z } from 'zod/mini';
 import { ARCHIVE_LIMITS_MB } from '#classroom';
@@ -8,6 +8,8 @@ import { classRecordSchema } from '../../../platform/api/response-schemas.ts';
 import { validateResponse } from '../../../platform/api/use-api-query.ts';
 import { hrefOf } from '../../../platform/routes/route.ts';
 import { ModalDialog } from '../../../shell/confirm-dialog.tsx';
+import { ActionButton, LinkButton } from '../../../shell/controls/button.tsx';
+import { FileButton } from '../../../shell/controls/file-button.tsx';
 import { getDashboardRoute } from '../dashboard-route.ts';
 import { useInstructorApi } from '../instructor-api.ts';
 import { readArchive } from './read-archive.ts';
@@ -29,13 +31,8 @@ const ARCHIVE_ERRORS = ['archiveDamaged', 'archiveTooNew', 'tooLong', 'noLevel']
 export function LoadArchiveButton({ onLoaded }: { readonly onLoaded: () => unknown }) {
   const { t } = useTranslation(['archive', 'app']);
   const api = useInstructorApi();
-  const picker = useRef<HTMLInputElement>(null);
   const [status, setStatus] = useState<Status | null>(null);
-  const load = async (input: HTMLInputElement) => {
-    const [file] = input.files ?? [];
-    if (file === undefined) return;
-    // Allow the same file to be selected again.
-    input.value = '';
+  const load = async (file: File) => {
     setStatus({ step: 'reading' });
     const body = await readArchive(file, (value, max) =>
       setStatus({ step: 'reading', progress: { value, max } }),
@@ -53,10 +50,9 @@ export function LoadArchiveButton({ onLoaded }: { readonly onLoaded: () => unkno
   const close = () => setStatus(null);
   return (
     <>
-      <button type="button" className="app-button" onClick={() => picker.current?.click()}>
+      <FileButton accept={['.zip']} onSelect={([file]) => void load(file)}>
         {t('load')}
-      </button>
-      <input ref={picker} type="file" accept=".zip" hidden onChange={({ target }) => void load(target)} />
+      </FileButton>
       {status !== null && (
         <ModalDialog title={t('load')} onClose={close}>
           <div className="class-form">
@@ -64,13 +60,11 @@ export function LoadArchiveButton({ onLoaded }: { readonly onLoaded: () => unkno
               <LoadStatus status={status} />
             </div>
             <div className="app-row app-dialog-actions">
-              <button type="button" className="app-button" onClick={close}>
-                {t('close')}
-              </button>
+              <ActionButton onPress={close}>{t('close')}</ActionButton>
               {status.step === 'loaded' && (
-                <a className="app-button" data-kind="primary" href={hrefOf(getDashboardRoute(status.class))}>
+                <LinkButton kind="primary" href={hrefOf(getDashboardRoute(status.class))}>
                   {t('open')}
-                </a>
+                </LinkButton>
               )}
             </div>
           </div>

@@ -3,6 +3,7 @@ import { useTranslation } from 'react-i18next';
 import type { CompiledLevel } from '#levels';
 import { getLocalizedLevelText } from '../../../game/level-text.ts';
 import { useSettings } from '../../../platform/services.ts';
+import { PlainButton } from '../../../shell/controls/button.tsx';
 import { formatKeyName } from '../../../shell/key-text.ts';
 import { showNotice } from '../../rack-room/notices.ts';
 import { splitCopyableSegments } from './copyable-segments.ts';
@@ -19,14 +20,13 @@ export function AddressPlanPanel({ level }: { readonly level: CompiledLevel }) {
   return (
     <section className="side-plan" data-open={isOpen} aria-labelledby={`${id}-title`}>
       <h2 className="plan-head">
-        <button
-          type="button"
+        <PlainButton
           className="plan-toggle app-eyebrow"
           id={`${id}-title`}
           aria-expanded={isOpen}
           aria-controls={isOpen ? `${id}-list` : undefined}
           aria-keyshortcuts={settings.shortcutsOn ? settings.shortcuts.plan : undefined}
-          onClick={() => change({ planOpen: !isOpen })}
+          onPress={() => change({ planOpen: !isOpen })}
         >
           {t('brief.plan')}
           {settings.shortcutsOn && (
@@ -34,7 +34,7 @@ export function AddressPlanPanel({ level }: { readonly level: CompiledLevel }) {
               {formatKeyName(settings.shortcuts.plan, t)}
             </span>
           )}
-        </button>
+        </PlainButton>
       </h2>
       {isOpen && (
         <div
@@ -70,22 +70,21 @@ function PlanValue({ value }: { readonly value: string }) {
     at += text.length;
     if (!canCopy) return <span key={key}>{text}</span>;
     return (
-      <button
+      <PlainButton
         key={key}
-        type="button"
         className="plan-copy"
         aria-label={t('room:plan.copy', { text })}
         title={t('room:plan.copy', { text })}
-        onClick={(event) => void copy(text, event.currentTarget, t('room:plan.copied', { text }))}
+        onPress={({ target }) => void copy(text, target, t('room:plan.copied', { text }))}
       >
         {text}
-      </button>
+      </PlainButton>
     );
   });
 }
 
 /** Copies text to the clipboard. If access is denied, selects the text so it can be copied manually. */
-async function copy(text: string, element: HTMLElement, copied: string): Promise<void> {
+async function copy(text: string, element: Element, copied: string): Promise<void> {
   try {
     await navigator.clipboard.writeText(text);
     showNotice('done', copied);

@@ -2,6 +2,7 @@ import { use, useEffect, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useSettings } from '../../../platform/services.ts';
 import { announce } from '../../../shell/announcements.ts';
+import { ActionButton } from '../../../shell/controls/button.tsx';
 import { introducedPanels } from './needed-panels.ts';
 import { type VisiblePanels, VisiblePanelsContext } from './visible-panels.ts';
 import './gradual.css';
@@ -29,9 +30,9 @@ export function PanelIntroduction() {
   return (
     <div className="panel-introduction" data-panels={last.added.join(' ')}>
       <p>{text}</p>
-      <button type="button" className="app-button" data-size="small" onClick={dismiss}>
+      <ActionButton size="small" onPress={dismiss}>
         {t('play.understood')}
-      </button>
+      </ActionButton>
     </div>
   );
 }
@@ -45,8 +46,8 @@ export function ShowAllPanelsButton() {
     focusRoom();
   };
   return (
-    <button type="button" className="app-button" data-size="small" data-kind="quiet" onClick={showAll}>
+    <ActionButton size="small" kind="quiet" onPress={showAll}>
       {t('gradual.showAll')}
-    </button>
+    </ActionButton>
   );
 }

@@ -2,6 +2,7 @@ import { useTranslation } from 'react-i18next';
 import type { World } from '#domain';
 import type { Game } from '../../../game/game.ts';
 import { ModalDialog } from '../../../shell/confirm-dialog.tsx';
+import { ActionButton } from '../../../shell/controls/button.tsx';
 import { usePauseWhileMounted } from '../use-pause-while-mounted.ts';
 import { ClosingWarning } from './closing-warning.tsx';
 
@@ -20,12 +21,10 @@ export function CloseRunDialog({ game, world, onConfirm, onCancel }: Props) {
     <ModalDialog title={t('wrapUp.confirmTitle')} onClose={onCancel}>
       <ClosingWarning world={world} />
       <div className="app-row app-dialog-actions">
-        <button type="button" className="app-button" data-kind="primary" onClick={onCancel}>
+        <ActionButton kind="primary" onPress={onCancel}>
           {t('report.back')}
-        </button>
-        <button type="button" className="app-button" onClick={onConfirm}>
-          {t('wrapUp.confirm')}
-        </button>
+        </ActionButton>
+        <ActionButton onPress={onConfirm}>{t('wrapUp.confirm')}</ActionButton>
       </div>
     </ModalDialog>
   );

@@ -4,6 +4,7 @@ import type { Evidence, World } from '#domain';
 import type { Session } from '#session';
 import type { Game } from '../../../game/game.ts';
 import { getPinnedOutputStore } from '../../../game/pinned-output.ts';
+import { ActionButton } from '../../../shell/controls/button.tsx';
 import { useResolvedValue } from '../../../shell/use-resolved-value.ts';
 import { submitWithFeedback } from '../../rack-room/hardware-commands.ts';
 import { loadConsoles } from '../load-consoles.ts';
@@ -89,16 +90,14 @@ function EvidenceItem({
         </p>
       </details>
       {canRemove && (
-        <button
-          type="button"
-          className="app-button"
-          data-size="small"
-          data-kind="quiet"
+        <ActionButton
+          size="small"
+          kind="quiet"
           aria-label={`${t('evidence.remove')}: ${described.title}, ${origin}`}
-          onClick={() => submitWithFeedback(session, { type: 'unpinEvidence', ...evidence })}
+          onPress={() => submitWithFeedback(session, { type: 'unpinEvidence', ...evidence })}
         >
           ✕
-        </button>
+        </ActionButton>
       )}
     </li>
   );

@@ -4,6 +4,7 @@ import { type CauseKind, causeKinds, type Diagnosis, type World } from '#domain'
 import { type IncidentComponent, listIncidentComponents } from '#domain/selectors';
 import type { Game } from '../../../game/game.ts';
 import { ModalDialog } from '../../../shell/confirm-dialog.tsx';
+import { ActionButton } from '../../../shell/controls/button.tsx';
 import { usePauseWhileMounted } from '../use-pause-while-mounted.ts';
 import { ClosingWarning } from './closing-warning.tsx';
 import { formatComponentName } from './component-name.ts';
@@ -51,15 +52,11 @@ export function IncidentReportDialog({ game, world, onSubmit, onClose }: ReportD
         <ClosingWarning world={world} />
         <WrapUpCountdown world={world} />
         <div className="app-row app-dialog-actions">
-          <button type="button" className="app-button" onClick={onClose}>
-            {t('report.back')}
-          </button>
-          <button type="button" className="app-button" onClick={() => onSubmit()}>
-            {t('report.skip')}
-          </button>
-          <button type="submit" className="app-button" data-kind="primary">
+          <ActionButton onPress={onClose}>{t('report.back')}</ActionButton>
+          <ActionButton onPress={() => onSubmit()}>{t('report.skip')}</ActionButton>
+          <ActionButton type="submit" kind="primary">
             {t('report.submit')}
-          </button>
+          </ActionButton>
         </div>
       </form>
     </ModalDialog>

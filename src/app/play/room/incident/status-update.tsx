@@ -5,6 +5,7 @@ import { formatClock } from '#i18n';
 import type { Session } from '#session';
 import { useThrottledWorld } from '../../../game/use-frame.ts';
 import { ModalDialog } from '../../../shell/confirm-dialog.tsx';
+import { ActionButton } from '../../../shell/controls/button.tsx';
 import { isPrematureStatus } from '../../pager/status-updates.ts';
 import { submitWithFeedback } from '../../rack-room/hardware-commands.ts';
 import { DialogFormActions } from '../dialog-form-actions.tsx';
@@ -34,15 +35,13 @@ export function PagerReply(props: ReplyProps & { readonly since: number; readonl
           })}
       </p>
       {props.canReply && goal.outcome === 'running' && (
-        <button
-          type="button"
-          className="app-button"
-          data-size="small"
+        <ActionButton
+          size="small"
           aria-label={t('update.replyTo', { name: props.name })}
-          onClick={() => setOpen(true)}
+          onPress={() => setOpen(true)}
         >
           {t('update.reply')}
-        </button>
+        </ActionButton>
       )}
       {isOpen && <StatusUpdateDialog {...props} onClose={() => setOpen(false)} />}
     </div>

@@ -3,6 +3,7 @@ import { useTranslation } from 'react-i18next';
 import type { CommandOf, Diagnosis, World } from '#domain';
 import { countUsersDown, hasOpenWork } from '#domain/selectors';
 import type { Game } from '../../../game/game.ts';
+import { ActionButton } from '../../../shell/controls/button.tsx';
 import { submitWithFeedback } from '../../rack-room/hardware-commands.ts';
 import { CloseRunDialog } from './close-run-dialog.tsx';
 import { ClosingWarning } from './closing-warning.tsx';
@@ -38,15 +39,9 @@ export function WrapUpBar({ game, world }: { readonly game: Game; readonly world
       </p>
       <ClosingWarning world={world} />
       {game.can.controls && (
-        <button
-          type="button"
-          className="app-button"
-          data-kind="primary"
-          data-size="small"
-          onClick={() => (isCase ? setOpen(true) : close())}
-        >
+        <ActionButton kind="primary" size="small" onPress={() => (isCase ? setOpen(true) : close())}>
           {t(isCase ? 'wrapUp.open' : 'wrapUp.end')}
-        </button>
+        </ActionButton>
       )}
       <WrapUpCountdown world={world} />
       {isOpen && (

@@ -6,6 +6,7 @@ import { getScsiPortStatus, listStorageArrayPortals, rows } from '#domain/select
 import { translate } from '#i18n';
 import type { Session } from '#session';
 import { DialogCloseActions, ModalDialog } from '../../../shell/confirm-dialog.tsx';
+import { ActionButton } from '../../../shell/controls/button.tsx';
 import { IscsiPortEditor } from './iscsi-ports.tsx';
 import { LunList, RecreateLunDialog } from './lun-list.tsx';
 import { MirrorSettings } from './mirror-settings.tsx';
@@ -64,13 +65,9 @@ export function DeviceSettingsDialog(props: {
         </p>
         <DialogCloseActions onClose={onClose}>
           {has.remove && (
-            <button
-              type="button"
-              className="app-button"
-              onClick={() => onSet({ type: 'removeDevice', device: device.name })}
-            >
+            <ActionButton onPress={() => onSet({ type: 'removeDevice', device: device.name })}>
               {t('room:parts.remove')}
-            </button>
+            </ActionButton>
           )}
         </DialogCloseActions>
       </ModalDialog>

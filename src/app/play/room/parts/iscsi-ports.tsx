@@ -1,6 +1,7 @@
 import { useId, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { type IscsiPortal, listStorageArrayPortals } from '#domain/selectors';
+import { ActionButton } from '../../../shell/controls/button.tsx';
 import { formatPortName } from '../../rack-room/port-text.ts';
 import type { DeviceSectionProps } from './section-props.ts';
 
@@ -43,16 +44,14 @@ function IscsiPort({ world, onSet, portal }: DeviceSectionProps & { readonly por
         size={15}
         onChange={(event) => setMask(event.target.value)}
       />
-      <button
-        type="button"
-        className="app-button"
+      <ActionButton
         aria-label={t('parts.iscsiSetNamed', { port: name })}
-        onClick={() =>
+        onPress={() =>
           onSet({ type: 'setPortalAddress', port: portal.port, address: address.trim(), mask: mask.trim() })
         }
       >
         {t('parts.iscsiSet')}
-      </button>
+      </ActionButton>
     </fieldset>
   );
 }

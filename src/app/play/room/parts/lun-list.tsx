@@ -5,6 +5,7 @@ import type { Disk } from '#domain';
 import { rows, volumeAccessPath } from '#domain/selectors';
 import { formatNumber, translate } from '#i18n';
 import { ConfirmDialog } from '../../../shell/confirm-dialog.tsx';
+import { ActionButton } from '../../../shell/controls/button.tsx';
 import { LunMask } from './lun-masks.tsx';
 import type { DeviceSectionProps } from './section-props.ts';
 
@@ -50,14 +51,12 @@ function Lun(props: LunListProps & { readonly disk: Disk }) {
       </div>
       <LunMask {...props} />
       <ExpandLun {...props} />
-      <button
-        type="button"
-        className="app-button"
+      <ActionButton
         aria-label={t('parts.lun.recreateNamed', { disk: number })}
-        onClick={() => onRecreate(number)}
+        onPress={() => onRecreate(number)}
       >
         {t('parts.lun.recreate')}
-      </button>
+      </ActionButton>
     </fieldset>
   );
 }
@@ -84,9 +83,9 @@ function ExpandLun({ disk: { number: disk }, onSet }: DeviceSectionProps & { rea
         value={gigabytes}
         onChange={(event) => setGigabytes(event.target.value)}
       />
-      <button type="submit" className="app-button" aria-label={t('parts.lun.expandNamed', { disk })}>
+      <ActionButton type="submit" aria-label={t('parts.lun.expandNamed', { disk })}>
         {t('parts.lun.expand')}
-      </button>
+      </ActionButton>
     </form>
   );
 }

@@ -4,6 +4,7 @@ import { describeReason } from '#content';
 import type { Disk, DiskMirror } from '#domain';
 import { rows } from '#domain/selectors';
 import { translate } from '#i18n';
+import { ActionButton } from '../../../shell/controls/button.tsx';
 import type { DeviceSectionProps } from './section-props.ts';
 
 /** Shows the state of each mirrored disk that the array holds, and offers to mirror its own disks. */
@@ -86,9 +87,7 @@ function MirrorForm({ session, world, device, onSet }: DeviceSectionProps) {
             <option key={name}>{name}</option>
           ))}
         </select>
-        <button type="submit" className="app-button">
-          {t('parts.mirror.start')}
-        </button>
+        <ActionButton type="submit">{t('parts.mirror.start')}</ActionButton>
       </form>
       {!result.ok && result.reason !== 'mirror.exists' && (
         <p className="parts-reason">{describeReason(result, translate)}</p>

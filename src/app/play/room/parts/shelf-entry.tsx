@@ -5,6 +5,7 @@ import type { Command, HardwareCertification, World } from '#domain';
 import { translate } from '#i18n';
 import type { Session } from '#session';
 import { ToneIcon } from '#ui';
+import { ActionButton } from '../../../shell/controls/button.tsx';
 import { submitWithFeedback } from '../../rack-room/hardware-commands.ts';
 import { PartPicture } from './part-picture.tsx';
 
@@ -52,17 +53,15 @@ export function ShelfEntry(props: {
         </span>
         <span>{remainingCount === null ? t('parts.plenty') : t('parts.left', { left: remainingCount })}</span>
       </div>
-      <button
+      <ActionButton
         ref={button}
-        type="button"
-        className="app-button"
         aria-expanded={isChosen}
-        aria-disabled={remainingCount === 0}
+        isDisabled={remainingCount === 0}
         aria-label={t('parts.takeNamed', { part: name })}
-        onClick={() => remainingCount !== 0 && props.onChoose()}
+        onPress={props.onChoose}
       >
         {t('parts.take')}
-      </button>
+      </ActionButton>
       {isChosen && props.children}
     </li>
   );
@@ -90,9 +89,9 @@ export function InstallForm(props: {
       <p className="parts-reason" role="status">
         {verdict.ok ? '' : describeReason(verdict, translate)}
       </p>
-      <button type="submit" className="app-button" data-kind="primary" aria-disabled={!verdict.ok}>
+      <ActionButton type="submit" kind="primary" isDisabled={!verdict.ok}>
         {props.submitLabel}
-      </button>
+      </ActionButton>
     </form>
   );
 }

@@ -1,6 +1,7 @@
 import { useTranslation } from 'react-i18next';
 import { localizeEnumValue } from '#content';
 import { translate } from '#i18n';
+import { ActionButton } from '../../../shell/controls/button.tsx';
 import type { DeviceSectionProps } from './section-props.ts';
 
 /** Lists a server's expansion slots and the cards installed in them. */
@@ -25,15 +26,13 @@ export function SlotList({ device, onSet }: DeviceSectionProps) {
                 })}
               </span>
               {fitted !== undefined && (
-                <button
-                  type="button"
-                  className="app-button"
-                  data-size="small"
+                <ActionButton
+                  size="small"
                   aria-label={t('parts.takeOutNamed', { slot })}
-                  onClick={() => onSet({ type: 'removeCard', device: device.name, slot })}
+                  onPress={() => onSet({ type: 'removeCard', device: device.name, slot })}
                 >
                   {t('parts.takeOut')}
-                </button>
+                </ActionButton>
               )}
             </li>
           );

@@ -2,6 +2,7 @@ import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { Device, PortId, World, Zone } from '#domain';
 import { listDevicePorts } from '#domain/selectors';
+import { ActionButton } from '../../../shell/controls/button.tsx';
 import { findConnectedPort } from '../../rack-room/hardware-commands.ts';
 import { formatPortName } from '../../rack-room/port-text.ts';
 import type { DeviceSectionProps } from './section-props.ts';
@@ -35,18 +36,16 @@ export function ZoneEditor({ world, device, onSet }: DeviceSectionProps) {
         />
       ))}
       <div className="app-row">
-        <button
-          type="button"
-          className="app-button"
-          onClick={() =>
+        <ActionButton
+          onPress={() =>
             setZones([...zones, { name: t('parts.zone', { number: zones.length + 1 }), ports: [] }])
           }
         >
           {t('parts.zoneAdd')}
-        </button>
-        <button type="button" className="app-button" data-kind="primary" onClick={activate}>
+        </ActionButton>
+        <ActionButton kind="primary" onPress={activate}>
           {t('parts.zonesActivate')}
-        </button>
+        </ActionButton>
       </div>
     </section>
   );
@@ -77,15 +76,13 @@ function ZoneFieldset(props: {
         value={zone.name}
         onChange={(event) => onChange({ ...zone, name: event.target.value })}
       />
-      <button
-        type="button"
-        className="app-button"
-        data-size="small"
+      <ActionButton
+        size="small"
         aria-label={t('parts.zoneDeleteNamed', { zone: zone.name })}
-        onClick={props.onDelete}
+        onPress={props.onDelete}
       >
         {t('parts.zoneDelete')}
-      </button>
+      </ActionButton>
       <div className="parts-checks">
         {ports.map(({ id, label }) => {
           const other = findConnectedPort(world, id);

@@ -1,3 +1,5 @@
+import { ActionButton } from '../../../shell/controls/button.tsx';
+
 /** A grid button that is reached with the arrow keys. `label` is its accessible name, including the device. */
 export function CellButton(props: {
   readonly label: string;
@@ -5,16 +7,8 @@ export function CellButton(props: {
   readonly onPress: () => void;
 }) {
   return (
-    <button
-      type="button"
-      className="app-button"
-      data-size="small"
-      tabIndex={-1}
-      data-cell=""
-      aria-label={props.label}
-      onClick={props.onPress}
-    >
+    <ActionButton size="small" tabIndex={-1} data-cell="" aria-label={props.label} onPress={props.onPress}>
       {props.text}
-    </button>
+    </ActionButton>
   );
 }

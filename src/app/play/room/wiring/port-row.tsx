@@ -2,6 +2,7 @@ import { useTranslation } from 'react-i18next';
 import type { Port, PortId, World } from '#domain';
 import { cableStatusAtPort } from '#domain/selectors';
 import type { Session } from '#session';
+import { ActionButton } from '../../../shell/controls/button.tsx';
 import { findConnectedPort, unplugCable } from '../../rack-room/hardware-commands.ts';
 import { formatPortName, getLinkStateTextKeys, getWindowsConnectionName } from '../../rack-room/port-text.ts';
 import { CellButton } from './cell-button.tsx';
@@ -53,18 +54,16 @@ export function PortRow(props: {
       </td>
       <td>
         {onShow !== undefined && (
-          <button
-            type="button"
-            className="app-button"
-            data-size="small"
-            data-kind="quiet"
+          <ActionButton
+            size="small"
+            kind="quiet"
             tabIndex={-1}
             data-cell=""
             aria-label={t('wiring.showNamed', { port: name })}
-            onClick={() => onShow(port.id)}
+            onPress={() => onShow(port.id)}
           >
             {t('wiring.show')}
-          </button>
+          </ActionButton>
         )}
       </td>
     </tr>

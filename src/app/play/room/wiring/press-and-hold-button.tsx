@@ -2,6 +2,7 @@ import { type CSSProperties, useEffect, useEffectEvent, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { POWER_BUTTON_HOLD_MS } from '#rack/model';
 import { announce } from '../../../shell/announcements.ts';
+import { ActionButton } from '../../../shell/controls/button.tsx';
 
 const SECOND_MS = 1000;
 const HOLD_SECONDS = POWER_BUTTON_HOLD_MS / SECOND_MS;
@@ -30,18 +31,17 @@ export function PressAndHoldButton(props: { readonly device: string; readonly on
     setSecondsLeft(isHeld ? null : HOLD_SECONDS);
   };
   return (
-    <button
-      type="button"
-      className="app-button hold-button"
-      data-size="small"
+    <ActionButton
+      className="hold-button"
+      size="small"
       tabIndex={-1}
       data-cell=""
       data-held={isHeld}
       style={{ '--held': isHeld ? (HOLD_SECONDS - secondsLeft + 1) / HOLD_SECONDS : 0 } as CSSProperties}
       aria-label={t(isHeld ? 'wiring.letGoNamed' : 'wiring.holdNamed', { device })}
-      onClick={press}
+      onPress={press}
     >
       {isHeld ? t('wiring.letGo', { seconds: secondsLeft }) : t('wiring.hold')}
-    </button>
+    </ActionButton>
   );
 }

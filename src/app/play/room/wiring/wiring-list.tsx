@@ -3,6 +3,7 @@ import { useTranslation } from 'react-i18next';
 import type { DeviceId, PortId, World } from '#domain';
 import { listDevicePorts, rows } from '#domain/selectors';
 import type { Session } from '#session';
+import { ActionButton } from '../../../shell/controls/button.tsx';
 import { DeviceSettingsDialog } from '../parts/device-dialog.tsx';
 import { ConnectCableDialog } from './connect-dialog.tsx';
 import { DeviceRow } from './device-row.tsx';
@@ -90,14 +91,14 @@ function Header(props: {
     <header className="wiring-header">
       <h2>{t('room:wiring.title')}</h2>
       {props.hasShelf && (
-        <button type="button" className="app-button" data-size="small" onClick={props.onParts}>
+        <ActionButton size="small" onPress={props.onParts}>
           {t('room:parts.title')}
-        </button>
+        </ActionButton>
       )}
-      <button type="button" className="app-button" data-size="small" onClick={props.onClose}>
+      <ActionButton size="small" onPress={props.onClose}>
         {t('shell.close')}
         <span className="u-hidden">: {t('room:wiring.title')}</span>
-      </button>
+      </ActionButton>
     </header>
   );
 }

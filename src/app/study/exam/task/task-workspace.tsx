@@ -8,6 +8,7 @@ import type { Game } from '../../../game/game.ts';
 import { StorageWarning } from '../../../game/saves/storage-warning.tsx';
 import { useThrottledWorld } from '../../../game/use-frame.ts';
 import { loadConsoles } from '../../../play/room/load-consoles.ts';
+import { ActionButton, ToggleButton } from '../../../shell/controls/button.tsx';
 import { ErrorBoundary } from '../../../shell/error-boundary.tsx';
 import { useHiddenNavigation } from '../../../shell/hidden-navigation.ts';
 import './performance-tasks.css';
@@ -74,27 +75,18 @@ function ServerScreens({ game: { session } }: { readonly game: Game }) {
       <div className="task-toolbar">
         <div className="app-row">
           {servers.map((name) => (
-            <button
-              key={name}
-              type="button"
-              className="app-button"
-              data-size="small"
-              aria-pressed={name === shown}
-              onClick={() => setShown(name)}
-            >
+            <ToggleButton key={name} size="small" isSelected={name === shown} onPress={() => setShown(name)}>
               {name}
-            </button>
+            </ToggleButton>
           ))}
         </div>
         {world.goal.outcome === 'running' ? (
-          <button
-            type="button"
-            className="app-button"
-            data-size="small"
-            onClick={() => session.advanceTo(ms(session.frame().world.now + SKIP_MS))}
+          <ActionButton
+            size="small"
+            onPress={() => session.advanceTo(ms(session.frame().world.now + SKIP_MS))}
           >
             {t('task.skip')}
-          </button>
+          </ActionButton>
         ) : (
           <p role="status">{t('task.stopped')}</p>
         )}

@@ -3,6 +3,7 @@ import { useTranslation } from 'react-i18next';
 import type { ExamQuestion, QuestionExhibit } from '#exam';
 import { loadTranslations, selectTranslation } from '#i18n';
 import { CrashBoundary, lazyView } from '#ui';
+import { ActionButton } from '../../../shell/controls/button.tsx';
 import { ScrollArea } from './scroll-area.tsx';
 import './exhibit.css';
 
@@ -59,9 +60,9 @@ function Picture(props: {
         <>
           <div className="app-notice app-row exhibit-failure">
             <p role="alert">{t('exhibit.failed')}</p>
-            <button type="button" className="app-button" data-size="small" onClick={retry}>
+            <ActionButton size="small" onPress={retry}>
               {t('exhibit.retry')}
-            </button>
+            </ActionButton>
           </div>
           {alternative}
         </>

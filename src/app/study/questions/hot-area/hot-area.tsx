@@ -2,6 +2,7 @@ import { useEffect, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { Answer, ExamQuestion } from '#exam';
 import { selectTranslation } from '#i18n';
+import { PlainButton } from '../../../shell/controls/button.tsx';
 import { ConsolePicture, type Hotspot } from './console-picture.tsx';
 import './hot-area.css';
 
@@ -37,17 +38,17 @@ export function HotAreaQuestionView({ item, answer, onAnswer, isExplained }: Hot
           />
         )}
         {spots.map(({ id, ...bounds }) => (
-          <button
+          <PlainButton
             key={id}
-            type="button"
             className="hot-spot"
             style={bounds}
             aria-label={text?.options[id]}
             title={text?.options[id]}
             aria-pressed={answer.includes(id)}
             data-state={stateOf(id, optionOf(id)?.isRight === true)}
-            disabled={onAnswer === undefined}
-            onClick={() => onAnswer?.([id])}
+            isDisabled={onAnswer === undefined}
+            tabIndex={onAnswer === undefined ? -1 : 0}
+            onPress={() => onAnswer?.([id])}
           />
         ))}
       </div>

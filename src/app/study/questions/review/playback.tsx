@@ -7,6 +7,7 @@ import { isMotionReduced } from '#ui';
 import { createFrozenSession } from '../../../game/frozen-session.ts';
 import { getSelectionStore } from '../../../game/selection.ts';
 import { formatSimulatedClock } from '../../../play/room/clock-text.ts';
+import { ActionButton } from '../../../shell/controls/button.tsx';
 import './review.css';
 
 /**
@@ -67,9 +68,9 @@ export function PlaybackControls({ playback }: { readonly playback: ReturnType<t
   const clock = formatSimulatedClock(world);
   return (
     <div className="playback-controls">
-      <button type="button" className="app-button" data-size="small" onClick={toggle}>
+      <ActionButton size="small" onPress={toggle}>
         {t(isPlaying ? 'review.pause' : isAtEnd ? 'review.replay' : 'review.play')}
-      </button>
+      </ActionButton>
       <input
         type="range"
         aria-label={t('review.position')}

@@ -4,6 +4,7 @@ import { useTranslation } from 'react-i18next';
 import type { ExamQuestion } from '#exam';
 import { HandbookDialog } from '../../../handbook/handbook-dialog.tsx';
 import { handbookPages } from '../../../handbook/pages.ts';
+import { PlainButton } from '../../../shell/controls/button.tsx';
 import { OutsideForm } from './outside-form.tsx';
 
 /** Shows the handbook page that explains an answer, and the sources that its key rests on. */
@@ -18,14 +19,9 @@ export function References({ reference }: { readonly reference: NonNullable<Exam
         <div>
           <dt>{t('review.handbook')}</dt>
           <dd>
-            <button
-              type="button"
-              className="answer-page"
-              aria-haspopup="dialog"
-              onClick={() => setOpen(true)}
-            >
+            <PlainButton className="answer-page" aria-haspopup="dialog" onPress={() => setOpen(true)}>
               {t(`handbook:page.${page}.title`)}
-            </button>
+            </PlainButton>
             {isOpen && (
               <OutsideForm>
                 <HandbookDialog at={page} onClose={() => setOpen(false)} />
