@@ -1,4 +1,5 @@
 import type { ExamQuestion, QuestionBank, QuestionDefinition, QuestionSimulation } from '#exam';
+import { selectTranslation } from '#i18n/languages';
 import type { Result } from '#kernel';
 import type { LevelError } from '#levels';
 import { openCacheEntry } from '../cache/content-cache.ts';
@@ -55,7 +56,7 @@ const withCaseStudy = (
 ): ExamQuestion['text'] =>
   Object.fromEntries(
     Object.entries(text).map(([language, translation]) => {
-      const story = study.text[language];
+      const story = selectTranslation(study.text, language);
       return [language, story === undefined ? translation : { ...translation, story }];
     }),
   );

@@ -103,3 +103,10 @@ describe('delivering an exhibit', () => {
     });
   });
 });
+
+it('shows a translated question with the English case study if that is untranslated', () => {
+  const story = { title: 'Contoso', parts: [{ heading: 'Servers', lines: ['There are two nodes.'] }] };
+  const study = { id: 'contoso', text: { en: story } };
+  const item = { ...createExhibitQuestion('sample', command('ver')), study };
+  expect(toExamQuestion({ item, locate: () => expect.unreachable() }).text['de']?.story).toEqual(story);
+});
