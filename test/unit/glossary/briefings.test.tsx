@@ -5,11 +5,13 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { i18n, initI18n, loadTranslations, setLanguage } from '#i18n';
 import { contentLanguageIds } from '#i18n/languages';
 import type { CompiledLevel } from '#levels';
+import { challengeViews } from '../../../src/app/challenge/lazy-views.ts';
 import { getLocalizedLevelText } from '../../../src/app/game/level-text.ts';
 import {
   BriefingContent,
   BriefingTopologyAndObjectives,
 } from '../../../src/app/play/briefing/briefing-sections.tsx';
+import { ChallengeViewsContext } from '../../../src/app/play/challenge-views.ts';
 import { loadGlossary } from '../../../src/app/shell/glossary/glossary-text.tsx';
 import { getBuiltInLevel } from '../../levels/support.ts';
 import { listTermIds } from '../../support/glossary.ts';
@@ -23,10 +25,10 @@ const render = (node: ReactNode) =>
 
 const renderBriefing = (level: CompiledLevel, explainsTerms: boolean) =>
   render(
-    <>
+    <ChallengeViewsContext value={challengeViews}>
       <BriefingContent level={level} explainsTerms={explainsTerms} />
       <BriefingTopologyAndObjectives level={level} explainsTerms={explainsTerms} />
-    </>,
+    </ChallengeViewsContext>,
   );
 
 const stripTags = (html: string) => html.replace(/<[^>]+>/g, '');
