@@ -1,14 +1,18 @@
 import { execFileSync } from 'node:child_process';
-import { mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { cpSync, existsSync, mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join, resolve } from 'node:path';
+import { dirname, join, resolve } from 'node:path';
+
+/** The recorders, and the test utilities that describe their fixtures. */
+const RECORDER_FILES = ['scripts/release/recorders', 'test/released/fixture-types.ts'];
+
+const git = (...args: readonly string[]) => execFileSync('git', args, { maxBuffer: 1 << 30 });
 
 /** Extracts a commit to a temporary folder that shares this checkout's `node_modules`, and calls `work`. */
 export async function withCommit<T>(commit: string, work: (folder: string) => T | Promise<T>): Promise<T> {
   const folder = mkdtempSync(join(tmpdir(), 'cluster-room-release-'));
   try {
-    const archive = execFileSync('git', ['archive', commit], { maxBuffer: 1 << 30 });
-    execFileSync('tar', ['-x', '-C', folder], { input: archive });
+    execFileSync('tar', ['-x', '-C', folder], { input: git('archive', commit) });
     symlinkSync(resolve('node_modules'), join(folder, 'node_modules'));
     return await work(folder);
   } finally {
@@ -25,4 +29,43 @@ export function runInCheckout(folder: string, program: string): string {
     maxBuffer: 1 << 30,
     stdio: ['ignore', 'pipe', 'inherit'],
   });
+}
+
+/**
+ * Runs a module of `recorders` against the code of a commit, and lets it write to the `output` folder. It runs
+ * as a test, because it uses the commit's test utilities and the virtual modules that Vitest provides.
+ */
+export function runRecorder(commit: string, recorder: 'center' | 'scorm', output: string): Promise<void> {
+  mkdirSync(output, { recursive: true });
+  return withCommit(commit, (folder) => {
+    for (const file of RECORDER_FILES) cpSync(file, join(folder, file), { recursive: true });
+    linkMovedFiles(commit, folder);
+    writeFileSync(
+      join(folder, 'test/record.test.ts'),
+      `import { it } from 'vitest';
+      import { record } from '../scripts/release/recorders/${recorder}.ts';
+      it('records', { timeout: 3_600_000 }, () => record(${JSON.stringify(resolve(output))}));`,
+    );
+    const args = ['node_modules/vitest/vitest.mjs', 'run', 'test/record.test.ts'];
+    execFileSync(process.execPath, args, { cwd: folder, stdio: 'inherit' });
+  });
+}
+
+/** Makes the source files that have moved since a commit available under the paths that the recorders import. */
+function linkMovedFiles(commit: string, folder: string): void {
+  const renames = git('diff', '--name-status', '--diff-filter=R', '-l0', commit, '--', 'src').toString();
+  for (const [, from = '', to = ''] of renames.matchAll(/^R\d+\t(.+)\t(.+)$/gm)) {
+    const link = join(folder, to);
+    if (existsSync(link)) continue;
+    mkdirSync(dirname(link), { recursive: true });
+    symlinkSync(join(folder, from), link);
+  }
+}
+
+/** Returns the commit and the fixture folder from the command line, or exits with a usage message. */
+export function readArguments(script: string): readonly [commit: string, folder: string] {
+  const [commit, folder] = process.argv.slice(2);
+  if (commit !== undefined && folder !== undefined) return [commit, folder];
+  console.error(`Usage: npx tsx scripts/release/${script}.ts COMMIT FOLDER`);
+  return process.exit(2);
 }

@@ -1,7 +1,7 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
-import { runInCheckout, withCommit } from './check-out.ts';
+import { readArguments, runInCheckout, withCommit } from './check-out.ts';
 
 /** The saves that a release produces for one run of a level. */
 interface SaveFixtures {
@@ -16,7 +16,7 @@ interface SaveFixtures {
 /** Plays each level's reference solution and prints saves from the middle and the end of the run. */
 const PRINT_SAVES = `
 import { listBuiltInLevelIds, loadLevel } from './src/courseware/load-level.ts';
-import { createSession, runScript } from '#session';
+import { createSession, getOutcome, restoreSessionFromLog, runScript } from '#session';
 
 const span = (ms) => Math.ceil(ms / 1000) + 's';
 const step = ({ name, waitMs, patienceMs, untilObjective, untilFault, command }) => ({
@@ -33,25 +33,24 @@ const fixtures = listBuiltInLevelIds().map((id, index) => {
   const { level } = session;
   runScript(session, level.reference, level.setup.deadlineMs + 1);
   const log = session.log();
-  const middle = session.fork(log[Math.floor(log.length / 2)]?.at ?? 1000);
+  const half = Math.floor(log.length / 2);
+  let middle = session.fork(log[half]?.at ?? 1000);
+  // All commands of the second half can have the same time, as in a design challenge.
+  if (getOutcome(middle) !== 'running')
+    middle = restoreSessionFromLog(level, session.seed, log.slice(0, half), log[half - 1]?.at ?? 0);
   const rest = { steps: level.reference.slice(middle.log().length).map(step) };
   return { id, middle: middle.save(), rest, end: session.save() };
 });
 console.log(JSON.stringify(fixtures));
 `;
 
-const [commit, folder] = process.argv.slice(2);
-if (commit === undefined || folder === undefined) {
-  console.error('Usage: npx tsx scripts/release/make-saves.ts COMMIT FOLDER');
-  process.exitCode = 2;
-} else {
-  const runs = JSON.parse(
-    await withCommit(commit, (checkout) => runInCheckout(checkout, PRINT_SAVES)),
-  ) as readonly SaveFixtures[];
-  mkdirSync(folder, { recursive: true });
-  for (const { id, middle, rest, end } of runs) {
-    writeFileSync(join(folder, `${id}.middle.json.gz`), gzipSync(JSON.stringify(middle)));
-    if (rest.steps.length > 0) writeFileSync(join(folder, `${id}.rest.json`), `${JSON.stringify(rest)}\n`);
-    writeFileSync(join(folder, `${id}.end.json.gz`), gzipSync(JSON.stringify(end)));
-  }
+const [commit, folder] = readArguments('make-saves');
+const runs = JSON.parse(
+  await withCommit(commit, (checkout) => runInCheckout(checkout, PRINT_SAVES)),
+) as readonly SaveFixtures[];
+mkdirSync(folder, { recursive: true });
+for (const { id, middle, rest, end } of runs) {
+  writeFileSync(join(folder, `${id}.middle.json.gz`), gzipSync(JSON.stringify(middle)));
+  if (rest.steps.length > 0) writeFileSync(join(folder, `${id}.rest.json`), `${JSON.stringify(rest)}\n`);
+  writeFileSync(join(folder, `${id}.end.json.gz`), gzipSync(JSON.stringify(end)));
 }

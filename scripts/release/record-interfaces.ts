@@ -1,6 +1,6 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { runInCheckout, withCommit } from './check-out.ts';
+import { readArguments, runInCheckout, withCommit } from './check-out.ts';
 
 /** Vite loads the listers, because the CSV headers come from the translations that its plugins provide. */
 const PRINT_INTERFACES = `
@@ -19,12 +19,7 @@ await vite.close();
 console.log(JSON.stringify(interfaces));
 `;
 
-const [commit, folder] = process.argv.slice(2);
-if (commit === undefined || folder === undefined) {
-  console.error('Usage: npx tsx scripts/release/record-interfaces.ts COMMIT FOLDER');
-  process.exitCode = 2;
-} else {
-  const json = await withCommit(commit, (checkout) => runInCheckout(checkout, PRINT_INTERFACES));
-  mkdirSync(folder, { recursive: true });
-  writeFileSync(join(folder, 'interfaces.json'), json);
-}
+const [commit, folder] = readArguments('record-interfaces');
+const json = await withCommit(commit, (checkout) => runInCheckout(checkout, PRINT_INTERFACES));
+mkdirSync(folder, { recursive: true });
+writeFileSync(join(folder, 'interfaces.json'), json);

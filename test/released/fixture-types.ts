@@ -1,0 +1,75 @@
+import type { ClassRecord, DeskOverview } from '#classroom';
+import type { ScormVersion } from '#lms';
+import type { ExamRecord } from '../../src/app/study/exam/exam-record.ts';
+import type { Solution } from '../support/class/solution.ts';
+import type { PackageContent } from '../support/lms/mock-browser.ts';
+import type { MoodleActivity } from '../support/lms/moodle-activity.ts';
+
+/** The LMS's URL identifies its users and courses, so the mock must always listen on the same port. */
+export const LMS_PORT = 18265;
+
+/** The positions of the activities that are still running in the recorded course. */
+export const [RUNNING_LAB, RUNNING_QUIZ, RUNNING_CHALLENGE] = [2, 3, 5];
+
+/** `center.json`: the credentials for a release's `classes.db`, and the results that the release reported. */
+export interface ServerFixture {
+  readonly recordedAt: number;
+  readonly password: string;
+  readonly signingKey: string;
+  readonly class: ClassRecord;
+  readonly desks: readonly DeskOverview[];
+  readonly sitting: ClassRecord;
+  /** Seat tokens by name. */
+  readonly tokens: Readonly<Record<string, string>>;
+  /** The commands that complete the unfinished class runs and the unfinished exam lab. */
+  readonly remaining: { readonly class: Solution; readonly lab: Solution };
+  /** A question that all candidates left unanswered. */
+  readonly missedQuestion: string;
+  readonly certificateCode: string;
+}
+
+/** A lab that a trainee has started, and the commands that complete it. */
+export interface RunningLab {
+  readonly token: string;
+  readonly remaining: Solution;
+}
+
+/** `courses.json`: the courses in a release's `classes.db`, and the responses that the release gave. */
+export interface CourseFixture {
+  /**
+   * A course with homework, a finished quiz, a running lab, a running quiz and a custom exam. Since rules
+   * version 12, a design challenge and a lab from the sandbox follow.
+   */
+  readonly course: ClassRecord;
+  readonly lab: RunningLab;
+  /** The seat token for the running quiz. */
+  readonly quizToken: string;
+  /** A design challenge with a tested design, and the commands that submit a gold design. */
+  readonly challenge?: RunningLab;
+  /** LTI launches, and the page that each one opened. */
+  readonly launches: readonly { readonly claims: Record<string, unknown>; readonly hash: string }[];
+  readonly ltiLab: RunningLab;
+  /** The instructor API's responses, by path. */
+  readonly responses: Readonly<Record<string, object>>;
+}
+
+/** A run in a SCORM package. */
+export interface ScormRunFixture {
+  readonly at: number;
+  readonly commands: number;
+  readonly outcome: string;
+  /** The remaining commands in the solution. */
+  readonly remaining: Solution['entries'];
+  readonly final: { readonly medal: string; readonly lostUserMs: number };
+}
+
+/** `scorm/*.json`: the data that a release stored in the LMS and the browser, and the results that it calculated. */
+export interface ScormFixture {
+  readonly version: ScormVersion;
+  readonly content: PackageContent;
+  readonly stored: MoodleActivity['stored'];
+  readonly result: MoodleActivity['result'];
+  readonly runs: Readonly<Record<string, ScormRunFixture>>;
+  readonly exam?: { readonly record: ExamRecord; readonly points: number };
+  readonly browser?: Readonly<Record<string, unknown>>;
+}
