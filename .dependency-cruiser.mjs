@@ -253,7 +253,7 @@ const folderRules = Object.entries(FOLDERS).flatMap(([folder, { imports, types, 
         error(
           `no-node-in-${folder}`,
           'Only cli, courseware and server can import built-in Node modules.',
-          { path: inside(folder) },
+          { path: inside(folder), pathNot: '^src/released/archive-files\\.node\\.ts$' },
           { dependencyTypes: ['core'] },
         ),
       ]),
@@ -360,7 +360,7 @@ export default {
   forbidden: [...folderRules, ...domainRules, ...appRules, ...generalRules],
   options: {
     doNotFollow: { path: 'node_modules' },
-    exclude: { path: '\\.(css|svg|png|json)(\\?|$)' },
+    exclude: { path: '\\.(css|svg|png|json)(\\?|$)|^src/released/archive/' },
     // Include type-only imports, and distinguish them from value imports.
     tsPreCompilationDeps: true,
     enhancedResolveOptions: {

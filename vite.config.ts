@@ -2,6 +2,7 @@ import { fileURLToPath } from 'node:url';
 import react from '@vitejs/plugin-react';
 import { normalizePath, type UserConfig } from 'vite';
 import { createContentCompiler } from './scripts/content/compile-content.ts';
+import { archivePlugin } from './scripts/vite/archive-plugin.ts';
 import { contentPlugin } from './scripts/vite/content-plugin.ts';
 import { lazyImportsPlugin } from './scripts/vite/lazy-imports.ts';
 import { licenseNotices } from './scripts/vite/license-notices.ts';
@@ -37,6 +38,7 @@ export function createGameConfig(compile = createContentCompiler()): UserConfig 
       lazyImportsPlugin(),
       contentPlugin(compile),
       translationsPlugin(),
+      archivePlugin(),
       licenses.emit,
       preloadRoomPlugin([root + PLAY_SCREEN, `${root}src/rack/scene/create-rack-scene.ts`]),
       offlinePlugin(),

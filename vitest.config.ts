@@ -29,6 +29,7 @@ const SOAK_SIZES = {
   POSTGRES_RESTARTS: '20',
   RANDOM_SEQUENCES: '100000',
   READ_ONLY_INTERVAL: '1',
+  RELEASED_SAVE_INTERVAL: '1',
   SEARCHED_DESIGNS: '200',
   TRIAL_INTERVAL: '1',
   VARIED_QUESTION_INTERVAL: '1',
@@ -37,6 +38,7 @@ const SOAK_SIZES = {
 const SOAK_TESTS = [
   'test/{properties,server}/**/*.slow.test.ts',
   'test/levels/{design-search,validate-levels}.slow.test.ts',
+  'test/released/{saves,upgrade}.slow.test.ts',
   'test/unit/app/sandbox-session.slow.test.ts',
   'test/unit/exam/items.slow.test.ts',
   'test/unit/lms/learners*.test.ts',
@@ -122,6 +124,8 @@ export default defineConfig(({ mode }) => ({
     sequence: { sequencer: LongestFirstSequencer },
     // Shared modules are loaded once per worker, so tests must not leave module-level state behind.
     isolate: false,
+    // The archived engines are plain JavaScript that Node.js can load without a transform.
+    server: { deps: { external: [/\/released\/archive\//] } },
     projects: (mode === 'soak' ? SOAK : [...FAST_TIER, ...SLOW_TIER]).map((test) => ({
       extends: true,
       test,

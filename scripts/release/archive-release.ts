@@ -1,14 +1,15 @@
-import { appendFileSync, existsSync, mkdirSync, writeFileSync } from 'node:fs';
+import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { build } from 'vite';
+import { archiveFileNames } from '../../src/released/archive-format.ts';
+import { releases } from '../../src/released/releases.ts';
 import { runInCheckout, withCommit } from './check-out.ts';
-
-const ARCHIVE_FOLDER = 'src/released/archive';
+import { sha256, writeArchiveFile, writeReleaseContent } from './write-archive.ts';
 
 /** Implements `ArchivedEngine` with the release's own sources. */
 const ENGINE_ENTRY = `
 import { createSession, openSave, runScript } from '#session';
-import { archivedMargins as margins } from './src/domain/run/score.ts';
+import { medalMargins as margins } from './src/domain/run/medal.ts';
 import { continueSession } from './src/session/create-session.ts';
 
 function medalCriteria(level, seed) {
@@ -20,29 +21,18 @@ function medalCriteria(level, seed) {
 export const engine = { createSession, continueSession, openSave, medalCriteria };
 `;
 
-/** Exports the medal margins. The releases up to 265d97c9 keep them in two private constants. */
-const exportMargins = (folder: string): string =>
-  existsSync(join(folder, 'src/domain/run/medal.ts'))
-    ? "export { medalMargins as archivedMargins } from './medal.ts';"
-    : 'export const archivedMargins = { percent: medalLimits, graceUserMs: grace };';
-
-const PRINT_LEVELS = `
+const PRINT_CONTENT = `
 import * as compiler from './src/courseware/level-json.ts';
 import { listBuiltInLevelIds } from './src/courseware/load-level.ts';
-const levels = listBuiltInLevelIds().map(compiler.loadLevelOrThrow).map(compiler.toPlayableLevel);
-console.log(JSON.stringify({ levels: [...levels, ...compiler.compileTaskLevels()] }));
-`;
-
-const PRINT_QUESTIONS = `
 import { readCompiledQuestions } from './src/courseware/questions/read-question-bank.ts';
+const levels = listBuiltInLevelIds().map(compiler.loadLevelOrThrow).map(compiler.toPlayableLevel);
 const { bank, retired } = readCompiledQuestions();
-console.log(JSON.stringify({ questions: bank, retired }));
+console.log(JSON.stringify({ levels: [...levels, ...compiler.compileTaskLevels()], questions: bank, retired }));
 `;
 
 async function bundleEngine(folder: string): Promise<string> {
   const entry = join(folder, 'archived-engine.js');
   writeFileSync(entry, ENGINE_ENTRY);
-  appendFileSync(join(folder, 'src/domain/run/score.ts'), exportMargins(folder));
   const bundles = await build({
     root: folder,
     configFile: false,
@@ -61,34 +51,21 @@ async function bundleEngine(folder: string): Promise<string> {
   return chunk.code;
 }
 
-/** The type declarations of each generated module. */
-const DECLARATIONS = {
-  levels: `import type { CompiledLevel } from '#levels';
-export const levels: CompiledLevel[];`,
-  questions: `import type { QuestionBank } from '#exam';
-export const questions: QuestionBank;
-export const retired: QuestionBank['items'];`,
-  engine: `import type { ArchivedEngine } from '../archive-types.ts';
-export const engine: ArchivedEngine;`,
-};
-
-/** Converts a JSON object to a module that exports each of its fields. */
-const toDataModule = (json: string): string =>
-  Object.entries(JSON.parse(json))
-    .map(([name, value]) => `export const ${name} = JSON.parse(${JSON.stringify(JSON.stringify(value))});`)
-    .join('\n');
-
 async function archiveRelease(commit: string, folder: string): Promise<void> {
   const header = `// @generated from commit ${commit} by scripts/release/archive-release.ts. Do not edit.`;
-  const write = (name: keyof typeof DECLARATIONS, code: string) => {
-    const path = join(ARCHIVE_FOLDER, `${name}-${commit}`);
-    writeFileSync(`${path}.js`, `${header}\n${code}\n`);
-    writeFileSync(`${path}.d.ts`, `${header}\n${DECLARATIONS[name]}\n`);
-  };
-  mkdirSync(ARCHIVE_FOLDER, { recursive: true });
-  write('levels', toDataModule(runInCheckout(folder, PRINT_LEVELS)));
-  write('questions', toDataModule(runInCheckout(folder, PRINT_QUESTIONS)));
-  write('engine', await bundleEngine(folder));
+  const earlier = releases.filter((release) => release.commit !== commit);
+  const { levels, ...questions } = JSON.parse(runInCheckout(folder, PRINT_CONTENT));
+  const engine = `${header}\n${await bundleEngine(folder)}\n`;
+  await writeReleaseContent(commit, levels, questions, earlier);
+  writeArchiveFile(archiveFileNames.engine(commit), engine);
+  console.log(
+    'Add the release to src/released/releases.ts, and these hashes to test/released/archive.test.ts:',
+    {
+      engine: sha256(engine),
+      levels: sha256(JSON.stringify(levels)),
+      questions: sha256(JSON.stringify(questions)),
+    },
+  );
 }
 
 const [commit] = process.argv.slice(2);

@@ -28,10 +28,9 @@ export function runServiceWorker(build: string, files: readonly string[]): void 
   // Include the scope, because one server can host several copies of the game in different folders.
   const prefix = `cluster-room ${scope} `;
   const timeoutMs = 5000;
-  // Asset file names contain a content hash.
+  // An asset's name identifies its content.
   const isImmutable = (url: string) => url.startsWith(`${scope}assets/`);
-  const isArchive = (name: string) =>
-    /^assets\/(?:rules-9|(?:engine|levels|questions)-[0-9a-f]{8})-/.test(name);
+  const isArchive = (name: string) => name.startsWith('assets/archive/');
   const findCached = (url: string) => caches.match(url, { ignoreVary: true });
 
   async function cacheFiles(): Promise<void> {

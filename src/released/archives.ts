@@ -3,28 +3,8 @@ import type { QuestionBank } from '#exam';
 import { serializeCanonical } from '#kernel';
 import type { CompiledLevel } from '#levels';
 import { instantiateLevel, listRunSegments, type RecordedRun, type SaveFile } from '#session';
-import type { Archive, ArchivedEngine } from './archive-types.ts';
-
-/** Archived releases, newest first. Each part is a separate module that is loaded on first use. */
-const archives: readonly Archive[] = [
-  {
-    simVersion: 11,
-    engine: () => import('./archive/engine-265d97c9.js'),
-    levels: () => import('./archive/levels-265d97c9.js'),
-    questions: () => import('./archive/questions-265d97c9.js'),
-  },
-  {
-    simVersion: 10,
-    engine: () => import('./archive/engine-8a3d0fce.js'),
-    levels: () => import('./archive/levels-8a3d0fce.js'),
-    questions: () => import('./archive/questions-8a3d0fce.js'),
-  },
-];
-
-export async function loadArchivedEngine(rules: number): Promise<ArchivedEngine | null> {
-  const archive = archives.find((one) => one.simVersion === rules);
-  return archive === undefined ? null : (await archive.engine()).engine;
-}
+import { loadArchivedLevel, loadArchivedQuestions } from './load-archive.ts';
+import { releases } from './releases.ts';
 
 interface PlayedLevel extends Pick<SaveFile, 'levelId' | 'levelHash' | 'seed'> {
   /**
@@ -51,9 +31,10 @@ export async function findPlayedLevel(
   const rules = listRunSegments(run)[0]?.simVersion;
   const fallback = current !== null && matches(current) ? current : null;
   if (fallback !== null && rules === simVersion) return fallback;
-  for (const archive of archives.filter((one) => one.simVersion === rules)) {
-    const level = (await archive.levels()).levels.find(matches);
-    if (level !== undefined) return level;
+  // A level can be edited without a rule change, so this includes the releases that have the current rules.
+  for (const release of releases.filter((one) => one.simVersion === rules)) {
+    const level = await loadArchivedLevel(release, played.levelId);
+    if (level !== null && matches(level)) return level;
   }
   return fallback;
 }
@@ -63,8 +44,8 @@ export async function findPlayedLevel(
  * is followed by a version that includes the questions that were retired at the time.
  */
 export async function* loadArchivedQuestionBanks(): AsyncGenerator<QuestionBank> {
-  for (const archive of archives) {
-    const { questions, retired } = await archive.questions();
+  for (const release of releases) {
+    const { questions, retired } = await loadArchivedQuestions(release);
     yield questions;
     if (retired) yield { ...questions, items: [...questions.items, ...retired] };
   }

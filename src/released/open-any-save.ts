@@ -9,7 +9,7 @@ import {
   type Session,
   upgradeVersion1Save,
 } from '#session';
-import { loadArchivedEngine } from './archives.ts';
+import { loadArchivedEngine, loadFirstRelease } from './load-archive.ts';
 
 type Opened = Result<Session, SaveError>;
 type FindLevel = (id: string) => CompiledLevel | null;
@@ -29,7 +29,7 @@ export async function openAnySave(
   const save = (typeof json === 'string' ? JSON.parse(json) : json) as SaveFileV1;
   if (save.version !== 1 || save.simVersion !== 9) return opened;
   // Saves from the first release contain no world, so its engine has to rebuild one from the log.
-  const { liveThrough } = await import('./rules-9.js');
+  const { liveThrough } = await loadFirstRelease();
   const snapshot = liveThrough(save);
   return snapshot.ok ? openSave(upgradeVersion1Save(save, snapshot.value), findLevel, rules) : snapshot;
 }
@@ -43,6 +43,8 @@ export async function withOriginalMedalCriteria(
   const { world } = session.frame();
   const isJustMigrated = base?.world === world && base.rules !== world.simVersion;
   if (!isJustMigrated || base.criteria !== undefined || world.goal.outcome !== 'running') return session;
+  // A sandbox has no medal. Calculating its par would simulate it up to its time limit of a century.
+  if (level.setup.objectives.length === 0 && level.task === undefined) return session;
   const engine = await loadArchivedEngine(base.rules);
   if (engine === null) return session;
   const criteria = engine.medalCriteria(level, seed);

@@ -11,8 +11,8 @@ import {
   type SaveFile,
   type Session,
 } from '#session';
-import type { ArchivedEngine } from './archive-types.ts';
-import { loadArchivedEngine } from './archives.ts';
+import type { ArchivedEngine } from './archive-format.ts';
+import { loadArchivedEngine } from './load-archive.ts';
 import { openAnySave, withOriginalMedalCriteria } from './open-any-save.ts';
 
 const UNSUPPORTED = err<ReplayFailure>({ seq: null, why: 'rules' });

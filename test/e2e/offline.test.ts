@@ -3,7 +3,9 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, expect, it } from 'vitest';
+import { readFixture } from '../released/fixtures.ts';
 import { newPage, pageProblems, workerBrowser } from '../support/browser.ts';
+import { importText } from '../support/screens/game-page.ts';
 import { type StaticSite, serveFolder } from '../support/static-site.ts';
 
 let folder: string;
@@ -46,7 +48,7 @@ async function cachedArchives(page: Page): Promise<readonly string[]> {
     const cache = await caches.open((await caches.keys()).at(-1) ?? '');
     return (await cache.keys()).map(({ url }) => url);
   });
-  return urls.filter((url) => /\/(?:rules-9|(?:engine|levels|questions)-[0-9a-f]{8})-/.test(url));
+  return urls.filter((url) => url.includes('/assets/archive/'));
 }
 
 it('the game starts offline after one visit, and a new build does not break an open page', async () => {
@@ -66,7 +68,7 @@ it('the game starts offline after one visit, and a new build does not break an o
   const answer = await page.goto(`${site.url}#/course`);
   expect(await answer?.text()).toContain('<title>Next</title>');
   await expect.poll(() => countCachedBuilds(page), { timeout: 60_000 }).toBe(2);
-  expect(await cachedArchives(page)).toHaveLength(7);
+  expect(await cachedArchives(page)).toHaveLength(readdirSync('src/released/archive').length);
   await site.close();
   await page.goto('about:blank');
   await page.goto(`${site.url}#/play/01-first-cluster?seed=7`);
@@ -74,5 +76,9 @@ it('the game starts offline after one visit, and a new build does not break an o
   expect(await ready.count()).toBe(0);
   await page.getByRole('button', { name: '☰ Menu' }).click();
   await ready.waitFor();
+  // An unfinished run from an earlier release needs that release's engine.
+  await page.goto(`${site.url}#/settings`);
+  await importText(page, readFixture('10/04-first-virtual-server.middle.json').toString());
+  await page.waitForURL(/#\/play\/04-first-virtual-server/);
   await page.context().close();
 });

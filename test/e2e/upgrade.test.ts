@@ -1,108 +1,145 @@
 import { readFileSync } from 'node:fs';
 import type { Page } from 'playwright-core';
-import { afterAll, beforeAll, expect, it } from 'vitest';
+import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { simVersion } from '#domain';
 import { type ExamEvidence, formatCertificateNumber, isCorrectAnswer } from '#exam';
-import { questions } from '../../src/released/archive/questions-8a3d0fce.js';
+import type { ProgressFile } from '../../src/app/platform/progress/progress-file.ts';
+import { releases } from '../../src/released/releases.ts';
+import type { ServerFixture } from '../released/fixture-types.ts';
 import { readFixture, readJsonFixture } from '../released/fixtures.ts';
-import { NextRelease } from '../released/next-release.ts';
-import { serverFixture, startUpgradedServer } from '../released/upgraded-server.ts';
-import { pageProblems, workerBrowser } from '../support/browser.ts';
-import { InstructorClient } from '../support/class/instructor-client.ts';
-import type { ServerProcess } from '../support/class/server-process.ts';
+import { NextRelease } from '../released/next-release/next-release.ts';
+import { readReleasedBank } from '../released/released-bank.ts';
+import { isSoakRun } from '../released/saved-runs.ts';
+import { UpgradedServer } from '../released/upgraded-server.ts';
+import { clearPageProblems, pageProblems, workerBrowser } from '../support/browser.ts';
 import { importText, openGamePage, reloadAtRoute, seedBrowserStore } from '../support/screens/game-page.ts';
 
 let next: NextRelease;
-let server: ServerProcess;
-let page: Page;
-const go = (hash: string) => reloadAtRoute(page, `${server.url}/`, hash);
-
 beforeAll(async () => {
   next = new NextRelease();
+  await next.buildProgram();
   await next.buildGame();
-  server = await startUpgradedServer(next);
-  page = await openGamePage(await workerBrowser(), `${server.url}/`);
-  for (const [key, value] of Object.entries(readJsonFixture<object>('10/browser.json')))
-    await seedBrowserStore(page, key, value);
-}, 300_000);
+}, 600_000);
+afterAll(() => next.remove());
 
-afterAll(async () => {
-  await page?.context().close();
-  await server?.kill();
-  next.remove();
-});
+/** CI opens the newest and the oldest profile. */
+const tested = releases.filter((release) => isSoakRun || [releases[0], releases.at(-1)].includes(release));
 
-it('a released profile opens its finished and unfinished runs, and loads an archive only for the latter', async () => {
-  // Outside startup, a lazy import requests its file twice, the second time from the cache.
-  const archives = new Set<string>();
-  page.on('request', (request) => {
-    for (const name of /\w+(?=-8a3d0fce)|rules-9/.exec(request.url()) ?? []) archives.add(name);
+describe.each(tested)('the browser profile of release $commit in the simulated release', (release) => {
+  const read = <T>(name: string) => readJsonFixture<T>(`${release.simVersion}/${name}.json`);
+  const center = read<ServerFixture>('center');
+  let server: UpgradedServer;
+  let page: Page;
+  const go = (hash: string) => reloadAtRoute(page, `${server.url}/`, hash);
+
+  beforeAll(async () => {
+    const options = {
+      release: String(release.simVersion),
+      source: 'database',
+      program: next.program,
+    } as const;
+    server = await UpgradedServer.start(options);
+    page = await openGamePage(await workerBrowser(), `${server.url}/`);
+    // The instructor signs in again below.
+    const { trainer: _, ...profile } = read<Record<string, unknown>>('browser');
+    for (const [key, value] of Object.entries(profile)) await seedBrowserStore(page, key, value);
   });
-  await go('#/debrief/28-the-red-light');
-  await page.getByText('Gold').first().waitFor();
-  expect([...archives]).toEqual([]);
-  await go('#/play/04-first-virtual-server');
-  await page.getByRole('radio', { name: 'Pause' }).waitFor();
-  expect([...archives]).toEqual(['engine']);
-});
+  afterAll(async () => {
+    await page?.context().close();
+    await server?.stop();
+  });
 
-it('a finished exam is reviewed with its original answer keys', async () => {
-  const evidence = readJsonFixture<ExamEvidence>('10/evidence-unsigned.json');
-  const missed = evidence.sitting.tasks.filter(
-    (task) =>
-      task.kind === 'room' ||
-      !questions.items.some((item) => item.id === task.id && isCorrectAnswer(item, task.answer)),
-  );
-  await go(`#/practice/exchange-clusters/${formatCertificateNumber(evidence)}`);
-  await page
-    .getByRole('checkbox', { name: new RegExp(`\\b${missed.length}\\b`) })
-    .first()
-    .check();
-  expect(await page.locator('.exam-review > li > .app-eyebrow').allTextContents()).toEqual(
-    missed.map((task) => `Task ${evidence.sitting.tasks.indexOf(task) + 1}`),
-  );
-});
+  /** Lets the first download of a file fail, reloads the view, and returns the names of all requested archive files. */
+  async function openAfterFailure(hash: string, failing: RegExp): Promise<readonly string[]> {
+    const names = new Set<string>();
+    let hasFailed = false;
+    await page.route('**/assets/archive/*', (route) => {
+      const { pathname } = new URL(route.request().url());
+      names.add(pathname.replace(/.*\//, ''));
+      if (hasFailed || !failing.test(pathname)) return route.continue();
+      hasFailed = true;
+      return route.abort('internetdisconnected');
+    });
+    await go(hash);
+    await page.getByRole('button', { name: 'Reload view' }).click();
+    await page.unrouteAll();
+    clearPageProblems(page);
+    return [...names];
+  }
 
-it('an unfinished exam gets the score that the release would have given', async () => {
-  await go('#/practice/availability');
-  await page.getByRole('button', { name: 'End exam' }).click();
-  await page.getByRole('dialog').getByRole('button', { name: 'End exam' }).click();
-  const [download] = await Promise.all([
-    page.waitForEvent('download'),
-    page.getByRole('button', { name: 'Save evidence file' }).click(),
-  ]);
-  const { result, items } = readJsonFixture<ExamEvidence>('10/evidence-continued.json');
-  expect(JSON.parse(readFileSync(await download.path(), 'utf8'))).toMatchObject({ result, items });
-});
+  it('opens a finished run without the archive', async () => {
+    await go('#/debrief/28-the-red-light');
+    await page.getByText('Gold').first().waitFor();
+    const urls = await page.evaluate(() => performance.getEntriesByType('resource').map(({ name }) => name));
+    expect(urls.filter((url) => url.includes('/archive/'))).toEqual([]);
+  });
 
-it('a class seat continues, and the instructor can debrief runs from both releases', async () => {
-  const api = new InstructorClient(server.url);
-  await api.signIn(serverFixture.password);
-  await go(`#/class/${serverFixture.class.pin}`);
-  await page.getByRole('radio', { name: '10×' }).click();
-  await expect
-    .poll(async () => (await api.desks(serverFixture.class.id)).at(-1)?.attempts, { timeout: 60_000 })
-    .toMatchObject([{ doubt: null, simVersion: simVersion + 1 }]);
-  await go(`#/trainer/${serverFixture.class.id}/debrief`);
-  await page.getByLabel('Password').fill(serverFixture.password);
-  await page.keyboard.press('Enter');
-  await page
-    .locator('.class-timeline li')
-    .nth(serverFixture.desks.length - 1)
-    .waitFor();
-  await page
-    .getByRole('link', { name: /Open debrief/ })
-    .first()
-    .click();
-  await page.getByText('Gold').first().waitFor();
-  expect(pageProblems(page)).toEqual([]);
-});
+  it('resumes an unfinished run with only the archived engine, even if its first download fails', async () => {
+    const requested = await openAfterFailure('#/play/04-first-virtual-server', /\.js$/);
+    await page.getByRole('radio', { name: 'Pause' }).waitFor();
+    expect(requested).toEqual([`engine-${release.commit}.js`]);
+  });
 
-it('a released progress file imports', async () => {
-  page = await openGamePage(await workerBrowser(), `${server.url}/`);
-  await importText(page, readFixture('10/progress.json').toString());
-  await page.getByText('Your progress and 2 runs were imported.').waitFor();
-  await go('#/debrief/28-the-red-light');
-  await page.getByText('Gold').first().waitFor();
-  expect(pageProblems(page)).toEqual([]);
+  it('reviews a finished exam with its original answer keys, even if their first download fails', async () => {
+    const evidence = read<ExamEvidence>('evidence-unsigned');
+    const { items } = await readReleasedBank(release.commit);
+    const missed = evidence.sitting.tasks.filter(
+      (task) =>
+        task.kind === 'room' ||
+        !items.some((item) => item.id === task.id && isCorrectAnswer(item, task.answer)),
+    );
+    await openAfterFailure(`#/practice/exchange-clusters/${formatCertificateNumber(evidence)}`, /\.bin$/);
+    await page
+      .getByRole('checkbox', { name: new RegExp(`\\b${missed.length}\\b`) })
+      .first()
+      .check();
+    expect(await page.locator('.exam-review > li > .app-eyebrow').allTextContents()).toEqual(
+      missed.map((task) => `Task ${evidence.sitting.tasks.indexOf(task) + 1}`),
+    );
+  });
+
+  it('gives an unfinished exam the score that the release would have given', async () => {
+    await go('#/practice/availability');
+    await page.getByRole('button', { name: 'End exam' }).click();
+    await page.getByRole('dialog').getByRole('button', { name: 'End exam' }).click();
+    const [download] = await Promise.all([
+      page.waitForEvent('download'),
+      page.getByRole('button', { name: 'Save evidence file' }).click(),
+    ]);
+    const { result, items } = read<ExamEvidence>('evidence-continued');
+    expect(JSON.parse(readFileSync(await download.path(), 'utf8'))).toMatchObject({ result, items });
+  });
+
+  it('continues a class seat, and the instructor can debrief runs from both releases', async () => {
+    await go(`#/class/${center.class.pin}`);
+    await page.getByRole('radio', { name: '10×' }).click();
+    await expect
+      .poll(async () => (await server.instructor.desks(center.class.id)).at(-1)?.attempts, {
+        timeout: 60_000,
+      })
+      .toMatchObject([{ doubt: null, simVersion: simVersion + 1 }]);
+    await go(`#/trainer/${center.class.id}/debrief`);
+    await page.getByLabel('Password').fill(center.password);
+    await page.keyboard.press('Enter');
+    await page
+      .locator('.class-timeline li')
+      .nth(center.desks.length - 1)
+      .waitFor();
+    await page
+      .getByRole('link', { name: /Open debrief/ })
+      .first()
+      .click();
+    await page.getByText('Gold').first().waitFor();
+    expect(pageProblems(page)).toEqual([]);
+  });
+
+  it('imports the progress file', async () => {
+    page = await openGamePage(await workerBrowser(), `${server.url}/`);
+    await importText(page, readFixture(`${release.simVersion}/progress.json`).toString());
+    const { runs } = read<ProgressFile>('progress');
+    await page.getByText(`Your progress and ${runs.length} runs were imported.`).waitFor();
+    await go('#/debrief/28-the-red-light');
+    await page.getByText('Gold').first().waitFor();
+    expect(pageProblems(page)).toEqual([]);
+  });
 });

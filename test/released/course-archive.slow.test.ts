@@ -13,8 +13,8 @@ import { getBuiltInLevel } from '../levels/support.ts';
 import { Instructor, listGrades } from '../support/class/archive-client.ts';
 import { play, solutionOf } from '../support/class/solution.ts';
 import { questionBank, startTestServer, type TestServer } from '../support/class/test-server.ts';
+import type { CourseFixture } from './fixture-types.ts';
 import { readFixture, readJsonFixture } from './fixtures.ts';
-import type { CourseFixture } from './server-fixture.ts';
 
 let server: TestServer;
 let nina: Instructor;

@@ -1,15 +1,18 @@
 import { describe, expect, it } from 'vitest';
-import { currentRulesMigrationPlan } from '#domain';
-import { FIRST_RECORDED_RULES_VERSION, openSave, type SaveFile } from '#session';
-import { loadArchivedEngine } from '../../src/released/archives.ts';
-import { nextRules, openSaveOrThrow, readSaveFixture, releasedVersions } from './saved-runs.ts';
+import { openSave, type SaveFile } from '#session';
+import type { ProgressFile } from '../../src/app/platform/progress/progress-file.ts';
+import { isSandboxLevelId } from '../../src/app/platform/routes/sandbox-ids.ts';
+import { latestVersion, readJsonFixture } from './fixtures.ts';
+import { nextRules, openSaveOrThrow, readSaveFixture } from './saved-runs.ts';
 
-it('every earlier rules version that a server may have stored has an archived engine', async () => {
-  const versions = [...releasedVersions.map(Number), currentRulesMigrationPlan.version - 1].filter(
-    (version) => version >= FIRST_RECORDED_RULES_VERSION,
-  );
-  for (const version of versions)
-    expect(await loadArchivedEngine(version), `rules ${version}`).not.toBeNull();
+it('a sandbox run migrates without being played to its time limit', async () => {
+  const { runs } = readJsonFixture<ProgressFile>(`${latestVersion}/progress.json`);
+  const saves = runs.filter(({ levelId }) => isSandboxLevelId(levelId)).map(({ save }) => save);
+  expect(saves).toHaveLength(2);
+  for (const save of saves) {
+    const { base } = await openSaveOrThrow(save, nextRules);
+    expect([base?.world.simVersion, base?.criteria]).toEqual([nextRules.version, undefined]);
+  }
 });
 
 describe('a save from the current release', () => {

@@ -1,9 +1,9 @@
-/* Simulates browser clients after an upgrade. The upgrade test calls these functions in the next release. */
-import type { OpenExamResponse } from '#exam';
+/* Simulates browser clients after an upgrade. The upgrade tests also call these functions in the next release. */
+import type { ExamEvidence, OpenExamResponse } from '#exam';
 import type { Result } from '#kernel';
 import type { CompiledLevel } from '#levels';
 import { openAnySave, replayRun } from '#released';
-import { createSession, type SaveFile, type Session, saveToRecordedRun } from '#session';
+import { createSession, type RecordedRun, type SaveFile, type Session, saveToRecordedRun } from '#session';
 import { restoreLabRun } from '../../src/app/classroom/hosted-exam/restore-lab-run.ts';
 import { getBuiltInLevel } from '../levels/support.ts';
 import { pollUntil } from '../support/class/crash-test.ts';
@@ -11,9 +11,9 @@ import { DeskClient, type StoredSeat } from '../support/class/desk-client.ts';
 import { runEvidenceCommand } from '../support/class/evidence-command.ts';
 import { InstructorClient } from '../support/class/instructor-client.ts';
 import { play, type Solution, solutionOf } from '../support/class/solution.ts';
+import type { RunningLab, ServerFixture } from './fixture-types.ts';
 import { readJsonFixture } from './fixtures.ts';
-import { finishSolution, listSavedLevelIds } from './saved-runs.ts';
-import type { RunningLab, ServerFixture } from './server-fixture.ts';
+import { finishSolution } from './saved-runs.ts';
 
 function unwrap(opened: Result<Session, unknown>): Session {
   if (!opened.ok) throw new Error(JSON.stringify(opened.error));
@@ -28,14 +28,14 @@ const withExtraHour = ({ entries, endMs }: Solution): Solution => ({ entries, en
 /**
  * Returns, for each level, the finished save's report and the medal earned by completing the unfinished save.
  */
-export async function resumeSaves() {
+export async function resumeSaves(release: string, ids: readonly string[]) {
   const results = [];
-  for (const id of listSavedLevelIds('10')) {
+  for (const id of ids) {
     // Save and reopen the run to check that the migrated save loses no data.
     const reopen = async (name: string) =>
-      open((await open(readJsonFixture(`10/${id}.${name}.json`))).save());
+      open((await open(readJsonFixture(`${release}/${id}.${name}.json`))).save());
     const running = await reopen('middle');
-    finishSolution(running, '10', id);
+    finishSolution(running, release, id);
     results.push({
       id,
       report: (await reopen('end')).report(),
@@ -47,20 +47,23 @@ export async function resumeSaves() {
 }
 
 /** Plays a released level from the start to show the effect of the simulated release's changes. */
-export function playNewRun(id: string) {
-  const { level, seed } = readJsonFixture<SaveFile>(`10/${id}.end.json`);
+export function playNewRun({ level, seed }: SaveFile) {
   return {
     ...play(createSession({ level, seed }), solutionOf(level, seed)).report(),
-    levelHash: getBuiltInLevel(id).hash,
+    levelHash: getBuiltInLevel(level.id).hash,
   };
 }
+
+export const replayToReport = async (level: CompiledLevel, seed: number, run: RecordedRun) =>
+  unwrap(await replayRun(level, seed, run)).report();
 
 /**
  * Resumes a class. One trainee continues on a different computer, one continues from a save with unsynced
  * work, and the other two reconnect.
  */
-export async function resumeClass(url: string, { tokens, remaining }: ServerFixture): Promise<void> {
-  const fromSave = () => open(readJsonFixture('10/offline-save.json'));
+export async function resumeClass(url: string, release: string): Promise<void> {
+  const { tokens, remaining } = readJsonFixture<ServerFixture>(`${release}/center.json`);
+  const fromSave = () => open(readJsonFixture(`${release}/offline-save.json`));
   for (const name of ['Running', 'Offline', 'Finished', 'Faulted']) {
     const memory = { orders: [], have: 0, restarts: name === 'Faulted' ? 1 : 0 };
     const client = await DeskClient.open(
@@ -85,7 +88,8 @@ export async function finishLab(url: string, { token, remaining }: RunningLab): 
   client.close();
 }
 
-export async function resumeExam(url: string, { tokens, remaining }: ServerFixture): Promise<void> {
+export async function resumeExam(url: string, release: string): Promise<void> {
+  const { tokens, remaining } = readJsonFixture<ServerFixture>(`${release}/center.json`);
   const client = new InstructorClient(url).setToken(tokens['Working'] ?? '');
   const { paper, rooms, acts } = await client.request<OpenExamResponse<CompiledLevel>>('GET', 'exam');
   const [task, level] = [paper?.sitting.tasks.at(-1), paper?.levels.at(-1)];
@@ -103,5 +107,5 @@ export async function resumeExam(url: string, { tokens, remaining }: ServerFixtu
   });
 }
 
-export const verifyEvidence = (files: readonly unknown[]) =>
-  Promise.all(files.map((file) => runEvidenceCommand(file)));
+export const verifyEvidence = (files: readonly ExamEvidence[], key: string) =>
+  Promise.all(files.map((file) => runEvidenceCommand(file, file.signature ? key : undefined)));

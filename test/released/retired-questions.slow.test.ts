@@ -17,10 +17,12 @@ import { readQuestionBank } from '../../src/courseware/questions/read-question-b
 import { readRetiredQuestions } from '../../src/courseware/questions/retired-questions.ts';
 import { findSuccessors } from '../../src/courseware/questions/successors.ts';
 import { createDataFolder, runSim } from '../support/questions.ts';
-import { readBankOf8a3d0fce, readBankOf265d97c9 } from './released-banks.ts';
+import { readReleasedBank } from './released-bank.ts';
 
-const released = await readBankOf8a3d0fce();
-const latest = await readBankOf265d97c9();
+/** The last bank from before performance tasks were added and questions were retired. */
+const released = await readReleasedBank('8a3d0fce');
+/** The last bank from before case study questions had a `point`. */
+const later = await readReleasedBank('265d97c9');
 const [current, retired] = [readQuestionBank(), readRetiredQuestions()];
 
 const customExam = (id: string, task: object) => ({
@@ -42,17 +44,21 @@ it('every released question is active or retired, and each retired one has an ac
   expect(successors['293-scanner-uploads-scattered']).toBe('293-uploads-must-reach-one-host');
 });
 
-it('every question of the latest release keeps its options, key and exhibit', () => {
-  const summarize = ({ id, kind, options, text }: QuestionBank['items'][number]) =>
-    JSON.stringify([id, kind, options, text['en']?.exhibitLines === undefined]);
-  const kept = new Set([...current.items, ...retired].map(summarize));
-  expect(latest.items.map(summarize).filter((summary) => !kept.has(summary))).toEqual([]);
-});
+it.each(['265d97c9', '802e4b09'])(
+  'every question of %s keeps its options, key and exhibit',
+  async (commit) => {
+    const { items } = await readReleasedBank(commit);
+    const summarize = ({ id, kind, options, text }: QuestionBank['items'][number]) =>
+      JSON.stringify([id, kind, options, text['en']?.exhibitLines === undefined]);
+    const kept = new Set([...current.items, ...retired].map(summarize));
+    expect(items.map(summarize).filter((summary) => !kept.has(summary))).toEqual([]);
+  },
+);
 
 // The digests were recorded with the selection code of release 265d97c9.
 it.each([
   ['8a3d0fce', released, 'aa2595d6e23f7c42'],
-  ['265d97c9', latest, '180cbbfd92eca990'],
+  ['265d97c9', later, '180cbbfd92eca990'],
 ])('the bank of release %s still yields the same forms', (_, bank, digest) => {
   const forms = bank.exams.flatMap((exam) =>
     Array.from({ length: 50 }, (_, seed) => createExamAttempt(exam, bank, seed)),
@@ -62,8 +68,8 @@ it.each([
 
 it('a released bank is not topped up with retired questions that it still contains', () => {
   const exam = examSchema.parse(customExam('ours', { objective: '70-284.directory', items: 40 }));
-  const ids = selectBankForExam('ours', latest, { ...latest, exams: [exam] }).items.map(({ id }) => id);
-  expect(ids.length).toBeGreaterThan(latest.items.length);
+  const ids = selectBankForExam('ours', later, { ...later, exams: [exam] }).items.map(({ id }) => id);
+  expect(ids.length).toBeGreaterThan(later.items.length);
   expect(new Set(ids).size).toBe(ids.length);
 });
 

@@ -1,12 +1,16 @@
-import { existsSync, readdirSync } from 'node:fs';
+import { readdirSync } from 'node:fs';
+import { join } from 'node:path';
+import { loadBuiltInLevelOrTask } from '#courseware';
 import { currentRulesMigrationPlan, type RulesMigrationPlan } from '#domain';
 import { compileSteps, LevelErrorCollector, scriptSchema } from '#levels';
 import { openAnySave } from '#released';
 import { FIRST_RECORDED_RULES_VERSION, runScript, type Session } from '#session';
-import { getBuiltInLevel } from '../levels/support.ts';
-import { readFixture, readJsonFixture } from './fixtures.ts';
+import { FIXTURES, hasFixture, readFixture, readJsonFixture, releasedVersions } from './fixtures.ts';
 
-export const releasedVersions = readdirSync(import.meta.dirname).filter((name) => /^\d+$/.test(name));
+/** Every save is opened, but only every nth one is played to its end. */
+const SAVE_INTERVAL = Number(process.env['RELEASED_SAVE_INTERVAL'] ?? 10);
+
+export const isSoakRun = SAVE_INTERVAL === 1;
 
 /** The released rules versions whose logs a class server or an LMS may have stored. */
 export const recordedVersions = releasedVersions.filter(
@@ -26,15 +30,17 @@ export const readSaveFixture = (release: string, name: string): string =>
   readFixture(`${release}/${name}.json`).toString();
 
 export async function openSaveOrThrow(json: unknown, rules?: RulesMigrationPlan): Promise<Session> {
-  const session = await openAnySave(json, getBuiltInLevel, rules);
+  const session = await openAnySave(json, loadBuiltInLevelOrTask, rules);
   if (!session.ok) throw new Error(JSON.stringify(session.error));
   return session.value;
 }
 
 export const listSavedLevelIds = (release: string): readonly string[] =>
-  readdirSync(`${import.meta.dirname}/${release}`).flatMap(
-    (name) => /^(.*)\.middle\.json/.exec(name)?.[1] ?? [],
-  );
+  readdirSync(join(FIXTURES, release)).flatMap((name) => /^(.*)\.middle\.json/.exec(name)?.[1] ?? []);
+
+/** The offset differs between releases, so that their samples cover different levels. */
+export const listSampledLevelIds = (release: string): readonly string[] =>
+  listSavedLevelIds(release).filter((_, index) => (index + 3 * Number(release)) % SAVE_INTERVAL === 0);
 
 /**
  * Plays the rest of the release's reference solution. If no commands remain, there is no `.rest.json` file
@@ -42,9 +48,7 @@ export const listSavedLevelIds = (release: string): readonly string[] =>
  */
 export function finishSolution(session: Session, release: string, id: string): void {
   const file = `${release}/${id}.rest.json`;
-  const steps = existsSync(`${import.meta.dirname}/${file}`)
-    ? scriptSchema.parse(readJsonFixture(file)).steps
-    : [];
+  const steps = hasFixture(file) ? scriptSchema.parse(readJsonFixture(file)).steps : [];
   const errors = new LevelErrorCollector(() => ({ file, line: 1, column: 1 }));
   const script = compileSteps(steps, [], errors);
   if (errors.list.length > 0) throw new Error(JSON.stringify(errors.list));

@@ -1,29 +1,66 @@
-import { mkdirSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { expect } from 'vitest';
+import { runClusterRoomCli } from '../../src/cli/run.ts';
+import { InstructorClient } from '../support/class/instructor-client.ts';
+import { LtiPlatform } from '../support/class/lti-platform.ts';
 import { ServerProcess } from '../support/class/server-process.ts';
 import { findFreePort } from '../support/serve-built-app.ts';
-import { readFixture, readJsonFixture } from './fixtures.ts';
-import type { NextRelease } from './next-release.ts';
-import type { ServerFixture } from './server-fixture.ts';
+import { LMS_PORT, type ServerFixture } from './fixture-types.ts';
+import { FIXTURES, readFixture, readJsonFixture } from './fixtures.ts';
 
-export const serverFixture = readJsonFixture<ServerFixture>('10/center.json');
+export interface UpgradeOptions {
+  /** The rules version of the release that recorded the data. */
+  readonly release: string;
+  readonly source: 'database' | 'backup';
+  /** The path of the program that opens the data. */
+  readonly program: string;
+  /** Registers the mock LMS. Only one test file can do so, because its port is fixed. */
+  readonly hasLms?: boolean;
+}
 
-/** Returns the Node arguments that set a server's clock back, so that no recorded data has expired. */
-export const setClockTo = (wallClockMs: number): readonly string[] => [
-  '--import',
-  `data:text/javascript,const { now } = Date; Date.now = () => now() - (${Date.now() - wallClockMs});`,
-];
+/** A class server with the data of a release, whose clock is set back so that none of that data has expired. */
+export class UpgradedServer {
+  readonly data: string;
+  readonly process: ServerProcess;
+  readonly url: string;
+  readonly instructor: InstructorClient;
+  readonly lms: LtiPlatform;
 
-/** Starts the next release with the released database. */
-export async function startUpgradedServer(next: NextRelease): Promise<ServerProcess> {
-  const data = join(next.folder, 'data');
-  mkdirSync(data);
-  writeFileSync(join(data, 'classes.db'), readFixture('10/classes.db'));
-  const server = new ServerProcess(
-    await findFreePort(),
-    ['--data', data],
-    [...setClockTo(serverFixture.recordedAt), ...next.program],
-  );
-  await server.start();
-  return server;
+  private constructor(port: number, { program }: UpgradeOptions, recordedAt: number) {
+    const setClock = `const { now } = Date; Date.now = () => now() - (${Date.now() - recordedAt});`;
+    this.data = mkdtempSync(join(tmpdir(), 'cluster-room-upgrade-'));
+    const nodeArguments = ['--import', `data:text/javascript,${setClock}`, program];
+    this.process = new ServerProcess(port, ['--data', this.data], nodeArguments);
+    this.url = this.process.url;
+    this.instructor = new InstructorClient(this.url);
+    this.lms = new LtiPlatform(LMS_PORT, `${this.url}/`);
+  }
+
+  static async start(options: UpgradeOptions): Promise<UpgradedServer> {
+    const { release, source, hasLms } = options;
+    const { recordedAt, password } = readJsonFixture<ServerFixture>(`${release}/center.json`);
+    const server = new UpgradedServer(await findFreePort(), options, recordedAt);
+    const { data, lms } = server;
+    if (source === 'database') writeFileSync(join(data, 'classes.db'), readFixture(`${release}/classes.db`));
+    else {
+      const args = ['class', 'restore', join(FIXTURES, release, 'center.backup'), '--data', data];
+      expect(await runClusterRoomCli(args, { line() {}, error: expect.fail })).toBe(0);
+    }
+    if (hasLms) {
+      writeFileSync(join(data, 'lti.json'), JSON.stringify(lms.settings()));
+      await lms.open();
+    }
+    await server.process.start();
+    // A generated password is not case-sensitive.
+    await server.instructor.signIn(password.toUpperCase());
+    return server;
+  }
+
+  async stop(): Promise<void> {
+    await this.process.kill();
+    await this.lms.close();
+    rmSync(this.data, { recursive: true });
+  }
 }

@@ -1,7 +1,8 @@
-import { readdirSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { currentRulesMigrationPlan, simVersion } from '#domain';
 import { describeWorldShape } from '../../scripts/checks/world-shape.ts';
+import { releasedVersions } from './fixtures.ts';
 
 describe('the saved world format', () => {
   it('matches the snapshot for the current rules version', () => {
@@ -13,11 +14,7 @@ describe('the saved world format', () => {
   });
 
   it('has a migration path from every release to the current rules version', () => {
-    const released = readdirSync(import.meta.dirname)
-      .filter((name) => /^\d+$/.test(name))
-      .map(Number);
-    expect(released.length).toBeGreaterThan(0);
-    const first = Math.min(...released);
+    const first = Number(releasedVersions[0]);
     const steps = Array.from({ length: simVersion - first }, (_, index) => String(first + index));
     expect(Object.keys(currentRulesMigrationPlan.migrations)).toEqual(steps);
   });

@@ -3,7 +3,7 @@ import { createExamAttempt, getLevelWorth, isPerformanceTask, listPool } from '#
 import { listExamInteractions } from '#lms';
 import { createSession } from '#session';
 import { getBuiltInLevel } from '../../levels/support.ts';
-import { readBankOf8a3d0fce } from '../../released/released-banks.ts';
+import { readReleasedBank } from '../../released/released-bank.ts';
 import { runEvidenceCommand } from '../../support/class/evidence-command.ts';
 import { labRunOf, solvedLab } from '../../support/class/solution.ts';
 import {
@@ -37,7 +37,7 @@ describe.each(exams)('$id', (exam) => {
   });
 
   it('draws the same form for an exam from release 8a3d0fce, even if the bank has tasks', async () => {
-    const old = await readBankOf8a3d0fce();
+    const old = await readReleasedBank('8a3d0fce');
     const oldExam = old.exams.find(({ id }) => id === exam.id) ?? expect.fail();
     const rooms = [...old.rooms, ...bank.rooms.filter(({ level }) => isPerformanceTask(level))];
     expect(createExamAttempt(oldExam, { ...old, rooms }, 5)).toEqual(createExamAttempt(oldExam, old, 5));
