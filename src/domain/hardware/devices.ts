@@ -6,10 +6,8 @@ import type { Device } from './world.ts';
 
 export {
   checkCableFits,
-  compatibleCableKinds,
   evaluatePlugCandidates,
   type PlugCandidate,
-  recommendCableKind,
 } from './wiring.ts';
 export { hasPowerButton } from './wiring-graph.ts';
 export type { PortLinkState };

@@ -8,14 +8,13 @@ import { analyzeStorage } from './storage.ts';
 import { type AnalysisRequest, type AnalysisTask, assignAnalysisTaskIds } from './task.ts';
 
 export { type DetectedNetwork, detectNetworks } from './networks.ts';
-export { defaultQuorumDisk, resolveQuorumChoice, suitableQuorumDisks } from './storage.ts';
-export {
-  type AnalysisCode,
-  type AnalysisParams,
-  type AnalysisRequest,
-  type AnalysisStatus,
-  type AnalysisTask,
-  analysisCodes,
+export { resolveQuorumChoice, suitableQuorumDisks } from './storage.ts';
+export type {
+  AnalysisCode,
+  AnalysisParams,
+  AnalysisRequest,
+  AnalysisStatus,
+  AnalysisTask,
 } from './task.ts';
 
 /**

@@ -19,6 +19,7 @@ type ParametersOf<Type extends keyof AllTypes> = {
   [Name in Type]: string extends keyof AllTypes[Name]['parameters'] ? never : AllTypes[Name]['parameters'];
 }[Type];
 
+/** Converts `A | B` to `A & B`. */
 type Intersection<Union> = (Union extends unknown ? (member: Union) => void : never) extends (
   all: infer All,
 ) => void

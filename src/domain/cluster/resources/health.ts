@@ -25,9 +25,10 @@ export function findOnlineBlocker(
   if (behaviour?.online === 'fails' || behaviour?.onlineOn?.includes(name) === false) return 'scripted';
   if (hasUnavailablePath(world, resource, owner)) return 'folderMissing';
   const dllChecks: Partial<Record<ResourceTypeName, ResourceCheck>> = dll?.onlineChecks ?? {};
-  const check =
-    resourceTypeSpecs[resource.resourceType].findOnlineProblem ?? dllChecks[resource.resourceType];
-  const problem = check?.(world, resource, owner) ?? null;
+  const problem =
+    resourceTypeSpecs[resource.resourceType].findOnlineProblem?.(world, resource, owner) ??
+    dllChecks[resource.resourceType]?.(world, resource, owner) ??
+    null;
   if (problem !== null) return problem;
   const missing = findMissingRequirement(getResourceConfig(world, resource));
   if (missing === null) return null;

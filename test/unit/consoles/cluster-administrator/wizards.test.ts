@@ -35,9 +35,11 @@ import {
 } from '../../../../src/consoles/cluster-administrator/model/new-group.ts';
 import {
   buildCreateResourceCommand,
+  getParameterValue,
   initialResourceWizardState,
   listDependencyOptions,
   listNewResourcePageIds,
+  listPageParameters,
   type NewResourceFields,
   type NewResourcePageId,
   newResourceWizardSpec,
@@ -371,6 +373,19 @@ describe('New Resource (U-24, U-26)', () => {
     });
     const own = { ...withDisk, parameters: { dataDirectory: 'S:\\Mail' } };
     expect(withDerivedResourceFields(world, own, { dependsOn: [] }).parameters).toEqual(own.parameters);
+  });
+
+  it('keeps a space at the end of a parameter while it is typed, and trims it in the command', () => {
+    const fields = {
+      ...start,
+      resourceType: 'Generic Script',
+      parameters: { scriptFilePath: 'C:\\My ' },
+    } as const;
+    const shown = listPageParameters('parameters', fields.resourceType).map((one) =>
+      getParameterValue(one, fields.parameters),
+    );
+    expect(shown).toEqual(['C:\\My ']);
+    expect(buildCreateResourceCommand(fields).parameters).toEqual({ scriptFilePath: 'C:\\My' });
   });
 
   it('sends only the parameters for the selected resource type', () => {
