@@ -43,6 +43,7 @@ const TYPE_ONLY_DEPENDENCIES: readonly (readonly [string, string])[] = [
   ['released', 'levels'],
   ['released', 'exam'],
   ['content', 'domain'],
+  ['content', 'domain/selectors'],
   ['content', 'i18n'],
   ['courseware', 'i18n'],
   ['consoles', 'domain'],
