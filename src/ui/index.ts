@@ -1,4 +1,5 @@
-// The title screen uses only the lightweight components in shell/, which do not depend on React Aria.
+// The Windows Classic controls of the consoles, and what they share with the shell. The shell's own controls
+// are in src/app/shell/controls.
 
 export { AriaLocaleProvider } from './aria-locale-provider.tsx';
 export { classNames } from './class-names.ts';
@@ -16,7 +17,6 @@ export {
 } from './collection/task-list.tsx';
 export { findTreeNode, listBranchIds, type TreeNode } from './collection/tree-model.ts';
 export { TreeView, type TreeViewProps } from './collection/tree-view.tsx';
-// The consoles use the classic Windows components.
 export { CrashBoundary, type CrashBoundaryProps } from './crash/crash-boundary.tsx';
 export { type LazyView, lazyView } from './crash/lazy-view.tsx';
 export { Dialog, type DialogProps } from './dialog/dialog.tsx';
@@ -57,11 +57,6 @@ export { MenuBar, type MenuBarProps } from './menu/menu-bar.tsx';
 export { isSeparator, type MenuEntry, type MenuItem, type MenuSeparator } from './menu/menu-model.ts';
 export { StartMenu, type StartMenuProps } from './menu/start-menu.tsx';
 export { type ContextMenuHandle, useContextMenu } from './menu/use-context-menu.tsx';
-export { type SoundCaption, SoundCaptions } from './shell/captions.tsx';
-export { Card, type CardProps } from './shell/card.tsx';
-export { type Segment, SegmentedControl, type SegmentedControlProps } from './shell/segmented-control.tsx';
-export { type StatusTone, ToneIcon } from './shell/tone.tsx';
-export { VisuallyHidden } from './shell/visually-hidden.tsx';
 export {
   type Appearance,
   applyAppearance,
@@ -71,6 +66,7 @@ export {
 } from './theme/apply-theme.ts';
 export { useNarrowScreen } from './use-narrow-screen.ts';
 export { useTranslator } from './use-text.ts';
+export { VisuallyHidden } from './visually-hidden.tsx';
 export {
   COMPACT_WIDTH_PX,
   Desktop,

@@ -4,6 +4,7 @@ import { describe, expect, it } from 'vitest';
 import { ENGINE_FOLDERS, findNondeterministicCode } from '../../scripts/checks/determinism.ts';
 import { findDeprecatedImports, findWildcardExports } from '../../scripts/checks/entry-points.ts';
 import { findPhaserGlobal } from '../../scripts/checks/phaser-global.ts';
+import { findRawControls } from '../../scripts/checks/raw-controls.ts';
 import { findSizeViolations } from '../../scripts/checks/size-limits.ts';
 import { formatFinding, readSources } from '../../scripts/checks/source-files.ts';
 
@@ -92,6 +93,21 @@ describe('entry points', () => {
       'src/kernel/hash.ts:1: lanes is deprecated in ./deprecated.ts',
       'src/session/replay.ts:1: canonical is deprecated in #kernel',
       'src/session/replay.ts:4: lanes is deprecated in #kernel',
+    ]);
+  });
+});
+
+describe('raw controls', () => {
+  it('occur only in the control kit', () => {
+    expect(findRawControls(productSources).map(formatFinding)).toEqual([]);
+  });
+
+  it('are detected in a fixture outside the kit', () => {
+    expect(findRawControls(readSources(`${FIXTURES}/raw-controls`, ['src'])).map(formatFinding)).toEqual([
+      'src/app/home/raw.tsx:3: replace <input> with a kit component',
+      'src/app/home/raw.tsx:4: replace <button> with a kit component',
+      'src/app/home/raw.tsx:5: replace the class app-button with a kit component',
+      'src/app/home/raw.tsx:8: replace the class app-card with a kit component',
     ]);
   });
 });

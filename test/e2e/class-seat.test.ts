@@ -156,7 +156,7 @@ async function listAids(page: Page): Promise<readonly string[]> {
   await button(page, /Menu/).click();
   const aids = {
     hints: page.locator('.hints button'),
-    coach: page.locator('.menu-list, .coach-offer').getByText(/coach/i),
+    coach: page.locator('.app-menu-list, .coach-offer').getByText(/coach/i),
     clusterView: page.locator('.room-bar, .cluster-view'),
   };
   const found: string[] = [];

@@ -29,7 +29,7 @@ async function openTab(page: Page, name: string): Promise<void> {
   const checked = page.getByRole('navigation').getByRole('radio', { checked: true });
   await page.getByRole('link', { name: /^Skip/ }).focus();
   await tabAndPress(checked, 'Shift');
-  while ((await checked.textContent()) !== name) await page.keyboard.press('ArrowRight');
+  while ((await checked.getAttribute('aria-label')) !== name) await page.keyboard.press('ArrowRight');
 }
 
 /** Buys the parts in catalog order, so that the focus only moves forward. */
@@ -47,7 +47,7 @@ async function connectCables(page: Page, { cables }: Design): Promise<void> {
   await tabAndPress(button(page, 'Wiring list'), 'Shift');
   for (let presses = 0; missing.length > 0 && presses < 100; presses++) {
     await page.keyboard.press('Tab');
-    const label = await page.evaluate<string | null>('document.activeElement.getAttribute("aria-label")');
+    const label = await page.evaluate<string | undefined>('document.activeElement.labels?.[0]?.textContent');
     const port = label?.replace(/ (Port )?/, '/').toLowerCase();
     const cable = missing.find(({ from, to }) => [from, to].some((end) => end.toLowerCase() === port));
     if (cable === undefined) continue;
@@ -92,7 +92,9 @@ async function watchFirstFailure(page: Page): Promise<void> {
   expect(await focused.getAttribute('aria-label')).toBe('Work area');
   await tabAndPress(button(page, 'Close playback'));
   expect(await focused.getAttribute('aria-label')).toBe(await watch.getAttribute('aria-label'));
-  expect(await page.getByRole('navigation').getByRole('radio', { checked: true }).textContent()).toBe('Rack');
+  expect(
+    await page.getByRole('navigation').getByRole('radio', { checked: true }).getAttribute('aria-label'),
+  ).toBe('Rack');
 }
 
 describe('a design challenge', () => {

@@ -62,7 +62,7 @@ it('a graded case warns before it costs points, and the instructor adjusts and e
   await anna.getByText('You have seen the answer').waitFor();
   await anna.getByText('and none for the diagnosis').waitFor();
   await tabAndPress(button(anna, /Menu/));
-  expect(await anna.locator('.menu-list').textContent()).not.toMatch(/Interim debrief|Export run/);
+  expect(await anna.locator('.app-menu-list').textContent()).not.toMatch(/Interim debrief|Export run/);
   await tabAndPress(button(anna, 'Restart level'));
   await dialog.getByText('You will have 1 graded attempt left.').waitFor();
   await course.update(0, { settings: { attempts: 2, weight: 3, answerHint: false } });

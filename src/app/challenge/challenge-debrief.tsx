@@ -17,6 +17,7 @@ import { FailureWatch } from '../play/failure-test/failure-watch.tsx';
 import { countTrials } from '../play/failure-test/trial-text.ts';
 import { ContinueLink } from '../shell/continue-link.tsx';
 import { ActionButton, LinkButton } from '../shell/controls/button.tsx';
+import { Card } from '../shell/controls/card.tsx';
 import { formatAvailability, formatDollars, formatDowntime } from '../shell/design-scores-text.ts';
 import { AttemptsPlot } from './results/attempts-plot.tsx';
 import { MedalLimitTable } from './results/challenge-brief.tsx';
@@ -74,14 +75,14 @@ export function ChallengeDebrief({ session, mode, back, classRun }: DebriefViewP
         </DebriefHeading>
         {isScored && classRun?.panel}
         <div className="debrief-pair">
-          <Card id="scores" title={t(isOver ? 'submitted' : 'bestTested')}>
+          <DesignCard id="scores" title={t(isOver ? 'submitted' : 'bestTested')}>
             {design === null && <p>{t('noDesign')}</p>}
             {scores && <Scores session={session} scores={scores} />}
             {test && <TestStatus test={test} />}
             <MedalLimitTable level={level} />
             <p className="design-note">{t('modelValues')}</p>
-          </Card>
-          <Card id="plot" title={t(medal === 'none' ? 'attempts' : 'attemptsAndReferences')}>
+          </DesignCard>
+          <DesignCard id="plot" title={t(medal === 'none' ? 'attempts' : 'attemptsAndReferences')}>
             <AttemptsPlot
               level={level}
               attempts={getChallengeState(world).attempts}
@@ -89,7 +90,7 @@ export function ChallengeDebrief({ session, mode, back, classRun }: DebriefViewP
               showsReferences={medal !== 'none'}
               isPaused={test !== null && test.status !== 'finished'}
             />
-          </Card>
+          </DesignCard>
         </div>
         {isOver && (
           <TextListCard
@@ -131,12 +132,12 @@ function Summary(props: {
   );
 }
 
-function Card(props: { readonly id: string; readonly title: string; readonly children: ReactNode }) {
+function DesignCard(props: { readonly id: string; readonly title: string; readonly children: ReactNode }) {
   return (
-    <section className="app-card debrief-card" aria-labelledby={`design-${props.id}`}>
+    <Card as="section" className="debrief-card" aria-labelledby={`design-${props.id}`}>
       <h2 id={`design-${props.id}`}>{props.title}</h2>
       <div className="design-stack">{props.children}</div>
-    </section>
+    </Card>
   );
 }
 
@@ -217,12 +218,12 @@ function Failures({ session, test }: { readonly session: Session; readonly test:
   if (world === undefined) return null;
   const fork = selected && findTrialWorld(test, selected);
   return (
-    <Card id="failures" title={t('title')}>
+    <DesignCard id="failures" title={t('title')}>
       <p>{t('summary', countTrials(trials))}</p>
       <div className="debrief-failures">
         <RatedTrials world={world} trials={trials} selected={selected} onSelect={setSelected} />
       </div>
       {fork && <FailureWatch key={selected.maintenance?.id} session={session} fork={fork} trial={selected} />}
-    </Card>
+    </DesignCard>
   );
 }

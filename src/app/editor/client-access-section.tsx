@@ -2,7 +2,7 @@ import { useTranslation } from 'react-i18next';
 import { clientKinds } from '#domain';
 import { browserLocations, nlbPlugs } from '#domain/selectors';
 import { toLevelKey } from './draft-errors.ts';
-import { CheckboxGroupField, DebouncedTextField, parseWholeNumber, SelectField } from './fields.tsx';
+import { CheckboxGroupField, DebouncedTextField, LevelSelectField, parseWholeNumber } from './fields.tsx';
 import { EditorItem, EditorSection } from './section.tsx';
 import { useLevelDraft } from './use-level-draft.ts';
 
@@ -40,13 +40,13 @@ export function ClientAccessSection() {
       <ShareFields
         name={t('editor:access.clients')}
         path={['clients']}
-        options={clientKinds.map((id) => ({ id, text: t(`room:ways.kind.${id}`) }))}
+        options={clientKinds.map((id) => ({ id, label: t(`room:ways.kind.${id}`) }))}
       />
       <CheckboxGroupField
         label={t('editor:access.frontEnds')}
         valueKeys={[toLevelKey(['frontEnds'])]}
         values={level.frontEnds ?? []}
-        options={(level.computers ?? []).map(({ name }) => ({ id: name, text: name }))}
+        options={(level.computers ?? []).map(({ name }) => ({ id: name, label: name }))}
         onChange={(names) => set(['frontEnds'], names.length === 0 ? undefined : names)}
       />
       <div className="editor-row">
@@ -57,18 +57,18 @@ export function ClientAccessSection() {
           hint={t('editor:access.owaNameHint')}
           onChange={(typed) => set(['webAccess', 'owaName'], typed.trim().toLowerCase() || undefined)}
         />
-        <SelectField
+        <LevelSelectField
           label={t('editor:access.nlbPlug')}
           valueKeys={[toLevelKey(['webAccess', 'nlbPlug'])]}
           value={level.webAccess?.nlbPlug ?? 'vlan'}
-          options={nlbPlugs.map((id) => ({ id, text: t(`consoles-nlb:lan.plug.${id}`) }))}
+          options={nlbPlugs.map((id) => ({ id, label: t(`consoles-nlb:lan.plug.${id}`) }))}
           onChange={(id) => set(['webAccess', 'nlbPlug'], id === 'vlan' ? undefined : id)}
         />
       </div>
       <ShareFields
         name={t('editor:access.usersFrom')}
         path={['webAccess', 'usersFrom']}
-        options={browserLocations.map((id) => ({ id, text: t(`editor:access.location.${id}`) }))}
+        options={browserLocations.map((id) => ({ id, label: t(`editor:access.location.${id}`) }))}
       />
     </EditorSection>
   );
@@ -78,19 +78,19 @@ export function ClientAccessSection() {
 function ShareFields(props: {
   readonly name: string;
   readonly path: readonly string[];
-  readonly options: readonly { readonly id: string; readonly text: string }[];
+  readonly options: readonly { readonly id: string; readonly label: string }[];
 }) {
   const { level } = useLevelDraft().state;
   const set = useSetOptional();
   return (
     <EditorItem name={props.name}>
       <div className="editor-row">
-        {props.options.map(({ id, text }) => {
+        {props.options.map(({ id, label }) => {
           const path = [...props.path, id];
           return (
             <DebouncedTextField
               key={id}
-              label={text}
+              label={label}
               valueKeys={[toLevelKey(path)]}
               inputMode="numeric"
               value={String(valueAt(level, path) ?? '')}

@@ -3,7 +3,7 @@ import type { FaultKind } from '#domain';
 import type { FormField, FormFieldsByKind, LevelFileInput } from '#levels';
 import { choiceLabelKeys, type FieldChoiceValue } from './choice-labels.ts';
 import { toLevelKey } from './draft-errors.ts';
-import { CheckboxGroupField, DebouncedTextField, parseWholeNumber, SelectField } from './fields.tsx';
+import { CheckboxGroupField, DebouncedTextField, LevelSelectField, parseWholeNumber } from './fields.tsx';
 import { useLevelDraft } from './use-level-draft.ts';
 
 /** A condition, constraint or fault target from `level.yaml`: a `kind` and the fields for that kind. */
@@ -60,11 +60,11 @@ export function ConditionOrFaultTargetField(props: {
   const nameOf = (kind: string) => t(`${props.labelKeyPrefix}.${kind}` as 'need.clusterFormed');
   return (
     <div className="editor-row">
-      <SelectField
+      <LevelSelectField
         label={props.label}
         valueKeys={[toLevelKey(path)]}
         value={value.kind}
-        options={kinds.map((id) => ({ id, text: nameOf(id) }))}
+        options={kinds.map((id) => ({ id, label: nameOf(id) }))}
         onChange={(kind) =>
           draft.edit([{ file: 'level.yaml', path, value: createConditionOrFaultTarget(forms, kind, faults) }])
         }
@@ -105,13 +105,13 @@ function ValueField(props: {
       ? [
           ...(state.level.faults ?? []).map(({ id }, index) => ({
             id,
-            text: t('faults.item', { number: index + 1 }),
+            label: t('faults.item', { number: index + 1 }),
           })),
-          ...listVariantFaultIds(state.level).map((id) => ({ id, text: t('faults.ofVariant', { id }) })),
+          ...listVariantFaultIds(state.level).map((id) => ({ id, label: t('faults.ofVariant', { id }) })),
         ]
       : choices.map((id) => ({
           id,
-          text: t(
+          label: t(
             name === 'faultKind'
               ? `values:faultKind.${id as FaultKind}`
               : choiceLabelKeys[id as FieldChoiceValue],
@@ -130,13 +130,13 @@ function ValueField(props: {
   const isSelected = options.some(({ id }) => id === props.value);
   if (name === 'fault' || options.length > 0)
     return (
-      <SelectField
+      <LevelSelectField
         label={label}
         valueKeys={[toLevelKey(props.path)]}
         value={isSelected ? String(props.value) : ''}
         options={
           optional || !isSelected
-            ? [{ id: '', text: t(optional ? 'choice.default' : 'choice.none') }, ...options]
+            ? [{ id: '', label: t(optional ? 'choice.default' : 'choice.none') }, ...options]
             : options
         }
         onChange={(id) => set(id === '' ? undefined : id)}

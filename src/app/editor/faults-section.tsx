@@ -10,7 +10,7 @@ import {
 import { createAppendEdits } from './draft.ts';
 import { toLevelKey } from './draft-errors.ts';
 import { adaptTarget, getTargetForms } from './fault-targets.ts';
-import { DebouncedTextField, SelectField } from './fields.tsx';
+import { DebouncedTextField, LevelSelectField } from './fields.tsx';
 import { nextUnusedId } from './objectives-section.tsx';
 import { EditorItem, EditorList, EditorSection, RemoveButton } from './section.tsx';
 import { useLevelDraft } from './use-level-draft.ts';
@@ -67,11 +67,11 @@ function FaultCard({ fault, index }: { readonly fault: Fault; readonly index: nu
   const target = fault.target as unknown as ConditionOrFaultTarget;
   return (
     <EditorItem name={name}>
-      <SelectField
+      <LevelSelectField
         label={t('editor:faults.what')}
         valueKeys={[toLevelKey([...path, 'kind'])]}
         value={fault.kind}
-        options={faultKinds.map((id) => ({ id, text: t(`values:faultKind.${id}`) }))}
+        options={faultKinds.map((id) => ({ id, label: t(`values:faultKind.${id}`) }))}
         onChange={(kind) => set({ kind, target: adaptTarget(kind, target, state.level) })}
       />
       <ConditionOrFaultTargetField
@@ -82,13 +82,14 @@ function FaultCard({ fault, index }: { readonly fault: Fault; readonly index: nu
         labelKeyPrefix="target"
         kinds={getFaultTargetKinds(fault.kind)}
       />
-      <SelectField
+      <LevelSelectField
         label={t('editor:faults.when')}
         valueKeys={[toLevelKey([...path, 'when'])]}
         value={when?.kind ?? ''}
         options={['', ...Object.keys(conditions)].map((id) => ({
           id,
-          text: id === '' ? t('editor:faults.always') : t(`editor:need.${id}` as 'editor:need.clusterFormed'),
+          label:
+            id === '' ? t('editor:faults.always') : t(`editor:need.${id}` as 'editor:need.clusterFormed'),
         }))}
         onChange={(kind) =>
           set({ when: kind === '' ? undefined : createConditionOrFaultTarget(conditions, kind, []) })

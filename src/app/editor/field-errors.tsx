@@ -29,17 +29,6 @@ export function useFieldErrors(keys: readonly string[], target: Omit<ErrorTarget
   return [...new Set(own.map(({ error }) => describeDraftError(error)))];
 }
 
-/** The error messages of the element with the ID `id`, which refers to them as `<id>-error`. */
-export function FieldErrors({ id, messages }: { readonly id: string; readonly messages: readonly string[] }) {
-  return (
-    <div className="editor-error" id={`${id}-error`} aria-live="polite">
-      {messages.map((message) => (
-        <p key={message}>{message}</p>
-      ))}
-    </div>
-  );
-}
-
 /** Scrolls to an element and focuses it, or its first check box if it is a group. */
 function focusElement(id: string): void {
   const element = document.getElementById(id);

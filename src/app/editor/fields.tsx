@@ -1,5 +1,8 @@
 import { useEffect, useId, useState } from 'react';
-import { FieldErrors, useFieldErrors } from './field-errors.tsx';
+import { CheckboxField, FieldGroup } from '../shell/controls/choice.tsx';
+import { FieldErrors, InputField, SelectField, TextAreaField } from '../shell/controls/field.tsx';
+import type { Option } from '../shell/controls/input.tsx';
+import { useFieldErrors } from './field-errors.tsx';
 import { useItemNames } from './section.tsx';
 
 const DEBOUNCE_MS = 600;
@@ -11,29 +14,12 @@ interface FieldProps {
   readonly hint?: string;
 }
 
-/** Returns the attributes that link a control to its hint and errors, and the elements that show them. */
-function useField({ label, valueKeys, hint }: FieldProps) {
+/** Returns a field's properties with its errors, and registers the field in the error summary. */
+function useLevelField({ label, valueKeys, hint }: FieldProps) {
   const id = useId();
   const fullLabel = [...useItemNames(), label].join(', ');
   const errors = useFieldErrors(valueKeys, { elementId: id, label: fullLabel, isSection: false });
-  const describedBy = [errors.length > 0 && `${id}-error`, hint !== undefined && `${id}-hint`].filter(
-    Boolean,
-  );
-  const aria = {
-    'aria-invalid': errors.length > 0 || undefined,
-    'aria-describedby': describedBy.join(' ') || undefined,
-  };
-  const notes = (
-    <>
-      <FieldErrors id={id} messages={errors} />
-      {hint !== undefined && (
-        <p className="editor-hint" id={`${id}-hint`}>
-          {hint}
-        </p>
-      )}
-    </>
-  );
-  return { id, aria, notes };
+  return { id, label, hint, errors };
 }
 
 /** Converts input to a number. Other input stays text, so that the field keeps it and shows an error. */
@@ -50,7 +36,7 @@ export function DebouncedTextField(
     readonly inputMode?: 'text' | 'numeric';
   },
 ) {
-  const { id, aria, notes } = useField(props);
+  const field = useLevelField(props);
   const { value, onChange, lines = 1 } = props;
   const [typed, setTyped] = useState<string | null>(null);
   const commit = () => {
@@ -62,83 +48,60 @@ export function DebouncedTextField(
     const timer = setTimeout(() => onChange(typed), DEBOUNCE_MS);
     return () => clearTimeout(timer);
   }, [typed, value, onChange]);
-  const field = {
-    id,
-    className: 'app-select',
-    value: typed ?? value,
-    lang: props.lang,
-    ...aria,
-    onChange: ({ target }: { readonly target: { readonly value: string } }) => setTyped(target.value),
-    onBlur: commit,
-  };
-  return (
-    <div className="editor-field">
-      <label htmlFor={id}>{props.label}</label>
-      {lines > 1 ? <textarea {...field} rows={lines} /> : <input {...field} inputMode={props.inputMode} />}
-      {notes}
-    </div>
+  const input = { ...field, value: typed ?? value, lang: props.lang, onChange: setTyped, onBlur: commit };
+  return lines > 1 ? (
+    <TextAreaField {...input} rows={lines} />
+  ) : (
+    <InputField {...input} inputMode={props.inputMode} />
   );
 }
 
-export function SelectField<T extends string>(
+export function LevelSelectField<T extends string>(
   props: FieldProps & {
     readonly value: T;
-    readonly options: readonly { readonly id: T; readonly text: string }[];
+    readonly options: readonly Option<T>[];
     readonly onChange: (id: T) => void;
   },
 ) {
-  const { id, aria, notes } = useField(props);
-  return (
-    <div className="editor-field">
-      <label htmlFor={id}>{props.label}</label>
-      <select
-        id={id}
-        {...aria}
-        className="app-select"
-        value={props.value}
-        onChange={({ target }) => props.onChange(target.value as T)}
-      >
-        {props.options.map((option) => (
-          <option key={option.id} value={option.id}>
-            {option.text}
-          </option>
-        ))}
-      </select>
-      {notes}
-    </div>
-  );
+  const { value, options, onChange } = props;
+  return <SelectField {...useLevelField(props)} value={value} options={options} onChange={onChange} />;
 }
 
 export function CheckboxGroupField<T extends string>(
   props: FieldProps & {
     readonly values: readonly T[];
-    readonly options: readonly { readonly id: T; readonly text: string }[];
+    readonly options: readonly Option<T>[];
     readonly onChange: (ids: readonly T[]) => void;
   },
 ) {
   const { values, options } = props;
-  const { id: groupId, aria, notes } = useField(props);
+  const { id, label, hint, errors } = useLevelField(props);
+  const isInvalid = errors.length > 0;
+  const describedBy = [isInvalid && `${id}-error`, hint !== undefined && `${id}-hint`].filter(Boolean);
+  const toggle = (toggled: T, isChecked: boolean) =>
+    props.onChange(
+      options.map((one) => one.id).filter((one) => (one === toggled ? isChecked : values.includes(one))),
+    );
   return (
-    <fieldset className="editor-many" id={groupId}>
-      <legend>{props.label}</legend>
-      {options.map(({ id, text }) => (
-        <label key={id}>
-          <input
-            type="checkbox"
-            {...aria}
-            checked={values.includes(id)}
-            onChange={({ target }) =>
-              props.onChange(
-                options.flatMap((one) =>
-                  (one.id === id ? target.checked : values.includes(one.id)) ? [one.id] : [],
-                ),
-              )
-            }
-          />
-          {text}
-        </label>
+    <FieldGroup id={id} label={label} isInline>
+      {options.map((option) => (
+        <CheckboxField
+          key={option.id}
+          size="small"
+          aria-invalid={isInvalid || undefined}
+          aria-describedby={describedBy.join(' ') || undefined}
+          checked={values.includes(option.id)}
+          onChange={(isChecked) => toggle(option.id, isChecked)}
+        >
+          {option.label}
+        </CheckboxField>
       ))}
-      {notes}
-    </fieldset>
+      <FieldErrors id={`${id}-error`} messages={errors} />
+      {hint !== undefined && (
+        <p className="app-hint" id={`${id}-hint`}>
+          {hint}
+        </p>
+      )}
+    </FieldGroup>
   );
 }

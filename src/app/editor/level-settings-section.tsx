@@ -1,7 +1,7 @@
 import { useTranslation } from 'react-i18next';
 import { consoleIds } from '#levels';
 import { toLevelKey } from './draft-errors.ts';
-import { CheckboxGroupField, DebouncedTextField, parseWholeNumber, SelectField } from './fields.tsx';
+import { CheckboxGroupField, DebouncedTextField, LevelSelectField, parseWholeNumber } from './fields.tsx';
 import { EditorSection } from './section.tsx';
 import { useLevelDraft } from './use-level-draft.ts';
 
@@ -32,11 +32,11 @@ export function LevelSettingsSection() {
   return (
     <EditorSection id="setting" title={t('editor:setting.title')}>
       <div className="editor-row">
-        <SelectField
+        <LevelSelectField
           label={t('editor:setting.weekday')}
           valueKeys={[toLevelKey(['weekday'])]}
           value={level.weekday}
-          options={weekdays.map((id, index) => ({ id, text: t(`common:weekday.${index as 0}`) }))}
+          options={weekdays.map((id, index) => ({ id, label: t(`common:weekday.${index as 0}`) }))}
           onChange={(id) => set(['weekday'], id)}
         />
         <DebouncedTextField
@@ -59,11 +59,11 @@ export function LevelSettingsSection() {
           value={String(level.mailUsers ?? '')}
           onChange={(value) => set(['mailUsers'], parseWholeNumber(value))}
         />
-        <SelectField
+        <LevelSelectField
           label={t('editor:setting.backups')}
           valueKeys={[toLevelKey(['backups'])]}
           value={level.backups ?? 'automatic'}
-          options={backupChoices.map((id) => ({ id, text: t(`editor:setting.backupChoice.${id}`) }))}
+          options={backupChoices.map((id) => ({ id, label: t(`editor:setting.backupChoice.${id}`) }))}
           onChange={(id) => set(['backups'], id === 'automatic' ? undefined : id)}
         />
       </div>
@@ -72,7 +72,7 @@ export function LevelSettingsSection() {
         label={t('editor:setting.tools')}
         valueKeys={[toLevelKey(['tools'])]}
         values={level.tools ?? []}
-        options={consoleIds.map((id) => ({ id, text: t(`consoles-cluadmin:desktop.console.${id}`) }))}
+        options={consoleIds.map((id) => ({ id, label: t(`consoles-cluadmin:desktop.console.${id}`) }))}
         onChange={(ids) => set(['tools'], ids)}
       />
     </EditorSection>
@@ -99,21 +99,21 @@ function CourseFields() {
           value={String(course?.minutes ?? '')}
           onChange={(value) => set(['course', 'minutes'], parseWholeNumber(value))}
         />
-        <SelectField
+        <LevelSelectField
           label={t('editor:setting.difficulty')}
           valueKeys={[toLevelKey(['course', 'difficulty'])]}
           value={String(course?.difficulty ?? 1) as (typeof difficulties)[number]}
-          options={difficulties.map((id) => ({ id, text: t(`app:course.difficulty.${id}`) }))}
+          options={difficulties.map((id) => ({ id, label: t(`app:course.difficulty.${id}`) }))}
           onChange={(id) => set(['course', 'difficulty'], Number(id))}
         />
-        <SelectField
+        <LevelSelectField
           label={t('editor:setting.coach')}
           valueKeys={[toLevelKey(['coach'])]}
           value={coach ?? 'off'}
           options={[
-            { id: 'off', text: t('editor:setting.coachOff') },
-            { id: 'offered', text: t('editor:setting.coachOffered') },
-            { id: 'on', text: t('editor:setting.coachOn') },
+            { id: 'off', label: t('editor:setting.coachOff') },
+            { id: 'offered', label: t('editor:setting.coachOffered') },
+            { id: 'on', label: t('editor:setting.coachOn') },
           ]}
           onChange={(id) => set(['coach'], id === 'off' ? undefined : id)}
         />
@@ -122,7 +122,7 @@ function CourseFields() {
         label={t('editor:setting.skills')}
         valueKeys={[toLevelKey(['course', 'skills'])]}
         values={course?.skills ?? []}
-        options={skills.map((id) => ({ id, text: t(`app:course.skill.${id}`) }))}
+        options={skills.map((id) => ({ id, label: t(`app:course.skill.${id}`) }))}
         onChange={(ids) => set(['course', 'skills'], ids)}
       />
     </>

@@ -2,8 +2,8 @@ import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { formatLanguageName } from '#i18n';
 import { levelLanguages } from '#levels';
+import { FieldErrors } from '../shell/controls/field.tsx';
 import type { DraftLevelText } from './draft.ts';
-import { FieldErrors } from './field-errors.tsx';
 import { CheckboxGroupField } from './fields.tsx';
 import { joinParagraphs, LevelTextField, splitParagraphs } from './level-text-field.tsx';
 import { EditorSection } from './section.tsx';
@@ -56,13 +56,13 @@ function LanguageField() {
         hint={t('story.languagesHint')}
         valueKeys={[]}
         values={state.languages}
-        options={levelLanguages.map((id) => ({ id, text: formatLanguageName(id) }))}
+        options={levelLanguages.map((id) => ({ id, label: formatLanguageName(id) }))}
         onChange={(ids) => {
           setLastLanguage(ids.length === 0);
           if (ids.length > 0) draft.setLanguages(ids);
         }}
       />
-      <FieldErrors id="editor-languages" messages={isLastLanguage ? [t('story.lastLanguage')] : []} />
+      <FieldErrors messages={isLastLanguage ? [t('story.lastLanguage')] : []} />
     </div>
   );
 }

@@ -8,7 +8,7 @@ import {
 } from './condition-or-target-field.tsx';
 import { createAppendEdits, type DraftState, type FileEdit, textFileOf } from './draft.ts';
 import { toLevelKey } from './draft-errors.ts';
-import { CheckboxGroupField, SelectField } from './fields.tsx';
+import { CheckboxGroupField, LevelSelectField } from './fields.tsx';
 import { LevelTextField } from './level-text-field.tsx';
 import { EditorItem, EditorList, EditorSection, RemoveButton } from './section.tsx';
 import { useLevelDraft } from './use-level-draft.ts';
@@ -101,11 +101,11 @@ function ObjectiveCard({ objective, index }: { readonly objective: Objective; re
         forms={forObjectives}
         labelKeyPrefix="need"
       />
-      <SelectField
+      <LevelSelectField
         label={t('objectives.persistence.label')}
         valueKeys={[toLevelKey([...path, 'standing'])]}
         value={persistenceIds.find((one) => persistence[one] === objective.standing) ?? 'automatic'}
-        options={persistenceIds.map((one) => ({ id: one, text: t(`objectives.persistence.${one}`) }))}
+        options={persistenceIds.map((one) => ({ id: one, label: t(`objectives.persistence.${one}`) }))}
         onChange={(one) =>
           draft.edit([{ file: 'level.yaml', path: [...path, 'standing'], value: persistence[one] }])
         }
@@ -117,7 +117,7 @@ function ObjectiveCard({ objective, index }: { readonly objective: Objective; re
           values={after}
           options={before.map((one, position) => ({
             id: one.id,
-            text: t('objectives.item', { number: position + 1 }),
+            label: t('objectives.item', { number: position + 1 }),
           }))}
           onChange={(ids) => draft.edit([{ file: 'level.yaml', path: [...path, 'after'], value: ids }])}
         />

@@ -1,7 +1,9 @@
 import { createContext, type ReactNode, useContext } from 'react';
 import { useTranslation } from 'react-i18next';
 import { ActionButton } from '../shell/controls/button.tsx';
-import { FieldErrors, useFieldErrors } from './field-errors.tsx';
+import { Card } from '../shell/controls/card.tsx';
+import { FieldErrors } from '../shell/controls/field.tsx';
+import { useFieldErrors } from './field-errors.tsx';
 
 /** Moves focus to a section heading. Use it when the focused element is about to be removed. */
 export function focusSection(id: string): void {
@@ -20,14 +22,14 @@ export function EditorSection(props: {
   const id = `editor-${props.id}`;
   const errors = useFieldErrors(props.values ?? [], { elementId: id, label: props.title, isSection: true });
   return (
-    <section className="app-card editor-section" aria-labelledby={id}>
+    <Card as="section" className="editor-section" aria-labelledby={id}>
       <h2 id={id} tabIndex={-1} aria-describedby={errors.length > 0 ? `${id}-error` : undefined}>
         {props.title}
       </h2>
       {props.text !== undefined && <p className="app-text">{props.text}</p>}
-      <FieldErrors id={id} messages={errors} />
+      <FieldErrors id={`${id}-error`} messages={errors} />
       {props.children}
-    </section>
+    </Card>
   );
 }
 

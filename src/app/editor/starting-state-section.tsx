@@ -8,7 +8,7 @@ import {
 import { ActionButton } from '../shell/controls/button.tsx';
 import { createAppendEdits } from './draft.ts';
 import { toLevelKey } from './draft-errors.ts';
-import { SelectField } from './fields.tsx';
+import { LevelSelectField } from './fields.tsx';
 import { EditorPlayModeButton } from './hardware-section.tsx';
 import { PendingRecordingPrompt } from './pending-recording.tsx';
 import { EditorSection, focusSection } from './section.tsx';
@@ -26,13 +26,13 @@ export function StartingStateSection() {
   const edit = (path: readonly string[], value: unknown) => ({ file: 'level.yaml', path, value });
   return (
     <EditorSection id="start" values={[toLevelKey(['past'])]} title={t('start.title')} text={t('start.text')}>
-      <SelectField
+      <LevelSelectField
         label={t('start.ready')}
         valueKeys={[toLevelKey(['past', 'presets']), 'presets/']}
         value={chosen}
         options={[
-          ...ids.map((id) => ({ id: id as StartingStateId | 'own', text: t(`start.combination.${id}`) })),
-          ...(chosen === 'own' ? [{ id: chosen, text: t('start.own') }] : []),
+          ...ids.map((id) => ({ id: id as StartingStateId | 'own', label: t(`start.combination.${id}`) })),
+          ...(chosen === 'own' ? [{ id: chosen, label: t('start.own') }] : []),
         ]}
         onChange={(id) => {
           if (id === 'own') return;
@@ -41,7 +41,7 @@ export function StartingStateSection() {
           );
         }}
       />
-      <p className="editor-hint">{t('start.needs')}</p>
+      <p className="app-hint">{t('start.needs')}</p>
       {steps.length > 0 && (
         <div className="app-row">
           <p>{t('start.steps', { count: steps.length })}</p>

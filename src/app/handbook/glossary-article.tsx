@@ -1,4 +1,5 @@
 import { useTranslation } from 'react-i18next';
+import { Card } from '../shell/controls/card.tsx';
 import { type Glossary, type GlossaryTerm, listSectionTerms } from '../shell/glossary/glossary.ts';
 import { ReferenceList } from './reference-list.tsx';
 
@@ -6,7 +7,7 @@ import { ReferenceList } from './reference-list.tsx';
 export function GlossaryArticle({ glossary }: { readonly glossary: Glossary }) {
   const { t, i18n } = useTranslation('glossary');
   return (
-    <article className="app-card handbook-page" aria-labelledby="handbook-page">
+    <Card as="article" className="handbook-page" aria-labelledby="handbook-page">
       <h2 id="handbook-page" tabIndex={-1}>
         {t('title')}
       </h2>
@@ -17,7 +18,7 @@ export function GlossaryArticle({ glossary }: { readonly glossary: Glossary }) {
           <TermList terms={listSectionTerms(glossary, section, i18n.language)} />
         </details>
       ))}
-    </article>
+    </Card>
   );
 }
 

@@ -3,6 +3,7 @@ import { useTranslation } from 'react-i18next';
 import { translate } from '#i18n';
 import { hrefOf } from '../platform/routes/route.ts';
 import { LinkButton } from '../shell/controls/button.tsx';
+import { Card } from '../shell/controls/card.tsx';
 import { HandbookDiagram } from './drawings/drawing.tsx';
 import { HandbookMarkdown } from './handbook-markdown.tsx';
 import { PageLinks, PageNavigationContext } from './page-link.tsx';
@@ -19,7 +20,7 @@ export function HandbookArticle({ page }: { readonly page: HandbookPageMetadata 
   const events = listEventEntries(id, translate);
   const symptoms = listSymptoms(id, translate);
   return (
-    <article className="app-card handbook-page" aria-labelledby="handbook-page">
+    <Card as="article" className="handbook-page" aria-labelledby="handbook-page">
       <h2 id="handbook-page" tabIndex={-1}>
         {t(`page.${id}.title`)}
       </h2>
@@ -64,6 +65,6 @@ export function HandbookArticle({ page }: { readonly page: HandbookPageMetadata 
         <h3>{t('see')}</h3>
         <PageLinks ids={see} />
       </section>
-    </article>
+    </Card>
   );
 }

@@ -1,6 +1,7 @@
 import { useEffect, useMemo, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { translate } from '#i18n';
+import { InputField } from '../shell/controls/field.tsx';
 import { searchGlossary } from '../shell/glossary/search-glossary.ts';
 import { useGlossary } from '../shell/glossary/use-glossary.ts';
 import { GlossaryArticle, TermList } from './glossary-article.tsx';
@@ -41,15 +42,13 @@ export function HandbookBrowser({ page }: { readonly page: string | null }) {
   return (
     <div className="handbook-book" ref={root} data-page={shown}>
       <search className="handbook-search">
-        <label>
-          {t('search')}{' '}
-          <input
-            type="search"
-            value={query}
-            placeholder={t('searchHint')}
-            onChange={(event) => setQuery(event.target.value)}
-          />
-        </label>
+        <InputField
+          label={t('search')}
+          type="search"
+          value={query}
+          placeholder={t('searchHint')}
+          onChange={setQuery}
+        />
         <p role="status" className="handbook-aside">
           {counts.join(', ') || t('none')}
         </p>

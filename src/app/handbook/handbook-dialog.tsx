@@ -2,8 +2,7 @@ import { Suspense } from 'react';
 import { useTranslation } from 'react-i18next';
 import { loadTranslations } from '#i18n';
 import { lazyView } from '#ui';
-import { ModalDialog } from '../shell/confirm-dialog.tsx';
-import { ActionButton } from '../shell/controls/button.tsx';
+import { DialogCloseActions, ModalDialog } from '../shell/controls/dialog.tsx';
 import { ErrorBoundary } from '../shell/error-boundary.tsx';
 import type { HandbookTarget } from './embedded-handbook.tsx';
 
@@ -33,11 +32,7 @@ export function HandbookDialog({
           </Suspense>
         </ErrorBoundary>
       </div>
-      <div className="app-row app-dialog-actions">
-        <ActionButton kind="primary" onPress={onClose}>
-          {t('shell.close')}
-        </ActionButton>
-      </div>
+      <DialogCloseActions kind="primary" onClose={onClose} />
     </ModalDialog>
   );
 }

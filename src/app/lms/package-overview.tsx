@@ -2,6 +2,7 @@ import { useTranslation } from 'react-i18next';
 import { selectTranslation } from '#i18n';
 import { CourseScreen } from '../home/course/course-screen.tsx';
 import { StepLink, useNextStep } from '../shell/continue-link.tsx';
+import { Card } from '../shell/controls/card.tsx';
 import { GradeTable } from './grade-table.tsx';
 import type { PackageAttempt } from './package-attempt.ts';
 
@@ -17,10 +18,10 @@ export function PackageOverview(props: {
   if (outline === undefined)
     return (
       <CourseScreen unknown={props.unknown}>
-        <details className="app-card lms-grade-summary">
+        <Card as="details" className="lms-grade-summary">
           <summary>{t('grades.title')}</summary>
           <GradeTable attempt={attempt} />
-        </details>
+        </Card>
       </CourseScreen>
     );
   return (

@@ -4,8 +4,8 @@ import { useTranslation } from 'react-i18next';
 import type { World } from '#domain';
 import type { Game } from '../game/game.ts';
 import { LazyFailureTest } from '../play/failure-test/lazy-failure-test.tsx';
-import { ModalDialog } from '../shell/confirm-dialog.tsx';
 import { ActionButton } from '../shell/controls/button.tsx';
+import { ModalDialog } from '../shell/controls/dialog.tsx';
 
 /** Pauses the sandbox and opens the failure test for its current state. */
 export function FailureTestButton({ game: { session, pacer } }: { readonly game: Game }) {

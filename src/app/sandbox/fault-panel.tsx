@@ -1,4 +1,4 @@
-import { type FormEvent, memo, useId, useMemo, useRef, useState } from 'react';
+import { memo, useId, useMemo, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { isSameSelection, type Selection } from '#cluster-view';
 import { describeReason } from '#content';
@@ -12,6 +12,8 @@ import { usePace, useThrottledWorld } from '../game/use-frame.ts';
 import { useStore } from '../platform/store/external-store.ts';
 import { showNotice } from '../play/rack-room/notices.ts';
 import { ActionButton } from '../shell/controls/button.tsx';
+import { SelectField } from '../shell/controls/field.tsx';
+import { Form } from '../shell/controls/form.tsx';
 import { describeEffect, formatFault, formatOffer } from './fault-labels.ts';
 import { useFaultScope } from './fault-scope.tsx';
 import { type ActiveFault, findManualRepair, listActiveFaults } from './faults/active-faults.ts';
@@ -82,9 +84,9 @@ function useLastChangedWorld(session: Session): World {
   return useMemo(() => world, [entities, charts, surroundings, cluster, nlb, directory]);
 }
 
-function report(verdict: CommandResult, successText: string): void {
-  if (verdict.ok) showNotice('done', successText);
-  else showNotice('refused', translate('room:play.refused', { reason: describeReason(verdict, translate) }));
+function report(result: CommandResult, successText: string): void {
+  if (result.ok) showNotice('done', successText);
+  else showNotice('refused', translate('room:play.refused', { reason: describeReason(result, translate) }));
 }
 
 const listLabeledOffers = (world: World, target: SelectableTarget | undefined) =>
@@ -107,7 +109,7 @@ const InjectForm = memo(function InjectForm(props: {
 }) {
   const { t } = useTranslation('sandbox');
   const { session, world } = props;
-  const id = useId();
+  const effectId = useId();
   const store = getSelectionStore(session);
   const selection = useStore(store);
   const targets = useMemo(() => listSelectableTargets(world), [world]);
@@ -124,42 +126,37 @@ const InjectForm = memo(function InjectForm(props: {
   const fallback = hasChosen || selected === undefined ? undefined : offers[0];
   const chosen = offers.find(({ label }) => label === chosenLabel) ?? fallback;
   const { offer, scopeField } = useFaultScope(world, chosen?.offer);
-  const inject = (event: FormEvent) => {
-    event.preventDefault();
+  const inject = () => {
     if (chosen === undefined || offer === undefined) return;
     choose(chosen.label);
     const done = t('faults.injected', { fault: formatOffer(world, offer, '') });
     report(injectFaults(session, offer), props.isPaused ? `${done} ${t('faults.paused')}` : done);
   };
   return (
-    <form className="sandbox-form" data-acts-on-selection="" onSubmit={inject}>
+    <Form className="sandbox-form" data-acts-on-selection="" onSubmit={inject}>
       <div className="sandbox-fields">
-        <label htmlFor={`${id}-target`}>{t('faults.target')}</label>
-        <TargetSelect id={`${id}-target`} targets={targets} selected={selected} onSelect={store.set} />
-        <label htmlFor={`${id}-fault`}>{t('faults.fault')}</label>
-        <select
-          id={`${id}-fault`}
-          className="app-select"
-          aria-describedby={`${id}-effect`}
+        <TargetSelect targets={targets} selected={selected} onSelect={store.set} />
+        <SelectField
+          label={t('faults.fault')}
+          aria-describedby={effectId}
           disabled={offers.length === 0}
           value={chosen?.label ?? ''}
-          onChange={(event) => choose(event.target.value)}
-        >
-          {chosen === undefined && <option value="">{t('faults.choose')}</option>}
-          {offers.map(({ label }) => (
-            <option key={label}>{label}</option>
-          ))}
-        </select>
+          options={[
+            ...(chosen === undefined ? [{ id: '', label: t('faults.choose') }] : []),
+            ...offers.map(({ label }) => ({ id: label, label })),
+          ]}
+          onChange={choose}
+        />
         {scopeField}
       </div>
-      <p className="side-quiet" id={`${id}-effect`}>
+      <p className="side-quiet" id={effectId}>
         {offers.length === 0 && t('faults.noneOffered')}
         {chosen !== undefined && describeEffect(chosen.offer)}
       </p>
       <ActionButton type="submit" kind="primary" isDisabled={chosen === undefined}>
         {t('faults.inject')}
       </ActionButton>
-    </form>
+    </Form>
   );
 });
 
@@ -168,40 +165,24 @@ const keyOf = (target: SelectableTarget | undefined): string =>
 
 /** A drop-down list that shows and changes the selection that the rack and the cluster view share. */
 function TargetSelect(props: {
-  readonly id: string;
   readonly targets: readonly SelectableTarget[];
   readonly selected: SelectableTarget | undefined;
   readonly onSelect: (selection: Selection | null) => void;
 }) {
   const { t } = useTranslation('sandbox');
   const { targets } = props;
-  const kinds = [...new Set(targets.map(({ selection }) => selection.kind))];
+  const options = targets.map((target) => {
+    const { kind } = target.selection;
+    const kindName = t(`target.${kind}`);
+    const group = kind === 'quorum' || kind === 'nlb' ? undefined : kindName;
+    return { id: keyOf(target), label: target.name || kindName, group };
+  });
   return (
-    <select
-      id={props.id}
-      className="app-select"
+    <SelectField
+      label={t('faults.target')}
       value={keyOf(props.selected)}
-      onChange={({ target }) =>
-        props.onSelect(targets.find((one) => keyOf(one) === target.value)?.selection ?? null)
-      }
-    >
-      <option value="">{t('target.environment')}</option>
-      {kinds.map((kind) => {
-        const options = targets
-          .filter(({ selection }) => selection.kind === kind)
-          .map((target) => (
-            <option key={keyOf(target)} value={keyOf(target)}>
-              {target.name || t(`target.${kind}`)}
-            </option>
-          ));
-        return kind === 'quorum' || kind === 'nlb' ? (
-          options
-        ) : (
-          <optgroup key={kind} label={t(`target.${kind}`)}>
-            {options}
-          </optgroup>
-        );
-      })}
-    </select>
+      options={[{ id: '', label: t('target.environment') }, ...options]}
+      onChange={(key) => props.onSelect(targets.find((one) => keyOf(one) === key)?.selection ?? null)}
+    />
   );
 }

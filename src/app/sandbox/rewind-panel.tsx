@@ -9,8 +9,9 @@ import type { Game } from '../game/game.ts';
 import { listSandboxActions } from '../game/undo-history.ts';
 import { showNotice } from '../play/rack-room/notices.ts';
 import { formatSimulatedClock, weekdayKey } from '../play/room/clock-text.ts';
-import { ModalDialog } from '../shell/confirm-dialog.tsx';
 import { ActionButton } from '../shell/controls/button.tsx';
+import { DialogActions, ModalDialog } from '../shell/controls/dialog.tsx';
+import { RangeInput } from '../shell/controls/input.tsx';
 
 const SECOND_MS = 1000;
 const STEP_BACK_SECONDS = 10;
@@ -83,14 +84,13 @@ function RewindDialog({ game, onClose }: { readonly game: Game; readonly onClose
       <div className="sandbox-rewind">
         <p className="app-text">{t('rewind.lead')}</p>
         <label htmlFor={id}>{t('rewind.time')}</label>
-        <input
+        <RangeInput
           id={id}
-          type="range"
           min={firstSecond}
           max={lastSecond}
           value={second}
           aria-valuetext={time}
-          onChange={(event) => setSecond(Number(event.target.value))}
+          onChange={setSecond}
         />
         <div className="app-row">
           <ActionButton kind="primary" onPress={rewind}>
@@ -98,9 +98,9 @@ function RewindDialog({ game, onClose }: { readonly game: Game; readonly onClose
           </ActionButton>
         </div>
         <ActionList game={game} onRewound={finish} />
-        <div className="app-row app-dialog-actions">
+        <DialogActions>
           <ActionButton onPress={onClose}>{t('app:shell.cancel')}</ActionButton>
-        </div>
+        </DialogActions>
       </div>
     </ModalDialog>
   );

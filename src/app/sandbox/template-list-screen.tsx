@@ -16,6 +16,7 @@ import {
   restoreArchivedRun,
 } from '../platform/store/runs.ts';
 import { ActionButton, LinkButton } from '../shell/controls/button.tsx';
+import { Card } from '../shell/controls/card.tsx';
 import { useResolvedValue } from '../shell/use-resolved-value.ts';
 import { TemplatePicture } from './template-picture.tsx';
 import './template-list.css';
@@ -77,7 +78,7 @@ function TemplateCard(props: {
   );
   const openLabel = t(hasSavedRun ? 'continue' : 'start');
   return (
-    <li className="app-card sandbox-template">
+    <Card as="li" className="sandbox-template">
       <TemplatePicture id={template} />
       <h2>{title}</h2>
       <p>{t(`template.${template}.summary`)}</p>
@@ -88,6 +89,6 @@ function TemplateCard(props: {
         {hasSavedRun && button(t('restart'))}
         {previousRun !== undefined && button(t('restorePrevious'), previousRun)}
       </div>
-    </li>
+    </Card>
   );
 }

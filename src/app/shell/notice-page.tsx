@@ -1,4 +1,5 @@
 import type { ReactNode } from 'react';
+import { Card } from './controls/card.tsx';
 import './notice-page.css';
 
 /** A full-page message with action buttons, shown when the requested screen is unavailable. */
@@ -10,12 +11,12 @@ export function NoticePage(props: {
 }) {
   return (
     <div className="app-screen">
-      <main className="notice-page app-card" id="main" tabIndex={-1} data-tone={props.tone}>
+      <Card as="main" className="notice-page" id="main" tabIndex={-1} data-tone={props.tone}>
         <RackUnit />
         <h1>{props.title}</h1>
         {props.children}
         {props.actions !== undefined && <div className="app-row notice-actions">{props.actions}</div>}
-      </main>
+      </Card>
     </div>
   );
 }

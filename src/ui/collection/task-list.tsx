@@ -1,8 +1,8 @@
 import { type ReactNode, useState } from 'react';
 import { type Key, Tree, TreeItem, TreeItemContent } from 'react-aria-components';
 import { Icon, type IconName } from '../icon/icon.tsx';
-import { VisuallyHidden } from '../shell/visually-hidden.tsx';
 import { useTranslator } from '../use-text.ts';
+import { VisuallyHidden } from '../visually-hidden.tsx';
 import { TreeToggle } from './tree-toggle.tsx';
 
 export type TaskStatus = 'waiting' | 'running' | 'ok' | 'information' | 'warning' | 'error';

@@ -11,8 +11,8 @@ import {
 import { Icon } from '../icon/icon.tsx';
 import type { MenuEntry } from '../menu/menu-model.ts';
 import { useContextMenu } from '../menu/use-context-menu.tsx';
-import { VisuallyHidden } from '../shell/visually-hidden.tsx';
 import { useStableCallback } from '../use-stable-callback.ts';
+import { VisuallyHidden } from '../visually-hidden.tsx';
 import { findRowKey } from './find-row-key.ts';
 import type { TreeNode } from './tree-model.ts';
 import { TreeToggle } from './tree-toggle.tsx';

@@ -1,7 +1,7 @@
 import { type ReactNode, type RefObject, useEffect, useId, useRef, useState } from 'react';
 import { Button } from '../fields/button.tsx';
-import { VisuallyHidden } from '../shell/visually-hidden.tsx';
 import { useTranslator } from '../use-text.ts';
+import { VisuallyHidden } from '../visually-hidden.tsx';
 import { Dialog } from './dialog.tsx';
 import { WizardHeaderArt, WizardWatermark } from './wizard-art.tsx';
 import { findAdjacentPage, type WizardPage } from './wizard-model.ts';

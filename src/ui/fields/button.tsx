@@ -1,6 +1,6 @@
 import { type ReactNode, useId } from 'react';
 import { classNames } from '../class-names.ts';
-import { VisuallyHidden } from '../shell/visually-hidden.tsx';
+import { VisuallyHidden } from '../visually-hidden.tsx';
 
 export interface ButtonProps {
   readonly children: ReactNode;

@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react';
 import { Checkbox } from 'react-aria-components';
-import { VisuallyHidden } from '../shell/visually-hidden.tsx';
+import { VisuallyHidden } from '../visually-hidden.tsx';
 
 export interface CheckBoxProps {
   readonly children: ReactNode;

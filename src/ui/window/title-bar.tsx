@@ -1,8 +1,8 @@
 import { type KeyboardEvent, type PointerEvent, type ReactNode, useId, useRef, useState } from 'react';
 import type { MenuEntry } from '../menu/menu-model.ts';
 import { useContextMenu } from '../menu/use-context-menu.tsx';
-import { VisuallyHidden } from '../shell/visually-hidden.tsx';
 import { useTranslator } from '../use-text.ts';
+import { VisuallyHidden } from '../visually-hidden.tsx';
 import { trackPointerDrag } from './drag.ts';
 
 /** A window's help action, triggered by a title bar button or F1. */

@@ -1,8 +1,10 @@
 import { type ReactNode, useState } from 'react';
 import { t } from '#i18n';
-import { Card, SegmentedControl, SoundCaptions } from '#ui';
+import { SoundCaptions } from '../../../src/app/play/room/sound-captions.tsx';
+import { SectionCard } from '../../../src/app/shell/controls/card.tsx';
+import { SegmentedControl } from '../../../src/app/shell/controls/segmented-control.tsx';
 
-/** Shows every component in the shell UI kit. */
+/** Shows a sample of the shell's controls. */
 export function ShellPage(_: { variant: string }): ReactNode {
   const [pace, setPace] = useState<'pause' | '1' | '10' | '60'>('1');
   return (
@@ -17,16 +19,12 @@ export function ShellPage(_: { variant: string }): ReactNode {
             { id: 'pause', label: 'Pause', content: '❚❚' },
             { id: '1', label: '1×' },
             { id: '10', label: '10×' },
-            { id: '60', label: '60×', isDisabled: true },
+            { id: '60', label: '60×' },
           ]}
         />
       </div>
-      <Card title="NODE1 is not responding" tone="alarm" headingLevel={2} aside="09:41:09">
-        No heartbeat on Public and Private.
-      </Card>
-      <Card title="Reception" headingLevel={2} aside="09:41:52">
-        “Outlook says it is trying to connect.”
-      </Card>
+
+      <SectionCard title="Reception">“Outlook says it is trying to connect.”</SectionCard>
       <SoundCaptions captions={[{ id: 'a', text: '[phone rings]' }]} />
     </main>
   );

@@ -45,7 +45,7 @@ export async function completeModulePart(
     if (key !== undefined) {
       await choose(page, key.id, setup);
       await activate(mainButton, setup);
-      await page.locator('.learn-verdict[data-verdict=correct]').waitFor();
+      await page.locator('.learn-outcome[data-outcome=correct]').waitFor();
     }
     await onPage();
     await activate(mainButton, setup);

@@ -1,7 +1,7 @@
 import { createPortal } from 'react-dom';
 import { useTranslation } from 'react-i18next';
-import { ModalDialog } from '../../shell/confirm-dialog.tsx';
 import { ActionButton } from '../../shell/controls/button.tsx';
+import { DialogActions, ModalDialog } from '../../shell/controls/dialog.tsx';
 import { DesignReport, type DesignReportProps } from './design-report.tsx';
 import '../../play/print/handout.css';
 import './design-report.css';
@@ -18,12 +18,12 @@ export function DesignReportDialog({
       <section className="design-report-preview" tabIndex={0} aria-label={t('report.preview')}>
         <DesignReport {...report} />
       </section>
-      <div className="app-row app-dialog-actions">
+      <DialogActions>
         <ActionButton onPress={onClose}>{t('app:shell.close')}</ActionButton>
         <ActionButton kind="primary" onPress={() => window.print()}>
           {t('handout:print')}
         </ActionButton>
-      </div>
+      </DialogActions>
       {createPortal(
         <div className="app-screen handout design-report-copy">
           <DesignReport {...report} />

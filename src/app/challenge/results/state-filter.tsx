@@ -1,5 +1,6 @@
 import { useTranslation } from 'react-i18next';
 import type { RatedTrial } from '#session';
+import { SelectField } from '../../shell/controls/field.tsx';
 
 const stateOf = ({ maintenance }: RatedTrial): string =>
   maintenance ? `maintenance:${maintenance.id}` : 'normal';
@@ -20,22 +21,21 @@ export function StateFilter(props: {
   const states = new Map(props.trials.map((trial) => [stateOf(trial), trial.maintenance]));
   if (states.size < 2) return null;
   return (
-    <label className="design-state-filter">
-      {t('stateFilter.label')}
-      <select
-        className="app-select"
-        value={props.value}
-        onChange={({ target }) => props.onChange(target.value)}
-      >
-        <option value="">{t('stateFilter.all')}</option>
-        {[...states].map(([state, maintenance]) => (
-          <option key={state} value={state}>
-            {maintenance
-              ? t('stateFilter.maintenance', { device: maintenance.device })
-              : t('stateFilter.normal')}
-          </option>
-        ))}
-      </select>
-    </label>
+    <SelectField
+      className="design-state-filter"
+      label={t('stateFilter.label')}
+      isInline
+      value={props.value}
+      options={[
+        { id: '', label: t('stateFilter.all') },
+        ...[...states].map(([id, maintenance]) => ({
+          id,
+          label: maintenance
+            ? t('stateFilter.maintenance', { device: maintenance.device })
+            : t('stateFilter.normal'),
+        })),
+      ]}
+      onChange={props.onChange}
+    />
   );
 }

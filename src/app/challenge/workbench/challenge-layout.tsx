@@ -1,7 +1,6 @@
 import { type ReactNode, useEffect, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { RatedTrial } from '#session';
-import { SegmentedControl } from '#ui';
 import type { Game } from '../../game/game.ts';
 import { useCompiledLevelTitle } from '../../game/level-text.ts';
 import { StorageWarning } from '../../game/saves/storage-warning.tsx';
@@ -14,8 +13,9 @@ import { BackToEditorLink } from '../../play/room/back-to-editor.tsx';
 import { ObjectivesPanel } from '../../play/room/objectives.tsx';
 import { Dialogs } from '../../play/room/room-panels.tsx';
 import { ActionFeedback } from '../../play/room/room-screen.tsx';
-import { DialogCloseActions, ModalDialog } from '../../shell/confirm-dialog.tsx';
 import { ActionButton } from '../../shell/controls/button.tsx';
+import { DialogCloseActions, ModalDialog } from '../../shell/controls/dialog.tsx';
+import { SegmentedControl } from '../../shell/controls/segmented-control.tsx';
 import { ErrorBoundary } from '../../shell/error-boundary.tsx';
 import { NewBuildNotice } from '../../shell/new-build-notice.tsx';
 import { useMinWidth } from '../../shell/use-min-width.ts';

@@ -1,6 +1,5 @@
 import { useTranslation } from 'react-i18next';
 import { getBill } from '#session';
-import { type StatusTone, ToneIcon } from '#ui';
 import type { Game } from '../../game/game.ts';
 import { useCompiledLevelTitle } from '../../game/level-text.ts';
 import { useSessionValue } from '../../game/use-frame.ts';
@@ -9,6 +8,7 @@ import { GameMenu } from '../../play/room/game-menu.tsx';
 import { UndoButton } from '../../play/room/undo.tsx';
 import { ActionButton, LinkButton } from '../../shell/controls/button.tsx';
 import { formatDollars, formatDowntime, formatMinutes } from '../../shell/design-scores-text.ts';
+import { type StatusTone, ToneIcon } from '../../shell/tone.tsx';
 import type { Attempts } from './use-attempts.ts';
 import type { Workbench } from './workbench.ts';
 

@@ -3,6 +3,7 @@ import type { Device } from '#domain';
 import { plugInCable, unplugCable } from '../../play/rack-room/hardware-commands.ts';
 import { clearNotices, showNotice } from '../../play/rack-room/notices.ts';
 import { ActionButton } from '../../shell/controls/button.tsx';
+import { CheckboxField, FieldGroup } from '../../shell/controls/choice.tsx';
 import { type Consumer, planConsumerCable } from './cabling.ts';
 import type { Workbench } from './workbench.ts';
 
@@ -38,7 +39,7 @@ export function ConsumerList(props: {
   return (
     <details className="challenge-consumers">
       <summary>{title}</summary>
-      <fieldset className="challenge-checks" aria-label={title}>
+      <FieldGroup className="challenge-checks" isInline aria-label={title}>
         <ActionButton
           size="small"
           aria-label={`${source.name}: ${t('devices.connectAll')}`}
@@ -48,17 +49,17 @@ export function ConsumerList(props: {
           {t('devices.connectAll')}
         </ActionButton>
         {consumers.map((consumer) => (
-          <label key={consumer.device.id} className="challenge-check">
-            <input
-              type="checkbox"
-              checked={consumer.connected.length > 0}
-              disabled={consumer.connected.length === 0 && !available.includes(consumer)}
-              onChange={() => toggle(consumer)}
-            />
+          <CheckboxField
+            key={consumer.device.id}
+            size="small"
+            checked={consumer.connected.length > 0}
+            disabled={consumer.connected.length === 0 && !available.includes(consumer)}
+            onChange={() => toggle(consumer)}
+          >
             {consumer.device.name}
-          </label>
+          </CheckboxField>
         ))}
-      </fieldset>
+      </FieldGroup>
     </details>
   );
 }

@@ -4,15 +4,17 @@ import { localizeEnumValue } from '#content';
 import type { Device } from '#domain';
 import { findCableAtPort, findSiteOfRack, hasInputPower } from '#domain/selectors';
 import { translate } from '#i18n';
-import { ToneIcon } from '#ui';
 import { getMarkedHardwareStore } from '../../game/selection.ts';
 import { plugInCable, submitWithFeedback, unplugCable } from '../../play/rack-room/hardware-commands.ts';
 import { showNotice } from '../../play/rack-room/notices.ts';
 import { ActionButton } from '../../shell/controls/button.tsx';
+import { Card } from '../../shell/controls/card.tsx';
+import { SelectField } from '../../shell/controls/field.tsx';
 import { formatDollars } from '../../shell/design-scores-text.ts';
+import { ToneIcon } from '../../shell/tone.tsx';
 import { type DeviceCabling, listDeviceCabling, listMissingCards, type PortCabling } from './cabling.ts';
 import { ConsumerList } from './consumer-list.tsx';
-import { keepFocusInSection, SelectField } from './controls.tsx';
+import { keepFocusInSection } from './keep-focus-in-section.ts';
 import { listFreeSlots, planCardPurchase } from './purchases.ts';
 import type { Workbench } from './workbench.ts';
 
@@ -94,8 +96,9 @@ function DeviceEntry(props: {
   const mark = (devices: readonly Device['id'][]) =>
     getMarkedHardwareStore(session).set({ devices, cables: [] });
   return (
-    <li
-      className="app-card challenge-device"
+    <Card
+      as="li"
+      className="challenge-device"
       data-powered={isPowered}
       onFocus={() => mark([device.id])}
       onBlur={() => mark([])}
@@ -137,7 +140,7 @@ function DeviceEntry(props: {
           <CopyButton bench={bench} template={device} targets={props.followers} side="to" />
         )}
       </div>
-    </li>
+    </Card>
   );
 }
 
@@ -232,17 +235,23 @@ function PortField(props: {
     if (unplug()) submitWithFeedback(session, { type: 'removeCard', device: name, slot: from });
   };
   const price = formatDollars(rules.catalog.siteLink.price);
-  const options = targets.map(
-    ({ device, isSiteLink }) =>
-      [device.id, isSiteLink ? t('devices.siteLink', { name: device.name, price }) : device.name] as const,
-  );
+  const options = targets.map(({ device, isSiteLink }) => ({
+    id: device.id,
+    label: isSiteLink ? t('devices.siteLink', { name: device.name, price }) : device.name,
+  }));
   return (
     <div className="challenge-port" data-kind={port.portKind}>
       <SelectField
-        label={label}
-        name={`${name} ${label}`}
+        className="challenge-field"
+        label={
+          <>
+            <span className="u-hidden">{name} </span>
+            {label}
+          </>
+        }
+        data-empty={!peer}
         value={peer?.device ?? ''}
-        options={[['', t('devices.noCable')], ...options]}
+        options={[{ id: '', label: t('devices.noCable') }, ...options]}
         onChange={connect}
       />
       {slot !== undefined && (

@@ -8,9 +8,9 @@ import { submitWithFeedback } from '../../play/rack-room/hardware-commands.ts';
 import { showNotice } from '../../play/rack-room/notices.ts';
 import { formatPartSpecs } from '../../play/room/parts/part-specs.ts';
 import { ActionButton } from '../../shell/controls/button.tsx';
+import { SelectField } from '../../shell/controls/field.tsx';
 import { formatDollars } from '../../shell/design-scores-text.ts';
 import { BillTable } from './bill-table.tsx';
-import { SelectField } from './controls.tsx';
 import { listDevicesByRole, planCardPurchase, planPurchase } from './purchases.ts';
 import type { Workbench } from './workbench.ts';
 
@@ -31,11 +31,12 @@ export function PartsTab({ bench }: { readonly bench: Workbench }) {
           <h2>{t('parts.catalog')}</h2>
           {racks.length > 1 && (
             <SelectField
+              className="challenge-field"
               label={t('parts.installIn')}
               value={rack}
               options={[
-                ['', t('parts.anyRack')],
-                ...racks.map((name) => [name, describeRack(name)] as const),
+                { id: '', label: t('parts.anyRack') },
+                ...racks.map((name) => ({ id: name, label: describeRack(name) })),
               ]}
               onChange={setRack}
             />

@@ -5,7 +5,7 @@ import type { KeyValueStore } from '../../platform/store/key-value-store.ts';
 import { submitWithFeedback } from '../../play/rack-room/hardware-commands.ts';
 import { ActionButton } from '../../shell/controls/button.tsx';
 import { useResolvedValue } from '../../shell/use-resolved-value.ts';
-import { keepFocusInSection } from './controls.tsx';
+import { keepFocusInSection } from './keep-focus-in-section.ts';
 import type { Workbench } from './workbench.ts';
 
 /** Two custom levels can have the same ID, so the key is the level's hash. */

@@ -5,9 +5,12 @@ import { formatNumber, translate } from '#i18n';
 import { evsName, listDesignParts } from '#session';
 import { submitWithFeedback } from '../../play/rack-room/hardware-commands.ts';
 import { ActionButton } from '../../shell/controls/button.tsx';
+import { Card } from '../../shell/controls/card.tsx';
+import { CheckboxField, FieldGroup } from '../../shell/controls/choice.tsx';
+import { SelectField } from '../../shell/controls/field.tsx';
 import { ChallengeRequirements, MedalLimitTable } from '../results/challenge-brief.tsx';
 import { listChangedValues } from './console-change-text.ts';
-import { keepFocusInSection, SelectField } from './controls.tsx';
+import { keepFocusInSection } from './keep-focus-in-section.ts';
 import { listDevicesByRole } from './purchases.ts';
 import { addVirtualServer, promoteStandby, toggleStandby, withActiveNode } from './virtual-server-plans.ts';
 import type { Workbench } from './workbench.ts';
@@ -18,7 +21,8 @@ interface SectionProps {
 }
 
 const THRESHOLDS = [0, 1, 2, 3, 5, 10];
-const toOptions = (names: readonly string[]) => names.map((name) => [name, name] as const);
+const toOptions = <Id extends string | number>(ids: readonly Id[]) =>
+  ids.map((id) => ({ id, label: String(id) }));
 
 /** The choices in a design that are not hardware. */
 export function SheetTab({ bench }: { readonly bench: Workbench }) {
@@ -78,7 +82,7 @@ function VirtualServers(props: SectionProps & { readonly nodes: readonly string[
           set(plans.toSpliced(index, 1));
         };
         return (
-          <div key={name} className="app-card challenge-device">
+          <Card key={name} className="challenge-device">
             <div className="challenge-heading">
               <h3>{name}</h3>
               <span className="challenge-note">{t('sheet.users', { users })}</span>
@@ -92,7 +96,7 @@ function VirtualServers(props: SectionProps & { readonly nodes: readonly string[
               </ActionButton>
             </div>
             <Owners name={name} plan={plan} nodes={nodes} onChange={(next) => set(plans.with(index, next))} />
-          </div>
+          </Card>
         );
       })}
     </section>
@@ -113,29 +117,38 @@ function Owners(props: {
   return (
     <>
       <SelectField
-        label={t('sheet.activeNode')}
-        name={`${name} ${t('sheet.activeNode')}`}
+        className="challenge-field"
+        label={
+          <>
+            <span className="u-hidden">{name} </span>
+            {t('sheet.activeNode')}
+          </>
+        }
         value={plan.activeNode}
         options={toOptions([...new Set([...nodes, plan.activeNode])])}
         onChange={(node) => onChange(withActiveNode(plan, node))}
       />
-      <fieldset className="challenge-checks">
-        <legend>
-          <span className="u-hidden">{name} </span>
-          {t(candidates.length === 0 ? 'sheet.noStandby' : 'sheet.standbyNodes')}
-        </legend>
+      <FieldGroup
+        className="challenge-checks"
+        isInline
+        label={
+          <>
+            <span className="u-hidden">{name} </span>
+            {t(candidates.length === 0 ? 'sheet.noStandby' : 'sheet.standbyNodes')}
+          </>
+        }
+      >
         {candidates.map((node) => {
           const rank = plan.standbyNodes.indexOf(node) + 1;
           return (
             <span key={node} className="challenge-standby">
-              <label className="challenge-check">
-                <input
-                  type="checkbox"
-                  checked={rank > 0}
-                  onChange={() => onChange(toggleStandby(plan, node))}
-                />
+              <CheckboxField
+                size="small"
+                checked={rank > 0}
+                onChange={() => onChange(toggleStandby(plan, node))}
+              >
                 {rank > 0 ? `${rank}. ${node}` : node}
-              </label>
+              </CheckboxField>
               {rank > 0 && plan.standbyNodes.length > 1 && (
                 <ActionButton
                   size="small"
@@ -150,7 +163,7 @@ function Owners(props: {
             </span>
           );
         })}
-      </fieldset>
+      </FieldGroup>
     </>
   );
 }
@@ -161,26 +174,29 @@ function Storage({ sheet, onChange, arrays }: SectionProps & { readonly arrays: 
     <section className="challenge-section">
       <h2>{t('sheet.storage')}</h2>
       <SelectField
+        className="challenge-field"
         label={t('sheet.quorum')}
         value={sheet.quorum}
-        options={[
-          ['disk', t('sheet.quorumModel.disk')],
-          ['majorityNodeSet', t('sheet.quorumModel.majorityNodeSet')],
-        ]}
-        onChange={(quorum) => onChange({ quorum: quorum as DesignSheet['quorum'] })}
+        options={(['disk', 'majorityNodeSet'] as const).map((id) => ({
+          id,
+          label: t(`sheet.quorumModel.${id}`),
+        }))}
+        onChange={(quorum) => onChange({ quorum })}
       />
       <p className="challenge-note">{t(`sheet.quorumNote.${sheet.quorum}`)}</p>
       <SelectField
+        className="challenge-field"
         label={t('sheet.array')}
         value={sheet.array ?? ''}
-        options={[['', t('sheet.firstArray')], ...toOptions(arrays)]}
+        options={[{ id: '', label: t('sheet.firstArray') }, ...toOptions(arrays)]}
         onChange={(array) => onChange({ array: array || null })}
       />
       <SelectField
+        className="challenge-field"
         label={t('sheet.mirror')}
         value={sheet.mirror ?? ''}
         options={[
-          ['', t('sheet.noMirror')],
+          { id: '', label: t('sheet.noMirror') },
           ...toOptions(arrays.length > 1 || sheet.mirror !== null ? arrays : []),
         ]}
         onChange={(mirror) => onChange({ mirror: mirror || null })}
@@ -197,19 +213,19 @@ function FailoverPolicy({ sheet, onChange }: SectionProps) {
     <section className="challenge-section">
       <h2>{t('sheet.policy')}</h2>
       <SelectField
+        className="challenge-field"
         label={t('sheet.threshold')}
-        value={String(sheet.failoverThreshold)}
-        options={toOptions(thresholds.map(String))}
-        onChange={(value) => onChange({ failoverThreshold: Number(value) })}
+        value={sheet.failoverThreshold}
+        options={toOptions(thresholds)}
+        onChange={(failoverThreshold) => onChange({ failoverThreshold })}
       />
-      <label className="challenge-check">
-        <input
-          type="checkbox"
-          checked={sheet.allowsFailback}
-          onChange={({ target }) => onChange({ allowsFailback: target.checked })}
-        />
+      <CheckboxField
+        size="small"
+        checked={sheet.allowsFailback}
+        onChange={(allowsFailback) => onChange({ allowsFailback })}
+      >
         {t('sheet.failback')}
-      </label>
+      </CheckboxField>
       {sheet.consoleChanges.some(({ type }) => type === 'setGroupProperties') && (
         <p className="challenge-note">{t('sheet.overridden')}</p>
       )}

@@ -5,8 +5,8 @@ import type { Game } from '../../game/game.ts';
 import { navigate } from '../../platform/routes/use-route.ts';
 import { useServices } from '../../platform/services.ts';
 import { submitWithFeedback } from '../../play/rack-room/hardware-commands.ts';
-import { DialogFormActions } from '../../play/room/dialog-form-actions.tsx';
-import { ModalDialog } from '../../shell/confirm-dialog.tsx';
+import { RadioGroupField } from '../../shell/controls/choice.tsx';
+import { ModalForm } from '../../shell/controls/dialog.tsx';
 import { explainMedal } from '../results/design-verdict.ts';
 import { storeSubmittedDesign } from './previous-design.tsx';
 import type { Attempts } from './use-attempts.ts';
@@ -35,43 +35,38 @@ export function SubmitDialog(props: {
     navigate(game.exit);
   };
   return (
-    <ModalDialog title={t('submit.title')} onClose={props.onClose}>
-      <form
-        className="challenge-section"
-        onSubmit={(event) => {
-          event.preventDefault();
-          submit();
-        }}
-      >
-        <p>{t(chosen === undefined ? 'submit.untested' : 'submit.lead')}</p>
-        {chosen !== undefined && attempts.isOutdated && <p className="app-notice">{t('submit.outdated')}</p>}
-        {chosen !== undefined && (
-          <div className="challenge-choices" role="radiogroup" aria-label={t('designs.title')}>
-            {tested.map((attempt) => (
-              <label key={attempt.number} className="challenge-attempt challenge-check">
-                <input
-                  type="radio"
-                  name="attempt"
-                  checked={attempt === chosen}
-                  onChange={() => setNumber(attempt.number)}
-                />
+    <ModalForm
+      title={t('submit.title')}
+      submitLabel={t('submit.confirm')}
+      isSubmitDisabled={chosen === undefined}
+      onSubmit={submit}
+      onClose={props.onClose}
+    >
+      <p>{t(chosen === undefined ? 'submit.untested' : 'submit.lead')}</p>
+      {chosen !== undefined && attempts.isOutdated && <p className="app-notice">{t('submit.outdated')}</p>}
+      {chosen !== undefined && (
+        <RadioGroupField
+          className="challenge-choices"
+          aria-label={t('designs.title')}
+          size="small"
+          value={chosen.number}
+          options={tested.map((attempt) => ({
+            id: attempt.number,
+            label: (
+              <span className="challenge-attempt">
                 <AttemptSummary attempt={attempt} rules={rules} />
-              </label>
-            ))}
-          </div>
-        )}
-        {chosen?.scores !== undefined && (
-          <p className="challenge-status" role="status">
-            {t(`submit.earns.${awardDesignMedal(rules, chosen.scores)}`, { number: chosen.number })}{' '}
-            {explainMedal(rules, chosen.scores)}
-          </p>
-        )}
-        <DialogFormActions
-          submitLabel={t('submit.confirm')}
-          isDisabled={chosen === undefined}
-          onCancel={props.onClose}
+              </span>
+            ),
+          }))}
+          onChange={setNumber}
         />
-      </form>
-    </ModalDialog>
+      )}
+      {chosen?.scores !== undefined && (
+        <p className="challenge-status" role="status">
+          {t(`submit.earns.${awardDesignMedal(rules, chosen.scores)}`, { number: chosen.number })}{' '}
+          {explainMedal(rules, chosen.scores)}
+        </p>
+      )}
+    </ModalForm>
   );
 }

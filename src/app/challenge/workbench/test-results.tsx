@@ -2,12 +2,13 @@ import { useTranslation } from 'react-i18next';
 import type { RatedTrial } from '#session';
 import { countTrials } from '../../play/failure-test/trial-text.ts';
 import { ActionButton } from '../../shell/controls/button.tsx';
+import { Card } from '../../shell/controls/card.tsx';
 import { LargestRiskNote } from '../results/largest-risk-note.tsx';
 import { PrintReportButton } from '../results/print-report-button.tsx';
 import { ProblemList } from '../results/problem-list.tsx';
 import { RatedTrials } from '../results/rated-trials.tsx';
 import type { ControlledDesignTest } from '../results/use-design-test.ts';
-import { keepFocusInSection } from './controls.tsx';
+import { keepFocusInSection } from './keep-focus-in-section.ts';
 import type { Attempts } from './use-attempts.ts';
 import type { Workbench } from './workbench.ts';
 
@@ -23,7 +24,7 @@ export function TestResults(props: Selection & { readonly bench: Workbench; read
   const result = props.bench.session.query({ type: 'testDesign' });
   const world = test?.states[0]?.fork;
   return (
-    <section className="app-card challenge-card" aria-label={t('failure-test:title')} tabIndex={-1}>
+    <Card as="section" className="challenge-card" aria-label={t('failure-test:title')} tabIndex={-1}>
       <div className="challenge-heading">
         <h2>
           {shown === undefined ? t('failure-test:title') : t('results.title', { number: shown.number })}
@@ -46,7 +47,7 @@ export function TestResults(props: Selection & { readonly bench: Workbench; read
       {test !== null && world !== undefined && (
         <RatedTrials world={world} trials={test.trials} selected={props.selected} onSelect={props.onSelect} />
       )}
-    </section>
+    </Card>
   );
 }
 

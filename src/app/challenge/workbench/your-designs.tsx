@@ -3,6 +3,7 @@ import type { ChallengeRules } from '#domain';
 import { awardDesignMedal } from '#session';
 import { submitWithFeedback } from '../../play/rack-room/hardware-commands.ts';
 import { ActionButton } from '../../shell/controls/button.tsx';
+import { Card } from '../../shell/controls/card.tsx';
 import { formatDesignScores } from '../../shell/design-scores-text.ts';
 import { MedalBadge } from '../../shell/medal-badge.tsx';
 import { AttemptsPlot } from '../results/attempts-plot.tsx';
@@ -18,7 +19,7 @@ export function YourDesigns({ bench, attempts }: { readonly bench: Workbench; re
       t('designs.restored', { number }),
     );
   return (
-    <section className="app-card challenge-card" aria-label={t('designs.title')}>
+    <Card as="section" className="challenge-card" aria-label={t('designs.title')}>
       <h2>{t('designs.title')}</h2>
       <AttemptsPlot
         level={bench.session.level}
@@ -40,7 +41,7 @@ export function YourDesigns({ bench, attempts }: { readonly bench: Workbench; re
           </ActionButton>
         </div>
       ))}
-    </section>
+    </Card>
   );
 }
 

@@ -7,6 +7,7 @@ import type { ApiError } from '../../platform/api/api-request.ts';
 import { hrefOf } from '../../platform/routes/route.ts';
 import { useStore } from '../../platform/store/external-store.ts';
 import { ActionButton, LinkButton } from '../../shell/controls/button.tsx';
+import { SectionCard } from '../../shell/controls/card.tsx';
 import { NoticePage } from '../../shell/notice-page.tsx';
 import { activityTextKeys, useDateTimeFormatter, useExamLengthText } from '../../study/exam/exam-summary.ts';
 import { GradingRuleListItems } from '../../study/exam/grading-rules.tsx';
@@ -43,8 +44,7 @@ export function Lobby({ client }: { readonly client: HostedExamClient }) {
         </p>
         <h1>{text?.title}</h1>
         <p className="app-text">{text?.lead}</p>
-        <section className="app-card exam-rules" aria-labelledby="exam-rules">
-          <h2 id="exam-rules">{t(keyOf('start.rules'))}</h2>
+        <SectionCard className="exam-rules" title={t(keyOf('start.rules'))}>
           <p>{size}</p>
           <Rules client={client} />
           <ApiErrorNotice problem={problem} />
@@ -64,7 +64,7 @@ export function Lobby({ client }: { readonly client: HostedExamClient }) {
               {state === 'closed' && t(keyOf('held.closed'), { when: formatTime(until) })}
             </p>
           </div>
-        </section>
+        </SectionCard>
         {!isQuiz(exam) && <p className="exam-quiet">{t('result.honest')}</p>}
       </main>
     </div>

@@ -1,9 +1,11 @@
-import { type FormEvent, useId, useState } from 'react';
+import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { ExamResultAmendments } from '#exam';
 import type { ApiError } from '../../platform/api/api-request.ts';
 import { formatApiError } from '../../platform/api/error-text.ts';
 import { ActionButton } from '../../shell/controls/button.tsx';
+import { InputField } from '../../shell/controls/field.tsx';
+import { Form } from '../../shell/controls/form.tsx';
 import type { HostedExamClient } from './hosted-exam-client.ts';
 
 /** Shows whether a graded task has been withdrawn or appealed, and lets the candidate submit an appeal. */
@@ -53,26 +55,15 @@ function AppealForm(props: {
   const { t } = useTranslation('exam');
   const { t: classText } = useTranslation('class');
   const [problem, setProblem] = useState<ApiError | null>(null);
-  const id = useId();
-  const submit = async (event: FormEvent<HTMLFormElement>) => {
-    event.preventDefault();
-    const said = String(new FormData(event.currentTarget).get('said') ?? '');
+  const submit = async (form: FormData) => {
+    const said = String(form.get('said') ?? '');
     const response = await props.client.appeal(props.task, said);
     if (response.ok) props.onSubmitted();
     else setProblem(response.error);
   };
   return (
-    <form className="class-form" onSubmit={(event) => void submit(event)}>
-      <label htmlFor={id}>{t('appeal.why')}</label>
-      <input
-        id={id}
-        name="said"
-        required
-        maxLength={500}
-        autoComplete="off"
-        // biome-ignore lint/a11y/noAutofocus: the user has just opened this field
-        autoFocus
-      />
+    <Form onSubmit={submit}>
+      <InputField label={t('appeal.why')} name="said" required maxLength={500} autoComplete="off" autoFocus />
       {problem !== null && (
         <p className="app-notice" data-kind="error" role="alert">
           {formatApiError(problem, classText)}
@@ -81,6 +72,6 @@ function AppealForm(props: {
       <ActionButton type="submit" size="small">
         {t('appeal.send')}
       </ActionButton>
-    </form>
+    </Form>
   );
 }

@@ -1,10 +1,11 @@
-import { type FormEvent, useId, useState } from 'react';
+import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { MIN_PASSWORD_LENGTH } from '#classroom';
 import type { ApiError } from '../../platform/api/api-request.ts';
 import { formatApiError } from '../../platform/api/error-text.ts';
-import { ModalDialog } from '../../shell/confirm-dialog.tsx';
 import { ActionButton } from '../../shell/controls/button.tsx';
+import { ModalForm } from '../../shell/controls/dialog.tsx';
+import { InputField } from '../../shell/controls/field.tsx';
 import { useInstructorApi } from './instructor-api.ts';
 
 /**
@@ -54,49 +55,41 @@ function PasswordDialog(props: {
 }) {
   const { t } = useTranslation('class');
   const api = useInstructorApi();
-  const id = useId();
   const [problem, setProblem] = useState<ApiError | 'mismatch' | null>(null);
-  const submit = async (event: FormEvent<HTMLFormElement>) => {
-    event.preventDefault();
-    const { password, newPassword, confirmation } = Object.fromEntries(new FormData(event.currentTarget));
+  const submit = async (form: FormData) => {
+    const { password, newPassword, confirmation } = Object.fromEntries(form);
     if (newPassword !== confirmation) return setProblem('mismatch');
     const response = await api<{ readonly token: string }>('POST', 'password', { password, newPassword });
     if (response.ok) props.onChanged(response.value.token);
     else setProblem(response.error);
   };
   const field = (name: 'password' | 'newPassword' | 'confirmation', autoComplete: string) => (
-    <>
-      <label htmlFor={`${id}-${name}`}>{t(`account.${name}`)}</label>
-      <input
-        id={`${id}-${name}`}
-        name={name}
-        type="password"
-        autoComplete={autoComplete}
-        required
-        minLength={MIN_PASSWORD_LENGTH}
-        maxLength={100}
-      />
-    </>
+    <InputField
+      label={t(`account.${name}`)}
+      name={name}
+      type="password"
+      autoComplete={autoComplete}
+      required
+      minLength={MIN_PASSWORD_LENGTH}
+      maxLength={100}
+    />
   );
   return (
-    <ModalDialog title={t('account.change')} onClose={props.onClose}>
-      <form className="class-form" onSubmit={(event) => void submit(event)}>
-        {field('password', 'current-password')}
-        {field('newPassword', 'new-password')}
-        {field('confirmation', 'new-password')}
-        <p className="class-quiet">{t('account.hint', { length: MIN_PASSWORD_LENGTH })}</p>
-        {problem !== null && (
-          <p className="app-notice" data-kind="error" role="alert">
-            {problem === 'mismatch' ? t('account.mismatch') : formatApiError(problem, t)}
-          </p>
-        )}
-        <div className="app-row app-dialog-actions">
-          <ActionButton onPress={props.onClose}>{t('account.cancel')}</ActionButton>
-          <ActionButton type="submit" kind="primary">
-            {t('account.save')}
-          </ActionButton>
-        </div>
-      </form>
-    </ModalDialog>
+    <ModalForm
+      title={t('account.change')}
+      submitLabel={t('account.save')}
+      onSubmit={submit}
+      onClose={props.onClose}
+    >
+      {field('password', 'current-password')}
+      {field('newPassword', 'new-password')}
+      {field('confirmation', 'new-password')}
+      <p className="class-quiet">{t('account.hint', { length: MIN_PASSWORD_LENGTH })}</p>
+      {problem !== null && (
+        <p className="app-notice" data-kind="error" role="alert">
+          {problem === 'mismatch' ? t('account.mismatch') : formatApiError(problem, t)}
+        </p>
+      )}
+    </ModalForm>
   );
 }

@@ -3,8 +3,9 @@ import type { AttemptResult, DeskOverview } from '#classroom';
 import { attemptStatus, isGradableAttempt } from '#classroom';
 import { formatClock, formatNumber } from '#i18n';
 import { hrefOf } from '../../platform/routes/route.ts';
-import { ModalDialog } from '../../shell/confirm-dialog.tsx';
-import { ActionButton, LinkButton } from '../../shell/controls/button.tsx';
+import { LinkButton } from '../../shell/controls/button.tsx';
+import { Card } from '../../shell/controls/card.tsx';
+import { DialogCloseActions, ModalDialog } from '../../shell/controls/dialog.tsx';
 import { formatDesignScores } from '../../shell/design-scores-text.ts';
 import { USER_MS_PER_MINUTE } from '../../shell/user-minutes.ts';
 import { formatDateTime } from '../trainee/activity-text.ts';
@@ -35,7 +36,7 @@ export function AttemptsDialog(props: {
           ].filter(Boolean);
           const diagnosis = formatDiagnosis(result);
           return (
-            <li key={attempt} className="app-card">
+            <Card as="li" key={attempt}>
               <div>
                 <strong>
                   {t('attempts.number', { attempt })}: {t(`attempts.status.${attemptStatus(result, desk)}`)}
@@ -74,13 +75,11 @@ export function AttemptsDialog(props: {
                 {t('attempts.debrief')}
                 <span className="u-hidden"> {t('attempts.number', { attempt })}</span>
               </LinkButton>
-            </li>
+            </Card>
           );
         })}
       </ul>
-      <div className="app-row app-dialog-actions">
-        <ActionButton onPress={onClose}>{t('attempts.close')}</ActionButton>
-      </div>
+      <DialogCloseActions onClose={onClose} />
     </ModalDialog>
   );
 }

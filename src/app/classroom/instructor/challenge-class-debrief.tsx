@@ -3,9 +3,11 @@ import { useTranslation } from 'react-i18next';
 import type { DeskOverview } from '#classroom';
 import { hrefOf } from '../../platform/routes/route.ts';
 import { LinkButton } from '../../shell/controls/button.tsx';
+import { Card } from '../../shell/controls/card.tsx';
+import { CheckboxField } from '../../shell/controls/choice.tsx';
 import { formatDesignScores } from '../../shell/design-scores-text.ts';
 import { MedalBadge } from '../../shell/medal-badge.tsx';
-import { ClassDebriefHeader, Switch } from './class-debrief.tsx';
+import { ClassDebriefHeader } from './class-debrief.tsx';
 import { ClassDesigns, findSubmittedScore } from './class-designs.ts';
 import { formatDeskStatus } from './desk-status-text.ts';
 import type { ClassSnapshot } from './use-class.ts';
@@ -36,8 +38,12 @@ export function ChallengeClassDebrief({ snapshot }: { readonly snapshot: ClassSn
         <ClassDebriefHeader snapshot={snapshot} />
         {unverified > 0 && <p className="app-notice">{t('debrief.unverified', { count: unverified })}</p>}
         <div className="app-row">
-          <Switch label={t('debrief.ranking')} isOn={isRanked} onSwitch={setRanked} />
-          <Switch label={t('debrief.names')} isOn={isNamed} onSwitch={setNamed} />
+          <CheckboxField checked={isRanked} onChange={setRanked}>
+            {t('debrief.ranking')}
+          </CheckboxField>
+          <CheckboxField checked={isNamed} onChange={setNamed}>
+            {t('debrief.names')}
+          </CheckboxField>
         </div>
         <ClassDesigns snapshot={snapshot} nameOf={nameOf} />
         <ul className="class-list">
@@ -45,7 +51,7 @@ export function ChallengeClassDebrief({ snapshot }: { readonly snapshot: ClassSn
             const medal = findSubmittedScore(desk)?.medal ?? 'none';
             const design = desk.row?.design;
             return (
-              <li key={desk.id} className="app-card">
+              <Card as="li" key={desk.id}>
                 <div>
                   <strong>{nameOf(desk)}</strong> {medal !== 'none' && <MedalBadge medal={medal} />}
                   <p className="class-quiet">
@@ -64,7 +70,7 @@ export function ChallengeClassDebrief({ snapshot }: { readonly snapshot: ClassSn
                   {t('debrief.whole')}
                   <span className="u-hidden"> {nameOf(desk)}</span>
                 </LinkButton>
-              </li>
+              </Card>
             );
           })}
         </ul>

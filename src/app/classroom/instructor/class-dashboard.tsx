@@ -3,6 +3,7 @@ import { useTranslation } from 'react-i18next';
 import { ApiErrorNotice } from '../../platform/api/api-error-notice.tsx';
 import type { ApiError } from '../../platform/api/api-request.ts';
 import { hrefOf } from '../../platform/routes/route.ts';
+import { Card } from '../../shell/controls/card.tsx';
 import { AdmissionControls } from './admission.tsx';
 import { ClassDesigns } from './class-designs.ts';
 import { ClassHeader } from './class-header.tsx';
@@ -36,7 +37,9 @@ export function ClassDashboard({
           />
         )}
         {snapshot.desks.length === 0 ? (
-          <p className="app-card class-empty">{t('desk.empty')}</p>
+          <Card as="p" className="class-empty">
+            {t('desk.empty')}
+          </Card>
         ) : (
           <DeskTable snapshot={snapshot} chosen={chosen} onChoose={setChosen} />
         )}

@@ -5,6 +5,8 @@ import { formatNumber } from '#i18n';
 import { ApiErrorNotice } from '../../platform/api/api-error-notice.tsx';
 import { hrefOf } from '../../platform/routes/route.ts';
 import { LinkButton } from '../../shell/controls/button.tsx';
+import { Card, SectionCard } from '../../shell/controls/card.tsx';
+import { CheckboxField } from '../../shell/controls/choice.tsx';
 import { USER_MS_PER_MINUTE } from '../../shell/user-minutes.ts';
 import { ClassTimeAxis } from './class-time-axis.tsx';
 import { describeInstructorCommand, formatCommandTime } from './command-labels.ts';
@@ -39,10 +41,14 @@ export function ClassDebrief({ snapshot }: { readonly snapshot: ClassSnapshot })
         {done < desks.length && <p role="status">{t('debrief.reading', { done, all: desks.length })}</p>}
         <ApiErrorNotice problem={problem} />
         <div className="app-row">
-          <Switch label={t('debrief.ranking')} isOn={isRanked} onSwitch={setRanked} />
-          <Switch label={t('debrief.names')} isOn={isNamed} onSwitch={setNamed} />
+          <CheckboxField checked={isRanked} onChange={setRanked}>
+            {t('debrief.ranking')}
+          </CheckboxField>
+          <CheckboxField checked={isNamed} onChange={setNamed}>
+            {t('debrief.names')}
+          </CheckboxField>
         </div>
-        <ul className="class-timeline app-card">
+        <Card as="ul" className="class-timeline">
           {shown.map((run) => (
             <RunRow
               key={run.id}
@@ -58,7 +64,7 @@ export function ClassDebrief({ snapshot }: { readonly snapshot: ClassSnapshot })
             />
           ))}
           {runs.length > 0 && <ClassTimeAxis endMs={endMs} />}
-        </ul>
+        </Card>
         {compared.length === 1 && <p role="status">{t('debrief.compareHint')}</p>}
         {compared.length === 2 && (
           <RunComparison
@@ -99,8 +105,7 @@ function InjectedFaults({ classId, endMs }: { readonly classId: string; readonly
   );
   if (faults.length === 0) return <ApiErrorNotice problem={problem} />;
   return (
-    <section className="app-card class-card" aria-labelledby="class-commands">
-      <h2 id="class-commands">{t('debrief.orders')}</h2>
+    <SectionCard className="class-card" title={t('debrief.orders')}>
       <ul>
         {faults.map((order) => (
           <li key={order.n}>
@@ -109,7 +114,7 @@ function InjectedFaults({ classId, endMs }: { readonly classId: string; readonly
           </li>
         ))}
       </ul>
-    </section>
+    </SectionCard>
   );
 }
 
@@ -130,15 +135,13 @@ function RunRow(props: {
       <span className="desk-number">
         {t('debrief.lost', { value: formatNumber(Math.floor(run.lostUserMs / USER_MS_PER_MINUTE)) })}
       </span>
-      <label className="class-choice">
-        <input
-          type="checkbox"
-          aria-label={t('debrief.compareOne', { name })}
-          checked={props.isCompared}
-          onChange={(event) => props.onCompareChange(event.target.checked)}
-        />{' '}
+      <CheckboxField
+        aria-label={t('debrief.compareOne', { name })}
+        checked={props.isCompared}
+        onChange={props.onCompareChange}
+      >
         {t('debrief.compare')}
-      </label>
+      </CheckboxField>
       <LinkButton
         size="small"
         href={hrefOf({ screen: 'trainer', classId, view: { seat: run.id, isPast: true } })}
@@ -147,23 +150,6 @@ function RunRow(props: {
         <span className="u-hidden"> {name}</span>
       </LinkButton>
     </li>
-  );
-}
-
-export function Switch(props: {
-  readonly label: string;
-  readonly isOn: boolean;
-  readonly onSwitch: (isOn: boolean) => void;
-}) {
-  return (
-    <label className="class-choice">
-      <input
-        type="checkbox"
-        checked={props.isOn}
-        onChange={(event) => props.onSwitch(event.target.checked)}
-      />{' '}
-      {props.label}
-    </label>
   );
 }
 
@@ -215,8 +201,7 @@ function Diagnoses(props: {
   const completed = props.runs.filter(({ id }) => texts.get(id));
   if (completed.length === 0) return null;
   return (
-    <section className="app-card class-card" aria-labelledby="class-diagnoses">
-      <h2 id="class-diagnoses">{t('debrief.diagnoses')}</h2>
+    <SectionCard className="class-card" title={t('debrief.diagnoses')}>
       <ul>
         {completed.map((run) => (
           <li key={run.id}>
@@ -224,7 +209,7 @@ function Diagnoses(props: {
           </li>
         ))}
       </ul>
-    </section>
+    </SectionCard>
   );
 }
 
@@ -239,8 +224,7 @@ function Causes({ runs }: { readonly runs: readonly SeatRunSummary[] }) {
     .toSorted(([, a], [, b]) => b - a);
   if (found.length === 0) return null;
   return (
-    <section className="app-card class-card" aria-labelledby="class-causes">
-      <h2 id="class-causes">{t('class:debrief.causes')}</h2>
+    <SectionCard className="class-card" title={t('class:debrief.causes')}>
       <ol>
         {found.map(([kind, userMs]) => (
           <li key={kind}>
@@ -249,6 +233,6 @@ function Causes({ runs }: { readonly runs: readonly SeatRunSummary[] }) {
           </li>
         ))}
       </ol>
-    </section>
+    </SectionCard>
   );
 }

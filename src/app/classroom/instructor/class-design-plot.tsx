@@ -3,6 +3,7 @@ import { type DeskOverview, getLevelStorageKey } from '#classroom';
 import { getChallengeRules } from '#session';
 import { DesignPlot } from '../../challenge/results/design-plot.tsx';
 import { ApiErrorNotice } from '../../platform/api/api-error-notice.tsx';
+import { SectionCard } from '../../shell/controls/card.tsx';
 import type { ClassSnapshot } from './use-class.ts';
 import { useClassLevel } from './use-class-level.ts';
 
@@ -22,10 +23,9 @@ export function ClassDesignPlot(props: {
     return scores ? { id: desk.id, label: props.nameOf(desk, index), kind: 'trainee' as const, scores } : [];
   });
   return (
-    <section className="app-card class-card class-designs" aria-labelledby="class-designs">
-      <h2 id="class-designs">{t('designs.title')}</h2>
+    <SectionCard className="class-card class-designs" title={t('designs.title')}>
       <p className="class-quiet">{t(points.length === 0 ? 'designs.none' : 'designs.lead')}</p>
       <DesignPlot goal={getChallengeRules(level.value)} points={points} />
-    </section>
+    </SectionCard>
   );
 }

@@ -7,13 +7,13 @@ import {
   type InstructorCommandBody,
 } from '#classroom';
 import { formatClock, t as translate } from '#i18n';
-import { SegmentedControl } from '#ui';
 import { ApiErrorNotice } from '../../platform/api/api-error-notice.tsx';
 import type { ApiError } from '../../platform/api/api-request.ts';
 import { validateResponse } from '../../platform/api/use-api-query.ts';
 import { findModuleOfLevel } from '../../platform/progress/course-order.ts';
 import { hrefOf } from '../../platform/routes/route.ts';
 import { ActionButton, LinkButton, ToggleButton } from '../../shell/controls/button.tsx';
+import { SegmentedControl } from '../../shell/controls/segmented-control.tsx';
 import { IntroductionLink } from '../trainee/introduction-link.tsx';
 import { InjectFaultDialog } from './inject-fault-dialog.tsx';
 import { useInstructorApi } from './instructor-api.ts';

@@ -4,11 +4,12 @@ import { type DeskStatus, getDeskStatus, getLevelStorageKey } from '#classroom';
 import type { DesignScores } from '#domain';
 import { formatClock, formatDuration, formatNumber } from '#i18n';
 import { awardDesignMedal, getChallengeRules } from '#session';
-import { type StatusTone, ToneIcon } from '#ui';
 import { hrefOf } from '../../platform/routes/route.ts';
 import { ActionButton, LinkButton } from '../../shell/controls/button.tsx';
+import { ChoiceInput } from '../../shell/controls/input.tsx';
 import { formatDollars, formatDowntime } from '../../shell/design-scores-text.ts';
 import { MedalBadge } from '../../shell/medal-badge.tsx';
+import { type StatusTone, ToneIcon } from '../../shell/tone.tsx';
 import { USER_MS_PER_MINUTE } from '../../shell/user-minutes.ts';
 import { findSubmittedScore } from './class-designs.ts';
 import { formatDeskStatus } from './desk-status-text.ts';
@@ -46,7 +47,7 @@ export function DeskTableRow(props: DeskTableRowProps) {
   return (
     <tr data-need={getDeskStatus(desk, snapshot.clock)}>
       <td>
-        <input
+        <ChoiceInput
           type="checkbox"
           aria-label={t('desk.choose', { name: desk.name })}
           checked={props.isChosen}

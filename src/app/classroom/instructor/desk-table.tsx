@@ -1,7 +1,9 @@
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { type DeskOverview, getLevelStorageKey, sortDesksByUrgency } from '#classroom';
-import { ConfirmDialog } from '../../shell/confirm-dialog.tsx';
+import { Card } from '../../shell/controls/card.tsx';
+import { ConfirmDialog } from '../../shell/controls/dialog.tsx';
+import { ChoiceInput } from '../../shell/controls/input.tsx';
 import { AttemptsDialog } from './attempts-dialog.tsx';
 import { DeskTableRow } from './desk-table-row.tsx';
 import { useInstructorApi } from './instructor-api.ts';
@@ -36,12 +38,12 @@ export function DeskTable(props: {
   const columns = ['name', 'needs', ...figures, 'idle', 'hints', 'attempts', 'actions'] as const;
   const isAll = desks.every(({ id }) => chosen.has(id));
   return (
-    <section className="desk-scroll app-card" aria-label={t('desk.seats', { count: desks.length })}>
+    <Card as="section" className="desk-scroll" aria-label={t('desk.seats', { count: desks.length })}>
       <table className="desk-table">
         <thead>
           <tr>
             <td>
-              <input
+              <ChoiceInput
                 type="checkbox"
                 aria-label={t('desk.chooseAll')}
                 checked={isAll}
@@ -74,7 +76,7 @@ export function DeskTable(props: {
         <AttemptsDialog classId={snapshot.class.id} desk={selected} onClose={close} />
       )}
       {dialog?.kind === 'remove' && selected && <RemoveDialog desk={selected} onClose={close} />}
-    </section>
+    </Card>
   );
 }
 

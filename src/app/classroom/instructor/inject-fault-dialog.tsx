@@ -1,4 +1,4 @@
-import { type FormEvent, useEffect, useId, useRef, useState } from 'react';
+import { useId, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { z } from 'zod/mini';
 import type { InjectableFault, InstructorCommandBody } from '#classroom';
@@ -8,13 +8,17 @@ import { ApiErrorNotice } from '../../platform/api/api-error-notice.tsx';
 import type { ApiError } from '../../platform/api/api-request.ts';
 import { type ResponseSchema, useApiQuery } from '../../platform/api/use-api-query.ts';
 import { describeEffect } from '../../sandbox/fault-labels.ts';
-import { ModalDialog } from '../../shell/confirm-dialog.tsx';
 import { ActionButton } from '../../shell/controls/button.tsx';
+import { RadioGroupField } from '../../shell/controls/choice.tsx';
+import { DialogFormActions, ModalDialog } from '../../shell/controls/dialog.tsx';
+import { InputField, SelectField } from '../../shell/controls/field.tsx';
+import { Form } from '../../shell/controls/form.tsx';
 import { faultTargetLabel } from './command-labels.ts';
 import { useInstructorApi } from './instructor-api.ts';
 import type { ClassSnapshot } from './use-class.ts';
 
 const MS_PER_MINUTE = 60_000;
+const TIMINGS = ['now', 'at'] as const;
 
 /** The sandbox's target group for each kind of target. A fault is listed under its first kind of target. */
 const groupByTargetKind = {
@@ -48,154 +52,91 @@ export function InjectFaultDialog(props: {
   const { faults, problem } = usePossibleFaults(props.snapshot.class.id, props.seats);
   const [kind, setKind] = useState<FaultKind | null>(null);
   const [targetIndex, setTargetIndex] = useState(0);
-  const [isLater, setLater] = useState(false);
+  const [timing, setTiming] = useState<(typeof TIMINGS)[number]>('now');
   const kinds = [...new Set(faults?.map(({ fault }) => fault))];
   const shownKind = kind !== null && kinds.includes(kind) ? kind : kinds[0];
   const targets = faults?.filter(({ fault }) => fault === shownKind) ?? [];
   const chosen = targets[targetIndex] ?? targets[0];
-  const submit = (event: FormEvent<HTMLFormElement>) => {
-    event.preventDefault();
+  const submit = (form: FormData) => {
     if (chosen === undefined) return;
-    const minute = Number(new FormData(event.currentTarget).get('minute') ?? 0);
-    const isRepair = (event.nativeEvent as SubmitEvent).submitter?.dataset['action'] === 'repair';
+    const minute = Number(form.get('minute') ?? 0);
+    const isRepair = form.has('repair');
     const { fault, target } = chosen;
     props.onInject({
-      at: isLater ? Math.round(minute * MS_PER_MINUTE) : null,
+      at: timing === 'at' ? Math.round(minute * MS_PER_MINUTE) : null,
       do: { type: isRepair ? 'healFault' : 'injectFault', fault, target },
     });
   };
   const all = props.seats.length === 0 ? props.snapshot.desks.length : props.seats.length;
   return (
     <ModalDialog title={t('inject.title')} onClose={props.onClose}>
-      <form className="class-form" onSubmit={submit}>
+      <Form onSubmit={submit}>
         <p className="class-quiet">{props.recipientLabel}</p>
         {faults === undefined && problem === null && <p role="status">{t('inject.loading')}</p>}
         <ApiErrorNotice problem={problem ?? props.problem} />
         {faults?.length === 0 && <p>{t('inject.nothing')}</p>}
         {chosen !== undefined && (
           <>
-            <Choice
-              isFirst
+            <SelectField
               label={t('inject.kind')}
-              value={kinds.indexOf(chosen.fault)}
-              options={kinds.map((one) => anyText(`values:faultKind.${one}`))}
-              groups={kinds.map(formatFaultGroup)}
-              description={describeEffect([chosen])}
-              onChange={(index) => {
-                setKind(kinds[index] ?? null);
+              hint={describeEffect([chosen])}
+              // The dialog opens before the options have loaded, so it cannot focus this field itself.
+              autoFocus
+              value={chosen.fault}
+              options={kinds.map((id) => ({
+                id,
+                label: anyText(`values:faultKind.${id}`),
+                group: formatFaultGroup(id),
+              }))}
+              onChange={(id) => {
+                setKind(id);
                 setTargetIndex(0);
               }}
             />
-            <Choice
+            <SelectField
               label={t('inject.target')}
               value={targets.indexOf(chosen)}
-              options={targets.map(({ target }) => faultTargetLabel(target, t))}
+              options={targets.map(({ target }, index) => ({
+                id: index,
+                label: faultTargetLabel(target, t),
+              }))}
               onChange={setTargetIndex}
             />
-            <TimingFields isLater={isLater} onLater={setLater} />
+            <RadioGroupField
+              label={t('inject.when')}
+              options={TIMINGS.map((id) => ({ id, label: t(`inject.${id}`) }))}
+              value={timing}
+              onChange={setTiming}
+            />
+            {timing === 'at' && (
+              <InputField
+                label={t('inject.minute')}
+                isInline
+                name="minute"
+                type="number"
+                min={0}
+                max={43_200}
+                step="any"
+                defaultValue={30}
+                required
+              />
+            )}
             <p role="status">{t('inject.possible', { count: chosen.seats, all })}</p>
           </>
         )}
-        <Actions fault={chosen?.fault} onCancel={props.onClose} />
-      </form>
+        <DialogFormActions
+          submitLabel={t('inject.go')}
+          isSubmitDisabled={chosen === undefined}
+          onCancel={props.onClose}
+        >
+          {chosen !== undefined && faultSpecs[chosen.fault].heal !== undefined && (
+            <ActionButton type="submit" name="repair" title={t('inject.repairHint')}>
+              {t('inject.repair')}
+            </ActionButton>
+          )}
+        </DialogFormActions>
+      </Form>
     </ModalDialog>
-  );
-}
-
-/** Inject comes before Repair, because Enter activates the first submit button. */
-function Actions(props: { readonly fault: FaultKind | undefined; readonly onCancel: () => void }) {
-  const { t } = useTranslation('class');
-  return (
-    <div className="app-row app-dialog-actions">
-      <ActionButton onPress={props.onCancel}>{anyText('app:shell.cancel')}</ActionButton>
-      <ActionButton type="submit" kind="primary" isDisabled={props.fault === undefined}>
-        {t('inject.go')}
-      </ActionButton>
-      {props.fault !== undefined && faultSpecs[props.fault].heal !== undefined && (
-        <ActionButton type="submit" data-action="repair" title={t('inject.repairHint')}>
-          {t('inject.repair')}
-        </ActionButton>
-      )}
-    </div>
-  );
-}
-
-/** A drop-down list whose value is the selected index. */
-function Choice(props: {
-  readonly label: string;
-  /** Focuses the list on mount, because the dialog opens before the options have loaded. */
-  readonly isFirst?: boolean;
-  readonly value: number;
-  readonly options: readonly string[];
-  /** The heading under which each option is listed. */
-  readonly groups?: readonly string[];
-  /** Explains the selected option. */
-  readonly description?: string;
-  readonly onChange: (index: number) => void;
-}) {
-  const id = useId();
-  const field = useRef<HTMLSelectElement>(null);
-  const { isFirst = false, groups, description } = props;
-  useEffect(() => {
-    if (isFirst) field.current?.focus();
-  }, [isFirst]);
-  const options = props.options.map((text, index) => (
-    <option key={text} value={index}>
-      {text}
-    </option>
-  ));
-  return (
-    <>
-      <label htmlFor={id}>{props.label}</label>
-      <select
-        id={id}
-        ref={field}
-        aria-describedby={description === undefined ? undefined : `${id}-description`}
-        value={props.value}
-        onChange={(event) => props.onChange(Number(event.target.value))}
-      >
-        {groups === undefined
-          ? options
-          : [...new Set(groups)].map((group) => (
-              <optgroup key={group} label={group}>
-                {options.filter((_, index) => groups[index] === group)}
-              </optgroup>
-            ))}
-      </select>
-      {description !== undefined && (
-        <p className="class-quiet" id={`${id}-description`}>
-          {description}
-        </p>
-      )}
-    </>
-  );
-}
-
-function TimingFields({
-  isLater,
-  onLater,
-}: {
-  readonly isLater: boolean;
-  readonly onLater: (isLater: boolean) => void;
-}) {
-  const { t } = useTranslation('class');
-  const choice = (later: boolean, text: string) => (
-    <label className="class-choice">
-      <input type="radio" name="when" checked={isLater === later} onChange={() => onLater(later)} /> {text}
-    </label>
-  );
-  return (
-    <fieldset>
-      <legend>{t('inject.when')}</legend>
-      {choice(false, t('inject.now'))}
-      {choice(true, t('inject.at'))}
-      {isLater && (
-        <label className="class-choice">
-          {t('inject.minute')}{' '}
-          <input name="minute" type="number" min={0} max={43_200} step="any" defaultValue={30} required />
-        </label>
-      )}
-    </fieldset>
   );
 }
 

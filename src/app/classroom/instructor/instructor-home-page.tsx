@@ -5,8 +5,9 @@ import { type ClassRecord, omitActivities } from '#classroom';
 import { selectTranslation } from '#i18n';
 import { ApiErrorNotice } from '../../platform/api/api-error-notice.tsx';
 import { hrefOf } from '../../platform/routes/route.ts';
-import { ModalDialog } from '../../shell/confirm-dialog.tsx';
 import { ActionButton, LinkButton } from '../../shell/controls/button.tsx';
+import { Card } from '../../shell/controls/card.tsx';
+import { DialogActions, ModalDialog } from '../../shell/controls/dialog.tsx';
 import { RowButton } from '../trainee/activity-item.tsx';
 import { AccountButtons } from './account-buttons.tsx';
 import { classListSchema } from './course/instructor-schemas.ts';
@@ -122,7 +123,7 @@ function ClassItem(props: {
     formatExpiry(record),
   ];
   return (
-    <li className="app-card">
+    <Card as="li">
       <div>
         <strong>{title}</strong>
         {!course?.isLms && <span className="class-list-pin">{record.pin}</span>}
@@ -140,7 +141,7 @@ function ClassItem(props: {
         <RetentionButtons record={record} send={props.send} />
         <RowButton label={t('trainer.delete')} subject={title} kind="quiet" onClick={props.onDelete} />
       </div>
-    </li>
+    </Card>
   );
 }
 
@@ -156,13 +157,13 @@ function DeleteDialog(props: {
       onClose={props.onClose}
     >
       <p className="app-text">{t('trainer.deleteBody')}</p>
-      <div className="app-row app-dialog-actions">
+      <DialogActions>
         <ActionButton onPress={props.onClose}>{t('app:shell.cancel')}</ActionButton>
         <ArchiveButton record={props.record} />
         <ActionButton kind="danger" onPress={props.onDelete}>
           {t('trainer.delete')}
         </ActionButton>
-      </div>
+      </DialogActions>
     </ModalDialog>
   );
 }

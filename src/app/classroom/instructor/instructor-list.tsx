@@ -3,10 +3,11 @@ import { useTranslation } from 'react-i18next';
 import { z } from 'zod/mini';
 import { ApiErrorNotice } from '../../platform/api/api-error-notice.tsx';
 import { validateResponse } from '../../platform/api/use-api-query.ts';
-import { ConfirmDialog } from '../../shell/confirm-dialog.tsx';
 import { ActionButton } from '../../shell/controls/button.tsx';
+import { Card } from '../../shell/controls/card.tsx';
+import { ConfirmDialog } from '../../shell/controls/dialog.tsx';
 import { RowButton } from '../trainee/activity-item.tsx';
-import { FormDialog, NameField } from './form-controls.tsx';
+import { ApiFormDialog, NameField } from './form-controls.tsx';
 import { useChanges, useInstructorQuery } from './instructor-api.ts';
 
 const instructorSchema = z.object({ id: z.string(), name: z.string() });
@@ -59,14 +60,14 @@ export function InstructorList() {
         {t('accounts.add')}
       </ActionButton>
       {dialog === 'add' && (
-        <FormDialog
+        <ApiFormDialog
           title={t('accounts.add')}
-          submit={t('accounts.add')}
+          submitLabel={t('accounts.add')}
           onSubmit={(form) => issuePassword('instructors', { name: form.get('name') })}
           onClose={() => setDialog(null)}
         >
           <NameField label={t('accounts.userName')} name="name" autoComplete="off" />
-        </FormDialog>
+        </ApiFormDialog>
       )}
       {dialog !== null && dialog !== 'add' && (
         <ConfirmDialog
@@ -90,7 +91,7 @@ function InstructorItem({
 }) {
   const { t } = useTranslation('courses');
   return (
-    <li className="app-card">
+    <Card as="li">
       <strong>{name}</strong>
       <div className="app-row">
         <RowButton label={t('accounts.reset')} subject={name} onClick={() => onAction('reset')} />
@@ -101,6 +102,6 @@ function InstructorItem({
           onClick={() => onAction('remove')}
         />
       </div>
-    </li>
+    </Card>
   );
 }

@@ -1,5 +1,6 @@
 import { useTranslation } from 'react-i18next';
 import type { InstructorSubroute } from '../../platform/routes/route.ts';
+import { Card } from '../../shell/controls/card.tsx';
 import { LoadingScreen } from '../../shell/loading-screen.tsx';
 import { ClassViewRouter } from './class-pages.tsx';
 import { InstructorHomePage } from './instructor-home-page.tsx';
@@ -16,10 +17,10 @@ export function InstructorScreen({
   const { t } = useTranslation('class');
   const signIn = (onToken: (token: string) => void) => (
     <div className="app-screen">
-      <main className="class-join app-card" id="main" tabIndex={-1}>
+      <Card as="main" className="class-join" id="main" tabIndex={-1}>
         <h1>{t('trainer.title')}</h1>
         <SignInForm onToken={onToken} />
-      </main>
+      </Card>
     </div>
   );
   return (

@@ -1,14 +1,4 @@
-import {
-  type FormEvent,
-  type ReactNode,
-  Suspense,
-  useCallback,
-  useEffect,
-  useId,
-  useMemo,
-  useRef,
-  useState,
-} from 'react';
+import { type ReactNode, Suspense, useCallback, useEffect, useMemo, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { SWRConfig } from 'swr';
 import { ADMINISTRATOR_NAME } from '#classroom';
@@ -17,8 +7,9 @@ import { formatApiError } from '../../platform/api/error-text.ts';
 import { INSTRUCTOR_TOKEN_KEY } from '../../platform/api/instructor-token.ts';
 import { useServices } from '../../platform/services.ts';
 import { ActionButton } from '../../shell/controls/button.tsx';
+import { InputField } from '../../shell/controls/field.tsx';
+import { Form } from '../../shell/controls/form.tsx';
 import { useResolvedValue } from '../../shell/use-resolved-value.ts';
-import { Field } from './form-controls.tsx';
 import { createInstructorApi, InstructorApiProvider } from './instructor-api.ts';
 import '../trainee/class.css';
 import './instructor.css';
@@ -65,37 +56,31 @@ export function SignInForm({ onToken }: { readonly onToken: (token: string) => v
   const { t } = useTranslation(['class', 'courses']);
   const [problem, setProblem] = useState<ApiError | null>(null);
   const field = useRef<HTMLInputElement>(null);
-  const id = useId();
   useEffect(() => field.current?.focus(), []);
-  const submit = async (event: FormEvent<HTMLFormElement>) => {
-    event.preventDefault();
-    const body = Object.fromEntries(new FormData(event.currentTarget));
+  const submit = async (form: FormData) => {
+    const body = Object.fromEntries(form);
     const response = await apiRequest<{ readonly token: string }>('POST', 'trainer', { body });
     if (response.ok) onToken(response.value.token);
     else setProblem(response.error);
   };
   return (
-    <form onSubmit={(event) => void submit(event)}>
-      <Field
+    <Form onSubmit={submit}>
+      <InputField
         label={t('courses:accounts.userName')}
         name="name"
         autoComplete="username"
         required
         defaultValue={ADMINISTRATOR_NAME}
       />
-      <label htmlFor={id}>{t('trainer.password')}</label>
-      <input
-        id={id}
+      <InputField
+        label={t('trainer.password')}
+        hint={t('courses:accounts.signInHint')}
         ref={field}
         name="password"
         type="password"
         autoComplete="current-password"
         required
-        aria-describedby={`${id}-hint`}
       />
-      <p id={`${id}-hint`} className="class-quiet">
-        {t('courses:accounts.signInHint')}
-      </p>
       {problem !== null && (
         <p className="app-notice" data-kind="error" role="alert">
           {problem.code === 'noServer' && problem.cause === undefined
@@ -108,6 +93,6 @@ export function SignInForm({ onToken }: { readonly onToken: (token: string) => v
       <ActionButton type="submit" kind="primary">
         {t('trainer.enter')}
       </ActionButton>
-    </form>
+    </Form>
   );
 }

@@ -13,8 +13,8 @@ import type { ApiError } from '../../platform/api/api-request.ts';
 import type { ApiQuery } from '../../platform/api/use-api-query.ts';
 import { navigate } from '../../platform/routes/use-route.ts';
 import { useServices } from '../../platform/services.ts';
-import { ConfirmDialog, ModalDialog } from '../../shell/confirm-dialog.tsx';
 import { ActionButton } from '../../shell/controls/button.tsx';
+import { ConfirmDialog, DialogCloseActions, ModalDialog } from '../../shell/controls/dialog.tsx';
 import { FileButton } from '../../shell/controls/file-button.tsx';
 import { downloadText } from '../../shell/download.ts';
 import { describeInstructorCommand, formatCommandTime } from './command-labels.ts';
@@ -94,15 +94,12 @@ export function LessonPlanDialog(props: {
       )}
       <ApiErrorNotice problem={problem ?? commands.problem} />
       <p role="status">{done}</p>
-      <div className="app-row app-dialog-actions">
+      <DialogCloseActions kind="primary" onClose={props.onClose}>
         <FileButton ref={chooser} accept={['.yaml', '.yml']} onSelect={([file]) => void take(file)}>
           {t('plan.load')}
         </FileButton>
         {orders.length > 0 && <SaveButtons snapshot={snapshot} commands={orders} />}
-        <ActionButton kind="primary" onPress={props.onClose}>
-          {anyText('app:shell.close')}
-        </ActionButton>
-      </div>
+      </DialogCloseActions>
     </ModalDialog>
   );
 }

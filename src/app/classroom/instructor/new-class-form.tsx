@@ -1,5 +1,5 @@
 import { levelIndex } from 'virtual:levels';
-import { type FormEvent, useId, useState } from 'react';
+import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { ClassRecord } from '#classroom';
 import { loadAnyLevel } from '../../game/custom-levels/load-any-level.ts';
@@ -9,16 +9,19 @@ import { createRequestId } from '../../platform/api/request-id.ts';
 import { navigate } from '../../platform/routes/use-route.ts';
 import { useServices } from '../../platform/services.ts';
 import { ActionButton } from '../../shell/controls/button.tsx';
+import { SectionCard } from '../../shell/controls/card.tsx';
+import { RadioGroupField } from '../../shell/controls/choice.tsx';
+import { SelectField } from '../../shell/controls/field.tsx';
+import { Form } from '../../shell/controls/form.tsx';
 import { catalogSchema } from './course/instructor-schemas.ts';
-import { Choice, NameField } from './form-controls.tsx';
+import { NameField } from './form-controls.tsx';
 import { useInstructorApi, useInstructorQuery } from './instructor-api.ts';
-import { groupLevelChoices, useLevelChoices } from './level-choices.ts';
+import { useLevelChoices } from './level-choices.ts';
 
 /** Creates a class that plays one level. */
 export function NewClassForm() {
   const { t, i18n } = useTranslation('class');
   const api = useInstructorApi();
-  const id = useId();
   const { storage } = useServices();
   const catalog = useInstructorQuery('catalog', catalogSchema);
   const levels = useLevelChoices(catalog.data?.levels ?? []);
@@ -29,9 +32,8 @@ export function NewClassForm() {
   const chosen = levels.find((level) => level.id === levelId);
   const isChallenge = levelIndex.some((level) => level.id === levelId && level.isChallenge);
   const today = new Intl.DateTimeFormat(i18n.language, { dateStyle: 'medium' }).format(Date.now());
-  const submit = async (event: FormEvent<HTMLFormElement>) => {
-    event.preventDefault();
-    const { title, seeds = 'same', clock = 'own' } = Object.fromEntries(new FormData(event.currentTarget));
+  const submit = async (form: FormData) => {
+    const { title, seeds = 'same', clock = 'own' } = Object.fromEntries(form);
     const upload = chosen?.isLocal ? { level: await loadAnyLevel(storage, levelId) } : {};
     const request = { title, levelId, seeds, clock, requestId, ...upload };
     const response = await api<ClassRecord>('POST', 'classes', request);
@@ -39,44 +41,36 @@ export function NewClassForm() {
     else setProblem(response.error);
   };
   return (
-    <section aria-labelledby={`${id}-title`} className="app-card class-new">
-      <h2 id={`${id}-title`}>{t('trainer.newClass')}</h2>
-      <form onChange={() => setRequestId(createRequestId())} onSubmit={(event) => void submit(event)}>
+    <SectionCard className="class-new" title={t('trainer.newClass')}>
+      <Form onChange={() => setRequestId(createRequestId())} onSubmit={submit}>
         <NameField label={t('trainer.name')} name="title" defaultValue={today} />
-        <label htmlFor={id}>{t('trainer.level')}</label>
-        <select
-          id={id}
+        <SelectField
+          label={t('trainer.level')}
+          hint={chosen?.facts.join(' · ')}
           name="level"
           value={levelId}
-          aria-describedby={`${id}-facts`}
-          onChange={({ target }) => setLevelId(target.value)}
-        >
-          {groupLevelChoices(levels).map(([heading, choices]) => (
-            <optgroup key={heading} label={heading}>
-              {choices.map((level) => (
-                <option key={level.id} value={level.id}>
-                  {level.label}
-                </option>
-              ))}
-            </optgroup>
-          ))}
-        </select>
-        <p id={`${id}-facts`} className="class-quiet">
-          {chosen?.facts.join(' · ')}
-        </p>
+          options={levels}
+          onChange={setLevelId}
+        />
         {isChallenge ? (
           <p className="class-quiet">{t('designs.selfPaced')}</p>
         ) : (
           <>
-            <RadioGroup
+            <RadioGroupField
               name="seeds"
-              legend={t('trainer.seeds')}
-              labels={{ same: t('trainer.seedsSame'), own: t('trainer.seedsOwn') }}
+              label={t('trainer.seeds')}
+              options={[
+                { id: 'same', label: t('trainer.seedsSame') },
+                { id: 'own', label: t('trainer.seedsOwn') },
+              ]}
             />
-            <RadioGroup
+            <RadioGroupField
               name="clock"
-              legend={t('trainer.clock')}
-              labels={{ own: t('trainer.clockOwn'), class: t('trainer.clockClass') }}
+              label={t('trainer.clock')}
+              options={[
+                { id: 'own', label: t('trainer.clockOwn') },
+                { id: 'class', label: t('trainer.clockClass') },
+              ]}
             />
           </>
         )}
@@ -84,25 +78,7 @@ export function NewClassForm() {
         <ActionButton type="submit" kind="primary">
           {t('trainer.make')}
         </ActionButton>
-      </form>
-    </section>
-  );
-}
-
-/** Option buttons with their labels by value. The first one is selected at first. */
-function RadioGroup(props: {
-  readonly name: string;
-  readonly legend: string;
-  readonly labels: Readonly<Record<string, string>>;
-}) {
-  return (
-    <fieldset>
-      <legend>{props.legend}</legend>
-      {Object.entries(props.labels).map(([value, label], index) => (
-        <Choice key={value} type="radio" name={props.name} value={value} defaultChecked={index === 0}>
-          {label}
-        </Choice>
-      ))}
-    </fieldset>
+      </Form>
+    </SectionCard>
   );
 }

@@ -7,6 +7,7 @@ import { rejectObserver, wrapSession } from '../../game/wrap-session.ts';
 import { ApiErrorNotice } from '../../platform/api/api-error-notice.tsx';
 import type { ApiError } from '../../platform/api/api-request.ts';
 import { ReadOnlyRoom } from '../../play/rack-room/read-only-room.tsx';
+import { Card } from '../../shell/controls/card.tsx';
 import { ErrorBoundary } from '../../shell/error-boundary.tsx';
 import { followDesk } from './follow-desk.ts';
 import { useInstructorApi } from './instructor-api.ts';
@@ -27,11 +28,11 @@ export function ProjectedCluster({ seatId }: { readonly seatId: string }) {
       <ApiErrorNotice problem={problem} />
       {session === null && problem === null && <p role="status">{anyText('app:shell.loading')}</p>}
       {session !== null && disclosure !== null && (
-        <div className="app-card projector-room">
+        <Card className="projector-room">
           <ErrorBoundary name={t('projector.cluster')}>
             <ReadOnlyRoom session={session} disclosure={disclosure} initialLayout="cluster" />
           </ErrorBoundary>
-        </div>
+        </Card>
       )}
     </>
   );

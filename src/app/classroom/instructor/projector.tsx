@@ -1,6 +1,8 @@
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { formatNumber } from '#i18n';
+import { Card } from '../../shell/controls/card.tsx';
+import { SelectField } from '../../shell/controls/field.tsx';
 import { ClassDesigns, findSubmittedScore } from './class-designs.ts';
 import { ClassHeader } from './class-header.tsx';
 import { ProjectedCluster } from './projected-cluster.tsx';
@@ -47,7 +49,7 @@ export function ProjectorView({ snapshot }: { readonly snapshot: ClassSnapshot }
           )}
           <dl className="projector-figures">
             {figures.map(({ name, value, all }) => (
-              <div key={name} className="app-card">
+              <Card key={name}>
                 <dt>{name}</dt>
                 <dd>
                   {formatNumber(value)} <small>/ {formatNumber(all)}</small>
@@ -55,22 +57,21 @@ export function ProjectorView({ snapshot }: { readonly snapshot: ClassSnapshot }
                 <dd className="projector-bar" aria-hidden="true">
                   <span style={{ inlineSize: `${(100 * value) / Math.max(1, all)}%` }} />
                 </dd>
-              </div>
+              </Card>
             ))}
           </dl>
         </div>
         {!isChallenge && seats.length > 0 && (
-          <label className="app-row projector-choice">
-            {t('projector.cluster')}
-            <select value={shown} onChange={(event) => setChosen(event.target.value)}>
-              <option value="">{t('projector.noCluster')}</option>
-              {seats.map((id, index) => (
-                <option key={id} value={id}>
-                  {t('projector.desk', { number: index + 1 })}
-                </option>
-              ))}
-            </select>
-          </label>
+          <SelectField
+            label={t('projector.cluster')}
+            isInline
+            value={shown}
+            options={[
+              { id: '', label: t('projector.noCluster') },
+              ...seats.map((id, index) => ({ id, label: t('projector.desk', { number: index + 1 }) })),
+            ]}
+            onChange={setChosen}
+          />
         )}
         {!isChallenge && shown !== '' && <ProjectedCluster key={shown} seatId={shown} />}
       </main>

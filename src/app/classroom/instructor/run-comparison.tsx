@@ -10,6 +10,8 @@ import { createEventFormatter } from '../../play/debrief/event-formatter.ts';
 import { DebriefEventList } from '../../play/debrief/event-log.tsx';
 import { ClusterSnapshotView } from '../../play/debrief/snapshot-views.tsx';
 import { formatSimulatedClock } from '../../play/room/clock-text.ts';
+import { Card } from '../../shell/controls/card.tsx';
+import { RangeInput } from '../../shell/controls/input.tsx';
 import { LoadingScreen } from '../../shell/loading-screen.tsx';
 import { useResolvedValue } from '../../shell/use-resolved-value.ts';
 import { USER_MS_PER_MINUTE } from '../../shell/user-minutes.ts';
@@ -45,15 +47,7 @@ export function RunComparison(props: {
       <ApiErrorNotice problem={replays.find((one) => !one.ok)?.error ?? null} />
       <label className="two-runs-time">
         {t('debrief.instant')} <strong className="class-time">{time}</strong>
-        <input
-          type="range"
-          min={0}
-          max={endMs}
-          step={STEP_MS}
-          value={at}
-          aria-valuetext={time}
-          onChange={(event) => setAt(Number(event.target.value))}
-        />
+        <RangeInput min={0} max={endMs} step={STEP_MS} value={at} aria-valuetext={time} onChange={setAt} />
       </label>
       <div className="two-runs-columns">
         {runs.map((run, index) => {
@@ -104,9 +98,9 @@ function ComparedRun(props: {
         })}
         {at > last.now && ` · ${t('debrief.cameTo', { time: formatSimulatedClock(last) })}`}
       </p>
-      <div className="app-card class-card">
+      <Card className="class-card">
         <DebriefEventList world={last} at={at} onSeek={props.onSeek} formatEvent={words} />
-      </div>
+      </Card>
       <ClusterSnapshotView world={world} title={t('debrief.clusterOf', { name })} />
     </article>
   );

@@ -75,9 +75,9 @@ export function createWatchRequest(
         createPacer: () => pausedPacer,
         submit(command: Command) {
           if (control.status.get() !== 'have') return rejectObserver(command);
-          const verdict = session.query(command);
-          if (verdict.ok) void sendCommand({ do: command });
-          return verdict;
+          const result = session.query(command);
+          if (result.ok) void sendCommand({ do: command });
+          return result;
         },
         connect(_game: Game, { reopen }: RunControls<Unavailable>) {
           control.start();

@@ -2,6 +2,7 @@ import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { ActivitySettings, ActivityState } from '#classroom';
 import { ActionButton } from '../../shell/controls/button.tsx';
+import { Card } from '../../shell/controls/card.tsx';
 import { listInterludes } from './timetable.ts';
 import './course.css';
 
@@ -26,7 +27,7 @@ export function ActivityItem(props: {
             .join(' · ')}
         </li>
       ))}
-      <li className="app-card" data-state={props.state} data-optional={optional || undefined}>
+      <Card as="li" data-state={props.state} data-optional={optional || undefined}>
         <div>
           <strong>{props.name}</strong>
           <p className="class-quiet">{[...(optional ? [t('optional')] : []), ...props.facts].join(' · ')}</p>
@@ -35,7 +36,7 @@ export function ActivityItem(props: {
           </p>
         </div>
         <div className="app-row">{props.children}</div>
-      </li>
+      </Card>
     </>
   );
 }

@@ -1,4 +1,4 @@
-import { type FormEvent, useEffect, useId, useState } from 'react';
+import { useEffect, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { CertificateLookupResult } from '#exam';
 import { selectTranslation } from '#i18n';
@@ -7,13 +7,15 @@ import { type ApiError, apiRequest } from '../../platform/api/api-request.ts';
 import { formatApiError } from '../../platform/api/error-text.ts';
 import { navigate } from '../../platform/routes/use-route.ts';
 import { ActionButton } from '../../shell/controls/button.tsx';
+import { Card } from '../../shell/controls/card.tsx';
+import { InputField } from '../../shell/controls/field.tsx';
+import { Form } from '../../shell/controls/form.tsx';
 import './class.css';
 
 /** A public page for checking whether this server issued a certificate and whether it is still valid. */
 export function VerifyCertificateScreen({ code }: { readonly code: string | null }) {
   const { t } = useTranslation('class');
   const [found, setFound] = useState<Result<CertificateLookupResult, ApiError> | null>(null);
-  const id = useId();
   useEffect(() => {
     setFound(null);
     if (code === null) return;
@@ -25,26 +27,31 @@ export function VerifyCertificateScreen({ code }: { readonly code: string | null
       isActive = false;
     };
   }, [code]);
-  const submit = (event: FormEvent<HTMLFormElement>) => {
-    event.preventDefault();
-    const typed = String(new FormData(event.currentTarget).get('code') ?? '');
+  const submit = (form: FormData) => {
+    const typed = String(form.get('code') ?? '');
     const next = typed.toLowerCase().replace(/[^a-z0-9]/g, '');
     if (next !== '') navigate({ screen: 'certificate', code: next });
   };
   return (
     <div className="app-screen">
-      <main className="class-join app-card" id="main" tabIndex={-1}>
+      <Card as="main" className="class-join" id="main" tabIndex={-1}>
         <h1>{t('certificate.title')}</h1>
         <div role="status">{found !== null && <LookupResult found={found} />}</div>
-        <form key={code} onSubmit={submit}>
-          <label htmlFor={id}>{t('certificate.code')}</label>
-          <input id={id} name="code" defaultValue={code ?? ''} autoComplete="off" required maxLength={40} />
+        <Form key={code} onSubmit={submit}>
+          <InputField
+            label={t('certificate.code')}
+            name="code"
+            defaultValue={code ?? ''}
+            autoComplete="off"
+            required
+            maxLength={40}
+          />
           <ActionButton type="submit" kind="primary">
             {t('certificate.check')}
           </ActionButton>
-        </form>
+        </Form>
         <p className="class-quiet">{t('certificate.honest')}</p>
-      </main>
+      </Card>
     </div>
   );
 }

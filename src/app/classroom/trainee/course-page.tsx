@@ -5,8 +5,9 @@ import { ApiErrorNotice } from '../../platform/api/api-error-notice.tsx';
 import { type ApiError, apiRequest } from '../../platform/api/api-request.ts';
 import { useApiQuery } from '../../platform/api/use-api-query.ts';
 import { useServices } from '../../platform/services.ts';
-import { ConfirmDialog } from '../../shell/confirm-dialog.tsx';
 import { ActionButton } from '../../shell/controls/button.tsx';
+import { Card, SectionCard } from '../../shell/controls/card.tsx';
+import { ConfirmDialog } from '../../shell/controls/dialog.tsx';
 import { LoadingScreen } from '../../shell/loading-screen.tsx';
 import { ActivityItem, RowButton } from './activity-item.tsx';
 import { ActivityResult } from './activity-result.tsx';
@@ -81,7 +82,7 @@ function Total({ progress: { rule, activities, trainee } }: { readonly progress:
   const { t } = useTranslation(['courses', 'grading']);
   const gradesUnfinished = activities.some(({ grading }) => grading.version === 2);
   return (
-    <details className="app-card course-total">
+    <Card as="details" className="course-total">
       <summary>
         {trainee.total !== null && (
           <strong>{t('yourTotal', { total: formatPercentage(trainee.total) })} </strong>
@@ -94,7 +95,7 @@ function Total({ progress: { rule, activities, trainee } }: { readonly progress:
           : t(`ruleNote.${rule}`)}
       </p>
       <TotalBreakdown activities={activities} row={trainee} />
-    </details>
+    </Card>
   );
 }
 
@@ -149,8 +150,7 @@ function PersonalCode(props: {
   const code = formatPersonalCode(trainee.code);
   const pins = activities.map(({ pin }) => pin);
   return (
-    <section className="app-card class-form course-code" aria-labelledby="personal-code">
-      <h2 id="personal-code">{t('code.yours')}</h2>
+    <SectionCard className="class-form course-code" title={t('code.yours')}>
       <code>{code}</code>
       <p>{t('code.hint', { name: trainee.name, pin: props.pin })}</p>
       <ActionButton onPress={() => setConfirming(true)}>{t('code.signOut')}</ActionButton>
@@ -163,6 +163,6 @@ function PersonalCode(props: {
           onCancel={() => setConfirming(false)}
         />
       )}
-    </section>
+    </SectionCard>
   );
 }

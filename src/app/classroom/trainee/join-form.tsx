@@ -1,4 +1,4 @@
-import { type FormEvent, type RefObject, useEffect, useId, useRef, useState } from 'react';
+import { useEffect, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { ApiError } from '../../platform/api/api-request.ts';
 import { formatApiError } from '../../platform/api/error-text.ts';
@@ -7,6 +7,9 @@ import { hrefOf } from '../../platform/routes/route.ts';
 import { navigate } from '../../platform/routes/use-route.ts';
 import { useServices } from '../../platform/services.ts';
 import { ActionButton, LinkButton } from '../../shell/controls/button.tsx';
+import { Card } from '../../shell/controls/card.tsx';
+import { InputField } from '../../shell/controls/field.tsx';
+import { Form } from '../../shell/controls/form.tsx';
 import { useResolvedValue } from '../../shell/use-resolved-value.ts';
 import { readLastCoursePin } from './course-access.ts';
 import { joinClass } from './join-class.ts';
@@ -21,7 +24,6 @@ export function JoinForm({ pin, onJoined }: { readonly pin: string | null; reado
   const [problem, setProblem] = useState<ApiError | null>(null);
   const [isSubmitting, setSubmitting] = useState(false);
   const [secret, setSecret] = useState<SecretKind | null>(null);
-  const id = useId();
   const form = useRef<HTMLFormElement>(null);
   const pinField = useRef<HTMLInputElement>(null);
   const nameField = useRef<HTMLInputElement>(null);
@@ -46,10 +48,6 @@ export function JoinForm({ pin, onJoined }: { readonly pin: string | null; reado
     if (enteredPin === pin) onJoined();
     else navigate({ screen: 'class', pin: enteredPin });
   };
-  const submit = (event: FormEvent) => {
-    event.preventDefault();
-    void join(true);
-  };
   const answerSuggestion = (name: string | null) => {
     if (name !== null && nameField.current !== null) nameField.current.value = name;
     setProblem(null);
@@ -59,14 +57,13 @@ export function JoinForm({ pin, onJoined }: { readonly pin: string | null; reado
   const suggestion = problem?.code === 'similarName' ? String(problem.detail) : null;
   return (
     <div className="app-screen">
-      <main className="class-join app-card" id="main" tabIndex={-1}>
+      <Card as="main" className="class-join" id="main" tabIndex={-1}>
         <h1>{t('join.title')}</h1>
         <Introduction />
         {pin === null && <LastCourseLink />}
-        <form ref={form} onSubmit={submit}>
-          <label htmlFor={`${id}-pin`}>{t('join.pin')}</label>
-          <input
-            id={`${id}-pin`}
+        <Form ref={form} onSubmit={() => join(true)}>
+          <InputField
+            label={t('join.pin')}
             ref={pinField}
             name="pin"
             className="class-pin-field"
@@ -77,7 +74,15 @@ export function JoinForm({ pin, onJoined }: { readonly pin: string | null; reado
             pattern="\s*(\d\s*){6}"
             maxLength={12}
           />
-          <NameField field={nameField} />
+          <InputField
+            label={t('join.name')}
+            hint={t('join.nameHint')}
+            ref={nameField}
+            name="name"
+            autoComplete="nickname"
+            required
+            maxLength={40}
+          />
           {secret !== null && <SecretField kind={secret} />}
           {suggestion !== null && <NameSuggestion name={suggestion} onAnswer={answerSuggestion} />}
           {problem !== null && suggestion === null && (
@@ -90,9 +95,9 @@ export function JoinForm({ pin, onJoined }: { readonly pin: string | null; reado
           <ActionButton type="submit" kind="primary" isDisabled={isSubmitting}>
             {t('join.go')}
           </ActionButton>
-        </form>
+        </Form>
         <InstructorLink />
-      </main>
+      </Card>
     </div>
   );
 }
@@ -131,28 +136,6 @@ function InstructorLink() {
   );
 }
 
-function NameField({ field }: { readonly field: RefObject<HTMLInputElement | null> }) {
-  const { t } = useTranslation('class');
-  const id = useId();
-  return (
-    <>
-      <label htmlFor={id}>{t('join.name')}</label>
-      <input
-        id={id}
-        ref={field}
-        name="name"
-        autoComplete="nickname"
-        required
-        maxLength={40}
-        aria-describedby={`${id}-hint`}
-      />
-      <p id={`${id}-hint`} className="class-quiet">
-        {t('join.nameHint')}
-      </p>
-    </>
-  );
-}
-
 /** Offers the course's spelling of the name. The answer is that spelling, or null to keep the entered one. */
 function NameSuggestion(props: { readonly name: string; readonly onAnswer: (name: string | null) => void }) {
   const { t } = useTranslation('class');
@@ -173,20 +156,14 @@ function NameSuggestion(props: { readonly name: string; readonly onAnswer: (name
 /** The field for an exam password or a personal code. A trainee who changes their name leaves the code empty. */
 function SecretField({ kind }: { readonly kind: SecretKind }) {
   const { t } = useTranslation('class');
-  const id = useId();
-  const field = useRef<HTMLInputElement>(null);
-  useEffect(() => field.current?.focus(), []);
   return (
-    <>
-      <label htmlFor={id}>{t(kind === 'needsCode' ? 'course.code' : 'join.password')}</label>
-      <input
-        id={id}
-        ref={field}
-        name="password"
-        autoComplete="off"
-        required={kind === 'needsPassword'}
-        maxLength={100}
-      />
-    </>
+    <InputField
+      label={t(kind === 'needsCode' ? 'course.code' : 'join.password')}
+      autoFocus
+      name="password"
+      autoComplete="off"
+      required={kind === 'needsPassword'}
+      maxLength={100}
+    />
   );
 }

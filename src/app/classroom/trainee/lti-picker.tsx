@@ -6,6 +6,10 @@ import { ApiErrorNotice } from '../../platform/api/api-error-notice.tsx';
 import { type ApiError, apiRequest } from '../../platform/api/api-request.ts';
 import { useApiQuery, validateResponse } from '../../platform/api/use-api-query.ts';
 import { ActionButton } from '../../shell/controls/button.tsx';
+import { Card } from '../../shell/controls/card.tsx';
+import { CheckboxField, FieldGroup } from '../../shell/controls/choice.tsx';
+import { InputField, SelectField } from '../../shell/controls/field.tsx';
+import { ChoiceInput } from '../../shell/controls/input.tsx';
 import { useHiddenNavigation } from '../../shell/hidden-navigation.ts';
 import { LoadingScreen } from '../../shell/loading-screen.tsx';
 import { NoticePage } from '../../shell/notice-page.tsx';
@@ -64,7 +68,6 @@ function PickerError({ problem }: { readonly problem: ApiError | null }) {
 
 function PickerForm({ ticket, isUnauthorized, catalog }: PickerProps & { readonly catalog: LtiCatalog }) {
   const { t, i18n } = useTranslation(['lti', 'app']);
-  const searchId = useId();
   const [query, setQuery] = useState('');
   const [keys, setKeys] = useState<readonly string[]>([]);
   const entries = listCatalogEntries(catalog, t, i18n.language);
@@ -78,14 +81,13 @@ function PickerForm({ ticket, isUnauthorized, catalog }: PickerProps & { readonl
       <div className="lti-picker-head">
         <h1>{t(catalog.acceptsMultiple ? 'picker.title' : 'picker.titleSingle')}</h1>
         <search className="app-row">
-          <label htmlFor={searchId}>{t('picker.search')}</label>
-          <input
-            id={searchId}
+          <InputField
+            label={t('picker.search')}
+            isInline
             type="search"
-            className="app-select"
             autoComplete="off"
             value={query}
-            onChange={({ target }) => setQuery(target.value)}
+            onChange={setQuery}
           />
           <p className="class-quiet" role="status">
             {t('picker.matches', { shown: matches.length, all: entries.length })}
@@ -96,8 +98,7 @@ function PickerForm({ ticket, isUnauthorized, catalog }: PickerProps & { readonl
         {isUnauthorized && <p className="app-notice">{t('picker.unauthorized')}</p>}
         {matches.length === 0 && <p>{t('picker.noMatches')}</p>}
         {[...new Set(matches.map(({ topic }) => topic))].map((topic) => (
-          <fieldset key={topic}>
-            <legend>{topic}</legend>
+          <FieldGroup key={topic} label={topic}>
             {matches
               .filter((entry) => entry.topic === topic)
               .map((entry) => (
@@ -109,7 +110,7 @@ function PickerForm({ ticket, isUnauthorized, catalog }: PickerProps & { readonl
                   onToggle={() => toggle(keyOf(entry))}
                 />
               ))}
-          </fieldset>
+          </FieldGroup>
         ))}
       </div>
       <SelectionBar ticket={ticket} selected={entries.filter((entry) => keys.includes(keyOf(entry)))} />
@@ -126,8 +127,9 @@ function EntryOption(props: {
   const { title, details, summary } = props.entry;
   const id = useId();
   return (
-    <label className="lti-picker-entry app-card">
-      <input
+    <Card as="label" className="lti-picker-entry">
+      <ChoiceInput
+        size="small"
         type={props.type}
         name="entry"
         checked={props.isSelected}
@@ -138,7 +140,7 @@ function EntryOption(props: {
       <strong id={`${id}-title`}>{title}</strong>
       <span id={`${id}-details`}>{details}</span>
       <span id={`${id}-summary`}>{summary}</span>
-    </label>
+    </Card>
   );
 }
 
@@ -146,7 +148,6 @@ function EntryOption(props: {
 function SelectionBar(props: { readonly ticket: string; readonly selected: readonly CatalogEntry[] }) {
   const { ticket, selected } = props;
   const { t, i18n } = useTranslation('lti');
-  const ruleId = useId();
   const [rule, setRule] = useState<GradingRule>('best');
   const [holdReview, setHoldReview] = useState(true);
   const [problem, setProblem] = useState<ApiError | null>(null);
@@ -166,27 +167,18 @@ function SelectionBar(props: { readonly ticket: string; readonly selected: reado
     <div className="lti-picker-bar app-row">
       <PickerError problem={problem} />
       {selected.some(({ kind }) => kind === 'level') && (
-        <div className="app-row">
-          <label htmlFor={ruleId}>{t('picker.rule')}</label>
-          <select
-            id={ruleId}
-            className="app-select"
-            value={rule}
-            onChange={({ target }) => setRule(gradingRules.find((one) => one === target.value) ?? rule)}
-          >
-            {gradingRules.map((one) => (
-              <option key={one} value={one}>
-                {t(`picker.rules.${one}`)}
-              </option>
-            ))}
-          </select>
-        </div>
+        <SelectField
+          label={t('picker.rule')}
+          isInline
+          value={rule}
+          options={gradingRules.map((id) => ({ id, label: t(`picker.rules.${id}`) }))}
+          onChange={setRule}
+        />
       )}
       {selected.some(({ kind }) => kind === 'exam') && (
-        <label>
-          <input type="checkbox" checked={holdReview} onChange={() => setHoldReview(!holdReview)} />{' '}
+        <CheckboxField size="small" checked={holdReview} onChange={setHoldReview}>
           {t('picker.holdReview')}
-        </label>
+        </CheckboxField>
       )}
       <div className="app-row lti-picker-actions">
         <p role="status">

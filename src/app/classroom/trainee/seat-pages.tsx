@@ -8,8 +8,9 @@ import { hrefOf } from '../../platform/routes/route.ts';
 import { navigate } from '../../platform/routes/use-route.ts';
 import { GameScreen } from '../../play/room/game-screen.tsx';
 import { GameLayout } from '../../play/room/room-screen.tsx';
-import { ConfirmDialog } from '../../shell/confirm-dialog.tsx';
 import { ActionButton, LinkButton } from '../../shell/controls/button.tsx';
+import { Card } from '../../shell/controls/card.tsx';
+import { ConfirmDialog } from '../../shell/controls/dialog.tsx';
 import { LoadingScreen } from '../../shell/loading-screen.tsx';
 import { TraineeClassPanel } from './class-panel.tsx';
 import type { FoundSeat, LabSeat } from './find-seat.ts';
@@ -124,9 +125,9 @@ function SeatDebriefPage(props: { readonly activeSeat: ActiveSeat; readonly onRe
     </>
   );
   const panel = (
-    <div className="app-card class-debrief-panel">
+    <Card className="class-debrief-panel">
       <TraineeClassPanel activeSeat={props.activeSeat} />
-    </div>
+    </Card>
   );
   return (
     <DebriefView

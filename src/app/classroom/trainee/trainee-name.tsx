@@ -1,9 +1,11 @@
-import { type FormEvent, useId, useState } from 'react';
+import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { isPlaceholderName } from '#classroom';
 import { ApiErrorNotice } from '../../platform/api/api-error-notice.tsx';
 import type { ApiError } from '../../platform/api/api-request.ts';
 import { ActionButton } from '../../shell/controls/button.tsx';
+import { InputField } from '../../shell/controls/field.tsx';
+import { Form } from '../../shell/controls/form.tsx';
 import type { ActiveSeat } from './seat-request.ts';
 
 /** Shows the trainee's name, and lets them choose one if they joined without it. */
@@ -31,24 +33,27 @@ function NameForm(props: {
   readonly onNamed: (name: string) => void;
 }) {
   const { t } = useTranslation('class');
-  const id = useId();
   const [problem, setProblem] = useState<ApiError | null>(null);
-  const submit = async (event: FormEvent<HTMLFormElement>) => {
-    event.preventDefault();
-    const name = String(new FormData(event.currentTarget).get('name')).trim();
+  const submit = async (form: FormData) => {
+    const name = String(form.get('name')).trim();
     const response = await props.rename(name);
     if (response.ok) props.onNamed(name);
     else setProblem(response.error);
   };
   return (
-    <form className="class-form" onSubmit={(event) => void submit(event)}>
-      <label htmlFor={id}>{t('join.name')}</label>
-      {/* biome-ignore lint/a11y/noAutofocus: the user has just opened this field */}
-      <input id={id} name="name" autoComplete="nickname" required maxLength={40} autoFocus />
+    <Form onSubmit={submit}>
+      <InputField
+        label={t('join.name')}
+        name="name"
+        autoComplete="nickname"
+        required
+        maxLength={40}
+        autoFocus
+      />
       <ApiErrorNotice problem={problem} />
       <ActionButton type="submit" size="small">
         {t('strip.keepName')}
       </ActionButton>
-    </form>
+    </Form>
   );
 }

@@ -1,4 +1,4 @@
-import { type FormEvent, useState } from 'react';
+import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { ClassRecord, PlannedActivity } from '#classroom';
 import { classListSchema } from '../../classroom/instructor/course/instructor-schemas.ts';
@@ -6,7 +6,6 @@ import { addToDraft, NEW_COURSE_ROUTE } from '../../classroom/instructor/course/
 import { planLab } from '../../classroom/instructor/course/suggested-settings.ts';
 import { withLocalLevel } from '../../classroom/instructor/course/upload-levels.ts';
 import { getDashboardRoute } from '../../classroom/instructor/dashboard-route.ts';
-import { Choice } from '../../classroom/instructor/form-controls.tsx';
 import { useInstructorApi, useInstructorQuery } from '../../classroom/instructor/instructor-api.ts';
 import { InstructorSession, SignInForm } from '../../classroom/instructor/instructor-session.tsx';
 import { ApiErrorNotice } from '../../platform/api/api-error-notice.tsx';
@@ -14,8 +13,10 @@ import type { ApiError } from '../../platform/api/api-request.ts';
 import { hrefOf } from '../../platform/routes/route.ts';
 import { navigate } from '../../platform/routes/use-route.ts';
 import { useServices } from '../../platform/services.ts';
-import { ModalDialog } from '../../shell/confirm-dialog.tsx';
 import { ActionButton, LinkButton } from '../../shell/controls/button.tsx';
+import { RadioGroupField } from '../../shell/controls/choice.tsx';
+import { DialogActions, DialogFormActions, ModalDialog } from '../../shell/controls/dialog.tsx';
+import { Form } from '../../shell/controls/form.tsx';
 
 /** Adds a case to one of the instructor's courses or to a new one, after signing in if necessary. */
 export function AddToCourseDialog(props: {
@@ -31,7 +32,7 @@ export function AddToCourseDialog(props: {
       <InstructorSession
         loading={<p role="status">{t('courses:loading')}</p>}
         signIn={(onToken) => (
-          <div className="class-form lab-sign-in">
+          <div className="class-form">
             <p>{t('course.signIn')}</p>
             <SignInForm onToken={onToken} />
             {cancel}
@@ -60,10 +61,8 @@ function CourseForm({
   const [added, setAdded] = useState<ClassRecord | null>(null);
   // An LMS decides the activities of its own courses.
   const courses = data?.classes.filter(({ settings }) => settings.course && !settings.course.isLms) ?? [];
-  const submit = async (event: FormEvent<HTMLFormElement>) => {
-    event.preventDefault();
-    if (isAdding) return;
-    const chosen = new FormData(event.currentTarget).get('course');
+  const submit = async (form: FormData) => {
+    const chosen = form.get('course');
     const course = courses.find(({ id }) => id === chosen);
     if (course === undefined) {
       addToDraft(activity);
@@ -81,38 +80,28 @@ function CourseForm({
   };
   if (added !== null) return <Confirmation course={added} onClose={onClose} />;
   return (
-    <form className="class-form" onSubmit={(event) => void submit(event)}>
+    <Form onSubmit={submit}>
       {data !== undefined && (
-        <fieldset>
-          <legend>{t('course.choose')}</legend>
-          {[
-            ...courses.map(({ id, pin, settings }) => [id, `${settings.title} (${pin})`]),
-            ['', t('course.new')],
-          ].map(([id, label], index) => (
-            <Choice
-              key={id}
-              type="radio"
-              name="course"
-              value={id}
-              defaultChecked={index === 0}
-              autoFocus={index === 0}
-            >
-              {label}
-            </Choice>
-          ))}
-        </fieldset>
+        <RadioGroupField
+          label={t('course.choose')}
+          name="course"
+          autoFocus
+          options={[
+            ...courses.map(({ id, pin, settings }) => ({ id, label: `${settings.title} (${pin})` })),
+            { id: '', label: t('course.new') },
+          ]}
+        />
       )}
       <p role="status">
         {isAdding ? t('course.adding') : data === undefined && problem === null && t('courses:loading')}
       </p>
       <ApiErrorNotice problem={problem ?? failure} />
-      <div className="app-row app-dialog-actions">
-        <ActionButton onPress={onClose}>{t('app:shell.cancel')}</ActionButton>
-        <ActionButton type="submit" kind="primary" isDisabled={data === undefined || isAdding}>
-          {t('course.add')}
-        </ActionButton>
-      </div>
-    </form>
+      <DialogFormActions
+        submitLabel={t('course.add')}
+        isSubmitDisabled={data === undefined || isAdding}
+        onCancel={onClose}
+      />
+    </Form>
   );
 }
 
@@ -123,14 +112,14 @@ function Confirmation({ course, onClose }: { readonly course: ClassRecord; reado
       <p className="app-text" role="alert">
         {t('course.added', { course: course.settings.title })}
       </p>
-      <div className="app-row app-dialog-actions">
+      <DialogActions>
         <ActionButton autoFocus onPress={onClose}>
           {t('app:shell.close')}
         </ActionButton>
         <LinkButton kind="primary" href={hrefOf(getDashboardRoute(course))}>
           {t('course.openCourse')}
         </LinkButton>
-      </div>
+      </DialogActions>
     </>
   );
 }

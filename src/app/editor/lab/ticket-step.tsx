@@ -23,7 +23,7 @@ export function TicketStep() {
         lines={5}
         hint={t('editor:story.paragraphs')}
       />
-      <div className="editor-field">
+      <div className="lab-causes">
         <h3>{t('ticket.causes')}</h3>
         <ol>
           {(state.level.causes ?? []).map(({ id, kind, otherKinds = [], components = [] }) => (
@@ -35,7 +35,7 @@ export function TicketStep() {
             </li>
           ))}
         </ol>
-        <p className="editor-hint">{t('ticket.causesHint')}</p>
+        <p className="app-hint">{t('ticket.causesHint')}</p>
       </div>
     </EditorSection>
   );

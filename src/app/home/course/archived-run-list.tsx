@@ -4,8 +4,8 @@ import { navigate } from '../../platform/routes/use-route.ts';
 import { useServices } from '../../platform/services.ts';
 import { type ArchivedRun, getRunSeed, restoreArchivedRun } from '../../platform/store/runs.ts';
 import { announce } from '../../shell/announcements.ts';
-import { ConfirmDialog } from '../../shell/confirm-dialog.tsx';
 import { ActionButton } from '../../shell/controls/button.tsx';
+import { ConfirmDialog } from '../../shell/controls/dialog.tsx';
 import { downloadJson } from '../../shell/download.ts';
 
 /** Lists a level's archived runs, which were abandoned, were replaced, or could not be opened. */

@@ -7,8 +7,8 @@ import { hrefOf } from '../../platform/routes/route.ts';
 import { useServices } from '../../platform/services.ts';
 import { useStore } from '../../platform/store/external-store.ts';
 import { announce } from '../../shell/announcements.ts';
-import { ConfirmDialog } from '../../shell/confirm-dialog.tsx';
 import { ActionButton, LinkButton } from '../../shell/controls/button.tsx';
+import { ConfirmDialog } from '../../shell/controls/dialog.tsx';
 import { useLevelTitle } from '../../shell/level-title.ts';
 
 /** Buttons to edit, validate, export and delete a custom level. */

@@ -4,8 +4,8 @@ import { type ChosenFile, readDroppedFiles, toChosenFile } from '../../game/cust
 import type { LevelImportResult } from '../../game/custom-levels/import-levels.ts';
 import { LevelErrorList } from '../../game/custom-levels/level-problems.tsx';
 import { useServices } from '../../platform/services.ts';
-import { ConfirmDialog } from '../../shell/confirm-dialog.tsx';
 import { ActionButton } from '../../shell/controls/button.tsx';
+import { ConfirmDialog } from '../../shell/controls/dialog.tsx';
 import { FileButton } from '../../shell/controls/file-button.tsx';
 import { useLevelTitleLookup } from '../../shell/level-title.ts';
 

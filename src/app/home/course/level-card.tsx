@@ -7,6 +7,7 @@ import { useServices } from '../../platform/services.ts';
 import { useStore } from '../../platform/store/external-store.ts';
 import { getRunSeed, type RunRecord } from '../../platform/store/runs.ts';
 import { LinkButton } from '../../shell/controls/button.tsx';
+import { Card } from '../../shell/controls/card.tsx';
 import { formatDesignScores } from '../../shell/design-scores-text.ts';
 import { LevelMetadataLine } from '../../shell/level-metadata-line.tsx';
 import { formatLevelNumber, useLevelTitleLookup } from '../../shell/level-title.ts';
@@ -30,7 +31,7 @@ export function LevelCard(props: {
   const custom = useStore(useServices().ownLevels)[id];
   const isBroken = custom?.isReady === false;
   return (
-    <article className="app-card course-card" aria-labelledby={titleId} data-state={state}>
+    <Card as="article" className="course-card" aria-labelledby={titleId} data-state={state}>
       <div className="course-card-main">
         <span className="course-card-rack">
           <span className="u-hidden">
@@ -55,7 +56,7 @@ export function LevelCard(props: {
         <ArchivedRunList runs={archivedRuns} onChange={props.onArchiveChange} />
         {props.children}
       </div>
-    </article>
+    </Card>
   );
 }
 

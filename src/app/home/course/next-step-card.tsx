@@ -7,6 +7,7 @@ import { useServices } from '../../platform/services.ts';
 import { useStore } from '../../platform/store/external-store.ts';
 import { StepLink, useNextStep, useStepTitle } from '../../shell/continue-link.tsx';
 import { LinkButton } from '../../shell/controls/button.tsx';
+import { Card } from '../../shell/controls/card.tsx';
 import { useLevelTitleLookup } from '../../shell/level-title.ts';
 import { formatModuleTitle, localize } from '../../shell/module-title.ts';
 import { StepMetadataLine } from './step-card.tsx';
@@ -18,7 +19,7 @@ export function NextStepCard() {
   const step = useNextStep();
   const titleOf = useStepTitle();
   return (
-    <section className="app-card next-card" aria-labelledby="next-step">
+    <Card as="section" className="next-card" aria-labelledby="next-step">
       <div>
         <h2 className="app-eyebrow" id="next-step">
           {t('next.title')}
@@ -39,7 +40,7 @@ export function NextStepCard() {
           <LinkButton href={hrefOf(PLACEMENT_ROUTE)}>{t('next.placement')}</LinkButton>
         </span>
       )}
-    </section>
+    </Card>
   );
 }
 

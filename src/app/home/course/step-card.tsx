@@ -4,6 +4,7 @@ import { hrefOf } from '../../platform/routes/route.ts';
 import { useServices } from '../../platform/services.ts';
 import { useStore } from '../../platform/store/external-store.ts';
 import { useStepTitle } from '../../shell/continue-link.tsx';
+import { Card } from '../../shell/controls/card.tsx';
 import { LevelMetadataLine } from '../../shell/level-metadata-line.tsx';
 
 /** Shows how long a step is. */
@@ -24,10 +25,10 @@ export function StepCard({ step }: { readonly step: PathStep }) {
   const { t } = useTranslation('app');
   const isCompleted = isStepCompleted(useStore(useServices().progress), step);
   return (
-    <div className="app-card course-step" data-state={isCompleted ? 'mastered' : 'open'}>
+    <Card className="course-step" data-state={isCompleted ? 'mastered' : 'open'}>
       <a href={hrefOf(getStepRoute(step))}>{useStepTitle()(step)}</a>
       <StepMetadataLine step={step} />
       <p className="course-count">{t(isCompleted ? 'course.completed' : 'course.notYet')}</p>
-    </div>
+    </Card>
   );
 }

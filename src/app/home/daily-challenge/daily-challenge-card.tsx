@@ -3,6 +3,7 @@ import { useTranslation } from 'react-i18next';
 import { formatLongDate } from '#i18n';
 import { hrefOf } from '../../platform/routes/route.ts';
 import { LinkButton } from '../../shell/controls/button.tsx';
+import { Card } from '../../shell/controls/card.tsx';
 import { LevelMetadataLine } from '../../shell/level-metadata-line.tsx';
 import { useLevelTitleLookup } from '../../shell/level-title.ts';
 import { formatUtcDate, getDailyChallenge } from './daily-challenge.ts';
@@ -17,7 +18,7 @@ export function DailyChallengeCard() {
   if (today === null) return null;
   const { title } = textsOf(today.levelId);
   return (
-    <section className="app-card next-card" aria-labelledby="day-case">
+    <Card as="section" className="next-card" aria-labelledby="day-case">
       <div>
         <h2 className="app-eyebrow" id="day-case">
           {t('day.title', { day: formatLongDate(now) })}
@@ -27,6 +28,6 @@ export function DailyChallengeCard() {
         <LevelMetadataLine levelId={today.levelId} />
       </div>
       <LinkButton href={hrefOf({ screen: 'briefing', ...today })}>{t('day.go')}</LinkButton>
-    </section>
+    </Card>
   );
 }

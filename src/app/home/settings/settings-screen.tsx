@@ -7,11 +7,14 @@ import { exportAllData } from '../../game/saves/user-data.ts';
 import { readLmsPackage } from '../../platform/routes/page-host.ts';
 import { useServices, useSettings } from '../../platform/services.ts';
 import { useStore } from '../../platform/store/external-store.ts';
-import { motionChoices, type Settings, textSizes, themeChoices } from '../../platform/store/settings.ts';
+import { motionChoices, textSizes, themeChoices } from '../../platform/store/settings.ts';
 import { evictsStorageAfterAWeek } from '../../platform/store/storage-persistence.ts';
 import { announce } from '../../shell/announcements.ts';
-import { ConfirmDialog } from '../../shell/confirm-dialog.tsx';
 import { ActionButton } from '../../shell/controls/button.tsx';
+import { SectionCard } from '../../shell/controls/card.tsx';
+import { CheckboxField, RadioGroupField } from '../../shell/controls/choice.tsx';
+import { ConfirmDialog } from '../../shell/controls/dialog.tsx';
+import { RangeInput } from '../../shell/controls/input.tsx';
 import { LanguageSelect } from '../../shell/language-select.tsx';
 import { ShortcutSettings } from './shortcut-settings.tsx';
 import './settings.css';
@@ -40,31 +43,36 @@ function AppearanceSettings() {
   const { t } = useTranslation('app');
   const [settings, change] = useSettings();
   return (
-    <section className="app-card settings-card" aria-labelledby="settings-look">
-      <h2 id="settings-look">{t('settings.look')}</h2>
+    <SectionCard className="settings-card" title={t('settings.look')}>
       <LanguageSelect />
-      <RadioSetting
+      <RadioGroupField
+        isInline
+        size="small"
         label={t('settings.theme')}
         value={settings.theme}
-        options={themeChoices.map((id) => ({ id, text: t(`settings.themes.${id}`) }))}
+        options={themeChoices.map((id) => ({ id, label: t(`settings.themes.${id}`) }))}
         onChange={(theme) => change({ theme })}
       />
-      <RadioSetting
+      <RadioGroupField
+        isInline
+        size="small"
         label={t('settings.textSize')}
-        value={String(settings.textSize)}
+        value={settings.textSize}
         options={textSizes.map((size) => ({
-          id: String(size),
-          text: formatPercent(size / 100, 0),
+          id: size,
+          label: formatPercent(size / 100, 0),
         }))}
-        onChange={(size) => change({ textSize: Number(size) })}
+        onChange={(textSize) => change({ textSize })}
       />
-      <RadioSetting
+      <RadioGroupField
+        isInline
+        size="small"
         label={t('settings.motion')}
         value={settings.motion}
-        options={motionChoices.map((id) => ({ id, text: t(`settings.motions.${id}`) }))}
+        options={motionChoices.map((id) => ({ id, label: t(`settings.motions.${id}`) }))}
         onChange={(motion) => change({ motion })}
       />
-    </section>
+    </SectionCard>
   );
 }
 
@@ -72,10 +80,15 @@ function TimeSettings() {
   const { t } = useTranslation('app');
   const [settings, change] = useSettings();
   return (
-    <section className="app-card settings-card" aria-labelledby="settings-time">
-      <h2 id="settings-time">{t('settings.time')}</h2>
-      <Toggle label={t('settings.slowsDown')} name="slowsDown" settings={settings} onChange={change} />
-    </section>
+    <SectionCard className="settings-card" title={t('settings.time')}>
+      <CheckboxField
+        size="small"
+        checked={settings.slowsDown}
+        onChange={(slowsDown) => change({ slowsDown })}
+      >
+        {t('settings.slowsDown')}
+      </CheckboxField>
+    </SectionCard>
   );
 }
 
@@ -84,25 +97,27 @@ function SoundSettings() {
   const [settings, change] = useSettings();
   const id = useId();
   return (
-    <section className="app-card settings-card" aria-labelledby="settings-sound">
-      <h2 id="settings-sound">{t('settings.sound')}</h2>
+    <SectionCard className="settings-card" title={t('settings.sound')}>
       <div className="settings-line">
         <label htmlFor={id}>{t('settings.volume')}</label>
-        <input
+        <RangeInput
           id={id}
-          type="range"
           min="0"
           max="100"
           step="5"
           value={settings.volume}
           aria-valuetext={formatPercent(settings.volume / 100, 0)}
-          onChange={(event) => change({ volume: Number(event.target.value) })}
+          onChange={(volume) => change({ volume })}
         />
         <output htmlFor={id}>{formatPercent(settings.volume / 100, 0)}</output>
       </div>
-      <Toggle label={t('settings.muted')} name="muted" settings={settings} onChange={change} />
-      <Toggle label={t('settings.captions')} name="captions" settings={settings} onChange={change} />
-    </section>
+      <CheckboxField size="small" checked={settings.muted} onChange={(muted) => change({ muted })}>
+        {t('settings.muted')}
+      </CheckboxField>
+      <CheckboxField size="small" checked={settings.captions} onChange={(captions) => change({ captions })}>
+        {t('settings.captions')}
+      </CheckboxField>
+    </SectionCard>
   );
 }
 
@@ -112,8 +127,7 @@ function StorageSettings() {
   const isPersistent = useStore(services.storage.isPersistent);
   const [isConfirming, setIsConfirming] = useState(false);
   return (
-    <section className="app-card settings-card" aria-labelledby="settings-keeping">
-      <h2 id="settings-keeping">{t('settings.keeping')}</h2>
+    <SectionCard className="settings-card" title={t('settings.keeping')}>
       <p className="app-text">{t(isPersistent ? 'settings.kept' : 'settings.notKept')}</p>
       {isPersistent && evictsStorageAfterAWeek() && <p className="app-text">{t('settings.forgets')}</p>}
       <div className="app-row">
@@ -138,51 +152,6 @@ function StorageSettings() {
           }}
         />
       )}
-    </section>
-  );
-}
-
-function RadioSetting<T extends string>(props: {
-  readonly label: string;
-  readonly value: T;
-  readonly options: readonly { readonly id: T; readonly text: string }[];
-  readonly onChange: (id: T) => void;
-}) {
-  const name = useId();
-  return (
-    <fieldset className="settings-choice">
-      <legend>{props.label}</legend>
-      <div className="settings-options">
-        {props.options.map((option) => (
-          <label key={option.id} className="settings-option">
-            <input
-              type="radio"
-              name={name}
-              checked={option.id === props.value}
-              onChange={() => props.onChange(option.id)}
-            />
-            {option.text}
-          </label>
-        ))}
-      </div>
-    </fieldset>
-  );
-}
-
-function Toggle(props: {
-  readonly label: string;
-  readonly name: 'muted' | 'captions' | 'slowsDown';
-  readonly settings: Settings;
-  readonly onChange: (change: Partial<Settings>) => void;
-}) {
-  return (
-    <label className="settings-option">
-      <input
-        type="checkbox"
-        checked={props.settings[props.name]}
-        onChange={(event) => props.onChange({ [props.name]: event.target.checked })}
-      />
-      {props.label}
-    </label>
+    </SectionCard>
   );
 }

@@ -9,6 +9,8 @@ import {
   shortcutActions,
 } from '../../platform/store/shortcuts.ts';
 import { ActionButton, ToggleButton } from '../../shell/controls/button.tsx';
+import { SectionCard } from '../../shell/controls/card.tsx';
+import { CheckboxField } from '../../shell/controls/choice.tsx';
 import { formatKeyName } from '../../shell/key-text.ts';
 
 /** Lets the player remap or disable the single-key shortcuts. */
@@ -30,16 +32,14 @@ export function ShortcutSettings() {
     setWaitingFor(null);
   };
   return (
-    <section className="app-card settings-card" aria-labelledby="settings-keys">
-      <h2 id="settings-keys">{t('settings.keys')}</h2>
-      <label className="settings-option">
-        <input
-          type="checkbox"
-          checked={settings.shortcutsOn}
-          onChange={(event) => change({ shortcutsOn: event.target.checked })}
-        />
+    <SectionCard className="settings-card" title={t('settings.keys')}>
+      <CheckboxField
+        size="small"
+        checked={settings.shortcutsOn}
+        onChange={(shortcutsOn) => change({ shortcutsOn })}
+      >
         {t('settings.keysOn')}
-      </label>
+      </CheckboxField>
       <p className="settings-hint">{t('settings.keysHint')}</p>
       <ul className="settings-keys">
         {shortcutActions.map((action) => (
@@ -63,6 +63,6 @@ export function ShortcutSettings() {
           {t('settings.keysDefault')}
         </ActionButton>
       </div>
-    </section>
+    </SectionCard>
   );
 }

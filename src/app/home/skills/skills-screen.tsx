@@ -12,6 +12,7 @@ import { useServices } from '../../platform/services.ts';
 import { type CrossTabStore, openCrossTabStore } from '../../platform/store/cross-tab-store.ts';
 import { useStore } from '../../platform/store/external-store.ts';
 import { LinkButton } from '../../shell/controls/button.tsx';
+import { Card } from '../../shell/controls/card.tsx';
 import { useLevelTitleLookup } from '../../shell/level-title.ts';
 import { LoadingScreen } from '../../shell/loading-screen.tsx';
 import { useResolvedValue } from '../../shell/use-resolved-value.ts';
@@ -63,7 +64,7 @@ function SkillRow(props: { readonly progress: SkillProgress; readonly nameOf: (l
   const { skill, won, levels, reported, diagnosed, due, next } = props.progress;
   const name = t(`app:course.skill.${skill}`);
   return (
-    <li className="app-card skills-row">
+    <Card as="li" className="skills-row">
       <div>
         <strong id={`skill-${skill}`}>{name}</strong>
         <meter aria-labelledby={`skill-${skill}`} min={0} max={levels} value={won} />
@@ -74,6 +75,6 @@ function SkillRow(props: { readonly progress: SkillProgress; readonly nameOf: (l
         </p>
       </div>
       <LinkButton href={hrefOf({ screen: 'briefing', levelId: next })}>{props.nameOf(next)}</LinkButton>
-    </li>
+    </Card>
   );
 }

@@ -9,6 +9,9 @@ import { navigate } from '../../platform/routes/use-route.ts';
 import { useServices } from '../../platform/services.ts';
 import { ContinueLink } from '../../shell/continue-link.tsx';
 import { ActionButton, LinkButton } from '../../shell/controls/button.tsx';
+import { Card } from '../../shell/controls/card.tsx';
+import { Form } from '../../shell/controls/form.tsx';
+import { TextInput } from '../../shell/controls/input.tsx';
 import { LoadingScreen } from '../../shell/loading-screen.tsx';
 import { formatModuleTitle } from '../../shell/module-title.ts';
 import { useLatestRuns } from '../../shell/use-latest-runs.ts';
@@ -74,13 +77,7 @@ function StartForm({ levelId, seed: linkedSeed, setup }: BriefingProps & Pick<Co
     navigate({ screen: 'play', levelId, seed: seed.trim() === '' ? null : Number(seed), realTime });
   };
   return (
-    <form
-      className="app-card briefing-start"
-      onSubmit={(event) => {
-        event.preventDefault();
-        void start();
-      }}
-    >
+    <Card as={Form} className="briefing-start" onSubmit={start}>
       <ActionButton type="submit" className="briefing-enter" kind="primary">
         {isRunning ? t('brief.goOn') : t(isFinished ? 'brief.again' : 'brief.start')}
       </ActionButton>
@@ -89,15 +86,14 @@ function StartForm({ levelId, seed: linkedSeed, setup }: BriefingProps & Pick<Co
           {hasSeed && (
             <>
               <label htmlFor={id}>{t('brief.seed')}</label>
-              <input
+              <TextInput
                 id={id}
-                className="app-select"
                 inputMode="numeric"
                 autoComplete="off"
                 value={seed}
                 aria-describedby={`${id}-hint`}
                 aria-invalid={!isValid}
-                onChange={(event) => setSeed(event.target.value)}
+                onChange={setSeed}
               />
               <p id={`${id}-hint`} className="briefing-hint" role={isValid ? undefined : 'alert'}>
                 {isValid ? t('brief.seedHint') : t('brief.seedInvalid', { max: MAX_SEED })}
@@ -112,6 +108,6 @@ function StartForm({ levelId, seed: linkedSeed, setup }: BriefingProps & Pick<Co
           )}
         </div>
       )}
-    </form>
+    </Card>
   );
 }

@@ -5,6 +5,7 @@ import { translate } from '#i18n';
 import type { CompiledLevel } from '#levels';
 import { isChallenge } from '#session';
 import { getLocalizedLevelText } from '../../game/level-text.ts';
+import { SectionCard } from '../../shell/controls/card.tsx';
 import { GlossaryScope, GlossaryText } from '../../shell/glossary/glossary-text.tsx';
 import { useChallengeViews } from '../challenge-views.ts';
 import { TopologyDiagram } from './topology.tsx';
@@ -116,12 +117,10 @@ function BriefingCard(props: {
   readonly title: string;
   readonly children: ReactNode;
 }) {
-  const id = `briefing-${props.area}`;
   return (
-    <section className="app-card briefing-card" data-area={props.area} aria-labelledby={id}>
-      <h2 id={id}>{props.title}</h2>
+    <SectionCard className="briefing-card" data-area={props.area} title={props.title}>
       {props.children}
-    </section>
+    </SectionCard>
   );
 }
 

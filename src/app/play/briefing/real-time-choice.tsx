@@ -1,5 +1,6 @@
 import { useId } from 'react';
 import { useTranslation } from 'react-i18next';
+import { CheckboxField } from '../../shell/controls/choice.tsx';
 
 /** The check box that starts a case in real-time mode. */
 export function RealTimeChoice(props: {
@@ -10,15 +11,14 @@ export function RealTimeChoice(props: {
   const hintId = useId();
   return (
     <>
-      <label className="briefing-mode">
-        <input
-          type="checkbox"
-          checked={props.isOn}
-          aria-describedby={hintId}
-          onChange={(event) => props.onChange(event.target.checked)}
-        />
+      <CheckboxField
+        className="briefing-mode"
+        checked={props.isOn}
+        aria-describedby={hintId}
+        onChange={props.onChange}
+      >
         {t('realTime.label')}
-      </label>
+      </CheckboxField>
       <p id={hintId} className="briefing-hint">
         {t('realTime.hint')}
       </p>

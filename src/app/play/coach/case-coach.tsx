@@ -20,7 +20,7 @@ export function CaseCoach({ game, onClose }: { readonly game: Game; readonly onC
   );
   const close = () => {
     onClose();
-    document.querySelector<HTMLElement>('.menu > button')?.focus();
+    document.querySelector<HTMLElement>('.game-menu > button')?.focus();
   };
   return (
     <section

@@ -12,7 +12,7 @@ import {
 import type { PendingOperation } from './pending-operation.ts';
 
 /** The selector of the button for the fastest speed at which a failover can still be followed. */
-const FASTER = '.top-pace [role=radio]:nth-of-type(4)';
+const FASTER = '.top-pace input[value="10"]';
 
 /** Explains what the trainee is waiting for, and points at the speed control that shortens the wait. */
 export function pointAtTime({ pacer, session }: Game, pending: PendingOperation | null): Guidance {
@@ -50,7 +50,7 @@ export function pointAtClusterView(): Guidance | null {
       findUsableElement('.play:is([data-view=pager], [data-view=wiring]) .tabs .tab') ??
       findElementByName(
         document,
-        '.room[data-layout=rack] .room-bar button',
+        '.room[data-layout=rack] .room-bar input',
         t('cluster-view:layout.cluster'),
       ));
   return control === null ? null : pointAtControl(control);

@@ -74,7 +74,7 @@ export function pointAtPowerButton(
 }
 
 function inConnectDialog({ to }: CommandOf<'connectCable'>): Guidance | null {
-  const list = document.querySelector<HTMLSelectElement>('dialog[open] .wiring-targets');
+  const list = document.querySelector<HTMLSelectElement>('dialog[open] .wiring-targets select');
   if (list === null) return null;
   // Any numbered port will do, but a letter such as the A in A0 identifies a storage controller.
   const device = to.replace(/\d+$/, '');
@@ -102,10 +102,10 @@ function pointAtRoom(hasRacks: boolean): Guidance | null {
   const control = hasRacks
     ? (findUsableElement('.play[data-view=pager] .tabs .tab') ??
       findElementByName(document, '.kvm-switch button', t('room:kvm.close')) ??
-      findUsableElement('.room[data-layout=cluster] .room-bar button'))
+      findUsableElement('.room[data-layout=cluster] .room-bar input'))
     : (findUsableElement('.tabs .tab:nth-child(2):not([aria-current])') ??
       findUsableElement('.wiring-summary button') ??
-      findUsableElement('.room[data-layout=cluster] .room-bar button'));
+      findUsableElement('.room[data-layout=cluster] .room-bar input'));
   return control === null ? null : pointAtControl(control);
 }
 

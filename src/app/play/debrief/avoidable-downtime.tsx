@@ -11,6 +11,7 @@ import {
 import { continueInSolo } from '../../game/solo-run.ts';
 import { useServices } from '../../platform/services.ts';
 import { ActionButton } from '../../shell/controls/button.tsx';
+import { SectionCard } from '../../shell/controls/card.tsx';
 import { formatSimulatedClock } from '../room/clock-text.ts';
 import type { CounterfactualSearchState } from './use-replays.ts';
 import './avoidable-downtime.css';
@@ -53,8 +54,7 @@ export function AvoidableDowntimeCard(props: Props) {
   const all = list.find((one) => one.weakness === 'all');
   if (all === undefined) return null;
   return (
-    <section className="app-card debrief-card spared" aria-labelledby="spared-title">
-      <h2 id="spared-title">{t('spared.title')}</h2>
+    <SectionCard className="debrief-card spared" title={t('spared.title')}>
       <ol className="spared-list">
         {singles.map((one) => (
           <SavingItem
@@ -67,7 +67,7 @@ export function AvoidableDowntimeCard(props: Props) {
         {all.parts.length > 1 && <SavingItem {...props} saving={all} parts={all.parts} />}
       </ol>
       <p className="debrief-when">{t('spared.about')}</p>
-    </section>
+    </SectionCard>
   );
 }
 

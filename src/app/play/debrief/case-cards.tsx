@@ -3,6 +3,7 @@ import { describeClue } from '#content';
 import type { LocatedClue, PortId, ScoreReport, World } from '#domain';
 import { translate } from '#i18n';
 import type { Session } from '#session';
+import { SectionCard } from '../../shell/controls/card.tsx';
 import { formatPortName } from '../rack-room/port-text.ts';
 import { formatSimulatedClock } from '../room/clock-text.ts';
 import { formatComponentName } from '../room/incident/component-name.ts';
@@ -35,8 +36,10 @@ export function RootCauseCard({ findings, world, report }: CaseProps & { readonl
     </ul>
   );
   return (
-    <section className="app-card debrief-card case-card" aria-labelledby="root-cause">
-      <h2 id="root-cause">{t('causes.title', { count: Math.max(1, roots.length) })}</h2>
+    <SectionCard
+      className="debrief-card case-card"
+      title={t('causes.title', { count: Math.max(1, roots.length) })}
+    >
       {roots.length === 0 ? <p>{t('causes.none')}</p> : list(roots)}
       {report.outcome === 'won' && <DiagnosisResult diagnosis={report.diagnosis} />}
       {others.length > 0 && (
@@ -45,7 +48,7 @@ export function RootCauseCard({ findings, world, report }: CaseProps & { readonl
           {list(others)}
         </>
       )}
-    </section>
+    </SectionCard>
   );
 }
 
@@ -114,8 +117,7 @@ export function CluesCard({ findings, world, session }: CaseProps & { readonly s
   const formatTime = (at: number) => formatEntryTime(world, at);
   if (withClues.length === 0 && !hasEvidence) return null;
   return (
-    <section className="app-card debrief-card case-card" aria-labelledby="clues">
-      <h2 id="clues">{t('clues.title')}</h2>
+    <SectionCard className="debrief-card case-card" title={t('clues.title')}>
       {withClues.map((finding) => (
         <div key={finding.cause.id}>
           {findings.length > 1 && <h3>{formatCauseName(finding)}</h3>}
@@ -140,7 +142,7 @@ export function CluesCard({ findings, world, session }: CaseProps & { readonly s
           <EvidenceList session={session} world={world} canRemove={false} />
         </div>
       )}
-    </section>
+    </SectionCard>
   );
 }
 
@@ -150,8 +152,7 @@ export function RightFixCard({ findings }: Pick<CaseProps, 'findings'>) {
   const withFix = findings.filter(({ fix }) => fix.length > 0);
   if (withFix.length === 0) return null;
   return (
-    <section className="app-card debrief-card case-card" aria-labelledby="right-fix">
-      <h2 id="right-fix">{t('fix.title')}</h2>
+    <SectionCard className="debrief-card case-card" title={t('fix.title')}>
       {withFix.map((finding) => (
         <div key={finding.cause.id}>
           {findings.length > 1 && <h3>{formatCauseName(finding)}</h3>}
@@ -162,6 +163,6 @@ export function RightFixCard({ findings }: Pick<CaseProps, 'findings'>) {
           </ol>
         </div>
       ))}
-    </section>
+    </SectionCard>
   );
 }

@@ -9,6 +9,7 @@ import { isLocalLevel } from '../../game/custom-levels/level-identity.ts';
 import { getLocalizedLevelText } from '../../game/level-text.ts';
 import { continueInSolo } from '../../game/solo-run.ts';
 import { useServices } from '../../platform/services.ts';
+import { Card } from '../../shell/controls/card.tsx';
 import { LoadingScreen } from '../../shell/loading-screen.tsx';
 import { useResolvedValue } from '../../shell/use-resolved-value.ts';
 import { useChallengeViews } from '../challenge-views.ts';
@@ -129,14 +130,14 @@ function LabDebrief(props: DebriefViewProps) {
             <RunFigures report={report} />
             <RecoveryCard session={session} world={world} />
             <div className="debrief-columns">
-              <div className="app-card debrief-card">
+              <Card className="debrief-card">
                 <h2>{t('ledger.title')}</h2>
                 <DowntimeCauseTable session={session} world={world} report={report} />
                 {report.causes.some(({ kind }) => kind === 'diagnosis' || kind === 'repair') && (
                   <p className="debrief-when">{t('ledger.about')}</p>
                 )}
                 {hasWeightedDowntime(world) && <p className="debrief-when">{t('ledger.weights')}</p>}
-              </div>
+              </Card>
               <ObjectivesCard report={report} titleOf={titleOf} lang={text?.lang} />
             </div>
             {report.outcome !== 'running' && back === undefined && <ShareResultCard session={session} />}

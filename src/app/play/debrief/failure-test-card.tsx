@@ -4,7 +4,7 @@ import type { World } from '#domain';
 import { countScoredUsers } from '#domain/selectors';
 import { ms } from '#kernel';
 import type { Session } from '#session';
-import { SegmentedControl } from '#ui';
+import { SegmentedControl } from '../../shell/controls/segmented-control.tsx';
 import { LazyFailureTest } from '../failure-test/lazy-failure-test.tsx';
 
 const states = ['end', 'beforeFault'] as const;

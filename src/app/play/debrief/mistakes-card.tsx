@@ -15,6 +15,7 @@ import {
   type TimedCommand,
 } from '#session';
 import { ActionButton } from '../../shell/controls/button.tsx';
+import { SectionCard } from '../../shell/controls/card.tsx';
 import { USER_MS_PER_MINUTE } from '../../shell/user-minutes.ts';
 import { formatSimulatedClock } from '../room/clock-text.ts';
 import { listProcessNotes } from './process-notes.ts';
@@ -54,8 +55,10 @@ export function MistakesCard(props: Props) {
   const requiredMinutes = sumLoss(required) / USER_MS_PER_MINUTE;
   const count = lossCauses.length + mistakes.length;
   return (
-    <section className="app-card debrief-card case-card" aria-labelledby="mistakes-title">
-      <h2 id="mistakes-title">{count === 0 ? t('mistakes.neutralTitle') : t('mistakes.title', { count })}</h2>
+    <SectionCard
+      className="debrief-card case-card"
+      title={count === 0 ? t('mistakes.neutralTitle') : t('mistakes.title', { count })}
+    >
       {search.kind === 'failed' && <p className="app-text">{t('spared.failed')}</p>}
       {search.kind === 'searching' && (
         <div role="status" className="spared-search">
@@ -100,7 +103,7 @@ export function MistakesCard(props: Props) {
           </ul>
         </>
       )}
-    </section>
+    </SectionCard>
   );
 }
 

@@ -4,6 +4,7 @@ import type { World } from '#domain';
 import { HandbookDialog } from '../../handbook/handbook-dialog.tsx';
 import { type LinkTarget, PageLinks, PageNavigationContext } from '../../handbook/page-link.tsx';
 import { recommendPagesForRun } from '../../handbook/recommended-pages.ts';
+import { SectionCard } from '../../shell/controls/card.tsx';
 import type { CounterfactualSearchState } from './use-replays.ts';
 import '../../handbook/handbook.css';
 
@@ -27,12 +28,11 @@ export function ReadingList({
   }, [world, search]);
   return (
     <>
-      <section className="app-card debrief-card" aria-labelledby="read-up">
-        <h2 id="read-up">{t('readUp')}</h2>
+      <SectionCard className="debrief-card" title={t('readUp')}>
         <PageNavigationContext value={setPage}>
           <PageLinks ids={ids} />
         </PageNavigationContext>
-      </section>
+      </SectionCard>
       {page !== null && <HandbookDialog at={page} onClose={() => setPage(null)} />}
     </>
   );

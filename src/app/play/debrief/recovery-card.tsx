@@ -5,7 +5,8 @@ import type { MailLoss } from '#domain/selectors';
 import { EMPTY_MAILBOX_WEIGHT_PERCENT, listMailLosses } from '#domain/selectors';
 import { t as anyText, formatDuration, formatNumber, formatPercent } from '#i18n';
 import type { Session } from '#session';
-import { ToneIcon } from '#ui';
+import { SectionCard } from '../../shell/controls/card.tsx';
+import { ToneIcon } from '../../shell/tone.tsx';
 import { formatSimulatedClock, weekdayKey } from '../room/clock-text.ts';
 import { Statistic } from './run-figures.tsx';
 import { listStoreRecoveries, type StoreRecovery } from './store-recoveries.ts';
@@ -23,8 +24,7 @@ export function RecoveryCard({ session, world }: { readonly session: Session; re
   const isUnfinished = recoveries.some(({ completeAt }) => completeAt === null);
   const noLoss = isUnfinished ? 'undecided' : 'none';
   return (
-    <section className="app-card debrief-card case-card" aria-labelledby="recovery-title">
-      <h2 id="recovery-title">{t('recovery.title')}</h2>
+    <SectionCard className="debrief-card case-card" title={t('recovery.title')}>
       {recoveries.map((one) => (
         <RecoveryTimes
           key={[one.server, one.storageGroup, one.store, one.lostAt].join()}
@@ -44,7 +44,7 @@ export function RecoveryCard({ session, world }: { readonly session: Session; re
       {recoveries.some(({ emptyMs }) => emptyMs > 0) && (
         <p className="app-text">{t('recovery.weight', { weight })}</p>
       )}
-    </section>
+    </SectionCard>
   );
 }
 

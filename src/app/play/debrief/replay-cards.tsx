@@ -2,6 +2,7 @@ import { useTranslation } from 'react-i18next';
 import type { World } from '#domain';
 import type { Session } from '#session';
 import { ActionButton } from '../../shell/controls/button.tsx';
+import { Card, SectionCard } from '../../shell/controls/card.tsx';
 import { ErrorBoundary } from '../../shell/error-boundary.tsx';
 import { formatSimulatedClock } from '../room/clock-text.ts';
 import type { EventFormatter } from './event-formatter.ts';
@@ -50,7 +51,7 @@ export function ReplayCards({
           {t('earlier.body', { time: formatSimulatedClock(base.world, base.world.now) })}
         </p>
       )}
-      <section className="app-card debrief-card" aria-labelledby="timeline-title">
+      <Card as="section" className="debrief-card" aria-labelledby="timeline-title">
         <DebriefTimeline
           world={world}
           at={at}
@@ -59,7 +60,7 @@ export function ReplayCards({
           reference={reference}
           formatReferenceEvent={createEventFormatter(reference?.log ?? [], reference?.events ?? [], titleOf)}
         />
-      </section>
+      </Card>
       <div className="app-row">
         {canInspect && onResume !== null && (
           <ActionButton onPress={() => void onResume(at)}>
@@ -78,10 +79,9 @@ export function ReplayCards({
           />
         </ErrorBoundary>
       )}
-      <section className="app-card debrief-card" aria-labelledby="log-title">
-        <h2 id="log-title">{t('log.title')}</h2>
+      <SectionCard className="debrief-card" title={t('log.title')}>
         <DebriefEventList world={world} at={at} onSeek={onSeek} formatEvent={formatEvent} />
-      </section>
+      </SectionCard>
     </>
   );
 }

@@ -1,6 +1,7 @@
 import { useTranslation } from 'react-i18next';
 import type { ScoreReport } from '#domain';
 import { formatDuration, formatNumber, formatPercent } from '#i18n';
+import { SectionCard } from '../../shell/controls/card.tsx';
 import { USER_MS_PER_MINUTE } from '../../shell/user-minutes.ts';
 
 /** Shows the run's figures and explains par. */
@@ -12,8 +13,7 @@ export function RunFigures({ report }: { readonly report: ScoreReport }) {
   const testsUserMs = assessment?.downtime?.testsUserMs ?? 0;
   const parNote = (assessment?.downtime?.avoidable.length ?? 0) > 0 ? 'parAfterAvoidable' : 'par';
   return (
-    <section className="app-card debrief-card" aria-labelledby="result-title">
-      <h2 id="result-title">{t('debrief:result')}</h2>
+    <SectionCard className="debrief-card" title={t('debrief:result')}>
       <dl className="debrief-figures">
         <Statistic label={t('debrief:figure.lost')} value={formatMinutes(report.lostUserMs)} />
         {floorUserMs !== null && (
@@ -56,7 +56,7 @@ export function RunFigures({ report }: { readonly report: ScoreReport }) {
           />
         )}
       </dl>
-    </section>
+    </SectionCard>
   );
 }
 
@@ -79,8 +79,7 @@ export function ObjectivesCard(props: {
   const { objectives, assessment } = props.report;
   const isUndone = (id: string) => assessment?.undoneObjectives.includes(id) === true;
   return (
-    <section className="app-card debrief-card" aria-labelledby="objectives-done">
-      <h2 id="objectives-done">{t('objectives.title')}</h2>
+    <SectionCard className="debrief-card" title={t('objectives.title')}>
       <ol className="debrief-objectives">
         {objectives.map(({ id, metAtMs, isBlocked }) => (
           <li key={id} data-met={metAtMs !== null && !isUndone(id)}>
@@ -95,7 +94,7 @@ export function ObjectivesCard(props: {
           </li>
         ))}
       </ol>
-    </section>
+    </SectionCard>
   );
 }
 

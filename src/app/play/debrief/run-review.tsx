@@ -2,6 +2,7 @@ import type { ScoreReport, World } from '#domain';
 import { t } from '#i18n';
 import type { LevelText } from '#levels';
 import { listEncounteredVariants, type Session } from '#session';
+import { SectionCard } from '../../shell/controls/card.tsx';
 import { GlossaryScope, GlossaryText } from '../../shell/glossary/glossary-text.tsx';
 import { AvoidableDowntimeCard } from './avoidable-downtime.tsx';
 import type { CauseFinding } from './case-analysis.ts';
@@ -93,8 +94,7 @@ export function TextListCard({
 }) {
   if (lines.length === 0) return null;
   return (
-    <section className="app-card debrief-card case-card" aria-labelledby={id}>
-      <h2 id={id}>{t(`debrief:${id}.title`)}</h2>
+    <SectionCard className="debrief-card case-card" title={t(`debrief:${id}.title`)}>
       {id === 'broken' && <p className="app-text">{t('debrief:broken.body')}</p>}
       <ul className="case-steps">
         <GlossaryScope texts={lines.map(({ line }) => line)} isDisabled={id !== 'lessons'}>
@@ -105,6 +105,6 @@ export function TextListCard({
           ))}
         </GlossaryScope>
       </ul>
-    </section>
+    </SectionCard>
   );
 }

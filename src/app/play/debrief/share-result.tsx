@@ -5,6 +5,8 @@ import { formatDuration, formatNumber } from '#i18n';
 import type { Session } from '#session';
 import { hrefOf } from '../../platform/routes/route.ts';
 import { ActionButton } from '../../shell/controls/button.tsx';
+import { Card } from '../../shell/controls/card.tsx';
+import { TextArea } from '../../shell/controls/input.tsx';
 import { formatDesignScores } from '../../shell/design-scores-text.ts';
 import { useLevelTitle } from '../../shell/level-title.ts';
 import { USER_MS_PER_MINUTE } from '../../shell/user-minutes.ts';
@@ -37,21 +39,14 @@ export function ShareResultCard({ session }: { readonly session: Session }) {
     setCopied(document.execCommand('copy'));
   };
   return (
-    <section className="app-card debrief-card" aria-labelledby="share">
+    <Card as="section" className="debrief-card" aria-labelledby="share">
       <h2 id="share">{t('debrief:share.title')}</h2>
       <p className="app-text">{t('debrief:share.body')}</p>
-      <textarea
-        ref={field}
-        className="debrief-share"
-        aria-labelledby="share"
-        readOnly
-        rows={4}
-        value={text}
-      />
+      <TextArea ref={field} aria-labelledby="share" readOnly rows={4} value={text} />
       <div className="app-row">
         <ActionButton onPress={copy}>{t('debrief:share.copy')}</ActionButton>
         <span role="status">{isCopied && t('debrief:share.copied')}</span>
       </div>
-    </section>
+    </Card>
   );
 }

@@ -7,6 +7,7 @@ import type { Session } from '#session';
 import { lazyView } from '#ui';
 import { createFrozenSession } from '../../game/frozen-session.ts';
 import { getRunDisclosure } from '../../game/run-disclosure.ts';
+import { Card } from '../../shell/controls/card.tsx';
 import { ErrorBoundary } from '../../shell/error-boundary.tsx';
 import { InspectorPanel } from '../inspector/lazy-inspector.tsx';
 import { ReadOnlyRoom } from '../rack-room/read-only-room.tsx';
@@ -41,7 +42,7 @@ export function WorldSnapshotView(props: {
   const time = formatSimulatedClock(world, deferredAt);
   return (
     <div className="moment">
-      <section className="app-card moment-room" aria-label={t('moment.room', { time })}>
+      <Card as="section" className="moment-room" aria-label={t('moment.room', { time })}>
         <div className="moment-head">
           <h2 className="moment-caption">{t('moment.room', { time })}</h2>
           <TransitionStepper session={session} at={props.at} onSeek={props.onSeek} />
@@ -62,7 +63,7 @@ export function WorldSnapshotView(props: {
             <InspectorPanel session={snapshot.session} disclosure={disclosure} showsPurpose />
           </div>
         </div>
-      </section>
+      </Card>
       <ClusterSnapshotView world={world} title={t('moment.cluster', { time })} />
     </div>
   );
@@ -71,7 +72,7 @@ export function WorldSnapshotView(props: {
 /** Shows a world's cluster state as it appears in Cluster Administrator. */
 export function ClusterSnapshotView({ world, title }: { readonly world: World; readonly title: string }) {
   return (
-    <section className="app-card moment-cluster" aria-label={title}>
+    <Card as="section" className="moment-cluster" aria-label={title}>
       <h2>{title}</h2>
       <div className="moment-console">
         <ErrorBoundary name={title}>
@@ -80,6 +81,6 @@ export function ClusterSnapshotView({ world, title }: { readonly world: World; r
           </Suspense>
         </ErrorBoundary>
       </div>
-    </section>
+    </Card>
   );
 }

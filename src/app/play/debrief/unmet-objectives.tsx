@@ -3,6 +3,7 @@ import type { ScoreReport, World } from '#domain';
 import { getConditionProgress } from '#domain/selectors';
 import { translate } from '#i18n';
 import type { LevelText } from '#levels';
+import { SectionCard } from '../../shell/controls/card.tsx';
 import { formatMissingItems } from '../room/objectives/progress-text.ts';
 import './case-cards.css';
 
@@ -39,8 +40,7 @@ export function UnmetObjectivesCard({ world, report, text, explained }: Props) {
     });
   if (report.outcome !== 'lost' || unmet.length === 0) return null;
   return (
-    <section className="app-card debrief-card case-card" aria-labelledby="unmet-objectives">
-      <h2 id="unmet-objectives">{t('objectives.unmet', { count: unmet.length })}</h2>
+    <SectionCard className="debrief-card case-card" title={t('objectives.unmet', { count: unmet.length })}>
       <p className="app-text">{t('objectives.aboutHints')}</p>
       {unmet.map(({ title, remaining, approach, steps }) => (
         <div key={title}>
@@ -57,6 +57,6 @@ export function UnmetObjectivesCard({ world, report, text, explained }: Props) {
           )}
         </div>
       ))}
-    </section>
+    </SectionCard>
   );
 }

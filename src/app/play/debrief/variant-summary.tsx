@@ -3,6 +3,7 @@ import type { ScoreReport } from '#domain';
 import { formatNumber } from '#i18n';
 import type { LevelText } from '#levels';
 import type { ApproachComparison, ApproachOutcome } from '#session';
+import { SectionCard } from '../../shell/controls/card.tsx';
 import { USER_MS_PER_MINUTE } from '../../shell/user-minutes.ts';
 import './variant-summary.css';
 
@@ -22,8 +23,10 @@ export function VariantSummaryCard({ variants, text, report, approaches, closest
   const describedVariants = variants.filter((id) => text?.twists?.[id] !== undefined);
   if (report.outcome === 'running' || (describedVariants.length === 0 && approaches === null)) return null;
   return (
-    <section className="app-card debrief-card" aria-labelledby="case">
-      <h2 id="case">{t(describedVariants.length > 0 ? 'case.title' : 'case.costs')}</h2>
+    <SectionCard
+      className="debrief-card"
+      title={t(describedVariants.length > 0 ? 'case.title' : 'case.costs')}
+    >
       {describedVariants.length > 0 && (
         <ul className="debrief-lessons" lang={text?.lang}>
           {describedVariants.map((id) => (
@@ -39,7 +42,7 @@ export function VariantSummaryCard({ variants, text, report, approaches, closest
           closestMistake={closestMistake}
         />
       )}
-    </section>
+    </SectionCard>
   );
 }
 

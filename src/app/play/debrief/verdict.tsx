@@ -3,6 +3,7 @@ import { useTranslation } from 'react-i18next';
 import type { DowntimeAccount, Medal, ScoreReport } from '#domain';
 import { formatPercent } from '#i18n';
 import { ActionButton } from '../../shell/controls/button.tsx';
+import { Card, SectionCard } from '../../shell/controls/card.tsx';
 import type { CounterfactualSearchState } from './use-replays.ts';
 import {
   type Advice,
@@ -71,7 +72,7 @@ export function Verdict({ run, search, onShow, onRetry }: VerdictProps) {
 function AnswersCard({ answers }: { readonly answers: readonly VerdictAnswer[] }) {
   const { t } = useTranslation('debrief');
   return (
-    <section className="app-card debrief-card" aria-label={t('verdict.title')}>
+    <Card as="section" className="debrief-card" aria-label={t('verdict.title')}>
       <ol className="verdict-answers">
         {answers.map(({ question, limit, title, detail }) => (
           <li key={question} data-limit={limit}>
@@ -82,7 +83,7 @@ function AnswersCard({ answers }: { readonly answers: readonly VerdictAnswer[] }
           </li>
         ))}
       </ol>
-    </section>
+    </Card>
   );
 }
 
@@ -106,13 +107,15 @@ function DowntimeCard({ report, horizonMs }: { readonly report: ScoreReport; rea
   const scale = Math.max(1, ...accounts.flatMap(([, { userMs, parUserMs }]) => [userMs, parUserMs]));
   const budget = { share: formatPercent((1 - availability) / DOWNTIME_BUDGET, 0), count: horizonMs / DAY_MS };
   return (
-    <section className="app-card debrief-card verdict-downtime" aria-labelledby="verdict-downtime">
-      <h2 id="verdict-downtime">{t('verdict.downtime.total', { minutes: formatUserMinutes(lostUserMs) })}</h2>
+    <SectionCard
+      className="debrief-card verdict-downtime"
+      title={t('verdict.downtime.total', { minutes: formatUserMinutes(lostUserMs) })}
+    >
       {accounts.map(([name, account]) => (
         <AccountBar key={name} label={t(`verdict.account.${name}`)} account={account} scale={scale} />
       ))}
       {report.served && <p className="debrief-when">{t('verdict.budget', budget)}</p>}
-    </section>
+    </SectionCard>
   );
 }
 
@@ -150,12 +153,12 @@ function AdviceCard(props: {
   const { t } = useTranslation('debrief');
   const { advice } = props;
   return (
-    <section className="app-card debrief-card verdict-advice" aria-labelledby="verdict-advice">
-      <h2 id="verdict-advice">
-        {t(props.isCompleted ? 'verdict.advice.forGold' : 'verdict.advice.toComplete')}
-      </h2>
+    <SectionCard
+      className="debrief-card verdict-advice"
+      title={t(props.isCompleted ? 'verdict.advice.forGold' : 'verdict.advice.toComplete')}
+    >
       <p aria-live="polite">{advice === 'pending' ? t('spared.searching') : advice.text}</p>
       {props.children}
-    </section>
+    </SectionCard>
   );
 }

@@ -8,6 +8,8 @@ import type { Session, Trial } from '#session';
 import { createFrozenSession, type FrozenSession } from '../../game/frozen-session.ts';
 import { getMarkedHardwareStore, getSelectionStore } from '../../game/selection.ts';
 import { ActionButton } from '../../shell/controls/button.tsx';
+import { Card } from '../../shell/controls/card.tsx';
+import { RangeInput } from '../../shell/controls/input.tsx';
 import { ErrorBoundary } from '../../shell/error-boundary.tsx';
 import { ReadOnlyRoom } from '../rack-room/read-only-room.tsx';
 import { createPlayback, findPartHardware, LEAD_IN_MS, STEP_MS } from './playback.ts';
@@ -37,7 +39,7 @@ export function FailureWatch(props: {
     if (trial !== null) section.current?.scrollIntoView({ block: 'nearest' });
   }, [view, fork, trial]);
   return (
-    <section className="app-card failure-watch" aria-label={t('watch.title')} ref={section}>
+    <Card as="section" className="failure-watch" aria-label={t('watch.title')} ref={section}>
       <div className="failure-controls">
         {trial === null ? (
           <p>{t('watch.choose')}</p>
@@ -55,7 +57,7 @@ export function FailureWatch(props: {
           />
         </ErrorBoundary>
       </div>
-    </section>
+    </Card>
   );
 }
 
@@ -88,17 +90,16 @@ function PlaybackControls(props: {
       <ActionButton size="small" onPress={toggle}>
         {t(hasEnded ? 'watch.replay' : isPaused ? 'watch.play' : 'watch.pause')}
       </ActionButton>
-      <input
-        type="range"
+      <RangeInput
         aria-label={t('watch.time')}
         aria-valuetext={time}
         min={-STEP_MS}
         max={playback.lengthMs}
         step={STEP_MS}
         value={Math.max(at, -STEP_MS)}
-        onChange={(event) => {
+        onChange={(position) => {
           setPaused(true);
-          setPosition({ at: Number(event.target.value), isJump: true });
+          setPosition({ at: position, isJump: true });
         }}
       />
       <span className="failure-reading">{time}</span>

@@ -2,7 +2,7 @@ import type { World } from '#domain';
 import { findEvsByName } from '#domain/selectors';
 import { formatDuration, formatNumber, t } from '#i18n';
 import type { FailedPart, Failure, Trial } from '#session';
-import type { StatusTone } from '#ui';
+import type { StatusTone } from '../../shell/tone.tsx';
 import { formatPortName } from '../rack-room/port-text.ts';
 
 /** A line of text, and a second line that elaborates on it. */

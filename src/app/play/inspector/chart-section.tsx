@@ -4,9 +4,9 @@ import { useTranslation } from 'react-i18next';
 import type { World } from '#domain';
 import { chartStatePath, listClusterNodes } from '#domain/selectors';
 import type { Session } from '#session';
-import { SegmentedControl } from '#ui';
-import { ModalDialog } from '../../shell/confirm-dialog.tsx';
 import { ActionButton } from '../../shell/controls/button.tsx';
+import { DialogCloseActions, ModalDialog } from '../../shell/controls/dialog.tsx';
+import { SegmentedControl } from '../../shell/controls/segmented-control.tsx';
 import {
   describeLastTransition,
   describeTimers,
@@ -151,9 +151,7 @@ function ChartDialog(props: {
         <StatechartDiagram {...props.diagram} view="detailed" />
         <TransitionList label={t('chart.all')} labels={labels} transitions={chart.transitions} />
       </section>
-      <div className="app-row app-dialog-actions">
-        <ActionButton onPress={props.onClose}>{t('chart.closeDialog')}</ActionButton>
-      </div>
+      <DialogCloseActions onClose={props.onClose} />
     </ModalDialog>
   );
 }

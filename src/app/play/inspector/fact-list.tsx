@@ -1,4 +1,4 @@
-import { ToneIcon } from '#ui';
+import { ToneIcon } from '../../shell/tone.tsx';
 import type { InspectorRow } from './inspection.ts';
 
 export function FactList({ facts }: { readonly facts: readonly InspectorRow[] }) {

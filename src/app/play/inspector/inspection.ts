@@ -1,8 +1,8 @@
 import type { ClusterViewModel, Disclosure, Selection } from '#cluster-view';
 import type { World } from '#domain';
 import { formatNumber, type Resources, t } from '#i18n';
-import type { StatusTone } from '#ui';
 import type { PageId } from '../../handbook/pages.ts';
+import type { StatusTone } from '../../shell/tone.tsx';
 
 /** One row of the inspector's property list. */
 export interface InspectorRow {

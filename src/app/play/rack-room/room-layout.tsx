@@ -1,6 +1,6 @@
 import { useTranslation } from 'react-i18next';
-import { SegmentedControl } from '#ui';
 import { type RoomLayoutChoice, roomLayoutChoices } from '../../platform/store/settings.ts';
+import { SegmentedControl } from '../../shell/controls/segmented-control.tsx';
 
 /** The narrowest room, in CSS pixels, in which the racks and the cluster view are both usable. */
 export const SIDE_BY_SIDE_MIN_WIDTH = 960;

@@ -2,6 +2,7 @@ import { useTranslation } from 'react-i18next';
 import type { DeviceId } from '#domain';
 import type { RackSide, SelectedCableKind } from '#rack/model';
 import { PlainButton } from '../../shell/controls/button.tsx';
+import { SelectInput } from '../../shell/controls/input.tsx';
 
 const cableOptions: readonly SelectedCableKind[] = ['auto', 'lan', 'crossover', 'fc', 'scsi', 'power'];
 
@@ -93,21 +94,16 @@ function ZoomToDeviceSelect(props: {
 }) {
   const { t } = useTranslation('room');
   return (
-    <select
+    <SelectInput
       className="room-tool"
       value=""
       aria-label={t('rackTools.lookAt')}
-      onChange={(event) => props.onZoomToDevice(event.target.value as DeviceId)}
-    >
-      <option value="" disabled>
-        {t('rackTools.lookAt')}
-      </option>
-      {props.devices.map(({ id, name }) => (
-        <option key={id} value={id}>
-          {name}
-        </option>
-      ))}
-    </select>
+      options={[
+        { id: '', label: t('rackTools.lookAt'), isDisabled: true },
+        ...props.devices.map(({ id, name }) => ({ id, label: name })),
+      ]}
+      onChange={(device) => device !== '' && props.onZoomToDevice(device)}
+    />
   );
 }
 

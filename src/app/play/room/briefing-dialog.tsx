@@ -4,8 +4,7 @@ import type { Game } from '../../game/game.ts';
 import { useCompiledLevelTitle } from '../../game/level-text.ts';
 import { modes } from '../../game/modes.ts';
 import { useStore } from '../../platform/store/external-store.ts';
-import { ModalDialog } from '../../shell/confirm-dialog.tsx';
-import { ActionButton } from '../../shell/controls/button.tsx';
+import { DialogCloseActions, ModalDialog } from '../../shell/controls/dialog.tsx';
 import { BriefingContent, BriefingTopologyAndObjectives } from '../briefing/briefing-sections.tsx';
 import { usePauseWhileMounted } from './use-pause-while-mounted.ts';
 
@@ -31,11 +30,7 @@ export function BriefingDialog(props: { readonly game: Game; readonly onClose: (
           <BriefingTopologyAndObjectives level={level} explainsTerms={game.can.handbook} />
         </div>
       </section>
-      <div className="app-row app-dialog-actions">
-        <ActionButton kind="primary" onPress={onClose}>
-          {t('shell.close')}
-        </ActionButton>
-      </div>
+      <DialogCloseActions kind="primary" onClose={onClose} />
     </ModalDialog>
   );
 }

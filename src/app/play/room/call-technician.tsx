@@ -1,15 +1,15 @@
-import { type FormEvent, useId, useState } from 'react';
+import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { faultTargetName } from '#content';
 import type { FaultKind, PortId, World } from '#domain';
 import { listTechnicianCallOptions } from '#domain/selectors';
 import type { Resources } from '#i18n';
 import type { Session } from '#session';
-import { ModalDialog } from '../../shell/confirm-dialog.tsx';
 import { ActionButton } from '../../shell/controls/button.tsx';
+import { ModalForm } from '../../shell/controls/dialog.tsx';
+import { SelectField } from '../../shell/controls/field.tsx';
 import { submitWithFeedback } from '../rack-room/hardware-commands.ts';
 import { formatPortName } from '../rack-room/port-text.ts';
-import { DialogFormActions } from './dialog-form-actions.tsx';
 
 /** Opens the Call a technician dialog. Hidden until a cluster exists. */
 export function CallTechnicianButton({
@@ -34,7 +34,6 @@ export function CallTechnicianButton({
 
 function CallDialog({ session, onClose }: { readonly session: Session; readonly onClose: () => void }) {
   const { t } = useTranslation(['app', 'room']);
-  const id = useId();
   // Snapshot the options when the dialog opens so that they do not change while the user is choosing.
   const [world] = useState(session.frame().world);
   const [calls] = useState(() => listTechnicianCallOptions(world));
@@ -42,53 +41,40 @@ function CallDialog({ session, onClose }: { readonly session: Session; readonly 
   const [kind, setKind] = useState<FaultKind | undefined>(kinds[0]);
   const [targetIndex, setTargetIndex] = useState(0);
   const targets = calls.filter(({ fault }) => fault === kind);
-  const submit = (event: FormEvent) => {
-    event.preventDefault();
+  const submit = () => {
     const chosen = targets[targetIndex];
     onClose();
     if (chosen !== undefined) submitWithFeedback(session, { type: 'callTechnician', ...chosen });
   };
   return (
-    <ModalDialog title={t('room:call.title')} onClose={onClose}>
-      <form className="side-call-form" onSubmit={submit}>
-        <p className="app-text">{t('room:call.body')}</p>
-        <label htmlFor={`${id}-what`}>{t('room:call.what')}</label>
-        <select
-          id={`${id}-what`}
-          className="app-select"
-          value={kind}
-          onChange={(event) => {
-            setKind(event.target.value as FaultKind);
-            setTargetIndex(0);
-          }}
-        >
-          {kinds.map((one) => (
-            <option key={one} value={one}>
-              {t(`room:call.kind.${one as RepairableFaultKind}`)}
-            </option>
-          ))}
-        </select>
-        <label htmlFor={`${id}-where`}>{t('room:call.where')}</label>
-        <select
-          id={`${id}-where`}
-          className="app-select"
-          value={targetIndex}
-          onChange={(event) => setTargetIndex(Number(event.target.value))}
-        >
-          {targets.map(({ target }, index) => {
-            const text =
-              faultTargetName(target, (port) => formatPortName(world, port as PortId)) ??
-              t('room:call.everywhere');
-            return (
-              <option key={text} value={index}>
-                {text}
-              </option>
-            );
-          })}
-        </select>
-        <DialogFormActions submitLabel={t('room:call.go')} onCancel={onClose} />
-      </form>
-    </ModalDialog>
+    <ModalForm
+      title={t('room:call.title')}
+      submitLabel={t('room:call.go')}
+      onSubmit={submit}
+      onClose={onClose}
+    >
+      <p className="app-text">{t('room:call.body')}</p>
+      <SelectField
+        label={t('room:call.what')}
+        value={kind}
+        options={kinds.map((id) => ({ id, label: t(`room:call.kind.${id as RepairableFaultKind}`) }))}
+        onChange={(id) => {
+          setKind(id);
+          setTargetIndex(0);
+        }}
+      />
+      <SelectField
+        label={t('room:call.where')}
+        value={targetIndex}
+        options={targets.map(({ target }, index) => ({
+          id: index,
+          label:
+            faultTargetName(target, (port) => formatPortName(world, port as PortId)) ??
+            t('room:call.everywhere'),
+        }))}
+        onChange={setTargetIndex}
+      />
+    </ModalForm>
   );
 }
 

@@ -3,7 +3,8 @@ import { useTranslation } from 'react-i18next';
 import { type ClientKind, clientKinds, type World } from '#domain';
 import { getClientUserCounts, isInboundMailDelayed, listScoredEvss } from '#domain/selectors';
 import { formatNumber } from '#i18n';
-import { ToneIcon } from '#ui';
+import { Card } from '../../shell/controls/card.tsx';
+import { ToneIcon } from '../../shell/tone.tsx';
 import { compareBrowserLocations } from './browser-access.ts';
 
 interface ClientAccess {
@@ -35,7 +36,7 @@ export function ClientAccessPanel({ world }: { readonly world: World }) {
       <h2 className="app-eyebrow" id="ways-title">
         {t('ways.title')}
       </h2>
-      <div className="app-card ways">
+      <Card className="ways">
         {entries.length === 0 && <p>{t('ways.none')}</p>}
         <ul aria-labelledby="ways-title">
           {entries.map((entry) => (
@@ -49,7 +50,7 @@ export function ClientAccessPanel({ world }: { readonly world: World }) {
             <ToneIcon tone="warning" /> {t('ways.waits')}
           </p>
         )}
-      </div>
+      </Card>
     </section>
   );
 }

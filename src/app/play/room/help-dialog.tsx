@@ -2,8 +2,8 @@ import { useTranslation } from 'react-i18next';
 import { hrefOf } from '../../platform/routes/route.ts';
 import { useSettings } from '../../platform/services.ts';
 import { shortcutActions } from '../../platform/store/shortcuts.ts';
-import { ModalDialog } from '../../shell/confirm-dialog.tsx';
-import { ActionButton, LinkButton } from '../../shell/controls/button.tsx';
+import { LinkButton } from '../../shell/controls/button.tsx';
+import { DialogCloseActions, ModalDialog } from '../../shell/controls/dialog.tsx';
 import { formatKeyName } from '../../shell/key-text.ts';
 import './help-dialog.css';
 
@@ -67,14 +67,11 @@ export function HelpDialog(props: { readonly isChallenge: boolean; readonly onCl
       </dl>
       <p className="app-text">{t('room:rackTools.hint')}</p>
       <p className="app-text">{t('room:help.more')}</p>
-      <div className="app-row app-dialog-actions">
+      <DialogCloseActions kind="primary" onClose={onClose}>
         <LinkButton kind="quiet" href={hrefOf({ screen: 'settings' })}>
           {t('room:help.change')}
         </LinkButton>
-        <ActionButton kind="primary" onPress={onClose}>
-          {t('shell.close')}
-        </ActionButton>
-      </div>
+      </DialogCloseActions>
     </ModalDialog>
   );
 }

@@ -6,8 +6,9 @@ import { computerState, findActiveMaintenanceRun, maintenanceEndTime, rows } fro
 import { formatDuration, translate } from '#i18n';
 import type { Game } from '../../game/game.ts';
 import { usePace } from '../../game/use-frame.ts';
-import { ConfirmDialog } from '../../shell/confirm-dialog.tsx';
 import { ActionButton } from '../../shell/controls/button.tsx';
+import { Card } from '../../shell/controls/card.tsx';
+import { ConfirmDialog } from '../../shell/controls/dialog.tsx';
 
 const formatRemaining = (spanMs: number): string => formatDuration(Math.ceil(spanMs / 1000) * 1000);
 
@@ -48,7 +49,7 @@ export function RunningJobsPanel({ game, world }: { readonly game: Game; readonl
       <h2 className="app-eyebrow" id="jobs-title">
         {t('jobs.title')}
       </h2>
-      <div className="app-card jobs">
+      <Card className="jobs">
         {jobs.map((job) => {
           const name = t('jobs.on', {
             job: job.words,
@@ -75,7 +76,7 @@ export function RunningJobsPanel({ game, world }: { readonly game: Game; readonl
           </div>
         ))}
         <SkipButton game={game} world={world} isToLimit={transitions.length === 0 && jobs.every(isLate)} />
-      </div>
+      </Card>
     </section>
   );
 }

@@ -4,8 +4,8 @@ import { useTranslation } from 'react-i18next';
 import { findAnswerHints, isChallenge, type ObjectiveView } from '#session';
 import type { Game } from '../../game/game.ts';
 import { useHasSeenAnswer } from '../../game/use-seen-answer.ts';
-import { ConfirmDialog } from '../../shell/confirm-dialog.tsx';
 import { ActionButton } from '../../shell/controls/button.tsx';
+import { ConfirmDialog } from '../../shell/controls/dialog.tsx';
 
 /** The button that reveals an objective's next hint. In a graded case, it warns before it gives the answer. */
 export function NextHint(props: {

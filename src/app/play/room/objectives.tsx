@@ -6,6 +6,7 @@ import type { Game } from '../../game/game.ts';
 import { getLocalizedLevelText } from '../../game/level-text.ts';
 import { useThrottledWorld } from '../../game/use-frame.ts';
 import { ActionButton } from '../../shell/controls/button.tsx';
+import { Card } from '../../shell/controls/card.tsx';
 import { GlossaryScope, GlossaryText } from '../../shell/glossary/glossary-text.tsx';
 import { NextHint } from './next-hint.tsx';
 import { ObjectiveChecklist } from './objectives/objective-checklist.tsx';
@@ -35,7 +36,7 @@ export function ObjectivesPanel({
       <h2 className="app-eyebrow" id="objectives-title">
         {t('objectives.title')}
       </h2>
-      <ol className="app-card objectives">
+      <Card as="ol" className="objectives">
         {views.map((view) => (
           <li key={view.id} data-state={getDisplayState(view)}>
             <p className="objective-line">
@@ -65,7 +66,7 @@ export function ObjectivesPanel({
             )}
           </li>
         ))}
-      </ol>
+      </Card>
       {world.goal.incident !== undefined && (
         <ActionButton size="small" onPress={onBriefing}>
           {t('objectives.readBriefing')}

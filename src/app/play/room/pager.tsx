@@ -5,12 +5,14 @@ import type { World } from '#domain';
 import { countAllAffectedUsers } from '#domain/selectors';
 import { formatClock, translate } from '#i18n';
 import type { CompiledLevel } from '#levels';
-import { Card, type StatusTone } from '#ui';
 import type { Game } from '../../game/game.ts';
 import { getLocalizedLevelText } from '../../game/level-text.ts';
 import { useSettings } from '../../platform/services.ts';
 import { announce } from '../../shell/announcements.ts';
 import { PlainButton } from '../../shell/controls/button.tsx';
+import { Card } from '../../shell/controls/card.tsx';
+import { CheckboxField } from '../../shell/controls/choice.tsx';
+import { type StatusTone, ToneIcon } from '../../shell/tone.tsx';
 import { isOnCallLevel } from '../pager/calls.ts';
 import {
   createPagerMessageSelector,
@@ -117,14 +119,14 @@ function MuteManager() {
   const { t } = useTranslation('room');
   const [{ managerMuted }, change] = useSettings();
   return (
-    <label className="pager-mute">
-      <input
-        type="checkbox"
-        checked={managerMuted}
-        onChange={() => change({ managerMuted: !managerMuted })}
-      />
+    <CheckboxField
+      className="pager-mute"
+      size="small"
+      checked={managerMuted}
+      onChange={() => change({ managerMuted: !managerMuted })}
+    >
       {t('pager.muteManager')}
-    </label>
+    </CheckboxField>
   );
 }
 
@@ -139,12 +141,14 @@ const Message = memo(function Message({ game, message, startsAtMs }: MessageProp
   const { t, i18n } = useTranslation('room');
   const lang = message.isTicket ? getLocalizedLevelText(game.session.level, i18n.language)?.lang : undefined;
   return (
-    <Card
-      as="li"
-      tone={tones[message.tone]}
-      title={<span lang={lang}>{message.title}</span>}
-      aside={formatClock(startsAtMs + message.at)}
-    >
+    <Card as="li" className="pager-message" data-tone={message.tone}>
+      <header>
+        <h3>
+          <ToneIcon tone={tones[message.tone]} />
+          <span lang={lang}>{message.title}</span>
+        </h3>
+        <span className="pager-time">{formatClock(startsAtMs + message.at)}</span>
+      </header>
       <p>
         <span className="u-hidden">{t(`pager.kind.${message.tone}`)}: </span>
         <span lang={lang}>{message.body}</span>

@@ -8,7 +8,7 @@ import type { Game } from '../../game/game.ts';
 import { getSelectionStore } from '../../game/selection.ts';
 import { useThrottledWorld } from '../../game/use-frame.ts';
 import { useStore } from '../../platform/store/external-store.ts';
-import { ConfirmDialog } from '../../shell/confirm-dialog.tsx';
+import { ConfirmDialog } from '../../shell/controls/dialog.tsx';
 import { ErrorBoundary } from '../../shell/error-boundary.tsx';
 import { InspectorPanel } from '../inspector/lazy-inspector.tsx';
 import type { PlayScreenPaneId } from '../rack-room/view.ts';

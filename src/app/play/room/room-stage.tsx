@@ -8,7 +8,6 @@ import {
   useState,
 } from 'react';
 import { useTranslation } from 'react-i18next';
-import { SoundCaptions } from '#ui';
 import type { Game } from '../../game/game.ts';
 import { useCompiledLevelTitle } from '../../game/level-text.ts';
 import { useSettings } from '../../platform/services.ts';
@@ -18,6 +17,7 @@ import { SIDE_BY_SIDE_MIN_WIDTH } from '../rack-room/room-layout.tsx';
 import { RoomPane } from '../rack-room/room-pane.tsx';
 import type { PlayScreenPaneId } from '../rack-room/view.ts';
 import { VisiblePanelsContext } from './gradual/visible-panels.ts';
+import { SoundCaptions } from './sound-captions.tsx';
 import type { ClusterDock } from './use-cluster-dock.ts';
 import { useSoundWithCaptions } from './use-sound.ts';
 

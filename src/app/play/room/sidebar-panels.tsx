@@ -2,6 +2,7 @@ import { useTranslation } from 'react-i18next';
 import type { World } from '#domain';
 import { cableStatusAtPort, computerState, rows } from '#domain/selectors';
 import { ActionButton, ToggleButton } from '../../shell/controls/button.tsx';
+import { Card } from '../../shell/controls/card.tsx';
 import { formatPortName, getLinkStateTextKeys } from '../rack-room/port-text.ts';
 import { hasWorkstation, type ScreenId, WORKSTATION_SCREEN } from './screens.ts';
 
@@ -68,7 +69,7 @@ export function WiringSummary({ world, onOpen }: { readonly world: World; readon
       <h2 className="app-eyebrow" id="wiring-summary">
         {t('wiring.title')}
       </h2>
-      <div className="app-card wiring-summary">
+      <Card className="wiring-summary">
         <p>{t('wiring.summary', { count: cables.length })}</p>
         {cables.length > 0 && down.length === 0 && <p className="wiring-all">{t('wiring.allLinked')}</p>}
         {down.length > 0 && (
@@ -87,7 +88,7 @@ export function WiringSummary({ world, onOpen }: { readonly world: World; readon
         <ActionButton size="small" onPress={onOpen}>
           {t('wiring.open')}
         </ActionButton>
-      </div>
+      </Card>
     </section>
   );
 }

@@ -1,10 +1,10 @@
 import { useTranslation } from 'react-i18next';
 import { isRealTime } from '#session';
-import { SegmentedControl } from '#ui';
 import type { Game } from '../../game/game.ts';
 import { usePace, useSessionValue } from '../../game/use-frame.ts';
 import { useStore } from '../../platform/store/external-store.ts';
 import { ActionButton } from '../../shell/controls/button.tsx';
+import { SegmentedControl } from '../../shell/controls/segmented-control.tsx';
 
 const speeds = { paused: 'paused', quarter: 0.25, '1': 1, '10': 10, '60': 60 } as const;
 const speedIds = ['paused', 'quarter', '1', '10', '60'] as const;

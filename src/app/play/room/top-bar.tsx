@@ -10,10 +10,10 @@ import {
 } from '#domain/selectors';
 import { formatNumber, formatPercent } from '#i18n';
 import type { RiskArea, Session } from '#session';
-import { type StatusTone, ToneIcon } from '#ui';
 import type { Game } from '../../game/game.ts';
 import { useCompiledLevelTitle } from '../../game/level-text.ts';
 import { useThrottledWorld, useWorld } from '../../game/use-frame.ts';
+import { type StatusTone, ToneIcon } from '../../shell/tone.tsx';
 import { USER_MS_PER_MINUTE } from '../../shell/user-minutes.ts';
 import { useRiskIndicator } from '../failure-test/use-risk-indicator.ts';
 import { formatSimulatedClock, weekdayKey } from './clock-text.ts';

@@ -1,9 +1,9 @@
 import { useEffect, useState } from 'react';
 import { createGameAudio } from '#audio';
 import { t } from '#i18n';
-import type { SoundCaption } from '#ui';
 import type { Game } from '../../game/game.ts';
 import { useSettings } from '../../platform/services.ts';
+import type { SoundCaption } from './sound-captions.tsx';
 
 const CAPTION_MS = 3500;
 
@@ -36,7 +36,7 @@ export function useSoundWithCaptions({ session, disclosure }: Game): readonly So
     [audio, session],
   );
   useEffect(() => {
-    // Browsers block audio until the first user gesture. Listen in the capture phase, because presses do not bubble.
+    // Browsers block audio until the first user gesture. Capture the events, because presses do not bubble.
     const unlock = () => void audio.unlock();
     document.addEventListener('pointerdown', unlock, true);
     document.addEventListener('keydown', unlock, true);

@@ -19,8 +19,8 @@ const accepted: CommandResult = { ok: true, warnings: [] };
 /** Submits commands until one is rejected. A rejected command is not logged, so Undo never offers it. */
 function submitAll(session: Session, commands: readonly Command[]): CommandResult {
   for (const command of commands) {
-    const verdict = session.query(command);
-    if (!verdict.ok) return verdict;
+    const result = session.query(command);
+    if (!result.ok) return result;
     const isFaultCommand = command.type === 'injectFault' || command.type === 'healFault';
     session.submit(command, isFaultCommand ? 'instructor' : 'trainee:1');
   }
@@ -39,8 +39,8 @@ export function submitFaultRepair(session: Session, { id, fault, target }: Activ
   const heal: readonly Command[] =
     faultSpecs[fault].heal === undefined ? [] : [{ type: 'healFault', fault, target }];
   if (target.kind === 'evs' && faultSpecs[fault].leavesStoresDismounted) {
-    const verdict = submitAll(session, heal);
-    return verdict.ok ? mountStores(session, target.evs) : verdict;
+    const result = submitAll(session, heal);
+    return result.ok ? mountStores(session, target.evs) : result;
   }
   if (target.kind === 'site') return restoreSite(session, heal, target.site);
   // A server stays off after a device failure, so that repair continues below.
@@ -57,20 +57,20 @@ export function submitFaultRepair(session: Session, { id, fault, target }: Activ
   const turnOff: readonly Command[] = isOn() ? [{ type: 'holdPowerButton', device: device.name }] : [];
   const replaceDisk: readonly Command[] =
     fault === 'systemDisk' ? [{ type: 'replaceSystemDisk', node: hit }] : [];
-  const verdict =
+  const result =
     fault === 'power'
       ? reconnectCables(session, id)
       : submitAll(session, [...turnOff, ...heal, ...replaceDisk]);
   const canTurnOn = hasPowerButton(device) && hasPower(session.frame().world, device.id) && !isOn();
-  return verdict.ok && canTurnOn
+  return result.ok && canTurnOn
     ? submitAll(session, [{ type: 'pressPowerButton', device: device.name }])
-    : verdict;
+    : result;
 }
 
 /** Restores a site and turns on its servers, which stay off after a power loss. */
 function restoreSite(session: Session, heal: readonly Command[], site: string): CommandResult {
-  const verdict = submitAll(session, heal);
-  if (!verdict.ok) return verdict;
+  const result = submitAll(session, heal);
+  if (!result.ok) return result;
   const { world } = session.frame();
   const commands = listSiteDevices(world, site)
     .filter(({ deviceKind, switchedOn }) => deviceKind === 'server' && !switchedOn)

@@ -5,8 +5,8 @@ import { LevelErrorList } from '../../game/custom-levels/level-problems.tsx';
 import { navigate } from '../../platform/routes/use-route.ts';
 import { useServices } from '../../platform/services.ts';
 import { afterPaint } from '../../shell/after-paint.ts';
-import { DialogCloseActions, ModalDialog } from '../../shell/confirm-dialog.tsx';
 import { ActionButton } from '../../shell/controls/button.tsx';
+import { DialogActions, DialogCloseActions, ModalDialog } from '../../shell/controls/dialog.tsx';
 import { useResolvedValue } from '../../shell/use-resolved-value.ts';
 import { formatFault } from '../fault-labels.ts';
 import { analyzeRun, listUngradedStoppedServers, type RunAnalysis, SETTLE_MS } from './analyze-run.ts';
@@ -60,7 +60,7 @@ function CreateLabDialog({ run, onClose }: Props) {
           <SaveError error={state} run={analysis.session} />
         )}
       </div>
-      <div className="app-row app-dialog-actions">
+      <DialogActions>
         <ActionButton onPress={onClose}>
           {t(analysis?.causes.length === 0 ? 'app:shell.close' : 'app:shell.cancel')}
         </ActionButton>
@@ -73,7 +73,7 @@ function CreateLabDialog({ run, onClose }: Props) {
             {t('dialog.create')}
           </ActionButton>
         )}
-      </div>
+      </DialogActions>
     </ModalDialog>
   );
 }

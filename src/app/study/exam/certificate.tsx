@@ -1,9 +1,10 @@
-import { type ReactNode, useId, useState } from 'react';
+import { type ReactNode, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { type Exam, type ExamEvidence, formatCertificateNumber } from '#exam';
 import { selectTranslation } from '#i18n';
 import { hrefOf, type Route } from '../../platform/routes/route.ts';
 import { ActionButton, LinkButton } from '../../shell/controls/button.tsx';
+import { InputField } from '../../shell/controls/field.tsx';
 import { useExamPageContext } from './exam-page-context.ts';
 
 /** One practice certificate. It is printed on its own page. */
@@ -75,18 +76,15 @@ export function SelfIssuedCertificate({
   const { t } = useTranslation('exam');
   const { exam } = useExamPageContext();
   const [name, setName] = useState('');
-  const id = useId();
   const tools = (
-    <>
-      <label htmlFor={id}>{t('certificate.name')}</label>
-      <input
-        id={id}
-        value={name}
-        maxLength={60}
-        autoComplete="name"
-        onChange={({ target }) => setName(target.value)}
-      />
-    </>
+    <InputField
+      label={t('certificate.name')}
+      isInline
+      value={name}
+      maxLength={60}
+      autoComplete="name"
+      onChange={setName}
+    />
   );
   return (
     <CertificatePage back={back} tools={tools} isIncomplete={name.trim() === ''}>

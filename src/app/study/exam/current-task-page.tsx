@@ -3,8 +3,10 @@ import { useTranslation } from 'react-i18next';
 import { type ExamAction, type ExamAttempt, type ExamTask, isTaskComplete } from '#exam';
 import { hrefOf } from '../../platform/routes/route.ts';
 import { navigate } from '../../platform/routes/use-route.ts';
-import { ConfirmDialog } from '../../shell/confirm-dialog.tsx';
 import { ActionButton, LinkButton } from '../../shell/controls/button.tsx';
+import { Card } from '../../shell/controls/card.tsx';
+import { CheckboxField } from '../../shell/controls/choice.tsx';
+import { ConfirmDialog } from '../../shell/controls/dialog.tsx';
 import { ErrorBoundary } from '../../shell/error-boundary.tsx';
 import { QuestionView } from '../questions/question.tsx';
 import { useExamPageContext } from './exam-page-context.ts';
@@ -36,7 +38,7 @@ export function CurrentTaskPage(props: {
           <p>{t('run.task', { number: now + 1, all: tasks.length })}</p>
           {time}
         </header>
-        <div className="app-card exam-task">
+        <Card className="exam-task">
           <ErrorBoundary key={task.id} name={t('run.name', { number: now + 1 })}>
             {task.kind === 'room' ? (
               <LabIntro task={task} heading={heading} act={act} />
@@ -55,14 +57,9 @@ export function CurrentTaskPage(props: {
               />
             )}
           </ErrorBoundary>
-          <label className="exam-flag">
-            <input
-              type="checkbox"
-              checked={task.isFlagged}
-              onChange={({ target }) => act({ act: 'flag', isFlagged: target.checked })}
-            />
+          <CheckboxField checked={task.isFlagged} onChange={(isFlagged) => act({ act: 'flag', isFlagged })}>
             {t('run.flag')}
-          </label>
+          </CheckboxField>
           <div className="app-row">
             <ActionButton isDisabled={now === 0} onPress={() => goTo(now - 1)}>
               {t('run.before')}
@@ -75,7 +72,7 @@ export function CurrentTaskPage(props: {
               {t('run.next')}
             </ActionButton>
           </div>
-        </div>
+        </Card>
         <TaskList tasks={tasks} currentIndex={now} onTask={goTo} />
         <div className="app-row">
           <ActionButton onPress={() => setEnding(true)}>{t(keyOf('run.finish'))}</ActionButton>

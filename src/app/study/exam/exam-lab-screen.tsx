@@ -6,8 +6,9 @@ import { hrefOf } from '../../platform/routes/route.ts';
 import { navigate } from '../../platform/routes/use-route.ts';
 import { CurrentObjectiveBar } from '../../play/room/objectives/current-objective-bar.tsx';
 import { GameLayout } from '../../play/room/room-screen.tsx';
-import { ConfirmDialog } from '../../shell/confirm-dialog.tsx';
 import { ActionButton, LinkButton } from '../../shell/controls/button.tsx';
+import { Card } from '../../shell/controls/card.tsx';
+import { ConfirmDialog } from '../../shell/controls/dialog.tsx';
 import { LoadingScreen } from '../../shell/loading-screen.tsx';
 import type { LabTask } from './exam-labs.ts';
 import { useExamPageContext } from './exam-page-context.ts';
@@ -82,13 +83,13 @@ function ExamPanel({ game, onEnd }: PanelProps) {
       <h2 className="app-eyebrow" id="exam-strip">
         {t('run.where')}
       </h2>
-      <div className="app-card exam-strip">
+      <Card className="exam-strip">
         {isOver && <p>{t('run.over')}</p>}
         <div className="app-row">
           <BackToTasks isNext={isOver} />
           {!isOver && <FinishButton game={game} onEnd={onEnd} />}
         </div>
-      </div>
+      </Card>
     </section>
   );
 }

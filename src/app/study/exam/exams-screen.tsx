@@ -6,6 +6,7 @@ import { hrefOf } from '../../platform/routes/route.ts';
 import { CERTIFICATIONS } from '../../platform/routes/study-routes.ts';
 import { useServices } from '../../platform/services.ts';
 import { LinkButton } from '../../shell/controls/button.tsx';
+import { Card } from '../../shell/controls/card.tsx';
 import { useResolvedValue } from '../../shell/use-resolved-value.ts';
 import { type ExamRecord, parseExamRecord } from './exam-record.ts';
 import { examRoute } from './exam-route.ts';
@@ -50,7 +51,7 @@ function ExamRow({ exam, record }: { readonly exam: Exam; readonly record: ExamR
   const text = selectTranslation(exam.text, i18n.language);
   const title = text?.title ?? exam.id;
   return (
-    <li className="app-card">
+    <Card as="li">
       <div>
         <h2>{title}</h2>
         <p>{text?.lead}</p>
@@ -61,6 +62,6 @@ function ExamRow({ exam, record }: { readonly exam: Exam; readonly record: ExamR
       <LinkButton aria-label={`${t('list.open')}: ${title}`} href={hrefOf(examRoute(exam.id))}>
         {t('list.open')}
       </LinkButton>
-    </li>
+    </Card>
   );
 }

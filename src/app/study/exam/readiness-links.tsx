@@ -3,6 +3,7 @@ import { useTranslation } from 'react-i18next';
 import { canOpenRoute } from '../../platform/routes/page-host.ts';
 import { hrefOf } from '../../platform/routes/route.ts';
 import { type Certification, readinessRoute } from '../../platform/routes/study-routes.ts';
+import { Card } from '../../shell/controls/card.tsx';
 import './readiness-links.css';
 
 /** Links to readiness pages. Renders nothing if none of them can be opened. */
@@ -20,11 +21,11 @@ export function ReadinessLinks(props: {
       <ul>
         {exams.map((exam) => (
           <li key={exam}>
-            <a className="app-card" href={hrefOf(readinessRoute(exam))}>
+            <Card as="a" href={hrefOf(readinessRoute(exam))}>
               <strong>{t('exam', { exam })}</strong>
               <span>{t(`certifications.${exam}`)}</span>
               {props.statusOf?.(exam)}
-            </a>
+            </Card>
           </li>
         ))}
       </ul>

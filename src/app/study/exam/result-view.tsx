@@ -17,6 +17,8 @@ import { hrefOf, type Route } from '../../platform/routes/route.ts';
 import { listExamCertifications } from '../../platform/routes/study-routes.ts';
 import { useServices } from '../../platform/services.ts';
 import { ActionButton, LinkButton } from '../../shell/controls/button.tsx';
+import { Card } from '../../shell/controls/card.tsx';
+import { CheckboxField } from '../../shell/controls/choice.tsx';
 import { downloadJson } from '../../shell/download.ts';
 import { ErrorBoundary } from '../../shell/error-boundary.tsx';
 import { QuestionView } from '../questions/question.tsx';
@@ -73,7 +75,7 @@ function Result(props: ResultViewProps) {
           </div>
         </header>
         {lead}
-        <section className="app-card exam-result" data-passed={isPassed}>
+        <Card as="section" className="exam-result" data-passed={isPassed}>
           <p>
             <strong>{t('result.points', { points: result.points })}</strong>
           </p>
@@ -95,7 +97,7 @@ function Result(props: ResultViewProps) {
             {props.actions}
           </div>
           {!isQuiz(exam) && <p className="exam-quiet">{t('result.honest')}</p>}
-        </section>
+        </Card>
         <section aria-labelledby="exam-bars">
           <h2 id="exam-bars">{t('result.objectives')}</h2>
           <ul className="exam-bars">
@@ -137,22 +139,21 @@ function Review({ evidence, partOf, below }: ResultViewProps) {
     <section aria-labelledby="exam-review">
       <h2 id="exam-review">{t('result.review')}</h2>
       {(missed.length > 0 || isFiltered) && (
-        <label className="exam-flag">
-          <input type="checkbox" checked={isFiltered} onChange={() => setFiltered(!isFiltered)} />
+        <CheckboxField className="exam-filter" checked={isFiltered} onChange={setFiltered}>
           {t('result.onlyMissed', { missed: missed.length })}
-        </label>
+        </CheckboxField>
       )}
       <ol className="exam-review">
         {(isFiltered ? missed : tasks).map((task) => {
           const name = t('run.name', { number: tasks.indexOf(task) + 1 });
           return (
-            <li key={task.id} className="app-card">
+            <Card as="li" key={task.id}>
               <h3 className="app-eyebrow">{name}</h3>
               <ErrorBoundary name={name}>
                 <ReviewedTask task={task} evidence={evidence} partOf={partOf} />
               </ErrorBoundary>
               {below?.(task.id)}
-            </li>
+            </Card>
           );
         })}
       </ol>

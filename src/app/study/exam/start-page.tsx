@@ -8,6 +8,7 @@ import { hrefOf } from '../../platform/routes/route.ts';
 import type { CrossTabStore } from '../../platform/store/cross-tab-store.ts';
 import { useStore } from '../../platform/store/external-store.ts';
 import { ActionButton } from '../../shell/controls/button.tsx';
+import { SectionCard } from '../../shell/controls/card.tsx';
 import type { ExamRecord, PastAttemptSummary } from './exam-record.ts';
 import { canStartAttempt, startAttempt } from './exam-record.ts';
 import { examRoute } from './exam-route.ts';
@@ -55,8 +56,7 @@ export function StartPage({
         <p className="app-text">{text?.lead}</p>
         <RetirementNotice />
         <RecordedResult />
-        <section className="app-card exam-rules" aria-labelledby="exam-rules">
-          <h2 id="exam-rules">{t('start.rules')}</h2>
+        <SectionCard className="exam-rules" title={t('start.rules')}>
           <p>{facts}</p>
           <ul>
             <li>{t('start.time', { minutes: exam.minutes })}</li>
@@ -76,7 +76,7 @@ export function StartPage({
             {isGraded && !isOneSitting && <p>{attempts}</p>}
             {isGraded && isOneSitting && !canStart && <p>{t('lms.sittingUsed')}</p>}
           </div>
-        </section>
+        </SectionCard>
         <p className="exam-quiet">{t('start.honest')}</p>
         {past.length > 0 && <PastResults exam={exam} past={past} />}
       </main>
@@ -94,13 +94,12 @@ function RecordedResult() {
   const points = Math.round(grade * 10);
   const isPassed = status === 'incomplete' ? meetsPassingScore({ points }) : status === 'passed';
   return (
-    <section className="app-card exam-result" data-passed={isPassed} aria-labelledby="exam-recorded">
-      <h2 id="exam-recorded">{t('lms.recorded')}</h2>
+    <SectionCard className="exam-result" data-passed={isPassed} title={t('lms.recorded')}>
       <p>
         <strong>{t('result.points', { points })}</strong>
       </p>
       <p>{t(isPassed ? 'result.passed' : 'result.failed')}</p>
-    </section>
+    </SectionCard>
   );
 }
 

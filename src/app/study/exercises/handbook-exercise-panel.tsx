@@ -5,6 +5,7 @@ import { handbookDemos, runDemoSteps } from '../../handbook/demos/handbook-demos
 import { HandbookMarkdown } from '../../handbook/handbook-markdown.tsx';
 import type { HandbookPageMetadata } from '../../handbook/pages.ts';
 import { clearNotices, showNotice } from '../../play/rack-room/notices.ts';
+import { Card } from '../../shell/controls/card.tsx';
 import type { Exercise } from './exercise-request.ts';
 import { exerciseToScenarioLab } from './exercise-steps.ts';
 import { SuggestedAction } from './suggested-action.tsx';
@@ -31,7 +32,7 @@ export function HandbookExercisePanel({
       <h2 className="app-eyebrow" id="try-page">
         {t(`page.${page.id}.title`)}
       </h2>
-      <div className="app-card try-panel">
+      <Card className="try-panel">
         <h3>{t('exercise.start')}</h3>
         <HandbookMarkdown text={t(`room.${page.room}.state`)} />
         <h3>{t('exercise.acts')}</h3>
@@ -45,7 +46,7 @@ export function HandbookExercisePanel({
             />
           ))}
         </ol>
-      </div>
+      </Card>
     </section>
   );
 }

@@ -3,6 +3,7 @@ import { useTranslation } from 'react-i18next';
 import type { ExamQuestion } from '#exam';
 import { selectTranslation } from '#i18n';
 import { createStepRunner, type LabDefinition, previewStepCommands, type ScenarioStep } from '#scenarios';
+import { Card } from '../../shell/controls/card.tsx';
 import { CaseStudyPanel } from '../questions/case-study-panel.tsx';
 import { describeStep } from '../questions/describe-step.ts';
 import { Exhibit } from '../questions/exhibit/exhibit.tsx';
@@ -39,7 +40,7 @@ export function QuestionExercisePanel({
       <h2 className="app-eyebrow" id="try-question">
         {t('try.question')}
       </h2>
-      <div className="app-card try-panel">
+      <Card className="try-panel">
         {text?.story !== undefined && <CaseStudyPanel story={text.story} isOpen={false} />}
         <QuestionStem text={text?.question} />
         {/* A picture would only repeat what the exercise itself shows. */}
@@ -68,7 +69,7 @@ export function QuestionExercisePanel({
             </ul>
           </>
         )}
-      </div>
+      </Card>
     </section>
   );
 }

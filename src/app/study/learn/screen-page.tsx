@@ -3,6 +3,7 @@ import { useEffect, useId, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { isMotionReduced } from '#ui';
 import type { ModuleRoute } from '../../platform/routes/module-route.ts';
+import { ChoiceInput } from '../../shell/controls/input.tsx';
 import { GlossaryScope, GlossaryText } from '../../shell/glossary/glossary-text.tsx';
 import { localize } from '../../shell/module-title.ts';
 import type { ScreenPhase } from './figure-props.ts';
@@ -119,7 +120,7 @@ function Options(props: {
             className="question-option"
             data-state={props.showsKey ? stateOf(id, right) : undefined}
           >
-            <input
+            <ChoiceInput
               type="radio"
               name={name}
               value={id}
@@ -138,11 +139,11 @@ function Options(props: {
 function Result({ question, chosen }: { readonly question: ModuleQuestion; readonly chosen: string }) {
   const { t } = useTranslation('learn');
   const key = question.options.find(({ right }) => right);
-  const verdict = chosen === key?.id ? 'correct' : chosen === '' ? 'shown' : 'incorrect';
+  const outcome = chosen === key?.id ? 'correct' : chosen === '' ? 'shown' : 'incorrect';
   return (
     <>
-      <p className="learn-verdict" data-verdict={verdict}>
-        {t(`verdict.${verdict}`, { answer: key && localize(key.text) })}
+      <p className="learn-outcome" data-outcome={outcome}>
+        {t(`outcome.${outcome}`, { answer: key && localize(key.text) })}
       </p>
       <p>
         <GlossaryText text={localize(question.explanation)} />

@@ -5,6 +5,7 @@ import { loadTranslations } from '#i18n';
 import { lazyView } from '#ui';
 import type { PageId } from '../../handbook/pages.ts';
 import type { ModuleRoute } from '../../platform/routes/module-route.ts';
+import { Card } from '../../shell/controls/card.tsx';
 import { ErrorBoundary } from '../../shell/error-boundary.tsx';
 import { GlossaryScope, GlossaryText } from '../../shell/glossary/glossary-text.tsx';
 import { localize } from '../../shell/module-title.ts';
@@ -30,12 +31,12 @@ export function TodayPage(props: {
       <h1>{t('today.title')}</h1>
       <GlossaryScope texts={COMPARISONS.map((key) => localize(today[key]))}>
         {COMPARISONS.map((key) => (
-          <section key={key} className="app-card">
+          <Card as="section" key={key}>
             <h2>{t(`today.${key}`)}</h2>
             <p>
               <GlossaryText text={localize(today[key])} />
             </p>
-          </section>
+          </Card>
         ))}
       </GlossaryScope>
       <PageButtons route={props.route} action={props.next} />

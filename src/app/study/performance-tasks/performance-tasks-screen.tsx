@@ -9,6 +9,7 @@ import { useServices } from '../../platform/services.ts';
 import type { CrossTabStore } from '../../platform/store/cross-tab-store.ts';
 import { useStore } from '../../platform/store/external-store.ts';
 import { LinkButton } from '../../shell/controls/button.tsx';
+import { Card } from '../../shell/controls/card.tsx';
 import { LoadingScreen } from '../../shell/loading-screen.tsx';
 import { NoticePage } from '../../shell/notice-page.tsx';
 import { useResolvedValue } from '../../shell/use-resolved-value.ts';
@@ -76,10 +77,10 @@ function TaskList(props: { readonly solved: CrossTabStore<readonly string[]> }) 
             </h2>
             <ul>
               {tasks.map(({ id, titles, minutes }) => (
-                <li key={id} className="app-card" data-solved={solved.includes(id)}>
+                <Card as="li" key={id} data-solved={solved.includes(id)}>
                   <a href={hrefOf(taskRoute(id))}>{selectTranslation(titles, i18n.language)}</a>
                   <span>{solved.includes(id) ? `✓ ${t('task.solved')}` : t('run.minutes', { minutes })}</span>
-                </li>
+                </Card>
               ))}
             </ul>
           </section>

@@ -5,8 +5,8 @@ import { gradeTask, type TaskResult } from '#session';
 import type { Game } from '../../game/game.ts';
 import { hrefOf } from '../../platform/routes/route.ts';
 import type { CrossTabStore } from '../../platform/store/cross-tab-store.ts';
-import { ConfirmDialog, ModalDialog } from '../../shell/confirm-dialog.tsx';
 import { ActionButton, LinkButton } from '../../shell/controls/button.tsx';
+import { ConfirmDialog, DialogActions, ModalDialog } from '../../shell/controls/dialog.tsx';
 import type { LabSource } from '../exam/exam-labs.ts';
 import { OpenLab } from '../exam/open-lab.tsx';
 import { TaskResultView } from '../exam/task/task-result.tsx';
@@ -74,7 +74,7 @@ function PracticeTask(props: PracticeTaskProps & { readonly game: Game; readonly
         >
           <TaskResultView level={game.session.level} result={result} />
 
-          <div className="app-row app-dialog-actions">
+          <DialogActions>
             <ActionButton onPress={() => setResult(null)}>
               {t(result.isSolved ? 'app:shell.close' : 'task.keepWorking')}
             </ActionButton>
@@ -88,7 +88,7 @@ function PracticeTask(props: PracticeTaskProps & { readonly game: Game; readonly
             ) : (
               <ActionButton onPress={onRestart}>{t('task.restart')}</ActionButton>
             )}
-          </div>
+          </DialogActions>
         </ModalDialog>
       )}
     </TaskWorkspace>

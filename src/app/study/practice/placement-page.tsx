@@ -5,8 +5,9 @@ import { createQuiz, type Quiz } from '../../platform/progress/quiz.ts';
 import { type ObjectiveReadiness, READINESS_RULES } from '../../platform/progress/readiness.ts';
 import { CERTIFICATIONS } from '../../platform/routes/study-routes.ts';
 import { useStore } from '../../platform/store/external-store.ts';
-import { ConfirmDialog } from '../../shell/confirm-dialog.tsx';
 import { ActionButton } from '../../shell/controls/button.tsx';
+import { Card } from '../../shell/controls/card.tsx';
+import { ConfirmDialog } from '../../shell/controls/dialog.tsx';
 import { ReadinessLinks } from '../exam/readiness-links.tsx';
 import { NextSteps } from './next-steps.tsx';
 import { QuizReview, QuizScore } from './quiz-review.tsx';
@@ -33,7 +34,7 @@ export function PlacementPage({ stores }: { readonly stores: StudyStores }) {
   if (quiz !== null) return <QuizRunner stores={stores} kind="placement" quiz={quiz} />;
   return (
     <StudyPage title={t('placement.title')}>
-      <section className="app-card study-card">
+      <Card as="section" className="study-card">
         <ul className="study-bullets">
           <li>{t('placement.length', { questions: draw(0).length })}</li>
           <li>{t('placement.noGuessing')}</li>
@@ -45,7 +46,7 @@ export function PlacementPage({ stores }: { readonly stores: StudyStores }) {
             {t('placement.start')}
           </ActionButton>
         </div>
-      </section>
+      </Card>
     </StudyPage>
   );
 }
@@ -102,13 +103,13 @@ function PlanGroup(props: {
       <p className="app-text">{t(`plan.${group}.lead`)}</p>
       <ol className="study-stack">
         {objectives.map((readiness) => (
-          <li key={readiness.objective.id} className="app-card study-objective">
+          <Card as="li" key={readiness.objective.id} className="study-objective">
             <header>
               <h3>{nameOf(readiness.objective.id)}</h3>
               <span className="study-quiet">{t('exam', { exam: readiness.objective.exam })}</span>
             </header>
             <NextSteps stores={stores} readiness={readiness} />
-          </li>
+          </Card>
         ))}
       </ol>
     </section>

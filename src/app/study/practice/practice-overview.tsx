@@ -15,6 +15,7 @@ import {
 import { navigate } from '../../platform/routes/use-route.ts';
 import { useStore } from '../../platform/store/external-store.ts';
 import { ActionButton } from '../../shell/controls/button.tsx';
+import { Card } from '../../shell/controls/card.tsx';
 import { ReadinessLinks } from '../exam/readiness-links.tsx';
 import { getNextQuestionRoute, getPracticeQueue } from './practice-queue.ts';
 import { useObjectiveName, useReadinessInput } from './study-hooks.ts';
@@ -62,9 +63,9 @@ export function PracticeOverview({ stores }: { readonly stores: StudyStores }) {
         </section>
         <div className="study-cards">
           <QuizCard stores={stores} />
-          <Card title={t('overview.tasksTitle')} text={t('overview.tasks')}>
+          <ActivityCard title={t('overview.tasksTitle')} text={t('overview.tasks')}>
             <RouteButton route={TASKS_ROUTE}>{t('overview.openTasks')}</RouteButton>
-          </Card>
+          </ActivityCard>
           {!isPlacementFirst && placementCard}
         </div>
         <ReadinessLinks certifications={CERTIFICATIONS} statusOf={statusOf} />
@@ -97,18 +98,18 @@ function ObjectiveQueues({ schedule }: { readonly schedule: ReviewSchedule }) {
   );
 }
 
-function Card(props: {
+function ActivityCard(props: {
   readonly title: string;
   readonly text: string;
   readonly isFeatured?: boolean;
   readonly children: ReactNode;
 }) {
   return (
-    <section className="app-card study-card" data-featured={props.isFeatured}>
+    <Card as="section" className="study-card" data-featured={props.isFeatured}>
       <h2>{props.title}</h2>
       <p>{props.text}</p>
       <div className="app-row">{props.children}</div>
-    </section>
+    </Card>
   );
 }
 
@@ -118,7 +119,7 @@ function PlacementCard(props: { readonly placement: Quiz | null; readonly isFeat
   const isFinished = placement?.isFinished === true;
   const action = isFinished ? 'overview.viewPlan' : placement ? 'placement.resume' : 'overview.takePlacement';
   return (
-    <Card
+    <ActivityCard
       title={t('placement.title')}
       text={t(isFinished ? 'overview.placementDone' : 'overview.placementNew')}
       isFeatured={isFeatured}
@@ -126,7 +127,7 @@ function PlacementCard(props: { readonly placement: Quiz | null; readonly isFeat
       <RouteButton route={PLACEMENT_ROUTE} kind={isFeatured ? 'primary' : undefined}>
         {t(action)}
       </RouteButton>
-    </Card>
+    </ActivityCard>
   );
 }
 
@@ -134,14 +135,14 @@ function QuizCard({ stores }: { readonly stores: StudyStores }) {
   const { t } = useTranslation('study');
   const quiz = useStore(stores.quiz);
   return (
-    <Card title={t('quiz.title')} text={t('overview.quiz')}>
+    <ActivityCard title={t('quiz.title')} text={t('overview.quiz')}>
       <RouteButton route={QUIZ_SETUP_ROUTE}>{t('overview.createQuiz')}</RouteButton>
       {quiz !== null && (
         <RouteButton route={QUIZ_ROUTE}>
           {t(quiz.isFinished ? 'quiz.lastResults' : 'quiz.resume')}
         </RouteButton>
       )}
-    </Card>
+    </ActivityCard>
   );
 }
 
@@ -158,7 +159,7 @@ function QueueRow(props: {
   const [due, fresh] = [queue.due.length, queue.fresh.length];
   const label = t(due + fresh > 0 ? 'start' : 'nothing');
   return (
-    <li className="app-card practice-row">
+    <Card as="li" className="practice-row">
       <div>
         <strong>{name}</strong>
         <p className="study-quiet">{t('standing', { due, fresh, known: queue.known })}</p>
@@ -171,6 +172,6 @@ function QueueRow(props: {
       >
         {label}
       </ActionButton>
-    </li>
+    </Card>
   );
 }

@@ -1,6 +1,8 @@
-import { type FormEvent, type ReactNode, useEffect, useRef } from 'react';
+import { type ReactNode, useEffect, useRef } from 'react';
 import { type Answer, type ExamQuestion, isCompleteAnswer } from '#exam';
 import { ActionButton } from '../../shell/controls/button.tsx';
+import { Card } from '../../shell/controls/card.tsx';
+import { Form } from '../../shell/controls/form.tsx';
 import { ErrorBoundary } from '../../shell/error-boundary.tsx';
 import { QuestionView } from '../questions/question.tsx';
 
@@ -31,12 +33,8 @@ export function QuestionForm(props: QuestionFormProps) {
     if (!isGraded) window.scrollTo(0, 0);
     (isGraded ? submitButton : heading).current?.focus();
   }, [isGraded]);
-  const submit = (event: FormEvent) => {
-    event.preventDefault();
-    if (canSubmit) props.onSubmit();
-  };
   return (
-    <form className="app-card practice-question" onSubmit={submit}>
+    <Card as={Form} className="practice-question" onSubmit={props.onSubmit}>
       <ErrorBoundary name={props.name}>
         <QuestionView
           item={item}
@@ -54,6 +52,6 @@ export function QuestionForm(props: QuestionFormProps) {
         </ActionButton>
         {props.children}
       </div>
-    </form>
+    </Card>
   );
 }

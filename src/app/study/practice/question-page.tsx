@@ -7,6 +7,7 @@ import { getAnswerGrade } from '../../platform/progress/answer-history.ts';
 import { PRACTICE_ROUTE } from '../../platform/routes/study-routes.ts';
 import { navigate } from '../../platform/routes/use-route.ts';
 import { ActionButton } from '../../shell/controls/button.tsx';
+import { Card } from '../../shell/controls/card.tsx';
 import { LoadingScreen } from '../../shell/loading-screen.tsx';
 import { useResolvedValue } from '../../shell/use-resolved-value.ts';
 import { QuestionView } from '../questions/question.tsx';
@@ -65,7 +66,7 @@ function RetiredQuestion({ item, route, seed }: InactiveQuestionProps & { readon
   const heading = useRef<HTMLHeadingElement>(null);
   const isAnswered = route.answer.length > 0;
   const successor = stock.successors?.[item.id];
-  const verdict = isCorrectAnswer(item, route.answer) ? 'practice:right' : 'practice:wrong';
+  const feedbackKey = isCorrectAnswer(item, route.answer) ? 'practice:right' : 'practice:wrong';
   const check = () => {
     navigate(questionRoute({ ...route, answer: chosen }), 'replace');
     heading.current?.focus({ preventScroll: true });
@@ -88,7 +89,7 @@ function RetiredQuestion({ item, route, seed }: InactiveQuestionProps & { readon
             <RouteButton route={PRACTICE_ROUTE}>{t('toPractice')}</RouteButton>
           </div>
         </div>
-        <div className="app-card practice-question">
+        <Card className="practice-question">
           <QuestionView
             item={item}
             seed={seed}
@@ -96,7 +97,7 @@ function RetiredQuestion({ item, route, seed }: InactiveQuestionProps & { readon
             isExplained={isAnswered}
             {...(isAnswered ? { answer: route.answer } : { answer: chosen, onAnswer: setChosen })}
           />
-          <p role="status">{isAnswered && t(verdict)}</p>
+          <p role="status">{isAnswered && t(feedbackKey)}</p>
           {!isAnswered && (
             <div className="app-row">
               <ActionButton isDisabled={chosen.length === 0} onPress={check}>
@@ -104,7 +105,7 @@ function RetiredQuestion({ item, route, seed }: InactiveQuestionProps & { readon
               </ActionButton>
             </div>
           )}
-        </div>
+        </Card>
       </main>
     </div>
   );

@@ -2,6 +2,7 @@ import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { QuizKind } from '../../platform/progress/quiz.ts';
 import { ActionButton, PlainButton } from '../../shell/controls/button.tsx';
+import { Card } from '../../shell/controls/card.tsx';
 import { ErrorBoundary } from '../../shell/error-boundary.tsx';
 import { QuestionView } from '../questions/question.tsx';
 import { useObjectiveName, useRevealedKey } from './study-hooks.ts';
@@ -23,11 +24,11 @@ export function QuizScore(props: {
   const { t } = useTranslation('study');
   const [correct, total] = [countCorrect(props.answers), props.answers.length];
   return (
-    <section className="app-card study-card" data-featured>
+    <Card as="section" className="study-card" data-featured>
       <h2>{t('review.score', { correct, total })}</h2>
       {correct < total && <p>{t('review.scheduled')}</p>}
       {props.children}
-    </section>
+    </Card>
   );
 }
 
@@ -78,7 +79,7 @@ function ReviewedQuestion(
   const nameOf = useObjectiveName();
   useRevealedKey(props.stores, item.id, isExpanded);
   return (
-    <li className="app-card study-reviewed">
+    <Card as="li" className="study-reviewed">
       <PlainButton aria-expanded={isExpanded} onPress={props.onToggle}>
         <span>
           <strong>{props.name}</strong> · {nameOf(item.objective)}
@@ -92,6 +93,6 @@ function ReviewedQuestion(
           <QuestionView item={item} answer={answer} seed={props.seed} isExplained />
         </ErrorBoundary>
       )}
-    </li>
+    </Card>
   );
 }

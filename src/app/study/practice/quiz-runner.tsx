@@ -8,8 +8,8 @@ import {
   type QuizKind,
 } from '../../platform/progress/quiz.ts';
 import { PRACTICE_ROUTE } from '../../platform/routes/study-routes.ts';
-import { ConfirmDialog } from '../../shell/confirm-dialog.tsx';
 import { ActionButton } from '../../shell/controls/button.tsx';
+import { ConfirmDialog } from '../../shell/controls/dialog.tsx';
 import { QuestionForm } from './question-form.tsx';
 import { useRevealedKey } from './study-hooks.ts';
 import { RouteButton } from './study-page.tsx';

@@ -1,19 +1,32 @@
 import { stock } from 'virtual:items';
-import { type FormEvent, useId, useState } from 'react';
+import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { createRandomSeed } from '../../game/random-seed.ts';
 import { createQuiz, type QuizSettings } from '../../platform/progress/quiz.ts';
 import { CERTIFICATIONS, QUIZ_ROUTE } from '../../platform/routes/study-routes.ts';
 import { navigate } from '../../platform/routes/use-route.ts';
 import { useStore } from '../../platform/store/external-store.ts';
-import { ConfirmDialog } from '../../shell/confirm-dialog.tsx';
 import { ActionButton } from '../../shell/controls/button.tsx';
+import { Card } from '../../shell/controls/card.tsx';
+import { CheckboxField, FieldGroup, RadioGroupField } from '../../shell/controls/choice.tsx';
+import { ConfirmDialog } from '../../shell/controls/dialog.tsx';
+import { Form } from '../../shell/controls/form.tsx';
 import { drawQuizQuestions, listQuizCandidates } from './select-questions.ts';
 import { useObjectiveName, useStudyRecords } from './study-hooks.ts';
 import { RouteButton, StudyPage } from './study-page.tsx';
 import { dispatchQuizAction, type StudyStores } from './study-stores.ts';
 
 const LENGTHS = [5, 10, 20, 40];
+const FILTERS = ['all', 'unseen', 'missed'] as const;
+const FEEDBACK_MODES = ['each', 'end'] as const;
+
+const eyebrow = (text: string) => <span className="app-eyebrow">{text}</span>;
+
+const withCount = (label: string, count: number) => (
+  <span className="study-counted">
+    <span>{label}</span> <span className="study-quiet">{count}</span>
+  </span>
+);
 
 /** The form that creates a custom quiz. */
 export function QuizSetupPage({ stores }: { readonly stores: StudyStores }) {
@@ -52,8 +65,7 @@ export function QuizSetupPage({ stores }: { readonly stores: StudyStores }) {
     void stores.quiz.change(() => quiz);
     navigate(QUIZ_ROUTE);
   };
-  const submit = (event: FormEvent) => {
-    event.preventDefault();
+  const submit = () => {
     if (isRunning) setReplacing(true);
     else start();
   };
@@ -66,8 +78,8 @@ export function QuizSetupPage({ stores }: { readonly stores: StudyStores }) {
           <RouteButton route={QUIZ_ROUTE}>{t('quiz.resume')}</RouteButton>
         </div>
       )}
-      <form className="study-setup" onSubmit={submit}>
-        <div className="app-card study-card">
+      <Form className="study-setup" onSubmit={submit}>
+        <Card className="study-card">
           <h2>{t('setup.objectives')}</h2>
           <div className="app-row">
             <ActionButton size="small" onPress={() => update({ objectives: null })}>
@@ -78,42 +90,38 @@ export function QuizSetupPage({ stores }: { readonly stores: StudyStores }) {
             </ActionButton>
           </div>
           {CERTIFICATIONS.map((exam) => (
-            <fieldset key={exam}>
-              <legend className="app-eyebrow">{t('exam', { exam })}</legend>
+            <FieldGroup key={exam} label={eyebrow(t('exam', { exam }))}>
               {stock.objectives
                 .filter((objective) => objective.exam === exam)
                 .map(({ id }) => (
-                  <label key={id}>
-                    <input type="checkbox" checked={selected.includes(id)} onChange={() => toggle(id)} />
-                    <span>{nameOf(id)}</span>{' '}
-                    <span className="study-quiet">{countWith({ objectives: [id] })}</span>
-                  </label>
+                  <CheckboxField key={id} checked={selected.includes(id)} onChange={() => toggle(id)}>
+                    {withCount(nameOf(id), countWith({ objectives: [id] }))}
+                  </CheckboxField>
                 ))}
-            </fieldset>
+            </FieldGroup>
           ))}
-        </div>
-        <div className="app-card study-card">
-          <RadioGroup
-            legend={t('setup.filter')}
-            values={['all', 'unseen', 'missed'] as const}
-            selected={settings.filter}
-            labelOf={(filter) => t(`setup.filters.${filter}`)}
-            countOf={(filter) => countWith({ filter })}
-            onSelect={(filter) => update({ filter })}
+        </Card>
+        <Card className="study-card">
+          <RadioGroupField
+            label={eyebrow(t('setup.filter'))}
+            options={FILTERS.map((id) => ({
+              id,
+              label: withCount(t(`setup.filters.${id}`), countWith({ filter: id })),
+            }))}
+            value={settings.filter}
+            onChange={(filter) => update({ filter })}
           />
-          <RadioGroup
-            legend={t('setup.length')}
-            values={LENGTHS}
-            selected={settings.length}
-            labelOf={(count) => t('setup.questions', { count })}
-            onSelect={(length) => update({ length })}
+          <RadioGroupField
+            label={eyebrow(t('setup.length'))}
+            options={LENGTHS.map((count) => ({ id: count, label: t('setup.questions', { count }) }))}
+            value={settings.length}
+            onChange={(length) => update({ length })}
           />
-          <RadioGroup
-            legend={t('setup.feedback')}
-            values={['each', 'end'] as const}
-            selected={settings.feedback}
-            labelOf={(mode) => t(`setup.feedbackModes.${mode}`)}
-            onSelect={(feedback) => update({ feedback })}
+          <RadioGroupField
+            label={eyebrow(t('setup.feedback'))}
+            options={FEEDBACK_MODES.map((id) => ({ id, label: t(`setup.feedbackModes.${id}`) }))}
+            value={settings.feedback}
+            onChange={(feedback) => update({ feedback })}
           />
           <p role="status">
             {available > 0 ? summary : t(`setup.empty.${hasObjectives ? settings.filter : 'all'}`)}
@@ -126,8 +134,8 @@ export function QuizSetupPage({ stores }: { readonly stores: StudyStores }) {
               <ActionButton onPress={() => update({ filter: 'all' })}>{t('setup.includeAll')}</ActionButton>
             )}
           </div>
-        </div>
-      </form>
+        </Card>
+      </Form>
       {isReplacing && (
         <ConfirmDialog
           title={t('quiz.replaceTitle')}
@@ -138,32 +146,5 @@ export function QuizSetupPage({ stores }: { readonly stores: StudyStores }) {
         />
       )}
     </StudyPage>
-  );
-}
-
-function RadioGroup<T extends string | number>(props: {
-  readonly legend: string;
-  readonly values: readonly T[];
-  readonly selected: T;
-  readonly labelOf: (value: T) => string;
-  readonly countOf?: (value: T) => number;
-  readonly onSelect: (value: T) => void;
-}) {
-  const name = useId();
-  return (
-    <fieldset>
-      <legend className="app-eyebrow">{props.legend}</legend>
-      {props.values.map((value) => (
-        <label key={value}>
-          <input
-            type="radio"
-            name={name}
-            checked={value === props.selected}
-            onChange={() => props.onSelect(value)}
-          />
-          <span>{props.labelOf(value)}</span> <span className="study-quiet">{props.countOf?.(value)}</span>
-        </label>
-      ))}
-    </fieldset>
   );
 }

@@ -10,6 +10,7 @@ import {
 import { hrefOf } from '../../platform/routes/route.ts';
 import { type Certification, PLACEMENT_ROUTE } from '../../platform/routes/study-routes.ts';
 import { useStore } from '../../platform/store/external-store.ts';
+import { Card } from '../../shell/controls/card.tsx';
 import { examRoute } from '../exam/exam-route.ts';
 import { useDateTimeFormatter } from '../exam/exam-summary.ts';
 import { RetirementNotice } from '../exam/retirement-notice.tsx';
@@ -43,12 +44,12 @@ export function ReadinessPage(props: {
       eyebrow={t(`certifications.${certification}`)}
     >
       <RetirementNotice />
-      <section className="app-card study-card" data-featured data-rating={status}>
+      <Card as="section" className="study-card" data-featured data-rating={status}>
         <h2>{t(`readiness.status.${status}.title`)}</h2>
         <p className="app-text">{t(`readiness.status.${status}.body`, formatRules())}</p>
         <Evidence readiness={readiness} />
         <p className="study-quiet">{t('readiness.noPrediction')}</p>
-      </section>
+      </Card>
       <section className="study-stack">
         <h2>{t('readiness.next')}</h2>
         <Recommendation stores={stores} readiness={readiness} />
@@ -129,22 +130,22 @@ function Recommendation(props: { readonly stores: StudyStores; readonly readines
   const placement = useStore(props.stores.placement);
   if (status === 'notStarted' && placement?.isFinished !== true)
     return (
-      <div className="app-card study-objective">
+      <Card className="study-objective">
         <p>{t('overview.placementNew')}</p>
         <div className="app-row">
           <RouteButton route={PLACEMENT_ROUTE} kind="primary">
             {t(placement === null ? 'overview.takePlacement' : 'placement.resume')}
           </RouteButton>
         </div>
-      </div>
+      </Card>
     );
   if (focus !== null)
     return (
-      <div className="app-card study-objective">
+      <Card className="study-objective">
         <h3>{nameOf(focus.objective.id)}</h3>
         <p>{t(`readiness.focus.${focus.rating}`)}</p>
         <NextSteps stores={props.stores} readiness={focus} />
-      </div>
+      </Card>
     );
   if (status === 'strong' || practiceExam === null) return <p>{t('readiness.studyOutside')}</p>;
   return (
@@ -167,7 +168,7 @@ function ObjectiveRow(props: { readonly stores: StudyStores; readonly readiness:
     t('readiness.completedLabs', { completed: completedLabs.length, labs: labs.length }),
   ];
   return (
-    <li className="app-card study-objective" data-rating={rating}>
+    <Card as="li" className="study-objective" data-rating={rating}>
       <header>
         <h3>{name}</h3>
         <span className="study-badge" data-rating={rating}>
@@ -188,6 +189,6 @@ function ObjectiveRow(props: { readonly stores: StudyStores; readonly readiness:
         <p>{t('readiness.relearning', { count: relearning, days: READINESS_RULES.recallDays })}</p>
       )}
       <NextSteps {...props} />
-    </li>
+    </Card>
   );
 }

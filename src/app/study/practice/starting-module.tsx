@@ -2,6 +2,7 @@ import { useTranslation } from 'react-i18next';
 import { getModuleStep } from '../../platform/progress/learning-path.ts';
 import { type PlacementAnswer, suggestStartingModule } from '../../platform/progress/starting-module.ts';
 import { StepLink } from '../../shell/continue-link.tsx';
+import { Card } from '../../shell/controls/card.tsx';
 import { formatModuleTitle } from '../../shell/module-title.ts';
 import '../../shell/next-card.css';
 
@@ -11,7 +12,7 @@ export function StartingModuleCard({ answers }: { readonly answers: readonly Pla
   const { module, reason } = suggestStartingModule(answers);
   if (module === undefined) return null;
   return (
-    <section className="app-card next-card" aria-labelledby="starting-module">
+    <Card as="section" className="next-card" aria-labelledby="starting-module">
       <div>
         <h2 className="app-eyebrow" id="starting-module">
           {t('placement.title')}
@@ -20,6 +21,6 @@ export function StartingModuleCard({ answers }: { readonly answers: readonly Pla
         <p>{t(`placement.${reason}`)}</p>
       </div>
       <StepLink step={getModuleStep(module, 'introduction')} kind="primary" />
-    </section>
+    </Card>
   );
 }

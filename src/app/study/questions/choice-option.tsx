@@ -1,5 +1,6 @@
 import { useTranslation } from 'react-i18next';
 import type { Answer, ExamQuestion, QuestionText } from '#exam';
+import { ChoiceInput } from '../../shell/controls/input.tsx';
 
 export interface AnswerOptionProps {
   readonly item: ExamQuestion;
@@ -24,14 +25,14 @@ export function ChoiceOption(props: AnswerOptionProps & { readonly name: string 
   const isChosen = chosenAt !== -1;
   const rightAt = item.kind === 'sequence' ? item.options.indexOf(option) : null;
   const isRight = rightAt === null ? option.isRight : rightAt === chosenAt;
-  const verdict = isRight ? 'right' : isChosen ? 'wrong' : 'other';
+  const state = isRight ? 'right' : isChosen ? 'wrong' : 'other';
   const choose = () => {
     if (item.kind === 'single') return onAnswer?.([id]);
     onAnswer?.(isChosen ? answer.filter((other) => other !== id) : [...answer, id]);
   };
   return (
-    <label className="question-option" data-state={isExplained ? verdict : undefined}>
-      <input
+    <label className="question-option" data-state={isExplained ? state : undefined}>
+      <ChoiceInput
         type={item.kind === 'single' ? 'radio' : 'checkbox'}
         name={name}
         value={id}

@@ -1,5 +1,6 @@
 import { useTranslation } from 'react-i18next';
 import type { ExamQuestion, QuestionText } from '#exam';
+import { SelectInput } from '../../shell/controls/input.tsx';
 import type { AnswerOptionProps } from './choice-option.tsx';
 
 interface PartnerProps {
@@ -45,19 +46,15 @@ export function MatchingOption(props: AnswerOptionProps & PartnerProps) {
     >
       <span className="question-pair">
         <span>{text?.options[id]}</span>
-        <select
-          className="app-select"
+        <SelectInput
           value={chosen}
           disabled={onAnswer === undefined}
-          onChange={(event) => choose(event.target.value)}
-        >
-          <option value="">{t('noPartner')}</option>
-          {partners.map((partner) => (
-            <option key={partner.id} value={partner.id}>
-              {formatPartner(props, partner.id)}
-            </option>
-          ))}
-        </select>
+          options={[
+            { id: '', label: t('noPartner') },
+            ...partners.map((partner) => ({ id: partner.id, label: formatPartner(props, partner.id) })),
+          ]}
+          onChange={choose}
+        />
         {isExplained && (
           <small>
             <strong>{formatPartner(props, id)}</strong> {text?.why[id]}

@@ -1,5 +1,4 @@
 import { moduleIndex } from 'virtual:learning-path';
-import { useId } from 'react';
 import { useTranslation } from 'react-i18next';
 import {
   ACTIVITY_MINUTES,
@@ -13,9 +12,12 @@ import {
 } from '#classroom';
 import type { Result } from '#kernel';
 import type { ApiError } from '../../../platform/api/api-request.ts';
+import { CheckboxField, FieldGroup } from '../../../shell/controls/choice.tsx';
+import { InputField, SelectField } from '../../../shell/controls/field.tsx';
+import { readNumber, readText } from '../../../shell/controls/form.tsx';
 import { formatModuleTitle } from '../../../shell/module-title.ts';
 import { formatDateTimeInput } from '../exam/date-time-input.ts';
-import { Choice, Field, FormDialog, readNumber, readText } from '../form-controls.tsx';
+import { ApiFormDialog } from '../form-controls.tsx';
 import { QuizReviewField, readQuizReview } from './quiz-review-field.tsx';
 
 const INTERLUDE_FIELDS = ['breakBefore', 'teaching'] as const;
@@ -60,14 +62,14 @@ export function ActivitySettingsDialog(props: {
   const due = dueAt === undefined ? '' : formatDateTimeInput(dueAt);
   const isQuiz = kind === 'quiz';
   return (
-    <FormDialog
+    <ApiFormDialog
       title={name}
-      submit={t('save')}
+      submitLabel={t('save')}
       onSubmit={(form) => props.onSave(readSettings(form, kind))}
       onClose={props.onClose}
     >
       <div className="form-columns">
-        <Field
+        <InputField
           label={t('settings.day')}
           name="day"
           type="number"
@@ -75,9 +77,9 @@ export function ActivitySettingsDialog(props: {
           max={MAX_COURSE_DAY}
           defaultValue={day}
         />
-        <Field label={t('settings.start')} name="start" type="time" defaultValue={start} />
+        <InputField label={t('settings.start')} name="start" type="time" defaultValue={start} />
         {kind !== 'exam' && (
-          <Field
+          <InputField
             label={t(isQuiz ? 'settings.timeLimit' : 'settings.minutes')}
             name="minutes"
             type="number"
@@ -90,7 +92,7 @@ export function ActivitySettingsDialog(props: {
       </div>
       <InterludeFields settings={settings} />
       <IntroductionField moduleId={settings.introduction} />
-      <Field
+      <InputField
         label={t('settings.weight')}
         hint={t('settings.weightHint')}
         name="weight"
@@ -101,7 +103,7 @@ export function ActivitySettingsDialog(props: {
         defaultValue={settings.weight ?? DEFAULT_WEIGHT}
       />
       {props.isInCourse && (
-        <Field
+        <InputField
           label={t('settings.due')}
           hint={t(kind === 'lab' ? 'settings.dueHint' : 'settings.examDueHint')}
           name="due"
@@ -111,7 +113,7 @@ export function ActivitySettingsDialog(props: {
       )}
       {isQuiz && <QuizReviewField review={settings.review} />}
       {kind === 'lab' && <LabFields settings={settings} />}
-    </FormDialog>
+    </ApiFormDialog>
   );
 }
 
@@ -120,7 +122,7 @@ function InterludeFields({ settings }: { readonly settings: ActivitySettings }) 
   return (
     <div className="form-columns">
       {INTERLUDE_FIELDS.map((name) => (
-        <Field
+        <InputField
           key={name}
           label={t(`field.${name}`)}
           name={name}
@@ -135,19 +137,16 @@ function InterludeFields({ settings }: { readonly settings: ActivitySettings }) 
 
 function IntroductionField({ moduleId }: { readonly moduleId: string | undefined }) {
   const { t } = useTranslation('courses');
-  const id = useId();
   return (
-    <div className="form-field">
-      <label htmlFor={id}>{t('introduction.field')}</label>
-      <select id={id} name="introduction" className="app-select" defaultValue={moduleId}>
-        <option value="">{t('introduction.none')}</option>
-        {moduleIndex.map((module) => (
-          <option key={module.id} value={module.id}>
-            {formatModuleTitle(module)}
-          </option>
-        ))}
-      </select>
-    </div>
+    <SelectField
+      label={t('introduction.field')}
+      name="introduction"
+      defaultValue={moduleId}
+      options={[
+        { id: '', label: t('introduction.none') },
+        ...moduleIndex.map((module) => ({ id: module.id, label: formatModuleTitle(module) })),
+      ]}
+    />
   );
 }
 
@@ -155,7 +154,7 @@ function LabFields({ settings }: { readonly settings: ActivitySettings }) {
   const { t } = useTranslation(['courses', 'timetable']);
   return (
     <>
-      <Field
+      <InputField
         label={t('settings.attempts')}
         hint={t('settings.attemptsHint')}
         name="attempts"
@@ -164,17 +163,20 @@ function LabFields({ settings }: { readonly settings: ActivitySettings }) {
         max={MAX_ATTEMPT_LIMIT}
         defaultValue={settings.attempts}
       />
-      <fieldset>
-        <legend>{t('settings.options')}</legend>
+      <FieldGroup label={t('settings.options')}>
         {LAB_OPTIONS.map((option) => (
-          <Choice key={option} name={option} defaultChecked={settings[option] ?? DEFAULT_LAB_OPTIONS[option]}>
+          <CheckboxField
+            key={option}
+            name={option}
+            defaultChecked={settings[option] ?? DEFAULT_LAB_OPTIONS[option]}
+          >
             {t(`settings.${option}`)}
-          </Choice>
+          </CheckboxField>
         ))}
-        <Choice name="optional" defaultChecked={settings.optional}>
+        <CheckboxField name="optional" defaultChecked={settings.optional}>
           {t('timetable:field.optional')}
-        </Choice>
-      </fieldset>
+        </CheckboxField>
+      </FieldGroup>
     </>
   );
 }

@@ -3,7 +3,9 @@ import { useTranslation } from 'react-i18next';
 import type { ActivityKind } from '#classroom';
 import { selectTranslation } from '#i18n';
 import { ActionButton } from '../../../shell/controls/button.tsx';
-import { Choice, Field, FormDialog } from '../form-controls.tsx';
+import { CheckboxField, FieldGroup, RadioGroupField } from '../../../shell/controls/choice.tsx';
+import { InputField } from '../../../shell/controls/field.tsx';
+import { ApiFormDialog } from '../form-controls.tsx';
 import { groupLevelChoices, useLevelChoices } from '../level-choices.ts';
 import { type AddDialogProps, useSelection } from './add-dialog.ts';
 import { QuizDialog } from './quiz-dialog.tsx';
@@ -40,34 +42,28 @@ function LabDialog({ catalog, onAdd, onClose }: AddDialogProps) {
   });
   const add = () => onAdd(ids.flatMap((lab) => levels.filter(({ id }) => id === lab)).map(planLab));
   return (
-    <FormDialog
+    <ApiFormDialog
       title={t('add.lab')}
-      submit={t('add.labs', { count: ids.length })}
-      isWide
-      isIncomplete={ids.length === 0}
+      submitLabel={t('add.labs', { count: ids.length })}
+      size="wide"
+      isSubmitDisabled={ids.length === 0}
       onSubmit={add}
       onClose={onClose}
     >
-      <Field
-        label={t('add.search')}
-        type="search"
-        value={search}
-        onChange={({ target }) => setSearch(target.value)}
-      />
+      <InputField label={t('add.search')} type="search" value={search} onChange={setSearch} />
       <div className="choice-list">
         {shown.length === 0 && <p role="status">{t('app:course.search.noneTitle')}</p>}
         {groupLevelChoices(shown).map(([heading, choices]) => (
-          <fieldset key={heading}>
-            <legend>{heading}</legend>
+          <FieldGroup key={heading} label={heading}>
             {choices.map(({ id, label, facts }) => (
-              <Choice key={id} {...bind(id)}>
+              <CheckboxField key={id} {...bind(id)}>
                 {label} <small className="class-quiet">{facts.join(' · ')}</small>
-              </Choice>
+              </CheckboxField>
             ))}
-          </fieldset>
+          </FieldGroup>
         ))}
       </div>
-    </FormDialog>
+    </ApiFormDialog>
   );
 }
 
@@ -76,16 +72,20 @@ function ExamDialog({ catalog, onAdd, onClose }: AddDialogProps) {
   const add = (form: FormData) =>
     onAdd(catalog.exams.filter(({ id }) => id === form.get('exam')).map(planExam));
   return (
-    <FormDialog title={t('add.exam')} submit={t('add.exam')} onSubmit={add} onClose={onClose}>
-      <fieldset>
-        <legend>{t('add.whichExam')}</legend>
-        {catalog.exams.map(({ id, titles, minutes }, index) => (
-          <Choice key={id} type="radio" name="exam" value={id} defaultChecked={index === 0}>
-            {selectTranslation(titles, i18n.language)}{' '}
-            <small className="class-quiet">{t('facts.minutes', { minutes })}</small>
-          </Choice>
-        ))}
-      </fieldset>
-    </FormDialog>
+    <ApiFormDialog title={t('add.exam')} submitLabel={t('add.exam')} onSubmit={add} onClose={onClose}>
+      <RadioGroupField
+        label={t('add.whichExam')}
+        name="exam"
+        options={catalog.exams.map(({ id, titles, minutes }) => ({
+          id,
+          label: (
+            <>
+              {selectTranslation(titles, i18n.language)}{' '}
+              <small className="class-quiet">{t('facts.minutes', { minutes })}</small>
+            </>
+          ),
+        }))}
+      />
+    </ApiFormDialog>
   );
 }

@@ -7,10 +7,13 @@ import {
   MAX_ATTEMPT_LIMIT,
   MAX_TEXT_LENGTH,
 } from '#classroom';
+import { CheckboxField } from '../../../shell/controls/choice.tsx';
+import { InputField } from '../../../shell/controls/field.tsx';
+import { readNumber, readText } from '../../../shell/controls/form.tsx';
 import { formatDateTime, type NamedActivity } from '../../trainee/activity-text.ts';
 import { describeAdjustment, formatPoints } from '../../trainee/grade-text.ts';
 import { formatDateTimeInput } from '../exam/date-time-input.ts';
-import { Choice, Field, FormDialog, readNumber, readText } from '../form-controls.tsx';
+import { ApiFormDialog } from '../form-controls.tsx';
 import type { SendChange } from '../instructor-api.ts';
 
 function readAdjustment(form: FormData): Adjustment {
@@ -44,15 +47,15 @@ export function AdjustmentDialog(props: {
   const isLab = activity.kind === 'lab';
   const hasLimit = !isLab || attempts !== undefined;
   return (
-    <FormDialog
+    <ApiFormDialog
       title={t('adjust.title', { name: row.name, activity: activity.name })}
-      submit={t('courses:save')}
+      submitLabel={t('courses:save')}
       onSubmit={(form) =>
         props.send('POST', `seats/${row.id}/adjustments/${activity.id}`, readAdjustment(form))
       }
       onClose={props.onClose}
     >
-      <Field
+      <InputField
         label={t('adjust.override')}
         hint={
           calculated === null
@@ -65,12 +68,12 @@ export function AdjustmentDialog(props: {
         max={100}
         step={0.1}
         defaultValue={current.override}
-        onChange={({ target }) => setHasOverride(target.value !== '')}
+        onChange={(value) => setHasOverride(value !== '')}
       />
-      <Choice name="isExcused" defaultChecked={current.isExcused}>
+      <CheckboxField name="isExcused" defaultChecked={current.isExcused}>
         {t('adjust.excuse')}
-      </Choice>
-      <Field
+      </CheckboxField>
+      <InputField
         label={t('adjust.extension')}
         hint={t(isLab ? 'adjust.extensionHint' : 'exam-session:extension.hint')}
         name="extendedUntil"
@@ -78,7 +81,7 @@ export function AdjustmentDialog(props: {
         defaultValue={current.extendedUntil === undefined ? '' : formatDateTimeInput(current.extendedUntil)}
       />
       {(hasLimit || current.extraAttempts !== undefined) && (
-        <Field
+        <InputField
           label={t('adjust.attempts')}
           {...(!isLab && { hint: t('exam-session:attempt.hint') })}
           name="extraAttempts"
@@ -89,16 +92,16 @@ export function AdjustmentDialog(props: {
         />
       )}
       {(realTime || current.isRealTimeExempt) && (
-        <Choice name="isRealTimeExempt" defaultChecked={current.isRealTimeExempt}>
+        <CheckboxField name="isRealTimeExempt" defaultChecked={current.isRealTimeExempt}>
           {t('adjust.realTime')}
-        </Choice>
+        </CheckboxField>
       )}
       {(answerHint === false || current.isAnswerHintAllowed) && (
-        <Choice name="isAnswerHintAllowed" defaultChecked={current.isAnswerHintAllowed}>
+        <CheckboxField name="isAnswerHintAllowed" defaultChecked={current.isAnswerHintAllowed}>
           {t('adjust.answerHint')}
-        </Choice>
+        </CheckboxField>
       )}
-      <Field
+      <InputField
         label={t('adjust.reason')}
         hint={t('adjust.reasonHint')}
         name="reason"
@@ -109,7 +112,7 @@ export function AdjustmentDialog(props: {
         defaultValue={current.reason}
       />
       <History history={history} />
-    </FormDialog>
+    </ApiFormDialog>
   );
 }
 

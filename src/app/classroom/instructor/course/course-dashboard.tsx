@@ -17,7 +17,7 @@ import { LoadingScreen } from '../../../shell/loading-screen.tsx';
 import { AdmissionControls } from '../admission.tsx';
 import { JoinDetailsHeader } from '../class-header.tsx';
 import { ClassUnavailablePage } from '../class-unavailable-page.tsx';
-import { FormDialog, NameField } from '../form-controls.tsx';
+import { ApiFormDialog, NameField } from '../form-controls.tsx';
 import { type SendChange, useChanges, useInstructorQuery } from '../instructor-api.ts';
 import { ExpiryWarning, formatExpiry, RetentionButtons } from '../retention/retention-controls.tsx';
 import { RosterDialog } from '../roster/roster-dialog.tsx';
@@ -153,14 +153,14 @@ function CourseTools({ course, send }: { readonly course: ClassRecord; readonly 
       )}
       <RetentionButtons record={course} send={send} />
       {isRenaming && (
-        <FormDialog
+        <ApiFormDialog
           title={t('tools.rename')}
-          submit={t('save')}
+          submitLabel={t('save')}
           onSubmit={(form) => send('POST', `courses/${id}`, { title: form.get('title') })}
           onClose={() => setRenaming(false)}
         >
           <NameField label={t('plan.name')} name="title" defaultValue={settings.title} />
-        </FormDialog>
+        </ApiFormDialog>
       )}
     </div>
   );

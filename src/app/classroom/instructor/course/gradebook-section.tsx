@@ -1,6 +1,7 @@
 import { useTranslation } from 'react-i18next';
 import { type Gradebook, gradingRules } from '#classroom';
 import { ActionButton } from '../../../shell/controls/button.tsx';
+import { SelectField } from '../../../shell/controls/field.tsx';
 import { download, downloadText } from '../../../shell/download.ts';
 import type { SendChange } from '../instructor-api.ts';
 import { formatCsv } from '../spreadsheet/csv.ts';
@@ -30,20 +31,13 @@ export function GradebookSection({
       <GradingUpgradeNotice gradebook={gradebook} send={send} />
       <div className="class-tools">
         {!course?.isLms && (
-          <label className="app-row">
-            {t('gradebook.rule')}
-            <select
-              className="app-select"
-              value={course?.rule}
-              onChange={({ target }) => void send('POST', `courses/${id}`, { rule: target.value })}
-            >
-              {gradingRules.map((rule) => (
-                <option key={rule} value={rule}>
-                  {t(`rules.${rule}`)}
-                </option>
-              ))}
-            </select>
-          </label>
+          <SelectField
+            label={t('gradebook.rule')}
+            isInline
+            value={course?.rule}
+            options={gradingRules.map((rule) => ({ id: rule, label: t(`rules.${rule}`) }))}
+            onChange={(rule) => void send('POST', `courses/${id}`, { rule })}
+          />
         )}
         <ActionButton
           size="small"

@@ -1,8 +1,8 @@
 import { memo, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { Gradebook, GradebookRow } from '#classroom';
-import { ConfirmDialog, ModalDialog } from '../../../shell/confirm-dialog.tsx';
-import { ActionButton } from '../../../shell/controls/button.tsx';
+import { Card } from '../../../shell/controls/card.tsx';
+import { ConfirmDialog, DialogCloseActions, ModalDialog } from '../../../shell/controls/dialog.tsx';
 import { RowButton } from '../../trainee/activity-item.tsx';
 import {
   formatPercentage,
@@ -12,7 +12,7 @@ import {
 } from '../../trainee/activity-text.ts';
 import { describeWeight } from '../../trainee/grade-text.ts';
 import { TotalBreakdown } from '../../trainee/total-breakdown.tsx';
-import { FormDialog, NameField } from '../form-controls.tsx';
+import { ApiFormDialog, NameField } from '../form-controls.tsx';
 import type { SendChange } from '../instructor-api.ts';
 import { GradeCell } from './grade-cell.tsx';
 import { sortByName } from './gradebook-export.ts';
@@ -25,11 +25,16 @@ interface GradebookTableProps extends Pick<Gradebook, 'activities' | 'rows'> {
 export const GradebookTable = memo(function GradebookTable({ activities, rows, send }: GradebookTableProps) {
   const { t } = useTranslation(['courses', 'class']);
   const [removing, setRemoving] = useState<GradebookRow | null>(null);
-  if (rows.length === 0) return <p className="app-card class-empty">{t('gradebook.empty')}</p>;
+  if (rows.length === 0)
+    return (
+      <Card as="p" className="class-empty">
+        {t('gradebook.empty')}
+      </Card>
+    );
   const named = withNames(activities);
   const hasCodes = rows.some(({ code }) => code !== '');
   return (
-    <section className="desk-scroll app-card" aria-labelledby="gradebook">
+    <Card as="section" className="desk-scroll" aria-labelledby="gradebook">
       <table className="desk-table gradebook">
         <thead>
           <tr>
@@ -69,7 +74,7 @@ export const GradebookTable = memo(function GradebookTable({ activities, rows, s
           onCancel={() => setRemoving(null)}
         />
       )}
-    </section>
+    </Card>
   );
 });
 
@@ -132,9 +137,9 @@ function RenameButton({
     <>
       <RowButton label={t('gradebook.rename')} subject={name} kind="quiet" onClick={() => setOpen(true)} />
       {isOpen && (
-        <FormDialog
+        <ApiFormDialog
           title={t('gradebook.rename')}
-          submit={t('save')}
+          submitLabel={t('save')}
           onSubmit={(form) => send('POST', `seats/${id}/name`, { name: form.get('name') })}
           onClose={() => setOpen(false)}
         >
@@ -144,7 +149,7 @@ function RenameButton({
             name="name"
             defaultValue={name}
           />
-        </FormDialog>
+        </ApiFormDialog>
       )}
     </>
   );
@@ -171,9 +176,7 @@ function TotalButton({
       {isOpen && (
         <ModalDialog title={title} size="wide" onClose={() => setOpen(false)}>
           <TotalBreakdown activities={activities} row={row} />
-          <div className="app-row app-dialog-actions">
-            <ActionButton onPress={() => setOpen(false)}>{t('app:shell.close')}</ActionButton>
-          </div>
+          <DialogCloseActions onClose={() => setOpen(false)} />
         </ModalDialog>
       )}
     </>

@@ -4,7 +4,7 @@ import { type Gradebook, type GradebookRow, isCounted } from '#classroom';
 import { ApiErrorNotice } from '../../../platform/api/api-error-notice.tsx';
 import { ActionButton } from '../../../shell/controls/button.tsx';
 import { formatDecimal, formatPercentage, withNames } from '../../trainee/activity-text.ts';
-import { FormDialog } from '../form-controls.tsx';
+import { ApiFormDialog } from '../form-controls.tsx';
 import { type SendChange, useInstructorQuery } from '../instructor-api.ts';
 import { sortByName } from './gradebook-export.ts';
 import { gradebookSchema } from './instructor-schemas.ts';
@@ -38,11 +38,11 @@ function UpgradeDialog({ gradebook, send, onClose }: UpgradeProps & { readonly o
   const path = `courses/${gradebook.course.id}/grading`;
   const { data: preview, problem } = useInstructorQuery(`${path}/preview`, gradebookSchema, POLL_MS);
   return (
-    <FormDialog
+    <ApiFormDialog
       title={t('upgrade.title')}
-      submit={t('upgrade.confirm')}
-      isWide
-      isIncomplete={preview === undefined}
+      submitLabel={t('upgrade.confirm')}
+      size="wide"
+      isSubmitDisabled={preview === undefined}
       onSubmit={() => send('POST', path, { version: 2 })}
       onClose={onClose}
     >
@@ -58,7 +58,7 @@ function UpgradeDialog({ gradebook, send, onClose }: UpgradeProps & { readonly o
         <Comparison before={gradebook} after={preview} />
       )}
       <p>{t(gradebook.course.settings.course?.isLms ? 'upgrade.finalLms' : 'upgrade.final')}</p>
-    </FormDialog>
+    </ApiFormDialog>
   );
 }
 

@@ -1,4 +1,4 @@
-import { type FormEvent, useId, useMemo, useState } from 'react';
+import { useMemo, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { type ClassRecord, type CourseCatalog, type CoursePlan, MAX_RETENTION_DAYS } from '#classroom';
 import type { LevelError } from '#levels';
@@ -9,11 +9,14 @@ import { hrefOf } from '../../../platform/routes/route.ts';
 import { navigate } from '../../../platform/routes/use-route.ts';
 import { useServices } from '../../../platform/services.ts';
 import { ActionButton, LinkButton } from '../../../shell/controls/button.tsx';
+import { Card, SectionCard } from '../../../shell/controls/card.tsx';
+import { InputField } from '../../../shell/controls/field.tsx';
+import { Form } from '../../../shell/controls/form.tsx';
 import { downloadText } from '../../../shell/download.ts';
 import { LoadingScreen } from '../../../shell/loading-screen.tsx';
 import { ClassUnavailablePage } from '../class-unavailable-page.tsx';
 import { FileProblemList } from '../file-problem-list.tsx';
-import { Field, NameField } from '../form-controls.tsx';
+import { NameField } from '../form-controls.tsx';
 import { useInstructorApi, useInstructorQuery } from '../instructor-api.ts';
 import { useLevelChoices } from '../level-choices.ts';
 import { importPlan } from './import-plan.ts';
@@ -68,7 +71,6 @@ function PlanSources({
     i18n: { language },
   } = useTranslation('courses');
   const { storage } = useServices();
-  const id = useId();
   const levelIds = useLevelChoices(catalog.levels).map((level) => level.id);
   const builtIn = useMemo(() => listBuiltInPlans(language), [language]);
   const [errors, setErrors] = useState<readonly LevelError[]>([]);
@@ -84,8 +86,7 @@ function PlanSources({
     if (plan.ok) onPlan(plan.value);
   };
   return (
-    <section className="app-card class-form course-panel" aria-labelledby={id}>
-      <h2 id={id}>{t('plan.title')}</h2>
+    <SectionCard className="class-form course-panel" title={t('plan.title')}>
       <p className="class-quiet">{t('plan.hint')}</p>
       <div className="app-row">
         {builtIn.map((plan) => (
@@ -94,18 +95,18 @@ function PlanSources({
           </ActionButton>
         ))}
       </div>
-      <Field
+      <InputField
         label={t('plan.import')}
         type="file"
         accept=".yaml,.yml,.txt"
-        onChange={({ target }) => void read(target)}
+        onInput={({ currentTarget }) => void read(currentTarget)}
       />
       {errors.length > 0 && (
         <div className="app-notice lesson-problems" data-kind="error">
           <FileProblemList title={t('plan.errors')} problems={errors} />
         </div>
       )}
-    </section>
+    </SectionCard>
   );
 }
 
@@ -123,9 +124,8 @@ function CreateForm({
   const services = useServices();
   const [problem, setProblem] = useState<ApiError | null>(null);
   const [isSubmitting, setSubmitting] = useState(false);
-  const submit = async (event: FormEvent<HTMLFormElement>) => {
-    event.preventDefault();
-    const keptDays = Number(new FormData(event.currentTarget).get('days'));
+  const submit = async (form: FormData) => {
+    const keptDays = Number(form.get('days'));
     // A retry returns the same course only if neither the plan nor the retention period has changed.
     const requestId = revision && `${revision}-${keptDays}`;
     setSubmitting(true);
@@ -139,14 +139,10 @@ function CreateForm({
   const isEmpty = plan.activities.length === 0;
   const title = plan.title.trim() || t('kind');
   return (
-    <form className="app-card class-form course-panel" onSubmit={(event) => void submit(event)}>
+    <Card as={Form} className="course-panel" onSubmit={submit}>
       <div className="form-columns">
-        <NameField
-          label={t('plan.name')}
-          value={plan.title}
-          onChange={({ target }) => onTitle(target.value)}
-        />
-        <Field
+        <NameField label={t('plan.name')} value={plan.title} onChange={onTitle} />
+        <InputField
           label={t('retention.days')}
           name="days"
           type="number"
@@ -172,6 +168,6 @@ function CreateForm({
         </LinkButton>
         <span role="status">{isSubmitting && t('plan.creating')}</span>
       </div>
-    </form>
+    </Card>
   );
 }

@@ -7,6 +7,7 @@ import {
   type PlannedActivity,
 } from '#classroom';
 import { err, ok } from '#kernel';
+import { Card } from '../../../shell/controls/card.tsx';
 import { ActivityItem, RowButton } from '../../trainee/activity-item.tsx';
 import { describeOrderProblem, listSettingTexts, withNames } from '../../trainee/activity-text.ts';
 import { useLevelChoices } from '../level-choices.ts';
@@ -82,7 +83,11 @@ export function PlanEditor(props: PlanEditorProps) {
   };
   return (
     <>
-      {rows.length === 0 && <p className="app-card class-empty">{t('plan.empty')}</p>}
+      {rows.length === 0 && (
+        <Card as="p" className="class-empty">
+          {t('plan.empty')}
+        </Card>
+      )}
       <ol className="course-activities" aria-label={t('activities.title')}>
         {rows.map(({ planned, name, settings, facts }, index) => {
           const others = activities.toSpliced(index, 1);

@@ -2,7 +2,9 @@ import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { ACTIVITY_MINUTES, type CourseCatalog, MAX_QUIZ_QUESTIONS, questionSources } from '#classroom';
 import { selectTranslation } from '#i18n';
-import { Choice, Field, FormDialog, NameField } from '../form-controls.tsx';
+import { CheckboxField, FieldGroup, RadioGroupField } from '../../../shell/controls/choice.tsx';
+import { InputField } from '../../../shell/controls/field.tsx';
+import { ApiFormDialog, NameField } from '../form-controls.tsx';
 import { type AddDialogProps, useSelection } from './add-dialog.ts';
 
 /** A quiz draws from the topics of one question source, or from individual custom questions. */
@@ -42,26 +44,26 @@ export function QuizDialog({ catalog, onAdd, onClose }: AddDialogProps) {
     return onAdd([{ quiz, ...selection, questions: Number(questions), minutes }]);
   };
   return (
-    <FormDialog
+    <ApiFormDialog
       title={t('add.quiz')}
-      submit={t('add.quiz')}
-      isWide
-      isIncomplete={available === 0}
+      submitLabel={t('add.quiz')}
+      size="wide"
+      isSubmitDisabled={available === 0}
       onSubmit={add}
       onClose={onClose}
     >
       <div className="form-columns">
         <NameField label={t('add.title')} name="title" />
-        <Field
+        <InputField
           label={t('add.questions')}
           type="number"
           required
           min={1}
           max={max}
           value={questions}
-          onChange={({ target }) => setTyped(target.value)}
+          onChange={setTyped}
         />
-        <Field
+        <InputField
           label={t('settings.timeLimit')}
           name="minutes"
           type="number"
@@ -71,24 +73,24 @@ export function QuizDialog({ catalog, onAdd, onClose }: AddDialogProps) {
         />
       </div>
       {catalog.customQuestions.length > 0 && (
-        <fieldset>
-          <legend>{t('exam-session:source.label')}</legend>
-          {MODES.map((one) => (
-            <Choice key={one} type="radio" name="source" checked={one === mode} onChange={() => setMode(one)}>
-              {t(`exam-session:source.${one}`)}
-            </Choice>
-          ))}
-        </fieldset>
+        <RadioGroupField
+          label={t('exam-session:source.label')}
+          options={MODES.map((id) => ({ id, label: t(`exam-session:source.${id}`) }))}
+          value={mode}
+          onChange={setMode}
+        />
       )}
-      <fieldset className="choice-list">
-        <legend>{t(isIndividual ? 'exam-session:source.questions' : 'add.topics')}</legend>
+      <FieldGroup
+        className="choice-list"
+        label={t(isIndividual ? 'exam-session:source.questions' : 'add.topics')}
+      >
         {choices.map(({ id, titles, count }) => (
-          <Choice key={id} {...bind(id)}>
+          <CheckboxField key={id} {...bind(id)}>
             {selectTranslation(titles, i18n.language)}{' '}
             <small className="class-quiet">{isIndividual ? id : t('facts.questions', { count })}</small>
-          </Choice>
+          </CheckboxField>
         ))}
-      </fieldset>
-    </FormDialog>
+      </FieldGroup>
+    </ApiFormDialog>
   );
 }

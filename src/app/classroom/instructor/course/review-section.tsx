@@ -3,6 +3,7 @@ import { useTranslation } from 'react-i18next';
 import type { Gradebook } from '#classroom';
 import { selectTranslation } from '#i18n';
 import { ApiErrorNotice } from '../../../platform/api/api-error-notice.tsx';
+import { Card } from '../../../shell/controls/card.tsx';
 import { formatPercentage, withNames } from '../../trainee/activity-text.ts';
 import { useInstructorQuery } from '../instructor-api.ts';
 import { reviewSchema } from './instructor-schemas.ts';
@@ -76,7 +77,7 @@ function BarList({
   const note =
     bars === undefined ? t('loading') : t(`review.${kind}.${bars.length === 0 ? 'none' : 'about'}`);
   return (
-    <div className="app-card course-panel course-bars" data-kind={kind}>
+    <Card className="course-panel course-bars" data-kind={kind}>
       <h3>{t(`review.${kind}.title`)}</h3>
       <p className="class-quiet">{note}</p>
       <ul>
@@ -89,6 +90,6 @@ function BarList({
           </li>
         ))}
       </ul>
-    </div>
+    </Card>
   );
 }

@@ -1,4 +1,4 @@
-import { type FormEvent, useId, useState } from 'react';
+import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { AnswerKeyValidation, ExamSessionOverview } from '#exam';
 import type { Result } from '#kernel';
@@ -6,8 +6,10 @@ import { ApiErrorNotice } from '../../../platform/api/api-error-notice.tsx';
 import type { ApiError } from '../../../platform/api/api-request.ts';
 import { formatApiError } from '../../../platform/api/error-text.ts';
 import { validateResponse } from '../../../platform/api/use-api-query.ts';
-import { ModalDialog } from '../../../shell/confirm-dialog.tsx';
 import { ActionButton } from '../../../shell/controls/button.tsx';
+import { ModalDialog } from '../../../shell/controls/dialog.tsx';
+import { InputField } from '../../../shell/controls/field.tsx';
+import { Form } from '../../../shell/controls/form.tsx';
 import { useInstructorApi } from '../instructor-api.ts';
 import { answerKeyValidationSchema } from './exam-schemas.ts';
 import { SubmittedTask, usePaperReview } from './paper-page.tsx';
@@ -22,15 +24,10 @@ export function AppealDialog(props: {
   readonly onWithdraw: (why: string) => void;
 }) {
   const { t } = useTranslation('class');
-  const id = useId();
   const [reply, setReply] = useState(props.appeal.answer ?? '');
   const { appeal, name, isWithdrawn, onClose, onAnswer, onWithdraw } = props;
   const { data: paper, problem } = usePaperReview(appeal.seat);
   const task = paper?.sitting.tasks.find((one) => one.id === appeal.task);
-  const submit = (event: FormEvent<HTMLFormElement>) => {
-    event.preventDefault();
-    onAnswer(reply);
-  };
   return (
     <ModalDialog title={t('appeal.of', { name })} onClose={onClose} size="wide">
       <div className="appeal-task">
@@ -40,15 +37,14 @@ export function AppealDialog(props: {
         {paper !== undefined && task !== undefined && <SubmittedTask paper={paper} task={task} />}
         {task?.kind === 'item' && <AnswerKeyCheck id={task.id} />}
       </div>
-      <form className="class-form" onSubmit={submit}>
-        <label htmlFor={id}>{t('appeal.answer')}</label>
-        <input
-          id={id}
+      <Form onSubmit={() => onAnswer(reply)}>
+        <InputField
+          label={t('appeal.answer')}
           value={reply}
           required
           maxLength={500}
           autoComplete="off"
-          onChange={({ target }) => setReply(target.value)}
+          onChange={setReply}
         />
         <div className="app-row">
           <ActionButton type="submit" kind="primary">
@@ -61,7 +57,7 @@ export function AppealDialog(props: {
           )}
         </div>
         {!isWithdrawn && <p className="class-quiet">{t('appeal.withdrawHint')}</p>}
-      </form>
+      </Form>
     </ModalDialog>
   );
 }

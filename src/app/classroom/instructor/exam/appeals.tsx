@@ -4,6 +4,7 @@ import type { ExamSessionOverview } from '#exam';
 import { loadTranslations } from '#i18n';
 import { lazyView } from '#ui';
 import { ActionButton } from '../../../shell/controls/button.tsx';
+import { Card } from '../../../shell/controls/card.tsx';
 import type { SessionAction } from './use-exam-session.ts';
 
 /** The appeal dialog, loaded on demand with the exam translations that its questions and labs need. */
@@ -40,7 +41,7 @@ export function AppealList(props: {
       <h2 id="appeals">{t('appeal.title')}</h2>
       <ul className="class-list">
         {appeals.map((appeal) => (
-          <li key={keyOf(appeal)} className="app-card">
+          <Card as="li" key={keyOf(appeal)}>
             <div>
               <strong>{nameOf(appeal)}</strong>: {appeal.said}
               <p className="class-quiet">{state(appeal)}</p>
@@ -52,7 +53,7 @@ export function AppealList(props: {
             >
               {t('appeal.look')}
             </ActionButton>
-          </li>
+          </Card>
         ))}
       </ul>
       {shown !== undefined && (

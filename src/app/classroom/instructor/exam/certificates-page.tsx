@@ -1,9 +1,11 @@
-import { type FormEvent, useId, useState } from 'react';
+import { useId, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { MAX_CENTER_NAME_LENGTH } from '#exam';
 import { ApiErrorNotice } from '../../../platform/api/api-error-notice.tsx';
 import type { ApiError } from '../../../platform/api/api-request.ts';
 import { ActionButton } from '../../../shell/controls/button.tsx';
+import { Form } from '../../../shell/controls/form.tsx';
+import { TextInput } from '../../../shell/controls/input.tsx';
 import { HostedCertificateSheet } from '../../hosted-exam/hosted-exam-certificate.tsx';
 import { useInstructorQuery } from '../instructor-api.ts';
 import { ExamReportPage, type ExamReportProps } from './exam-report-page.tsx';
@@ -62,23 +64,19 @@ function CertificateTools(props: {
     setProblem(error);
     return error === null;
   };
-  const submit = (event: FormEvent) => {
-    event.preventDefault();
-    void save();
-  };
   // Saves a name that was only typed, and waits until the certificates show it.
   const print = async () => (await save()) && requestAnimationFrame(() => window.print());
   return (
-    <form className="class-form" onSubmit={submit}>
+    <Form onSubmit={save}>
       <label htmlFor={id}>{t('certificates.center')}</label>
       <div className="app-row certificate-tools">
-        <input
+        <TextInput
           id={id}
           value={name}
           maxLength={MAX_CENTER_NAME_LENGTH}
           autoComplete="organization"
           aria-describedby={`${id}-hint`}
-          onChange={({ target }) => setName(target.value)}
+          onChange={setName}
         />
         <ActionButton type="submit">{t('certificates.save')}</ActionButton>
         <ActionButton kind="primary" isDisabled={count === 0} onPress={() => void print()}>
@@ -90,6 +88,6 @@ function CertificateTools(props: {
       </p>
       <ApiErrorNotice problem={problem} />
       <p>{count === 0 ? t('certificates.none') : t('certificates.count', { count })}</p>
-    </form>
+    </Form>
   );
 }

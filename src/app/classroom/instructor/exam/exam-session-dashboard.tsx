@@ -5,7 +5,8 @@ import { loadTranslations, selectTranslation } from '#i18n';
 import { lazyView } from '#ui';
 import { ApiErrorNotice } from '../../../platform/api/api-error-notice.tsx';
 import { hrefOf } from '../../../platform/routes/route.ts';
-import { ConfirmDialog } from '../../../shell/confirm-dialog.tsx';
+import { Card } from '../../../shell/controls/card.tsx';
+import { ConfirmDialog } from '../../../shell/controls/dialog.tsx';
 import { LoadingScreen } from '../../../shell/loading-screen.tsx';
 import { formatDateTime } from '../../trainee/activity-text.ts';
 import { AdmissionControls } from '../admission.tsx';
@@ -71,7 +72,9 @@ export function ExamSessionDashboard({ classId }: { readonly classId: string }) 
           onDecide={(seat, body) => act(`candidates/${seat}/lab`, body)}
         />
         {candidates.length === 0 ? (
-          <p className="app-card class-empty">{t(course ? 'exam-session:course.empty' : 'desk.empty')}</p>
+          <Card as="p" className="class-empty">
+            {t(course ? 'exam-session:course.empty' : 'desk.empty')}
+          </Card>
         ) : (
           <Candidates {...session} act={act} />
         )}
@@ -140,12 +143,12 @@ function SentAnnouncements({ overview }: { readonly overview: ExamSessionOvervie
       <h2 id="announcements">{t('announce.list')}</h2>
       <ul className="class-list">
         {overview.session.announcements.toReversed().map(({ id, at, text }) => (
-          <li key={id} className="app-card">
+          <Card as="li" key={id}>
             <span className="class-said">{text}</span>
             <span className="class-quiet">
               {new Date(at).toLocaleTimeString(i18n.language, { timeStyle: 'short' })}
             </span>
-          </li>
+          </Card>
         ))}
       </ul>
     </section>
@@ -166,8 +169,9 @@ function Candidates(props: {
   } | null>(null);
   const close = () => setDialog(null);
   return (
-    <section
-      className="desk-scroll app-card"
+    <Card
+      as="section"
+      className="desk-scroll"
       aria-label={t('desk.seats', { count: overview.candidates.length })}
     >
       <table className="desk-table">
@@ -217,6 +221,6 @@ function Candidates(props: {
           }}
         />
       )}
-    </section>
+    </Card>
   );
 }

@@ -1,4 +1,4 @@
-import { type FormEvent, type InputHTMLAttributes, useId, useState } from 'react';
+import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { ExamSessionSettings, HostableExam } from '#exam';
 import { selectTranslation } from '#i18n';
@@ -9,6 +9,10 @@ import { classRecordSchema } from '../../../platform/api/response-schemas.ts';
 import { validateResponse } from '../../../platform/api/use-api-query.ts';
 import { navigate } from '../../../platform/routes/use-route.ts';
 import { ActionButton } from '../../../shell/controls/button.tsx';
+import { SectionCard } from '../../../shell/controls/card.tsx';
+import { CheckboxField, RadioGroupField } from '../../../shell/controls/choice.tsx';
+import { InputField, type InputFieldProps, SelectField } from '../../../shell/controls/field.tsx';
+import { Form } from '../../../shell/controls/form.tsx';
 import { useInstructorApi, useInstructorQuery } from '../instructor-api.ts';
 import { formatDateTimeInput } from './date-time-input.ts';
 import { hostableExamsSchema } from './exam-schemas.ts';
@@ -33,22 +37,19 @@ function readSettings(form: FormData): ExamSessionSettings {
 export function NewExamSessionForm() {
   const { t } = useTranslation(['class', 'exam-session']);
   const api = useInstructorApi();
-  const id = useId();
   const { data, problem: loadProblem } = useInstructorQuery('exams', hostableExamsSchema);
   const [problem, setProblem] = useState<ApiError | null>(null);
   // The ID changes with the settings, but not on a retry.
   const [requestId, setRequestId] = useState(createRequestId);
-  const submit = async (event: FormEvent<HTMLFormElement>) => {
-    event.preventDefault();
-    const request = { ...readSettings(new FormData(event.currentTarget)), requestId };
+  const submit = async (form: FormData) => {
+    const request = { ...readSettings(form), requestId };
     const response = validateResponse(await api('POST', 'exams', request), classRecordSchema);
     if (response.ok) navigate({ screen: 'trainer', classId: response.value.id, view: 'exam' });
     else setProblem(response.error);
   };
   return (
-    <section aria-labelledby={id} className="app-card class-new">
-      <h2 id={id}>{t('exam.new')}</h2>
-      <form onChange={() => setRequestId(createRequestId())} onSubmit={(event) => void submit(event)}>
+    <SectionCard className="class-new" title={t('exam.new')}>
+      <Form onChange={() => setRequestId(createRequestId())} onSubmit={submit}>
         <Fields exams={data?.exams ?? []} />
         {data === undefined && loadProblem === null && (
           <p role="status">{t('exam-session:report.loading')}</p>
@@ -57,53 +58,44 @@ export function NewExamSessionForm() {
         <ActionButton type="submit" kind="primary">
           {t('exam.make')}
         </ActionButton>
-      </form>
-    </section>
+      </Form>
+    </SectionCard>
   );
 }
 
 function Fields({ exams }: { readonly exams: readonly HostableExam[] }) {
   const { t, i18n } = useTranslation('class');
-  const id = useId();
   const [now] = useState(() => Math.floor(Date.now() / FIVE_MINUTES_MS) * FIVE_MINUTES_MS);
   const field = (
     name: 'title' | 'from' | 'until' | 'password' | 'keptDays',
-    props: InputHTMLAttributes<HTMLInputElement>,
-  ) => (
-    <>
-      <label htmlFor={`${id}-${name}`}>{t(`exam.${name}`)}</label>
-      <input id={`${id}-${name}`} name={name} {...props} />
-    </>
-  );
+    props: Partial<InputFieldProps>,
+  ) => <InputField label={t(`exam.${name}`)} name={name} {...props} />;
   const dateTimeField = (name: 'from' | 'until', at: number) =>
     field(name, { type: 'datetime-local', required: true, defaultValue: formatDateTimeInput(at) });
   const today = new Intl.DateTimeFormat(i18n.language, { dateStyle: 'medium' }).format(now);
   return (
     <>
       {field('title', { required: true, maxLength: 40, defaultValue: today })}
-      <label htmlFor={`${id}-exam`}>{t('exam.exam')}</label>
-      <select id={`${id}-exam`} name="exam" required>
-        {exams.map(({ id: exam, text, minutes }) => (
-          <option key={exam} value={exam}>
-            {t('exam.offer', { title: selectTranslation(text, i18n.language)?.title ?? exam, minutes })}
-          </option>
-        ))}
-      </select>
+      <SelectField
+        label={t('exam.exam')}
+        name="exam"
+        required
+        options={exams.map(({ id, text, minutes }) => ({
+          id,
+          label: t('exam.offer', { title: selectTranslation(text, i18n.language)?.title ?? id, minutes }),
+        }))}
+      />
       {dateTimeField('from', now)}
       {dateTimeField('until', now + 3 * HOUR_MS)}
       {field('password', { maxLength: 100, autoComplete: 'off' })}
-      <fieldset>
-        <legend>{t('exam.draw')}</legend>
-        {(['same', 'own'] as const).map((value) => (
-          <label key={value} className="class-choice">
-            <input type="radio" name="draw" value={value} defaultChecked={value === 'same'} />{' '}
-            {t(`exam.drawn.${value}`)}
-          </label>
-        ))}
-      </fieldset>
-      <label className="class-choice">
-        <input type="checkbox" name="holdReview" defaultChecked /> {t('review.hold')}
-      </label>
+      <RadioGroupField
+        label={t('exam.draw')}
+        name="draw"
+        options={(['same', 'own'] as const).map((id) => ({ id, label: t(`exam.drawn.${id}`) }))}
+      />
+      <CheckboxField name="holdReview" defaultChecked>
+        {t('review.hold')}
+      </CheckboxField>
       {field('keptDays', { type: 'number', min: 1, max: 3660, required: true, defaultValue: 365 })}
     </>
   );

@@ -1,5 +1,6 @@
 import { useTranslation } from 'react-i18next';
 import { type CandidatePaperReview, type ExamTask, isCorrectAnswer, isWorking } from '#exam';
+import { Card } from '../../../shell/controls/card.tsx';
 import { ErrorBoundary } from '../../../shell/error-boundary.tsx';
 import { useDateTimeFormatter } from '../../../study/exam/exam-summary.ts';
 import { QuestionView } from '../../../study/questions/question.tsx';
@@ -25,12 +26,12 @@ export function PaperPage({ seat, ...props }: ExamReportProps & { readonly seat:
             {paper.sitting.tasks.map((task, index) => {
               const label = t('exam:run.name', { number: index + 1 });
               return (
-                <li key={task.id} className="app-card">
+                <Card as="li" key={task.id}>
                   <h2 className="app-eyebrow">{label}</h2>
                   <ErrorBoundary name={label}>
                     <SubmittedTask paper={paper} task={task} />
                   </ErrorBoundary>
-                </li>
+                </Card>
               );
             })}
           </ol>
@@ -46,7 +47,7 @@ function PaperStatus({ paper }: { readonly paper: CandidatePaperReview }) {
   const { now, score } = paper;
   const progress = isWorking(paper) ? 'working' : now.begunAt === null ? 'notStarted' : 'ungraded';
   return (
-    <div className="app-card exam-result" data-passed={score?.isPassed}>
+    <Card className="exam-result" data-passed={score?.isPassed}>
       <p role="status">
         {score === null ? (
           t(`paper.${progress}`, { time: formatTime(now.clock) })
@@ -57,7 +58,7 @@ function PaperStatus({ paper }: { readonly paper: CandidatePaperReview }) {
         )}
       </p>
       {now.late > 0 && <p>{t('paper.late', { count: now.late })}</p>}
-    </div>
+    </Card>
   );
 }
 

@@ -1,6 +1,7 @@
 import { useTranslation } from 'react-i18next';
 import { isPerformanceTask, type LabStatistics, type QuestionStatistics } from '#exam';
 import { formatPercent, selectTranslation } from '#i18n';
+import { Card } from '../../../shell/controls/card.tsx';
 import { useTaskTitleLabel } from '../../../study/exam/task/task-titles.ts';
 import { Exhibit } from '../../../study/questions/exhibit/exhibit.tsx';
 import { QuestionStem } from '../../../study/questions/question-stem.tsx';
@@ -39,10 +40,10 @@ function LabCard({ id, titles, graded, meanGrade }: LabStatistics) {
   const label = useTaskTitleLabel();
   const key = isPerformanceTask(id) ? 'analysis.task' : 'analysis.lab';
   return (
-    <li className="app-card">
+    <Card as="li">
       <h2>{label(id, selectTranslation(titles, i18n.language) ?? id)}</h2>
       <p>{t(key, { count: graded, grade: Math.round(meanGrade) })}</p>
-    </li>
+    </Card>
   );
 }
 
@@ -56,7 +57,7 @@ function QuestionCard(statistics: QuestionStatistics) {
     isWithdrawn && t('analysis.withdrawn'),
   ];
   return (
-    <li className="app-card">
+    <Card as="li">
       <h2 className="app-eyebrow">{[text?.story?.title, item.id].filter(Boolean).join(' · ')}</h2>
       <QuestionStem text={text?.question} />
       <Exhibit item={item} />
@@ -87,7 +88,7 @@ function QuestionCard(statistics: QuestionStatistics) {
           </tbody>
         )}
       </table>
-    </li>
+    </Card>
   );
 }
 

@@ -1,7 +1,7 @@
-import type { InputHTMLAttributes } from 'react';
 import { err, ok } from '#kernel';
 import type { ApiError } from '../../../platform/api/api-request.ts';
-import { Field, FormDialog } from '../form-controls.tsx';
+import { InputField, type InputFieldProps } from '../../../shell/controls/field.tsx';
+import { ApiFormDialog } from '../form-controls.tsx';
 
 export const MINUTES_INPUT = { type: 'number', min: 0, max: 600 } as const;
 
@@ -11,7 +11,7 @@ export function RequestDialog(props: {
   readonly label: string;
   readonly hint: string;
   readonly confirm: string;
-  readonly input: InputHTMLAttributes<HTMLInputElement>;
+  readonly input: Partial<InputFieldProps>;
   readonly onSend: (value: string) => Promise<ApiError | null>;
   readonly onClose: () => void;
 }) {
@@ -20,8 +20,8 @@ export function RequestDialog(props: {
     return error === null ? ok(null) : err(error);
   };
   return (
-    <FormDialog title={props.title} submit={props.confirm} onSubmit={send} onClose={props.onClose}>
-      <Field
+    <ApiFormDialog title={props.title} submitLabel={props.confirm} onSubmit={send} onClose={props.onClose}>
+      <InputField
         label={props.label}
         hint={props.hint}
         name="value"
@@ -29,6 +29,6 @@ export function RequestDialog(props: {
         autoComplete="off"
         {...props.input}
       />
-    </FormDialog>
+    </ApiFormDialog>
   );
 }

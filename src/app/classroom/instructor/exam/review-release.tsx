@@ -1,8 +1,8 @@
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { ExamSessionOverview } from '#exam';
-import { ConfirmDialog } from '../../../shell/confirm-dialog.tsx';
 import { ActionButton } from '../../../shell/controls/button.tsx';
+import { ConfirmDialog } from '../../../shell/controls/dialog.tsx';
 
 /** A button that lets candidates review their answers before the exam session closes. */
 export function ReleaseAnswerReviewButton({

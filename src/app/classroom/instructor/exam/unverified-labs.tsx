@@ -2,8 +2,8 @@ import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { CandidateRow, UnverifiedLabDecision } from '#exam';
 import { selectTranslation } from '#i18n';
-import { ConfirmDialog } from '../../../shell/confirm-dialog.tsx';
 import { ActionButton } from '../../../shell/controls/button.tsx';
+import { ConfirmDialog } from '../../../shell/controls/dialog.tsx';
 
 /** Asks the instructor how to grade each lab that the server could not verify. */
 export function UnverifiedLabPrompts(props: {

@@ -7,8 +7,8 @@ import { formatApiError } from '../../../platform/api/error-text.ts';
 import { classRecordSchema } from '../../../platform/api/response-schemas.ts';
 import { validateResponse } from '../../../platform/api/use-api-query.ts';
 import { hrefOf } from '../../../platform/routes/route.ts';
-import { ModalDialog } from '../../../shell/confirm-dialog.tsx';
 import { ActionButton, LinkButton } from '../../../shell/controls/button.tsx';
+import { DialogActions, ModalDialog } from '../../../shell/controls/dialog.tsx';
 import { FileButton } from '../../../shell/controls/file-button.tsx';
 import { getDashboardRoute } from '../dashboard-route.ts';
 import { useInstructorApi } from '../instructor-api.ts';
@@ -59,14 +59,14 @@ export function LoadArchiveButton({ onLoaded }: { readonly onLoaded: () => unkno
             <div className="class-form" role="status">
               <LoadStatus status={status} />
             </div>
-            <div className="app-row app-dialog-actions">
+            <DialogActions>
               <ActionButton onPress={close}>{t('close')}</ActionButton>
               {status.step === 'loaded' && (
                 <LinkButton kind="primary" href={hrefOf(getDashboardRoute(status.class))}>
                   {t('open')}
                 </LinkButton>
               )}
-            </div>
+            </DialogActions>
           </div>
         </ModalDialog>
       )}

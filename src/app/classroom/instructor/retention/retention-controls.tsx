@@ -9,8 +9,9 @@ import {
   MAX_RETENTION_DAYS,
 } from '#classroom';
 import { i18n, t } from '#i18n';
+import { InputField } from '../../../shell/controls/field.tsx';
 import { RowButton } from '../../trainee/activity-item.tsx';
-import { Field, FormDialog } from '../form-controls.tsx';
+import { ApiFormDialog } from '../form-controls.tsx';
 import type { SendChange } from '../instructor-api.ts';
 import { ArchiveButton } from './archive-button.tsx';
 
@@ -48,13 +49,13 @@ export function RetentionButtons({ record, send }: RetentionProps) {
         onClick={() => setEditing(true)}
       />
       {isEditing && (
-        <FormDialog
+        <ApiFormDialog
           title={t('retention.change')}
-          submit={t('save')}
+          submitLabel={t('save')}
           onSubmit={save}
           onClose={() => setEditing(false)}
         >
-          <Field
+          <InputField
             label={t('retention.days')}
             hint={t('retention.hint')}
             name="days"
@@ -64,7 +65,7 @@ export function RetentionButtons({ record, send }: RetentionProps) {
             max={MAX_RETENTION_DAYS}
             defaultValue={Math.max(daysLeft, MIN_SUGGESTED_DAYS)}
           />
-        </FormDialog>
+        </ApiFormDialog>
       )}
     </>
   );

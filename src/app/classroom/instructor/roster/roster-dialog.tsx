@@ -1,8 +1,10 @@
-import { useId, useMemo, useRef, useState } from 'react';
+import { useMemo, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { type Gradebook, locksAdmissionOnImport, MAX_ROSTER_SIZE } from '#classroom';
 import { ok, type Result } from '#kernel';
-import { Choice, Field, FormDialog } from '../form-controls.tsx';
+import { CheckboxField } from '../../../shell/controls/choice.tsx';
+import { InputField, TextAreaField } from '../../../shell/controls/field.tsx';
+import { ApiFormDialog } from '../form-controls.tsx';
 import type { SendChange } from '../instructor-api.ts';
 import { changeChoices, interpretRoster, type RosterChoices } from './interpret-roster.ts';
 import { readRosterFile } from './read-roster-file.ts';
@@ -46,11 +48,11 @@ export function RosterDialog(props: {
     setEdits(NO_EDITS);
   };
   return (
-    <FormDialog
+    <ApiFormDialog
       title={t('title')}
-      submit={t('add', { count: names.length })}
-      isWide
-      isIncomplete={names.length === 0 || names.length > MAX_ROSTER_SIZE || isWaitingForAnswer}
+      submitLabel={t('add', { count: names.length })}
+      size="wide"
+      isSubmitDisabled={names.length === 0 || names.length > MAX_ROSTER_SIZE || isWaitingForAnswer}
       onSubmit={() => props.send('POST', `courses/${course.id}/roster`, { names, lockAdmission })}
       onClose={props.onClose}
     >
@@ -85,21 +87,20 @@ export function RosterDialog(props: {
         {reading?.rows.ok && (isWaitingForAnswer ? t('summary.question') : <Summary rows={rows} />)}
       </p>
       {!course.isLocked && (
-        <Choice checked={lockAdmission} onChange={({ target }) => setLockAdmission(target.checked)}>
+        <CheckboxField checked={lockAdmission} onChange={setLockAdmission}>
           {t('admission.lock')}
-        </Choice>
+        </CheckboxField>
       )}
       <p className="class-quiet">
         {t(course.isLocked || lockAdmission ? 'admission.locked' : 'admission.open')}
       </p>
-    </FormDialog>
+    </ApiFormDialog>
   );
 }
 
 /** The two ways to provide a roster. Using one clears the other. */
 function SourceFields({ onChange }: { readonly onChange: (input: Input) => void }) {
   const { t } = useTranslation('roster');
-  const id = useId();
   const [text, setText] = useState('');
   const fileField = useRef<HTMLInputElement>(null);
   const paste = (value: string) => {
@@ -116,15 +117,12 @@ function SourceFields({ onChange }: { readonly onChange: (input: Input) => void 
   };
   return (
     <div className="roster-sources">
-      <div className="form-field">
-        <label htmlFor={id}>{t('paste')}</label>
-        <textarea id={id} rows={3} value={text} onChange={({ target }) => paste(target.value)} />
-      </div>
-      <Field
+      <TextAreaField label={t('paste')} rows={3} value={text} onChange={paste} />
+      <InputField
         label={t('file')}
         type="file"
         ref={fileField}
-        onChange={({ target }) => void open(target.files?.[0])}
+        onChange={() => void open(fileField.current?.files?.[0])}
       />
     </div>
   );

@@ -1,5 +1,5 @@
 import { useTranslation } from 'react-i18next';
-import { Choice } from '../form-controls.tsx';
+import { RadioGroupField } from '../../../shell/controls/choice.tsx';
 import type { RosterChoices, RosterQuestion } from './interpret-roster.ts';
 import { formatColumn } from './roster-settings.tsx';
 import type { RosterSource } from './roster-source.ts';
@@ -29,23 +29,20 @@ export function QuestionField(props: {
   const isUseful = (name: string) => setting !== 'encoding' || nameSets.some((set) => !set.has(name));
   return (
     <div className="app-notice">
-      <fieldset>
-        <legend>
-          <strong>{t(`question.${setting}`)}</strong>
-        </legend>
-        {options.map(({ choice, isChosen, names }) => (
-          <Choice
-            key={JSON.stringify(choice)}
-            type="radio"
-            name={`answer-${setting}`}
-            checked={isChosen}
-            onChange={() => props.onAnswer(choice)}
-          >
-            {names.filter(isUseful).slice(0, EXAMPLE_COUNT).join(' · ')}{' '}
-            <span className="class-quiet roster-answer">{describe(choice)}</span>
-          </Choice>
-        ))}
-      </fieldset>
+      <RadioGroupField
+        label={<strong>{t(`question.${setting}`)}</strong>}
+        value={options.findIndex(({ isChosen }) => isChosen)}
+        options={options.map(({ choice, names }, index) => ({
+          id: index,
+          label: (
+            <>
+              {names.filter(isUseful).slice(0, EXAMPLE_COUNT).join(' · ')}{' '}
+              <span className="class-quiet roster-answer">{describe(choice)}</span>
+            </>
+          ),
+        }))}
+        onChange={(index) => props.onAnswer(options[index]?.choice ?? {})}
+      />
     </div>
   );
 }

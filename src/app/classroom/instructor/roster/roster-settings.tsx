@@ -1,6 +1,6 @@
-import { useId } from 'react';
 import { useTranslation } from 'react-i18next';
-import { Choice } from '../form-controls.tsx';
+import { CheckboxField } from '../../../shell/controls/choice.tsx';
+import { SelectField } from '../../../shell/controls/field.tsx';
 import type { RosterChoices, RosterSettings } from './interpret-roster.ts';
 import { cleanCell } from './name-text.ts';
 import { getTableWidth, MAX_HEADER_ROW } from './propose-layout.ts';
@@ -16,8 +16,6 @@ const MAX_OPTION_LENGTH = 40;
 /** Returns a column's letters, as in a spreadsheet. */
 export const formatColumn = (column: number): string =>
   (column < 26 ? '' : formatColumn(Math.floor(column / 26) - 1)) + String.fromCharCode(65 + (column % 26));
-
-type Option<Value> = readonly [value: Value, label: string];
 
 const withExample = (label: string | number, example: string) =>
   example === '' ? String(label) : `${label}: ${example.slice(0, MAX_OPTION_LENGTH)}`;
@@ -35,11 +33,11 @@ export function SettingsFields(props: {
   const labels = rows[Math.max(0, headerRow - 1)]?.cells ?? [];
   const columnOptions = Array.from(
     { length: getTableWidth(rows.map(({ cells }) => cells)) },
-    (_, column): Option<number> => [column, withExample(formatColumn(column), cleanCell(labels[column]))],
+    (_, column) => ({ id: column, label: withExample(formatColumn(column), cleanCell(labels[column])) }),
   );
   const rowOptions = rows
     .slice(0, MAX_HEADER_ROW)
-    .map(({ number, cells }): Option<number> => [number, withExample(number, cleanCell(cells.join(' ')))]);
+    .map(({ number, cells }) => ({ id: number, label: withExample(number, cleanCell(cells.join(' '))) }));
   const slots = [...columns, NO_COLUMN].slice(
     0,
     Math.min(columnOptions.length, Math.max(MAX_NAME_COLUMNS, columns.length)),
@@ -51,81 +49,58 @@ export function SettingsFields(props: {
     <>
       <div className="roster-settings">
         {source.kind === 'workbook' && (
-          <Select
+          <SelectField
             label={t('setting.sheet')}
             value={settings.sheet}
-            options={source.sheets.map(({ name }, index) => [index, name])}
+            options={source.sheets.map(({ name }, index) => ({ id: index, label: name }))}
             onChange={(sheet) => onChange({ sheet })}
           />
         )}
         {source.kind === 'bytes' && (
-          <Select
+          <SelectField
             label={t('setting.encoding')}
             value={settings.encoding}
-            options={encodings.map((encoding) => [encoding, t(`encoding.${encoding}`)])}
+            options={encodings.map((encoding) => ({ id: encoding, label: t(`encoding.${encoding}`) }))}
             onChange={(encoding) => onChange({ encoding })}
           />
         )}
         {source.kind !== 'workbook' && (
-          <Select
+          <SelectField
             label={t('setting.separator')}
             value={settings.separator}
-            options={separators.map((separator) => [separator, t(`separator.${separator}`)])}
+            options={separators.map((separator) => ({ id: separator, label: t(`separator.${separator}`) }))}
             onChange={(separator) => onChange({ separator })}
           />
         )}
-        <Select
+        <SelectField
           label={t('setting.headerRow')}
           value={headerRow}
-          options={[[0, t('setting.none')], ...rowOptions]}
+          options={[{ id: 0, label: t('setting.none') }, ...rowOptions]}
           onChange={(row) => onChange({ headerRow: row })}
         />
       </div>
       <div className="roster-settings">
         {slots.map((column, slot) => (
-          <Select
+          <SelectField
             // biome-ignore lint/suspicious/noArrayIndexKey: a field is identified by its position
             key={slot}
             label={t('setting.column', { number: slot + 1 })}
             value={column}
-            options={slot === 0 ? columnOptions : [[NO_COLUMN, t('setting.none')], ...columnOptions]}
+            options={
+              slot === 0 ? columnOptions : [{ id: NO_COLUMN, label: t('setting.none') }, ...columnOptions]
+            }
             onChange={(chosen) => setColumn(slot, chosen)}
           />
         ))}
       </div>
       {hasCommas && (
-        <Choice
+        <CheckboxField
           checked={settings.reordersNames}
-          onChange={({ target }) => onChange({ reordersNames: target.checked })}
+          onChange={(reordersNames) => onChange({ reordersNames })}
         >
           {t('setting.reorder')}
-        </Choice>
+        </CheckboxField>
       )}
     </>
-  );
-}
-
-function Select<Value extends string | number>(props: {
-  readonly label: string;
-  readonly value: Value;
-  readonly options: readonly Option<Value>[];
-  readonly onChange: (value: Value) => void;
-}) {
-  const id = useId();
-  return (
-    <div className="form-field">
-      <label htmlFor={id}>{props.label}</label>
-      <select
-        id={id}
-        value={props.value}
-        onChange={({ target }) => props.onChange(props.options[target.selectedIndex]?.[0] ?? props.value)}
-      >
-        {props.options.map(([value, label]) => (
-          <option key={value} value={value}>
-            {label}
-          </option>
-        ))}
-      </select>
-    </div>
   );
 }

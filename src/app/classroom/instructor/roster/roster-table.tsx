@@ -1,7 +1,8 @@
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { MAX_DISPLAY_NAME_LENGTH } from '#classroom';
-import { Choice } from '../form-controls.tsx';
+import { CheckboxField } from '../../../shell/controls/choice.tsx';
+import { TextInput } from '../../../shell/controls/input.tsx';
 import { getTableWidth } from './propose-layout.ts';
 import type { RosterRow, RowEdits } from './roster-rows.ts';
 import { formatColumn } from './roster-settings.tsx';
@@ -33,9 +34,9 @@ export function RosterTable(props: {
   return (
     <>
       {hasFilter && (
-        <Choice checked={showsOnlySkipped} onChange={({ target }) => setShowsOnlySkipped(target.checked)}>
+        <CheckboxField checked={showsOnlySkipped} onChange={setShowsOnlySkipped}>
           {t('table.onlySkipped')}
-        </Choice>
+        </CheckboxField>
       )}
       <div className="desk-scroll roster-scroll">
         <table className="desk-table roster-table" aria-label={t('table.title')}>
@@ -57,23 +58,23 @@ export function RosterTable(props: {
               return (
                 <tr key={number} data-skipped={skipped !== null}>
                   <td>
-                    <Choice
+                    <CheckboxField
                       aria-label={t('table.include', { row: number })}
                       checked={isEditing || skipped === null}
-                      onChange={({ target }) => onEdit(number, target.checked ? name : null)}
+                      onChange={(isIncluded) => onEdit(number, isIncluded ? name : null)}
                     >
                       {number}
-                    </Choice>
+                    </CheckboxField>
                   </td>
                   <th scope="row">
                     {isEditing && (
-                      <input
+                      <TextInput
                         aria-label={t('table.name', { row: number })}
                         aria-invalid={skipped !== null}
                         value={edit}
                         // Enter would submit the whole roster.
                         onKeyDown={(event) => event.key === 'Enter' && event.preventDefault()}
-                        onChange={({ target }) => onEdit(number, target.value)}
+                        onChange={(typed) => onEdit(number, typed)}
                       />
                     )}
                     {skipped === null ? (

@@ -1,8 +1,8 @@
 import { useTranslation } from 'react-i18next';
 import type { World } from '#domain';
 import type { Game } from '../../../game/game.ts';
-import { ModalDialog } from '../../../shell/confirm-dialog.tsx';
 import { ActionButton } from '../../../shell/controls/button.tsx';
+import { DialogActions, ModalDialog } from '../../../shell/controls/dialog.tsx';
 import { usePauseWhileMounted } from '../use-pause-while-mounted.ts';
 import { ClosingWarning } from './closing-warning.tsx';
 
@@ -20,12 +20,12 @@ export function CloseRunDialog({ game, world, onConfirm, onCancel }: Props) {
   return (
     <ModalDialog title={t('wrapUp.confirmTitle')} onClose={onCancel}>
       <ClosingWarning world={world} />
-      <div className="app-row app-dialog-actions">
+      <DialogActions>
         <ActionButton kind="primary" onPress={onCancel}>
           {t('report.back')}
         </ActionButton>
         <ActionButton onPress={onConfirm}>{t('wrapUp.confirm')}</ActionButton>
-      </div>
+      </DialogActions>
     </ModalDialog>
   );
 }

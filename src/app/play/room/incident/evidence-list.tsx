@@ -5,6 +5,7 @@ import type { Session } from '#session';
 import type { Game } from '../../../game/game.ts';
 import { getPinnedOutputStore } from '../../../game/pinned-output.ts';
 import { ActionButton } from '../../../shell/controls/button.tsx';
+import { Card } from '../../../shell/controls/card.tsx';
 import { useResolvedValue } from '../../../shell/use-resolved-value.ts';
 import { submitWithFeedback } from '../../rack-room/hardware-commands.ts';
 import { loadConsoles } from '../load-consoles.ts';
@@ -80,7 +81,7 @@ function EvidenceItem({
   if (described === undefined) return null;
   const origin = `${evidence.node} · ${formatEntryTime(world, evidence.at)}`;
   return (
-    <li className="app-card">
+    <Card as="li">
       <details>
         <summary>
           {described.title} <span className="incident-note">{origin}</span>
@@ -99,6 +100,6 @@ function EvidenceItem({
           ✕
         </ActionButton>
       )}
-    </li>
+    </Card>
   );
 }

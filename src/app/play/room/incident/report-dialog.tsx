@@ -1,10 +1,12 @@
-import { type FormEvent, useId, useState } from 'react';
+import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { type CauseKind, causeKinds, type Diagnosis, type World } from '#domain';
-import { type IncidentComponent, listIncidentComponents } from '#domain/selectors';
+import { listIncidentComponents } from '#domain/selectors';
 import type { Game } from '../../../game/game.ts';
-import { ModalDialog } from '../../../shell/confirm-dialog.tsx';
 import { ActionButton } from '../../../shell/controls/button.tsx';
+import { DialogActions, ModalDialog } from '../../../shell/controls/dialog.tsx';
+import { SelectField } from '../../../shell/controls/field.tsx';
+import { Form } from '../../../shell/controls/form.tsx';
 import { usePauseWhileMounted } from '../use-pause-while-mounted.ts';
 import { ClosingWarning } from './closing-warning.tsx';
 import { formatComponentName } from './component-name.ts';
@@ -21,59 +23,46 @@ interface ReportDialogProps {
 /** Asks for the diagnosis and closes the incident. The lists are complete, so they give nothing away. */
 export function IncidentReportDialog({ game, world, onSubmit, onClose }: ReportDialogProps) {
   const { t } = useTranslation('incident');
-  const id = useId();
   const [components] = useState(() => listIncidentComponents(world));
   usePauseWhileMounted(game);
-  const submit = (event: FormEvent<HTMLFormElement>) => {
-    event.preventDefault();
-    const fields = new FormData(event.currentTarget);
-    onSubmit({ component: String(fields.get('component')), cause: fields.get('cause') as CauseKind });
-  };
+  const submit = (form: FormData) =>
+    onSubmit({ component: String(form.get('component')), cause: form.get('cause') as CauseKind });
+  const placeholder = { id: '', label: t('report.select') };
   return (
     <ModalDialog title={t('report.title')} onClose={onClose} size="wide">
-      <form className="incident-form" onSubmit={submit}>
+      <Form className="incident-form" onSubmit={submit}>
         <p className="app-text">{t('report.lead')}</p>
-        <label htmlFor={`${id}-component`}>{t('report.component')}</label>
-        <select id={`${id}-component`} name="component" className="app-select" required>
-          <option value="">{t('report.select')}</option>
-          <ComponentOptions components={components} />
-        </select>
-        <label htmlFor={`${id}-cause`}>{t('report.cause')}</label>
-        <select id={`${id}-cause`} name="cause" className="app-select" required>
-          <option value="">{t('report.select')}</option>
-          {causeKinds.map((kind) => (
-            <option key={kind} value={kind}>
-              {t(`cause.${kind}`)}
-            </option>
-          ))}
-        </select>
+        <SelectField
+          label={t('report.component')}
+          name="component"
+          required
+          options={[
+            placeholder,
+            ...components.map(({ name, kind }) => ({
+              id: name,
+              label: formatComponentName(name),
+              group: t(`componentKind.${kind}`),
+            })),
+          ]}
+        />
+        <SelectField
+          label={t('report.cause')}
+          name="cause"
+          required
+          options={[placeholder, ...causeKinds.map((id) => ({ id, label: t(`cause.${id}`) }))]}
+        />
         <h3 className="app-eyebrow">{t('evidence.title')}</h3>
         <EvidenceList session={game.session} world={world} canRemove={false} />
         <ClosingWarning world={world} />
         <WrapUpCountdown world={world} />
-        <div className="app-row app-dialog-actions">
+        <DialogActions>
           <ActionButton onPress={onClose}>{t('report.back')}</ActionButton>
           <ActionButton onPress={() => onSubmit()}>{t('report.skip')}</ActionButton>
           <ActionButton type="submit" kind="primary">
             {t('report.submit')}
           </ActionButton>
-        </div>
-      </form>
+        </DialogActions>
+      </Form>
     </ModalDialog>
   );
-}
-
-function ComponentOptions({ components }: { readonly components: readonly IncidentComponent[] }) {
-  const { t } = useTranslation('incident');
-  return [...new Set(components.map(({ kind }) => kind))].map((kind) => (
-    <optgroup key={kind} label={t(`componentKind.${kind}`)}>
-      {components
-        .filter((component) => component.kind === kind)
-        .map(({ name }) => (
-          <option key={name} value={name}>
-            {formatComponentName(name)}
-          </option>
-        ))}
-    </optgroup>
-  ));
 }

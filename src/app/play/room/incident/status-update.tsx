@@ -1,14 +1,14 @@
-import { type FormEvent, useState } from 'react';
+import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { incidentStatuses, type StatusUpdate } from '#domain';
 import { formatClock } from '#i18n';
 import type { Session } from '#session';
 import { useThrottledWorld } from '../../../game/use-frame.ts';
-import { ModalDialog } from '../../../shell/confirm-dialog.tsx';
 import { ActionButton } from '../../../shell/controls/button.tsx';
+import { RadioGroupField } from '../../../shell/controls/choice.tsx';
+import { ModalForm } from '../../../shell/controls/dialog.tsx';
 import { isPrematureStatus } from '../../pager/status-updates.ts';
 import { submitWithFeedback } from '../../rack-room/hardware-commands.ts';
-import { DialogFormActions } from '../dialog-form-actions.tsx';
 import './incident.css';
 
 interface ReplyProps {
@@ -52,26 +52,25 @@ function StatusUpdateDialog({ session, to, name, onClose }: ReplyProps & { reado
   const { t } = useTranslation('incident');
   const [status, setStatus] = useState<StatusUpdate['status']>('investigating');
   const isPremature = isPrematureStatus(useThrottledWorld(session), status);
-  const submit = (event: FormEvent) => {
-    event.preventDefault();
+  const submit = () => {
     onClose();
     submitWithFeedback(session, { type: 'postStatusUpdate', to, status });
   };
   return (
-    <ModalDialog title={t('update.title', { name })} onClose={onClose}>
-      <form className="incident-form" onSubmit={submit}>
-        <fieldset>
-          <legend>{t('update.choose')}</legend>
-          {incidentStatuses.map((one) => (
-            <label key={one}>
-              <input type="radio" name="status" checked={one === status} onChange={() => setStatus(one)} />
-              {t(`update.status.${one}`)}
-            </label>
-          ))}
-        </fieldset>
-        <div role="status">{isPremature && <p className="app-notice">{t('update.stillAffected')}</p>}</div>
-        <DialogFormActions submitLabel={t('update.send')} onCancel={onClose} />
-      </form>
-    </ModalDialog>
+    <ModalForm
+      className="incident-form"
+      title={t('update.title', { name })}
+      submitLabel={t('update.send')}
+      onSubmit={submit}
+      onClose={onClose}
+    >
+      <RadioGroupField
+        label={t('update.choose')}
+        options={incidentStatuses.map((id) => ({ id, label: t(`update.status.${id}`) }))}
+        value={status}
+        onChange={setStatus}
+      />
+      <div role="status">{isPremature && <p className="app-notice">{t('update.stillAffected')}</p>}</div>
+    </ModalForm>
   );
 }

@@ -1,9 +1,10 @@
-import { useId, useState } from 'react';
+import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { localizeEnumValue } from '#content';
 import type { Device, ShelfCard, World } from '#domain';
 import { rows } from '#domain/selectors';
 import { translate } from '#i18n';
+import { SelectField } from '../../../shell/controls/field.tsx';
 import { InstallForm, ShelfEntry, type ShelfItemProps } from './shelf-entry.tsx';
 
 /** A parts shelf entry for an expansion card, with a form for choosing its slot. */
@@ -35,7 +36,6 @@ function freeSlots(world: World): readonly { readonly device: Device; readonly s
 
 function InstallCardForm({ session, world, part, onDone }: ShelfItemProps<ShelfCard>) {
   const { t } = useTranslation('room');
-  const id = useId();
   const slots = freeSlots(world);
   const [chosen, setChosen] = useState('');
   const keyOf = ({ device, slot }: { device: Device; slot: number }) => `${device.name} ${slot}`;
@@ -49,21 +49,16 @@ function InstallCardForm({ session, world, part, onDone }: ShelfItemProps<ShelfC
       submitLabel={t('parts.fit')}
       onInstalled={() => onDone(t('parts.fitted', { device: name, slot: place.slot }))}
     >
-      <label htmlFor={`${id}-slot`}>{t('parts.slot')}</label>
-      <select
-        id={`${id}-slot`}
-        className="app-select"
-        // biome-ignore lint/a11y/noAutofocus: the user has just opened this form
+      <SelectField
+        label={t('parts.slot')}
         autoFocus
         value={keyOf(place)}
-        onChange={(event) => setChosen(event.target.value)}
-      >
-        {slots.map((each) => (
-          <option key={keyOf(each)} value={keyOf(each)}>
-            {t('parts.slotOf', { device: each.device.name, slot: each.slot })}
-          </option>
-        ))}
-      </select>
+        options={slots.map((each) => ({
+          id: keyOf(each),
+          label: t('parts.slotOf', { device: each.device.name, slot: each.slot }),
+        }))}
+        onChange={setChosen}
+      />
     </InstallForm>
   );
 }

@@ -1,7 +1,8 @@
-import { useId, useState } from 'react';
+import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { type IscsiPortal, listStorageArrayPortals } from '#domain/selectors';
 import { ActionButton } from '../../../shell/controls/button.tsx';
+import { InputField } from '../../../shell/controls/field.tsx';
 import { formatPortName } from '../../rack-room/port-text.ts';
 import type { DeviceSectionProps } from './section-props.ts';
 
@@ -21,28 +22,27 @@ export function IscsiPortEditor(props: DeviceSectionProps) {
 
 function IscsiPort({ world, onSet, portal }: DeviceSectionProps & { readonly portal: IscsiPortal }) {
   const { t } = useTranslation('room');
-  const id = useId();
   const [address, setAddress] = useState(portal.address);
   const [mask, setMask] = useState(portal.mask);
   const name = formatPortName(world, portal.port);
   return (
     <fieldset className="parts-set">
       <legend>{name}</legend>
-      <label htmlFor={`${id}-address`}>{t('parts.iscsiAddress')}</label>
-      <input
-        id={`${id}-address`}
+      <InputField
+        label={t('parts.iscsiAddress')}
+        isInline
         value={address}
         inputMode="decimal"
         size={15}
-        onChange={(event) => setAddress(event.target.value)}
+        onChange={setAddress}
       />
-      <label htmlFor={`${id}-mask`}>{t('parts.iscsiMask')}</label>
-      <input
-        id={`${id}-mask`}
+      <InputField
+        label={t('parts.iscsiMask')}
+        isInline
         value={mask}
         inputMode="decimal"
         size={15}
-        onChange={(event) => setMask(event.target.value)}
+        onChange={setMask}
       />
       <ActionButton
         aria-label={t('parts.iscsiSetNamed', { port: name })}

@@ -1,11 +1,13 @@
-import { useId, useState } from 'react';
+import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { describeReason } from '#content';
 import type { Disk } from '#domain';
 import { rows, volumeAccessPath } from '#domain/selectors';
 import { formatNumber, translate } from '#i18n';
-import { ConfirmDialog } from '../../../shell/confirm-dialog.tsx';
 import { ActionButton } from '../../../shell/controls/button.tsx';
+import { ConfirmDialog } from '../../../shell/controls/dialog.tsx';
+import { InputField } from '../../../shell/controls/field.tsx';
+import { Form } from '../../../shell/controls/form.tsx';
 import { LunMask } from './lun-masks.tsx';
 import type { DeviceSectionProps } from './section-props.ts';
 
@@ -63,30 +65,26 @@ function Lun(props: LunListProps & { readonly disk: Disk }) {
 
 function ExpandLun({ disk: { number: disk }, onSet }: DeviceSectionProps & { readonly disk: Disk }) {
   const { t } = useTranslation('room');
-  const id = useId();
   const [gigabytes, setGigabytes] = useState('10');
   return (
-    <form
+    <Form
       className="parts-inline"
-      onSubmit={(event) => {
-        event.preventDefault();
-        onSet({ type: 'growArrayDisk', disk, byMb: Number(gigabytes) * GIGABYTE_MB });
-      }}
+      onSubmit={() => onSet({ type: 'growArrayDisk', disk, byMb: Number(gigabytes) * GIGABYTE_MB })}
     >
-      <label htmlFor={id}>{t('parts.lun.addSpace')}</label>
-      <input
-        id={id}
+      <InputField
+        label={t('parts.lun.addSpace')}
+        isInline
         type="number"
         required
         min={1}
         max={9999}
         value={gigabytes}
-        onChange={(event) => setGigabytes(event.target.value)}
+        onChange={setGigabytes}
       />
       <ActionButton type="submit" aria-label={t('parts.lun.expandNamed', { disk })}>
         {t('parts.lun.expand')}
       </ActionButton>
-    </form>
+    </Form>
   );
 }
 

@@ -1,6 +1,7 @@
 import { useTranslation } from 'react-i18next';
 import type { Disk } from '#domain';
 import { diskUnreachableReason, rows } from '#domain/selectors';
+import { CheckboxField } from '../../../shell/controls/choice.tsx';
 import type { DeviceSectionProps } from './section-props.ts';
 
 /** Edits which servers a disk is presented to (T-17), and shows why a server cannot access it. */
@@ -15,14 +16,13 @@ export function LunMask({ world, session, onSet, disk }: DeviceSectionProps & { 
   return (
     <>
       {canMask && (
-        <label className="parts-check">
-          <input
-            type="checkbox"
-            checked={presentedTo === undefined}
-            onChange={() => set(presentedTo === undefined ? shown : null)}
-          />
+        <CheckboxField
+          size="small"
+          checked={presentedTo === undefined}
+          onChange={() => set(presentedTo === undefined ? shown : null)}
+        >
           {t('parts.shownToAll')}
-        </label>
+        </CheckboxField>
       )}
       <div className="parts-checks">
         {nodes.map(({ id, name }) => {
@@ -32,14 +32,14 @@ export function LunMask({ world, session, onSet, disk }: DeviceSectionProps & { 
           if (!canMask || presentedTo === undefined) return <span key={id}>{label}</span>;
           const isShown = shown.includes(name);
           return (
-            <label key={id} className="parts-check">
-              <input
-                type="checkbox"
-                checked={isShown}
-                onChange={() => set(isShown ? shown.filter((each) => each !== name) : [...shown, name])}
-              />
+            <CheckboxField
+              key={id}
+              size="small"
+              checked={isShown}
+              onChange={() => set(isShown ? shown.filter((each) => each !== name) : [...shown, name])}
+            >
               {label}
-            </label>
+            </CheckboxField>
           );
         })}
       </div>

@@ -1,10 +1,12 @@
-import { useId, useState } from 'react';
+import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { describeReason } from '#content';
 import type { Disk, DiskMirror } from '#domain';
 import { rows } from '#domain/selectors';
 import { translate } from '#i18n';
 import { ActionButton } from '../../../shell/controls/button.tsx';
+import { SelectField } from '../../../shell/controls/field.tsx';
+import { Form } from '../../../shell/controls/form.tsx';
 import type { DeviceSectionProps } from './section-props.ts';
 
 /** Shows the state of each mirrored disk that the array holds, and offers to mirror its own disks. */
@@ -59,7 +61,6 @@ function MirrorStatus({ world, state, numbers }: DeviceSectionProps & MirrorGrou
 /** The form stays after mirroring starts, so that the keyboard focus is not lost. */
 function MirrorForm({ session, world, device, onSet }: DeviceSectionProps) {
   const { t } = useTranslation('room');
-  const id = useId();
   const [chosen, setChosen] = useState<string | null>(null);
   const others = rows(world, 'device').filter((other) => other.canMirror === true && other.id !== device.id);
   const mirror = chosen ?? others[0]?.name;
@@ -69,26 +70,16 @@ function MirrorForm({ session, world, device, onSet }: DeviceSectionProps) {
   const result = session.query(command);
   return (
     <>
-      <form
-        className="parts-inline"
-        onSubmit={(event) => {
-          event.preventDefault();
-          onSet(command);
-        }}
-      >
-        <label htmlFor={id}>{t('parts.mirror.target')}</label>
-        <select
-          id={id}
-          className="app-select"
+      <Form className="parts-inline" onSubmit={() => onSet(command)}>
+        <SelectField
+          label={t('parts.mirror.target')}
+          isInline
           value={mirror}
-          onChange={(event) => setChosen(event.target.value)}
-        >
-          {others.map(({ name }) => (
-            <option key={name}>{name}</option>
-          ))}
-        </select>
+          options={others.map(({ name }) => ({ id: name, label: name }))}
+          onChange={setChosen}
+        />
         <ActionButton type="submit">{t('parts.mirror.start')}</ActionButton>
-      </form>
+      </Form>
       {!result.ok && result.reason !== 'mirror.exists' && (
         <p className="parts-reason">{describeReason(result, translate)}</p>
       )}

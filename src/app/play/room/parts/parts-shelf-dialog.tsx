@@ -3,7 +3,7 @@ import { useTranslation } from 'react-i18next';
 import type { World } from '#domain';
 import { listMissingClusterHardware } from '#domain/selectors';
 import type { Session } from '#session';
-import { DialogCloseActions, ModalDialog } from '../../../shell/confirm-dialog.tsx';
+import { DialogCloseActions, ModalDialog } from '../../../shell/controls/dialog.tsx';
 import { ExpansionCardItem } from './card-item.tsx';
 import { ShelfDeviceItem } from './shelf-device-item.tsx';
 import './parts.css';

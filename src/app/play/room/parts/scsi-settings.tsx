@@ -1,6 +1,7 @@
-import { useId } from 'react';
 import { useTranslation } from 'react-i18next';
 import { getScsiPortStatus, type ScsiPortStatus } from '#domain/selectors';
+import { CheckboxField } from '../../../shell/controls/choice.tsx';
+import { SelectField } from '../../../shell/controls/field.tsx';
 import { formatPortName } from '../../rack-room/port-text.ts';
 import type { DeviceSectionProps } from './section-props.ts';
 
@@ -23,32 +24,24 @@ export function ScsiSettingsEditor(props: DeviceSectionProps) {
 
 function ScsiFieldset({ world, onSet, setting }: DeviceSectionProps & { readonly setting: ScsiPortStatus }) {
   const { t } = useTranslation('room');
-  const field = useId();
   const { port, id, terminated, problem } = setting;
   return (
     <fieldset className="parts-set">
       <legend>{formatPortName(world, port)}</legend>
-      <label htmlFor={field}>{t('parts.scsiId')}</label>
-      <select
-        id={field}
-        className="app-select"
+      <SelectField
+        label={t('parts.scsiId')}
+        isInline
         value={id}
-        onChange={(event) => onSet({ type: 'setScsiId', port, id: Number(event.target.value) })}
+        options={ids.map((each) => ({ id: each, label: String(each) }))}
+        onChange={(chosen) => onSet({ type: 'setScsiId', port, id: chosen })}
+      />
+      <CheckboxField
+        size="small"
+        checked={terminated}
+        onChange={(isChecked) => onSet({ type: 'setTermination', port, terminated: isChecked })}
       >
-        {ids.map((each) => (
-          <option key={each} value={each}>
-            {each}
-          </option>
-        ))}
-      </select>
-      <label className="parts-check">
-        <input
-          type="checkbox"
-          checked={terminated}
-          onChange={(event) => onSet({ type: 'setTermination', port, terminated: event.target.checked })}
-        />
         {t('parts.terminated')}
-      </label>
+      </CheckboxField>
       {problem !== null && <p className="parts-problem">▲ {t(`parts.bus.${problem}`)}</p>}
     </fieldset>
   );

@@ -1,10 +1,11 @@
-import { useId, useState } from 'react';
+import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { localizeEnumValue } from '#content';
 import type { ShelfDevice } from '#domain';
 import { isPowerSource, listFreeRackPositions } from '#domain/selectors';
 import { translate } from '#i18n';
 import { renderDeviceRearSvg } from '#rack/model';
+import { InputField, SelectField } from '../../../shell/controls/field.tsx';
 import { findFreeDeviceName, getDeviceNamePrefix } from './device-names.ts';
 import { formatPartSpecs } from './part-specs.ts';
 import { InstallForm, ShelfEntry, type ShelfItemProps } from './shelf-entry.tsx';
@@ -30,7 +31,6 @@ export function ShelfDeviceItem(props: ShelfItemProps<ShelfDevice>) {
 
 function InstallDeviceForm({ session, world, part, onDone }: ShelfItemProps<ShelfDevice>) {
   const { t } = useTranslation('room');
-  const id = useId();
   // The labs write the names of power sources with a hyphen, as in UPS-A.
   const prefix = `${getDeviceNamePrefix(part)}${isPowerSource(part) ? '-' : ''}`;
   const [name, setName] = useState(() => findFreeDeviceName(world, prefix));
@@ -46,22 +46,13 @@ function InstallDeviceForm({ session, world, part, onDone }: ShelfItemProps<Shel
       submitLabel={t('parts.put')}
       onInstalled={() => onDone(t('parts.placed', { device: name, rack: place.rack, unit: place.unit }))}
     >
-      <label htmlFor={`${id}-name`}>{t('parts.name')}</label>
-      {/* biome-ignore lint/a11y/noAutofocus: the user has just opened this form */}
-      <input id={`${id}-name`} autoFocus value={name} onChange={(event) => setName(event.target.value)} />
-      <label htmlFor={`${id}-place`}>{t('parts.place')}</label>
-      <select
-        id={`${id}-place`}
-        className="app-select"
+      <InputField label={t('parts.name')} autoFocus value={name} onChange={setName} />
+      <SelectField
+        label={t('parts.place')}
         value={keyOf(place)}
-        onChange={(event) => setChosen(event.target.value)}
-      >
-        {places.map((each) => (
-          <option key={keyOf(each)} value={keyOf(each)}>
-            {t('parts.placeAt', each)}
-          </option>
-        ))}
-      </select>
+        options={places.map((each) => ({ id: keyOf(each), label: t('parts.placeAt', each) }))}
+        onChange={setChosen}
+      />
     </InstallForm>
   );
 }

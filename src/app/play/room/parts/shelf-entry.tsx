@@ -4,8 +4,10 @@ import { describeReason } from '#content';
 import type { Command, HardwareCertification, World } from '#domain';
 import { translate } from '#i18n';
 import type { Session } from '#session';
-import { ToneIcon } from '#ui';
 import { ActionButton } from '../../../shell/controls/button.tsx';
+import { Card } from '../../../shell/controls/card.tsx';
+import { Form } from '../../../shell/controls/form.tsx';
+import { ToneIcon } from '../../../shell/tone.tsx';
 import { submitWithFeedback } from '../../rack-room/hardware-commands.ts';
 import { PartPicture } from './part-picture.tsx';
 
@@ -40,7 +42,7 @@ export function ShelfEntry(props: {
     wasChosen.current = isChosen;
   }, [isChosen]);
   return (
-    <li className="app-card parts-item">
+    <Card as="li" className="parts-item">
       {picture !== undefined && <PartPicture svg={picture} />}
       <div className="parts-words">
         <strong>{name}</strong>
@@ -63,7 +65,7 @@ export function ShelfEntry(props: {
         {t('parts.take')}
       </ActionButton>
       {isChosen && props.children}
-    </li>
+    </Card>
   );
 }
 
@@ -76,22 +78,21 @@ export function InstallForm(props: {
   readonly children: ReactNode;
 }) {
   const { session, command } = props;
-  const verdict = session.query(command);
+  const result = session.query(command);
   return (
-    <form
+    <Form
       className="parts-form"
-      onSubmit={(event) => {
-        event.preventDefault();
-        if (verdict.ok && submitWithFeedback(session, command).ok) props.onInstalled();
+      onSubmit={() => {
+        if (submitWithFeedback(session, command).ok) props.onInstalled();
       }}
     >
       {props.children}
       <p className="parts-reason" role="status">
-        {verdict.ok ? '' : describeReason(verdict, translate)}
+        {result.ok ? '' : describeReason(result, translate)}
       </p>
-      <ActionButton type="submit" kind="primary" isDisabled={!verdict.ok}>
+      <ActionButton type="submit" kind="primary" isDisabled={!result.ok}>
         {props.submitLabel}
       </ActionButton>
-    </form>
+    </Form>
   );
 }

@@ -3,6 +3,8 @@ import { useTranslation } from 'react-i18next';
 import type { Device, PortId, World, Zone } from '#domain';
 import { listDevicePorts } from '#domain/selectors';
 import { ActionButton } from '../../../shell/controls/button.tsx';
+import { CheckboxField } from '../../../shell/controls/choice.tsx';
+import { TextInput } from '../../../shell/controls/input.tsx';
 import { findConnectedPort } from '../../rack-room/hardware-commands.ts';
 import { formatPortName } from '../../rack-room/port-text.ts';
 import type { DeviceSectionProps } from './section-props.ts';
@@ -71,10 +73,10 @@ function ZoneFieldset(props: {
   return (
     <fieldset className="parts-set">
       <legend>{t('parts.zone', { number })}</legend>
-      <input
+      <TextInput
         aria-label={t('parts.zoneName', { number })}
         value={zone.name}
-        onChange={(event) => onChange({ ...zone, name: event.target.value })}
+        onChange={(name) => onChange({ ...zone, name })}
       />
       <ActionButton
         size="small"
@@ -87,14 +89,14 @@ function ZoneFieldset(props: {
         {ports.map(({ id, label }) => {
           const other = findConnectedPort(world, id);
           return (
-            <label key={id} className="parts-check">
-              <input
-                type="checkbox"
-                checked={zone.ports.includes(localPortName(id))}
-                onChange={() => toggle(localPortName(id))}
-              />
+            <CheckboxField
+              key={id}
+              size="small"
+              checked={zone.ports.includes(localPortName(id))}
+              onChange={() => toggle(localPortName(id))}
+            >
               {other === null ? label : `${label}: ${formatPortName(world, other)}`}
-            </label>
+            </CheckboxField>
           );
         })}
       </div>

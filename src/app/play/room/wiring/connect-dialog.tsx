@@ -1,13 +1,13 @@
-import { useId, useMemo, useState } from 'react';
+import { useMemo, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { PortId, World } from '#domain';
 import { compatibleCableKinds, evaluatePlugCandidates } from '#domain/selectors';
 import type { SelectedCableKind } from '#rack/model';
 import type { Session } from '#session';
-import { ModalDialog } from '../../../shell/confirm-dialog.tsx';
+import { ModalForm } from '../../../shell/controls/dialog.tsx';
+import { SelectField } from '../../../shell/controls/field.tsx';
 import { plugInCable } from '../../rack-room/hardware-commands.ts';
 import { formatPortName } from '../../rack-room/port-text.ts';
-import { DialogFormActions } from '../dialog-form-actions.tsx';
 
 /** Lets the user connect a cable from `port` to one of the compatible ports. */
 export function ConnectCableDialog(props: {
@@ -18,7 +18,6 @@ export function ConnectCableDialog(props: {
 }) {
   const { t } = useTranslation('room');
   const { session, world, port } = props;
-  const id = useId();
   const [cable, setCable] = useState<SelectedCableKind>('auto');
   const [selectedPort, setSelectedPort] = useState<PortId | ''>('');
   const targets = useMemo(
@@ -34,66 +33,43 @@ export function ConnectCableDialog(props: {
     plugInCable(session, port, target, cable);
   };
   return (
-    <ModalDialog
+    <ModalForm
       title={t('wiring.connectTitle', { port: formatPortName(world, port) })}
+      submitLabel={t('wiring.plugIn')}
+      isSubmitDisabled={target === undefined}
+      onSubmit={connect}
       onClose={props.onClose}
     >
-      <form
-        className="wiring-connect"
-        onSubmit={(event) => {
-          event.preventDefault();
-          connect();
-        }}
-      >
-        <label htmlFor={`${id}-targets`}>{t('wiring.targets')}</label>
-        {targets.length === 0 ? (
-          <p className="app-notice">{t('wiring.noTarget')}</p>
-        ) : (
-          <select
-            id={`${id}-targets`}
-            className="app-select wiring-targets"
-            size={10}
-            value={target ?? ''}
-            onChange={(event) => setSelectedPort(event.target.value as PortId)}
-            onDoubleClick={connect}
-            onKeyDown={(event) => {
-              if (event.key !== 'Enter') return;
-              event.preventDefault();
-              connect();
-            }}
-          >
-            {groupByDevice(world, targets).map(([device, ports]) => (
-              <optgroup key={device} label={device}>
-                {ports.map((port) => (
-                  <option key={port} value={port}>
-                    {formatPortName(world, port)}
-                  </option>
-                ))}
-              </optgroup>
-            ))}
-          </select>
-        )}
-        <label htmlFor={`${id}-cable`}>{t('wiring.cableKind')}</label>
-        <select
-          id={`${id}-cable`}
-          className="app-select"
-          value={cable}
-          onChange={(event) => setCable(event.target.value as SelectedCableKind)}
-        >
-          <option value="auto">{t('wiring.cableAuto')}</option>
-          {kinds.map((kind) => (
-            <option key={kind} value={kind}>
-              {t(`rackTools.cable.${kind}`)}
-            </option>
-          ))}
-        </select>
-        <DialogFormActions
-          submitLabel={t('wiring.plugIn')}
-          isDisabled={target === undefined}
-          onCancel={props.onClose}
+      {target === undefined ? (
+        <p className="app-notice">{t('wiring.noTarget')}</p>
+      ) : (
+        <SelectField
+          className="wiring-targets"
+          label={t('wiring.targets')}
+          size={10}
+          value={target}
+          options={groupByDevice(world, targets).flatMap(([group, ports]) =>
+            ports.map((id) => ({ id, label: formatPortName(world, id), group })),
+          )}
+          onChange={setSelectedPort}
+          onDoubleClick={connect}
+          onKeyDown={(event) => {
+            if (event.key !== 'Enter') return;
+            event.preventDefault();
+            connect();
+          }}
         />
-      </form>
-    </ModalDialog>
+      )}
+      <SelectField
+        label={t('wiring.cableKind')}
+        value={cable}
+        options={[
+          { id: 'auto', label: t('wiring.cableAuto') },
+          ...kinds.map((id) => ({ id, label: t(`rackTools.cable.${id}`) })),
+        ]}
+        onChange={setCable}
+      />
+    </ModalForm>
   );
 }
 

@@ -78,6 +78,6 @@ export function DeviceRow(props: {
 
 /** Queries the engine to find out whether the device has a power button. */
 function hasPowerButton(session: Session, device: Device): boolean {
-  const verdict = session.query({ type: 'pressPowerButton', device: device.name });
-  return verdict.ok || verdict.reason !== 'device.noButton';
+  const result = session.query({ type: 'pressPowerButton', device: device.name });
+  return result.ok || result.reason !== 'device.noButton';
 }

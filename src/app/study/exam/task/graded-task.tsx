@@ -2,6 +2,7 @@ import { type ReactNode, useMemo } from 'react';
 import { useTranslation } from 'react-i18next';
 import { selectTranslation } from '#i18n';
 import { gradeTask, type Session } from '#session';
+import { Card } from '../../../shell/controls/card.tsx';
 import { TaskResultView } from './task-result.tsx';
 
 /** Shows the situation and the result of a performance task that a candidate submitted. */
@@ -32,9 +33,9 @@ export function TaskDebrief(props: {
           <h1>{props.title}</h1>
           {props.back}
         </header>
-        <div className="app-card task-debrief">
+        <Card className="task-debrief">
           <GradedTask session={props.session} />
-        </div>
+        </Card>
       </main>
     </div>
   );

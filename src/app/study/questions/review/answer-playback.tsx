@@ -11,6 +11,7 @@ import {
 } from '#exam';
 import { selectTranslation } from '#i18n';
 import { buildLabFromDefinition, type ScenarioLab, toQuestionSetup } from '#scenarios';
+import { RadioGroupField } from '../../../shell/controls/choice.tsx';
 import { createScenarioSession } from '../scenario-session.ts';
 import { trimGoal } from './goal-steps.ts';
 import { type Recording, recordPlayback } from './record-playback.ts';
@@ -69,17 +70,21 @@ export function AnswerPlayback(props: AnswerPlaybackProps) {
   }));
   return (
     <div className="playback">
-      <fieldset className="playback-tracks">
-        <legend className="u-hidden">{t('review.tracks')}</legend>
-        {tracks.map(({ test, role }, place) => (
-          <label key={test.options.join()}>
-            <input type="radio" name="track" checked={place === index} onChange={() => setIndex(place)} />
-            <span>
+      <RadioGroupField
+        className="playback-tracks"
+        aria-label={t('review.tracks')}
+        size="small"
+        options={tracks.map(({ test, role }, place) => ({
+          id: place,
+          label: (
+            <>
               <strong>{t(`review.role.${role}`)}</strong> {describe(test)}
-            </span>
-          </label>
-        ))}
-      </fieldset>
+            </>
+          ),
+        }))}
+        value={index}
+        onChange={setIndex}
+      />
       {track !== undefined && (
         <RecordingPlayer
           key={index}

@@ -8,6 +8,7 @@ import { createFrozenSession } from '../../../game/frozen-session.ts';
 import { getSelectionStore } from '../../../game/selection.ts';
 import { formatSimulatedClock } from '../../../play/room/clock-text.ts';
 import { ActionButton } from '../../../shell/controls/button.tsx';
+import { RangeInput } from '../../../shell/controls/input.tsx';
 import './review.css';
 
 /**
@@ -71,13 +72,12 @@ export function PlaybackControls({ playback }: { readonly playback: ReturnType<t
       <ActionButton size="small" onPress={toggle}>
         {t(isPlaying ? 'review.pause' : isAtEnd ? 'review.replay' : 'review.play')}
       </ActionButton>
-      <input
-        type="range"
+      <RangeInput
         aria-label={t('review.position')}
         aria-valuetext={clock}
         max={last}
         value={position}
-        onChange={({ target }) => seek(target.valueAsNumber)}
+        onChange={seek}
       />
       <time>{clock}</time>
     </div>

@@ -1,5 +1,6 @@
 import type { ReactNode } from 'react';
-import { useTranslator } from '../use-text.ts';
+import { useTranslation } from 'react-i18next';
+import './sound-captions.css';
 
 /** A caption for a sound effect. */
 export interface SoundCaption {
@@ -12,10 +13,10 @@ export interface SoundCaption {
  * separately.
  */
 export function SoundCaptions({ captions }: { captions: readonly SoundCaption[] }): ReactNode {
-  const t = useTranslator();
+  const { t } = useTranslation('ui');
   if (captions.length === 0) return null;
   return (
-    <ul className="s-captions" aria-label={t('ui:live.captions')}>
+    <ul className="sound-captions" aria-label={t('live.captions')}>
       {captions.map((caption) => (
         <li key={caption.id}>{caption.text}</li>
       ))}

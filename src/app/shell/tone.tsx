@@ -1,4 +1,5 @@
 import type { ReactNode } from 'react';
+import './tone.css';
 
 /** A semantic status style. Each colored tone also has a distinct shape. */
 export type StatusTone = 'neutral' | 'good' | 'warning' | 'alarm' | 'accent';
@@ -16,7 +17,7 @@ export function ToneIcon({ tone }: { tone: StatusTone }): ReactNode {
   const sign = SIGNS[tone];
   if (sign === '') return null;
   return (
-    <span className="s-tone-sign" data-tone={tone} aria-hidden="true">
+    <span className="app-tone-sign" data-tone={tone} aria-hidden="true">
       {sign}
     </span>
   );

@@ -1,0 +1,1 @@
+export const Button = () => <button type="button" className="app-button" />;
