@@ -2,16 +2,21 @@ import { posix } from 'node:path';
 import ts from 'typescript';
 import { type Finding, findingAt, type SourceFile, walkAst } from './source-files.ts';
 
-/** The path of each entry point by its alias, as in the `imports` field of `package.json`. */
-export type EntryPoints = Readonly<Record<string, string>>;
+/** A path, or a path for each condition, such as `node`. */
+type Target = string | Readonly<Record<string, string>>;
+
+/** The `imports` field of `package.json`. */
+export type EntryPoints = Readonly<Record<string, Target>>;
 
 const DEPRECATED_MODULE = /\/deprecated[\w-]*\.ts$/;
 
 const getSpecifier = ({ moduleSpecifier }: ts.ImportDeclaration | ts.ExportDeclaration): string =>
   moduleSpecifier !== undefined && ts.isStringLiteral(moduleSpecifier) ? moduleSpecifier.text : '';
 
-const findEntryPoint = (files: readonly SourceFile[], path: string | undefined): SourceFile | undefined =>
-  files.find((file) => file.path === posix.normalize(path ?? ''));
+function listTargetFiles(files: readonly SourceFile[], target: Target): readonly SourceFile[] {
+  const paths = (typeof target === 'string' ? [target] : Object.values(target)).map(posix.normalize);
+  return files.filter(({ path }) => paths.includes(path));
+}
 
 const listWildcardExports = ({ ast }: SourceFile): readonly ts.ExportDeclaration[] =>
   ast.statements
@@ -23,13 +28,13 @@ export function findWildcardExports(
   files: readonly SourceFile[],
   entryPoints: EntryPoints,
 ): readonly Finding[] {
-  return Object.values(entryPoints).flatMap((path) => {
-    const file = findEntryPoint(files, path);
-    if (file === undefined) return [];
-    return listWildcardExports(file)
-      .filter((node) => !DEPRECATED_MODULE.test(getSpecifier(node)))
-      .map((node) => findingAt(file, node, 'an entry point must list its exports by name'));
-  });
+  return Object.values(entryPoints)
+    .flatMap((target) => listTargetFiles(files, target))
+    .flatMap((file) =>
+      listWildcardExports(file)
+        .filter((node) => !DEPRECATED_MODULE.test(getSpecifier(node)))
+        .map((node) => findingAt(file, node, 'an entry point must list its exports by name')),
+    );
 }
 
 /** Lists the members that a file accesses through a namespace import. */
@@ -67,9 +72,9 @@ export function findDeprecatedImports(
   entryPoints: EntryPoints,
 ): readonly Finding[] {
   const currentNames = new Map(
-    Object.entries(entryPoints).map(([alias, path]) => [
+    Object.entries(entryPoints).map(([alias, target]) => [
       alias,
-      listCurrentNames(findEntryPoint(files, path)),
+      listCurrentNames(listTargetFiles(files, target)[0]),
     ]),
   );
   return files.flatMap((file) =>

@@ -51,6 +51,5 @@ export { addressOf } from './cluster-plan/cluster-plan.ts';
 export type { MailLossCause } from './counterfactual/counterfactual-types.ts';
 export type { TrialOutage } from './failure-test/run-trial.ts';
 export { isReplayableFromStart } from './recorded-run.ts';
-export type { RunSnapshot } from './save-file.ts';
 export type { RejectedStep } from './script-runner.ts';
 export type { RunStateAtMigration } from './session-types.ts';

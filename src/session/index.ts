@@ -104,7 +104,7 @@ export {
 } from './recorded-run.ts';
 export { type ReplayFailure, replaySegment } from './replay-segment.ts';
 export { fillRunPlaceholders } from './run-placeholders.ts';
-export { upgradeVersion1Save } from './save-file.ts';
+export { type RunSnapshot, upgradeVersion1Save } from './save-file.ts';
 export { sumLoss } from './scoring/allowances.ts';
 export { slowToHumanPace } from './scoring/reference-run.ts';
 export { getOutcome } from './scoring/score-run.ts';
