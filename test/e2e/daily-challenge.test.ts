@@ -34,7 +34,7 @@ it('gives everyone the same daily challenge and includes its link in a shared re
   expect(await findings.count()).toBe(session.level.drawn?.length);
   const costs = third.getByRole('list', { name: 'Downtime by approach' });
   await costs.getByText('Common mistake: 3,468 user-minutes').waitFor();
-  expect(await findScreenProblems(third, 'this case', 'section:has(> .debrief-lessons)')).toEqual([]);
+  expect(await findScreenProblems(third, 'this case', 'section:has(> .case-costs)')).toEqual([]);
   await third.getByRole('button', { name: 'Copy', exact: true }).click();
   await third.getByText('Copied.').waitFor();
   expect(await third.getByRole('textbox', { name: 'Share your result' }).inputValue()).toMatch(

@@ -12,7 +12,7 @@ it.runIf(hasFirefox())('level 00 can be completed in Firefox', { timeout: 180_00
   await tab.click('dialog option[value="LAN-SW1/3"]');
   await tab.click('dialog [type=submit]');
   await tab.click('[aria-label="Press the power button on NODE2"]');
-  while (!(await tab.has('.top-ended'))) await tab.click('.top-next[aria-disabled=false]');
+  while (!(await tab.has('.top-ended'))) await tab.click('.top-next:not([aria-disabled])');
   await tab.waitFor('.cluster-hotspots [aria-label^="Group EVS1 on NODE2"]');
   await tab.click('.top-ended a');
   await tab.waitFor('.verdict-disc[data-medal=gold]');

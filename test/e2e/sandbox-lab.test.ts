@@ -45,12 +45,12 @@ it('turns a sandbox situation into a graded lab in a course', { timeout: 180_000
   await page.getByRole('link', { name: 'Back to editor' }).click();
   await page.locator('.editor-pending:focus').waitFor();
   await tabAndPress(button(page, 'Save repair'));
-  await button(page, 'Validate').and(page.locator('[aria-disabled=false]')).press('Enter');
+  await button(page, 'Validate').and(page.locator(':not([aria-disabled])')).press('Enter');
   await page.locator('.own-verdict[data-proved=true]').waitFor();
   expect(await findScreenProblems(page, 'lab steps')).toEqual([]);
 
   await page.reload();
-  await button(page, 'Add to course…').and(page.locator('[aria-disabled=false]')).press('Enter');
+  await button(page, 'Add to course…').and(page.locator(':not([aria-disabled])')).press('Enter');
   await page.getByLabel('Password').fill(server.password);
   await page.keyboard.press('Enter');
   await page.getByRole('radio', { name: /^Clustering/ }).press('Enter');

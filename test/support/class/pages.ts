@@ -34,6 +34,8 @@ export async function joinClass(
 export async function tabAndPress(control: Locator, key = 'Enter'): Promise<void> {
   const { keyboard } = control.page();
   const element = await control.elementHandle();
+  // A disabled button can have the focus, but ignores the key.
+  await element?.waitForElementState('enabled');
   for (let presses = 0; presses < MAX_TAB_PRESSES; presses++) {
     if (await element?.evaluate((node) => node === node.ownerDocument.activeElement))
       return keyboard.press(key);
