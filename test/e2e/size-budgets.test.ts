@@ -6,7 +6,7 @@ import { formatResultsTable, meetsLimit } from '../perf/measure.ts';
 import { measureBundleSize, watchScripts } from '../perf/sections/bundle-size.ts';
 import { newPage, workerBrowser } from '../support/browser.ts';
 
-const INSTRUCTOR_FOLDER = join('app', 'instructor');
+const INSTRUCTOR_FOLDER = join('app', 'classroom', 'instructor');
 const REACT_DOM = 'node_modules/react-dom/cjs/react-dom-client.production.js';
 const LEVEL = '06-somebody-elses-cluster';
 
