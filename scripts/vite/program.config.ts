@@ -26,7 +26,11 @@ export default defineConfig({
     license: { fileName: 'licences.md' },
     rolldownOptions: {
       input: { 'cluster-room': 'src/cli/program.ts', verifier: 'src/cli/verifier.ts' },
-      output: { entryFileNames: 'cli/[name].js', chunkFileNames: 'cli/[name].js' },
+      output: {
+        entryFileNames: 'cli/[name].js',
+        chunkFileNames: 'cli/[name].js',
+        comments: { jsdoc: false, annotation: false },
+      },
     },
   },
 });

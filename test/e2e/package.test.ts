@@ -1,10 +1,11 @@
 import { execFileSync, spawnSync } from 'node:child_process';
-import { mkdtempSync } from 'node:fs';
+import { mkdtempSync, readdirSync, statSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
+import { readFixture } from '../released/fixtures.ts';
 import { pageProblems, workerBrowser } from '../support/browser.ts';
 import { pollUntil } from '../support/class/crash-test.ts';
 import { DeskClient } from '../support/class/desk-client.ts';
@@ -66,6 +67,26 @@ describe('the package, installed in an empty folder', () => {
   afterAll(() => installed.remove());
 
   const start = (...args: readonly string[]) => installed.run('npx', 'cluster-room', ...args);
+
+  it('unpacks to at most 40 MB, with one copy of the archive', () => {
+    const root = join(installed.folder, 'node_modules/cluster-room');
+    const names = readdirSync(root, { recursive: true, encoding: 'utf8' });
+    const files = names.map((name) => statSync(join(root, name))).filter((stats) => stats.isFile());
+    expect(files.reduce((bytes, { size }) => bytes + size, 0)).toBeLessThanOrEqual(40_000_000);
+    expect(names.filter((name) => name.includes('rules-9'))).toEqual([
+      join('dist/assets/archive/rules-9.js'),
+    ]);
+  });
+
+  it('verifies evidence with the archived engine, levels and questions of an earlier release', async () => {
+    const file = join(installed.folder, 'evidence.json');
+    writeFileSync(file, readFixture('10/evidence-unsigned.json'));
+    const verified = await start('sim', 'evidence', file);
+    expect(verified).toMatchObject({
+      code: 0,
+      text: expect.stringContaining('Played with rules version 10'),
+    });
+  });
 
   it('opens the browser and plays level 00 to its debrief', async () => {
     const address = await installed.serve('--port', port);

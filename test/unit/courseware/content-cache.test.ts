@@ -1,6 +1,7 @@
 import { cpSync, mkdirSync, mkdtempSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { gunzipSync, gzipSync } from 'node:zlib';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { FOLDERS } from '../../../.dependency-cruiser.mjs';
 import { readCacheFile, writeCacheFile } from '../../../src/courseware/cache/cache-file.ts';
@@ -50,11 +51,15 @@ describe('the content cache', () => {
 
   it.each([
     ['emptied', () => ''],
-    ['truncated', (text: string) => text.slice(0, -3)],
-    ['altered but still valid JSON', (text: string) => text.replace('value', 'other')],
+    ['truncated', (bytes: Buffer) => bytes.subarray(0, -3)],
+    [
+      'altered but still valid JSON',
+      (bytes: Buffer) => gzipSync(String(gunzipSync(bytes)).replace('value', 'other')),
+    ],
+    ['not compressed', (bytes: Buffer) => gunzipSync(bytes)],
   ])('ignores and replaces a file that is %s', (_, damage) => {
     open().write(['value']);
-    writeFileSync(at('.cache/content/sample'), damage(readFileSync(at('.cache/content/sample'), 'utf8')));
+    writeFileSync(at('.cache/content/sample'), damage(readFileSync(at('.cache/content/sample'))));
     expect(open().read()).toBeUndefined();
     open().write(['value']);
     expect(open().read()).toEqual(['value']);
