@@ -3,6 +3,7 @@ import react from '@vitejs/plugin-react';
 import { normalizePath, type UserConfig } from 'vite';
 import { createContentCompiler } from './scripts/content/compile-content.ts';
 import { archivePlugin } from './scripts/vite/archive-plugin.ts';
+import { buildPartsPlugin } from './scripts/vite/build-parts-plugin.ts';
 import { contentPlugin } from './scripts/vite/content-plugin.ts';
 import { lazyImportsPlugin } from './scripts/vite/lazy-imports.ts';
 import { licenseNotices } from './scripts/vite/license-notices.ts';
@@ -41,6 +42,7 @@ export function createGameConfig(compile = createContentCompiler()): UserConfig 
       archivePlugin(),
       licenses.emit,
       preloadRoomPlugin([root + PLAY_SCREEN, `${root}src/rack/scene/create-rack-scene.ts`]),
+      buildPartsPlugin(),
       offlinePlugin(),
     ],
     resolve: {

@@ -2,6 +2,7 @@ import { createHash } from 'node:crypto';
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join, sep } from 'node:path';
 import { type Plugin, transformWithOxc } from 'vite';
+import { BUILD_PARTS_FILE } from '../../src/lms/build-parts.ts';
 
 /** The file name that the application registers as its service worker. */
 const WORKER = 'offline-worker.js';
@@ -29,7 +30,7 @@ export function offlinePlugin(): Plugin {
               .split(sep)
               .join('/'),
           )
-          .filter((name) => name !== WORKER)
+          .filter((name) => name !== WORKER && name !== BUILD_PARTS_FILE)
           .sort();
         for (const name of names) hash.update(name).update(readFileSync(join(dir, name)));
         const build = hash.digest('hex').slice(0, 16);

@@ -53,6 +53,6 @@ export function createScormCliCommand(invocation: CliInvocation): Command {
       if (content === undefined) command.error("error: missing required argument 'content'");
       if (version === true) command.error("error: option '--version' requires 1.2 or 2004");
       const { runScormCommand } = await import('./scorm.ts');
-      invocation.exitCode = runScormCommand(content, { ...options, version }, invocation.output);
+      invocation.exitCode = await runScormCommand(content, { ...options, version }, invocation.output);
     });
 }

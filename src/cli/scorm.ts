@@ -1,14 +1,15 @@
-import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
-import { join, resolve, sep } from 'node:path';
+import { existsSync, readFileSync, writeFileSync } from 'node:fs';
+import { join, resolve } from 'node:path';
 import { zipSync } from 'fflate';
-import { listBuiltInLevelIds, loadLevel, type UsageError } from '#courseware';
+import { loadLevel, type UsageError } from '#courseware';
 import { getPassGrade, PASS_SCORE } from '#exam';
 import { selectTranslation, translatedLanguageIds } from '#i18n/languages';
-import { computePackageResult, type LmsPackageConfig, type ScormVersion } from '#lms';
+import { BUILD_PARTS_FILE, computePackageResult, type LmsPackageConfig, type ScormVersion } from '#lms';
 import { isCase } from '#session';
 import { DIST_FOLDER } from './game-server.ts';
 import { exitCodes, type Output, reportLevelErrors, reportUsageError } from './output.ts';
 import { findPackageContent, type PackageContent } from './scorm-content.ts';
+import { listPackageFiles, readBuildParts } from './scorm-files.ts';
 import { generateManifestXml } from './scorm-manifest.ts';
 
 export interface ScormOptions {
@@ -21,13 +22,9 @@ export interface ScormOptions {
 }
 
 const PAGE = 'index.html';
-/**
- * The files that a package omits: WOFF fallback fonts, editor schemas, documentation and the service worker.
- */
-const EXCLUDED_FILES = /\.(?:woff|schema\.json|md)$|^offline-worker\.js$/;
 
 /** Runs `scorm`, which packages a level, a module, a plan, an exam or the whole course. */
-export function runScormCommand(name: string, options: ScormOptions, output: Output): number {
+export async function runScormCommand(name: string, options: ScormOptions, output: Output): Promise<number> {
   const content = findPackageContent(name);
   if (!content.ok)
     return 'message' in content.error
@@ -46,7 +43,7 @@ export function runScormCommand(name: string, options: ScormOptions, output: Out
     ...(oneSitting && { isOneSitting: true }),
   };
   const out = resolve(options.out ?? `${id}-scorm-${version}.zip`);
-  const bytes = createPackage(config, { id, title: selectTranslation(titles, language) ?? id });
+  const bytes = await createPackage(config, { id, title: selectTranslation(titles, language) ?? id });
   writeFileSync(out, bytes);
   output.line(`${out}: SCORM ${version}, ${(bytes.length / 1_000_000).toFixed(1)} MB`);
   for (const line of [`Grade to pass: ${getGradeToPass(config)}`, ...notes]) output.line(line);
@@ -70,7 +67,7 @@ function findUsageError({ exam, titles }: PackageContent, options: ScormOptions)
       message: `The title is not available in the language "${options.language}".`,
       remedy: `Available languages: ${[...available].join(', ')}.`,
     };
-  if (!existsSync(join(DIST_FOLDER, PAGE)))
+  if (!existsSync(join(DIST_FOLDER, BUILD_PARTS_FILE)))
     return { message: 'The game has not been built yet.', remedy: 'Run "npm run build" first.' };
   return null;
 }
@@ -86,40 +83,23 @@ function getGradeToPass(config: LmsPackageConfig): number {
   return computePackageResult(config, { policy, labs: Object.fromEntries(labs) }).grade;
 }
 
-/** Zips the built game with a manifest and a launch page that connects to the LMS. */
-function createPackage(
+/** Zips the files that the package needs with a manifest and a launch page that connects to the LMS. */
+async function createPackage(
   config: LmsPackageConfig,
   { id, title }: { readonly id: string; readonly title: string },
 ) {
-  const others =
-    config.levels.length === 1 && config.outline === undefined
-      ? listBuiltInLevelIds().filter((level) => level !== config.levels[0])
-      : [];
-  const paths = readdirSync(DIST_FOLDER, { recursive: true, withFileTypes: true })
-    .filter((entry) => entry.isFile())
-    .map((entry) =>
-      join(entry.parentPath, entry.name)
-        .slice(DIST_FOLDER.length + 1)
-        .split(sep)
-        .join('/'),
-    )
-    .filter(
-      (path) => !EXCLUDED_FILES.test(path) && !others.some((level) => path.startsWith(`assets/${level}-`)),
-    )
-    .sort();
-  const files = [PAGE, ...paths.filter((path) => path !== PAGE)];
+  const build = readBuildParts();
+  const files = [PAGE, ...(await listPackageFiles(build, config))];
   const bytes = files.map((path) => [path, new Uint8Array(readFileSync(join(DIST_FOLDER, path)))] as const);
   return zipSync({
     'imsmanifest.xml': encodeUtf8(generateManifestXml({ ...config, id, title, files })),
     ...Object.fromEntries(bytes),
-    [PAGE]: encodeUtf8(createLaunchPage(config, paths)),
+    [PAGE]: encodeUtf8(createLaunchPage(config, build.launcher)),
   });
 }
 
 /** Returns the game's page with the LMS connection script inserted as its first module. */
-function createLaunchPage(config: LmsPackageConfig, paths: readonly string[]): string {
-  const script = paths.find((path) => /^assets\/join-lms-[^/]*\.js$/.test(path));
-  if (script === undefined) throw new Error(`${DIST_FOLDER} does not contain the join-lms script`);
+function createLaunchPage(config: LmsPackageConfig, script: string): string {
   const data = JSON.stringify(config)
     .replaceAll('&', '&amp;')
     .replaceAll('"', '&quot;')

@@ -1,32 +1,12 @@
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import type { FrameLocator, Page } from 'playwright-core';
 import { expect, it } from 'vitest';
 import type { CompactRun } from '#lms';
 import { unpackSuspendEntries } from '../../src/app/lms/suspend-data.ts';
-import { runClusterRoomCli } from '../../src/cli/run.ts';
-import { newPage, pageProblems, workerBrowser } from '../support/browser.ts';
-import { LmsServer } from '../support/lms/lms-server.ts';
-
-/** Runs the `scorm` command and returns the package contents. */
-async function buildScormZip(...args: readonly string[]): Promise<Uint8Array> {
-  const folder = mkdtempSync(join(tmpdir(), 'lms-'));
-  const lines: string[] = [];
-  const output = { line: (line: string) => lines.push(line), error: (line: string) => lines.push(line) };
-  const code = await runClusterRoomCli(['scorm', ...args, '--out', join(folder, 'package.zip')], output);
-  expect(code, lines.join('\n')).toBe(0);
-  const bytes = readFileSync(join(folder, 'package.zip'));
-  rmSync(folder, { recursive: true });
-  return bytes;
-}
-
-/** Opens the LMS in a new browser context, as if on a different computer. */
-async function openLms(url: string): Promise<{ readonly page: Page; readonly game: FrameLocator }> {
-  const page = await newPage(await workerBrowser());
-  await page.goto(url);
-  return { page, game: page.frameLocator('iframe') };
-}
+import { pageProblems } from '../support/browser.ts';
+import type { LmsServer } from '../support/lms/lms-server.ts';
+import { openLms, startLms } from '../support/lms/start-lms.ts';
 
 const readSuspendEntries = (lms: LmsServer) => unpackSuspendEntries(String(lms.stored?.cmi['suspend_data']));
 
@@ -36,9 +16,8 @@ const core = (lms: LmsServer) =>
   lms.stored?.cmi['core'] as { readonly lesson_status: string; readonly score: { readonly raw: string } };
 
 it('a level started in an LMS resumes on another computer and reports its grade after an outage', async () => {
-  const lms = new LmsServer(await buildScormZip('00-first-five-minutes'), '1.2');
-  const url = await lms.open();
-  const first = await openLms(url);
+  const lms = await startLms('00-first-five-minutes');
+  const first = await openLms(lms);
   await first.game.getByRole('button', { name: 'Enter the rack room' }).click();
   await first.game.getByRole('button', { name: 'Open wiring list' }).click();
   await first.game.getByRole('button', { name: 'Connect NODE2 · NIC1' }).click();
@@ -51,7 +30,7 @@ it('a level started in an LMS resumes on another computer and reports its grade 
   first.page.goto('chrome://crash').catch(() => {});
   await crashed;
 
-  const { page, game } = await openLms(url);
+  const { page, game } = await openLms(lms);
   await game.getByRole('button', { name: 'Continue' }).click();
   await game.getByText('1 of 2', { exact: true }).waitFor();
   lms.isDown = true;
@@ -65,13 +44,11 @@ it('a level started in an LMS resumes on another computer and reports its grade 
   await expect.poll(() => speedUp().then(() => core(lms).lesson_status), { timeout: 60_000 }).toBe('passed');
   expect(core(lms).score.raw).toBe('100');
   expect(pageProblems(page).filter((problem) => !problem.includes('503'))).toEqual([]);
-  await page.context().close();
-  lms.close();
 });
 
 it('a design challenge fits below the status bar, and is completed when its design is submitted', async () => {
-  const lms = new LmsServer(await buildScormZip('59-design-inherited-cluster'), '1.2');
-  const { page, game } = await openLms(await lms.open());
+  const lms = await startLms('59-design-inherited-cluster');
+  const { page, game } = await openLms(lms);
   await game.getByRole('button', { name: 'Enter the rack room' }).click();
   await game.getByRole('radio', { name: 'Design sheet' }).press('Space');
   await game.getByRole('checkbox', { name: 'NODE2' }).check();
@@ -84,34 +61,27 @@ it('a design challenge fits below the status bar, and is completed when its desi
   await game.getByRole('button', { name: 'Submit', exact: true }).click();
   await expect.poll(() => core(lms)).toMatchObject({ lesson_status: 'passed', score: { raw: '70' } });
   expect(pageProblems(page)).toEqual([]);
-  await page.context().close();
-  lms.close();
 });
 
 it.each([
   ['level', '00-first-five-minutes', 'Briefing', 'Enter the rack room'],
   ['exam', 'clusters-in-brief', 'Exam', 'Start exam'],
 ])('a single %s package links only to pages that it includes', async (_kind, id, home, start) => {
-  const lms = new LmsServer(await buildScormZip(id), '1.2');
-  const { page, game } = await openLms(await lms.open());
+  const lms = await startLms(id);
+  const { game } = await openLms(lms);
   await game.getByRole('button', { name: start }).waitFor();
   expect(await game.getByRole('link').allTextContents()).toEqual(['Skip to content', home, 'Settings']);
   await game.getByRole('link', { name: 'Settings' }).click();
   await game.getByRole('heading', { name: 'Settings' }).waitFor();
   await game.getByRole('link', { name: home }).click();
   await game.getByRole('button', { name: start }).waitFor();
-  await page.context().close();
-  lms.close();
 });
 
 it.each(['1.2', '2004'] as const)(
   'a SCORM %s exam applies its pass mark and reports every question once',
   async (version) => {
-    const lms = new LmsServer(
-      await buildScormZip('clusters-in-brief', '--version', version, '--pass-mark', '85'),
-      version,
-    );
-    const { page, game } = await openLms(await lms.open());
+    const lms = await startLms('clusters-in-brief', '--version', version, '--pass-mark', '85');
+    const { page, game } = await openLms(lms);
     await game.getByText('To reach the passing score of 850, you must earn 82%').waitFor();
     await game.getByRole('button', { name: 'Start exam' }).click();
     await game.getByRole('button', { name: 'End exam' }).click();
@@ -128,14 +98,12 @@ it.each(['1.2', '2004'] as const)(
     await expect.poll(interactions, { timeout: 30_000 }).toHaveLength(32);
     expect(version === '1.2' ? core(lms).lesson_status : lms.stored?.cmi['success_status']).toBe('failed');
     expect(pageProblems(page)).toEqual([]);
-    await page.context().close();
-    lms.close();
   },
 );
 
 it('an exam with one sitting cannot be retaken, and a review shows only the recorded result', async () => {
-  const lms = new LmsServer(await buildScormZip('clusters-in-brief', '--one-sitting'), '1.2');
-  const { page, game } = await openLms(await lms.open());
+  const lms = await startLms('clusters-in-brief', '--one-sitting');
+  const { page, game } = await openLms(lms);
   await game.getByRole('button', { name: 'Start exam' }).click();
   await game.getByRole('button', { name: 'End exam' }).click();
   await game.getByRole('dialog').getByRole('button', { name: 'End exam' }).click();
@@ -148,8 +116,6 @@ it('an exam with one sitting cannot be retaken, and a review shows only the reco
   await game.getByRole('heading', { name: 'Your recorded result' }).waitFor();
   expect(await game.getByRole('main').getByRole('button').count()).toBe(0);
   expect(await game.getByText('attempts left').count()).toBe(0);
-  await page.context().close();
-  lms.close();
 });
 
 it('a plan package applies its lab options and limits the graded runs', async () => {
@@ -159,9 +125,9 @@ it('a plan package applies its lab options and limits the graded runs', async ()
     plan,
     'title: "R&D <on call>"\nactivities: [{ lab: 27-not-arrived, realTime: true, attempts: 2 }]',
   );
-  const lms = new LmsServer(await buildScormZip(plan, '--version', '2004'), '2004');
+  const lms = await startLms(plan, '--version', '2004');
   rmSync(folder, { recursive: true });
-  const { page, game } = await openLms(await lms.open());
+  const { page, game } = await openLms(lms);
   await game.getByRole('heading', { name: 'R&D <on call>' }).waitFor();
   await game.getByRole('table').getByRole('link').click();
   await game.getByRole('button', { name: 'Enter the rack room' }).click();
@@ -181,6 +147,4 @@ it('a plan package applies its lab options and limits the graded runs', async ()
   await game.getByText('You have used all attempts for this lab').waitFor();
   expect(seeds[0]).not.toBe(seeds[1]);
   expect(pageProblems(page)).toEqual([]);
-  await page.context().close();
-  lms.close();
 });

@@ -177,6 +177,7 @@ describe.each([
     const storage = createInMemoryStore();
     vi.stubGlobal('window', { clusterRoomKeeper: storage });
     vi.stubGlobal('location', { hash: '' });
+    vi.stubGlobal('document', { documentElement: { dataset: {} } });
     const { importSaveOrProgress: importFile } = await import('../../src/app/game/saves/import-file.ts');
     const imported = await importFile(JSON.stringify(finished.save()), await openServices());
     expect(imported).toEqual({ kind: 'run', levelId: id, hasEnded: true });

@@ -2,9 +2,8 @@ import { createHash } from 'node:crypto';
 import { readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { simVersion } from '#domain';
-import { findPlayedLevel } from '#released';
+import { findPlayedLevel, listArchiveFiles } from '#released';
 import { type SaveFile, saveToRecordedRun } from '#session';
-import { listArchiveFiles } from '../../src/released/list-archive-files.ts';
 import {
   loadArchivedLevel,
   loadArchivedQuestions,

@@ -14,7 +14,7 @@ import { loadBankForRunningExam } from '../../src/app/study/exam/question-bank.t
 import { MockBrowser } from '../support/lms/mock-browser.ts';
 import { MoodleActivity } from '../support/lms/moodle-activity.ts';
 import type { ScormFixture, ScormRunFixture } from './fixture-types.ts';
-import { FIXTURES, readJsonFixture } from './fixtures.ts';
+import { FIXTURES, latestVersion, readJsonFixture } from './fixtures.ts';
 import { recordedVersions } from './saved-runs.ts';
 
 /** The rules version of release 8a3d0fce, which shared one browser store among all attempts. */
@@ -116,6 +116,17 @@ describe.each(recordedVersions)('SCORM data from rules version %s', (release) =>
     const rules = bank.exams.find(({ id }) => id === content.exam) ?? expect.fail('No rules');
     expect(gradeExam(rules, running.sitting, bank, reports).points).toBe(exam?.points);
   });
+});
+
+it('a package keeps the runs of levels that it does not include, and does not report them as lost', async () => {
+  const { activity, content, open } = load(latestVersion, 'course');
+  const [level = '', ...others] = content.levels;
+  const store = await new MockBrowser().open(activity, { levels: [level], exam: null, grading: 2 });
+  await store.write('settings', { language: 'de' });
+  expect(lmsStatusStore.get().isForeign).toBe(false);
+  expect((await store.keys()).filter((key) => key.startsWith('run:'))).toEqual([`run:${level}`]);
+  const complete = await open();
+  for (const id of others) expect((await resume(complete, `run:${id}`)).level.id).toBe(id);
 });
 
 it.each(['level-running', 'exam-passed'])('all browser data for %s is preserved', async (name) => {

@@ -1,7 +1,8 @@
 import { use } from 'react';
 import { useTranslation } from 'react-i18next';
 import { translate } from '#i18n';
-import { hrefOf } from '../platform/routes/route.ts';
+import { canOpenRoute } from '../platform/routes/page-host.ts';
+import { hrefOf, type Route } from '../platform/routes/route.ts';
 import { LinkButton } from '../shell/controls/button.tsx';
 import { Card } from '../shell/controls/card.tsx';
 import { HandbookDiagram } from './drawings/drawing.tsx';
@@ -17,6 +18,8 @@ export function HandbookArticle({ page }: { readonly page: HandbookPageMetadata 
   const { id, see, room, drawn } = page;
   // A tab runs one simulation at a time, so the embedded handbook opens demos in a new tab.
   const isEmbedded = use(PageNavigationContext) !== null;
+  const back = hrefOf({ screen: 'handbook', page: id });
+  const demo: Route = { screen: 'try', room: getDemoRouteName(id), back };
   const events = listEventEntries(id, translate);
   const symptoms = listSymptoms(id, translate);
   return (
@@ -35,21 +38,15 @@ export function HandbookArticle({ page }: { readonly page: HandbookPageMetadata 
         </div>
       )}
       <div className="handbook-tiles">
-        <section className="handbook-box">
-          <h3>{t('tryTitle')}</h3>
-          <HandbookMarkdown text={t(`room.${room}.state`)} />
-          <LinkButton
-            kind="primary"
-            target={isEmbedded ? '_blank' : undefined}
-            href={hrefOf({
-              screen: 'try',
-              room: getDemoRouteName(id),
-              back: hrefOf({ screen: 'handbook', page: id }),
-            })}
-          >
-            {t(isEmbedded ? 'tryApart' : 'try')}
-          </LinkButton>
-        </section>
+        {canOpenRoute(demo) && (
+          <section className="handbook-box">
+            <h3>{t('tryTitle')}</h3>
+            <HandbookMarkdown text={t(`room.${room}.state`)} />
+            <LinkButton kind="primary" target={isEmbedded ? '_blank' : undefined} href={hrefOf(demo)}>
+              {t(isEmbedded ? 'tryApart' : 'try')}
+            </LinkButton>
+          </section>
+        )}
         <section className="handbook-box">
           <h3>{t('today')}</h3>
           <HandbookMarkdown text={t(`page.${id}.today`)} />

@@ -1,6 +1,6 @@
 import { i18n, loadTranslations } from '#i18n';
-import type { LmsPackageConfig } from '#lms';
-import { getPackageHomeHref, isRouteInPackage } from '../platform/routes/lms-package.ts';
+import { isRouteInPackage, type LmsPackageConfig } from '#lms';
+import { getPackageHomeHref } from '../platform/routes/lms-package.ts';
 import type { KeyValueStore } from '../platform/store/key-value-store.ts';
 import { openLmsSyncedStore } from './open-lms-synced-store.ts';
 

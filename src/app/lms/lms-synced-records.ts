@@ -7,7 +7,7 @@ import {
   type ScormResult,
   toCompactRun,
 } from '#lms';
-import { type SaveFile, saveToRecordedRun } from '#session';
+import { type SaveFile, type SaveFileV1, saveToRecordedRun } from '#session';
 import type { KeyValueStore } from '../platform/store/key-value-store.ts';
 import { isGradedRunInProgress, type StoredRun } from '../platform/store/runs.ts';
 import type { ExamRecord } from '../study/exam/exam-record.ts';
@@ -125,7 +125,11 @@ function examResult(past: ExamRecord['past']): ScormResult {
 
 function pack(key: string, value: unknown): readonly string[] {
   if (!RUN_KEY.test(key)) return [packValue([key, value])];
-  const { save, outcome, hints, joined, isGraded } = value as StoredRun & { readonly save: SaveFile };
+  const { save, outcome, hints, joined, isGraded } = value as StoredRun & {
+    readonly save: SaveFile | SaveFileV1;
+  };
+  // An imported save from the first release cannot be replayed from suspend data, so it stays in this browser.
+  if (save.version === 1) return [];
   const compact = toCompactRun(save, save.base?.history && saveToRecordedRun(save));
   // With its scores, a submitted design does not have to be tested again on another computer.
   const rest = { outcome, hints, isGraded, scores: save.report?.design };

@@ -16,7 +16,7 @@ import { type LmsStatus, lmsStatusStore, updateLmsStatus } from './lms-status.ts
 import { LmsSyncedRecords } from './lms-synced-records.ts';
 import { openPackageAttempt } from './package-attempt.ts';
 import { createPrefixedStore } from './prefixed-store.ts';
-import { importSuspendData } from './suspend-data.ts';
+import { importSuspendData, isPackageRun } from './suspend-data.ts';
 
 /**
  * The sync interval while only time is advancing. It limits how much is lost when resuming on another
@@ -64,11 +64,11 @@ async function syncAttempt(
   const { exam } = lmsPackage;
   const { recorded } = connection;
   const attempt = await openLmsAttempt(browser, connection, lmsPackage);
-  const { writer, unreadable } = await importSuspendData(attempt.store, connection.suspendData);
+  const { writer, unreadable } = await importSuspendData(attempt.store, connection.suspendData, lmsPackage);
   await createGradeRecord(attempt.store, lmsPackage, recorded);
   if (!connection.isGraded) await withholdGradedWork(attempt.store);
   const records = await LmsSyncedRecords.read(attempt.store, unreadable);
-  updateLmsStatus({ isForeign: Object.keys(unreadable).length > 0 });
+  updateLmsStatus({ isForeign: Object.keys(unreadable).some((key) => isPackageRun(lmsPackage, key)) });
   const interactions = new InteractionReporter(connection, attempt.store, lmsPackage);
   let sentAt = performance.now();
   let previous = records.result(lmsPackage);

@@ -1,5 +1,5 @@
 import type { DesignScores } from '#domain';
-import { type CompactRun, mergeLabGrades, parseSuspendData, unpackValue } from '#lms';
+import { type CompactRun, type LmsPackageConfig, mergeLabGrades, parseSuspendData, unpackValue } from '#lms';
 import { mergeProgress } from '../platform/progress/merge-progress.ts';
 import { parseProgress } from '../platform/progress/progress.ts';
 import type { KeyValueStore } from '../platform/store/key-value-store.ts';
@@ -46,8 +46,16 @@ export function unpackSuspendEntries(suspendData: string): readonly Entry[] {
   });
 }
 
+/** Whether a run is one of the package's labs. An earlier package can have stored runs of other levels. */
+export const isPackageRun = ({ levels }: LmsPackageConfig, key: string): boolean =>
+  key.startsWith('exam-room:') || levels.some((id) => key === `run:${id}`);
+
 /** Merges another browser's suspend data into the store, and retries runs that failed to replay before. */
-export async function importSuspendData(store: KeyValueStore, suspendData: string): Promise<LocalSyncState> {
+export async function importSuspendData(
+  store: KeyValueStore,
+  suspendData: string,
+  lmsPackage: LmsPackageConfig,
+): Promise<LocalSyncState> {
   const before = await readLocalSyncState(store);
   const isNew = parseSuspendData(suspendData).writer !== before.writer && suspendData !== before.taken;
   const unreadable: Record<string, string> = {};
@@ -57,7 +65,8 @@ export async function importSuspendData(store: KeyValueStore, suspendData: strin
     if (!isNew && before.unreadable[key] !== part) continue;
     if (!isRecord(run)) await store.update(key, (local) => merge(key, local, value));
     // The newest run is listed first.
-    else if (!(await importRun(store, entry, now - index))) unreadable[key] = part;
+    else if (!isPackageRun(lmsPackage, key) || !(await importRun(store, entry, now - index)))
+      unreadable[key] = part;
   }
   const after = { writer: before.writer, taken: isNew ? suspendData : before.taken, unreadable };
   await store.write(SYNC_STATE_STORAGE_KEY, after);

@@ -31,6 +31,8 @@ export class LmsServer {
   mode: 'normal' | 'review' | 'browse' = 'normal';
   /** The errors that the SCORM API reported to the package. */
   readonly errors: unknown[] = [];
+  /** The requested paths that the package does not contain. */
+  readonly missing: string[] = [];
   private readonly files: Readonly<Record<string, Uint8Array>>;
   private readonly version: keyof typeof API;
   private readonly server = createServer((request, response) => void this.handleRequest(request, response));
@@ -40,8 +42,11 @@ export class LmsServer {
     this.version = version;
   }
 
-  async open(port = 0): Promise<string> {
-    await new Promise<void>((done) => this.server.listen(port, '127.0.0.1', done));
+  open(): Promise<void> {
+    return new Promise((done) => this.server.listen(0, '127.0.0.1', done));
+  }
+
+  get url(): string {
     return `http://127.0.0.1:${(this.server.address() as AddressInfo).port}/`;
   }
 
@@ -69,7 +74,12 @@ export class LmsServer {
         : path === '/api.js'
           ? readFileSync(`node_modules/scorm-again/dist/esm/${API[this.version][0]}.js`)
           : this.files[decodeURI(path.slice('/package/'.length))];
-    if (body === undefined) return void response.writeHead(404).end();
+    const isInPackage = path.startsWith('/package/');
+    if (body === undefined) {
+      if (isInPackage) this.missing.push(path);
+      return void response.writeHead(404).end();
+    }
+    if (isInPackage) response.setHeader('Content-Security-Policy', "default-src 'self'");
     const contentType =
       CONTENT_TYPES[path === '/' ? 'html' : (path.split('.').at(-1) ?? '')] ?? 'application/octet-stream';
     response.writeHead(200, { 'Content-Type': contentType }).end(body);

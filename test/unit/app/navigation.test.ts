@@ -1,6 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { LmsPackageConfig } from '#lms';
-import { isRouteInPackage } from '../../../src/app/platform/routes/lms-package.ts';
+import { isRouteInPackage, type LmsPackageConfig } from '#lms';
 import { hasNavigationBar, listNavigationLinks } from '../../../src/app/platform/routes/navigation.ts';
 import { parseRoute } from '../../../src/app/platform/routes/route.ts';
 

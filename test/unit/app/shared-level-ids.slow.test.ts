@@ -21,7 +21,14 @@ const PIN = '111111';
 
 function stubBrowser(): void {
   vi.stubGlobal('location', { hash: '' });
-  vi.stubGlobal('document', Object.assign(new EventTarget(), { baseURI: 'http://127.0.0.1/', hidden: true }));
+  vi.stubGlobal(
+    'document',
+    Object.assign(new EventTarget(), {
+      baseURI: 'http://127.0.0.1/',
+      hidden: true,
+      documentElement: { dataset: {} },
+    }),
+  );
   vi.stubGlobal('navigator', {});
   vi.stubGlobal('BroadcastChannel', undefined);
   vi.stubGlobal('requestAnimationFrame', () => 0);

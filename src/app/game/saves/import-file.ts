@@ -1,15 +1,16 @@
 import { levelIndex, loadLevel } from 'virtual:levels';
 import { describeSaveFileError } from '#content';
 import { i18n, loadTranslations, t, translate } from '#i18n';
-import type { CompiledLevel } from '#levels';
+import { err, ok, type Result } from '#kernel';
 import { openAnySave } from '#released';
 import { restoreSessionFromLog, type SaveFile, type Session } from '#session';
 import { mergeProgress } from '../../platform/progress/merge-progress.ts';
 import { isProgressFile, parseProgressFile } from '../../platform/progress/parse-progress-file.ts';
 import type { ProgressFile } from '../../platform/progress/progress-file.ts';
+import { canPlayLevel } from '../../platform/routes/page-host.ts';
 import { findSandboxId, isSandboxLevelId } from '../../platform/routes/sandbox-ids.ts';
 import type { AppServices } from '../../platform/services.ts';
-import { isCustomLevelId } from '../../platform/store/custom-level-index.ts';
+import { isCustomLevelId, toCustomLevelId } from '../../platform/store/custom-level-index.ts';
 import { isRecord } from '../../platform/store/parse.ts';
 import {
   type RunRecord,
@@ -38,19 +39,9 @@ export async function importSaveOrProgress(text: string, services: AppServices):
 }
 
 async function importRun(value: unknown, services: AppServices): Promise<ImportResult> {
-  const levels = await loadAllLevels();
-  const opened = await openAnySave(value, (id) => levels.get(id) ?? null);
-  if (!opened.ok) {
-    return {
-      kind: 'refused',
-      text: t('app:import.runRefused', { problem: describeSaveFileError(opened.error, translate) }),
-    };
-  }
-  const session = opened.value;
-  const levelId = await findLevelId(services, session);
-  if (levelId === null) {
-    return { kind: 'refused', text: t('app:import.runRefused', { problem: t('app:import.levelMissing') }) };
-  }
+  const opened = await openImportedSave(value, services);
+  if (!opened.ok) return { kind: 'refused', text: t('app:import.runRefused', { problem: opened.error }) };
+  const { session, levelId } = opened.value;
   const existing = await readCurrentRun(services.storage, levelId);
   // A sandbox run never ends, so it is archived to make way for the imported one.
   if (existing?.outcome === 'running' && !isSandboxLevelId(levelId)) {
@@ -73,31 +64,41 @@ async function importProgress(value: unknown, services: AppServices): Promise<Im
   await services.settings.change(() => file.settings);
   const ids = await importLevelsAndMedals(services, file);
   await importStudyData(services.storage, file.study);
-  const levels = await loadAllLevels();
   const warnings: string[] = [];
-  let count = 0;
   for (const run of file.runs) {
-    const opened = await openAnySave(run.save, (id) => levels.get(id) ?? null);
-    const levelId = opened.ok
-      ? (ids.get(opened.value.level.id) ?? (await findLevelId(services, opened.value)))
-      : null;
-    if (opened.ok && levelId !== null) {
-      const save = levelId === opened.value.level.id ? run.save : saveWithLevelId(opened.value, levelId);
+    const opened = await openImportedSave(run.save, services, ids);
+    if (opened.ok) {
+      const { session, levelId } = opened.value;
+      const save = levelId === session.level.id ? run.save : saveWithLevelId(session, levelId);
       await storeImportedRun(services, { ...run, levelId, save });
-      count += 1;
     } else {
-      const problem = opened.ok
-        ? t('app:import.levelMissing')
-        : describeSaveFileError(opened.error, translate);
-      warnings.push(
-        t('app:import.runLeftOut', {
-          level: getLevelTitleAndSummary(run.levelId, i18n.language, services.ownLevels.get()).title,
-          problem,
-        }),
-      );
+      const { title } = getLevelTitleAndSummary(run.levelId, i18n.language, services.ownLevels.get());
+      warnings.push(t('app:import.runLeftOut', { level: title, problem: opened.error }));
     }
   }
+  const count = file.runs.length - warnings.length;
   return { kind: 'progress', text: [t('app:import.progressDone', { count }), ...warnings].join(' ') };
+}
+
+/**
+ * Opens a save and finds the ID that its level has here, or returns a description of the problem.
+ *
+ * @param importedIds the IDs of custom levels that were imported with the save, by their IDs in the file
+ */
+async function openImportedSave(
+  save: unknown,
+  services: AppServices,
+  importedIds: ReadonlyMap<string, string> = new Map(),
+): Promise<Result<{ readonly session: Session; readonly levelId: string }, string>> {
+  const savedId = isRecord(save) ? save['levelId'] : undefined;
+  if (typeof savedId === 'string' && !canPlayLevel(savedId)) return err(t('app:import.notInPackage'));
+  const builtIn = levelIndex.find(({ id }) => id === savedId);
+  const level = builtIn === undefined ? null : await loadLevel(builtIn.id);
+  const opened = await openAnySave(save, () => level);
+  if (!opened.ok) return err(describeSaveFileError(opened.error, translate));
+  const session = opened.value;
+  const levelId = importedIds.get(session.level.id) ?? (await findLevelId(services, session));
+  return levelId === null ? err(t('app:import.levelMissing')) : ok({ session, levelId });
 }
 
 /** Returns the IDs that the file's custom levels have in this browser, by their IDs in the file. */
@@ -105,7 +106,8 @@ async function importLevelsAndMedals(
   services: AppServices,
   { levels, progress }: ProgressFile,
 ): Promise<ReadonlyMap<string, string>> {
-  const importer = levels.length === 0 ? null : await import('../custom-levels/import-levels.ts');
+  const hasLevels = levels.length > 0 && canPlayLevel(toCustomLevelId(''));
+  const importer = hasLevels ? await import('../custom-levels/import-levels.ts') : null;
   const ids = (await importer?.addCustomLevels(services, levels)) ?? new Map<string, string>();
   // A medal whose custom level is not in the file was earned in a class, with a different level.
   const medals = Object.entries(progress.levels)
@@ -144,10 +146,4 @@ function parseJson(text: string): unknown {
   } catch {
     return null;
   }
-}
-
-/** Loads every built-in level, because a save's level is unknown until the save is opened. */
-async function loadAllLevels(): Promise<ReadonlyMap<string, CompiledLevel>> {
-  const levels = await Promise.all(levelIndex.map(({ id }) => loadLevel(id)));
-  return new Map(levels.map((level) => [level.id, level]));
 }

@@ -3,6 +3,7 @@ import { useTranslation } from 'react-i18next';
 import { downloadLevelZip } from '../../game/custom-levels/export-level.ts';
 import { LazyValidationPanel } from '../../game/custom-levels/lazy-validation-panel.tsx';
 import { deleteCustomLevel } from '../../game/custom-levels/level-store.ts';
+import { canOpenEditor } from '../../platform/routes/page-host.ts';
 import { hrefOf } from '../../platform/routes/route.ts';
 import { useServices } from '../../platform/services.ts';
 import { useStore } from '../../platform/store/external-store.ts';
@@ -26,9 +27,11 @@ export function CustomLevelActions({ levelId }: { readonly levelId: string }) {
         </Suspense>
       )}
       <div className="app-row">
-        <LinkButton size="small" aria-describedby={titleId} href={hrefOf({ screen: 'editor', levelId })}>
-          {t('own.edit')}
-        </LinkButton>
+        {canOpenEditor() && (
+          <LinkButton size="small" aria-describedby={titleId} href={hrefOf({ screen: 'editor', levelId })}>
+            {t('own.edit')}
+          </LinkButton>
+        )}
         {isReady && !isValidating && (
           <ActionButton size="small" aria-describedby={titleId} onPress={() => setIsValidating(true)}>
             {t('own.prove')}

@@ -1,4 +1,5 @@
 import { useTranslation } from 'react-i18next';
+import { canOpenEditor } from '../../platform/routes/page-host.ts';
 import { CreateLevelForm } from './create-level-form.tsx';
 import { CustomLevelActions } from './custom-level-actions.tsx';
 import { LevelImportPanel } from './import-levels.tsx';
@@ -22,7 +23,7 @@ export function CustomLevelsSection(props: {
         </h2>
       </div>
       <LevelImportPanel />
-      <CreateLevelForm />
+      {canOpenEditor() && <CreateLevelForm />}
       {props.levels.length > 0 && (
         <ol className="course-levels own-levels">
           {props.levels.map((level) => (

@@ -1,5 +1,5 @@
-import type { LmsPackageConfig } from '#lms';
-import { getPackageHome, isRouteInPackage } from './lms-package.ts';
+import { isRouteInPackage, type LmsPackageConfig } from '#lms';
+import { getPackageHome } from './lms-package.ts';
 import { hrefOf, type Route } from './route.ts';
 
 /** The sections of the application, in navigation bar order. */

@@ -1,5 +1,4 @@
-import type { LmsPackageConfig } from '#lms';
-import { isRouteInPackage } from './lms-package.ts';
+import { isRouteInPackage, type LmsPackageConfig } from '#lms';
 import { hrefOf, type Route } from './route.ts';
 
 /** Whether the class server served this page. That server adds a `data-class` attribute to it. */
@@ -16,3 +15,8 @@ export function canOpenRoute(route: Route): boolean {
   const lmsPackage = readLmsPackage();
   return lmsPackage === null || isRouteInPackage(lmsPackage, hrefOf(route));
 }
+
+/** Whether a built-in or custom level can be played here. A SCORM package includes only its own levels. */
+export const canPlayLevel = (levelId: string): boolean => canOpenRoute({ screen: 'briefing', levelId });
+
+export const canOpenEditor = (): boolean => canOpenRoute({ screen: 'editor', levelId: '' });

@@ -4,7 +4,7 @@ import { useTranslation } from 'react-i18next';
 import { loadTranslations } from '#i18n';
 import { lazyView } from '#ui';
 import type { Game } from '../../game/game.ts';
-import { canOpenRoute } from '../../platform/routes/page-host.ts';
+import { canOpenEditor } from '../../platform/routes/page-host.ts';
 import { ActionButton } from '../../shell/controls/button.tsx';
 
 const SaveAsLabDialog = lazyView(async () => {
@@ -16,7 +16,7 @@ const SaveAsLabDialog = lazyView(async () => {
 export function SaveAsLabPanel({ game }: { readonly game: Game }) {
   const { t } = useTranslation('sandbox');
   const [isOpen, setOpen] = useState(false);
-  if (!canOpenRoute({ screen: 'editor', levelId: '' })) return null;
+  if (!canOpenEditor()) return null;
   const open = () => {
     game.pacer.setPace('paused');
     setOpen(true);
