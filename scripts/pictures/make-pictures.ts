@@ -32,7 +32,7 @@ const scenes: Readonly<Record<string, readonly [route: string, act?: (page: Page
     async (page) => {
       await page.getByRole('radio', { name: 'about two minutes' }).check();
       await page.getByRole('button', { name: 'Show what happens' }).click();
-      await page.locator('.learn-verdict[data-verdict=correct]').waitFor();
+      await page.locator('.learn-outcome[data-outcome=correct]').waitFor();
     },
   ],
   'first-level': ['#/play/00-first-five-minutes?seed=1', (page) => page.locator('.coach-bubble').waitFor()],
