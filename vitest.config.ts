@@ -20,30 +20,15 @@ const SOAK_SIZES = {
   CLUSTER_VIEW_RUNS: '8',
   DEBRIEF_RUNS: '16',
   EXTRA_WAYS: '40',
-  FIRST_HOUR: 'all',
-  LAW_VARIANTS: 'all',
   GRADEBOOK_KILLS: '20',
   LEVEL_SEEDS: '50',
   LIVENESS_SEEDS: '10000',
   LMS_LEARNERS: '100',
   POSTGRES_RESTARTS: '20',
   RANDOM_SEQUENCES: '100000',
-  READ_ONLY_INTERVAL: '1',
-  RELEASED_SAVE_INTERVAL: '1',
   SEARCHED_DESIGNS: '200',
-  TRIAL_INTERVAL: '1',
-  VARIED_QUESTION_INTERVAL: '1',
+  SWEEP: 'full',
 };
-/** The tests that read the `SOAK_SIZES` variables. */
-const SOAK_TESTS = [
-  'test/{properties,server}/**/*.slow.test.ts',
-  'test/levels/{design-search,validate-levels}.slow.test.ts',
-  'test/released/{saves,upgrade}.slow.test.ts',
-  'test/unit/app/sandbox-session.slow.test.ts',
-  'test/unit/exam/items.slow.test.ts',
-  'test/unit/lms/learners*.test.ts',
-];
-const SOAK_BROWSER_TESTS = ['test/e2e/{classroom,first-hour}.test.ts'];
 
 /** Groups run sequentially, so that the slow tier's browser tests do not compete with Node.js tests. */
 const GROUP = { node: 0, browser: 1, canvas: 2 };
@@ -107,15 +92,15 @@ const SLOW_TIER = [
   },
 ];
 
-/** The projects for `npm run test:soak`. */
-const SOAK = [nodeProject('soak', SOAK_TESTS), browserProject('soak-browser', SOAK_BROWSER_TESTS)].map(
-  (project) => ({
-    ...project,
-    env: Object.fromEntries(Object.entries(SOAK_SIZES).filter(([name]) => !process.env[name])),
-    retry: 0,
-    testTimeout: 3_600_000,
-  }),
-);
+const ALL_TIERS = [...FAST_TIER, ...SLOW_TIER];
+
+/** `npm run test:soak` runs every test at full size, so a new sweep needs no entry here. */
+const SOAK = ALL_TIERS.map((project) => ({
+  ...project,
+  env: Object.fromEntries(Object.entries(SOAK_SIZES).filter(([name]) => !process.env[name])),
+  retry: 0,
+  testTimeout: 3_600_000,
+}));
 
 export default defineConfig(({ mode }) => ({
   plugins: [fastExportsPlugin(), contentPlugin(), translationsPlugin()],
@@ -126,7 +111,7 @@ export default defineConfig(({ mode }) => ({
     isolate: false,
     // The archived engines are plain JavaScript that Node.js can load without a transform.
     server: { deps: { external: [/\/released\/archive\//] } },
-    projects: (mode === 'soak' ? SOAK : [...FAST_TIER, ...SLOW_TIER]).map((test) => ({
+    projects: (mode === 'soak' ? SOAK : ALL_TIERS).map((test) => ({
       extends: true,
       test,
     })),

@@ -7,9 +7,11 @@ import { completeFirstLevel } from '../support/learner/complete-first-level.ts';
 import { activate, completeModulePart } from '../support/learner/complete-module-part.ts';
 import { LEARNER_SETUPS, type LearnerSetup, openLearnerPage } from '../support/learner/learner-page.ts';
 import { followCoachToEnd } from '../support/play/follow-coach-to-end.ts';
+import { isFullSweep } from '../support/sample.ts';
 
-const isComplete = process.env['FIRST_HOUR'] === 'all';
-const setups = Object.entries<LearnerSetup>(LEARNER_SETUPS).filter(([name]) => isComplete || name === 'zoom');
+const setups = Object.entries<LearnerSetup>(LEARNER_SETUPS).filter(
+  ([name]) => isFullSweep() || name === 'zoom',
+);
 
 /** Presses the most prominent control of the title screen, a briefing or a debrief. */
 const proceed = (page: Page, setup: LearnerSetup) =>
@@ -43,7 +45,7 @@ it.each(setups)('a beginner completes the first module (%s)', { timeout: 300_000
 });
 
 // The labs and the pages between them also have their own tests, so only the soak run joins them up.
-if (isComplete)
+if (isFullSweep())
   it('Continue leads to a self-built cluster that survives a failure', { timeout: 900_000 }, async () => {
     const setup = { input: 'mouse' } as const;
     const page = await openLearnerPage(setup);

@@ -1,7 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { CompiledLevel, CompiledScriptStep } from '#levels';
 import { createSession, instantiateLevel, runScript } from '#session';
-import { findClueProblems } from '../../src/authoring/validate-clues.ts';
 import { caseIds, findSeedWithCause } from '../support/cases.ts';
 import { getBuiltInLevel } from './support.ts';
 
@@ -25,9 +24,5 @@ describe.each(caseIds)('%s', (id) => {
     const { reference } = instantiateLevel(level, seed);
     expect(isFixedBy(level, seed, reference, cause.id)).toBe(true);
     if (cause.for !== undefined) expect(reference.some((step) => step.for === cause.for)).toBe(true);
-  });
-
-  it('shows every clue with the tools of the level', () => {
-    expect(findClueProblems(level)).toEqual([]);
   });
 });

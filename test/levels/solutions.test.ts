@@ -4,7 +4,7 @@ import { createSession, instantiateLevel, isChallenge, runScript } from '#sessio
 import { listBuiltInLevelIds } from '../../src/courseware/load-level.ts';
 import { getBuiltInLevel } from './support.ts';
 
-/** The slow tests already validate each level on seeds 1 to 8. */
+/** The slow tests already validate each level on seeds 1 to 3. */
 const seed = 9;
 
 /** The seed has no effect on a challenge. */

@@ -30,7 +30,7 @@ export function readLevelFile(key: LevelFileKey, level = '01-first-cluster'): st
 
 const compiled = new Map<string, LevelWithFaultyRuns>();
 
-/** Compiles a built-in level and caches it for the rest of the test file. */
+/** Compiles a built-in level and caches it for the life of the worker. */
 export function getBuiltInLevel(id: string): LevelWithFaultyRuns {
   const cached = compiled.get(id);
   if (cached !== undefined) return cached;

@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { validateLevel } from '../../src/authoring/validate-level.ts';
-import { listBuiltInLevelIds, loadLevel } from '../../src/courseware/load-level.ts';
+import { listBuiltInLevelIds } from '../../src/courseware/load-level.ts';
+import { getBuiltInLevel } from './support.ts';
 
 const SEEDS = Number(process.env['LEVEL_SEEDS'] ?? 3);
 /** The idle, faulty and blind runs cost the most, so they use only a sample of the seeds. */
@@ -9,13 +10,11 @@ const OPTIONS = { seeds: SEEDS, deepSeeds: Math.ceil(SEEDS / SEEDS_PER_DEEP_SEED
 
 describe.each(listBuiltInLevelIds())('level %s', (id) => {
   it(`passes validation on ${OPTIONS.seeds} seeds, including its idle, faulty and blind runs`, () => {
-    const level = loadLevel(id);
-    expect(level.ok ? [] : level.error).toEqual([]);
-    if (!level.ok) return;
-    const sampled = validateLevel(level.value, OPTIONS);
+    const level = getBuiltInLevel(id);
+    const sampled = validateLevel(level, OPTIONS);
     // A medal can be attainable only on the second seed, which `sim levels` also plays.
     const lacksMedal = [...sampled.faults, ...sampled.remarks].some(({ code }) => code === 'noMedal');
-    const result = lacksMedal ? validateLevel(level.value, { seeds: SEEDS, deepSeeds: 2 }) : sampled;
+    const result = lacksMedal ? validateLevel(level, { seeds: SEEDS, deepSeeds: 2 }) : sampled;
     expect(result).toMatchObject({ faults: [], remarks: [] });
   }, 900_000);
 });

@@ -36,6 +36,7 @@ import {
 import { MockBrowser } from '../support/lms/mock-browser.ts';
 import { MoodleActivity } from '../support/lms/moodle-activity.ts';
 import { savePackageRun } from '../support/lms/package-run.ts';
+import { isSampled, sample, sampleCovering } from '../support/sample.ts';
 import { findFreePort } from '../support/serve-built-app.ts';
 
 const SEED = 7;
@@ -148,32 +149,51 @@ const fileAndNameCommands: readonly Command[] = [
   { type: 'addDnsRecord', node: 'NODE1', name: 'webmail', address: '10.1.0.99' },
 ];
 
-describe.each([
-  ...levelIds.map((id) => [id, id, []] as const),
-  ['a copied database file and a new DNS record', '44-dial-tone-recovery', fileAndNameCommands] as const,
-])('%s', (_name, id, extras) => {
-  let halfway: Session;
-  let finished: Session;
-  let finish: (session: Session) => Session;
-  beforeAll(async () => {
-    const level = await loadLevel(id);
-    const [first, rest] = splitSolution(diagnosedSolutionOf(level, SEED, extras));
-    finish = (session) => play(session, rest);
-    halfway = play(createSession({ level, seed: SEED }), first);
-    finished = finish(halfway.fork(halfway.frame().world.now));
-  });
+/** A level's reference solution, played solo. */
+interface SoloRun {
+  readonly id: string;
+  readonly halfway: Session;
+  readonly finished: Session;
+  /** Plays the second half of the solution. */
+  finish(session: Session): Session;
+}
 
-  it('solo', () => {
-    expect(finished.report().medal).toBe('gold');
-  });
+async function playSolo(id: string, extras: readonly Command[]): Promise<SoloRun> {
+  const level = await loadLevel(id);
+  const [first, rest] = splitSolution(diagnosedSolutionOf(level, SEED, extras));
+  const finish = (session: Session) => play(session, rest);
+  const halfway = play(createSession({ level, seed: SEED }), first);
+  return { id, halfway, finished: finish(halfway.fork(halfway.frame().world.now)), finish };
+}
 
-  it('save and resume', async () => {
+async function checkScorm(
+  version: '1.2' | '2004',
+  { id, halfway, finished, finish }: SoloRun,
+): Promise<void> {
+  const activity = new MoodleActivity(version);
+  const content = { levels: [id], exam: null, grading: 2 } as const;
+  const [first, second] = [new MockBrowser(), new MockBrowser()];
+  await savePackageRun(await first.open(activity, content), halfway);
+  await first.dispatch('pagehide');
+  const storage = await second.open(activity, content);
+  const session = finish(await resume(storage, id));
+  expect(session.hash()).toBe(finished.hash());
+  await savePackageRun(storage, session, 'resumed');
+  await second.dispatch('pagehide');
+  expect(activity.result).toEqual({ score: '100', status: 'passed' });
+}
+
+const launchedIds = new Set<string>();
+
+/** Each check plays a level in one mode, and expects the same result as in solo play. */
+const MODES: Readonly<Record<string, (run: SoloRun) => Promise<void>>> = {
+  async 'save and resume'({ id, halfway, finished, finish }) {
     const storage = createInMemoryStore();
     await saveRun(storage, halfway);
     expect(finish(await resume(storage, id)).hash()).toBe(finished.hash());
-  });
+  },
 
-  it('export and import', async () => {
+  async 'export and import'({ id, finished }) {
     const storage = createInMemoryStore();
     vi.stubGlobal('window', { clusterRoomKeeper: storage });
     vi.stubGlobal('location', { hash: '' });
@@ -182,25 +202,25 @@ describe.each([
     const imported = await importFile(JSON.stringify(finished.save()), await openServices());
     expect(imported).toEqual({ kind: 'run', levelId: id, hasEnded: true });
     expect((await resume(storage, id)).report()).toEqual(finished.report());
-  });
+  },
 
-  it('class', async () => {
+  async class({ id, finished }) {
     const uploaded = await instructor.createClass({ levelId: id, level: { ...(await loadLevel(id)) } });
     const { pin, settings } = await instructor.createClass({ levelId: id, level: undefined });
     expect(settings.levelHash).toBe(uploaded.settings.levelHash);
     const { token } = await instructor.request<{ token: string }>('POST', 'join', { pin, name: 'Anna' });
     expect((await playAsTrainee(token, toSolution(finished))).medal).toBe('gold');
-  });
+  },
 
-  it('a faulty run in a class gets the same verdict as from a script', async () => {
+  async 'a faulty run in a class gets the same verdict as from a script'({ id }) {
     const script = playFaultyRun(id, SEED);
     const { pin } = await instructor.createClass({ levelId: id, level: undefined });
     const { token } = await instructor.request<{ token: string }>('POST', 'join', { pin, name: 'Anna' });
     const report = await playAsTrainee(token, toSolution(script));
     expect(describeVerdict(report)).toEqual(describeVerdict(script.report()));
-  });
+  },
 
-  it('LTI', async () => {
+  async LTI({ id, finished }) {
     const claims = {
       'https://purl.imsglobal.org/spec/lti/claim/custom': { level: id },
       'https://purl.imsglobal.org/spec/lti-ags/claim/endpoint': {
@@ -208,28 +228,54 @@ describe.each([
       },
     };
     const [, token = ''] = (await platform.launch({ claims })).headers.get('location')?.split('?seat=') ?? [];
+    launchedIds.add(id);
     expect((await playAsTrainee(token, toSolution(finished))).medal).toBe('gold');
+  },
+
+  'SCORM 1.2': (run) => checkScorm('1.2', run),
+  'SCORM 2004': (run) => checkScorm('2004', run),
+};
+
+/** A class and a SCORM package each encode the log, so they must see every type of command. */
+const ENCODING_MODES = ['class', 'SCORM 1.2'];
+const idsWithEveryCommand = sampleCovering(levelIds, (id) =>
+  getBuiltInLevel(id).reference.map(({ command }) => command.type),
+);
+
+/** The modes take turns, so that each level is played in at least one of them. */
+const listModes = (id: string) =>
+  Object.entries(MODES).filter(
+    ([mode], index, all) =>
+      isSampled(levelIds.indexOf(id), all.length, index) ||
+      (ENCODING_MODES.includes(mode) && idsWithEveryCommand.includes(id)),
+  );
+
+describe.each([
+  ...levelIds.map((id) => [id, id, [], listModes(id)] as const),
+  [
+    'a copied database file and a new DNS record',
+    '44-dial-tone-recovery',
+    fileAndNameCommands,
+    Object.entries(MODES),
+  ] as const,
+])('%s', (_name, id, extras, modes) => {
+  let run: SoloRun;
+  beforeAll(async () => {
+    run = await playSolo(id, extras);
   });
 
-  it.each(['1.2', '2004'] as const)('SCORM %s', async (version) => {
-    const activity = new MoodleActivity(version);
-    const content = { levels: [id], exam: null, grading: 2 } as const;
-    const [first, second] = [new MockBrowser(), new MockBrowser()];
-    await savePackageRun(await first.open(activity, content), halfway);
-    await first.dispatch('pagehide');
-    const storage = await second.open(activity, content);
-    const session = finish(await resume(storage, id));
-    expect(session.hash()).toBe(finished.hash());
-    await savePackageRun(storage, session, 'resumed');
-    await second.dispatch('pagehide');
-    expect(activity.result).toEqual({ score: '100', status: 'passed' });
+  it('solo', () => {
+    expect(run.finished.report().medal).toBe('gold');
   });
+
+  it.each(modes)('%s', (_mode, check) => check(run));
 });
 
 // Grades are sent in the background, so they are checked together.
-it('LTI returns a grade for every level', async () => {
+it('LTI returns a grade for every level that was launched', async () => {
   const grades = () => Object.fromEntries(platform.scores.map(({ link, scoreGiven }) => [link, scoreGiven]));
-  await expect.poll(grades, POLL).toEqual(Object.fromEntries(levelIds.map((id) => [id, 100])));
+  expect(launchedIds.size).toBeGreaterThan(0);
+  await expect.poll(grades, POLL).toEqual(Object.fromEntries([...launchedIds].map((id) => [id, 100])));
 });
 
 describe('exam lab', () => {
@@ -260,7 +306,7 @@ describe('exam lab', () => {
 
   const labIds = bank.rooms.map(({ level }) => level).filter((id) => !isPerformanceTask(id));
 
-  it.each(labIds)('%s', async (id) => {
+  it.each(sample(labIds, 4))('%s', async (id) => {
     const { pin } = await examServer.trainer.createExamSession({ examId: id });
     const candidate = await startSeededExam(examServer, pin, 'Anna');
     const level = candidate.seat?.paper?.levels[0] ?? expect.fail();
@@ -272,7 +318,7 @@ describe('exam lab', () => {
     expect((await candidate.result()).evidence.result).toMatchObject({ points: 1000, rooms: { [id]: 100 } });
   });
 
-  it.each(labIds)('a faulty run of %s gets the same grade as from a script', async (id) => {
+  it.each(sample(labIds, 4, 2))('a faulty run of %s gets the same grade as from a script', async (id) => {
     const { pin } = await examServer.trainer.createExamSession({ examId: id });
     const candidate = await startSeededExam(examServer, pin, 'Anna');
     const level = candidate.seat?.paper?.levels[0] ?? expect.fail();

@@ -5,6 +5,7 @@ import { createSession, findAnswerHints, type Session } from '#session';
 import { getBuiltInLevel } from '../levels/support.ts';
 import { correctReportFor, wrappingUpSession } from '../support/cases.ts';
 import { CourseClient, CourseTrainee } from '../support/class/course.ts';
+import { pollUntil } from '../support/class/crash-test.ts';
 import { DeskClient } from '../support/class/desk-client.ts';
 import { LtiPlatform } from '../support/class/lti-platform.ts';
 import { play } from '../support/class/solution.ts';
@@ -100,14 +101,18 @@ async function playOnServer(token: string, trainee: Trainee): Promise<void> {
   const { desk, seat } = client;
   if (trainee.readsAnswer) desk.markAnswerSeen();
   await playRun(desk.session, trainee, () =>
-    expect.poll(() => server.store.state(seat.id), POLL).toMatchObject({ hash: desk.session.hash() }),
+    pollUntil(
+      async () => (await server.store.state(seat.id))?.hash === desk.session.hash(),
+      'the stored run',
+    ),
   );
   client.close();
 }
 
-it.each(RUNS)(
-  'a run with %s earns the same points in the gradebook, LTI and SCORM',
-  async (name, trainee, points, isPassed) => {
+// These tests mostly wait for the timers of desks and of the server, so they run concurrently.
+it.concurrent.for(RUNS)(
+  'a run with %s earns its points in the gradebook',
+  async ([, trainee, points], { expect }) => {
     const { lab = LEVEL } = trainee;
     const course = await CourseClient.create(server.trainer, [lab]);
     await course.setState(0, 'open');
@@ -115,7 +120,13 @@ it.each(RUNS)(
     await playOnServer((await anna.enter(course.activities[0])).token, trainee);
     await course.setState(0, 'closed');
     await expect.poll(async () => (await anna.progress()).trainee.total, POLL).toBe(points);
+  },
+);
 
+it.concurrent.for(RUNS)(
+  'a run with %s earns the same points through LTI',
+  async ([name, trainee, points], { expect }) => {
+    const { lab = LEVEL } = trainee;
     const link = name.replaceAll(' ', '-');
     const claims = {
       'https://purl.imsglobal.org/spec/lti/claim/custom': { level: lab },
@@ -129,7 +140,13 @@ it.each(RUNS)(
     await expect
       .poll(() => platform.scores.findLast((one) => one.link === link)?.scoreGiven, POLL)
       .toBe(points);
+  },
+);
 
+it.each(RUNS)(
+  'a run with %s earns the same points through SCORM',
+  async (_name, trainee, points, isPassed) => {
+    const { lab = LEVEL } = trainee;
     for (const version of ['1.2', '2004'] as const) {
       const [activity, browser] = [new MoodleActivity(version), new MockBrowser()];
       const store = await browser.open(activity, { levels: [lab], exam: null, grading: 2 });

@@ -14,6 +14,7 @@ import { labRunOf } from '../support/class/solution.ts';
 import { MockBrowser } from '../support/lms/mock-browser.ts';
 import { MoodleActivity } from '../support/lms/moodle-activity.ts';
 import { savePackageRun } from '../support/lms/package-run.ts';
+import { sample } from '../support/sample.ts';
 
 const SEED = 7;
 
@@ -29,7 +30,7 @@ function verifyClassRun(session: Session) {
   return verifier.verify({ ...parameters, isWhole: true, run: sessionToRecordedRun(session) });
 }
 
-describe.each(caseIds)('the wrap-up of %s', (id) => {
+describe.each(sample(caseIds, 3))('the wrap-up of %s', (id) => {
   let open: Session;
   let wrapUpFrom: number;
   const copy = () => open.fork(open.frame().world.now);

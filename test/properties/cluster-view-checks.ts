@@ -1,11 +1,36 @@
 import { expect } from 'vitest';
-import { type ClusterSnapshot, type Disclosure, fullDisclosure, getClusterSnapshot } from '#cluster-view';
+import {
+  type ClusterSnapshot,
+  type Disclosure,
+  fullDisclosure,
+  getClusterSnapshot,
+  getLevelDisclosure,
+} from '#cluster-view';
 import type { NodeId, World } from '#domain';
 import { getNlbPhase } from '#domain';
 import { type ChartState, ms, toStatePath } from '#kernel';
+import { consoleIds } from '#levels';
 import { createSession, type Session } from '#session';
 import { layoutWall } from '../../src/app/play/cluster-view/layout-wall.ts';
 import { describeActivity } from '../../src/app/play/cluster-view/phase-text.ts';
+import { sample } from '../support/sample.ts';
+
+const RESTRICTIONS = (['full', 'alarms', 'none'] as const).map((monitoring) =>
+  getLevelDisclosure({ monitoring, tools: consoleIds }, true),
+);
+const WIDTHS = [350, 420, 600, 1100];
+
+/** Checks the cluster view throughout a run. The costly checks use a sample of the run's worlds. */
+export function expectTruthfulClusterView(run: Session): void {
+  const worlds = [...listWorlds(run)];
+  expect(worlds.length).toBeGreaterThan(run.log().length);
+  for (const world of worlds) expectAgreementWithMachines(world);
+  const disclosures = [getLevelDisclosure(run.level, true), ...RESTRICTIONS];
+  for (const [index, world] of sample(worlds, 4).entries()) {
+    for (const disclosure of disclosures) expectNothingRevealed(world, disclosure);
+    expectReadableLayout(getClusterSnapshot(world, fullDisclosure), WIDTHS[index % WIDTHS.length] ?? 0);
+  }
+}
 
 /** Replays a run and yields the world after each command and at each time at which an event is delivered. */
 export function* listWorlds(run: Session): Generator<World> {
@@ -103,7 +128,7 @@ function eraseInternals(world: World): World {
 }
 
 /** Checks that a restricted view would be the same without the hidden facts, and omits what it must. */
-export function expectNothingRevealed(world: World, disclosure: Disclosure): void {
+function expectNothingRevealed(world: World, disclosure: Disclosure): void {
   const snapshot = getClusterSnapshot(world, disclosure);
   expect(snapshot, `at ${world.now} ms`).toEqual(getClusterSnapshot(eraseInternals(world), disclosure));
   const { nodes, networks, groups, disks, quorum, nlb, users } = snapshot.model;

@@ -1,27 +1,14 @@
-import { beforeAll, describe, expect, it } from 'vitest';
-import { fullDisclosure, getClusterSnapshot, getLevelDisclosure } from '#cluster-view';
+import { beforeAll, describe, it } from 'vitest';
 import { listInjectableFaults, type World } from '#domain';
 import { rows } from '#domain/selectors';
 import { initI18n, loadTranslations } from '#i18n';
 import { ms } from '#kernel';
-import { consoleIds } from '#levels';
-import { createSession, instantiateLevel, runScript, type Session } from '#session';
+import type { Session } from '#session';
 import { type SandboxTemplateId, sandboxTemplateIds } from '../../src/app/platform/routes/sandbox-ids.ts';
 import { createTemplateSession } from '../../src/app/sandbox/templates/template-level.ts';
-import { listBuiltInLevelIds } from '../../src/courseware/load-level.ts';
-import { getBuiltInLevel } from '../levels/support.ts';
 import { createSeededRandomInt } from '../support/seeded-random.ts';
-import {
-  expectAgreementWithMachines,
-  expectNothingRevealed,
-  expectReadableLayout,
-  listWorlds,
-} from './cluster-view-checks.ts';
+import { expectTruthfulClusterView } from './cluster-view-checks.ts';
 
-const restrictions = (['full', 'alarms', 'none'] as const).map((monitoring) =>
-  getLevelDisclosure({ monitoring, tools: consoleIds }, true),
-);
-const WIDTHS = [350, 420, 600, 1100];
 const RANDOM_RUNS = Number(process.env['CLUSTER_VIEW_RUNS'] ?? 1);
 const RANDOM_STEPS = 10;
 
@@ -30,21 +17,9 @@ beforeAll(async () => {
   await loadTranslations('game');
 });
 
-function checkRun(run: Session): void {
-  const inExam = getLevelDisclosure(run.level, true);
-  let step = 0;
-  for (const world of listWorlds(run)) {
-    expectAgreementWithMachines(world);
-    for (const disclosure of [inExam, ...restrictions]) expectNothingRevealed(world, disclosure);
-    expectReadableLayout(getClusterSnapshot(world, fullDisclosure), WIDTHS[step % WIDTHS.length] ?? 0);
-    step += 1;
-  }
-  expect(step).toBeGreaterThan(run.log().length);
-}
-
 /** Injects faults, moves groups and presses power buttons, often while the cluster is still recovering. */
-function playRandomly(design: SandboxTemplateId, seed: number): Session {
-  const session = createTemplateSession(design);
+function playRandomly(template: SandboxTemplateId, seed: number): Session {
+  const session = createTemplateSession(template);
   const random = createSeededRandomInt(seed);
   const pick = <T>(items: readonly T[]): T | undefined => items[random(Math.max(1, items.length))];
   for (let step = 0; step < RANDOM_STEPS; step += 1) {
@@ -68,15 +43,8 @@ function playRandomly(design: SandboxTemplateId, seed: number): Session {
 }
 
 describe('the cluster view agrees with the machines and reveals nothing that is hidden', () => {
-  it.each(listBuiltInLevelIds())('in the solution for level %s', (id) => {
-    const level = getBuiltInLevel(id);
-    const run = createSession({ level, seed: 3 });
-    runScript(run, instantiateLevel(level, run.seed).reference, level.setup.deadlineMs + 1);
-    checkRun(run);
-  });
-
-  it.each(sandboxTemplateIds)('in random runs of the %s design', (design) => {
+  it.each(sandboxTemplateIds)('in random runs of the %s template', (template) => {
     for (let seed = 1; seed <= RANDOM_RUNS; seed++)
-      checkRun(playRandomly(design, seed * 100 + sandboxTemplateIds.indexOf(design)));
+      expectTruthfulClusterView(playRandomly(template, seed * 100 + sandboxTemplateIds.indexOf(template)));
   });
 });

@@ -1,19 +1,15 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { advanceWorldTo, type World } from '#domain';
-import { lostUserMs, lostUserMsForEvs, rows } from '#domain/selectors';
+import { rows } from '#domain/selectors';
 import { hours, ms } from '#kernel';
 import {
   buildDesign,
   createSession,
   DESIGN_SEED,
   forkForFailureTest,
-  injectFailure,
   isChallenge,
   listFailures,
   listReferenceDesigns,
-  readRiskIndicator,
-  runScript,
   runTrial,
   type Session,
   TRIAL_LIMIT_MS,
@@ -23,40 +19,19 @@ import { sandboxTemplateIds } from '../../src/app/platform/routes/sandbox-ids.ts
 import { createTemplateSession } from '../../src/app/sandbox/templates/template-level.ts';
 import { listBuiltInLevelIds } from '../../src/courseware/load-level.ts';
 import { getBuiltInLevel } from '../levels/support.ts';
+import { isFullSweep, sample } from '../support/sample.ts';
+import {
+  expectSameResult,
+  expectTruthfulIndicator,
+  runAllTrials,
+  TRIAL_INTERVAL,
+} from './failure-test-checks.ts';
 import { randomSteps, resolveRandomStep } from './random-steps.ts';
 
-/** Every nth trial is repeated manually, except in a healthy sandbox template, where all are. */
-const INTERVAL = Number(process.env['TRIAL_INTERVAL'] ?? 12);
 /** Longer than the ten hours after which a domain controller outage affects everyone (O-57). */
 const LONG_LIMIT_MS = hours(11);
 
 const levels = listBuiltInLevelIds().map(getBuiltInLevel);
-const sample = <T>(items: readonly T[], offset: number): readonly T[] =>
-  items.filter((_, index) => (index + offset) % INTERVAL === 0);
-
-function runAllTrials(world: World): readonly Trial[] {
-  const fork = forkForFailureTest(world);
-  return listFailures(fork).map((failure) => runTrial(fork, failure, TRIAL_LIMIT_MS));
-}
-
-/** Compares a trial with a world that has delivered every event until the trial's limit. */
-function expectSameResult(trial: Trial, before: World, after: World): void {
-  const lostByEvs = rows(after, 'evs')
-    .map(({ id, name }) => [name, lostUserMsForEvs(after, id) - lostUserMsForEvs(before, id)] as const)
-    .filter(([, lost]) => lost > 0);
-  const { target, recovered, outages } = trial;
-  expect({
-    target,
-    recovered,
-    lost: trial.lostUserMs,
-    byEvs: outages.map((one) => [one.evs, one.lostUserMs]),
-  }).toEqual({
-    target,
-    recovered: Object.keys(after.ledger.open).length === 0,
-    lost: lostUserMs(after) - lostUserMs(before),
-    byEvs: lostByEvs,
-  });
-}
 
 function expectSameInSession(start: Session, trial: Trial, limitMs: number): void {
   const before = start.frame().world;
@@ -65,17 +40,6 @@ function expectSameInSession(start: Session, trial: Trial, limitMs: number): voi
   expect(session.submit({ type: 'injectFault', fault, target }, 'instructor')).toMatchObject({ ok: true });
   session.advanceTo(ms(before.now + limitMs));
   expectSameResult(trial, before, session.frame().world);
-}
-
-/** Checks the indicator with and without the results of the test, and in each monitoring mode. */
-function expectTruthfulIndicator(world: World, trials: readonly Trial[]): void {
-  const hasRisk = trials.some(({ recovered }) => !recovered);
-  for (const monitoring of ['full', 'alarms', 'none'] as const)
-    for (const known of [trials, null]) {
-      const { fixable, accepted, otherwise } = readRiskIndicator(world, monitoring, known);
-      const claimsNoRisk = fixable.length + accepted.length === 0 && otherwise === 'none';
-      expect(claimsNoRisk && hasRisk, `${monitoring} monitoring`).toBe(false);
-    }
 }
 
 describe('the failure test', () => {
@@ -105,35 +69,16 @@ describe('the failure test', () => {
         session.advanceTo(ms(session.frame().world.now + step.waitMs));
       }
       const fork = forkForFailureTest(session.frame().world);
-      for (const failure of sample(listFailures(fork), steps.length))
+      for (const failure of sample(listFailures(fork), TRIAL_INTERVAL, steps.length))
         expectSameInSession(session, runTrial(fork, failure, TRIAL_LIMIT_MS), TRIAL_LIMIT_MS);
     });
     fc.assert(property, { seed: 1, numRuns: 6 });
   });
 
-  it.each(
-    levels.filter((level) => !isChallenge(level)).map((level, index) => [level.id, level, index] as const),
-  )('tests the finished level %s', (_id, level, index) => {
-    const session = createSession({ level, seed: 1 });
-    runScript(session, session.level.reference, level.setup.deadlineMs + 1);
-    const { world } = session.frame();
-    expect(world.goal.outcome).toBe('won');
-    const trials = runAllTrials(world);
-    expectTruthfulIndicator(world, trials);
-    // A finished session accepts no commands, so the fork stands in for it.
-    const fork = forkForFailureTest(world);
-    for (const trial of sample(trials, index))
-      expectSameResult(
-        trial,
-        fork,
-        advanceWorldTo(injectFailure(fork, trial), ms(fork.now + TRIAL_LIMIT_MS)),
-      );
-  });
-
   it.each(levels.filter(isChallenge).map((level) => [level.id, level] as const))(
     'equals manually injected faults in a reference design for %s',
     (_id, level) => {
-      for (const { design } of listReferenceDesigns(level).slice(0, INTERVAL === 1 ? undefined : 1)) {
+      for (const { design } of listReferenceDesigns(level).slice(0, isFullSweep() ? undefined : 1)) {
         const built = buildDesign(level, design);
         if (!built.ok) throw new Error(`A reference design for ${level.id} cannot be built`);
         const session = createSession({ level: built.value, seed: DESIGN_SEED });
@@ -145,7 +90,7 @@ describe('the failure test', () => {
             part.kind === 'site' ||
             (part.kind === 'device' && ['powerFeed', 'domainController'].includes(part.deviceKind)),
         );
-        for (const failure of new Set([...delayed, ...sample(failures, 0)]))
+        for (const failure of new Set([...delayed, ...sample(failures, TRIAL_INTERVAL)]))
           expectSameInSession(session, runTrial(fork, failure, LONG_LIMIT_MS), LONG_LIMIT_MS);
       }
     },

@@ -4,6 +4,7 @@ import type { LevelWithFaultyRuns } from '#levels';
 import { createSession, instantiateLevel, isChallenge, runScript, type Session } from '#session';
 import { listBuiltInLevelIds } from '../../src/courseware/load-level.ts';
 import { getBuiltInLevel } from '../levels/support.ts';
+import { sample } from '../support/sample.ts';
 import {
   type ExtraAction,
   type ExtraActionKind,
@@ -58,7 +59,7 @@ function play(level: LevelWithFaultyRuns, variation: SolutionVariation, done: Se
 /** The extra commands need running servers, and none runs while a design is edited. */
 const ids = listBuiltInLevelIds().filter((id) => !isChallenge(getBuiltInLevel(id)));
 
-describe.each(ids)('level %s', (id) => {
+describe.each(sample(ids, 3, 1))('level %s', (id) => {
   it('awards gold despite harmless extra commands, different names or reordered steps', () => {
     const level = getBuiltInLevel(id);
     const done = new Set<ExtraActionKind>();

@@ -4,7 +4,7 @@ import { listAllFaultTargetPairs } from '../../src/domain/run/faults/possible-fa
 import { runLivenessTrials } from './liveness.ts';
 import { getLivenessCluster } from './liveness-cluster.ts';
 
-const DEFAULT_SEEDS = 1_000;
+const DEFAULT_SEEDS = 500;
 const SEEDS = Number(process.env['LIVENESS_SEEDS'] ?? DEFAULT_SEEDS);
 
 test('the test cluster has a target for every kind of fault', () => {

@@ -102,10 +102,10 @@ export class RandomRun {
 }
 
 /**
- * Returns the number of sequences for each of the two test files: half of `RANDOM_SEQUENCES` (default 4,000).
+ * Returns the number of sequences for each of the two test files: half of `RANDOM_SEQUENCES` (default 2,000).
  */
 export function sequencesPerPart(): number {
-  return Math.ceil(Number(process.env['RANDOM_SEQUENCES'] ?? 4000) / 2);
+  return Math.ceil(Number(process.env['RANDOM_SEQUENCES'] ?? 2000) / 2);
 }
 
 /** Runs random sequences. On failure, reports the actions that violated an invariant and their times. */

@@ -3,13 +3,12 @@ import { runScenario, type ScenarioStep } from '#scenarios';
 import { createEnglishFormatter } from '../../src/courseware/prompt-formatter.ts';
 import { buildInitialLab } from '../../src/scenarios/build-initial-state.ts';
 import { scenarioFiles } from '../scenarios/scenario-files.ts';
+import { sample } from '../support/sample.ts';
 
-const INTERVAL = Number(process.env.READ_ONLY_INTERVAL ?? 8);
-
-const scenarios = scenarioFiles
-  .flatMap(({ cases }) => cases)
-  .filter(({ given }) => given.evs !== undefined)
-  .filter((_scenario, index) => index % INTERVAL === 0);
+const scenarios = sample(
+  scenarioFiles.flatMap(({ cases }) => cases).filter(({ given }) => given.evs !== undefined),
+  8,
+);
 
 const readOnlySteps: readonly ScenarioStep[] = [
   { expect: { event: 1, source: 'ESE', count: 0 } },

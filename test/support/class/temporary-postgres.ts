@@ -46,7 +46,7 @@ export class TemporaryPostgres {
     this.address = `postgres://postgres@127.0.0.1:${port}/postgres`;
     chmodSync(this.folder, 0o777);
     const data = join(this.folder, 'data');
-    run('initdb', '-D', data, '-U', 'postgres', '--auth=trust', '--encoding=UTF8', '--locale=C');
+    run('initdb', '-D', data, '-U', 'postgres', '--auth=trust', '--encoding=UTF8', '--locale=C', '--no-sync');
     run(
       'pg_ctl',
       '-D',

@@ -1,3 +1,4 @@
+import { scryptSync } from 'node:crypto';
 import type { QuestionBank } from '#exam';
 import { type ClassServer, ClassStore, createClassServer, openSqlite, VerifierProcess } from '#server';
 import { listBuiltInLevelIds } from '../../../src/courseware/load-level.ts';
@@ -53,12 +54,24 @@ async function shareLtiKey(store: ClassStore): Promise<void> {
   else ltiKey = (await loadToolKey(store)).secret.export({ type: 'pkcs8', format: 'pem' }).toString();
 }
 
+const PASSWORD = 'administrator';
+
+/** Hashing and checking a password take half a second. A hash records its cost, so this one can be cheap. */
+async function setCheapPassword(store: ClassStore): Promise<void> {
+  const [cost, salt] = [{ N: 2, r: 1, p: 1 }, 'salt'];
+  const hash = scryptSync(PASSWORD, salt, 32, cost).toString('base64url');
+  await store.getOrCreateSetting('passwordHash', () =>
+    JSON.stringify({ cost, salt, ignoreCase: true, hash }),
+  );
+}
+
 /** A class server in this process, with an in-memory database and a signed-in instructor. */
 export async function startTestServer(
   parts: Partial<ClassServerOptions> = {},
   port = 0,
 ): Promise<TestServer> {
   const store = await ClassStore.open(openSqlite(':memory:'));
+  await setCheapPassword(store);
   if (parts.lti !== undefined) await shareLtiKey(store);
   const log: string[] = [];
   const server = await createClassServer({
@@ -81,8 +94,9 @@ export async function startTestServer(
   const url = await server.app.listen({ host: '127.0.0.1', port });
   const trainer = new InstructorClient(url);
   // A store that has been used before keeps its password, which the server does not know.
-  if (server.password !== '') await trainer.signIn(server.password);
-  return { ...server, url, store, trainer, log };
+  const password = parts.store === undefined ? PASSWORD : server.password;
+  if (password !== '') await trainer.signIn(password);
+  return { ...server, password, url, store, trainer, log };
 }
 
 /** Starts an exam with a fixed seed instead of the server's random one, so that the tasks are reproducible. */

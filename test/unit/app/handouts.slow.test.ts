@@ -6,7 +6,7 @@ import { rows } from '#domain/selectors';
 import { i18n, initI18n, type LanguageId, loadTranslations } from '#i18n';
 import { contentLanguageIds } from '#i18n/languages';
 import { type LevelText, withFallbackTexts } from '#levels';
-import { createSession, fillRunPlaceholders, getInitialWorld, runScript } from '#session';
+import { fillRunPlaceholders, getInitialWorld } from '#session';
 import { getAddressPlan } from '../../../src/app/classroom/instructor/handout/address-plan.ts';
 import { getCabling } from '../../../src/app/classroom/instructor/handout/cabling.ts';
 import { listCommonMistakes } from '../../../src/app/classroom/instructor/handout/common-mistakes.ts';
@@ -117,8 +117,8 @@ describe('the trainee handout', () => {
   });
 });
 
-describe.each(ids)('the diagram and address plan of %s', (id) => {
-  it('draw every device and data cable without overlapping sockets', () => {
+describe.each(ids)('the diagram of %s', (id) => {
+  it('draws every device and data cable without overlapping sockets', () => {
     for (const isForInstructor of [false, true]) {
       const cabling = getCabling(getBuiltInLevel(id), isForInstructor);
       const { wires, width } = layOutDiagram(cabling);
@@ -134,38 +134,24 @@ describe.each(ids)('the diagram and address plan of %s', (id) => {
     }
   });
 
-  it('agree with the simulation', () => {
-    const level = getBuiltInLevel(id);
-    const session = createSession({ level, seed: 1 });
-    if (!isTroubleshootingLab(level)) {
-      const drawn = getCabling(level, false).links.filter(({ isPlanned }) => !isPlanned);
-      expect(
-        drawn
-          .map(({ ends }) =>
-            ends
-              .map(({ device, port }) => `${device}/${port}`)
-              .sort()
-              .join(),
-          )
-          .sort(),
-      ).toEqual(
-        rows(getInitialWorld(level, 1), 'cable')
-          .map(({ from, to }) => [from.toUpperCase(), to.toUpperCase()].sort().join())
-          .sort(),
-      );
-    }
-    const start = session.frame().world;
-    runScript(session, session.level.reference, level.setup.deadlineMs + 1);
-    const listAddresses = (world: typeof start) =>
-      [
-        world.directory.controllerAddress,
-        world.nlb?.address,
-        ...rows(world, 'nic').map(({ address }) => address),
-        ...rows(world, 'resource').map(({ parameters }) => parameters.address),
-      ].filter(Boolean);
-    const planned = getAddressPlan(level).flatMap(({ kind, address }) => (kind === 'network' ? [] : address));
-    const solved = listAddresses(session.frame().world);
-    expect(solved.filter((address) => !planned.includes(address ?? ''))).toEqual([]);
-    expect(planned.filter((address) => ![...solved, ...listAddresses(start)].includes(address))).toEqual([]);
+  const level = getBuiltInLevel(id);
+  if (isTroubleshootingLab(level)) return;
+
+  it('shows the cables that the level starts with', () => {
+    const drawn = getCabling(level, false).links.filter(({ isPlanned }) => !isPlanned);
+    expect(
+      drawn
+        .map(({ ends }) =>
+          ends
+            .map(({ device, port }) => `${device}/${port}`)
+            .sort()
+            .join(),
+        )
+        .sort(),
+    ).toEqual(
+      rows(getInitialWorld(level, 1), 'cable')
+        .map(({ from, to }) => [from.toUpperCase(), to.toUpperCase()].sort().join())
+        .sort(),
+    );
   });
 });

@@ -17,9 +17,7 @@ import {
   readCompiledQuestions,
   readQuestionBank,
 } from '../../../src/courseware/questions/read-question-bank.ts';
-
-/** Comparing all answers takes minutes, so CI checks only every nth question. */
-const SAMPLE_INTERVAL = Number(process.env['VARIED_QUESTION_INTERVAL'] ?? 12);
+import { sample } from '../../support/sample.ts';
 
 const questions = readQuestionBank().items;
 // Serialize the data as it would be for the browser.
@@ -36,7 +34,8 @@ function enter(id: string) {
 }
 
 describe('question sandbox', () => {
-  it.each(questions)('$id behaves as it does during validation', (item) => {
+  // `items.slow.test.ts` validates every question. The sandbox runs the same steps on a session.
+  it.each(sample(questions, 6))('$id behaves as it does during validation', (item) => {
     const { lab, session } = enter(item.id);
     const { racks, devices, ports } = layoutRoom(buildRackViewModel(session.frame().world), 'rear');
     const { entities } = session.frame().world;
@@ -62,13 +61,10 @@ describe('question sandbox', () => {
     ]);
   });
 
-  it.each(questions.filter((_, index) => index % SAMPLE_INTERVAL === 0))(
-    '$id offers the playbacks that the simulation finds',
-    async ({ id }) => {
-      const remedy = 'Run `npx tsx scripts/make-contrasts.ts`';
-      expect(await loadContrasts(id), remedy).toEqual(listContrasts(simulationOf(id)));
-    },
-  );
+  it.each(sample(questions, 12))('$id offers the playbacks that the simulation finds', async ({ id }) => {
+    const remedy = 'Run `npx tsx scripts/make-contrasts.ts`';
+    expect(await loadContrasts(id), remedy).toEqual(listContrasts(simulationOf(id)));
+  });
 
   it('resumes after a reload, and restarts if the stored log is invalid', () => {
     const { lab, session } = enter('past-the-threshold');

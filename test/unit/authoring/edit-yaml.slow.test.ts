@@ -2,9 +2,10 @@ import { describe, expect, it } from 'vitest';
 import { compileLevelFiles, createLevelFileReader, parseLevelFiles } from '#authoring';
 import { editYaml } from '../../../src/authoring/edit-yaml.ts';
 import { listBuiltInLevelIds } from '../../../src/courseware/load-level.ts';
+import { sample } from '../../support/sample.ts';
 import { readLevelFilesWithPresets } from './level-files.ts';
 
-const sample = `# My level.
+const source = `# My level.
 id: 30-mine   # its folder
 
 # The room.
@@ -19,14 +20,14 @@ mailUsers: 5
 
 describe('editYaml', () => {
   it('changes only the specified key', () => {
-    expect(editYaml(sample, ['mailUsers'], 7)).toBe(sample.replace('5', '7'));
-    expect(editYaml(sample, ['id'], '31-mine')).toContain(
+    expect(editYaml(source, ['mailUsers'], 7)).toBe(source.replace('5', '7'));
+    expect(editYaml(source, ['id'], '31-mine')).toContain(
       'id: 31-mine # its folder\n\n# The room.\ndevices:',
     );
   });
 
   it('preserves adjacent comments', () => {
-    const changed = editYaml(sample, ['devices', 1, 'on'], false);
+    const changed = editYaml(source, ['devices', 1, 'on'], false);
     expect(changed).toContain(
       '- { name: DC1, on: true } # the old one\n  # spare\n  - { name: DC2, on: false }\n',
     );
@@ -34,28 +35,31 @@ describe('editYaml', () => {
   });
 
   it('adds and removes keys', () => {
-    expect(editYaml(sample, ['deadline'], '2h')).toBe(`${sample}deadline: 2h\n`);
-    expect(editYaml(editYaml(sample, ['deadline'], '2h'), ['deadline'], undefined)).toBe(sample);
+    expect(editYaml(source, ['deadline'], '2h')).toBe(`${source}deadline: 2h\n`);
+    expect(editYaml(editYaml(source, ['deadline'], '2h'), ['deadline'], undefined)).toBe(source);
     expect(editYaml('', ['steps'], [])).toBe('steps: []\n');
   });
 
-  it.each(listBuiltInLevelIds())('produces an identical level when every key in %s is rewritten', (id) => {
-    const files = new Map(readLevelFilesWithPresets(id));
-    const { sources, texts } = parseLevelFiles(createLevelFileReader(files, ''));
-    const values = {
-      ...sources.text,
-      level: sources.level,
-      solution: sources.solution,
-      blunders: sources.blunders,
-    };
-    for (const [which, value] of Object.entries(values)) {
-      const name = which in sources.text ? `text.${which}.yaml` : `${which}.yaml`;
-      let text = texts.get(name) ?? '';
-      for (const [key, own] of Object.entries(value as object)) text = editYaml(text, [key], own);
-      files.set(name, new TextEncoder().encode(text));
-    }
-    const compiled = compileLevelFiles(files);
-    expect(compiled.ok ? [] : compiled.error).toEqual([]);
-    expect(compiled).toEqual(compileLevelFiles(new Map(readLevelFilesWithPresets(id))));
-  });
+  it.each(sample(listBuiltInLevelIds(), 8))(
+    'produces an identical level when every key in %s is rewritten',
+    (id) => {
+      const files = new Map(readLevelFilesWithPresets(id));
+      const { sources, texts } = parseLevelFiles(createLevelFileReader(files, ''));
+      const values = {
+        ...sources.text,
+        level: sources.level,
+        solution: sources.solution,
+        blunders: sources.blunders,
+      };
+      for (const [which, value] of Object.entries(values)) {
+        const name = which in sources.text ? `text.${which}.yaml` : `${which}.yaml`;
+        let text = texts.get(name) ?? '';
+        for (const [key, own] of Object.entries(value as object)) text = editYaml(text, [key], own);
+        files.set(name, new TextEncoder().encode(text));
+      }
+      const compiled = compileLevelFiles(files);
+      expect(compiled.ok ? [] : compiled.error).toEqual([]);
+      expect(compiled).toEqual(compileLevelFiles(new Map(readLevelFilesWithPresets(id))));
+    },
+  );
 });

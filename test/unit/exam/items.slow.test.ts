@@ -22,9 +22,7 @@ import {
   listRetiredQuestionFiles,
 } from '../../../src/courseware/questions/read-questions.ts';
 import { findAnswerKeyErrors } from '../../../src/courseware/questions/validate-question.ts';
-
-/** Variations take three times as long as all other checks together, so CI varies only every nth question. */
-const VARIED_INTERVAL = Number(process.env['VARIED_QUESTION_INTERVAL'] ?? 12);
+import { sample } from '../../support/sample.ts';
 
 const read = (paths: readonly string[], origin: 'active' | 'retired') =>
   paths.map((path) => ({ name: basename(path), origin, items: readBuiltInQuestions([path]) }));
@@ -57,8 +55,8 @@ describe('built-in questions', () => {
   );
 
   it('keep their answer keys on other seeds and with other unstated details', () => {
-    const sample = allQuestions.filter((_, index) => index % VARIED_INTERVAL === 0);
-    expect(sample.flatMap(findVariationProblems)).toEqual([]);
+    // Variations take three times as long as all other checks together.
+    expect(sample(allQuestions, 24).flatMap(findVariationProblems)).toEqual([]);
   });
 
   it('meet the targets for size, style, blind scores and overlap between forms', () => {

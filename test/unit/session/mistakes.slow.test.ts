@@ -7,7 +7,6 @@ import {
   filterByVariants,
   findMistakes,
   findMistakesStepwise,
-  isChallenge,
   runScript,
   type Session,
 } from '#session';
@@ -16,7 +15,6 @@ import {
   formatReportLines,
   formatUnfixedCauseLines,
 } from '../../../src/cli/report-text.ts';
-import { listBuiltInLevelIds } from '../../../src/courseware/load-level.ts';
 import { getBuiltInLevel } from '../../levels/support.ts';
 import { playNeedlessRestart, playTimed } from '../../support/timed-run.ts';
 
@@ -138,16 +136,6 @@ describe('mistakes', () => {
     );
     expect([...findMistakesStepwise(playTimed(healthy, 1, toggles, 220))].length).toBeLessThan(50);
   });
-
-  // A design challenge has no outages for a mistake to cause.
-  it.each(listBuiltInLevelIds().filter((id) => !isChallenge(getBuiltInLevel(id))))(
-    'do not occur in the reference solution of %s',
-    (id) => {
-      const session = createSession({ level: getBuiltInLevel(id), seed: 1 });
-      runScript(session, session.level.reference, session.level.setup.deadlineMs + 1);
-      expect(findMistakes(session)).toEqual([]);
-    },
-  );
 });
 
 describe('the text report of a case', () => {

@@ -1,18 +1,17 @@
-import { beforeAll, expect, it } from 'vitest';
+import { expect } from 'vitest';
 import { type Disclosure, fullDisclosure, getLevelDisclosure, type Selection } from '#cluster-view';
 import type { World } from '#domain';
 import { isRunningAsClusterMember, rows } from '#domain/selectors';
-import { createSession, instantiateLevel, listTransitions, runScript } from '#session';
+import { listTransitions, type Session } from '#session';
 import { readTransitions } from '../../../scripts/content/statechart-definition.ts';
 import { inspect } from '../../../src/app/play/inspector/inspect.ts';
 import { findDefinitions } from '../../../src/app/play/inspector/statechart.ts';
-import { listBuiltInLevelIds } from '../../../src/courseware/load-level.ts';
 import { machineSpecs } from '../../../src/domain/engine/machine-specs.ts';
-import { getBuiltInLevel } from '../../levels/support.ts';
-import { listSelections, loadEnglish } from './support.ts';
+import { sample } from '../../support/sample.ts';
+import { listSelections } from './support.ts';
 
-const SEED = 9;
-const SAMPLES = 12;
+/** The number of worlds per run that a full sweep inspects. */
+const WORLDS_PER_RUN = 12;
 const definitions = new Map(
   Object.values(machineSpecs).map(({ machine }) => [machine.id, { transitions: readTransitions(machine) }]),
 );
@@ -61,21 +60,15 @@ function listLeaks(world: World, selection: Selection, disclosure: Disclosure): 
     .map((item) => `${selection.id}: ${item}`);
 }
 
-beforeAll(loadEnglish);
-
-it.each(listBuiltInLevelIds())('the inspector reveals only what the consoles show in level %s', (id) => {
-  const level = getBuiltInLevel(id);
-  const session = createSession({ level, seed: SEED });
-  runScript(session, instantiateLevel(level, SEED).reference, level.setup.deadlineMs + 1);
+/** Checks that the inspector reveals only what the consoles show, at intervals throughout a run. */
+export function expectTruthfulInspector(session: Session): void {
   const transitions = listTransitions(session);
-  const step = Math.ceil(transitions.length / SAMPLES);
+  const step = Math.ceil(transitions.length / WORLDS_PER_RUN);
   const end = session.frame().world;
-  const worlds = [
-    ...transitions.filter((_, index) => index % step === 0).map(({ at }) => session.worldAt(at)),
-    end,
-  ];
+  const times = transitions.filter((_, index) => index % step === 0).map(({ at }) => at);
+  const worlds = [...sample(times, 4, 2).map((at) => session.worldAt(at)), end];
   const disclosures = [
-    getLevelDisclosure(level, true),
+    getLevelDisclosure(session.level, true),
     { ...fullDisclosure, internals: false },
     { clusterStates: true, resources: false, nlbStates: false, internals: false },
     { clusterStates: false, resources: false, nlbStates: false, internals: false },
@@ -93,4 +86,4 @@ it.each(listBuiltInLevelIds())('the inspector reveals only what the consoles sho
     return chart !== undefined && findDefinitions(chart, taken).length === 0;
   });
   expect(unknown).toEqual([]);
-});
+}
