@@ -1,7 +1,7 @@
 import { writeFileSync } from 'node:fs';
 import UPNG from 'upng-js';
 import { build } from 'vite';
-import { launchBrowser, newPage } from '../../test/support/browser.ts';
+import { launchForScreenshots, newPage } from '../../test/support/browser.ts';
 import { playStory } from '../../test/support/cluster-stories.ts';
 import { importRun } from '../../test/support/screens/game-page.ts';
 import { getPreviewUrl, servePreview } from '../../test/support/serve-built-app.ts';
@@ -22,7 +22,7 @@ const SETTLE_MS = 1000;
 async function main(): Promise<void> {
   await build({ logLevel: 'warn' });
   const server = await servePreview();
-  const browser = await launchBrowser();
+  const browser = await launchForScreenshots();
   try {
     const page = await newPage(browser, { reducedMotion: false });
     await page.goto(getPreviewUrl(server));

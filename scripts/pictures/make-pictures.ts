@@ -3,7 +3,7 @@ import type { Page } from 'playwright-core';
 import UPNG from 'upng-js';
 import { build } from 'vite';
 import { seconds } from '#kernel';
-import { launchBrowser } from '../../test/support/browser.ts';
+import { launchForScreenshots } from '../../test/support/browser.ts';
 import { DesktopDriver } from '../../test/support/screens/desktop-driver.ts';
 import { importRun, openGamePage } from '../../test/support/screens/game-page.ts';
 import { sessionNearEvent, wonSession } from '../../test/support/screens/session-fixtures.ts';
@@ -76,7 +76,7 @@ const scenes: Readonly<Record<string, readonly [route: string, act?: (page: Page
 async function main(): Promise<void> {
   await build({ logLevel: 'warn' });
   const server = await servePreview();
-  const browser = await launchBrowser();
+  const browser = await launchForScreenshots();
   try {
     for (const [name, [route, act]] of Object.entries(scenes)) {
       const page = await openGamePage(browser, getPreviewUrl(server), route);

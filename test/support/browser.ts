@@ -50,12 +50,28 @@ const LOW_CPU_FLAGS: readonly string[] = [
   // Compositing on the CPU costs half as much as emulating a GPU. WebGL remains available.
   '--disable-gpu-compositing',
   '--force-prefers-reduced-motion',
+  // A larger buffer wakes the audio threads less often.
+  '--audio-buffer-size=8192',
   // A page closes before V8's top-tier compiler pays off, and a larger heap needs fewer collections.
   '--js-flags=--max-opt=2 --single-threaded --min-semi-space-size=32 --max-semi-space-size=64 --initial-old-space-size=256',
 ];
 
-/** Launches Chromium for tests that do not inspect individual canvas frames. The caller must close it. */
+/**
+ * Without memory for tiles, Chromium lays out, hit-tests and animates a page as usual, but draws no pixels.
+ * That saves about a quarter of its CPU time.
+ */
+const NO_DRAWING_FLAG = '--force-gpu-mem-available-mb=0';
+
+/** The folder for screenshots of the checked screens. If empty, no screenshots are taken. */
+export const SCREENSHOT_FOLDER = process.env['CLUSTER_ROOM_PICTURES'] ?? '';
+
+/** Launches Chromium for tests that do not look at pixels. The caller must close it. */
 export async function launchBrowser(...flags: readonly string[]): Promise<Browser> {
+  return launchForScreenshots(...(SCREENSHOT_FOLDER === '' ? [NO_DRAWING_FLAG] : []), ...flags);
+}
+
+/** Like `launchBrowser`, but the pages are drawn. */
+export async function launchForScreenshots(...flags: readonly string[]): Promise<Browser> {
   return launchWithGpuCompositing(...LOW_CPU_FLAGS, ...flags);
 }
 

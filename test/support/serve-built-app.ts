@@ -28,7 +28,7 @@ export default async function serveBuiltApp(project: TestProject): Promise<() =>
   built.clusterRoom ??= buildForProduction();
   // All tests wait for the build, because it fills the content cache that the Node.js tests also read.
   await built.clusterRoom;
-  const server = await servePreview([skipCompression]);
+  const server = await servePreview([serveCheaply]);
   project.provide('baseUrl', getPreviewUrl(server));
   return () => server.close();
 }
@@ -43,12 +43,14 @@ async function buildForProduction(): Promise<void> {
   process.stderr.write(stdout + stderr);
 }
 
-/** Compressing every file for every page would waste CPU time. */
-const skipCompression: Plugin = {
-  name: 'skip-compression',
+/** Skips compression, and lets the browser cache assets as the game's own server does. */
+const serveCheaply: Plugin = {
+  name: 'serve-cheaply',
   configurePreviewServer({ middlewares }) {
-    middlewares.use((request, _response, next) => {
+    middlewares.use((request, response, next) => {
       delete request.headers['accept-encoding'];
+      if (request.url?.startsWith('/assets/'))
+        response.setHeader('Cache-Control', 'max-age=31536000, immutable');
       next();
     });
   },

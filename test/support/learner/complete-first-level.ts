@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import type { Page } from 'playwright-core';
 import { axeViolations } from '../axe.ts';
-import { pageProblems } from '../browser.ts';
+import { pageProblems, SCREENSHOT_FOLDER } from '../browser.ts';
 import { layoutProblems } from '../layout.ts';
 import type { LearnerSetup } from './learner-page.ts';
 
@@ -105,10 +105,9 @@ async function actByPointer(page: Page, screen: Screen, input: 'mouse' | 'touch'
 }
 
 async function saveScreenshot(page: Page, input: string, step: number): Promise<void> {
-  const folder = process.env['CLUSTER_ROOM_PICTURES'] ?? '';
-  if (folder === '') return;
+  if (SCREENSHOT_FOLDER === '') return;
   const setup = await page.evaluate(() => `${innerWidth}x${innerHeight}-${document.documentElement.lang}`);
   await page.screenshot({
-    path: join(folder, `first-level.${input}-${setup}.${String(step).padStart(2, '0')}.png`),
+    path: join(SCREENSHOT_FOLDER, `first-level.${input}-${setup}.${String(step).padStart(2, '0')}.png`),
   });
 }

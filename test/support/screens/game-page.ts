@@ -43,7 +43,10 @@ export async function importRun(page: Page, session: Session): Promise<void> {
  * Blocks the rack room scene. Rendering it is the page's main cost and does not affect the panels above it.
  */
 export async function blockRackScene(page: Page): Promise<void> {
-  await page.route('**/scene*.js', (route) => route.abort());
+  // `page.route` would turn off the HTTP cache and send every request through this process.
+  const devTools = await page.context().newCDPSession(page);
+  await devTools.send('Network.enable');
+  await devTools.send('Network.setBlockedURLs', { urls: ['*/scene*.js'] });
 }
 
 /** Exports the run from the game menu and returns the save file. */

@@ -2,24 +2,29 @@ import { mkdirSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Page } from 'playwright-core';
 import { getLanguageById, type LanguageId } from '#i18n';
+import { hashOf } from '#kernel';
 import { axeViolations } from '../axe.ts';
-import { VIEWPORTS } from '../browser.ts';
+import { SCREENSHOT_FOLDER, VIEWPORTS } from '../browser.ts';
 import { layoutProblems } from '../layout.ts';
+import { isSampled } from '../sample.ts';
 
 type Size = keyof typeof VIEWPORTS;
 type FindProblems = () => Promise<readonly string[]>;
 
-/** The folder for screenshots of the checked screens. If empty, no screenshots are taken. */
-const screenshotDir = process.env['CLUSTER_ROOM_PICTURES'] ?? '';
-
 /** The axe rules whose result depends on the viewport size. */
 const SIZE_DEPENDENT_RULES = ['scrollable-region-focusable'];
+
+/** Most layout problems appear on a phone, so CI checks longer text at the larger sizes on every nth screen. */
+const LARGER_SIZES_INTERVAL = 3;
+
+const isScreenSampled = (screen: string): boolean =>
+  isSampled(Number.parseInt(hashOf(screen).slice(0, 8), 16), LARGER_SIZES_INTERVAL);
 
 /** The maximum time for the layout to settle after a size or language change. */
 const SETTLE_TIMEOUT_MS = 2500;
 
 /**
- * Checks a screen's layout at each size and its accessibility, and returns one line per problem. The size and
+ * Checks a screen's layout and accessibility, and returns one line per problem. The size and
  * language change in place, and the page ends in English at laptop size. Pass a selector as `part` if another
  * screen already covers the rest of the page.
  *
@@ -37,19 +42,20 @@ export async function findScreenProblems(
       ...(findViolations ? await findPersistentProblems(page, findViolations) : []),
     ];
     problems.push(...found.map((problem) => `${screen}, ${size}, ${language}: ${problem}`));
-    if (screenshotDir !== '') await saveScreenshot(page, screen, size, language);
+    if (SCREENSHOT_FOLDER !== '') await saveScreenshot(page, screen, size, language);
   };
   // Pseudo-localized text is as long as the longest translation, so a layout that fits it fits every language.
   await page.setViewportSize(VIEWPORTS.phone);
   await switchPageLanguage(page, 'pseudo');
   await checkView('phone', 'pseudo', () => axeViolations(page, part, SIZE_DEPENDENT_RULES));
-  await resize(page, 'small');
-  await checkView('small', 'pseudo');
-  // A part only gains space at laptop size, but a whole page changes its layout.
-  if (part === undefined) {
-    await resize(page, 'laptop');
-    await checkView('laptop', 'pseudo');
-  } else await page.setViewportSize(VIEWPORTS.laptop);
+  if (SCREENSHOT_FOLDER !== '' || isScreenSampled(screen)) {
+    // A part only gains space at laptop size, but a whole page changes its layout.
+    for (const size of part === undefined ? (['small', 'laptop'] as const) : (['small'] as const)) {
+      await resize(page, size);
+      await checkView(size, 'pseudo');
+    }
+  }
+  await page.setViewportSize(VIEWPORTS.laptop);
   await switchPageLanguage(page, 'en');
   await checkView('laptop', 'en', () => axeViolations(page, part));
   return problems;
@@ -91,7 +97,7 @@ export async function switchPageLanguage(page: Page, language: LanguageId): Prom
 }
 
 async function saveScreenshot(page: Page, screen: string, size: Size, language: LanguageId): Promise<void> {
-  mkdirSync(screenshotDir, { recursive: true });
+  mkdirSync(SCREENSHOT_FOLDER, { recursive: true });
   const name = `${screen.replace(/\W+/g, '-')}.${size}.${language}.png`;
-  await page.screenshot({ path: join(screenshotDir, name) });
+  await page.screenshot({ path: join(SCREENSHOT_FOLDER, name) });
 }
