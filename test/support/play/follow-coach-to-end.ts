@@ -104,7 +104,7 @@ async function act(page: Page, view: CoachView, input: 'mouse' | 'touch'): Promi
   if (first === undefined) return;
   if (view.isPortList) {
     await page
-      .locator('.wiring-targets')
+      .locator('.wiring-targets select')
       .selectOption({ label: / to (.+), and/.exec(instruction)?.[1] ?? '' });
   } else if (instruction.startsWith('Touch and hold')) {
     await longPress(page, first);

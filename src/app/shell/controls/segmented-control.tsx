@@ -27,6 +27,8 @@ export function SegmentedControl<Id extends string>(props: SegmentedControlProps
             aria-label={label}
             checked={id === props.value}
             onChange={() => props.onChange(id)}
+            // A segment looks like a button, so Enter selects it too.
+            onKeyDown={({ key }) => key === 'Enter' && props.onChange(id)}
           />
           {content ?? label}
         </label>
