@@ -9,9 +9,9 @@ import type { ServerFixture } from '../released/fixture-types.ts';
 import { readFixture, readJsonFixture } from '../released/fixtures.ts';
 import { NextRelease } from '../released/next-release/next-release.ts';
 import { readReleasedBank } from '../released/released-bank.ts';
-import { isSoakRun } from '../released/saved-runs.ts';
 import { UpgradedServer } from '../released/upgraded-server.ts';
 import { clearPageProblems, pageProblems, workerBrowser } from '../support/browser.ts';
+import { isFullSweep } from '../support/sample.ts';
 import { importText, openGamePage, reloadAtRoute, seedBrowserStore } from '../support/screens/game-page.ts';
 
 let next: NextRelease;
@@ -23,7 +23,9 @@ beforeAll(async () => {
 afterAll(() => next.remove());
 
 /** CI opens the newest and the oldest profile. */
-const tested = releases.filter((release) => isSoakRun || [releases[0], releases.at(-1)].includes(release));
+const tested = releases.filter(
+  (release) => isFullSweep() || [releases[0], releases.at(-1)].includes(release),
+);
 
 describe.each(tested)('the browser profile of release $commit in the simulated release', (release) => {
   const read = <T>(name: string) => readJsonFixture<T>(`${release.simVersion}/${name}.json`);

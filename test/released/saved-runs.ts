@@ -5,12 +5,11 @@ import { currentRulesMigrationPlan, type RulesMigrationPlan } from '#domain';
 import { compileSteps, LevelErrorCollector, scriptSchema } from '#levels';
 import { openAnySave } from '#released';
 import { FIRST_RECORDED_RULES_VERSION, runScript, type Session } from '#session';
+import { sample } from '../support/sample.ts';
 import { FIXTURES, hasFixture, readFixture, readJsonFixture, releasedVersions } from './fixtures.ts';
 
 /** Every save is opened, but only every nth one is played to its end. */
-const SAVE_INTERVAL = Number(process.env['RELEASED_SAVE_INTERVAL'] ?? 10);
-
-export const isSoakRun = SAVE_INTERVAL === 1;
+const SAVE_INTERVAL = 10;
 
 /** The released rules versions whose logs a class server or an LMS may have stored. */
 export const recordedVersions = releasedVersions.filter(
@@ -40,7 +39,7 @@ export const listSavedLevelIds = (release: string): readonly string[] =>
 
 /** The offset differs between releases, so that their samples cover different levels. */
 export const listSampledLevelIds = (release: string): readonly string[] =>
-  listSavedLevelIds(release).filter((_, index) => (index + 3 * Number(release)) % SAVE_INTERVAL === 0);
+  sample(listSavedLevelIds(release), SAVE_INTERVAL, 3 * Number(release));
 
 /**
  * Plays the rest of the release's reference solution. If no commands remain, there is no `.rest.json` file

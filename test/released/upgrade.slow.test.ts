@@ -3,13 +3,14 @@ import { simVersion } from '#domain';
 import { type SaveFile, saveToRecordedRun } from '#session';
 import { compiledProgram } from '../support/class/compiled-program.ts';
 import { play } from '../support/class/solution.ts';
+import { isFullSweep } from '../support/sample.ts';
 import { checkCenterResults, checkUnfinishedCenterWork, type Upgrade } from './center-checks.ts';
 import { checkCourseResults, checkUnfinishedCoursework } from './course-checks.ts';
 import type { ServerFixture } from './fixture-types.ts';
 import { hasFixture, latestVersion, listVersionsWith, readJsonFixture } from './fixtures.ts';
 import { type Clients, NextRelease, runScormTestsInNextRelease } from './next-release/next-release.ts';
 import * as resumeRuns from './resume-runs.ts';
-import { isSoakRun, listSampledLevelIds, openSaveOrThrow, recordedVersions } from './saved-runs.ts';
+import { listSampledLevelIds, openSaveOrThrow, recordedVersions } from './saved-runs.ts';
 import { UpgradedServer } from './upgraded-server.ts';
 
 const clients: Clients = resumeRuns;
@@ -52,7 +53,7 @@ describe('the simulated release', () => {
   });
 
   it('resumes and grades SCORM attempts despite its new rules, levels and answer keys', async () => {
-    const filter = isSoakRun ? [] : ['--testNamePattern', `rules version ${latestVersion}`];
+    const filter = isFullSweep() ? [] : ['--testNamePattern', `rules version ${latestVersion}`];
     expect(await runScormTestsInNextRelease(...filter)).toMatch(/Tests +[1-9]\d* passed/);
   });
 });
@@ -91,8 +92,9 @@ describe.each(UPGRADES)('the $source of rules version $release in the $target re
   // The results come first, because the other checks change them.
   if (hasCourses) checkCourseResults(upgrade);
   checkCenterResults(upgrade);
-  if (source === 'backup' && !isSoakRun) return;
+  if (source === 'backup' && !isFullSweep()) return;
   if (hasCourses) checkUnfinishedCoursework(upgrade);
   // CI completes the classes and exams of the oldest and the latest release.
-  if (isSoakRun || [recordedVersions[0], latestVersion].includes(release)) checkUnfinishedCenterWork(upgrade);
+  if (isFullSweep() || [recordedVersions[0], latestVersion].includes(release))
+    checkUnfinishedCenterWork(upgrade);
 });
