@@ -12,7 +12,7 @@ import { blockedEditStore } from '../../src/app/shell/blocked-edit-notice.tsx';
 import { getBuiltInLevel } from '../levels/support.ts';
 import { SimulatedBrowser, type Tab } from '../support/run-tabs.ts';
 
-const RUNS = Number(process.env['RANDOM_SEQUENCES'] ?? 4000) / 40;
+const RUNS = Number(process.env['RANDOM_SEQUENCES'] ?? 2000) / 20;
 const level = getBuiltInLevel('00-first-five-minutes');
 
 /** One run for each built-in kind of storage, and one that takes no lock and is never saved. */

@@ -1,4 +1,4 @@
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { afterEach, beforeAll, describe, expect, it } from 'vitest';
 import type { Command, World } from '#domain';
 import { initI18n, loadTranslations, setLanguage } from '#i18n';
 import { contentLanguageIds } from '#i18n/languages';
@@ -49,7 +49,7 @@ beforeAll(async () => {
   await initI18n('en');
   await loadTranslations('game');
 });
-afterAll(() => setLanguage('en'));
+afterEach(() => setLanguage('en'));
 
 describe.each(coachedLevelIds)('level %s', (id) => {
   const start = () => createSession({ level: getBuiltInLevel(id), seed: 4 });
