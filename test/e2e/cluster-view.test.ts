@@ -10,6 +10,7 @@ import { clusterStories, playStory, type StoryName } from '../support/cluster-st
 import { isInView as isUncovered, layoutProblems } from '../support/layout.ts';
 import { LEARNER_SETUPS, longPress, openLearnerPage } from '../support/learner/learner-page.ts';
 import { createNlbFarmSession } from '../support/nlb-farm.ts';
+import { sample } from '../support/sample.ts';
 import { DesktopDriver } from '../support/screens/desktop-driver.ts';
 import { importRun } from '../support/screens/game-page.ts';
 import { findScreenProblems, switchPageLanguage } from '../support/screens/screen-problems.ts';
@@ -45,12 +46,15 @@ const isInView = (page: Page, selection: string) =>
     return button.getBoundingClientRect().bottom <= (display?.bottom ?? 0);
   });
 
-it.each(Object.keys(clusterStories) as StoryName[])('shows the story %s at every size', async (name) => {
-  const page = await openRun(sceneOf(name, 1));
-  await page.getByRole('radio', { name: 'Cluster', exact: true }).click();
-  expect(await findScreenProblems(page, `cluster view, ${name}`, '.room')).toEqual([]);
-  expect(pageProblems(page)).toEqual([]);
-});
+it.each(sample(Object.keys(clusterStories) as StoryName[], 2, 1))(
+  'shows the story %s at every size',
+  async (name) => {
+    const page = await openRun(sceneOf(name, 1));
+    await page.getByRole('radio', { name: 'Cluster', exact: true }).click();
+    expect(await findScreenProblems(page, `cluster view, ${name}`, '.room')).toEqual([]);
+    expect(pageProblems(page)).toEqual([]);
+  },
+);
 
 it('shows 32 NLB hosts at once, and names the array of each disk', async () => {
   const page = await openRun(createNlbFarmSession());

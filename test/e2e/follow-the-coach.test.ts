@@ -2,6 +2,7 @@ import { expect, it } from 'vitest';
 import { pageProblems } from '../support/browser.ts';
 import { LEARNER_SETUPS, type LearnerSetup, openLearnerPage } from '../support/learner/learner-page.ts';
 import { followCoachToEnd } from '../support/play/follow-coach-to-end.ts';
+import { sample } from '../support/sample.ts';
 
 const MAX_STEPS = 40;
 const setups = { ...LEARNER_SETUPS, desktop: { input: 'mouse' } } as const satisfies Record<
@@ -9,13 +10,15 @@ const setups = { ...LEARNER_SETUPS, desktop: { input: 'mouse' } } as const satis
   LearnerSetup
 >;
 
-it.each([
+const LEVELS = [
   ['51-cable-the-cluster', 'noWebgl'],
   ['52-prepare-the-nodes', 'zoom'],
   ['53-create-the-cluster', 'desktop'],
-  ['54-install-exchange', 'touch'],
   ['04-first-virtual-server', 'desktop'],
-] as const)(
+  ['54-install-exchange', 'touch'],
+] as const;
+
+it.each(sample(LEVELS, 2))(
   'a new trainee earns gold in %s by following only the coach (%s)',
   { timeout: 180_000 },
   async (id, name) => {

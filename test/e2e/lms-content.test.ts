@@ -13,6 +13,7 @@ import { latestVersion, readFixture, readJsonFixture } from '../released/fixture
 import { recordedVersions } from '../released/saved-runs.ts';
 import { pageProblems } from '../support/browser.ts';
 import { buildScormZip, openLms, startLms } from '../support/lms/start-lms.ts';
+import { sample } from '../support/sample.ts';
 
 const bank = readQuestionBank();
 const levelIds = listBuiltInLevelIds();
@@ -176,7 +177,7 @@ describe('a package in an LMS', () => {
   });
 
   it.each([
-    ...recordedVersions.map((release) => [release, 'level-running'] as const),
+    ...sample(recordedVersions, 2).map((release) => [release, 'level-running'] as const),
     [String(FIRST_RECORDED_RULES_VERSION), 'exam-running'] as const,
     [latestVersion, 'challenge-running'] as const,
   ])('resumes the suspend data of rules version %s: %s', async (release, name) => {

@@ -13,6 +13,7 @@ import { InstructorClient } from '../support/class/instructor-client.ts';
 import { ServerProcess } from '../support/class/server-process.ts';
 import { InstalledPackage } from '../support/installed-package.ts';
 import { playLevelZero } from '../support/play/level-zero.ts';
+import { isFullSweep } from '../support/sample.ts';
 import { openGamePage } from '../support/screens/game-page.ts';
 import { findFreePort } from '../support/serve-built-app.ts';
 
@@ -29,27 +30,29 @@ async function expectPlayableAt(address: string): Promise<void> {
 
 const isRepository = spawnSync('git', ['rev-parse', '--verify', 'HEAD']).status === 0;
 
-/** Only committed files are tested, because those are what users install. */
-it.runIf(isRepository)('the package, installed from a Git URL, plays level 00 to its debrief', async () => {
-  const installed = new InstalledPackage();
-  onTestFinished(() => installed.remove());
-  const done = await installed.install(`git+${pathToFileURL(process.cwd()).href}`);
-  expect(done.code, done.text).toBe(0);
-  expect((await installed.run('ls', 'node_modules/cluster-room')).text).not.toMatch(
-    /^(?:src|test|scripts)$/m,
-  );
-  const won = await installed.run(
-    'npx',
-    '--no',
-    'cluster-room',
-    'sim',
-    'play',
-    '01-first-cluster',
-    '--solution',
-  );
-  expect(won.code, won.text).toBe(0);
-  await expectPlayableAt(await installed.serve('--port', String(await findFreePort())));
-});
+// Only committed files are tested, because those are what users install. That takes a second installation of
+// the dependencies and a second build, so it is part of the soak run.
+if (isRepository && isFullSweep())
+  it('the package, installed from a Git URL, plays level 00 to its debrief', async () => {
+    const installed = new InstalledPackage();
+    onTestFinished(() => installed.remove());
+    const done = await installed.install(`git+${pathToFileURL(process.cwd()).href}`);
+    expect(done.code, done.text).toBe(0);
+    expect((await installed.run('ls', 'node_modules/cluster-room')).text).not.toMatch(
+      /^(?:src|test|scripts)$/m,
+    );
+    const won = await installed.run(
+      'npx',
+      '--no',
+      'cluster-room',
+      'sim',
+      'play',
+      '01-first-cluster',
+      '--solution',
+    );
+    expect(won.code, won.text).toBe(0);
+    await expectPlayableAt(await installed.serve('--port', String(await findFreePort())));
+  });
 
 describe('the package, installed in an empty folder', () => {
   const installed = new InstalledPackage();

@@ -51,19 +51,20 @@ describe.each(tested)('the browser profile of release $commit in the simulated r
     await server?.stop();
   });
 
-  /** Lets the first download of a file fail, reloads the view, and returns the names of all requested archive files. */
+  /** Lets downloads fail until the view reports it, reloads the view, and returns the requested archive files. */
   async function openAfterFailure(hash: string, failing: RegExp): Promise<readonly string[]> {
     const names = new Set<string>();
-    let hasFailed = false;
+    let isOffline = true;
     await page.route('**/assets/archive/*', (route) => {
       const { pathname } = new URL(route.request().url());
       names.add(pathname.replace(/.*\//, ''));
-      if (hasFailed || !failing.test(pathname)) return route.continue();
-      hasFailed = true;
-      return route.abort('internetdisconnected');
+      return isOffline && failing.test(pathname) ? route.abort('internetdisconnected') : route.continue();
     });
     await go(hash);
-    await page.getByRole('button', { name: 'Reload view' }).click();
+    const reload = page.getByRole('button', { name: 'Reload view' });
+    await reload.waitFor();
+    isOffline = false;
+    await reload.click();
     await page.unrouteAll();
     clearPageProblems(page);
     return [...names];

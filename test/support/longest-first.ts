@@ -2,7 +2,7 @@ import { BaseSequencer, type TestSpecification } from 'vitest/node';
 
 /** Matches the test files that run much longer than their size suggests. */
 const LONG_RUNNING =
-  /^test\/(arch|levels|modes|properties|released|scenarios|server)\/|\/(screens|package|play-level)[-.]/;
+  /^test\/(arch|levels|modes|properties|released|scenarios|server)\/|\/(screens|package|play-level|follow-the-coach|upgrade|firefox)[-.]/;
 
 /**
  * Starts long-running files first, because one that started last would leave the other workers idle. Vitest

@@ -89,13 +89,9 @@ class KeyboardDriver implements UiDriver {
     const targets = dialog.getByRole('listbox', { name: 'Connect to' });
     await this.#tabTo(targets);
     await this.#key('Home');
-    const targetValue = await targets
-      .getByRole('option', { name: portName(to), exact: true })
-      .getAttribute('value');
-    for (let steps = 0; (await targets.inputValue()) !== targetValue; steps += 1) {
-      if (steps > MAX_ROWS) throw new Error(`${portName(to)} is not in the list`);
-      await this.#key('ArrowDown');
-    }
+    const option = targets.getByRole('option', { name: portName(to), exact: true });
+    const index = await option.evaluate((element: HTMLOptionElement) => element.index);
+    for (let step = 0; step < index; step += 1) await this.#key('ArrowDown');
     await this.#key('Enter');
     await dialog.waitFor({ state: 'hidden' });
   }
@@ -153,10 +149,9 @@ class KeyboardDriver implements UiDriver {
     }
     const cell = this.page.getByRole('button', { name, exact: true });
     await this.#tabTo(grid);
-    for (let up = 0; up < MAX_ROWS && !(await isInFirstRow(grid)); up += 10) await this.#key('PageUp');
     await this.#key('End');
     const row = grid.getByRole('row').filter({ has: cell });
-    await this.#arrowTo(row, 'ArrowDown');
+    await this.#arrowTo(row, (await row.first().evaluate(precedesFocus)) ? 'ArrowUp' : 'ArrowDown');
     await this.#key('Home');
     await this.#arrowTo(cell, 'ArrowRight');
   }
@@ -181,10 +176,6 @@ const containsFocus = (element: Element): boolean | null =>
 
 const precedesFocus = (element: Element): boolean =>
   ((document.activeElement?.compareDocumentPosition(element) ?? 0) & Node.DOCUMENT_POSITION_PRECEDING) !== 0;
-
-async function isInFirstRow(grid: Locator): Promise<boolean> {
-  return grid.evaluate((table) => table.querySelector('tbody tr')?.contains(document.activeElement) === true);
-}
 
 async function roleOf(target: Locator): Promise<string> {
   return target.first().evaluate((element) => {

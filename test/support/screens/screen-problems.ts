@@ -14,11 +14,11 @@ type FindProblems = () => Promise<readonly string[]>;
 /** The axe rules whose result depends on the viewport size. */
 const SIZE_DEPENDENT_RULES = ['scrollable-region-focusable'];
 
-/** Most layout problems appear on a phone, so CI checks longer text at the larger sizes on every nth screen. */
-const LARGER_SIZES_INTERVAL = 3;
+/** Changing the language is the most expensive step, so CI checks longer text on every nth screen. */
+const LONG_TEXT_INTERVAL = 3;
 
-const isScreenSampled = (screen: string): boolean =>
-  isSampled(Number.parseInt(hashOf(screen).slice(0, 8), 16), LARGER_SIZES_INTERVAL);
+const checksLongText = (screen: string): boolean =>
+  SCREENSHOT_FOLDER !== '' || isSampled(Number.parseInt(hashOf(screen).slice(0, 8), 16), LONG_TEXT_INTERVAL);
 
 /** The maximum time for the layout to settle after a size or language change. */
 const SETTLE_TIMEOUT_MS = 2500;
@@ -44,19 +44,24 @@ export async function findScreenProblems(
     problems.push(...found.map((problem) => `${screen}, ${size}, ${language}: ${problem}`));
     if (SCREENSHOT_FOLDER !== '') await saveScreenshot(page, screen, size, language);
   };
-  // Pseudo-localized text is as long as the longest translation, so a layout that fits it fits every language.
-  await page.setViewportSize(VIEWPORTS.phone);
-  await switchPageLanguage(page, 'pseudo');
-  await checkView('phone', 'pseudo', () => axeViolations(page, part, SIZE_DEPENDENT_RULES));
-  if (SCREENSHOT_FOLDER !== '' || isScreenSampled(screen)) {
+  const findSizeViolations = () => axeViolations(page, part, SIZE_DEPENDENT_RULES);
+  if (checksLongText(screen)) {
+    // Pseudo-localized text is as long as the longest translation, so a layout that fits it fits every language.
+    await page.setViewportSize(VIEWPORTS.phone);
+    await switchPageLanguage(page, 'pseudo');
+    await checkView('phone', 'pseudo', findSizeViolations);
     // A part only gains space at laptop size, but a whole page changes its layout.
     for (const size of part === undefined ? (['small', 'laptop'] as const) : (['small'] as const)) {
       await resize(page, size);
       await checkView(size, 'pseudo');
     }
+    await page.setViewportSize(VIEWPORTS.laptop);
+    await switchPageLanguage(page, 'en');
+  } else {
+    await resize(page, 'phone');
+    await checkView('phone', 'en', findSizeViolations);
+    await resize(page, 'laptop');
   }
-  await page.setViewportSize(VIEWPORTS.laptop);
-  await switchPageLanguage(page, 'en');
   await checkView('laptop', 'en', () => axeViolations(page, part));
   return problems;
 }
