@@ -12,7 +12,7 @@ const axeSource = readFileSync(createRequire(import.meta.url).resolve('axe-core/
 export async function axeViolations(
   page: Page,
   selector?: string,
-  rules?: readonly string[],
+  rules: Pick<RunOptions, 'runOnly' | 'rules'> = {},
 ): Promise<readonly string[]> {
   // A content security policy could block a script element, so the source is evaluated instead.
   if (!(await page.evaluate('typeof window.axe === "object"'))) await page.evaluate(axeSource);
@@ -21,7 +21,7 @@ export async function axeViolations(
     reporter: 'no-passes',
     // Unique selectors need an index of the whole document. The element's HTML identifies it well enough.
     selectors: false,
-    ...(rules && { runOnly: [...rules] }),
+    ...rules,
   };
   const results = (await page.evaluate(
     `window.axe.run(${JSON.stringify(selector ?? null)} ?? document, ${JSON.stringify(options)})`,

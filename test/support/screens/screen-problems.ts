@@ -11,22 +11,26 @@ import { isSampled } from '../sample.ts';
 type Size = keyof typeof VIEWPORTS;
 type FindProblems = () => Promise<readonly string[]>;
 
-/** The axe rules whose result depends on the viewport size. */
-const SIZE_DEPENDENT_RULES = ['scrollable-region-focusable'];
+/** Selects the axe rules whose result depends on the viewport size. */
+const SIZE_DEPENDENT_RULES = { runOnly: ['scrollable-region-focusable'] };
+const WITHOUT_CONTRAST = { rules: { 'color-contrast': { enabled: false } } };
 
-/** Changing the language is the most expensive step, so CI checks longer text on every nth screen. */
-const LONG_TEXT_INTERVAL = 3;
+/** CI gives every nth screen the full check. */
+const FULL_CHECK_INTERVAL = 3;
 
-const checksLongText = (screen: string): boolean =>
-  SCREENSHOT_FOLDER !== '' || isSampled(Number.parseInt(hashOf(screen).slice(0, 8), 16), LONG_TEXT_INTERVAL);
+const getsFullCheck = (screen: string): boolean =>
+  SCREENSHOT_FOLDER !== '' || isSampled(Number.parseInt(hashOf(screen).slice(0, 8), 16), FULL_CHECK_INTERVAL);
 
 /** The maximum time for the layout to settle after a size or language change. */
 const SETTLE_TIMEOUT_MS = 2500;
 
 /**
- * Checks a screen's layout and accessibility, and returns one line per problem. The size and
- * language change in place, and the page ends in English at laptop size. Pass a selector as `part` if another
- * screen already covers the rest of the page.
+ * Checks a screen's layout and accessibility, and returns one line per problem. The size and language change
+ * in place, and the page ends in English at laptop size. Pass a selector as `part` if another screen already
+ * covers the rest of the page.
+ *
+ * The full check covers every size with longer text. Outside its sample, a page is checked in English on a
+ * phone and a laptop. A part is checked only on a laptop, and without its colors, which come from the theme.
  *
  * A check costs about as much as ten clicks, so only one test checks each screen.
  */
@@ -45,7 +49,8 @@ export async function findScreenProblems(
     if (SCREENSHOT_FOLDER !== '') await saveScreenshot(page, screen, size, language);
   };
   const findSizeViolations = () => axeViolations(page, part, SIZE_DEPENDENT_RULES);
-  if (checksLongText(screen)) {
+  const isFull = getsFullCheck(screen);
+  if (isFull) {
     // Pseudo-localized text is as long as the longest translation, so a layout that fits it fits every language.
     await page.setViewportSize(VIEWPORTS.phone);
     await switchPageLanguage(page, 'pseudo');
@@ -58,11 +63,14 @@ export async function findScreenProblems(
     await page.setViewportSize(VIEWPORTS.laptop);
     await switchPageLanguage(page, 'en');
   } else {
-    await resize(page, 'phone');
-    await checkView('phone', 'en', findSizeViolations);
+    if (part === undefined) {
+      await resize(page, 'phone');
+      await checkView('phone', 'en', findSizeViolations);
+    }
     await resize(page, 'laptop');
   }
-  await checkView('laptop', 'en', () => axeViolations(page, part));
+  const rules = isFull || part === undefined ? {} : WITHOUT_CONTRAST;
+  await checkView('laptop', 'en', () => axeViolations(page, part, rules));
   return problems;
 }
 
