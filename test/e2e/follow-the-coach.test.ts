@@ -10,10 +10,11 @@ const setups = { ...LEARNER_SETUPS, desktop: { input: 'mouse' } } as const satis
   LearnerSetup
 >;
 
+/** The sample has the three setups in which the coach has the least space. */
 const LEVELS = [
   ['51-cable-the-cluster', 'noWebgl'],
-  ['52-prepare-the-nodes', 'zoom'],
   ['53-create-the-cluster', 'desktop'],
+  ['52-prepare-the-nodes', 'zoom'],
   ['04-first-virtual-server', 'desktop'],
   ['54-install-exchange', 'touch'],
 ] as const;

@@ -15,7 +15,7 @@ type FindProblems = () => Promise<readonly string[]>;
 const SIZE_DEPENDENT_RULES = { runOnly: ['scrollable-region-focusable'] };
 const WITHOUT_CONTRAST = { rules: { 'color-contrast': { enabled: false } } };
 
-/** CI gives every nth screen the full check. */
+/** The sample of screens on which CI also runs the checks that rarely find a problem. */
 const FULL_CHECK_INTERVAL = 3;
 
 const getsFullCheck = (screen: string): boolean =>
@@ -28,9 +28,6 @@ const SETTLE_TIMEOUT_MS = 2500;
  * Checks a screen's layout and accessibility, and returns one line per problem. The size and language change
  * in place, and the page ends in English at laptop size. Pass a selector as `part` if another screen already
  * covers the rest of the page.
- *
- * The full check covers every size with longer text. Outside its sample, a page is checked in English on a
- * phone and a laptop. A part is checked only on a laptop, and without its colors, which come from the theme.
  *
  * A check costs about as much as ten clicks, so only one test checks each screen.
  */
@@ -48,27 +45,22 @@ export async function findScreenProblems(
     problems.push(...found.map((problem) => `${screen}, ${size}, ${language}: ${problem}`));
     if (SCREENSHOT_FOLDER !== '') await saveScreenshot(page, screen, size, language);
   };
-  const findSizeViolations = () => axeViolations(page, part, SIZE_DEPENDENT_RULES);
   const isFull = getsFullCheck(screen);
-  if (isFull) {
-    // Pseudo-localized text is as long as the longest translation, so a layout that fits it fits every language.
-    await page.setViewportSize(VIEWPORTS.phone);
-    await switchPageLanguage(page, 'pseudo');
-    await checkView('phone', 'pseudo', findSizeViolations);
-    // A part only gains space at laptop size, but a whole page changes its layout.
-    for (const size of part === undefined ? (['small', 'laptop'] as const) : (['small'] as const)) {
-      await resize(page, size);
-      await checkView(size, 'pseudo');
-    }
-    await page.setViewportSize(VIEWPORTS.laptop);
-    await switchPageLanguage(page, 'en');
-  } else {
-    if (part === undefined) {
-      await resize(page, 'phone');
-      await checkView('phone', 'en', findSizeViolations);
-    }
-    await resize(page, 'laptop');
+  // Pseudo-localized text is as long as the longest translation, so a layout that fits it fits every language.
+  await page.setViewportSize(VIEWPORTS.phone);
+  await switchPageLanguage(page, 'pseudo');
+  await checkView('phone', 'pseudo', () => axeViolations(page, part, SIZE_DEPENDENT_RULES));
+  if (isFull || part === undefined) {
+    await resize(page, 'small');
+    await checkView('small', 'pseudo');
   }
+  // A part only gains space at laptop size, but a whole page changes its layout.
+  if (isFull && part === undefined) {
+    await resize(page, 'laptop');
+    await checkView('laptop', 'pseudo');
+  } else await page.setViewportSize(VIEWPORTS.laptop);
+  await switchPageLanguage(page, 'en');
+  // Most parts are consoles, whose colors come from one theme.
   const rules = isFull || part === undefined ? {} : WITHOUT_CONTRAST;
   await checkView('laptop', 'en', () => axeViolations(page, part, rules));
   return problems;
