@@ -77,7 +77,7 @@ it('an exam resumes after a tab crash during a lab, and tampering with its evide
   await killed.getByRole('dialog').getByRole('button', { name: 'Close' }).click();
   const began = await readClock(killed);
   // The lab is drawn at random. In some labs, an early failure resets the speed.
-  const speedUp = () => killed.getByRole('radio', { name: '60×' }).press('Space');
+  const speedUp = () => killed.getByRole('radio', { name: '60×' }).press('Enter');
   // Four simulated minutes take four seconds, which is long enough for an autosave.
   await expect
     .poll(() => speedUp().then(() => readClock(killed)), { timeout: 120_000 })

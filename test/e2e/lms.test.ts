@@ -40,7 +40,7 @@ it('a level started in an LMS resumes on another computer and reports its grade 
   lms.isDown = false;
   await game.getByText('The learning platform has received your latest result.').waitFor();
   // Each significant event resets the speed.
-  const speedUp = () => game.getByRole('radio', { name: '60×' }).press('Space');
+  const speedUp = () => game.getByRole('radio', { name: '60×' }).press('Enter');
   await expect.poll(() => speedUp().then(() => core(lms).lesson_status), { timeout: 60_000 }).toBe('passed');
   expect(core(lms).score.raw).toBe('100');
   expect(pageProblems(page).filter((problem) => !problem.includes('503'))).toEqual([]);

@@ -45,6 +45,10 @@ describe('a running game', () => {
     await address.waitFor();
     await page.keyboard.press('p');
     await address.waitFor({ state: 'hidden' });
+    // Shortcuts also work while the speed control has the focus.
+    await page.getByRole('radio', { name: '10×' }).click();
+    await page.keyboard.press('Space');
+    await page.getByRole('radio', { name: 'Pause', checked: true }).waitFor();
     expect(pageProblems(page)).toEqual([]);
   });
 

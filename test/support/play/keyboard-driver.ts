@@ -160,7 +160,7 @@ class KeyboardDriver implements UiDriver {
     await this.#tabTo(target.locator('xpath=ancestor::*[@role="radiogroup"][1]'));
     for (let steps = 0; steps < 10 && !(await target.evaluate(containsFocus)); steps += 1)
       await this.#key('ArrowDown');
-    await this.#key('Space');
+    if (!(await target.isChecked())) await this.#key('Space');
   }
 }
 

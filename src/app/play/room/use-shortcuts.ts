@@ -6,7 +6,8 @@ import { findShortcutAction, type ShortcutAction } from '../../platform/store/sh
  * Matches elements that handle keys themselves, such as server screens. Shortcuts are ignored inside them.
  */
 const IGNORED_TARGETS = [
-  'input',
+  // The speed control and other option buttons use only the arrow keys.
+  'input:not([type=radio])',
   'textarea',
   'select',
   'dialog',
@@ -18,10 +19,12 @@ const IGNORED_TARGETS = [
   '[role=tree]',
   '[role=menu]',
   '[role=menubar]',
-  '[role=radiogroup]',
   '[role=dialog]',
   '.kvm-panel',
 ].join(', ');
+
+/** Matches elements that Space and Enter must still activate. */
+const PRESSABLE_TARGETS = 'button, a[href], summary, input:not(:checked)';
 
 /** Calls `run` for a single-key shortcut, unless the focused element needs the key. */
 export function useShortcuts(settings: Settings, run: (action: ShortcutAction) => void): void {
@@ -34,9 +37,7 @@ export function useShortcuts(settings: Settings, run: (action: ShortcutAction) =
       if (event.ctrlKey || event.altKey || event.metaKey) return;
       const target = event.target instanceof Element ? event.target : null;
       if (target?.closest(IGNORED_TARGETS) !== null && target !== null) return;
-      // Space and Enter must still activate the focused button or link.
-      if ((event.key === ' ' || event.key === 'Enter') && target?.closest('button, a[href], summary') != null)
-        return;
+      if ((event.key === ' ' || event.key === 'Enter') && target?.closest(PRESSABLE_TARGETS) != null) return;
       const action = findShortcutAction(current.settings.shortcuts, event.key);
       if (action === undefined) return;
       event.preventDefault();
