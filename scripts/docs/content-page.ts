@@ -81,7 +81,7 @@ export const contentPage: GeneratedPage = {
   title: 'Built-in content',
   source: 'the files in learning-path, courses and exams, and the list of sandbox templates',
   introduction:
-    "Links, plans and the `scorm` command refer to content by these IDs. A level's number is permanent and does not indicate its position. Its ID is the name of its folder in `levels`.",
+    "Links, plans and the `scorm` command refer to content by these IDs. A level's number is permanent and does not indicate its position. The [list of levels](../../../levels/README.md) has each level's title and ID.",
   renderBody() {
     const modules = readLearningModules();
     return joinBlocks(
