@@ -3,6 +3,7 @@ import { useTranslation } from 'react-i18next';
 import { ApiErrorNotice } from '../../platform/api/api-error-notice.tsx';
 import type { ApiError } from '../../platform/api/api-request.ts';
 import { hrefOf } from '../../platform/routes/route.ts';
+import { LinkButton } from '../../shell/controls/button.tsx';
 import { Card } from '../../shell/controls/card.tsx';
 import { AdmissionControls } from './admission.tsx';
 import { ClassDesigns } from './class-designs.ts';
@@ -45,7 +46,8 @@ export function ClassDashboard({
         )}
         {isChallenge && <ClassDesigns snapshot={snapshot} nameOf={({ name }) => name} />}
         <p className="class-quiet">
-          <a
+          <LinkButton
+            size="small"
             href={hrefOf({
               screen: 'trainer',
               classId: parent?.courseId ?? null,
@@ -53,7 +55,7 @@ export function ClassDashboard({
             })}
           >
             {t(parent ? 'course.overview' : 'desk.back')}
-          </a>
+          </LinkButton>
         </p>
       </main>
     </div>

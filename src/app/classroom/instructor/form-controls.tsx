@@ -3,7 +3,7 @@ import { MAX_DISPLAY_NAME_LENGTH } from '#classroom';
 import type { Result } from '#kernel';
 import { ApiErrorNotice } from '../../platform/api/api-error-notice.tsx';
 import type { ApiError } from '../../platform/api/api-request.ts';
-import { ModalForm, type ModalFormProps } from '../../shell/controls/dialog.tsx';
+import { DialogBody, ModalForm, type ModalFormProps } from '../../shell/controls/dialog.tsx';
 import { InputField, type InputFieldProps } from '../../shell/controls/field.tsx';
 import '../trainee/course.css';
 
@@ -29,7 +29,7 @@ export function ApiFormDialog({ onSubmit, isSubmitDisabled, children, ...props }
       isSubmitDisabled={isSubmitDisabled || isBusy}
       onSubmit={submit}
     >
-      {children}
+      <DialogBody>{children}</DialogBody>
       <ApiErrorNotice problem={problem} />
     </ModalForm>
   );

@@ -3,7 +3,7 @@ import { hrefOf } from '../../platform/routes/route.ts';
 import { useSettings } from '../../platform/services.ts';
 import { shortcutActions } from '../../platform/store/shortcuts.ts';
 import { LinkButton } from '../../shell/controls/button.tsx';
-import { DialogCloseActions, ModalDialog } from '../../shell/controls/dialog.tsx';
+import { DialogBody, DialogCloseActions, ModalDialog } from '../../shell/controls/dialog.tsx';
 import { formatKeyName } from '../../shell/key-text.ts';
 import './help-dialog.css';
 
@@ -36,37 +36,39 @@ export function HelpDialog(props: { readonly isChallenge: boolean; readonly onCl
     : figures.map((id) => [t(`room:play.${id}`), t(`room:help.figure.${id}`)]);
   return (
     <ModalDialog title={t('room:help.title')} onClose={onClose} size="wide">
-      {isChallenge && <p className="app-text">{t('room:help.challenge.lead')}</p>}
-      {!settings.shortcutsOn && <p className="app-notice">{t('room:help.keysOff')}</p>}
-      <table className="help-keys">
-        <thead>
-          <tr>
-            <th scope="col">{t('room:help.key')}</th>
-            <th scope="col">{t('room:help.action')}</th>
-          </tr>
-        </thead>
-        <tbody>
-          {keys.map(([key, action]) => (
-            <tr key={action}>
-              <td>
-                <kbd>{key}</kbd>
-              </td>
-              <td>{action}</td>
+      <DialogBody isTextOnly>
+        {isChallenge && <p className="app-text">{t('room:help.challenge.lead')}</p>}
+        {!settings.shortcutsOn && <p className="app-notice">{t('room:help.keysOff')}</p>}
+        <table className="help-keys">
+          <thead>
+            <tr>
+              <th scope="col">{t('room:help.key')}</th>
+              <th scope="col">{t('room:help.action')}</th>
             </tr>
+          </thead>
+          <tbody>
+            {keys.map(([key, action]) => (
+              <tr key={action}>
+                <td>
+                  <kbd>{key}</kbd>
+                </td>
+                <td>{action}</td>
+              </tr>
+            ))}
+          </tbody>
+        </table>
+        <h3>{t('room:help.figures')}</h3>
+        <dl className="help-figures">
+          {metrics.map(([name, meaning]) => (
+            <div key={name}>
+              <dt>{name}</dt>
+              <dd>{meaning}</dd>
+            </div>
           ))}
-        </tbody>
-      </table>
-      <h3>{t('room:help.figures')}</h3>
-      <dl className="help-figures">
-        {metrics.map(([name, meaning]) => (
-          <div key={name}>
-            <dt>{name}</dt>
-            <dd>{meaning}</dd>
-          </div>
-        ))}
-      </dl>
-      <p className="app-text">{t('room:rackTools.hint')}</p>
-      <p className="app-text">{t('room:help.more')}</p>
+        </dl>
+        <p className="app-text">{t('room:rackTools.hint')}</p>
+        <p className="app-text">{t('room:help.more')}</p>
+      </DialogBody>
       <DialogCloseActions kind="primary" onClose={onClose}>
         <LinkButton kind="quiet" href={hrefOf({ screen: 'settings' })}>
           {t('room:help.change')}

@@ -94,6 +94,15 @@ export function ModalForm({
   );
 }
 
+/** Long content that scrolls while the title and the buttons stay in view. */
+export function DialogBody(props: { readonly children: ReactNode; readonly isTextOnly?: boolean }) {
+  return (
+    <div className="app-dialog-body" tabIndex={props.isTextOnly ? 0 : undefined}>
+      {props.children}
+    </div>
+  );
+}
+
 /** The row of buttons at the end of a dialog. */
 export function DialogActions({ children }: { readonly children: ReactNode }) {
   return <div className="app-row app-dialog-actions">{children}</div>;

@@ -5,6 +5,7 @@ import { loadTranslations, selectTranslation } from '#i18n';
 import { lazyView } from '#ui';
 import { ApiErrorNotice } from '../../../platform/api/api-error-notice.tsx';
 import { hrefOf } from '../../../platform/routes/route.ts';
+import { LinkButton } from '../../../shell/controls/button.tsx';
 import { Card } from '../../../shell/controls/card.tsx';
 import { ConfirmDialog } from '../../../shell/controls/dialog.tsx';
 import { LoadingScreen } from '../../../shell/loading-screen.tsx';
@@ -81,7 +82,8 @@ export function ExamSessionDashboard({ classId }: { readonly classId: string }) 
         {overview.appeals.length > 0 && <AppealList classId={classId} overview={overview} act={act} />}
         {overview.session.announcements.length > 0 && <SentAnnouncements overview={overview} />}
         <p className="class-quiet">
-          <a
+          <LinkButton
+            size="small"
             href={hrefOf({
               screen: 'trainer',
               classId: course?.courseId ?? null,
@@ -89,7 +91,7 @@ export function ExamSessionDashboard({ classId }: { readonly classId: string }) 
             })}
           >
             {t(course ? 'exam-session:course.back' : 'desk.back')}
-          </a>
+          </LinkButton>
         </p>
       </main>
     </div>
