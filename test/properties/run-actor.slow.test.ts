@@ -59,7 +59,14 @@ function createRequest(
       if (outcome === 'refuse') return err({ kind: 'refused' });
       const opened =
         stored === null ? ok(createSession({ level, seed: 1 })) : await openStoredRun(stored, level);
-      return opened.ok ? ok({ session: opened.value }) : expect.fail(opened.error.error.detail);
+      const session = opened.ok ? opened.value : expect.fail(opened.error.error.detail);
+      // The actor would not report such a game, so it is detected by the autosaver's subscription.
+      if (signal.aborted)
+        vi.spyOn(session, 'subscribe').mockImplementation(() => {
+          system.violations.push(`${run.key} started after its request was withdrawn`);
+          return () => {};
+        });
+      return ok({ session });
     },
   };
 }
