@@ -46,11 +46,13 @@ export async function findScreenProblems(
     if (SCREENSHOT_FOLDER !== '') await saveScreenshot(page, screen, size, language);
   };
   const isFull = getsFullCheck(screen);
+  // Server screens share one frame and one theme, so a sample covers their colors and the medium size.
+  const isBrief = !isFull && part?.startsWith('.kvm-panel') === true;
   // Pseudo-localized text is as long as the longest translation, so a layout that fits it fits every language.
   await page.setViewportSize(VIEWPORTS.phone);
   await switchPageLanguage(page, 'pseudo');
   await checkView('phone', 'pseudo', () => axeViolations(page, part, SIZE_DEPENDENT_RULES));
-  if (isFull || part === undefined) {
+  if (!isBrief) {
     await resize(page, 'small');
     await checkView('small', 'pseudo');
   }
@@ -60,8 +62,7 @@ export async function findScreenProblems(
     await checkView('laptop', 'pseudo');
   } else await page.setViewportSize(VIEWPORTS.laptop);
   await switchPageLanguage(page, 'en');
-  // Most parts are consoles, whose colors come from one theme.
-  const rules = isFull || part === undefined ? {} : WITHOUT_CONTRAST;
+  const rules = isBrief ? WITHOUT_CONTRAST : {};
   await checkView('laptop', 'en', () => axeViolations(page, part, rules));
   return problems;
 }
