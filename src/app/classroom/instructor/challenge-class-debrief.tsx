@@ -1,16 +1,15 @@
-import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { DeskOverview } from '#classroom';
 import { hrefOf } from '../../platform/routes/route.ts';
 import { LinkButton } from '../../shell/controls/button.tsx';
 import { Card } from '../../shell/controls/card.tsx';
-import { CheckboxField } from '../../shell/controls/choice.tsx';
 import { formatDesignScores } from '../../shell/design-scores-text.ts';
 import { MedalBadge } from '../../shell/medal-badge.tsx';
 import { ClassDebriefHeader } from './class-debrief.tsx';
 import { ClassDesigns, findSubmittedScore } from './class-designs.ts';
 import { formatDeskStatus } from './desk-status-text.ts';
 import type { ClassSnapshot } from './use-class.ts';
+import { useDebriefOptions } from './use-debrief-options.tsx';
 
 /** Ranks by points, and then by expected downtime. */
 const compareDesks = (a: DeskOverview, b: DeskOverview): number => {
@@ -24,8 +23,7 @@ const compareDesks = (a: DeskOverview, b: DeskOverview): number => {
 /** Shows all designs in a class on one plot. The instructor can toggle ranking and names. */
 export function ChallengeClassDebrief({ snapshot }: { readonly snapshot: ClassSnapshot }) {
   const { t } = useTranslation('class');
-  const [isRanked, setRanked] = useState(false);
-  const [isNamed, setNamed] = useState(true);
+  const { isRanked, isNamed, optionFields } = useDebriefOptions();
   const desks = snapshot.desks.filter(
     ({ row, doubt, isVerifying }) => (row !== null || isVerifying) && doubt === null,
   );
@@ -37,14 +35,7 @@ export function ChallengeClassDebrief({ snapshot }: { readonly snapshot: ClassSn
       <main className="app-page trainer trainer-wide" id="main" tabIndex={-1}>
         <ClassDebriefHeader snapshot={snapshot} />
         {unverified > 0 && <p className="app-notice">{t('debrief.unverified', { count: unverified })}</p>}
-        <div className="app-row">
-          <CheckboxField checked={isRanked} onChange={setRanked}>
-            {t('debrief.ranking')}
-          </CheckboxField>
-          <CheckboxField checked={isNamed} onChange={setNamed}>
-            {t('debrief.names')}
-          </CheckboxField>
-        </div>
+        {optionFields}
         <ClassDesigns snapshot={snapshot} nameOf={nameOf} />
         <ul className="class-list">
           {(isRanked ? desks.toSorted(compareDesks) : desks).map((desk) => {

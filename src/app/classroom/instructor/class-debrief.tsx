@@ -15,6 +15,7 @@ import { formatElapsedTime } from './elapsed-time.ts';
 import { RunComparison } from './run-comparison.tsx';
 import type { SeatRunSummary } from './seat-runs.ts';
 import type { ClassSnapshot } from './use-class.ts';
+import { useDebriefOptions } from './use-debrief-options.tsx';
 import { useInstructorCommandList } from './use-instructor-commands.ts';
 import { useSeatRuns } from './use-seat-runs.ts';
 import './class-timeline.css';
@@ -22,8 +23,7 @@ import './class-timeline.css';
 /** Shows all runs in a class on one timeline. The instructor can toggle ranking and names. */
 export function ClassDebrief({ snapshot }: { readonly snapshot: ClassSnapshot }) {
   const { t } = useTranslation('class');
-  const [isRanked, setRanked] = useState(false);
-  const [isNamed, setNamed] = useState(true);
+  const { isRanked, isNamed, optionFields } = useDebriefOptions();
   const [compared, setCompared] = useState<readonly string[]>([]);
   const desks = snapshot.desks.filter(({ row, doubt }) => row !== null && doubt === null);
   const unverified = snapshot.desks.filter(({ doubt }) => doubt !== null).length;
@@ -40,14 +40,7 @@ export function ClassDebrief({ snapshot }: { readonly snapshot: ClassSnapshot })
         {unverified > 0 && <p className="app-notice">{t('debrief.unverified', { count: unverified })}</p>}
         {done < desks.length && <p role="status">{t('debrief.reading', { done, all: desks.length })}</p>}
         <ApiErrorNotice problem={problem} />
-        <div className="app-row">
-          <CheckboxField checked={isRanked} onChange={setRanked}>
-            {t('debrief.ranking')}
-          </CheckboxField>
-          <CheckboxField checked={isNamed} onChange={setNamed}>
-            {t('debrief.names')}
-          </CheckboxField>
-        </div>
+        {optionFields}
         <Card as="ul" className="class-timeline">
           {shown.map((run) => (
             <RunRow
