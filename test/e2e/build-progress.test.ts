@@ -4,7 +4,7 @@ import { createProgressHandler } from '../../scripts/start/progress-handler.ts';
 import { localGameUrl, serveGame } from '../../src/cli/game-server.ts';
 import { axeViolations } from '../support/axe.ts';
 import { newPage, pageProblems, workerBrowser } from '../support/browser.ts';
-import { findFreePort } from '../support/serve-built-app.ts';
+import { findFreePort } from '../support/free-port.ts';
 
 it('shows the progress and the error of a build, and then loads the game at the same route', async () => {
   let progress: BuildProgress | null = { finished: [] };

@@ -9,8 +9,8 @@ import { CourseClient } from '../support/class/course.ts';
 import { InstructorClient } from '../support/class/instructor-client.ts';
 import { closeBriefing, joinClass, signInAsInstructor } from '../support/class/pages.ts';
 import { ServerProcess } from '../support/class/server-process.ts';
+import { findFreePort } from '../support/free-port.ts';
 import { findScreenProblems } from '../support/screens/screen-problems.ts';
-import { findFreePort } from '../support/serve-built-app.ts';
 
 let server: ServerProcess;
 let browser: Browser;

@@ -10,8 +10,8 @@ import { DeskClient } from '../support/class/desk-client.ts';
 import { InstructorClient } from '../support/class/instructor-client.ts';
 import { closeBriefing } from '../support/class/pages.ts';
 import { ServerProcess } from '../support/class/server-process.ts';
+import { findFreePort } from '../support/free-port.ts';
 import { findScreenProblems } from '../support/screens/screen-problems.ts';
-import { findFreePort } from '../support/serve-built-app.ts';
 
 /**
  * The number of browser desks, headless desks and server kills. There must be at least one kill per fault.

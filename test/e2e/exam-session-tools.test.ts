@@ -13,8 +13,8 @@ import { InstructorClient } from '../support/class/instructor-client.ts';
 import { signInAsInstructor } from '../support/class/pages.ts';
 import { ServerProcess } from '../support/class/server-process.ts';
 import { solvedLab } from '../support/class/solution.ts';
+import { findFreePort } from '../support/free-port.ts';
 import { findScreenProblems, switchPageLanguage } from '../support/screens/screen-problems.ts';
-import { findFreePort } from '../support/serve-built-app.ts';
 
 const { items } = readQuestionBank();
 const folder = mkdtempSync(join(tmpdir(), 'cluster-room-exam-tools-'));

@@ -12,8 +12,8 @@ import { InstructorClient } from '../support/class/instructor-client.ts';
 import { joinClass, signInAsInstructor, tabAndPress } from '../support/class/pages.ts';
 import { ServerProcess } from '../support/class/server-process.ts';
 import { createExhibitQuestion } from '../support/exhibit-question.ts';
+import { findFreePort } from '../support/free-port.ts';
 import { findScreenProblems } from '../support/screens/screen-problems.ts';
-import { findFreePort } from '../support/serve-built-app.ts';
 
 const node = 'NODE1';
 const open = [{ press: 'ui:button.ok' }, { select: 'consoles-cluadmin:folder.resources' }];

@@ -14,8 +14,8 @@ import { InstructorClient } from '../support/class/instructor-client.ts';
 import { signInAsInstructor } from '../support/class/pages.ts';
 import { ServerProcess } from '../support/class/server-process.ts';
 import { solvedLab } from '../support/class/solution.ts';
+import { findFreePort } from '../support/free-port.ts';
 import { findScreenProblems } from '../support/screens/screen-problems.ts';
-import { findFreePort } from '../support/serve-built-app.ts';
 
 /** The test shortens this window, so that it does not have to wait for the deadline. */
 const WINDOW_MS = 600_000;

@@ -2,8 +2,8 @@ import { expect, it, onTestFinished } from 'vitest';
 import texts from '../../src/i18n/locales/en/class.json' with { type: 'json' };
 import { newPage, pageProblems, workerBrowser } from '../support/browser.ts';
 import { ServerProcess } from '../support/class/server-process.ts';
+import { findFreePort } from '../support/free-port.ts';
 import { findScreenProblems } from '../support/screens/screen-problems.ts';
-import { findFreePort } from '../support/serve-built-app.ts';
 import { createTempDataFolder } from '../unit/cli/data-folder.ts';
 
 it('shows the errors in a lesson, and loads one with warnings only after confirmation', async () => {

@@ -11,11 +11,11 @@ import { pollUntil } from '../support/class/crash-test.ts';
 import { DeskClient } from '../support/class/desk-client.ts';
 import { InstructorClient } from '../support/class/instructor-client.ts';
 import { ServerProcess } from '../support/class/server-process.ts';
+import { findFreePort } from '../support/free-port.ts';
 import { InstalledPackage } from '../support/installed-package.ts';
 import { playLevelZero } from '../support/play/level-zero.ts';
 import { isFullSweep } from '../support/sample.ts';
 import { openGamePage } from '../support/screens/game-page.ts';
-import { findFreePort } from '../support/serve-built-app.ts';
 
 async function expectPlayableAt(address: string): Promise<void> {
   const page = await openGamePage(await workerBrowser(), address);

@@ -12,8 +12,8 @@ import { closeBriefing, joinClass, readDisplayedPin, signInAsInstructor } from '
 import { ServerProcess } from '../support/class/server-process.ts';
 import { solvedLab } from '../support/class/solution.ts';
 import { questionBank } from '../support/class/test-server.ts';
+import { findFreePort } from '../support/free-port.ts';
 import { findScreenProblems } from '../support/screens/screen-problems.ts';
-import { findFreePort } from '../support/serve-built-app.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'cluster-room-'));
 let server: ServerProcess;

@@ -33,11 +33,11 @@ import {
   startTestServer,
   type TestServer,
 } from '../support/class/test-server.ts';
+import { findFreePort } from '../support/free-port.ts';
 import { MockBrowser } from '../support/lms/mock-browser.ts';
 import { MoodleActivity } from '../support/lms/moodle-activity.ts';
 import { savePackageRun } from '../support/lms/package-run.ts';
 import { isSampled, sample, sampleCovering } from '../support/sample.ts';
-import { findFreePort } from '../support/serve-built-app.ts';
 
 const SEED = 7;
 const POLL = { timeout: 60_000 };

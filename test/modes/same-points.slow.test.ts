@@ -18,10 +18,10 @@ import {
   SUBMIT_DESIGN,
   TEST_DESIGN,
 } from '../support/designs/challenge-runs.ts';
+import { findFreePort } from '../support/free-port.ts';
 import { MockBrowser } from '../support/lms/mock-browser.ts';
 import { MoodleActivity } from '../support/lms/moodle-activity.ts';
 import { savePackageRun } from '../support/lms/package-run.ts';
-import { findFreePort } from '../support/serve-built-app.ts';
 
 const LEVEL = '28-the-red-light';
 const SEED = 7;

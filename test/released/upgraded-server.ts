@@ -6,7 +6,7 @@ import { runClusterRoomCli } from '../../src/cli/run.ts';
 import { InstructorClient } from '../support/class/instructor-client.ts';
 import { LtiPlatform } from '../support/class/lti-platform.ts';
 import { ServerProcess } from '../support/class/server-process.ts';
-import { findFreePort } from '../support/serve-built-app.ts';
+import { findFreePort } from '../support/free-port.ts';
 import { LMS_PORT, type ServerFixture } from './fixture-types.ts';
 import { FIXTURES, readFixture, readJsonFixture } from './fixtures.ts';
 

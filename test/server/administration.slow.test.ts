@@ -24,7 +24,7 @@ import { InstructorClient } from '../support/class/instructor-client.ts';
 import { ServerProcess } from '../support/class/server-process.ts';
 import { hasPostgres, TemporaryPostgres } from '../support/class/temporary-postgres.ts';
 import { outcomeOf } from '../support/class/test-server.ts';
-import { findFreePort } from '../support/serve-built-app.ts';
+import { findFreePort } from '../support/free-port.ts';
 
 const root = mkdtempSync(join(tmpdir(), 'cluster-room-'));
 afterAll(() => rmSync(root, { recursive: true, force: true }));

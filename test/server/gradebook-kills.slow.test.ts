@@ -13,7 +13,7 @@ import { InstructorClient } from '../support/class/instructor-client.ts';
 import { ServerProcess } from '../support/class/server-process.ts';
 import { play } from '../support/class/solution.ts';
 import { hasPostgres, TemporaryPostgres } from '../support/class/temporary-postgres.ts';
-import { findFreePort } from '../support/serve-built-app.ts';
+import { findFreePort } from '../support/free-port.ts';
 
 const KILLS = Number(process.env['GRADEBOOK_KILLS'] ?? 4);
 const LABS = ['00-first-five-minutes', '28-the-red-light'];

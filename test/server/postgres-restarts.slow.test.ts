@@ -8,7 +8,7 @@ import { DeskClient } from '../support/class/desk-client.ts';
 import { InstructorClient } from '../support/class/instructor-client.ts';
 import { ServerProcess } from '../support/class/server-process.ts';
 import { hasPostgres, TemporaryPostgres } from '../support/class/temporary-postgres.ts';
-import { findFreePort } from '../support/serve-built-app.ts';
+import { findFreePort } from '../support/free-port.ts';
 
 const RESTARTS = Number(process.env['POSTGRES_RESTARTS'] ?? 3);
 const TRAINEES = 25;

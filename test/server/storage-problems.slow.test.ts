@@ -10,7 +10,7 @@ import { CourseClient } from '../support/class/course.ts';
 import type { InstructorClient } from '../support/class/instructor-client.ts';
 import { hasPostgres, TemporaryPostgres } from '../support/class/temporary-postgres.ts';
 import { outcomeOf, startTestServer, type TestServer } from '../support/class/test-server.ts';
-import { findFreePort } from '../support/serve-built-app.ts';
+import { findFreePort } from '../support/free-port.ts';
 
 const DISK_MB = 16;
 const root = mkdtempSync(join(tmpdir(), 'cluster-room-'));

@@ -1,9 +1,9 @@
 import { execFile } from 'node:child_process';
-import { createServer } from 'node:net';
 import { promisify } from 'node:util';
-import { type Plugin, type PreviewServer, preview } from 'vite';
+import { type InlineConfig, type Plugin, type PreviewServer, preview } from 'vite';
 import type { TestProject } from 'vitest/node';
 import { findChromium, hasBrowser } from './find-chromium.ts';
+import { findFreePort } from './free-port.ts';
 
 declare module 'vitest' {
   interface ProvidedContext {
@@ -28,7 +28,7 @@ export default async function serveBuiltApp(project: TestProject): Promise<() =>
   built.clusterRoom ??= buildForProduction();
   // All tests wait for the build, because it fills the content cache that the Node.js tests also read.
   await built.clusterRoom;
-  const server = await servePreview([serveCheaply]);
+  const server = await servePreview({ plugins: [serveCheaply] });
   project.provide('baseUrl', getPreviewUrl(server));
   return () => server.close();
 }
@@ -56,10 +56,10 @@ const serveCheaply: Plugin = {
   },
 };
 
-/** Serves `dist` on a free loopback port. */
-export async function servePreview(plugins: Plugin[] = []): Promise<PreviewServer> {
+/** Serves a build, by default the game's, on a free loopback port. */
+export async function servePreview(config: InlineConfig = {}): Promise<PreviewServer> {
   const port = await findFreePort();
-  return preview({ logLevel: 'warn', plugins, preview: { host: '127.0.0.1', port, strictPort: true } });
+  return preview({ ...config, logLevel: 'warn', preview: { host: '127.0.0.1', port, strictPort: true } });
 }
 
 /** Returns a preview server's URL, with a trailing slash. */
@@ -67,19 +67,4 @@ export function getPreviewUrl(server: PreviewServer): string {
   const url = server.resolvedUrls?.local[0];
   if (url === undefined) throw new Error('The preview server has no address');
   return url;
-}
-
-/** Finds an unused loopback port. */
-export function findFreePort(): Promise<number> {
-  return new Promise((resolve, reject) => {
-    const probe = createServer();
-    probe.once('error', reject);
-    probe.listen(0, '127.0.0.1', () => {
-      const address = probe.address();
-      probe.close(() => {
-        if (address === null || typeof address === 'string') reject(new Error('No free port'));
-        else resolve(address.port);
-      });
-    });
-  });
 }

@@ -9,7 +9,7 @@ import { compiledProgram } from '../../../test/support/class/compiled-program.ts
 import { InstructorClient } from '../../../test/support/class/instructor-client.ts';
 import { LtiPlatform } from '../../../test/support/class/lti-platform.ts';
 import { ServerProcess } from '../../../test/support/class/server-process.ts';
-import { findFreePort } from '../../../test/support/serve-built-app.ts';
+import { findFreePort } from '../../../test/support/free-port.ts';
 import { BrowserRecorder } from './browser.ts';
 import { recordClass, recordExamSession, tokens } from './class-and-exam.ts';
 import { CUSTOM_EXAM, createCourse, recordCourses } from './courses.ts';

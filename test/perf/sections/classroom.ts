@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { runCrashTest } from '../../support/class/crash-test.ts';
 import { ServerProcess } from '../../support/class/server-process.ts';
-import { findFreePort } from '../../support/serve-built-app.ts';
+import { findFreePort } from '../../support/free-port.ts';
 import { type BenchSection, quantile } from '../measure.ts';
 import { buildProgram } from '../sites.ts';
 

@@ -3,7 +3,7 @@ import { InstructorClient } from '../../support/class/instructor-client.ts';
 import { LoadTestDesk, type LoadTestStats } from '../../support/class/load-test-desk.ts';
 import { ServerProcess } from '../../support/class/server-process.ts';
 import { TemporaryPostgres } from '../../support/class/temporary-postgres.ts';
-import { findFreePort } from '../../support/serve-built-app.ts';
+import { findFreePort } from '../../support/free-port.ts';
 import { type BenchSection, quantile } from '../measure.ts';
 import { buildProgram } from '../sites.ts';
 

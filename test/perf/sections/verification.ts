@@ -11,7 +11,7 @@ import {
   SUBMIT_DESIGN,
   varyDesign,
 } from '../../support/designs/challenge-runs.ts';
-import { findFreePort } from '../../support/serve-built-app.ts';
+import { findFreePort } from '../../support/free-port.ts';
 import { type BenchSection, quantile } from '../measure.ts';
 import { RecordedTrainee, recordMessages } from '../recorded-trainee.ts';
 import { buildProgram } from '../sites.ts';

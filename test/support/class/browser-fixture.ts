@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import type { Browser } from 'playwright-core';
 import { afterAll, beforeAll, expect, inject } from 'vitest';
 import { launchBrowser } from '../browser.ts';
-import { findFreePort } from '../serve-built-app.ts';
+import { findFreePort } from '../free-port.ts';
 import { ServerProcess } from './server-process.ts';
 
 /** Runs a class server and a browser for the tests in a file. They are available from the first test on. */

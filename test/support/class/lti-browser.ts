@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { launchBrowser } from '../browser.ts';
-import { findFreePort } from '../serve-built-app.ts';
+import { findFreePort } from '../free-port.ts';
 import { LtiPlatform } from './lti-platform.ts';
 import { ServerProcess } from './server-process.ts';
 

@@ -3,8 +3,8 @@ import type { AttemptResult, DeskProgress } from '#classroom';
 import { AttemptVerifier } from '../../../src/server/attempt-verifier.ts';
 import { GradePassback } from '../../../src/server/lti/grade-passback.ts';
 import { getBuiltInLevel } from '../../levels/support.ts';
+import { findFreePort } from '../free-port.ts';
 import type { LmsProduct } from '../lms/gradebook.ts';
-import { findFreePort } from '../serve-built-app.ts';
 import { LtiPlatform } from './lti-platform.ts';
 import { startTestServer } from './test-server.ts';
 

@@ -1,5 +1,5 @@
 import { execFile, execFileSync, spawnSync } from 'node:child_process';
-import { chmodSync, existsSync, mkdtempSync, readdirSync, rmSync } from 'node:fs';
+import { chmodSync, existsSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
@@ -41,37 +41,24 @@ function run(name: string, ...args: readonly string[]): void {
 export class TemporaryPostgres {
   readonly address: string;
   private readonly folder = mkdtempSync(join(tmpdir(), 'cluster-room-postgres-'));
+  private readonly log = join(this.folder, 'log');
 
   constructor(port: number) {
     this.address = `postgres://postgres@127.0.0.1:${port}/postgres`;
     chmodSync(this.folder, 0o777);
     const data = join(this.folder, 'data');
     run('initdb', '-D', data, '-U', 'postgres', '--auth=trust', '--encoding=UTF8', '--locale=C', '--no-sync');
-    run(
-      'pg_ctl',
-      '-D',
-      data,
-      '-l',
-      join(this.folder, 'log'),
-      '-w',
-      'start',
-      '-o',
-      `-p ${port} -h 127.0.0.1 -k ${this.folder}`,
-    );
+    const options = `-p ${port} -h 127.0.0.1 -k ${this.folder}`;
+    try {
+      run('pg_ctl', '-D', data, '-l', this.log, '-w', 'start', '-o', options);
+    } catch (cause) {
+      throw new Error(`PostgreSQL did not start:\n${readFileSync(this.log, 'utf8')}`, { cause });
+    }
   }
 
   /** Resolves when the server accepts connections again. `immediate` simulates a crash. */
   async restart(mode: 'fast' | 'immediate'): Promise<void> {
-    const args = [
-      '-D',
-      join(this.folder, 'data'),
-      '-l',
-      join(this.folder, 'log'),
-      '-m',
-      mode,
-      '-w',
-      'restart',
-    ];
+    const args = ['-D', join(this.folder, 'data'), '-l', this.log, '-m', mode, '-w', 'restart'];
     await promisify(execFile)(...commandLine('pg_ctl', args), { cwd: tmpdir() });
   }
 

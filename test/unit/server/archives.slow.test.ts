@@ -48,6 +48,7 @@ import {
   SUBMIT_DESIGN,
   TEST_DESIGN,
 } from '../../support/designs/challenge-runs.ts';
+import { findFreePort } from '../../support/free-port.ts';
 import {
   createFiles,
   finishLab,
@@ -56,7 +57,6 @@ import {
   playRepair,
   unwrap,
 } from '../../support/sandbox-lab.ts';
-import { findFreePort } from '../../support/serve-built-app.ts';
 import { createTempDataFolder } from '../cli/data-folder.ts';
 
 const POLL = { timeout: 60_000 };

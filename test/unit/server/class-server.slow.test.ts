@@ -9,7 +9,7 @@ import { pollUntil } from '../../support/class/crash-test.ts';
 import { DeskClient } from '../../support/class/desk-client.ts';
 import { InstructorClient, RejectedRequestError } from '../../support/class/instructor-client.ts';
 import { ServerProcess } from '../../support/class/server-process.ts';
-import { findFreePort } from '../../support/serve-built-app.ts';
+import { findFreePort } from '../../support/free-port.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'cluster-room-class-'));
 let server: ServerProcess;

@@ -4,7 +4,7 @@ import { ClassStore, openPostgres, openSqlite } from '#server';
 import { InstructorClient } from '../../support/class/instructor-client.ts';
 import { hasPostgres, TemporaryPostgres } from '../../support/class/temporary-postgres.ts';
 import { outcomeOf, startTestServer, type TestServer } from '../../support/class/test-server.ts';
-import { findFreePort } from '../../support/serve-built-app.ts';
+import { findFreePort } from '../../support/free-port.ts';
 
 const lab = { lab: '00-first-five-minutes', lesson: [{ minute: 1, say: 'Hello' }] };
 const quiz = { quiz: 'Storage', topics: ['70-284.storage'], questions: 2, minutes: 10 };

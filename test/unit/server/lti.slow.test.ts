@@ -8,7 +8,7 @@ import { DeskClient } from '../../support/class/desk-client.ts';
 import { InstructorClient } from '../../support/class/instructor-client.ts';
 import { type LaunchOverrides, LtiPlatform } from '../../support/class/lti-platform.ts';
 import { ServerProcess } from '../../support/class/server-process.ts';
-import { findFreePort } from '../../support/serve-built-app.ts';
+import { findFreePort } from '../../support/free-port.ts';
 
 const CLAIM = 'https://purl.imsglobal.org/spec/lti/claim/';
 /** At this time, one of two objectives is met, which earns half the maximum score without a medal. */

@@ -9,7 +9,7 @@ import {
 import { baselineMigration } from '../../../src/server/store/migrations/001-baseline.ts';
 import { DATA_TABLES } from '../../../src/server/store/tables.ts';
 import { hasPostgres, TemporaryPostgres } from '../../support/class/temporary-postgres.ts';
-import { findFreePort } from '../../support/serve-built-app.ts';
+import { findFreePort } from '../../support/free-port.ts';
 
 for (const kind of ['SQLite', 'PostgreSQL']) {
   describe.runIf(kind === 'SQLite' || hasPostgres())(`migrations in ${kind}`, () => {

@@ -8,7 +8,7 @@ import { ExamStore } from '../../../src/server/exam/exam-store.ts';
 import { LtiStore } from '../../../src/server/lti/lti-store.ts';
 import { toJson } from '../../../src/server/store/json.ts';
 import { hasPostgres, TemporaryPostgres } from '../../support/class/temporary-postgres.ts';
-import { findFreePort } from '../../support/serve-built-app.ts';
+import { findFreePort } from '../../support/free-port.ts';
 
 const common = {
   id: 'c1',
