@@ -14,6 +14,9 @@ const SMOKE_TESTS = ['test/e2e/first-five-minutes.test.ts'];
 /** These tests count frames and compare screenshots, so nothing else can run at the same time. */
 const CANVAS_TESTS = ['test/e2e/rack-canvas.test.ts'];
 
+const SERVE_GAME = 'test/support/serve-built-app.ts';
+const SERVE_SERVER_SCREEN = 'test/support/server-screen/serve.ts';
+
 /** The sizes for `npm run test:soak`. A variable that is already set takes precedence. */
 const SOAK_SIZES = {
   CLUSTER_ROOM_CLASS: '2,28,20',
@@ -57,7 +60,7 @@ function browserProject(name: string, include: readonly string[], without: reado
     environment: 'node' as const,
     include: [...include],
     exclude: [...exclude, ...without],
-    globalSetup: ['test/support/serve-built-app.ts'],
+    globalSetup: [SERVE_GAME],
     // A busy machine can stall a page. Every retried test is listed at the end of the run.
     retry: 1,
     testTimeout: 900_000,
@@ -83,7 +86,10 @@ const FAST_TIER = [
 /** The projects for `npm run test:slow`. */
 const SLOW_TIER = [
   nodeProject('slow', SLOW_TESTS, BROWSER_TESTS),
-  browserProject('e2e', BROWSER_TESTS, [...SMOKE_TESTS, ...CANVAS_TESTS]),
+  {
+    ...browserProject('e2e', BROWSER_TESTS, [...SMOKE_TESTS, ...CANVAS_TESTS]),
+    globalSetup: [SERVE_GAME, SERVE_SERVER_SCREEN],
+  },
   {
     ...browserProject('canvas', CANVAS_TESTS),
     fileParallelism: false,

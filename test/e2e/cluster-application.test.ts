@@ -7,21 +7,17 @@ import { createPointerDriver } from '../support/play/pointer-driver.ts';
 import type { UiDriver } from '../support/play/ui-driver.ts';
 import { answerMessageBox, button, clickNext, windowByTitle } from '../support/play/ui-steps.ts';
 import { DesktopDriver } from '../support/screens/desktop-driver.ts';
-import { exportRun, importRun } from '../support/screens/game-page.ts';
 import { sessionBeforeCommand } from '../support/screens/session-fixtures.ts';
-import { sharedDesktopPage } from '../support/screens/shared-page.ts';
+import { listSubmittedCommands, mountServerScreen } from '../support/server-screen/mount.ts';
 
 /** Exchange is installed on both nodes, but no virtual server exists yet. */
 const builtCluster = () => sessionBeforeCommand(({ type }) => type === 'createGroup');
-const INITIAL_LOG_LENGTH = builtCluster().log().length;
 
 describe('the Cluster Application wizard', () => {
   /** Opens Cluster Administrator on NODE1 and returns helpers for the wizard. */
   async function begin(createDriver: (page: Page) => UiDriver) {
-    const page = await sharedDesktopPage();
-    await importRun(page, builtCluster());
+    const page = await mountServerScreen(builtCluster(), 'NODE1');
     const desk = new DesktopDriver(page);
-    await desk.openScreen('NODE1');
     await desk.start('Administrative Tools', 'Cluster Administrator');
     await desk.press('OK');
     const driver = createDriver(page);
@@ -64,9 +60,7 @@ describe('the Cluster Application wizard', () => {
     await driver.press(button(wizard, 'Finish'));
     await answerMessageBox(driver, window, 'OK');
     await tree.getByRole('row', { name: 'PRINT' }).first().waitFor();
-    const { log } = await exportRun(page);
-    expect(log).toHaveLength(INITIAL_LOG_LENGTH + 1);
-    expect(log.at(-1)?.command).toEqual(expectedCommand);
+    expect(await listSubmittedCommands(page)).toEqual([expectedCommand]);
     expect(pageProblems(page)).toEqual([]);
   });
 
@@ -84,7 +78,7 @@ describe('the Cluster Application wizard', () => {
     await checkAttendantErrors(driver, wizard);
     await driver.press(button(wizard, 'Cancel'));
     await wizard.waitFor({ state: 'hidden' });
-    expect((await exportRun(page)).log).toHaveLength(INITIAL_LOG_LENGTH);
+    expect(await listSubmittedCommands(page)).toEqual([]);
     expect(pageProblems(page)).toEqual([]);
   });
 });

@@ -1,18 +1,15 @@
 import { describe, expect, it } from 'vitest';
 import { VIEWPORTS } from '../support/browser.ts';
 import { DesktopDriver } from '../support/screens/desktop-driver.ts';
-import { importRun } from '../support/screens/game-page.ts';
 import { sessionNearEvent } from '../support/screens/session-fixtures.ts';
-import { sharedDesktopPage } from '../support/screens/shared-page.ts';
+import { mountServerScreen } from '../support/server-screen/mount.ts';
 
 const THREE_MINUTES_MS = 180_000;
 
 describe('cluster.log', () => {
   it('shows details on the surviving node that Event Viewer omits', async () => {
-    const page = await sharedDesktopPage();
-    await importRun(page, sessionNearEvent('fault.struck', THREE_MINUTES_MS));
+    const page = await mountServerScreen(sessionNearEvent('fault.struck', THREE_MINUTES_MS), 'NODE2');
     const desk = new DesktopDriver(page);
-    await desk.openScreen('NODE2');
     await desk.start('All Programs', 'Accessories', 'cluster.log - Notepad');
     const list = page.getByRole('listbox', { name: 'cluster.log on NODE2' });
     const lines = list.getByRole('option');

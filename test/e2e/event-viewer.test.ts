@@ -1,17 +1,14 @@
 import { describe, expect, it } from 'vitest';
 import { DesktopDriver } from '../support/screens/desktop-driver.ts';
-import { importRun } from '../support/screens/game-page.ts';
 import { sessionNearEvent } from '../support/screens/session-fixtures.ts';
-import { sharedDesktopPage } from '../support/screens/shared-page.ts';
+import { mountServerScreen } from '../support/server-screen/mount.ts';
 
 const THREE_MINUTES_MS = 180_000;
 
 describe('Event Viewer', () => {
   it('shows the full sequence of a failover on the surviving node', async () => {
-    const page = await sharedDesktopPage();
-    await importRun(page, sessionNearEvent('fault.struck', THREE_MINUTES_MS));
+    const page = await mountServerScreen(sessionNearEvent('fault.struck', THREE_MINUTES_MS), 'NODE2');
     const desk = new DesktopDriver(page);
-    await desk.openScreen('NODE2');
     await desk.start('Administrative Tools', 'Event Viewer');
     const list = page.getByRole('grid', { name: 'System log on NODE2' });
     await list.getByRole('row').nth(1).waitFor();

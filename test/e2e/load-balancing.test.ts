@@ -6,20 +6,16 @@ import { createPointerDriver } from '../support/play/pointer-driver.ts';
 import type { UiDriver } from '../support/play/ui-driver.ts';
 import { button, clickNext, windowByTitle } from '../support/play/ui-steps.ts';
 import { DesktopDriver } from '../support/screens/desktop-driver.ts';
-import { exportRun, importRun } from '../support/screens/game-page.ts';
 import { frontEndSession } from '../support/screens/session-fixtures.ts';
-import { sharedDesktopPage } from '../support/screens/shared-page.ts';
+import { listSubmittedCommands, mountServerScreen } from '../support/server-screen/mount.ts';
 
-const INITIAL_LOG_LENGTH = frontEndSession().log().length;
 const field = (within: Locator, name: string) =>
   within.getByRole('textbox', { name: new RegExp(`^${name}:*$`) });
 
 describe('the Network Load Balancing Manager wizards', () => {
   async function begin(createDriver: (page: Page) => UiDriver) {
-    const page = await sharedDesktopPage();
-    await importRun(page, frontEndSession());
+    const page = await mountServerScreen(frontEndSession(), 'WEB1');
     const desk = new DesktopDriver(page);
-    await desk.openScreen('WEB1');
     await desk.start('Administrative Tools', 'Network Load Balancing Manager');
     const driver = createDriver(page);
     const window = windowByTitle(driver, 'Network Load Balancing Manager');
@@ -65,8 +61,7 @@ describe('the Network Load Balancing Manager wizards', () => {
       .filter({ hasText: 'supports only one NLB cluster' })
       .waitFor({ timeout: 15_000 });
     await driver.page.keyboard.press('Escape');
-    const { log } = await exportRun(page);
-    expect(log.slice(INITIAL_LOG_LENGTH).map(({ command }) => command)).toEqual(expectedCommands);
+    expect(await listSubmittedCommands(page)).toEqual(expectedCommands);
     expect(pageProblems(page)).toEqual([]);
   });
 
@@ -98,7 +93,7 @@ describe('the Network Load Balancing Manager wizards', () => {
     await expectPageError(wizard, /does not have a static IP address/);
     await driver.press(button(wizard, 'Cancel'));
     await wizard.waitFor({ state: 'hidden' });
-    expect((await exportRun(page)).log).toHaveLength(INITIAL_LOG_LENGTH);
+    expect(await listSubmittedCommands(page)).toEqual([]);
   });
 });
 

@@ -4,28 +4,24 @@ import type { Session } from '#session';
 import { pageProblems } from '../support/browser.ts';
 import { createPointerDriver } from '../support/play/pointer-driver.ts';
 import { skipAheadUntil } from '../support/play/ui-steps.ts';
-import { exportRun, importRun } from '../support/screens/game-page.ts';
 import {
   lostDatabaseSession,
   restoredToRecoveryGroupSession,
   smallStore,
 } from '../support/screens/recovery-sessions.ts';
-import { sharedDesktopPage } from '../support/screens/shared-page.ts';
 import { SystemManagerDriver } from '../support/screens/system-manager-driver.ts';
+import { listSubmittedCommands, mountServerScreen } from '../support/server-screen/mount.ts';
 
 const { node, store } = smallStore;
 
 /** Performs the steps in System Manager and returns the commands that they submitted. */
 async function play(session: Session, steps: (driver: SystemManagerDriver, page: Page) => Promise<void>) {
-  const page = await sharedDesktopPage();
-  await importRun(page, session);
+  const page = await mountServerScreen(session, node);
   const driver = new SystemManagerDriver(page);
-  await driver.openScreen(node);
   await driver.open();
   await steps(driver, page);
-  const { log } = await exportRun(page);
   expect(pageProblems(page)).toEqual([]);
-  return log.slice(session.log().length).map(({ command }) => command);
+  return listSubmittedCommands(page);
 }
 
 async function mergeAndCleanUp(driver: SystemManagerDriver, page: Page): Promise<void> {

@@ -13,18 +13,15 @@ import {
   skipAheadUntil,
   windowByTitle,
 } from '../support/play/ui-steps.ts';
-import { exportRun, importRun } from '../support/screens/game-page.ts';
 import { exchange2000Session, sessionBeforeEvsRemoval } from '../support/screens/session-fixtures.ts';
-import { sharedDesktopPage } from '../support/screens/shared-page.ts';
+import { listSubmittedCommands, mountServerScreen } from '../support/server-screen/mount.ts';
 
 describe('removing and upgrading a virtual server', () => {
   it('removes the virtual server from the System Attendant menu and uninstalls Exchange in level 11', {
     timeout: 240_000,
   }, async () => {
-    const page = await sharedDesktopPage();
-    await importRun(page, sessionBeforeEvsRemoval());
+    const page = await mountServerScreen(sessionBeforeEvsRemoval(), 'NODE3');
     const driver = createPointerDriver(page);
-    await driver.openScreen('NODE3');
     const opening = await openConsole(driver, 'NODE3', ['Administrative Tools', 'Cluster Administrator']);
     await driver.press(button(opening, 'OK'));
     const window = windowByTitle(driver, 'Cluster Administrator - [MAILCLUS]');
@@ -45,8 +42,7 @@ describe('removing and upgrading a virtual server', () => {
     await clickNext(driver, setup);
     await clickNext(driver, setup);
     await skipAheadUntil(driver, setup.getByText('Exchange has been removed from NODE3.'));
-    const { log } = await exportRun(page);
-    expect(log.slice(-2).map(({ command }) => command)).toEqual([
+    expect(await listSubmittedCommands(page)).toEqual([
       { type: 'removeVirtualServer', resource: 'EVS3 System Attendant', from: 'NODE3' },
       { type: 'removeExchange', node: 'NODE3' },
     ]);
@@ -56,10 +52,8 @@ describe('removing and upgrading a virtual server', () => {
   it('upgrades the passive node and then the Exchange 2000 virtual server in level 24 (E-77)', {
     timeout: 240_000,
   }, async () => {
-    const page = await sharedDesktopPage();
-    await importRun(page, exchange2000Session());
+    const page = await mountServerScreen(exchange2000Session(), 'NODE2');
     const driver = createPointerDriver(page);
-    await driver.openScreen('NODE2');
     const setup = await openSetup(driver, 'NODE2');
     await setup.getByRole('button', { name: /Upgrade Action for Microsoft Exchange$/ }).waitFor();
     expect(await setup.getByRole('button', { name: /Upgrade Action for/ }).count()).toBe(3);
@@ -84,8 +78,7 @@ describe('removing and upgrading a virtual server', () => {
     await driver.command(window, list, 'EVS1 System Attendant', ['Upgrade Exchange Virtual Server']);
     await window.getByText(/from Version 6\.0 .* to Version 6\.5 \(Build 6944\.4\)/).waitFor();
     await answerMessageBox(driver, window, 'Yes');
-    const { log } = await exportRun(page);
-    expect(log.map(({ command }) => command.type)).toEqual([
+    expect((await listSubmittedCommands(page)).map(({ type }) => type)).toEqual([
       'installExchange',
       'offlineGroup',
       'moveGroup',

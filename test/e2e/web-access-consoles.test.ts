@@ -9,6 +9,7 @@ import { answerMessageBox, button, openConsole } from '../support/play/ui-steps.
 import { exportRun, importRun } from '../support/screens/game-page.ts';
 import { findScreenProblems } from '../support/screens/screen-problems.ts';
 import { sharedDesktopPage } from '../support/screens/shared-page.ts';
+import { listSubmittedCommands, mountServerScreen } from '../support/server-screen/mount.ts';
 
 const OWA_NAME = 'webmail.corp.example';
 
@@ -102,10 +103,8 @@ it('finds, stops and repairs a hung front-end server (F2-60)', async () => {
     { type: 'injectFault', fault: 'webHang', target: { kind: 'node', node: 'WEB2' } },
     'instructor',
   );
-  const page = await sharedDesktopPage();
-  await importRun(page, session);
+  const page = await mountServerScreen(session, 'WEB2');
   const driver = createPointerDriver(page);
-  await driver.openScreen('WEB2');
   const nlb = await openConsole(driver, 'WEB2', ['Administrative Tools', 'Network Load Balancing Manager']);
   const hosts = nlb.getByRole('grid', { name: 'Hosts' });
   // The context menu must apply to the clicked host, even if a different one is selected.
@@ -126,8 +125,7 @@ it('finds, stops and repairs a hung front-end server (F2-60)', async () => {
   await driver.openRow(sites, 'Default Web Site');
   await iis.getByText('The Inbox opens').waitFor();
   await answerMessageBox(driver, iis, 'OK');
-  const { log } = await exportRun(page);
-  expect(log.slice(session.log().length).map(({ command }) => command)).toEqual([
+  expect(await listSubmittedCommands(page)).toEqual([
     { type: 'controlNlbHost', node: 'WEB2', action: 'stop' },
     { type: 'restartIis', node: 'WEB2' },
   ]);

@@ -21,19 +21,16 @@ import {
   goToNextPage,
 } from '../support/play/wizards.ts';
 import { DesktopDriver } from '../support/screens/desktop-driver.ts';
-import { exportRun, importRun } from '../support/screens/game-page.ts';
 import { singleNodeSession } from '../support/screens/session-fixtures.ts';
-import { sharedDesktopPage } from '../support/screens/shared-page.ts';
+import { listSubmittedCommands, mountServerScreen } from '../support/server-screen/mount.ts';
 
 const PASSWORD = 'Heart-8eat';
 
 describe('the cluster lifecycle', () => {
   it('renames, readdresses, removes, creates and extends a cluster through dialogs and wizards', async () => {
-    const page = await sharedDesktopPage();
     const session = singleNodeSession();
-    await importRun(page, session);
+    const page = await mountServerScreen(session, 'NODE1');
     const desk = new DesktopDriver(page);
-    await desk.openScreen('NODE1');
     await desk.start('Administrative Tools', 'Cluster Administrator');
     await desk.press('OK');
     const driver = createPointerDriver(page);
@@ -42,7 +39,7 @@ describe('the cluster lifecycle', () => {
     await removeCluster(driver);
     await createCluster(driver);
     await addNodes(driver);
-    const submitted = (await exportRun(page)).log.slice(session.log().length).map(({ command }) => command);
+    const submitted = await listSubmittedCommands(page);
     expect(submitted).toMatchObject(expectedCommands);
     expect(submitted).toHaveLength(expectedCommands.length);
     expect(pageProblems(page)).toEqual([]);

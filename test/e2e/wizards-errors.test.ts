@@ -11,24 +11,21 @@ import {
   goToNextPage,
 } from '../support/play/wizards.ts';
 import { DesktopDriver } from '../support/screens/desktop-driver.ts';
-import { exportRun, importRun } from '../support/screens/game-page.ts';
 import { degradedClusterSession } from '../support/screens/session-fixtures.ts';
-import { sharedDesktopPage } from '../support/screens/shared-page.ts';
+import { listSubmittedCommands, mountServerScreen } from '../support/server-screen/mount.ts';
 
 describe('Cluster Administrator dialogs and wizards in a degraded cluster', () => {
   it('explain why an evicted, stopped or disconnected node cannot be used, and change nothing', async () => {
-    const page = await sharedDesktopPage();
     const session = degradedClusterSession();
-    await importRun(page, session);
+    const page = await mountServerScreen(session, 'NODE1');
     const desk = new DesktopDriver(page);
-    await desk.openScreen('NODE1');
     await desk.start('Administrative Tools', 'Cluster Administrator');
     const driver = createPointerDriver(page);
     await checkConnectionErrors(driver);
     await checkFirstNodeErrors(driver);
     await checkAddNodeErrors(driver);
     await checkMoveErrors(driver);
-    expect((await exportRun(page)).log).toHaveLength(session.log().length);
+    expect(await listSubmittedCommands(page)).toEqual([]);
     expect(pageProblems(page)).toEqual([]);
   });
 });

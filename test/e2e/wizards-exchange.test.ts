@@ -1,4 +1,3 @@
-import type { Page } from 'playwright-core';
 import { describe, expect, it } from 'vitest';
 import type { Command } from '#domain';
 import { minutes, ms } from '#kernel';
@@ -9,7 +8,13 @@ import { chooseAction, openComponentSelection } from '../support/play/exchange-s
 import { createPointerDriver } from '../support/play/pointer-driver.ts';
 import { runAtPrompt } from '../support/play/prompt.ts';
 import type { UiDriver } from '../support/play/ui-driver.ts';
-import { answerMessageBox, button, fastForwardUntil, openConsole } from '../support/play/ui-steps.ts';
+import {
+  answerMessageBox,
+  button,
+  fastForwardUntil,
+  openConsole,
+  switchScreen,
+} from '../support/play/ui-steps.ts';
 import {
   cancelWizard,
   expectValuesRejected,
@@ -18,9 +23,8 @@ import {
   goBack,
   goToNextPage,
 } from '../support/play/wizards.ts';
-import { exportRun, importRun } from '../support/screens/game-page.ts';
 import { fullEvsSession, sessionBeforeDomainJoin } from '../support/screens/session-fixtures.ts';
-import { sharedDesktopPage } from '../support/screens/shared-page.ts';
+import { listSubmittedCommands, mountServerScreen, submitCommand } from '../support/server-screen/mount.ts';
 
 const PASSWORD = 'Heart-8eat';
 
@@ -81,25 +85,22 @@ const runWithClockSkew = () =>
   submitInOrder(sessionBeforeDomainJoin(), [{ type: 'setClock', node: 'NODE2', aheadSeconds: 3_600 }]);
 
 describe('the Exchange wizards', () => {
-  /** Opens the run in a browser, performs the steps and returns the commands that they submitted. */
-  async function play(session: Session, steps: (driver: UiDriver) => Promise<void>) {
-    const page: Page = await sharedDesktopPage();
-    await importRun(page, session);
+  /** Shows a server's screen, performs the steps and returns the commands that they submitted. */
+  async function play(session: Session, node: string, steps: (driver: UiDriver) => Promise<void>) {
+    const page = await mountServerScreen(session, node);
     await steps(createPointerDriver(page));
-    const { log } = await exportRun(page);
     expect(pageProblems(page)).toEqual([]);
-    return log.slice(session.log().length).map(({ command }) => command);
+    return listSubmittedCommands(page);
   }
 
   it('Setup reports missing preparation and changes nothing when canceled', async () => {
-    const submitted = await play(runWithClockSkew(), async (driver) => {
-      await driver.openScreen('NODE1');
+    const submitted = await play(runWithClockSkew(), 'NODE1', async (driver) => {
       await expectSetupErrors(driver, 'NODE1', [
         ['Typical', 'Prerequisites', /Run ForestPrep first/],
         ['DomainPrep', 'Prerequisites', /Run ForestPrep first/],
       ]);
       await forestPrep(driver);
-      await driver.openScreen('NODE2');
+      await switchScreen(driver, 'NODE2');
       await expectSetupErrors(driver, 'NODE2', [['Typical', 'Prerequisites', /not a member of the domain/]]);
       await joinDomain(driver);
     });
@@ -112,7 +113,7 @@ describe('the Exchange wizards', () => {
   });
 
   it('Setup checks permissions, the Cluster service, the virtual server limit and removal from the last node', async () => {
-    const submitted = await play(oneExchangeLeft(), checkSetupOnEachNode);
+    const submitted = await play(oneExchangeLeft(), 'NODE3', checkSetupOnEachNode);
     expect(submitted).toMatchObject([
       ...['EVS1', 'EVS2', 'EVS3'].map((group) => ({ type: 'moveGroup', group, to: 'NODE4' })),
       { type: 'stopClusterService', node: 'NODE1' },
@@ -120,10 +121,9 @@ describe('the Exchange wizards', () => {
   });
 
   it('the delegation and mailbox move wizards validate input and support Back and Cancel', async () => {
-    const submitted = await play(plainUserAtNode2(), async (driver) => {
-      await driver.openScreen('NODE2');
+    const submitted = await play(plainUserAtNode2(), 'NODE2', async (driver) => {
       await delegateWithoutRole(driver);
-      await driver.openScreen('NODE1');
+      await switchScreen(driver, 'NODE1');
       await delegate(driver);
       await moveMailboxes(driver);
     });
@@ -138,18 +138,17 @@ const NO_ROLE = /does not have the Exchange Full Administrator role for the orga
 
 /** Checks the Setup errors on each node when only one node still has Exchange. */
 async function checkSetupOnEachNode(driver: UiDriver): Promise<void> {
-  await driver.openScreen('NODE3');
   await expectSetupErrors(driver, 'NODE3', [
     ['Typical', 'Prerequisites', /eva is not an administrator on NODE3/],
     ['DomainPrep', 'Prerequisites', /eva is not an administrator on NODE3/],
   ]);
-  await driver.openScreen('NODE2');
+  await switchScreen(driver, 'NODE2');
   await expectSetupErrors(driver, 'NODE2', [['Typical', 'Prerequisites', NO_ROLE]]);
-  await driver.openScreen('NODE4');
+  await switchScreen(driver, 'NODE4');
   await expectSetupErrors(driver, 'NODE4', [
     ['Typical', 'Prerequisites', /already has the maximum number of Exchange Virtual Servers/],
   ]);
-  await driver.openScreen('NODE1');
+  await switchScreen(driver, 'NODE1');
   await expectSetupErrors(driver, 'NODE1', [
     ['Typical', null, 'Exchange is already installed on this computer.'],
     ['Remove', 'Prerequisites', /NODE1 hosts the virtual server EVS1/],
@@ -196,9 +195,7 @@ async function joinDomain(driver: UiDriver): Promise<void> {
     .getByText(/The clock on NODE2 differs from the domain time by 60 minutes/)
     .waitFor();
   await answerMessageBox(driver, window, 'OK');
-  await driver.press(button(driver.page.getByRole('complementary'), 'Open wiring list'));
-  await driver.press(button(driver.page, 'Unplug NODE2 · NIC1'));
-  await driver.openScreen('NODE2');
+  await submitCommand(driver.page, { type: 'disconnectCable', port: 'NODE2/nic1' });
   await driver.press(button(changes, 'OK'));
   await window
     .getByRole('alertdialog')

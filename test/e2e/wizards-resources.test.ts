@@ -13,9 +13,8 @@ import {
   goToNextPage,
 } from '../support/play/wizards.ts';
 import { DesktopDriver } from '../support/screens/desktop-driver.ts';
-import { exportRun, importRun } from '../support/screens/game-page.ts';
-import { sharedDesktopPage } from '../support/screens/shared-page.ts';
 import { SYSTEM_ATTENDANT, sessionWithoutDataDisk } from '../support/screens/wizard-sessions.ts';
+import { listSubmittedCommands, mountServerScreen } from '../support/server-screen/mount.ts';
 
 /** An open Cluster Administrator window and the driver that operates it. */
 interface AdminWindow {
@@ -27,11 +26,8 @@ interface AdminWindow {
 
 describe('wizards and dialogs for groups and resources', () => {
   it('validate and retain input, change nothing when canceled and submit the expected commands', async () => {
-    const page = await sharedDesktopPage();
     const session = sessionWithoutDataDisk();
-    const { length } = session.log();
-    await importRun(page, session);
-    await new DesktopDriver(page).openScreen('NODE1');
+    const page = await mountServerScreen(session, 'NODE1');
     await new DesktopDriver(page).start('Administrative Tools', 'Cluster Administrator');
     const driver = createPointerDriver(page);
     const first = windowByTitle(driver, 'Cluster Administrator');
@@ -49,7 +45,7 @@ describe('wizards and dialogs for groups and resources', () => {
     await groupsOfResources(admin);
     await driver.press(window.getByRole('button', { name: /^Close Cluster Administrator/ }));
     await window.waitFor({ state: 'hidden' });
-    const submitted = (await exportRun(page)).log.slice(length).map(({ command }) => command);
+    const submitted = await listSubmittedCommands(page);
     expect(submitted).toMatchObject(expectedCommands);
     expect(submitted).toHaveLength(expectedCommands.length);
     expect(pageProblems(page)).toEqual([]);

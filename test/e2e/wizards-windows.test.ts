@@ -1,6 +1,5 @@
-import type { Locator, Page } from 'playwright-core';
+import type { Locator } from 'playwright-core';
 import { describe, expect, it } from 'vitest';
-import type { Session } from '#session';
 import { pageProblems } from '../support/browser.ts';
 import { openComponentSelection } from '../support/play/exchange-setup.ts';
 import { createPointerDriver } from '../support/play/pointer-driver.ts';
@@ -14,6 +13,7 @@ import {
   fastForwardUntil,
   openConsole,
   skipAheadUntil,
+  switchScreen,
 } from '../support/play/ui-steps.ts';
 import {
   cancelWizard,
@@ -23,29 +23,20 @@ import {
   goBack,
   goToNextPage,
 } from '../support/play/wizards.ts';
-import { exportRun, importRun } from '../support/screens/game-page.ts';
 import { windowsSetupSession } from '../support/screens/session-fixtures.ts';
-import { sharedDesktopPage } from '../support/screens/shared-page.ts';
 import { sessionBeforeExchangeSetup, sessionWithBlankDisks } from '../support/screens/wizard-sessions.ts';
-
-/** Returns the commands submitted since the run was imported. */
-async function commandsSince(page: Page, session: Session) {
-  return (await exportRun(page)).log.slice(session.log().length).map(({ command }) => command);
-}
+import { listSubmittedCommands, mountServerScreen } from '../support/server-screen/mount.ts';
 
 describe('the Windows and Setup wizards', () => {
   it('validate and retain input, change nothing when canceled and submit the expected commands', async () => {
-    let page = await sharedDesktopPage();
-    let driver = createPointerDriver(page);
-    const bare = sessionWithBlankDisks();
-    await importRun(page, bare);
-    await driver.openScreen('NODE1');
+    const page = await mountServerScreen(sessionWithBlankDisks(), 'NODE1');
+    const driver = createPointerDriver(page);
     const disks = await openConsole(driver, 'NODE1', ['Administrative Tools', 'Disk Management']);
     await initializeDisks(driver, disks);
     await newPartition(driver, disks);
     await newUser(driver);
     await addresses(driver);
-    expect(await commandsSince(page, bare)).toMatchObject([
+    expect(await listSubmittedCommands(page)).toMatchObject([
       { type: 'initialiseDisk', disk: 1 },
       { type: 'initialiseDisk', disk: 2 },
       { type: 'convertDisk', disk: 2, to: 'dynamic' },
@@ -54,21 +45,20 @@ describe('the Windows and Setup wizards', () => {
       // The log includes rejected commands.
       { type: 'resetPassword', name: 'svc-cluster', password: 'a' },
     ]);
-
-    const unfinished = sessionBeforeExchangeSetup();
     expect(pageProblems(page)).toEqual([]);
-    page = await sharedDesktopPage();
-    driver = createPointerDriver(page);
-    await importRun(page, unfinished);
-    await driver.openScreen('NODE2');
+  });
+
+  it('check the prerequisites of Exchange Setup and install the missing components', async () => {
+    const page = await mountServerScreen(sessionBeforeExchangeSetup(), 'NODE2');
+    const driver = createPointerDriver(page);
     await checkMissingComponents(driver);
     await components(driver);
     await checkClusterPrerequisites(driver);
-    await driver.openScreen('NODE1');
+    await switchScreen(driver, 'NODE1');
     await setup(driver);
-    await driver.openScreen('NODE2');
+    await switchScreen(driver, 'NODE2');
     await checkConcurrentSetup(driver);
-    expect(await commandsSince(page, unfinished)).toMatchObject([
+    expect(await listSubmittedCommands(page)).toMatchObject([
       { type: 'installWindowsComponents', node: 'NODE2', components: ['smtp', 'nntp'] },
       { type: 'startClusterService', node: 'NODE2' },
       { type: 'onlineResource', resource: 'MSDTC' },
@@ -78,17 +68,14 @@ describe('the Windows and Setup wizards', () => {
   });
 
   it('Windows Setup validates and retains input, installs Windows and lets you cancel a reinstallation', async () => {
-    const page = await sharedDesktopPage();
+    const page = await mountServerScreen(windowsSetupSession(), 'NODE1');
     const driver = createPointerDriver(page);
-    const bare = windowsSetupSession();
-    await importRun(page, bare);
-    await driver.openScreen('NODE1');
     await windowsSetup(driver);
     await skipAheadUntil(driver, button(desktopOf(driver, 'NODE1'), 'Start'));
     const again = await openConsole(driver, 'NODE1', ['Windows CD', 'Setup'], 'Windows Setup');
     await goToNextPage(driver, again, 'Computer Name and Administrator Password');
     await cancelWizard(driver, again);
-    expect(await commandsSince(page, bare)).toMatchObject([
+    expect(await listSubmittedCommands(page)).toMatchObject([
       { type: 'installWindows', node: 'NODE1', edition: 'enterprise', name: 'NODE1', workgroup: 'ROOM' },
     ]);
     expect(pageProblems(page)).toEqual([]);

@@ -25,6 +25,11 @@ export function desktopOf(driver: UiDriver, node: string): Locator {
   return driver.page.getByRole('region', { name: node, exact: true });
 }
 
+/** Switches the open screen to another server. */
+export async function switchScreen(driver: UiDriver, node: string): Promise<void> {
+  await driver.press(button(driver.page.getByRole('list', { name: 'Select a server' }), node));
+}
+
 /** Locates a window by title on the visible desktop. */
 export function windowByTitle(driver: UiDriver, title: string): Locator {
   return driver.page.getByRole('dialog', { name: title }).filter({ visible: true });

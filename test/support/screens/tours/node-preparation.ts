@@ -1,4 +1,3 @@
-import { DesktopDriver } from '../desktop-driver.ts';
 import { importRun } from '../game-page.ts';
 import {
   iscsiArraySession,
@@ -6,6 +5,7 @@ import {
   sessionBeforeDomainJoin,
   twoServerSessionBeforeCommand,
 } from '../session-fixtures.ts';
+import { sharedDesktopPage } from '../shared-page.ts';
 import { desktopTour, pageTour, type ScreenTour } from './tour.ts';
 
 const TOOLS = 'Administrative Tools';
@@ -57,16 +57,21 @@ const connections = desktopTour('Network Connections', unconfigured, 'NODE1', as
   await page.getByText('999 is not a valid entry').waitFor();
 });
 
+const iscsiArray = pageTour(
+  'iSCSI array',
+  async (page, check) => {
+    await importRun(page, iscsiArraySession());
+    await page.getByRole('complementary').getByRole('button', { name: 'Open wiring list' }).click();
+    await page.getByRole('button', { name: 'Settings for ARRAY1' }).click();
+    await page.getByText('NODE1: initiator not logged on').first().waitFor();
+    await check('array with iSCSI ports');
+  },
+  sharedDesktopPage,
+);
+
 /** Tries an unreachable target portal, then sets up a persistent logon to an iSCSI array (T-18). */
-const initiator = pageTour('iSCSI Initiator', async (page, check) => {
-  await importRun(page, iscsiArraySession());
-  await page.getByRole('complementary').getByRole('button', { name: 'Open wiring list' }).click();
-  await page.getByRole('button', { name: 'Settings for ARRAY1' }).click();
-  await page.getByText('NODE1: initiator not logged on').first().waitFor();
-  await check('array with iSCSI ports');
-  await page.keyboard.press('Escape');
-  const driver = new DesktopDriver(page);
-  await driver.openScreen('NODE1');
+const initiator = desktopTour('iSCSI Initiator', iscsiArraySession, 'NODE1', async (driver, check) => {
+  const { page } = driver;
   await driver.start('Control Panel', 'iSCSI Initiator');
   await page.getByLabel('Initiator node name').waitFor();
   await driver.tab('Target Portals');
@@ -74,7 +79,7 @@ const initiator = pageTour('iSCSI Initiator', async (page, check) => {
   await driver.fillAddress('IP address', '192.168.131.101');
   await driver.press('OK');
   await page.getByText('could not connect to a target portal').waitFor();
-  await check('target portal, unreachable', '.kvm-panel');
+  await check('target portal, unreachable');
   await page.getByRole('alertdialog').getByRole('button', { name: 'OK' }).click();
   await driver.fillAddress('IP address', '192.168.130.101');
   await driver.press('OK');
@@ -83,12 +88,12 @@ const initiator = pageTour('iSCSI Initiator', async (page, check) => {
   await driver.row('iqn.2003-01.com.example:array1').click();
   await driver.press('Log On...');
   await page.getByText('Automatically restore this connection').click();
-  await check('log on to target', '.kvm-panel');
+  await check('log on to target');
   await driver.press('OK');
   await page.getByText('Connected', { exact: true }).waitFor();
   await driver.tab('Persistent Targets');
   await driver.row('iqn.2003-01.com.example:array1').waitFor();
-  await check('persistent targets', '.kvm-panel');
+  await check('persistent targets');
 });
 
 /** Changes the binding order with the keyboard (W-37). */
@@ -242,6 +247,7 @@ const joining = desktopTour('System Properties', sessionBeforeDomainJoin, 'NODE2
 /** Tours of the network, iSCSI, disk and domain settings that prepare Windows for clustering. */
 export const nodePreparationTours: readonly ScreenTour[] = [
   connections,
+  iscsiArray,
   initiator,
   bindings,
   disks,

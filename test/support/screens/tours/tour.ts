@@ -1,8 +1,8 @@
 import type { Page } from 'playwright-core';
 import type { Session } from '#session';
+import { mountServerScreen } from '../../server-screen/mount.ts';
 import { DesktopDriver } from '../desktop-driver.ts';
-import { importRun } from '../game-page.ts';
-import { sharedDesktopPage, sharedGamePage } from '../shared-page.ts';
+import { sharedGamePage } from '../shared-page.ts';
 
 /** The game's URL and the callback that checks each screen in a tour. */
 export interface TourContext {
@@ -39,7 +39,7 @@ export function pageTour(
   };
 }
 
-/** Defines a tour that starts on a server screen in the given session. */
+/** Defines a tour that shows only a server screen in the given session. */
 export function desktopTour(
   name: string,
   session: () => Session,
@@ -49,11 +49,8 @@ export function desktopTour(
   return {
     name,
     async run({ check }) {
-      const page = await sharedDesktopPage();
-      await importRun(page, session());
-      const driver = new DesktopDriver(page);
-      await driver.openScreen(node);
-      await steps(driver, (screen) => check(page, screen, SERVER_SCREEN));
+      const page = await mountServerScreen(session(), node);
+      await steps(new DesktopDriver(page), (screen) => check(page, screen, SERVER_SCREEN));
     },
   };
 }
