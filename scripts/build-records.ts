@@ -28,9 +28,12 @@ export interface BuildRecords {
   markAsBuilt(target: BuildTarget): void;
 }
 
+/** Hashes every file that a build reads. */
+export const hashBuildInputs = (): string => hashFiles(productRoot, INPUTS);
+
 /** Opens the records of earlier builds, for the sources as they are now. */
 export function openBuildRecords(): BuildRecords {
-  const inputHash = hashFiles(productRoot, INPUTS);
+  const inputHash = hashBuildInputs();
   const recordOf = (target: BuildTarget) => join(productRoot, '.cache/build', target);
   const hashOutput = (target: BuildTarget) => hashFiles(productRoot, OUTPUTS[target]);
   return {
