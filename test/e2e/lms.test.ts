@@ -38,7 +38,7 @@ it('a level started in an LMS resumes on another computer and reports its grade 
   await game.getByRole('button', { name: 'Press the power button on NODE2' }).click();
   await game.getByText('has not received your latest result yet').waitFor();
   lms.isDown = false;
-  await game.getByText('The learning platform has received your latest result.').waitFor();
+  await game.getByText('Your progress is saved on the learning platform.').waitFor();
   // Each significant event resets the speed.
   const speedUp = () => game.getByRole('radio', { name: '60×' }).press('Enter');
   await expect.poll(() => speedUp().then(() => core(lms).lesson_status), { timeout: 60_000 }).toBe('passed');

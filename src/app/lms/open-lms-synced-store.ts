@@ -18,11 +18,8 @@ import { openPackageAttempt } from './package-attempt.ts';
 import { createPrefixedStore } from './prefixed-store.ts';
 import { importSuspendData, isPackageRun } from './suspend-data.ts';
 
-/**
- * The sync interval while only time is advancing. It limits how much is lost when resuming on another
- * computer.
- */
-const SEND_EVERY_MS = 30_000;
+/** How long a save can wait if only time has advanced. It limits what is lost by resuming on another computer. */
+const MAX_SEND_DELAY_MS = 30_000;
 const CHECK_TIMEOUT_MS = 10_000;
 const NO_CONNECTION = { mode: 'practice', recorded: { grade: 0, status: 'incomplete' } } as const;
 
@@ -70,7 +67,7 @@ async function syncAttempt(
   const records = await LmsSyncedRecords.read(attempt.store, unreadable);
   updateLmsStatus({ isForeign: Object.keys(unreadable).some((key) => isPackageRun(lmsPackage, key)) });
   const interactions = new InteractionReporter(connection, attempt.store, lmsPackage);
-  let sentAt = performance.now();
+  let delayedSend: ReturnType<typeof setTimeout> | undefined;
   let previous = records.result(lmsPackage);
 
   statusChanges.subscribe(() => {
@@ -78,6 +75,8 @@ async function syncAttempt(
     if (connection.hasCommitted) attempt.markCommitted();
   });
   const send = () => {
+    clearTimeout(delayedSend);
+    delayedSend = undefined;
     if (!connection.isGraded) return;
     const result = records.result(lmsPackage);
     // An unfinished run can lose points, for example through a mistake in its wrap-up.
@@ -90,7 +89,6 @@ async function syncAttempt(
       serializeSuspendData({ ...header, parts }, connection.limit);
     const { parts, required, isCondensed } = records.packed(connection.limit - serialize([]).text.length);
     const { text, left } = serialize(parts);
-    sentAt = performance.now();
     connection.send(result, text);
     updateLmsStatus({
       isLong: required.some((run) => run === null || left.includes(run)) || !connection.isSuspendDataSaved,
@@ -111,11 +109,12 @@ async function syncAttempt(
   if (connection.suspendData === '' || isLastWriter || isRegraded || isResumable || grade > recorded.grade)
     send();
   reportInteractions();
-  watchPage(connection, send);
+  watchPage(connection, send, () => delayedSend !== undefined);
   return createPrefixedStore(attempt.store, '', trackPersistence(browser), (key, value) => {
-    const hasChanged = records.update(key, value);
-    if (hasChanged || performance.now() - sentAt > SEND_EVERY_MS) send();
-    if (hasChanged) reportInteractions();
+    if (records.update(key, value)) {
+      send();
+      reportInteractions();
+    } else delayedSend ??= setTimeout(send, MAX_SEND_DELAY_MS);
   });
 }
 
@@ -158,12 +157,16 @@ function browserHost(onStatusChange: () => void): ScormPageEnvironment {
 }
 
 /** Syncs when the page is hidden or the network returns, and ends the session when the page unloads. */
-function watchPage(connection: ScormConnection, send: () => void): void {
+function watchPage(connection: ScormConnection, send: () => void, isSendDue: () => boolean): void {
   window.addEventListener('online', () => connection.retryNow());
   document.addEventListener('visibilitychange', () => {
     if (document.hidden) send();
   });
-  window.addEventListener('pagehide', () => connection.close());
+  window.addEventListener('pagehide', () => {
+    // Some browsers hide the page only after this event.
+    if (isSendDue()) send();
+    connection.close();
+  });
   // A page restored from the back/forward cache has already ended its SCORM session, so it must reload.
   window.addEventListener('pageshow', ({ persisted }) => {
     if (persisted) location.reload();

@@ -26,6 +26,7 @@ const closed = wrappingUp.fork(wrappingUp.frame().world.now);
 closed.submit(correctReportFor(closed));
 
 afterEach(() => {
+  vi.useRealTimers();
   vi.restoreAllMocks();
   vi.unstubAllGlobals();
 });
@@ -57,6 +58,21 @@ describe.each(['1.2', '2004'] as const)('SCORM %s lab grades', (version) => {
     await archiveRun(store, CASE);
     await restoreArchivedRun(store, (await readArchivedRuns(store))[0] ?? expect.fail());
     expect(await hasGradedRunInProgress(store, CASE)).toBe(false);
+  });
+
+  it.each([
+    ['after 30 seconds', () => vi.advanceTimersByTimeAsync(30_000)],
+    ['when the page closes', (computer: MockBrowser) => computer.dispatch('pagehide')],
+  ])('sends the time that has passed since the last command %s', async (_, wait) => {
+    vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
+    const [activity, computer] = [new MoodleActivity(version), new MockBrowser()];
+    const store = await computer.open(activity, content, { mode: 'normal' });
+    const session = wrappingUp.fork(ms(1000));
+    await savePackageRun(store, session);
+    session.advanceTo(ms(2000));
+    await savePackageRun(store, session, 'resumed');
+    await wait(computer);
+    expect(await readCurrentRun(await visit(activity), CASE)).toMatchObject({ save: { at: 2000 } });
   });
 
   it('grades a wrap-up as it stands, and adds the diagnosis when the incident is closed', async () => {
