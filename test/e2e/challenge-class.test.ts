@@ -120,7 +120,7 @@ it('the editor keeps a copy of a challenge valid, and offers no other condition'
   await page.getByText('This level is a design challenge.').waitFor();
   await page.getByRole('textbox', { name: 'Title (English)' }).first().fill('Design for a clinic');
   await page.getByRole('heading', { name: /Design for a clinic/ }).waitFor();
-  await page.getByRole('link', { name: 'Preview' }).waitFor();
+  await page.getByRole('button', { name: 'Preview' }).waitFor();
   expect(await page.locator('select:has(option[value=designSubmitted]) option').count()).toBe(1);
   expect(await findScreenProblems(page, 'challenge-editor')).toEqual([]);
   expect(pageProblems(page)).toEqual([]);

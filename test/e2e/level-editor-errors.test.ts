@@ -1,7 +1,7 @@
 import type { Locator, Page } from 'playwright-core';
 import { expect, test } from 'vitest';
 import { pageProblems } from '../support/browser.ts';
-import { waitForPendingWrites } from '../support/screens/game-page.ts';
+import { exportRun, waitForPendingWrites } from '../support/screens/game-page.ts';
 import { findScreenProblems } from '../support/screens/screen-problems.ts';
 import { sharedDesktopPage } from '../support/screens/shared-page.ts';
 
@@ -45,7 +45,7 @@ const WRONG_INPUTS = [
 
 test('each kind of wrong input is reported at its field', async () => {
   const page = await createLevel('02-two-of-everything');
-  const preview = page.getByRole('link', { name: 'Preview' });
+  const preview = page.getByRole('button', { name: 'Preview' });
   for (const [label, input, message] of WRONG_INPUTS) {
     const field = textbox(page, label);
     const valid = await field.inputValue();
@@ -93,7 +93,7 @@ test('the default backup job can be turned off', async () => {
   const page = await createLevel('02-two-of-everything');
   const job = page.getByRole('combobox', { name: 'Default backup job' });
   await job.selectOption('Off');
-  await page.getByRole('link', { name: 'Preview' }).waitFor();
+  await page.getByRole('button', { name: 'Preview' }).waitFor();
   await waitForPendingWrites(page);
   await page.reload();
   expect(await job.inputValue()).toBe('none');
@@ -110,9 +110,42 @@ test('a level with only German text can be played in English', async () => {
   await page.getByRole('checkbox', { name: 'English' }).check();
   expect(await textbox(page, 'Title (English)').inputValue()).toBe(title);
   await page.getByRole('button', { name: 'Undo' }).click();
-  await page.getByRole('link', { name: 'Preview' }).click();
+  await page.getByRole('button', { name: 'Preview' }).click();
   expect(await page.getByRole('heading', { name: title, exact: true }).getAttribute('lang')).toBe('de');
   await page.getByRole('button', { name: 'Enter the rack room' }).click();
   expect(await page.locator('.top-level').getAttribute('lang')).toBe('de');
+  expect(pageProblems(page)).toEqual([]);
+});
+
+test('two tabs keep each other’s edits, and a preview plays the edited level', async () => {
+  const page = await createLevel('02-two-of-everything');
+  const other = await page.context().newPage();
+  await other.goto(page.url());
+  await textbox(other, 'Title (English)').fill('From the second tab');
+  await other.keyboard.press('Tab');
+  await expect.poll(() => textbox(page, 'Title (English)').inputValue()).toBe('From the second tab');
+  await textbox(page, 'Title (German)').fill('Aus dem ersten Tab');
+  await page.keyboard.press('Tab');
+  await expect.poll(() => textbox(other, 'Title (German)').inputValue()).toBe('Aus dem ersten Tab');
+  expect(await textbox(other, 'Title (English)').inputValue()).toBe('From the second tab');
+  await other.close();
+
+  const editorUrl = page.url();
+  const preview = page.getByRole('button', { name: 'Preview' });
+  await preview.click();
+  await page.getByRole('button', { name: 'Enter the rack room' }).click();
+  await page
+    .getByRole('button', { name: /^Press the power button/ })
+    .first()
+    .click();
+  await page.goto(editorUrl);
+  await preview.click();
+  await page.getByRole('button', { name: 'Continue', exact: true }).waitFor();
+  await page.goto(editorUrl);
+  await textbox(page, 'Email users').fill('123');
+  await page.keyboard.press('Tab');
+  await preview.click();
+  await page.getByRole('button', { name: 'Enter the rack room' }).click();
+  expect((await exportRun(page)).log).toEqual([]);
   expect(pageProblems(page)).toEqual([]);
 });

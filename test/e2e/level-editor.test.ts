@@ -157,7 +157,7 @@ test('client access and firewall settings are edited in a copy of level 50', asy
   await page.getByRole('link', { name: 'Enter at least two lines' }).waitFor();
   await enter('Separated nodes', 'NODE1, WEB1\nNODE2');
   await page.getByRole('checkbox', { name: 'Heartbeats' }).press('Space');
-  await page.getByRole('link', { name: 'Preview' }).waitFor();
+  await page.getByRole('button', { name: 'Preview' }).waitFor();
   await page.reload();
   expect(await field('Separated nodes').inputValue()).toBe('NODE1, WEB1\nNODE2');
   expect(await field('Behind the router').inputValue()).toBe('3');

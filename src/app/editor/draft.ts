@@ -18,11 +18,12 @@ import {
 import { type LocalizedLevelError, localizeLevelError } from '../game/custom-levels/import-levels.ts';
 import {
   type LevelFileContents,
-  readLevelWithUndoHistory,
-  saveLevelFiles,
+  openStoredLevel,
+  type StoredLevel,
 } from '../game/custom-levels/level-store.ts';
 import { getEditorPlayModeText } from '../game/custom-levels/load-custom-level.ts';
 import type { AppServices } from '../platform/services.ts';
+import type { CrossTabStore } from '../platform/store/cross-tab-store.ts';
 import { createStore, type Store } from '../platform/store/external-store.ts';
 import type { ErrorTarget } from './draft-errors.ts';
 
@@ -95,9 +96,6 @@ export interface DraftState {
 export const isPlayable = ({ problems, isChecking }: DraftState): boolean =>
   !isChecking && problems.length === 0;
 
-/** The previous contents of the files that an edit changed. A file that did not exist is an empty string. */
-type UndoEntry = LevelFileContents;
-
 const MAX_UNDO_STEPS = 100;
 /** The delay between an edit and the error check, which simulates the setup steps and would slow typing. */
 const CHECK_AFTER_MS = 500;
@@ -110,54 +108,73 @@ export class LevelDraft {
   readonly levelId: string;
   readonly #services: AppServices;
   readonly #presets: ReadonlyMap<string, Uint8Array>;
-  #before: readonly UndoEntry[];
+  readonly #stored: CrossTabStore<StoredLevel>;
   #timer: ReturnType<typeof setTimeout> | undefined;
 
   constructor(
     services: AppServices,
     levelId: string,
-    stored: { readonly files: LevelFileContents; readonly before: readonly UndoEntry[] },
+    stored: CrossTabStore<StoredLevel>,
     presets: ReadonlyMap<string, Uint8Array>,
   ) {
     this.#services = services;
     this.levelId = levelId;
     this.#presets = presets;
-    this.#before = stored.before;
-    this.state = createStore(stateOf(stored.files, this.#parse(stored.files), this.#before.length > 0));
+    this.#stored = stored;
+    const { files, before } = stored.get();
+    this.state = createStore(stateOf(files, this.#parse(files), before.length > 0));
     this.#checkLater(0);
   }
 
+  /** Shows the changes that other tabs make. Returns a function that stops this. */
+  follow(): () => void {
+    this.#show();
+    return this.#stored.subscribe(() => this.#show());
+  }
+
   edit(edits: readonly FileEdit[]): void {
-    const files = { ...this.state.get().files };
-    for (const { file, path, value } of edits) files[file] = editYaml(files[file] ?? '', path, value);
-    this.#change(files);
+    this.#change((current) => {
+      const files = { ...current };
+      for (const { file, path, value } of edits) files[file] = editYaml(files[file] ?? '', path, value);
+      return files;
+    });
   }
 
   /** Deletes the text in all other languages. A new language starts as a copy of the existing text. */
   setLanguages(selected: readonly DraftLanguage[]): void {
-    const { files, languages } = this.state.get();
-    const existing = files[textFileOf(languages[0] ?? 'en')] ?? '';
-    const texts = levelLanguages.map((language) => {
-      const name = textFileOf(language);
-      return [name, selected.includes(language) ? (files[name] ?? existing) : ''];
+    const [firstLanguage = 'en'] = this.state.get().languages;
+    this.#change((files) => {
+      const texts = levelLanguages.map((language) => {
+        const name = textFileOf(language);
+        const text = files[name] ?? files[textFileOf(firstLanguage)] ?? '';
+        return [name, selected.includes(language) ? text : ''];
+      });
+      return { ...files, ...Object.fromEntries(texts) };
     });
-    this.#change({ ...files, ...Object.fromEntries(texts) });
   }
 
-  #change(files: LevelFileContents): void {
-    const now = this.state.get().files;
-    const changed = Object.keys(files).filter((name) => files[name] !== (now[name] ?? ''));
-    if (changed.length === 0) return;
-    const before = Object.fromEntries(changed.map((name) => [name, now[name] ?? '']));
-    this.#before = [...this.#before, before].slice(-MAX_UNDO_STEPS);
-    this.#show(files);
+  #change(update: (files: LevelFileContents) => LevelFileContents): void {
+    this.#save((level) => {
+      const files = update(level.files);
+      const changed = Object.keys(files).filter((name) => files[name] !== (level.files[name] ?? ''));
+      if (changed.length === 0) return level;
+      const undoEntry = Object.fromEntries(changed.map((name) => [name, level.files[name] ?? '']));
+      const before = [...level.before, undoEntry].slice(-MAX_UNDO_STEPS);
+      return { ...level, files: withoutEmptyFiles(files), before };
+    });
   }
 
   undo(): void {
-    const last = this.#before.at(-1);
-    if (last === undefined) return;
-    this.#before = this.#before.slice(0, -1);
-    this.#show({ ...this.state.get().files, ...last });
+    this.#save((level) => ({
+      ...level,
+      files: withoutEmptyFiles({ ...level.files, ...level.before.at(-1) }),
+      before: level.before.slice(0, -1),
+    }));
+  }
+
+  #save(update: (level: StoredLevel) => StoredLevel): void {
+    void this.#stored.change(update);
+    this.#show();
   }
 
   /** Compiles the current files, for operations that need a complete level. */
@@ -181,11 +198,12 @@ export class LevelDraft {
     );
   }
 
-  #show(contents: LevelFileContents): void {
-    const files = Object.fromEntries(Object.entries(contents).filter(([, text]) => text !== ''));
-    const { problems } = this.state.get();
-    this.state.set({ ...stateOf(files, this.#parse(files), this.#before.length > 0), problems });
-    void saveLevelFiles(this.#services.storage, this.levelId, files, this.#before);
+  #show(): void {
+    const { files, before } = this.#stored.get();
+    const shown = this.state.get();
+    const canUndo = before.length > 0;
+    if (canUndo === shown.canUndo && JSON.stringify(files) === JSON.stringify(shown.files)) return;
+    this.state.set({ ...stateOf(files, this.#parse(files), canUndo), problems: shown.problems });
     this.#checkLater(CHECK_AFTER_MS);
   }
 
@@ -202,6 +220,9 @@ export class LevelDraft {
     }, ms);
   }
 }
+
+const withoutEmptyFiles = (files: LevelFileContents): LevelFileContents =>
+  Object.fromEntries(Object.entries(files).filter(([, text]) => text !== ''));
 
 function stateOf(files: LevelFileContents, { sources }: ParsedLevel, canUndo: boolean): DraftState {
   const listOf = <T>(source: unknown, key: string): readonly T[] =>
@@ -224,7 +245,7 @@ function stateOf(files: LevelFileContents, { sources }: ParsedLevel, canUndo: bo
 /** Opens a custom level for editing. */
 export async function openDraft(services: AppServices, levelId: string): Promise<LevelDraft> {
   const [stored, presets] = await Promise.all([
-    readLevelWithUndoHistory(services.storage, levelId),
+    openStoredLevel(services.storage, levelId),
     loadPresetFiles(),
   ]);
   if (stored === null) throw new Error(`There is no level ${JSON.stringify(levelId)}`);

@@ -3,10 +3,9 @@ import { useTranslation } from 'react-i18next';
 import { loadTranslations } from '#i18n';
 import { isSandboxLab } from '../game/custom-levels/create-level.ts';
 import { downloadLevelZip } from '../game/custom-levels/export-level.ts';
-import { hrefOf } from '../platform/routes/route.ts';
 import { useServices } from '../platform/services.ts';
 import { announce } from '../shell/announcements.ts';
-import { ActionButton, LinkButton } from '../shell/controls/button.tsx';
+import { ActionButton } from '../shell/controls/button.tsx';
 import { useLevelTitle } from '../shell/level-title.ts';
 import { LoadingScreen } from '../shell/loading-screen.tsx';
 import { useResolvedValue } from '../shell/use-resolved-value.ts';
@@ -19,6 +18,7 @@ import { LabSteps } from './lab/lab-steps.tsx';
 import { LevelSettingsSection } from './level-settings-section.tsx';
 import { LevelTextsSection } from './level-texts-section.tsx';
 import { ObjectivesSection } from './objectives-section.tsx';
+import { openPreview } from './open-preview.ts';
 import { ScoringSection } from './scoring-section.tsx';
 import { SolutionSection } from './solution-section.tsx';
 import { StartingStateSection } from './starting-state-section.tsx';
@@ -59,6 +59,7 @@ function Editor({ levelId }: { readonly levelId: string }) {
   };
   const title = useLevelTitle(levelId);
   useUndoKey(draft);
+  useEffect(() => draft.follow(), [draft]);
   return (
     <div className="app-screen">
       <main className="app-page editor" id="main" tabIndex={-1}>
@@ -120,7 +121,7 @@ function ContentSections() {
 
 function Toolbar({ levelId, children }: { readonly levelId: string; readonly children: ReactNode }) {
   const { t } = useTranslation('editor');
-  const { storage } = useServices();
+  const services = useServices();
   const { draft, state } = useLevelDraft();
   return (
     <div className="app-row">
@@ -131,9 +132,11 @@ function Toolbar({ levelId, children }: { readonly levelId: string; readonly chi
       >
         {t('undo')}
       </ActionButton>
-      <ActionButton onPress={() => void downloadLevelZip(storage, levelId)}>{t('export')}</ActionButton>
+      <ActionButton onPress={() => void downloadLevelZip(services.storage, levelId)}>
+        {t('export')}
+      </ActionButton>
       {isPlayable(state) && (
-        <LinkButton href={hrefOf({ screen: 'briefing', levelId })}>{t('play')}</LinkButton>
+        <ActionButton onPress={() => void openPreview(services, levelId)}>{t('play')}</ActionButton>
       )}
       {children}
     </div>

@@ -1,4 +1,5 @@
 import type { AppServices } from '../../platform/services.ts';
+import { type CrossTabStore, openCrossTabStore } from '../../platform/store/cross-tab-store.ts';
 import { type CustomLevelSummary, toEditorPlayLevelId } from '../../platform/store/custom-level-index.ts';
 import type { KeyValueStore } from '../../platform/store/key-value-store.ts';
 import { isRecord } from '../../platform/store/parse.ts';
@@ -11,15 +12,19 @@ const KEY_PREFIX = 'level:';
 
 const modes = ['build', 'start', 'solve'] as const;
 
-/** Returns a custom level's files and undo history (`before`), or null if the level does not exist. */
-export async function readLevelWithUndoHistory(
-  storage: KeyValueStore,
-  levelId: string,
-): Promise<{ readonly files: LevelFileContents; readonly before: readonly LevelFileContents[] } | null> {
-  const stored = await storage.read(KEY_PREFIX + levelId);
+/** A custom level as it is stored. */
+export interface StoredLevel {
+  readonly version: 1;
+  readonly files: LevelFileContents;
+  /** For each change that can be undone, the previous contents of its files. A new file is an empty string. */
+  readonly before: readonly LevelFileContents[];
+}
+
+function parseStoredLevel(stored: unknown): StoredLevel | null {
   if (!isRecord(stored) || !isRecord(stored['files'])) return null;
   const { files, before } = stored;
   return {
+    version: 1,
     files: files as LevelFileContents,
     before: Array.isArray(before) ? (before as LevelFileContents[]) : [],
   };
@@ -30,17 +35,23 @@ export async function readCustomLevelFiles(
   storage: KeyValueStore,
   levelId: string,
 ): Promise<LevelFileContents | null> {
-  return (await readLevelWithUndoHistory(storage, levelId))?.files ?? null;
+  return parseStoredLevel(await storage.read(KEY_PREFIX + levelId))?.files ?? null;
 }
 
-/** Saves a level's files and undo history without updating its course map entry. */
-export async function saveLevelFiles(
+/** Opens a level that several tabs can edit, or returns null. Changes do not update its course map entry. */
+export async function openStoredLevel(
   storage: KeyValueStore,
   levelId: string,
-  files: LevelFileContents,
-  before: readonly LevelFileContents[],
-): Promise<void> {
-  await storage.write(KEY_PREFIX + levelId, { version: 1, files, before });
+): Promise<CrossTabStore<StoredLevel> | null> {
+  const key = KEY_PREFIX + levelId;
+  const opened = parseStoredLevel(await storage.read(key));
+  if (opened === null) return null;
+  let latest = opened;
+  // If another tab deletes the level, the next edit restores it.
+  return openCrossTabStore(storage, key, (stored) => {
+    latest = parseStoredLevel(stored) ?? latest;
+    return latest;
+  });
 }
 
 /** Returns the files of every custom level. */
@@ -64,7 +75,7 @@ export async function saveCustomLevel(
   files: LevelFileContents,
   level: CustomLevelSummary,
 ): Promise<void> {
-  await saveLevelFiles(storage, levelId, files, []);
+  await storage.write(KEY_PREFIX + levelId, { version: 1, files, before: [] } satisfies StoredLevel);
   await ownLevels.change((now) => ({ ...now, [levelId]: level }));
 }
 

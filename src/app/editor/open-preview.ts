@@ -1,0 +1,17 @@
+import { instantiateLevel } from '#session';
+import { loadAnyLevel } from '../game/custom-levels/load-any-level.ts';
+import { archiveLevelRun, loadLatestRun } from '../game/level-runs.ts';
+import { navigate } from '../platform/routes/use-route.ts';
+import type { AppServices } from '../platform/services.ts';
+
+/** Opens the level's briefing. A run keeps its own copy of the level, so a run from before an edit is archived. */
+export async function openPreview(services: AppServices, levelId: string): Promise<void> {
+  const [level, run] = await Promise.all([
+    loadAnyLevel(services.storage, levelId),
+    loadLatestRun(services, levelId),
+  ]);
+  const session = run.ok ? run.value : null;
+  if (session !== null && session.level.hash !== instantiateLevel(level, session.seed).hash)
+    await archiveLevelRun(services, levelId);
+  navigate({ screen: 'briefing', levelId });
+}
