@@ -86,12 +86,16 @@ it('an exam grades a task only at the end and explains the result', async () => 
   await runCommands(page, 'nlb drainstop');
   expect(await page.getByRole('button', { name: 'Check result' }).count()).toBe(0);
   expect(await findScreenProblems(page, 'exam task')).toEqual([]);
+  const waiting = await page.context().newPage();
+  await waiting.goto(page.url());
+  await waiting.getByRole('button', { name: 'Continue here' }).waitFor();
   await press(page, 'Finish task');
   await page
     .getByRole('dialog', { name: 'Finish this task?' })
     .getByRole('button', { name: 'Finish task' })
     .press('Enter');
-  await page.getByText('You have finished this task.').waitFor();
+  for (const tab of [page, waiting]) await tab.getByText('You have finished this task.').waitFor();
+  await waiting.close();
   await press(page, 'End exam');
   await page.getByRole('dialog').getByRole('button', { name: 'End exam' }).press('Enter');
   await page.getByText('100 out of 100').waitFor();

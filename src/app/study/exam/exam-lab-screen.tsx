@@ -1,4 +1,4 @@
-import { type ReactNode, useEffect, useState } from 'react';
+import { type ReactNode, useCallback, useEffect, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { Game } from '../../game/game.ts';
 import { useSessionValue } from '../../game/use-frame.ts';
@@ -24,16 +24,22 @@ interface ExamLabScreenProps {
 }
 
 /** Shows an exam lab in the rack room with an exam side panel, or a performance task in the consoles. */
-export function ExamLabScreen({ task, time, onEnd }: ExamLabScreenProps) {
+export function ExamLabScreen({ task, time, onEnd: reportEnd }: ExamLabScreenProps) {
   const { t } = useTranslation('exam');
   const environment = useExamPageContext();
   const { pageOf } = environment;
-  // Read only on mount, so that the candidate can keep viewing a lab that ends while it is open.
-  const [isClosed] = useState(task.endedAt !== null);
+  const hasEnded = task.endedAt !== null;
+  const [hadEnded] = useState(hasEnded);
+  // The candidate can keep viewing a lab that ends in this tab, but not one that another tab has ended.
+  const endedHere = useRef(false);
+  const onEnd = useCallback(() => {
+    endedHere.current = true;
+    reportEnd();
+  }, [reportEnd]);
   useEffect(() => {
-    if (isClosed) navigate(pageOf(), 'replace');
-  }, [isClosed, pageOf]);
-  if (isClosed) return <LoadingScreen />;
+    if (hasEnded && !endedHere.current) navigate(pageOf(), 'replace');
+  }, [hasEnded, pageOf]);
+  if (hadEnded) return <LoadingScreen />;
   const timer = (
     <section className="exam-lab-time" aria-label={t('run.left')}>
       {time}
