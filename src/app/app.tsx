@@ -25,6 +25,7 @@ import { ChallengeViewsContext } from './play/challenge-views.ts';
 import { Announcer } from './shell/announcer.tsx';
 import { BlockedEditNotice } from './shell/blocked-edit-notice.tsx';
 import { ErrorBoundary } from './shell/error-boundary.tsx';
+import { focusHeading } from './shell/heading-focus.ts';
 import { lazyWithTexts } from './shell/lazy-with-texts.ts';
 import { useLevelTitle } from './shell/level-title.ts';
 import { LoadingScreen } from './shell/loading-screen.tsx';
@@ -225,28 +226,8 @@ function useFocusOnNavigation(route: Route): void {
     if (last === null || isSameScreen(last, route)) return;
     window.scrollTo(0, 0);
     cancel.current();
-    cancel.current = waitForElement('main h1', (heading) => {
-      heading.tabIndex = -1;
-      heading.focus({ preventScroll: true });
-    });
+    cancel.current = focusHeading();
   }, [route]);
-}
-
-/** Calls `use` when the element appears in a lazily loaded screen. Returns a cancel function. */
-function waitForElement(selector: string, use: (element: HTMLElement) => void): () => void {
-  const found = document.querySelector<HTMLElement>(selector);
-  if (found !== null) {
-    use(found);
-    return () => {};
-  }
-  const observer = new MutationObserver(() => {
-    const arrived = document.querySelector<HTMLElement>(selector);
-    if (arrived === null) return;
-    observer.disconnect();
-    use(arrived);
-  });
-  observer.observe(document.body, { childList: true, subtree: true });
-  return () => observer.disconnect();
 }
 
 function focusMain(event: MouseEvent): void {

@@ -17,6 +17,7 @@ it('a restart archives the run, which can be reopened, exported and deleted', as
   await page.getByRole('button', { name: 'Restart level' }).click();
   await page.getByRole('dialog').getByRole('button', { name: 'Restart', exact: true }).click();
   await page.getByText('15 cables are connected.').waitFor({ state: 'detached' });
+  await page.locator('main h1:focus').waitFor();
   await page.getByRole('button', { name: 'Open wiring list' }).click();
   await page.getByRole('button', { name: 'Press the power button on DC1' }).click();
   await waitForAutosave(page);

@@ -8,11 +8,11 @@ import { hrefOf } from '../../platform/routes/route.ts';
 import { useStore } from '../../platform/store/external-store.ts';
 import { ActionButton, LinkButton } from '../../shell/controls/button.tsx';
 import { SectionCard } from '../../shell/controls/card.tsx';
+import { useHeadingFocus } from '../../shell/heading-focus.ts';
 import { NoticePage } from '../../shell/notice-page.tsx';
 import { activityTextKeys, useDateTimeFormatter, useExamLengthText } from '../../study/exam/exam-summary.ts';
 import { GradingRuleListItems } from '../../study/exam/grading-rules.tsx';
 import { CourseLink } from './course-link.tsx';
-import { useHeadingFocus } from './heading-focus.ts';
 import type { HostedExamClient } from './hosted-exam-client.ts';
 
 /** A course activity without a due date closes when the course expires, so only a near deadline is shown. */

@@ -2,6 +2,7 @@ import { useTranslation } from 'react-i18next';
 import { type ExamScore, isQuiz } from '#exam';
 import type { ApiError } from '../../platform/api/api-request.ts';
 import { useStore } from '../../platform/store/external-store.ts';
+import { useHeadingFocus } from '../../shell/heading-focus.ts';
 import { NoticePage } from '../../shell/notice-page.tsx';
 import { activityTextKeys, useDateTimeFormatter } from '../../study/exam/exam-summary.ts';
 import { CourseLink } from './course-link.tsx';
@@ -36,6 +37,7 @@ export function PendingResultPage({
   const isOnline = useStore(client.isOnline);
   const formatTime = useDateTimeFormatter();
   const { exam, until, coursePin } = useStore(client.record).facts;
+  useHeadingFocus();
   const keyOf = activityTextKeys(exam);
   const heldReason =
     coursePin === undefined || isQuiz(exam)

@@ -9,6 +9,7 @@ import { type RunActions, useRun } from '../../game/use-run.ts';
 import { useServices } from '../../platform/services.ts';
 import { ActionButton } from '../../shell/controls/button.tsx';
 import { CourseMapLink } from '../../shell/course-map-link.tsx';
+import { useHeadingFocus } from '../../shell/heading-focus.ts';
 import { LoadingScreen } from '../../shell/loading-screen.tsx';
 import { NoticePage } from '../../shell/notice-page.tsx';
 
@@ -29,6 +30,7 @@ export function GameScreen<Reason extends Refusal = never, Details = unknown>(
 ) {
   const { request, children, renderRefusal, back = <CourseMapLink /> } = props;
   const [status, actions] = useRun(getRunActor(useServices()), request);
+  useHeadingFocus(status.state === 'playing' ? status.game.id : status.state);
   switch (status.state) {
     case 'loading':
       return <LoadingScreen />;
