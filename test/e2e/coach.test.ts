@@ -42,12 +42,15 @@ async function followInstruction(page: Page): Promise<string> {
   return what;
 }
 
-/** Moving the focus can scroll the list, and scrolling closes a menu, so the key press waits. */
-async function openContextMenu(item: Locator): Promise<void> {
-  await waitForCoach(item.page());
-  await item.focus();
-  await waitForCoach(item.page());
-  await item.press('Shift+F10');
+/** Moving the focus can scroll the list, and scrolling closes a menu, so the key press is repeated. */
+async function openContextMenu(item: Locator, instruction: string): Promise<void> {
+  const page = item.page();
+  const tryToOpen = async () => {
+    if (!(await page.getByRole('menu').isVisible())) await item.press('Shift+F10');
+    await waitForCoach(page);
+    return readInstruction(page);
+  };
+  await expect.poll(tryToOpen, { timeout: 30_000 }).toContain(instruction);
 }
 
 it('following the coach by keyboard brings a resource online', async () => {
@@ -66,11 +69,10 @@ it('the coach continues in the correct context menu and tells you to close any o
   const page = await withCoachBefore(({ type }) => type === 'formatVolume');
   const system = page.getByRole('option', { name: /Disk 0/ });
   while (!(await system.isVisible())) await followInstruction(page);
-  await openContextMenu(system);
-  await page.locator('.coach-what', { hasText: 'Press Esc.' }).waitFor();
+  await openContextMenu(system, 'Press Esc.');
   await page.keyboard.press('Escape');
-  await openContextMenu(page.getByRole('option', { name: /Disk 1/ }));
-  await page.locator('.coach-what', { hasText: 'Select “New Partition...”.' }).waitFor();
+  await page.getByRole('menu').waitFor({ state: 'detached' });
+  await openContextMenu(page.getByRole('option', { name: /Disk 1/ }), 'Select “New Partition...”.');
   await followInstruction(page);
   await page.getByRole('dialog', { name: 'New Partition Wizard' }).waitFor();
 });
