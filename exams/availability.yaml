@@ -16,4 +16,4 @@ text:
     lead: "Plan and deploy clusters, recover failed nodes, and manage load balancing. This exam has 26 questions, a case study, three performance tasks, and two labs with simulated failures."
   de:
     title: "Serververfügbarkeit"
-    lead: "Sie planen und installieren Cluster, stellen Knoten wieder her und verwalten den Lastenausgleich. Die Prüfung umfasst 26 Fragen, eine Fallstudie, drei Praxisaufgaben und zwei Übungen mit simulierten Ausfällen."
+    lead: "Sie planen und installieren Cluster, stellen Knoten wieder her und verwalten den Lastenausgleich. Die Prüfung umfasst 26 Fragen, eine Fallstudie, drei Praxisaufgaben und zwei Laboraufgaben mit simulierten Ausfällen."

@@ -16,4 +16,4 @@ text:
     lead: "Install, manage, and troubleshoot Exchange Server 2003 clusters. This exam has 30 questions, three performance tasks, and two labs."
   de:
     title: "Exchange im Cluster"
-    lead: "Sie installieren und verwalten Exchange Server 2003 im Cluster und beheben Störungen. Die Prüfung umfasst 30 Fragen, drei Praxisaufgaben und zwei Übungen."
+    lead: "Sie installieren und verwalten Exchange Server 2003 im Cluster und beheben Störungen. Die Prüfung umfasst 30 Fragen, drei Praxisaufgaben und zwei Laboraufgaben."

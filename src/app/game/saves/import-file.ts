@@ -106,7 +106,8 @@ async function importLevelsAndMedals(
   services: AppServices,
   { levels, progress }: ProgressFile,
 ): Promise<ReadonlyMap<string, string>> {
-  const hasLevels = levels.length > 0 && canPlayLevel(toCustomLevelId(''));
+  const canPlayCustomLevels = canPlayLevel(toCustomLevelId('any'));
+  const hasLevels = levels.length > 0 && canPlayCustomLevels;
   const importer = hasLevels ? await import('../custom-levels/import-levels.ts') : null;
   const ids = (await importer?.addCustomLevels(services, levels)) ?? new Map<string, string>();
   // A medal whose custom level is not in the file was earned in a class, with a different level.
