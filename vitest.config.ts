@@ -1,4 +1,3 @@
-import { availableParallelism } from 'node:os';
 import { configDefaults, defineConfig } from 'vitest/config';
 import { contentPlugin } from './scripts/vite/content-plugin.ts';
 import { fastExportsPlugin } from './scripts/vite/fast-exports-plugin.ts';
@@ -8,7 +7,6 @@ import { LongestFirstSequencer } from './test/support/longest-first.ts';
 import { SummaryReporter } from './test/support/summary-reporter.ts';
 
 const exclude = [...configDefaults.exclude, 'test/arch/planted/**'];
-const ALL_TESTS = ['test/**/*.test.{ts,tsx}'];
 const SLOW_TESTS = ['test/**/*.slow.test.{ts,tsx}'];
 const BROWSER_TESTS = ['test/e2e/**/*.test.{ts,tsx}'];
 /** The only browser test in `npm test`. */
@@ -38,19 +36,16 @@ const SOAK_SIZES = {
 /** Groups run sequentially, so that the slow tier's browser tests do not compete with Node.js tests. */
 const GROUP = { node: 0, browser: 1, canvas: 2 };
 
-/** A test often waits for a timer, a server or a browser, so one extra worker keeps the cores busy. */
-const NODE_WORKERS = availableParallelism() + 1;
-
-/** Defines the project whose tests do not need a browser. Its files share their workers and loaded modules. */
-function nodeProject(include: readonly string[], without: readonly string[] = []) {
+/** Defines a project whose tests do not need a browser. */
+function nodeProject(name: string, include: readonly string[], without: readonly string[] = []) {
   return {
-    name: 'node',
+    name,
     environment: 'node' as const,
     include: [...include],
-    exclude: [...exclude, ...BROWSER_TESTS, ...without],
+    exclude: [...exclude, ...without],
     testTimeout: 300_000,
     hookTimeout: 120_000,
-    maxWorkers: NODE_WORKERS,
+    maxWorkers: '100%',
     // The engine allocates many short-lived objects. A larger young generation means fewer collections, and
     // no core is free for a helper thread.
     execArgv: ['--max-semi-space-size=64', '--single-threaded-gc'],
@@ -76,15 +71,21 @@ function browserProject(name: string, include: readonly string[], without: reado
   };
 }
 
-/** The smoke test runs alongside the Node.js tests, and is never retried. */
-const SMOKE_PROJECT = {
-  ...browserProject('smoke', SMOKE_TESTS),
-  retry: 0,
-  maxWorkers: NODE_WORKERS,
-  sequence: { groupOrder: GROUP.node },
-};
+/** The projects for `npm test`, which never retries a test. */
+const FAST_TIER = [
+  nodeProject('unit', ['test/**/*.test.{ts,tsx}'], [...BROWSER_TESTS, ...SLOW_TESTS]),
+  // The smoke test runs alongside the Node.js tests. It occupies a worker, which leaves a core for the browser.
+  {
+    ...browserProject('smoke', SMOKE_TESTS),
+    retry: 0,
+    maxWorkers: '100%',
+    sequence: { groupOrder: GROUP.node },
+  },
+];
 
-const SLOW_BROWSER_PROJECTS = [
+/** The projects for `npm run test:slow`. */
+const SLOW_TIER = [
+  nodeProject('slow', SLOW_TESTS, BROWSER_TESTS),
   {
     ...browserProject('e2e', BROWSER_TESTS, [...SMOKE_TESTS, ...CANVAS_TESTS]),
     globalSetup: [SERVE_GAME, SERVE_SERVER_SCREEN],
@@ -97,7 +98,7 @@ const SLOW_BROWSER_PROJECTS = [
   },
 ];
 
-const ALL_TIERS = [nodeProject(ALL_TESTS), SMOKE_PROJECT, ...SLOW_BROWSER_PROJECTS];
+const ALL_TIERS = [...FAST_TIER, ...SLOW_TIER];
 
 /** `npm run test:soak` runs every test at full size, so a new sweep needs no entry here. */
 const SOAK = ALL_TIERS.map((project) => ({
@@ -106,13 +107,6 @@ const SOAK = ALL_TIERS.map((project) => ({
   retry: 0,
   testTimeout: 3_600_000,
 }));
-
-/** The projects for each value of `--mode`. Without one, both tiers run. */
-const PROJECTS_BY_MODE = new Map<string, typeof ALL_TIERS | typeof SOAK>([
-  ['fast', [nodeProject(ALL_TESTS, SLOW_TESTS), SMOKE_PROJECT]],
-  ['slow', [nodeProject(SLOW_TESTS), ...SLOW_BROWSER_PROJECTS]],
-  ['soak', SOAK],
-]);
 
 export default defineConfig(({ mode }) => ({
   plugins: [fastExportsPlugin(), contentPlugin(), translationsPlugin()],
@@ -123,7 +117,7 @@ export default defineConfig(({ mode }) => ({
     isolate: false,
     // The archived engines are plain JavaScript that Node.js can load without a transform.
     server: { deps: { external: [/\/released\/archive\//] } },
-    projects: (PROJECTS_BY_MODE.get(mode) ?? ALL_TIERS).map((test) => ({
+    projects: (mode === 'soak' ? SOAK : ALL_TIERS).map((test) => ({
       extends: true,
       test,
     })),
