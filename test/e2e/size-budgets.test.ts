@@ -44,13 +44,16 @@ function listInstructorLiterals(): readonly string[] {
   // React contains HTML names, such as `datetime-local`, that instructor forms also use.
   const otherCode = read(false) + readFileSync(REACT_DOM, 'utf8');
   const code = read(true).replaceAll(/ from '.*';$/gm, '');
-  const literals = code.matchAll(/(?<=['"])[a-z]{4,}[.:/-][\w.:/-]{5,}(?=['"])/g);
-  return [...new Set(Array.from(literals, ([text]) => text))].filter((text) => !otherCode.includes(text));
+  const otherNames = [...new Set(otherCode.match(/[\w.:/-]{10,}/g))].join(' ');
+  return [...listLiterals(code)].filter((text) => !otherNames.includes(text));
 }
 
+const listLiterals = (code: string): ReadonlySet<string> =>
+  new Set(code.match(/(?<=['"`])[a-z]{4,}[.:/-][\w.:/-]{5,}(?=['"`])/g));
+
 function findLiterals(scripts: ReadonlySet<string>, literals: readonly string[]): readonly string[] {
-  const code = [...scripts].map((path) => readFileSync(join('dist', path), 'utf8')).join('\n');
-  return literals.filter((text) => ['`', '"'].some((quote) => code.includes(`${quote}${text}${quote}`)));
+  const found = listLiterals([...scripts].map((path) => readFileSync(join('dist', path), 'utf8')).join('\n'));
+  return literals.filter((text) => found.has(text));
 }
 
 async function visit(page: Page, route: string, selector = 'main h1'): Promise<void> {
