@@ -12,7 +12,8 @@ import '../../../src/app/play/room/top-bar.css';
 import './server-screen.css';
 
 const doNothing = () => {};
-const noDock: ClusterDock = { isAvailable: false, placement: 'none', toggle: doNothing, reset: doNothing };
+/** The dock button does nothing here, but it takes space from the screen. */
+const dock: ClusterDock = { isAvailable: true, placement: 'none', toggle: doNothing, reset: doNothing };
 
 /** The game's server screen panel, with the controls that advance time and nothing else. */
 export function ServerScreen({ game, firstNode }: { readonly game: Game; readonly firstNode: string }) {
@@ -26,14 +27,7 @@ export function ServerScreen({ game, firstNode }: { readonly game: Game; readonl
       <main className="play-room">
         {/* Without a help handler, the consoles would hide their Help commands. */}
         <OpenHandbookContext value={doNothing}>
-          <KvmPanel
-            game={game}
-            world={world}
-            node={node}
-            dock={noDock}
-            onNode={setNode}
-            onClose={doNothing}
-          />
+          <KvmPanel game={game} world={world} node={node} dock={dock} onNode={setNode} onClose={doNothing} />
         </OpenHandbookContext>
       </main>
       <aside className="side">
