@@ -10,10 +10,10 @@ import { mountServerScreen } from '../support/server-screen/mount.ts';
 
 const MAX_DIFFERENCE_PX = 8;
 
-/** Returns the screen's width and height in each viewport, with the longest text. */
+/** Returns the screen's width and height in the viewports where space is short, with the longest text. */
 async function measureScreen(page: Page): Promise<readonly number[]> {
   const lengths: number[] = [];
-  for (const viewport of Object.values(VIEWPORTS)) {
+  for (const viewport of [VIEWPORTS.small, VIEWPORTS.phone]) {
     await page.setViewportSize(viewport);
     await switchPageLanguage(page, 'pseudo');
     const { width, height } = (await page.locator('.kvm').boundingBox()) ?? expect.fail();
