@@ -8,7 +8,8 @@ import { sessionNearEvent } from '../support/screens/session-fixtures.ts';
 import { sharedGamePage } from '../support/screens/shared-page.ts';
 import { mountServerScreen } from '../support/server-screen/mount.ts';
 
-const MAX_DIFFERENCE_PX = 8;
+/** The height of the game's bars varies with their text by up to a line. */
+const MAX_DIFFERENCE_PX = 24;
 
 /** Returns the screen's width and height in the viewports where space is short, with the longest text. */
 async function measureScreen(page: Page): Promise<readonly number[]> {
