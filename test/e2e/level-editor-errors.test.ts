@@ -1,5 +1,5 @@
 import type { Locator, Page } from 'playwright-core';
-import { expect, test } from 'vitest';
+import { expect, inject, test } from 'vitest';
 import { pageProblems } from '../support/browser.ts';
 import { exportRun, waitForPendingWrites } from '../support/screens/game-page.ts';
 import { findScreenProblems } from '../support/screens/screen-problems.ts';
@@ -143,9 +143,23 @@ test('two tabs keep each other’s edits, and a preview plays the edited level',
   await page.getByRole('button', { name: 'Continue', exact: true }).waitFor();
   await page.goto(editorUrl);
   await textbox(page, 'Email users').fill('123');
-  await page.keyboard.press('Tab');
-  await preview.click();
+  await preview.click({ delay: 100 });
   await page.getByRole('button', { name: 'Enter the rack room' }).click();
   expect((await exportRun(page)).log).toEqual([]);
+  expect(pageProblems(page)).toEqual([]);
+});
+
+test('a level that is deleted in another tab during an edit stays deleted', async () => {
+  const page = await createLevel('02-two-of-everything');
+  const other = await page.context().newPage();
+  await other.goto(`${inject('baseUrl')}#/course`);
+  await other.getByRole('button', { name: 'Delete' }).click();
+  await textbox(page, 'Title (English)').fill('Still being edited');
+  await other.getByRole('dialog').getByRole('button', { name: 'Delete' }).click();
+  await page.getByRole('button', { name: 'Create level' }).waitFor();
+  // The editor checks the level half a second after the last edit.
+  await page.evaluate('new Promise((done) => setTimeout(done, 1000))');
+  await waitForPendingWrites(page);
+  expect(await page.getByText('Still being edited').count()).toBe(0);
   expect(pageProblems(page)).toEqual([]);
 });

@@ -5,6 +5,7 @@ import { axeViolations } from '../support/axe.ts';
 import { newPage, pageProblems, workerBrowser } from '../support/browser.ts';
 import { CABLES } from '../support/play/level-one.ts';
 import { createPointerDriver } from '../support/play/pointer-driver.ts';
+import { waitForPendingWrites } from '../support/screens/game-page.ts';
 
 const baseUrl = inject('baseUrl');
 let browser: Browser;
@@ -158,6 +159,7 @@ test('client access and firewall settings are edited in a copy of level 50', asy
   await enter('Separated nodes', 'NODE1, WEB1\nNODE2');
   await page.getByRole('checkbox', { name: 'Heartbeats' }).press('Space');
   await page.getByRole('button', { name: 'Preview' }).waitFor();
+  await waitForPendingWrites(page);
   await page.reload();
   expect(await field('Separated nodes').inputValue()).toBe('NODE1, WEB1\nNODE2');
   expect(await field('Behind the router').inputValue()).toBe('3');

@@ -109,6 +109,7 @@ export class LevelDraft {
   readonly #services: AppServices;
   readonly #presets: ReadonlyMap<string, Uint8Array>;
   readonly #stored: CrossTabStore<StoredLevel>;
+  #lastSave = Promise.resolve();
   #timer: ReturnType<typeof setTimeout> | undefined;
 
   constructor(
@@ -173,7 +174,9 @@ export class LevelDraft {
   }
 
   #save(update: (level: StoredLevel) => StoredLevel): void {
-    void this.#stored.change(update);
+    // If another tab deletes the level, the editor closes and commits the field that has the focus.
+    if (!(this.levelId in this.#services.ownLevels.get())) return;
+    this.#lastSave = this.#stored.change(update);
     this.#show();
   }
 
@@ -209,15 +212,21 @@ export class LevelDraft {
 
   #checkLater(ms: number): void {
     clearTimeout(this.#timer);
-    this.#timer = setTimeout(() => {
-      const checked = this.check();
-      const problems = checked.compiled.ok ? [] : checked.compiled.error;
-      this.state.set({ ...this.state.get(), problems, isChecking: false });
-      void this.#services.ownLevels.change((now) => ({
-        ...now,
-        [this.levelId]: summarizeCustomLevel(checked),
-      }));
-    }, ms);
+    this.#timer = setTimeout(() => void this.checkNow(), ms);
+  }
+
+  /** Shows the errors and updates the course map. Resolves, once everything is saved, to whether there are none. */
+  async checkNow(): Promise<boolean> {
+    clearTimeout(this.#timer);
+    const checked = this.check();
+    const problems = checked.compiled.ok ? [] : checked.compiled.error;
+    this.state.set({ ...this.state.get(), problems, isChecking: false });
+    const summary = summarizeCustomLevel(checked);
+    await this.#services.ownLevels.change((now) =>
+      this.levelId in now ? { ...now, [this.levelId]: summary } : now,
+    );
+    await this.#lastSave;
+    return checked.compiled.ok;
   }
 }
 

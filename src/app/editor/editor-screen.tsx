@@ -10,7 +10,7 @@ import { useLevelTitle } from '../shell/level-title.ts';
 import { LoadingScreen } from '../shell/loading-screen.tsx';
 import { useResolvedValue } from '../shell/use-resolved-value.ts';
 import { ClientAccessSection } from './client-access-section.tsx';
-import { isPlayable, type LevelDraft, openDraft } from './draft.ts';
+import { type LevelDraft, openDraft } from './draft.ts';
 import { FaultsSection } from './faults-section.tsx';
 import { ErrorSummary } from './field-errors.tsx';
 import { HardwareSection } from './hardware-section.tsx';
@@ -135,8 +135,9 @@ function Toolbar({ levelId, children }: { readonly levelId: string; readonly chi
       <ActionButton onPress={() => void downloadLevelZip(services.storage, levelId)}>
         {t('export')}
       </ActionButton>
-      {isPlayable(state) && (
-        <ActionButton onPress={() => void openPreview(services, levelId)}>{t('play')}</ActionButton>
+      {/* A click commits the field that has the focus, so the button must stay during the check that follows. */}
+      {state.problems.length === 0 && (
+        <ActionButton onPress={() => void openPreview(services, draft)}>{t('play')}</ActionButton>
       )}
       {children}
     </div>

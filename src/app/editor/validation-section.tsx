@@ -12,6 +12,10 @@ export function ValidationSection() {
   const { t } = useTranslation(['editor', 'app']);
   const { draft, state } = useLevelDraft();
   const [isValidating, setValidating] = useState(false);
+  const open = () => {
+    setValidating(true);
+    focusSection('check');
+  };
   const close = () => {
     setValidating(false);
     focusSection('check');
@@ -27,7 +31,7 @@ export function ValidationSection() {
       )}
       {!isValidating && isPlayable(state) && (
         <div className="app-row">
-          <ActionButton kind="primary" onPress={() => setValidating(true)}>
+          <ActionButton kind="primary" onPress={open}>
             {t('app:own.prove')}
           </ActionButton>
         </div>

@@ -46,12 +46,7 @@ export async function openStoredLevel(
   const key = KEY_PREFIX + levelId;
   const opened = parseStoredLevel(await storage.read(key));
   if (opened === null) return null;
-  let latest = opened;
-  // If another tab deletes the level, the next edit restores it.
-  return openCrossTabStore(storage, key, (stored) => {
-    latest = parseStoredLevel(stored) ?? latest;
-    return latest;
-  });
+  return openCrossTabStore(storage, key, (stored) => parseStoredLevel(stored) ?? opened);
 }
 
 /** Returns the files of every custom level. */

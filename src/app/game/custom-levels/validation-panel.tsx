@@ -50,7 +50,8 @@ function ValidationSummary({ result: { faults, remarks } }: { readonly result: L
       <p className="own-verdict" data-proved={faults.length === 0}>
         {faults.length === 0
           ? t('own.proved', { seeds: defaultValidationOptions.seeds })
-          : t('own.notProved')}
+          : t('own.notProved')}{' '}
+        {faults.length + remarks.length === 0 && t('own.faultyRunsAsExpected')}
       </p>
       <Findings list={faults} />
       {remarks.length > 0 && <p>{t('own.remarks')}</p>}
