@@ -154,8 +154,11 @@ test('a level that is deleted in another tab during an edit stays deleted', asyn
   const other = await page.context().newPage();
   await other.goto(`${inject('baseUrl')}#/course`);
   await other.getByRole('button', { name: 'Delete' }).click();
+  const confirm = other.getByRole('dialog').getByRole('button', { name: 'Delete' });
+  await confirm.focus();
   await textbox(page, 'Title (English)').fill('Still being edited');
-  await other.getByRole('dialog').getByRole('button', { name: 'Delete' }).click();
+  await page.keyboard.press('Tab');
+  await other.keyboard.press('Enter');
   await page.getByRole('button', { name: 'Create level' }).waitFor();
   // The editor checks the level half a second after the last edit.
   await page.evaluate('new Promise((done) => setTimeout(done, 1000))');

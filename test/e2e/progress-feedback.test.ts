@@ -13,15 +13,15 @@ beforeAll(async () => {
   browser = await workerBrowser();
 });
 
-/**
- * Runs at high speed until the locator is visible. Failures reset the speed, so it is selected repeatedly.
- */
-async function fastForwardUntil(page: Page, until: Locator): Promise<void> {
-  const fast = page.getByRole('radio', { name: '60×' });
-  while (!(await until.isVisible())) {
-    if (!(await fast.isChecked())) await fast.click();
-    await page.waitForTimeout(100);
-  }
+/** Skips from event to event until the locator is visible. The clock stops at each one. */
+async function skipUntil(page: Page, until: Locator): Promise<void> {
+  const skip = async () => {
+    await page.getByRole('radio', { name: 'Pause', checked: true }).waitFor();
+    if (await until.isVisible()) return true;
+    await page.getByRole('button', { name: 'Next event' }).click();
+    return false;
+  };
+  await expect.poll(skip, { timeout: 120_000 }).toBe(true);
 }
 
 test('a trainee sees step progress, the successful failover, the medal and the next step', async () => {
@@ -42,8 +42,8 @@ test('a trainee sees step progress, the successful failover, the medal and the n
 
   // The wiring list opens automatically when the rack room cannot be rendered.
   await page.getByRole('button', { name: 'Press the power button on NODE2' }).click();
-  await fastForwardUntil(page, now.getByText('Survive the failure of a server'));
-  await fastForwardUntil(page, page.getByText('NODE1 failed, and NODE2 took over automatically.'));
+  await skipUntil(page, now.getByText('Survive the failure of a server'));
+  await skipUntil(page, page.getByText('NODE1 failed, and NODE2 took over automatically.'));
   await now.getByText('You have met all objectives.').waitFor();
   await page.getByText('You completed the level.').waitFor();
 
