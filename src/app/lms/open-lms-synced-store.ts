@@ -67,7 +67,7 @@ async function syncAttempt(
   const records = await LmsSyncedRecords.read(attempt.store, unreadable);
   updateLmsStatus({ isForeign: Object.keys(unreadable).some((key) => isPackageRun(lmsPackage, key)) });
   const interactions = new InteractionReporter(connection, attempt.store, lmsPackage);
-  let delayedSend: ReturnType<typeof setTimeout> | undefined;
+  let delayedSend: number | undefined;
   let previous = records.result(lmsPackage);
 
   statusChanges.subscribe(() => {
@@ -114,7 +114,7 @@ async function syncAttempt(
     if (records.update(key, value)) {
       send();
       reportInteractions();
-    } else delayedSend ??= setTimeout(send, MAX_SEND_DELAY_MS);
+    } else delayedSend ??= window.setTimeout(send, MAX_SEND_DELAY_MS);
   });
 }
 

@@ -12,6 +12,7 @@ export type PackageContent = Omit<LmsPackageConfig, 'version'>;
 export class MockBrowser {
   readonly storage = stores.createInMemoryStore();
   private page = new EventTarget();
+  private readonly timers: ReturnType<typeof setTimeout>[] = [];
 
   /** Opens a package and returns the game's store. The previous page is abandoned, as in a crash. */
   async open(
@@ -19,7 +20,16 @@ export class MockBrowser {
     content: PackageContent,
     launch: LaunchMode = {},
   ): Promise<stores.KeyValueStore> {
-    this.page = Object.assign(new EventTarget(), { parent: activity.player(launch) });
+    this.clearTimers();
+    onTestFinished(() => this.clearTimers());
+    this.page = Object.assign(new EventTarget(), {
+      parent: activity.player(launch),
+      setTimeout: (callback: () => void, ms: number) => {
+        const timer = setTimeout(callback, ms);
+        this.timers.push(timer);
+        return timer;
+      },
+    });
     vi.spyOn(stores, 'openKeyValueStore').mockResolvedValue(this.storage);
     vi.stubGlobal('window', this.page);
     vi.stubGlobal('document', Object.assign(new EventTarget(), { URL: activity.url }));
@@ -36,5 +46,10 @@ export class MockBrowser {
   async dispatch(event: 'online' | 'pagehide'): Promise<void> {
     this.page.dispatchEvent(new Event(event));
     await setImmediate();
+  }
+
+  /** A page's timers end with the page. */
+  private clearTimers(): void {
+    for (const timer of this.timers.splice(0)) clearTimeout(timer);
   }
 }

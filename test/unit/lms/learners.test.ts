@@ -57,7 +57,7 @@ class Learner {
   async launch(): Promise<void> {
     const addEventListener = (name: string, listener: () => void) => this.listeners.set(name, listener);
     const parent = this.platform.page();
-    vi.stubGlobal('window', { parent, addEventListener });
+    vi.stubGlobal('window', { parent, addEventListener, setTimeout });
     vi.stubGlobal('document', { addEventListener });
     this.store = await openLmsSyncedStore({
       version: this.platform.version,
