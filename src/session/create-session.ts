@@ -16,6 +16,7 @@ import { type Actor, type CommandLogEntry, IncrementalHasher, ms, type SimTime }
 import type { CompiledLevel } from '#levels';
 import { getInitialWorld, getWorldAtLogStart } from './initial-world.ts';
 import { instantiateLevel } from './instantiate-level.ts';
+import { countEarlierCommands } from './recorded-run.ts';
 import { toSaveFile } from './save-file.ts';
 import { isActor } from './save-shape.ts';
 import { scoreRun } from './scoring/score-run.ts';
@@ -89,8 +90,8 @@ interface SessionState {
 }
 
 /**
- * Returns the accepted trainee commands. Skips events that predate the log, because their sequence numbers
- * overlap with the log's.
+ * Returns the accepted trainee commands. Skips events that predate the log, because setup steps are numbered
+ * separately.
  */
 function listAcceptedTraineeCommands(session: Session): readonly CommandLogEntry<Command>[] {
   const events = session.frame().world.events.slice(getWorldAtLogStart(session).events.length);
@@ -154,7 +155,8 @@ class LiveSession implements Session {
     const command = parsed.value;
     if (!isActor(actor) || !isCommandAllowedForActor(actor, command.type))
       return rejectedResult('command.notAllowed', { actor: String(actor), command: command.type });
-    const envelope = { seq: this.entries.length + 1, at: this.world.now, actor, command };
+    const seq = countEarlierCommands(this.base) + this.entries.length + 1;
+    const envelope = { seq, at: this.world.now, actor, command };
     const { world, verdict } = executeCommand(this.world, envelope, this.writableTables);
     this.entries.push(envelope);
     this.traineeCommands = null;
@@ -184,8 +186,9 @@ class LiveSession implements Session {
   }
 
   takeBack(seq: number): void {
-    const envelope = this.entries[seq - 1];
-    if (envelope !== undefined) this.truncate(this.entries.slice(0, seq - 1), envelope.at);
+    const envelope = this.entries.find((entry) => entry.seq === seq);
+    const isEarlier = (entry: CommandLogEntry<Command>) => entry.seq < seq;
+    if (envelope !== undefined) this.truncate(this.entries.filter(isEarlier), envelope.at);
   }
 
   rewindTo(at: SimTime): void {

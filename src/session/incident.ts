@@ -2,6 +2,7 @@ import { findCountedAttempt, type ScoreReport, type World } from '#domain';
 import { isWrappingUp, listUnfixedCauses } from '#domain/selectors';
 import { hashOf } from '#kernel';
 import { restoreSessionFromLog } from './create-session.ts';
+import { countEarlierCommands } from './recorded-run.ts';
 import type { Session } from './session-types.ts';
 
 /** Whether the run is played without pause and undo. */
@@ -49,9 +50,10 @@ export function withoutRealTime(session: Session): Session {
   const { world } = session.frame();
   if (!isRealTime(world)) return session;
   const dropped = ['startRealTime', 'pinEvidence', 'unpinEvidence'];
+  const first = countEarlierCommands(session.base) + 1;
   const log = session
     .log()
     .filter(({ command }) => !dropped.includes(command.type))
-    .map((entry, index) => ({ ...entry, seq: index + 1 }));
+    .map((entry, index) => ({ ...entry, seq: first + index }));
   return restoreSessionFromLog(session.level, session.seed, log, world.now, { base: session.base });
 }

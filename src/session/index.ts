@@ -96,6 +96,7 @@ export { createPacer, type Pacer, type PacerHost } from './pacer.ts';
 export { runScript, sessionToScriptTarget, worldToScriptTarget } from './play-script.ts';
 export {
   FIRST_RECORDED_RULES_VERSION,
+  findLogEntry,
   fullLog,
   listRunSegments,
   saveToRecordedRun,

@@ -1,5 +1,6 @@
-import { simVersion } from '#domain';
-import type { RecordedRun, RunSegment, SaveFile, Session } from './session-types.ts';
+import { type DomainEvent, simVersion } from '#domain';
+import { eventsSinceRunStart } from '#domain/selectors';
+import type { RecordedRun, RunSegment, RunStateAtMigration, SaveFile, Session } from './session-types.ts';
 
 /**
  * The oldest rules under which classes, exams and SCORM packages recorded runs. Their logs may lack a
@@ -12,12 +13,27 @@ type RunSource = Pick<SaveFile, 'base' | 'log' | 'at' | 'hash' | 'simVersion'>;
 function joinLogs({ base, log }: Pick<RunSource, 'base' | 'log'>): RecordedRun['entries'] {
   const before = base?.history?.entries;
   if (before === undefined) return log;
-  return [...before, ...log.map((entry) => ({ ...entry, seq: before.length + entry.seq }))];
+  // Up to rules version 12, the numbering restarted after a migration.
+  return [...before, ...log.map((entry, index) => ({ ...entry, seq: before.length + index + 1 }))];
+}
+
+/**
+ * Counts the commands that a run logged before its latest migration. The session's log continues their
+ * numbering, because the world still refers to them by `seq`.
+ */
+export function countEarlierCommands(base: RunStateAtMigration | null): number {
+  if (base === null) return 0;
+  const isLogged = ({ type }: DomainEvent) => type === 'command.accepted' || type === 'command.refused';
+  return base.history?.entries.length ?? eventsSinceRunStart(base.world.events).filter(isLogged).length;
 }
 
 /** The session's log, preceded by the entries made under earlier rules. */
 export const fullLog = (session: Session): RecordedRun['entries'] =>
   joinLogs({ base: session.base, log: session.log() });
+
+/** Returns the command with this number, even if it was logged under earlier rules. */
+export const findLogEntry = (session: Session, seq: number): RecordedRun['entries'][number] | undefined =>
+  fullLog(session).find((entry) => entry.seq === seq);
 
 export function listRunSegments({
   earlier = [],

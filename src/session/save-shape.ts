@@ -62,12 +62,16 @@ export function findSaveShapeError(value: unknown): SaveError | null {
 
 function logError(save: SaveFile): SaveError | null {
   let previousAt = 0;
+  let previousSeq = 0;
   for (const [index, entry] of (save.log as readonly unknown[]).entries()) {
     const path = `log[${index}]`;
     if (!isRecord(entry)) return malformed(path, 'a log entry');
     const error = fieldError(entry, entryFields, `${path}.`);
     if (error !== null) return error;
-    if (entry.seq !== index + 1) return malformed(`${path}.seq`, String(index + 1));
+    // The log of a migrated run continues the numbering of the earlier commands.
+    const seq = index === 0 && save.base ? Number(entry.seq) : previousSeq + 1;
+    if (entry.seq !== seq) return malformed(`${path}.seq`, String(seq));
+    previousSeq = seq;
     const at = Number(entry.at);
     if (at < previousAt || at > save.at)
       return malformed(`${path}.at`, `a time from ${previousAt} to ${save.at}`);

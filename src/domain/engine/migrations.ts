@@ -66,10 +66,20 @@ function migrateToVersion12(old: OldWorld): OldWorld {
   return { ...migrateScoring(migrateNlb(migrateDatabases(old as unknown as World))) };
 }
 
+/** Version 13 has the handover (ADR 0026). A migrated run has no `handover`, so no weakness counts against it. */
+function migrateToVersion13(old: OldWorld): OldWorld {
+  return old;
+}
+
 /** The rules version and migrations of this build. */
 export const currentRulesMigrationPlan: RulesMigrationPlan = {
   version: simVersion,
-  migrations: { 9: migrateToVersion10, 10: migrateToVersion11, 11: migrateToVersion12 },
+  migrations: {
+    9: migrateToVersion10,
+    10: migrateToVersion11,
+    11: migrateToVersion12,
+    12: migrateToVersion13,
+  },
 };
 
 /** Migrates a world from version `from` to `rules.version`. Returns null if a migration is missing. */

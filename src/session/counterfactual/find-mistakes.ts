@@ -8,6 +8,7 @@ import {
 } from '#domain';
 import { lostUserMs } from '#domain/selectors';
 import { exhaust } from '#kernel';
+import { findLogEntry } from '../recorded-run.ts';
 import { sumLoss } from '../scoring/allowances.ts';
 import { assessConduct } from '../scoring/assess-run.ts';
 import { isTest } from '../scoring/covered-tests.ts';
@@ -98,7 +99,7 @@ class MistakeSearch {
     singles: ReadonlyMap<LogEntry, OmissionReplay>,
     costly: readonly OmissionReplay[],
   ): Mistake {
-    const { command, at } = this.session.log()[seq - 1] as LogEntry;
+    const { command, at } = findLogEntry(this.session, seq) as LogEntry;
     const replay = [...costly, ...singles.values()].find(({ omitted }) => omitted[0]?.seq === seq);
     if (replay !== undefined && this.saving(replay) >= USER_MINUTE)
       return { ...this.toMistake(replay), ...violation };

@@ -1,6 +1,7 @@
 import { type Assessment, listOwnOutages, listUnsafeActs, medalMargins, type UnsafeAct } from '#domain';
 import { countUsersDown, listUndoneObjectiveIds, lostUserMs } from '#domain/selectors';
 import { ms } from '#kernel';
+import { findLogEntry } from '../recorded-run.ts';
 import type { Session } from '../session-types.ts';
 import { sumLoss } from './allowances.ts';
 import { getParAdjustment } from './incident-par.ts';
@@ -21,7 +22,7 @@ function findForbiddenOutage(
   const outage = own.avoidable.find((one) => !one.isOverrun && isBeyondMargin(one));
   if (constraint === undefined || outage === undefined || acts.some(({ seq }) => seq === outage.seq))
     return [];
-  const at = ms(session.log()[outage.seq - 1]?.at ?? 0);
+  const at = ms(findLogEntry(session, outage.seq)?.at ?? 0);
   return [{ rule: 'constraint', subject: '', constraint, seq: outage.seq, at }];
 }
 
@@ -75,7 +76,7 @@ export function assessRun(session: Session): Assessment {
   const { own, unsafeActs } = assessConduct(session);
   const { testsUserMs, avoidable, ...account } = own;
   const damage = [...unsafeActs, ...avoidable.filter(isBeyondMargin)].map(
-    ({ seq }) => session.log()[seq - 1]?.at ?? 0,
+    ({ seq }) => findLogEntry(session, seq)?.at ?? 0,
   );
   const usersDown = countUsersDown(world);
   return {

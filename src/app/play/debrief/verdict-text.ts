@@ -10,7 +10,7 @@ import {
 import { countScoredUsers } from '#domain/selectors';
 import { formatNumber, t, translate } from '#i18n';
 import type { CounterfactualList, Mistake, Session } from '#session';
-import { explainsExcessDowntime, listMailLossCauses, sumLoss } from '#session';
+import { explainsExcessDowntime, findLogEntry, listMailLossCauses, sumLoss } from '#session';
 import { USER_MS_PER_MINUTE } from '../../shell/user-minutes.ts';
 import { formatSimulatedClock } from '../room/clock-text.ts';
 
@@ -151,7 +151,7 @@ export function listAnswers(run: JudgedRun): readonly VerdictAnswer[] {
 }
 
 function aboutCommand({ session, world }: JudgedRun, seq: number, advice: string): Advice {
-  const entry = session.log()[seq - 1];
+  const entry = findLogEntry(session, seq);
   if (entry === undefined) return { text: advice };
   const action = {
     time: formatSimulatedClock(world, entry.at),

@@ -10,6 +10,7 @@ import {
 import { isSwitchOrHub, isWindowsRunning, listTechnicianCallOptions, rows } from '#domain/selectors';
 import { ms } from '#kernel';
 import type { Session } from '#session';
+import { findLogEntry } from '#session';
 import { type ActiveFault, isFaultPresent, listActiveFaults } from '../faults/active-faults.ts';
 import { listFaultComponents } from './fault-causes.ts';
 import { findFaultClues } from './fault-clues.ts';
@@ -136,7 +137,7 @@ function findWorldBefore(run: Session, faultId: string): World {
   const copy = copyOf(run);
   const seq = Number(faultId.split(':').at(-1));
   // A fault from before an upgrade of the rules is no longer in the log.
-  if (run.log()[seq - 1]?.command.type === 'injectFault') copy.takeBack(seq);
+  if (findLogEntry(run, seq)?.command.type === 'injectFault') copy.takeBack(seq);
   else copy.rewindTo(ms(0));
   return worldOf(copy);
 }
