@@ -1,4 +1,4 @@
-// Usage: npm start -- [--port <number>]
+// Usage: npx tsx scripts/start.ts [--port <number>]
 // Opens the game's port, and then builds the game if necessary. Until it is built, browsers see the progress.
 import { localGameUrl, serveGame } from '../src/cli/game-server.ts';
 import { exitCodes, type Output } from '../src/cli/output.ts';

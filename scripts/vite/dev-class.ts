@@ -8,7 +8,7 @@ import { createStdioOutput } from '../../src/cli/stdio.ts';
 
 const HOST = '127.0.0.1';
 
-const { port, clientPort, data } = new Command('npm run dev:class --')
+const { port, clientPort, data } = new Command('npx tsx scripts/vite/dev-class.ts')
   .option('--client-port <number>', 'port to open in the browser', parsePort, 5173)
   .option('--port <number>', 'class server port', parsePort, 8081)
   .option('--data <folder>', 'data folder', '.cache/dev-class')

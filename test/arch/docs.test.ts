@@ -127,6 +127,12 @@ describe('README and docs', () => {
     expect(long).toEqual([]);
   });
 
+  // PowerShell can drop a bare `--`, and only POSIX shells accept a leading `NAME=value`.
+  it('use only command forms that work in every shell', () => {
+    const unportable = /\bnpm [^`\n]* --(?![\w-])|`-- |\b[A-Z_]+=\S+ (?:npm|npx|node) /g;
+    expect(pages.flatMap(({ text }) => text.match(unportable) ?? [])).toEqual([]);
+  });
+
   it('contain valid YAML examples', () => {
     const examples = pages.flatMap(({ path, text }) =>
       [...text.matchAll(/^```yaml\n([\s\S]*?)^```/gm)].map(([, yaml = '']) => ({ path, value: parse(yaml) })),
