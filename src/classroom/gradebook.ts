@@ -2,6 +2,7 @@ import type { AdjustmentRecord } from './adjustment.ts';
 import type { AttemptMistake, AttemptResult } from './attempt-result.ts';
 import type { ClassRecord, GradingPolicy, GradingRule } from './class-record.ts';
 import type { ActivityKind, ActivitySettings, ActivityState } from './course-plan.ts';
+import type { HistoryEntry } from './history.ts';
 
 type Titles = Readonly<Record<string, string>>;
 
@@ -81,8 +82,10 @@ export type GradeStatus = (typeof gradeStatuses)[number];
 /** A trainee's final grade in one activity. */
 export interface Grade {
   readonly status: GradeStatus;
-  /** The override or else the calculated grade, from 0 to 100. Null if there is neither. */
+  /** The override, or else the calculated or kept grade, from 0 to 100. Null if there is none. */
   readonly percent: number | null;
+  /** Present if the grade is the one that was kept when the trainee's work was removed. */
+  readonly isKept?: true;
   /** The trainee's adjustments, oldest first. Absent if there are none. */
   readonly history?: readonly AdjustmentRecord[];
 }
@@ -106,6 +109,8 @@ export interface Gradebook {
   readonly course: ClassRecord;
   readonly activities: readonly CourseActivity[];
   readonly rows: readonly GradebookRow[];
+  /** The removals and policy changes, oldest first. Absent if there are none. */
+  readonly history?: readonly HistoryEntry[];
 }
 
 /** A trainee's view of a course. */

@@ -99,6 +99,18 @@ export {
   isUnfinished,
   selectCountedAttempt,
 } from './grading.ts';
+export {
+  type Authorship,
+  findKeptGrade,
+  gradingSettings,
+  type HistoryActivity,
+  type HistoryEntry,
+  type HistoryRecord,
+  type PolicyChange,
+  type RemovalOptions,
+  type RemovalPreview,
+  removalOptionsSchema,
+} from './history.ts';
 export { LogReplayer } from './log-replayer.ts';
 export {
   type ClassSpeed,

@@ -35,22 +35,26 @@ function getStatusWithoutGrade(
  *
  * @param activity the activity with the trainee's adjustment applied
  * @param history the trainee's adjustments, oldest first
+ * @param kept the grade that was kept when earlier work was removed, which counts until new work matches it
  */
 export function determineGrade(
   activity: CourseActivity,
   cell: GradebookCell | null,
   history: readonly AdjustmentRecord[],
   now: number,
+  kept: number | null = null,
 ): Grade {
   const { override, isExcused } = history.at(-1) ?? {};
-  const percent = override ?? cell?.percent ?? null;
+  const calculated = cell?.percent ?? null;
+  const isKept = override === undefined && kept !== null && (calculated === null || kept > calculated);
+  const percent = override ?? (isKept ? kept : calculated);
   const getStatus = (): GradeStatus => {
     if (getWeight(activity.grading) === 0) return 'ungraded';
     if (isExcused) return 'excused';
     if (override !== undefined) return 'overridden';
     return percent === null ? getStatusWithoutGrade(activity, cell, now) : 'graded';
   };
-  return { status: getStatus(), percent, ...(history.length > 0 && { history }) };
+  return { status: getStatus(), percent, ...(isKept && { isKept }), ...(history.length > 0 && { history }) };
 }
 
 /** Returns the sum of the weighted grades that count, and the sum of their weights. */

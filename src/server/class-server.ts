@@ -23,6 +23,7 @@ import { HostedExamService } from './exam/hosted-exam-service.ts';
 import { loadSigningKey } from './exam/signing.ts';
 import { GuessRateLimiter } from './guess-rate-limiter.ts';
 import { addHealthRoute } from './health.ts';
+import { addHistoryRoutes } from './history/history-routes.ts';
 import { createHttpApp, type HttpOptions } from './http-app.ts';
 import { addClassRoutes, addSeatManagementRoutes } from './instructor-routes.ts';
 import type { LevelProvider } from './level-provider.ts';
@@ -141,6 +142,7 @@ async function addApiRoutes(app: FastifyInstance, services: ServerServices): Pro
       addLevelRoutes(instructor, services);
       addClassRoutes(instructor, services);
       addSeatManagementRoutes(instructor, store);
+      addHistoryRoutes(instructor, services);
       addCourseRoutes(instructor, services);
       addGradingRoutes(instructor, services);
       addRetentionRoutes(instructor, services);

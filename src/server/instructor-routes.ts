@@ -10,7 +10,10 @@ import { canAccess, ownedBy } from './accounts/access-control.ts';
 import { ADMINISTRATOR } from './accounts/instructor-accounts.ts';
 import { toClassRecord, toSeatRecord } from './class-format.ts';
 import { hasParentCourse, listClassIds, type SeatIn } from './class-kinds.ts';
-import { disconnectClass, listActivitySeats } from './course/activity-seats.ts';
+import { disconnectClass } from './course/activity-seats.ts';
+import { getAuthorship } from './history/authorship.ts';
+import { findCourseOf } from './history/history-store.ts';
+import { removeActivity } from './history/remove.ts';
 import { loadLevelOrThrow } from './level-provider.ts';
 import { deriveClassId, draftLab, getOrCreateClass } from './new-class.ts';
 import { type ById, HttpError, parseRequest } from './requests.ts';
@@ -24,10 +27,8 @@ const LIVE_WAIT_MS = 400;
 const MAX_LEVEL_BYTES = 2_000_000;
 
 /** Adds the instructor's routes for managing classes. */
-export function addClassRoutes(
-  app: FastifyInstance,
-  { store, overview, levels, accounts }: ServerServices,
-): void {
+export function addClassRoutes(app: FastifyInstance, services: ServerServices): void {
+  const { store, overview, levels, accounts } = services;
   app.get('/classes', async ({ instructor }) => ({
     classes: (await store.classes())
       .filter((one) => !hasParentCourse(one) && canAccess(instructor, one))
@@ -49,9 +50,14 @@ export function addClassRoutes(
     return toClassRecord(await getOrCreateClass(store, draft));
   });
 
-  app.delete<ById>('/classes/:id', async ({ params }) => {
+  app.delete<ById>('/classes/:id', async ({ params, instructor }) => {
     const found = await store.classBy('id', params.id);
     if (found === null) return {};
+    const course = await findCourseOf(store, found);
+    if (course !== null && found.kind !== 'course') {
+      await removeActivity(store, course, found, await getAuthorship(services, instructor));
+      return {};
+    }
     for (const id of listClassIds(found)) await disconnectClass(store, id);
     await store.removeClass(params.id);
     return {};
@@ -94,15 +100,6 @@ export function addSeatManagementRoutes(app: FastifyInstance, store: ClassStore)
 
   app.post<ById>('/seats/:id/give', async ({ params }) => {
     if (await store.grantSeatRequest(params.id)) await store.database.publish(`line ${params.id} given`);
-    return {};
-  });
-
-  app.delete<ById>('/seats/:id', async ({ params }) => {
-    const linked = await listActivitySeats(store.db, 'trainee', params.id);
-    for (const id of [...linked.map(({ seat }) => seat), params.id]) {
-      await store.database.publish(`line ${id} removed`);
-      await store.removeSeat(id);
-    }
     return {};
   });
 

@@ -37,6 +37,25 @@ async function expectSealedWhileOpen(anna: Page, course: CourseClient): Promise<
   await anna.waitForURL(lab);
 }
 
+/** Voids Anna's grade in the second lab, and restores it from the course's history. */
+async function removeAndRestore(instructor: Page): Promise<void> {
+  const dialog = instructor.getByRole('dialog');
+  await instructor.getByRole('link', { name: /^Dashboard: Lab 2/ }).click();
+  await tabAndPress(button(instructor, 'Remove Anna'));
+  await dialog.getByLabel(/^Void the grade/).check();
+  await expectClean(instructor, 'remove work', 'dialog');
+  await tabAndPress(button(dialog, 'Remove'));
+  await instructor.getByRole('link', { name: 'Course overview' }).click();
+  await button(instructor, /^60%/).waitFor();
+  await tabAndPress(button(instructor, 'Change history'));
+  await dialog.getByText('Work removed, grade voided: 100 points').waitFor();
+  await expectClean(instructor, 'change history', 'dialog');
+  await tabAndPress(button(dialog, /^Restore/));
+  await dialog.getByRole('status').getByText('Restored').waitFor();
+  await instructor.keyboard.press('Escape');
+  await button(instructor, /^70%/).waitFor();
+}
+
 it('a graded case warns before it costs points, and the instructor adjusts and explains the total', {
   timeout: 300_000,
 }, async () => {
@@ -99,5 +118,6 @@ it('a graded case warns before it costs points, and the instructor adjusts and e
   await tabAndPress(anna.locator('.course-total summary'));
   await anna.getByText('Total: 280 ÷ 4 = 70%').waitFor();
   await expectClean(anna, 'total of a trainee');
+  await removeAndRestore(instructor);
   expect([...pageProblems(anna), ...pageProblems(instructor)]).toEqual([]);
 });

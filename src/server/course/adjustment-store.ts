@@ -42,12 +42,14 @@ export class AdjustmentStore {
     return (trainee, activity) => histories.get(`${trainee} ${activity}`) ?? [];
   }
 
+  /** Whether a trainee has an adjustment in any activity. */
+  async exist(trainee: string): Promise<boolean> {
+    const rows = this.db.selectFrom('adjustments').select('n').where('seat', '=', trainee);
+    return (await rows.limit(1).executeTakeFirst()) !== undefined;
+  }
+
   /** Returns the adjustment that is in effect for a trainee in an activity. */
   async current(trainee: string, activity: string): Promise<Adjustment | undefined> {
     return (await this.read('seat', trainee))(trainee, activity).at(-1);
-  }
-
-  async removeActivity(activity: string): Promise<void> {
-    await this.db.deleteFrom('adjustments').where('activity', '=', activity).execute();
   }
 }

@@ -112,12 +112,12 @@ export class CourseRoster {
 
   /**
    * Renames a trainee in the course and its activities. An unused roster entry with the name is replaced.
-   * Returns false if another trainee has joined with the name.
+   * Returns false if another trainee has joined with the name or has an adjustment, such as a grade.
    */
   async rename({ id, classId }: SeatIn<Course>, name: string): Promise<boolean> {
     const key = toNameKey(name);
     const other = (await this.list(classId)).find((one) => one.id !== id && toNameKey(one.name) === key);
-    if (other?.hasJoined) return false;
+    if (other !== undefined && (other.hasJoined || (await this.adjustments.exist(other.id)))) return false;
     if (other !== undefined) await this.store.removeSeat(other.id);
     const { db } = this.store;
     const linked = db.selectFrom('activity_seats').select('seat').where('trainee', '=', id);

@@ -13,6 +13,9 @@ import {
 import { ownedBy } from '../accounts/access-control.ts';
 import { toClassRecord } from '../class-format.ts';
 import { type Course, isCourseSeat, type SeatIn } from '../class-kinds.ts';
+import { getAuthorship } from '../history/authorship.ts';
+import { withRecordedChanges } from '../history/policy-changes.ts';
+import { removeActivity } from '../history/remove.ts';
 import { getTitlesByLanguage } from '../new-class.ts';
 import { type ById, getBearerToken, HttpError, parseRequest } from '../requests.ts';
 import { hashToken } from '../secrets.ts';
@@ -58,8 +61,10 @@ export function addCourseRoutes(app: FastifyInstance, services: ServerServices):
 
   app.get<ById>('/courses/:id/plan', async ({ params }) => exportPlan(store, await courses.get(params.id)));
 
-  app.post<ById>('/courses/:id', async ({ params, body }) => {
-    await courses.update(await getEditable(params.id), parseRequest(courseUpdateSchema, body));
+  app.post<ById>('/courses/:id', async ({ params, body, instructor }) => {
+    await withRecordedChanges(store, params.id, await getAuthorship(services, instructor), async () =>
+      courses.update(await getEditable(params.id), parseRequest(courseUpdateSchema, body)),
+    );
     return {};
   });
 
@@ -85,14 +90,18 @@ export function addCourseRoutes(app: FastifyInstance, services: ServerServices):
     return {};
   });
 
-  app.post<ByActivity>('/courses/:id/activities/:activity', async ({ params, body }) => {
+  app.post<ByActivity>('/courses/:id/activities/:activity', async ({ params, body, instructor }) => {
     const update = parseRequest(activityUpdateSchema, body);
-    await courses.updateActivity(await getEditable(params.id), params.activity, update);
+    await withRecordedChanges(store, params.activity, await getAuthorship(services, instructor), async () =>
+      courses.updateActivity(await getEditable(params.id), params.activity, update),
+    );
     return {};
   });
 
-  app.delete<ByActivity>('/courses/:id/activities/:activity', async ({ params }) => {
-    await courses.removeActivity(await courses.get(params.id), params.activity);
+  app.delete<ByActivity>('/courses/:id/activities/:activity', async ({ params, instructor }) => {
+    const course = await courses.get(params.id);
+    const activity = await courses.getActivity(course, params.activity);
+    await removeActivity(store, course, activity, await getAuthorship(services, instructor));
     return {};
   });
 }

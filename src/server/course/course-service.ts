@@ -14,7 +14,7 @@ import { HttpError } from '../requests.ts';
 import { newId } from '../secrets.ts';
 import { updateActivity, updateClass, updateCourse } from '../store/class-rows.ts';
 import type { ClassStore } from '../store/class-store.ts';
-import { disconnectClass, isUnused } from './activity-seats.ts';
+import { isUnused } from './activity-seats.ts';
 import { AdjustmentStore } from './adjustment-store.ts';
 import { isClosed } from './course-record.ts';
 import { CourseRoster } from './course-roster.ts';
@@ -131,17 +131,6 @@ export class CourseService {
     }
   }
 
-  async removeActivity(course: Course, id: string): Promise<void> {
-    await this.getActivity(course, id);
-    await disconnectClass(this.store, id);
-    await this.store.removeClass(id);
-    await this.adjustments.removeActivity(id);
-    await updateCourse(this.store.db, course.id, ({ activities, current }) => ({
-      activities: without(activities, id),
-      current: current?.id === id ? null : current,
-    }));
-  }
-
   /**
    * Returns the course that mirrors an LMS course, and keeps it from expiring while it is in use. It is its own
    * owner, which limits its teachers to it.
@@ -184,7 +173,8 @@ export class CourseService {
     );
   }
 
-  private async getActivity({ activities }: Course, id: string): Promise<Activity> {
+  /** Returns one of a course's activities, or throws a 404 error. */
+  async getActivity({ activities }: Course, id: string): Promise<Activity> {
     const found = activities.includes(id) ? await this.store.activityById(id) : null;
     if (found === null) throw new HttpError(404, 'noClass');
     return found;

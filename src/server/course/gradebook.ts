@@ -5,14 +5,17 @@ import {
   type CourseProgress,
   computeTotal,
   determineGrade,
+  findKeptGrade,
   type Gradebook,
   type GradebookCell,
   type GradebookRow,
   getCutoff,
+  type HistoryEntry,
 } from '#classroom';
 import { toClassRecord } from '../class-format.ts';
 import type { Activity, AnyClass, Course, Lab, SeatIn } from '../class-kinds.ts';
 import { waitForDesigns } from '../design-wait.ts';
+import { readHistory } from '../history/history-store.ts';
 import { gradeLabWork } from '../lab-grades.ts';
 import type { ServerServices } from '../services.ts';
 import { type ActivitySeat, listActivitySeats } from './activity-seats.ts';
@@ -32,6 +35,7 @@ interface GradebookContext {
   readonly services: ServerServices;
   readonly course: Course | null;
   readonly historyOf: AdjustmentHistories;
+  readonly changes: readonly HistoryEntry[];
   readonly now: number;
 }
 
@@ -48,7 +52,8 @@ export async function buildGradebook(
   const { store, courses, exams } = services;
   const course = record.kind === 'course' ? record : null;
   const historyOf = await courses.adjustments.read('class', record.id);
-  const context = { services, course, historyOf, now: exams.now() };
+  const changes = await readHistory(store.db, record.id);
+  const context = { services, course, historyOf, changes, now: exams.now() };
   const trainees = await courses.roster.list(record.id);
   const columns: Column[] = [];
   for (const activity of changed ?? (await loadActivities(store, record))) {
@@ -62,6 +67,7 @@ export async function buildGradebook(
     course: toClassRecord(record),
     activities: columns.map(({ activity }) => activity),
     rows: trainees.map((trainee) => buildRow(context, trainee, columns)),
+    ...(changes.length > 0 && { history: changes }),
   };
 }
 
@@ -74,7 +80,8 @@ export async function buildCourseProgress(
   const histories = await courses.adjustments.read('seat', id);
   // Earlier entries are the instructor's own record.
   const historyOf: AdjustmentHistories = (...key) => histories(...key).slice(-1);
-  const context = { services, course, historyOf, now: exams.now() };
+  const changes = await readHistory(store.db, course.id);
+  const context = { services, course, historyOf, changes, now: exams.now() };
   const seats = await listActivitySeats(store.db, 'trainee', id);
   const columns = await Promise.all(
     (await loadActivities(store, course)).map((one) =>
@@ -96,15 +103,44 @@ export async function buildCourseProgress(
   };
 }
 
+/** Returns the calculated grade of the trainee who has this seat. It waits until any design has been evaluated. */
+export async function readSeatGrade(
+  services: ServerServices,
+  { id, class: stored }: SeatIn<Activity>,
+  course: Course | null,
+): Promise<number | null> {
+  const { store, courses, exams } = services;
+  const [link = { seat: id, classId: stored.id, trainee: id }] = await listActivitySeats(
+    store.db,
+    'seat',
+    id,
+  );
+  const historyOf = await courses.adjustments.read('seat', link.trainee);
+  const context = { services, course, historyOf, changes: [], now: exams.now() };
+  const others = (await listActivitySeats(store.db, 'trainee', link.trainee)).filter(
+    ({ seat, classId }) => classId === stored.id && seat !== id,
+  );
+  const cells =
+    stored.kind === 'lab'
+      ? await readLabCells(context, stored, describeActivity(stored, course), [link])
+      : (await readColumn(context, stored, [link, ...others])).cells;
+  return cells.get(link.trainee)?.percent ?? null;
+}
+
 function buildRow(
-  { services, course, historyOf, now }: GradebookContext,
+  { services, course, historyOf, changes, now }: GradebookContext,
   trainee: Trainee,
   columns: readonly Column[],
 ): GradebookRow {
   const cells = columns.map((column) => column.cells.get(trainee.id) ?? null);
   const grades = columns.map(({ activity }, index) => {
     const history = historyOf(trainee.id, activity.id);
-    return determineGrade(adjustActivity(activity, history.at(-1), now), cells[index] ?? null, history, now);
+    const kept = findKeptGrade(
+      changes,
+      (one) => one.trainee.id === trainee.id && one.activity.id === activity.id,
+    );
+    const adjusted = adjustActivity(activity, history.at(-1), now);
+    return determineGrade(adjusted, cells[index] ?? null, history, now, kept);
   });
   const code = course === null || course.isLms ? '' : services.courses.roster.personalCodeOf(trainee.id);
   const activities = columns.map(({ activity }) => activity);

@@ -1,6 +1,7 @@
 import type { FastifyInstance } from 'fastify';
-import { ADMINISTRATOR_NAME, adjustmentSchema, gradingUpgradeSchema } from '#classroom';
+import { adjustmentSchema, gradingUpgradeSchema } from '#classroom';
 import { isCourseSeat } from '../class-kinds.ts';
+import { getAuthorship } from '../history/authorship.ts';
 import { type ById, HttpError, parseRequest } from '../requests.ts';
 import type { ServerServices } from '../services.ts';
 import { buildGradebook } from './gradebook.ts';
@@ -12,7 +13,7 @@ interface ByTraineeAndActivity {
 
 /** Adds the instructor's routes for adjusting grades and for switching a course to the current grading rules. */
 export function addGradingRoutes(app: FastifyInstance, services: ServerServices): void {
-  const { store, courses, accounts, exams } = services;
+  const { store, courses } = services;
 
   app.post<ByTraineeAndActivity>('/seats/:id/adjustments/:activity', async ({ params, body, instructor }) => {
     const trainee = await store.seatBy('id', params.id);
@@ -21,8 +22,8 @@ export function addGradingRoutes(app: FastifyInstance, services: ServerServices)
     if (isLms) throw new HttpError(409, 'managedByLms');
     if (!activities.includes(params.activity)) throw new HttpError(404, 'noClass');
     const adjustment = parseRequest(adjustmentSchema, body);
-    const by = (await accounts.list()).find((one) => one.id === instructor)?.name ?? ADMINISTRATOR_NAME;
-    await courses.adjustments.add(id, trainee.id, params.activity, { ...adjustment, at: exams.now(), by });
+    const author = await getAuthorship(services, instructor);
+    await courses.adjustments.add(id, trainee.id, params.activity, { ...adjustment, ...author });
     return {};
   });
 

@@ -1,9 +1,10 @@
 import { isLabSeat, type Lab, type SeatIn } from '../class-kinds.ts';
+import { readKeptGrade } from '../history/history-store.ts';
 import { gradeLabWork } from '../lab-grades.ts';
 import type { ReportedDeskState } from '../store/tables.ts';
 import type { LtiContext } from './lti-context.ts';
 import type { LtiSeat } from './lti-store.ts';
-import { computeLabScore, serializeScore } from './result.ts';
+import { computeLabScore, parseStoredScore, serializeScore } from './result.ts';
 
 type Score = Pick<LtiSeat, 'result' | 'submittedAt'>;
 
@@ -18,10 +19,17 @@ export const isScoreCurrent = ({ seen, state, submittedAt }: LtiSeat): boolean =
 export async function updateScore(context: LtiContext, seat: SeatIn, stored: LtiSeat): Promise<LtiSeat> {
   const score = await (isLabSeat(seat) ? scoreLab(context, seat, stored) : scoreExam(context, seat, stored));
   if (score === null) return stored;
-  const { result, submittedAt } = score;
+  const { submittedAt } = score;
+  const result = withKeptGrade(score.result, await readKeptGrade(context.services.store, seat));
   await context.lti.saveResult(stored.seat, stored.state, result, submittedAt);
   return { ...stored, result, submittedAt, ...(result !== stored.result && { rejections: 0, retryAt: 0 }) };
 }
+
+/** A grade that was kept when the learner's earlier work was removed counts until new work earns more. */
+const withKeptGrade = (result: string, kept: number | null): string =>
+  result === '' || kept === null || parseStoredScore(result).points > kept
+    ? result
+    : serializeScore({ points: kept, progress: 'Completed' });
 
 async function scoreLab({ services }: LtiContext, seat: SeatIn<Lab>, stored: LtiSeat): Promise<Score> {
   const newest = JSON.parse(stored.state) as ReportedDeskState;

@@ -18,6 +18,7 @@ import { insertForSeat } from './insert-for-seat.ts';
 import { fromJson, toJson } from './json.ts';
 import { archiveState, type LogChunk, saveCheckpoints, saveEntries, saveStates } from './log-chunks.ts';
 import { migrate } from './migrate.ts';
+import { getRemovalPrefix, isRemovedKey, purgeRows, REMOVED_KEY_PATTERN } from './removed-rows.ts';
 import { CLASS_TABLES, type ReportedDeskState, SEAT_TABLES } from './tables.ts';
 
 /** The random numbers that determine a candidate's tasks (`seed`) and the order of the answer options (`salt`). */
@@ -86,12 +87,12 @@ export class ClassStore {
 
   async classes(): Promise<readonly AnyClass[]> {
     const rows = await this.db.selectFrom('classes').selectAll().orderBy('created', 'desc').execute();
-    return rows.map(fromClassRow);
+    return rows.filter(({ id }) => !isRemovedKey(id)).map(fromClassRow);
   }
 
   async classBy(column: 'id' | 'pin', value: string, db = this.db): Promise<AnyClass | null> {
     const row = await db.selectFrom('classes').selectAll().where(column, '=', value).executeTakeFirst();
-    return row === undefined ? null : fromClassRow(row);
+    return row === undefined || isRemovedKey(row.id) ? null : fromClassRow(row);
   }
 
   async activityById(id: string): Promise<Activity | null> {
@@ -107,13 +108,20 @@ export class ClassStore {
       .execute();
   }
 
-  /** Deletes a class and, if it is a course, its activities. */
+  /** Deletes a class and, if it is a course, its activities, including anything that was removed from them. */
   async removeClass(id: string): Promise<void> {
     const found = await this.classBy('id', id);
     const ids = found === null ? [id] : listClassIds(found);
     await this.db.transaction().execute(async (db) => {
+      const withHistory = await db
+        .selectFrom('history')
+        .select('class')
+        .distinct()
+        .where('class', 'in', ids)
+        .execute();
       for (const table of CLASS_TABLES) await db.deleteFrom(table).where('class', 'in', ids).execute();
       await db.deleteFrom('classes').where('id', 'in', ids).execute();
+      for (const one of withHistory) await purgeRows(db, getRemovalPrefix(one.class));
     });
   }
 
@@ -123,7 +131,9 @@ export class ClassStore {
     const old = omitActivities(records).filter((one) => getDeletionTime(one) < now);
     if (old.length === 0) return;
     for (const { id } of old) await this.removeClass(id);
-    const labs = (await this.classes()).filter((one) => one.kind === 'lab');
+    // A removed activity needs its level when it is restored.
+    const all = (await this.db.selectFrom('classes').selectAll().execute()).map(fromClassRow);
+    const labs = all.filter((one) => one.kind === 'lab');
     const played = new Set(labs.map(getLevelStorageKey));
     for (const { hash } of await this.db.selectFrom('levels').select('hash').execute())
       if (!played.has(hash)) await this.db.deleteFrom('levels').where('hash', '=', hash).execute();
@@ -200,6 +210,7 @@ export class ClassStore {
     return this.db
       .selectFrom('seats')
       .innerJoin('classes', 'classes.id', 'seats.class')
+      .where('seats.id', 'not like', REMOVED_KEY_PATTERN)
       .select(['seats.id', 'seats.class as classId', 'name', 'seed', 'pin', 'created', 'locked', 'settings']);
   }
 
@@ -242,6 +253,7 @@ export class ClassStore {
     return new Set(rows.map(({ id }) => id));
   }
 
+  /** Deletes a seat permanently and without a record. An instructor's removal is in `history/remove.ts`. */
   async removeSeat(id: string): Promise<void> {
     await this.db.transaction().execute(async (db) => {
       for (const table of SEAT_TABLES) await db.deleteFrom(table).where('seat', '=', id).execute();

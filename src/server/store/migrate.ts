@@ -6,6 +6,7 @@ import { accessControlMigration } from './migrations/003-access-control.ts';
 import { ltiGradesMigration } from './migrations/004-lti-grades.ts';
 import { coursesMigration } from './migrations/005-courses.ts';
 import { gradingMigration } from './migrations/006-grading.ts';
+import { historyMigration } from './migrations/007-history.ts';
 import { StorageError } from './storage-error.ts';
 
 /** SQL statements by migration name. They must work in both SQLite and PostgreSQL. */
@@ -22,6 +23,7 @@ export const MIGRATIONS: Migrations = {
   '004-lti-grades': ltiGradesMigration,
   '005-courses': coursesMigration,
   '006-grading': gradingMigration,
+  '007-history': historyMigration,
 };
 
 const toMigration = (statements: readonly string[]): Migration => ({

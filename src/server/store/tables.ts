@@ -3,6 +3,7 @@ import type {
   AdjustmentRecord,
   AttemptResult,
   ClassSettings,
+  HistoryRecord,
   InstructorCommandBody,
   LogEntry,
   LogUploadMessage,
@@ -62,6 +63,7 @@ export interface Tables {
   attempt_results: OfSeat & { attempt: number; body: Json<AttemptResult> };
   checkpoints: OfSeat & { heard: number; body: Json<ReportedDeskState>; result: Json<AttemptResult> | null };
   adjustments: OfSeat & { activity: string; n: number; body: Json<AdjustmentRecord> };
+  history: { class: string; n: number; body: Json<HistoryRecord> };
 
   exams: { class: string; settings: Json<StoredExamSettings>; paper: Json<ExamSessionContent> };
   exam_seats: OfSeat & {
@@ -122,7 +124,14 @@ export const SEAT_TABLES = [
 ] as const;
 
 /** Tables that have a `class` column. */
-export const CLASS_TABLES = [...SEAT_TABLES, 'orders', 'exam_withdrawn', 'exams', 'seats'] as const;
+export const CLASS_TABLES = [
+  ...SEAT_TABLES,
+  'orders',
+  'history',
+  'exam_withdrawn',
+  'exams',
+  'seats',
+] as const;
 
 /** Every table that belongs in a backup. A PostgreSQL database may also hold other applications' tables. */
 export const DATA_TABLES: readonly (keyof Tables)[] = [

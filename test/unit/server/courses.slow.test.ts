@@ -364,7 +364,9 @@ describe('deletion', () => {
     const anna = await join('Anna');
     await playAttempt(anna, 1, true);
     await server.trainer.request('DELETE', `trainer/seats/${(await anna.progress()).trainee.id}`);
-    expect(await countRows()).toBe(empty);
+    await server.trainer.request('POST', `trainer/classes/${course.record.id}/history/1/purge`, {});
+    // Only the history entry remains.
+    expect(await countRows()).toBe(empty + 1);
     await server.trainer.request('DELETE', `trainer/classes/${course.record.id}`);
     expect(await countRows()).toBe(0);
   });

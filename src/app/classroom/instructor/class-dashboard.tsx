@@ -10,6 +10,7 @@ import { ClassDesigns } from './class-designs.ts';
 import { ClassHeader } from './class-header.tsx';
 import { ClassToolbar } from './class-toolbar.tsx';
 import { DeskTable } from './desk-table.tsx';
+import { HistoryButton } from './history/history-dialog.tsx';
 import type { ClassSnapshot } from './use-class.ts';
 
 /** Shows the desk table and the controls for the selected desks or the whole class. */
@@ -45,7 +46,7 @@ export function ClassDashboard({
           <DeskTable snapshot={snapshot} chosen={chosen} onChoose={setChosen} />
         )}
         {isChallenge && <ClassDesigns snapshot={snapshot} nameOf={({ name }) => name} />}
-        <p className="class-quiet">
+        <div className="class-tools">
           <LinkButton
             size="small"
             href={hrefOf({
@@ -56,7 +57,8 @@ export function ClassDashboard({
           >
             {t(parent ? 'course.overview' : 'desk.back')}
           </LinkButton>
-        </p>
+          <HistoryButton classId={snapshot.class.id} />
+        </div>
       </main>
     </div>
   );

@@ -1,12 +1,11 @@
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import { type DeskOverview, getLevelStorageKey, sortDesksByUrgency } from '#classroom';
+import { getLevelStorageKey, sortDesksByUrgency } from '#classroom';
 import { Card } from '../../shell/controls/card.tsx';
-import { ConfirmDialog } from '../../shell/controls/dialog.tsx';
 import { ChoiceInput } from '../../shell/controls/input.tsx';
 import { AttemptsDialog } from './attempts-dialog.tsx';
 import { DeskTableRow } from './desk-table-row.tsx';
-import { useInstructorApi } from './instructor-api.ts';
+import { RemoveSeatDialog } from './history/remove-seat-dialog.tsx';
 import { useObjectiveTitles } from './objective-titles.ts';
 import type { ClassSnapshot } from './use-class.ts';
 
@@ -75,24 +74,9 @@ export function DeskTable(props: {
       {dialog?.kind === 'attempts' && selected && (
         <AttemptsDialog classId={snapshot.class.id} desk={selected} onClose={close} />
       )}
-      {dialog?.kind === 'remove' && selected && <RemoveDialog desk={selected} onClose={close} />}
+      {dialog?.kind === 'remove' && selected && (
+        <RemoveSeatDialog seat={selected} body={t('desk.removeBody')} onClose={close} />
+      )}
     </Card>
-  );
-}
-
-function RemoveDialog({ desk, onClose }: { readonly desk: DeskOverview; readonly onClose: () => void }) {
-  const { t } = useTranslation('class');
-  const api = useInstructorApi();
-  return (
-    <ConfirmDialog
-      title={t('desk.removeTitle', { name: desk.name })}
-      body={t('desk.removeBody')}
-      confirm={t('desk.remove')}
-      onConfirm={() => {
-        onClose();
-        void api('DELETE', `seats/${desk.id}`);
-      }}
-      onCancel={onClose}
-    />
   );
 }

@@ -12,8 +12,8 @@ export function ActivityResult(props: {
 }) {
   const { t } = useTranslation('courses');
   const { activity, cell } = props;
-  const override = props.grade?.history?.at(-1)?.override;
-  if (override !== undefined) return <span className="course-result">{formatPoints(override)}</span>;
+  const given = props.grade?.isKept ? props.grade.percent : props.grade?.history?.at(-1)?.override;
+  if (given != null) return <span className="course-result">{formatPoints(given)}</span>;
   if (typeof cell?.exam === 'object')
     return (
       <span className="course-result">

@@ -52,11 +52,12 @@ export function listGradeNotes(
   grade: Grade | undefined,
 ): readonly string[] {
   const adjustment: Adjustment = grade?.history?.at(-1) ?? {};
-  const counted =
-    kind === 'lab' && cell !== null && adjustment.override === undefined && getCountedAttempt(cell);
+  const isCalculated = adjustment.override === undefined && !grade?.isKept;
+  const counted = kind === 'lab' && cell !== null && isCalculated && getCountedAttempt(cell);
   return [
     counted && t(hasPassed(cell) ? 'courses:status.passed' : 'courses:status.failed'),
     counted && counted.ending !== undefined && t(`grading:ending.${counted.ending}`),
+    grade?.isKept && t('grading:kept'),
     grade?.status === 'missing' && t('grading:countsAsZero'),
     ...listAdjustmentTexts(adjustment),
   ].filter((text) => typeof text === 'string');

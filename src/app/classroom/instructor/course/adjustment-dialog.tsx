@@ -14,6 +14,8 @@ import { formatDateTime, type NamedActivity } from '../../trainee/activity-text.
 import { describeAdjustment, formatPoints } from '../../trainee/grade-text.ts';
 import { formatDateTimeInput } from '../exam/date-time-input.ts';
 import { ApiFormDialog } from '../form-controls.tsx';
+import { useHistory } from '../history/history-dialog.tsx';
+import { describeChange, listFollowUps } from '../history/history-text.ts';
 import type { SendChange } from '../instructor-api.ts';
 
 function readAdjustment(form: FormData): Adjustment {
@@ -111,13 +113,25 @@ export function AdjustmentDialog(props: {
         autoComplete="off"
         defaultValue={current.reason}
       />
-      <History history={history} />
+      <History history={history} trainee={row.id} activity={activity.id} />
     </ApiFormDialog>
   );
 }
 
-function History({ history }: { readonly history: readonly AdjustmentRecord[] }) {
+/** Lists a trainee's adjustments in an activity, and any removals of their work in it. */
+function History(props: {
+  readonly history: readonly AdjustmentRecord[];
+  readonly trainee: string;
+  readonly activity: string;
+}) {
   const { t } = useTranslation('grading');
+  const removals = useHistory(props.activity).data?.history.filter(
+    ({ trainee }) => trainee?.id === props.trainee,
+  );
+  const history: readonly (Pick<AdjustmentRecord, 'at' | 'by' | 'reason'> & { text: string })[] = [
+    ...props.history.map((one) => ({ ...one, text: describeAdjustment(one) })),
+    ...(removals ?? []).flatMap((one) => [{ ...one, text: describeChange(one) }, ...listFollowUps(one)]),
+  ].toSorted((a, b) => a.at - b.at);
   if (history.length === 0) return null;
   return (
     <section className="adjustment-history" aria-label={t('adjust.history')}>
@@ -126,7 +140,7 @@ function History({ history }: { readonly history: readonly AdjustmentRecord[] })
         {history.toReversed().map((record, index) => (
           // biome-ignore lint/suspicious/noArrayIndexKey: entries have no ID, and their list has no state
           <li key={index}>
-            {describeAdjustment(record)}
+            {record.text}
             {record.reason !== undefined && <> ({record.reason})</>}
             <small className="class-quiet">
               {formatDateTime(record.at)} · {record.by}

@@ -1,7 +1,15 @@
-import { type GradebookRow, getCountedWeight, getWeight, hasPassed, isCounted } from '#classroom';
+import {
+  type GradebookRow,
+  getCountedWeight,
+  getWeight,
+  type HistoryEntry,
+  hasPassed,
+  isCounted,
+} from '#classroom';
 import { t } from '#i18n';
 import type { NamedActivity } from '../../trainee/activity-text.ts';
 import { describeAdjustment, formatYesNo } from '../../trainee/grade-text.ts';
+import { describeChange, formatActivityTitle, listFollowUps } from '../history/history-text.ts';
 import type { Table } from '../spreadsheet/table.ts';
 
 const CALCULATION_COLUMNS = [
@@ -43,7 +51,7 @@ export function buildCalculationTable(
     return [
       name,
       activity.name,
-      t(`grading:status.${grade.status}`),
+      t(`grading:status.${grade.isKept && isCounted(grade) ? 'kept' : grade.status}`),
       percent ?? '',
       getWeight(activity.grading),
       weight,
@@ -57,10 +65,11 @@ export function buildCalculationTable(
   return [formatHeader(CALCULATION_COLUMNS), ...lines];
 }
 
-/** Returns one row for each change that an instructor made to a trainee's adjustments. */
+/** Returns one row for each adjustment, removal and change to the grading policy. */
 export function buildHistoryTable(
   activities: readonly NamedActivity[],
   rows: readonly GradebookRow[],
+  changes: readonly HistoryEntry[] = [],
 ): Table {
   const lines = listGrades(activities, rows).flatMap(({ name, activity, grade: { history = [] } }) =>
     history.map((one) => [
@@ -72,5 +81,15 @@ export function buildHistoryTable(
       one.reason ?? '',
     ]),
   );
-  return [formatHeader(HISTORY_COLUMNS), ...lines];
+  const changeLines = changes.flatMap((entry) => {
+    const { trainee, activity, reason = '' } = entry;
+    const title =
+      activity && (activities.find(({ id }) => id === activity.id)?.name ?? formatActivityTitle(activity));
+    const subject = [trainee?.name ?? '', title ?? ''];
+    return [
+      [...subject, new Date(entry.at), entry.by, describeChange(entry), reason],
+      ...listFollowUps(entry).map(({ at, by, text }) => [...subject, new Date(at), by, text, '']),
+    ];
+  });
+  return [formatHeader(HISTORY_COLUMNS), ...lines, ...changeLines];
 }

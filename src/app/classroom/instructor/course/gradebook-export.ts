@@ -18,7 +18,7 @@ import { formatDiagnosisGrade } from '../diagnosis-text.ts';
 import type { CellValue, Table } from '../spreadsheet/table.ts';
 import { buildCalculationTable, buildHistoryTable } from './calculation-export.ts';
 
-type Results = Pick<Gradebook, 'activities' | 'rows'>;
+type Results = Pick<Gradebook, 'activities' | 'rows' | 'history'>;
 
 const ATTEMPT_COLUMNS = [
   'name',
@@ -164,7 +164,8 @@ export const gradebookTables = {
   attempts: buildAttemptTable,
   calculation: ({ activities, rows }: Results) =>
     buildCalculationTable(withNames(activities), sortByName(rows)),
-  history: ({ activities, rows }: Results) => buildHistoryTable(withNames(activities), sortByName(rows)),
+  history: ({ activities, rows, history }: Results) =>
+    buildHistoryTable(withNames(activities), sortByName(rows), history),
 } as const;
 
 export type GradebookTableName = keyof typeof gradebookTables;

@@ -3,6 +3,7 @@ import { type Gradebook, gradingRules } from '#classroom';
 import { ActionButton } from '../../../shell/controls/button.tsx';
 import { SelectField } from '../../../shell/controls/field.tsx';
 import { download, downloadText } from '../../../shell/download.ts';
+import { HistoryButton } from '../history/history-dialog.tsx';
 import type { SendChange } from '../instructor-api.ts';
 import { formatCsv } from '../spreadsheet/csv.ts';
 import { createGradebookWorkbook, gradebookTableNames, gradebookTables } from './gradebook-export.ts';
@@ -61,6 +62,7 @@ export function GradebookSection({
             {t(`export.${name}`)}
           </ActionButton>
         ))}
+        <HistoryButton classId={id} />
       </div>
       <GradebookTable activities={gradebook.activities} rows={gradebook.rows} send={send} />
       <p className="class-quiet">{t(course?.gradingVersion === 2 ? about : 'gradebook.totalHint')}</p>

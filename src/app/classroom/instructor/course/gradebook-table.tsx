@@ -65,7 +65,7 @@ export const GradebookTable = memo(function GradebookTable({ activities, rows, s
       {removing !== null && (
         <ConfirmDialog
           title={t('class:desk.removeTitle', { name: removing.name })}
-          body={t('gradebook.removeBody')}
+          body={t(removing.code === '' ? 'gradebook.removeLmsBody' : 'gradebook.removeBody')}
           confirm={t('remove')}
           onConfirm={() => {
             setRemoving(null);

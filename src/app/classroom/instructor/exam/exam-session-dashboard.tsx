@@ -7,12 +7,13 @@ import { ApiErrorNotice } from '../../../platform/api/api-error-notice.tsx';
 import { hrefOf } from '../../../platform/routes/route.ts';
 import { LinkButton } from '../../../shell/controls/button.tsx';
 import { Card } from '../../../shell/controls/card.tsx';
-import { ConfirmDialog } from '../../../shell/controls/dialog.tsx';
 import { LoadingScreen } from '../../../shell/loading-screen.tsx';
 import { formatDateTime } from '../../trainee/activity-text.ts';
 import { AdmissionControls } from '../admission.tsx';
 import { JoinDetailsHeader } from '../class-header.tsx';
 import { ClassUnavailablePage } from '../class-unavailable-page.tsx';
+import { HistoryButton } from '../history/history-dialog.tsx';
+import { RemoveSeatDialog } from '../history/remove-seat-dialog.tsx';
 import { AppealList } from './appeals.tsx';
 import { CandidateTableRow } from './candidate-table-row.tsx';
 import { hrefOfExamPage, useExamSubpage } from './exam-subpage.ts';
@@ -81,7 +82,7 @@ export function ExamSessionDashboard({ classId }: { readonly classId: string }) 
         )}
         {overview.appeals.length > 0 && <AppealList classId={classId} overview={overview} act={act} />}
         {overview.session.announcements.length > 0 && <SentAnnouncements overview={overview} />}
-        <p className="class-quiet">
+        <div className="class-tools">
           <LinkButton
             size="small"
             href={hrefOf({
@@ -92,7 +93,8 @@ export function ExamSessionDashboard({ classId }: { readonly classId: string }) 
           >
             {t(course ? 'exam-session:course.back' : 'desk.back')}
           </LinkButton>
-        </p>
+          <HistoryButton classId={classId} />
+        </div>
       </main>
     </div>
   );
@@ -212,16 +214,7 @@ function Candidates(props: {
         />
       )}
       {dialog?.what === 'remove' && (
-        <ConfirmDialog
-          title={t('desk.removeTitle', { name: dialog.of.name })}
-          body={t('exam.removeBody')}
-          confirm={t('desk.remove')}
-          onCancel={close}
-          onConfirm={() => {
-            close();
-            act(`seats/${dialog.of.id}`, undefined, 'DELETE');
-          }}
-        />
+        <RemoveSeatDialog seat={dialog.of} body={t('exam.removeBody')} onClose={close} />
       )}
     </Card>
   );

@@ -1,0 +1,120 @@
+import { useRef, useState } from 'react';
+import { useTranslation } from 'react-i18next';
+import { z } from 'zod/mini';
+import type { HistoryEntry } from '#classroom';
+import { ApiErrorNotice } from '../../../platform/api/api-error-notice.tsx';
+import { ActionButton } from '../../../shell/controls/button.tsx';
+import { Card } from '../../../shell/controls/card.tsx';
+import { ConfirmDialog, DialogCloseActions, ModalDialog } from '../../../shell/controls/dialog.tsx';
+import { RowButton } from '../../trainee/activity-item.tsx';
+import { formatDateTime } from '../../trainee/activity-text.ts';
+import { useChanges, useInstructorQuery } from '../instructor-api.ts';
+import { describeChange, describeSubject, listFollowUps } from './history-text.ts';
+
+const POLL_MS = 5000;
+
+const entrySchema = z.object({ n: z.number(), kind: z.string(), at: z.number(), by: z.string() });
+const historySchema = z.object({
+  history: z.array(z.custom<HistoryEntry>((value) => entrySchema.safeParse(value).success)),
+});
+
+/** Loads the removals and policy changes in a course, or in one class or activity. */
+export const useHistory = (classId: string) =>
+  useInstructorQuery(`classes/${classId}/history`, historySchema, POLL_MS);
+
+/** Opens the history of a course, class or exam session, in which a removal can be undone. */
+export function HistoryButton({ classId }: { readonly classId: string }) {
+  const { t } = useTranslation('grading');
+  const [isOpen, setOpen] = useState(false);
+  return (
+    <>
+      <ActionButton size="small" onPress={() => setOpen(true)}>
+        {t('history.title')}
+      </ActionButton>
+      {isOpen && <HistoryDialog classId={classId} onClose={() => setOpen(false)} />}
+    </>
+  );
+}
+
+type Action = 'restore' | 'purge';
+
+function HistoryDialog({ classId, onClose }: { readonly classId: string; readonly onClose: () => void }) {
+  const { t } = useTranslation(['grading', 'app']);
+  const { data, problem, refresh } = useHistory(classId);
+  const [send, failure] = useChanges(refresh);
+  const [purging, setPurging] = useState<HistoryEntry | null>(null);
+  const [done, setDone] = useState('');
+  const status = useRef<HTMLParagraphElement>(null);
+  const run = async (action: Action, entry: HistoryEntry) => {
+    setPurging(null);
+    const { ok } = await send('POST', `classes/${classId}/history/${entry.n}/${action}`, {});
+    setDone(ok ? `${describeSubject(entry)}: ${t(`history.${action}d`)}` : '');
+    // The button that had the focus no longer exists.
+    if (ok) status.current?.focus();
+  };
+  return (
+    <ModalDialog title={t('history.title')} size="wide" onClose={onClose}>
+      <p className="class-quiet">{t('history.lead')}</p>
+      <ApiErrorNotice problem={failure ?? problem} />
+      <p ref={status} role="status" tabIndex={-1}>
+        {data === undefined && problem === null ? t('app:shell.loading') : done}
+      </p>
+      {data?.history.length === 0 && <p>{t('history.none')}</p>}
+      <ul className="class-list">
+        {data?.history.toReversed().map((entry) => (
+          <HistoryItem
+            key={entry.n}
+            entry={entry}
+            onAction={(action) => (action === 'purge' ? setPurging(entry) : void run(action, entry))}
+          />
+        ))}
+      </ul>
+      <DialogCloseActions onClose={onClose} />
+      {purging !== null && (
+        <ConfirmDialog
+          title={t('history.purgeTitle', { subject: describeSubject(purging) })}
+          body={t('history.purgeBody')}
+          confirm={t('history.purge')}
+          onConfirm={() => void run('purge', purging)}
+          onCancel={() => setPurging(null)}
+        />
+      )}
+    </ModalDialog>
+  );
+}
+
+function HistoryItem(props: { readonly entry: HistoryEntry; readonly onAction: (action: Action) => void }) {
+  const { t } = useTranslation('grading');
+  const { entry, onAction } = props;
+  const subject = describeSubject(entry);
+  return (
+    <Card as="li">
+      <div className="history-entry">
+        {subject !== '' && <strong>{subject}</strong>}
+        <p>
+          {describeChange(entry)}
+          {entry.reason !== undefined && <> ({entry.reason})</>}
+        </p>
+        <p className="class-quiet">
+          {formatDateTime(entry.at)} · {entry.by}
+        </p>
+        {listFollowUps(entry).map(({ text, at, by }) => (
+          <p key={text} className="class-quiet">
+            {text}: {formatDateTime(at)} · {by}
+          </p>
+        ))}
+      </div>
+      {entry.canRestore && (
+        <div className="app-row">
+          <RowButton label={t('history.restore')} subject={subject} onClick={() => onAction('restore')} />
+          <RowButton
+            label={t('history.purge')}
+            subject={subject}
+            kind="quiet"
+            onClick={() => onAction('purge')}
+          />
+        </div>
+      )}
+    </Card>
+  );
+}

@@ -1,0 +1,63 @@
+import { useId } from 'react';
+import { useTranslation } from 'react-i18next';
+import { z } from 'zod/mini';
+import { MAX_TEXT_LENGTH, type RemovalPreview } from '#classroom';
+import { ApiErrorNotice } from '../../../platform/api/api-error-notice.tsx';
+import { type ResponseSchema, useApiQuery } from '../../../platform/api/use-api-query.ts';
+import { RadioGroupField } from '../../../shell/controls/choice.tsx';
+import { InputField } from '../../../shell/controls/field.tsx';
+import { readText } from '../../../shell/controls/form.tsx';
+import { formatPoints } from '../../trainee/grade-text.ts';
+import { ApiFormDialog } from '../form-controls.tsx';
+import { useInstructorApi } from '../instructor-api.ts';
+
+const GRADE_CHOICES = ['keep', 'void'] as const;
+
+const previewSchema: ResponseSchema<RemovalPreview> = z.object({
+  percent: z.nullable(z.number()),
+  canKeepGrade: z.boolean(),
+});
+
+/** Removes a trainee from a lab, quiz or exam, and asks what happens to their grade. */
+export function RemoveSeatDialog(props: {
+  readonly seat: { readonly id: string; readonly name: string };
+  /** Describes what is removed. */
+  readonly body: string;
+  readonly onClose: () => void;
+}) {
+  const { t } = useTranslation(['grading', 'class']);
+  const api = useInstructorApi();
+  const path = `seats/${props.seat.id}`;
+  // The ID keeps an earlier dialog's grade from being shown.
+  const { data, problem } = useApiQuery([path, useId()], () => api('GET', `${path}/removal`), previewSchema);
+  const remove = (form: FormData) => {
+    const reason = readText(form, 'reason')?.trim();
+    const query = new URLSearchParams({
+      grade: readText(form, 'grade') ?? 'keep',
+      ...(reason && { reason }),
+    });
+    return api('DELETE', `${path}?${query}`);
+  };
+  return (
+    <ApiFormDialog
+      title={t('class:desk.removeTitle', { name: props.seat.name })}
+      submitLabel={t('class:desk.remove')}
+      isSubmitDisabled={data === undefined}
+      onSubmit={remove}
+      onClose={props.onClose}
+    >
+      <p className="app-text">
+        {props.body} {data?.canKeepGrade && t('remove.startsAgain')} {t('remove.undo')}
+      </p>
+      <ApiErrorNotice problem={problem} />
+      {data?.canKeepGrade && data.percent !== null && (
+        <RadioGroupField
+          name="grade"
+          label={t('remove.grade', { points: formatPoints(data.percent) })}
+          options={GRADE_CHOICES.map((id) => ({ id, label: t(`remove.${id}`) }))}
+        />
+      )}
+      <InputField label={t('remove.reason')} name="reason" maxLength={MAX_TEXT_LENGTH} autoComplete="off" />
+    </ApiFormDialog>
+  );
+}

@@ -1,0 +1,107 @@
+import { z } from 'zod/mini';
+import type { GradingRule } from './class-record.ts';
+import { createTextLineSchema, MAX_TEXT_LENGTH } from './fields.ts';
+import type { CourseActivity } from './gradebook.ts';
+
+/** Validates the query of a request to remove a seat. A grade is voided only on request. */
+export const removalOptionsSchema = z.object({
+  grade: z._default(z.enum(['keep', 'void']), 'keep'),
+  reason: z.optional(createTextLineSchema(MAX_TEXT_LENGTH)),
+});
+export type RemovalOptions = z.infer<typeof removalOptionsSchema>;
+
+/** The grade that is at stake if a seat in a lab, quiz or exam is removed. */
+export interface RemovalPreview {
+  /** The calculated grade from 0 to 100, or null if there is none yet. */
+  readonly percent: number | null;
+  /** Whether the trainee stays in a course or an LMS, where a grade can outlast their seat. */
+  readonly canKeepGrade: boolean;
+}
+
+/** The history stores names, because a removed activity or trainee cannot be looked up. */
+export type HistoryActivity = Pick<CourseActivity, 'id' | 'kind' | 'levelId' | 'titles'>;
+
+interface HistoryTrainee {
+  readonly id: string;
+  readonly name: string;
+}
+
+/** The removal of a trainee's work in one activity, of a trainee from a course, or of an activity. */
+export type Removal =
+  | {
+      readonly kind: 'workRemoved';
+      readonly trainee: HistoryTrainee;
+      readonly activity: HistoryActivity;
+      readonly seat: string;
+      /** The grade at the time of the removal. */
+      readonly percent: number | null;
+      /** Absent if there was no grade to keep. */
+      readonly grade?: 'kept' | 'voided' | undefined;
+    }
+  | { readonly kind: 'traineeRemoved'; readonly trainee: HistoryTrainee; readonly activity?: never }
+  | {
+      readonly kind: 'activityRemoved';
+      readonly trainee?: never;
+      readonly activity: HistoryActivity;
+      readonly position: number;
+    };
+
+/** The settings of an activity that can change the grades that trainees already have. */
+export const gradingSettings = ['weight', 'dueAt', 'attemptLimit'] as const;
+
+/** A change to the way in which stored work is graded. Null means that the setting has no value. */
+export type PolicyChange = { readonly trainee?: never } & (
+  | {
+      readonly kind: 'ruleChanged';
+      readonly activity?: never;
+      readonly from: GradingRule;
+      readonly to: GradingRule;
+    }
+  | {
+      readonly kind: 'settingChanged';
+      readonly activity: HistoryActivity;
+      readonly setting: (typeof gradingSettings)[number];
+      readonly from: number | null;
+      readonly to: number | null;
+    }
+);
+
+/** Identifies who made a change, and when. */
+export interface Authorship {
+  /** The wall-clock time in ms. */
+  readonly at: number;
+  /** The instructor's user name. */
+  readonly by: string;
+}
+
+export type HistoryRecord = (Removal | PolicyChange) &
+  Authorship & {
+    readonly reason?: string | undefined;
+    /** Present if the removal was undone. */
+    readonly restored?: Authorship;
+    /** Present if the removed data was deleted permanently. */
+    readonly purged?: Authorship;
+  };
+
+/** An entry in the history of a course, class or exam session. */
+export type HistoryEntry = HistoryRecord & {
+  /** The entry's number, which starts at 1 in each class. */
+  readonly n: number;
+  /** Whether the server still has the removed data. */
+  readonly canRestore: boolean;
+};
+
+type RemovedWork = Extract<Removal, { kind: 'workRemoved' }>;
+
+/** Returns the best grade that was kept when the matching work was removed, or null if there is none. */
+export function findKeptGrade(
+  history: readonly HistoryRecord[],
+  matches: (removal: RemovedWork) => boolean,
+): number | null {
+  const kept = history.flatMap((one) =>
+    one.kind === 'workRemoved' && one.grade === 'kept' && one.restored === undefined && matches(one)
+      ? (one.percent ?? [])
+      : [],
+  );
+  return kept.length === 0 ? null : Math.max(...kept);
+}

@@ -1,0 +1,103 @@
+import type { Authorship, HistoryRecord, RemovalOptions, RemovalPreview } from '#classroom';
+import type { Activity, Course, SeatIn } from '../class-kinds.ts';
+import { listActivitySeats } from '../course/activity-seats.ts';
+import { readSeatGrade } from '../course/gradebook.ts';
+import type { ServerServices } from '../services.ts';
+import { updateCourse } from '../store/class-rows.ts';
+import type { ClassStore } from '../store/class-store.ts';
+import type { Queries } from '../store/database.ts';
+import { getRemovalPrefix, hideActivity, hideSeats } from '../store/removed-rows.ts';
+import {
+  appendHistory,
+  findCourseOf,
+  findHistoryId,
+  lockHistory,
+  toHistoryActivity,
+} from './history-store.ts';
+
+/** Returns the grade that is at stake if a seat in an activity is removed. */
+export async function previewRemoval(
+  services: ServerServices,
+  seat: SeatIn<Activity>,
+): Promise<RemovalPreview> {
+  const { store } = services;
+  const course = await findCourseOf(store, seat.class);
+  const ltiSeat = store.db.selectFrom('lti_seats').select('seat').where('seat', '=', seat.id);
+  return {
+    percent: await readSeatGrade(services, seat, course),
+    canKeepGrade: course !== null || (await ltiSeat.executeTakeFirst()) !== undefined,
+  };
+}
+
+/** Removes a trainee's work in one activity, or a trainee from a whole course, so that it can be restored. */
+export async function removeSeat(
+  services: ServerServices,
+  seat: SeatIn,
+  { grade, reason }: RemovalOptions,
+  author: Authorship,
+): Promise<void> {
+  const { store } = services;
+  const { id, name, class: parent } = seat;
+  const linked = await listActivitySeats(store.db, 'trainee', id);
+  const ids = [id, ...linked.map((link) => link.seat)];
+  const describe = async (): Promise<HistoryRecord> => {
+    if (parent.kind === 'course') return { kind: 'traineeRemoved', trainee: { id, name }, reason, ...author };
+    const [link] = await listActivitySeats(store.db, 'seat', id);
+    const { percent, canKeepGrade } = await previewRemoval(services, { ...seat, class: parent });
+    return {
+      kind: 'workRemoved',
+      trainee: { id: link?.trainee ?? id, name },
+      activity: toHistoryActivity(parent),
+      seat: id,
+      percent,
+      ...(canKeepGrade && percent !== null && { grade: grade === 'keep' ? 'kept' : 'voided' }),
+      reason,
+      ...author,
+    };
+  };
+  const [historyId, record] = [await findHistoryId(store, parent), await describe()];
+  await store.db.transaction().execute(async (db) => {
+    await lockHistory(db, historyId);
+    if (!(await exists(db, 'seats', id))) return;
+    await hideSeats(db, getRemovalPrefix(historyId, await appendHistory(db, historyId, record)), ids);
+  });
+  await disconnect(store, ids);
+}
+
+/** Removes an activity from its course, so that it can be restored. */
+export async function removeActivity(
+  store: ClassStore,
+  course: Course,
+  activity: Activity,
+  author: Authorship,
+): Promise<void> {
+  const { id } = activity;
+  const position = course.activities.indexOf(id);
+  const record = {
+    kind: 'activityRemoved',
+    activity: toHistoryActivity(activity),
+    position,
+    ...author,
+  } as const;
+  const seats = await store.seatsOf(id);
+  await store.db.transaction().execute(async (db) => {
+    await lockHistory(db, course.id);
+    if (!(await exists(db, 'classes', id))) return;
+    await hideActivity(db, getRemovalPrefix(course.id, await appendHistory(db, course.id, record)), id);
+    await updateCourse(db, course.id, ({ activities, current }) => ({
+      activities: activities.filter((other) => other !== id),
+      current: current?.id === id ? null : current,
+    }));
+  });
+  await disconnect(
+    store,
+    seats.map((seat) => seat.id),
+  );
+}
+
+export const exists = async (db: Queries, table: 'seats' | 'classes', id: string): Promise<boolean> =>
+  (await db.selectFrom(table).select('id').where('id', '=', id).executeTakeFirst()) !== undefined;
+
+async function disconnect(store: ClassStore, seats: readonly string[]): Promise<void> {
+  for (const id of seats) await store.database.publish(`line ${id} removed`);
+}

@@ -1,0 +1,197 @@
+import { gzipSync, strToU8 } from 'fflate';
+import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest';
+import { DAY_MS, type HistoryEntry } from '#classroom';
+import { initI18n, loadTranslations } from '#i18n';
+import { ClassStore, openPostgres } from '#server';
+import { gradebookTables } from '../../../src/app/classroom/instructor/course/gradebook-export.ts';
+import { CLASS_TABLES } from '../../../src/server/store/tables.ts';
+import { Instructor } from '../../support/class/archive-client.ts';
+import { Candidate } from '../../support/class/candidate.ts';
+import { CourseClient, CourseTrainee } from '../../support/class/course.ts';
+import { attemptWith, setUpLti } from '../../support/class/lti-server.ts';
+import { hasPostgres, TemporaryPostgres } from '../../support/class/temporary-postgres.ts';
+import { outcomeOf, startTestServer, type TestServer } from '../../support/class/test-server.ts';
+import { findFreePort } from '../../support/free-port.ts';
+
+const [LAB, QUIZ] = [0, 1];
+const PLAN = [
+  '00-first-five-minutes',
+  { quiz: 'Check', topics: ['70-284.storage'], questions: 2, minutes: 10 },
+];
+
+describe.each(['SQLite', ...(hasPostgres() ? ['PostgreSQL'] : [])])('the history on %s', (database) => {
+  let postgres: TemporaryPostgres | undefined;
+  let server: TestServer;
+  let course: CourseClient;
+  let anna: CourseTrainee;
+  let trainee: string;
+
+  beforeAll(async () => {
+    if (database === 'PostgreSQL') postgres = new TemporaryPostgres(await findFreePort());
+    const store = postgres && (await ClassStore.open(await openPostgres(postgres.address)));
+    server = store ? { ...(await startTestServer({ store })), store } : await startTestServer();
+  });
+  afterAll(async () => {
+    await server.close();
+    postgres?.close();
+  });
+  beforeEach(async () => {
+    course = await CourseClient.create(server.trainer, PLAN);
+    for (const index of [LAB, QUIZ]) await course.setState(index, 'open');
+    anna = await CourseTrainee.join(server.url, course.record.pin, 'Anna');
+    await anna.play(course.activities[LAB], 1, true);
+    trainee = (await rowOf()).id;
+  });
+
+  const rowOf = async () => (await anna.progress()).trainee;
+  const remove = (path: string) => server.trainer.request('DELETE', `trainer/${path}`);
+  const removeWork = async (index: number, query = '') =>
+    remove(`seats/${(await rowOf()).cells[index]?.seat}${query}`);
+  const act = (n: number, action: 'restore' | 'purge', id = course.record.id) =>
+    outcomeOf(server.trainer.request('POST', `trainer/classes/${id}/history/${n}/${action}`, {}));
+  const historyOf = async (id = course.record.id) =>
+    (await server.trainer.request<{ history: HistoryEntry[] }>('GET', `trainer/classes/${id}/history`))
+      .history;
+  const countRows = async () =>
+    (
+      await Promise.all(
+        [...CLASS_TABLES, 'classes'].map((one) => server.store.database.all(`select 1 from ${one}`)),
+      )
+    ).flat().length;
+
+  it('keeps the grade of a removed run, and restores the run without losing a newer one', async () => {
+    const before = await rowOf();
+    await removeWork(LAB);
+    expect(await rowOf()).toMatchObject({ total: 100, cells: [null, null], grades: [{ isKept: true }, {}] });
+    await anna.play(course.activities[LAB], 1, false);
+    const newer = await rowOf();
+    expect([newer.total, newer.cells[LAB]?.percent === 100]).toEqual([100, false]);
+    expect(await act(1, 'restore')).toBe('ok');
+    expect(await rowOf()).toEqual(before);
+    expect(await historyOf(course.activities[LAB])).toMatchObject([
+      {
+        trainee: { name: 'Anna' },
+        percent: 100,
+        grade: 'kept',
+        by: 'admin',
+        restored: {},
+        canRestore: false,
+      },
+      { kind: 'workRemoved', percent: newer.cells[LAB]?.percent, canRestore: true },
+    ]);
+    expect(await act(1, 'restore')).toBe('409 notRestorable');
+  });
+
+  it('voids a grade only on request, and exports the reason', async () => {
+    await removeWork(LAB, '?grade=void&reason=Copied');
+    await course.setState(LAB, 'closed');
+    expect((await rowOf()).total).toBeNull();
+    await act(1, 'restore');
+    expect((await rowOf()).total).toBe(100);
+    await initI18n('en');
+    await loadTranslations('class');
+    const lines = gradebookTables.history(await course.gradebook()).slice(1);
+    expect(lines.map((line) => [line[0], ...line.slice(3)])).toEqual([
+      ['Anna', 'admin', 'Work removed, grade voided: 100 points', 'Copied'],
+      ['Anna', 'admin', 'Restored', ''],
+    ]);
+  });
+
+  it('restores a quiz result, an activity and a trainee, in an order that leaves nothing orphaned', async () => {
+    const candidate = new Candidate(server.url, 'Anna').setToken(
+      (await anna.enter(course.activities[QUIZ])).token,
+    );
+    await candidate.begin();
+    await candidate.act(1000, { act: 'finish' });
+    const adjustment = { override: 80, reason: 'Oral check' };
+    await server.trainer.request(
+      'POST',
+      `trainer/seats/${trainee}/adjustments/${course.activities[QUIZ]}`,
+      adjustment,
+    );
+    const { rows, activities } = await course.gradebook();
+    await removeWork(QUIZ);
+    await remove(`classes/${course.activities[QUIZ]}`);
+    await remove(`seats/${trainee}`);
+    expect(await course.gradebook()).toMatchObject({ rows: [], activities: [{ kind: 'lab' }] });
+    expect(await outcomeOf(anna.progress())).toBe('404 noSeat');
+    expect(await act(1, 'restore')).toBe('409 restoreActivityFirst');
+    expect(await act(2, 'restore')).toBe('ok');
+    expect(await act(1, 'restore')).toBe('409 restoreTraineeFirst');
+    await CourseTrainee.join(server.url, course.record.pin, 'Anna');
+    for (const n of [3, 1]) expect(await act(n, 'restore')).toBe('ok');
+    const restored = await course.gradebook();
+    expect([restored.rows, restored.activities]).toEqual([rows, activities]);
+  });
+
+  it('keeps the level of a removed lab, and deletes removed data on request or with its course', async () => {
+    const withWork = await countRows();
+    await remove(`courses/${course.record.id}/activities/${course.activities[LAB]}`);
+    await server.trainer.createClass();
+    await server.store.removeOldClasses(Date.now() + 150 * DAY_MS);
+    await act(1, 'restore');
+    expect((await rowOf()).total).toBe(100);
+    await removeWork(LAB);
+    expect(await act(2, 'purge')).toBe('ok');
+    expect(await countRows()).toBeLessThan(withWork);
+    expect([(await rowOf()).total, await act(2, 'restore')]).toEqual([100, '409 notRestorable']);
+    await remove(`seats/${trainee}`);
+    for (const { id } of await server.store.classes()) await server.store.removeClass(id);
+    expect(await countRows()).toBe(0);
+  });
+
+  it('records changes to the grading policy, and is archived with its kept grades', async () => {
+    await removeWork(LAB);
+    await course.setRule('first');
+    await course.update(LAB, { settings: { weight: 2, hints: false } });
+    const changes = [
+      { kind: 'ruleChanged', from: 'best', to: 'first' },
+      { kind: 'settingChanged', setting: 'weight', from: 1, to: 2 },
+    ];
+    expect(await historyOf()).toMatchObject([{ canRestore: true }, ...changes]);
+    const records = await server.trainer.request('GET', `trainer/classes/${course.record.id}/records`);
+    const nina = await Instructor.add(server, 'Nina');
+    const loaded = await nina.upload(gzipSync(strToU8(JSON.stringify(records))));
+    expect(await nina.gradebook(loaded.class)).toMatchObject({
+      rows: [{ total: 100 }],
+      history: [{ grade: 'kept', canRestore: false }, ...changes],
+    });
+  });
+
+  it('does not let a rename delete a roster entry that has a grade', async () => {
+    await server.trainer.request('POST', `${course.path}/roster`, { names: ['Bert'] });
+    const bert = (await course.gradebook()).rows.find(({ name }) => name === 'Bert');
+    const adjustment = { override: 80, reason: 'Transfer' };
+    await server.trainer.request(
+      'POST',
+      `trainer/seats/${bert?.id}/adjustments/${course.activities[LAB]}`,
+      adjustment,
+    );
+    const rename = server.trainer.request('POST', `trainer/seats/${trainee}/name`, { name: 'Bert' });
+    expect(await outcomeOf(rename)).toBe('409 nameTaken');
+  });
+});
+
+it('an LMS receives a lower grade after a removal only if the grade was voided, until it is restored', async () => {
+  const { launch, earn, poll, server, store } = await setUpLti();
+  const { instructor: classId } = await launch('t', { course: 'a', roles: ['Instructor'] });
+  const readSent = () =>
+    store.database.all("select sent from lti_seats where seat not like '%/%' order by learner");
+  for (const [name, grade] of [
+    ['ada', 'keep'],
+    ['bob', 'void'],
+  ] as const) {
+    await launch(name, { course: 'a' });
+    await earn(name, 90);
+    const seat = (await store.seatsOf(classId ?? '')).find((one) => one.name === name);
+    await store.results.add({ id: seat?.id ?? '' }, attemptWith(1, [90, true]));
+    await server.trainer.request('DELETE', `trainer/seats/${seat?.id}?grade=${grade}`);
+    await launch(name, { course: 'a' });
+    await earn(name, 40);
+  }
+  expect(await readSent()).toEqual([{ sent: '90 Completed' }, { sent: '40 Completed' }]);
+  await server.trainer.request('POST', `trainer/classes/${classId}/history/2/restore`, {});
+  await earn('bob', 90);
+  await poll();
+  expect(await readSent()).toEqual([{ sent: '90 Completed' }, { sent: '90 Completed' }]);
+});
