@@ -1,6 +1,6 @@
 import { type FaultKind, faultSpecs } from '#domain';
+import { causeKindsByFault } from '#domain/selectors';
 import { requiredFaultFields } from '#scenarios';
-import { causeKindsByFault } from '../../src/app/sandbox/lab/fault-causes.ts';
 import sandbox from '../../src/i18n/locales/en/sandbox.json' with { type: 'json' };
 import values from '../../src/i18n/locales/en/values.json' with { type: 'json' };
 import { code, codeList, type GeneratedPage, joinBlocks, table } from './markdown.ts';

@@ -22,7 +22,7 @@ export interface DeskProgress {
   readonly objective: string | null;
   readonly met: number;
   readonly objectives: number;
-  /** The number of commands that the instructor issued in this run, not counting injected faults. */
+  /** The number of commands that the instructor issued in this run, not counting faults and their withdrawal. */
   readonly helped: number;
   /** Present while the objectives of a case are met but its incident is still open. */
   readonly isWrappingUp?: true;
@@ -70,7 +70,8 @@ function getLabProgress(session: Session): DeskProgress {
     met: met.size,
     objectives: objectives.length,
     helped: fullLog(session).filter(
-      ({ actor, command }) => actor === 'instructor' && command.type !== 'injectFault',
+      ({ actor, command }) =>
+        actor === 'instructor' && command.type !== 'injectFault' && !('withdraws' in command),
     ).length,
     ...(isWrappingUp(world) ? { isWrappingUp: true } : {}),
     ...(incident !== undefined && outcome === 'won' ? { diagnosis: gradeDiagnosis(world) } : {}),

@@ -95,8 +95,8 @@ export class Desk {
     this.saved = { orders, have, restarts, unsent, round, seedRound, hasSeenAnswer };
     this.onCommands = onCommands;
     this.now = now;
-    this.timed = new InstructorCommandRunner(session, () => this.saved.orders);
-    // After a restart, inject the instructor's faults before the trainee can act, even while paused.
+    this.timed = new InstructorCommandRunner(session, () => this.saved.orders, restarts);
+    // Inject any faults that are scheduled for the start before the trainee can act, even while paused.
     this.timed.runDueCommands();
   }
 

@@ -14,6 +14,7 @@ import {
 export class InstructorCommandRunner implements AdvanceableSession {
   private readonly session: Session;
   private readonly getCommands: () => readonly InstructorCommand[];
+  private readonly restarts: number;
   private cache: {
     readonly orders: readonly InstructorCommand[];
     readonly scheduled: readonly InstructorSimCommand[];
@@ -24,7 +25,9 @@ export class InstructorCommandRunner implements AdvanceableSession {
    */
   private applied: Set<number> | null = null;
 
-  constructor(session: Session, orders: () => readonly InstructorCommand[]) {
+  /** @param restarts the number of attempts that had ended when the run began */
+  constructor(session: Session, orders: () => readonly InstructorCommand[], restarts = 0) {
+    this.restarts = restarts;
     this.session = session;
     this.getCommands = orders;
     session.subscribe(({ jump }) => {
@@ -66,7 +69,7 @@ export class InstructorCommandRunner implements AdvanceableSession {
     if (this.hasEnded()) return null;
     const orders = this.getCommands();
     if (this.cache?.orders !== orders) {
-      this.cache = { orders, scheduled: listInstructorSimCommands(orders) };
+      this.cache = { orders, scheduled: listInstructorSimCommands(orders, this.restarts) };
       // Recompute `applied`: after a seat takeover, the log arrives before the instructor commands in it.
       const logged = fullLog(this.session).filter(({ actor }) => actor === 'instructor').length;
       if (this.applied?.size !== logged) this.applied = null;
@@ -74,7 +77,9 @@ export class InstructorCommandRunner implements AdvanceableSession {
     const { scheduled } = this.cache;
     this.applied ??= getAppliedCommandNumbers(fullLog(this.session), scheduled);
     const { applied } = this;
-    return scheduled.find(({ n, isWithdrawn }) => !isWithdrawn && !applied.has(n)) ?? null;
+    const isPending = ({ n, isWithdrawn, undoes }: InstructorSimCommand) =>
+      !isWithdrawn && !applied.has(n) && (undoes === undefined || applied.has(undoes));
+    return scheduled.find(isPending) ?? null;
   }
 
   private dueTime({ at }: InstructorSimCommand): SimTime {

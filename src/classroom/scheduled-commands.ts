@@ -10,8 +10,10 @@ export interface InstructorSimCommand {
   readonly command: Command;
   /** The canonical form of `command`, for comparison. */
   readonly key: string;
-  /** Whether the command was canceled. If so, it appears only in logs in which it had already run. */
+  /** Whether the command was canceled or has expired. If so, it appears only in logs in which it had already run. */
   readonly isWithdrawn: boolean;
+  /** The number of the fault that this command repairs. It runs only where that fault has occurred. */
+  readonly undoes: number | undefined;
 }
 
 /** Returns the numbers of the instructor commands that were canceled. */
@@ -23,17 +25,21 @@ export function getCanceledCommandNumbers(orders: readonly InstructorCommand[]):
  * Returns the simulation commands sorted by due time, so that an immediate command does not wait for one that
  * was scheduled earlier. Canceled commands sort last, so that a log entry matches an active command if
  * possible.
+ *
+ * @param restarts the number of attempts that had ended when the run began. Commands for those have expired.
  */
 export function listInstructorSimCommands(
   orders: readonly InstructorCommand[],
+  restarts = 0,
 ): readonly InstructorSimCommand[] {
   const withdrawn = getCanceledCommandNumbers(orders);
   return orders
-    .flatMap(({ n, at, do: command }) =>
-      command === undefined
-        ? []
-        : [{ n, at: at ?? 0, command, key: serializeCanonical(command), isWithdrawn: withdrawn.has(n) }],
-    )
+    .flatMap(({ n, at, do: command, attempts, withdraw: undoes }) => {
+      if (command === undefined) return [];
+      const hasExpired = attempts !== undefined && Object.values(attempts).every((one) => one <= restarts);
+      const isWithdrawn = hasExpired || withdrawn.has(n);
+      return [{ n, at: at ?? 0, command, key: serializeCanonical(command), isWithdrawn, undoes }];
+    })
     .sort(
       (one, other) =>
         Number(one.isWithdrawn) - Number(other.isWithdrawn) || one.at - other.at || one.n - other.n,

@@ -566,6 +566,8 @@ export {
 export { listDetectedNodeFailures } from './run/failure-detection.ts';
 export { getFaultTargetAndNewOwner } from './run/fault-outcome.ts';
 export { findFaultSpec } from './run/faults/fault-specs.ts';
+export { type InjectedFault, listInjectedFaults } from './run/faults/injected-faults.ts';
+export { canLoseMail, canTraineeRepair } from './run/faults/repairability.ts';
 export { listTechnicianCallOptions } from './run/faults/technician-calls.ts';
 export {
   type GradedDiagnosis,
@@ -575,6 +577,7 @@ export {
   listIncidentComponents,
   serviceComponents,
 } from './run/incident/diagnosis.ts';
+export { causeKindsByFault, listFaultComponents } from './run/incident/fault-causes.ts';
 export {
   isIncidentCommand,
   isPinned,

@@ -5,24 +5,47 @@ import {
   type InstructorCommandBody,
   instructorCommandSchema,
 } from '#classroom';
+import { findFaultSpec } from '#domain/selectors';
 import type { AnyClass } from './class-kinds.ts';
+import { findRunsInProgress } from './command-recipients.ts';
 import { ControlLeases } from './control-leases.ts';
 import { type ById, HttpError, parseRequest } from './requests.ts';
 import type { ClassStore } from './store/class-store.ts';
 
-/** Records how far self-paced recipients have played, which cannot be reconstructed later. */
-async function withSentTime(
+type UnnumberedCommand = Omit<InstructorCommand, 'n' | 'given'>;
+
+/** Records whom an immediate command reaches and how far they have played, which cannot be reconstructed later. */
+async function withCircumstances(
   store: ClassStore,
   target: AnyClass,
   command: InstructorCommandBody,
-): Promise<Omit<InstructorCommand, 'n' | 'given'>> {
+): Promise<UnnumberedCommand> {
   const { to, at, say, do: action } = command;
-  const isLessonStep = say !== undefined || action?.type === 'injectFault';
-  const isSelfPaced = target.kind !== 'lab' || target.clock === 'own';
-  if (!isSelfPaced || at !== null || !isLessonStep) return command;
+  if (at !== null || (say === undefined && action === undefined)) return command;
   const states = await store.states(target.id);
   const desks = to === 'all' ? [...states.values()] : to.flatMap((seat) => states.get(seat) ?? []);
-  return { ...command, sentAt: getTypicalSimulatedTime(desks, Date.now()) };
+  const isLessonStep = say !== undefined || action?.type === 'injectFault';
+  const isSelfPaced = target.kind !== 'lab' || target.clock === 'own';
+  return {
+    ...command,
+    ...(isSelfPaced && isLessonStep && { sentAt: getTypicalSimulatedTime(desks, Date.now()) }),
+    ...(action !== undefined && findRunsInProgress(to, states, Date.now())),
+  };
+}
+
+/** Completes a withdrawal, so that it also repairs a fault wherever the fault has already occurred. */
+async function withRepair(
+  store: ClassStore,
+  classId: string,
+  command: InstructorCommandBody,
+  withdraw: number,
+): Promise<UnnumberedCommand> {
+  const [original] = await store.commandsAfter(classId, withdraw - 1);
+  const injection = original?.do?.type === 'injectFault' ? original.do : undefined;
+  if (original?.n !== withdraw || (original.at === null && injection === undefined))
+    throw new HttpError(400, 'malformed', 'withdraw');
+  if (injection === undefined || findFaultSpec(injection.fault)?.heal === undefined) return command;
+  return { ...command, do: { ...injection, type: 'healFault', withdraws: true } };
 }
 
 /** Adds the routes for sending and listing a class's instructor commands, and for keeping control of a desk. */
@@ -58,10 +81,10 @@ export function addCommandRoutes(app: FastifyInstance, store: ClassStore): void 
     if (found.kind === 'lab' && found.isChallenge && (command.do?.type === 'injectFault' || command.at))
       throw new HttpError(400, 'notInChallenge', found.levelId);
     const { withdraw } = command;
-    if (withdraw !== undefined) {
-      const [planned] = await store.commandsAfter(params.id, withdraw - 1);
-      if (planned?.n !== withdraw || planned.at === null) throw new HttpError(400, 'malformed', 'withdraw');
-    }
-    return { n: await send(found.id, await withSentTime(store, found, command)) };
+    const completed =
+      withdraw === undefined
+        ? withCircumstances(store, found, command)
+        : withRepair(store, found.id, command, withdraw);
+    return { n: await send(found.id, await completed) };
   });
 }

@@ -10,6 +10,7 @@ import {
 } from '#classroom';
 import { simVersion } from '#domain';
 import { isLabSeat, type Lab, type SeatIn } from './class-kinds.ts';
+import { toOwnCommand } from './command-recipients.ts';
 import { nextDeskState } from './desk-state.ts';
 import { hashToken, newId } from './secrets.ts';
 import { batchCalls } from './store/batch-calls.ts';
@@ -238,10 +239,7 @@ export class DeskSocketServer {
     const upTo = newer.at(-1)?.n;
     if (upTo === undefined) return;
     const write = () => {
-      // Do not reveal a command's other recipients.
-      const own = newer.flatMap((order) =>
-        order.to === 'all' ? [order] : order.to.includes(id) ? [{ ...order, to: [id] }] : [],
-      );
+      const own = newer.flatMap((order) => toOwnCommand(order, id) ?? []);
       return serialize({ t: 'orders', after: client.sent, upTo, orders: own });
     };
     const isForAll = newer.every(({ to }) => to === 'all');

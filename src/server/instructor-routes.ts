@@ -82,9 +82,13 @@ export function addClassRoutes(app: FastifyInstance, services: ServerServices): 
     },
   );
 
-  app.post<ById>('/classes/:id/faults', async ({ params, body }) => ({
-    faults: await overview.faults(params.id, parseRequest(seatSelectionSchema, body).seats),
-  }));
+  app.post<ById>('/classes/:id/faults', async ({ params, body }) => {
+    const { seats } = parseRequest(seatSelectionSchema, body);
+    return {
+      faults: await overview.faults(params.id, seats),
+      playing: await overview.playing(params.id, seats),
+    };
+  });
 }
 
 /** Returns a seat with the seed that replays one of its runs. */

@@ -2,6 +2,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { type AttemptResult, type DeskOverview, getRoundSeed, type InjectableFault } from '#classroom';
 import type { AttemptVerifier } from './attempt-verifier.ts';
 import { isLabSeat, type Lab, type SeatIn } from './class-kinds.ts';
+import { isRunInProgress } from './command-recipients.ts';
 import { DESIGN_WAIT_MS } from './design-wait.ts';
 import { scoreAttempt } from './lab-grades.ts';
 import type { ClassStore } from './store/class-store.ts';
@@ -56,6 +57,16 @@ export class ClassOverviewService {
     if (isVerifying && isStale) return { ...desk, row: null };
     if (row?.outcome !== 'running') return desk;
     return { ...desk, row: { ...row, design: this.attempts.previewDesign(seat) ?? null } };
+  }
+
+  /** Returns the names of the trainees, among these seats or all, whom an immediate fault would affect. */
+  async playing(classId: string, seats: readonly string[]): Promise<readonly string[]> {
+    const [all, states] = await Promise.all([this.store.seatsOf(classId), this.store.states(classId)]);
+    return all
+      .filter(
+        ({ id }) => (seats.length === 0 || seats.includes(id)) && isRunInProgress(states.get(id), Date.now()),
+      )
+      .map(({ name }) => name);
   }
 
   /** The faults that could be injected on these seats, or on all seats if none are given. */

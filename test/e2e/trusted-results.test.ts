@@ -69,6 +69,7 @@ async function finishedCandidate(pin: string): Promise<Page> {
 
 it('the instructor sees an abandoned attempt and its fault', async () => {
   const { id, anna } = await openClass();
+  await expect.poll(async () => (await api.desks(id))[0]?.heard).toBeTruthy();
   await api.sendCommand(id, {
     id: 'fault',
     to: 'all',
@@ -81,7 +82,7 @@ it('the instructor sees an abandoned attempt and its fault', async () => {
   await confirm(anna, 'Restart');
   await press(instructor, '2 attempts by Anna');
   await instructor.getByText(/Attempt 1: restarted or undone.*Injected faults:\s1/).waitFor();
-  await instructor.getByText(/Attempt 2: in progress.*Injected faults:\s1/).waitFor();
+  await instructor.getByText(/Attempt 2: in progress.*Injected faults:\s0/).waitFor();
   await anna.close();
   expect(await findScreenProblems(instructor, 'attempts')).toEqual([]);
   await instructor.getByRole('link', { name: 'Open debrief Attempt 1' }).press('Enter');

@@ -122,8 +122,10 @@ export function beginRun(world: World, setup: WorldSetup): World {
     lapse: null,
   }));
   const { colleagues, causes, challenge, constraints = [] } = setup;
+  // A fault in the last setup step can be injected at time 0.
+  const { injectedFaults: _, ...goal } = world.goal;
   tx.setGoal({
-    ...world.goal,
+    ...goal,
     objectives,
     constraints,
     unsafeActs: [],

@@ -4,6 +4,7 @@ import type { FaultKind, FaultTarget } from '../core/faults.ts';
 import type { FaultId } from '../core/ids.ts';
 import type { ChallengeState } from '../design/world.ts';
 import type { Constraint, UnsafeAct } from './conduct/unsafe-act.ts';
+import type { InjectedFault } from './faults/injected-faults.ts';
 import type { Incident } from './incident/incident.ts';
 import type { Predicate } from './predicate.ts';
 
@@ -37,6 +38,8 @@ export interface Goal {
   readonly usesEarlierScoring?: true;
   /** The colleague actions that have not been triggered yet. Absent if the level has none. */
   readonly colleagues?: readonly ColleagueAction[];
+  /** The faults that were injected during the run, oldest first. Absent if there are none. */
+  readonly injectedFaults?: readonly InjectedFault[];
   /** The state of a case. Absent if the level declares no causes. */
   readonly incident?: Incident;
   /** The state of a design challenge. Absent in any other level. */

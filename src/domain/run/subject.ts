@@ -8,6 +8,7 @@ import { applyInjectedFault, injectFault } from './commands/inject-fault.ts';
 import { settleComplaints } from './complaints.ts';
 import { settleConduct } from './conduct/record-unsafe-acts.ts';
 import { toggleFlappingFault } from './faults/flapping.ts';
+import { settleInjectedFaults } from './faults/injected-faults.ts';
 import { incidentCommands } from './incident/incident-commands.ts';
 import { settleCauses } from './incident/incident-state.ts';
 import { handleDeadline, markFaultTakenEffect, settleGoal, triggerPlannedFault } from './settle-goal.ts';
@@ -41,5 +42,5 @@ export const runSubject = {
     faults: (tx, event) => assertDefined(onFault[event.type])(tx, event),
     goal: (tx, event) => assertDefined(onGoal[event.type])(tx, event),
   },
-  settle: [settleComplaints, settleConduct, settleLedger, settleGoal],
+  settle: [settleComplaints, settleConduct, settleLedger, settleInjectedFaults, settleGoal],
 } satisfies Subject;

@@ -8,10 +8,12 @@ import {
 import {
   type Design,
   type DesignScores,
+  findAffectedObjectName,
   findCountedAttempt,
   listInjectableFaults,
   type ScoreReport,
 } from '#domain';
+import { canTraineeRepair, listTechnicianCallOptions } from '#domain/selectors';
 import { gradeRun } from '#exam';
 import { serializeCanonical } from '#kernel';
 import type { CompiledLevel } from '#levels';
@@ -115,8 +117,23 @@ export class RunVerifier {
       const byKey = new Map(
         [...faults, ...listNlbHostFaults(world)].map((one) => [serializeCanonical(one), one]),
       );
-      for (const [key, possible] of byKey)
-        found.set(key, { ...possible, seats: (found.get(key)?.seats ?? 0) + 1 });
+      const calls = listTechnicianCallOptions(world);
+      for (const [key, { fault, target }] of byKey) {
+        const known = found.get(key);
+        const isRepairable = canTraineeRepair(
+          world,
+          fault,
+          findAffectedObjectName(world, fault, target) ?? '',
+          calls,
+        );
+        found.set(key, {
+          ...known,
+          fault,
+          target,
+          seats: (known?.seats ?? 0) + 1,
+          ...(!isRepairable && { needsInstructor: true }),
+        });
+      }
     }
     return [...found.values()];
   }

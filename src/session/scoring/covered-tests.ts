@@ -17,7 +17,11 @@ function listFixTimes({ goal, events }: World): readonly number[] {
   const repairs = new Map<string, number>();
   for (const { type, data, at } of eventsSinceRunStart(events))
     if (type === 'fault.healed' && !repairs.has(data.fault)) repairs.set(data.fault, at);
-  return [...repairs.values(), ...(goal.incident?.causes ?? []).flatMap(({ fixedAt }) => fixedAt ?? [])];
+  return [
+    ...repairs.values(),
+    ...(goal.incident?.causes ?? []).flatMap(({ fixedAt }) => fixedAt ?? []),
+    ...(goal.injectedFaults ?? []).flatMap(({ repairedAt }) => repairedAt ?? []),
+  ];
 }
 
 /**

@@ -1,33 +1,24 @@
 import {
   type DomainEvent,
-  type EvsDowntimeRow,
+  hasWeakness,
   isTraineeCause,
   listDowntimeRows,
   type WeaknessId,
   type World,
 } from '#domain';
 import { eventsSinceRunStart, faultIdStartedBy } from '#domain/selectors';
+import type { ExistingWeakness } from '../counterfactual/counterfactual-types.ts';
 import { findWeaknessesBeforeOutages } from '../counterfactual/existing-weaknesses.ts';
 import { replayWithFixes } from '../counterfactual/replay-with-fixes.ts';
+import { getWorldAtLogStart } from '../initial-world.ts';
 import type { Session } from '../session-types.ts';
 import { DIAGNOSIS_MS, sumOf } from './allowances.ts';
 import { findRepeatedFailovers, getFaultCircumstances, sumAutomaticLossByFault } from './fault-losses.ts';
+import { hasInstructorIncident, sumInstructorPar, sumRepairOutages } from './injected-par.ts';
 import { listOpenRootCauseIds, type ReferenceRun } from './reference-run.ts';
 
 /** Fixing one of these would put the groups on different nodes and change what a fault affects. */
 const placementWeaknesses: readonly WeaknessId[] = ['failbackAtOnce', 'noAntiAffinity'];
-
-/** Lists the downtime that an instructor caused, by a command or by a fault that they injected during the run. */
-function listInstructorRows({ events }: World, rows: readonly EvsDowntimeRow[]): readonly EvsDowntimeRow[] {
-  const injected = eventsSinceRunStart(events).flatMap(({ type, data }) =>
-    type === 'fault.struck' && !data.fault.startsWith('fault:') ? data.fault : [],
-  );
-  return rows.filter(({ cause }) =>
-    cause.kind === 'fault'
-      ? injected.includes(cause.fault)
-      : cause.kind === 'command' && !isTraineeCause(cause),
-  );
-}
 
 /** Whether a colleague acted while a root cause was still open, which the reference solution fixes in time. */
 function isResultOfDelay(world: World, { type, data, at }: DomainEvent, reference: ReferenceRun): boolean {
@@ -50,37 +41,41 @@ function listChangedFaults(world: World, reference: ReferenceRun, until: number)
   );
 }
 
-/** Covers what an instructor caused: recovery and repairs in full, and waiting up to the diagnosis allowance. */
-function sumInstructorPar(rows: readonly EvsDowntimeRow[], diagnosisMs: number): number {
-  const waited = new Map<string, number>();
-  const covered = rows.map(({ evs, cause, kind, userMs, fromMs, toMs }) => {
-    if (kind !== 'diagnosis') return userMs;
-    const key = `${evs} ${JSON.stringify(cause)}`;
-    const leftMs = Math.max(0, diagnosisMs - (waited.get(key) ?? 0));
-    waited.set(key, (waited.get(key) ?? 0) + toMs - fromMs);
-    return (userMs / (toMs - fromMs)) * Math.min(leftMs, toMs - fromMs);
-  });
-  return sumOf(covered);
+/** Whether the trainee introduced a weakness, as opposed to finding it or receiving it from a fault. */
+function isOwnWeakness(session: Session, weakness: ExistingWeakness): boolean {
+  const start = getWorldAtLogStart(session);
+  if (weakness.since === start.now && hasWeakness(start, weakness)) return false;
+  return session.frame().world.events.some(({ at, cause }) => at === weakness.since && isTraineeCause(cause));
 }
 
 /**
  * Returns the amount by which par grows because of an instructor's faults, or because a fault found the groups
- * elsewhere than in the reference solution. It is measured with any weaknesses fixed, and only for the faults
- * before `damagedAt`, so that neither an omission nor damage raises par.
+ * elsewhere than in the reference solution. The level's faults are measured with any weaknesses fixed, and only
+ * before `damagedAt`, so that neither an omission nor damage raises par. An instructor can strike before anyone
+ * could have fixed a weakness, so only the weaknesses that the trainee introduced count against them then.
  */
 export function getParAdjustment(session: Session, reference: ReferenceRun, damagedAt: number): number {
   const { world } = session.frame();
   const changed = listChangedFaults(world, reference, damagedAt);
-  if (changed.length === 0 && listInstructorRows(world, listDowntimeRows(world)).length === 0) return 0;
+  const hasInstructor = hasInstructorIncident(world);
+  if (changed.length === 0 && !hasInstructor) return 0;
   const weaknesses = findWeaknessesBeforeOutages(session, 'fault').filter(
     ({ weakness }) => !placementWeaknesses.includes(weakness),
   );
-  const fixed = weaknesses.length === 0 ? world : replayWithFixes(session, weaknesses);
-  const rows = listDowntimeRows(fixed);
-  const automatic = sumAutomaticLossByFault(rows);
+  const replay = (toFix: readonly ExistingWeakness[]) =>
+    toFix.length === 0 ? world : replayWithFixes(session, toFix);
+  const fixed = replay(weaknesses);
+  const automatic = sumAutomaticLossByFault(listDowntimeRows(fixed));
   const changes = changed.map(
     (fault) => (automatic.get(fault) ?? 0) - (reference.automaticLoss.get(fault) ?? 0),
   );
-  const diagnosisMs = session.level.setup.diagnosisMs ?? DIAGNOSIS_MS;
-  return Math.max(0, sumOf(changes)) + sumInstructorPar(listInstructorRows(fixed, rows), diagnosisMs);
+  const levelPar = Math.max(0, sumOf(changes));
+  if (!hasInstructor) return levelPar;
+  const allowanceMs = Math.max(DIAGNOSIS_MS, session.level.setup.diagnosisMs ?? 0);
+  const blameless = replay(weaknesses.filter((one) => isOwnWeakness(session, one)));
+  const instructorPar = Math.max(
+    sumInstructorPar(fixed, allowanceMs),
+    sumInstructorPar(blameless, allowanceMs),
+  );
+  return levelPar + instructorPar + sumRepairOutages(world);
 }

@@ -3,7 +3,6 @@ import {
   countOwnUsers,
   type DowntimeAccount,
   type EvsId,
-  listOwnOutages,
   type OwnOutage,
   type World,
 } from '#domain';
@@ -11,6 +10,7 @@ import { listRequiredDismounts } from '../counterfactual/database-actions.ts';
 import type { Session } from '../session-types.ts';
 import { HANDLING_MS, PLANNED_VARIATION, sumLoss, sumOf } from './allowances.ts';
 import { getCoveredUserMs, isTest, selectVerifications } from './covered-tests.ts';
+import { listOutagesBeyondRepairs } from './injected-par.ts';
 import { listOpenRootCauseIds, type PlannedOutage, type ReferenceRun } from './reference-run.ts';
 
 /** The self-inflicted downtime of a run, divided into what par covers and what it does not. */
@@ -102,7 +102,7 @@ function settleEvs(world: World, outages: readonly OwnOutage[], evs: EvsId, plan
 
 /** Lists the self-inflicted outages. A dismount that a repair needs belongs to the incident, unless it is planned. */
 function listChargeableOutages(session: Session, plan: Plan): readonly OwnOutage[] {
-  const outages = listOwnOutages(session.frame().world);
+  const outages = listOutagesBeyondRepairs(session.frame().world);
   const isDismount = ({ command }: OwnOutage) => command === 'dismountStore';
   if (!outages.some(isDismount) || plan.ownOutages.some(isDismount)) return outages;
   const repairs = listRequiredDismounts(session).map(({ seq }) => seq);

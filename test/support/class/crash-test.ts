@@ -45,6 +45,9 @@ export async function runCrashTest(server: ServerProcess, plan: CrashTestPlan): 
   const clients: DeskClient[] = [];
   for (let desk = 1; desk <= plan.desks; desk++)
     clients.push(await DeskClient.join(instructor, server.url, pin, `Desk ${desk}`));
+  // An immediate command reaches only the runs that the server knows about.
+  const hasAllRuns = async () => (await instructor.desks(id)).every(({ heard }) => heard !== null);
+  await pollUntil(hasAllRuns, 'all desks');
   let isRunning = true;
   const work = Promise.all(
     clients.map(async (client, index) => {

@@ -23,10 +23,10 @@ async function takeSeat(options: Parameters<InstructorClient['createClass']>[0] 
   return { id, token, client, attempts: async () => (await server.trainer.desks(id))[0]?.attempts };
 }
 
-it('keeps every attempt and its injected fault, even if the trainee restarts twice while offline', async () => {
+it('keeps every attempt and its scheduled fault, even if the trainee restarts twice while offline', async () => {
   const { id, token, client, attempts } = await takeSeat();
   const fault = { type: 'injectFault', fault: 'power', target: { kind: 'node', node: 'NODE1' } } as const;
-  await server.trainer.sendCommand(id, { id: 'fault', to: 'all', at: null, do: fault });
+  await server.trainer.sendCommand(id, { id: 'fault', to: 'all', at: 0, do: fault });
   await pollUntil(() => client.desk.getSavedState().have === 1, 'the fault');
   client.close();
   client.simulateActivity(120_000);

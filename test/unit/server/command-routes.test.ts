@@ -1,5 +1,7 @@
 import { expect, it, onTestFinished, vi } from 'vitest';
-import { CONTROL_LEASE_MS } from '#classroom';
+import { CONTROL_LEASE_MS, Desk } from '#classroom';
+import { ms } from '#kernel';
+import { createSession } from '#session';
 import { ControlLeases } from '../../../src/server/control-leases.ts';
 import { DeskClient } from '../../support/class/desk-client.ts';
 import { outcomeOf, startTestServer } from '../../support/class/test-server.ts';
@@ -25,6 +27,54 @@ it('records the recipients’ simulated time with an immediate message', async (
   await trainer.sendCommand(id, { id: 'b', to: [cleo.seat.id], at: null, say: 'Only Cleo' });
   await trainer.sendCommand(id, { id: 'c', to: 'all', at: 5, say: 'Scheduled' });
   expect((await trainer.listCommands(id)).map(({ sentAt }) => sentAt)).toEqual([120_000, 900_000, undefined]);
+});
+
+const fault = { type: 'injectFault', fault: 'dns', target: { kind: 'cluster' } } as const;
+const listReceived = ({ session }: Desk) =>
+  session.log().flatMap(({ actor, command }) => (actor === 'instructor' ? command.type : []));
+const waitForCommands = (count: number, ...clients: readonly DeskClient[]) =>
+  expect.poll(() => clients.every(({ desk }) => desk.getSavedState().have === count)).toBe(true);
+
+it('an immediate fault survives an undo, but reaches no later attempt and no latecomer', async () => {
+  const { trainer, id, join } = await startClass();
+  const [anna, bert] = [await join('Anna', 60_000), await join('Bert', 60_000)];
+  await trainer.sendCommand(id, { id: 'a', to: 'all', at: null, do: fault });
+  const late = await join('Cleo', 60_000);
+  await waitForCommands(1, anna, bert, late);
+  const { desk } = anna;
+  const reopen = (saved = desk.getSavedState(), session = createSession(desk.session)) =>
+    new Desk(session, saved, () => {}, Date.now);
+  const undone = reopen(desk.getSavedState(), desk.session.fork(ms(1000)));
+  const desks = [desk, bert.desk, undone, reopen(desk.getRestartState('free')), late.desk];
+  expect(desks.map((one) => listReceived(one).length)).toEqual([1, 1, 1, 0, 0]);
+  expect(JSON.stringify(desk.getSavedState().orders)).not.toContain(bert.seat.id);
+  const request = { seats: [anna.seat.id, late.seat.id] };
+  const { playing, faults } = await trainer.request<{ playing: string[]; faults: object[] }>(
+    'POST',
+    `trainer/classes/${id}/faults`,
+    request,
+  );
+  expect([playing, faults.length > 0]).toEqual([['Anna', 'Cleo'], true]);
+});
+
+it('a withdrawal repairs a fault where it has occurred, and cancels it elsewhere', async () => {
+  const { trainer, id, join } = await startClass();
+  const [anna, bert] = [await join('Anna', 120_000), await join('Bert', 1000)];
+  await trainer.sendCommand(id, { id: 'a', to: 'all', at: 60_000, do: fault });
+  await waitForCommands(1, anna);
+  await trainer.sendCommand(id, { id: 'b', to: 'all', at: null, withdraw: 1 });
+  await trainer.sendCommand(id, { id: 'c', to: [bert.seat.id], at: null, say: 'Hello' });
+  await waitForCommands(3, anna, bert);
+  for (const client of [anna, bert]) client.simulateActivity(120_000);
+  expect([listReceived(anna.desk), listReceived(bert.desk)]).toEqual([['injectFault', 'healFault'], []]);
+  expect(anna.desk.session.frame().world.goal.injectedFaults).toMatchObject([
+    { isWithdrawn: true, repairedAt: 120_000 },
+  ]);
+  await expect
+    .poll(() => trainer.desks(id))
+    .toMatchObject([{ doubt: null, row: { now: 240_000, helped: 0 } }, { doubt: null }]);
+  const message = trainer.sendCommand(id, { id: 'd', to: 'all', at: null, withdraw: 3 });
+  expect(await outcomeOf(message)).toBe('400 malformed');
 });
 
 it('returns the screen that a desk reports, and none for a desk that reports none', async () => {

@@ -3,6 +3,7 @@ import { useTranslation } from 'react-i18next';
 import { z } from 'zod/mini';
 import type { InjectableFault, InstructorCommandBody } from '#classroom';
 import { type FaultKind, type FaultTarget, faultSpecs } from '#domain';
+import { canLoseMail } from '#domain/selectors';
 import { t as anyText } from '#i18n';
 import { ApiErrorNotice } from '../../platform/api/api-error-notice.tsx';
 import type { ApiError } from '../../platform/api/api-request.ts';
@@ -18,6 +19,7 @@ import { useInstructorApi } from './instructor-api.ts';
 import type { ClassSnapshot } from './use-class.ts';
 
 const MS_PER_MINUTE = 60_000;
+const MAX_NAMES = 12;
 const TIMINGS = ['now', 'at'] as const;
 
 /** The sandbox's target group for each kind of target. A fault is listed under its first kind of target. */
@@ -38,7 +40,7 @@ const groupByTargetKind = {
 const formatFaultGroup = (kind: FaultKind): string =>
   anyText(`sandbox:target.${groupByTargetKind[faultSpecs[kind].hits[0]]}`);
 
-/** Lets the instructor choose a fault, its target and its time, and shows how many desks it applies to. */
+/** Lets the instructor choose a fault, its target and its time, and shows its consequences. */
 export function InjectFaultDialog(props: {
   readonly snapshot: ClassSnapshot;
   readonly seats: readonly string[];
@@ -49,7 +51,7 @@ export function InjectFaultDialog(props: {
   readonly onClose: () => void;
 }) {
   const { t } = useTranslation('class');
-  const { faults, problem } = usePossibleFaults(props.snapshot.class.id, props.seats);
+  const { faults, playing, problem } = usePossibleFaults(props.snapshot.class.id, props.seats);
   const [kind, setKind] = useState<FaultKind | null>(null);
   const [targetIndex, setTargetIndex] = useState(0);
   const [timing, setTiming] = useState<(typeof TIMINGS)[number]>('now');
@@ -121,12 +123,12 @@ export function InjectFaultDialog(props: {
                 required
               />
             )}
-            <p role="status">{t('inject.possible', { count: chosen.seats, all })}</p>
+            <Consequences fault={chosen} all={all} playing={timing === 'now' ? playing : null} />
           </>
         )}
         <DialogFormActions
           submitLabel={t('inject.go')}
-          isSubmitDisabled={chosen === undefined}
+          isSubmitDisabled={chosen === undefined || (timing === 'now' && playing.length === 0)}
           onCancel={props.onClose}
         >
           {chosen !== undefined && faultSpecs[chosen.fault].heal !== undefined && (
@@ -140,7 +142,41 @@ export function InjectFaultDialog(props: {
   );
 }
 
+const formatNames = (names: readonly string[]): string =>
+  (names.length > MAX_NAMES ? [...names.slice(0, MAX_NAMES), '…'] : names).join(', ');
+
+/** Says whom a fault affects and what it means for their grades. `playing` is null for a scheduled fault. */
+function Consequences(props: {
+  readonly fault: InjectableFault;
+  readonly all: number;
+  readonly playing: readonly string[] | null;
+}) {
+  const { t } = useTranslation('class');
+  const { fault, seats, needsInstructor } = props.fault;
+  const { all, playing } = props;
+  return (
+    <div role="status" className="fault-consequences">
+      {playing === null ? (
+        <p>{t('inject.everyAttempt')}</p>
+      ) : (
+        <>
+          <p>{t('inject.possible', { count: Math.min(seats, playing.length), all })}</p>
+          <p>
+            {playing.length === 0
+              ? t('inject.nobody')
+              : t('inject.inProgress', { names: formatNames(playing) })}
+          </p>
+        </>
+      )}
+      <p className="class-quiet">{t('inject.grades')}</p>
+      {canLoseMail(fault) && <p className="app-notice">{t('inject.losesMail')}</p>}
+      {needsInstructor && <p className="app-notice">{t('inject.needsInstructor')}</p>}
+    </div>
+  );
+}
+
 const faultListSchema = z.object({
+  playing: z.array(z.string()),
   faults: z.array(
     z.object({
       fault: z.custom<FaultKind>((value) => typeof value === 'string'),
@@ -148,7 +184,10 @@ const faultListSchema = z.object({
       seats: z.number(),
     }),
   ),
-}) satisfies ResponseSchema<{ readonly faults: readonly InjectableFault[] }>;
+}) satisfies ResponseSchema<{
+  readonly faults: readonly InjectableFault[];
+  readonly playing: readonly string[];
+}>;
 
 function usePossibleFaults(classId: string, seats: readonly string[]) {
   const api = useInstructorApi();
@@ -160,5 +199,5 @@ function usePossibleFaults(classId: string, seats: readonly string[]) {
     () => api('POST', path, { seats }),
     faultListSchema,
   );
-  return { faults: data?.faults, problem };
+  return { faults: data?.faults, playing: data?.playing ?? [], problem };
 }

@@ -7,6 +7,7 @@ import {
   type InstructorCommand,
   type InstructorCommandBody,
 } from '#classroom';
+import { findFaultSpec } from '#domain/selectors';
 import { t as anyText } from '#i18n';
 import { ApiErrorNotice } from '../../platform/api/api-error-notice.tsx';
 import type { ApiError } from '../../platform/api/api-request.ts';
@@ -136,6 +137,12 @@ function SaveButtons({
   );
 }
 
+/** Selects the text that says what a withdrawal does to the runs in which the command has already taken effect. */
+function getWithdrawalKey({ do: command }: InstructorCommand) {
+  if (command?.type !== 'injectFault') return 'plan.withdrawBody';
+  return findFaultSpec(command.fault)?.heal === undefined ? 'plan.withdrawManual' : 'plan.withdrawRepairs';
+}
+
 function CommandTable(props: {
   readonly snapshot: ClassSnapshot;
   readonly commands: readonly InstructorCommand[];
@@ -175,7 +182,7 @@ function CommandTable(props: {
           title={t('plan.withdrawTitle', {
             what: `${describeInstructorCommand(canceling, t)}, ${formatCommandTime(canceling, t)}`,
           })}
-          body={t('plan.withdrawBody')}
+          body={t(getWithdrawalKey(canceling))}
           confirm={t('plan.withdraw')}
           onConfirm={() => {
             setCanceling(null);
@@ -198,6 +205,7 @@ function CommandRow(props: {
   const { command, snapshot, isWithdrawn } = props;
   const { desks } = snapshot;
   const recipients = desks.filter(({ id }) => command.to === 'all' || command.to.includes(id));
+  const canBeWithdrawn = command.at !== null || command.do?.type === 'injectFault';
   const nameOf = (seat: string) => desks.find(({ id }) => id === seat)?.name ?? '–';
   return (
     <tr>
@@ -211,7 +219,7 @@ function CommandRow(props: {
               count: recipients.filter(({ have }) => have >= command.n).length,
               all: recipients.length,
             })}{' '}
-        {command.at !== null && !isWithdrawn && (
+        {canBeWithdrawn && !isWithdrawn && (command.to === 'all' || recipients.length > 0) && (
           <ActionButton size="small" onPress={props.onWithdraw}>
             {t('plan.withdraw')}
             <span className="u-hidden">

@@ -6,7 +6,14 @@ import { useInstructorQuery } from './instructor-api.ts';
 /** Commands also come from other tabs and from the server, which ends remote control. */
 const POLL_MS = 5000;
 
-const storedCommandSchema = z.object({ ...instructorCommandSchema.shape, n: z.number(), given: z.number() });
+// A fault has no recipients if nobody had a run in progress.
+const to = z.union([z.literal('all'), z.array(z.string())]);
+const storedCommandSchema = z.object({
+  ...instructorCommandSchema.shape,
+  to,
+  n: z.number(),
+  given: z.number(),
+});
 const commandListSchema = z.object({
   orders: z.array(z.custom<InstructorCommand>((value) => storedCommandSchema.safeParse(value).success)),
 });

@@ -57,6 +57,10 @@ export function listGradeNotes(
   return [
     counted && t(hasPassed(cell) ? 'courses:status.passed' : 'courses:status.failed'),
     counted && counted.ending !== undefined && t(`grading:ending.${counted.ending}`),
+    counted &&
+      counted.faults > 0 &&
+      counted.score?.medal !== 'gold' &&
+      t('grading:injected', { count: counted.faults }),
     grade?.isKept && t('grading:kept'),
     grade?.status === 'missing' && t('grading:countsAsZero'),
     ...listAdjustmentTexts(adjustment),

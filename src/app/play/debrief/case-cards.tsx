@@ -94,6 +94,7 @@ function DiagnosisResult({ diagnosis }: { readonly diagnosis: ScoreReport['diagn
           {t(`incident:grade.${grade}`)}
         </span>
       </p>
+      {diagnosis.isInjected && <p>{t('incident:namedInjectedFault')}</p>}
       {namedRole !== undefined && <p>{t(`debrief:diagnosis.named.${namedRole}`)}</p>}
       {namedRole !== 'trigger' && grade === 'partial' && (
         <p>{t(isCauseCorrect ? 'debrief:diagnosis.wrongComponent' : 'debrief:diagnosis.wrongCause')}</p>

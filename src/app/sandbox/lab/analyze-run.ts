@@ -7,12 +7,18 @@ import {
   type PortId,
   type World,
 } from '#domain';
-import { isSwitchOrHub, isWindowsRunning, listTechnicianCallOptions, rows } from '#domain/selectors';
+import {
+  canTraineeRepair,
+  isSwitchOrHub,
+  isWindowsRunning,
+  listFaultComponents,
+  listIncidentComponents,
+  rows,
+} from '#domain/selectors';
 import { ms } from '#kernel';
 import type { Session } from '#session';
 import { findLogEntry } from '#session';
 import { type ActiveFault, isFaultPresent, listActiveFaults } from '../faults/active-faults.ts';
-import { listFaultComponents } from './fault-causes.ts';
 import { findFaultClues } from './fault-clues.ts';
 
 const MINUTE_MS = 60_000;
@@ -52,17 +58,19 @@ const isBusy = (world: World): boolean => rows(world, 'job').some(({ state }) =>
 export const needsRepair = (world: World, fault: FaultKind, hit: string): boolean =>
   isFaultPresent(world, fault, hit) && !faultSpecs[fault].healed(world, hit);
 
-/**
- * Only an instructor can restore a site. The sandbox also has more targets than the list in which trainees report
- * a fault that needs a technician.
- */
-function canTraineeRepair(world: World, kind: FaultKind, hit: string): boolean {
-  if (kind === 'site') return false;
-  const { visitMs, findByReport } = faultSpecs[kind];
-  if (visitMs === undefined || findByReport !== undefined) return true;
-  return listTechnicianCallOptions(world).some(
-    ({ fault, target }) => fault === kind && findAffectedObjectName(world, fault, target) === hit,
-  );
+/** The maximum number of components that a level can declare for a cause. */
+const MAX_COMPONENTS = 10;
+
+/** Lists the faulty components that the incident report offers. */
+function listDeclarableComponents(
+  world: World,
+  { fault, target }: ActiveFault,
+  hit: string,
+): readonly string[] {
+  const offered = listIncidentComponents(world).map(({ name }) => name);
+  return listFaultComponents(world, fault, target.kind, hit)
+    .filter((name) => offered.includes(name))
+    .slice(0, MAX_COMPONENTS);
 }
 
 /**
@@ -101,7 +109,7 @@ export function analyzeRun(run: Session): RunAnalysis {
     }
     const before = findWorldBefore(run, fault.id);
     const clues = findFaultClues(run.level, { id: fault.id, fault: fault.fault, hit, before, start });
-    const components = listFaultComponents(start, fault.fault, fault.target.kind, hit);
+    const components = listDeclarableComponents(start, fault, hit);
     if (!canTraineeRepair(start, fault.fault, hit)) ungraded.push({ fault, reason: 'noRepair' });
     else if (components.length === 0) ungraded.push({ fault, reason: 'noComponent' });
     else if (clues.length === 0) ungraded.push({ fault, reason: 'noSymptoms' });

@@ -1,6 +1,7 @@
 import { editYaml, recordSetupSteps, setupToLevelFile, stepToLevelFile } from '#authoring';
 import { findAffectedObjectName, type InitialMailboxLayout, type World, type WorldSetup } from '#domain';
 import {
+  causeKindsByFault,
   isWindowsRunning,
   listClusterNodes,
   listCurrentRiskReasons,
@@ -14,7 +15,6 @@ import type { LevelFileContents } from '../../game/custom-levels/level-store.ts'
 import { CHALLENGE_DESIGN, findSandboxId } from '../../platform/routes/sandbox-ids.ts';
 import { formatFault } from '../fault-labels.ts';
 import type { LabCause, RunAnalysis } from './analyze-run.ts';
-import { causeKindsByFault } from './fault-causes.ts';
 
 /** The time limit until a repair has been recorded. It allows for the longest repairs. */
 const RECORDING_DEADLINE = '24h';

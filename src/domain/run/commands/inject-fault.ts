@@ -7,6 +7,7 @@ import { firewallTrafficKinds } from '../../core/network-environment.ts';
 import { rejectedResult } from '../../core/reasons.ts';
 import type { Tx } from '../../core/tx.ts';
 import { faultSpecs, findAffectedObjectName } from '../faults/fault-specs.ts';
+import { recordInjectedFault } from '../faults/injected-faults.ts';
 
 /** The command to inject a fault at `target`. Only instructors and scripts can issue it. */
 export interface InjectFault {
@@ -98,6 +99,7 @@ export const injectFault: CommandSpec<InjectFault> = {
     const isCommand = cause.kind === 'command';
     if (isCommand && (world.simVersion > LAST_COMMAND_CAUSE_VERSION || cause.actor === 'instructor')) {
       const fault = `${faultKind}:${cause.seq}`;
+      recordInjectedFault(tx, { id: fault, faultKind, target, hit });
       tx.scheduleInjection('faults', { ...injection, fault }, 0, { kind: 'fault', fault });
     } else applyInjectedFault(tx, injection);
   },

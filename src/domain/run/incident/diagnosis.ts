@@ -1,6 +1,8 @@
 import { rows } from '../../core/tables.ts';
 import type { World } from '../../core/world.ts';
 import { listAllStores } from '../../exchange/stores.ts';
+import { listInjectedFaults } from '../faults/injected-faults.ts';
+import { causeKindsByFault, listFaultComponents } from './fault-causes.ts';
 import {
   type CauseKind,
   type CauseRole,
@@ -35,6 +37,8 @@ export interface GradedDiagnosis extends Diagnosis {
   readonly isCauseCorrect: boolean;
   /** Present if the report describes a cause that occurred but is not a root cause. */
   readonly namedRole?: Exclude<CauseRole, 'root'>;
+  /** Present if the report is correct because it describes an injected fault. */
+  readonly isInjected?: true;
 }
 
 /** Lists the groups, resources and stores that were deleted during the run, because that can be the fix. */
@@ -74,27 +78,40 @@ export function listCauseComponents({ components, hit }: IncidentCause): readonl
   return components.length > 0 || hit === null ? components : [hit.replace(/\/.*/, '')];
 }
 
+/** Compares a report with a cause that has these components and kinds. */
+const compare = (
+  { component, cause }: Diagnosis,
+  components: readonly string[],
+  kinds: readonly CauseKind[],
+) => ({
+  isComponentCorrect: components.includes(component),
+  isCauseCorrect: kinds.includes(cause) || (kinds[0] !== undefined && broaderKinds[kinds[0]] === cause),
+});
+
 /**
- * Grades the incident report against the root cause that it matches best. A report that names the trigger
- * instead is partly correct. Null if there is no report.
+ * Grades the incident report against the root cause that it matches best. An injected fault is a root cause. A
+ * report that names the trigger instead is partly correct. Null if there is no report.
  */
-export function gradeDiagnosis({ goal: { incident } }: World): GradedDiagnosis | null {
+export function gradeDiagnosis(world: World): GradedDiagnosis | null {
+  const { incident } = world.goal;
   if (incident?.diagnosis == null) return null;
   const { diagnosis } = incident;
   const matches = incident.causes
     .filter(({ occurredAt }) => occurredAt !== null)
     .map((cause) => ({
       role: cause.role,
-      isComponentCorrect: listCauseComponents(cause).includes(diagnosis.component),
-      isCauseCorrect: [cause.kind, broaderKinds[cause.kind], ...(cause.otherKinds ?? [])].includes(
-        diagnosis.cause,
-      ),
+      ...compare(diagnosis, listCauseComponents(cause), [cause.kind, ...(cause.otherKinds ?? [])]),
     }));
+  const injected = listInjectedFaults(world).map(({ faultKind, target, hit }) =>
+    compare(diagnosis, listFaultComponents(world, faultKind, target.kind, hit), causeKindsByFault[faultKind]),
+  );
   const exact = matches.filter((one) => one.isComponentCorrect && one.isCauseCorrect).map(({ role }) => role);
   const namedRole = causeRoles.find((role) => exact.includes(role));
-  if (namedRole === 'root')
-    return { ...diagnosis, isComponentCorrect: true, isCauseCorrect: true, grade: 'correct' };
-  const roots = matches.filter(({ role }) => role === 'root');
+  const correct = { ...diagnosis, isComponentCorrect: true, isCauseCorrect: true, grade: 'correct' } as const;
+  if (namedRole === 'root') return correct;
+  if (injected.some((one) => one.isComponentCorrect && one.isCauseCorrect))
+    return { ...correct, isInjected: true };
+  const roots = [...matches.filter(({ role }) => role === 'root'), ...injected];
   const partial = roots.find((one) => one.isCauseCorrect) ?? roots.find((one) => one.isComponentCorrect);
   return {
     ...diagnosis,

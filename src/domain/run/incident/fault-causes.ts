@@ -1,17 +1,20 @@
-import type { CauseKind, FaultKind, FaultTarget, PortId, World } from '#domain';
+import { quorumResource } from '../../cluster/members.ts';
+import { listGroupResources } from '../../cluster/resources/resources.ts';
+import type { FaultKind, FaultTarget } from '../../core/faults.ts';
+import type { PortId } from '../../core/ids.ts';
 import {
   findDiskByLetter,
-  findDiskResource,
   findEvsByName,
   findNodeByName,
   findResourceByName,
-  listClusterNodes,
-  listGroupResources,
-  listIncidentComponents,
-  quorumResource,
   rows,
-  storesOf,
-} from '#domain/selectors';
+} from '../../core/tables.ts';
+import type { World } from '../../core/world.ts';
+import { storesOf } from '../../exchange/stores.ts';
+import { listSiteDevices } from '../../hardware/sites.ts';
+import { listClusterNodes } from '../../windows/computers.ts';
+import { findDiskResource } from '../../windows/storage.ts';
+import type { CauseKind } from './incident.ts';
 
 /** For each fault, the entries in the incident report that describe it correctly. The first is the best. */
 export const causeKindsByFault = {
@@ -74,9 +77,6 @@ export const causeKindsByFault = {
   switchFlooding: ['nlbNetwork'],
 } as const satisfies Readonly<Record<FaultKind, readonly [CauseKind, ...CauseKind[]]>>;
 
-/** The maximum number of components that a level can declare for a cause. */
-const MAX_COMPONENTS = 10;
-
 type Name = string | undefined;
 type ListNames = (world: World, hit: string) => readonly Name[];
 
@@ -109,8 +109,13 @@ function resourcesOfEvs(world: World, name: string, ...words: readonly string[])
   return [group.name, ...namesOf(resources.filter((one) => words.some((w) => one.resourceType.includes(w))))];
 }
 
+const computer: ListNames = (world, hit) => [deviceOfNode(world, hit)];
+
 const componentsByTarget: { readonly [Kind in FaultTarget['kind']]?: ListNames } = {
-  node: (world, hit) => [deviceOfNode(world, hit)],
+  node: computer,
+  ownerOfEvs: computer,
+  ownerOfGroup: computer,
+  site: (world, hit) => namesOf(listSiteDevices(world, hit)),
   device: (_, hit) => [hit],
   // Either end of a cable can be blamed for it.
   port: (world, hit) => {
@@ -167,7 +172,7 @@ const componentsByFault: { readonly [Kind in FaultKind]?: ListNames } = {
   switchFlooding: (world) => devicesOfKind(world, 'lanSwitch'),
 };
 
-/** Lists the components that a correct incident report can name for a fault on the object `hit`. */
+/** Lists the names of the components that are at fault after a fault on the object `hit`. */
 export function listFaultComponents(
   world: World,
   fault: FaultKind,
@@ -176,8 +181,5 @@ export function listFaultComponents(
 ): readonly string[] {
   const own = componentsByFault[fault]?.(world, hit);
   const general = own !== undefined && target === 'evs' ? [] : componentsByTarget[target]?.(world, hit);
-  const offered = namesOf(listIncidentComponents(world));
-  return [...new Set([...(general ?? []), ...(own ?? [])])]
-    .filter((name): name is string => name !== undefined && offered.includes(name))
-    .slice(0, MAX_COMPONENTS);
+  return [...new Set([...(general ?? []), ...(own ?? [])])].filter((name) => name !== undefined);
 }
