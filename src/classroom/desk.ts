@@ -3,6 +3,9 @@ import {
   FIRST_RECORDED_RULES_VERSION,
   fullLog,
   getStage,
+  isAnswerKnown,
+  listAnswerKeys,
+  mergeAnswerKeys,
   type RecordedRun,
   type Session,
   sessionToRecordedRun,
@@ -29,8 +32,10 @@ export interface SavedDeskState extends Round {
   readonly have: number;
   /** The number of attempts that had ended as of the last restart. */
   readonly restarts: number;
-  /** Whether the trainee has opened the hint that gives the answer for the current seed. */
+  /** Whether the trainee has opened the hint that gives the answer to the current run. */
   readonly hasSeenAnswer?: boolean | undefined;
+  /** The answers that the trainee has opened in any attempt. See `listAnswerKeys`. */
+  readonly seenAnswers?: readonly string[] | undefined;
   /** Earlier attempts that the server has not fully acknowledged, oldest first. */
   readonly unsent?: readonly AttemptLog[];
   /** The legacy form of `unsent`: release 8a3d0fce stored only one unsent attempt. */
@@ -51,7 +56,7 @@ export function getAttemptNumber({ restarts }: Pick<SavedDeskState, 'restarts'>,
 }
 
 /** The number of characters reserved for message fields other than the log entries. */
-const MESSAGE_OVERHEAD = 2000;
+const MESSAGE_OVERHEAD = 4000;
 
 /** Returns as many leading entries as fit in one message. */
 function takeFirstChunk(entries: readonly LogEntry[]): readonly LogEntry[] {
@@ -89,10 +94,13 @@ export class Desk {
     now: () => number,
   ) {
     this.session = session;
-    const { orders, have, restarts, ended, round, seedRound, hasSeenAnswer } = saved;
+    const { orders, have, restarts, ended, round, seedRound, seenAnswers } = saved;
+    const hasSeenAnswer = isAnswerKnown(session.level, seenAnswers) || saved.hasSeenAnswer;
     const unsent =
       saved.unsent ?? (ended === undefined ? [] : [{ ...ended, simVersion: FIRST_RECORDED_RULES_VERSION }]);
-    this.saved = { orders, have, restarts, unsent, round, seedRound, hasSeenAnswer };
+    this.saved = { orders, have, restarts, unsent, round, seedRound, hasSeenAnswer, seenAnswers };
+    // Earlier releases stored only the flag.
+    if (hasSeenAnswer && seenAnswers === undefined) this.markAnswerSeen();
     this.onCommands = onCommands;
     this.now = now;
     this.timed = new InstructorCommandRunner(session, () => this.saved.orders, restarts);
@@ -147,9 +155,10 @@ export class Desk {
     };
   }
 
-  /** Records that the trainee has opened the hint that gives the answer. Only a new seed clears this. */
+  /** Records that the trainee has opened the hint that gives the answer. It applies to every run with this cause. */
   markAnswerSeen(): void {
-    this.saved = { ...this.saved, hasSeenAnswer: true };
+    const seenAnswers = mergeAnswerKeys(this.saved.seenAnswers, listAnswerKeys(this.session.level));
+    this.saved = { ...this.saved, hasSeenAnswer: true, seenAnswers };
   }
 
   /** Drops the queued earlier attempts that the server has now stored in full. */
@@ -179,7 +188,7 @@ export class Desk {
   /** Returns the current attempt's whole log and the desk's status, before it is split into chunks. */
   private currentLog(): AttemptLog {
     const { world } = this.session.frame();
-    const { have, round, seedRound, hasSeenAnswer } = this.saved;
+    const { have, round, seedRound, hasSeenAnswer, seenAnswers } = this.saved;
     return {
       t: 'log',
       attempt: this.attempt(),
@@ -190,6 +199,7 @@ export class Desk {
       round,
       seedRound,
       hasSeenAnswer,
+      seenAnswers,
       stage: getStage(world),
       hints: this.hints,
       isHandRaised: this.isHandRaised,

@@ -114,8 +114,10 @@ const stateFields = {
   seedRound: z.optional(z.int32().check(z.positive())),
   /** See `getStage`. */
   stage: z.optional(shortText),
-  /** Whether the trainee has opened the hint that gives the answer for this seed. */
+  /** Whether the trainee has opened the hint that gives the answer for this seed, or for one with the same cause. */
   hasSeenAnswer: z.optional(z.boolean()),
+  /** The answers that the trainee has opened in any attempt. See `listAnswerKeys`. */
+  seenAnswers: z.optional(z.readonly(z.array(shortText).check(z.maxLength(1000)))),
 };
 
 /** Validates a message from a desk to the server. */

@@ -18,7 +18,9 @@ export interface LabGrade extends LabResult {
   readonly current?: LabResult;
   /** The seed of every graded run. Present only if the plan fixes it. */
   readonly seed?: number;
-  /** The seeds for which the trainee has seen the answer hint. */
+  /** The answers that the trainee has opened in any run. See `listAnswerKeys`. */
+  readonly seenAnswers?: readonly string[];
+  /** The seeds for which the trainee has seen the answer hint. Only earlier releases add to it. */
   readonly forfeited?: readonly number[];
 }
 
@@ -72,6 +74,7 @@ export function mergeLabGrades(record: GradeRecord, newer: GradeRecord['labs']):
     const current = hasEnded ? undefined : later.current;
     const seed = before.seed ?? grade.seed;
     const forfeited = [...new Set([before, grade].flatMap((one) => one.forfeited ?? []))];
+    const seenAnswers = [...new Set([before, grade].flatMap((one) => one.seenAnswers ?? []))];
     return [
       id,
       {
@@ -79,6 +82,7 @@ export function mergeLabGrades(record: GradeRecord, newer: GradeRecord['labs']):
         runs: later.runs,
         ...(current && { current }),
         ...(seed !== undefined && { seed }),
+        ...(seenAnswers.length > 0 && { seenAnswers }),
         ...(forfeited.length > 0 && { forfeited }),
       },
     ];

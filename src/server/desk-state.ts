@@ -1,4 +1,5 @@
 import type { LogEntry } from '#classroom';
+import { mergeAnswerKeys } from '#session';
 import { isStarted } from './store/checkpoints.ts';
 import type { ReportedDeskState } from './store/tables.ts';
 
@@ -25,5 +26,6 @@ export function nextDeskState(
     finished: reported.isFinished ? (firstFinished ?? reported.heard) : undefined,
     isStarted: reported.now > 0 || entries.some(isTraineeAction) || (isSameRound && isStarted(previous)),
     hasSeenAnswer: reported.hasSeenAnswer || (isSameSeed && previous.hasSeenAnswer) || undefined,
+    seenAnswers: mergeAnswerKeys(previous?.seenAnswers, reported.seenAnswers),
   };
 }

@@ -43,7 +43,7 @@ export async function openLabSeat(services: ServerServices, seat: SeatIn<Lab>) {
   const state = await store.state(seat.id);
   const run =
     state === null ? { simVersion, entries: [], now: 0, hash: null } : await store.run(seat.id, state);
-  const { attempt = 1, round, seedRound, hasSeenAnswer } = state ?? {};
+  const { attempt = 1, round, seedRound, hasSeenAnswer, seenAnswers } = state ?? {};
   return {
     seat: toSeatRecord({ ...seat, class: lab }),
     level: await store.level(getLevelStorageKey(lab)),
@@ -51,6 +51,7 @@ export async function openLabSeat(services: ServerServices, seat: SeatIn<Lab>) {
     round,
     seedRound,
     hasSeenAnswer,
+    seenAnswers,
     ...run,
     ...(await getOutlook(services, seat.id, lab)),
   };

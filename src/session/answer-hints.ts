@@ -1,3 +1,4 @@
+import { hashOf } from '#kernel';
 import { type CompiledLevel, getCauseText } from '#levels';
 
 /** The number of the first hint that gives the answer, from 1, by objective ID. */
@@ -29,3 +30,29 @@ export function findAnswerHints(level: CompiledLevel): AnswerHints {
 /** @param shown the number of revealed hints, by objective ID */
 export const hasSeenAnswerHint = (level: CompiledLevel, shown: Readonly<Record<string, number>>): boolean =>
   Object.entries(findAnswerHints(level)).some(([id, number]) => (shown[id] ?? 0) >= number);
+
+/** Keys are stored in SCORM suspend data and sent with every heartbeat, so they are short. */
+const ANSWER_KEY_LENGTH = 6;
+
+/**
+ * Returns opaque keys for what the answer hints of a session's level reveal: each root cause, and each report that
+ * describes it. Two seeds share a key if the answer to one is also an answer to the other.
+ */
+export function listAnswerKeys({ setup }: CompiledLevel): readonly string[] {
+  const roots = setup.causes?.filter(({ role }) => role === 'root') ?? [];
+  const answers = roots.flatMap(({ id, kind, components }) => [
+    id,
+    ...components.map((name) => `${kind} ${name}`),
+  ]);
+  return answers.map((answer) => hashOf(answer).slice(0, ANSWER_KEY_LENGTH));
+}
+
+/** Whether the answer to a session's level is among those that the trainee has opened with any seed. */
+export const isAnswerKnown = (level: CompiledLevel, seenAnswers: readonly string[] = []): boolean =>
+  listAnswerKeys(level).some((key) => seenAnswers.includes(key));
+
+/** Combines lists of answer keys. Returns undefined if there are none, which keeps stored records small. */
+export function mergeAnswerKeys(...lists: readonly (readonly string[] | undefined)[]): string[] | undefined {
+  const keys = [...new Set(lists.flatMap((list) => list ?? []))];
+  return keys.length === 0 ? undefined : keys;
+}

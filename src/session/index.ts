@@ -1,4 +1,11 @@
-export { findAnswerHints, hasSeenAnswerHint, isCase } from './answer-hints.ts';
+export {
+  findAnswerHints,
+  hasSeenAnswerHint,
+  isAnswerKnown,
+  isCase,
+  listAnswerKeys,
+  mergeAnswerKeys,
+} from './answer-hints.ts';
 export { type BillLine, getBill } from './challenge/bill.ts';
 export { buildDesign, DESIGN_SEED } from './challenge/build-design.ts';
 export { isConsoleChange } from './challenge/console-changes.ts';

@@ -7,7 +7,7 @@ import type { ModeId, modes, Permissions } from './modes.ts';
 
 /** The circumstances of a run that is graded under grading version 2. */
 export interface RunGrading {
-  /** Whether the hint that gives the answer was opened for this seed in an earlier run or another browser. */
+  /** Whether the hint that gives the answer was opened for this cause in an earlier run or another browser. */
   readonly hasSeenAnswer: boolean;
 }
 

@@ -2,7 +2,7 @@ import { loadLevel } from 'virtual:levels';
 import { err, ok } from '#kernel';
 import type { CompiledLevel } from '#levels';
 import { getLabGrade, getLabWeight, getRemainingRuns } from '#lms';
-import { createSession, type Session } from '#session';
+import { createSession, isCase, type Session } from '#session';
 import type { Game } from '../game/game.ts';
 import { openStoredRun } from '../game/level-runs.ts';
 import { createRandomSeed } from '../game/random-seed.ts';
@@ -75,12 +75,18 @@ function createSetup(storage: KeyValueStore, attempt: PackageAttempt, session: S
   const recorder = createRunRecorder(storage, attempt, session, credit);
   const settings = attempt.config.outline?.labs[levelId] ?? {};
   const { hints = true, answerHint = true, coach = true, clusterView = true } = settings;
+  // The answer would be free in a practice run, and a later graded run can have the same cause.
+  const isBeforeGradedRun =
+    !isGraded &&
+    attempt.grades.get().policy === 2 &&
+    isCase(session.level) &&
+    canStartGradedRun(attempt, levelId);
   return {
     session,
     isGraded,
     // A graded run's address does not reveal its seed.
     home: { screen: 'play', levelId, seed: isGraded ? null : session.seed },
-    limits: { hints, answerHint, coach, clusterView },
+    limits: { hints, answerHint: answerHint && !isBeforeGradedRun, coach, clusterView },
     grading:
       isGraded && attempt.grades.get().policy === 2 ? { hasSeenAnswer: recorder.hasSeenAnswer() } : null,
     save: recorder.save,

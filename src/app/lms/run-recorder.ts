@@ -11,8 +11,10 @@ import {
   getOutcome,
   getStage,
   hasSeenAnswerHint,
+  isAnswerKnown,
   isCase,
   isChallenge,
+  listAnswerKeys,
   reportAsItStands,
   type Session,
 } from '#session';
@@ -27,7 +29,7 @@ export type RunCredit = 'new' | 'resumed' | 'practice';
 /** Saves a run of a package's lab, and records its points if it is graded. */
 export interface RunRecorder {
   save(run: RunRecord): Promise<void>;
-  /** Forfeits the diagnosis points for the run's seed if these hints include the answer. */
+  /** Forfeits the diagnosis points for every run with this cause if these hints include the answer. */
   recordHints(hints: RunRecord['hints']): Promise<void>;
   hasSeenAnswer(): boolean;
 }
@@ -58,11 +60,14 @@ export function createRunRecorder(
   const isSeedFixed = config.outline?.labs[level.id]?.fixedSeed === true;
   const record = (grade: LabGrade) =>
     grades.change((before) => mergeLabGrades(before, { [level.id]: grade }));
-  const hasSeenAnswer = () => readGrade().forfeited?.includes(seed) === true;
+  const hasSeenAnswer = () =>
+    isAnswerKnown(level, readGrade().seenAnswers) || readGrade().forfeited?.includes(seed) === true;
   const recordHints = async (hints: RunRecord['hints']) => {
     const canBeGraded = credit !== 'practice' || readGrade().seed === seed;
-    if (policy === 2 && canBeGraded && !hasSeenAnswer() && hasSeenAnswerHint(level, hints))
-      await record({ ...readGrade(), forfeited: [seed] });
+    const seenAnswers = listAnswerKeys(level);
+    const isNew = seenAnswers.some((key) => !readGrade().seenAnswers?.includes(key));
+    if (policy === 2 && canBeGraded && isNew && hasSeenAnswerHint(level, hints))
+      await record({ ...readGrade(), seenAnswers });
   };
   let gradedStage = '';
   const recordPoints = async () => {

@@ -1,7 +1,7 @@
 import { afterEach, describe, expect, it, vi } from 'vitest';
 import { ms } from '#kernel';
 import { computePackageResult, getRemainingRuns, packValue } from '#lms';
-import { findAnswerHints, type Session } from '#session';
+import { findAnswerHints, instantiateLevel, listAnswerKeys, type Session } from '#session';
 import { packageAttempt } from '../../../src/app/lms/package-attempt.ts';
 import { addRunToProgress, emptyProgress } from '../../../src/app/platform/progress/progress.ts';
 import {
@@ -13,6 +13,7 @@ import {
   restoreArchivedRun,
   writeCurrentRun,
 } from '../../../src/app/platform/store/runs.ts';
+import { getBuiltInLevel } from '../../levels/support.ts';
 import { correctReportFor, wrappingUpSession } from '../../support/cases.ts';
 import { MockBrowser, type PackageContent } from '../../support/lms/mock-browser.ts';
 import { MoodleActivity } from '../../support/lms/moodle-activity.ts';
@@ -100,6 +101,21 @@ describe.each(['1.2', '2004'] as const)('SCORM %s lab grades', (version) => {
     await savePackageRun(await visit(activity), wrappingUp, 'new', findAnswerHints(wrappingUp.level));
     await savePackageRun(await visit(activity), closed);
     expect(activity.result).toEqual({ score: '70', status: 'passed' });
+  });
+
+  it.each([
+    ['the same cause', true, '70'],
+    ['a different cause', false, '100'],
+  ])('after the answer hint, grades a new seed with %s', async (_, isSame, score) => {
+    const keysOf = (seed: number) => listAnswerKeys(instantiateLevel(getBuiltInLevel(CASE), seed));
+    const seeds = Array.from({ length: 100 }, (__, index) => index + 8);
+    const seed = seeds.find((one) => keysOf(one).some((key) => keysOf(7).includes(key)) === isSame);
+    const next = wrappingUpSession(CASE, seed ?? expect.fail());
+    next.submit(correctReportFor(next));
+    const activity = new MoodleActivity(version);
+    await savePackageRun(await visit(activity), wrappingUp, 'new', findAnswerHints(wrappingUp.level));
+    await savePackageRun(await visit(activity), next);
+    expect(activity.result.score).toBe(score);
   });
 
   it('counts each run once toward the attempt limit', async () => {

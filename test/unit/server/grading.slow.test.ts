@@ -1,7 +1,8 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { type Adjustment, DAY_MS, getRoundSeed, type RestartKind, type SavedDeskState } from '#classroom';
 import { ms } from '#kernel';
-import { createSession } from '#session';
+import { createSession, instantiateLevel } from '#session';
+import { restoreLatestRun, type SeatResponse } from '../../../src/app/classroom/trainee/restore-seat-run.ts';
 import { correctReportFor, wrappingUpSession } from '../../support/cases.ts';
 import { CourseClient, CourseTrainee } from '../../support/class/course.ts';
 import { DeskClient, type StoredSeat } from '../../support/class/desk-client.ts';
@@ -107,6 +108,42 @@ describe('a case', () => {
     await finish(second);
     second.close();
     expect((await rowOf()).cells[CASE]).toMatchObject({ percent: 70, attempts: [{ hasSeenAnswer: true }] });
+  });
+});
+
+it('a forfeit returns with its cause after restarts, even in another browser', async () => {
+  const first = await openCase();
+  const { level } = await getSeat();
+  const causeOf = (seedRound: number) =>
+    instantiateLevel(level, getRoundSeed(first.seat.seed, { seedRound })).drawn?.[0];
+  const rounds = Array.from({ length: 200 }, (_, index) => index + 2);
+  first.desk.markAnswerSeen();
+  await playUntil(first, 'firstObjective');
+  first.close();
+  const other = rounds.find((one) => causeOf(one) !== causeOf(1));
+  const second = await openCase({ orders: [], have: 0, restarts: 1, round: other, seedRound: other });
+  await waitForSync(second);
+  second.close();
+  const response = (await getSeat()) as unknown as SeatResponse;
+  expect(response.hasSeenAnswer).toBeUndefined();
+  const same = rounds.find((one) => causeOf(one) === causeOf(1));
+  const stored = {
+    version: 1,
+    token: '',
+    seat: null,
+    run: null,
+    orders: [],
+    have: 0,
+    restarts: 2,
+    round: same,
+    seedRound: same,
+  } as const;
+  const third = await openCase((await restoreLatestRun(stored, response))?.memory);
+  await finish(third);
+  third.close();
+  expect((await rowOf()).cells[CASE]?.attempts.at(-1)).toMatchObject({
+    hasSeenAnswer: true,
+    score: { points: 70 },
   });
 });
 

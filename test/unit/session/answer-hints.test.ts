@@ -1,6 +1,12 @@
 import { expect, it } from 'vitest';
 import { type CompiledLevel, getCauseText } from '#levels';
-import { findAnswerHints, hasSeenAnswerHint, instantiateLevel } from '#session';
+import {
+  findAnswerHints,
+  hasSeenAnswerHint,
+  instantiateLevel,
+  isAnswerKnown,
+  listAnswerKeys,
+} from '#session';
 import { getBuiltInLevel } from '../../levels/support.ts';
 import { caseIds, findSeedWithCause } from '../../support/cases.ts';
 
@@ -17,6 +23,26 @@ it.each(caseIds)('in every variant of %s, only the answer hints name a root caus
         hints.slice(0, (answerHints[objective] ?? Number.POSITIVE_INFINITY) - 1).flat(),
       );
       expect(free).not.toContain(getCauseText(text, roots[index]?.id ?? '').summary);
+    }
+});
+
+it.each(caseIds)('in %s, an opened answer applies to exactly the seeds that it helps to diagnose', (id) => {
+  const template = getBuiltInLevel(id);
+  const listRoots = ({ setup }: CompiledLevel) => setup.causes?.filter(({ role }) => role === 'root') ?? [];
+  const seeds = [1, 2, 3, ...listRoots(template).map((root) => findSeedWithCause(template, root.id))];
+  const levels = [...new Set(seeds)].map((seed) => instantiateLevel(template, seed));
+  for (const opened of levels)
+    for (const next of levels) {
+      const isSameAnswer = listRoots(opened).some((known) =>
+        listRoots(next).some(
+          (root) =>
+            root.id === known.id ||
+            (root.kind === known.kind && root.components.some((name) => known.components.includes(name))),
+        ),
+      );
+      expect(isAnswerKnown(next, listAnswerKeys(opened)), `${opened.drawn} → ${next.drawn}`).toBe(
+        isSameAnswer,
+      );
     }
 });
 

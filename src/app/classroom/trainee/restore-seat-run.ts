@@ -8,11 +8,14 @@ import {
 } from '#classroom';
 import type { CompiledLevel } from '#levels';
 import { openAnySave, replayRun } from '#released';
-import { createSession, fullLog, type RecordedRun, type Session } from '#session';
+import { createSession, fullLog, mergeAnswerKeys, type RecordedRun, type Session } from '#session';
 import { INITIAL_DESK_STATE, type StoredSeat } from '../../platform/store/stored-seat.ts';
 
 /** The server's copy of a seat and its run. */
-export interface SeatResponse extends RecordedRun, Round, Pick<SavedDeskState, 'hasSeenAnswer'> {
+export interface SeatResponse
+  extends RecordedRun,
+    Round,
+    Pick<SavedDeskState, 'hasSeenAnswer' | 'seenAnswers'> {
   readonly seat: Seat;
   readonly level: CompiledLevel;
   /** Present if the current attempt can no longer be graded. */
@@ -53,7 +56,12 @@ export async function restoreLatestRun(
   const local = opened?.ok === true ? opened.value : null;
   if (response === null) return local === null ? null : { session: local, memory: stored, run: stored.run };
   const { kept, entries, round, seedRound, hasSeenAnswer } = response;
-  const own = seedRound === stored.seedRound && hasSeenAnswer ? { ...stored, hasSeenAnswer } : stored;
+  const seenAnswers = mergeAnswerKeys(stored.seenAnswers, response.seenAnswers);
+  const own = {
+    ...stored,
+    seenAnswers,
+    ...(seedRound === stored.seedRound && hasSeenAnswer && { hasSeenAnswer }),
+  };
   // The trainee restarted in this browser, so the server's run is out of date.
   if (local === null && stored.restarts >= kept.attempt) return startRun(response, own);
   const attempt = local === null ? 0 : getAttemptNumber(stored, local);
@@ -61,7 +69,13 @@ export async function restoreLatestRun(
     kept.attempt > attempt ||
     (kept.attempt === attempt && entries.length > (local === null ? 0 : fullLog(local).length));
   if (local !== null && !isBehind) return { session: local, memory: own, run: stored.run };
-  const memory = { ...(local === null ? INITIAL_DESK_STATE : stored), round, seedRound, hasSeenAnswer };
+  const memory = {
+    ...(local === null ? INITIAL_DESK_STATE : stored),
+    round,
+    seedRound,
+    hasSeenAnswer,
+    seenAnswers,
+  };
   const seed = getRoundSeed(response.seat.seed, response);
   const replayed = await replayRun(response.level, seed, { ...response, hash: null });
   // A run that cannot be replayed stays on the server, flagged, and the trainee starts the next attempt.

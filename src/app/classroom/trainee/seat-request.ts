@@ -118,7 +118,9 @@ async function createSetup(
     exit: { screen: 'class', pin, path: [DEBRIEF_PAGE] },
     // A level that this browser lacks, or has in a different version, must not change its medals.
     limits: { ...aids, progress: isLocal },
-    grading: isGradedLab(seat.settings) ? { hasSeenAnswer: memory.hasSeenAnswer === true } : null,
+    grading: isGradedLab(seat.settings)
+      ? { hasSeenAnswer: desk.getSavedState().hasSeenAnswer === true }
+      : null,
     createPacer: (host) => new InstructorControlledPacer(desk, host, seat.settings.clock === 'class'),
     save: isLocal ? withPersonalCopy(services, save) : save,
     discard: () => store(desk.getRestartState(getRestartKind(seat.settings)), null),
