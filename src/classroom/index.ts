@@ -70,6 +70,7 @@ export {
   attemptStatus,
   type DeskStatus,
   getDeskStatus,
+  OFFLINE_AFTER_MS,
   rankDesks,
   sortDesksByUrgency,
 } from './desk-status.ts';

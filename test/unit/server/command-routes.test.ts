@@ -17,7 +17,7 @@ async function startClass() {
     await expect.poll(() => client.isFullyAcknowledged()).toBe(true);
     return client;
   };
-  return { ...server, id, join };
+  return { ...server, id, pin, join };
 }
 
 it('records the recipients’ simulated time with an immediate message', async () => {
@@ -36,8 +36,12 @@ const waitForCommands = (count: number, ...clients: readonly DeskClient[]) =>
   expect.poll(() => clients.every(({ desk }) => desk.getSavedState().have === count)).toBe(true);
 
 it('an immediate fault survives an undo, but reaches no later attempt and no latecomer', async () => {
-  const { trainer, id, join } = await startClass();
-  const [anna, bert] = [await join('Anna', 60_000), await join('Bert', 60_000)];
+  const { trainer, id, join, url, pin, store } = await startClass();
+  const anna = await join('Anna', 60_000);
+  // Bert is still reading the briefing.
+  const bert = await DeskClient.join(trainer, url, pin, 'Bert');
+  onTestFinished(() => bert.close());
+  await expect.poll(() => store.state(bert.seat.id)).not.toBeNull();
   await trainer.sendCommand(id, { id: 'a', to: 'all', at: null, do: fault });
   const late = await join('Cleo', 60_000);
   await waitForCommands(1, anna, bert, late);

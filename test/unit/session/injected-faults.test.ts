@@ -57,7 +57,7 @@ describe('an injected fault that hits the only working node', () => {
 
   it.each([
     [9, 'gold'],
-    [20, 'silver'],
+    [14, 'silver'],
   ])('has its own diagnosis allowance: %i minutes earn %s', (thinkMinutes, medal) => {
     expect(reportAsItStands(play(thinkMinutes)).medal).toBe(medal);
   });

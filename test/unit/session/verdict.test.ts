@@ -172,17 +172,14 @@ describe('par', () => {
   });
 
   it.each([
-    [undefined, 'gold'],
-    [minutes(1), 'silver'],
-  ] as const)('covers an instructor’s fault, with %s ms for diagnosis', (diagnosisMs, medal) => {
-    const session = createSession({
-      level: levelWith(diagnosisMs === undefined ? {} : { diagnosisMs }),
-      seed: 1,
-    });
+    [4, 'gold'],
+    [14, 'silver'],
+  ] as const)('gives an instructor’s outage its own allowance: %i minutes earn %s', (waited, medal) => {
+    const session = createSession({ level: levelWith({ diagnosisMs: minutes(1) }), seed: 1 });
     session.submit(offline, 'instructor');
-    session.advanceTo(minutes(4));
+    session.advanceTo(minutes(waited));
     session.submit(online);
-    session.advanceTo(minutes(8));
+    session.advanceTo(minutes(waited + 4));
     session.submit(allowFailback);
     expect(session.report().medal).toBe(medal);
   });
