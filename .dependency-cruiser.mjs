@@ -20,8 +20,8 @@ export const FOLDERS = {
   },
   session: { imports: ['levels', 'domain', 'domain/selectors', 'kernel'], types: [], npm: ['xstate'] },
   classroom: {
-    imports: ['session', 'domain', 'domain/selectors', 'kernel'],
-    types: ['levels'],
+    imports: ['session', 'levels', 'domain', 'domain/selectors', 'kernel', 'i18n/languages'],
+    types: [],
     npm: ['xstate', 'zod'],
   },
   exam: { imports: ['kernel'], types: ['session'], npm: ['zod'] },

@@ -59,7 +59,6 @@ export {
   type PlannedLab,
   type PlannedQuiz,
   plannedActivitySchema,
-  plannedActivitySchemas,
   rosterRequestSchema,
 } from './course-plan.ts';
 export { Desk, getAttemptNumber, type RestartKind, type SavedDeskState } from './desk.ts';
@@ -136,6 +135,7 @@ export {
 } from './messages.ts';
 export { isPlaceholderName, placeholderName } from './placeholder-name.ts';
 export { getQuizReviewTime } from './quiz-review.ts';
+export { readPlan } from './read-plan.ts';
 export {
   ADMINISTRATOR_NAME,
   classLockRequestSchema,

@@ -1,8 +1,10 @@
-import { existsSync, readdirSync } from 'node:fs';
+import { existsSync } from 'node:fs';
 import { basename, join } from 'node:path';
-import { coursePlanSchema, plannedActivitySchemas } from '#classroom';
+import type { YamlFile } from '#authoring';
+import { type CoursePlan, readPlan } from '#classroom';
 import {
   listBuiltInLevelIds,
+  listYamlFiles,
   loadLevel,
   productRoot,
   readLearningModules,
@@ -12,7 +14,7 @@ import {
 } from '#courseware';
 import { translatedLanguageIds } from '#i18n/languages';
 import { err, findClosestMatch, ok, type Result } from '#kernel';
-import { type LevelError, LevelErrorCollector, type LevelValuePath, parseWithSchema } from '#levels';
+import { type LevelError, LevelErrorCollector, type LevelValuePath } from '#levels';
 import type { LmsPackageConfig, PackageLabSettings } from '#lms';
 
 const PLANS_FOLDER = join(productRoot, 'courses');
@@ -28,9 +30,6 @@ export interface PackageContent extends Pick<LmsPackageConfig, 'levels' | 'exam'
 }
 
 type ContentResult = Result<PackageContent, UsageError | readonly LevelError[]>;
-
-const isRecord = (value: unknown): value is Readonly<Record<string, unknown>> =>
-  typeof value === 'object' && value !== null && !Array.isArray(value);
 
 const titlesOf = (texts: Readonly<Record<string, { readonly title: string }>>): PackageContent['titles'] =>
   Object.fromEntries(Object.entries(texts).map(([language, { title }]) => [language, title]));
@@ -51,7 +50,7 @@ export function findPackageContent(id: string): ContentResult {
     const steps = [`${id}/introduction`, ...labs, `${id}/check`];
     return ok({ id, levels: labs, exam: null, titles, outline: { titles, steps, labs: {} } });
   }
-  const plans = readdirSync(PLANS_FOLDER).map((name) => basename(name, '.yaml'));
+  const plans = listYamlFiles(PLANS_FOLDER).map((file) => basename(file, '.yaml'));
   const path = plans.includes(id) ? join(PLANS_FOLDER, `${id}.yaml`) : id;
   const moduleIds = modules.map((one) => one.id);
   if (/\.ya?ml$/i.test(path) && existsSync(path)) return readPlanContent(path, moduleIds);
@@ -66,50 +65,51 @@ export function findPackageContent(id: string): ContentResult {
   });
 }
 
-/** Returns a plan's text, which is either a string or a map from language codes to strings, in one language. */
-const translate = (text: unknown, language: string): unknown =>
-  isRecord(text) ? (text[language] ?? text['en'] ?? Object.values(text)[0]) : text;
+/** Reads a plan file in English, along with its title in every language. */
+function readTranslatedPlan(
+  file: YamlFile,
+): Result<CoursePlan & Pick<PackageContent, 'titles'>, readonly LevelError[]> {
+  const titles: Record<string, string> = {};
+  for (const language of translatedLanguageIds) {
+    const translated = readPlan(file, language);
+    if (!translated.ok) return translated;
+    titles[language] = translated.value.title;
+  }
+  const plan = readPlan(file, 'en');
+  return plan.ok ? ok({ ...plan.value, titles }) : plan;
+}
 
 /** Reads the labs and introductions of a plan. Its quizzes, exams and lessons need a class server. */
 function readPlanContent(path: string, moduleIds: readonly string[]): ContentResult {
-  const file = readYamlFile(path);
-  if (file.problems.length > 0) return err(file.problems);
+  const file = readYamlFile(path, 'mixed');
+  const plan = readTranslatedPlan(file);
+  if (!plan.ok) return plan;
+  const { titles, rule, activities } = plan.value;
   const errors = new LevelErrorCollector(([, ...rest]: LevelValuePath) => file.locate(rest));
-  const plan = isRecord(file.value) ? file.value : {};
-  const { shape } = coursePlanSchema;
-  const titleIn = (language: string) =>
-    parseWithSchema(shape.title, translate(plan['title'], language), ['lesson', 'title'], errors) ?? '';
-  const titles = Object.fromEntries(
-    translatedLanguageIds.map((code) => [code, errors.list.length > 0 ? '' : titleIn(code)]),
-  );
-  const rule = parseWithSchema(shape.rule, plan['rule'], ['lesson', 'rule'], errors);
   const notes = rule === 'latest' ? ['The rule "latest" is not supported, so the best run counts.'] : [];
   const steps = new Set<string>();
   const labs: Record<string, PackageLabSettings> = {};
-  const isKnown = (found: unknown, known: readonly string[], at: LevelValuePath) => {
-    if (known.includes(String(found))) return true;
-    errors.add(at, 'value.notOneOf', { found: String(found), allowed: known.join(', ') });
+  const isKnown = (found: string, known: readonly string[], at: LevelValuePath) => {
+    if (known.includes(found)) return true;
+    errors.add(at, 'value.notOneOf', { found, allowed: known.join(', ') });
     return false;
   };
-  for (const [index, entry] of (Array.isArray(plan['activities']) ? plan['activities'] : []).entries()) {
+  for (const [index, activity] of activities.entries()) {
     const at: LevelValuePath = ['lesson', 'activities', index];
-    const { lesson, ...activity } = isRecord(entry) ? entry : { lesson: undefined };
-    const { introduction, quiz, exam } = activity as Readonly<Record<string, unknown>>;
+    const { introduction } = activity;
     if (introduction !== undefined && isKnown(introduction, moduleIds, [...at, 'introduction']))
       steps.add(`${introduction}/introduction`);
-    if (quiz !== undefined)
-      notes.push(`The quiz "${translate(quiz, 'en')}" is omitted: it needs a class server.`);
-    if (exam !== undefined)
-      notes.push(`The exam is omitted. Package it separately: scorm ${exam} --one-sitting`);
-    if (quiz !== undefined || exam !== undefined) continue;
-    const lab = parseWithSchema(plannedActivitySchemas.lab, activity, at, errors);
-    if (lab === null || !isKnown(lab.lab, listBuiltInLevelIds(), [...at, 'lab'])) continue;
-    if (lesson !== undefined) notes.push(`${lab.lab}: The scheduled faults and messages are omitted.`);
-    if (steps.has(lab.lab)) notes.push(`${lab.lab}: The lab is included once, with its last settings.`);
-    const { weight, hints, answerHint, coach, clusterView, realTime, fixedSeed } = lab;
-    const attempts = rule === 'first' ? 1 : lab.attempts;
-    steps.add(lab.lab);
-    labs[lab.lab] = { weight, attempts, hints, answerHint, coach, clusterView, realTime, fixedSeed };
+    if ('quiz' in activity) notes.push(`The quiz "${activity.quiz}" is omitted: it needs a class server.`);
+    else if ('exam' in activity)
+      notes.push(`The exam is omitted. Package it separately: scorm ${activity.exam} --one-sitting`);
+    else if (isKnown(activity.lab, listBuiltInLevelIds(), [...at, 'lab'])) {
+      const { lab, lesson, weight, hints, answerHint, coach, clusterView, realTime, fixedSeed } = activity;
+      if (lesson !== undefined) notes.push(`${lab}: The scheduled faults and messages are omitted.`);
+      if (steps.has(lab)) notes.push(`${lab}: The lab is included once, with its last settings.`);
+      const attempts = rule === 'first' ? 1 : activity.attempts;
+      steps.add(lab);
+      labs[lab] = { weight, attempts, hints, answerHint, coach, clusterView, realTime, fixedSeed };
+    }
   }
   if (errors.list.length > 0) return err(errors.list);
   if (Object.values(labs).every(({ weight }) => weight === 0))

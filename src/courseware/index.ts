@@ -8,7 +8,7 @@ export {
   factsRequiringTests,
 } from './facts/fact-catalog.ts';
 export { formatSourceCitation } from './facts/public-sources.ts';
-export { findMisnamedFileErrors, joinIgnoringCase, listFolderEntries } from './folders.ts';
+export { findMisnamedFileErrors, joinIgnoringCase, listFolderEntries, listYamlFiles } from './folders.ts';
 export { readLearningModules } from './learning-path/read-modules.ts';
 export {
   type LoadError,

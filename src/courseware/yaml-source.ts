@@ -5,6 +5,7 @@ import {
   type ParsedLevel,
   parseLevelFiles,
   parseYaml,
+  type YamlContentKind,
   type YamlFile,
 } from '#authoring';
 import { yamlLimits } from '#files';
@@ -12,10 +13,10 @@ import { joinIgnoringCase, listFolderEntries } from './folders.ts';
 import { displayPath, readTextFile } from './text-file.ts';
 
 /** Reads and parses a YAML file, keeping source locations for error messages. */
-export function readYamlFile(path: string): YamlFile {
+export function readYamlFile(path: string, kind?: YamlContentKind): YamlFile {
   const text = readTextFile(path, yamlLimits);
   return text.ok
-    ? parseYaml(text.value, displayPath(path))
+    ? parseYaml(text.value, displayPath(path), kind)
     : createUnreadableYamlFile(displayPath(path), text.error);
 }
 

@@ -37,7 +37,6 @@ const FORBIDDEN_IMPORTS: Readonly<Record<string, { folder: string; package: stri
 
 const TYPE_ONLY_DEPENDENCIES: readonly (readonly [string, string])[] = [
   ['prompt', 'i18n/resources'],
-  ['classroom', 'levels'],
   ['exam', 'session'],
   ['lms', 'session'],
   ['released', 'levels'],

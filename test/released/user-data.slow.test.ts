@@ -1,11 +1,11 @@
 import { strFromU8, unzipSync } from 'fflate';
 import { describe, expect, it } from 'vitest';
 import { parseYaml } from '#authoring';
+import { readPlan } from '#classroom';
 import { designSchema } from '#domain';
 import type { ExamEvidence } from '#exam';
 import { replayRun } from '#released';
 import { createSession, type SaveFile, saveToRecordedRun } from '#session';
-import { readPlan } from '../../src/app/classroom/instructor/course/plan-file.ts';
 import { loadCustomLevel } from '../../src/app/game/custom-levels/load-custom-level.ts';
 import { readStoredScores } from '../../src/app/game/design-scores/stored-design-scores.ts';
 import { INSTRUCTOR_TOKEN_KEY } from '../../src/app/platform/api/instructor-token.ts';

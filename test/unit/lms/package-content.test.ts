@@ -52,7 +52,19 @@ activities:
   });
 });
 
+it('accepts a title that is given in only one language', () => {
+  const content = readPlan('title: { de: Schulung }\nactivities: [{ lab: 27-not-arrived }]');
+  expect(content.ok && content.value.titles).toEqual({ en: 'Schulung', de: 'Schulung' });
+});
+
+it('rejects a misspelled top-level key instead of using the default grading', () => {
+  const content = readPlan('title: Plan\nRule: first\nactivities: [{ lab: 27-not-arrived }]');
+  expect(content).toMatchObject({ ok: false, error: [{ line: 2 }] });
+});
+
 it.each([
+  ['{ lab: 27-not-arrived, lesson: [{ minute: 1, sya: Hello }] }', [{ line: 3 }]],
+  ['{ exam: clusters-in-brief, wieght: 2 }', [{ line: 3 }]],
   ['{ lab: no-such-level }', [{ line: 3 }]],
   ['{ lab: 27-not-arrived, hnts: false }', [{ line: 3 }]],
   ['{ exam: clusters-in-brief }', { message: expect.stringContaining('no graded lab') }],

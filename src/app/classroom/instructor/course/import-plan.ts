@@ -1,5 +1,5 @@
 import { moduleIndex } from 'virtual:learning-path';
-import type { CourseCatalog, CoursePlan, PlannedLab } from '#classroom';
+import { type CourseCatalog, type CoursePlan, type PlannedLab, readPlan } from '#classroom';
 import { commandSpecs, type FaultOnTarget } from '#domain';
 import { err, findClosestMatch, type Result } from '#kernel';
 import {
@@ -11,7 +11,6 @@ import {
 } from '#levels';
 import { FaultTargetChecker, type LessonErrorCollectors } from '../lesson-targets.ts';
 import { parseYamlUpload } from '../yaml-upload.ts';
-import { readPlan } from './plan-file.ts';
 
 export interface PlanContext {
   readonly language: string;

@@ -9,9 +9,9 @@ import {
   type LegacyArchive,
   MAX_DISPLAY_NAME_LENGTH,
   type PlannedActivity,
+  readPlan,
 } from '#classroom';
 import type { SignedExamEvidence } from '#exam';
-import { readPlan } from '../course/plan-file.ts';
 import { ARCHIVE_FILES, ArchiveError, extractFiles, type ReportProgress } from './archive-files.ts';
 import { LegacyLabFiles } from './legacy-runs.ts';
 import { type LegacyWorkbook, readLegacyWorkbook, type WorkbookAttempt } from './legacy-workbook.ts';
