@@ -36,11 +36,13 @@ import {
   formatTimelineLines,
   formatUnfixedCauseLines,
 } from './report-text.ts';
+import { writeOutputFile } from './write-output-file.ts';
 
 export interface PlayOptions extends JsonOption {
   readonly solution?: boolean;
   readonly commands?: string;
   readonly from?: string;
+  readonly save?: string;
   readonly seed: number;
   /** Simulated time in milliseconds. */
   readonly until?: number;
@@ -71,12 +73,14 @@ export async function runPlayCommand(
 }
 
 function playSession(session: Session, options: PlayOptions, output: Output): number {
-  const { until: untilMs, json } = options;
+  const { until: untilMs, json, save } = options;
   const { level } = session;
   const script = chooseScript(level, options);
   if (!script.ok) return reportLoadError(output, script.error);
   const limit = Math.min(untilMs ?? Number.MAX_SAFE_INTEGER, level.setup.deadlineMs + WRAP_UP_MS + 1);
   const run = runScript(session, script.value, limit);
+  if (save !== undefined && !writeOutputFile(save, JSON.stringify(session.save()), output))
+    return exitCodes.badInput;
   const report = session.report();
   const spared = computeCounterfactuals(session);
   const mistakes = findMistakes(session);

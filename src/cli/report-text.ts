@@ -98,7 +98,7 @@ function formatChallengeLines(session: Session): readonly string[] {
     result,
     `Cost            ${dollars(cost)} (budget: ${dollars(budget)})`,
     downtimeMinutes === null
-      ? 'Downtime        unknown, because the design cannot be built. To see why, run "sim stress" on its save.'
+      ? 'Downtime        unknown, because the design cannot be built. To see why, add --save FILE, and then run "sim stress --from FILE".'
       : `Downtime        ${downtimeMinutes} minutes expected per user and year (target: ${targetMinutes})`,
   ];
 }

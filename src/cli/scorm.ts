@@ -1,4 +1,4 @@
-import { existsSync, readFileSync, writeFileSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { zipSync } from 'fflate';
 import { loadLevel, type UsageError } from '#courseware';
@@ -11,6 +11,7 @@ import { exitCodes, type Output, reportLevelErrors, reportUsageError } from './o
 import { findPackageContent, type PackageContent } from './scorm-content.ts';
 import { listPackageFiles, readBuildParts } from './scorm-files.ts';
 import { generateManifestXml } from './scorm-manifest.ts';
+import { writeOutputFile } from './write-output-file.ts';
 
 export interface ScormOptions {
   readonly version: ScormVersion;
@@ -44,7 +45,7 @@ export async function runScormCommand(name: string, options: ScormOptions, outpu
   };
   const out = resolve(options.out ?? `${id}-scorm-${version}.zip`);
   const bytes = await createPackage(config, { id, title: selectTranslation(titles, language) ?? id });
-  writeFileSync(out, bytes);
+  if (!writeOutputFile(out, bytes, output)) return exitCodes.badInput;
   output.line(`${out}: SCORM ${version}, ${(bytes.length / 1_000_000).toFixed(1)} MB`);
   for (const line of [`Grade to pass: ${getGradeToPass(config)}`, ...notes]) output.line(line);
   return exitCodes.ok;

@@ -37,6 +37,7 @@ function addRunCommands(sim: Command, invocation: CliInvocation): void {
     )
     .option('--seed <number>', 'random seed', createIntegerParser(0, 0xffffffff), 1)
     .option('--until <duration>', 'stop at this simulated time, such as 90m', parseDurationMs)
+    .option('--save <file>', 'write the run to a save file for the game, replay, stress or --from')
     .addOption(json())
     .addHelpText('after', '\nExit codes: 0 = level completed, 1 = level not completed, 2 = invalid input.')
     .action(async (level: string | undefined, options: PlayOptions) => {

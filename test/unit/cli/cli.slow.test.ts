@@ -238,6 +238,25 @@ describe('scenario', () => {
   });
 });
 
+describe('play --save', () => {
+  it('writes a save that replays, and that continues to the result of an uninterrupted run', async () => {
+    const save = join(folder, 'played.json');
+    const play = async (...args: string[]) => JSON.parse((await sim('play', ...args, '--json')).out);
+    const { hash } = await play('00-first-five-minutes', '--solution', '--save', save);
+    expect(JSON.parse((await sim('replay', save, '--json')).out)).toMatchObject({ ok: true, hash });
+    await play('00-first-five-minutes', '--until', '1m', '--save', save);
+    expect((await play('--from', save)).hash).toBe((await play('00-first-five-minutes')).hash);
+  });
+
+  it.each([
+    ['missing/run.json', 'Create the folder first'],
+    ['.', 'Add a file name'],
+  ])('names the remedy if %s cannot be written', async (name, remedy) => {
+    const result = await sim('play', '00-first-five-minutes', '--until', '1s', '--save', join(folder, name));
+    expect(result).toEqual({ code: 2, out: '', errors: expect.stringContaining(remedy) });
+  });
+});
+
 describe('replay', () => {
   it('verifies a valid save and rejects a modified one', async () => {
     const level = getFirstLevel();
