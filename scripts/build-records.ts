@@ -4,7 +4,7 @@ import { hashFiles } from '../src/courseware/cache/hash-files.ts';
 import { productRoot } from '../src/courseware/product-root.ts';
 
 const INPUTS = [
-  ...['src', 'scripts', 'public', 'levels', 'learning-path', 'items', 'exams'],
+  ...['src', 'scripts', 'public', 'levels', 'learning-path', 'items', 'exams', 'courses'],
   ...[
     'index.html',
     'vite.config.ts',

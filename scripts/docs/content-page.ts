@@ -1,7 +1,7 @@
-import { readdirSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { join, parse as parsePath } from 'node:path';
 import { parse } from 'yaml';
-import { productRoot, readLearningModules } from '#courseware';
+import { listFolderEntries, productRoot, readLearningModules } from '#courseware';
 import { type Exam, examSchema, syllabusSchema } from '#exam';
 import { sandboxTemplateIds } from '../../src/app/platform/routes/sandbox-ids.ts';
 import sandbox from '../../src/i18n/locales/en/sandbox.json' with { type: 'json' };
@@ -9,7 +9,7 @@ import { code, type GeneratedPage, joinBlocks, table } from './markdown.ts';
 
 const OBJECTIVES_FILE = 'objectives.yaml';
 
-const listFiles = (folder: string) => readdirSync(join(productRoot, folder)).toSorted();
+const listFiles = (folder: string) => listFolderEntries(join(productRoot, folder));
 const readYaml = (...path: readonly string[]) => parse(readFileSync(join(productRoot, ...path), 'utf8'));
 
 type Modules = ReturnType<typeof readLearningModules>;

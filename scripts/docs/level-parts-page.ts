@@ -1,6 +1,6 @@
-import { readdirSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { join, parse } from 'node:path';
-import { levelsRoot } from '#courseware';
+import { levelsRoot, listFolderEntries } from '#courseware';
 import { weaknessIds } from '#domain';
 import cluadmin from '../../src/i18n/locales/en/consoles-cluadmin.json' with { type: 'json' };
 import debrief from '../../src/i18n/locales/en/debrief.json' with { type: 'json' };
@@ -36,12 +36,10 @@ function renderModels(): string {
 /** Each preset describes itself in its opening comment. */
 function renderPresets(): string {
   const folder = join(levelsRoot, 'presets');
-  const rows = readdirSync(folder)
-    .toSorted()
-    .map((file) => {
-      const [comment = ''] = /^(# .*\n)+/.exec(readFileSync(join(folder, file), 'utf8')) ?? [];
-      return [code(parse(file).name), comment.replaceAll(/(^|\n)# /g, ' ').trim()];
-    });
+  const rows = listFolderEntries(folder).map((file) => {
+    const [comment = ''] = /^(# .*\n)+/.exec(readFileSync(join(folder, file), 'utf8')) ?? [];
+    return [code(parse(file).name), comment.replaceAll(/(^|\n)# /g, ' ').trim()];
+  });
   return table(['Preset', 'Effect'], rows);
 }
 

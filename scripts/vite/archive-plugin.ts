@@ -1,6 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Plugin } from 'vite';
+import { isClutter } from '../../src/courseware/clutter.ts';
 
 const SOURCE_FOLDER = join(import.meta.dirname, '../../src/released/archive');
 
@@ -10,7 +11,7 @@ export function archivePlugin(): Plugin {
     name: 'archive',
     apply: 'build',
     generateBundle() {
-      for (const name of readdirSync(SOURCE_FOLDER)) {
+      for (const name of readdirSync(SOURCE_FOLDER).filter((entry) => !isClutter(entry))) {
         const source = readFileSync(join(SOURCE_FOLDER, name));
         this.emitFile({ type: 'asset', fileName: `assets/archive/${name}`, source });
       }

@@ -2,6 +2,7 @@ import { createHash } from 'node:crypto';
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join, sep } from 'node:path';
 import { type Plugin, transformWithOxc } from 'vite';
+import { isClutter } from '../../src/courseware/clutter.ts';
 import { BUILD_PARTS_FILE } from '../../src/lms/build-parts.ts';
 
 /** The file name that the application registers as its service worker. */
@@ -31,6 +32,8 @@ export function offlinePlugin(): Plugin {
               .join('/'),
           )
           .filter((name) => name !== WORKER && name !== BUILD_PARTS_FILE)
+          // Vite copies all of `public`. If a web server withheld a hidden file, caching would fail.
+          .filter((name) => !name.split('/').some(isClutter))
           .sort();
         for (const name of names) hash.update(name).update(readFileSync(join(dir, name)));
         const build = hash.digest('hex').slice(0, 16);

@@ -3,12 +3,17 @@ import { join } from 'node:path';
 import { findFileName, isYamlName, normalizeFileName } from '#files';
 import { err, ok, type Result } from '#kernel';
 import type { LevelError } from '#levels';
+import { isClutter } from './clutter.ts';
 import { createWholeFileError } from './text-file.ts';
 
 /** Returns a folder's sorted entries, or an error if it is unreadable. A missing folder counts as empty. */
 function listFolder(folder: string): Result<readonly string[], LevelError> {
   try {
-    return ok(readdirSync(folder).sort());
+    return ok(
+      readdirSync(folder)
+        .filter((name) => !isClutter(name))
+        .sort(),
+    );
   } catch (error) {
     const { code = '' } = error as NodeJS.ErrnoException;
     return code === 'ENOENT'

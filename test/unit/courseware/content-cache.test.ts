@@ -1,6 +1,6 @@
 import { cpSync, mkdirSync, mkdtempSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
 import { gunzipSync, gzipSync } from 'node:zlib';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { FOLDERS } from '../../../.dependency-cruiser.mjs';
@@ -23,6 +23,7 @@ afterEach(() => rmSync(root, { recursive: true }));
 const CHANGES = {
   edited: () => writeFileSync(at('items/a.yaml'), 'two'),
   added: () => writeFileSync(at('items/b.yaml'), ''),
+  'added as a hidden file': () => writeFileSync(at('items/.b.yaml'), ''),
   renamed: () => renameSync(at('items/a.yaml'), at('items/b.yaml')),
   deleted: () => rmSync(at('items/a.yaml')),
 };
@@ -39,6 +40,16 @@ describe('the content cache', () => {
     open().write(['value']);
     change();
     expect(open().read()).toBeUndefined();
+  });
+
+  it.each([
+    ...['.DS_Store', '._a.yaml', 'Thumbs.db', 'Desktop.ini', '~$a.yaml', '.~lock.a.yaml#', '.#a.yaml'],
+    ...['#a.yaml#', '.a.yaml.swp', 'a.yaml~', 'a.yaml.bak', '.vscode/settings.json'],
+  ])('stays valid after a system or an editor leaves %s', (name) => {
+    open().write(['value']);
+    mkdirSync(dirname(at(`items/${name}`)), { recursive: true });
+    writeFileSync(at(`items/${name}`), 'clutter');
+    expect(open().read()).toEqual(['value']);
   });
 
   it('does not store a value whose input changed during compilation', () => {
