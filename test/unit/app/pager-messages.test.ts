@@ -1,18 +1,20 @@
 import { describe, expect, it } from 'vitest';
 import { translateEnglish } from '#courseware/translate';
-import type { DomainEvent } from '#domain';
+import type { Command, DomainEvent } from '#domain';
 import { eventsSinceRunStart } from '#domain/selectors';
 import type { Translate } from '#i18n';
-import { minutes } from '#kernel';
+import { minutes, ms } from '#kernel';
 import { createSession, runScript } from '#session';
 import {
   createPagerMessageSelector,
   listPagerMessages,
   type PagerOptions,
 } from '../../../src/app/play/pager/pager-messages.ts';
+import { listFaultsDueForTicket } from '../../../src/app/play/pager/tickets.ts';
 import { getBuiltInLevel } from '../../levels/support.ts';
 import { createClusterRun } from '../../support/build-cluster.ts';
 import type { EngineHarness } from '../../support/engine-harness.ts';
+import { startVariant } from '../../support/level-variants.ts';
 
 const translateToKey: Translate = (key, { network }) => `${key} ${network}`;
 
@@ -162,4 +164,42 @@ it('users do not call during hours of planned GOexchange downtime (GX-24)', () =
   const { world } = session.frame();
   expect(world.events.some(({ type, data }) => type === 'users.restored' && data.minutes > 60)).toBe(true);
   expect(listPagerMessages(world, translateToKey).filter(({ id }) => id.endsWith('waiting30'))).toEqual([]);
+});
+
+describe('the ticket for a full log drive', () => {
+  const storageGroup = { node: 'NODE2', server: 'EVS1', storageGroup: 'First Storage Group' } as const;
+
+  it.each([
+    [0, false],
+    [90_000, true],
+  ])('if the stores are mounted %i ms after the fault, is sent: %s', (delayMs, isSent) => {
+    const session = createSession({ level: getBuiltInLevel('37-half-an-hour'), seed: 4711 });
+    const findFault = () =>
+      session
+        .frame()
+        .world.events.find(({ type, data }) => type === 'fault.struck' && data.fault === 'fault:second');
+    // "Next event" pauses the clock at the very time of the fault.
+    while (findFault() === undefined)
+      session.advanceTo(session.nextEventAt() ?? expect.fail('No fault occurred'));
+    session.advanceTo(ms(session.frame().world.now + delayMs));
+    const repair: readonly Command[] = [
+      { type: 'moveLogFiles', ...storageGroup, logs: [[18_000, 18_400]], destination: 'C:\\logs' },
+      { type: 'mountStore', ...storageGroup, store: 'Mailbox Store (EVS1)' },
+    ];
+    for (const command of repair) expect(session.submit(command)).toMatchObject({ ok: true });
+    session.advanceTo(ms(minutes(15)));
+    const { tickets } = session.level.texts['en'] ?? {};
+    const bodies = listPagerMessages(session.frame().world, translateToKey, { tickets }).map(
+      ({ body }) => body,
+    );
+    expect(bodies.includes('Outlook starts, but it says it can’t open my mailbox.')).toBe(isSent);
+  });
+});
+
+it('the ticket for a brief router failure arrives after the outage that it describes', () => {
+  const session = startVariant('37-half-an-hour', 'noise-router');
+  session.advanceTo(ms(minutes(2)));
+  const { events, now } = session.frame().world;
+  expect(events.some(({ type, at }) => type === 'users.restored' && at > 0)).toBe(true);
+  expect(listFaultsDueForTicket(events, now)).toHaveLength(1);
 });

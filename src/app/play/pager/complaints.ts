@@ -19,7 +19,8 @@ interface ComplaintReport {
 const isComplaintEvent = (event: DomainEvent): event is ComplaintEvent =>
   event.type.startsWith('users.complain');
 
-const isInOutage = (events: readonly DomainEvent[], evs: string, time: SimTime): boolean =>
+/** Whether the users of an Exchange Virtual Server had no mailbox access at a given time. */
+export const isInOutage = (events: readonly DomainEvent[], evs: string, time: SimTime): boolean =>
   events.findLast(
     ({ type, data, at }) =>
       (type === 'users.lost' || type === 'users.restored') && data.evs === evs && at <= time,

@@ -3,6 +3,7 @@ import type { DomainEvent } from '#domain';
 import { faultIdStartedBy } from '#domain/selectors';
 import { minutes, ms, type SimTime } from '#kernel';
 import type { LevelText } from '#levels';
+import { isInOutage } from './complaints.ts';
 
 /** Help desk ticket text, keyed by fault ID. */
 export type TicketsByFault = NonNullable<LevelText['tickets']>;
@@ -11,26 +12,33 @@ export type TicketsByFault = NonNullable<LevelText['tickets']>;
 const TICKET_DELAY = minutes(1);
 
 /**
- * Returns the fault events whose tickets are due by `now`, each with its ticket time. A fault that someone
- * repairs before then gets no ticket.
+ * Returns the fault events whose tickets are due by `now`, each with its ticket time. No ticket is sent if, by
+ * then, someone has repaired the fault or the outage that it caused has ended.
  */
 export function listFaultsDueForTicket(
   events: readonly DomainEvent[],
   now: SimTime,
 ): readonly { readonly event: DomainEvent; readonly at: SimTime }[] {
-  const isFixedInTime = (fault: DomainEvent) =>
-    events.some(
-      ({ type, data, at, cause }) =>
-        type === 'fault.healed' &&
-        cause.kind === 'command' &&
-        data.fault === faultIdStartedBy(fault) &&
-        at >= fault.at &&
-        at < fault.at + TICKET_DELAY,
-    );
   return events
     .filter((event) => faultIdStartedBy(event) !== null && event.at + TICKET_DELAY <= now)
-    .filter((event) => !isFixedInTime(event))
-    .map((event) => ({ event, at: ms(event.at + TICKET_DELAY) }));
+    .map((event) => ({ event, at: ms(event.at + TICKET_DELAY) }))
+    .filter(({ event, at }) => !isResolvedBy(at, event, events));
+}
+
+function isResolvedBy(time: SimTime, start: DomainEvent, events: readonly DomainEvent[]): boolean {
+  const id = faultIdStartedBy(start);
+  const since = events.filter(({ at }) => at >= start.at && at < time);
+  const isRepaired = since.some(
+    ({ type, data, cause }) => type === 'fault.healed' && cause.kind === 'command' && data.fault === id,
+  );
+  if (isRepaired) return true;
+  const hasPassed = since.some(({ type, data }) => type === 'fault.passed' && data.fault === id);
+  // The ticket for a colleague's action or a transient fault describes it afterward, so it remains true.
+  if (start.type !== 'fault.struck' || hasPassed) return false;
+  const affected = since.flatMap(({ type, data, cause }) =>
+    type === 'users.lost' && cause.kind === 'fault' && cause.fault === id ? [data.evs] : [],
+  );
+  return affected.length > 0 && !affected.some((evs) => isInOutage(events, evs, time));
 }
 
 /** Returns the ID of the ticket that reports the event's fault. */
