@@ -220,11 +220,11 @@ check:
           text: { en: It stops with the whole cluster., de: EVS1 fällt mit dem ganzen Cluster aus. }
       explanation:
         en: >-
-          Two of four votes are exactly half, which is not a majority. Four nodes therefore tolerate no more
-          failures than three.
+          Two of four votes are exactly half, which is not a majority. A four-node cluster therefore
+          tolerates only one failure, just like a three-node cluster.
         de: >-
-          Zwei von vier Stimmen sind genau die Hälfte und damit keine Mehrheit. Vier Knoten verkraften also
-          nicht mehr Ausfälle als drei.
+          Zwei von vier Stimmen sind genau die Hälfte und damit keine Mehrheit. Ein Cluster mit vier Knoten
+          verkraftet also nur einen Ausfall, genau wie einer mit drei Knoten.
 
   - id: corrupt-log
     taughtBy: quorum-disk

@@ -52,6 +52,18 @@ it('a check explains a wrong answer, survives a reload, and is completed by a se
   expect([...problems, ...pageProblems(page)]).toEqual([]);
 });
 
+it('the cluster view explains a problem only after the question is answered', async () => {
+  const page = await sharedGamePage('#/learn/databases/check');
+  await page.getByRole('button', { name: /Group EVS1 on NODE1/ }).waitFor();
+  const explanation = page.getByText('A failover would not help');
+  expect(await explanation.count()).toBe(0);
+  const problems = await findScreenProblems(page, 'open check question');
+  await page.getByRole('radio', { name: 'The stores remain dismounted.' }).check();
+  await button(page, 'Check answer').click();
+  await explanation.waitFor();
+  expect([...problems, ...pageProblems(page)]).toEqual([]);
+});
+
 it('an instructor presents an introduction without recording progress', async () => {
   const page = await sharedGamePage('#/learn/on-call/introduction/3?present&back=%23%2Fcourse');
   await button(page, 'Show what happens').click();

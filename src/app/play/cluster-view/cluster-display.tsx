@@ -16,10 +16,12 @@ interface ClusterDisplayProps {
   readonly disclosure: Disclosure;
   /** The room that animates the display. Without it, the display shows the same information but is still. */
   readonly scene: RackScene | null;
+  /** Withholds the phase strip, whose explanations could reveal the answer to a question about the cluster. */
+  readonly isQuestionOpen?: boolean;
 }
 
 /** The wall display with the live cluster view, and the phase strip below it. */
-export function ClusterDisplay({ session, disclosure, scene }: ClusterDisplayProps) {
+export function ClusterDisplay({ session, disclosure, scene, isQuestionOpen = false }: ClusterDisplayProps) {
   const { t } = useTranslation('cluster-view');
   const store = getSelectionStore(session);
   const selection = useStore(store);
@@ -51,7 +53,7 @@ export function ClusterDisplay({ session, disclosure, scene }: ClusterDisplayPro
           />
         )}
       </div>
-      <PhaseStrip world={world} snapshot={snapshot} />
+      {!isQuestionOpen && <PhaseStrip world={world} snapshot={snapshot} />}
     </section>
   );
 }

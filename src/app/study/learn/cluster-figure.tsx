@@ -31,7 +31,12 @@ export function ClusterFigure({ module, screen, phase, onEnd }: FigureProps) {
   }, [phase, isAtEnd, onEnd]);
   return (
     <div className="learn-cluster">
-      <ClusterDisplay session={playback.session} disclosure={fullDisclosure} scene={null} />
+      <ClusterDisplay
+        session={playback.session}
+        disclosure={fullDisclosure}
+        scene={null}
+        isQuestionOpen={!isAnswered && screen.question !== undefined}
+      />
       {isAnswered && <PlaybackControls playback={playback} />}
     </div>
   );
