@@ -1,12 +1,15 @@
 import { describe, expect, it } from 'vitest';
+import type { ScoreReport } from '#domain';
 import { emptyProgress, type Progress } from '../../../src/app/platform/progress/progress.ts';
 import { parseReviewSchedule, recordReview } from '../../../src/app/platform/progress/review-schedule.ts';
+import { scheduleLevelReview } from '../../../src/app/platform/progress/schedule-level-review.ts';
 import {
   levelReviewKey,
   listLevelsDueForReview,
   listSkillProgress,
   recommendLevelForToday,
 } from '../../../src/app/platform/progress/skills.ts';
+import { createInMemoryStore } from '../../../src/app/platform/store/key-value-store.ts';
 
 const level = (id: string, ...skills: ('cabling' | 'quorum')[]) => ({
   id,
@@ -20,7 +23,7 @@ const won = (...ids: string[]): Progress => ({
 const today = new Date('2026-12-23T09:00:00Z');
 const later = (days: number) => new Date(today.getTime() + days * 86_400_000);
 const played = (id: string, isGood = true) =>
-  recordReview(parseReviewSchedule(null), levelReviewKey(id), isGood, today);
+  recordReview(parseReviewSchedule(null), levelReviewKey(id), isGood, today, 'level');
 
 describe('skills', () => {
   it('count the levels that teach them and suggest the next one', () => {
@@ -39,6 +42,17 @@ describe('skills', () => {
     );
     expect(bad).toBeLessThan(good ?? 0);
   });
+
+  it.each(['gold', 'bronze'] as const)(
+    'do not ask for a level again on the day of a %s run',
+    async (medal) => {
+      const storage = createInMemoryStore();
+      await scheduleLevelReview({ storage }, '01-a', { medal } as ScoreReport);
+      const schedule = parseReviewSchedule(await storage.read('practice'));
+      const { due = 0, last_review: playedAt = 0 } = schedule.cards[levelReviewKey('01-a')] ?? {};
+      expect(new Date(due).getTime() - new Date(playedAt).getTime()).toBeGreaterThanOrEqual(86_400_000);
+    },
+  );
 
   it('recommend a level that is due for review, or otherwise the next level if there is one', () => {
     expect(recommendLevelForToday(levels, emptyProgress, parseReviewSchedule(null), today)).toBe('01-a');

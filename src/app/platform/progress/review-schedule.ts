@@ -8,7 +8,8 @@ export interface ReviewSchedule {
   readonly cards: Readonly<Record<string, Card>>;
 }
 
-const scheduler = fsrs();
+/** A question is repeated within minutes until it is learned. A level takes too long, so it waits for days. */
+const schedulers = { question: fsrs(), level: fsrs({ enable_short_term: false }) };
 
 /**
  * Parses a stored schedule from any release or source. A question with an unrecoverable card is treated as
@@ -55,11 +56,12 @@ export function recordReview(
   id: string,
   isCorrect: boolean,
   now: Date,
+  kind: keyof typeof schedulers = 'question',
 ): ReviewSchedule {
   const stored: Card = reviews.cards[id] ?? createEmptyCard(now);
   // FSRS is undefined for negative elapsed time. If the clock was set back, no time has elapsed.
   const before = timeOf(stored.last_review) > now.getTime() ? { ...stored, last_review: now } : stored;
-  const { card } = scheduler.next(before, now, isCorrect ? Rating.Good : Rating.Again);
+  const { card } = schedulers[kind].next(before, now, isCorrect ? Rating.Good : Rating.Again);
   return { version: 1, cards: { ...reviews.cards, [id]: card } };
 }
 

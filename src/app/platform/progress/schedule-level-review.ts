@@ -16,5 +16,7 @@ export async function scheduleLevelReview(
   const schedule = await openCrossTabStore(storage, 'practice', parseReviewSchedule);
   const isCase = unfixedCauses !== undefined;
   const isGood = (medal === 'gold' || medal === 'silver') && (!isCase || diagnosis?.grade === 'correct');
-  await schedule.change((before) => recordReview(before, levelReviewKey(levelId), isGood, new Date()));
+  await schedule.change((before) =>
+    recordReview(before, levelReviewKey(levelId), isGood, new Date(), 'level'),
+  );
 }
