@@ -2,7 +2,9 @@ import { beforeAll, describe, expect, it } from 'vitest';
 import { fullDisclosure, getClusterSnapshot, getLevelDisclosure, type Selection } from '#cluster-view';
 import { initI18n, loadTranslations } from '#i18n';
 import { createSession, instantiateLevel, runScript, type Session } from '#session';
+import { describeGroup, describeResource } from '../../../src/app/play/cluster-view/cards.ts';
 import { layoutWall } from '../../../src/app/play/cluster-view/layout-wall.ts';
+import { createTemplateSession } from '../../../src/app/sandbox/templates/template-level.ts';
 import { getBuiltInLevel } from '../../levels/support.ts';
 import { expectReadableLayout } from '../../properties/cluster-view-checks.ts';
 import { clusterStories, playStory, type StoryName } from '../../support/cluster-stories.ts';
@@ -117,4 +119,18 @@ it('lists the hosts that need attention below 32 NLB hosts', () => {
     expect.stringMatching(/^Draining: WEB13 \(.+\)$/),
   ]);
   for (const width of [350, 586, 1100]) expectReadableLayout(snapshot, width);
+});
+
+it('counts as online exactly the resources that are green while a group stops', () => {
+  const session = createTemplateSession('active-passive');
+  session.submit({ type: 'injectFault', fault: 'disk', target: { kind: 'disk', letter: 'S' } }, 'instructor');
+  const counts = Array.from({ length: 40 }, () => {
+    session.advanceTo(session.nextEventAt() ?? session.frame().world.now);
+    const { model } = draw(session).snapshot;
+    const group = model.groups.find(({ isExchange }) => isExchange) ?? expect.fail('There is no EVS');
+    const green = group.resources.filter((one) => describeResource(group, one, false).tone === 'good');
+    return { stated: describeGroup(model, group).detail, green: `${green.length} of 10 online` };
+  }).filter(({ stated }) => stated !== '');
+  expect(counts.length).toBeGreaterThan(0);
+  expect(counts.filter(({ stated, green }) => stated !== green)).toEqual([]);
 });

@@ -127,7 +127,9 @@ export function describeGroup(model: ClusterViewModel, group: GroupView): Object
   const status = isGroupUnresponsive(group, owner)
     ? t('cluster-view:group.notResponding')
     : stateText(group.state);
-  const online = group.resources.filter(({ state }) => state === 'Online').length;
+  // The states that a silent node last reported are not shown, so they are not counted either.
+  const online =
+    owner?.isSilent === true ? 0 : group.resources.filter(({ state }) => state === 'Online').length;
   const total = group.resources.length;
   const detail = online > 0 && online < total ? t('cluster-view:group.progress', { online, total }) : '';
   const description = sentences(
@@ -182,9 +184,8 @@ export function describeResource(
     resource.isWaiting && t('cluster-view:resource.waiting'),
     dependencies.length > 0 && t('cluster-view:resource.dependsOn', { resources: dependencies.join(', ') }),
   );
-  // A resource that is waiting to start is not running yet, and one that is waiting to stop still is.
-  const waitingTone = resource.state === 'Offline Pending' ? 'good' : 'idle';
-  const tone = isOwnerSilent ? 'idle' : resource.isWaiting ? waitingTone : stateTones[resource.state];
+  const isWaitingToStart = resource.isWaiting && resource.state !== 'Offline Pending';
+  const tone = isOwnerSilent || isWaitingToStart ? 'idle' : stateTones[resource.state];
   return { title: getResourceLabel(group, resource), status, tone, detail: '', description };
 }
 

@@ -1,3 +1,4 @@
+import { countAllEmptyMailboxes } from '#cluster-view';
 import { describeCommand, describeSafePractice, describeUnsafeAct } from '#content';
 import {
   getMedalLimits,
@@ -67,7 +68,8 @@ function describeService({ report, world }: JudgedRun): Text {
       title: t('debrief:verdict.service.working'),
       detail: t('debrief:verdict.service.allServed', { users }),
     };
-  const key = outages.some(({ hasEmptyMailboxes }) => hasEmptyMailboxes) ? 'emptyMailboxes' : 'remainder';
+  const empty = countAllEmptyMailboxes(world);
+  const key = empty === 0 ? 'remainder' : empty < countScoredUsers(world) ? 'emptyMailboxes' : 'allEmpty';
   return { title: t('debrief:verdict.service.impaired'), detail: t(`debrief:verdict.service.${key}`) };
 }
 

@@ -71,7 +71,7 @@ export function WiringSummary({ world, onOpen }: { readonly world: World; readon
       </h2>
       <Card className="wiring-summary">
         <p>{t('wiring.summary', { count: cables.length })}</p>
-        {cables.length > 0 && down.length === 0 && <p className="wiring-all">{t('wiring.allLinked')}</p>}
+        {cables.length > 0 && down.length === 0 && <p>{t('wiring.allLinked')}</p>}
         {down.length > 0 && (
           <ul aria-label={t('wiring.darkTitle')}>
             {down.slice(0, MAX_LISTED).map(({ cable, state }) => (

@@ -137,7 +137,7 @@ function Score({ session, isBrief }: { readonly session: Session; readonly isBri
   return (
     <>
       <Metric label={t('play.lost')} short={t('play.short.lost')} unit={t('play.lostUnit')}>
-        {formatNumber(Math.floor(lostUserMs(world) / USER_MS_PER_MINUTE))}
+        {formatNumber(lostUserMs(world) / USER_MS_PER_MINUTE)}
       </Metric>
       {isBrief ? null : hasMailServiceStarted(world) ? (
         <Metric {...names} tone={band === 0 ? 'neutral' : band === 1 ? 'warning' : 'alarm'}>
