@@ -7,7 +7,13 @@ import {
   type ParsedLevel,
   parseLevelFiles,
 } from '#authoring';
-import { type LevelError, type LevelFileInput, levelLanguages, type ScriptStepInput } from '#levels';
+import {
+  type CompiledLevel,
+  type LevelError,
+  type LevelFileInput,
+  levelLanguages,
+  type ScriptStepInput,
+} from '#levels';
 import {
   compileParsedCustomLevel,
   encodeFilesAsUtf8,
@@ -109,7 +115,6 @@ export class LevelDraft {
   readonly #services: AppServices;
   readonly #presets: ReadonlyMap<string, Uint8Array>;
   readonly #stored: CrossTabStore<StoredLevel>;
-  #lastSave = Promise.resolve();
   #timer: ReturnType<typeof setTimeout> | undefined;
 
   constructor(
@@ -176,7 +181,7 @@ export class LevelDraft {
   #save(update: (level: StoredLevel) => StoredLevel): void {
     // If another tab deletes the level, the editor closes and commits the field that has the focus.
     if (!(this.levelId in this.#services.ownLevels.get())) return;
-    this.#lastSave = this.#stored.change(update);
+    void this.#stored.change(update);
     this.#show();
   }
 
@@ -215,8 +220,11 @@ export class LevelDraft {
     this.#timer = setTimeout(() => void this.checkNow(), ms);
   }
 
-  /** Shows the errors and updates the course map. Resolves, once everything is saved, to whether there are none. */
-  async checkNow(): Promise<boolean> {
+  /**
+   * Shows the errors and updates the course map. Resolves to the compiled level, or to null if it has errors.
+   * Writes complete in order, so all edits are saved by then.
+   */
+  async checkNow(): Promise<CompiledLevel | null> {
     clearTimeout(this.#timer);
     const checked = this.check();
     const problems = checked.compiled.ok ? [] : checked.compiled.error;
@@ -225,8 +233,7 @@ export class LevelDraft {
     await this.#services.ownLevels.change((now) =>
       this.levelId in now ? { ...now, [this.levelId]: summary } : now,
     );
-    await this.#lastSave;
-    return checked.compiled.ok;
+    return checked.compiled.ok ? { ...checked.compiled.value, id: this.levelId } : null;
   }
 }
 

@@ -7,7 +7,7 @@ type Updater = (current: unknown) => unknown;
 
 /**
  * Persistent storage for small JSON values. Storage errors are never thrown: a failed write stays in memory
- * and is retried with the next change.
+ * and is retried with the next change. Changes complete in the order in which they are made.
  */
 export interface KeyValueStore {
   /** False while browser storage is failing. Unsaved data is then lost when the tab closes. */
