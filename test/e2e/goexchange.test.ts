@@ -3,13 +3,13 @@ import { expect, it } from 'vitest';
 import { pageProblems } from '../support/browser.ts';
 import { createGoExchangeSession } from '../support/goexchange-session.ts';
 import { createKeyboardDriver } from '../support/play/keyboard-driver.ts';
-import type { UiDriver } from '../support/play/ui-driver.ts';
 import {
   answerMessageBox,
   button,
   clickNext,
   completedObjective,
   openConsole,
+  skipUntil,
 } from '../support/play/ui-steps.ts';
 import { DesktopDriver } from '../support/screens/desktop-driver.ts';
 import { importRun } from '../support/screens/game-page.ts';
@@ -17,15 +17,6 @@ import { sharedDesktopPage } from '../support/screens/shared-page.ts';
 
 const radioValues = (within: Locator) =>
   within.getByRole('radio').evaluateAll((radios) => radios.map((radio) => radio.getAttribute('value')));
-
-/** Skips to the next event until the objective is met. */
-async function skipUntil(driver: UiDriver, title: string): Promise<void> {
-  const { page } = driver;
-  while ((await completedObjective(driver, title).count()) === 0) {
-    await page.getByRole('button', { name: 'Next event' }).click();
-    await page.getByRole('radio', { name: 'Pause', checked: true }).waitFor();
-  }
-}
 
 it('GOexchange ignores a virtual server that fails over until it is relicensed (X-2, X-4, X-5, GX-3, GX-4)', async () => {
   const page = await sharedDesktopPage();
@@ -50,7 +41,7 @@ it('GOexchange ignores a virtual server that fails over until it is relicensed (
   expect(await tree.textContent()).not.toContain('EVS');
 
   // Scenario 2: NODE2 fails before the job begins.
-  await skipUntil(driver, 'Complete maintenance on the EVS1 stores');
+  await skipUntil(driver, completedObjective(driver, 'Complete maintenance on the EVS1 stores'));
   await driver.selectRow(tree, 'History');
   await driver.openRow(list, 'Maintenance 1');
   const report = await window.getByRole('region', { name: 'Report' }).textContent();
@@ -66,6 +57,6 @@ it('GOexchange ignores a virtual server that fails over until it is relicensed (
   await driver.command(window, list, 'Maintenance 1', ['Run Now']);
   await window.getByText('120 users will be unable to access their mailboxes on EVS2').waitFor();
   await answerMessageBox(driver, window, 'Yes');
-  await skipUntil(driver, 'Complete maintenance on the EVS2 stores');
+  await skipUntil(driver, completedObjective(driver, 'Complete maintenance on the EVS2 stores'));
   expect(pageProblems(page)).toEqual([]);
 });

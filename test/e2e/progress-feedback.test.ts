@@ -1,9 +1,11 @@
-import type { Browser, Locator, Page } from 'playwright-core';
+import type { Browser } from 'playwright-core';
 import { beforeAll, expect, inject, test } from 'vitest';
 import { createSession } from '#session';
 import { loadLevel } from '../../src/courseware/load-level.ts';
 import { axeViolations } from '../support/axe.ts';
 import { newPage, pageProblems, VIEWPORTS, workerBrowser } from '../support/browser.ts';
+import { createPointerDriver } from '../support/play/pointer-driver.ts';
+import { skipUntil } from '../support/play/ui-steps.ts';
 import { blockRackScene, importRun } from '../support/screens/game-page.ts';
 
 const baseUrl = inject('baseUrl');
@@ -12,17 +14,6 @@ let browser: Browser;
 beforeAll(async () => {
   browser = await workerBrowser();
 });
-
-/** Skips from event to event until the locator is visible. The clock stops at each one. */
-async function skipUntil(page: Page, until: Locator): Promise<void> {
-  const skip = async () => {
-    await page.getByRole('radio', { name: 'Pause', checked: true }).waitFor();
-    if (await until.isVisible()) return true;
-    await page.getByRole('button', { name: 'Next event' }).click();
-    return false;
-  };
-  await expect.poll(skip, { timeout: 120_000 }).toBe(true);
-}
 
 test('a trainee sees step progress, the successful failover, the medal and the next step', async () => {
   const level = loadLevel('00-first-five-minutes');
@@ -42,12 +33,16 @@ test('a trainee sees step progress, the successful failover, the medal and the n
 
   // The wiring list opens automatically when the rack room cannot be rendered.
   await page.getByRole('button', { name: 'Press the power button on NODE2' }).click();
-  await skipUntil(page, now.getByText('Survive the failure of a server'));
-  await skipUntil(page, page.getByText('NODE1 failed, and NODE2 took over automatically.'));
+  const driver = createPointerDriver(page);
+  await skipUntil(driver, now.getByText('Survive the failure of a server'));
+  await skipUntil(driver, page.getByText('NODE1 failed, and NODE2 took over automatically.'));
   await now.getByText('You have met all objectives.').waitFor();
   await page.getByText('You completed the level.').waitFor();
 
+  const shown = await page.locator('.top-value dd').filter({ hasText: 'user-min' }).textContent();
+  const [downtime] = shown?.match(/[\d,]+/) ?? [];
   await page.getByRole('link', { name: 'View debrief' }).click();
+  await page.getByRole('heading', { name: `Downtime: ${downtime} user-minutes` }).waitFor();
   await page.getByRole('link', { name: 'Continue to the check' }).click();
   await page.evaluate('location.hash = "#/course"');
   const next = page.getByRole('region', { name: 'Up next' });

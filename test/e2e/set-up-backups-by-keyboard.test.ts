@@ -1,4 +1,3 @@
-import type { Locator } from 'playwright-core';
 import { expect, it } from 'vitest';
 import { createSession } from '#session';
 import { getBuiltInLevel } from '../levels/support.ts';
@@ -11,6 +10,7 @@ import {
   completedObjective,
   desktopOf,
   openConsole,
+  skipUntil,
   windowByTitle,
 } from '../support/play/ui-steps.ts';
 import { importRun } from '../support/screens/game-page.ts';
@@ -19,7 +19,6 @@ import { sharedDesktopPage } from '../support/screens/shared-page.ts';
 const STORE = 'Mailbox Store (EVS1)';
 const GROUP = 'Recovery Storage Group';
 const MANAGER = 'Exchange System Manager';
-const MAX_SKIPS = 25;
 const level = getBuiltInLevel('42-set-up-backups');
 
 const dialog = ({ page }: UiDriver, name: string | RegExp) => page.getByRole('dialog', { name }).last();
@@ -28,16 +27,6 @@ const dialog = ({ page }: UiDriver, name: string | RegExp) => page.getByRole('di
 async function switchTo(driver: UiDriver, title: string): Promise<void> {
   await driver.page.keyboard.press('F6');
   await windowByTitle(driver, title).and(driver.page.locator(':focus-within')).waitFor();
-}
-
-/** Selects "Next event" until an element appears. */
-async function skipUntil(driver: UiDriver, shown: Locator): Promise<void> {
-  const { page } = driver;
-  for (let skips = 0; !(await shown.first().isVisible()); skips += 1) {
-    expect(skips).toBeLessThan(MAX_SKIPS);
-    await driver.press(page.getByRole('button', { name: 'Next event' }));
-    await page.getByRole('radio', { name: 'Pause', checked: true }).or(shown).first().waitFor();
-  }
 }
 
 async function awaitReport(driver: UiDriver, title: string): Promise<void> {

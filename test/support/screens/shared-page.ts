@@ -1,38 +1,27 @@
 import type { Page } from 'playwright-core';
-import { inject, onTestFinished } from 'vitest';
-import { clearPageProblems, keepOpen, newPage, VIEWPORTS, workerBrowser } from '../browser.ts';
+import { inject } from 'vitest';
+import { clearPageProblems } from '../browser.ts';
+import { createPageLender } from '../page-lender.ts';
 
 /*
  * Loading and compiling the game takes longer than most tests, so the tests in a worker share two pages. A
  * test receives the page with empty storage and default settings. It must not close the page or patch it.
  */
 
-type PageKind = 'game' | 'desktop';
-
-const pages = new Map<PageKind, Page>();
+const borrowGamePage = createPageLender({ load: loadGame, reset: leaveScreen });
+const borrowDesktopPage = createPageLender({ load: loadGameWithoutRackRoom, reset: leaveScreen });
 
 /** Returns the shared page at a route such as `#/course`. */
-export const sharedGamePage = (hash = '#/'): Promise<Page> => borrowPage('game', hash);
+export const sharedGamePage = (hash = '#/'): Promise<Page> => openRoute(borrowGamePage, hash);
 
 /**
  * Like `sharedGamePage`, but the page draws neither the racks nor the cluster view, and a run opens with the
  * wiring list. Use it for tests of consoles and panels, which would otherwise pay for every canvas frame.
  */
-export const sharedDesktopPage = (hash = '#/'): Promise<Page> => borrowPage('desktop', hash);
+export const sharedDesktopPage = (hash = '#/'): Promise<Page> => openRoute(borrowDesktopPage, hash);
 
-async function borrowPage(kind: PageKind, hash: string): Promise<Page> {
-  const existing = pages.get(kind);
-  const page = existing === undefined || existing.isClosed() ? await openPage(kind) : existing;
-  pages.set(kind, page);
-  onTestFinished(async ({ task }) => {
-    // A failed test can leave the page in any state.
-    if (task.result?.state === 'fail') return page.context().close();
-    for (const tab of page.context().pages()) if (tab !== page) await tab.close();
-    await leaveScreen(page);
-  });
-  await workerBrowser();
-  await leaveScreen(page);
-  await page.setViewportSize(VIEWPORTS.laptop);
+async function openRoute(borrowPage: () => Promise<Page>, hash: string): Promise<Page> {
+  const page = await borrowPage();
   await page.evaluate(deleteStoredData);
   clearPageProblems(page);
   await page.goto(`${inject('baseUrl')}${hash}`);
@@ -41,15 +30,15 @@ async function borrowPage(kind: PageKind, hash: string): Promise<Page> {
   return page;
 }
 
-async function openPage(kind: PageKind): Promise<Page> {
-  const page = await newPage(await workerBrowser(), { reducedMotion: true });
-  keepOpen(page);
+async function loadGame(page: Page): Promise<void> {
+  await page.goto(inject('baseUrl'));
+}
+
+async function loadGameWithoutRackRoom(page: Page): Promise<void> {
   // Unlike an aborted request, a module that throws is not reported as a page problem.
   const body = 'throw new Error("The rack room is turned off in this test");';
-  if (kind === 'desktop')
-    await page.route('**/scene*.js', (route) => route.fulfill({ contentType: 'text/javascript', body }));
-  await page.goto(inject('baseUrl'));
-  return page;
+  await page.route('**/scene*.js', (route) => route.fulfill({ contentType: 'text/javascript', body }));
+  await loadGame(page);
 }
 
 /** Opens a screen that shows no stored runs. Then closes the run, which stays in memory. */

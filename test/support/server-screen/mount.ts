@@ -1,23 +1,18 @@
 import type { Page } from 'playwright-core';
-import { inject, onTestFinished } from 'vitest';
+import { inject } from 'vitest';
 import type { Command } from '#domain';
 import type { Session } from '#session';
-import { clearPageProblems, keepOpen, newPage, VIEWPORTS, workerBrowser } from '../browser.ts';
+import { clearPageProblems } from '../browser.ts';
+import { createPageLender } from '../page-lender.ts';
 
-let sharedPage: Page | undefined;
+const borrowPage = createPageLender({ load: (page) => page.goto(inject('serverScreenUrl')), reset: unmount });
 
 /**
  * Shows a server's screen without the rest of the game, on a page that the tests in a worker share. The page
  * also has the speed control and the list of running jobs.
  */
 export async function mountServerScreen(session: Session, node: string): Promise<Page> {
-  const page = await getSharedPage();
-  onTestFinished(({ task }) =>
-    // A failed test can leave the page in any state.
-    task.result?.state === 'fail' ? page.context().close() : unmount(page),
-  );
-  await unmount(page);
-  await page.setViewportSize(VIEWPORTS.laptop);
+  const page = await borrowPage();
   clearPageProblems(page);
   const save = JSON.stringify(session.save());
   await page.evaluate(async (run) => (await window.serverScreen).mount(run.save, run.node), { save, node });
@@ -35,15 +30,6 @@ export const submitCommand = (page: Page, command: Command): Promise<void> =>
 /** Returns the commands that were submitted since `mountServerScreen`, including rejected ones. */
 export const listSubmittedCommands = (page: Page): Promise<readonly Command[]> =>
   page.evaluate(async () => (await window.serverScreen).listSubmittedCommands());
-
-async function getSharedPage(): Promise<Page> {
-  const browser = await workerBrowser();
-  if (sharedPage?.isClosed() === false) return sharedPage;
-  sharedPage = await newPage(browser, { reducedMotion: true });
-  keepOpen(sharedPage);
-  await sharedPage.goto(inject('serverScreenUrl'));
-  return sharedPage;
-}
 
 async function unmount(page: Page): Promise<void> {
   await page.evaluate(async () => (await window.serverScreen).unmount());
