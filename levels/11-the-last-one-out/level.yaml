@@ -111,6 +111,8 @@ past:
     - { do: { type: setServerRole, node: NODE3, role: recipientUpdate, server: EVS3 } }
   lasts: 72h
 
+# The task is to retire a node.
+allowedWeaknesses: [nodeEvicted]
 objectives:
   - id: server
     need: { kind: evsRemoved, evs: EVS3 }

@@ -107,6 +107,8 @@ past:
     - { patience: 10m, do: { type: moveGroup, group: Cluster Group, to: NODE3 } }
   lasts: 72h
 
+# The surviving site can run only with a forced quorum.
+allowedWeaknesses: [recoveryMode]
 objectives:
   - id: disk
     need: { kind: faultSurvived, fault: quorum-disk }

@@ -101,6 +101,8 @@ past:
   presets: [four-addresses, pairs-cluster, first-evs, second-pair-evs]
   lasts: 72h
 
+# Each virtual server is restricted to its own pair of nodes.
+allowedWeaknesses: [ownerExcluded]
 objectives:
   - id: pairs
     need: { kind: redundancyRestored }

@@ -75,6 +75,8 @@ past:
     - { wait: 1h, do: { type: moveGroup, group: EVS1, to: NODE2 } }
   lasts: 72h
 
+# The task is to retire a node.
+allowedWeaknesses: [nodeEvicted]
 objectives:
   - id: alone
     need: { kind: nodeEvicted, node: NODE2 }

@@ -18,3 +18,5 @@ steps:
   - { for: third-power, name: last, patience: 1m, do: { type: pressPowerButton, device: "{hit}" } }
   - { for: third-hang, name: last, untilFault: third, wait: 90s, do: { type: holdPowerButton, device: "{hit}" } }
   - { for: third-hang, name: last, wait: 5s, patience: 1m, do: { type: pressPowerButton, device: "{hit}" } }
+  # The technician has moved logs away, so the last backup can no longer be rolled forward.
+  - { for: second-logs, untilObjective: shift, patience: 10m, do: { type: backUpStores, node: "{survivor}", server: EVS1, backupType: normal } }

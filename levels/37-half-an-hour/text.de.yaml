@@ -92,8 +92,10 @@ causes:
   second-logs:
     fix:
       - >-
-        Klicken Sie auf „Techniker rufen“ und wählen Sie „Das Protokolllaufwerk ist voll“. Die Reparatur
-        dauert 10 Minuten.
+        Verschieben Sie die ältesten übernommenen Protokolle auf ein anderes Laufwerk, und stellen Sie die
+        Informationsspeicher bereit. Alternativ wählen Sie „Techniker rufen“ und „Das Protokolllaufwerk ist
+        voll“. Das dauert 10 Minuten.
+      - Starten Sie eine normale Sicherung, denn ohne diese Protokolle ist kein Rollforward möglich.
     takeaway: >-
       Eine Gruppe verwendet auf jedem Knoten dieselben Datenträger. Durch Verschieben gewinnen Sie daher
       keinen Speicherplatz. Überwachen Sie den freien Platz auf den Protokolllaufwerken.

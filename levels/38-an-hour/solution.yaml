@@ -22,3 +22,5 @@ steps:
   - { for: fourth-hang, name: last, wait: 5s, patience: 1m, do: { type: pressPowerButton, device: "{hit}" } }
   - { for: asleep-dns, untilFault: fourth, wait: 90s, do: { type: callTechnician, fault: dns, target: { kind: cluster } } }
   - { for: asleep-dns, wait: 10m10s, do: { type: onlineGroup, group: EVS1 } }
+  # The technician has moved logs away, so the last backup can no longer be rolled forward.
+  - { for: third-logs, untilObjective: shift, patience: 10m, do: { type: backUpStores, node: "{survivor}", server: EVS1, backupType: normal } }

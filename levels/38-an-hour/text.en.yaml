@@ -136,8 +136,9 @@ causes:
   third-logs:
     fix:
       - >-
-        Select “Call a technician”, and then select “The transaction log drive is full”. The repair takes 10
-        minutes.
+        Move the oldest committed logs to another drive, and mount the stores. Alternatively, select “Call a
+        technician” and then “The transaction log drive is full”, which takes 10 minutes.
+      - Start a normal backup, because the last one cannot be rolled forward without those logs.
     takeaway: >-
       A group uses the same disks on every node, so moving the group does not free disk space. Monitor the
       free space on transaction log drives.

@@ -76,6 +76,8 @@ past:
   presets: [windows-prepared, two-node-cluster, msdtc, exchange-on-node1, exchange-on-node2, first-evs, second-evs]
   lasts: 72h
 
+# The nightly backup follows the maintenance.
+allowedWeaknesses: [backupOutdated]
 objectives:
   - id: planned
     need: { kind: maintenancePlanned, evs: EVS1 }

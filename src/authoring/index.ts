@@ -4,6 +4,7 @@ export { editYaml } from './edit-yaml.ts';
 export { compileForEditorPlayMode, type EditorPlayMode, editorPlayModes } from './editor-play-mode.ts';
 export { findSilverAndBronzeRuns, recordFaultyRun } from './faulty-runs.ts';
 export { computeHardwareEdits, type LevelEdit } from './hardware-edits.ts';
+export { checkHandoverLaws } from './laws/check-handover.ts';
 export { checkLaws, type LawCheck, listSeedsCoveringVariants } from './laws/check-laws.ts';
 export { createLevelFileReader, findLevelFolders, type ParsedLevel, parseLevelFiles } from './level-files.ts';
 export { createBlankLevelFiles } from './new-level.ts';

@@ -3,18 +3,28 @@ import {
   describeDomainEvent,
   describeSafePractice,
   describeUnsafeAct,
+  describeWeakness,
+  describeWeaknessFix,
   downtimeKindMessageKey,
   getFaultEndMessageParams,
 } from '#content';
 import { translateEnglish } from '#courseware/translate';
-import { type DowntimeAccount, getMedalLimits, type ScoreReport, type UnsafeAct, type World } from '#domain';
-import { eventsSinceRunStart, listUnfixedCauses } from '#domain/selectors';
+import {
+  type DowntimeAccount,
+  getMedalLimits,
+  type ScoreReport,
+  type UnsafeAct,
+  type Weakness,
+  type World,
+} from '#domain';
+import { eventsSinceRunStart, listMailLosses, listUnfixedCauses } from '#domain/selectors';
 import { getCauseText, type LevelText } from '#levels';
 import {
   type CounterfactualList,
   fillRunPlaceholders,
   getChallengeRules,
   isChallenge,
+  listMailLossCauses,
   type Mistake,
   type Session,
   type TimedCommand,
@@ -48,9 +58,12 @@ function formatLimitLines(report: ScoreReport): readonly string[] {
   return limits.length === 0 ? [] : [`Limited by      ${limits.join(', ')}`];
 }
 
+const formatWeakness = (weakness: Weakness): string =>
+  `${describeWeakness(weakness, translateEnglish)}. ${describeWeaknessFix(weakness, translateEnglish)}`;
+
 function formatAssessmentLines({ assessment }: ScoreReport): readonly string[] {
   if (assessment === undefined) return [];
-  const { usersDown, downtime, unsafeActs, undoneObjectives } = assessment;
+  const { usersDown, downtime, unsafeActs, undoneObjectives, weaknesses = [] } = assessment;
   const formatAccount = ({ userMs, parUserMs }: DowntimeAccount) =>
     `${formatUserMinutes(userMs)} user-minutes (par: ${formatUserMinutes(parUserMs)})`;
   const formatAct = (act: UnsafeAct) =>
@@ -65,6 +78,7 @@ function formatAssessmentLines({ assessment }: ScoreReport): readonly string[] {
     ...(usersDown === 0 ? [] : [`Users down      ${usersDown} at the end`]),
     ...unsafeActs.map((act) => `Unsafe action   ${formatElapsedTime(act.at)}  ${formatAct(act)}`),
     ...undoneObjectives.map((id) => `Undone          The objective "${id}" no longer held at closing.`),
+    ...weaknesses.map((one) => `Weakness left   ${formatWeakness(one)} (command ${one.seq})`),
   ];
 }
 
@@ -93,18 +107,41 @@ function formatChallengeLines(session: Session): readonly string[] {
   const dollars = (amount: number) => `$${amount.toLocaleString('en-US')}`;
   const result = `Outcome         ${outcome} (medal: ${medal})`;
   if (design === undefined) return [result, 'Design          not submitted'];
-  const { cost, downtimeMinutes } = design;
+  const { cost, downtimeMinutes, weaknesses = [] } = design;
   return [
     result,
     `Cost            ${dollars(cost)} (budget: ${dollars(budget)})`,
     downtimeMinutes === null
       ? 'Downtime        unknown, because the design cannot be built. To see why, add --save FILE, and then run "sim stress --from FILE".'
       : `Downtime        ${downtimeMinutes} minutes expected per user and year (target: ${targetMinutes})`,
+    ...weaknesses.map((one) => `Weakness        ${formatWeakness(one)}`),
+  ];
+}
+
+/** Formats the data that is missing, and the actions that lost it. */
+function formatLossLines(session: Session): readonly string[] {
+  if (!session.report().dataLoss) return [];
+  const extents = {
+    everything: 'all earlier content',
+    period: 'the content of a period',
+    items: 'individual items',
+  };
+  return [
+    'Lost mail',
+    ...listMailLosses(session.frame().world).map(
+      ({ server, store, extent }) => `  ${store} on ${server} lacks ${extents[extent]}.`,
+    ),
+    ...listMailLossCauses(session).map(
+      ({ at, kind }) =>
+        `  ${formatElapsedTime(at)}  ${translateEnglish(`debrief:mistakes.lossCause.${kind}`, {})}`,
+    ),
   ];
 }
 
 export const formatResultLines = (session: Session): readonly string[] =>
-  isChallenge(session.level) ? formatChallengeLines(session) : formatReportLines(session.report());
+  isChallenge(session.level)
+    ? formatChallengeLines(session)
+    : [...formatReportLines(session.report()), ...formatLossLines(session)];
 
 export function formatReportLines(report: ScoreReport): readonly string[] {
   const percent = (Math.floor(report.availability * 1_000_000) / 10_000).toFixed(4);
@@ -127,12 +164,16 @@ export function formatReportLines(report: ScoreReport): readonly string[] {
     lines.push(`  ${metAtMs === null ? 'not met' : formatElapsedTime(metAtMs)}  ${id}${note}`);
   }
   if (report.causes.length > 0) lines.push('Downtime by cause (user-minutes)');
-  for (const { kind, cause, userMs, fromMs, toMs } of report.causes) {
+  for (const { kind, cause, userMs, incidentUserMs, fromMs, toMs } of report.causes) {
     const from =
       cause.kind === 'fault' ? cause.fault : cause.kind === 'command' ? `command ${cause.seq}` : cause.kind;
+    const shared =
+      incidentUserMs === undefined
+        ? ''
+        : `, of which ${formatUserMinutes(incidentUserMs)} belong to the incident`;
     const span = `${formatElapsedTime(fromMs)}–${formatElapsedTime(toMs)}`;
     lines.push(
-      `  ${span}  ${formatUserMinutes(userMs).padStart(6)}  ${translateEnglish(downtimeKindMessageKey(kind), {})} (${from})`,
+      `  ${span}  ${formatUserMinutes(userMs).padStart(6)}  ${translateEnglish(downtimeKindMessageKey(kind), {})} (${from})${shared}`,
     );
   }
   return lines;
@@ -142,8 +183,9 @@ export function formatReportLines(report: ScoreReport): readonly string[] {
 export function formatMistakeLines(mistakes: readonly Mistake[]): readonly string[] {
   const lines = mistakes.map(({ together = [], ...first }) => {
     const what = [first, ...together].map(({ command }) => describeCommand(command, translateEnglish));
-    const minutes = formatUserMinutes(first.without * 60_000).padStart(6);
-    return `  ${formatElapsedTime(first.at)}  ${minutes}  ${what.join('; ')}`;
+    const minutes =
+      first.without < first.lostUserMinutes ? formatUserMinutes(first.without * 60_000) : 'same';
+    return `  ${formatElapsedTime(first.at)}  ${minutes.padStart(6)}  ${what.join('; ')}`;
   });
   return lines.length === 0 ? [] : ['Downtime without each mistake (user-minutes)', ...lines];
 }
@@ -154,9 +196,7 @@ export function formatMistakeLines(mistakes: readonly Mistake[]): readonly strin
 export function formatCounterfactualLines(counterfactuals: CounterfactualList): readonly string[] {
   const lines = counterfactuals.map((one) => {
     const parts = one.weakness === 'all' ? one.parts : [one];
-    const what = parts
-      .map(({ weakness, subject }) => translateEnglish(`debrief:spared.weakness.${weakness}`, { subject }))
-      .join('; ');
+    const what = parts.map((part) => describeWeakness(part, translateEnglish)).join('; ');
     const minutes = formatUserMinutes(one.without * 60_000).padStart(6);
     return `  ${formatElapsedTime(Math.max(0, one.since))}  ${minutes}  ${one.weakness === 'all' ? 'Combined: ' : ''}${what}`;
   });

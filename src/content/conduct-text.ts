@@ -1,4 +1,4 @@
-import type { Constraint, UnsafeAct } from '#domain';
+import type { Constraint, UnsafeAct, Weakness } from '#domain';
 import type { Translate } from '#i18n';
 
 /** States a constraint as the briefing shows it. */
@@ -23,3 +23,11 @@ export const describeSafePractice = (
   constraint === undefined
     ? translate(`debrief:unsafe.${rule}.advice`, {})
     : describeConstraint(constraint, translate);
+
+/** Says what was weak, as in "NODE2 was paused". */
+export const describeWeakness = ({ weakness, subject }: Weakness, translate: Translate): string =>
+  translate(`debrief:spared.weakness.${weakness}`, { subject });
+
+/** Says how to fix a weakness, as in "Resume NODE2." */
+export const describeWeaknessFix = ({ weakness, subject }: Weakness, translate: Translate): string =>
+  translate(`debrief:handover.fix.${weakness}`, { subject });

@@ -14,7 +14,13 @@ export {
   formatClusterLogMessage,
 } from './cluster-log-text.ts';
 export { commandNameKey, describeCommand } from './command-text.ts';
-export { describeConstraint, describeSafePractice, describeUnsafeAct } from './conduct-text.ts';
+export {
+  describeConstraint,
+  describeSafePractice,
+  describeUnsafeAct,
+  describeWeakness,
+  describeWeaknessFix,
+} from './conduct-text.ts';
 export {
   describeLevelError,
   describeLevelValidationFinding,

@@ -217,6 +217,8 @@ export { type FaultOnTarget, listInjectableFaults } from './run/faults/possible-
 export { listUnrepairedFaults } from './run/faults/unrepaired-faults.ts';
 export { forecastDowntime, isBackgroundEvent, type LossInterval } from './run/forecast.ts';
 export type { ColleagueAction, DelayedTrigger, FlappingCycle, Objective } from './run/goal.ts';
+export type { IntroducedWeakness } from './run/handover/handover.ts';
+export { listAddedWeaknesses, listIntroducedWeaknesses } from './run/handover/track-weaknesses.ts';
 export {
   type CauseKind,
   type CauseRole,
@@ -256,12 +258,14 @@ export type {
   Medal,
   ScoreReport,
 } from './run/score-report.ts';
-export type { WeaknessId } from './run/weaknesses/weakness-id.ts';
+export type { FixableWeaknessId, Weakness, WeaknessId } from './run/weaknesses/weakness-id.ts';
 export {
+  type FixableWeakness,
   getRemedyCommands,
   hasWeakness,
+  isAcceptable,
+  listFixableWeaknesses,
   listWeaknesses,
-  type Weakness,
   weaknessIds,
 } from './run/weaknesses/weaknesses.ts';
 

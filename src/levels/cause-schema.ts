@@ -4,6 +4,8 @@ import { clueSchema } from './clue-schema.ts';
 import { objectiveConditionSchema } from './condition-schema.ts';
 import { groupNameSchema, machineNameSchema, portNameSchema, slugSchema } from './field-schemas.ts';
 
+export const weaknessIdSchema = z.enum(weaknessIds as readonly [WeaknessId, ...WeaknessId[]]);
+
 const objectName = z.string().min(1).max(100);
 
 /** The faults that affect the cluster as a whole, so that a condition needs no target. */
@@ -35,7 +37,7 @@ const fixConditionSchema = z.discriminatedUnion('kind', [
   z
     .strictObject({
       kind: z.literal('noWeakness'),
-      weakness: z.enum(weaknessIds as readonly [WeaknessId, ...WeaknessId[]]),
+      weakness: weaknessIdSchema,
       subject: objectName,
     })
     .describe('The object does not have this weakness.'),

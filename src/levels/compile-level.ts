@@ -154,6 +154,7 @@ export function toSetup(level: LevelFile): WorldSetup {
       ...(standing === undefined ? {} : { isStanding: standing }),
     })),
     ...(level.constraints === undefined ? {} : { constraints: level.constraints }),
+    ...(level.allowedWeaknesses === undefined ? {} : { allowedWeaknesses: level.allowedWeaknesses }),
     ...(level.diagnosisTime === undefined ? {} : { diagnosisMs: durationToMs(level.diagnosisTime) }),
     ...(level.challenge === undefined ? {} : { challenge: compileChallenge(level, level.challenge) }),
     deadlineMs: durationToMs(level.deadline),

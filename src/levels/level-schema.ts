@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import { clientKinds } from '#domain';
 import { exchangePrerequisiteComponents, riskReportingModes, windowsEditions } from '#domain/selectors';
-import { causeSchema } from './cause-schema.ts';
+import { causeSchema, weaknessIdSchema } from './cause-schema.ts';
 import { challengeSchema } from './challenge/challenge-schema.ts';
 import { chapters, defaultChapter } from './chapters.ts';
 import { objectiveConditionSchema, stepConditionSchema } from './condition-schema.ts';
@@ -444,6 +444,11 @@ export const levelSchema = z.strictObject({
     .max(10)
     .optional()
     .describe('The prohibitions that the briefing states. Breaking one limits the medal to silver.'),
+  allowedWeaknesses: z
+    .array(weaknessIdSchema)
+    .min(1)
+    .optional()
+    .describe('The kinds of weakness that the task requires. They do not count at the handover.'),
   diagnosisTime: durationSchema
     .optional()
     .describe('The time that par allows for diagnosing each incident. The default is 10 minutes.'),

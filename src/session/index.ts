@@ -68,6 +68,7 @@ export {
 } from './counterfactual/find-mistakes.ts';
 export { forkWithFixes } from './counterfactual/fork-with-fixes.ts';
 export { findNeedlessChanges } from './counterfactual/needless-changes.ts';
+export { findLateRepair, listExposedCauses } from './counterfactual/outage-reasons.ts';
 export {
   findFutileMove,
   findManualRecoveries,
@@ -114,6 +115,7 @@ export { type ReplayFailure, replaySegment } from './replay-segment.ts';
 export { fillRunPlaceholders } from './run-placeholders.ts';
 export { type RunSnapshot, upgradeVersion1Save } from './save-file.ts';
 export { sumLoss } from './scoring/allowances.ts';
+export { isWorkUnfinished, listHandoverWeaknesses } from './scoring/handover.ts';
 export { slowToHumanPace } from './scoring/reference-run.ts';
 export { getOutcome } from './scoring/score-run.ts';
 export { hasUnresolvedPlaceholders, resolvePlaceholders } from './script-placeholders.ts';

@@ -90,3 +90,21 @@ it('asks before it closes a run with users down, and does not complete the level
   await page.getByText('500 users were down at the end.').waitFor();
   expect(await findScreenProblems(page, 'verdict with users down')).toEqual([]);
 });
+
+it('counts the weaknesses in the wrap-up, and names each with its command in the debrief', async () => {
+  const session = wrappingUpSession(CASE, 101);
+  session.submit({ type: 'setGroupProperties', group: 'EVS1', failoverThreshold: 0 });
+  const page = await sharedGamePage('#/course');
+  await importRun(page, session);
+  await page.getByText('Your changes have left 1 weakness').waitFor();
+  expect(await page.getByText('failover threshold').count()).toBe(0);
+  expect(await findScreenProblems(page, 'wrap-up with a weakness')).toEqual([]);
+  await button(page, 'Close incident…').press('Enter');
+  await button(page, 'Close without a diagnosis').press('Enter');
+  await page.getByRole('link', { name: 'View debrief' }).press('Enter');
+  await page.getByText('Weakness left behind: Failover was disabled for the “EVS1” group').waitFor();
+  await page
+    .getByText(/you chose “Change group properties: EVS1”\. Set a failover threshold above 0/)
+    .waitFor();
+  expect(await findScreenProblems(page, 'verdict with a weakness')).toEqual([]);
+});

@@ -32,6 +32,11 @@ const mistake = (type: string, rule?: string) => ({
   command: { type },
   ...(rule === undefined ? {} : { rule }),
 });
+const leaves = (...changes: readonly (readonly [type: string, weakness: string])[]) => ({
+  medal: 'silver',
+  mistakes: changes.map(([type, weakness]) => ({ command: { type }, weaknesses: [{ weakness }] })),
+  needlessChanges: [],
+});
 const flawless = { medal: 'gold', mistakes: [], needlessChanges: [] };
 
 const expectedReports: Readonly<Record<string, object>> = {
@@ -64,6 +69,23 @@ const expectedReports: Readonly<Record<string, object>> = {
   'reset-and-power-on': { mistakes: [{ ...mistake('holdPowerButton', 'powerCut'), together: [{}] }] },
   'automatic-recovery': flawless,
   'idle-after-harmless-edit': { medal: 'bronze', mistakes: [] },
+  'public-store-blank': { outcome: 'won', medal: 'bronze', dataLoss: true },
+  'standby-evicted': leaves(['evictNode', 'nodeEvicted']),
+  'circular-logging-no-job': leaves(
+    ['setStorageGroupProperties', 'circularLogging'],
+    ['deleteBackupSchedule', 'backupNotScheduled'],
+  ),
+  'logs-on-database-disk': leaves(['setStorageGroupPaths', 'logsWithDatabase']),
+  'failover-switched-off': leaves(
+    ['setResourceProperties', 'restartOff'],
+    ['setGroupProperties', 'failoverOff'],
+  ),
+  'failback-undone': { medal: 'silver', needlessChanges: [] },
+  'repair-instead-of-returning-log': {
+    outcome: 'lost',
+    dataLoss: true,
+    mistakes: [mistake('runDatabaseTool', 'needlessRepair'), mistake('runDatabaseTool', 'needlessRepair')],
+  },
   'tape-drive-is-hardware': { diagnosis: { grade: 'correct' } },
 };
 
@@ -84,4 +106,14 @@ it('does not raise par because of a reset', async () => {
 it('counts only the time during which no recovery or repair is in progress as diagnosis', async () => {
   expect(minutesOf(await playFile('automatic-recovery'), 'diagnosis')).toBe(0);
   expect(minutesOf(await playFile('idle-after-harmless-edit'), 'diagnosis')).toBeGreaterThanOrEqual(30 * 400);
+});
+
+it('prints the mail that was lost, and the action that lost it', async () => {
+  const lines: string[] = [];
+  const file = fileURLToPath(new URL('repair-instead-of-returning-log.yaml', folder));
+  const output = { line: (text: string) => lines.push(text), error: expect.fail };
+  await runSimCli(['play', '45-corrupt-database', '--seed', '21', '--commands', file], output);
+  expect(lines.join('\n')).toMatch(
+    /Lost mail\n {2}Mailbox Store \(EVS1\) on EVS1 lacks.*eseutil \/p discarded/s,
+  );
 });

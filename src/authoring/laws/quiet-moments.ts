@@ -31,9 +31,14 @@ export class PausedRun {
     return commands.every((command) => {
       const before = this.world.events.length;
       const { ok } = this.session.submit(command, 'script');
-      this.session.advanceTo(ms(this.world.now + waitMs));
-      return ok && this.world.events.slice(before).every((event) => faultIdStartedBy(event) === null);
+      return this.wait(waitMs, before) && ok;
     });
+  }
+
+  /** Lets time pass. Returns false if a fault has occurred since the event with this index. */
+  wait(waitMs: number, firstEvent = this.world.events.length): boolean {
+    this.session.advanceTo(ms(this.world.now + waitMs));
+    return this.world.events.slice(firstEvent).every((event) => faultIdStartedBy(event) === null);
   }
 
   /** Plays the rest of the reference solution. */

@@ -6,6 +6,8 @@ import { Tx } from '../core/tx.ts';
 import type { Entities, World } from '../core/world.ts';
 import { addDevice, addDisk } from '../hardware/device-setup.ts';
 import { isTraineeCause } from '../run/conduct/unsafe-act.ts';
+import { emptyHandover } from '../run/handover/handover.ts';
+import { openHandover } from '../run/handover/track-weaknesses.ts';
 import { openIncident } from '../run/incident/incident-state.ts';
 import { emptyLedger } from '../run/settle-ledger.ts';
 import { isStandingByDefault } from '../run/standing-objectives.ts';
@@ -65,6 +67,7 @@ function emptyWorld(setup: WorldSetup, seed: number, at: SimTime): World {
       closesBy: null,
       constraints: [],
       unsafeActs: [],
+      handover: emptyHandover,
     },
     ledger: emptyLedger,
     events: [],
@@ -129,6 +132,7 @@ export function beginRun(world: World, setup: WorldSetup): World {
     objectives,
     constraints,
     unsafeActs: [],
+    handover: openHandover(world, setup.allowedWeaknesses),
     ...(colleagues === undefined ? {} : { colleagues }),
     ...(causes === undefined ? {} : { incident: openIncident(causes) }),
     ...(challenge === undefined

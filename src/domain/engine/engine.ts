@@ -8,6 +8,7 @@ import { updateWorld } from '../core/update-world.ts';
 import type { World } from '../core/world.ts';
 import { findPowerCut } from '../run/conduct/power-cuts.ts';
 import { recordUnsafeAct } from '../run/conduct/record-unsafe-acts.ts';
+import { attributeWeaknesses } from '../run/handover/track-weaknesses.ts';
 import { noteIncidentsAtCommand } from '../run/outage-cause.ts';
 import { type Command, getCommandSpec } from './command-specs.ts';
 import { queuedEventHandlers } from './handlers.ts';
@@ -46,6 +47,7 @@ function deliver(
     own,
     observer,
   );
+  attributeWeaknesses(tx);
   const handler = queuedEventHandlers[item.to];
   if (handler !== undefined) handler(tx, item.event);
   else {
@@ -107,6 +109,7 @@ export function executeCommand(
   if (world.goal.outcome !== 'running') return { world, verdict: result };
   const tx = new Tx(world, { kind: 'command', seq, actor }, own, observer);
   if (result.ok) {
+    attributeWeaknesses(tx);
     tx.emit('command.accepted', command.type, { seq, command: command.type }, 'debug');
     const spec = getCommandSpec(command.type);
     const hardware = spec.cutsPower?.(world, command as never) ?? null;

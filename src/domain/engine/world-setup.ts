@@ -10,6 +10,7 @@ import type { CableKind, Sites } from '../hardware/world.ts';
 import type { Constraint } from '../run/conduct/unsafe-act.ts';
 import type { ColleagueAction, Objective, PlannedFault } from '../run/goal.ts';
 import type { CauseSetup } from '../run/incident/incident.ts';
+import type { WeaknessId } from '../run/weaknesses/weakness-id.ts';
 import type { Shelf } from '../shelf/world.ts';
 import type { InitialComputerConfig } from '../windows/clean-install.ts';
 import type { Directory } from '../windows/directory/world.ts';
@@ -66,6 +67,8 @@ export interface WorldSetup {
     Partial<Pick<Objective, 'isStanding'>>)[];
   /** The prohibitions that the briefing states, if any. */
   readonly constraints?: readonly Constraint[];
+  /** The kinds of weakness that the task requires, so that they do not count at the handover. */
+  readonly allowedWeaknesses?: readonly WeaknessId[];
   /** The time that par allows for diagnosing each incident, if it differs from the default. */
   readonly diagnosisMs?: number;
   readonly deadlineMs: number;

@@ -2,7 +2,8 @@ import { addDelay, ms } from '#kernel';
 import { rows } from '../core/tables.ts';
 import type { Tx } from '../core/tx.ts';
 import type { World } from '../core/world.ts';
-import { isSettling, isWaitingForCaches } from './recovery-phase.ts';
+import { hasHiddenWeakness, listIntroducedWeaknesses } from './handover/track-weaknesses.ts';
+import { isAnyNodeInTransition, isSettling, isWaitingForCaches } from './recovery-phase.ts';
 import { listUndoneObjectiveIds } from './standing-objectives.ts';
 
 /** How long a run stays open after its objectives are met, unless the trainee closes it. */
@@ -32,9 +33,11 @@ export function countUsersDown(world: World): number {
   }, 0);
 }
 
-/** Whether users are down or an objective that was met no longer holds. */
+/** Whether users are down, an objective that was met no longer holds, or the trainee has left a weakness. */
 export const hasOpenWork = (world: World): boolean =>
-  countUsersDown(world) > 0 || listUndoneObjectiveIds(world).length > 0;
+  countUsersDown(world) > 0 ||
+  listUndoneObjectiveIds(world).length > 0 ||
+  listIntroducedWeaknesses(world).length > 0;
 
 function endRun(tx: Tx, outcome: 'won' | 'lost'): void {
   tx.setGoal({ ...tx.world.goal, outcome, endedAt: tx.world.now, closesBy: null });
@@ -66,14 +69,15 @@ export function beginClosing(tx: Tx): void {
 }
 
 /**
- * Handles a run whose objectives are met. A case always has a wrap-up. Any other level ends as soon as no users
- * are down and no standing objective is undone.
+ * Handles a run whose objectives are met. A case always has a wrap-up. Any other level ends as soon as no work
+ * is open, which is known only after a server that the trainee has stopped or restarted has come to rest.
  */
 export function settleEnding(tx: Tx): void {
   const { world } = tx;
   if (!areObjectivesMet(world)) return;
   const isCase = world.goal.incident !== undefined;
-  if (!isCase && !hasOpenWork(world)) endRun(tx, 'won');
+  const isUndecided = () => isAnyNodeInTransition(world) && hasHiddenWeakness(world);
+  if (!isCase && !hasOpenWork(world) && !isUndecided()) endRun(tx, 'won');
   else if (!isEnding(world)) (isCase ? beginWrapUp : beginClosing)(tx);
 }
 

@@ -5,6 +5,7 @@ import type { FaultId } from '../core/ids.ts';
 import type { ChallengeState } from '../design/world.ts';
 import type { Constraint, UnsafeAct } from './conduct/unsafe-act.ts';
 import type { InjectedFault } from './faults/injected-faults.ts';
+import type { Handover } from './handover/handover.ts';
 import type { Incident } from './incident/incident.ts';
 import type { Predicate } from './predicate.ts';
 
@@ -36,6 +37,8 @@ export interface Goal {
   readonly unsafeActs: readonly UnsafeAct[];
   /** Present if the run began in an earlier release, whose medals depended on downtime and causes alone. */
   readonly usesEarlierScoring?: true;
+  /** Absent if the run began under rules version 12 or earlier, so that the handover does not apply to it. */
+  readonly handover?: Handover;
   /** The colleague actions that have not been triggered yet. Absent if the level has none. */
   readonly colleagues?: readonly ColleagueAction[];
   /** The faults that were injected during the run, oldest first. Absent if there are none. */

@@ -32,13 +32,13 @@ function limitByDowntime({ lostUserMs, floorUserMs, assessment }: Facts, margins
 }
 
 export function getMedalLimits(facts: Facts, margins = medalMargins): MedalLimits {
-  const { unsafeActs = [], undoneObjectives = [] } = facts.assessment ?? {};
+  const { unsafeActs = [], undoneObjectives = [], weaknesses = [] } = facts.assessment ?? {};
   const { outcome, dataLoss, unfixedCauses = [] } = facts;
   return {
     service: outcome === 'won' ? 'gold' : 'none',
     downtime: limitByDowntime(facts, margins),
     safety: dataLoss ? 'bronze' : unsafeActs.length > 0 ? 'silver' : 'gold',
-    completeness: unfixedCauses.length + undoneObjectives.length > 0 ? 'silver' : 'gold',
+    completeness: unfixedCauses.length + undoneObjectives.length + weaknesses.length > 0 ? 'silver' : 'gold',
   };
 }
 

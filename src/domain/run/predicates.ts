@@ -174,7 +174,7 @@ const evaluators: { readonly [K in PredicateKind]: Evaluator<K> } = {
   mailRecovered: onServer(
     (world, evs) =>
       countDismountedMailboxes(world, evs) === 0 &&
-      !listMailLosses(world).some(({ server }) => server === evs.name),
+      !listMailLosses(world).some(({ server, mailboxes }) => server === evs.name && mailboxes > 0),
   ),
   kerberosWorking: onServer(isKerberosWorking),
   directoryAvailable: onServer(

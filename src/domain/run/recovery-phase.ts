@@ -96,7 +96,7 @@ export function isUndetected(world: World): boolean {
 }
 
 /** Whether Windows or the Cluster service is starting or stopping on any server. */
-const isAnyNodeInTransition = (world: World): boolean =>
+export const isAnyNodeInTransition = (world: World): boolean =>
   rows(world, 'node').some(
     ({ id }) =>
       ['starting', 'shuttingDown'].includes(computerState(world, id)) ||
@@ -108,6 +108,12 @@ const isServerStarting = (world: World, node: NodeId): boolean =>
   computerState(world, node) === 'starting' ||
   (startingServiceStates.includes(chartStatePath(world, clusterServiceChartId(node))) &&
     listRecentServiceFailures(world, node).length === 0);
+
+/** Whether a server is starting or stopping. A Cluster service that keeps failing to start does not count. */
+export const isNodeChangingState = (world: World, node: NodeId): boolean =>
+  isServerStarting(world, node) ||
+  computerState(world, node) === 'shuttingDown' ||
+  chartStatePath(world, clusterServiceChartId(node)) === 'stopping';
 
 /** Whether a server is starting that the EVS may need. A group that is online needs no other cluster node. */
 function isNeededServerStarting(world: World, evs: EvsId): boolean {

@@ -2,11 +2,11 @@ import { memoizeByIdentity } from '../core/tables.ts';
 import type { World } from '../core/world.ts';
 import type { RiskReason } from './ledger.ts';
 import { listCurrentRiskReasons } from './risk.ts';
-import type { WeaknessId } from './weaknesses/weakness-id.ts';
-import { listWeaknesses } from './weaknesses/weaknesses.ts';
+import type { FixableWeaknessId } from './weaknesses/weakness-id.ts';
+import { listFixableWeaknesses } from './weaknesses/weaknesses.ts';
 
 /** The risk that each weakness causes, or null if the weakness does not affect the redundancy objective. */
-const risks: Readonly<Record<WeaknessId, RiskReason | null>> = {
+const risks: Readonly<Record<FixableWeaknessId, RiskReason | null>> = {
   nodePaused: 'node',
   nodeOff: 'node',
   serviceStopped: 'node',
@@ -27,7 +27,7 @@ const risks: Readonly<Record<WeaknessId, RiskReason | null>> = {
 /** Lists the redundancy gaps, with one entry per required fix. */
 const listRedundancyGaps = memoizeByIdentity((world: World): readonly string[] => {
   const reasons = listCurrentRiskReasons(world);
-  const found = listWeaknesses(world).filter(({ weakness }) => {
+  const found = listFixableWeaknesses(world).filter(({ weakness }) => {
     const risk = risks[weakness];
     return risk !== null && reasons.includes(risk);
   });

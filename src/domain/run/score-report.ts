@@ -1,7 +1,9 @@
 import type { Cause } from '../core/domain-event.ts';
 import type { UnsafeAct } from './conduct/unsafe-act.ts';
+import type { IntroducedWeakness } from './handover/handover.ts';
 import type { GradedDiagnosis } from './incident/diagnosis.ts';
 import type { DowntimeKind } from './ledger.ts';
+import type { Weakness } from './weaknesses/weakness-id.ts';
 
 /**
  * The SLA service credit band: 0 for at least 99.9% availability (no credit), 1 below 99.9%, 2 below 99%, and
@@ -55,6 +57,8 @@ export interface Assessment {
   readonly unsafeActs: readonly UnsafeAct[];
   /** The IDs of the standing objectives that the trainee undid. */
   readonly undoneObjectives: readonly string[];
+  /** The weaknesses that the trainee left behind. Absent if there are none. */
+  readonly weaknesses?: readonly IntroducedWeakness[];
 }
 
 /** The two scores of a design. */
@@ -62,6 +66,8 @@ export interface DesignScores {
   readonly cost: number;
   /** The expected downtime in minutes per user and year. Null if the design cannot be built. */
   readonly downtimeMinutes: number | null;
+  /** The weaknesses that the console changes introduce, which rule out gold. Absent if there are none. */
+  readonly weaknesses?: readonly Weakness[] | undefined;
 }
 
 /** The score of a run so far: its outcome, downtime, availability, time at risk and medal. */

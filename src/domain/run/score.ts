@@ -27,6 +27,8 @@ export interface ScoringParameters {
   readonly margins?: MedalMargins | undefined;
   /** The comparison with the reference solution. Without it, the medal depends on downtime and causes alone. */
   readonly assessment?: Assessment;
+  /** Whether mail was lost, if that differs from the state of the stores. */
+  readonly dataLoss?: boolean;
 }
 
 /**
@@ -122,7 +124,7 @@ export function buildScoreReport(world: World, input: ScoringParameters): ScoreR
     availability,
     slaBand: getSlaCreditBand(availability),
     timeAtRiskMs: timeAtRiskMs(world),
-    dataLoss: hasLostMail(world),
+    dataLoss: input.dataLoss ?? hasLostMail(world),
     causes: listDowntimeRows(world).map(({ evs: _evs, ...row }) => row),
     objectives: listObjectiveResults(world),
     floorUserMs: input.floorUserMs,

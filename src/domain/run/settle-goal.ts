@@ -3,6 +3,7 @@ import type { FaultId } from '../core/ids.ts';
 import { rows } from '../core/tables.ts';
 import type { Tx } from '../core/tx.ts';
 import { failAtDeadline, isEnding, settleEnding } from './closing.ts';
+import { isTraineeCause } from './conduct/unsafe-act.ts';
 import { faultSpecs, findAffectedObjectName } from './faults/fault-specs.ts';
 import { scheduleFlapRecovery } from './faults/flapping.ts';
 import type { DelayedTrigger, PlannedFault } from './goal.ts';
@@ -52,8 +53,8 @@ function settleHealed(tx: Tx): void {
     )
       continue;
     tx.patch('fault', fault.id, { state: 'healed' });
-    // A fault that clears at the moment it occurs was not repaired, so emit no repair event.
-    if (fault.strikesAt !== tx.world.now)
+    // A fault that clears as it occurs was not repaired, unless a command did that while the clock was paused.
+    if (fault.strikesAt !== tx.world.now || isTraineeCause(tx.cause))
       tx.emit('fault.healed', fault.id, { fault: fault.id, hit: fault.hit });
   }
 }

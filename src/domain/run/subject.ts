@@ -9,6 +9,7 @@ import { settleComplaints } from './complaints.ts';
 import { settleConduct } from './conduct/record-unsafe-acts.ts';
 import { toggleFlappingFault } from './faults/flapping.ts';
 import { settleInjectedFaults } from './faults/injected-faults.ts';
+import { settleHandover } from './handover/track-weaknesses.ts';
 import { incidentCommands } from './incident/incident-commands.ts';
 import { settleCauses } from './incident/incident-state.ts';
 import { handleDeadline, markFaultTakenEffect, settleGoal, triggerPlannedFault } from './settle-goal.ts';
@@ -42,5 +43,5 @@ export const runSubject = {
     faults: (tx, event) => assertDefined(onFault[event.type])(tx, event),
     goal: (tx, event) => assertDefined(onGoal[event.type])(tx, event),
   },
-  settle: [settleComplaints, settleConduct, settleLedger, settleInjectedFaults, settleGoal],
+  settle: [settleComplaints, settleConduct, settleLedger, settleInjectedFaults, settleHandover, settleGoal],
 } satisfies Subject;

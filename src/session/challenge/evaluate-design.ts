@@ -7,6 +7,7 @@ import { getBill } from './bill.ts';
 import { buildDesign } from './build-design.ts';
 import { type DesignParts, getChallengeRules, isSiteLink, listDesignParts } from './design-parts.ts';
 import { type DesignProblem, problemIf } from './design-problem.ts';
+import { listDesignWeaknesses } from './design-weaknesses.ts';
 import { listTestStates, type TestState } from './test-states.ts';
 
 /** A trial together with its contribution to the expected downtime. */
@@ -73,7 +74,9 @@ export function* evaluateDesignStepwise(
   }
   const total = trials.reduce((sum, { minutesPerYear }) => sum + minutesPerYear, 0);
   // The medal follows from the figure that the trainee sees.
-  return { scores: { cost, downtimeMinutes: Math.round(total * 10) / 10 }, problems, trials };
+  const scores = { cost, downtimeMinutes: Math.round(total * 10) / 10 };
+  const weaknesses = built.ok ? listDesignWeaknesses(level, design, built.value) : [];
+  return { scores: weaknesses.length === 0 ? scores : { ...scores, weaknesses }, problems, trials };
 }
 
 export function evaluateDesign(level: CompiledLevel, design: Design): DesignEvaluation {

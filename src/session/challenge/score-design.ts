@@ -30,10 +30,12 @@ export const listDesignMedalLimits = ({
   { medal: 'bronze', cost: Math.round(budget * 1.25), downtimeMinutes: targetMinutes * 3 },
 ];
 
-export function awardDesignMedal(rules: ChallengeRules, { cost, downtimeMinutes }: DesignScores): Medal {
+export function awardDesignMedal(rules: ChallengeRules, scores: DesignScores): Medal {
+  const { cost, downtimeMinutes, weaknesses = [] } = scores;
   const isWithin = (limit: DesignMedalLimit) =>
     downtimeMinutes !== null && downtimeMinutes <= limit.downtimeMinutes && cost <= limit.cost;
-  return listDesignMedalLimits(rules).find(isWithin)?.medal ?? 'none';
+  const medal = listDesignMedalLimits(rules).find(isWithin)?.medal ?? 'none';
+  return medal === 'gold' && weaknesses.length > 0 ? 'silver' : medal;
 }
 
 /**

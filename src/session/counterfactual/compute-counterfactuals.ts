@@ -1,9 +1,9 @@
-import { buildScoreReport, type World } from '#domain';
+import { lostUserMs } from '#domain/selectors';
 import { exhaust } from '#kernel';
 import type { Session } from '../session-types.ts';
 import type { CounterfactualList, ExistingWeakness } from './counterfactual-types.ts';
 import { findWeaknessesBeforeOutages } from './existing-weaknesses.ts';
-import { earliestWeaknessTime, replayWithFixes } from './replay-with-fixes.ts';
+import { earliestWeaknessTime, measureWithFixes } from './replay-with-fixes.ts';
 import { listOwnActions } from './suspect-actions.ts';
 
 /** The number of completed replays (`done`) and the total known so far (`of`). */
@@ -12,6 +12,7 @@ export interface CounterfactualProgress {
   readonly of: number;
 }
 
+const USER_MINUTE = 60_000;
 /** Savings of fewer user-minutes than this are not reported. */
 const MIN_SAVED_USER_MINUTES = 1;
 
@@ -28,15 +29,15 @@ export function* computeCounterfactualsStepwise(
     ({ since, outage }) => !(actions.has(since) && actions.has(outage)),
   );
   if (existing.length === 0) return [];
-  const lost = minutesLost(session, session.frame().world);
+  const lost = lostUserMs(session.frame().world) / USER_MINUTE;
   const singleFixes = [];
   for (const [index, one] of existing.entries()) {
     yield { done: index, of: existing.length + 1 };
-    const without = minutesLost(session, replayWithFixes(session, [one]));
+    const without = measureWithFixes(session, [one]) / USER_MINUTE;
     singleFixes.push({ ...one, lostUserMinutes: lost, without });
   }
   yield { done: existing.length, of: existing.length + 1 };
-  const without = minutesLost(session, replayWithFixes(session, existing));
+  const without = measureWithFixes(session, existing) / USER_MINUTE;
   const significant = singleFixes
     .filter((one) => lost - one.without >= MIN_SAVED_USER_MINUTES)
     .toSorted((a, b) => a.without - b.without || a.since - b.since);
@@ -69,11 +70,7 @@ function* findMinimalFixes(
     const rest = parts.filter((other) => other !== one);
     if (rest.length === 0) break;
     yield { done: existing.length + 1 + index, of: 2 * existing.length + 1 };
-    if (minutesLost(session, replayWithFixes(session, rest)) <= goal) parts = rest;
+    if (measureWithFixes(session, rest) / USER_MINUTE <= goal) parts = rest;
   }
   return parts;
-}
-
-function minutesLost({ level }: Session, world: World): number {
-  return buildScoreReport(world, { horizonMs: level.horizonMs, floorUserMs: null }).lostUserMs / 60_000;
 }

@@ -1,7 +1,7 @@
-import type { Command, UnsafeAct, Weakness } from '#domain';
+import type { Command, FixableWeakness, UnsafeAct, Weakness } from '#domain';
 
 /** A weakness that was present when an outage began. */
-export interface ExistingWeakness extends Weakness {
+export interface ExistingWeakness extends FixableWeakness {
   /**
    * The simulated time since which it had been continuously present, or the start of the run if it was
    * present initially.
@@ -44,13 +44,15 @@ export interface TimedCommand {
 }
 
 /**
- * An action that added downtime and was not needed for anything that the run achieved, or an unsafe act. An
- * unsafe act has a `rule`, and may have cost nothing.
+ * An action that added downtime and was not needed for anything that the run achieved, an unsafe act, which has a
+ * `rule`, or an action that left `weaknesses`. The last two may have cost nothing.
  */
 export interface Mistake
   extends TimedCommand,
     DowntimeComparison,
     Partial<Pick<UnsafeAct, 'rule' | 'subject' | 'constraint'>> {
+  /** The weaknesses that this action caused and that remained at the handover. */
+  readonly weaknesses?: readonly Weakness[];
   /** The later actions that the replay also omitted, because they repeated or undid this one. */
   readonly together?: readonly TimedCommand[];
 }

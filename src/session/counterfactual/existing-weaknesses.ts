@@ -4,7 +4,7 @@ import {
   CopyOnWriteTables,
   type DomainEvent,
   executeCommand,
-  listWeaknesses,
+  listFixableWeaknesses,
   nextEventAt,
   type Weakness,
   type World,
@@ -56,7 +56,9 @@ class WeaknessTracker {
       this.outages.shift();
     }
     const before = new Map(this.present.map((one) => [keyOf(one), one]));
-    this.present = listWeaknesses(world).map((one) => before.get(keyOf(one)) ?? { ...one, since: world.now });
+    this.present = listFixableWeaknesses(world).map(
+      (one) => before.get(keyOf(one)) ?? { ...one, since: world.now },
+    );
   }
 }
 

@@ -90,7 +90,29 @@ class MistakeSearch {
     const others = costly
       .filter(({ omitted }) => !omitted.some((entry) => explained.has(entry)))
       .map((one) => this.toMistake(one));
-    return [...unsafe, ...others].toSorted((a, b) => a.without - b.without || a.at - b.at);
+    return this.withWeaknesses([...unsafe, ...others]).toSorted(
+      (a, b) => a.without - b.without || a.at - b.at,
+    );
+  }
+
+  /** Adds each weakness of the handover to the action that caused it, which is then a mistake whatever it cost. */
+  private withWeaknesses(mistakes: readonly Mistake[]): readonly Mistake[] {
+    const all = [...mistakes];
+    for (const { seq, ...weakness } of this.session.report().assessment?.weaknesses ?? []) {
+      const costless = this.toCostlessMistake(seq);
+      const index = all.findIndex(({ command }) => command === costless.command);
+      const mistake = all[index] ?? costless;
+      all[index < 0 ? all.length : index] = {
+        ...mistake,
+        weaknesses: [...(mistake.weaknesses ?? []), weakness],
+      };
+    }
+    return all;
+  }
+
+  private toCostlessMistake(seq: number): Mistake {
+    const { command, at } = findLogEntry(this.session, seq) as LogEntry;
+    return { command, at, lostUserMinutes: this.lost / USER_MINUTE, without: this.lost / USER_MINUTE };
   }
 
   /** An act that hides the cost of later ones is reported with the cost of them all. */
@@ -99,17 +121,9 @@ class MistakeSearch {
     singles: ReadonlyMap<LogEntry, OmissionReplay>,
     costly: readonly OmissionReplay[],
   ): Mistake {
-    const { command, at } = findLogEntry(this.session, seq) as LogEntry;
     const replay = [...costly, ...singles.values()].find(({ omitted }) => omitted[0]?.seq === seq);
-    if (replay !== undefined && this.saving(replay) >= USER_MINUTE)
-      return { ...this.toMistake(replay), ...violation };
-    return {
-      command,
-      at,
-      lostUserMinutes: this.lost / USER_MINUTE,
-      without: this.lost / USER_MINUTE,
-      ...violation,
-    };
+    const isCostly = replay !== undefined && this.saving(replay) >= USER_MINUTE;
+    return { ...(isCostly ? this.toMistake(replay) : this.toCostlessMistake(seq)), ...violation };
   }
 
   /**

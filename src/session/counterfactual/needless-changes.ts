@@ -1,7 +1,16 @@
-import { type Command, listOwnOutages, listUnrepairedFaults, listWeaknesses, type World } from '#domain';
+import {
+  type Command,
+  listOwnOutages,
+  listUnrepairedFaults,
+  listUnsafeActs,
+  listWeaknesses,
+  type World,
+} from '#domain';
 import {
   eventsSinceRunStart,
   listCurrentRiskReasons,
+  listMailLosses,
+  listUndoneObjectiveIds,
   listUnfixedCauses,
   lostUserMs,
 } from '#domain/selectors';
@@ -24,12 +33,16 @@ const describeResult = (world: World): string =>
     listUnrepairedFaults(world).map(({ id }) => id),
     listCurrentRiskReasons(world),
     listWeaknesses(world),
+    listUndoneObjectiveIds(world),
+    listUnsafeActs(world).map(({ seq }) => seq),
+    listMailLosses(world),
   ]);
 
-/** Copies and backups are good practice, even if they turn out not to be needed. */
+/** Copies, backups and setting a database aside are good practice, even if they turn out not to be needed. */
 const isPrecaution = (command: Command): boolean =>
   command.type === 'backUpNode' ||
   command.type === 'backUpStores' ||
+  (command.type === 'moveDataFile' && /\.(edb|stm)$/i.test(command.path)) ||
   ('copy' in command && command.copy === true);
 
 /**

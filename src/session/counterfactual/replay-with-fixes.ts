@@ -8,7 +8,14 @@ import {
   pinFaultTarget,
   type World,
 } from '#domain';
-import { findCableAtPort, findComputerByDevice, findDeviceByName, isDeviceOn, rows } from '#domain/selectors';
+import {
+  findCableAtPort,
+  findComputerByDevice,
+  findDeviceByName,
+  isDeviceOn,
+  lostUserMs,
+  rows,
+} from '#domain/selectors';
 import { type Actor, type CommandLogEntry, ms, serializeCanonical } from '#kernel';
 import { worldToScriptTarget } from '../play-script.ts';
 import type { ScriptTarget } from '../script-runner.ts';
@@ -154,21 +161,51 @@ function pinInjectedFault({ events }: World, envelope: CommandLogEntry<Command>)
 export const earliestWeaknessTime = (toFix: readonly ExistingWeakness[]): number =>
   Math.min(...toFix.map(({ since }) => since));
 
-/**
- * Returns the final world as it would have been if these weaknesses had been fixed when they arose. The
- * trainee's commands and the faults' targets and times are unchanged.
- */
-export function replayWithFixes(session: Session, toFix: readonly ExistingWeakness[]): World {
+function replayUntil(
+  session: Session,
+  toFix: readonly ExistingWeakness[],
+  until: number,
+  pinsTargets: boolean,
+): World {
   const end = session.frame().world;
   const start = session.worldAt(ms(earliestWeaknessTime(toFix)));
   // Remove the objectives so that the replay cannot end before the original run did.
   const goal = { ...start.goal, objectives: [], outcome: 'running', endedAt: null } as const;
-  const target = worldToScriptTarget(pinFaultsToOccurrences({ ...start, goal }, listFaultOccurrences(end)));
-  replayLogWithFixes(
-    target,
-    session.log().map((envelope) => pinInjectedFault(end, envelope)),
-    toFix,
-    end.now,
+  const faults = listFaultOccurrences(end).map((one) =>
+    pinsTargets ? one : { fault: one.fault, at: one.at },
   );
+  const target = worldToScriptTarget(pinFaultsToOccurrences({ ...start, goal }, faults));
+  const log = session.log().map((envelope) => (pinsTargets ? pinInjectedFault(end, envelope) : envelope));
+  replayLogWithFixes(target, log, toFix, until);
   return target.world();
+}
+
+/**
+ * Returns the final world as it would have been if these weaknesses had been fixed when they arose. The
+ * trainee's commands and the faults' targets and times are unchanged.
+ */
+export const replayWithFixes = (session: Session, toFix: readonly ExistingWeakness[]): World =>
+  replayUntil(session, toFix, session.frame().world.now, true);
+
+/** Returns the first fault that affected a different target in the replay than in the original run. */
+export function findRedirectedFault(replay: World, original: World): FaultOccurrence | undefined {
+  const replayed = listFaultOccurrences(replay);
+  return listFaultOccurrences(original).find(({ fault, at, hit }) =>
+    replayed.some((other) => other.fault === fault && other.at === at && other.hit !== hit),
+  );
+}
+
+/**
+ * Returns the downtime, in user-milliseconds, that a trainee who had fixed these weaknesses would have had. A fault
+ * that targets the owner of a group follows it. The trainee's repairs then address the wrong node, so no more
+ * than the actual downtime counts from that fault on.
+ */
+export function measureWithFixes(session: Session, toFix: readonly ExistingWeakness[]): number {
+  const end = session.frame().world;
+  const replay = replayUntil(session, toFix, end.now, false);
+  const redirected = findRedirectedFault(replay, end);
+  if (redirected === undefined) return lostUserMs(replay);
+  const before = ms(redirected.at - 1);
+  const actualRest = lostUserMs(end) - lostUserMs(session.worldAt(before));
+  return Math.min(lostUserMs(replay), lostUserMs(replayUntil(session, toFix, before, false)) + actualRest);
 }

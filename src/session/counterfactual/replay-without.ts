@@ -2,7 +2,6 @@ import {
   type Command,
   CopyOnWriteTables,
   executeCommand,
-  type FaultOccurrence,
   type Objective,
   pinFaultsToOccurrences,
   type World,
@@ -17,7 +16,7 @@ import { type CommandLogEntry, ms, type SimTime } from '#kernel';
 import { getWorldAtLogStart } from '../initial-world.ts';
 import type { Session } from '../session-types.ts';
 import { advanceWorld } from '../timeline.ts';
-import { listFaultOccurrences } from './replay-with-fixes.ts';
+import { findRedirectedFault, listFaultOccurrences } from './replay-with-fixes.ts';
 
 export type LogEntry = CommandLogEntry<Command>;
 
@@ -76,14 +75,6 @@ function replayUntil(session: Session, omitted: readonly LogEntry[], until: SimT
     if (world.goal.outcome === 'running') world = executeCommand(world, entry, tables).world;
   }
   return advanceWorld(world, until, undefined, tables);
-}
-
-/** Returns the first fault that affected a different target in the replay than in the original run. */
-function findRedirectedFault(replay: World, original: World): FaultOccurrence | undefined {
-  const replayed = listFaultOccurrences(replay);
-  return listFaultOccurrences(original).find(({ fault, at, hit }) =>
-    replayed.some((other) => other.fault === fault && other.at === at && other.hit !== hit),
-  );
 }
 
 /**

@@ -4,6 +4,7 @@ import { ms } from '#kernel';
 import { findLogEntry } from '../recorded-run.ts';
 import type { Session } from '../session-types.ts';
 import { sumLoss } from './allowances.ts';
+import { listHandoverWeaknesses } from './handover.ts';
 import { getParAdjustment } from './incident-par.ts';
 import { type OwnAccount, settleOwnAccount } from './own-account.ts';
 import { getReferenceRun, type ReferenceRun } from './reference-run.ts';
@@ -79,6 +80,10 @@ export function assessRun(session: Session): Assessment {
     ({ seq }) => findLogEntry(session, seq)?.at ?? 0,
   );
   const usersDown = countUsersDown(world);
+  // A command that was unsafe is reported once, as an unsafe act.
+  const weaknesses = listHandoverWeaknesses(session).filter(
+    ({ seq }) => !unsafeActs.some((act) => act.seq === seq),
+  );
   return {
     usersDown: usersDown > (reference?.usersDown ?? 0) ? usersDown : 0,
     downtime: reference && {
@@ -92,6 +97,7 @@ export function assessRun(session: Session): Assessment {
     },
     unsafeActs,
     undoneObjectives: listUndoneObjectiveIds(world).filter((id) => !reference?.undoneObjectives.includes(id)),
+    ...(weaknesses.length === 0 ? {} : { weaknesses }),
   };
 }
 

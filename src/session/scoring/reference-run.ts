@@ -2,7 +2,9 @@ import {
   type Command,
   countOwnUsers,
   type EvsId,
+  type IntroducedWeakness,
   listDowntimeRows,
+  listIntroducedWeaknesses,
   listOwnOutages,
   listUnsafeActs,
   type OngoingOutage,
@@ -14,8 +16,10 @@ import {
   areObjectivesMet,
   countUsersDown,
   getLossWeightedUserCount,
+  listMailLosses,
   listUndoneObjectiveIds,
   lostUserMs,
+  type MailLoss,
 } from '#domain/selectors';
 import { serializeCanonical } from '#kernel';
 import type { CompiledLevel, CompiledScriptStep, ScriptVariation } from '#levels';
@@ -65,6 +69,8 @@ export interface ReferenceRun {
   readonly usersDown: number;
   readonly unsafeActs: readonly UnsafeAct[];
   readonly undoneObjectives: readonly string[];
+  readonly weaknesses: readonly IntroducedWeakness[];
+  readonly mailLosses: readonly MailLoss[];
 }
 
 /** Whether a step merely coincided with a failover that needed no help. */
@@ -137,6 +143,8 @@ function playSolution(level: CompiledLevel, seed: number, script: Script): Refer
     usersDown: countUsersDown(world),
     unsafeActs: listUnsafeActs(world),
     undoneObjectives: listUndoneObjectiveIds(world),
+    weaknesses: listIntroducedWeaknesses(world),
+    mailLosses: listMailLosses(world),
   };
 }
 

@@ -4,6 +4,7 @@ import { isChallenge } from '../challenge/design-parts.ts';
 import { scoreChallenge } from '../challenge/score-design.ts';
 import type { Session } from '../session-types.ts';
 import { assessRun, getParUnderEarlierRules } from './assess-run.ts';
+import { hasLostData } from './handover.ts';
 
 /** Builds a run's report. Par requires further simulation, so it is computed only after the run has ended. */
 export function scoreRun(session: Session): ScoreReport {
@@ -19,7 +20,13 @@ export function scoreRun(session: Session): ScoreReport {
   const par = downtime && downtime.incident.parUserMs + downtime.own.parUserMs;
   // A migrated run gets the higher par, because its outage could have occurred under either rules version.
   const floorUserMs = originalPar === null ? par : Math.max(originalPar, par ?? 0);
-  return buildScoreReport(world, { horizonMs, floorUserMs, margins, assessment });
+  return buildScoreReport(world, {
+    horizonMs,
+    floorUserMs,
+    margins,
+    assessment,
+    dataLoss: hasLostData(session),
+  });
 }
 
 /** Returns the outcome in the run's report. The report is built only if the engine cannot know the outcome. */

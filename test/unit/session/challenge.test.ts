@@ -232,3 +232,23 @@ describe('the report', () => {
     expect(reportAsItStands(session)).toMatchObject({ outcome: 'won', medal: 'gold', floorUserMs: null });
   });
 });
+
+it('denies gold to a design whose console changes introduce a weakness', () => {
+  const design = listReferenceDesigns(office)[0]?.design ?? expect.fail();
+  const storageGroup = 'First Storage Group';
+  const change = {
+    type: 'setStorageGroupProperties',
+    node: 'NODE1',
+    server: 'EVS1',
+    storageGroup,
+    circularLogging: true,
+  };
+  const { scores } = evaluateDesign(office, {
+    ...design,
+    sheet: { ...design.sheet, consoleChanges: [change] },
+  });
+  expect(scores.weaknesses).toEqual([{ weakness: 'circularLogging', subject: `EVS1\\${storageGroup}` }]);
+  const rules = getChallengeRules(office);
+  const medals = [scores, { ...scores, weaknesses: [] }].map((one) => awardDesignMedal(rules, one));
+  expect(medals).toEqual(['silver', 'gold']);
+});

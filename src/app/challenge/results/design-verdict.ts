@@ -1,6 +1,7 @@
+import { describeWeaknessFix } from '#content';
 import type { ChallengeRules, DesignScores } from '#domain';
 import { gradeRun } from '#exam';
-import { t } from '#i18n';
+import { t, translate } from '#i18n';
 import { awardDesignMedal, listDesignMedalLimits } from '#session';
 import { formatDollars, formatDowntime } from '../../shell/design-scores-text.ts';
 
@@ -24,12 +25,15 @@ export function explainMedal(rules: ChallengeRules, scores: DesignScores): strin
   if (downtimeMinutes === null) return t('design-results:verdict.notBuilt');
   const limits = listDesignMedalLimits(rules);
   const next = limits.findLast((limit) => cost > limit.cost || downtimeMinutes > limit.downtimeMinutes);
-  if (next === undefined) return t('design-results:verdict.gold');
+  const fixes = (scores.weaknesses ?? []).map((one) => describeWeaknessFix(one, translate));
+  const handover = fixes.length === 0 ? null : t('design-results:verdict.weakness', { fix: fixes.join(' ') });
+  if (next === undefined) return handover ?? t('design-results:verdict.gold');
   const [overCost, overDowntime] = [cost - next.cost, downtimeMinutes - next.downtimeMinutes];
   const gap = overCost <= 0 ? 'downtime' : overDowntime <= 0 ? 'cost' : 'both';
-  return t(`design-results:verdict.reduce.${gap}`, {
+  const reduce = t(`design-results:verdict.reduce.${gap}`, {
     medal: t(`design-results:verdict.medal.${next.medal}`),
     cost: formatDollars(overCost),
     downtime: formatDowntime(overDowntime),
   });
+  return handover === null ? reduce : `${reduce} ${handover}`;
 }

@@ -1,5 +1,5 @@
 import { z } from 'zod/mini';
-import type { DesignScores } from '#domain';
+import { type DesignScores, weaknessIds } from '#domain';
 import type { KeyValueStore } from '../../platform/store/key-value-store.ts';
 import { TRIAL_WORKER_BUILD } from './start-trial-worker.ts';
 
@@ -8,7 +8,8 @@ export const MAX_STORED_SCORES = 400;
 
 /** Returns the stored entries, oldest first. Scores from a different build are discarded. */
 function parseEntries(value: unknown) {
-  const scores = z.object({ cost: z.number(), downtimeMinutes: z.nullable(z.number()) });
+  const weaknesses = z.optional(z.array(z.object({ weakness: z.enum(weaknessIds), subject: z.string() })));
+  const scores = z.object({ cost: z.number(), downtimeMinutes: z.nullable(z.number()), weaknesses });
   const entries = z.array(z.tuple([z.string(), scores]));
   return z.object({ build: z.literal(TRIAL_WORKER_BUILD), entries }).safeParse(value).data?.entries ?? [];
 }

@@ -1,5 +1,5 @@
 import { useTranslation } from 'react-i18next';
-import type { WeaknessId, World } from '#domain';
+import type { FixableWeaknessId, World } from '#domain';
 import { formatNumber } from '#i18n';
 import {
   type AllFixesCounterfactual,
@@ -17,24 +17,25 @@ import type { CounterfactualSearchState } from './use-replays.ts';
 import './avoidable-downtime.css';
 
 /** The view in which the trainee could have noticed each weakness. */
-const weaknessLocations: Readonly<Record<WeaknessId, 'cluster' | 'room' | 'services' | 'prompt' | 'setup'>> =
-  {
-    nodePaused: 'cluster',
-    nodeOff: 'room',
-    serviceStopped: 'cluster',
-    exchangeMissing: 'services',
-    exchangeVersion: 'setup',
-    ownerExcluded: 'cluster',
-    protocolDisabled: 'services',
-    singleFeed: 'room',
-    singlePath: 'room',
-    heartbeatsOff: 'cluster',
-    restartOff: 'cluster',
-    groupUnaffected: 'cluster',
-    failoverOff: 'cluster',
-    noAntiAffinity: 'prompt',
-    failbackAtOnce: 'cluster',
-  };
+const weaknessLocations: Readonly<
+  Record<FixableWeaknessId, 'cluster' | 'room' | 'services' | 'prompt' | 'setup'>
+> = {
+  nodePaused: 'cluster',
+  nodeOff: 'room',
+  serviceStopped: 'cluster',
+  exchangeMissing: 'services',
+  exchangeVersion: 'setup',
+  ownerExcluded: 'cluster',
+  protocolDisabled: 'services',
+  singleFeed: 'room',
+  singlePath: 'room',
+  heartbeatsOff: 'cluster',
+  restartOff: 'cluster',
+  groupUnaffected: 'cluster',
+  failoverOff: 'cluster',
+  noAntiAffinity: 'prompt',
+  failbackAtOnce: 'cluster',
+};
 
 interface Props {
   readonly search: CounterfactualSearchState;

@@ -18,7 +18,10 @@ interface CaseProps {
 }
 
 /** Names a cause in the terms of the incident report, as in "Clock skew (NODE2)". */
-export function formatCauseName({ cause, components: [component] }: CauseFinding): string {
+export function formatCauseName({
+  cause,
+  components: [component],
+}: Pick<CauseFinding, 'cause' | 'components'>): string {
   const kind = translate(`incident:cause.${cause.kind}`, {});
   return component === undefined ? kind : `${kind} (${formatComponentName(component)})`;
 }

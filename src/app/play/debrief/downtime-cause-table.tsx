@@ -2,11 +2,18 @@ import { useMemo } from 'react';
 import { useTranslation } from 'react-i18next';
 import { describeCommand, describeDomainEvent, downtimeKindMessageKey } from '#content';
 import type { Cause, DowntimeCauseRow, ScoreReport, World } from '#domain';
-import { faultIdStartedBy } from '#domain/selectors';
+import { faultIdStartedBy, listCauseComponents } from '#domain/selectors';
 import { formatDuration, formatNumber, translate } from '#i18n';
-import { findManualRecoveries, findVersionMismatch, type Session, sumLoss } from '#session';
+import {
+  findManualRecoveries,
+  findVersionMismatch,
+  listExposedCauses,
+  type Session,
+  sumLoss,
+} from '#session';
 import { USER_MS_PER_MINUTE } from '../../shell/user-minutes.ts';
 import { formatSimulatedClock } from '../room/clock-text.ts';
+import { formatCauseName } from './case-cards.tsx';
 import { useRequiredDowntime } from './required-downtime.ts';
 
 const USER_MS_PER_SECOND = 1000;
@@ -44,7 +51,7 @@ export function DowntimeCauseTable(props: {
             <tr key={`${line.fromMs}.${line.toMs}.${line.kind}`}>
               <th scope="row">{categoryOf(line)}</th>
               <td>
-                {describeCause(line.cause, session, world)}
+                <RowCause row={line} session={session} world={world} />
                 {detailOf(line) !== null && <div className="debrief-when">{detailOf(line)}</div>}
               </td>
               <td className="ledger-time">
@@ -96,6 +103,26 @@ function useRowLabels(session: Session, world: World, report: ScoreReport) {
     return isProlonged ? t('ledger.versionMismatch', { node: mismatch.node }) : null;
   };
   return { categoryOf, detailOf };
+}
+
+/** Names the root causes behind a period, and otherwise the event that began the outage. */
+function RowCause(props: {
+  readonly row: DowntimeCauseRow;
+  readonly session: Session;
+  readonly world: World;
+}) {
+  const { t } = useTranslation('debrief');
+  const event = describeCause(props.row.cause, props.session, props.world);
+  const exposed = listExposedCauses(props.world, props.row);
+  if (exposed.length === 0) return event;
+  return (
+    <>
+      {exposed.map((cause) => (
+        <div key={cause.id}>{formatCauseName({ cause, components: listCauseComponents(cause) })}</div>
+      ))}
+      <div className="debrief-when">{t('ledger.exposedBy', { event })}</div>
+    </>
+  );
 }
 
 /** Describes the fault or trainee command that caused an outage. */

@@ -1,6 +1,12 @@
 import { type ReactNode, useMemo } from 'react';
 import { useTranslation } from 'react-i18next';
-import { describeCommand, describeSafePractice, describeUnsafeAct } from '#content';
+import {
+  describeCommand,
+  describeSafePractice,
+  describeUnsafeAct,
+  describeWeakness,
+  describeWeaknessFix,
+} from '#content';
 import type { DowntimeCauseRow, ScoreReport, World } from '#domain';
 import { formatNumber, translate } from '#i18n';
 import {
@@ -34,7 +40,7 @@ interface Props {
   readonly onSeek: (at: number) => void;
 }
 
-/** The number of mistakes that are listed besides unsafe acts. The downtime table shows the cost of the others. */
+/** The number of mistakes that are listed besides unsafe acts and weaknesses. The downtime table shows the cost of the others. */
 const MAX_LISTED = 3;
 
 const formatMinutes = (value: number) => formatNumber(value, value < 10 ? 1 : 0);
@@ -47,9 +53,11 @@ export function MistakesCard(props: Props) {
   const { mistakes: found = [], needlessChanges = [] } = search.kind === 'found' ? search : {};
   // An unsafe act that lost mail is explained once, by that loss.
   const mistakes = found
-    .filter(({ rule }, index) => rule !== undefined || index < MAX_LISTED)
+    .filter(({ rule, weaknesses }, index) => (rule ?? weaknesses) !== undefined || index < MAX_LISTED)
     .filter(
-      ({ at, command }) => !lossCauses.some((one) => one.at === at && one.command.type === command.type),
+      ({ at, command, weaknesses }) =>
+        weaknesses !== undefined ||
+        !lossCauses.some((one) => one.at === at && one.command.type === command.type),
     );
   const required = useRequiredDowntime(session, report);
   const requiredMinutes = sumLoss(required) / USER_MS_PER_MINUTE;
@@ -155,7 +163,7 @@ function ProcessNotes({
 
 function MistakeItem({ mistake, ...props }: Props & { readonly mistake: Mistake }) {
   const { t } = useTranslation('debrief');
-  const { together = [], lostUserMinutes, without, rule, subject = '' } = mistake;
+  const { together = [], weaknesses = [], lostUserMinutes, without, rule, subject = '' } = mistake;
   return (
     <ActionItem {...props} actions={[mistake, ...together]}>
       {rule !== undefined && (
@@ -164,6 +172,12 @@ function MistakeItem({ mistake, ...props }: Props & { readonly mistake: Mistake 
           {describeSafePractice({ ...mistake, rule }, translate)}
         </p>
       )}
+      {weaknesses.map((one) => (
+        <p key={`${one.weakness} ${one.subject}`}>
+          {t('handover.left', { weakness: describeWeakness(one, translate) })}{' '}
+          {describeWeaknessFix(one, translate)}
+        </p>
+      ))}
       {without < lostUserMinutes && (
         <>
           <p>

@@ -83,5 +83,5 @@ function describeLoss(world: World, { server, store, mailboxes, extent, periods 
     }),
   );
   const params = { server, store, mailboxes: formatNumber(mailboxes), periods: spans.join(', ') };
-  return anyText(`debrief:recovery.loss.${extent}`, params);
+  return anyText(`debrief:recovery.${mailboxes === 0 ? 'publicLoss' : 'loss'}.${extent}`, params);
 }

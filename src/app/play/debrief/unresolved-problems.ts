@@ -1,5 +1,5 @@
-import { localizeEnumValue } from '#content';
-import { listUnrepairedFaults, listWeaknesses, type ScoreReport, type World } from '#domain';
+import { describeWeakness, localizeEnumValue } from '#content';
+import { isAcceptable, listUnrepairedFaults, listWeaknesses, type ScoreReport, type World } from '#domain';
 import { listCurrentRiskReasons, listLatentDefects, rows } from '#domain/selectors';
 import { t, translate } from '#i18n';
 import type { CauseFinding } from './case-analysis.ts';
@@ -13,13 +13,16 @@ interface EndedRun {
   readonly formatEvent: EventFormatter;
 }
 
-/** Describes the remaining weaknesses and unfinished jobs. A fault already explains its own target. */
+/** Describes the remaining weaknesses and unfinished jobs. A fault already explains its own target, and a latent defect is listed as such. */
 function describeOpenWork(world: World): readonly string[] {
   const hits = listUnrepairedFaults(world).map(({ hit }) => hit);
-  const weaknesses = listWeaknesses(world).filter(({ subject }) => !hits.includes(subject));
+  const defects: readonly string[] = listLatentDefects(world).map(({ defect }) => defect);
+  const weaknesses = listWeaknesses(world).filter(
+    (one) => !hits.includes(one.subject) && !defects.includes(one.weakness) && !isAcceptable(world, one),
+  );
   const jobs = rows(world, 'job').filter(({ state }) => state === 'running');
   return [
-    ...weaknesses.map(({ weakness, subject }) => t(`debrief:spared.weakness.${weakness}`, { subject })),
+    ...weaknesses.map((one) => describeWeakness(one, translate)),
     ...jobs.map(({ jobKind, node }) =>
       t('debrief:broken.runningJob', {
         job: localizeEnumValue('jobKind', jobKind, translate),

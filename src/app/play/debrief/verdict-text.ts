@@ -1,5 +1,12 @@
 import { countAllEmptyMailboxes } from '#cluster-view';
-import { describeCommand, describeSafePractice, describeUnsafeAct } from '#content';
+import {
+  describeCommand,
+  describeDomainEvent,
+  describeSafePractice,
+  describeUnsafeAct,
+  describeWeakness,
+  describeWeaknessFix,
+} from '#content';
 import {
   getMedalLimits,
   type Medal,
@@ -11,7 +18,7 @@ import {
 import { countScoredUsers } from '#domain/selectors';
 import { formatNumber, t, translate } from '#i18n';
 import type { CounterfactualList, Mistake, Session } from '#session';
-import { explainsExcessDowntime, findLogEntry, listMailLossCauses, sumLoss } from '#session';
+import { explainsExcessDowntime, findLateRepair, findLogEntry, listMailLossCauses, sumLoss } from '#session';
 import { USER_MS_PER_MINUTE } from '../../shell/user-minutes.ts';
 import { formatSimulatedClock } from '../room/clock-text.ts';
 
@@ -115,7 +122,11 @@ function findOmission({ report, world, titleOf, unfixedCauses }: JudgedRun) {
   const unfixed = unfixedCauses.find(({ wasFixed }) => !wasFixed);
   if (unfixed !== undefined) return { kind: 'unfixed', name: unfixed.name } as const;
   if (undone !== undefined) return { kind: 'undone', name: titleOf(undone.id), by: undone.lapse } as const;
-  return unfixedCauses[0] === undefined ? null : ({ kind: 'reverted', name: unfixedCauses[0].name } as const);
+  if (unfixedCauses[0] !== undefined) return { kind: 'reverted', name: unfixedCauses[0].name } as const;
+  const [weakness] = report.assessment?.weaknesses ?? [];
+  return weakness
+    ? ({ kind: 'weakness', name: describeWeakness(weakness, translate), weakness } as const)
+    : null;
 }
 
 function describeCompleteness(run: JudgedRun): Text {
@@ -185,11 +196,19 @@ interface ReplayFindings {
   readonly list: CounterfactualList;
 }
 
-/** Says how long users waited for the trainee, if that accounts for most of the downtime above par. */
+/** Says why users waited for the trainee, if that accounts for most of a completed run's downtime above par. */
 export function describeWaiting({ report, world }: Pick<JudgedRun, 'report' | 'world'>): string | null {
   const waiting = sumLoss(report.causes.filter(({ kind }) => kind === 'diagnosis'));
   const excess = report.lostUserMs - (report.floorUserMs ?? 0);
-  if (waiting <= excess / 2) return null;
+  if (waiting <= excess / 2 || report.outcome === 'lost') return null;
+  const late = findLateRepair(world, report.causes);
+  if (late !== undefined) {
+    const time = formatSimulatedClock(world, late.nextFaultAt);
+    return t('debrief:verdict.advice.lateRepair', {
+      fault: describeDomainEvent(late.fault, translate),
+      time,
+    });
+  }
   const key = world.goal.incident === undefined ? 'slow' : 'waiting';
   return t(`debrief:verdict.advice.${key}`, { minutes: formatUserMinutes(waiting) });
 }
@@ -198,15 +217,14 @@ function adviseOnIncident(run: JudgedRun, findings: ReplayFindings): Advice {
   const { session, report } = run;
   const [mistake] = findings.mistakes;
   const seq =
-    session
-      .log()
-      .findIndex(({ at, command }) => at === mistake?.at && command.type === mistake.command.type) + 1;
+    session.log().find(({ at, command }) => at === mistake?.at && command.type === mistake.command.type)
+      ?.seq ?? 0;
   if (explainsExcessDowntime(mistake, report))
     return aboutCommand(run, seq, t('debrief:verdict.advice.prolonged'));
   const all = findings.list.find((one) => one.weakness === 'all');
   const [weakness] = all?.parts ?? [];
   if (weakness !== undefined) {
-    const what = t(`debrief:spared.weakness.${weakness.weakness}`, { subject: weakness.subject });
+    const what = describeWeakness(weakness, translate);
     return {
       text: t('debrief:verdict.advice.weakness', { weakness: what }),
       at: Math.max(0, weakness.outage - 1),
@@ -229,6 +247,8 @@ export function findAdvice(run: JudgedRun, findings: ReplayFindings | null): Adv
   if (conduct !== null) return conduct;
   if (omission?.kind === 'undone' && omission.by?.kind === 'command')
     return aboutCommand(run, omission.by.seq, t('debrief:verdict.advice.undone'));
+  if (omission?.kind === 'weakness')
+    return aboutCommand(run, omission.weakness.seq, describeWeaknessFix(omission.weakness, translate));
   if (omission !== null) return { text: t(`debrief:verdict.advice.${omission.kind}`, omission) };
   const incident = report.assessment?.downtime?.incident;
   const incidentExcess = incident === undefined ? 0 : incident.userMs - incident.parUserMs;

@@ -1,8 +1,9 @@
 import { useEffect } from 'react';
 import { createPagerCard } from '#content';
 import type { World } from '#domain';
-import { hasOpenWork, isWrappingUp } from '#domain/selectors';
+import { isWrappingUp } from '#domain/selectors';
 import { t, translate } from '#i18n';
+import { isWorkUnfinished } from '#session';
 import type { Game } from '../../game/game.ts';
 import { clearNotices, showNotice } from '../rack-room/notices.ts';
 import { describeWrapUp } from './incident/wrap-up-text.ts';
@@ -31,10 +32,11 @@ export function useSlowdownNotice(game: Game): void {
 export function useWrapUpNotice(game: Game): void {
   useEffect(
     () =>
-      game.session.subscribe(({ world, events, jump }) => {
+      game.session.subscribe(({ events, jump }) => {
         if (jump || !events.some(({ type }) => type === 'incident.resolved')) return;
-        const isUnfinished = hasOpenWork(world);
-        const holds = (later: World) => isWrappingUp(later) && hasOpenWork(later) === isUnfinished;
+        const isUnfinished = isWorkUnfinished(game.session);
+        const holds = (later: World) =>
+          isWrappingUp(later) && isWorkUnfinished(game.session) === isUnfinished;
         if (isUnfinished) showNotice('warning', t('incident:wrapUp.unfinished'), holds);
         else showNotice('done', `${t('incident:wrapUp.title')} ${describeWrapUp(game)}`, holds);
       }),

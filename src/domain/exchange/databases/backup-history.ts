@@ -80,16 +80,14 @@ export function findLastBackedUpLog(
   return last === undefined ? null : (findSavedStore(last, placed)?.logs[1] ?? null);
 }
 
-/** Whether the backups and the logs on disk would restore a store to its present state (D-40). */
+/** Whether the backups and the logs in the log folder would restore a store to its present state (D-40). */
 export function canRollForward(
   world: World,
   evs: ExchangeVirtualServer,
   placed: StoreWithStorageGroup,
+  logs = listLogFiles(world, placed.group),
 ): boolean {
   const last = findLastBackedUpLog(evs, placed);
   if (last === null || placed.group.circularLogging === true) return false;
-  return (
-    subtractRanges([[last + 1, getCurrentLog(world, placed.group)]], listLogFiles(world, placed.group))
-      .length === 0
-  );
+  return subtractRanges([[last + 1, getCurrentLog(world, placed.group)]], logs).length === 0;
 }

@@ -4,7 +4,7 @@ import { findDiskContainingPath } from '../../windows/volumes.ts';
 import { listScoredEvss } from '../availability.ts';
 import { freeDiskSpaceMb } from '../free-space.ts';
 import { type StoreWithStorageGroup, storesOf } from '../stores.ts';
-import type { ExchangeVirtualServer } from '../world.ts';
+import type { ExchangeVirtualServer, MessageStore } from '../world.ts';
 import { canRollForward, findSavedStore } from './backup-history.ts';
 import { estimateBackupMs, hasMediaProblem, listSelectedStores } from './backups.ts';
 import {
@@ -13,25 +13,33 @@ import {
   isDatabaseOpen,
   isDialToneDatabase,
   listMailGaps,
+  listMissingLogs,
 } from './database-files.ts';
 import { overlapsMaintenanceWindow } from './online-maintenance.ts';
+import { mergeRanges, subtractRanges } from './ranges.ts';
 import { isStoreRunning } from './store-host.ts';
+import { listLogFiles } from './transaction-logs.ts';
 
-/** Mail that a store's mailboxes have received but that its database lacks. */
+/** Mail that a store's mailboxes or public folders have received but that its database lacks. */
 export interface MailLoss {
   readonly server: string;
   readonly store: string;
+  /** 0 for a public folder store. */
   readonly mailboxes: number;
   /** `period` means the mail of the listed periods, and `items` means what a repair discarded. */
   readonly extent: 'everything' | 'period' | 'items';
   readonly periods: readonly (readonly [from: number, to: number])[];
 }
 
+/** A run that began before the handover existed was not told that public folders count. */
+const holdsData = (world: World, { storeKind, mailboxes }: MessageStore): boolean =>
+  mailboxes > 0 || (storeKind === 'public' && world.goal.handover !== undefined);
+
 export function listMailLosses(world: World): readonly MailLoss[] {
   return listScoredEvss(world).flatMap((evs) =>
     storesOf(evs).flatMap(({ store }): readonly MailLoss[] => {
       const completeness = getMailCompleteness(store, world.now);
-      if (store.mailboxes === 0 || completeness === 'all') return [];
+      if (!holdsData(world, store) || completeness === 'all') return [];
       const periods = completeness === 'none' ? [] : listMailGaps(store, world.now);
       const partial = periods.length > 0 ? 'period' : 'items';
       const extent = completeness === 'none' ? 'everything' : partial;
@@ -42,6 +50,26 @@ export function listMailLosses(world: World): readonly MailLoss[] {
 
 /** Whether delivered mail is missing. Mail that has been restored does not count. */
 export const hasLostMail = (world: World): boolean => listMailLosses(world).length > 0;
+
+/** Whether a restore or a soft recovery would lose nothing, once any logs that were moved away are returned. */
+export function canRecoverWithoutLoss(
+  world: World,
+  evs: ExchangeVirtualServer,
+  placed: StoreWithStorageGroup,
+): boolean {
+  const { group, store } = placed;
+  const moved = evs.looseFiles.flatMap((file) =>
+    file.kind === 'logs' && file.storageGroup === group.name && file.signature === group.logs.signature
+      ? file.logs
+      : [],
+  );
+  const missing = listMissingLogs(world, placed);
+  const lacksOnlyMovedLogs = missing.length > 0 && subtractRanges(missing, mergeRanges(moved)).length === 0;
+  return (
+    canRollForward(world, evs, placed, mergeRanges([...listLogFiles(world, group), ...moved])) ||
+    (lacksOnlyMovedLogs && store.file?.damaged !== true)
+  );
+}
 
 /** Whether a full backup of a store began during the run, after its last outage or merge, and by `until`. */
 function hasFreshBackup(evs: ExchangeVirtualServer, placed: StoreWithStorageGroup, until: number): boolean {

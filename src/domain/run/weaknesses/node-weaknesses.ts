@@ -1,3 +1,4 @@
+import { isNodeOperational } from '../../cluster/connectivity.ts';
 import { listClusterNodes } from '../../cluster/members.ts';
 import { nodeState } from '../../cluster/states.ts';
 import { chartStatePath, clusterServiceChartId } from '../../core/charts.ts';
@@ -10,26 +11,38 @@ import {
   hasExchangeServicePack,
 } from '../../exchange/versions.ts';
 import { hasPower, isDeviceOn } from '../../hardware/devices.ts';
+import { exceedsKerberosSkew } from '../../windows/clock.ts';
 import { missingExchangePrerequisites } from '../../windows/components.ts';
 import { isWindowsRunning } from '../../windows/computers.ts';
 import type { ComputerNode } from '../../windows/world.ts';
-import type { RemedyCommand, WeaknessSpec } from './weakness.ts';
+import { listNodesLackingCertificate } from '../latent-defects.ts';
+import { isNodeChangingState } from '../recovery-phase.ts';
+import { defineLoss } from './safeguards.ts';
+import type { FixableWeaknessSpec, RemedyCommand, WeaknessSpec } from './weakness.ts';
 
-const memberNamesWhere = (world: World, matches: (node: ComputerNode) => boolean): readonly string[] =>
+export const listMemberNamesWhere = (
+  world: World,
+  matches: (node: ComputerNode) => boolean,
+): readonly string[] =>
   listClusterNodes(world)
     .filter(matches)
     .map(({ name }) => name);
 
+/** One outage of a node takes several forms, such as no power and then off, which all have the same cause. */
+const listUnavailableNodes = (world: World): readonly string[] =>
+  listMemberNamesWhere(world, ({ id }) => !isNodeOperational(world, id) || isNodeChangingState(world, id));
+
 /** The node is paused, so groups cannot fail over to it (N-9, P-20). */
-export const nodePausedWeakness: WeaknessSpec = {
-  standing: (world) => memberNamesWhere(world, ({ id }) => nodeState(world, id) === 'Paused'),
+export const nodePausedWeakness: FixableWeaknessSpec = {
+  standing: (world) => listMemberNamesWhere(world, ({ id }) => nodeState(world, id) === 'Paused'),
   remedy: (_world, node) => [{ type: 'resumeNode', node }],
 };
 
 /** The node is connected to power but is turned off. */
-export const nodeOffWeakness: WeaknessSpec = {
+export const nodeOffWeakness: FixableWeaknessSpec = {
   standing: (world) =>
-    memberNamesWhere(world, ({ device }) => !isDeviceOn(world, device) && hasPower(world, device)),
+    listMemberNamesWhere(world, ({ device }) => !isDeviceOn(world, device) && hasPower(world, device)),
+  suspects: listUnavailableNodes,
   remedy: (world, node) => {
     const device = world.entities.device[findNodeByName(world, node)?.device ?? 'dev:'];
     return device === undefined ? [] : [{ type: 'pressPowerButton', device: device.name }];
@@ -37,20 +50,49 @@ export const nodeOffWeakness: WeaknessSpec = {
 };
 
 /** Windows is running on the node, but the Cluster service is stopped (N-14). */
-export const serviceStoppedWeakness: WeaknessSpec = {
+export const serviceStoppedWeakness: FixableWeaknessSpec = {
   standing: (world) =>
-    memberNamesWhere(
+    listMemberNamesWhere(
       world,
       ({ id }) =>
         isWindowsRunning(world, id) && chartStatePath(world, clusterServiceChartId(id)) === 'stopped',
     ),
+  suspects: listUnavailableNodes,
   remedy: (_world, node) => [{ type: 'startClusterService', node }],
 };
 
+/** The node is down for another reason, such as a lack of power or a Cluster service that cannot start. */
+export const nodeDownWeakness: WeaknessSpec = {
+  standing(world) {
+    const explained = [nodeOffWeakness, serviceStoppedWeakness].flatMap(({ standing }) => standing(world));
+    return listMemberNamesWhere(
+      world,
+      ({ id, name }) =>
+        !isNodeOperational(world, id) && !explained.includes(name) && !isNodeChangingState(world, id),
+    );
+  },
+  suspects: listUnavailableNodes,
+};
+
+/** The cluster has fewer nodes than at the start (N-28). */
+export const nodeEvictedWeakness = defineLoss('nodeEvicted', (world) =>
+  listClusterNodes(world).map(({ id, name }) => ({ id, kind: 'node', name })),
+);
+
+/** The node's clock is so far off that Kerberos fails (F-31). */
+export const clockSkewWeakness: WeaknessSpec = {
+  standing: (world) => listMemberNamesWhere(world, exceedsKerberosSkew),
+};
+
+/** The node lacks the certificate that an EVS needs for SSL (E-75). */
+export const noCertificateWeakness: WeaknessSpec = {
+  standing: (world) => listNodesLackingCertificate(world).map(({ name }) => name),
+};
+
 /** Exchange is not installed on the node, so it cannot host an EVS (E-66). */
-export const exchangeMissingWeakness: WeaknessSpec = {
+export const exchangeMissingWeakness: FixableWeaknessSpec = {
   standing: (world) => {
-    const without = memberNamesWhere(world, ({ exchange }) => exchange === null);
+    const without = listMemberNamesWhere(world, ({ exchange }) => exchange === null);
     return without.length < listClusterNodes(world).length ? without : [];
   },
   remedy: (world, node) => {
@@ -68,10 +110,10 @@ export const exchangeMissingWeakness: WeaknessSpec = {
 };
 
 /** The node has a different service pack than an Exchange 2003 EVS, which cannot fail over to it (Y-20). */
-export const exchangeVersionWeakness: WeaknessSpec = {
+export const exchangeVersionWeakness: FixableWeaknessSpec = {
   standing(world) {
     const servers = listNonOrphanedEvss(world).filter(({ version }) => version === undefined);
-    return memberNamesWhere(
+    return listMemberNamesWhere(
       world,
       (node) => node.exchange !== null && servers.some((evs) => !canRunExchangeVersion(node, evs)),
     );

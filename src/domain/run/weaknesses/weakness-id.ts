@@ -1,8 +1,7 @@
-/**
- * The kinds of weakness. A weakness does not affect users until the next failure. Each kind is defined in a
- * `*-weaknesses.ts` module.
- */
-export type WeaknessId =
+import type { EvsId } from '../../core/ids.ts';
+
+/** The weaknesses that have a remedy, so that a replay can measure the downtime that they added. */
+export type FixableWeaknessId =
   | 'nodePaused'
   | 'nodeOff'
   | 'serviceStopped'
@@ -18,3 +17,62 @@ export type WeaknessId =
   | 'failoverOff'
   | 'noAntiAffinity'
   | 'failbackAtOnce';
+
+/**
+ * The kinds of weakness. A weakness does not affect users until the next failure. Each kind is defined in a
+ * `*-weaknesses.ts` module.
+ */
+export type WeaknessId =
+  | FixableWeaknessId
+  | 'nodeDown'
+  | 'nodeEvicted'
+  | 'clockSkew'
+  | 'noCertificate'
+  | 'adapterDisconnected'
+  | 'networkDown'
+  | 'teamDissolved'
+  | 'noDnsServer'
+  | 'heartbeatRouted'
+  | 'controllerDown'
+  | 'controllerPinned'
+  | 'frontEndStopped'
+  | 'frontEndRemoved'
+  | 'resourceOffline'
+  | 'dependencyMissing'
+  | 'checksOff'
+  | 'restartsUnlimited'
+  | 'timeoutTooShort'
+  | 'hangDetectionOff'
+  | 'recoveryMode'
+  | 'quorumOnDataDisk'
+  | 'quorumLogSmall'
+  | 'backupNotScheduled'
+  | 'circularLogging'
+  | 'backupOutdated'
+  | 'logsWithDatabase'
+  | 'recoveryGroupLeft'
+  | 'publicStoreDismounted'
+  | 'excessPrivilege'
+  | 'serviceAccountAtRisk'
+  | 'oldPassword'
+  | 'rightsMissing'
+  | 'exchangeRightsMissing'
+  | 'kerberosBroken'
+  | 'kerberosOff'
+  | 'sslOff';
+
+/** A weakness found on a specific object. */
+export interface Weakness {
+  readonly weakness: WeaknessId;
+  /** The name of the affected object, such as a node, network, resource or store. */
+  readonly subject: string;
+}
+
+/** Something that protects the service, such as a cluster node. Another one of the same `kind` can replace it. */
+export interface Safeguard {
+  readonly id: string;
+  readonly kind: string;
+  readonly name: string;
+  /** The server that it protects. It is no longer needed once that server has been removed. */
+  readonly evs?: EvsId;
+}

@@ -11,6 +11,7 @@ import type { ConnectCable } from '../../hardware/commands/connect-cable.ts';
 import type { DisconnectCable } from '../../hardware/commands/disconnect-cable.ts';
 import type { InstallWindowsComponents } from '../../windows/commands/install-windows-components.ts';
 import type { PressPowerButton } from '../../windows/commands/press-power-button.ts';
+import type { Safeguard } from './weakness-id.ts';
 
 /** A command that can fix a weakness. */
 export type RemedyCommand =
@@ -27,10 +28,23 @@ export type RemedyCommand =
   | SetServiceStartType
   | StartClusterService;
 
-/** Defines how to detect and fix one kind of weakness. */
+/** Defines how to detect one kind of weakness. */
 export interface WeaknessSpec {
-  /** Returns the names of the nodes, devices, networks, groups or resources that have this weakness. */
+  /** Returns the names of the objects that have this weakness. */
   readonly standing: (world: World) => readonly string[];
+  /**
+   * Returns those objects and the ones on which the weakness may be hidden, such as a node without power that
+   * will still be off when the power returns. Whatever makes an object a suspect counts as the cause.
+   */
+  readonly suspects?: (world: World) => readonly string[];
+  /** Whether the weakness is accepted practice on this object, or is reported better by another kind. */
+  readonly isAcceptable?: (world: World, subject: string) => boolean;
+  /** Lists the safeguards whose loss is this weakness. See `defineLoss`. */
+  readonly safeguards?: (world: World) => readonly Safeguard[];
+}
+
+/** Defines a weakness that a replay can also fix. */
+export interface FixableWeaknessSpec extends WeaknessSpec {
   /**
    * Returns the commands that fix the weakness, in order, or an empty list if no fix is available. For a fix
    * that takes time, call this again until the weakness is resolved.

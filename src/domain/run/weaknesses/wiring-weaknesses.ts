@@ -2,13 +2,13 @@ import { listClusterNodes } from '../../cluster/members.ts';
 import type { CableId, DeviceId, PortId } from '../../core/ids.ts';
 import { findCableAtPort, findDeviceByName, findNodeByName, listDevicePorts } from '../../core/tables.ts';
 import type { World } from '../../core/world.ts';
-import { evaluatePlugCandidates, listLiveFeedsForDevice } from '../../hardware/devices.ts';
+import { evaluatePlugCandidates, isDeviceOn, listLiveFeedsForDevice } from '../../hardware/devices.ts';
 import { listCurrentArrays } from '../../hardware/mirrors.ts';
 import type { CableKind } from '../../hardware/world.ts';
 import { fcAndScsiPorts, storagePathCount } from '../../windows/storage.ts';
 import type { ComputerNode } from '../../windows/world.ts';
 import { listCriticalDisks } from './critical-resources.ts';
-import type { RemedyCommand, WeaknessSpec } from './weakness.ts';
+import type { FixableWeaknessSpec, RemedyCommand } from './weakness.ts';
 
 const powerInletsOf = (world: World, id: DeviceId): readonly PortId[] => {
   const device = world.entities.device[id];
@@ -55,7 +55,7 @@ function withoutCableAt(world: World, port: PortId): World {
 }
 
 /** A node or array has two power supplies but is connected to fewer than two power feeds (L-65, F-28). */
-export const singlePowerFeedWeakness: WeaknessSpec = {
+export const singlePowerFeedWeakness: FixableWeaknessSpec = {
   standing: (world) => {
     const arrays = listCriticalDisks(world)
       .flatMap((disk) => world.entities.disk[disk] ?? [])
@@ -90,11 +90,18 @@ function findPathShortfall(world: World, { id, device }: ComputerNode): readonly
   return counts.find(([count, possible]) => count < possible) ?? [0, 0];
 }
 
+/** Returns a free storage port of a node that has fewer than two storage cables. */
+export function findUncabledStoragePort(world: World, { device }: ComputerNode): PortId | undefined {
+  const ports = fcAndScsiPorts(world, device);
+  const free = ports.filter((port) => findCableAtPort(world, port) === undefined);
+  return ports.length - free.length < 2 && listCriticalDisks(world).length > 0 ? free[0] : undefined;
+}
+
 /**
  * A node has fewer paths to a critical disk than the server and array ports allow, counting up to two (L-64,
  * F-14, F-15).
  */
-export const singleStoragePathWeakness: WeaknessSpec = {
+export const singleStoragePathWeakness: FixableWeaknessSpec = {
   standing: (world) =>
     listClusterNodes(world)
       .filter((node) => {
@@ -102,6 +109,15 @@ export const singleStoragePathWeakness: WeaknessSpec = {
         return count < possible;
       })
       .map(({ name }) => name),
+  // `nodeOff`, `nodeDown` and `adapterDisconnected` name the reason.
+  isAcceptable(world, subject) {
+    const node = findNodeByName(world, subject);
+    return (
+      node === undefined ||
+      !isDeviceOn(world, node.device) ||
+      findUncabledStoragePort(world, node) !== undefined
+    );
+  },
   remedy: (world, subject) => {
     const node = findNodeByName(world, subject);
     if (node === undefined) return [];

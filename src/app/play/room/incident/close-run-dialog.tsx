@@ -13,13 +13,13 @@ interface Props {
   readonly onCancel: () => void;
 }
 
-/** Asks before a run is closed while users are down or an objective no longer holds. */
+/** Asks before a run is closed while work is unfinished. */
 export function CloseRunDialog({ game, world, onConfirm, onCancel }: Props) {
   const { t } = useTranslation('incident');
   usePauseWhileMounted(game);
   return (
     <ModalDialog title={t('wrapUp.confirmTitle')} onClose={onCancel}>
-      <ClosingWarning world={world} />
+      <ClosingWarning game={game} world={world} />
       <DialogActions>
         <ActionButton kind="primary" onPress={onCancel}>
           {t('report.back')}

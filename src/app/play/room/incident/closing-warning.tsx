@@ -1,15 +1,21 @@
 import { useTranslation } from 'react-i18next';
 import type { World } from '#domain';
-import { countUsersDown, hasOpenWork } from '#domain/selectors';
+import { countUsersDown, listUndoneObjectiveIds } from '#domain/selectors';
+import { listHandoverWeaknesses } from '#session';
+import type { Game } from '../../../game/game.ts';
 
 /** Says what would count against the run if it were closed now. It never mentions an unfixed cause. */
-export function ClosingWarning({ world }: { readonly world: World }) {
-  const { t } = useTranslation('incident');
-  if (!hasOpenWork(world)) return null;
-  const count = countUsersDown(world);
+export function ClosingWarning({ game, world }: { readonly game: Game; readonly world: World }) {
+  const { t } = useTranslation(['incident', 'debrief']);
+  const [users, weaknesses] = [countUsersDown(world), listHandoverWeaknesses(game.session).length];
+  const warnings = [
+    ...(listUndoneObjectiveIds(world).length > 0 ? [t('wrapUp.undone')] : []),
+    ...(weaknesses > 0 ? [t('debrief:handover.count', { count: weaknesses })] : []),
+  ];
+  if (users === 0 && warnings.length === 0) return null;
   return (
     <p className="incident-warning" role="status">
-      {count > 0 ? t('wrapUp.usersDown', { count }) : t('wrapUp.undone')}
+      {users > 0 ? t('wrapUp.usersDown', { count: users }) : warnings.join(' ')}
     </p>
   );
 }

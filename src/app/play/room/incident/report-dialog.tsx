@@ -53,7 +53,7 @@ export function IncidentReportDialog({ game, world, onSubmit, onClose }: ReportD
         />
         <h3 className="app-eyebrow">{t('evidence.title')}</h3>
         <EvidenceList session={game.session} world={world} canRemove={false} />
-        <ClosingWarning world={world} />
+        <ClosingWarning game={game} world={world} />
         <WrapUpCountdown world={world} />
         <DialogActions>
           <ActionButton onPress={onClose}>{t('report.back')}</ActionButton>

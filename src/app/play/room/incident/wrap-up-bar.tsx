@@ -1,7 +1,8 @@
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { CommandOf, Diagnosis, World } from '#domain';
-import { countUsersDown, hasOpenWork } from '#domain/selectors';
+import { countUsersDown } from '#domain/selectors';
+import { isWorkUnfinished } from '#session';
 import type { Game } from '../../../game/game.ts';
 import { ActionButton } from '../../../shell/controls/button.tsx';
 import { submitWithFeedback } from '../../rack-room/hardware-commands.ts';
@@ -19,14 +20,16 @@ export function WrapUpBar({ game, world }: { readonly game: Game; readonly world
   /** The closing that awaits the trainee's confirmation. */
   const [pending, setPending] = useState<CommandOf<'closeIncident'> | null>(null);
   const isCase = world.goal.incident !== undefined;
-  const isUnfinished = hasOpenWork(world);
+  const isUnfinished = isWorkUnfinished(game.session);
   const submit = (command: CommandOf<'closeIncident'>) => {
     setPending(null);
     submitWithFeedback(game.session, command);
   };
   const close = (diagnosis?: Diagnosis) => {
     setOpen(false);
-    const isComplete = isCase && countUsersDown(game.session.frame().world) === 0;
+    const isComplete = isCase
+      ? countUsersDown(game.session.frame().world) === 0
+      : !isWorkUnfinished(game.session);
     (isComplete ? submit : setPending)({ type: 'closeIncident', ...diagnosis });
   };
   return (
@@ -37,7 +40,7 @@ export function WrapUpBar({ game, world }: { readonly game: Game; readonly world
         </strong>{' '}
         {isCase && describeWrapUp(game)}
       </p>
-      <ClosingWarning world={world} />
+      <ClosingWarning game={game} world={world} />
       {game.can.controls && (
         <ActionButton kind="primary" size="small" onPress={() => (isCase ? setOpen(true) : close())}>
           {t(isCase ? 'wrapUp.open' : 'wrapUp.end')}

@@ -11,7 +11,6 @@ import {
   type StoreRefFields,
   storeRefSchemaFields,
 } from '../../commands/exchange-support.ts';
-import { canRollForward } from '../backup-history.ts';
 import { findStoreAt, isDataFileLocked } from '../data-files.ts';
 import { getShutdownState } from '../database-files.ts';
 import { toStreamingPath } from '../database-sizes.ts';
@@ -26,6 +25,7 @@ import {
   type ToolRun,
 } from '../database-tools.ts';
 import { getPartialCopyMb, locateFile } from '../loose-files.ts';
+import { canRecoverWithoutLoss } from '../recovery-status.ts';
 import { getStoreServiceState } from '../store-host.ts';
 import { checkDestination, checkPathReachable } from './file-support.ts';
 import { checkDatabaseAccessible, checkToolsInstalled } from './tool-support.ts';
@@ -139,7 +139,7 @@ export const runDatabaseTool: CommandSpec<RunDatabaseTool> = {
     if (tool !== 'repair' || copy !== undefined) return null;
     const evs = getEvsByName(world, server);
     const placed = getStoreByName(world, server, storageGroup, store);
-    const canRestore = placed.group !== evs.recoveryGroup && canRollForward(world, evs, placed);
+    const canRestore = placed.group !== evs.recoveryGroup && canRecoverWithoutLoss(world, evs, placed);
     return canRestore ? { rule: 'needlessRepair', subject: store } : null;
   },
   execute: (tx, command) =>

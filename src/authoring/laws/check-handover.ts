@@ -1,0 +1,129 @@
+import {
+  getMedalLimits,
+  hasWeakness,
+  isAcceptable,
+  listWeaknesses,
+  type WeaknessId,
+  type World,
+  weaknessIds,
+} from '#domain';
+import { lostUserMs, rows } from '#domain/selectors';
+import { minutes, seconds, serializeCanonical } from '#kernel';
+import type { CompiledLevel } from '#levels';
+import {
+  createSession,
+  findMistakes,
+  findNeedlessChanges,
+  getInitialWorld,
+  restoreSessionFromLog,
+  runScript,
+  type Session,
+} from '#session';
+import type { LawCheck } from './check-laws.ts';
+import { listQuietMoments, type PausedRun } from './quiet-moments.ts';
+import { weaknessChanges } from './weakness-changes.ts';
+import { findWeaknessTargets } from './weakness-targets.ts';
+
+/** A varied run, and whether it obeys a law. */
+type Outcome = readonly [law: number, variation: string, run: Session, isObeyed: boolean];
+
+const STEP_MS = minutes(3);
+
+/** Waits for the jobs that a change has started, such as Setup. Returns false if a fault or the end intervenes. */
+function finishJobs(run: PausedRun): boolean {
+  const running = rows(run.world, 'job').filter(({ state }) => state === 'running');
+  return run.wait(Math.max(0, ...running.map(({ endsAt }) => endsAt + seconds(1) - run.world.now)));
+}
+
+/** Whether a result below gold has a fact to show for each answer that limited it. */
+function namesItsReason(run: Session): boolean {
+  const report = run.report();
+  const { weaknesses = [], unsafeActs = [] } = report.assessment ?? {};
+  const named = findMistakes(run).map(({ command }) => command);
+  const isNamed = ({ seq }: { readonly seq: number }) =>
+    run.log().some((entry) => entry.seq === seq && named.includes(entry.command));
+  const isLimited = Object.values(getMedalLimits(report)).some((medal) => medal !== 'gold');
+  return (report.medal === 'gold' || isLimited) && [...weaknesses, ...unsafeActs].every(isNamed);
+}
+
+function describeResult(run: Session): string {
+  const { medal, outcome, lostUserMs, dataLoss } = run.report();
+  return serializeCanonical([medal, outcome, lostUserMs, dataLoss, listWeaknesses(run.frame().world)]);
+}
+
+/** Whether the run has the same result without the changes that its debrief describes as having no effect. */
+function areNeedlessChangesNeedless(run: Session): boolean {
+  const needless = findNeedlessChanges(run, findMistakes(run)).map(({ command }) => command);
+  if (needless.length === 0) return true;
+  const log = run
+    .log()
+    .filter(({ command }) => !needless.includes(command))
+    .map((entry, index) => ({ ...entry, seq: index + 1 }));
+  return (
+    describeResult(restoreSessionFromLog(run.level, run.seed, log, run.frame().world.now)) ===
+    describeResult(run)
+  );
+}
+
+/** Checks law 11: the debrief gives the reason for a result, and calls no change harmless that was not. */
+const checkDebrief = (variation: string, run: Session): Outcome => [
+  11,
+  variation,
+  run,
+  namesItsReason(run) && areNeedlessChangesNeedless(run),
+];
+
+/**
+ * Checks laws 9 and 11 for one kind of weakness, which is introduced at the last moment that allows it. Yields
+ * nothing if there is no such moment, or if the level itself has or requires that weakness.
+ */
+function* checkWeakness(
+  reference: Session,
+  moments: readonly PausedRun[],
+  kind: WeaknessId,
+): Generator<Outcome> {
+  const [start, end] = [getInitialWorld(reference.level, reference.seed), reference.frame().world];
+  if (reference.level.setup.allowedWeaknesses?.includes(kind)) return;
+  const listNew = (world: World, ...others: readonly World[]) =>
+    listWeaknesses(world).filter(
+      (one) =>
+        one.weakness === kind &&
+        !isAcceptable(world, one) &&
+        !others.some((other) => hasWeakness(other, one)),
+    );
+  for (const moment of moments.toReversed()) {
+    const targets = findWeaknessTargets(moment.world);
+    const [introduce, repair] = targets === null ? [[]] : weaknessChanges[kind](targets);
+    const run = moment.copy();
+    if (introduce.length === 0 || !run.act(STEP_MS, ...introduce) || !finishJobs(run)) continue;
+    if (listNew(run.world, start, end, moment.world).length === 0) continue;
+    const repaired = run.copy();
+    const left = run.finish();
+    // The rest of the solution may happen to remove the weakness.
+    if (listNew(left.frame().world, start, end).length > 0)
+      yield [9, `leave ${kind}`, left, left.report().medal !== 'gold'];
+    yield checkDebrief(`leave ${kind}`, left);
+    if (repair === undefined || !repaired.act(STEP_MS, ...repair) || !finishJobs(repaired)) return;
+    const isHarmless = lostUserMs(repaired.world) === lostUserMs(moment.world);
+    const fixed = repaired.finish();
+    // A briefing can forbid the change itself, as with moving cables.
+    const isAllowed = fixed.report().assessment?.unsafeActs.every(({ rule }) => rule !== 'constraint');
+    if (isHarmless && isAllowed) yield [9, `repair ${kind}`, fixed, fixed.report().medal === 'gold'];
+    yield checkDebrief(`repair ${kind}`, fixed);
+    return;
+  }
+}
+
+/** Checks laws 9 and 11 on one seed by introducing each kind of weakness into the reference solution. */
+export function* checkHandoverLaws(
+  level: CompiledLevel,
+  seed: number,
+  kinds = weaknessIds,
+): Generator<LawCheck> {
+  const reference = createSession({ level, seed });
+  runScript(reference, reference.level.reference, level.setup.deadlineMs + 1);
+  const moments = listQuietMoments(reference);
+  for (const kind of kinds)
+    for (const [law, variation, run, isObeyed] of checkWeakness(reference, moments, kind))
+      yield { law, seed, variation, isObeyed, report: run.report() };
+}

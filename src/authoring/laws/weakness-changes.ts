@@ -1,0 +1,302 @@
+import type { Command, CommandOf, WeaknessId } from '#domain';
+import {
+  getArchiveShare,
+  getControllerName,
+  listClusterNodes,
+  listDomainControllers,
+  listNlbHostNodes,
+  quorumResource,
+  rows,
+} from '#domain/selectors';
+import { hours } from '#kernel';
+import { unplug, type WeaknessChange, type WeaknessTargets } from './weakness-targets.ts';
+
+type Change = (targets: WeaknessTargets) => WeaknessChange;
+type Fields<Type extends Command['type']> = Partial<Omit<CommandOf<Type>, 'type'>>;
+
+/** Issues one command with the weak values, and then with the original ones. */
+const toggle = <C extends Command>(command: C, repaired: Partial<C>): WeaknessChange => [
+  [command],
+  [{ ...command, ...repaired }],
+];
+
+const setStore = ({ store }: WeaknessTargets, weak: Fields<'setResourceProperties'>, usual: typeof weak) =>
+  toggle({ type: 'setResourceProperties', resource: store.name, ...weak }, usual);
+
+const setGroup = ({ group }: WeaknessTargets, weak: Fields<'setGroupProperties'>, usual: typeof weak) =>
+  toggle({ type: 'setGroupProperties', group: group.name, ...weak }, usual);
+
+const findNic = ({ nics }: WeaknessTargets, isPublic: boolean) =>
+  nics.find(({ gateway }) => (gateway !== '') === isPublic);
+
+function setAdapter(
+  targets: WeaknessTargets,
+  isPublic: boolean,
+  weak: Fields<'configureConnection'>,
+): WeaknessChange {
+  const nic = findNic(targets, isPublic);
+  if (nic === undefined) return [[]];
+  const { name, address, mask, gateway, dns, registerInDns, netbios } = nic;
+  const usual = { name, address, mask, gateway, dns: [...dns], registerInDns, netbios };
+  const adapter = nic.port.slice(nic.port.indexOf('/') + 1);
+  return toggle({ type: 'configureConnection', node: targets.node, adapter, ...usual, ...weak }, usual);
+}
+
+function setQuorum({ world }: WeaknessTargets, weak: Fields<'setQuorum'>): WeaknessChange {
+  const usual = { resource: quorumResource(world)?.name ?? '', maxLogSizeKb: 4096 };
+  return toggle({ type: 'setQuorum', ...usual, ...weak }, usual);
+}
+
+const listNodeNames = ({ world }: WeaknessTargets) => listClusterNodes(world).map(({ name }) => name);
+const findFrontEnd = ({ world }: WeaknessTargets) => listNlbHostNodes(world).at(-1)?.name ?? '';
+const inStorageGroup = ({ onServer, storageGroup }: WeaknessTargets) => ({
+  ...onServer,
+  storageGroup: storageGroup.name,
+});
+const backUp = ({ onServer }: WeaknessTargets): Command => ({
+  type: 'backUpStores',
+  ...onServer,
+  backupType: 'normal',
+});
+
+/** One way to introduce each weakness. A level in which the commands are rejected is skipped. */
+export const weaknessChanges: Readonly<Record<WeaknessId, Change>> = {
+  nodePaused: ({ node }) => [[{ type: 'pauseNode', node }], [{ type: 'resumeNode', node }]],
+  nodeOff: ({ node, device }) => [
+    [{ type: 'shutDownComputer', node }],
+    [{ type: 'pressPowerButton', device }],
+  ],
+  serviceStopped: ({ node }) => [
+    [{ type: 'stopClusterService', node }],
+    [{ type: 'startClusterService', node }],
+  ],
+  nodeDown({ world, node, device }) {
+    const [pull, plug] = unplug(world, [`${device}/psu1`, `${device}/psu2`]);
+    return [
+      [{ type: 'shutDownComputer', node }, ...pull],
+      [...plug, { type: 'pressPowerButton', device }],
+    ];
+  },
+  nodeEvicted: ({ node }) => [
+    [
+      { type: 'stopClusterService', node },
+      { type: 'evictNode', node },
+    ],
+  ],
+  exchangeMissing: ({ node }) => [[{ type: 'removeExchange', node }]],
+  exchangeVersion: ({ node }) => [[{ type: 'installExchangeServicePack', node, pack: 2 }]],
+  protocolDisabled: ({ node }) =>
+    toggle(
+      {
+        type: 'setServiceStartType',
+        node,
+        service: 'MSExchangeIS',
+        startType: 'disabled',
+      } as CommandOf<'setServiceStartType'>,
+      { startType: 'manual' },
+    ),
+  clockSkew: ({ node }) => toggle({ type: 'setClock', node, aheadSeconds: 1800 }, { aheadSeconds: 0 }),
+  noCertificate: (targets) => [
+    [
+      { type: 'installCertificate', node: targets.owner },
+      { type: 'setProtocolProperties', ...targets.onServer, protocol: 'http', requireSsl: true },
+    ],
+  ],
+  sslOff: ({ onServer }) => [
+    [{ type: 'setProtocolProperties', ...onServer, protocol: 'http', requireSsl: false }],
+  ],
+  singleFeed: ({ world, device }) => unplug(world, [`${device}/psu2`]),
+  singlePath({ world, disk, owner }) {
+    const number = rows(world, 'disk').find(({ id }) => id === disk?.parameters.disk)?.number ?? 0;
+    return [
+      [{ type: 'setLunMask', disk: number, nodes: [owner] }],
+      [{ type: 'setLunMask', disk: number, nodes: null }],
+    ];
+  },
+  adapterDisconnected: (targets) => unplug(targets.world, [findNic(targets, false)?.port ?? '']),
+  networkDown: (targets) => setAdapter(targets, false, { address: '172.30.0.9' }),
+  noDnsServer: (targets) => setAdapter(targets, true, { dns: [] }),
+  heartbeatRouted: (targets) =>
+    setAdapter(targets, false, { dns: [targets.world.directory.controllerAddress], registerInDns: true }),
+  teamDissolved: ({ node, nics }) => [
+    nics.flatMap(({ team, name }) => (team ? { type: 'dissolveTeam', node, adapter: name } : [])),
+  ],
+  heartbeatsOff({ world }) {
+    const network = rows(world, 'network').find(({ role }) => role === 'all')?.name ?? '';
+    return [
+      [{ type: 'setNetworkProperties', network, role: 'client' }],
+      [{ type: 'setNetworkProperties', network, role: 'all' }],
+    ];
+  },
+  controllerDown: ({ world }) => [
+    unplug(
+      world,
+      listDomainControllers(world)
+        .slice(-1)
+        .map((one) => `${getControllerName(world, one)}/nic1`),
+    )[0],
+  ],
+  controllerPinned: ({ world, onServer }) => [
+    [
+      {
+        type: 'setDirectoryAccess',
+        ...onServer,
+        controllers: [getControllerName(world, { device: world.directory.controller })],
+      },
+    ],
+  ],
+  frontEndStopped: (targets) => [
+    [{ type: 'controlNlbHost', node: findFrontEnd(targets), action: 'drainstop' }],
+    [{ type: 'controlNlbHost', node: findFrontEnd(targets), action: 'start' }],
+  ],
+  frontEndRemoved: (targets) => [[{ type: 'deleteNlbHost', node: findFrontEnd(targets) }]],
+  ownerExcluded: (targets) =>
+    setStore(targets, { possibleOwners: [targets.owner] }, { possibleOwners: listNodeNames(targets) }),
+  restartOff: (targets) =>
+    setStore(targets, { restartAction: 'doNotRestart' }, { restartAction: 'restartAffectGroup' }),
+  groupUnaffected: (targets) =>
+    setStore(targets, { restartAction: 'restart' }, { restartAction: 'restartAffectGroup' }),
+  checksOff: (targets) => setStore(targets, { isAliveMs: hours(1) }, { isAliveMs: 60_000 }),
+  restartsUnlimited: (targets) => setStore(targets, { restartThreshold: 100 }, { restartThreshold: 3 }),
+  timeoutTooShort: (targets) =>
+    setStore(targets, { pendingTimeoutMs: 10_000 }, { pendingTimeoutMs: 180_000 }),
+  failoverOff: (targets) => setGroup(targets, { failoverThreshold: 0 }, { failoverThreshold: 10 }),
+  noAntiAffinity: (targets) =>
+    setGroup(
+      targets,
+      { antiAffinityClasses: [] },
+      { antiAffinityClasses: [...targets.group.antiAffinityClasses] },
+    ),
+  failbackAtOnce: (targets) =>
+    setGroup(
+      targets,
+      { failback: { kind: 'immediate' }, preferredOwners: [targets.owner] },
+      {
+        failback: targets.group.failback,
+        preferredOwners: targets.group.preferredOwners.map(
+          (id) => targets.world.entities.node[id]?.name ?? '',
+        ),
+      },
+    ),
+  resourceOffline: ({ search }) => [
+    [{ type: 'offlineResource', resource: search?.name ?? '' }],
+    [{ type: 'onlineResource', resource: search?.name ?? '' }],
+  ],
+  dependencyMissing({ attendant, group, name, disk }) {
+    const resource = attendant?.name ?? '';
+    const dependsOn = [name?.name ?? '', disk?.name ?? ''];
+    return [
+      [
+        { type: 'offlineResource', resource },
+        { type: 'setResourceProperties', resource, dependsOn },
+        { type: 'onlineGroup', group: group.name },
+      ],
+    ];
+  },
+  hangDetectionOff() {
+    const setAction = (value: number | null): Command => ({
+      type: 'storeProperties',
+      object: { kind: 'cluster' },
+      properties: [{ scope: 'common', name: 'HangRecoveryAction', format: 'dword', value }],
+    });
+    return [[setAction(0)], [setAction(null)]];
+  },
+  recoveryMode: (targets) => [
+    [
+      ...listNodeNames(targets).map((node): Command => ({ type: 'stopClusterService', node })),
+      { type: 'startClusterService', node: targets.owner, switches: '/noquorumlogging' },
+    ],
+  ],
+  quorumOnDataDisk: (targets) => setQuorum(targets, { resource: targets.disk?.name ?? '' }),
+  quorumLogSmall: (targets) => setQuorum(targets, { maxLogSizeKb: 64 }),
+  backupNotScheduled: ({ evs, onServer }) => [
+    evs.backupSchedules.map(({ name }) => ({ type: 'deleteBackupSchedule', ...onServer, name })),
+    evs.backupSchedules.map((job) => ({ type: 'scheduleBackup', ...job, server: evs.name })),
+  ],
+  circularLogging(targets) {
+    const command = { type: 'setStorageGroupProperties', ...inStorageGroup(targets) } as const;
+    return [
+      [{ ...command, circularLogging: true }],
+      [{ ...command, circularLogging: false }, backUp(targets)],
+    ];
+  },
+  backupOutdated: (targets) => [
+    [
+      {
+        type: 'moveLogFiles',
+        ...inStorageGroup(targets),
+        logs: 'committed',
+        destination: getArchiveShare(targets.world),
+      },
+    ],
+    [backUp(targets)],
+  ],
+  logsWithDatabase(targets) {
+    const path = `${targets.storageGroup.stores[0]?.database.slice(0, 2)}\\Logs`;
+    return [[{ type: 'setStorageGroupPaths', ...inStorageGroup(targets), logPath: path, systemPath: path }]];
+  },
+  recoveryGroupLeft({ onServer, evs }) {
+    const path = `${evs.dataDirectory}\\RSG`;
+    return [
+      [{ type: 'createRecoveryStorageGroup', ...onServer, logPath: path, systemPath: path }],
+      [{ type: 'deleteStorageGroup', ...onServer, storageGroup: 'Recovery Storage Group' }],
+    ];
+  },
+  publicStoreDismounted(targets) {
+    const store = targets.storageGroup.stores.find(({ storeKind }) => storeKind === 'public')?.name ?? '';
+    const fields = { ...inStorageGroup(targets), store };
+    return [[{ type: 'dismountStore', ...fields }], [{ type: 'mountStore', ...fields }]];
+  },
+  excessPrivilege() {
+    const user = {
+      name: 'helpdesk',
+      displayName: '',
+      password: 'Help-d3sk-2003',
+      passwordNeverExpires: false,
+    };
+    const membership = { group: 'Domain Admins', account: user.name } as const;
+    return [
+      [
+        { type: 'createUser', ...user, mustChangePassword: false },
+        { type: 'addToGroup', ...membership },
+      ],
+      [{ type: 'removeFromGroup', ...membership }],
+    ];
+  },
+  serviceAccountAtRisk: ({ account: { name } }) =>
+    toggle(
+      { type: 'setUserProperties', name, passwordNeverExpires: false as boolean },
+      { passwordNeverExpires: true },
+    ),
+  oldPassword: ({ account: { name, password } }) =>
+    toggle(
+      { type: 'resetPassword', name, password: `${password}-2`, mustChangePassword: false },
+      { password },
+    ),
+  rightsMissing: ({ node, account }) =>
+    toggle(
+      {
+        type: 'setUserRight',
+        node,
+        right: 'logOnAsService',
+        account: account.name,
+        granted: false as boolean,
+      },
+      { granted: true },
+    ),
+  exchangeRightsMissing: ({ node }) => [
+    [{ type: 'setExchangeGroupMembership', group: 'Exchange Domain Servers', member: node, isMember: false }],
+  ],
+  kerberosBroken: ({ evs: { name } }) => [
+    [{ type: 'changeComputerObject', name, action: 'revokePermissions' }],
+    [{ type: 'changeComputerObject', name, action: 'grantPermissions' }],
+  ],
+  kerberosOff: ({ evs, group, name }) => [
+    [
+      { type: 'offlineResource', resource: name?.name ?? '' },
+      { type: 'changeComputerObject', name: evs.name, action: 'delete' },
+      { type: 'setResourceProperties', resource: name?.name ?? '', parameters: { requireKerberos: false } },
+      { type: 'onlineGroup', group: group.name },
+    ],
+  ],
+};

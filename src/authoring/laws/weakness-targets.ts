@@ -1,0 +1,64 @@
+import type { Command, PortId, World } from '#domain';
+import {
+  findCableAtPort,
+  findClusterServiceAccount,
+  findInformationStore,
+  listClusterNodes,
+  listGroupResources,
+  listScoredEvss,
+  nodeState,
+  rows,
+} from '#domain/selectors';
+
+/** Finds the objects on which a law can introduce weaknesses, or null if the cluster has no passive node. */
+export function findWeaknessTargets(world: World) {
+  const evs = listScoredEvss(world).find(({ users }) => users > 0);
+  const group = evs && world.entities.group[evs.group];
+  const owner = group && world.entities.node[group.owner];
+  const isPassive = (id: string) =>
+    rows(world, 'evs').every((one) => world.entities.group[one.group]?.owner !== id);
+  const standby = listClusterNodes(world).findLast(
+    ({ id }) => isPassive(id) && nodeState(world, id) === 'Up',
+  );
+  const [storageGroup] = evs?.storageGroups ?? [];
+  const store = evs && findInformationStore(world, evs);
+  const account = findClusterServiceAccount(world);
+  if (!evs || !group || !owner || !standby || !storageGroup || !store || !account) return null;
+  const findResource = (type: string) =>
+    listGroupResources(world, group).find((one) => one.resourceType === type);
+  return {
+    world,
+    evs,
+    group,
+    storageGroup,
+    store,
+    account,
+    disk: findResource('Physical Disk'),
+    name: findResource('Network Name'),
+    attendant: findResource('Microsoft Exchange System Attendant'),
+    search: findResource('Microsoft Search Service Instance'),
+    owner: owner.name,
+    node: standby.name,
+    device: world.entities.device[standby.device]?.name ?? '',
+    nics: rows(world, 'nic').filter(({ node, address }) => node === standby.id && address !== ''),
+    /** The fields with which a command addresses the EVS. */
+    onServer: { node: owner.name, server: evs.name },
+  };
+}
+
+export type WeaknessTargets = NonNullable<ReturnType<typeof findWeaknessTargets>>;
+
+/** The commands that introduce a weakness and, if it can be done without an outage, those that repair it. */
+export type WeaknessChange = readonly [introduce: readonly Command[], repair?: readonly Command[]];
+
+/** Pulls the cables from these ports, and plugs them in again. */
+export function unplug(
+  world: World,
+  ports: readonly string[],
+): readonly [readonly Command[], readonly Command[]] {
+  const cables = ports.flatMap((port) => findCableAtPort(world, port) ?? []);
+  return [
+    ports.map((port) => ({ type: 'disconnectCable', port: port as PortId })),
+    cables.map(({ cableKind, from, to }) => ({ type: 'connectCable', cableKind, from, to })),
+  ];
+}

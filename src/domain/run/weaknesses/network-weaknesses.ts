@@ -1,0 +1,142 @@
+import { listActiveNlbHostIds, listNlbHostNodes } from '../../balancing/hosts.ts';
+import { canReachOverNetwork, findNicOnNetwork, isNodeOperational } from '../../cluster/connectivity.ts';
+import { listClusterNodes } from '../../cluster/members.ts';
+import type { ClusterNetwork } from '../../cluster/world.ts';
+import type { PortId } from '../../core/ids.ts';
+import { findCableAtPort, findNodeByName, listDevicePorts, rows } from '../../core/tables.ts';
+import type { World } from '../../core/world.ts';
+import { getPortSegmentId } from '../../hardware/devices.ts';
+import { computerState, nicsOf } from '../../windows/computers.ts';
+import { listDomainControllers } from '../../windows/directory/controllers.ts';
+import { portsOfNic } from '../../windows/nic-teams.ts';
+import type { ComputerNode } from '../../windows/world.ts';
+import { listMemberNamesWhere } from './node-weaknesses.ts';
+import { defineLoss } from './safeguards.ts';
+import type { WeaknessSpec } from './weakness.ts';
+import { findUncabledStoragePort } from './wiring-weaknesses.ts';
+
+const listUsedNetworks = (world: World): readonly ClusterNetwork[] =>
+  rows(world, 'network').filter(({ role }) => role !== 'disabled');
+
+/** Lists the ports that should connect a node to a cluster network, but are unplugged or disabled. */
+function listDisconnectedPorts(
+  world: World,
+  { id }: ComputerNode,
+  network: ClusterNetwork,
+): readonly PortId[] {
+  const nic = findNicOnNetwork(world, id, network);
+  if (nic === undefined) return [];
+  return portsOfNic(nic).filter(
+    (port) => nic.disabled === true || findCableAtPort(world, port) === undefined,
+  );
+}
+
+/** A network adapter or HBA of a node is unplugged or disabled. This shows even while the node is off (W-40). */
+export const adapterDisconnectedWeakness: WeaknessSpec = {
+  standing: (world) =>
+    listClusterNodes(world).flatMap((node) =>
+      listUsedNetworks(world)
+        .flatMap((network) => listDisconnectedPorts(world, node, network))
+        .concat(findUncabledStoragePort(world, node) ?? []),
+    ),
+};
+
+const areAllNodesOperational = (world: World): boolean =>
+  listClusterNodes(world).every(({ id }) => isNodeOperational(world, id));
+
+function isNetworkImpaired(world: World, network: ClusterNetwork): boolean {
+  const [first, ...others] = listClusterNodes(world);
+  return first !== undefined && others.some(({ id }) => !canReachOverNetwork(world, first.id, id, network));
+}
+
+function listSuspectNetworks(world: World): readonly string[] {
+  const isHidden = !areAllNodesOperational(world);
+  return listUsedNetworks(world)
+    .filter((network) => isHidden || isNetworkImpaired(world, network))
+    .map(({ name }) => name);
+}
+
+/** A cluster network does not connect all nodes. That can be judged only while all of them are running (W-41). */
+export const networkDownWeakness: WeaknessSpec = {
+  standing: (world) => (areAllNodesOperational(world) ? listSuspectNetworks(world) : []),
+  suspects: listSuspectNetworks,
+  // `adapterDisconnected` names the port.
+  isAcceptable: (world, subject) =>
+    listUsedNetworks(world).some(
+      (network) =>
+        network.name === subject &&
+        listClusterNodes(world).some((node) => listDisconnectedPorts(world, node, network).length > 0),
+    ),
+};
+
+/** A node's public adapter is no longer teamed (W-36). */
+export const teamDissolvedWeakness = defineLoss('teamDissolved', (world) =>
+  listClusterNodes(world).flatMap((node) =>
+    nicsOf(world, node).flatMap(({ id, team }) => (team ? { id, kind: node.id, name: node.name } : [])),
+  ),
+);
+
+/** None of a node's adapters uses a domain controller for DNS, so the node cannot find the domain (L-46). */
+export const noDnsServerWeakness: WeaknessSpec = {
+  standing(world) {
+    const addresses = listDomainControllers(world).map(({ address }) => address);
+    return listMemberNamesWhere(
+      world,
+      (node) => !nicsOf(world, node).some(({ dns }) => dns.some((one) => addresses.includes(one))),
+    );
+  },
+};
+
+/** An adapter on a private network has a default gateway, or registers its address in DNS (W-28 to W-33). */
+export const heartbeatRoutedWeakness: WeaknessSpec = {
+  standing: (world) =>
+    listMemberNamesWhere(world, ({ id }) =>
+      rows(world, 'network').some((network) => {
+        const nic = network.role === 'internal' ? findNicOnNetwork(world, id, network) : undefined;
+        return nic !== undefined && (nic.gateway !== '' || (nic.registerInDns && nic.dns.length > 0));
+      }),
+    ),
+};
+
+/** A domain controller is off or has no network link (O-47). */
+export const controllerDownWeakness: WeaknessSpec = {
+  standing: (world) =>
+    listDomainControllers(world).flatMap(({ device: id }) => {
+      const device = world.entities.device[id];
+      const isLinked = (port: { readonly id: PortId }) => getPortSegmentId(world, port.id) !== null;
+      return device === undefined || listDevicePorts(world, device).some(isLinked) ? [] : device.name;
+    }),
+};
+
+/** An EVS is configured to use only one of several domain controllers (O-48). */
+export const controllerPinnedWeakness: WeaknessSpec = {
+  standing: (world) =>
+    rows(world, 'evs')
+      .filter(({ directoryServers }) => directoryServers?.length === 1)
+      .filter(() => listDomainControllers(world).length > 1)
+      .map(({ name }) => name),
+};
+
+function listIdleFrontEnds(world: World): readonly string[] {
+  const { nlb } = world;
+  if (nlb === undefined) return [];
+  const active = listActiveNlbHostIds(world, nlb);
+  return nlb.hosts
+    .filter(({ node, ports = [] }) => !active.includes(node) || ports.some(({ closed }) => closed))
+    .flatMap(({ node }) => world.entities.node[node]?.name ?? []);
+}
+
+/** An NLB host takes no traffic, or has a disabled port rule (B-23, B-26). */
+export const frontEndStoppedWeakness: WeaknessSpec = {
+  standing: (world) =>
+    listIdleFrontEnds(world).filter((name) => {
+      const node = findNodeByName(world, name);
+      return node !== undefined && !['starting', 'shuttingDown'].includes(computerState(world, node.id));
+    }),
+  suspects: listIdleFrontEnds,
+};
+
+/** The NLB cluster has fewer hosts than at the start (B-34). */
+export const frontEndRemovedWeakness = defineLoss('frontEndRemoved', (world) =>
+  listNlbHostNodes(world).map(({ id, name }) => ({ id, kind: 'host', name })),
+);

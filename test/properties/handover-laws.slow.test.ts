@@ -1,0 +1,52 @@
+import { expect, it } from 'vitest';
+import { checkHandoverLaws, listSeedsCoveringVariants } from '#authoring';
+import { type Command, listAddedWeaknesses, type WeaknessId, weaknessIds } from '#domain';
+import { minutes } from '#kernel';
+import { buildDesign, createSession, DESIGN_SEED, listReferenceDesigns } from '#session';
+import { listBuiltInLevelIds } from '../../src/courseware/load-level.ts';
+import { getBuiltInLevel } from '../levels/support.ts';
+import { isFullSweep } from '../support/sample.ts';
+
+/** In CI, each weakness is introduced in the first of these levels that allows it. */
+const SAMPLE = ['48-shared-disk', '50-webmail-tickets', '19-four-ways-in'];
+/** No level starts with an adapter team, a second domain controller or anti-affinity, but a design can. */
+const designChanges: Readonly<Partial<Record<WeaknessId, Command>>> = {
+  teamDissolved: { type: 'dissolveTeam', node: 'NODE1', adapter: 'nic1' },
+  controllerPinned: { type: 'setDirectoryAccess', node: 'NODE1', server: 'EVS1', controllers: ['DC1'] },
+  noAntiAffinity: { type: 'setGroupProperties', group: 'EVS1', antiAffinityClasses: [] },
+};
+const introduced = new Set<string>();
+
+it.each(isFullSweep() ? listBuiltInLevelIds() : SAMPLE)(
+  'level %s obeys the laws of the handover',
+  (id) => {
+    const level = getBuiltInLevel(id);
+    const kinds = weaknessIds.filter((kind) => isFullSweep() || !introduced.has(`leave ${kind}`));
+    const seeds = isFullSweep() ? listSeedsCoveringVariants(level) : [1];
+    const checks = seeds.flatMap((seed) => [...checkHandoverLaws(level, seed, kinds)]);
+    for (const { law, variation } of checks) if (law === 9) introduced.add(variation);
+    const violations = checks.filter(({ isObeyed }) => !isObeyed);
+    expect(violations.map(({ law, seed, variation }) => `law ${law}, seed ${seed}: ${variation}`)).toEqual(
+      [],
+    );
+  },
+  1_800_000,
+);
+
+it.each(Object.entries(designChanges))('a change to a design can introduce %s', (weakness, command) => {
+  const challenge = getBuiltInLevel('60-design-for-maintenance');
+  const built = buildDesign(challenge, listReferenceDesigns(challenge)[0]?.design ?? expect.fail());
+  const session = createSession({ level: built.ok ? built.value : expect.fail(), seed: DESIGN_SEED });
+  session.submit({ type: 'setGroupProperties', group: 'EVS1', antiAffinityClasses: ['Exchange'] });
+  const before = session.frame().world;
+  expect(session.submit(command)).toMatchObject({ ok: true });
+  session.advanceTo(minutes(3));
+  expect(listAddedWeaknesses(before, session.frame().world)).toContainEqual(
+    expect.objectContaining({ weakness }),
+  );
+  introduced.add(`leave ${weakness}`);
+});
+
+it('has introduced every kind of weakness', () => {
+  expect(weaknessIds.filter((kind) => !introduced.has(`leave ${kind}`))).toEqual([]);
+});
