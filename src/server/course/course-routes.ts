@@ -33,15 +33,16 @@ interface ByActivity {
   readonly Params: { readonly id: string; readonly activity: string };
 }
 
+/** An LMS controls the activities and trainees of its courses. */
+async function getEditable(courses: ServerServices['courses'], id: string): Promise<Course> {
+  const course = await courses.get(id);
+  if (course.isLms) throw new HttpError(409, 'managedByLms');
+  return course;
+}
+
 /** Adds the instructor's routes for managing courses. */
 export function addCourseRoutes(app: FastifyInstance, services: ServerServices): void {
   const { store, courses } = services;
-  // An LMS controls the activities and trainees of its courses.
-  const getEditable = async (id: string) => {
-    const course = await courses.get(id);
-    if (course.isLms) throw new HttpError(409, 'managedByLms');
-    return course;
-  };
 
   app.get('/catalog', async () => buildCatalog(services));
 
@@ -63,13 +64,13 @@ export function addCourseRoutes(app: FastifyInstance, services: ServerServices):
 
   app.post<ById>('/courses/:id', async ({ params, body, instructor }) => {
     await withRecordedChanges(store, params.id, await getAuthorship(services, instructor), async () =>
-      courses.update(await getEditable(params.id), parseRequest(courseUpdateSchema, body)),
+      courses.update(await getEditable(courses, params.id), parseRequest(courseUpdateSchema, body)),
     );
     return {};
   });
 
   app.post<ById>('/courses/:id/roster', { bodyLimit: MAX_ROSTER_BYTES }, async ({ params, body }) => {
-    const course = await getEditable(params.id);
+    const course = await getEditable(courses, params.id);
     const { names, lockAdmission = locksAdmissionOnImport(course) } = parseRequest(rosterRequestSchema, body);
     await courses.roster.add(course.id, names);
     if (lockAdmission && names.length > 0) await store.setLocked(course.id, true);
@@ -79,21 +80,24 @@ export function addCourseRoutes(app: FastifyInstance, services: ServerServices):
   app.post<ById>('/seats/:id/name', async ({ params, body }) => {
     const trainee = await store.seatBy('id', params.id);
     if (!isCourseSeat(trainee)) throw new HttpError(404, 'noSeat');
-    await getEditable(trainee.classId);
+    await getEditable(courses, trainee.classId);
     if (!(await courses.roster.rename(trainee, parseRequest(seatNameRequestSchema, body).name)))
       throw new HttpError(409, 'nameTaken');
     return {};
   });
 
   app.post<ById>('/courses/:id/activities', { bodyLimit: MAX_PLAN_BYTES }, async ({ params, body }) => {
-    await courses.addActivity(await getEditable(params.id), parseRequest(plannedActivitySchema, body));
+    await courses.addActivity(
+      await getEditable(courses, params.id),
+      parseRequest(plannedActivitySchema, body),
+    );
     return {};
   });
 
   app.post<ByActivity>('/courses/:id/activities/:activity', async ({ params, body, instructor }) => {
     const update = parseRequest(activityUpdateSchema, body);
     await withRecordedChanges(store, params.activity, await getAuthorship(services, instructor), async () =>
-      courses.updateActivity(await getEditable(params.id), params.activity, update),
+      courses.updateActivity(await getEditable(courses, params.id), params.activity, update),
     );
     return {};
   });
