@@ -183,11 +183,12 @@ export function formatReportLines(report: ScoreReport): readonly string[] {
 export function formatMistakeLines(mistakes: readonly Mistake[]): readonly string[] {
   const lines = mistakes.map(({ together = [], ...first }) => {
     const what = [first, ...together].map(({ command }) => describeCommand(command, translateEnglish));
-    const minutes =
-      first.without < first.lostUserMinutes ? formatUserMinutes(first.without * 60_000) : 'same';
+    const minutes = first.without < first.lostUserMinutes ? formatUserMinutes(first.without * 60_000) : '-';
     return `  ${formatElapsedTime(first.at)}  ${minutes.padStart(6)}  ${what.join('; ')}`;
   });
-  return lines.length === 0 ? [] : ['Downtime without each mistake (user-minutes)', ...lines];
+  return lines.length === 0
+    ? []
+    : ['Downtime without each mistake (user-minutes, or - if no saving was measured)', ...lines];
 }
 
 /**

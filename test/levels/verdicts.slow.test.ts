@@ -86,6 +86,7 @@ const expectedReports: Readonly<Record<string, object>> = {
     dataLoss: true,
     mistakes: [mistake('runDatabaseTool', 'needlessRepair'), mistake('runDatabaseTool', 'needlessRepair')],
   },
+  'logs-moved-twice': { medal: 'silver', mistakes: [mistake('moveLogFiles')], needlessChanges: [] },
   'tape-drive-is-hardware': { diagnosis: { grade: 'correct' } },
 };
 

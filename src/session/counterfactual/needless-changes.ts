@@ -61,11 +61,18 @@ export function findNeedlessChanges(session: Session, mistakes: readonly Mistake
   const candidates = listOwnActions(session)
     .filter(({ seq, command }) => !effective.includes(seq) && !isPrecaution(command))
     .filter(({ command }) => !solution.has(serializeCanonical(command)) && !reported.includes(command));
+  const isSameWithout = (omitted: readonly LogEntry[]): boolean => {
+    const replay = replayWithout(session, omitted);
+    return replay.isComplete && describeResult(replay.world) === describeResult(world);
+  };
   let needless: readonly LogEntry[] = [];
-  for (const entry of candidates.slice(0, MAX_ANALYZED_CHANGES)) {
-    const replay = replayWithout(session, [...needless, entry]);
-    if (replay.isComplete && describeResult(replay.world) === describeResult(world))
-      needless = [...needless, entry];
-  }
-  return needless.map(({ command, at }) => ({ command, at }));
+  for (const entry of candidates.slice(0, MAX_ANALYZED_CHANGES))
+    if (isSameWithout([...needless, entry])) needless = [...needless, entry];
+  // If either of two similar actions would have sufficed, such as two moves of logs, both are part of the repair.
+  const hasSubstitute = ({ command }: LogEntry): boolean =>
+    listOwnActions(session)
+      .filter((other) => other.command.type === command.type && !needless.includes(other))
+      .slice(0, MAX_ANALYZED_CHANGES)
+      .some((other) => isSameWithout([other]));
+  return needless.filter((entry) => !hasSubstitute(entry)).map(({ command, at }) => ({ command, at }));
 }

@@ -1,6 +1,15 @@
-import type { DomainEvent, DowntimeCauseRow, IncidentCause, World } from '#domain';
+import {
+  type DomainEvent,
+  type DowntimeCauseRow,
+  type IncidentCause,
+  listUnrepairedFaults,
+  type World,
+} from '#domain';
 import { eventsSinceRunStart } from '#domain/selectors';
+import { ms } from '#kernel';
 import { sumLoss } from '../scoring/allowances.ts';
+import { getReferenceRun } from '../scoring/reference-run.ts';
+import type { Session } from '../session-types.ts';
 
 /**
  * Lists the root causes that kept the cluster from recovering during a period of downtime. The fault that began
@@ -27,30 +36,31 @@ export interface LateRepair {
   readonly nextFaultAt: number;
 }
 
+/** Whether the reference solution has to intervene before users can work again after this fault. */
+const needsIntervention = (session: Session, fault: string): boolean =>
+  getReferenceRun(session)?.outageSteps.some(
+    ({ outage: { cause, kind } }) => cause.kind === 'fault' && cause.fault === fault && kind === 'diagnosis',
+  ) ?? true;
+
 /**
- * Finds a fault that had already interrupted users and was still unrepaired when the fault occurred that kept them
- * waiting the longest. The trainee then lost time by repairing late, and not by diagnosing slowly.
+ * Explains the longest wait of a run by a late repair, if the cluster would have recovered automatically but an
+ * earlier fault, which had interrupted users, was still unrepaired.
  */
-export function findLateRepair(world: World, rows: readonly DowntimeCauseRow[]): LateRepair | undefined {
-  const events = eventsSinceRunStart(world.events);
-  const strikes = events.filter((event) => event.type === 'fault.struck');
-  const rowsOf = (id: string) => rows.filter(({ cause }) => cause.kind === 'fault' && cause.fault === id);
-  const waitingOf = ({ subject }: DomainEvent) =>
-    sumLoss(rowsOf(subject).filter(({ kind }) => kind === 'diagnosis'));
-  const [costliest] = strikes.toSorted((a, b) => waitingOf(b) - waitingOf(a));
-  if (costliest === undefined || waitingOf(costliest) === 0) return undefined;
-  const isOver = ({ subject }: DomainEvent) =>
-    events.some(
-      (event) =>
-        (event.type === 'fault.healed' || event.type === 'fault.passed') &&
-        event.subject === subject &&
-        event.at <= costliest.at,
-    );
-  const fault = strikes.find(
-    (one) =>
-      one.subject !== costliest.subject &&
-      rowsOf(one.subject).some(({ fromMs }) => fromMs < costliest.at) &&
-      !isOver(one),
+export function findLateRepair(session: Session): LateRepair | undefined {
+  const { causes: rows } = session.report();
+  const strikes = eventsSinceRunStart(session.frame().world.events).flatMap((event) =>
+    event.type === 'fault.struck' ? { event, id: event.data.fault, at: event.at } : [],
   );
-  return fault && { fault, nextFaultAt: costliest.at };
+  const rowsOf = (id: string) => rows.filter(({ cause }) => cause.kind === 'fault' && cause.fault === id);
+  const waitingOf = (id: string) => sumLoss(rowsOf(id).filter(({ kind }) => kind === 'diagnosis'));
+  const [costliest] = strikes.toSorted((a, b) => waitingOf(b.id) - waitingOf(a.id));
+  if (costliest === undefined || waitingOf(costliest.id) === 0 || needsIntervention(session, costliest.id))
+    return undefined;
+  const unrepaired: readonly string[] = listUnrepairedFaults(session.worldAt(ms(costliest.at - 1))).map(
+    ({ id }) => id,
+  );
+  const open = strikes.find(
+    ({ id, at }) => at < costliest.at && unrepaired.includes(id) && rowsOf(id).length > 0,
+  );
+  return open && { fault: open.event, nextFaultAt: costliest.at };
 }

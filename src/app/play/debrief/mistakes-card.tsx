@@ -155,7 +155,7 @@ function ProcessNotes({
   const unprotected =
     gap && t('mistakes.unprotected', { subject: gap.subject, time: formatSimulatedClock(world, gap.at) });
   const isUnexplained = isOverPar(report) && !explainsExcessDowntime(costliest, report);
-  const slow = isUnexplained ? describeWaiting({ report, world }) : null;
+  const slow = isUnexplained ? describeWaiting({ session, report, world }) : null;
   return listProcessNotes(world)
     .concat(unprotected ?? [], slow ?? [])
     .map((note) => <p key={note}>{note}</p>);

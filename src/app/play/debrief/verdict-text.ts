@@ -197,11 +197,15 @@ interface ReplayFindings {
 }
 
 /** Says why users waited for the trainee, if that accounts for most of a completed run's downtime above par. */
-export function describeWaiting({ report, world }: Pick<JudgedRun, 'report' | 'world'>): string | null {
+export function describeWaiting({
+  session,
+  report,
+  world,
+}: Pick<JudgedRun, 'session' | 'report' | 'world'>): string | null {
   const waiting = sumLoss(report.causes.filter(({ kind }) => kind === 'diagnosis'));
   const excess = report.lostUserMs - (report.floorUserMs ?? 0);
   if (waiting <= excess / 2 || report.outcome === 'lost') return null;
-  const late = findLateRepair(world, report.causes);
+  const late = findLateRepair(session);
   if (late !== undefined) {
     const time = formatSimulatedClock(world, late.nextFaultAt);
     return t('debrief:verdict.advice.lateRepair', {
