@@ -46,7 +46,7 @@ export function ClassDashboard({
           <DeskTable snapshot={snapshot} chosen={chosen} onChoose={setChosen} />
         )}
         {isChallenge && <ClassDesigns snapshot={snapshot} nameOf={({ name }) => name} />}
-        <div className="class-tools">
+        <div className="class-tools class-footer">
           <LinkButton
             size="small"
             href={hrefOf({

@@ -168,7 +168,10 @@ function Consequences(props: {
           </p>
         </>
       )}
-      <p className="class-quiet">{t('inject.grades')}</p>
+      <p className="class-quiet">
+        {t('inject.grades')}{' '}
+        {t(faultSpecs[fault].heal === undefined ? 'inject.isFinal' : 'inject.canWithdraw')}
+      </p>
       {canLoseMail(fault) && <p className="app-notice">{t('inject.losesMail')}</p>}
       {needsInstructor && <p className="app-notice">{t('inject.needsInstructor')}</p>}
     </div>

@@ -82,7 +82,7 @@ export function ExamSessionDashboard({ classId }: { readonly classId: string }) 
         )}
         {overview.appeals.length > 0 && <AppealList classId={classId} overview={overview} act={act} />}
         {overview.session.announcements.length > 0 && <SentAnnouncements overview={overview} />}
-        <div className="class-tools">
+        <div className="class-tools class-footer">
           <LinkButton
             size="small"
             href={hrefOf({

@@ -44,23 +44,23 @@ function HistoryDialog({ classId, onClose }: { readonly classId: string; readonl
   const [send, failure] = useChanges(refresh);
   const [purging, setPurging] = useState<HistoryEntry | null>(null);
   const [done, setDone] = useState('');
-  const status = useRef<HTMLParagraphElement>(null);
+  const lead = useRef<HTMLParagraphElement>(null);
   const run = async (action: Action, entry: HistoryEntry) => {
     setPurging(null);
     const { ok } = await send('POST', `classes/${classId}/history/${entry.n}/${action}`, {});
     setDone(ok ? `${describeSubject(entry)}: ${t(`history.${action}d`)}` : '');
     // The button that had the focus no longer exists.
-    if (ok) status.current?.focus();
+    if (ok) lead.current?.focus();
   };
   return (
     <ModalDialog title={t('history.title')} size="wide" onClose={onClose}>
-      <p className="class-quiet">{t('history.lead')}</p>
-      <ApiErrorNotice problem={failure ?? problem} />
-      <p ref={status} role="status" tabIndex={-1}>
-        {data === undefined && problem === null ? t('app:shell.loading') : done}
+      <p ref={lead} className="class-quiet" tabIndex={-1}>
+        {t('history.lead')}
       </p>
+      <ApiErrorNotice problem={failure ?? problem} />
+      <p role="status">{data === undefined && problem === null ? t('app:shell.loading') : done}</p>
       {data?.history.length === 0 && <p>{t('history.none')}</p>}
-      <ul className="class-list">
+      <ul className="class-list history-list">
         {data?.history.toReversed().map((entry) => (
           <HistoryItem
             key={entry.n}
