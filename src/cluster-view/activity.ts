@@ -138,7 +138,9 @@ function getMembershipActivity(world: World, { nodes, quorum }: ClusterViewModel
 function getGroupActivity(world: World): ClusterActivity | null {
   const found = rows(world, 'group').flatMap((group) => {
     const evs = rows(world, 'evs').find((row) => row.group === group.id);
-    const hasOutage = evs !== undefined && (world.ledger.open[evs.id]?.users ?? 0) > 0;
+    const outage = evs && world.ledger.open[evs.id];
+    // A mailbox is unavailable while it is being moved, which is not a failure.
+    const hasOutage = outage !== undefined && outage.users > 0 && outage.moving !== true;
     const current = describeGroup(world, group, hasOutage);
     return current === null ? [] : [{ current, rank: (hasOutage ? 0 : 2) + Number(current.isStuck) }];
   });

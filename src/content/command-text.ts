@@ -115,6 +115,7 @@ const subjectFormatters: { readonly [T in CommandType]: SubjectFormatter<Command
   stopClusterService: ({ node }) => node,
   evictNode: ({ node }) => node,
   cleanUpNode: ({ node }) => node,
+  replaceClusterDatabase: ({ node }) => node,
   renameCluster: ({ name }) => name,
   setNetworkPriority: ({ networks }) => networks.join(', '),
   setQuorum: ({ resource }) => resource,

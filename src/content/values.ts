@@ -27,7 +27,7 @@ type RequiredValueKey =
   | `cableKind.${CableKind}`
   | `jobKind.${Job['jobKind']}`
   | `faultKind.${FaultKind}`
-  | `risk.${RiskReason}`
+  | `risk.${RiskReason | 'frontEnd'}`
   | `windowsEdition.${WindowsEdition}`
   | `windowsComponent.${WindowsComponent}`
   | `backupKind.${BackupKind}`

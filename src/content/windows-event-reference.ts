@@ -25,6 +25,7 @@ const referenceIds = {
   'ClusSvc 1183': null,
   'ClusSvc 1009': 'V-3',
   'ClusSvc 1049': 'V-16',
+  'ClusSvc 1057': 'V-22',
   'ClusSvc 1061': 'V-23',
   'ClusSvc 1062': 'V-23',
   'ClusSvc 1063': 'V-23',

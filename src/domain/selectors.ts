@@ -596,4 +596,6 @@ export { isUndone, listUndoneObjectiveIds } from './run/standing-objectives.ts';
 
 // Names from earlier releases
 
+export { findFrontEnd } from './balancing/forms-authentication.ts';
+export { isClusterDatabaseLoaded } from './cluster/commands/replace-cluster-database.ts';
 export * from './deprecated-selectors.ts';

@@ -13,7 +13,7 @@ import type {
 } from './prompt-types.ts';
 import { renderOutput } from './render.ts';
 import { notRecognizedResponse, outputResponse, systemLine } from './responses.ts';
-import { connectStreams, findOpenError, routeOutput } from './streams.ts';
+import { connectStreams, findOpenError, listWriteCommands, routeOutput } from './streams.ts';
 import { parseProgramCall } from './tokens.ts';
 
 /** Converts a program's response to a plan for a single command. */
@@ -50,14 +50,19 @@ export function planPipeline(context: ProgramContext, stages: readonly Stage[]):
   const plan = createPlan(context, runStage(context, first, null));
   if (filters.length === 0 && first.redirections.length === 0) return plan;
   const keepsWindow = filters.length === 0 && connectStreams(first.redirections).stdout === 'default';
+  // The shell opens the output files before it runs the programs.
+  const writes = stages.flatMap(({ redirections }) =>
+    listWriteCommands(context, connectStreams(redirections)),
+  );
   return {
     ...plan,
+    commands: [...writes, ...plan.commands],
     // Each stage of a pipeline runs in its own shell, so it cannot change this one.
     ...(filters.length === 0 ? {} : { effect: 'none', place: context.at }),
     opening: keepsWindow ? plan.opening : [],
     outcome: (results, world) => {
       const opening = keepsWindow ? [] : plan.opening;
-      const { files = plan.place.files, ...result } = plan.outcome(results, world);
+      const { files = plan.place.files, ...result } = plan.outcome(results.slice(writes.length), world);
       return runFilters({ ...context, world, at: { ...context.at, files } }, stages, { ...result, opening });
     },
   };

@@ -24,7 +24,7 @@ export interface ShellState {
   readonly isUnattended?: boolean;
 }
 
-/** A text file created by redirection, or a folder created by `md`. */
+/** A file created by redirection or `copy`, a folder created by `md`, or a connection created by `net use`. */
 export interface UserFile {
   /** Identifies the volume and the folder on it. */
   readonly folder: string;
@@ -32,7 +32,9 @@ export interface UserFile {
   readonly lines: readonly string[];
   readonly writtenAt: number;
   /** A folder's `name` is its path on the volume. A deleted file keeps its entry, to replace older copies. */
-  readonly kind?: 'folder' | 'deleted';
+  readonly kind?: 'folder' | 'connection' | 'deleted';
+  /** Set for a working copy of the cluster database. */
+  readonly isHive?: true;
 }
 
 /** A running program that reads lines from the keyboard, such as `diskpart` or `telnet`. */

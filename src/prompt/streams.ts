@@ -1,5 +1,6 @@
+import type { Command } from '#domain';
 import type { Redirection } from './command-line.ts';
-import { checkWritable, writeUserFile } from './files/file-access.ts';
+import { checkWritable, toTextWriteCommands, writeUserFile } from './files/file-access.ts';
 import type { ProgramContext, PromptOutputItem, ShellState } from './prompt-types.ts';
 import { renderOutput } from './render.ts';
 
@@ -35,6 +36,10 @@ export function findOpenError(context: ProgramContext, streams: Streams): Prompt
   return filesOf(streams).flatMap(({ target }) => checkWritable(context, target) ?? [])[0] ?? null;
 }
 
+/** Returns the engine commands for output files that belong to the simulation state. */
+export const listWriteCommands = (context: ProgramContext, streams: Streams): readonly Command[] =>
+  filesOf(streams).flatMap(({ target }) => toTextWriteCommands(context, target));
+
 /** A stage's output after redirection. */
 interface RoutedOutput {
   /** The output that was not redirected, which a pipe would receive. */
@@ -54,7 +59,7 @@ export function routeOutput(
   let { at } = context;
   for (const file of filesOf(streams)) {
     const lines = renderOutput(sentTo(file), context.reader);
-    at = { ...at, files: writeUserFile({ ...context, at }, file.target, lines, file.mode === 'append') };
+    at = { ...at, files: writeUserFile({ ...context, at }, file.target, { lines }, file.mode === 'append') };
   }
   return { stdout: sentTo('default'), window: sentTo('window'), files: at.files };
 }

@@ -35,7 +35,8 @@ const isNoticed = (complaint: Complaint) => (_world: World, evs: ExchangeVirtual
 const symptoms: Readonly<Record<Complaint, (world: World, evs: ExchangeVirtualServer) => boolean>> = {
   noMailbox: (world, evs) => countAffectedEvsUsers(world, evs.id) > 0,
   mailGone: (_world, evs) => countEmptyMailboxes(evs) > 0,
-  passwordPrompt: areUsersPromptedForPassword,
+  passwordPrompt: (world, evs) =>
+    areUsersPromptedForPassword(world, evs) || evs.complaints?.includes('repeatedLogon') === true,
   noNewMail: (world, evs) =>
     mailServiceState(world, evs.id) === 'up' &&
     (isMailAwaitingDirectoryLookup(evs) ||

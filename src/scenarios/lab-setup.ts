@@ -207,12 +207,12 @@ export function switchPortFor(nodes: readonly string[], node: string, network: s
 }
 
 /** Returns both ends of the cable between a computer's HBA and the hub. */
-export function getNodeHubCableEnds(nodes: readonly string[], node: string): readonly [string, string] {
+function getNodeHubCableEnds(nodes: readonly string[], node: string): readonly [string, string] {
   return [`${node}/hba1`, `${hubName}/${nodes.indexOf(node) + 2}`];
 }
 
 /** Returns both ends of a computer's iSCSI cable. */
-export function getNodeIscsiCableEnds(nodes: readonly string[], node: string): readonly [string, string] {
+function getNodeIscsiCableEnds(nodes: readonly string[], node: string): readonly [string, string] {
   return [`${node}/iscsi1`, switchPortFor(nodes, node, ISCSI_NETWORK_NAME)];
 }
 
@@ -357,7 +357,7 @@ function lanCables(plan: LabInventory): readonly CableSetup[] {
   ];
 }
 
-function storageCables(plan: LabInventory): readonly CableSetup[] {
+export function storageCables(plan: LabInventory): readonly CableSetup[] {
   const { storage } = plan;
   const nodes = withStorage(plan);
   if (storage === 'loop')

@@ -66,6 +66,19 @@ async function editInSystemManager(driver: UiDriver): Promise<void> {
   await manager.getByText('connect to the back-end server without SSL').filter({ visible: true }).waitFor();
   await driver.press(manager.getByRole('tab', { name: 'General' }));
   await addHostHeader(driver, manager);
+  // Collapse the virtual server, so that only the front-end server's folders are listed.
+  await driver.selectRow(tree, 'EVS1');
+  await driver.page.keyboard.press('ArrowLeft');
+  await driver.selectRow(tree, 'WEB2');
+  await driver.page.keyboard.press('ArrowLeft');
+  for (const folder of ['Protocols', 'HTTP']) {
+    await driver.selectRow(tree, folder);
+    await driver.page.keyboard.press('ArrowRight');
+  }
+  await driver.command(manager, tree, 'Exchange Virtual Server', ['Properties']);
+  await driver.press(manager.getByRole('checkbox', { name: 'Enable Forms Based Authentication' }));
+  await expectCleanScreen(driver, 'front-end logon');
+  await driver.press(button(manager, 'OK'));
 }
 
 async function repairNetwork(driver: UiDriver): Promise<void> {
@@ -150,6 +163,7 @@ it('repairs host headers, switch flooding and the ARP entry in the consoles (F2-
   expect(log.slice(session.log().length).map(({ command }) => command)).toMatchObject([
     { type: 'setIisHostHeaders', hostHeaders: [OWA_NAME] },
     { type: 'setProtocolProperties', hostHeaders: [OWA_NAME], formsAuthentication: true },
+    { type: 'setProtocolProperties', server: 'WEB1', formsAuthentication: true },
     { type: 'plugNlbHosts', into: 'vlan' },
     { type: 'changeRouterArp', action: 'addStaticArp' },
     { type: 'setNlbMode', mode: 'unicast' },

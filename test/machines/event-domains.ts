@@ -27,6 +27,7 @@ const clusterService: FactTable<ClusterServiceFacts> = {
   leavesQuorum: booleans,
   secondCluster: booleans,
   quorumUnusable: booleans,
+  databaseUnusable: booleans,
   coreUnusable: booleans,
   groupsGone: booleans,
 };

@@ -167,6 +167,8 @@ const generators: { readonly [T in CommandType]: CommandGenerator } = {
       switches: pickFrom(['', '', '', '/fixquorum', '/resetquorumlog', '/noquorumlogging'], pick),
     })),
   cleanUpNode: (world) => each(nodeNames(world), (node) => ({ type: 'cleanUpNode', node })),
+  replaceClusterDatabase: (world) =>
+    each(nodeNames(world), (node) => ({ type: 'replaceClusterDatabase', node, contents: 'intact' })),
   renameCluster: (_world, pick) => [{ type: 'renameCluster', name: `CLUS${pick % 3}` }],
   setQuorum: (world) => each(resourceNames(world), (resource) => ({ type: 'setQuorum', resource })),
   setNetworkPriority: (world, pick) => {

@@ -24,6 +24,7 @@ const nodes = [
   'addNode',
   'startClusterService',
   'cleanUpNode',
+  'replaceClusterDatabase',
 ] as const;
 const groups = [
   'moveGroup',

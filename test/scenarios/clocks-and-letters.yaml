@@ -75,3 +75,12 @@ cases:
       - run: { line: "mountvol E: /d", on: A }
       - expect: { store: { evs: EVS1 }, mounted: false }
       - expect: { resource: "Disk (EVS1)", state: Online }
+
+  - id: F-31-w32tm-synchronizes-the-computer-that-it-names
+    cites: [F-31]
+    given: { nodes: [A, { name: B, state: serviceStopped }] }
+    steps:
+      - run: { line: "time 03:33", on: B }
+      - run: { line: 'time /t | find "03:33"', on: B }
+      - run: { line: "w32tm /resync /computer:B", on: A }
+      - refused: { step: { run: { line: 'time /t | find "03:33"', on: B } } }

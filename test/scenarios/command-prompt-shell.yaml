@@ -32,3 +32,15 @@ cases:
     steps:
       - run: { line: 'dir q:\mscs\quolog.log', on: A }
       - refused: { step: { run: { line: 'dir q:\mscs\quolog.log', on: B } }, code: 1 }
+
+  - id: a-mapped-drive-leads-to-its-share-until-it-is-deleted
+    given: { nodes: [A, B] }
+    steps:
+      - run: { line: 'net use w: \\B\c$ && net use | find "W:"', on: A }
+      - run: { line: 'w: && md Notes && cd Notes && echo text> a.txt && cd | find "W:\Notes" && c:', on: A }
+      - run: { line: 'type C:\Notes\a.txt', on: B }
+      - refused: { step: { run: { line: 'dir w:\', on: B } } }
+      - refused: { step: { run: { line: 'net use w: \\DC\Archive', on: A } }, code: 85 }
+      - refused: { step: { run: { line: 'net use q: \\DC\Archive', on: A } }, code: 85 }
+      - run: { line: 'net use * \\DC\Archive && dir z:\ & net use z: /delete && net use w: /delete', on: A }
+      - refused: { step: { run: { line: 'dir w:\', on: A } } }

@@ -311,3 +311,25 @@ cases:
       - refused: { step: { takeOut: { device: NEW, slot: 1 } }, code: slot.empty }
       - takeOut: NEW
       - refused: { step: { takeOut: A }, code: device.notFromShelf }
+
+  - id: V-55-a-node-loses-and-regains-its-scsi-controller
+    cites: [V-55]
+    given: { nodes: [A, B], storage: scsi, evs: [{ name: EVS1, owner: B, users: 100 }] }
+    steps:
+      - expect: { disk: "Disk Q:" }
+      - fault: { kind: hba, node: B }
+      - within: { time: 10m, expect: { group: EVS1, owner: A, state: Online } }
+      - expect: { event: 11, on: B }
+      - heal: { kind: hba, node: B }
+      - within: { time: 1m, expect: { disk: "Disk Q:", seenBy: [A, B] } }
+
+  - id: V-55-a-node-loses-and-regains-its-loop-connection
+    cites: [V-55]
+    given: { nodes: [A, B], storage: loop, evs: [{ name: EVS1, owner: B, users: 100 }] }
+    steps:
+      - expect: { disk: "Disk Q:" }
+      - fault: { kind: hba, node: B }
+      - within: { time: 10m, expect: { group: EVS1, owner: A, state: Online } }
+      - expect: { event: 11, on: B }
+      - heal: { kind: hba, node: B }
+      - within: { time: 1m, expect: { disk: "Disk Q:", seenBy: [A, B] } }

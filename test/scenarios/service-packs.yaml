@@ -37,6 +37,7 @@ cases:
     given: { nodes: [A, B], servicePack: 1, evs: [{ name: EVS1, owner: A }] }
     steps:
       - expect: { servicePack: { node: A }, is: 1 }
+      - expect: { servicePack: { evs: EVS1 } }
       - expect: { servicePack: { evs: EVS1 }, is: 1 }
       - &sp1Rejected
         refused: { step: { setup: { node: B, do: servicePack, number: 1 } }, code: exchangeUpdate.installed }

@@ -144,3 +144,15 @@ cases:
       - at: 3h
       - *allHaveMail
       - expect: { lostUserMinutes: { evs: EVS1 }, atLeast: 2400, atMost: 2800 }
+
+  - id: N-36-a-hung-cluster-service-monitors-nothing-until-it-recovers
+    cites: [N-34, N-36, E-42]
+    given: { nodes: [A, B], evs: [{ name: EVS1, owner: A, users: 100 }] }
+    steps:
+      - run: cluster /prop HangRecoveryAction=0
+      - fault: { kind: serviceHang, node: A }
+      - fault: { kind: hangs, resource: IS (EVS1) }
+      - always: { for: 30m, expect: { group: EVS1, owner: A, state: Online } }
+      - expect: { usersWithMail: { evs: EVS1 }, atMost: 0 }
+      - heal: { kind: serviceHang, node: A }
+      - within: { time: 10m, expect: { usersWithMail: { evs: EVS1 }, atLeast: 100 } }

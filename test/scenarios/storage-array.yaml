@@ -129,3 +129,15 @@ cases:
       - heal: { kind: hba, node: A }
       - heal: { kind: hba, node: B }
       - within: { time: 20m, expect: { usersWithMail: { evs: EVS1 }, atLeast: 100 } }
+
+  - id: H-21-extend-adds-only-the-specified-size
+    cites: [H-21]
+    given: { nodes: [A, B], evs: [{ name: EVS1, owner: A, users: 100, storeSize: 2GB, free: 5GB }] }
+    steps:
+      - array: { do: grow, disk: Disk (EVS1), by: 15GB }
+      - run: { line: 'echo select volume E> C:\grow.txt & echo extend size=10240 >> C:\grow.txt', on: A }
+      - &extendBy10 { run: { line: 'diskpart /s C:\grow.txt', on: A } }
+      - expect: { volume: { resource: Disk (EVS1) }, free: { atLeast: 14GB, atMost: 16GB } }
+      - refused: { step: *extendBy10 }
+      - disks: { do: extend, node: A, disk: 2 }
+      - expect: { volume: { resource: Disk (EVS1) }, free: { atLeast: 19GB, atMost: 21GB } }

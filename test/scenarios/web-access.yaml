@@ -281,3 +281,37 @@ cases:
       - never: { for: 5m, expect: { nlbHost: H3, state: Converged } }
       - nlb: { do: setPortRules, host: H3, portRules: *webRule }
       - within: { time: 1m, expect: { nlbHost: H3, state: Converged } }
+
+  - id: J-33-a-forms-logon-needs-affinity
+    cites: [J-33]
+    given:
+      nodes: [A, B]
+      clients: { owa: 1 }
+      evs: [{ name: EVS1, owner: A, users: 100 }]
+      nlb: { hosts: [H1, H2], portRules: [{ port: 443, protocol: tcp, affinity: none }] }
+    steps:
+      - never: { for: 5m, expect: { complaint: passwordPrompt } }
+      - &formsOnH1
+        systemManager: { do: setProtocolProperties, server: H1, protocol: http, formsAuthentication: true }
+      - &formsOnH2
+        systemManager: { do: setProtocolProperties, server: H2, protocol: http, formsAuthentication: true }
+      - within: { time: 5m, expect: { complaint: passwordPrompt } }
+      # One host receives every connection.
+      - run: { line: nlb stop, on: H2 }
+      - within: { time: 1m, expect: { complaint: passwordPrompt, is: false } }
+
+  - id: J-33-single-affinity-keeps-a-forms-logon
+    cites: [J-33, J-37]
+    given:
+      nodes: [A, B]
+      clients: { owa: 1 }
+      evs: [{ name: EVS1, owner: A, users: 100 }]
+      nlb: { hosts: [H1, H2], portRules: [{ port: 443, protocol: tcp, affinity: single }] }
+    steps:
+      - *formsOnH1
+      - *formsOnH2
+      - never: { for: 10m, expect: { complaint: passwordPrompt } }
+      - expect: { usersWithMail: { evs: EVS1 }, atLeast: 100 }
+      - refused:
+          step: { systemManager: { do: setProtocolProperties, server: H1, protocol: http, requireSsl: true } }
+          code: protocol.frontEndSetting

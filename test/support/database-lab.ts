@@ -1,7 +1,8 @@
 import { advanceWorldTo, type Command, type CommandResult, executeCommand, type World } from '#domain';
 import { findEvsByName, rows } from '#domain/selectors';
 import { ms } from '#kernel';
-import { buildLabFromDefinition, type LabDefinition } from '#scenarios';
+import type { LabDefinition } from '#scenarios';
+import { buildGivenWorld } from './given-world.ts';
 
 export const mailboxStore = {
   node: 'A',
@@ -19,9 +20,7 @@ export function buildDatabaseWorld(evs: Partial<GivenEvs> = {}): World {
     servicePack: 1 as const,
     evs: [{ name: 'EVS1', owner: 'A', logDrive: '10GB', ...evs }],
   };
-  const lab = buildLabFromDefinition({ given, steps: [], deeds: {}, checks: [] });
-  if (!lab.ok) throw new Error(lab.error);
-  return lab.value.stage.world();
+  return buildGivenWorld(given);
 }
 
 /** Runs commands against a world and lets time pass. */

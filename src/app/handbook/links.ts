@@ -102,6 +102,7 @@ const eventsByPage: { readonly [Page in PageId]?: readonly WindowsEventSourceAnd
     'ClusSvc 1061',
     'ClusSvc 1062',
     'ClusSvc 1063',
+    'ClusSvc 1057',
     'ClusSvc 1070',
   ],
   restart: ['ClusSvc 1069', 'Service Control Manager 7031'],

@@ -45,7 +45,7 @@ export type DiskBarContent =
   | {
       readonly kind: 'unknown';
       /** Why the disk is unreadable. Absent if another node has reserved it. */
-      readonly cause?: 'failed' | 'checking';
+      readonly cause?: 'failed' | 'checking' | 'offline';
     };
 
 /** A disk in the graphical view. */
@@ -139,8 +139,16 @@ function rowOf(world: World, node: ComputerNode, disk: Disk): DiskRow {
   if (disk.broken) return { ...row, status: 'unreadable', bar: { kind: 'unknown', cause: 'failed' } };
   if (findVolumeCheck(world, disk.id)?.node === node.id)
     return { ...row, status: 'online', bar: { kind: 'unknown', cause: 'checking' } };
-  if (!canModifyDisk(world, node.id, disk.id))
-    return { ...row, status: 'unreadable', bar: { kind: 'unknown' } };
+  if (!canModifyDisk(world, node.id, disk.id)) {
+    // An offline cluster disk is inaccessible on all nodes.
+    const isReserved =
+      listNodesWithDiskMounted(world, disk.id).length > 0 || findVolumeCheck(world, disk.id) !== undefined;
+    return {
+      ...row,
+      status: 'unreadable',
+      bar: { kind: 'unknown', ...(isReserved ? {} : { cause: 'offline' }) },
+    };
+  }
   const formatting = formattingBar(world, node, disk);
   if (formatting !== null) return { ...row, status: 'online', bar: formatting };
   if (!disk.initialised) return { ...row, status: 'notInitialised', bar: { kind: 'unallocated' } };

@@ -1,6 +1,13 @@
 import type { ReactNode } from 'react';
-import { findEvsByName, findStorageGroupByName, findStoreByName, isRecoveryGroup } from '#domain/selectors';
+import {
+  findEvsByName,
+  findFrontEnd,
+  findStorageGroupByName,
+  findStoreByName,
+  isRecoveryGroup,
+} from '#domain/selectors';
 import { AddToRecoveryDialog } from './add-to-recovery-dialog.tsx';
+import { FrontEndSheet } from './front-end-sheet.tsx';
 import type { ManagerDialogProps } from './manager-dialog-props.ts';
 import { MergeWizard } from './merge-wizard.tsx';
 import { MoveMailboxWizard } from './move-wizard.tsx';
@@ -21,6 +28,8 @@ export function ManagerDialog(props: ManagerDialogProps): ReactNode {
   const common = { world, node, commands, onClose };
   const role = transferableRoles.find((one) => one === kind);
   if (role !== undefined) return <TransferRoleSheet {...common} kind={role} place={place} />;
+  const frontEnd = findFrontEnd(world, place.server);
+  if (frontEnd !== undefined) return <FrontEndSheet {...common} frontEnd={frontEnd} />;
   const evs = findEvsByName(world, place.server);
   if (evs === undefined) return null;
   const group = findStorageGroupByName(evs, place.storageGroup) ?? null;

@@ -73,11 +73,13 @@ export function buildOrganizationTree(
   };
   const servers = listExchangeVirtualServers(world);
   const serversNode = (adminGroup: string, groupServers: readonly ExchangeVirtualServer[]): TreeNode =>
-    node(
-      'servers',
-      { adminGroup },
-      groupServers.map((evs) => serverNode(world, evs, node, texts)),
-    );
+    node('servers', { adminGroup }, [
+      ...groupServers.map((evs) => serverNode(world, evs, node, texts)),
+      // Front-end servers belong to the first administrative group [SIM].
+      ...(['', world.directory.administrativeGroups[0]].includes(adminGroup)
+        ? frontEndNodes(world, node)
+        : []),
+    ]);
   const groups = world.directory.administrativeGroups.map((adminGroup) =>
     node('adminGroup', { adminGroup }, [
       serversNode(
@@ -114,6 +116,15 @@ function routingGroupNodes(world: World, node: MakeNode): readonly TreeNode[] {
       node('connectors', { routingGroup }, connector),
       node('members', { routingGroup }, members),
     ]);
+  });
+}
+
+/** Builds the front-end servers, which have an HTTP virtual server and no mailboxes (J-36). */
+function frontEndNodes({ frontEnds = [] }: World, node: MakeNode): readonly TreeNode[] {
+  return frontEnds.map((server) => {
+    const http = { server, protocol: 'http' } as const;
+    const folder = node('protocolFolder', http, [node('protocol', http)]);
+    return node('server', { server }, [node('protocols', { server }, [folder])]);
   });
 }
 

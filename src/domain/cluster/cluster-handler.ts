@@ -5,9 +5,9 @@ import type { Tx } from '../core/tx.ts';
 import { listOperationalMemberIds } from './connectivity.ts';
 import { failOverOrphanedGroup, orphanedGroups } from './groups/failover.ts';
 import { startGroupsOnNodeUp } from './membership/cluster-service-actions.ts';
-import { canAccessQuorum } from './membership/quorum-actions.ts';
+import { settleMissedHeartbeats } from './membership/missed-heartbeats.ts';
+import { noticesQuorumLoss } from './membership/quorum-actions.ts';
 import { quorumKind } from './membership/quorum-kind.ts';
-import { isRunningAsClusterMember } from './states.ts';
 
 /**
  * Terminates the Cluster service on the quorum owner (Q-20), or on every member of a majority node set that
@@ -20,17 +20,12 @@ function loseQuorum(tx: Tx, owner: NodeId): void {
     tx.ask(clusterServiceChartId(node), { type: 'TERMINATE' });
 }
 
-/** Handles a membership change or a check of the quorum reservation. */
+/** Handles a membership change, missed heartbeats or a check of the quorum reservation. */
 export function handleClusterEvent(tx: Tx, event: QueuedEvent): void {
   const node = event.node as NodeId;
   if (event.type === 'NODE_UP') startGroupsOnNodeUp(tx, node);
   else if (event.type === 'NODE_LEFT')
     for (const group of orphanedGroups(tx.world)) failOverOrphanedGroup(tx, group);
-  else if (
-    event.type === 'RESERVATION' &&
-    isRunningAsClusterMember(tx.world, node) &&
-    !canAccessQuorum(tx.world, node)
-  ) {
-    loseQuorum(tx, node);
-  }
+  else if (event.type === 'HEARTBEATS_MISSED') settleMissedHeartbeats(tx);
+  else if (event.type === 'RESERVATION' && noticesQuorumLoss(tx.world, node)) loseQuorum(tx, node);
 }

@@ -50,7 +50,9 @@ export function restoreComputerSnapshot(
 ): void {
   const {
     startMode: _mode,
+    forcedNodes: _forced,
     lacksConfiguration: _lacks,
+    clusterDatabase,
     systemDisk: _disk,
     clockOffsetMs: _clock,
     storedServicePassword: _stored,
@@ -70,6 +72,7 @@ export function restoreComputerSnapshot(
     ...(isStale ? { storedServicePassword: servicePassword } : {}),
     staleConfiguration: !current.clusterMember && (node.clusterMember || node.staleConfiguration),
     ...(current.clusterMember && !sameNode ? { lacksConfiguration: true } : {}),
+    ...(current.clusterMember && sameNode && clusterDatabase !== undefined ? { clusterDatabase } : {}),
     ...(current.clockOffsetMs === undefined ? {} : { clockOffsetMs: current.clockOffsetMs }),
     ...(current.backups === undefined ? {} : { backups: current.backups }),
   });

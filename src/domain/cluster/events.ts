@@ -38,6 +38,8 @@ export interface ClusterEvents {
   'service.rightsMissing': { node: string; account: string; rights: string };
   /** The watchdog terminated an unresponsive Cluster service (N-34, N-36). */
   'service.hung': { node: string };
+  /** The Cluster service could not open CLUSDB: V-22 (1057). */
+  'service.databaseUnusable': { node: string; missing: boolean };
   'service.stopped': { node: string; orderly: boolean };
   'service.accountBlocked': { node: string; account: string; state: string };
   'service.passwordSet': { node: string };
@@ -61,6 +63,12 @@ export interface ClusterEvents {
   'regroup.stage': { stage: string };
   'quorum.challenged': { challenger: string; defender: string };
   'quorum.defended': { owner: string; challenger: string };
+  /** The recorded owner is arbitrating for the quorum disk again, for example after a restart. */
+  'quorum.reclaiming': { node: string };
+  /** The node cannot form a majority node set cluster, because it reaches too few votes. */
+  'quorum.noMajority': { node: string; votes: number; needed: number; total: number };
+  /** The challenger cannot form a cluster, because another node has a quorum resource that is not a disk. */
+  'quorum.inUse': { owner: string; challenger: string };
   'quorum.acquired': { owner: string };
   /** The owner lost its reservation on the quorum disk: V-12 (1038). */
   'quorum.lost': { node: string };

@@ -9,7 +9,8 @@ import {
   quorumOwner,
 } from './connectivity.ts';
 import { listClusterNodes } from './members.ts';
-import { canAccessQuorum } from './membership/quorum-actions.ts';
+import { settleMissedHeartbeats } from './membership/missed-heartbeats.ts';
+import { noticesQuorumLoss } from './membership/quorum-actions.ts';
 import { quorumKind } from './membership/quorum-kind.ts';
 import { isFixQuorumMode } from './resources/core-resources.ts';
 import { canCurrentlyFailHealthCheck, predictHealthFailure } from './resources/health.ts';
@@ -51,8 +52,7 @@ function settleMembership(tx: Tx): void {
  */
 function settleQuorum(tx: Tx): void {
   const owner = quorumOwner(tx.world);
-  if (owner === null || !isRunningAsClusterMember(tx.world, owner) || canAccessQuorum(tx.world, owner))
-    return;
+  if (owner === null || !noticesQuorumLoss(tx.world, owner)) return;
   if (isFixQuorumMode(tx.world) || (quorumKind(tx.world) === 'mns' && hasUnreachableMembers(tx.world)))
     return;
   const waiting = tx.world.queue.some(
@@ -124,6 +124,7 @@ export function settleCluster(tx: Tx): void {
   if (tx.changed('nic') || tx.ran('clusterService', 'membership')) syncNetworksWithAdapters(tx);
   settleVolumeChecks(tx);
   if (affectsConnectivity(tx)) {
+    settleMissedHeartbeats(tx);
     settleInterfaces(tx);
     settleMembership(tx);
   }

@@ -39,6 +39,10 @@ export function isRunningAsClusterMember(world: World, node: NodeId): boolean {
   return path === 'up' || path === 'paused' || path === 'hung' || path === 'stopping';
 }
 
+/** Whether the node's Cluster service has stopped responding. Its network driver still sends heartbeats (N-34). */
+export const isClusterServiceHung = (world: World, node: NodeId): boolean =>
+  chartStatePath(world, clusterServiceChartId(node)) === 'hung';
+
 export function resourceIdFromChartId(chart: string): ResourceId {
   return chart.slice('resource:'.length) as ResourceId;
 }

@@ -36,6 +36,7 @@ import { removeRegistryCheckpoint } from './commands/remove-registry-checkpoint.
 import { renameCluster } from './commands/rename-cluster.ts';
 import { renameGroup } from './commands/rename-group.ts';
 import { renameResource } from './commands/rename-resource.ts';
+import { replaceClusterDatabase } from './commands/replace-cluster-database.ts';
 import { replaceDiskResource } from './commands/replace-disk-resource.ts';
 import { finishRestoreNode, restoreNode } from './commands/restore-node.ts';
 import { finishRestoreSystemState, restoreSystemState } from './commands/restore-system-state.ts';
@@ -72,6 +73,7 @@ const backupCommands = {
   recreateRecoveryFloppy,
   restoreNode,
   restoreSystemState,
+  replaceClusterDatabase,
 };
 
 const clusterAndNodeCommands = {

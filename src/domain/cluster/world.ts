@@ -22,10 +22,21 @@ export interface Cluster {
   readonly startMode: StartMode;
   /** The voting nodes in `forceQuorum` mode (Q-38). */
   readonly forcedNodes: readonly NodeId[];
+  /** The heartbeats that members are missing (W-5). Absent until one is missed. */
+  readonly missedHeartbeats?: readonly MissedHeartbeat[];
   /** Resource type overrides by type name. Absent if there are none. */
   readonly resourceTypes?: Readonly<Record<string, ResourceTypeOverrides>>;
   /** The properties that have no field of their own, by object key. Absent until one is set. */
   readonly storedProperties?: Readonly<Record<string, readonly StoredProperty[]>>;
+}
+
+/** Member `on` receives no heartbeats from member `from` over a network. */
+export interface MissedHeartbeat {
+  readonly on: NodeId;
+  readonly from: NodeId;
+  readonly network: NetworkId;
+  /** The time at which `on` will log the loss, or null if it has done so. */
+  readonly logsAt: SimTime | null;
 }
 
 /** A common or private property that can be set only with cluster.exe (C-9). */

@@ -4,6 +4,7 @@ import { simVersion } from './engine.ts';
 import { migrateDatabases } from './version-12/databases.ts';
 import { migrateNlb } from './version-12/nlb.ts';
 import { migrateScoring } from './version-12/scoring.ts';
+import { migrateForcedQuorum } from './version-13/forced-quorum.ts';
 
 /** A world saved under older rules, as plain JSON. Only the migrations in this file interpret its fields. */
 export type OldWorld = Readonly<Record<string, unknown>>;
@@ -68,7 +69,7 @@ function migrateToVersion12(old: OldWorld): OldWorld {
 
 /** Version 13 has the handover (ADR 0026). A migrated run has no `handover`, so no weakness counts against it. */
 function migrateToVersion13(old: OldWorld): OldWorld {
-  return old;
+  return { ...migrateForcedQuorum(old as unknown as World) };
 }
 
 /** The rules version and migrations of this build. */

@@ -129,5 +129,5 @@ export interface ExchangeVirtualServer extends ServerDatabaseFields {
   readonly inServiceSince: SimTime | null;
 }
 
-/** A problem that users report while their server is up (F2-26, F2-38, F2-41, F2-52, F2-58). */
-export type Complaint = 'disconnects' | 'serverNotFound' | 'noWebSite' | 'slow';
+/** A problem that users report while their server is up (F2-26, F2-38, F2-41, F2-52, F2-58, J-33). */
+export type Complaint = 'disconnects' | 'serverNotFound' | 'noWebSite' | 'repeatedLogon' | 'slow';

@@ -1,5 +1,5 @@
 import type { DomainEventDataByType, DomainEventType } from '../core/event-types.ts';
-import { failureStatus } from './failure-status.ts';
+import { databaseStatus, failureStatus } from './failure-status.ts';
 import type { LogStatus } from './log-context.ts';
 
 /**
@@ -122,6 +122,9 @@ const catalog = {
   ],
   'node.joinDenied': [{ ...JOIN, ...err, ...onNode, text: 'node.joinDenied', status: 5 }],
   'node.cannotReachMembers': [{ ...JOIN, ...err, ...onNode, text: 'node.cannotReachMembers', status: 1722 }],
+  'service.databaseUnusable': [
+    { component: 'DM', ...err, ...onNode, text: 'service.databaseUnusable', status: databaseStatus },
+  ],
   'node.cleanedUp': [{ ...INIT, ...warn, ...onNode, text: 'node.cleanedUp' }],
   // Membership
   'node.joined': [
@@ -207,6 +210,9 @@ const catalog = {
     { ...DLL, ...info, loggedOn: 'owner', text: 'quorum.defended.owner' },
     { ...DLL, ...err, loggedOn: 'challenger', text: 'quorum.defended.challenger', status: 170 },
   ],
+  'quorum.reclaiming': [{ ...DLL, ...info, ...onNode, text: 'quorum.reclaiming' }],
+  'quorum.noMajority': [{ ...DLL, ...err, ...onNode, text: 'quorum.noMajority', status: 5086 }],
+  'quorum.inUse': [{ ...DLL, ...err, loggedOn: 'challenger', text: 'quorum.inUse', status: 170 }],
   'quorum.acquired': [{ ...DLL, ...info, loggedOn: 'owner', text: 'quorum.acquired' }],
   'quorum.lost': [{ ...DLL, ...err, ...onNode, text: 'quorum.lost', status: 21 }],
   'quorum.changed': [{ ...FM, ...info, ...onMembers, text: 'quorum.changed' }],

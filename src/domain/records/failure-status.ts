@@ -55,3 +55,6 @@ export const statusByFailureReason: Readonly<Record<string, number>> = {
 
 /** Returns the Win32 status for the `reason` of a `resource.failed` event. */
 export const failureStatus = (reason: string): number => statusByFailureReason[reason] ?? RESOURCE_FAILED;
+
+/** The Win32 status for a cluster database that is missing (2) or corrupt (1009). */
+export const databaseStatus = ({ missing }: { readonly missing: boolean }): number => (missing ? 2 : 1009);

@@ -1,6 +1,6 @@
 import { savesDatabases } from '../exchange/databases/backup-history.ts';
 import type { StoreBackupType } from '../exchange/databases/world.ts';
-import { failureStatus } from './failure-status.ts';
+import { databaseStatus, failureStatus } from './failure-status.ts';
 import { ACCESS_DENIED, type LogData } from './log-context.ts';
 import { nameAndSoftwareEvents } from './name-and-software-events.ts';
 import type { routineEventDefinitions } from './routine-events.ts';
@@ -138,6 +138,10 @@ const catalog = {
   'service.accountBlocked': [
     { eventId: 7038, ...controlManager, ...error, ...onNode, status: blockedStatus }, // O-26; the ID is [GK]
     { eventId: 7000, ...controlManager, ...error, ...onNode, status: 1069 }, // V-50
+  ],
+  'service.databaseUnusable': [
+    { eventId: 1057, ...cluster, ...error, ...onNode, status: databaseStatus }, // V-22
+    { eventId: 7031, ...controlManager, ...error, ...onNode, status: 1067 }, // V-51
   ],
   'policy.applied': [{ eventId: 1704, source: 'SceCli', log: 'Application', ...information, ...onNode }], // [GK]
   'quorum.lost': [{ eventId: 1038, ...cluster, ...error, ...onNode, status: 21 }], // V-12

@@ -9,7 +9,7 @@ export type WindowsEventLevel = 'information' | 'warning' | 'error' | 'successAu
 
 /**
  * The event data field that identifies which computer logs an entry. `members` is a list of computers.
- * `port` selects the owner of a network adapter's port, and `storagePort` the owner of a Fibre Channel port.
+ * `port` selects the owner of a network adapter's port, and `storagePort` the owner of a storage port.
  * `cluster` and `nlb` are not fields: they select every cluster node and every NLB host.
  */
 export type EventLogNodeSelector =

@@ -63,12 +63,12 @@ function wasRunningInitially(world: World, node: ComputerNode, device: string): 
   return isWindowsResponsive(world, node.id);
 }
 
-/** The names of a computer's network connections and Fibre Channel adapters, keyed by port ID. */
+/** The names of a computer's network connections and storage adapters, keyed by port ID. */
 type AdapterNames = Readonly<Record<'port' | 'storagePort', ReadonlyMap<string, string>>>;
 
 function listAdapterNames(world: World, node: ComputerNode): AdapterNames {
   const storagePorts = rows(world, 'port').filter(
-    ({ device, portKind }) => device === node.device && portKind === 'fc',
+    ({ device, portKind }) => device === node.device && (portKind === 'fc' || portKind === 'scsi'),
   );
   return {
     port: new Map(nicsOf(world, node).map((nic) => [nic.port, nic.name])),

@@ -1,3 +1,4 @@
+import { repeatsFormsLogon } from '../balancing/forms-authentication.ts';
 import { isSwitchFlooded } from '../balancing/lan.ts';
 import { rows } from '../core/tables.ts';
 import type { Tx } from '../core/tx.ts';
@@ -13,6 +14,7 @@ const symptoms: Readonly<Record<Complaint, (world: World, evs: ExchangeVirtualSe
   disconnects: (world, evs) => countDisconnectedUsers(world, evs) > 0,
   serverNotFound: (world, evs) => countMisdirectedUsers(world, evs) > 0,
   noWebSite: (world, evs) => (world.clients?.owa ?? 0) > 0 && !answersToOwaName(world, evs),
+  repeatedLogon: repeatsFormsLogon,
   slow: (world, evs) => isSwitchFlooded(world) || isMemoryFragmented(world, evs) || isDiskIoSlow(world, evs),
 };
 

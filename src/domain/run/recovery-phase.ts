@@ -25,6 +25,7 @@ const serviceFailures: readonly DomainEvent['type'][] = [
   'node.joinFailed',
   'quorum.fullAtStart',
   'quorum.logUnusable',
+  'service.databaseUnusable',
   'service.accountBlocked',
   'service.logonFailed',
   'service.rightsMissing',

@@ -164,3 +164,10 @@ export function listCurrentRiskReasons(world: World): readonly RiskReason[] {
   };
   return (Object.keys(found) as RiskReason[]).filter((reason) => found[reason]);
 }
+
+/** Names the risks for the event history, which distinguishes a missing NLB host from a missing standby node. */
+export function describeRisks(world: World, reasons: readonly RiskReason[]): string {
+  const lacksNode = listScoredEvss(world).some((evs) => evs.users > 0 && lacksFailoverTarget(world, evs));
+  const servers = [...(lacksNode ? ['node'] : []), ...(lacksSpareFrontEnd(world) ? ['frontEnd'] : [])];
+  return reasons.flatMap((reason) => (reason === 'node' ? servers : reason)).join();
+}

@@ -18,6 +18,7 @@ import type { ExchangeVirtualServer } from '../exchange/world.ts';
 import { type Attribution, attributeFailure, attributeOngoingOutage } from './attribution.ts';
 import type { DowntimeEntry, Ledger, OngoingOutage } from './ledger.ts';
 import { listCurrentRiskReasons } from './risk.ts';
+import { announceRisk, scheduleRedundancyConfirmation } from './risk-events.ts';
 
 export const emptyLedger: Ledger = {
   entries: [],
@@ -197,9 +198,8 @@ function settleRisk(tx: Tx): void {
   const ended = ledger.riskSince === null ? 0 : world.now - ledger.riskSince;
   const riskSince = counts ? world.now : null;
   tx.setLedger({ ...ledger, riskMs: ledger.riskMs + ended, riskSince, riskReasons: reasons });
-  if (isNew && counts && ledger.riskSince === null)
-    tx.emit('risk.began', 'risk', { reasons: reasons.join() }, 'warning');
-  if (isNew && reasons.length === 0) tx.emit('risk.ended', 'risk', { minutes: Math.round(ended / 60_000) });
+  if (isNew && counts && ledger.riskSince === null) announceRisk(tx, reasons);
+  if (isNew && reasons.length === 0) scheduleRedundancyConfirmation(tx, ended);
 }
 
 /**

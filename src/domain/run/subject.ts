@@ -12,6 +12,7 @@ import { settleInjectedFaults } from './faults/injected-faults.ts';
 import { settleHandover } from './handover/track-weaknesses.ts';
 import { incidentCommands } from './incident/incident-commands.ts';
 import { settleCauses } from './incident/incident-state.ts';
+import { confirmRedundancy } from './risk-events.ts';
 import { handleDeadline, markFaultTakenEffect, settleGoal, triggerPlannedFault } from './settle-goal.ts';
 import { settleLedger } from './settle-ledger.ts';
 
@@ -42,6 +43,7 @@ export const runSubject = {
   handlers: {
     faults: (tx, event) => assertDefined(onFault[event.type])(tx, event),
     goal: (tx, event) => assertDefined(onGoal[event.type])(tx, event),
+    risk: confirmRedundancy,
   },
   settle: [settleComplaints, settleConduct, settleLedger, settleInjectedFaults, settleHandover, settleGoal],
 } satisfies Subject;

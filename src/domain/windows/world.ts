@@ -36,6 +36,8 @@ export interface ComputerNode {
   readonly serviceAutomatic: boolean;
   /** The switch with which the Cluster service was started. It is cleared when the service stops. */
   readonly startMode: StartMode;
+  /** The nodes that were listed after `/forcequorum` (Q-38). They are cleared with `startMode`. */
+  readonly forcedNodes?: readonly NodeId[] | undefined;
   /** Whether the node's stored Cluster service password no longer matches Active Directory (F-25). */
   readonly servicePasswordStale: boolean;
   /** The outdated password that the node stores, if it is known. The directory can be set to it again. */
@@ -76,6 +78,10 @@ export interface ComputerNode {
   readonly webHung?: boolean;
   /** True if the cluster lists this node as a member but the node has no cluster configuration (A-15, N-28). */
   readonly lacksConfiguration?: boolean;
+  /** Set if CLUSDB, the node's copy of the cluster database, cannot be opened (V-22, A-11). */
+  readonly clusterDatabase?: 'damaged' | 'missing' | undefined;
+  /** Set if this front-end server uses forms-based authentication (J-33). */
+  readonly formsAuthentication?: true | undefined;
   /** The computer's backup sets, if any, oldest first. */
   readonly backups?: readonly BackupSet[];
   /** The iSCSI initiator configuration. Absent until a target portal is added (T-18). */

@@ -9,7 +9,7 @@ const modes = {
   ms: { noEffect: ['v', 's='], notSimulated: ['t='] },
   r: { effective: ['l=', 'd='], noEffect: ['i', 's='], notSimulated: ['a', 'u=', '8'] },
   p: { effective: ['t=', 's=', 'createstm'], noEffect: ['i', 'g', 'f='], notSimulated: ['8'] },
-  d: { effective: ['t=', 's='], noEffect: ['i', 'f='], notSimulated: ['b=', 'p', '8'] },
+  d: { effective: ['t=', 's=', 'p'], noEffect: ['i', 'f='], notSimulated: ['b=', '8'] },
   g: { effective: ['t=', 's='], noEffect: ['i', 'f='], notSimulated: ['8'] },
   k: { effective: ['t=', 's=', 'e', 'i'], noEffect: ['p='], notSimulated: ['8'] },
   cc: { effective: ['t'], noEffect: ['k'], notSimulated: ['f='] },

@@ -65,14 +65,14 @@ export const toToolCommand = (
 const reports = {
   repair: (errors) =>
     jetSuccess(databaseLine('eseutil.repaired', { errors }), databaseLine('eseutil.afterRepair')),
-  defragment: (errors, world, job) =>
-    errors > 0
-      ? jetFailure('ReadVerifyFailure', databaseLine('eseutil.notDefragmented'))
-      : jetSuccess(
-          databaseLine('eseutil.defragmented', {
-            sizeMb: findToolDatabase(world, job.payload)?.image.file.sizeMb ?? 0,
-          }),
-        ),
+  defragment(errors, world, { payload }) {
+    if (errors > 0) return jetFailure('ReadVerifyFailure', databaseLine('eseutil.notDefragmented'));
+    const { sizeMb = 0, unusedMb = 0 } = findToolDatabase(world, payload)?.image.file ?? {};
+    const result = { sizeMb: sizeMb - unusedMb, path: payload.tempPath ?? '' };
+    return jetSuccess(
+      databaseLine(payload.keepsOriginal ? 'eseutil.originalKept' : 'eseutil.defragmented', result),
+    );
+  },
   integrity: (errors) =>
     errors > 0
       ? jetFailure('DatabaseCorrupted', databaseLine('eseutil.corrupt', { errors }))
@@ -109,7 +109,8 @@ const runTool =
     const lacksStream = image.file.streamMb === null;
     if (tool === 'checksum' && lacksStream && !switches.has('i'))
       return jetRejection({ reason: 'database.streamMissing', params: { store: image.store, path: stream } });
-    const typedTemp = switches.get('t');
+    const keepOriginal = tool === 'defragment' && switches.has('p');
+    const typedTemp = switches.get('t') || (keepOriginal ? 'tempdfrg.edb' : '');
     const temp = typedTemp ? { tempPath: resolveWindowsPath(call.at, typedTemp) } : {};
     if (temp.tempPath !== undefined && findExchangeFile(call, temp.tempPath) !== undefined)
       return jetFailure('FileAccessDenied', databaseLine('eseutil.temporaryExists', { path: temp.tempPath }));
@@ -119,6 +120,7 @@ const runTool =
         ? { type: 'runDatabaseTool', node: call.at.node, ...copy, tool }
         : toToolCommand(call.at.node, { evs, placed }, tool)),
       ...temp,
+      ...(keepOriginal ? { keepOriginal } : {}),
       ...(switches.has('createstm') ? { createStream: true } : {}),
     };
     const heading = [

@@ -41,7 +41,11 @@ function checkStore(
     const output = [summary, databaseLine(advice)];
     if (logPath === undefined) return { output, exitCode: 0 };
     const lines = renderOutput([heading, ...output], call.reader);
-    return { output, exitCode: 0, files: writeUserFile({ ...call, world: after }, logPath, lines, false) };
+    return {
+      output,
+      exitCode: 0,
+      files: writeUserFile({ ...call, world: after }, logPath, { lines }, false),
+    };
   };
   const command = toToolCommand(at.node, { evs, placed }, fixes ? 'fixTables' : 'checkTables');
   const heading = databaseLine('isinteg.testing', {

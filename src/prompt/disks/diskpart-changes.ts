@@ -19,11 +19,14 @@ export interface ChangeRequest {
 /** Converts a command's arguments to a change, or to an error message. */
 export type ChangeParser = (request: ChangeRequest) => DiskChange | SystemMessageName;
 
-/** Parses `extend`, which uses all of the unallocated space behind the volume (H-21). */
+/** Parses `extend [size=n]`, which by default uses all of the unallocated space behind the volume (H-21). */
 export const parseExtend: ChangeParser = ({ node, disk, args }) => {
-  if (args.length > 0) return 'diskpart.extendArguments';
+  const [name, value = '', ...more] = args;
+  const hasSize = name === 'size' && /^[1-9]\d{0,8}$/.test(value) && more.length === 0;
+  if (name !== undefined && !hasSize) return 'diskpart.extendArguments';
   if (!disk.isShared) return 'diskpart.localNotExtendable';
-  return { command: { type: 'extendVolume', node, disk: disk.number }, success: 'diskpart.extended' };
+  const command = { type: 'extendVolume', node, disk: disk.number } as const;
+  return { command: hasSize ? { ...command, byMb: Number(value) } : command, success: 'diskpart.extended' };
 };
 
 const parseLetter = ([name, value = '', ...more]: readonly string[]): string | undefined =>

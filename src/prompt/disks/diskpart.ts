@@ -218,7 +218,8 @@ function runCommand(context: ProgramContext, selected: number | undefined, line:
   const matches = Object.entries(commands).filter(([each]) => each.split(' ').every(isTyped));
   const [name = '', command] = matches.find(([each]) => each === words[0]) ?? matches[0] ?? [];
   const args = words.slice(name.split(' ').length);
-  const candidates = command === undefined ? words.slice(0, 1) : name === 'rem' ? [] : args;
+  const unchecked = name === 'extend' ? args.filter((arg) => arg !== 'size') : args;
+  const candidates = command === undefined ? words.slice(0, 1) : name === 'rem' ? [] : unchecked;
   const word = unsimulatedDiskpartWords.find((each) =>
     candidates.some((typed) => typed === each || (typed.length >= 3 && each.startsWith(typed))),
   );

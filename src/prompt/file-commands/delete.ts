@@ -1,6 +1,7 @@
 import type { Command } from '#domain';
 import { askToProceed } from '../confirmation.ts';
 import { databaseLine } from '../databases/messages.ts';
+import { toClusterDatabaseCommands } from '../files/cluster-database.ts';
 import { deleteUserFile, fileErrorLine, openFolder } from '../files/file-access.ts';
 import { asksForHelp } from '../programs/switches.ts';
 import type { Program, ProgramCall, ProgramResponse } from '../prompt-types.ts';
@@ -8,13 +9,14 @@ import { outputResponse } from '../responses.ts';
 import { badSyntax, failure, fileResponse, parseFileArguments } from './file-response.ts';
 import { type FileSelection, selectFiles } from './file-selection.ts';
 
-function toCommands({ folder, logs, dataFiles }: FileSelection): readonly Command[] {
+function toCommands({ folder, logs, dataFiles, plainFiles }: FileSelection): readonly Command[] {
   const node = folder.node.name;
   return [
     ...logs.map(
       ({ fields }): Command => ({ type: 'deleteLogFiles', node, ...fields, folder: folder.localPath }),
     ),
     ...dataFiles.map((file): Command => ({ type: 'deleteDataFile', node, ...file, singleFile: true })),
+    ...plainFiles.flatMap(({ name }) => toClusterDatabaseCommands(folder, name, 'missing')),
   ];
 }
 
@@ -30,7 +32,7 @@ function deleteFiles(call: ProgramCall, paths: readonly string[]): ProgramRespon
     const selection = selectFiles(call, typed);
     if (typeof selection === 'string') return failure(fileErrorLine(selection));
     selections.push(selection);
-    for (const { name } of selection.textFiles)
+    for (const { name } of selection.plainFiles)
       at = { ...at, files: deleteUserFile({ ...call, at }, selection.folder, name) };
   }
   const commands = withoutDuplicates(selections.flatMap(toCommands));

@@ -1,6 +1,7 @@
 import type { Range } from '#domain';
 import { mergeRanges } from '#domain/selectors';
 import { databaseLine } from '../databases/messages.ts';
+import { databaseInUseLine, isClusterDatabase, isLockedClusterDatabase } from '../files/cluster-database.ts';
 import { type FileError, type Folder, findFiles, isUserFile, openFolder } from '../files/file-access.ts';
 import { parentOf, resolveWindowsPath } from '../files/paths.ts';
 import type { SimulatedFile } from '../files/simulated-file.ts';
@@ -33,7 +34,8 @@ export interface FileSelection {
   readonly names: readonly string[];
   readonly logs: readonly SelectedLogs[];
   readonly dataFiles: readonly SelectedDataFile[];
-  readonly textFiles: readonly SimulatedFile[];
+  /** Text files and copies of the cluster database, which the shell itself writes. */
+  readonly plainFiles: readonly SimulatedFile[];
   /** The files that the Information Store or a tool has open. */
   readonly locked: readonly string[];
   /** The files that the operation does not support, such as programs. */
@@ -66,11 +68,14 @@ export function selectFiles(
   const files = findFiles(context, pattern);
   if (typeof files === 'string') return files;
   if (typeof folder === 'string') return folder;
-  const isLocked = ({ origin }: SimulatedFile) =>
-    origin !== undefined && 'isLocked' in origin && origin.isLocked;
-  const isSupported = ({ origin, lines, name }: SimulatedFile) =>
+  const isLocked = ({ origin, name }: SimulatedFile) =>
     origin === undefined
-      ? lines !== undefined && (isCopy || isUserFile(context, folder, name))
+      ? isLockedClusterDatabase(context.world, folder, name)
+      : 'isLocked' in origin && origin.isLocked;
+  const isSupported = ({ origin, lines, isHive, name }: SimulatedFile) =>
+    origin === undefined
+      ? (lines !== undefined || isHive === true) &&
+        (isCopy || isUserFile(context, folder, name) || isClusterDatabase(folder, name))
       : origin.kind !== 'restoreEnvironment';
   const usable = files.filter((file) => isSupported(file) && !isLocked(file));
   return {
@@ -80,22 +85,22 @@ export function selectFiles(
     dataFiles: usable.flatMap(({ origin }) =>
       origin?.kind === 'data' ? [{ server: origin.evs.name, path: origin.file.path }] : [],
     ),
-    textFiles: usable.filter(({ origin }) => origin === undefined),
+    plainFiles: usable.filter(({ origin }) => origin === undefined),
     locked: files.filter(isLocked).map(({ name }) => name),
     skipped: files.filter((file) => !isSupported(file)).map(({ name }) => name),
   };
 }
 
 /** Explains which files of a selection are left out. */
-export function describeOmissions({ locked, skipped }: FileSelection): readonly PromptOutputItem[] {
+export function describeOmissions({ folder, locked, skipped }: FileSelection): readonly PromptOutputItem[] {
   const names = `${skipped.slice(0, 5).join(', ')}${skipped.length > 5 ? ', ...' : ''}`;
   return [
-    ...locked.map(
-      (path): PromptOutputItem =>
-        /\.(log|chk)$/i.test(path)
-          ? databaseLine('eseutil.logInUse', { path })
-          : { kind: 'reason', reason: 'file.inUse', params: { path } },
-    ),
+    ...locked.map((path): PromptOutputItem => {
+      if (isClusterDatabase(folder, path)) return databaseInUseLine(folder);
+      return /\.(log|chk)$/i.test(path)
+        ? databaseLine('eseutil.logInUse', { path })
+        : { kind: 'reason', reason: 'file.inUse', params: { path } };
+    }),
     ...(skipped.length === 0 ? [] : [databaseLine('file.skipped', { names })]),
   ];
 }

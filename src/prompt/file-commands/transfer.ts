@@ -2,6 +2,7 @@ import type { Command } from '#domain';
 import { baseNameOf, sameName } from '#domain/selectors';
 import { askToProceed } from '../confirmation.ts';
 import { databaseLine } from '../databases/messages.ts';
+import { isClusterDatabase, toClusterDatabaseCommands } from '../files/cluster-database.ts';
 import {
   checkWritable,
   deleteUserFile,
@@ -58,7 +59,7 @@ function toCommands(
   verb: Verb,
   overwrite: boolean,
 ): readonly Command[] {
-  const { folder, logs, dataFiles } = selection;
+  const { folder, logs, dataFiles, plainFiles } = selection;
   const node = (isOnArchiveShare(folder) ? target.folder : folder).node.name;
   const destination = target.folder.localPath;
   const common = { node, ...(verb === 'copy' ? { copy: true } : {}) };
@@ -72,6 +73,14 @@ function toCommands(
       const options = { singleFile: true, ...(overwrite ? { overwrite } : {}) };
       return { type: 'moveDataFile', ...common, ...file, destination: path, ...options };
     }),
+    ...plainFiles.flatMap(({ name, isHive }) => [
+      ...(verb === 'copy' ? [] : toClusterDatabaseCommands(folder, name, 'missing')),
+      ...toClusterDatabaseCommands(
+        target.folder,
+        applyMask(name, target.mask),
+        isHive ? 'intact' : 'damaged',
+      ),
+    ]),
   ];
 }
 
@@ -113,21 +122,22 @@ function findProblem(selection: FileSelection, target: Destination): PromptOutpu
   return isBetweenServers && logs.length + dataFiles.length > 0 ? databaseLine('file.betweenServers') : null;
 }
 
-/** Writes the text files to their destination. Returns the user's files afterward, or the first error. */
-function transferTextFiles(
+/** Writes the plain files to their destination. Returns the user's files afterward, or the first error. */
+function transferPlainFiles(
   call: ProgramCall,
-  { folder, textFiles }: FileSelection,
+  { folder, plainFiles }: FileSelection,
   target: Destination,
   verb: Verb,
 ): { readonly files: ShellState['files'] } | PromptOutputItem {
   let context = call;
   const withFiles = (files: ShellState['files']) => ({ ...context, at: { ...context.at, files } });
-  for (const { name, lines = [] } of textFiles) {
+  for (const file of plainFiles) {
+    const { name } = file;
     const path = `${target.folder.path}\\${applyMask(name, target.mask)}`;
     if (verb !== 'copy') context = withFiles(deleteUserFile(context, folder, name));
     const problem = checkWritable(context, path);
     if (problem !== null) return problem;
-    context = withFiles(writeUserFile(context, path, lines, false));
+    context = withFiles(writeUserFile(context, path, file, false));
   }
   return { files: context.at.files };
 }
@@ -155,12 +165,17 @@ function transfer(
     verb === 'ren' ? { folder: selection.folder, mask: typedTarget } : openDestination(call, typedTarget);
   if (typeof target === 'string') return failure(fileErrorLine(target));
   if (/[\\:]/.test(target.mask)) return failure(messageLine('error.e161'));
-  const texts = findProblem(selection, target) ?? transferTextFiles(call, selection, target, verb);
+  const texts = findProblem(selection, target) ?? transferPlainFiles(call, selection, target, verb);
   if ('kind' in texts) return failure(texts);
+  const hives = selection.plainFiles.filter(({ name }) =>
+    isClusterDatabase(target.folder, applyMask(name, target.mask)),
+  );
   const replaced = listTakenNames(
-    selection.dataFiles.map(({ path }) => baseNameOf(path)),
+    [...selection.dataFiles.map(({ path }) => baseNameOf(path)), ...hives.map(({ name }) => name)],
     target,
   );
+  const [taken] = verb === 'ren' && hives.length > 0 ? replaced : [];
+  if (taken !== undefined) return failure(databaseLine('file.exists', { path: taken }));
   if (replaced.length > 0 && !overwrite && verb !== 'ren' && call.at.isUnattended !== true) {
     const question = databaseLine('file.overwrite', { names: replaced.join(', '), path: target.folder.path });
     return askToProceed(call, [question], (answer) => transfer(answer, verb, [source, typedTarget], true));
@@ -175,7 +190,7 @@ function transfer(
 
 const allowedSwitches = { move: ['y'], copy: ['y', 'v', 'b', 'z'], ren: [] } as const;
 
-/** Creates `move`, `copy` or `ren`, which handle logs, databases and text files (D-60, D-62, D-67). */
+/** Creates `move`, `copy` or `ren`, which handle logs, databases, CLUSDB and text files (A-11, D-60, D-62, D-67). */
 export const createTransferProgram =
   (verb: Verb): Program =>
   (call) => {

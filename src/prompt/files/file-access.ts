@@ -1,4 +1,4 @@
-import type { ComputerNode, Disk } from '#domain';
+import type { Command, ComputerNode, Disk } from '#domain';
 import {
   baseNameOf,
   clockOffset,
@@ -15,9 +15,17 @@ import { findRespondingController, findServer } from '../programs/remote-server.
 import type { ProgramContext, PromptOutputItem, ShellState, UserFile } from '../prompt-types.ts';
 import { messageLine } from '../responses.ts';
 import type { PromptMessageKey } from '../text-keys.ts';
+import {
+  databaseInUseLine,
+  hiveFile,
+  isClusterDatabase,
+  isLockedClusterDatabase,
+  toClusterDatabaseCommands,
+} from './cluster-database.ts';
+import { expandMappedDrive } from './connections.ts';
 import { findUsbDisk } from './drives.ts';
 import { listExchangeFolders } from './exchange-files.ts';
-import { createWildcardTest, parentOf, resolveWindowsPath } from './paths.ts';
+import { createWildcardTest, driveOf, parentOf, resolveTypedPath, resolveWindowsPath } from './paths.ts';
 import { listMountedDisks, listShares } from './shares.ts';
 import { type FolderContents, type SimulatedFile, textFile } from './simulated-file.ts';
 import { listSharedFolders, listSystemFolders } from './volume-contents.ts';
@@ -54,8 +62,17 @@ export interface Folder {
 
 /** Opens a local folder or a folder on a share. A shared disk is accessible only where it is mounted (L-41). */
 export function openFolder(context: ProgramContext, typed: string): Folder | FileError {
+  const shown = resolveTypedPath(context.at, typed);
+  const path = expandMappedDrive(context.at, shown);
+  const folder = openPath(context, path);
+  if (typeof folder === 'string' || path === shown) return folder;
+  // A folder on a mapped drive keeps its drive letter.
+  const below = folder.path.slice(path.length - shown.length + 2);
+  return { ...folder, path: `${driveOf(shown)}${below}` };
+}
+
+function openPath(context: ProgramContext, path: string): Folder | FileError {
   const { world, at } = context;
-  const path = resolveWindowsPath(at, typed);
   const [root, server, shareName = ''] = /^\\\\([^\\]*)\\?([^\\]*)/.exec(path) ?? [''];
   const controller = server === undefined ? undefined : findRespondingController(context, server);
   const isArchive = controller?.device === world.directory.controller;
@@ -105,7 +122,9 @@ function openLocalFolder(context: ProgramContext, node: ComputerNode, path: stri
       ...inside.flatMap((entry) => (entry.path.length === path.length ? (entry.listFiles?.() ?? []) : [])),
       ...(at.files ?? [])
         .filter((file) => file.folder === key && file.kind === undefined)
-        .map(({ name, lines, writtenAt }) => textFile(name, lines, writtenAt)),
+        .map(({ name, lines, writtenAt, isHive }) =>
+          isHive ? hiveFile(name, writtenAt) : textFile(name, lines, writtenAt),
+        ),
     ],
   };
 }
@@ -189,34 +208,46 @@ export function deleteUserFile(context: ProgramContext, folder: Folder, name: st
   return context.at.files?.map((file) => (file === deleted ? { ...file, kind: 'deleted', lines: [] } : file));
 }
 
-/** Returns the error that prevents writing a file, or null. Files of the simulation are read-only. */
+/**
+ * Returns the error that prevents writing a file, or null. Files of the simulation are read-only,
+ * except for CLUSDB.
+ */
 export function checkWritable(context: ProgramContext, typed: string): PromptOutputItem | null {
   const found = locateUserFile(context, typed);
   if (typeof found === 'string') return fileErrorLine(found);
   const { folder, name } = found;
   if (/[*?:/]/.test(name)) return messageLine('error.e161');
+  if (isClusterDatabase(folder, name))
+    return isLockedClusterDatabase(context.world, folder, name) ? databaseInUseLine(folder) : null;
   if (!isUserFile(context, folder, name) && findFiles(context, typed) !== 'noFile')
     return fileErrorLine('denied');
   const isFull = folder.disk !== undefined && freeDiskSpaceMb(context.world, folder.disk) === 0;
   return isFull ? fileErrorLine('diskFull') : null;
 }
 
+/** Returns the engine commands that writing text to a path requires. Text is not a valid CLUSDB (A-11). */
+export function toTextWriteCommands(context: ProgramContext, typed: string): readonly Command[] {
+  const found = locateUserFile(context, typed);
+  return typeof found === 'string' ? [] : toClusterDatabaseCommands(found.folder, found.name, 'damaged');
+}
+
 /** Returns the user's files after a write. Nothing is written if the folder has become unavailable. */
 export function writeUserFile(
   context: ProgramContext,
   typed: string,
-  lines: readonly string[],
+  { lines = [], isHive }: Pick<SimulatedFile, 'lines' | 'isHive'>,
   appends: boolean,
 ): ShellState['files'] {
   const { world, at } = context;
   const found = locateUserFile(context, typed);
-  if (typeof found === 'string') return at.files;
+  if (typeof found === 'string' || isClusterDatabase(found.folder, found.name)) return at.files;
   const { folder, name, key, existing } = found;
   const file: UserFile = {
     folder: key,
     name: existing?.name ?? name,
     lines: appends ? [...(existing?.lines ?? []), ...lines] : lines,
     writtenAt: world.now + clockOffset(folder.node),
+    ...(isHive ? { isHive } : {}),
   };
   return [...(at.files ?? []).filter((other) => other !== existing), file];
 }

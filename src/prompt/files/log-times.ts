@@ -39,24 +39,47 @@ function listSamples(world: World, evs: ExchangeVirtualServer, group: StorageGro
   return known.some(([generation]) => generation === current) ? known : [...known, [current, updatedAt]];
 }
 
-/** Returns a function that estimates when a log was last written. Later logs always have later times. */
+/** Converts between simulated time and a clock that stops while a storage group's mailboxes are unavailable. */
+function createUptimeClock({ ledger, now }: World, evs: ExchangeVirtualServer, group: StorageGroup) {
+  const mailboxes = group.stores.reduce((sum, store) => sum + store.mailboxes, 0);
+  const open = ledger.open[evs.id];
+  const outages = [
+    ...ledger.entries.filter((entry) => entry.evs === evs.id),
+    ...(open === undefined ? [] : [{ ...open, to: now }]),
+  ].filter(({ users }) => mailboxes > 0 && users >= mailboxes);
+  return {
+    toUptime: (at: number): number =>
+      outages.reduce((uptime, { from, to }) => uptime - Math.max(0, Math.min(at, to) - from), at),
+    fromUptime: (uptime: number): number =>
+      outages.reduce((at, { from, to }) => (at > from ? at + to - from : at), uptime),
+  };
+}
+
+/**
+ * Returns a function that estimates when a log was last written. Later logs always have later
+ * times, and none is written during an outage.
+ */
 export function createLogClock(
   world: World,
   evs: ExchangeVirtualServer,
   group: StorageGroup,
 ): (generation: number) => number {
+  const { toUptime, fromUptime } = createUptimeClock(world, evs, group);
   const newestFirst: Sample[] = [];
   for (const [generation, at] of listSamples(world, evs, group).toSorted(
     (a, b) => b[0] - a[0] || b[1] - a[1],
   )) {
     const [next, nextAt] = newestFirst.at(-1) ?? [generation + 1, Number.POSITIVE_INFINITY];
     if (generation < next)
-      newestFirst.push([generation, Math.min(at, nextAt - (next - generation) * SHORTEST_LOG_INTERVAL_MS)]);
+      newestFirst.push([
+        generation,
+        Math.min(toUptime(at), nextAt - (next - generation) * SHORTEST_LOG_INTERVAL_MS),
+      ]);
   }
   return (generation) => {
     const index = newestFirst.findLastIndex(([sampled]) => sampled >= generation);
-    const [next, nextAt] = newestFirst[index] ?? [generation, world.now];
+    const [next, nextAt] = newestFirst[index] ?? [generation, toUptime(world.now)];
     const [previous, previousAt] = newestFirst[index + 1] ?? [next - 1, nextAt - USUAL_LOG_INTERVAL_MS];
-    return nextAt - Math.round(((next - generation) * (nextAt - previousAt)) / (next - previous));
+    return fromUptime(nextAt - Math.round(((next - generation) * (nextAt - previousAt)) / (next - previous)));
   };
 }

@@ -1,10 +1,11 @@
 import type { ShellState } from '../prompt-types.ts';
+import { expandMappedDrive } from './connections.ts';
 
 /**
  * Resolves a path against the current directory of its drive. The result starts with a drive letter or with
  * `\\server`, and has no trailing backslash.
  */
-export function resolveWindowsPath(at: ShellState, typed: string): string {
+export function resolveTypedPath(at: ShellState, typed: string): string {
   const isUnc = typed.startsWith('\\\\');
   const parts: string[] = [];
   for (const part of (isUnc ? typed : toAbsolutePath(at, typed)).split('\\')) {
@@ -13,6 +14,10 @@ export function resolveWindowsPath(at: ShellState, typed: string): string {
   }
   return `${isUnc ? '\\\\' : ''}${parts.join('\\')}`;
 }
+
+/** Resolves a path to the location that it stands for. A mapped drive is replaced with its share. */
+export const resolveWindowsPath = (at: ShellState, typed: string): string =>
+  expandMappedDrive(at, resolveTypedPath(at, typed));
 
 function toAbsolutePath(at: ShellState, typed: string): string {
   const [, drive = driveOf(at.cwd), path = ''] = /^([a-z]:)?(.*)$/is.exec(typed) ?? [];

@@ -30,6 +30,8 @@ export interface SimulatedFile {
   readonly writtenAt: number;
   /** The contents. Absent for a binary file. */
   readonly lines?: readonly string[];
+  /** Set for a working copy of the cluster database. */
+  readonly isHive?: true;
   readonly origin?: FileOrigin;
 }
 

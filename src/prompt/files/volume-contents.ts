@@ -11,6 +11,7 @@ import {
 } from '#domain/selectors';
 import { formatAnswerFile } from '../programs/answer-files.ts';
 import type { PipedTextFormatter } from '../prompt-types.ts';
+import { CLUSTER_FOLDER, hiveFile, listClusterDatabaseFiles } from './cluster-database.ts';
 import { parentOf } from './paths.ts';
 import {
   binaryFile,
@@ -30,7 +31,7 @@ export function listSystemFolders(
 ): readonly FolderContents[] {
   return [
     ...['C:\\Program Files', 'C:\\WINDOWS\\system32', 'C:\\WINDOWS\\Temp'].map((path) => ({ path })),
-    { path: 'C:\\WINDOWS\\Cluster', listFiles: () => clusterFiles(world, node, reader) },
+    { path: CLUSTER_FOLDER, listFiles: () => clusterFiles(world, node, reader) },
     ...(node.exchange === null
       ? []
       : [{ path: `${node.exchange.path}\\bin`, listFiles: () => exchangeTools }]),
@@ -49,9 +50,8 @@ function clusterFiles(
 ): readonly SimulatedFile[] {
   const lines = withLocalTimestamps(world, node.name, buildClusterLog(world, node.name).lines);
   const writtenAt = lines.at(-1)?.at ?? world.now + clockOffset(node);
-  const hasDatabase = node.clusterMember ? node.lacksConfiguration !== true : node.staleConfiguration;
   return [
-    ...(hasDatabase ? [binaryFile('CLUSDB', 0.25, writtenAt)] : []),
+    ...listClusterDatabaseFiles(node, writtenAt),
     ...(lines.length === 0 ? [] : [textFile('cluster.log', lines.map(reader.logLine), writtenAt)]),
   ];
 }
@@ -71,7 +71,7 @@ export function listSharedFolders(world: World): readonly FolderContents[] {
 }
 
 const listQuorumFiles = (writtenAt: number): readonly SimulatedFile[] => [
-  binaryFile('chk3E1.tmp', 0.25, writtenAt),
+  hiveFile('chk3E1.tmp', writtenAt),
   binaryFile('quolog.log', 0.0625, writtenAt),
 ];
 

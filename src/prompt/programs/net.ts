@@ -1,16 +1,16 @@
 import type { World } from '#domain';
-import { findNodeByName, listDomainAccounts, sameName, serviceRows } from '#domain/selectors';
+import { findNodeByName, listDomainAccounts, serviceRows } from '#domain/selectors';
 import { listAccountNames, listGlobalGroups } from '../directory/groups.ts';
 import { type WindowsErrorCode, windowsErrorCodes } from '../errors.ts';
 import type { Program, ProgramCall, ProgramResponse } from '../prompt-types.ts';
 import { blankLine, messageLine, outputResponse, rawLine, systemLine } from '../responses.ts';
-import { stripQuotes } from '../tokens.ts';
 import { netGroup } from './net-group.ts';
 import { netLocalGroup } from './net-local-group.ts';
 import { handleNetStart, handleNetStop, netErrorResponse } from './net-service.ts';
 import { netShare } from './net-share.ts';
+import { netUse } from './net-use.ts';
 import { netUser } from './net-user.ts';
-import { listShareNames, netView } from './net-view.ts';
+import { netView } from './net-view.ts';
 import { listServerNames } from './remote-server.ts';
 import { displayNameOf, listServiceNames } from './services.ts';
 import { netTime } from './time.ts';
@@ -23,7 +23,7 @@ const subcommands: Readonly<
   stop: (call, words) => handleNetStop(call, words),
   localgroup: (call, words) => netLocalGroup(call, words),
   group: netGroup,
-  use: (call, words) => netUse(call, words),
+  use: netUse,
   user: netUser,
   share: netShare,
   view: netView,
@@ -70,23 +70,6 @@ function listStartedServices(call: ProgramCall): ProgramResponse {
     blankLine,
     messageLine('net.done'),
   ]);
-}
-
-/** Simulates `net use`. It only checks that the share is reachable and does not store a mapping. */
-function netUse(call: ProgramCall, words: readonly string[]): ProgramResponse {
-  const plain = words.map(stripQuotes);
-  if (plain.length === 0) return outputResponse([messageLine('net.noEntries')]);
-  if (plain.some((word) => /^\/d(elete)?$/i.test(word))) return netErrorResponse(2250);
-  const share = plain.find((word) => word.startsWith('\\\\'));
-  const parsed = /^\\\\([^\\]+)\\([^\\]+)$/.exec(share ?? '');
-  if (parsed === null)
-    return share === undefined ? outputResponse([messageLine('help.net')], 1) : netErrorResponse(67);
-  const [, host = '', name = ''] = parsed;
-  const names = listShareNames(call, host);
-  if (names === undefined) return netErrorResponse(53);
-  return names.some((each) => sameName(each, name))
-    ? outputResponse([messageLine('net.done')])
-    : netErrorResponse(67);
 }
 
 function helpMessage(words: readonly string[]): ProgramResponse {

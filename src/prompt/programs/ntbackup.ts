@@ -1,5 +1,6 @@
 import { databaseLine } from '../databases/messages.ts';
 import { isStoreSelection, runStoreBackup } from '../databases/ntbackup-stores.ts';
+import { expandMappedDrive } from '../files/connections.ts';
 import type { Program, SwitchGroup } from '../prompt-types.ts';
 import { blankLine, commandResponse, messageLine, outputResponse } from '../responses.ts';
 import { stripQuotes } from '../tokens.ts';
@@ -45,7 +46,9 @@ export const ntbackup: Program = (call) => {
   if (verb !== 'backup' || selection !== 'systemstate' || media === undefined)
     return outputResponse([messageLine('help.ntbackup')], 87);
   return commandResponse({
-    commands: [{ type: 'backUpNode', node: at.node, kind: 'systemState', media }],
+    commands: [
+      { type: 'backUpNode', node: at.node, kind: 'systemState', media: expandMappedDrive(at, media) },
+    ],
     getOutput: () => [messageLine('ntbackup.begun', { media })],
   });
 };

@@ -42,6 +42,7 @@ const exitCodeByEvent: Readonly<Partial<Record<DomainEvent['type'], WindowsError
   'service.logonFailed': 1069,
   'service.accountBlocked': 1069,
   'service.hung': 1067,
+  'service.databaseUnusable': 1067,
   'node.couldNotJoinOrForm': 1067,
   'quorum.fullAtStart': 1067,
   'quorum.logUnusable': 1067,

@@ -112,14 +112,18 @@ function monitorControllers(call: ProgramCall, node: ComputerNode): ProgramRespo
   );
 }
 
-/** Simulates `w32tm /resync`, which synchronizes the clock with the domain, and `w32tm /monitor`. */
+/** Simulates `w32tm /resync [/computer:name]`, which synchronizes a clock with the domain, and `w32tm /monitor`. */
 export const w32tm: Program = (call) => {
   const { world, at, words } = call;
-  const node = findNodeByName(world, at.node);
-  const [option = ''] = words.map((word) => stripQuotes(word).toLowerCase());
-  if (node !== undefined && /^[-/]monitor$/.test(option)) return monitorControllers(call, node);
-  if (node === undefined || !/^[-/]resync$/.test(option))
+  const local = findNodeByName(world, at.node);
+  const [option = '', ...others] = words.map((word) => stripQuotes(word).toLowerCase());
+  if (local !== undefined && /^[-/]monitor$/.test(option)) return monitorControllers(call, local);
+  const isValid = others.every((word) => /^[-/](computer:.+|nowait|rediscover|soft)$/.test(word));
+  if (!/^[-/]resync$/.test(option) || !isValid)
     return outputResponse([messageLine('help.w32tm')], option === '/?' ? 0 : 1);
+  const computer = others.flatMap((word) => /^[-/]computer:(?:\\\\)?(.+)$/.exec(word)?.[1] ?? [])[0];
+  const node = findServer(call, computer);
+  if (node === undefined) return outputResponse([messageLine('error.e1722')], 1722);
   return commandResponse({
     commands: [{ type: 'synchronizeClock', node: node.name, source: 'domain' }],
     opening: [messageLine('w32tm.sending')],

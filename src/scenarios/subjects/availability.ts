@@ -102,7 +102,8 @@ export const availabilityExpectations = {
    *
    * - `noMailbox`: Users cannot connect to their mailboxes.
    * - `mailGone`: Mailboxes are empty.
-   * - `passwordPrompt`: Authentication fails, so Outlook prompts for a password (O-9, O-53).
+   * - `passwordPrompt`: Authentication fails, so Outlook prompts for a password (O-9, O-53), or Outlook Web
+   *   Access keeps returning to its logon page (J-33).
    * - `noNewMail`: New mail is not delivered (O-55).
    * - `slow`: Slow disks, switch flooding or fragmented memory delay responses (H-40, J-2, F2-31).
    * - `disconnects`: Outlook loses its connection intermittently (K-47).

@@ -120,7 +120,7 @@ export const exchangeExpectations = {
       const found = 'node' in of ? findNodeByName(world, name)?.exchange : findEvsByName(world, name);
       if (found == null) return `${name} has no Exchange installation`;
       const pack = found.servicePack ?? 0;
-      return pack === is ? null : `${name} has service pack ${pack}`;
+      return is === undefined || pack === is ? null : `${name} has service pack ${pack}`;
     },
   }),
 };

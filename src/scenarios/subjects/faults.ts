@@ -1,6 +1,13 @@
 import { z } from 'zod';
-import { type Command, type FaultKind, type FaultTarget, faultSpecs, type World } from '#domain';
-import { type FirewallTraffic, findResourceByName, firewallTrafficKinds } from '#domain/selectors';
+import {
+  type Command,
+  type FaultKind,
+  type FaultTarget,
+  faultSpecs,
+  type World,
+  type WorldSetup,
+} from '#domain';
+import { type FirewallTraffic, findResourceByName, firewallTrafficKinds, sameName } from '#domain/selectors';
 import { defineStep, type StepContext } from '../definitions.ts';
 import { expectSchema } from '../expectations.ts';
 import {
@@ -17,11 +24,9 @@ import {
   getAdapterPortForNetwork,
   getDevicePowerStripName,
   getNetworkSwitchName,
-  getNodeFibreCableEnds,
-  getNodeHubCableEnds,
-  getNodeIscsiCableEnds,
   type LabInventory,
   STORAGE_ARRAY_NAME,
+  storageCables,
   switchPortFor,
 } from '../lab-setup.ts';
 import { MIRROR_ARRAY_NAME } from '../lab-sites.ts';
@@ -172,9 +177,13 @@ function toEngineFault(
 ): { readonly fault: FaultKind; readonly target: FaultTarget } | null {
   switch (fault.kind) {
     case 'cable':
+      return null;
     case 'hba':
     case 'path':
-      return null;
+      // Unplugging a SCSI cable would leave the bus unterminated for both nodes, so the controller fails instead.
+      return context.plan.storage === 'scsi'
+        ? { fault: 'nic', target: { kind: 'port', port: `${fault.node}/scsi1` } }
+        : null;
     case 'power':
       return createDeviceFailureFault(getDevicePowerStripName(fault.node ?? ''));
     case 'array':
@@ -194,15 +203,16 @@ function toEngineFault(
   }
 }
 
-/** Returns both ends of each cable that the fault disconnects. */
-function affectedCables(fault: ScenarioFault, plan: LabInventory): readonly (readonly [Port, Port])[] {
-  const { nodes } = plan;
+/** Returns the cables that the fault disconnects. */
+function affectedCables(fault: ScenarioFault, plan: LabInventory) {
   const { kind, node = '', network = '' } = fault;
-  if (kind === 'cable') return [[portOf(plan, fault), switchPortFor(nodes, node, network) as Port]];
-  if (plan.storage === 'hub') return [getNodeHubCableEnds(nodes, node) as readonly [Port, Port]];
-  if (plan.storage === 'iscsi') return [getNodeIscsiCableEnds(nodes, node) as readonly [Port, Port]];
-  const paths = getNodeFibreCableEnds(nodes, node) as readonly (readonly [Port, Port])[];
-  return kind === 'path' ? paths.slice(0, 1) : paths;
+  const cables: WorldSetup['cables'] =
+    kind === 'cable'
+      ? [{ cableKind: 'lan', from: portOf(plan, fault), to: switchPortFor(plan.nodes, node, network) }]
+      : storageCables(plan).filter(({ from }) => sameName(from.split('/')[0] ?? '', node));
+  return cables
+    .slice(0, kind === 'path' ? 1 : undefined)
+    .map(({ cableKind, from, to }) => ({ cableKind, from: from as Port, to: to as Port }));
 }
 
 /** Expands a domain controller fault that names no controller into one fault for each. */
@@ -214,7 +224,7 @@ const expandFault = (fault: ScenarioFault, { plan }: StepContext): readonly Scen
 function injectOne(fault: ScenarioFault, context: StepContext): readonly Command[] {
   const engineFault = toEngineFault(fault, context);
   if (engineFault !== null) return [{ type: 'injectFault', ...engineFault }];
-  return affectedCables(fault, context.plan).map(([port]) => ({ type: 'disconnectCable', port }));
+  return affectedCables(fault, context.plan).map(({ from }) => ({ type: 'disconnectCable', port: from }));
 }
 
 function repairOne(fault: ScenarioFault, context: StepContext): readonly Command[] {
@@ -223,15 +233,8 @@ function repairOne(fault: ScenarioFault, context: StepContext): readonly Command
   if (kind === 'hang') return [{ type: 'holdPowerButton', device: node }, start];
   if (kind === 'serviceCrash') return [{ type: 'startClusterService', node }];
   const engineFault = toEngineFault(fault, context);
-  if (engineFault === null) {
-    const cableKind = kind === 'cable' || context.plan.storage === 'iscsi' ? 'lan' : 'fc';
-    return affectedCables(fault, context.plan).map(([from, to]) => ({
-      type: 'connectCable',
-      cableKind,
-      from,
-      to,
-    }));
-  }
+  if (engineFault === null)
+    return affectedCables(fault, context.plan).map((cable) => ({ type: 'connectCable', ...cable }));
   const repair = { type: 'healFault', ...engineFault } as const;
   return kind === 'power' ? [repair, start] : [repair];
 }

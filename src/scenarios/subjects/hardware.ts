@@ -104,13 +104,13 @@ export const hardwareExpectations = {
   disk: defineExpectation({
     schema: nameSchema,
     properties: { seenBy: namesSchema },
-    check(world, name, { seenBy = [] }) {
+    check(world, name, { seenBy }) {
       const disk = findResourceByName(world, name)?.parameters.disk;
       if (disk === undefined) return `disk ${name} does not exist`;
       const visibleTo = rows(world, 'node').flatMap((node) =>
         isDiskVisible(world, node.id, disk) ? [node.name] : [],
       );
-      return haveSameNames(visibleTo, seenBy)
+      return seenBy === undefined || haveSameNames(visibleTo, seenBy)
         ? null
         : `${name} is visible to ${visibleTo.join(', ') || 'no node'}`;
     },

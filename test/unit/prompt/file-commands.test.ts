@@ -1,6 +1,6 @@
 import { describe, expect, it, test } from 'vitest';
 import { countInRanges, getMailCompleteness, listLogFiles } from '#domain/selectors';
-import { hours } from '#kernel';
+import { hours, minutes } from '#kernel';
 import { initialShellState } from '#prompt';
 import { createDatabasePrompt, createSwapPrompt, DATA, mailboxStore } from './database-support.ts';
 import { typeLine } from './support.ts';
@@ -19,6 +19,21 @@ describe('dir', () => {
     expect(names(prompt, 'E00*.log')).toHaveLength(countLogs(prompt));
     expect(names(prompt, '/od E00*.log')).toEqual([...names(prompt, 'E000*.log'), 'E00.log']);
     expect(freeBytes(prompt, '*.edb')).toBe(0);
+  });
+
+  test('dates no log to a time at which the store was down', () => {
+    const prompt = createDatabasePrompt();
+    const minuteOf = (line: string) => /\d\d:\d\d/.exec(line)?.[0];
+    prompt.act({ type: 'offlineGroup', group: 'EVS1' }, minutes(5));
+    const duringOutage = minuteOf(prompt.type('time /t').text);
+    prompt.run.wait(minutes(5));
+    prompt.act({ type: 'onlineGroup', group: 'EVS1' }, minutes(5));
+    const afterOutage = minuteOf(prompt.type('time /t').text);
+    prompt.run.wait(minutes(2));
+    prompt.inject('logDriveFull');
+    const stamps = prompt.type('dir E000*.log').text.split('\n').slice(-2500).map(minuteOf);
+    expect(stamps).toContain(afterOutage);
+    expect(stamps).not.toContain(duringOutage);
   });
 
   test('spreads the logs over the time since tracking began, and keeps their dates when they move', () => {

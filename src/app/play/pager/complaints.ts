@@ -7,7 +7,13 @@ const REPORT_DELAY = minutes(3);
 type ComplaintEvent = Extract<DomainEvent, { readonly type: `users.complain${string}` }>;
 
 /** The text key of a help desk report, under `room:pager.complaint`. */
-export type ComplaintTextKey = 'slow' | 'disconnects' | 'serverNotFound' | 'noWebSite' | 'slowEnded';
+export type ComplaintTextKey =
+  | 'slow'
+  | 'disconnects'
+  | 'serverNotFound'
+  | 'noWebSite'
+  | 'repeatedLogon'
+  | 'slowEnded';
 
 /** A help desk report. `servers` lists all Exchange Virtual Servers whose users reported the same problem. */
 interface ComplaintReport {

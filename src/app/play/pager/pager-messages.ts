@@ -163,7 +163,9 @@ function createCard(
   translate: Translate,
 ): PagerCard | null {
   if (turn === '' || turn === 'silent') {
-    const card = createPagerCard(event, translate, getJobParams(event, world, translate));
+    const card =
+      createPartialMoveCard(event, world, translate) ??
+      createPagerCard(event, translate, getJobParams(event, world, translate));
     if (card === null || event.type !== 'job.finished' || !restartingJobs.includes(event.data.jobKind))
       return card;
     return { ...card, body: translate('room:pager.restarting', { node: event.data.node }) };
@@ -182,6 +184,22 @@ function createCard(
     tone: isRecovery ? 'good' : event.type === 'users.lost' ? 'alarm' : 'info',
     title: translate(`${key}.title`, params),
     body: translate(`${key}.body`, params),
+  };
+}
+
+/** Returns a warning if the event ends a mailbox move that left mailboxes behind. */
+function createPartialMoveCard(
+  event: DomainEvent,
+  { entities }: PagerWorldState,
+  translate: Translate,
+): PagerCard | null {
+  const job = event.type === 'job.finished' ? entities.job[event.data.job as JobId] : undefined;
+  if (job?.jobKind !== 'moveMailboxes' || job.payload.moved >= job.payload.mailboxes) return null;
+  const { moved, mailboxes, server } = job.payload;
+  return {
+    tone: 'warning',
+    title: translate('room:pager.partialMove.title', {}),
+    body: translate('room:pager.partialMove.body', { moved, mailboxes, server }),
   };
 }
 

@@ -61,7 +61,7 @@ export const evictNode: CommandSpec<EvictNode> = {
       : result;
   },
   execute(tx, { node }) {
-    const { id, name, lacksConfiguration } = getNodeByName(tx.world, node);
+    const { id, name, lacksConfiguration, clusterDatabase } = getNodeByName(tx.world, node);
     const lacks = lacksConfiguration === true;
     const last = isSingleNodeCluster(tx.world) && listOperationalMemberIds(tx.world).includes(id);
     tx.patch('node', id, {
@@ -69,6 +69,7 @@ export const evictNode: CommandSpec<EvictNode> = {
       nodeNumber: null,
       paused: false,
       staleConfiguration: !canBeNotified(tx.world, id) && !lacks, // N-28
+      ...(clusterDatabase === undefined ? {} : { clusterDatabase: undefined }),
       ...(lacks ? { lacksConfiguration: false } : {}),
     });
     tx.ask(clusterServiceChartId(id), { type: 'EVICTED' });

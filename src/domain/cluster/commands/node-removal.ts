@@ -38,7 +38,7 @@ export function removeLastNodeAndCluster(tx: Tx, id: NodeId): void {
  * configuration (N-28), because only one cluster is modeled [SIM].
  */
 export function dissolveStoppedCluster(tx: Tx, id: NodeId): void {
-  for (const { lacksConfiguration, ...node } of listClusterNodes(tx.world)) {
+  for (const { lacksConfiguration, clusterDatabase: _database, ...node } of listClusterNodes(tx.world)) {
     tx.put('node', node.id, {
       ...node,
       clusterMember: false,

@@ -72,9 +72,10 @@ export function finishRestoreSystemState(tx: Tx, job: JobOf<'restoreSystemState'
   const { windowsComponents, exchange, goexchange } = node;
   const { goexchange: _saved, ...state } = saved.node;
   const programs = { windowsComponents, exchange, ...(goexchange === undefined ? {} : { goexchange }) };
-  // A backup without the cluster database cannot restore a missing cluster configuration.
+  // A backup without the cluster database cannot restore a missing or damaged one.
   const hasConfiguration = contents.includes('clusterDatabase') || node.lacksConfiguration !== true;
-  const row = { ...state, ...programs, lacksConfiguration: !hasConfiguration };
+  const clusterDatabase = contents.includes('clusterDatabase') ? undefined : node.clusterDatabase;
+  const row = { ...state, ...programs, lacksConfiguration: !hasConfiguration, clusterDatabase };
   restoreComputerSnapshot(tx, node, { ...saved, node: row });
   if (contents.includes('quorumLog')) restoreQuorumLog(tx, node.id);
   tx.emit('backup.restored', node.id, { node: node.name, backupKind: 'systemState' });

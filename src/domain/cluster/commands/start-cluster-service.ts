@@ -5,7 +5,9 @@ import type { CommandSpec } from '../../core/command-spec.ts';
 import { findNodeByName } from '../../core/tables.ts';
 import type { World } from '../../core/world.ts';
 import { checkNodeRunning, getNodeByName } from '../../windows/commands/computer-checks.ts';
+import { canExchangeHeartbeats } from '../connectivity.ts';
 import { quorumKind } from '../membership/quorum-kind.ts';
+import { majorityPartition } from '../membership/quorum-votes.ts';
 import { parseStartSwitches } from '../membership/start-switches.ts';
 import { checkNodeIsMember, checkNodeState } from './cluster-checks.ts';
 
@@ -19,7 +21,14 @@ export interface StartClusterService {
   readonly switches?: string;
 }
 
-function checkSwitches(world: World, text: string): CheckResult {
+/** Whether a partition that the node cannot reach is running the cluster. Only one cluster is modeled [SIM]. */
+function isClusterRunningElsewhere(world: World, node: string): boolean {
+  const { id } = getNodeByName(world, node);
+  const running = majorityPartition(world);
+  return running.length > 0 && !running.some((member) => canExchangeHeartbeats(world, id, member));
+}
+
+function checkSwitches(world: World, node: string, text: string): CheckResult {
   const switches = parseStartSwitches(text);
   if (switches === null) return rejectIf(true, 'switch.unknown', { switches: text });
   const nonMember = switches.forcedNodes.find((name) => findNodeByName(world, name)?.clusterMember !== true);
@@ -27,7 +36,8 @@ function checkSwitches(world: World, text: string): CheckResult {
   return (
     rejectIf(forced && quorumKind(world) !== 'mns', 'switch.majorityNodeSetOnly') ??
     rejectIf(forced && switches.forcedNodes.length === 0, 'switch.nodesMissing') ??
-    rejectIf(nonMember !== undefined, 'node.notMember', { node: nonMember ?? '' })
+    rejectIf(nonMember !== undefined, 'node.notMember', { node: nonMember ?? '' }) ??
+    rejectIf(forced && isClusterRunningElsewhere(world, node), 'switch.majorityRunning', { node })
   );
 }
 
@@ -61,14 +71,13 @@ export const startClusterService: CommandSpec<StartClusterService> = {
           'node.serviceRunning',
           { node },
         ),
-      () => checkSwitches(world, switches ?? ''),
+      () => checkSwitches(world, node, switches ?? ''),
     ]),
   execute(tx, { node, switches }) {
     const { id } = getNodeByName(tx.world, node);
     const { mode, forcedNodes } = parseStartSwitches(switches ?? '') ?? { mode: 'normal', forcedNodes: [] };
-    tx.patch('node', id, { startMode: mode });
-    if (mode === 'forceQuorum')
-      tx.patchCluster({ forcedNodes: forcedNodes.map((name) => getNodeByName(tx.world, name).id) });
+    const forced = forcedNodes.map((name) => getNodeByName(tx.world, name).id);
+    tx.patch('node', id, { startMode: mode, ...(mode === 'forceQuorum' ? { forcedNodes: forced } : {}) });
     tx.ask(clusterServiceChartId(id), { type: 'START' });
   },
 };

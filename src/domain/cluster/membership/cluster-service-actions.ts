@@ -4,18 +4,10 @@ import type { MachineSpec } from '../../core/machine-spec.ts';
 import { rows } from '../../core/tables.ts';
 import type { Tx } from '../../core/tx.ts';
 import type { World } from '../../core/world.ts';
-import { clockOffset, clockSkewErrorParams } from '../../windows/clock.ts';
 import { isWindowsRunning } from '../../windows/computers.ts';
 import { canReachDomainController, isWindowsResponsive } from '../../windows/network.ts';
-import type { ComputerNode, StartMode } from '../../windows/world.ts';
-import {
-  canExchangeHeartbeats,
-  findNicOnNetwork,
-  listAgreedMemberIds,
-  listNodeIdsInSamePartition,
-  listOperationalMemberIds,
-  quorumOwner,
-} from '../connectivity.ts';
+import type { ComputerNode } from '../../windows/world.ts';
+import { listNodeIdsInSamePartition, listOperationalMemberIds, quorumOwner } from '../connectivity.ts';
 import { scheduleFailbackChecks } from '../groups/failback.ts';
 import {
   failOverOrphanedGroup,
@@ -26,28 +18,35 @@ import {
 import { shouldBeOnline, staysOfflineOnClusterStart } from '../groups/persistent-state.ts';
 import { quorumResource } from '../members.ts';
 import { isFixQuorumMode, listClusterIpAndNameResources } from '../resources/core-resources.ts';
-import { logQuorumDiskProblem, logResourceFailure } from '../resources/failure-events.ts';
-import { findOnlineBlocker } from '../resources/health.ts';
 import { listGroupResources } from '../resources/resources.ts';
 import { groupState, isGroupBusy, isRunningAsClusterMember, resourceState } from '../states.ts';
 import { getWatchdogDelayMs } from '../stored-properties.ts';
 import type { Group, Resource } from '../world.ts';
-import { clockSkewPreventsJoin } from './clock-skew.ts';
 import { type ClusterServiceFacts, clusterServiceMachine } from './cluster-service-machine.ts';
+import { applyForceQuorumValue } from './forced-quorum.ts';
 import { isJoinBarred } from './join-barriers.ts';
-import { isWaitingForQuorumCheck } from './quorum-actions.ts';
-import { quorumKind } from './quorum-kind.ts';
+import { beginArbitration } from './quorum-actions.ts';
 import {
   findServiceAccountBlock,
-  isClusterAuthenticationBroken,
   isServicePasswordRejected,
   missingStartupRights,
   recordActAsSystemRight,
-  reportLogonFailure,
 } from './service-logon.ts';
-
-const nodeOf = (chartId: string): NodeId => chartId.slice('clussvc:'.length) as NodeId;
-const nameOf = (world: World, node: NodeId): string => world.entities.node[node]?.name ?? node;
+import {
+  canFindSponsor,
+  cleanUp,
+  clearStartSwitches,
+  coreUnusable,
+  couldNotStart,
+  databaseUnusable,
+  findQuorumProblem,
+  listCoreProblems,
+  logonFailed,
+  nameOf,
+  nodeOf,
+  reportQuorumProblem,
+  tooLate,
+} from './start-failures.ts';
 
 /** The costly facts are getters, because most events evaluate none of the guards that read them. */
 function facts(world: World, chartId: string): ClusterServiceFacts {
@@ -58,14 +57,9 @@ function facts(world: World, chartId: string): ClusterServiceFacts {
     hasConfiguration: hasConfiguration(world, node),
     automatic: node?.serviceAutomatic ?? false,
     get sponsorFound() {
-      return (
-        !isWaitingForQuorumCheck(world) &&
-        listAgreedMemberIds(world).some(
-          (other) =>
-            other !== id && isRunningAsClusterMember(world, other) && canExchangeHeartbeats(world, id, other),
-        )
-      );
+      return canFindSponsor(world, id);
     },
+    databaseUnusable: node?.clusterDatabase !== undefined,
     pausedBefore: node?.paused ?? false,
     staleConfiguration: node?.staleConfiguration ?? false,
     get logsOn() {
@@ -109,100 +103,6 @@ function hasOtherActiveNode(world: World, id: NodeId): boolean {
   return rows(world, 'node').some((other) => other.id !== id && isRunningAsClusterMember(world, other.id));
 }
 
-/**
- * Returns the quorum problem that prevents forming the cluster (Q-47, Q-48, Q-50), unless a startup switch
- * bypasses it (Q-42, Q-43).
- */
-function findQuorumProblem(world: World, mode: StartMode): 'full' | 'corrupt' | 'missing' | null {
-  const log = world.cluster?.quorumLog;
-  if (log === undefined || mode === 'fixQuorum' || quorumKind(world) !== 'disk') return null;
-  if (log.diskFull) return 'full';
-  return log.state === 'good' || mode === 'noQuorumLogging' || mode === 'resetQuorumLog' ? null : log.state;
-}
-
-/** Logs the quorum problem and releases the quorum. */
-function reportQuorumProblem(tx: Tx, chartId: string): void {
-  const node = nodeOf(chartId);
-  const trouble = findQuorumProblem(tx.world, tx.get('node', node).startMode);
-  const data = { node: nameOf(tx.world, node) };
-  if (trouble === 'full') tx.emit('quorum.fullAtStart', node, data, 'error');
-  else tx.emit('quorum.logUnusable', node, { ...data, missing: trouble === 'missing' }, 'error');
-  tx.ask('quorum', { type: 'RELEASE' });
-  clearStartSwitches(tx, node);
-}
-
-/**
- * Whether the node has left an IP Address resource's subnet. The cluster still forms, but the resource fails
- * until it is reconfigured (I-3, I-4).
- */
-function hasLostSubnet(world: World, { resourceType, parameters }: Resource, node: NodeId): boolean {
-  const network = world.entities.network[parameters.network ?? 'net:'];
-  return (
-    resourceType === 'IP Address' &&
-    (network === undefined || findNicOnNetwork(world, node, network) === undefined)
-  );
-}
-
-/** Lists the problems that prevent the cluster IP address and name from coming online on a node (N-25). */
-function listCoreProblems(world: World, node: NodeId): readonly { resource: Resource; problem: string }[] {
-  return listClusterIpAndNameResources(world).flatMap((resource) => {
-    const problem = findOnlineBlocker(world, resource, node, null);
-    return problem === null || hasLostSubnet(world, resource, node) ? [] : [{ resource, problem }];
-  });
-}
-
-/** Aborts forming the cluster because a core resource failed. No group comes online (N-25). */
-function coreUnusable(tx: Tx, chartId: string): void {
-  const node = nodeOf(chartId);
-  for (const { resource, problem } of listCoreProblems(tx.world, node)) {
-    const group = tx.get('group', resource.group).name;
-    const names = { resource: resource.name, group, node: nameOf(tx.world, node) };
-    logResourceFailure(tx, resource, problem, names, null);
-  }
-  tx.ask('quorum', { type: 'RELEASE' });
-  couldNotStart(tx, chartId);
-}
-
-/** Clears the node's stale configuration after a sponsor reports that it was evicted (N-28, N-32a). */
-function cleanUp(tx: Tx, chartId: string): void {
-  const node = nodeOf(chartId);
-  tx.patch('node', node, { staleConfiguration: false });
-  tx.emit('node.cleanedUp', node, { node: nameOf(tx.world, node) }, 'warning');
-}
-
-/** Aborts because another node formed the cluster first. Only one cluster is modeled [SIM] (Q-41, W-26). */
-function tooLate(tx: Tx, chartId: string): void {
-  if (quorumOwner(tx.world) === nodeOf(chartId)) tx.ask('quorum', { type: 'RELEASE' });
-  couldNotStart(tx, chartId);
-}
-
-/** Resets the node's start mode to normal, because startup switches apply to a single start. */
-function clearStartSwitches(tx: Tx, node: NodeId): void {
-  if (tx.get('node', node).startMode !== 'normal') tx.patch('node', node, { startMode: 'normal' });
-}
-
-function logonFailed(tx: Tx, chartId: string): void {
-  reportLogonFailure(tx, tx.get('node', nodeOf(chartId)));
-  clearStartSwitches(tx, nodeOf(chartId));
-}
-
-function couldNotStart(tx: Tx, chartId: string): void {
-  const node = nodeOf(chartId);
-  const others = listOperationalMemberIds(tx.world).length > 0;
-  const data = { node: nameOf(tx.world, node) };
-  const row = tx.get('node', node);
-  // If the sponsor's clock is the wrong one, this node has no skew to report.
-  if (clockSkewPreventsJoin(tx.world, node) && clockOffset(row) !== 0)
-    tx.emit('clock.skewed', node, { ...clockSkewErrorParams(row) }, 'warning'); // F-31
-  const hasSponsor = others && facts(tx.world, chartId).sponsorFound;
-  if (hasSponsor && isClusterAuthenticationBroken(tx.world)) tx.emit('node.joinDenied', node, data, 'error');
-  else if (hasSponsor) tx.emit('node.joinFailed', node, data, 'error');
-  else if (others) tx.emit('node.cannotReachMembers', node, data, 'error');
-  else logQuorumDiskProblem(tx, node);
-  tx.emit('node.couldNotJoinOrForm', node, { node: nameOf(tx.world, node) }, 'error');
-  clearStartSwitches(tx, node);
-}
-
 function setMembers(tx: Tx, members: readonly NodeId[]): void {
   tx.ask('membership', { type: 'SET_MEMBERS', members });
 }
@@ -240,7 +140,7 @@ function mountQuorum(tx: Tx, node: NodeId): void {
 
 function form(tx: Tx, chartId: string): void {
   const node = nodeOf(chartId);
-  const { startMode } = tx.get('node', node);
+  const { startMode, forcedNodes = [] } = tx.get('node', node);
   const log = tx.world.cluster?.quorumLog;
   setMembers(tx, [node]);
   tx.patchCluster({
@@ -248,7 +148,7 @@ function form(tx: Tx, chartId: string): void {
     ...(startMode === 'resetQuorumLog' && log !== undefined
       ? { quorumLog: { ...log, state: 'good' as const } }
       : {}),
-    ...(startMode === 'forceQuorum' ? {} : { forcedNodes: [] }),
+    forcedNodes: startMode === 'forceQuorum' ? forcedNodes : [],
   });
   for (const group of rows(tx.world, 'group'))
     if (staysOfflineOnClusterStart(tx.world, group)) tx.patch('group', group.id, { keptOffline: true });
@@ -359,11 +259,12 @@ export const clusterServiceMachineSpec: MachineSpec = {
   facts,
   delays: { serviceHangMs: (tx) => getWatchdogDelayMs(tx.world) },
   effects: {
-    arbitrate: (tx, chartId) => tx.ask('quorum', { type: 'CHALLENGE', challenger: nodeOf(chartId) }),
+    arbitrate: (tx, chartId) => beginArbitration(tx, nodeOf(chartId)),
     join,
     form,
     couldNotStart,
     logonFailed,
+    databaseUnusable,
     quorumUnusable: reportQuorumProblem,
     tooLate,
     coreUnusable,
@@ -378,7 +279,10 @@ export const clusterServiceMachineSpec: MachineSpec = {
     cleanUp,
   },
   onChange: (tx, chartId, from, to) => {
-    if (to === 'starting') recordActAsSystemRight(tx, nodeOf(chartId));
+    if (to === 'starting') {
+      recordActAsSystemRight(tx, nodeOf(chartId));
+      applyForceQuorumValue(tx, nodeOf(chartId));
+    }
     if (from !== '')
       tx.emit(
         'node.stateChanged',

@@ -9,6 +9,8 @@ export interface ClusterServiceFacts {
   /** An active member responds on a network enabled for internal communication (N-14). */
   readonly sponsorFound: boolean;
   readonly pausedBefore: boolean;
+  /** CLUSDB is damaged or missing, which no start switch bypasses (V-22). */
+  readonly databaseUnusable: boolean;
   /** The node was evicted without being notified and still has its old configuration (N-28, N-32a). */
   readonly staleConfiguration: boolean;
   /**
@@ -83,6 +85,7 @@ export const clusterServiceMachine = setup({
     form() {},
     couldNotStart() {},
     logonFailed() {},
+    databaseUnusable() {},
     quorumUnusable() {},
     coreUnusable() {},
     tooLate() {},
@@ -109,6 +112,7 @@ export const clusterServiceMachine = setup({
     joinBarred: ({ event }) => event.facts.sponsorFound && event.facts.joinBarred,
     leavesQuorum: ({ event }) => event.facts.leavesQuorum,
     secondCluster: ({ event }) => event.facts.secondCluster,
+    databaseUnusable: ({ event }) => event.facts.databaseUnusable,
     quorumUnusable: ({ event }) => event.facts.quorumUnusable,
     coreUnusable: ({ event }) => event.facts.coreUnusable,
     sponsorFound: ({ event }) => event.facts.sponsorFound,
@@ -147,6 +151,7 @@ export const clusterServiceMachine = setup({
     starting: {
       after: {
         serviceStartMs: [
+          { guard: 'databaseUnusable', target: 'waitingForRestart', actions: 'databaseUnusable' },
           { guard: 'hearsOfEviction', target: 'stopped', actions: 'cleanUp' },
           { guard: 'staleConfiguration', target: 'waitingForRestart', actions: 'couldNotStart' },
           { guard: 'joinBarred', target: 'waitingForRestart', actions: 'couldNotStart' },

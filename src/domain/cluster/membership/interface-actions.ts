@@ -2,7 +2,12 @@ import type { NetworkId, NodeId } from '../../core/ids.ts';
 import type { MachineSpec } from '../../core/machine-spec.ts';
 import type { Tx } from '../../core/tx.ts';
 import type { World } from '../../core/world.ts';
-import { diagnoseInterface, listOperationalMemberIds, networkState } from '../connectivity.ts';
+import {
+  diagnoseInterface,
+  listNodeIdsInSamePartition,
+  listOperationalMemberIds,
+  networkState,
+} from '../connectivity.ts';
 import { getClusterTiming } from '../stored-properties.ts';
 import { interfaceMachine } from './interface-machine.ts';
 
@@ -20,12 +25,13 @@ function names(world: World, chartId: string): { node: string; network: string }
   };
 }
 
-/** Calls `emit` with each operational member's name. Skips the interface's node if `othersOnly` is set. */
-function forEachMember(tx: Tx, chartId: string, othersOnly: boolean, emit: (on: string) => void): void {
-  const { node } = parseInterfaceChartId(chartId);
-  for (const member of listOperationalMemberIds(tx.world)) {
-    if (!othersOnly || member !== node) emit(tx.world.entities.node[member]?.name ?? '');
-  }
+/** Calls `emit` with the name of each member, by default of all that are operational. */
+function forEachMember(
+  { world }: Tx,
+  emit: (on: string) => void,
+  members: readonly NodeId[] = listOperationalMemberIds(world),
+): void {
+  for (const member of members) emit(world.entities.node[member]?.name ?? '');
 }
 
 /** Logs an event if the whole network is down or partitioned (V-36, V-37). */
@@ -35,7 +41,7 @@ function announceNetwork(tx: Tx, chartId: string): void {
   if (state !== 'Down' && state !== 'Partitioned') return;
   const type = state === 'Down' ? 'network.down' : 'network.partitioned';
   const data = names(tx.world, chartId);
-  forEachMember(tx, chartId, false, (on) => tx.emit(type, network, { network: data.network, on }, 'error'));
+  forEachMember(tx, (on) => tx.emit(type, network, { network: data.network, on }, 'error'));
 }
 
 /** The network interface state machine, with its guard inputs and side effects. */
@@ -50,36 +56,23 @@ export const interfaceMachineSpec: MachineSpec = {
   },
   delays: { interfaceLostMs: (tx) => getClusterTiming(tx.world).interfaceLostMs },
   effects: {
-    lost: (tx, chartId) => {
-      const data = names(tx.world, chartId);
-      forEachMember(tx, chartId, true, (on) =>
-        tx.emit('network.communicationLost', chartId, { ...data, on }, 'warning'),
-      );
-    },
-    regained: (tx, chartId) => {
-      const data = names(tx.world, chartId);
-      forEachMember(tx, chartId, true, (on) =>
-        tx.emit('network.communicationRegained', chartId, { ...data, on }),
-      );
-    },
     failed: (tx, chartId) => {
       const data = names(tx.world, chartId);
-      forEachMember(tx, chartId, false, (on) =>
-        tx.emit('interface.failed', chartId, { ...data, on }, 'error'),
-      );
+      forEachMember(tx, (on) => tx.emit('interface.failed', chartId, { ...data, on }, 'error'));
       announceNetwork(tx, chartId);
     },
     unreachable: (tx, chartId) => {
       const data = names(tx.world, chartId);
-      forEachMember(tx, chartId, false, (on) =>
-        tx.emit('interface.unreachable', chartId, { ...data, on }, 'warning'),
-      );
+      forEachMember(tx, (on) => tx.emit('interface.unreachable', chartId, { ...data, on }, 'warning'));
       announceNetwork(tx, chartId);
     },
   },
   onChange: (tx, chartId, _from, to) => {
     if (to !== 'up') return;
     const data = names(tx.world, chartId);
-    forEachMember(tx, chartId, false, (on) => tx.emit('interface.up', chartId, { ...data, on }, 'debug'));
+    // Nodes in another partition cannot learn that the interface works.
+    const partition = listNodeIdsInSamePartition(tx.world, parseInterfaceChartId(chartId).node);
+    const members = listOperationalMemberIds(tx.world).filter((member) => partition.includes(member));
+    forEachMember(tx, (on) => tx.emit('interface.up', chartId, { ...data, on }, 'debug'), members);
   },
 };

@@ -20,8 +20,6 @@ export const interfaceMachine = setup({
   types: { context: {} as { seen: string }, events: {} as InterfaceEvent },
   actions: {
     see: assign({ seen: ({ event }) => `${event.facts.verdict}${event.facts.mediaLost ? '!' : ''}` }),
-    lost() {},
-    regained() {},
     failed() {},
     unreachable() {},
   },
@@ -54,8 +52,8 @@ export const interfaceMachine = setup({
         CONNECTIVITY: [
           { guard: 'unavailable', target: 'unavailable', actions: 'see' },
           { guard: 'up', actions: 'see' },
-          { guard: 'failedAtOnce', target: 'failed', actions: ['see', 'lost'] },
-          { guard: 'unreachableAtOnce', target: 'unreachable', actions: ['see', 'lost'] },
+          { guard: 'failedAtOnce', target: 'failed', actions: 'see' },
+          { guard: 'unreachableAtOnce', target: 'unreachable', actions: 'see' },
           { target: 'checking', actions: 'see' },
         ],
       },
@@ -66,8 +64,8 @@ export const interfaceMachine = setup({
         interfaceLostMs: [
           { guard: 'up', target: 'up' },
           { guard: 'unavailable', target: 'unavailable' },
-          { guard: 'failed', target: 'failed', actions: 'lost' },
-          { target: 'unreachable', actions: 'lost' },
+          { guard: 'failed', target: 'failed' },
+          { target: 'unreachable' },
         ],
       },
       on: {
@@ -82,7 +80,7 @@ export const interfaceMachine = setup({
       entry: 'failed',
       on: {
         CONNECTIVITY: [
-          { guard: 'up', target: 'up', actions: ['see', 'regained'] },
+          { guard: 'up', target: 'up', actions: 'see' },
           { guard: 'unavailable', target: 'unavailable', actions: 'see' },
           { guard: 'unreachable', target: 'unreachable', actions: 'see' },
           { actions: 'see' },
@@ -93,7 +91,7 @@ export const interfaceMachine = setup({
       entry: 'unreachable',
       on: {
         CONNECTIVITY: [
-          { guard: 'up', target: 'up', actions: ['see', 'regained'] },
+          { guard: 'up', target: 'up', actions: 'see' },
           { guard: 'unavailable', target: 'unavailable', actions: 'see' },
           { guard: 'failed', target: 'failed', actions: 'see' },
           { actions: 'see' },

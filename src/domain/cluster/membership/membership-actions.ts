@@ -19,25 +19,15 @@ import { isFixQuorumMode } from '../resources/core-resources.ts';
 import { isRunningAsClusterMember } from '../states.ts';
 import { getClusterTiming } from '../stored-properties.ts';
 import { clusterMembershipMachine } from './membership-machine.ts';
-import { isQuorumDefended } from './quorum-actions.ts';
+import { canChallenge, isQuorumDefended } from './quorum-actions.ts';
 import { quorumKind } from './quorum-kind.ts';
-import { hasVoteMajority } from './quorum-votes.ts';
+import { majorityPartition } from './quorum-votes.ts';
 
 function hasWorkingInterface(world: World, node: NodeId): boolean {
   return rows(world, 'network').some((network) => {
     const nic = findNicOnNetwork(world, node, network);
     return nic !== undefined && nicHasLink(world, nic);
   });
-}
-
-/**
- * Returns the partition that can reach a majority of the shares. A witness or client network can give two
- * partitions a majority, in which case the quorum owner's partition wins (Q-4, Q-37, W-26).
- */
-function majorityPartition(world: World): readonly NodeId[] {
-  const withMajority = listClusterPartitions(world).filter((part) => hasVoteMajority(world, part));
-  const owner = quorumOwner(world);
-  return withMajority.find((part) => owner !== null && part.includes(owner)) ?? withMajority[0] ?? [];
 }
 
 /** In a majority node set, terminates the Cluster service outside the majority partition (Q-36, W-26). */
@@ -69,8 +59,10 @@ function arbitrateSplit(tx: Tx): void {
       for (const node of defending) tx.ask(clusterServiceChartId(node), { type: 'TERMINATE' }); // an owner with no network link yields
     }
   }
-  for (const [challenger] of others)
+  for (const part of others) {
+    const challenger = part.find((node) => canChallenge(world, node)) ?? part[0];
     if (challenger !== undefined) tx.ask('quorum', { type: 'CHALLENGE', challenger });
+  }
 }
 
 /** Returns the members of the partition that has the quorum device or the majority. */

@@ -9,10 +9,10 @@ import { listNodeIdsInSamePartition, quorumOwner } from '../connectivity.ts';
 import { markResourcesLost } from '../groups/failover.ts';
 import { quorumResource } from '../members.ts';
 import { findDiskProblem, getVolumeCheckMs, startVolumeCheck } from '../resources/volume-checks.ts';
-import { isRunningAsClusterMember } from '../states.ts';
+import { isClusterServiceHung, isRunningAsClusterMember } from '../states.ts';
 import { quorumKind } from './quorum-kind.ts';
 import { quorumMachine } from './quorum-machine.ts';
-import { hasVoteMajority } from './quorum-votes.ts';
+import { hasVoteMajority, majorityPartition, tallyVotes } from './quorum-votes.ts';
 
 /** Whether the node can access the quorum disk or, in a majority node set, a majority of the shares. */
 export function canAccessQuorum(world: World, node: NodeId): boolean {
@@ -39,6 +39,12 @@ export function isQuorumDefended(world: World): boolean {
   return owner !== null && isRunningAsClusterMember(world, owner) && canAccessQuorum(world, owner);
 }
 
+/** Whether a member finds that it cannot access the quorum. A hung service does not check its disk (Q-20, N-34). */
+export const noticesQuorumLoss = (world: World, node: NodeId): boolean =>
+  isRunningAsClusterMember(world, node) &&
+  !canAccessQuorum(world, node) &&
+  !(isClusterServiceHung(world, node) && quorumKind(world) === 'disk');
+
 function name(world: World, node: unknown): string {
   return world.entities.node[node as NodeId]?.name ?? '';
 }
@@ -57,29 +63,80 @@ export const isWaitingForQuorumCheck = (world: World): boolean =>
   chartStatePath(world, 'quorum') === 'mounting' && getQuorumCheckMs(world) > 0;
 
 /**
+ * Starts a node's attempt to form the cluster (N-24). Only a disk has a reservation to break. In a majority node
+ * set, the node counts the shares that it can reach, whatever the nodes beyond a broken link are doing (Q-4).
+ */
+export function beginArbitration(tx: Tx, node: NodeId): void {
+  const kind = quorumKind(tx.world);
+  if (kind === 'mns' && reportMajorityProblem(tx, node)) {
+    stopChallenger(tx, node);
+    return;
+  }
+  if (kind !== 'disk' && !isQuorumDefended(tx.world)) tx.ask('quorum', { type: 'RELEASE' });
+  tx.ask('quorum', { type: 'CHALLENGE', challenger: node });
+}
+
+/** Logs why the node cannot form a majority node set cluster. Returns false if it can. */
+function reportMajorityProblem(tx: Tx, node: NodeId): boolean {
+  const { world } = tx;
+  const { votes, needed, total } = tallyVotes(world, [node]);
+  if (votes < needed) {
+    tx.emit('quorum.noMajority', node, { node: name(world, node), votes, needed, total }, 'warning');
+    return true;
+  }
+  const owner = majorityPartition(world)[0] ?? findFormingNode(world);
+  if (owner !== undefined) logLostArbitration(tx, node, owner);
+  return owner !== undefined;
+}
+
+/** Returns the node that has won arbitration and is not yet a member, if there is one. */
+function findFormingNode(world: World): NodeId | undefined {
+  const owner = quorumOwner(world);
+  return owner !== null && chartStatePath(world, clusterServiceChartId(owner)) === 'forming'
+    ? owner
+    : undefined;
+}
+
+function logLostArbitration(tx: Tx, challenger: NodeId, owner: NodeId): void {
+  const data = { owner: name(tx.world, owner), challenger: name(tx.world, challenger) };
+  tx.emit(quorumKind(tx.world) === 'disk' ? 'quorum.defended' : 'quorum.inUse', challenger, data, 'debug');
+}
+
+/**
  * Rejects a challenge. A node that was trying to form the cluster stays down, and an active partition
  * terminates (Q-17, N-18).
  */
 function rejectChallenge(tx: Tx, _chartId: string, params: Readonly<Record<string, unknown>>): void {
+  const { world } = tx;
   const challenger = params.challenger as NodeId;
-  // A node that is still mounting the quorum disk holds the reservation but is not the owner yet.
-  const owner = quorumOwner(tx.world) ?? challengerOf(tx.world);
-  tx.emit(
-    'quorum.defended',
-    challenger,
-    { owner: name(tx.world, owner), challenger: name(tx.world, challenger) },
-    'debug',
-  );
+  // Unless the owner defends it, the device goes to the node that challenged first.
+  const winner = isQuorumDefended(world) ? quorumOwner(world) : challengerOf(world);
+  if (winner === challenger) return;
+  if (winner !== null && canAccessQuorum(world, challenger)) logLostArbitration(tx, challenger, winner);
   stopChallenger(tx, challenger);
 }
 
 function stopChallenger(tx: Tx, challenger: NodeId): void {
-  if (chartStatePath(tx.world, clusterServiceChartId(challenger)) === 'arbitrating')
+  const { world } = tx;
+  if (chartStatePath(world, clusterServiceChartId(challenger)) === 'arbitrating')
     tx.ask(clusterServiceChartId(challenger), { type: 'QUORUM_REFUSED' });
-  else if (isRunningAsClusterMember(tx.world, challenger)) {
-    for (const node of listNodeIdsInSamePartition(tx.world, challenger))
+  else if (isRunningAsClusterMember(world, challenger)) {
+    const partition = listNodeIdsInSamePartition(world, challenger);
+    // If the network has recovered during arbitration, the partition includes the winner.
+    const hasWinner = isQuorumDefended(world) && partition.some((node) => node === quorumOwner(world));
+    for (const node of hasWinner ? [challenger] : partition)
       tx.ask(clusterServiceChartId(node), { type: 'TERMINATE' });
   }
+}
+
+/** Logs the bus reset that breaks the reservation. A node that cannot reach the disk resets nothing. */
+function resetBus(tx: Tx): void {
+  const { world } = tx;
+  const [challenger, owner] = [challengerOf(world), quorumOwner(world)];
+  if (challenger === null || !canAccessQuorum(world, challenger)) return;
+  const names = { challenger: name(world, challenger), defender: name(world, owner) };
+  if (challenger === owner) tx.emit('quorum.reclaiming', 'quorum', { node: names.challenger }, 'debug');
+  else tx.emit('quorum.challenged', 'quorum', names, 'debug');
 }
 
 function acquire(tx: Tx): void {
@@ -90,12 +147,13 @@ function acquire(tx: Tx): void {
 }
 
 /**
- * Whether the node is an active member or is trying to form the cluster. A hung service cannot arbitrate
- * (N-34).
+ * Whether the node can access the quorum, and is an active member or is trying to form the cluster. A hung
+ * service cannot arbitrate (N-34).
  */
-function canArbitrate(world: World, node: NodeId): boolean {
+export function canChallenge(world: World, node: NodeId): boolean {
   const path = chartStatePath(world, clusterServiceChartId(node));
-  return path === 'arbitrating' || (isRunningAsClusterMember(world, node) && path !== 'hung');
+  const isActive = path === 'arbitrating' || (isRunningAsClusterMember(world, node) && path !== 'hung');
+  return isActive && canAccessQuorum(world, node);
 }
 
 /** The quorum state machine, with its guard inputs and side effects. */
@@ -103,17 +161,11 @@ export const quorumMachineSpec: MachineSpec = {
   machine: quorumMachine,
   facts: (world) => {
     const challenger = challengerOf(world);
-    const able = challenger !== null && canArbitrate(world, challenger) && canAccessQuorum(world, challenger);
+    const able = challenger !== null && canChallenge(world, challenger);
     return { defended: isQuorumDefended(world), challengerAble: able };
   },
   effects: {
-    resetBus: (tx) => {
-      const data = {
-        challenger: name(tx.world, challengerOf(tx.world)),
-        defender: name(tx.world, quorumOwner(tx.world)),
-      };
-      tx.emit('quorum.challenged', 'quorum', data, 'debug');
-    },
+    resetBus,
     checkDisk(tx) {
       const challenger = challengerOf(tx.world);
       if (challenger === null || getQuorumCheckMs(tx.world) === 0) return;
@@ -125,7 +177,10 @@ export const quorumMachineSpec: MachineSpec = {
     refuse: rejectChallenge,
     acquire,
     settle: (tx) => tx.ask('membership', { type: 'QUORUM_SETTLED' }),
-    disappoint: (tx, _chartId, params) => stopChallenger(tx, params.challenger as NodeId),
+    disappoint(tx, _chartId, { challenger }) {
+      // A node whose service has restarted can replace its own earlier challenge.
+      if (challenger !== challengerOf(tx.world)) stopChallenger(tx, challenger as NodeId);
+    },
   },
   delays: { quorumMountMs: ({ world }) => world.timing.quorumMountMs + getQuorumCheckMs(world) },
 };

@@ -30,6 +30,13 @@ const rejectChallenge = {
   },
 } as const;
 
+/** A challenger that has stopped or cannot access the device is no obstacle to the next one. */
+const replaceChallenger = {
+  guard: 'challengerGone',
+  reenter: true,
+  actions: [{ type: 'disappoint', params: challengerParams }, 'recordChallenger'],
+} as const;
+
 /** Frees the device because the challenger has stopped or lost access to it. */
 const abandonChallenge = {
   guard: 'challengerGone',
@@ -50,6 +57,9 @@ export const quorumMachine = setup({
     refuse(_, _params: { challenger: NodeId | null }) {},
     acquire() {},
     settle() {},
+    recordChallenger: assign({
+      challenger: ({ event }) => (event.type === 'CHALLENGE' ? event.challenger : null),
+    }),
     clearOwners: assign({ owner: null, challenger: null }),
     disappoint(_, _params: { challenger: NodeId | null }) {},
   },
@@ -66,7 +76,7 @@ export const quorumMachine = setup({
     /** The device is reserved by `owner`, and there is no challenger. */
     held: {
       on: {
-        CHALLENGE: { target: 'contested', actions: assign({ challenger: ({ event }) => event.challenger }) },
+        CHALLENGE: { target: 'contested', actions: 'recordChallenger' },
         RELEASE: { target: 'free', actions: assign({ owner: null }) },
         HANDOVER: { actions: assign({ owner: ({ event }) => event.owner }) },
       },
@@ -74,7 +84,7 @@ export const quorumMachine = setup({
     /** The device has no owner, for example because the last node shut down cleanly. */
     free: {
       on: {
-        CHALLENGE: { target: 'mounting', actions: assign({ challenger: ({ event }) => event.challenger }) },
+        CHALLENGE: { target: 'mounting', actions: 'recordChallenger' },
       },
     },
     contested: {
@@ -91,7 +101,7 @@ export const quorumMachine = setup({
         ],
       },
       on: {
-        CHALLENGE: rejectChallenge,
+        CHALLENGE: [{ ...replaceChallenger, target: 'contested' }, rejectChallenge],
         RELEASE: { target: 'mounting', actions: assign({ owner: null }) },
         HANDOVER: { actions: assign({ owner: ({ event }) => event.owner }) },
       },
@@ -99,7 +109,7 @@ export const quorumMachine = setup({
     mounting: {
       entry: 'checkDisk',
       on: {
-        CHALLENGE: rejectChallenge,
+        CHALLENGE: [{ ...replaceChallenger, target: 'mounting' }, rejectChallenge],
         CHECK_INTERRUPTED: [abandonChallenge, { target: 'mounting', reenter: true }],
       },
       after: {

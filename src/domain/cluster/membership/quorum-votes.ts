@@ -3,15 +3,20 @@ import { rows, sameName } from '../../core/tables.ts';
 import type { World } from '../../core/world.ts';
 import { getControllerName, listDomainControllers } from '../../windows/directory/controllers.ts';
 import { isWindowsResponsive, nicReachesDomainController } from '../../windows/network.ts';
-import { canReachOverNetwork } from '../connectivity.ts';
+import { canReachOverNetwork, listClusterPartitions, quorumOwner } from '../connectivity.ts';
 import { listClusterNodes, quorumResource } from '../members.ts';
+import { isRunningAsClusterMember } from '../states.ts';
 
-/** Returns the voting nodes: all configured nodes, or those listed in a forced quorum. */
-function votingNodes(world: World): readonly NodeId[] {
-  const { startMode, forcedNodes } = world.cluster ?? { startMode: 'normal', forcedNodes: [] };
-  const forced =
-    startMode === 'forceQuorum' || listClusterNodes(world).some((node) => node.startMode === 'forceQuorum');
-  return forced && forcedNodes.length > 0 ? forcedNodes : listClusterNodes(world).map((node) => node.id);
+/**
+ * Returns the nodes whose votes a partition counts: all configured nodes, or those listed in a forced quorum
+ * (Q-31, Q-38). A node that has not joined knows only its own start switches.
+ */
+function votingNodes(world: World, partition: readonly NodeId[]): readonly NodeId[] {
+  const views = partition.map((id) =>
+    isRunningAsClusterMember(world, id) ? world.cluster : world.entities.node[id],
+  );
+  const forced = views.find((view) => view?.startMode === 'forceQuorum')?.forcedNodes ?? [];
+  return forced.length > 0 ? forced : listClusterNodes(world).map((node) => node.id);
 }
 
 /**
@@ -56,7 +61,7 @@ export interface VoteTally {
 
 /** Counts the votes that the partition can reach. */
 export function tallyVotes(world: World, partition: readonly NodeId[]): VoteTally {
-  const nodes = votingNodes(world);
+  const nodes = votingNodes(world, partition);
   const hasWitness = nodes.length === 2 && (quorumResource(world)?.parameters.mnsFileShare ?? '') !== '';
   const shares = nodes.filter((of) => partition.some((from) => canReachShare(world, from, of)));
   const reachesWitness = hasWitness ? partition.some((from) => canReachWitness(world, from)) : null;
@@ -74,4 +79,14 @@ export function countVotesAboveMajority(world: World, partition: readonly NodeId
 /** Whether the partition can reach a majority of the votes. */
 export function hasVoteMajority(world: World, partition: readonly NodeId[]): boolean {
   return countVotesAboveMajority(world, partition) >= 0;
+}
+
+/**
+ * Returns the partition that can reach a majority of the shares. A witness or client network can give two
+ * partitions a majority, in which case the quorum owner's partition wins (Q-4, Q-37, W-26).
+ */
+export function majorityPartition(world: World): readonly NodeId[] {
+  const withMajority = listClusterPartitions(world).filter((part) => hasVoteMajority(world, part));
+  const owner = quorumOwner(world);
+  return withMajority.find((part) => owner !== null && part.includes(owner)) ?? withMajority[0] ?? [];
 }

@@ -4,6 +4,7 @@ import type { NodeId } from '../../core/ids.ts';
 import type { World } from '../../core/world.ts';
 import type { ResourceCheck } from '../resource-types/resource-type-spec.ts';
 import { resourceTypeSpecs } from '../resource-types/resource-type-specs.ts';
+import { isClusterServiceHung } from '../states.ts';
 import type { Resource, ResourceProcessFault, ResourceTypeName } from '../world.ts';
 import { findMissingRequirement, getResourceConfig } from './completeness.ts';
 import { hasUnavailablePath } from './parameters.ts';
@@ -74,7 +75,7 @@ function faultDetectionTime(world: World, resource: Resource, ailment: ResourceP
   if (!signals) return null;
   const limit = resource.hangLimitMs ?? timing.isAliveTimeoutMs;
   const firstMiss = Math.ceil(ailment.since / timing.exchangeHealthMs) * timing.exchangeHealthMs; // E-41
-  return ms(firstMiss + limit); // E-42
+  return ms(Math.max(world.now, firstMiss + limit)); // E-42
 }
 
 /** Whether the resource has a process fault, or its type has health checks that depend on external conditions. */
@@ -83,14 +84,15 @@ export function canCurrentlyFailHealthCheck({ ailment, resourceType }: Resource)
 }
 
 /**
- * Returns the first problem that an online resource's health checks will detect, or null if there is none.
+ * Returns the first problem that an online resource's health checks will detect, or null if there is none. A
+ * hung Cluster service monitors nothing (N-34).
  */
 export function predictHealthFailure(
   world: World,
   resource: Resource,
   owner: NodeId,
 ): PredictedHealthFailure | null {
-  if (!canCurrentlyFailHealthCheck(resource)) return null;
+  if (!canCurrentlyFailHealthCheck(resource) || isClusterServiceHung(world, owner)) return null;
   const { ailment } = resource;
   const found: PredictedHealthFailure[] = [];
   // Maintenance mode suspends the checks of the process (C-4).

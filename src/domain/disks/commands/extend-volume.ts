@@ -16,16 +16,22 @@ export interface ExtendVolume {
   readonly type: 'extendVolume';
   readonly node: string;
   readonly disk: number;
+  /** The space to add. Defaults to all of the unallocated space. */
+  readonly byMb?: number;
 }
 
 /** Extends an NTFS volume into the space behind it (H-21). This array supports that while files are open (H-22). */
 export const extendVolume: CommandSpec<ExtendVolume> = {
   type: 'extendVolume',
   schema: () =>
-    z.strictObject({ node: z.string().check(z.minLength(1)), disk: z.int().check(z.nonnegative()) }),
+    z.strictObject({
+      node: z.string().check(z.minLength(1)),
+      disk: z.int().check(z.nonnegative()),
+      byMb: z.optional(z.int().check(z.positive())),
+    }),
   place: 'Command Prompt',
   prompt: 'diskpart: extend',
-  query(world, { node, disk }) {
+  query(world, { node, disk, byMb = 0 }) {
     const result = runChecks([
       () => checkDiskManageable(world, node, disk),
       () => checkHasVolume(world, disk),
@@ -36,6 +42,10 @@ export const extendVolume: CommandSpec<ExtendVolume> = {
       () => checkVolumeNotLocked(world, disk),
       () =>
         rejectIf(getDiskByNumber(world, disk).unallocatedMb === undefined, 'volume.noSpaceBehind', { disk }),
+      () => {
+        const { unallocatedMb = 0 } = getDiskByNumber(world, disk);
+        return rejectIf(byMb > unallocatedMb, 'volume.tooLittleSpaceBehind', { disk, unallocatedMb });
+      },
     ]);
     const resource = result.ok ? findDiskResource(world, getDiskByNumber(world, disk).id) : undefined;
     const dependent = resource && findActiveDiskDependent(world, resource);
@@ -45,10 +55,11 @@ export const extendVolume: CommandSpec<ExtendVolume> = {
       warnings: [{ reason: 'volume.extendedInUse', params: { resource: dependent.name } }],
     };
   },
-  execute(tx, { node, disk: number }) {
+  execute(tx, { node, disk: number, byMb }) {
     const { unallocatedMb = 0, ...disk } = getDiskByNumber(tx.world, number);
-    const sizeMb = disk.sizeMb + unallocatedMb;
-    tx.put('disk', disk.id, { ...disk, sizeMb });
+    const sizeMb = disk.sizeMb + (byMb ?? unallocatedMb);
+    const leftMb = unallocatedMb - (byMb ?? unallocatedMb);
+    tx.put('disk', disk.id, { ...disk, sizeMb, ...(leftMb > 0 ? { unallocatedMb: leftMb } : {}) });
     tx.emit('volume.extended', disk.id, { disk: number, volume: volumeAccessPath(tx.world, disk), sizeMb });
     mountAndWriteVolume(tx, getNodeByName(tx.world, node).id, disk.id);
   },

@@ -44,17 +44,24 @@ export const storageGroupRefSchemaFields = { ...serverRefSchemaFields, storageGr
 /** The schema shape for `StoreRefFields`. */
 export const storeRefSchemaFields = { ...storageGroupRefSchemaFields, store: nonEmptyString };
 
-/**
- * Checks that `node` can run Exchange System Manager and reach Active Directory, that `server` exists, and
- * that the logged-on user is allowed to change it.
- */
-export function checkServerManageable(world: World, node: string, server: string): CheckResult {
+/** Checks that `node` can run Exchange System Manager and reach Active Directory. */
+export function checkSystemManager(world: World, node: string): CheckResult {
   const rejection = checkNodeRunning(world, node);
   if (rejection !== null) return rejection;
   const computer = getNodeByName(world, node);
   return (
     rejectIf(!hasSystemManager(computer), 'exchange.noSystemManager', { node }) ??
-    rejectIf(!canReachDomainController(world, computer.id), 'directory.unreachable') ??
+    rejectIf(!canReachDomainController(world, computer.id), 'directory.unreachable')
+  );
+}
+
+/**
+ * Checks that `node` can run Exchange System Manager and reach Active Directory, that `server` exists, and
+ * that the logged-on user is allowed to change it.
+ */
+export function checkServerManageable(world: World, node: string, server: string): CheckResult {
+  return (
+    checkSystemManager(world, node) ??
     rejectIf(
       !listExchangeVirtualServers(world).some(({ name }) => sameName(name, server)),
       'server.unknown',

@@ -1,16 +1,25 @@
 import { z } from 'zod/mini';
+import { findFrontEnd } from '../../balancing/forms-authentication.ts';
 import { type CheckResult, rejectIf, runChecks } from '../../core/checks.ts';
-import type { CommandSpec } from '../../core/command-spec.ts';
+import type { CommandPayload, CommandSpec } from '../../core/command-spec.ts';
 import type { Reason } from '../../core/reasons.ts';
 import { rejectedResult } from '../../core/reasons.ts';
+import type { Tx } from '../../core/tx.ts';
 import type { World } from '../../core/world.ts';
+import { checkExchangeAdmin } from '../../windows/commands/permission-checks.ts';
+import type { ComputerNode } from '../../windows/world.ts';
 import { nodesWithoutCertificate } from '../certificates.ts';
 import { mailProtocols, protocolResource, protocolSettings } from '../exchange-servers.ts';
 import { checkHostHeaders, discardIisHostHeaders, putHttpSettings } from '../host-headers.ts';
 import { findProtocolLogNode } from '../protocol-bindings.ts';
 import { isOnSharedDisk } from '../stores.ts';
 import type { MailProtocol } from '../world.ts';
-import { checkDataPath, checkServerManageable, getEvsByName } from './exchange-support.ts';
+import {
+  checkDataPath,
+  checkServerManageable,
+  checkSystemManager,
+  getEvsByName,
+} from './exchange-support.ts';
 
 export interface SetProtocolProperties {
   readonly type: 'setProtocolProperties';
@@ -68,9 +77,26 @@ function warningsOf(
   ];
 }
 
+/** A front-end server has only its logon method to set [SIM]. It is assumed to have a certificate (J-37). */
+function checkFrontEnd(world: World, command: CommandPayload<SetProtocolProperties>): CheckResult {
+  const { node, server, protocol, unassigned, logDirectory, requireSsl, hostHeaders } = command;
+  const hasOtherFields = [unassigned, logDirectory, requireSsl, hostHeaders].some((one) => one !== undefined);
+  return (
+    checkSystemManager(world, node) ??
+    checkExchangeAdmin(world, node) ??
+    rejectIf(protocol !== 'http' || hasOtherFields, 'protocol.frontEndSetting', { server })
+  );
+}
+
+function setFrontEndLogon(tx: Tx, { id, name }: ComputerNode, usesForms: boolean | undefined): void {
+  if (usesForms !== undefined) tx.patch('node', id, { formsAuthentication: usesForms || undefined });
+  tx.emit('protocol.changed', id, { server: name, protocol: 'HTTP' });
+}
+
 /**
  * Sets a protocol virtual server's IP binding, SMTP log folder, SSL requirement or host headers (E-73 to E-75). A new
- * binding takes effect the next time the resource comes online.
+ * binding takes effect the next time the resource comes online. On a front-end server, it sets
+ * `formsAuthentication` (J-33).
  */
 export const setProtocolProperties: CommandSpec<SetProtocolProperties> = {
   type: 'setProtocolProperties',
@@ -88,6 +114,7 @@ export const setProtocolProperties: CommandSpec<SetProtocolProperties> = {
   place: 'Exchange System Manager ▸ protocol virtual server ▸ Properties ▸ General',
   query(world, command) {
     const { node, server, protocol } = command;
+    if (findFrontEnd(world, server) !== undefined) return runChecks([() => checkFrontEnd(world, command)]);
     const result = runChecks([
       () => checkServerManageable(world, node, server),
       () =>
@@ -115,6 +142,8 @@ export const setProtocolProperties: CommandSpec<SetProtocolProperties> = {
     return result.ok ? { ...result, warnings: warningsOf(world, command) } : result;
   },
   execute(tx, { server, protocol, unassigned, logDirectory, requireSsl, formsAuthentication, hostHeaders }) {
+    const frontEnd = findFrontEnd(tx.world, server);
+    if (frontEnd !== undefined) return setFrontEndLogon(tx, frontEnd, formsAuthentication);
     if (protocol === 'http') discardIisHostHeaders(tx, getEvsByName(tx.world, server).id);
     const evs = getEvsByName(tx.world, server);
     const {

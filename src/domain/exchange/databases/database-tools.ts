@@ -5,7 +5,7 @@ import type { World } from '../../core/world.ts';
 import { startJob } from '../../windows/jobs.ts';
 import type { ComputerNode, JobOf } from '../../windows/world.ts';
 import type { ExchangeVirtualServer } from '../world.ts';
-import { listDatabases } from './data-files.ts';
+import { changeDataFiles, listDatabases, toStreamingLocation, withoutFilesAt } from './data-files.ts';
 import {
   countPageErrors,
   withLogicalErrors,
@@ -18,6 +18,7 @@ import {
   type FileLocation,
   isAtLocation,
   type LooseDatabase,
+  locateFile,
   setPartialCopy,
   updateDatabaseAt,
 } from './loose-files.ts';
@@ -45,6 +46,8 @@ export interface ToolRun extends StoreJobFields {
   readonly tool: DatabaseTool;
   /** The location of the new database that defragmentation builds. Defaults to the database's folder. */
   readonly tempPath?: string;
+  /** Defragmentation leaves its result at `tempPath`, and does not replace the database. */
+  readonly keepsOriginal?: true;
   /** The location of a database that the store is not using. Defaults to the store's own database. */
   readonly copy?: FileLocation;
 }
@@ -121,8 +124,24 @@ function applyTool(tx: Tx, file: DatabaseFile, tool: DatabaseTool): readonly [nu
   return [tool === 'checkTables' ? tableErrors : pageErrors, file];
 }
 
-function completeTool(tx: Tx, { id, payload }: JobOf<'databaseTool'>): string | null {
-  const { tool, storageGroup, store, copy } = payload;
+/** Leaves a defragmented copy of a database at a location (`/d /p`, D-78). */
+function storeCopy(
+  tx: Tx,
+  evs: ExchangeVirtualServer,
+  { storageGroup, image }: LooseDatabase,
+  location: FileLocation,
+  file: DatabaseFile,
+): void {
+  const copy = { kind: 'database', ...location, writtenAt: tx.world.now, storageGroup } as const;
+  const replaced = [location, toStreamingLocation(location)];
+  changeDataFiles(tx, evs, (files) => [
+    ...withoutFilesAt(files, replaced),
+    { ...copy, image: { ...image, file } },
+  ]);
+}
+
+function completeTool(tx: Tx, { id, node, payload }: JobOf<'databaseTool'>): string | null {
+  const { tool, storageGroup, store, copy, keepsOriginal, tempPath = '' } = payload;
   const database = findToolDatabase(tx.world, payload);
   const target = locateStore(tx.world, payload);
   if (database === undefined) return 'exchange.serverGone';
@@ -130,8 +149,9 @@ function completeTool(tx: Tx, { id, payload }: JobOf<'databaseTool'>): string | 
     return hardRecover(tx, target, tool === 'hardRecoveryToBackup');
   const { evs } = database;
   const [errors, file] = applyTool(tx, database.image.file, tool);
-  updateDatabaseAt(tx, evs, database, () => file);
   if (tool === 'defragment' && errors === 0) setPartialCopy(tx, evs, database, 0);
+  if (keepsOriginal !== true) updateDatabaseAt(tx, evs, database, () => file);
+  else if (errors === 0) storeCopy(tx, evs, database, locateFile(tx.get('node', node).name, tempPath), file);
   const names = { server: evs.name, node: getHostName(tx.world, evs), job: id, tool, errors };
   const severity = errors > 0 ? 'warning' : 'info';
   if (copy === undefined)

@@ -24,7 +24,7 @@ const RECOVERED = 'E:\\RSG\\priv1.edb';
 const recoveryStore = { ...mailboxStore, storageGroup: RECOVERY_GROUP_NAME };
 const start = buildDatabaseWorld();
 
-const backUp: Command = { type: 'backUpStores', node, server, backupType: 'normal' };
+const backUp = { type: 'backUpStores', node, server, backupType: 'normal' } as const;
 const schedule = (time: string) =>
   ({ type: 'scheduleBackup', node, server, backupType: 'normal', name: 'Nightly', time }) as const;
 const damage: Command = { type: 'injectFault', fault: 'storeDamaged', target: { kind: 'evs', evs: server } };
@@ -244,4 +244,18 @@ describe('dial-tone recovery', () => {
 
 it('formats a log generation in uppercase hexadecimal', () => {
   expect([1, 171].map(formatLogGeneration)).toEqual(['0x1', '0xAB']);
+});
+
+it('needs a new full backup after a service pack upgrade (Y-14)', () => {
+  const lab = new DatabaseLab(start).run(backUp);
+  const isBackedUp = () => evaluatePredicate(lab.world, { kind: 'storesBackedUp', evs: server, fresh: true });
+  lab.run({ type: 'installExchangeServicePack', node: 'B', pack: 2 }).wait(minutes(10));
+  expect(isBackedUp()).toBe(true);
+  lab.run({ type: 'offlineGroup', group: server }).wait(minutes(5));
+  lab.run({ type: 'moveGroup', group: server, to: 'B' }).wait(minutes(1));
+  lab.run({ type: 'upgradeVirtualServer', resource: `SA (${server})` });
+  lab.run({ type: 'onlineGroup', group: server }).wait(minutes(5));
+  expect([lab.evs.servicePack, isBackedUp()]).toEqual([2, false]);
+  lab.run({ ...backUp, node: 'B' });
+  expect(isBackedUp()).toBe(true);
 });

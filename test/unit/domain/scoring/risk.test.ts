@@ -86,6 +86,7 @@ describe('risk tracking', () => {
 
   test('pauses during an outage without reporting that redundancy is restored', () => {
     const run = redundant();
+    run.wait(minutes(1));
     const riskEvents = () => run.world.events.flatMap(({ type }) => (type.startsWith('risk.') ? [type] : []));
     const before = run.world.ledger.riskMs;
     const initialCount = riskEvents().length;

@@ -11,7 +11,7 @@ import {
   type StoreRefFields,
   storeRefSchemaFields,
 } from '../../commands/exchange-support.ts';
-import { findStoreAt, isDataFileLocked } from '../data-files.ts';
+import { findDataFile, findStoreAt, isDataFileLocked, toStreamingLocation } from '../data-files.ts';
 import { getShutdownState } from '../database-files.ts';
 import { toStreamingPath } from '../database-sizes.ts';
 import {
@@ -36,6 +36,8 @@ export interface RunDatabaseTool extends StoreRefFields {
   readonly tool: DatabaseTool;
   /** The path of the temporary database (`/t`). By default, it is next to the database. */
   readonly tempPath?: string;
+  /** Lets a defragmentation keep the original and leave its result at `tempPath` (`/p`). */
+  readonly keepOriginal?: boolean;
   /** The `.edb` file to work on, if it is a copy of the store's database or has been moved. */
   readonly path?: string;
   /** Lets a repair replace a missing streaming file with an empty one (`/createstm`, D-120). */
@@ -49,7 +51,13 @@ const temporaryPercent: Readonly<Partial<Record<DatabaseTool, number>>> = { repa
 function toToolRun(world: World, command: RunDatabaseTool): ToolRun {
   const { node, server, storageGroup, store, tool, tempPath, path } = command;
   const evs = getEvsByName(world, server);
-  const run = { server: evs.name, tool, ...(tempPath === undefined ? {} : { tempPath }) };
+  const keepsOriginal = tool === 'defragment' && command.keepOriginal === true;
+  const run = {
+    server: evs.name,
+    tool,
+    ...(tempPath === undefined ? {} : { tempPath }),
+    ...(keepsOriginal ? { keepsOriginal } : {}),
+  };
   const placed =
     path === undefined ? getStoreByName(world, server, storageGroup, store) : findStoreAt(evs, { path });
   return placed === undefined
@@ -105,6 +113,16 @@ function checkDatabase(world: World, command: RunDatabaseTool, run: ToolRun): Ch
   );
 }
 
+/** A defragmented copy needs an `.edb` name that no other file has. */
+function checkResultPath(world: World, node: string, { keepsOriginal, tempPath = '' }: ToolRun): CheckResult {
+  if (keepsOriginal !== true) return null;
+  const location = locateFile(getNodeByName(world, node).name, tempPath);
+  const isTaken = [location, toStreamingLocation(location)].some(
+    (one) => findDataFile(world, one) !== undefined,
+  );
+  return rejectIf(!/\.edb$/i.test(tempPath) || isTaken, 'database.resultPathUnusable', { path: tempPath });
+}
+
 export const runDatabaseTool: CommandSpec<RunDatabaseTool> = {
   type: 'runDatabaseTool',
   schema: () =>
@@ -112,6 +130,7 @@ export const runDatabaseTool: CommandSpec<RunDatabaseTool> = {
       ...storeRefSchemaFields,
       tool: z.enum(databaseTools),
       tempPath: z.optional(z.string()),
+      keepOriginal: z.optional(z.boolean()),
       path: z.optional(z.string()),
       createStream: z.optional(z.boolean()),
     }),
@@ -124,6 +143,7 @@ export const runDatabaseTool: CommandSpec<RunDatabaseTool> = {
       () => (path === undefined ? checkStoreExists(world, server, storageGroup, store, 'anyGroup') : null),
       () => checkAccess(world, node, toToolRun(world, command)),
       () => checkDatabase(world, command, toToolRun(world, command)),
+      () => checkResultPath(world, node, toToolRun(world, command)),
     ]);
     if (!result.ok) return result;
     const run = toToolRun(world, command);

@@ -1,0 +1,34 @@
+import { type QueuedEvent, seconds } from '#kernel';
+import type { Tx } from '../core/tx.ts';
+import type { RiskReason } from './ledger.ts';
+import { describeRisks } from './risk.ts';
+
+/** Redundancy is announced once it has lasted longer than the cluster needs to detect a failure (W-6) [SIM]. */
+const CONFIRMATION_MS = seconds(10);
+const TIMER = 'confirmation';
+
+const isConfirmationPending = ({ world }: Tx): boolean =>
+  world.queue.some(({ to, timerId }) => to === 'risk' && timerId === TIMER);
+
+/** Logs a risk, unless it is the same one and its end was too brief to be announced. */
+export function announceRisk(tx: Tx, risks: readonly RiskReason[]): void {
+  const reasons = describeRisks(tx.world, risks);
+  const last = isConfirmationPending(tx)
+    ? tx.world.events.findLast((event) => event.type === 'risk.began')
+    : undefined;
+  tx.cancel('risk', TIMER);
+  if (last?.data.reasons !== reasons) tx.emit('risk.began', 'risk', { reasons }, 'warning');
+}
+
+export function scheduleRedundancyConfirmation(tx: Tx, riskMs: number): void {
+  const event = { type: 'REDUNDANCY_HELD', minutes: Math.round(riskMs / 60_000) };
+  // The end of a risk during a level's setup steps must not be announced after the run has started.
+  tx.schedule('risk', event, tx.world.now < 0 ? 0 : CONFIRMATION_MS, TIMER);
+}
+
+/** Logs that redundancy is restored, unless an outage has begun in the meantime. */
+export function confirmRedundancy(tx: Tx, { minutes }: QueuedEvent): void {
+  const isOut = Object.values(tx.world.ledger.open).some(({ moving, users }) => moving !== true && users > 0);
+  if (!isOut && tx.world.ledger.riskReasons.length === 0)
+    tx.emit('risk.ended', 'risk', { minutes: Number(minutes) });
+}
