@@ -19,6 +19,7 @@ const SERVE_SERVER_SCREEN = 'test/support/server-screen/serve.ts';
 
 /** The sizes for `npm run test:soak`. A variable that is already set takes precedence. */
 const SOAK_SIZES = {
+  ARCHIVE_MB: '200',
   CLUSTER_ROOM_CLASS: '2,28,20',
   CLUSTER_VIEW_RUNS: '8',
   DEBRIEF_RUNS: '16',

@@ -43,6 +43,13 @@ const legacyAttemptSchema = z.object({
 });
 export type LegacyAttempt = z.infer<typeof legacyAttemptSchema>;
 
+/** A trainee's work in a lab. `trainee` is an index into the archive's `trainees`. */
+export const legacyRunSchema = z.object({
+  trainee: count,
+  seed: count,
+  attempts: z.array(legacyAttemptSchema),
+});
+
 const legacyActivitySchema = z.object({
   planned: plannedActivitySchema,
   /** The title in the workbook. */
@@ -58,8 +65,7 @@ const legacyActivitySchema = z.object({
     dueAt: z.optional(count),
     closedAt: z.optional(count),
   }),
-  /** The trainees' work. `trainee` is an index into the archive's `trainees`. */
-  runs: z.array(z.object({ trainee: count, seed: count, attempts: z.array(legacyAttemptSchema) })),
+  runs: z.array(legacyRunSchema),
   papers: z.array(z.object({ trainee: count, evidence: z.unknown() })),
 });
 export type LegacyActivity = z.infer<typeof legacyActivitySchema>;

@@ -13,6 +13,7 @@ export {
   type LegacyArchive,
   type LegacyAttempt,
   legacyArchiveSchema,
+  legacyRunSchema,
 } from './archive.ts';
 export type { AttemptMistake, AttemptResult, UngradedReason, VerificationFailure } from './attempt-result.ts';
 export { type ClassClockState, computeClassClockState } from './class-clock.ts';

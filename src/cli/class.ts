@@ -10,6 +10,7 @@ import {
   createClassServer,
   type HttpOptions,
   ltiStartupText,
+  StallMonitor,
   VerifierProcess,
 } from '#server';
 import { dataFolderOf, openDatabaseAndRun, type StorageOptions } from './class-storage.ts';
@@ -120,6 +121,7 @@ export async function serveClass(options: ClassCommandOptions, output: Output): 
       verifier: new VerifierProcess(
         fileURLToPath(new URL(`./verifier${extname(import.meta.url)}`, import.meta.url)),
       ),
+      stalls: new StallMonitor(),
       serveFile: createClassroomStaticHandler(),
       levels: { ids: custom.ids, load },
       exams: createExamSource(folder, (id) => loadBuiltInLevelOrTask(id) ?? custom.load(id), output),

@@ -33,6 +33,7 @@ import { ClassOverviewService } from './overview.ts';
 import { addRetentionRoutes } from './retention-routes.ts';
 import { addTraineeSeatRoutes } from './seat-routes.ts';
 import type { ServerServices } from './services.ts';
+import type { StallMonitor } from './stall-monitor.ts';
 import type { ClassStore } from './store/class-store.ts';
 import type { VerifierProcess } from './verifier/verifier-process.ts';
 
@@ -45,6 +46,8 @@ export interface ClassServerOptions extends HttpOptions {
   readonly exams: ExamSource;
   /** Returns the wall-clock time in ms. Used for exam timing. */
   readonly now?: () => number;
+  /** Keeps work from being late because the server was stalled. The server must have its own process. */
+  readonly stalls?: Pick<StallMonitor, 'getDelay'>;
   /** Enables LTI launches from the configured platforms. */
   readonly lti?: LtiOptions | null;
 }
@@ -72,7 +75,7 @@ export async function createClassServer(options: ClassServerOptions): Promise<Cl
   const password = (await accounts.initialize()) ?? '';
   const stopLti = lti && (await addLtiRoutes(app, services, lti));
 
-  const desks = new DeskSocketServer(store, app.log, (seat, state) => {
+  const desks = new DeskSocketServer(services, app.log, (seat, state) => {
     attempts
       .verifyThrough(seat, state)
       .catch((error: unknown) =>
@@ -106,7 +109,7 @@ export async function createClassServer(options: ClassServerOptions): Promise<Cl
 }
 
 async function createServices(options: ClassServerOptions, log: FastifyBaseLogger): Promise<ServerServices> {
-  const { store, verifier, levels, exams: examSource, now = Date.now } = options;
+  const { store, verifier, levels, exams: examSource, now = Date.now, stalls } = options;
   const attempts = new AttemptVerifier(store, verifier, log);
   const exams = new HostedExamService(new ExamStore(store.database), now);
   const signingKey = await loadSigningKey(store);
@@ -117,6 +120,7 @@ async function createServices(options: ClassServerOptions, log: FastifyBaseLogge
     examSource,
     levels,
     signingKey,
+    getDelay: () => stalls?.getDelay() ?? 0,
     accounts: new InstructorAccounts(store.database),
     overview: new ClassOverviewService(store, verifier, attempts),
     grader: new ExamGrader(exams, verifier, signingKey, log),
@@ -132,7 +136,7 @@ async function addApiRoutes(app: FastifyInstance, services: ServerServices): Pro
   addSignInRoutes(app, accounts, passwordGuesses);
   addTraineeSeatRoutes(app, services);
   addTraineeCourseRoutes(app, services);
-  addCandidateRoutes(app, store, exams, grader);
+  addCandidateRoutes(app, services);
   addCertificateRoutes(app, store, { exams, marks: grader, key });
   await app.register(
     async (instructor) => {

@@ -13,6 +13,7 @@ import { isLabSeat, type Lab, type SeatIn } from './class-kinds.ts';
 import { toOwnCommand } from './command-recipients.ts';
 import { nextDeskState } from './desk-state.ts';
 import { hashToken, newId } from './secrets.ts';
+import type { ServerServices } from './services.ts';
 import { batchCalls } from './store/batch-calls.ts';
 import { getStanding } from './store/checkpoints.ts';
 import type { ClassStore } from './store/class-store.ts';
@@ -44,6 +45,7 @@ interface Client {
  */
 export class DeskSocketServer {
   private readonly store: ClassStore;
+  private readonly getDelay: () => number;
   private readonly clients = new Map<string, Client>();
   private readonly findDesks = batchCalls((tokens: readonly string[]) => this.store.desksByToken(tokens));
   private waiting: { readonly line: Client; readonly piece: LogChunk }[] = [];
@@ -53,11 +55,12 @@ export class DeskSocketServer {
   private readonly onAttemptEnded: (seat: SeatIn<Lab>, state: ReportedDeskState) => void;
 
   constructor(
-    store: ClassStore,
+    { store, getDelay }: Pick<ServerServices, 'store' | 'getDelay'>,
     log: FastifyBaseLogger,
     onAttemptEnded: (seat: SeatIn<Lab>, state: ReportedDeskState) => void,
   ) {
     this.store = store;
+    this.getDelay = getDelay;
     this.log = log;
     this.onAttemptEnded = onAttemptEnded;
     store.database.subscribe((notification) => {
@@ -79,15 +82,17 @@ export class DeskSocketServer {
       sent: 0,
       kept: { attempt: 1, seq: 0 },
       heard: Date.now(),
-      acted: Date.now(),
+      acted: Date.now() - this.getDelay(),
       state: null,
     };
     // Handle messages in order, so that `hello` identifies the seat before its log is processed.
     let last = Promise.resolve();
     socket.on('message', (data) => {
       client.heard = Date.now();
+      // The message can have to wait for an earlier one, so its arrival time is taken now.
+      const arrivedAt = client.heard - this.getDelay();
       last = last
-        .then(() => this.handleMessage(client, String(data)))
+        .then(() => this.handleMessage(client, String(data), arrivedAt))
         .catch((error: unknown) => {
           this.log.warn({ err: error }, 'A trainee could not be connected and will retry');
           socket.close(1011);
@@ -114,7 +119,7 @@ export class DeskSocketServer {
     for (const { socket } of this.clients.values()) socket.terminate();
   }
 
-  private async handleMessage(client: Client, data: string): Promise<void> {
+  private async handleMessage(client: Client, data: string, arrivedAt: number): Promise<void> {
     const message =
       data.length > MAX_CLIENT_MESSAGE_LENGTH ? null : clientMessageSchema.safeParse(tryParseJson(data));
     if (message === null || !message.success) {
@@ -124,7 +129,7 @@ export class DeskSocketServer {
     if (message.data.t === 'hello') await this.handleHello(client, message.data);
     else if (client.seat === null) client.socket.close(1008, 'no hello');
     else if (client.socket.readyState === client.socket.OPEN)
-      this.handleLog(client, client.seat, message.data as unknown as LogUploadMessage);
+      this.handleLog(client, client.seat, message.data as unknown as LogUploadMessage, arrivedAt);
   }
 
   private async handleHello(
@@ -153,6 +158,7 @@ export class DeskSocketServer {
     client: Client,
     seat: SeatIn<Lab>,
     { t: _, from, entries, ...state }: LogUploadMessage,
+    heard: number,
   ): void {
     const isNewAttempt = state.attempt > client.kept.attempt;
     const before = isNewAttempt ? { attempt: state.attempt, seq: 0 } : client.kept;
@@ -165,8 +171,8 @@ export class DeskSocketServer {
     const newer = entries.slice(before.seq + 1 - from);
     const seq = before.seq + newer.length;
     client.kept = { attempt: state.attempt, seq };
-    if (newer.some(({ actor }) => actor !== 'instructor')) client.acted = client.heard;
-    const { heard, acted, state: previous } = client;
+    if (newer.some(({ actor }) => actor !== 'instructor')) client.acted = heard;
+    const { acted, state: previous } = client;
     client.state = nextDeskState(previous, { simVersion, ...state, seq, heard, acted }, newer);
     const isCheckpoint = previous === null || getStanding(previous) !== getStanding(client.state);
     const { id, classId } = seat;
@@ -262,8 +268,10 @@ export class DeskSocketServer {
   }
 
   private checkHeartbeats(): void {
+    // After a stall, a socket that seems idle can have unread messages.
+    const now = Date.now() - this.getDelay();
     for (const { socket, heard } of this.clients.values())
-      if (Date.now() - heard > IDLE_TIMEOUT_MS) socket.terminate();
+      if (now - heard > IDLE_TIMEOUT_MS) socket.terminate();
       else socket.ping();
     // Also poll for commands, because a server can fail between storing one and publishing its notification.
     const classIds = new Set([...this.clients.values()].flatMap(({ seat }) => seat?.classId ?? []));

@@ -13,6 +13,7 @@ export {
   parseLtiSettings,
 } from './lti/platforms.ts';
 export { INVITATION_HOURS, RegistrationStore } from './lti/registration-store.ts';
+export { StallMonitor } from './stall-monitor.ts';
 export { ClassStore } from './store/class-store.ts';
 export { openDataFolderDatabase } from './store/data-folder.ts';
 export type { Database } from './store/database.ts';

@@ -7,6 +7,7 @@ import type { ActivityDefinition, AnyClass, ClassDefinition, ClassLabDefinition 
 import { hashToken, newId, newPin } from './secrets.ts';
 import { appendCommand, type ClassStore } from './store/class-store.ts';
 import type { Queries } from './store/database.ts';
+import { DetachedRows } from './store/detached-rows.ts';
 import { toJson } from './store/json.ts';
 import type { Tables } from './store/tables.ts';
 
@@ -74,6 +75,8 @@ export async function getOrCreateClass(
   draft: ClassDraft,
   activities: readonly ClassDraft<ActivityDefinition>[] = [],
 ): Promise<AnyClass> {
+  // A derived ID can be that of a class whose rows are still being deleted.
+  await DetachedRows.waitUntilGone(store.database, draft.id);
   return store.db.transaction().execute(async (db) => {
     const { record, isNew } = await insertDraft(store, db, draft);
     if (!isNew) return record;

@@ -21,4 +21,6 @@ export interface ServerServices {
   readonly signingKey: SigningKey;
   readonly examSource: ExamSource;
   readonly levels: LevelProvider;
+  /** Returns how many ms a message that is read now may have waited because the server was stalled. */
+  readonly getDelay: () => number;
 }

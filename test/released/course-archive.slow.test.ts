@@ -94,7 +94,8 @@ describe('an archive from release 265d97c9', () => {
       'results.xlsx': new Uint8Array(await workbook.arrayBuffer()),
       ...Object.fromEntries(own.map(([path, file]) => [`01${path.slice(2)}`, file])),
     };
-    const { class: record } = await nina.load(zipSync(archive));
+    // The files are in a folder, as they are after the archive has been unzipped and zipped again.
+    const { class: record } = await nina.load(zipSync({ 'Spring term': archive }));
     expect([record.settings.title, record.settings.course]).toEqual(['Spring term', undefined]);
     expect(listGrades(await nina.gradebook(record))).toEqual({ Anna: [grade, grade] });
   });

@@ -1,7 +1,9 @@
+import { subtle } from 'node:crypto';
+import { Readable } from 'node:stream';
 import { promisify } from 'node:util';
 import { gunzip } from 'node:zlib';
 import type { FastifyInstance } from 'fastify';
-import { ARCHIVE_LIMITS_MB, BYTES_PER_MB, legacyArchiveSchema } from '#classroom';
+import { ARCHIVE_LIMITS_MB, BYTES_PER_MB } from '#classroom';
 import { ownedBy } from '../accounts/access-control.ts';
 import { toClassRecord } from '../class-format.ts';
 import type { AnyClass } from '../class-kinds.ts';
@@ -9,14 +11,16 @@ import { deriveClassId } from '../new-class.ts';
 import { type ById, HttpError } from '../requests.ts';
 import type { ServerServices } from '../services.ts';
 import {
+  type ArchiveRows,
   damagedArchiveError,
   parseArchiveRecords,
   readOrReject,
   requireValid,
-  sha256,
+  serializeArchiveRecords,
 } from './archive-records.ts';
 import { exportRecords } from './export-records.ts';
-import { convertLegacyArchive } from './legacy-archive.ts';
+import { convertLegacyArchive, parseLegacyArchive } from './legacy-archive.ts';
+import { parseLargeJson } from './parse-large-json.ts';
 import { relocateRows } from './relocate-rows.ts';
 import { type StoredArchive, storeArchive } from './store-archive.ts';
 
@@ -27,10 +31,11 @@ export function addArchiveRoutes(app: FastifyInstance, services: ServerServices)
     done(null, body),
   );
 
-  app.get<ById>('/classes/:id/records', async ({ params }) => {
+  app.get<ById>('/classes/:id/records', async ({ params }, reply) => {
     const found = await store.classBy('id', params.id);
     if (found === null) throw new HttpError(404, 'noClass');
-    return exportRecords(store, found);
+    const chunks = serializeArchiveRecords(await exportRecords(store, found));
+    return reply.type('application/json; charset=utf-8').send(Readable.from(chunks, { objectMode: false }));
   });
 
   app.post(
@@ -44,7 +49,7 @@ export function addArchiveRoutes(app: FastifyInstance, services: ServerServices)
   );
 }
 
-async function decompress(body: Buffer): Promise<Buffer> {
+async function decompress(body: Buffer): Promise<Buffer<ArrayBuffer>> {
   try {
     return await promisify(gunzip)(body, { maxOutputLength: ARCHIVE_LIMITS_MB.records * BYTES_PER_MB });
   } catch (error) {
@@ -52,26 +57,28 @@ async function decompress(body: Buffer): Promise<Buffer> {
   }
 }
 
+async function readRows(services: ServerServices, content: Buffer): Promise<ArchiveRows> {
+  const value = await readOrReject(() => parseLargeJson(content));
+  const legacy = await readOrReject(() => parseLegacyArchive(value));
+  return legacy === null
+    ? readOrReject(() => parseArchiveRecords(value))
+    : convertLegacyArchive(services, legacy);
+}
+
 /** Loads an archive for an owner. If they have already loaded the same content, returns that copy. */
 async function loadArchive(
   services: ServerServices,
-  content: Buffer,
+  content: Buffer<ArrayBuffer>,
   ownership: Pick<AnyClass, 'owner'>,
 ): Promise<StoredArchive> {
   const { store, courses } = services;
-  const id = deriveClassId('course', ownership.owner, `archive ${sha256(content)}`);
+  const digest = Buffer.from(await subtle.digest('SHA-256', content)).toString('hex');
+  const id = deriveClassId('course', ownership.owner, `archive ${digest}`);
   const existing = await store.classBy('id', id);
   if (existing !== null) return { root: existing, isNew: false };
-  const value = readOrReject((): unknown => JSON.parse(content.toString()));
-  const legacy = legacyArchiveSchema.safeParse(value);
-  const rows = legacy.success
-    ? await convertLegacyArchive(services, legacy.data)
-    : readOrReject(() => parseArchiveRecords(value));
   const destination = { id, ownership, tokenOf: (seat: string) => courses.roster.tokenOf(seat) };
-  const stored = await storeArchive(
-    store,
-    readOrReject(() => relocateRows(rows, destination)),
-  );
+  const rows = await readRows(services, content);
+  const stored = await storeArchive(store, await readOrReject(() => relocateRows(rows, destination)));
   const { root } = stored;
   if (root.kind === 'course')
     for (const activity of root.activities) await courses.syncExamWindow(root, activity);

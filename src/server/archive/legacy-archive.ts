@@ -1,6 +1,8 @@
-import type { LegacyActivity, LegacyArchive } from '#classroom';
+import { z } from 'zod/mini';
+import { type LegacyActivity, type LegacyArchive, legacyArchiveSchema, legacyRunSchema } from '#classroom';
 import type { ActivityDefinition, ClassDefinition } from '../class-kinds.ts';
 import { type ActivitySources, withActivitySettings } from '../course/create-activity.ts';
+import { mapInSlices } from '../event-loop.ts';
 import type { ClassDraft } from '../new-class.ts';
 import { newId } from '../secrets.ts';
 import { toSettingsColumn } from '../store/class-rows.ts';
@@ -10,6 +12,24 @@ import { type ArchiveRows, type ArchiveTable, requireValid } from './archive-rec
 import { convertLegacyExam } from './legacy-exam.ts';
 import { convertLegacyLab } from './legacy-lab.ts';
 import type { LegacyTarget } from './legacy-target.ts';
+
+const outlineSchema = z.looseObject({
+  format: legacyArchiveSchema.shape.format,
+  activities: z.array(z.looseObject({ runs: z.array(z.unknown()) })),
+});
+
+/** Validates a legacy archive one run at a time. Returns null if the value is not such an archive. */
+export async function parseLegacyArchive(value: unknown): Promise<LegacyArchive | null> {
+  const { data: outline } = outlineSchema.safeParse(value);
+  if (outline === undefined) return null;
+  const activities = outline.activities.map((activity) => ({ ...activity, runs: [] }));
+  const archive = legacyArchiveSchema.parse({ ...outline, activities });
+  for (const [index, activity] of archive.activities.entries())
+    activity.runs = await mapInSlices(outline.activities[index]?.runs ?? [], (run) =>
+      legacyRunSchema.parse(run),
+    );
+  return archive;
+}
 
 /**
  * Rebuilds the rows of a course, class or exam session from an archive of release 265d97c9. The course has no

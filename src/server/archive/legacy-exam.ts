@@ -10,6 +10,7 @@ import {
 import { loadArchivedQuestionBanks } from '#released';
 import type { ActivityDefinition } from '../class-kinds.ts';
 import { type ActivitySources, draftActivity } from '../course/create-activity.ts';
+import { mapInSlices, yieldIfBusy } from '../event-loop.ts';
 import type { ExamSessionContent } from '../exam/exam-content.ts';
 import { ARCHIVED_RESULT_VERSION } from '../exam/exam-store.ts';
 import type { ClassDraft } from '../new-class.ts';
@@ -26,10 +27,9 @@ export async function convertLegacyExam(
   target: LegacyTarget,
 ): Promise<ClassDraft<ActivityDefinition>> {
   const { classId, add } = target;
-  const papers = activity.papers.map(({ trainee, evidence }) => ({
-    trainee,
-    evidence: parseEvidence(evidence),
-  }));
+  const papers = await readOrReject(() =>
+    mapInSlices(activity.papers, ({ trainee, evidence }) => ({ trainee, evidence: parseEvidence(evidence) })),
+  );
   const results = papers.map(({ evidence }) => evidence);
   const { definition, exam } = draftSession(sources, activity, target);
   requireValid(exam !== undefined);
@@ -69,12 +69,13 @@ export async function convertLegacyExam(
       basis: '',
       evidence: toJson(evidence),
     });
+    await yieldIfBusy();
   }
   return { id: classId, definition };
 }
 
 function parseEvidence(value: unknown): SignedExamEvidence {
-  const evidence = readOrReject(() => examEvidenceSchema.parse(value));
+  const evidence = examEvidenceSchema.parse(value);
   requireValid(evidence.version === 2 && hasValidChecksum(evidence));
   return evidence;
 }

@@ -10,6 +10,7 @@ import { findPlayedLevel } from '#released';
 
 import type { ActivityDefinition } from '../class-kinds.ts';
 import { type ActivitySources, draftActivity } from '../course/create-activity.ts';
+import { yieldIfBusy } from '../event-loop.ts';
 import type { ClassDraft } from '../new-class.ts';
 import { newId } from '../secrets.ts';
 import { toJson } from '../store/json.ts';
@@ -26,7 +27,7 @@ export async function convertLegacyLab(
 ): Promise<ClassDraft<ActivityDefinition>> {
   const played = await findLevel(sources, activity);
   const levels = played === null ? sources.levels : { ids: () => [], load: () => played };
-  return readOrReject(() => {
+  return readOrReject(async () => {
     const draft = draftActivity({ ...sources, levels }, target.course, activity.planned);
     requireValid(draft.definition.kind === 'lab' && draft.level !== undefined);
     target.add('levels', draft.level);
@@ -37,6 +38,7 @@ export async function convertLegacyLab(
         addAttempt(target, seat, attempt, attempts[index + 1]?.attempt);
         addInstructorCommands(commands, seat, attempt.run.entries);
       }
+      await yieldIfBusy();
     }
     const given = sources.exams.now();
     for (const [index, command] of commands.entries())

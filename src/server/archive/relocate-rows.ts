@@ -3,6 +3,7 @@ import { DAY_MS, getExpiryTime, getLevelStorageKey, gradingRules, MAX_RETENTION_
 import { serializeCanonical } from '#kernel';
 import { fromClassRecord, toClassRecord } from '../class-format.ts';
 import { type AnyClass, withExpiry } from '../class-kinds.ts';
+import { mapInSlices, yieldIfBusy } from '../event-loop.ts';
 import { hashToken, newId } from '../secrets.ts';
 import { type ClassRow, fromClassRow } from '../store/class-rows.ts';
 import type { SqlRow, SqlValue } from '../store/database.ts';
@@ -58,19 +59,23 @@ const levelSchema = z.object({ id: text, hash: text, objectives: z.array(z.unkno
  * Gives every class and seat of an archive a new ID, and checks that all rows belong to them. Throws if the
  * archive is invalid.
  */
-export function relocateRows(archived: ArchiveRows, destination: Destination): RelocatedArchive {
-  const ids = assignIds(archived, destination.id);
-  const relocate = (rows: readonly SqlRow[] = []): readonly SqlRow[] =>
-    rows.map((row) =>
+export async function relocateRows(
+  archived: ArchiveRows,
+  destination: Destination,
+): Promise<RelocatedArchive> {
+  const ids = await assignIds(archived, destination.id);
+  const relocate = (rows: readonly SqlRow[] = []): Promise<readonly SqlRow[]> =>
+    mapInSlices(rows, (row) =>
       Object.fromEntries(Object.entries(row).map(([column, value]) => [column, replaceIds(value, ids)])),
     );
   // Classes share levels by digest, so the digest is recomputed rather than trusted.
-  const levels = new Map(archived.levels?.map(({ hash, body }) => [hash, toLevelRow(String(body))]));
-  const classes = relocate(archived.classes).map(parseClassRow);
-  const tables: ArchiveRows = Object.fromEntries(
-    CLASS_TABLES.map((table) => [table, relocate(archived[table])]),
+  const levels = new Map(
+    await mapInSlices(archived.levels ?? [], ({ hash, body }) => [hash, toLevelRow(String(body))] as const),
   );
-  const root = checkMembership(
+  const classes = await mapInSlices(await relocate(archived.classes), parseClassRow);
+  const tables: ArchiveRows = {};
+  for (const table of CLASS_TABLES) tables[table] = await relocate(archived[table]);
+  const root = await checkMembership(
     classes.map(({ definition }) => definition),
     tables,
   );
@@ -90,7 +95,11 @@ export function relocateRows(archived: ArchiveRows, destination: Destination): R
     tables: {
       ...tables,
       levels: [...levels.values()].sort((a, b) => a.hash.localeCompare(b.hash)),
-      seats: (tables.seats ?? []).map((row) => ({ ...row, token: tokenHashOf(row['id']), asks: null })),
+      seats: await mapInSlices(tables.seats ?? [], (row) => ({
+        ...row,
+        token: tokenHashOf(row['id']),
+        asks: null,
+      })),
     },
   };
 }
@@ -112,11 +121,12 @@ function toLevelRow(body: string) {
 }
 
 /** Returns the new ID for each archived ID. */
-function assignIds({ classes = [], seats = [] }: ArchiveRows, rootId: string) {
+async function assignIds({ classes = [], seats = [] }: ArchiveRows, rootId: string) {
   const ids = new Map<unknown, string>();
   for (const { id } of [...classes, ...seats]) {
     requireValid(typeof id === 'string' && ID_PATTERN.test(id) && !ids.has(id));
     ids.set(id, ids.size === 0 ? rootId : newId());
+    await yieldIfBusy();
   }
   return ids;
 }
@@ -128,15 +138,19 @@ function replaceIds(value: SqlValue, ids: ReadonlyMap<unknown, string>): SqlValu
 }
 
 /** Checks that the classes form one course, class or exam session, and that every row is part of it. */
-function checkMembership([root, ...activities]: readonly AnyClass[], tables: ArchiveRows): AnyClass {
+async function checkMembership([root, ...activities]: readonly AnyClass[], tables: ArchiveRows) {
   requireValid(root !== undefined && activities.every(({ kind }) => kind !== 'course'));
   const listed = root.kind === 'course' ? root.activities : [];
   requireValid(listed.length === activities.length && activities.every(({ id }) => listed.includes(id)));
   requireValid(root.kind !== 'course' || root.current === null || listed.includes(root.current.id));
   const classIds = new Set<unknown>([root.id, ...listed]);
   const seatIds = new Set(tables.seats?.map(({ id }) => id));
-  for (const { class: classId, seat, trainee } of Object.values(tables).flat())
-    requireValid(classIds.has(classId) && [seat, trainee].every((id) => id === undefined || seatIds.has(id)));
+  const isOwnSeat = (id: SqlValue | undefined) => id === undefined || seatIds.has(id);
+  for (const rows of Object.values(tables))
+    for (const { class: classId, seat, trainee } of rows) {
+      requireValid(classIds.has(classId) && isOwnSeat(seat) && isOwnSeat(trainee));
+      await yieldIfBusy();
+    }
   for (const { id, kind } of [root, ...activities])
     requireValid(kind === 'course' || kind === 'lab' || tables.exams?.some((row) => row['class'] === id));
   return root;

@@ -14,7 +14,7 @@ export const existingDataTables = async (database: Database): Promise<readonly (
  */
 export async function createBackup(database: Database, folder: string, file: string): Promise<void> {
   const schema = (await readSchemaVersion(database)) ?? BASELINE_MIGRATION_NAME;
-  const tables = await existingDataTables(database);
+  const tables = (await existingDataTables(database)).map((table) => ({ table }));
   async function* records(): AsyncGenerator<BackupRecord> {
     yield { format: 'cluster-room-backup', version: 1, schema };
     for await (const [table, row] of database.snapshot(tables)) yield { table, row };

@@ -4,7 +4,7 @@ import type { ExamResultAmendments, ExamScore, HostedExamResult } from '#exam';
 import { type ExamSession, isExamSeat, type SeatIn } from '../class-kinds.ts';
 import { getBearerToken, HttpError, parseRequest } from '../requests.ts';
 import { hashToken } from '../secrets.ts';
-import type { ClassStore } from '../store/class-store.ts';
+import type { ServerServices } from '../services.ts';
 import type { ExamGrader } from './exam-grader.ts';
 import { appealSchema, progressUpdateSchema } from './exam-messages.ts';
 import type { HostedExamService } from './hosted-exam-service.ts';
@@ -16,9 +16,7 @@ const MAX_UPDATE_BYTES = 4_000_000;
 /** Adds the routes that a candidate's browser uses to take an exam and get the result. */
 export function addCandidateRoutes(
   app: FastifyInstance,
-  store: ClassStore,
-  exams: HostedExamService,
-  grader: ExamGrader,
+  { store, exams, grader, getDelay }: ServerServices,
 ): void {
   const seatOf = async (request: FastifyRequest): Promise<SeatIn<ExamSession>> => {
     const seat = await store.seatBy('token', hashToken(getBearerToken(request)));
@@ -38,9 +36,12 @@ export function addCandidateRoutes(
   app.get('/class/exam', async (request) => exams.seat(await seatOf(request)));
   app.get('/class/exam/status', async (request) => (await exams.getProgress(await seatOf(request))).now);
   app.post('/class/exam/begin', async (request) => exams.begin(await seatOf(request)));
-  app.post('/class/exam/news', { bodyLimit: MAX_UPDATE_BYTES }, async (request) =>
-    exams.receiveUpdate(await seatOf(request), parseRequest(progressUpdateSchema, request.body)),
-  );
+  app.post('/class/exam/news', { bodyLimit: MAX_UPDATE_BYTES }, async (request) => {
+    // The time is taken before the first query, which can have to wait.
+    const arrivedAt = exams.now() - getDelay();
+    const seat = await seatOf(request);
+    return exams.receiveUpdate(seat, parseRequest(progressUpdateSchema, request.body), arrivedAt);
+  });
   app.get('/class/exam/result', async (request) =>
     getCandidateResult(exams, grader, await reviewSeatOf(request)),
   );

@@ -197,13 +197,20 @@ export class HostedExamService {
   /**
    * Stores a progress update. Late submissions are also stored, but count only if the instructor accepts
    * them.
+   *
+   * @param arrivedAt when the update reached the server, however long it has waited since
    */
-  async receiveUpdate(seat: ExamSeat, update: ExamProgressUpdate): Promise<CandidateExamStatus> {
-    const { candidate, settings, content, submissions, now } = await this.getProgress(seat);
+  async receiveUpdate(
+    seat: ExamSeat,
+    update: ExamProgressUpdate,
+    arrivedAt: number,
+  ): Promise<CandidateExamStatus> {
+    const { candidate, settings, content, submissions } = await this.getProgress(seat);
     if (candidate.begunAt === null) throw new HttpError(409, 'examNotOpen');
     const { exam, simVersion } = content;
     const { acts } = submissions;
-    const isLate = now.isOver;
+    const arrived = Math.max(arrivedAt, candidate.begunAt);
+    const isLate = this.getStatus(candidate, settings, exam, submissions, arrived).isOver;
     const newer = update.from > acts.length ? [] : update.acts.slice(acts.length - update.from);
     const open = await this.listOpenLabs(seat.classId, candidate, acts);
     // A reloaded page resends its runs. One that has not changed is not a late submission.
@@ -221,7 +228,7 @@ export class HostedExamService {
             .map(([room, run]) => [room, { simVersion, ...run }]),
         ),
       },
-      { arrived: this.now(), isLate },
+      { arrived, isLate },
     );
     const status = this.getStatus(candidate, settings, exam, await this.getSubmissions(seat.id));
     return { ...status, session: getLiveSessionDetails(settings) };
@@ -253,8 +260,8 @@ export class HostedExamService {
     settings: StoredExamSettings,
     exam: ExamSessionContent['exam'],
     { acts, arrivals }: Submissions,
+    clock = this.now(),
   ): CandidateExamStatus {
-    const clock = this.now();
     const endsAt = begunAt === null ? null : getCandidateDeadline({ begunAt, extraMinutes }, exam, settings);
     const isOver =
       endsAt === null

@@ -1,11 +1,18 @@
 import type { Authorship, HistoryEntry } from '#classroom';
 import { withExpiry } from '../class-kinds.ts';
 import { HttpError } from '../requests.ts';
+import { newId } from '../secrets.ts';
 import type { ServerServices } from '../services.ts';
 import { updateActivity, updateCourse } from '../store/class-rows.ts';
 import type { ClassStore } from '../store/class-store.ts';
 import type { Queries } from '../store/database.ts';
-import { getRemovalPrefix, listHiddenSeats, purgeRows, restoreRows } from '../store/removed-rows.ts';
+import { DetachedRows } from '../store/detached-rows.ts';
+import {
+  deleteRemovedOwners,
+  getRemovalPrefix,
+  listHiddenSeats,
+  restoreRows,
+} from '../store/removed-rows.ts';
 import { amendHistory, lockHistory, readHistory } from './history-store.ts';
 import { exists, removeActivity, removeSeat } from './remove.ts';
 
@@ -102,8 +109,11 @@ export async function purge(
   n: number,
   author: Authorship,
 ): Promise<void> {
-  await store.db.transaction().execute(async (db) => {
+  const prefix = getRemovalPrefix(classId, n);
+  const detached = await store.db.transaction().execute(async (db) => {
     await amendHistory(db, classId, await getRemoval(db, classId, n), { purged: author });
-    await purgeRows(db, getRemovalPrefix(classId, n));
+    await deleteRemovedOwners(db, prefix);
+    return DetachedRows.lease(store.database, newId(), { classIds: [], prefixes: [prefix] }, db);
   });
+  await detached?.discard();
 }

@@ -11,15 +11,17 @@ import type { CompiledLevel } from '#levels';
 import type { RecordedRun } from '#session';
 import { toClassRecord } from '../class-format.ts';
 import { type Activity, type AnyClass, listClassIds, type SeatIn } from '../class-kinds.ts';
+import { newId } from '../secrets.ts';
 import { AttemptResultStore } from './attempt-result-store.ts';
 import { type ClassRow, fromClassRow, toSettingsColumn } from './class-rows.ts';
 import type { Database, Queries } from './database.ts';
+import { DetachedRows } from './detached-rows.ts';
 import { insertForSeat } from './insert-for-seat.ts';
 import { fromJson, toJson } from './json.ts';
 import { archiveState, type LogChunk, saveCheckpoints, saveEntries, saveStates } from './log-chunks.ts';
 import { migrate } from './migrate.ts';
-import { getRemovalPrefix, isRemovedKey, purgeRows, REMOVED_KEY_PATTERN } from './removed-rows.ts';
-import { CLASS_TABLES, type ReportedDeskState, SEAT_TABLES } from './tables.ts';
+import { getRemovalPrefix, isRemovedKey, REMOVED_KEY_PATTERN } from './removed-rows.ts';
+import { type ReportedDeskState, SEAT_TABLES } from './tables.ts';
 
 /** The random numbers that determine a candidate's tasks (`seed`) and the order of the answer options (`salt`). */
 export interface Enrollment {
@@ -112,21 +114,23 @@ export class ClassStore {
   async removeClass(id: string): Promise<void> {
     const found = await this.classBy('id', id);
     const ids = found === null ? [id] : listClassIds(found);
-    await this.db.transaction().execute(async (db) => {
+    const detached = await this.db.transaction().execute(async (db) => {
       const withHistory = await db
         .selectFrom('history')
         .select('class')
         .distinct()
         .where('class', 'in', ids)
         .execute();
-      for (const table of CLASS_TABLES) await db.deleteFrom(table).where('class', 'in', ids).execute();
+      const prefixes = withHistory.map((one) => getRemovalPrefix(one.class));
       await db.deleteFrom('classes').where('id', 'in', ids).execute();
-      for (const one of withHistory) await purgeRows(db, getRemovalPrefix(one.class));
+      return DetachedRows.lease(this.database, newId(), { classIds: ids, prefixes }, db);
     });
+    await detached?.discard();
   }
 
-  /** Deletes the classes that are due for deletion, and any levels that are no longer used. */
+  /** Deletes the classes that are due for deletion, unused levels, and the rows of interrupted tasks. */
   async removeOldClasses(now: number): Promise<void> {
+    await DetachedRows.cleanUp(this.database);
     const records = (await this.classes()).map(toClassRecord);
     const old = omitActivities(records).filter((one) => getDeletionTime(one) < now);
     if (old.length === 0) return;

@@ -1,4 +1,4 @@
-import type { Kysely } from 'kysely';
+import { type Expression, type Kysely, type SqlBool, sql } from 'kysely';
 import type { Tables } from './tables.ts';
 
 export type SqlValue = string | number | null;
@@ -6,6 +6,18 @@ export type SqlRow = Readonly<Record<string, SqlValue>>;
 
 /** Builds typed queries on a database or within one of its transactions. */
 export type Queries = Kysely<Tables>;
+
+/** The rows of a table that meet a condition, or all its rows. */
+export interface RowSelection {
+  readonly table: string;
+  readonly where?: Expression<SqlBool>;
+}
+
+/** Selects the rows that have one of the values in a column. */
+export const selectRows = (table: string, column: string, values: readonly string[]): RowSelection => ({
+  table,
+  where: values.length > 0 ? sql`${sql.ref(column)} in (${sql.join(values)})` : sql.lit(false),
+});
 
 /** An open SQLite or PostgreSQL database. */
 export interface Database {
@@ -19,8 +31,10 @@ export interface Database {
   tables(): Promise<readonly string[]>;
   /** Checks whether the database has run out of room to grow. The check writes temporary data. */
   isDiskFull(): Promise<boolean>;
-  /** Streams the rows of these tables as of one point in time, while other processes keep writing. */
-  snapshot(tables: readonly string[]): AsyncIterable<readonly [table: string, row: SqlRow]>;
+  /** Streams the selected rows as of one point in time, without holding up any other query. */
+  snapshot(selections: readonly RowSelection[]): AsyncIterable<readonly [table: string, row: SqlRow]>;
+  /** Splits a selection into conditions, so that a statement with one of them holds up no other query for long. */
+  split(selection: RowSelection): AsyncIterable<Expression<SqlBool>>;
   /** Runs SQL that the query builder cannot express, such as a pragma. Placeholders are `$1`, `$2` and so on. */
   all(text: string, ...values: readonly SqlValue[]): Promise<readonly SqlRow[]>;
   /** Notifies every process that uses this database, including this one. */
@@ -40,7 +54,6 @@ export const untyped = (db: Queries) => db as unknown as Kysely<Record<string, S
 export const MAX_BATCH_SIZE = 500;
 
 /** Splits rows into batches that each fit in one statement. */
-export function* inBatches<Row>(rows: readonly Row[]): Generator<readonly Row[]> {
-  for (let first = 0; first < rows.length; first += MAX_BATCH_SIZE)
-    yield rows.slice(first, first + MAX_BATCH_SIZE);
+export function* inBatches<Row>(rows: readonly Row[], size = MAX_BATCH_SIZE): Generator<readonly Row[]> {
+  for (let first = 0; first < rows.length; first += size) yield rows.slice(first, first + size);
 }

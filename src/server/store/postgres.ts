@@ -1,7 +1,7 @@
-import { Kysely, PostgresDialect, type PostgresPoolClient } from 'kysely';
+import { Kysely, PostgresDialect, type PostgresPoolClient, sql } from 'kysely';
 import pg from 'pg';
 import { batchCalls } from './batch-calls.ts';
-import type { Database, SqlRow, SqlValue } from './database.ts';
+import type { Database, Queries, RowSelection, SqlRow, SqlValue } from './database.ts';
 import { CHANNEL, listen } from './postgres-listener.ts';
 import { DatabaseEncodingError, DatabaseUnavailableError, DiskFullError } from './storage-error.ts';
 
@@ -39,10 +39,11 @@ export async function openPostgres(address: string): Promise<Database> {
     (await pool.query<SqlRow>(text, [...values]).catch(rethrow)).rows;
   const [current] = await all('select current_schema() as name');
   const schema = String(current?.['name'] ?? 'public');
+  const queries: Queries = new Kysely({
+    dialect: new PostgresDialect({ pool: { connect: () => connect(pool), end: () => pool.end() } }),
+  });
   return {
-    queries: new Kysely({
-      dialect: new PostgresDialect({ pool: { connect: () => connect(pool), end: () => pool.end() } }),
-    }),
+    queries,
     schema,
     all,
     tables: async () =>
@@ -54,7 +55,11 @@ export async function openPostgres(address: string): Promise<Database> {
         () => false,
         (error: unknown) => error instanceof DiskFullError,
       ),
-    snapshot: (tables) => snapshot(pool, tables),
+    snapshot: (selections) => snapshot(pool, queries, selections),
+    // A long statement locks only the rows that it changes.
+    async *split({ where = sql.lit(true) }) {
+      yield where;
+    },
     publish: batchCalls(async (messages) => {
       await pool
         .query('select pg_notify($1, message) from unnest($2::text[]) as message', [CHANNEL, messages])
@@ -105,17 +110,22 @@ async function connect(pool: pg.Pool): Promise<PostgresPoolClient> {
 
 async function* snapshot(
   pool: pg.Pool,
-  tables: readonly string[],
+  queries: Queries,
+  selections: readonly RowSelection[],
 ): AsyncGenerator<readonly [string, SqlRow]> {
   const client = await pool.connect().catch(rethrow);
-  const query = async (text: string) => (await client.query<SqlRow>(text).catch(rethrow)).rows;
+  const query = async (text: string, ...values: unknown[]) =>
+    (await client.query<SqlRow>(text, values).catch(rethrow)).rows;
   try {
     await query('begin isolation level repeatable read read only');
-    for (const table of tables) {
-      await query(`declare all_${table} cursor for select * from ${table}`);
-      const next = () => query(`fetch 100 from all_${table}`);
+    for (const { table, where = sql.lit(true) } of selections) {
+      const cursor = sql`declare selected cursor for select * from ${sql.table(table)} where ${where}`;
+      const { sql: text, parameters } = cursor.compile(queries);
+      await query(text, ...parameters);
+      const next = () => query('fetch 100 from selected');
       for (let rows = await next(); rows.length > 0; rows = await next())
         for (const row of rows) yield [table, row];
+      await query('close selected');
     }
   } finally {
     client.release(true);

@@ -1,5 +1,5 @@
 import { sql } from 'kysely';
-import { type Queries, untyped } from './database.ts';
+import { type Queries, type RowSelection, untyped } from './database.ts';
 import { CLASS_TABLES, SEAT_TABLES } from './tables.ts';
 
 /*
@@ -111,8 +111,11 @@ export async function restoreRows(db: Queries, prefix: string): Promise<void> {
       .execute();
 }
 
-/** Deletes removed rows permanently. Call it within a transaction. */
-export async function purgeRows(db: Queries, prefix: string): Promise<void> {
-  for (const [table, [key]] of KEY_COLUMNS)
-    await untyped(db).deleteFrom<string>(table).where(startsWith(key, prefix)).execute();
+/** Makes removed rows impossible to restore. Call it within a transaction, and then delete the other rows. */
+export async function deleteRemovedOwners(db: Queries, prefix: string): Promise<void> {
+  await db.deleteFrom('seats').where(startsWith('class', prefix)).execute();
+  await db.deleteFrom('classes').where(startsWith('id', prefix)).execute();
 }
+
+export const selectRemovedRows = (prefix: string): readonly RowSelection[] =>
+  [...KEY_COLUMNS].map(([table, [key]]) => ({ table, where: startsWith(key, prefix) }));

@@ -8,11 +8,13 @@ import {
   SqliteIntrospector,
   SqliteQueryCompiler,
 } from 'kysely';
-import type { Database, Queries, SqlRow, SqlValue } from './database.ts';
+import { yieldIfBusy } from '../event-loop.ts';
+import { type Database, type Queries, type RowSelection, type SqlRow, untyped } from './database.ts';
 import { explainDiskError, isDiskFull } from './disk-space.ts';
 import { connectSqlite, type SqliteConnection, type SqliteStatement } from './sqlite-driver.ts';
+import { splitIntoRanges } from './sqlite-ranges.ts';
 
-const SNAPSHOT_BATCH = 100;
+const IN_MEMORY = ':memory:';
 /** Matches the statements that can return rows, for a driver that does not report it. */
 const READER_PATTERN = /^(?:select|with|pragma)\b|\breturning\b/i;
 
@@ -23,14 +25,7 @@ export function openSqlite(file: string): Database {
   connection.exec(
     'pragma busy_timeout = 5000; pragma journal_mode = wal; pragma synchronous = full; pragma secure_delete = on',
   );
-  const queries: Queries = new Kysely({
-    dialect: {
-      createAdapter: () => new TransactionalDdlAdapter(),
-      createDriver: () => new SharedFileDriver({ database: withStatementCache(connection, file) }),
-      createIntrospector: (db) => new SqliteIntrospector(db),
-      createQueryCompiler: () => new NumberedParameterCompiler(),
-    },
-  });
+  const queries = createQueries(new SharedFileDriver({ database: withStatementCache(connection, file) }));
   const all: Database['all'] = async (text, ...values) =>
     (await queries.executeQuery<SqlRow>(CompiledQuery.raw(text, [...values]))).rows;
   const listeners = new Set<(message: string) => void>();
@@ -40,15 +35,11 @@ export function openSqlite(file: string): Database {
     all,
     tables: async () =>
       (await all("select name from sqlite_master where type = 'table'")).map((row) => String(row['name'])),
-    isDiskFull: async () => file !== ':memory:' && isDiskFull(file),
-    async *snapshot(tables) {
-      await all('begin');
-      try {
-        for (const table of tables) yield* rowsOf(all, table);
-      } finally {
-        await all('rollback').catch(() => {});
-      }
-    },
+    isDiskFull: async () => file !== IN_MEMORY && isDiskFull(file),
+    // An in-memory database cannot have a second connection.
+    snapshot: (selections) =>
+      file === IN_MEMORY ? readSnapshot(queries, selections) : readFileSnapshot(file, selections),
+    split: (selection) => splitIntoRanges(queries, selection),
     async publish(message) {
       for (const listener of listeners) listener(message);
     },
@@ -57,18 +48,48 @@ export function openSqlite(file: string): Database {
     },
     async close() {
       // Flush the WAL now, because libsql defers the real close until garbage collection.
+      // Waiting for another process's reader would block that process's writes.
+      await all('pragma busy_timeout = 0');
       await all('pragma wal_checkpoint(truncate)');
       connection.close();
     },
   };
 }
 
-async function* rowsOf(all: Database['all'], table: string): AsyncGenerator<readonly [string, SqlRow]> {
-  const query = `select rowid as row_id, * from ${table} where rowid > $1 order by rowid limit ${SNAPSHOT_BATCH}`;
-  for (let after: SqlValue | undefined = 0; after !== undefined; ) {
-    const rows = await all(query, after);
-    for (const { row_id: _, ...row } of rows) yield [table, row];
-    after = rows.at(-1)?.['row_id'];
+const createQueries = (driver: SqliteDriver): Queries =>
+  new Kysely({
+    dialect: {
+      createAdapter: () => new TransactionalDdlAdapter(),
+      createDriver: () => driver,
+      createIntrospector: (db) => new SqliteIntrospector(db),
+      createQueryCompiler: () => new NumberedParameterCompiler(),
+    },
+  });
+
+/** Reads on a separate connection, so that the main one stays free. */
+async function* readFileSnapshot(file: string, selections: readonly RowSelection[]) {
+  const connection = connectSqlite(file);
+  try {
+    connection.exec('pragma busy_timeout = 5000');
+    const driver = new SqliteDriver({ database: withStatementCache(connection, file) });
+    yield* readSnapshot(createQueries(driver), selections);
+  } finally {
+    connection.close();
+  }
+}
+
+async function* readSnapshot(queries: Queries, selections: readonly RowSelection[]) {
+  const transaction = await queries.startTransaction().execute();
+  try {
+    for (const selection of selections) {
+      const { table } = selection;
+      for await (const range of splitIntoRanges(transaction, selection)) {
+        const rows = await untyped(transaction).selectFrom<string>(table).selectAll().where(range).execute();
+        for (const row of rows) yield [table, row] as const;
+      }
+    }
+  } finally {
+    await transaction.rollback().execute();
   }
 }
 
@@ -100,6 +121,12 @@ function withStatementCache(connection: SqliteConnection, file: string): SqliteD
 
 /** A driver for a file that maintenance commands can write to while a server is running. */
 class SharedFileDriver extends SqliteDriver {
+  /** SQLite is synchronous, so a long series of queries would otherwise block all network traffic. */
+  override async acquireConnection(): Promise<DatabaseConnection> {
+    await yieldIfBusy();
+    return super.acquireConnection();
+  }
+
   /** Waits for the write lock now. A transaction that has already read would fail instead of waiting. */
   override async beginTransaction(connection: DatabaseConnection): Promise<void> {
     await connection.executeQuery(CompiledQuery.raw('begin immediate'));

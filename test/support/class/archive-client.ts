@@ -1,8 +1,11 @@
+import { createHash } from 'node:crypto';
 import { expect } from 'vitest';
 import type { ClassRecord, Gradebook } from '#classroom';
 import type { InstructorApi } from '../../../src/app/classroom/instructor/instructor-api.ts';
 import { createArchive } from '../../../src/app/classroom/instructor/retention/create-archive.ts';
 import { readArchive } from '../../../src/app/classroom/instructor/retention/read-archive.ts';
+import type { ArchiveRecords, ArchiveRows } from '../../../src/server/archive/archive-records.ts';
+import { MIGRATIONS } from '../../../src/server/store/migrate.ts';
 import { InstructorClient } from './instructor-client.ts';
 import type { TestServer } from './test-server.ts';
 
@@ -44,6 +47,14 @@ export class Instructor {
     return new Uint8Array(await ((archive.ok && archive.value) || expect.fail()).file.arrayBuffer());
   }
 
+  /** Sends a request that can take long. Unlike `client`, it has no timeout and leaves the response unparsed. */
+  async send(method: string, path: string): Promise<Blob> {
+    const headers = { authorization: `Bearer ${this.token}` };
+    const response = await fetch(`${this.url}/class/trainer/${path}`, { method, headers });
+    expect(response.status).toBe(200);
+    return response.blob();
+  }
+
   async upload(body: Blob | Uint8Array) {
     const headers = { authorization: `Bearer ${this.token}`, 'content-type': 'application/gzip' };
     const response = await fetch(`${this.url}/class/trainer/archives`, {
@@ -59,6 +70,14 @@ export class Instructor {
     return this.upload(body.ok ? body.value : expect.fail(body.error.code));
   }
 }
+
+/** Returns the contents of a `records.json` with these rows. */
+export const toArchiveRecords = (tables: ArchiveRows): ArchiveRecords => ({
+  format: 'cluster-room-records',
+  schema: Object.keys(MIGRATIONS).at(-1) ?? '',
+  checksum: createHash('sha256').update(JSON.stringify(tables)).digest('hex'),
+  tables,
+});
 
 export const listGrades = ({ rows }: Gradebook) =>
   Object.fromEntries(

@@ -20,16 +20,12 @@ import { replaySeatAttempt } from '../../../src/app/classroom/instructor/seat-ru
 import { injectFaults } from '../../../src/app/sandbox/faults/fault-commands.ts';
 import { analyzeRun } from '../../../src/app/sandbox/lab/analyze-run.ts';
 import { createTemplateSession } from '../../../src/app/sandbox/templates/template-level.ts';
-import {
-  ARCHIVE_TABLES,
-  type ArchiveRecords,
-  toArchiveRecords,
-} from '../../../src/server/archive/archive-records.ts';
+import { ARCHIVE_TABLES, type ArchiveRecords } from '../../../src/server/archive/archive-records.ts';
 import { updateCourse } from '../../../src/server/store/class-rows.ts';
 import type { SqlRow } from '../../../src/server/store/database.ts';
 import { DATA_TABLES } from '../../../src/server/store/tables.ts';
 import { getBuiltInLevel } from '../../levels/support.ts';
-import { Instructor, listGrades } from '../../support/class/archive-client.ts';
+import { Instructor, listGrades, toArchiveRecords } from '../../support/class/archive-client.ts';
 import { Candidate } from '../../support/class/candidate.ts';
 import { CourseClient, CourseTrainee } from '../../support/class/course.ts';
 import { DeskClient } from '../../support/class/desk-client.ts';
@@ -186,6 +182,28 @@ describe('an archive', () => {
       await other.close();
       postgres.close();
     }
+  });
+
+  it('loads after it has been zipped again, and from its records alone', async () => {
+    const files = Object.entries(unzipSync(zip));
+    const move = (rename: (path: string) => string) =>
+      Object.fromEntries(files.map(([path, content]) => [rename(path), content]));
+    const metadata = { '__MACOSX/Course/._records.json': strToU8('x') };
+    const forms = [
+      zipSync({ ...metadata, ...move((path) => `Course/${path}`) }),
+      zipSync(move((path) => `Term/Course/${path}`.replaceAll('/', '\\'))),
+      strToU8(JSON.stringify(records)),
+      strToU8(`\ufeff${JSON.stringify(records, null, 2)}\r\n`),
+    ];
+    const owner = await Instructor.add(server, 'Rita');
+    for (const form of forms)
+      expect(listGrades(await owner.gradebook((await owner.load(form)).class))).toEqual(
+        listGrades(await course.gradebook()),
+      );
+    const both = zipSync({ ...move((path) => `Fall/${path}`), ...move((path) => `Spring/${path}`) });
+    expect(await readArchive(new File([new Uint8Array(both)], 'a.zip'), () => {})).toMatchObject({
+      error: { code: 'severalArchives' },
+    });
   });
 
   it('turns an LMS course into a course with a PIN, in which every activity counts', async () => {

@@ -12,7 +12,7 @@ import {
   readPlan,
 } from '#classroom';
 import type { SignedExamEvidence } from '#exam';
-import { ARCHIVE_FILES, ArchiveError, extractFiles, type ReportProgress } from './archive-files.ts';
+import { ARCHIVE_FILES, ArchiveError, type ReadFiles, type ReportProgress } from './archive-files.ts';
 import { LegacyLabFiles } from './legacy-runs.ts';
 import { type LegacyWorkbook, readLegacyWorkbook, type WorkbookAttempt } from './legacy-workbook.ts';
 
@@ -32,20 +32,18 @@ const LAB_HEADING_PATTERN = /^\S+ \d+: /;
 
 /** Reads an archive from release 265d97c9, which has a workbook, saves, evidence and possibly a plan. */
 export async function readLegacyArchive(
-  zip: Uint8Array,
+  readFiles: ReadFiles,
   fileName: string,
   onProgress: ReportProgress,
 ): Promise<LegacyArchive> {
-  const top = extractFiles(zip, (path) => path === ARCHIVE_FILES.workbook || path === ARCHIVE_FILES.plan);
-  const { [ARCHIVE_FILES.workbook]: workbookFile, [ARCHIVE_FILES.plan]: planFile } = top;
+  const [workbookFile] = readFiles((path) => path === ARCHIVE_FILES.workbook).values();
+  const [planFile] = readFiles((path) => path === ARCHIVE_FILES.plan).values();
   if (workbookFile === undefined) throw new ArchiveError();
   const workbook = await readLegacyWorkbook(workbookFile);
   const plan = planFile && parsePlan(planFile, workbook);
   const activities: Omit<LegacyActivity, 'isAssigned'>[] = [];
   for (const [index, heading] of workbook.activities.entries()) {
-    const files = Object.entries(
-      extractFiles(zip, (path) => path.endsWith('.json') && Number.parseInt(path, 10) === index + 1),
-    );
+    const files = [...readFiles((path) => path.endsWith('.json') && Number.parseInt(path, 10) === index + 1)];
     const column: Column = {
       workbook,
       index,

@@ -25,7 +25,7 @@ type Status =
   | { readonly step: 'failed'; readonly problem: ApiError }
   | ({ readonly step: 'loaded' } & z.infer<typeof responseSchema>);
 
-const ARCHIVE_ERRORS = ['archiveDamaged', 'archiveTooNew', 'tooLong', 'noLevel'] as const;
+const ARCHIVE_ERRORS = ['archiveDamaged', 'archiveTooNew', 'severalArchives', 'tooLong', 'noLevel'] as const;
 
 /** Loads an archive that the instructor selects, and shows the progress and the outcome. */
 export function LoadArchiveButton({ onLoaded }: { readonly onLoaded: () => unknown }) {
@@ -50,7 +50,7 @@ export function LoadArchiveButton({ onLoaded }: { readonly onLoaded: () => unkno
   const close = () => setStatus(null);
   return (
     <>
-      <FileButton accept={['.zip']} onSelect={([file]) => void load(file)}>
+      <FileButton accept={['.zip', '.json']} onSelect={([file]) => void load(file)}>
         {t('load')}
       </FileButton>
       {status !== null && (

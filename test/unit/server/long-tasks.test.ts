@@ -1,0 +1,94 @@
+import fc from 'fast-check';
+import { describe, expect, it, onTestFinished, vi } from 'vitest';
+import { GRACE_MS } from '#exam';
+import { openSqlite, StallMonitor } from '#server';
+import { parseLargeJson } from '../../../src/server/archive/parse-large-json.ts';
+import { Candidate } from '../../support/class/candidate.ts';
+import { DeskClient } from '../../support/class/desk-client.ts';
+import { questionBank, startTestServer } from '../../support/class/test-server.ts';
+
+it('handles other events during a long series of SQLite queries', async () => {
+  const database = openSqlite(':memory:');
+  onTestFinished(() => database.close());
+  let hasHandledEvent = false;
+  setImmediate(() => {
+    hasHandledEvent = true;
+  });
+  for (let queries = 0; queries < 100_000 && !hasHandledEvent; queries++) await database.all('select 1');
+  expect(hasHandledEvent).toBe(true);
+});
+
+describe('a large JSON text', () => {
+  const LARGE = JSON.stringify('é\\"]},:'.repeat(30_000));
+  const parse = (text: string) => parseLargeJson(Buffer.from(text));
+
+  it('has the value that JSON.parse returns', () =>
+    fc.assert(
+      fc.asyncProperty(fc.json(), fc.constantFrom('', ' \r\n\t'), async (json, space) => {
+        const text = [
+          '',
+          '{',
+          '"a"',
+          ':',
+          '[',
+          json,
+          ',',
+          LARGE,
+          ',',
+          '[',
+          ']',
+          ']',
+          ',',
+          '"b":',
+          json,
+          '}',
+          '',
+        ];
+        expect(await parse(text.join(space))).toEqual(JSON.parse(text.join(space)));
+      }),
+      { numRuns: 20 },
+    ));
+
+  it.each(['', '[@', '[@,]', '[@}', '[@ 1]', '[@]]', '[@] 1', '{1:@}', '{"a",@}', '{"a":@,}', '[@,"a]'])(
+    'is rejected in the form "%s"',
+    (form) => expect(parse(form.replace('@', LARGE))).rejects.toThrow(SyntaxError),
+  );
+});
+
+describe('a stall of the server', () => {
+  it('is deducted only from the messages that are read right after it', () => {
+    vi.useFakeTimers({ toFake: ['setInterval'] });
+    let now = 0;
+    const clock = vi.spyOn(performance, 'now').mockImplementation(() => now);
+    onTestFinished(() => {
+      clock.mockRestore();
+      vi.useRealTimers();
+    });
+    const monitor = new StallMonitor();
+    const delays = [900, 28_000, 500, 5000, 900, 900, 900].map((gap) => {
+      now += gap;
+      return monitor.getDelay();
+    });
+    expect(delays).toEqual([0, 28_000, 28_000, 33_000, 33_000, 33_000, 0]);
+  });
+
+  it('makes neither an exam answer nor work in a lab late', async () => {
+    questionBank();
+    let [now, delay] = [Date.now(), 0];
+    const server = await startTestServer({ now: () => now, stalls: { getDelay: () => delay } });
+    onTestFinished(() => server.close());
+    const { url, trainer, store } = server;
+    const candidate = await Candidate.start(url, (await trainer.createExamSession()).pin, 'Anna');
+    delay = 2 * GRACE_MS;
+    now = ((await candidate.send(0)).endsAt ?? 0) + delay;
+    expect(await candidate.act(1000, { act: 'answer', answer: ['a'] })).toMatchObject({ kept: 1, late: 0 });
+
+    const lab = await trainer.createClass();
+    const desk = await DeskClient.join(trainer, url, lab.pin, 'Ben');
+    onTestFinished(() => desk.close());
+    desk.simulateActivity(1000);
+    await expect.poll(async () => (await store.states(lab.id)).size, { timeout: 60_000 }).toBe(1);
+    const [state] = (await store.states(lab.id)).values();
+    expect(state?.heard).toBeLessThanOrEqual(Date.now() - delay);
+  });
+});
