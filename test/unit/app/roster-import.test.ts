@@ -44,7 +44,16 @@ async function expectOneQuestion(content: Content, setting: string, names: reado
   expect(await read(content, answer?.choice)).toMatchObject({ names, question: undefined });
 }
 
+const SIX_NAMES = ['Anna Berg', 'Jörg Strauß', 'Łukasz Nowak', 'Chloé Lefèvre', 'Li Wei', "Sean O'Brien"];
+
 it.each([
+  ['chartsheet.xlsx', SIX_NAMES, []],
+  ['hidden-old-sheet.xlsx', SIX_NAMES, []],
+  [
+    'formula-errors.xlsx',
+    ['Anna Berg', 'Łukasz Nowak', 'Li Wei', "Sean O'Brien"],
+    ['formulaError', 'formulaError'],
+  ],
   ['canvas.csv', ['Anna Berg'], ['note', 'testStudent']],
   ['french-1252.csv', ['Chloé Lefèvre', 'Benoît Garçon'], []],
   ['last-comma-first.csv', ANNA_AND_TOM, []],
@@ -129,11 +138,51 @@ describe('a workbook', () => {
       'sheet',
       ANNA_AND_TOM,
     );
+    await expectOneQuestion(
+      await write({ Fall: ['Name', 'Kim Lee'], Spring: ANNA_AND_TOM }),
+      'sheet',
+      ANNA_AND_TOM,
+    );
+  });
+
+  it('is read from a hidden sheet if the instructor selects it', async () => {
+    expect((await read(fixture('hidden-old-sheet.xlsx'), { sheet: 1 })).names).toEqual([
+      'Tom Hart',
+      'Eva Lind',
+      'Old Timer',
+    ]);
+  });
+
+  it.each([
+    ['<c r="B3"><f>Z1</f><v></v></c>', 'formulaError'],
+    ['<c r="B3" t="str"><f>Z1</f></c>', 'formulaError'],
+    ['<c r="B3" t="str"><f>Z1</f><v>Strauß</v></c>', null],
+  ])('with the last name %s skips the row as %s', async (cell, reason) => {
+    const { skipped } = await read(editWorkbook(/<c r="B3".*?<\/c>/, cell, 'chartsheet.xlsx'));
+    expect(skipped).toEqual(reason === null ? [] : [reason]);
   });
 });
 
-function editWorkbook(from: string, to: string): Uint8Array {
-  const parts = unzipSync(fixture('workbook.xlsx'));
+it.each<[string, (row: number) => string]>([
+  ['zeros', () => ',,0'],
+  ['row numbers', (row) => `,,${row}`],
+  ['a constant text', () => ',,Fail'],
+  ['account names', (row) => `,,user${row}`],
+  ['errors in the name columns', () => '#N/A,#N/A,#DIV/0!'],
+])('ignores a formula that is filled down with %s', async (_, fill) => {
+  const filler = Array.from({ length: 10_000 }, (_, row) => fill(row));
+  const text = ['First name,Last name,Result', 'Anna,Berg,1', 'Tom,Miller,2', ...filler].join('\n');
+  expect(await read(text)).toEqual({ names: ANNA_AND_TOM, skipped: [] });
+});
+
+it('does not mistake numbered accounts for a formula that is filled down', async () => {
+  const accounts = Array.from({ length: 30 }, (_, index) => `Student${index + 1}`);
+  const text = ['Name,Note', 'Anna Berg,Paid', ...accounts.map((name) => `${name},`)].join('\n');
+  expect((await read(text)).names).toEqual(['Anna Berg', ...accounts]);
+});
+
+function editWorkbook(from: string | RegExp, to: string, file = 'workbook.xlsx'): Uint8Array {
+  const parts = unzipSync(fixture(file));
   const path = 'xl/worksheets/sheet1.xml';
   return zipSync(
     { ...parts, [path]: strToU8(strFromU8(parts[path] ?? new Uint8Array()).replace(from, to)) },
@@ -155,7 +204,7 @@ it.each<[string, () => Content, object]>([
     () => editWorkbook('r="B2"', 'r="XFD1048576"'),
     { code: 'workbookTooLarge' },
   ],
-  ['a truncated workbook', () => fixture('workbook.xlsx').subarray(0, 2000), { code: 'unreadable' }],
+  ['a truncated workbook', () => fixture('workbook.xlsx').subarray(0, 2000), { code: 'damagedWorkbook' }],
   ['an .xls file', () => Uint8Array.of(0xd0, 0xcf, 0x11, 0xe0, 0xa1), { code: 'legacyWorkbook' }],
   ['an .ods file', () => zipSync({ 'content.xml': strToU8('<a/>') }), { code: 'format' }],
   ['a .numbers file', () => zipSync({ 'Index/Document.iwa': strToU8('a') }), { code: 'format' }],

@@ -25,6 +25,31 @@ export interface Sample {
 
 /** Invented rosters in the layouts that people and programs produce. */
 export const samples: Readonly<Record<string, Sample>> = {
+  'a header in two languages': {
+    content: 'First name,Last name\nVorname,Nachname\nAnna,Berg\nTom,Miller',
+    skipped: ['aboveHeader'],
+  },
+  'a header that is wrapped over two rows': {
+    content: 'Last,First\nname,name\nBerg,Anna\nMiller,Tom',
+    skipped: ['aboveHeader'],
+  },
+  'a merged header with subheadings': {
+    content: 'No,Name,,Email\n,Family,Given,\n1,Berg,Anna,a@example.com\n2,Miller,Tom,t@example.com',
+    skipped: ['aboveHeader'],
+  },
+  'a merged header in German': {
+    content: 'Name;\nVorname;Nachname\nAnna;Berg\nTom;Miller',
+    skipped: ['aboveHeader'],
+  },
+  'a header with instructions': {
+    content:
+      'First name,Last name,Role\nRequired,(as in passport),\nAnna,Berg,\nKim,Lee,Teacher\nTom,Miller,',
+    skipped: ['aboveHeader', 'staff'],
+  },
+  'formula errors in a CSV file': {
+    content: 'Vorname;Nachname;Note\nAnna;Berg;#DIV/0!\nKim;#NV;2\n#BEZUG!;Lee;1\nTom;Miller;3',
+    skipped: ['formulaError', 'formulaError'],
+  },
   'Moodle participants': {
     content:
       '\ufeff"First name","Last name","Email address",Groups\nAnna,Berg,a@example.com,A\nTom,Miller,t@example.com,\n',

@@ -10,10 +10,10 @@ const HEADERS = {
     ονοματεπώνυμο 氏名 姓名 성명 lastfirst firstlast firstandlastname lastnamefirstname firstnamelastname
     namevorname vornamename nachnamevorname vornamenachname vorundnachname nomprénom prénomnom nometprénom
     nombreyapellidos apellidosynombre apellidosnombre cognomeenome nomeecognome`,
-  first: `firstname first fname givenname forename vorname prénom voornaam roepnaam imię förnamn fornavn etunimi
+  first: `firstname first fname given givenname forename vorname prénom voornaam roepnaam imię förnamn fornavn etunimi
     keresztnév prenume křestníjméno primeironome adı имя імя όνομα 名`,
   prefix: 'tussenvoegsel voorvoegsel namenszusatz',
-  last: `lastname last lname surname familyname nachname familienname zuname nomdefamille apellido primerapellido
+  last: `lastname last lname surname family familyname nachname familienname zuname nomdefamille apellido primerapellido
     apellidopaterno apellido1 cognome sobrenome apelido achternaam nazwisko příjmení priezvisko efternamn efternavn
     etternavn sukunimi vezetéknév prezime priimek soyad soyadı фамилия прізвище επώνυμο 姓`,
   secondLast: 'segundoapellido apellidomaterno apellido2',

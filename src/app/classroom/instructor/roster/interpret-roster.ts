@@ -1,5 +1,5 @@
 import { err, ok, type Result } from '#kernel';
-import { hasSeveralWords, looksLikeName } from './name-text.ts';
+import { hasSeveralWords, hasText, looksLikeName } from './name-text.ts';
 import { findKnownHeaderRow, proposeColumns, proposeHeaderRows, scoreHeader } from './propose-layout.ts';
 import { decodeRoster, type Encoding, proposeEncodings } from './roster-encoding.ts';
 import { type Layout, listNames, type RosterRow, readRows } from './roster-rows.ts';
@@ -7,7 +7,6 @@ import {
   BYTES_PER_MB,
   isBlank,
   isMostly,
-  keepBest,
   type RosterError,
   type RosterSource,
   rosterLimits,
@@ -26,6 +25,9 @@ export interface RosterSettings extends Layout {
 
 /** The settings that the instructor has chosen. The others are proposed. */
 export type RosterChoices = Partial<RosterSettings>;
+
+/** This many uniform rows after the last name come from a formula that was filled down. */
+const MIN_FILLER_ROWS = 20;
 
 const ambiguousSettings = ['sheet', 'encoding', 'headerRow', 'columns'] as const;
 type AmbiguousSetting = (typeof ambiguousSettings)[number];
@@ -50,13 +52,14 @@ export interface RosterReading {
 
 /** Reads a roster with the instructor's choices, proposes the other settings, and asks where it cannot tell. */
 export function interpretRoster(source: RosterSource, choices: RosterChoices = {}): RosterReading {
-  const { settings, rows, proposals } = applyChoices(source, choices);
+  const sheets = source.kind === 'workbook' ? proposeSheets(source.sheets) : [];
+  const { settings, rows, proposals } = applyChoices(source, choices, sheets);
   const questions: RosterQuestion[] = [];
   for (const setting of ambiguousSettings) {
     if (proposals[setting].length < 2) continue;
     const all = proposals[setting].map((value) => {
       const choice = { [setting]: value };
-      const read = applyChoices(source, changeChoices(choices, choice)).rows;
+      const read = applyChoices(source, changeChoices(choices, choice), sheets).rows;
       const isChosen = String(value) === String(choices[setting]);
       return { choice, isChosen, names: read.ok ? listNames(read.value) : [] };
     });
@@ -79,8 +82,7 @@ export function changeChoices(choices: RosterChoices, change: RosterChoices): Ro
   return { ...('headerRow' in change ? withoutColumns : choices), ...change };
 }
 
-function applyChoices(source: RosterSource, choices: RosterChoices) {
-  const sheets = source.kind === 'workbook' ? proposeSheets(source.sheets) : [];
+function applyChoices(source: RosterSource, choices: RosterChoices, sheets: readonly number[]) {
   const encodings = source.kind === 'bytes' ? proposeEncodings(source.bytes) : [];
   const { sheet = sheets[0] ?? 0, encoding = encodings[0] ?? 'utf-8', reordersNames = true } = choices;
   const text =
@@ -93,7 +95,7 @@ function applyChoices(source: RosterSource, choices: RosterChoices) {
   const table = toTable(
     source.kind === 'workbook' ? ok(source.sheets[sheet]?.rows ?? []) : readText(text, separator),
   );
-  const cells = table.ok ? table.value : [];
+  const cells = table.ok ? withoutFiller(table.value) : [];
   const headerRows = proposeHeaderRows(cells);
   const { headerRow = headerRows[0] ?? 0 } = choices;
   const columnSets = proposeColumns(cells, headerRow);
@@ -101,7 +103,7 @@ function applyChoices(source: RosterSource, choices: RosterChoices) {
   const settings = { sheet, encoding, separator, headerRow, columns, reordersNames };
   return {
     settings,
-    rows: table.ok ? ok(readRows(cells, settings)) : table,
+    rows: table.ok ? readTable(table.value, cells.length, settings) : table,
     proposals: { sheet: sheets, encoding: encodings, headerRow: headerRows, columns: columnSets },
   };
 }
@@ -113,7 +115,7 @@ const readText = (text: string, separator: Separator): Result<readonly SourceRow
 function toTable(read: Result<readonly SourceRow[], RosterError>): Result<readonly SourceRow[], RosterError> {
   if (!read.ok) return read;
   const rows = read.value.slice(0, read.value.findLastIndex((row) => !isBlank(row)) + 1);
-  if (rows.length > rosterLimits.rows) return err({ code: 'tooManyRows' });
+  if (withoutFiller(rows).length > rosterLimits.rows) return err({ code: 'tooManyRows' });
   const [line = [], ...others] = rows.filter((row) => !isBlank(row));
   const cells = line.filter((cell) => cell.trim() !== '');
   const isList =
@@ -124,8 +126,44 @@ function toTable(read: Result<readonly SourceRow[], RosterError>): Result<readon
   return ok(isList ? cells.map((cell) => [cell]) : rows);
 }
 
-/** Prefers the sheets that have a known header to those that merely have content. */
+/** Drops a long series of rows at the end that differ only in numbers and have less text than the list. */
+function withoutFiller(rows: readonly SourceRow[]): readonly SourceRow[] {
+  const listTexts = (row: SourceRow = []) => row.filter(hasText).map((cell) => cell.replace(/\d+/g, ''));
+  const filler = listTexts(rows.at(-1));
+  const end = rows.findLastIndex((row) => String(listTexts(row)) !== String(filler)) + 1;
+  const hasFiller =
+    end > 1 && rows.length - end >= MIN_FILLER_ROWS && listTexts(rows[end - 1]).length > filler.length;
+  return hasFiller ? rows.slice(0, end) : rows;
+}
+
+/** Reads the first `length` rows, and any further rows up to the last one that has text in a name column. */
+function readTable(table: readonly SourceRow[], length: number, layout: Layout): RosterReading['rows'] {
+  const named = table.findLastIndex((row) => layout.columns.some((column) => hasText(row[column]))) + 1;
+  const rows = table.slice(0, Math.max(length, named));
+  return rows.length > rosterLimits.rows ? err({ code: 'tooManyRows' }) : ok(readRows(rows, layout));
+}
+
+/**
+ * Returns the sheets that could be the roster, starting with those that have a known header. A hidden sheet is
+ * included only if no visible one seems to list names.
+ */
 function proposeSheets(sheets: readonly Sheet[]): readonly number[] {
-  const score = ({ rows }: Sheet) => (rows.every(isBlank) ? 0 : findKnownHeaderRow(rows) > 0 ? 2 : 1);
-  return keepBest([...sheets.entries()], ([, sheet]) => score(sheet)).map(([index]) => index);
+  const filled = [...sheets.entries()]
+    .filter(([, { rows }]) => !rows.every(isBlank))
+    .map(([index, sheet]) => ({ index, isHidden: sheet.isHidden, score: scoreSheet(sheet) }))
+    .sort((a, b) => Number(a.isHidden) - Number(b.isHidden) || b.score - a.score);
+  const rosters = filled.filter(({ isHidden, score }) => !isHidden && score > 0);
+  return (rosters.length > 0 ? rosters : filled).map(({ index }) => index);
+}
+
+/** Returns 2 for names below a known header, 1 for other text that could be a list of names, and otherwise 0. */
+function scoreSheet(sheet: Sheet): number {
+  const { rows } = applyChoices({ kind: 'workbook', sheets: [sheet] }, {}, []);
+  const hasHeader = findKnownHeaderRow(sheet.rows) > 0;
+  if (!rows.ok) return hasHeader ? 2 : 1;
+  const names = listNames(rows.value);
+  if (hasHeader && names.length > 0) return 2;
+  // A single line that ends in a lowercase word is a note.
+  if (names.length === 1 && / \p{Ll}+\P{L}*$/u.test(names[0] ?? '')) return 0;
+  return isMostly(names, (name) => looksLikeName(name) || !hasSeveralWords(name)) ? 1 : 0;
 }

@@ -6,6 +6,8 @@ const DECORATION =
   /^(?:\d+[.)] ?|[-*•–] )(?=\p{L})|[<(][^<>() ]+@[^<>() ]+[>)]$| \S+@\S+$|\((?:guest|external|unverified|gast|extern)\)$/giu;
 const INVISIBLE = /[\0\u00ad\u200b\u200e\u200f\u202a-\u202e\u2060-\u2069\ufeff]/g;
 const SUFFIX = /^(?:jr|sr|ii|iii|iv|ph\.?d|md|mba)\.?$/i;
+/** Matches the errors of Excel, Google Sheets and LibreOffice in any language, such as #N/A, #NV or #¡REF!. */
+const FORMULA_ERROR = /^(?:#(?:[¡¿]?\p{Lu}[\p{Lu}\d/_. ]*[!?]|\p{Lu}[\p{Lu}/_.]+)|(?:Err|Fehler):\d{3})$/u;
 
 /** Normalizes a cell's spaces and accents, and removes the `="…"` or `'` with which exports protect text. */
 export const cleanCell = (cell = ''): string =>
@@ -15,6 +17,11 @@ export const cleanCell = (cell = ''): string =>
     .replace(/\s+/g, ' ')
     .trim()
     .replace(/^="(.*)"$|^'(?=[=+@-])/, '$1');
+
+export const isFormulaError = (cell = ''): boolean => FORMULA_ERROR.test(cell.trim());
+
+/** Whether a cell has letters other than those of a formula error. */
+export const hasText = (cell = ''): boolean => /\p{L}/u.test(cell) && !isFormulaError(cell);
 
 const removeDecoration = (cell = ''): string =>
   cleanCell(cell)
@@ -40,7 +47,7 @@ export function composeName(row: SourceRow, columns: readonly number[], reorders
 
 /** Whether a cell could be a person's name or a part of it, unlike an ID, a date or an email address. */
 export const looksLikeName = (cell: string): boolean =>
-  /^[^\d@:/_]*\p{L}[^\d@:/_]*$/u.test(removeDecoration(cell).slice(0, 100));
+  !isFormulaError(cell) && /^[^\d@:/_]*\p{L}[^\d@:/_]*$/u.test(removeDecoration(cell).slice(0, 100));
 
 export const hasSeveralWords = (cell: string): boolean => /[ ,]/.test(removeDecoration(cell));
 

@@ -1,5 +1,5 @@
 import { type ColumnRole, getColumnRole, isNameRole, isStaffRole } from './column-roles.ts';
-import { cleanCell, hasSeveralWords, isPartOfName, looksLikeName } from './name-text.ts';
+import { cleanCell, hasSeveralWords, isFormulaError, isPartOfName, looksLikeName } from './name-text.ts';
 import { countFilledCells, isBlank, isMostly, keepBest, type SourceRow } from './roster-source.ts';
 
 /** Reports can have a title and a summary above the header. */
@@ -9,6 +9,8 @@ const MAX_COLUMN_PROPOSALS = 6;
 const MAX_RELATIVES = 3;
 const TITLE_WORD = /\b(?:class|course|kurs|roster|training|seminar|workshop|attendance)|liste?\b/i;
 
+/** Matches a template's instruction below a header. */
+const HINT = /^(?:\(.*\)|\[.*\]|required|mandatory|optional|pflichtfeld|erforderlich)$/i;
 const ACCOUNT_NAME = /^\p{L}[^@]*\d/u;
 
 type Columns = readonly number[];
@@ -23,7 +25,7 @@ export const getTableWidth = (rows: readonly SourceRow[]): number =>
   rows.reduce((width, row) => Math.max(width, row.findLastIndex((cell) => cell.trim() !== '') + 1), 0);
 
 const listValues = (rows: readonly SourceRow[], column: number): readonly string[] =>
-  rows.map((row) => cleanCell(row[column])).filter(Boolean);
+  rows.map((row) => cleanCell(row[column])).filter((cell) => cell !== '' && !isFormulaError(cell));
 
 /** Whether a row's only known header is really data: the last name Student, or the role in "Anna Berg, Student". */
 function isDataRow(rows: readonly SourceRow[], index: number): boolean {
@@ -39,13 +41,38 @@ function isDataRow(rows: readonly SourceRow[], index: number): boolean {
   return continuesList || (countFilledCells(row) > 1 && hasRoles);
 }
 
-/** Returns the row that has known headers, counted from 1, or 0 if there is none. */
+/** Whether a row continues the header above it, with a translation, subheadings or instructions. */
+function continuesHeader(header: SourceRow, row: SourceRow = []): boolean {
+  const labels = row
+    .filter((_, column) => isNameRole(getColumnRole(header[column] ?? '')))
+    .map(cleanCell)
+    .filter(Boolean);
+  const isLabel = (cell: string) => getColumnRole(cell) !== null || HINT.test(cell);
+  return labels.length > 0 && labels.every(isLabel) && !row.some((cell) => /\w@\w|^\s*\d+\s*$/.test(cell));
+}
+
+/** Returns the role of each column. In a header of two rows, the more specific label counts. */
+export function getHeaderRoles(
+  rows: readonly SourceRow[],
+  headerRow: number,
+): readonly (ColumnRole | null)[] {
+  const [above = [], header = []] = [rows[headerRow - 2], rows[headerRow - 1]];
+  if (!continuesHeader(above, header)) return header.map(getColumnRole);
+  return Array.from({ length: Math.max(above.length, header.length) }, (_, column) => {
+    const roles = [header, above].flatMap((row) => getColumnRole(row[column] ?? '') ?? []);
+    return roles.find((role) => role !== 'name' && role !== 'person') ?? roles[0] ?? null;
+  });
+}
+
+/** Returns the last row of the known headers, counted from 1, or 0 if there are none. */
 export function findKnownHeaderRow(rows: readonly SourceRow[]): number {
   const candidates = rows
     .slice(0, MAX_HEADER_ROW)
     .filter((row, index) => scoreHeader(row) > 0 && !isDataRow(rows, index));
   const [header] = keepBest(keepBest(candidates, scoreHeader), countFilledCells);
-  return header === undefined ? 0 : rows.indexOf(header) + 1;
+  if (header === undefined) return 0;
+  const row = rows.indexOf(header) + 1;
+  return continuesHeader(header, rows[row]) ? row + 1 : row;
 }
 
 /** Returns the possible header rows, counted from 1. A header of 0 means that the first row has a name. */
@@ -77,7 +104,7 @@ export function proposeHeaderRows(rows: readonly SourceRow[]): readonly number[]
 /** Returns the possible sets of name columns, each in the order in which its cells are joined. */
 export function proposeColumns(rows: readonly SourceRow[], headerRow: number): readonly Columns[] {
   const body = rows.slice(headerRow).filter((row) => !isBlank(row));
-  const roles = (rows[headerRow - 1] ?? []).map(getColumnRole);
+  const roles = getHeaderRoles(rows, headerRow);
   const all = Array.from({ length: getTableWidth(rows) }, (_, column) => column);
   const unlabeled = all.filter((column) => (roles[column] ?? null) === null && holdsNames(body, column));
   const labeled = proposeLabeledColumns(body, roles, unlabeled);
@@ -97,7 +124,8 @@ function holdsNames(body: readonly SourceRow[], column: number): boolean {
   const values = listValues(body, column);
   const isVaried = new Set(values).size > 1 || body.length <= MAX_RELATIVES;
   const isName = (cell: string) => looksLikeName(cell) && !/^[a-z]$/i.test(cell) && !getColumnRole(cell);
-  return isVaried && values.filter(isName).length * 2 >= Math.max(1, body.length);
+  const errors = body.filter((row) => isFormulaError(row[column])).length;
+  return isVaried && values.filter(isName).length * 2 >= Math.max(1, body.length - errors);
 }
 
 function proposeLabeledColumns(
@@ -105,8 +133,8 @@ function proposeLabeledColumns(
   roles: readonly (ColumnRole | null)[],
   unlabeled: Columns,
 ): readonly Columns[] | null {
-  const hasText = (column: number) => !isMostly(listValues(body, column), (cell) => !/\p{L}/u.test(cell));
-  const find = (role: ColumnRole) => roles.flatMap((one, at) => (one === role && hasText(at) ? [at] : []));
+  const hasLetters = (column: number) => !isMostly(listValues(body, column), (cell) => !/\p{L}/u.test(cell));
+  const find = (role: ColumnRole) => roles.flatMap((one, at) => (one === role && hasLetters(at) ? [at] : []));
   const [[first], [last], [full], names] = [find('first'), find('last'), find('full'), find('name')];
   const people = find('person').filter((column) => holdsNames(body, column) || unlabeled.length === 0);
   const [name] = names.length > 0 ? names : people;

@@ -21,7 +21,7 @@ export async function readRosterFile(file: File): Promise<Result<RosterSource, R
     if (startsWith(COMPOUND_FILE_SIGNATURE)) return fail('legacyWorkbook');
     if (startsWith(ZIP_SIGNATURE)) {
       const { readWorkbook } = await import('./read-workbook.ts');
-      const sheets = await readWorkbook(bytes);
+      const sheets = await readWorkbook(bytes).catch(() => err('damagedWorkbook' as const));
       return sheets.ok ? ok({ kind: 'workbook', sheets: sheets.value }) : fail(sheets.error);
     }
     const text = decodeRoster(bytes, proposeEncodings(bytes)[0] ?? 'utf-8');

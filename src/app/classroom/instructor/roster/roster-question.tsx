@@ -16,7 +16,8 @@ export function QuestionField(props: {
   const { setting, options } = props.question;
   const sheets = props.source.kind === 'workbook' ? props.source.sheets : [];
   const describe = ({ sheet, encoding, headerRow, columns = [] }: RosterChoices) => {
-    if (sheet !== undefined) return sheets[sheet]?.name;
+    const { name, isHidden } = sheets[sheet ?? -1] ?? {};
+    if (name !== undefined) return isHidden ? t('hiddenSheet', { name }) : name;
     if (encoding !== undefined) return t(`encoding.${encoding}`);
     if (headerRow !== undefined) return t('question.firstRow', { row: headerRow + 1 });
     return t('question.columnList', {

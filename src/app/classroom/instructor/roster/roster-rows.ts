@@ -1,6 +1,7 @@
 import { createTextLineSchema, MAX_DISPLAY_NAME_LENGTH, toNameKey, toSimilarityKeys } from '#classroom';
 import { getColumnRole, isNameRole, isStaffRole } from './column-roles.ts';
-import { cleanCell, composeName, looksLikeName } from './name-text.ts';
+import { cleanCell, composeName, isFormulaError, looksLikeName } from './name-text.ts';
+import { getHeaderRoles } from './propose-layout.ts';
 import { countFilledCells, isBlank, isMostly, type SourceRow } from './roster-source.ts';
 
 export type SkipReason =
@@ -13,6 +14,7 @@ export type SkipReason =
   | 'testStudent'
   | 'staff'
   | 'extraCells'
+  | 'formulaError'
   | 'garbled'
   | 'tooLong'
   | 'invalid'
@@ -65,7 +67,8 @@ export function readRows(table: readonly SourceRow[], layout: Layout): readonly 
     name: composeName(cells, columns, reordersNames),
   }));
   const body = rows.slice(headerRow).filter(({ name }) => name !== '');
-  const roleColumn = header.findIndex((cell) => getColumnRole(cell) === 'role');
+  const roles = getHeaderRoles(table, headerRow);
+  const roleColumn = roles.indexOf('role');
   const hasPlainNames = !isMostly(body, ({ name }) => !looksLikeName(name));
   const hasSeveralCells = isMostly(body, ({ cells }) => countFilledCells(cells) > 1);
   const isHeaderCell = (cells: SourceRow, column: number) =>
@@ -74,6 +77,7 @@ export function readRows(table: readonly SourceRow[], layout: Layout): readonly 
     if (isBlank(cells)) return 'blank';
     if (number < headerRow) return 'aboveHeader';
     if (number === headerRow || columns.every((column) => isHeaderCell(cells, column))) return 'header';
+    if (columns.some((column) => isFormulaError(cells[column]))) return 'formulaError';
     const label = cleanCell(cells.find((cell) => cell.trim() !== ''));
     const isAlone = hasSeveralCells && countFilledCells(cells) === 1 && isBlank(table[number - 2] ?? ['']);
     const isSummary = SUMMARY.test(looksLikeName(name) ? name : label);
@@ -85,7 +89,7 @@ export function readRows(table: readonly SourceRow[], layout: Layout): readonly 
     if (TEST_STUDENT.test(name)) return 'testStudent';
     if (isStaffRole(cells[roleColumn] ?? '')) return 'staff';
     // An unquoted separator has shifted the cells.
-    if (header.length > 1 && !isBlank(cells.slice(header.length))) return 'extraCells';
+    if (roles.length > 1 && !isBlank(cells.slice(roles.length))) return 'extraCells';
     return GARBLED.test(name) ? 'garbled' : null;
   };
   return rows.map((row) => ({ ...row, skipped: findReason(row) }));
@@ -123,6 +127,7 @@ export const listNames = (rows: readonly RosterRow[]): readonly string[] =>
 
 const DOUBTFUL_REASONS: readonly SkipReason[] = [
   'extraCells',
+  'formulaError',
   'garbled',
   'tooLong',
   'invalid',

@@ -52,7 +52,10 @@ export function SettingsFields(props: {
           <SelectField
             label={t('setting.sheet')}
             value={settings.sheet}
-            options={source.sheets.map(({ name }, index) => ({ id: index, label: name }))}
+            options={source.sheets.map(({ name, isHidden }, index) => ({
+              id: index,
+              label: isHidden ? t('hiddenSheet', { name }) : name,
+            }))}
             onChange={(sheet) => onChange({ sheet })}
           />
         )}

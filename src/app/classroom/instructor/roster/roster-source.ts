@@ -4,6 +4,7 @@ export type SourceRow = readonly string[];
 
 export interface Sheet {
   readonly name: string;
+  readonly isHidden: boolean;
   readonly rows: readonly SourceRow[];
 }
 
@@ -22,6 +23,7 @@ export interface RosterError {
     | 'quotes'
     | 'format'
     | 'legacyWorkbook'
+    | 'damagedWorkbook'
     | 'unreadable';
   /** The row number, counted from 1 as in a spreadsheet. */
   readonly row?: number;
