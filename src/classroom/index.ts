@@ -175,3 +175,8 @@ export {
   isCounted,
   sumGrades,
 } from './total.ts';
+export {
+  type DeliveryProblem,
+  type UndeliveredGrades,
+  undeliveredGradesSchema,
+} from './undelivered-grades.ts';

@@ -28,6 +28,7 @@ import { createHttpApp, type HttpOptions } from './http-app.ts';
 import { addClassRoutes, addSeatManagementRoutes } from './instructor-routes.ts';
 import type { LevelProvider } from './level-provider.ts';
 import { addLevelRoutes } from './level-routes.ts';
+import { addGradeDeliveryRoutes } from './lti/delivery-routes.ts';
 import { addLtiRoutes, type LtiOptions } from './lti/lti-routes.ts';
 import { ClassOverviewService } from './overview.ts';
 import { addRetentionRoutes } from './retention-routes.ts';
@@ -149,6 +150,7 @@ async function addApiRoutes(app: FastifyInstance, services: ServerServices): Pro
       addHistoryRoutes(instructor, services);
       addCourseRoutes(instructor, services);
       addGradingRoutes(instructor, services);
+      addGradeDeliveryRoutes(instructor, store);
       addRetentionRoutes(instructor, services);
       addArchiveRoutes(instructor, services);
       addExamSessionRoutes(instructor, store, exams, grader, examSource);

@@ -1,5 +1,6 @@
 import { afterAll, afterEach, expect, it, onTestFinished } from 'vitest';
 import { closePages, newPage, pageProblems } from '../support/browser.ts';
+import { Candidate } from '../support/class/candidate.ts';
 import { startLtiSite } from '../support/class/lti-browser.ts';
 import { closeBriefing } from '../support/class/pages.ts';
 import { findScreenProblems } from '../support/screens/screen-problems.ts';
@@ -134,6 +135,23 @@ it("an instructor's launch opens the course's gradebook, after any problem with 
   expect(page.url()).not.toContain('signIn');
   await page.getByRole('link', { name: 'Open gradebook' }).press('Enter');
   await page.getByRole('heading', { name: 'Clustering 101' }).waitFor();
+
+  platform.rejectionStatus = 422;
+  const exam = {
+    [`${claim}resource_link`]: { id: 'exam', title: 'Final exam' },
+    [`${claim}custom`]: { exam: 'clusters-in-brief' },
+  };
+  const launched = await platform.launch({ claims: { ...course, ...exam, sub: 'dana', name: 'Dana' } });
+  const dana = new Candidate(server.url, 'Dana');
+  await dana.setToken(launched.headers.get('location')?.split('seat=')[1] ?? '').begin();
+  await dana.act(0, { act: 'finish' });
+  await page.getByText('Dana, Final exam: 0%').waitFor();
+  expect(await findScreenProblems(page, 'undelivered grades')).toEqual([]);
+  await page.getByRole('button', { name: 'Resend grades' }).press('Enter');
+  await page.getByText('The grades are being sent again.').waitFor();
+  platform.rejectionStatus = 0;
+  await page.keyboard.press('Enter');
+  await page.getByText('No undelivered grades remain').waitFor();
   expect(pageProblems(page)).toEqual([]);
   await page.goto(address);
   await page.getByText('You could not be signed in.').waitFor();

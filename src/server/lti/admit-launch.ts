@@ -4,7 +4,7 @@ import type { Activity } from '../class-kinds.ts';
 import { getBearerToken, HttpError } from '../requests.ts';
 import { newId } from '../secrets.ts';
 import { assignLtiSeat, deriveLtiSeatId, sanitizeName } from './assign-seat.ts';
-import type { GradePassback } from './grade-passback.ts';
+import { RETRY_MESSAGE } from './grade-passback.ts';
 import { findGradePassbackProblem } from './grade-setup.ts';
 import { deriveLmsCourseId, getLinkRule, getOrCreateLinkClass } from './link-class.ts';
 import type { LtiContext } from './lti-context.ts';
@@ -43,7 +43,6 @@ async function updateGradebook(
 export function addLinkLaunchRoutes(
   app: FastifyInstance,
   context: LtiContext,
-  grades: GradePassback,
 ): (launch: LinkLaunch) => Promise<string> {
   const { lti, warn, secret, services } = context;
   // The browser's history can retain the URL, so it carries a single-use ticket instead of the session token.
@@ -69,7 +68,7 @@ export function addLinkLaunchRoutes(
       return `#/class/${activity.pin}?seat=${token}`;
     }
     await lti.instructorLaunched(activity.id, deriveLtiSeatId(activity, launch));
-    grades.retryNow();
+    await services.store.database.publish(RETRY_MESSAGE);
     const courseId = await updateGradebook(context, launch, activity, rule);
     const { code = 'ready', detail = '' } = problem ?? {};
     const { level = '' } = launch.custom;

@@ -1,3 +1,4 @@
+import type { DeliveryProblem } from '#classroom';
 import { isLabSeat } from '../class-kinds.ts';
 import { describeError } from './call-platform.ts';
 import { type LtiClient, ScoreRequestError } from './lti-client.ts';
@@ -8,22 +9,29 @@ import { parseStoredScore } from './result.ts';
 import { buildScoreRequestBody } from './score-message.ts';
 import { isScoreCurrent, updateScore } from './score-updates.ts';
 
+/** Published to make every server end its pauses, because an instructor may have just fixed their cause. */
+export const RETRY_MESSAGE = 'retryGrades';
+
 /** How often to check for new results. */
 const POLL_MS = 2000;
 /** The initial and maximum retry delays after a failure. */
 const RETRY_MS = { first: 5000, longest: 3_600_000 };
 /** The HTTP statuses with which a platform rejects one particular grade. */
 const REJECTED = [400, 403, 404, 409, 410, 422];
+/** Among other things, Canvas answers with this status if the learner has no attempt left. */
+const UNPROCESSABLE = 422;
 /**
  * The delays before resending a rejected grade. Some rejections are temporary, such as an unpublished
- * assignment. After these retries, only a launch or a new result triggers another.
+ * assignment. After these retries, only a launch, a new result or the instructor triggers another.
  */
 const REJECTION_RETRY_MS = [5000, 600_000, 86_400_000];
 const NEVER = Number.MAX_SAFE_INTEGER;
+const UNREGISTERED: DeliveryProblem = { kind: 'unregistered', detail: '' };
 
 interface Pause {
   readonly until: number;
   readonly waitMs: number;
+  readonly problem: DeliveryProblem;
 }
 
 /**
@@ -41,6 +49,9 @@ export class GradePassback {
 
   constructor(context: LtiContext) {
     this.context = context;
+    context.services.store.database.subscribe((message) => {
+      if (message === RETRY_MESSAGE) this.pauses.clear();
+    });
     this.timer = setInterval(() => {
       this.polling ??= this.poll()
         // Results that could not be read or verified are retried at the next poll.
@@ -58,11 +69,6 @@ export class GradePassback {
     await this.polling;
   }
 
-  /** Ends the pauses after failed deliveries, because an instructor may have just fixed the configuration. */
-  retryNow(): void {
-    this.pauses.clear();
-  }
-
   private async poll(): Promise<void> {
     const waiting = new Map<string, LtiSeat[]>();
     for (const stored of await this.context.lti.listPendingSeats()) {
@@ -72,10 +78,9 @@ export class GradePassback {
     }
     if (waiting.size === 0) return;
     const clients = await this.context.platforms.clients();
+    const clientOf = (id: string) => clients.find(({ platform }) => getRegistrationId(platform) === id);
     // Send in parallel, so that an unresponsive platform does not delay the others.
-    await Promise.all(
-      clients.map((client) => this.sendAll(client, waiting.get(getRegistrationId(client.platform)) ?? [])),
-    );
+    await Promise.all([...waiting].map(([id, seats]) => this.sendAll(clientOf(id), seats)));
   }
 
   /**
@@ -95,36 +100,37 @@ export class GradePassback {
     return stored;
   }
 
-  private async sendAll(client: LtiClient, seats: readonly LtiSeat[]): Promise<void> {
+  private async sendAll(client: LtiClient | undefined, seats: readonly LtiSeat[]): Promise<void> {
     for (const seat of seats) {
-      if (this.isPaused(seat.platform)) return;
-      if (!this.isPaused(seat.seat)) await this.send(client, seat);
+      if (client !== undefined && this.findPause(seat) === undefined) await this.send(client, seat);
+      const problem = client === undefined ? UNREGISTERED : this.findPause(seat)?.problem;
+      if (problem !== undefined) await this.context.lti.recordProblem(seat, problem);
     }
   }
 
   private async send(client: LtiClient, seat: LtiSeat): Promise<void> {
-    const { lineItem, learner, result, submittedAt } = seat;
-    if (!isAllowedGradeUrl(client.platform, lineItem))
-      return this.pause(seat.seat, client, `"grades" in lti.json must allow ${lineItem.slice(0, 200)}`);
+    if (!isAllowedGradeUrl(client.platform, seat.lineItem))
+      return this.pause(seat.seat, client, { kind: 'gradeHost', detail: seat.lineItem.slice(0, 200) });
     try {
-      await client.sendScore(
-        lineItem,
-        buildScoreRequestBody(client.platform, learner, parseStoredScore(result), submittedAt || Date.now()),
-      );
+      await postScore(client, seat);
     } catch (error) {
-      const status = error instanceof ScoreRequestError ? error.status : 0;
-      if (REJECTED.includes(status)) return this.reject(client, seat, describeError(error));
+      const [status, detail] = [getStatus(error), describeError(error)];
+      if (REJECTED.includes(status)) return this.reject(client, seat, detail);
       // Moodle answers 500 for a locked grade, which must not hold up other learners.
-      return this.pause(status === 500 ? seat.seat : seat.platform, client, describeError(error));
+      return this.pause(status === 500 ? seat.seat : seat.platform, client, { kind: 'failed', detail });
     }
-    await this.context.lti.markSent(seat.seat, result, lineItem);
+    await this.context.lti.markSent(seat);
     this.pauses.delete(seat.platform);
     this.pauses.delete(seat.seat);
   }
 
   private async reject({ platform }: LtiClient, seat: LtiSeat, reason: string): Promise<void> {
     const delayMs = REJECTION_RETRY_MS[seat.rejections];
-    await this.context.lti.recordRejection(seat, delayMs === undefined ? NEVER : Date.now() + delayMs);
+    await this.context.lti.recordRejection(
+      seat,
+      reason,
+      delayMs === undefined ? NEVER : Date.now() + delayMs,
+    );
     const next =
       delayMs === undefined ? 'To send it again, fix the cause and open the link' : 'It will be retried';
     this.context.warn(
@@ -132,14 +138,33 @@ export class GradePassback {
     );
   }
 
-  private isPaused(name: string): boolean {
-    return (this.pauses.get(name)?.until ?? 0) > Date.now();
+  private findPause({ platform, seat }: LtiSeat): Pause | undefined {
+    return [platform, seat].map((name) => this.pauses.get(name)).find((one) => one && one.until > Date.now());
   }
 
-  private pause(name: string, { platform }: LtiClient, reason: string): void {
+  private pause(name: string, { platform }: LtiClient, problem: DeliveryProblem): void {
     const before = this.pauses.get(name);
     const waitMs = Math.min((before?.waitMs ?? RETRY_MS.first / 2) * 2, RETRY_MS.longest);
-    this.pauses.set(name, { until: Date.now() + waitMs, waitMs });
+    this.pauses.set(name, { until: Date.now() + waitMs, waitMs, problem });
+    const reason = `${problem.kind === 'gradeHost' ? '"grades" in lti.json must allow ' : ''}${problem.detail}`;
     this.context.warn(`A grade could not be sent to ${platform.issuer}: ${reason}. It will be retried.`);
+  }
+}
+
+const getStatus = (error: unknown): number => (error instanceof ScoreRequestError ? error.status : 0);
+
+/** Sends a newly finished attempt as a submission, and any other result as a change of the grade. */
+async function postScore(client: LtiClient, seat: LtiSeat): Promise<void> {
+  const { lineItem, learner, regradeUntil } = seat;
+  const [score, submittedAt] = [parseStoredScore(seat.result), seat.submittedAt || Date.now()];
+  const post = (isNew: boolean) =>
+    client.sendScore(lineItem, buildScoreRequestBody(learner, score, submittedAt, isNew));
+  if (score.progress === 'InProgress' || submittedAt <= regradeUntil) return post(false);
+  try {
+    await post(true);
+  } catch (error) {
+    // If the response to the first submission was lost, that submission has used up the only attempt.
+    if (regradeUntil > 0 || getStatus(error) !== UNPROCESSABLE) throw error;
+    await post(false);
   }
 }

@@ -122,7 +122,7 @@ export async function addLtiRoutes(
   const warn = withoutRepeats(onWarning);
   const context = { services, settings, lti, platforms, secret, loadLevel, warn };
   const grades = new GradePassback(context);
-  const admitToLink = addLinkLaunchRoutes(app, context, grades);
+  const admitToLink = addLinkLaunchRoutes(app, context);
   const admitToPicker = addDeepLinkingRoutes(app, context);
 
   await app.register(async (tool) => {

@@ -1,9 +1,12 @@
-import { type ExpressionBuilder, sql } from 'kysely';
-import type { GradingRule } from '#classroom';
+import { type ExpressionBuilder, type NotNull, sql } from 'kysely';
+import type { DeliveryProblem, GradingRule } from '#classroom';
 import type { Activity } from '../class-kinds.ts';
+import { newId } from '../secrets.ts';
 import { updateActivity } from '../store/class-rows.ts';
 import type { Database, Queries } from '../store/database.ts';
+import { type Json, toJson } from '../store/json.ts';
 import type { Tables } from '../store/tables.ts';
+import { parseStoredScore } from './result.ts';
 
 /** Makes a rejected grade due for delivery again. */
 const RETRY = { rejections: 0, retry_at: 0 };
@@ -46,11 +49,14 @@ export interface LtiSeat {
   readonly sent: string;
   /** When the learner achieved the result; 0 if unknown. */
   readonly submittedAt: number;
+  /** A result that was achieved by this time is a regrade. It is 0 until a submission has been delivered. */
+  readonly regradeUntil: number;
+  readonly problem: Json<DeliveryProblem> | null;
   readonly rejections: number;
   readonly retryAt: number;
   /** The desk's latest state as JSON or, in an exam, a summary of the grading inputs. */
   readonly state: string;
-  /** The state from which `result` was computed. Empty before the first poll. */
+  /** The state from which `result` was computed. Any other text causes it to be computed again. */
   readonly seen: string;
 }
 
@@ -77,7 +83,7 @@ export class LtiStore {
   /** Sets the grade column for a class's seats. If it has changed, their results are sent again. */
   async setGradeColumn(classId: string, lineItem: string): Promise<void> {
     await updateSeatsOf(this.db, classId)
-      .set({ line_item: lineItem, sent: '', ...RETRY })
+      .set({ line_item: lineItem, sent: '', regrade_until: 0, problem: null, ...RETRY })
       .where('line_item', '<>', lineItem)
       .execute();
   }
@@ -85,8 +91,12 @@ export class LtiStore {
   /** Sets the rule that selects the graded attempt. If it has changed, the class's scores are computed again. */
   async setGradingRule({ id, grading }: Activity, rule: GradingRule): Promise<void> {
     if (rule === grading?.rule) return;
-    await updateActivity(this.db, id, (one) => ({ ...one, grading: { ...one.grading, rule } }));
-    await updateSeatsOf(this.db, id).set({ seen: '' }).execute();
+    await this.db.transaction().execute(async (db) => {
+      await updateActivity(db, id, (one) => ({ ...one, grading: { ...one.grading, rule } }));
+      // A unique text makes `saveResult` discard a score that is still being computed with the previous rule.
+      await updateSeatsOf(db, id).set({ seen: newId() }).execute();
+      await updateSeatsOf(db, id).set({ regrade_until: Date.now() }).where('regrade_until', '>', 0).execute();
+    });
   }
 
   /** Returns the learners' seats that are not in a gradebook yet, including those from earlier releases. */
@@ -147,6 +157,7 @@ export class LtiStore {
       .innerJoin(exams.unionAll(labs).as('started'), 'started.seat', 'lti_seats.seat')
       .select(['lti_seats.seat', 'platform', 'learner', 'result', 'sent', 'rejections', 'state', 'seen'])
       .select(['line_item as lineItem', 'submitted as submittedAt', 'retry_at as retryAt'])
+      .select(['regrade_until as regradeUntil', 'problem'])
       .where('line_item', '<>', '')
       .where((eb) =>
         eb.or([
@@ -157,28 +168,66 @@ export class LtiStore {
       .execute();
   }
 
-  async saveResult(seat: string, seen: string, result: string, submittedAt = Date.now()): Promise<void> {
-    await this.db.transaction().execute(async (db) => {
+  /** Stores the result for a pending seat's state. Returns false if the seat has changed since it was listed. */
+  saveResult({ seat, seen, state }: LtiSeat, result: string, submittedAt: number): Promise<boolean> {
+    return this.db.transaction().execute(async (db) => {
       const update = db.updateTable('lti_seats').where('seat', '=', seat);
+      const { numUpdatedRows } = await update
+        .set({ seen: state })
+        .where('seen', '=', seen)
+        .executeTakeFirstOrThrow();
+      if (numUpdatedRows === 0n) return false;
       await update
         .set({ result, submitted: submittedAt, ...RETRY })
         .where((eb) => eb('result', '<>', result).or('submitted', '=', 0))
         .execute();
-      await update.set({ seen }).execute();
+      return true;
     });
   }
 
-  /** Records that `sent` was delivered. It has no effect if the grade column `lineItem` has been replaced. */
-  async markSent(seat: string, sent: string, lineItem: string | null = null): Promise<void> {
-    const update = this.db.updateTable('lti_seats').set({ sent }).where('seat', '=', seat);
-    await (lineItem === null ? update : update.where('line_item', '=', lineItem)).execute();
+  /** Records that a result was delivered. It has no effect if the grade column has been replaced. */
+  async markSent({ seat, lineItem, result, submittedAt }: LtiSeat): Promise<void> {
+    await this.db.transaction().execute(async (db) => {
+      const update = db.updateTable('lti_seats').where((eb) => eb.and({ seat, line_item: lineItem }));
+      await update.set({ sent: result, problem: null }).execute();
+      if (parseStoredScore(result).progress === 'Completed')
+        await update.set({ regrade_until: submittedAt }).where('regrade_until', '<', submittedAt).execute();
+    });
   }
 
-  async recordRejection({ seat, lineItem, result, rejections }: LtiSeat, retryAt: number): Promise<void> {
-    await this.db
-      .updateTable('lti_seats')
-      .set({ rejections: rejections + 1, retry_at: retryAt })
-      .where((eb) => eb.and({ seat, line_item: lineItem, result }))
+  async recordProblem(seat: LtiSeat, problem: DeliveryProblem): Promise<void> {
+    if (toJson(problem) !== seat.problem)
+      await this.updateDelivery(seat)
+        .set({ problem: toJson(problem) })
+        .execute();
+  }
+
+  async recordRejection(seat: LtiSeat, detail: string, retryAt: number): Promise<void> {
+    const problem = toJson<DeliveryProblem>({ kind: 'rejected', detail });
+    await this.updateDelivery(seat)
+      .set({ problem, rejections: seat.rejections + 1, retry_at: retryAt })
       .execute();
+  }
+
+  private updateDelivery({ seat, lineItem, result }: LtiSeat) {
+    return this.db.updateTable('lti_seats').where((eb) => eb.and({ seat, line_item: lineItem, result }));
+  }
+
+  /** Returns the seats of a class whose result could not be delivered. */
+  listUndelivered(classId: string) {
+    return this.db
+      .selectFrom('seats')
+      .innerJoin('lti_seats', 'lti_seats.seat', 'seats.id')
+      .select(['seat', 'name', 'result', 'problem'])
+      .where('class', '=', classId)
+      .whereRef('result', '<>', 'sent')
+      .where('problem', 'is not', null)
+      .$narrowType<{ problem: NotNull }>()
+      .orderBy('called')
+      .execute();
+  }
+
+  async retryRejected(classId: string): Promise<void> {
+    await updateSeatsOf(this.db, classId).set(RETRY).where('rejections', '>', 0).execute();
   }
 }

@@ -1,31 +1,34 @@
-import { isMoodle, type Platform } from './platforms.ts';
 import type { LtiScore } from './result.ts';
 
 const CANVAS_SUBMISSION = 'https://canvas.instructure.com/lti/submission';
 
-/** Builds the body of an Assignment and Grade Services score request. */
+/**
+ * Builds the body of an Assignment and Grade Services score request.
+ *
+ * @param isNewSubmission whether Canvas counts an attempt. If none is left, it rejects the score.
+ */
 export function buildScoreRequestBody(
-  platform: Platform,
   userId: string,
   { points, progress }: LtiScore,
   submittedAtMs: number,
+  isNewSubmission: boolean,
 ): object {
-  // Platforms reject a timestamp that is older than their last change, so every retry gets a new one.
-  const timestamp = new Date().toISOString();
-  const score = { userId, scoreGiven: points, scoreMaximum: 100, activityProgress: progress, timestamp };
-  if (progress === 'InProgress')
-    return {
-      ...score,
-      // Moodle erases the grade unless it is FullyGraded. This is safe because Moodle counts no attempts.
-      gradingProgress: isMoodle(platform) ? 'FullyGraded' : 'Pending',
-      [CANVAS_SUBMISSION]: { new_submission: false, preserve_score: true },
-    };
-  // Canvas counts an attempt whenever this time changes, and compares it with the due date.
+  const score = {
+    userId,
+    scoreGiven: points,
+    scoreMaximum: 100,
+    activityProgress: progress,
+    // Unfinished work also has a grade. Canvas ignores a `Pending` score, and Moodle erases the grade.
+    gradingProgress: 'FullyGraded',
+    // Platforms reject a timestamp that is older than their last change, so every retry gets a new one.
+    timestamp: new Date().toISOString(),
+  };
+  if (progress === 'InProgress') return { ...score, [CANVAS_SUBMISSION]: { new_submission: false } };
+  // Canvas compares this time with the due date.
   const submittedAt = new Date(submittedAtMs).toISOString();
   return {
     ...score,
-    gradingProgress: 'FullyGraded',
     submission: { submittedAt },
-    [CANVAS_SUBMISSION]: { submitted_at: submittedAt },
+    [CANVAS_SUBMISSION]: { new_submission: isNewSubmission, submitted_at: submittedAt },
   };
 }

@@ -15,13 +15,17 @@ const EXAM_POINTS_PER_PERCENT = 10;
 export const isScoreCurrent = ({ seen, state, submittedAt }: LtiSeat): boolean =>
   seen === state && submittedAt > 0;
 
-/** Computes and stores a seat's score. */
-export async function updateScore(context: LtiContext, seat: SeatIn, stored: LtiSeat): Promise<LtiSeat> {
+/** Computes and stores a seat's score. Returns null if the score is already out of date. */
+export async function updateScore(
+  context: LtiContext,
+  seat: SeatIn,
+  stored: LtiSeat,
+): Promise<LtiSeat | null> {
   const score = await (isLabSeat(seat) ? scoreLab(context, seat, stored) : scoreExam(context, seat, stored));
   if (score === null) return stored;
   const { submittedAt } = score;
   const result = withKeptGrade(score.result, await readKeptGrade(context.services.store, seat));
-  await context.lti.saveResult(stored.seat, stored.state, result, submittedAt);
+  if (!(await context.lti.saveResult(stored, result, submittedAt))) return null;
   return { ...stored, result, submittedAt, ...(result !== stored.result && { rejections: 0, retryAt: 0 }) };
 }
 
@@ -50,6 +54,7 @@ async function scoreExam({ services }: LtiContext, seat: SeatIn, stored: LtiSeat
   const points = result.evidence.result.points / EXAM_POINTS_PER_PERCENT;
   return {
     result: serializeScore({ points, progress: 'Completed' }),
-    submittedAt: result.evidence.finishedAt,
+    // An exam has one submission, even if late answers are accepted afterward.
+    submittedAt: stored.submittedAt || result.evidence.finishedAt,
   };
 }

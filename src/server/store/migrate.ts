@@ -7,6 +7,7 @@ import { ltiGradesMigration } from './migrations/004-lti-grades.ts';
 import { coursesMigration } from './migrations/005-courses.ts';
 import { gradingMigration } from './migrations/006-grading.ts';
 import { historyMigration } from './migrations/007-history.ts';
+import { ltiDeliveryMigration } from './migrations/008-lti-delivery.ts';
 import { StorageError } from './storage-error.ts';
 
 /** SQL statements by migration name. They must work in both SQLite and PostgreSQL. */
@@ -24,6 +25,7 @@ export const MIGRATIONS: Migrations = {
   '005-courses': coursesMigration,
   '006-grading': gradingMigration,
   '007-history': historyMigration,
+  '008-lti-delivery': ltiDeliveryMigration,
 };
 
 const toMigration = (statements: readonly string[]): Migration => ({

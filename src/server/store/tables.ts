@@ -3,6 +3,7 @@ import type {
   AdjustmentRecord,
   AttemptResult,
   ClassSettings,
+  DeliveryProblem,
   HistoryRecord,
   InstructorCommandBody,
   LogEntry,
@@ -102,6 +103,8 @@ export interface Tables {
     submitted: Generated<number>;
     rejections: Generated<number>;
     retry_at: Generated<number>;
+    problem: Json<DeliveryProblem> | null;
+    regrade_until: Generated<number>;
   };
   lti_nonces: { nonce: string; until: number };
 }

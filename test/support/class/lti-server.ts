@@ -109,6 +109,7 @@ export async function setUpLti(product: LmsProduct = 'moodle', isRegistered = tr
     gradebook: platform.gradebook,
     store: server.store,
     log,
+    verifications,
     poll,
     launch,
     earn,

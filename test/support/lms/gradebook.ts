@@ -30,7 +30,10 @@ export class Gradebook {
   readonly unenrolled = new Set<string>();
   /** Users whose grade is locked in Moodle. */
   readonly locked = new Set<string>();
+  /** The settings of a Canvas assignment. */
   allowedAttempts = Number.POSITIVE_INFINITY;
+  isPublished = true;
+  isPassFail = false;
   private readonly cells = new Map<string, Cell>();
   private readonly product: LmsProduct;
 
@@ -62,9 +65,11 @@ export class Gradebook {
 
   private postToCanvas(cell: Cell, score: PostedScore): Rejection | null {
     if (this.unenrolled.has(score.userId)) return { status: 422, reason: 'User cannot be graded' };
+    if (!this.isPublished) return { status: 422, reason: 'Unpublished assignment' };
     if (Date.parse(score.timestamp) < cell.modifiedAt) return { status: 400, reason: 'Outdated timestamp' };
     const { new_submission: isNew = true, preserve_score: isPreserved } = score[CANVAS_SUBMISSION] ?? {};
     if (isNew) {
+      // Canvas checks the limit first, so it also rejects a repetition of the last submission.
       if (cell.attempts >= this.allowedAttempts) return { status: 422, reason: 'No attempts left' };
       const submittedAt = score.submission?.submittedAt ?? new Date().toISOString();
       if (submittedAt !== cell.submittedAt) cell.attempts += 1;
@@ -72,7 +77,8 @@ export class Gradebook {
     }
     cell.modifiedAt = Date.parse(score.timestamp);
     const isGraded = ['FullyGraded', 'PendingManual'].includes(score.gradingProgress);
-    if (!isPreserved) cell.grade = isGraded ? score.scoreGiven : null;
+    const grade = this.isPassFail && score.scoreGiven > 0 ? score.scoreMaximum : score.scoreGiven;
+    if (!isPreserved) cell.grade = isGraded ? grade : null;
     return null;
   }
 }

@@ -73,7 +73,7 @@ describe('an exam link', () => {
   const custom = { exam: EXAM.id };
 
   async function setUpExam() {
-    const setup = await setUpLti();
+    const setup = await setUpLti('canvas');
     const { server, launch } = setup;
     const candidate = new Candidate(server.url, 'ada').setToken(
       (await launch('ada', { custom }))['seat'] ?? '',
@@ -84,8 +84,9 @@ describe('an exam link', () => {
     return { ...setup, candidate, id, score };
   }
 
-  it('sends the result, and sends it again after a regrade with the same submission time', async () => {
-    const { server, platform, candidate, id, poll, score } = await setUpExam();
+  it('sends the result, and sends it again after a regrade without using another attempt', async () => {
+    const { server, platform, gradebook, candidate, id, poll, score } = await setUpExam();
+    gradebook.allowedAttempts = 1;
     const skipped: string[] = [];
     await candidate.answerAll(0, questionBank().items, (task) => skipped.push(task) > 1);
     await poll();

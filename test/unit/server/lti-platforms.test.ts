@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
+import type { UndeliveredGrades } from '#classroom';
 import { isAllowedGradeUrl } from '../../../src/server/lti/platforms.ts';
-import { LTI_LEVEL, setUpLti as setUp } from '../../support/class/lti-server.ts';
+import { attemptWith, LTI_LEVEL, setUpLti as setUp } from '../../support/class/lti-server.ts';
 
 const ROLE = 'http://purl.imsglobal.org/vocab/lis/v2/';
 const TEACHER = [`${ROLE}membership#Instructor`];
@@ -124,6 +125,19 @@ describe('a grade in Moodle', () => {
     expect(gradebook.cell('first', 'ada').grade).toBe(100);
   });
 
+  it('is recomputed if the rule changes while it is being computed', async () => {
+    const { gradebook, launch, earn, poll, verifications } = await setUp();
+    await launch('ada');
+    await earn('ada', 100);
+    verifications.mockImplementationOnce(async () => {
+      await launch('t', { roles: TEACHER, custom: { level: LTI_LEVEL, rule: 'best' } });
+      return [attemptWith(1, [100, true]), attemptWith(2, [70, true])];
+    });
+    await earn('ada', 70);
+    await poll();
+    expect(gradebook.cell('first', 'ada').grade).toBe(100);
+  });
+
   it('fills a re-created column for the whole class', async () => {
     const { gradebook, launch, earn, poll } = await setUp();
     for (const name of ['ada', 'bob']) await launch(name);
@@ -142,19 +156,88 @@ describe('a grade in Moodle', () => {
   });
 });
 
+describe('an undelivered grade', () => {
+  async function setUpCourse() {
+    const setup = await setUp('canvas');
+    for (const name of ['ada', 'bob']) await setup.launch(name, { course: 'c1' });
+    const course = (await setup.store.classes()).find(({ kind }) => kind === 'course');
+    const { trainer } = setup.server;
+    const path = `trainer/classes/${course?.id}`;
+    const list = async () => (await trainer.request<UndeliveredGrades>('GET', `${path}/undelivered`)).grades;
+    const resend = () => trainer.request('POST', `${path}/resend`, {}).then(() => setup.poll());
+    return { ...setup, list, resend };
+  }
+
+  it('is listed with the reason until the instructor resends it', async () => {
+    const { gradebook, earn, poll, list, resend } = await setUpCourse();
+    gradebook.allowedAttempts = 1;
+    await earn('ada', 70);
+    expect(await list()).toEqual([]);
+    await earn('ada', 100);
+    for (const waitMs of [10_000, 3_600_000]) await poll(waitMs);
+    expect(await list()).toMatchObject([
+      {
+        name: 'ada',
+        points: 100,
+        problem: { kind: 'rejected', detail: expect.stringMatching(/No attempts/) },
+      },
+    ]);
+    gradebook.allowedAttempts = 2;
+    await resend();
+    expect(gradebook.cell('first', 'ada')).toMatchObject({ grade: 100, attempts: 2 });
+    expect(await list()).toEqual([]);
+  });
+
+  it('is listed for every learner while the platform is unavailable', async () => {
+    const { platform, earn, poll, list, resend } = await setUpCourse();
+    platform.rejectionStatus = 503;
+    await earn('ada', 70);
+    for (let retries = 0; retries < 3; retries++) await poll(60_000);
+    await earn('bob', 85);
+    expect((await list()).map(({ name, problem }) => [name, problem.kind])).toEqual([
+      ['ada', 'failed'],
+      ['bob', 'failed'],
+    ]);
+    platform.rejectionStatus = 0;
+    await resend();
+    expect(await list()).toEqual([]);
+  });
+});
+
 describe('a grade in Canvas', () => {
-  it('uses no attempt until the run has ended', async () => {
+  it('counts for unfinished work, but uses no attempt until the run has ended', async () => {
     const { gradebook, launch, earn } = await setUp('canvas');
     gradebook.allowedAttempts = 1;
     await launch('ada');
     await earn('ada', 34, false);
-    expect(gradebook.cell('first', 'ada')).toMatchObject({ grade: null, attempts: 0 });
+    expect(gradebook.cell('first', 'ada')).toMatchObject({ grade: 34, attempts: 0 });
     await earn('ada', 100);
     expect(gradebook.cell('first', 'ada')).toMatchObject({ grade: 100, attempts: 1 });
   });
 
-  it('keeps its submission time when it is retried', async () => {
+  it('completes a Complete/Incomplete assignment only if it is above 0', async () => {
+    const { gradebook, launch, earn } = await setUp('canvas');
+    gradebook.isPassFail = true;
+    for (const [name, points] of Object.entries({ ada: 0, bob: 20 }))
+      await launch(name).then(() => earn(name, points));
+    expect(['ada', 'bob'].map((name) => gradebook.cell('first', name).grade)).toEqual([0, 100]);
+  });
+
+  it('uses no attempt when the rule of the link changes', async () => {
+    const { gradebook, launch, earn, poll } = await setUp('canvas');
+    gradebook.allowedAttempts = 1;
+    await launch('ada', { custom: { level: LTI_LEVEL, rule: 'first' } });
+    for (const points of [70, 100, 85]) await earn('ada', points);
+    for (const [rule, grade] of Object.entries({ best: 100, latest: 85, first: 70 })) {
+      await launch('t', { roles: TEACHER, custom: { level: LTI_LEVEL, rule } });
+      await poll();
+      expect(gradebook.cell('first', 'ada')).toMatchObject({ grade, attempts: 1 });
+    }
+  });
+
+  it.each([1, 2])('keeps its submission time when it is retried with a limit of %i', async (limit) => {
     const { platform, gradebook, launch, earn, poll } = await setUp('canvas');
+    gradebook.allowedAttempts = limit;
     await launch('ada');
     const submittedAt = new Date().toISOString();
     platform.losesResponses = true;

@@ -123,13 +123,19 @@ describe.each([
     expect(await store.seatBy('token', 'third')).toMatchObject({ id: 's1', name: 'Anna' });
     const news = async () =>
       (await lti.listPendingSeats()).map((one) => [one.seen === one.state, one.result, one.sent]);
-    const [{ state: seen = '' } = {}] = await lti.listPendingSeats();
+    const getPending = async () => (await lti.listPendingSeats())[0] ?? expect.fail();
+    const unscored = await getPending();
     expect(await news()).toEqual([[false, '', '']]);
-    await lti.saveResult('s1', seen, '70 Completed');
+    expect(await lti.saveResult(unscored, '70 Completed', 1_800_000_000_000)).toBe(true);
+    expect(await lti.saveResult(unscored, '0 Completed', 1)).toBe(false);
     expect(await news()).toEqual([[true, '70 Completed', '']]);
-    await lti.markSent('s1', '70 Completed');
-    expect(await news()).toEqual([]);
-    await lti.saveResult('s1', seen, '85 Completed');
+    const scored = await getPending();
+    await lti.recordRejection(scored, 'HTTP 422', 0);
+    expect(await lti.listUndelivered('c1')).toMatchObject([{ name: 'Anna', result: '70 Completed' }]);
+    await lti.markSent(scored);
+    expect([await news(), await lti.listUndelivered('c1')]).toEqual([[], []]);
+    await lti.saveResult(scored, '85 Completed', 1_800_000_000_001);
+    expect(await getPending()).toMatchObject({ regradeUntil: 1_800_000_000_000 });
     await lti.seatLaunched(
       { ...launched, lineItem: 'https://a.test/2' },
       { classId: 'c1', tokenHash: 'third' },

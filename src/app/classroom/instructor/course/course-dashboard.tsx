@@ -19,6 +19,7 @@ import { JoinDetailsHeader } from '../class-header.tsx';
 import { ClassUnavailablePage } from '../class-unavailable-page.tsx';
 import { ApiFormDialog, NameField } from '../form-controls.tsx';
 import { type SendChange, useChanges, useInstructorQuery } from '../instructor-api.ts';
+import { UndeliveredGradesNotice } from '../lms/undelivered-grades.tsx';
 import { ExpiryWarning, formatExpiry, RetentionButtons } from '../retention/retention-controls.tsx';
 import { RosterDialog } from '../roster/roster-dialog.tsx';
 import { ActivitySection } from './activity-section.tsx';
@@ -68,6 +69,7 @@ export function CourseDashboard({ courseId }: { readonly courseId: string }) {
           <ApiErrorNotice problem={problem ?? failure} />
         </div>
         <ExpiryWarning record={course} send={send} />
+        {settings?.isLms && <UndeliveredGradesNotice courseId={course.id} />}
         <CourseTools course={course} send={send} />
         {!settings?.isLms && (
           <>
