@@ -10,7 +10,7 @@ const PATCHES: readonly Patch[] = [
   [/domain\/engine\/engine\.ts$/, /simVersion = (\d+)/, (_, version) => `simVersion = ${version} + 1`],
   [
     /domain\/engine\/migrations\.ts$/,
-    /migrations: \{ /,
+    /migrations: \{\s/,
     (start) => `${start}[simVersion - 1]: (world) => world, `,
   ],
   // Shorten all cluster timers, such as the failure detection timeout.
