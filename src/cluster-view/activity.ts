@@ -8,6 +8,7 @@ import {
   findLastFailureReason,
   groupChartId,
   groupState,
+  isDiskVisible,
   isInformationStore,
   listGroupResources,
   networkState,
@@ -105,11 +106,19 @@ export function getActivity(world: World, model: ClusterViewModel): ClusterActiv
   return members.length > 1 ? activity('idle') : activity('alone', { node: listNames(members) });
 }
 
+/** Returns the challenge for the quorum disk, unless the challenger cannot reach the disk or last owned it. */
+function findDiskChallenge(world: World, quorum: ClusterViewModel['quorum']) {
+  if (quorum?.challenge == null || quorum.disk === null) return null;
+  const { challenger, stage } = quorum.challenge;
+  const isOwnReservation = stage === 'contested' && challenger === quorum.owner;
+  return isOwnReservation || !isDiskVisible(world, challenger, quorum.disk) ? null : quorum.challenge;
+}
+
 function getMembershipActivity(world: World, { nodes, quorum }: ClusterViewModel): ClusterActivity | null {
   const membership = chartStatePath(world, 'membership');
   const members = nodes.filter(({ state }) => state === 'Up' || state === 'Paused');
   const silent = nodes.filter(({ isSilent }) => isSilent);
-  const challenge = quorum?.kind === 'disk' ? quorum.challenge : null;
+  const challenge = findDiskChallenge(world, quorum);
   if (challenge !== null) {
     const params = {
       challenger: nodeName(world, challenge.challenger),

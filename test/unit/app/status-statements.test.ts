@@ -71,6 +71,14 @@ describe('a mailbox move', () => {
   });
 });
 
+it('the cluster view does not show a restarted owner as its own challenger (Q-15)', () => {
+  const { world } = new DatabaseLab(buildGivenWorld({ nodes: ['A'] }))
+    .run({ type: 'injectFault', fault: 'serviceCrash', target: { kind: 'node', node: 'A' } })
+    .wait(seconds(68));
+  const { model, activity } = getClusterSnapshot(world, fullDisclosure);
+  expect([model.quorum?.challenge?.stage, activity?.code]).toEqual(['contested', 'forming']);
+});
+
 it('Disk Management reports a reservation only if another node has the disk (Q-23)', () => {
   const barOn = (world: World, name: string) => {
     const node = findNodeByName(world, name);
