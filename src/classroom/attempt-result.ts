@@ -17,6 +17,7 @@ export interface AttemptMistake {
     | 'wrongDiagnosis'
     | 'ownOutage'
     | 'unsafeAct'
+    | 'weakness'
     | 'usersDown'
     | 'dataLoss';
   readonly id: string;

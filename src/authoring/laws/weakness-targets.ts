@@ -2,7 +2,6 @@ import type { Command, PortId, World } from '#domain';
 import {
   findCableAtPort,
   findClusterServiceAccount,
-  findInformationStore,
   listClusterNodes,
   listGroupResources,
   listScoredEvss,
@@ -21,11 +20,11 @@ export function findWeaknessTargets(world: World) {
     ({ id }) => isPassive(id) && nodeState(world, id) === 'Up',
   );
   const [storageGroup] = evs?.storageGroups ?? [];
-  const store = evs && findInformationStore(world, evs);
+  const findResource = (type: string) =>
+    group && listGroupResources(world, group).find((one) => one.resourceType === type);
+  const store = findResource('Microsoft Exchange Information Store');
   const account = findClusterServiceAccount(world);
   if (!evs || !group || !owner || !standby || !storageGroup || !store || !account) return null;
-  const findResource = (type: string) =>
-    listGroupResources(world, group).find((one) => one.resourceType === type);
   return {
     world,
     evs,

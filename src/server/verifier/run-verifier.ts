@@ -209,6 +209,7 @@ export function listMistakes({
     ...when(diagnosis !== undefined && diagnosis.grade !== 'correct', 'wrongDiagnosis'),
     ...when(medal !== 'gold' && hasOwnOutage, 'ownOutage'),
     ...when((assessment?.unsafeActs.length ?? 0) > 0, 'unsafeAct'),
+    ...when(assessment?.weaknesses !== undefined, 'weakness'),
     ...when(unmet.length === 0 && (assessment?.usersDown ?? 0) > 0, 'usersDown'),
     ...when(dataLoss, 'dataLoss'),
   ];

@@ -57,7 +57,7 @@ export function AttemptsDialog(props: {
                 {score !== null && row !== null && row.design === undefined && (
                   <p className="class-quiet">
                     {t('attempts.details', {
-                      lost: formatNumber(Math.floor(row.lostUserMs / USER_MS_PER_MINUTE)),
+                      lost: formatNumber(row.lostUserMs / USER_MS_PER_MINUTE),
                       time: formatClock(row.now),
                       faults,
                       hints,

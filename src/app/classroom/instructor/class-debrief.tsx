@@ -126,7 +126,7 @@ function RunRow(props: {
       <strong>{name}</strong>
       <Bar run={run} endMs={props.endMs} name={name} />
       <span className="desk-number">
-        {t('debrief.lost', { value: formatNumber(Math.floor(run.lostUserMs / USER_MS_PER_MINUTE)) })}
+        {t('debrief.lost', { value: formatNumber(run.lostUserMs / USER_MS_PER_MINUTE) })}
       </span>
       <CheckboxField
         aria-label={t('debrief.compareOne', { name })}
@@ -222,7 +222,7 @@ function Causes({ runs }: { readonly runs: readonly SeatRunSummary[] }) {
         {found.map(([kind, userMs]) => (
           <li key={kind}>
             {t(`values:loss.${kind as SeatRunSummary['causes'][number]['kind']}`)}:{' '}
-            {t('class:debrief.lost', { value: formatNumber(Math.floor(userMs / USER_MS_PER_MINUTE)) })}
+            {t('class:debrief.lost', { value: formatNumber(userMs / USER_MS_PER_MINUTE) })}
           </li>
         ))}
       </ol>

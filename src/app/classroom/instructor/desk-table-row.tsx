@@ -88,9 +88,7 @@ function LabCells({ desk, titles }: Pick<DeskTableRowProps, 'desk' | 'titles'>) 
       <td className="desk-number" data-alarm={row !== null && row.withoutMail > 0}>
         {row === null ? '' : formatNumber(row.withoutMail)}
       </td>
-      <td className="desk-number">
-        {row === null ? '' : formatNumber(Math.floor(row.lostUserMs / USER_MS_PER_MINUTE))}
-      </td>
+      <td className="desk-number">{row === null ? '' : formatNumber(row.lostUserMs / USER_MS_PER_MINUTE)}</td>
       <td>
         <Objective desk={desk} titles={titles} />
       </td>

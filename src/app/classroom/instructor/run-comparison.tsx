@@ -94,7 +94,7 @@ function ComparedRun(props: {
       <p>
         {t('debrief.then', {
           users: formatNumber(countAllAffectedUsers(world)),
-          lost: formatNumber(Math.floor(lostUserMs(world) / USER_MS_PER_MINUTE)),
+          lost: formatNumber(lostUserMs(world) / USER_MS_PER_MINUTE),
         })}
         {at > last.now && ` · ${t('debrief.cameTo', { time: formatSimulatedClock(last) })}`}
       </p>

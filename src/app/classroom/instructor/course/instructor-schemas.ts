@@ -35,6 +35,7 @@ export const reviewSchema: ResponseSchema<CourseReview> = z.object({
         'wrongDiagnosis',
         'ownOutage',
         'unsafeAct',
+        'weakness',
         'usersDown',
         'dataLoss',
         'unfinished',

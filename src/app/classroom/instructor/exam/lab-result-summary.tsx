@@ -48,7 +48,7 @@ export function LabResultSummary(props: {
       <p>
         {t('appeal.run', {
           grade,
-          minutes: Math.floor(report.lostUserMs / MS_PER_MINUTE),
+          minutes: Math.round(report.lostUserMs / MS_PER_MINUTE),
           medal: t(`appeal.medal.${report.medal}`),
         })}
       </p>
