@@ -31,6 +31,8 @@ export interface Database {
   tables(): Promise<readonly string[]>;
   /** Checks whether the database has run out of room to grow. The check writes temporary data. */
   isDiskFull(): Promise<boolean>;
+  /** Throws a `DiskFullError` if the database is known to have less room than this. */
+  requireSpace(bytes: number): Promise<void>;
   /** Streams the selected rows as of one point in time, without holding up any other query. */
   snapshot(selections: readonly RowSelection[]): AsyncIterable<readonly [table: string, row: SqlRow]>;
   /** Splits a selection into conditions, so that a statement with one of them holds up no other query for long. */

@@ -1,5 +1,5 @@
 import { randomBytes } from 'node:crypto';
-import { rmSync, writeFileSync } from 'node:fs';
+import { rmSync, statfsSync, writeFileSync } from 'node:fs';
 import { constants } from 'node:os';
 import { DiskFullError } from './storage-error.ts';
 
@@ -23,6 +23,12 @@ export function isDiskFull(file: string): boolean {
     // Node.js has no name for EDQUOT on every platform, so its number is compared.
     return code === 'ENOSPC' || errno === -constants.errno.EDQUOT;
   }
+}
+
+export function requireSpace(file: string, bytes: number): void {
+  const { blocks, bavail, bsize } = statfsSync(file);
+  // Some network drives report no size.
+  if (blocks > 0 && bavail * bsize < bytes) throw new DiskFullError(file);
 }
 
 /** Returns a `DiskFullError` if a lack of space caused a SQLite or file error, and otherwise the error itself. */

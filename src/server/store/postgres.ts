@@ -55,6 +55,8 @@ export async function openPostgres(address: string): Promise<Database> {
         () => false,
         (error: unknown) => error instanceof DiskFullError,
       ),
+    // PostgreSQL does not report its free space.
+    requireSpace: async () => {},
     snapshot: (selections) => snapshot(pool, queries, selections),
     // A long statement locks only the rows that it changes.
     async *split({ where = sql.lit(true) }) {

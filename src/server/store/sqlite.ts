@@ -10,7 +10,7 @@ import {
 } from 'kysely';
 import { yieldIfBusy } from '../event-loop.ts';
 import { type Database, type Queries, type RowSelection, type SqlRow, untyped } from './database.ts';
-import { explainDiskError, isDiskFull } from './disk-space.ts';
+import { explainDiskError, isDiskFull, requireSpace } from './disk-space.ts';
 import { connectSqlite, type SqliteConnection, type SqliteStatement } from './sqlite-driver.ts';
 import { splitIntoRanges } from './sqlite-ranges.ts';
 
@@ -36,6 +36,9 @@ export function openSqlite(file: string): Database {
     tables: async () =>
       (await all("select name from sqlite_master where type = 'table'")).map((row) => String(row['name'])),
     isDiskFull: async () => file !== IN_MEMORY && isDiskFull(file),
+    async requireSpace(bytes) {
+      if (file !== IN_MEMORY) requireSpace(file, bytes);
+    },
     // An in-memory database cannot have a second connection.
     snapshot: (selections) =>
       file === IN_MEMORY ? readSnapshot(queries, selections) : readFileSnapshot(file, selections),

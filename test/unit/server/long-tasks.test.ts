@@ -1,11 +1,13 @@
+import { join } from 'node:path';
 import fc from 'fast-check';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { GRACE_MS } from '#exam';
-import { openSqlite, StallMonitor } from '#server';
+import { DiskFullError, openSqlite, StallMonitor } from '#server';
 import { parseLargeJson } from '../../../src/server/archive/parse-large-json.ts';
 import { Candidate } from '../../support/class/candidate.ts';
 import { DeskClient } from '../../support/class/desk-client.ts';
 import { questionBank, startTestServer } from '../../support/class/test-server.ts';
+import { createTempDataFolder } from '../cli/data-folder.ts';
 
 it('handles other events during a long series of SQLite queries', async () => {
   const database = openSqlite(':memory:');
@@ -16,6 +18,13 @@ it('handles other events during a long series of SQLite queries', async () => {
   });
   for (let queries = 0; queries < 100_000 && !hasHandledEvent; queries++) await database.all('select 1');
   expect(hasHandledEvent).toBe(true);
+});
+
+it('checks in advance whether the disk has room for an archive', async () => {
+  const database = openSqlite(join(createTempDataFolder({}).folder, 'classes.db'));
+  onTestFinished(() => database.close());
+  await expect(database.requireSpace(1000)).resolves.toBeUndefined();
+  await expect(database.requireSpace(Number.MAX_VALUE)).rejects.toThrow(DiskFullError);
 });
 
 describe('a large JSON text', () => {
