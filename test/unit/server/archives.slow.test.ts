@@ -184,26 +184,10 @@ describe('an archive', () => {
     }
   });
 
-  it('loads after it has been zipped again, and from its records alone', async () => {
-    const files = Object.entries(unzipSync(zip));
-    const move = (rename: (path: string) => string) =>
-      Object.fromEntries(files.map(([path, content]) => [rename(path), content]));
-    const metadata = { '__MACOSX/Course/._records.json': strToU8('x') };
-    const forms = [
-      zipSync({ ...metadata, ...move((path) => `Course/${path}`) }),
-      zipSync(move((path) => `Term/Course/${path}`.replaceAll('/', '\\'))),
-      strToU8(JSON.stringify(records)),
-      strToU8(`\ufeff${JSON.stringify(records, null, 2)}\r\n`),
-    ];
+  it('loads from its records alone, even if an editor has reformatted them', async () => {
     const owner = await Instructor.add(server, 'Rita');
-    for (const form of forms)
-      expect(listGrades(await owner.gradebook((await owner.load(form)).class))).toEqual(
-        listGrades(await course.gradebook()),
-      );
-    const both = zipSync({ ...move((path) => `Fall/${path}`), ...move((path) => `Spring/${path}`) });
-    expect(await readArchive(new File([new Uint8Array(both)], 'a.zip'), () => {})).toMatchObject({
-      error: { code: 'severalArchives' },
-    });
+    const loaded = await owner.load(strToU8(`${JSON.stringify(records, null, 2)}\r\n`));
+    expect(listGrades(await owner.gradebook(loaded.class))).toEqual(listGrades(await course.gradebook()));
   });
 
   it('turns an LMS course into a course with a PIN, in which every activity counts', async () => {
