@@ -23,7 +23,8 @@ plan:
   - { label: NODE2, value: "Public 10.1.0.22, Private 192.168.10.2" }
   - { label: Privates Netzwerk, value: "192.168.10.0, Maske 255.255.255.0, kein Gateway, kein DNS-Server" }
   - { label: Cluster, value: "MAILCLUS, 10.1.0.30" }
-  - { label: Dienstkonto, value: "svc-cluster, Kennwort frei wählbar" }
+  - { label: Dienstkonto, value: "svc-cluster, Kennwort frei wählbar, läuft nie ab" }
+  - { label: MSDTC, value: "In der Clustergruppe" }
   - { label: Quorumdatenträger, value: "Datenträger 1, 1 GB, Laufwerk Q" }
   - { label: Exchange-Datenträger, value: "Datenträger 2, 100 GB, Laufwerk S" }
   - { label: Virtueller Exchange-Server, value: "EVS1, 10.1.0.31, Daten in S:\\Exchsrvr" }

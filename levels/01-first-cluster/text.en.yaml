@@ -22,7 +22,8 @@ plan:
   - { label: NODE2, value: "Public 10.1.0.22, Private 192.168.10.2" }
   - { label: Private network, value: "192.168.10.0, mask 255.255.255.0, no gateway, no DNS server" }
   - { label: Cluster, value: "MAILCLUS, 10.1.0.30" }
-  - { label: Service account, value: "svc-cluster, with a password of your choice" }
+  - { label: Service account, value: "svc-cluster, with a password of your choice that never expires" }
+  - { label: MSDTC, value: "In the Cluster Group" }
   - { label: Quorum disk, value: "Disk 1, 1 GB, drive Q" }
   - { label: Exchange disk, value: "Disk 2, 100 GB, drive S" }
   - { label: Exchange Virtual Server, value: "EVS1, 10.1.0.31, data in S:\\Exchsrvr" }

@@ -76,6 +76,9 @@ past:
 objectives:
   - id: mail
     need: { kind: evsOnline, count: 1 }
+    plan:
+      - { kind: networkName, name: EVS1, address: 10.1.0.31, mask: 255.255.0.0 }
+      - { kind: databases, evs: EVS1, folder: 'S:\Exchsrvr' }
     steps:
       - id: name
         need: { kind: resourcesOnline, resourceType: Network Name, count: 1, outsideClusterGroup: true }

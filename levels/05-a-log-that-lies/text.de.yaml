@@ -5,8 +5,7 @@ summary: >-
 briefing:
   - >-
     Situation: Es ist Samstag, 7:00 Uhr. Die geplante nächtliche Stromabschaltung ist beendet, beide Knoten
-    sind aber noch ausgeschaltet. Zum Zeitpunkt der Abschaltung schrieb das Speichersystem gerade
-    Konfigurationsdaten des Clusters. Es genügt daher nicht, die Knoten einzuschalten.
+    sind aber noch ausgeschaltet. Es genügt nicht, die Knoten einzuschalten.
   - "Aufgabe: Stellen Sie den Postfachzugriff wieder her und nehmen Sie danach den zweiten Knoten in Betrieb."
   - >-
     Hinweise: Arbeiten Sie zügig, denn die 300 Benutzer der Frühschicht warten bereits. Die Ausfallzeit wird
@@ -23,9 +22,9 @@ objectives:
         Schalten Sie nur einen Knoten ein und öffnen Sie dessen Systemprotokoll. Welchen Fehler meldet
         ClusSvc, kurz bevor der Dienst beendet wird?
       - >-
-        Der Knoten kann auf den Quorumdatenträger zugreifen, aber das Quorumprotokoll ist beschädigt. Mit
-        einem Startparameter des Clusterdienstes können Sie das Protokoll aus der lokalen Kopie der
-        Clusterdatenbank neu erstellen.
+        Um einen Cluster zu bilden, muss sich der Clusterdienst anmelden, seine Konfiguration laden und die
+        Quorumressource online schalten. Ermitteln Sie, welcher Schritt fehlschlägt, und schlagen Sie das
+        Ereignis im Handbuch nach.
       - - "{fixes}"
   redundancy:
     title: Redundanz wiederherstellen

@@ -5,7 +5,7 @@ summary: >-
 briefing:
   - >-
     Situation: It is 7:00 AM on Saturday. Power has been restored after a planned overnight outage, but both
-    nodes are still off. The storage array lost power while it was writing cluster configuration data. Turning
+    nodes are still off. Turning
     on the nodes will not be enough to start the cluster.
   - "Task: Restore mailbox access, and then make sure that the second node rejoins the cluster."
   - >-
@@ -23,8 +23,8 @@ objectives:
         Turn on only one node and open its System log. Which error does ClusSvc report just before the service
         stops?
       - >-
-        The node can access the quorum disk, but the quorum log is corrupted. The Cluster service has a start
-        parameter that rebuilds the log from the local copy of the cluster database.
+        To form a cluster, the Cluster service must log on, load its configuration, and bring the quorum
+        resource online. Find the step that fails, and look up the event in the handbook.
       - - "{fixes}"
   redundancy:
     title: Restore redundancy

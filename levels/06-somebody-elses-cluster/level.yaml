@@ -97,7 +97,9 @@ causes:
     role: root
     kind: exchangeMissing
     components: [NODE2]
-    fixed: [{ kind: noWeakness, weakness: exchangeMissing, subject: NODE2 }]
+    fixed:
+      - { kind: noWeakness, weakness: exchangeMissing, subject: NODE2 }
+      - { kind: programFiles, path: 'C:\Program Files\Exchsrvr' }
     required: true
     clues: [{ kind: nodeRisk }]
   - id: paused

@@ -27,9 +27,9 @@ objectives:
         An der Anzeige „Gefährdet“ in der oberen Leiste erkennen Sie, wo Redundanz fehlt. Jeder Eintrag kann
         mehrere Ursachen haben.
       - >-
-        Kontrollieren Sie im Rack, ob alle Netzteile und Hostbusadapter angeschlossen sind. Prüfen Sie in der
-        Clusterverwaltung den Knotenstatus, die Netzwerkrollen und die möglichen Besitzer aller
-        EVS1-Ressourcen. Ist die für EVS1 erforderliche Software auf beiden Knoten installiert?
+        Verfolgen Sie alles, wovon ein Failover abhängt, von den Kabeln im Rack bis zu den Einstellungen in
+        der Clusterverwaltung. Vergleichen Sie NODE2 mit NODE1, und überlegen Sie, was beim Ausfall der
+        einzelnen Komponenten geschähe.
       - - "{fixes}"
   survive:
     title: Serverausfall überstehen ({hit:node-lost|aktiver Knoten})

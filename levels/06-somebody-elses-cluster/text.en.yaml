@@ -26,9 +26,8 @@ objectives:
         The “At risk” indicator in the top bar shows where redundancy is missing. Each entry can have more
         than one cause.
       - >-
-        In the rack, check that every power supply and host bus adapter is connected. In Cluster
-        Administrator, check the node states, the network roles, and the possible owners of each EVS1
-        resource. Also check that both nodes have the software required to host EVS1.
+        Follow everything that a failover depends on, from the cables in the rack to the settings in Cluster
+        Administrator. Compare NODE2 with NODE1, and ask what would happen if each component failed.
       - - "{fixes}"
   survive:
     title: Survive the failure of {hit:node-lost|the active node}

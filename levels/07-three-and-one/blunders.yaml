@@ -8,4 +8,12 @@ blunders:
   # Without anti-affinity, the cluster can try a node that already hosts an EVS (E-60).
   - id: lets-them-meet
     leaveOut: [apart]
+    insert:
+      - after: restore
+        steps:
+          - untilFault: second-node
+            wait: 30m
+            do: { type: setGroupProperties, group: EVS1, antiAffinityClasses: [Microsoft Exchange Virtual Server] }
+          - do: { type: setGroupProperties, group: EVS2, antiAffinityClasses: [Microsoft Exchange Virtual Server] }
+          - do: { type: setGroupProperties, group: EVS3, antiAffinityClasses: [Microsoft Exchange Virtual Server] }
     expect: { outcome: won, loss: { kind: failover, userMinutes: 800 } }

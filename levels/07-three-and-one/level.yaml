@@ -113,9 +113,12 @@ objectives:
   - id: redundancy
     need: { kind: redundancyRestored }
     after: [first]
+  - id: new-passive
+    need: { kind: failoverToPassive, groups: [EVS1, EVS2, EVS3] }
+    after: [redundancy]
   - id: second
     need: { kind: faultSurvived, fault: second-node }
-    after: [redundancy]
+    after: [new-passive]
 
 faults:
   - id: first-node

@@ -20,7 +20,7 @@ plan:
   - { label: EVS2, value: "250 Benutzer, auf NODE2, Datenträger T" }
   - { label: EVS3, value: "250 Benutzer, auf NODE3, Datenträger U" }
   - { label: Freie Ausgänge, value: "OUT6 bis OUT8 an PDU-A" }
-  - label: Antiaffinitätsklasse
+  - label: Antiaffinitätsklasse (mit cluster.exe festlegen)
     value: Microsoft Exchange Virtual Server (für Gruppen, die auf getrennten Knoten laufen müssen)
 objectives:
   first:
@@ -58,6 +58,17 @@ objectives:
         - >-
           Belassen Sie EVS1 auf dem aktuellen Knoten. Das Verschieben der Gruppe würde zusätzliche Ausfallzeit
           verursachen.
+  new-passive:
+    title: Failover aller virtuellen Server auf den neuen passiven Knoten sicherstellen
+    hints:
+      - Jetzt ist ein anderer Knoten passiv. Welcher Knoten würde die einzelnen virtuellen Server übernehmen?
+      - >-
+        Die Liste der bevorzugten Besitzer nennt feste Knoten und muss nach jedem Failover angepasst werden.
+        Antiaffinität wählt immer den freien Knoten, lässt sich aber nur an der Eingabeaufforderung festlegen.
+      - - >-
+          Führen Sie auf einem beliebigen Knoten an der Eingabeaufforderung folgenden Befehl aus:
+          cluster group EVS1 /prop AntiAffinityClassNames="Microsoft Exchange Virtual Server"
+        - Wiederholen Sie den Befehl für die übrigen virtuellen Server.
   second:
     title: Zweiten Knotenausfall überstehen
     hints:

@@ -19,7 +19,7 @@ plan:
   - { label: EVS2, value: "250 users, on NODE2, disk T" }
   - { label: EVS3, value: "250 users, on NODE3, disk U" }
   - { label: Free outlets, value: "OUT6 to OUT8 on PDU-A" }
-  - label: Anti-affinity class
+  - label: Anti-affinity class (set with cluster.exe)
     value: Microsoft Exchange Virtual Server (for groups that must not share a node)
 objectives:
   first:
@@ -50,6 +50,17 @@ objectives:
           front of the server.
         - Wait for Windows to start. The node rejoins the cluster automatically.
         - Leave EVS1 on its current node. Moving the group would cause more downtime.
+  new-passive:
+    title: Make each virtual server fail over to the new passive node
+    hints:
+      - A different node is passive now. Which node would take over each virtual server?
+      - >-
+        A preferred owners list names fixed nodes, so you must update it after every failover. Anti-affinity
+        always selects the node that is free, but you can set it only at a command prompt.
+      - - >-
+          At a command prompt on any node, run the following command:
+          cluster group EVS1 /prop AntiAffinityClassNames="Microsoft Exchange Virtual Server"
+        - Repeat the command for each of the other virtual servers.
   second:
     title: Survive the second node failure
     hints:

@@ -17,7 +17,8 @@ plan:
   - { label: NODE2, value: "Public 10.1.0.22, Private 192.168.10.2" }
   - label: Subnetzmasken und Gateway
     value: Public 255.255.0.0, Gateway 10.1.0.1; Private 255.255.255.0, kein Gateway, kein DNS-Server
-  - { label: Cluster, value: "MAILCLUS, 10.1.0.30, Dienstkonto svc-cluster" }
+  - { label: Cluster, value: "MAILCLUS, 10.1.0.30" }
+  - { label: Dienstkonto, value: "svc-cluster, Kennwort frei wählbar, läuft nie ab" }
   - label: Datenträger
     value: "Datenträger 1: Quorum, Laufwerk Q; Datenträger 2: Exchange-Daten, Laufwerk S"
   - { label: Virtueller Exchange-Server, value: "EVS1, 10.1.0.31, Daten in S:\\Exchsrvr" }

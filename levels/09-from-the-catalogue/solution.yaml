@@ -106,7 +106,8 @@ steps:
   - { name: priority, do: { type: setNetworkPriority, networks: [Private, Public] } }
 
   # Create MSDTC and install Exchange on both nodes.
-  - patience: 30m
+  - untilObjective: cluster
+    patience: 30m
     do:
       type: createResource
       resource: MSDTC

@@ -27,7 +27,8 @@ plan:
   - { label: NODE2, value: "Public 10.1.0.22, Private 192.168.10.2" }
   - label: Subnet masks and gateway
     value: Public 255.255.0.0, gateway 10.1.0.1; Private 255.255.255.0, no gateway, no DNS server
-  - { label: Cluster, value: "MAILCLUS, 10.1.0.30, service account svc-cluster" }
+  - { label: Cluster, value: "MAILCLUS, 10.1.0.30" }
+  - { label: Service account, value: "svc-cluster, with a password of your choice that never expires" }
   - { label: Disks, value: "Disk 1: quorum, drive Q; disk 2: Exchange data, drive S" }
   - { label: Exchange Virtual Server, value: "EVS1, 10.1.0.31, data in S:\\Exchsrvr" }
 objectives:

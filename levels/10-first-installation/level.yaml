@@ -81,6 +81,16 @@ directory:
 objectives:
   - id: cluster
     need: { kind: clusterFormed, nodes: 2 }
+    plan:
+      - { kind: connection, node: NODE1, address: 10.1.0.21, mask: 255.255.0.0, gateway: 10.1.0.1, dns: 10.1.0.10 }
+      - { kind: connection, node: NODE1, address: 192.168.10.1, mask: 255.255.255.0 }
+      - { kind: connection, node: NODE2, address: 10.1.0.22, mask: 255.255.0.0, gateway: 10.1.0.1, dns: 10.1.0.10 }
+      - { kind: connection, node: NODE2, address: 192.168.10.2, mask: 255.255.255.0 }
+      - { kind: volume, disk: 1, letter: Q }
+      - { kind: volume, disk: 2, letter: S }
+      - { kind: serviceAccount, name: svc-cluster }
+      - { kind: networkName, name: MAILCLUS, address: 10.1.0.30, mask: 255.255.0.0 }
+      - { kind: quorum, resource: Q }
     steps:
       - { id: windows, need: { kind: windowsInstalled, nodes: 2 } }
       - { id: addresses, need: { kind: addressesSet, nodes: 2 } }
@@ -91,12 +101,17 @@ objectives:
       - { id: second-node, need: { kind: clusterFormed, nodes: 2 } }
   - id: exchange
     need: { kind: exchangeInstalled, nodes: 2 }
+    plan:
+      - { kind: resource, resourceType: Distributed Transaction Coordinator, group: Cluster Group }
     after: [cluster]
     steps:
       - { id: msdtc, need: { kind: resourceTypeOnline, resourceType: Distributed Transaction Coordinator } }
       - { id: setup, need: { kind: exchangeInstalled, nodes: 2 } }
   - id: mail
     need: { kind: evsOnline, count: 1 }
+    plan:
+      - { kind: networkName, name: EVS1, address: 10.1.0.31, mask: 255.255.0.0 }
+      - { kind: databases, evs: EVS1, folder: 'S:\Exchsrvr' }
     after: [exchange]
     steps:
       - id: name

@@ -18,7 +18,7 @@ plan:
   - { label: Cluster, value: "MAILCLUS, 10.1.0.30, Knoten NODE1 bis NODE4" }
   - { label: EVS1 (beibehalten), value: "300 Benutzer, auf NODE1, enthält den MTA des Clusters" }
   - { label: EVS2 (beibehalten), value: "250 Benutzer, auf NODE2" }
-  - { label: EVS3 (entfernen), value: "Keine Benutzer, auf NODE3, Datenträger U; Rollen auf EVS1 übertragen" }
+  - { label: EVS3 (entfernen), value: "Keine Benutzer, auf NODE3, Datenträger U; Rollen auf EVS1 oder EVS2 übertragen" }
   - { label: NODE4 (beibehalten), value: "Passiver Knoten" }
 objectives:
   server:

@@ -17,7 +17,7 @@ plan:
   - { label: Cluster, value: "MAILCLUS, 10.1.0.30, nodes NODE1 to NODE4" }
   - { label: EVS1 (keep), value: "300 users, on NODE1, hosts the cluster's MTA" }
   - { label: EVS2 (keep), value: "250 users, on NODE2" }
-  - { label: EVS3 (remove), value: "No users, on NODE3, disk U; transfer its roles to EVS1" }
+  - { label: EVS3 (remove), value: "No users, on NODE3, disk U; transfer its roles to EVS1 or EVS2" }
   - { label: NODE4 (keep), value: "Passive node" }
 objectives:
   server:

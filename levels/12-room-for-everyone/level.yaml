@@ -82,8 +82,12 @@ past:
 objectives:
   - id: room
     need: { kind: separateStorageGroup, evs: EVS2 }
+    plan:
+      - { kind: mailboxStore, evs: EVS2, database: T, logs: U }
   - id: moved
     need: { kind: mailboxesOn, evs: EVS2, atLeast: 120, separateLogs: true }
+    plan:
+      - { kind: mailboxStore, evs: EVS2, database: T, logs: U, mailboxes: 120 }
     after: [room]
   - id: watched
     need: { kind: serverAvailable, evs: EVS2 }

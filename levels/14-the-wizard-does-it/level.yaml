@@ -78,6 +78,9 @@ past:
 objectives:
   - id: mail
     need: { kind: evsOnline, count: 1 }
+    plan:
+      - { kind: networkName, name: EVS1, address: 10.1.0.31, mask: 255.255.0.0 }
+      - { kind: databases, evs: EVS1, folder: 'S:\Exchsrvr' }
     steps:
       - id: name
         need: { kind: resourcesOnline, resourceType: Network Name, count: 1, outsideClusterGroup: true }
@@ -85,9 +88,13 @@ objectives:
       - { id: store, need: { kind: resourceTypeOnline, resourceType: Microsoft Exchange Information Store } }
   - id: two
     need: { kind: clusterFormed, nodes: 2 }
+    plan:
+      - { kind: quorum, resource: Q }
     after: [mail]
   - id: grown
     need: { kind: redundancyRestored }
+    plan:
+      - { kind: programFiles, path: 'C:\Program Files\Exchsrvr' }
     after: [two]
   - id: survive
     need: { kind: faultSurvived, fault: node-lost }

@@ -111,6 +111,8 @@ objectives:
     after: [stock]
   - id: again-four
     need: { kind: clusterFormed, nodes: 4 }
+    plan:
+      - { kind: powerFeeds, node: NODE2 }
     after: [stock]
   - id: mail
     need: { kind: faultSurvived, fault: node-of-mail }
@@ -120,6 +122,8 @@ objectives:
     after: [mail]
   - id: again-whole
     need: { kind: clusterFormed, nodes: 4 }
+    plan:
+      - { kind: powerFeeds, node: NODE1 }
     after: [mail]
   - id: payroll
     need: { kind: faultSurvived, fault: node-of-payroll }

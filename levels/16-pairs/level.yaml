@@ -106,6 +106,10 @@ allowedWeaknesses: [ownerExcluded]
 objectives:
   - id: pairs
     need: { kind: redundancyRestored }
+    plan:
+      - { kind: possibleOwners, resource: "Disk S:", nodes: [NODE1, NODE2] }
+      - { kind: possibleOwners, resource: "Disk T:", nodes: [NODE1, NODE2] }
+      - { kind: possibleOwners, resource: "Disk U:", nodes: [NODE3, NODE4] }
   - id: first
     need: { kind: faultSurvived, fault: first-node }
     after: [pairs]

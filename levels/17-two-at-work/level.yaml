@@ -107,15 +107,20 @@ past:
 objectives:
   - id: room
     need: { kind: redundancyRestored }
+    plan:
+      - { kind: programFiles, path: 'C:\Program Files\Exchsrvr' }
   - id: first
     need: { kind: faultSurvived, fault: first-node }
     after: [room]
   - id: idle-again
     need: { kind: redundancyRestored }
     after: [first]
+  - id: new-passive
+    need: { kind: failoverToPassive, groups: [EVS1, EVS2] }
+    after: [idle-again]
   - id: second
     need: { kind: faultSurvived, fault: second-node }
-    after: [idle-again]
+    after: [new-passive]
 
 faults:
   - id: first-node

@@ -19,7 +19,7 @@ plan:
   - { label: EVS1, value: "300 Benutzer, drei Speichergruppen, auf NODE1" }
   - { label: EVS2, value: "250 Benutzer, zwei Speichergruppen, auf NODE2" }
   - { label: Dritter Knoten, value: "NODE3, Exchange-Pfad C:\\Program Files\\Exchsrvr" }
-  - label: Antiaffinitätsklasse
+  - label: Antiaffinitätsklasse (mit cluster.exe festlegen)
     value: Microsoft Exchange Virtual Server (für Gruppen, die auf getrennten Knoten laufen müssen)
   - { label: Stromanschlüsse, value: "PSU1 an PDU-A, PSU2 an UPS-A (Ausgangsnummer entspricht Knotennummer)" }
 objectives:
@@ -69,6 +69,17 @@ objectives:
           Verbinden Sie an NODE1 das Netzteil PSU1 mit PDU-A (OUT1) und PSU2 mit UPS-A (OUT1). Drücken Sie
           dann den Netzschalter.
         - Belassen Sie EVS1 auf NODE3.
+  new-passive:
+    title: Failover aller virtuellen Server auf den neuen passiven Knoten sicherstellen
+    hints:
+      - Jetzt ist ein anderer Knoten passiv. Welcher Knoten würde die einzelnen virtuellen Server übernehmen?
+      - >-
+        Die Liste der bevorzugten Besitzer nennt feste Knoten und muss nach jedem Failover angepasst werden.
+        Antiaffinität wählt immer den freien Knoten, lässt sich aber nur an der Eingabeaufforderung festlegen.
+      - - >-
+          Führen Sie auf einem beliebigen Knoten an der Eingabeaufforderung folgenden Befehl aus:
+          cluster group EVS1 /prop AntiAffinityClassNames="Microsoft Exchange Virtual Server"
+        - Wiederholen Sie den Befehl für die übrigen virtuellen Server.
   second:
     title: Knotenausfall überstehen (Besitzer von EVS2)
     hints:

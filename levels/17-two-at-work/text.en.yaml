@@ -20,7 +20,7 @@ plan:
   - { label: EVS1, value: "300 users, three storage groups, on NODE1" }
   - { label: EVS2, value: "250 users, two storage groups, on NODE2" }
   - { label: Third node, value: "NODE3, Exchange path C:\\Program Files\\Exchsrvr" }
-  - label: Anti-affinity class
+  - label: Anti-affinity class (set with cluster.exe)
     value: Microsoft Exchange Virtual Server (for groups that must not share a node)
   - { label: Power connections, value: "PSU1 to PDU-A, PSU2 to UPS-A (outlet numbers match node numbers)" }
 objectives:
@@ -59,6 +59,17 @@ objectives:
         node.
       - - On NODE1, connect PSU1 to PDU-A (OUT1) and PSU2 to UPS-A (OUT1). Then press the power button.
         - Leave EVS1 on NODE3.
+  new-passive:
+    title: Make each virtual server fail over to the new passive node
+    hints:
+      - A different node is passive now. Which node would take over each virtual server?
+      - >-
+        A preferred owners list names fixed nodes, so you must update it after every failover. Anti-affinity
+        always selects the node that is free, but you can set it only at a command prompt.
+      - - >-
+          At a command prompt on any node, run the following command:
+          cluster group EVS1 /prop AntiAffinityClassNames="Microsoft Exchange Virtual Server"
+        - Repeat the command for each of the other virtual servers.
   second:
     title: Survive the failure of the node that hosts EVS2
     hints:

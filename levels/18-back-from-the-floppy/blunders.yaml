@@ -30,7 +30,7 @@ blunders:
           - { do: { type: backUpNode, node: NODE2, kind: asr, media: "C:\\Backup.bkf" } }
           - { patience: 40m, do: { type: writeRecoveryFloppy, node: NODE1 } }
           - { patience: 5m, do: { type: writeRecoveryFloppy, node: NODE2 } }
-    expect: { outcome: lost, refused: restore.mediaUnreachable, unmet: [redundancy, policy] }
+    expect: { outcome: lost, unmet: [backups, redundancy, policy] }
 
   # Failback remains enabled, so EVS1 fails back during business hours.
   - id: lets-it-fail-back

@@ -80,7 +80,7 @@ past:
 
 objectives:
   - id: backups
-    need: { kind: nodesBackedUp, nodes: 2 }
+    need: { kind: nodesBackedUp, nodes: 2, offSystemDisk: true }
   - id: survive
     need: { kind: faultSurvived, fault: disk-dead }
     after: [backups]
@@ -88,7 +88,7 @@ objectives:
     need: { kind: redundancyRestored }
     after: [survive]
   - id: policy
-    need: { kind: failbackAllowed, group: EVS1 }
+    need: { kind: failbackAllowed, group: EVS1, preferredOwner: true }
     after: [redundancy]
 
 # The disk fails whether or not a backup exists.

@@ -100,6 +100,15 @@ past:
 objectives:
   - id: doors
     need: { kind: everyoneServed }
+    plan:
+      - { kind: connection, node: WEB2, address: 10.1.0.52, mask: 255.255.0.0, gateway: 10.1.0.1, dns: 10.1.0.10 }
+      - kind: nlbCluster
+        name: mail.corp.example
+        address: 10.1.0.50
+        mask: 255.255.0.0
+        mode: unicast
+        ports: [80, 443]
+        hosts: [WEB1, WEB2]
   - id: survive
     need: { kind: faultSurvived, fault: door-jams }
     after: [doors]

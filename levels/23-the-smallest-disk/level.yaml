@@ -157,8 +157,16 @@ past:
 objectives:
   - id: two
     need: { kind: clusterFormed, nodes: 2 }
+    plan:
+      - { kind: networkName, name: MAILCLUS, address: 10.1.0.30, mask: 255.255.0.0 }
+      - { kind: serviceAccount, name: svc-cluster }
   - id: mail
     need: { kind: evsOnline, count: 1 }
+    plan:
+      - { kind: networkName, name: EVS1, address: 10.1.0.31, mask: 255.255.0.0 }
+      - { kind: databases, evs: EVS1, folder: 'S:\Exchsrvr' }
+      - { kind: resource, resourceType: Distributed Transaction Coordinator, group: Cluster Group }
+      - { kind: programFiles, path: 'C:\Program Files\Exchsrvr' }
     after: [two]
     steps:
       - { id: msdtc, need: { kind: resourceTypeOnline, resourceType: Distributed Transaction Coordinator } }

@@ -87,6 +87,8 @@ objectives:
     need: { kind: exchangeInstalled, nodes: 1 }
   - id: both-nodes
     need: { kind: exchangeInstalled, nodes: 2 }
+    plan:
+      - { kind: programFiles, path: 'C:\Program Files\Exchsrvr' }
     after: [first-node]
   - id: whole
     need: { kind: redundancyRestored }

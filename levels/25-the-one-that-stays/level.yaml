@@ -82,6 +82,8 @@ objectives:
     need: { kind: nodeEvicted, node: NODE2 }
   - id: disk
     need: { kind: faultSurvived, fault: quorum-disk }
+    plan:
+      - { kind: quorum, resource: Local Quorum }
     after: [alone]
     steps:
       - { id: quorum, need: { kind: quorumWithoutDisk } }
@@ -93,6 +95,8 @@ objectives:
     after: [calm]
   - id: again
     need: { kind: faultSurvived, fault: plugs-pulled }
+    plan:
+      - { kind: powerFeeds, node: NODE1 }
     after: [service]
 
 # A single node can recover from all three faults. A local quorum needs no shared disk (Q-1), the service

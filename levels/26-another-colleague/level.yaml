@@ -149,7 +149,9 @@ causes:
     role: root
     kind: exchangeMissing
     components: [NODE2]
-    fixed: [{ kind: noWeakness, weakness: exchangeMissing, subject: NODE2 }]
+    fixed:
+      - { kind: noWeakness, weakness: exchangeMissing, subject: NODE2 }
+      - { kind: programFiles, path: 'C:\Program Files\Exchsrvr' }
     required: true
     clues: [{ kind: nodeRisk }]
   - id: array-feed

@@ -146,7 +146,10 @@ causes:
     role: root
     kind: duplicateAddress
     components: [EVS1 IP Address, EVS1]
-    fixed: [{ kind: canHost, group: EVS1, node: NODE2 }, { kind: everyoneServed }]
+    fixed:
+      - { kind: canHost, group: EVS1, node: NODE2 }
+      - { kind: everyoneServed }
+      - { kind: networkName, name: EVS1, address: 10.1.0.31, spareAddress: 10.1.0.41, mask: 255.255.0.0 }
     required: true
     clues:
       - { kind: event, id: 1049, computer: NODE2 }
@@ -182,7 +185,10 @@ causes:
     role: root
     kind: dnsServerAddress
     components: [NODE2]
-    fixed: [{ kind: canHost, group: EVS1, node: NODE2 }, { kind: everyoneServed }]
+    fixed:
+      - { kind: canHost, group: EVS1, node: NODE2 }
+      - { kind: everyoneServed }
+      - { kind: connection, node: NODE2, address: 10.1.0.22, mask: 255.255.0.0, gateway: 10.1.0.1, dns: 10.1.0.10 }
     required: true
     clues:
       - { kind: event, id: 1211, computer: NODE2 }

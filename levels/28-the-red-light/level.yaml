@@ -168,7 +168,10 @@ causes:
     role: root
     kind: dnsServerAddress
     components: [NODE2]
-    fixed: [{ kind: nodeReady, node: NODE2 }, { kind: canHost, group: EVS1, node: NODE2 }]
+    fixed:
+      - { kind: nodeReady, node: NODE2 }
+      - { kind: canHost, group: EVS1, node: NODE2 }
+      - { kind: connection, node: NODE2, address: 10.1.0.22, mask: 255.255.0.0, gateway: 10.1.0.1, dns: 10.1.0.10 }
     required: true
     clues:
       - { kind: event, id: 5719, computer: NODE2 }

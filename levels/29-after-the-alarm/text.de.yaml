@@ -4,8 +4,8 @@ summary: >-
   kann den Cluster bilden. Die Ursache variiert je nach Durchlauf.
 briefing:
   - >-
-    Situation: Am Mittwoch um 6:50 Uhr ruft der Nachtpförtner an: „Gegen halb sechs hatten wir einen Fehlalarm der
-    Brandmeldeanlage. Dabei wird im Serverraum automatisch der Strom abgeschaltet. Ich glaube, ich habe
+    Situation: Am Mittwoch um 6:50 Uhr ruft der Nachtpförtner an: „Gegen halb sechs hatten wir einen Fehlalarm
+    der Brandmeldeanlage. Dabei wird im Serverraum automatisch der Strom abgeschaltet. Ich glaube, ich habe
     alles wieder eingeschaltet. Soll ich die Geräte noch einmal aus- und einschalten?“ Sie können sich an
     beiden Knoten anmelden, aber der Cluster läuft nicht.
   - >-
@@ -29,8 +29,8 @@ objectives:
         aufgezeichnet. An welchem Schritt scheitert der Start?
       - >-
         Der Clusterdienst meldet sich an der Domäne an, übernimmt den Quorumdatenträger, liest das
-        Quorumprotokoll und bildet den Cluster. Ermitteln Sie, welcher Schritt auf NODE1 fehlschlägt. Die
-        Ursache ist entweder ein ausgeschaltetes Gerät oder ein Problem auf dem Quorumdatenträger.
+        Quorumprotokoll und bildet den Cluster. Ermitteln Sie, welcher Schritt auf NODE1 fehlschlägt und wovon
+        dieser Schritt abhängt.
       - - "{fixes:root}"
   redundancy:
     title: Redundanz wiederherstellen

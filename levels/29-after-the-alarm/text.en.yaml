@@ -26,8 +26,7 @@ objectives:
         startup step is failing?
       - >-
         The Cluster service logs on to the domain, takes ownership of the quorum disk, reads the quorum log,
-        and forms the cluster. Determine which step fails on NODE1. The cause is either a device that is
-        still turned off or a problem on the quorum disk.
+        and forms the cluster. Determine which step fails on NODE1, and what that step depends on.
       - - "{fixes:root}"
   redundancy:
     title: Restore redundancy

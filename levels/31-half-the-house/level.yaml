@@ -153,7 +153,9 @@ causes:
     role: root
     kind: duplicateAddress
     components: [EVS2 IP Address, EVS2]
-    fixed: [{ kind: everyoneServed }]
+    fixed:
+      - { kind: everyoneServed }
+      - { kind: networkName, name: EVS2, address: 10.1.0.32, spareAddress: 10.1.0.42, mask: 255.255.0.0 }
     required: true
     clues: [{ kind: event, id: 1049 }, { kind: resource, name: EVS2 IP Address, state: Failed }]
   - id: disk-owners

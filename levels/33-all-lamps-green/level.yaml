@@ -157,7 +157,9 @@ causes:
     role: root
     kind: adapterSettings
     components: [NODE2, Private]
-    fixed: [{ kind: heartbeatPath, network: Private }]
+    fixed:
+      - { kind: heartbeatPath, network: Private }
+      - { kind: connection, node: NODE2, address: 192.168.10.2, mask: 255.255.255.0 }
     required: true
     clues: [{ kind: command, computer: NODE2, line: ipconfig, shows: "192.168.11.2" }]
   - id: partition

@@ -30,10 +30,10 @@ objectives:
         NODE2 läuft, und der Clusterdienst versucht jede Minute, dem Cluster beizutreten. Welche Computer
         erreicht der Knoten über welches Netzwerk?
       - >-
-        Ein Ping-Test auf NODE2 zeigt, dass der Domänencontroller über das Netzwerk Public erreichbar ist.
-        NODE1 antwortet dagegen nicht. In diesem Fall sollte das Netzwerk Private die Taktsignale übertragen.
-        Vergleichen Sie die Netzwerkrolle und die Verkabelung mit den Angaben unter „Namen und Adressen“.
-        Prüfen Sie dann die Verbindungseinstellungen beider Knoten.
+        Senden Sie von NODE2 einen Ping an den Domänencontroller und an beide Adressen von NODE1. Ein einziger
+        Pfad für Taktsignale würde genügen. Untersuchen Sie deshalb jedes Netzwerk. Vergleichen Sie die
+        Netzwerkrolle und die Verkabelung mit den Angaben unter „Namen und Adressen“. Prüfen Sie dann die
+        Verbindungseinstellungen beider Knoten.
       - - "{fixes:root}"
         - Warten Sie, bis NODE2 dem Cluster wieder beitritt. Das dauert ein bis zwei Minuten.
         - "{fixes:trigger}"

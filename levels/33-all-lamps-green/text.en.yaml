@@ -28,9 +28,9 @@ objectives:
         NODE2 is running. Its Cluster service tries once a minute to join the cluster. Which computers can
         NODE2 reach on each network?
       - >-
-        A ping test shows that NODE2 can reach the domain controller over the Public network, but cannot reach
-        NODE1. The Private network should provide a second path for heartbeats. Compare the network's role and
-        cabling with the values under “Names and addresses”. Then check the connection settings on both nodes.
+        From NODE2, ping the domain controller and both addresses of NODE1. One working heartbeat path would
+        be enough, so examine each network. Compare its role and cabling with the values under “Names and
+        addresses”. Then check the connection settings on both nodes.
       - - "{fixes:root}"
         - Wait for NODE2 to rejoin the cluster, which takes a minute or two.
         - "{fixes:trigger}"

@@ -64,8 +64,8 @@ causes:
         Halten Sie an NODE1 den Netzschalter gedrückt, bis sich der Server ausschaltet. Schalten Sie ihn dann
         wieder ein.
     takeaway: >-
-      Die LEDs eines Servers leuchten auch dann normal, wenn Windows nicht mehr reagiert. Prüfen Sie deshalb
-      auch den Bildschirm oder senden Sie einen Ping.
+      Ein Server hat auch dann Strom und leuchtende Verbindungs-LEDs, wenn Windows nicht mehr reagiert. Prüfen
+      Sie deshalb auch den Bildschirm oder senden Sie einen Ping.
     question: Was zeigen die LEDs und der Bildschirm des nicht verfügbaren Knotens?
   first-dark:
     fix:

@@ -75,7 +75,7 @@ past:
 
 objectives:
   - id: work
-    need: { kind: failbackAllowed, group: EVS1 }
+    need: { kind: failbackAllowed, group: EVS1, preferredOwner: true }
   - id: shift
     need: { kind: shiftOver }
 

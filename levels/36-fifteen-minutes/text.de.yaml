@@ -9,8 +9,8 @@ briefing:
     ausgelegt.
   - >-
     Aufgabe: Beheben Sie die Störungen, die während Ihrer Schicht auftreten. Lassen Sie außerdem das Failback
-    für EVS1 zu, möglichst im Zeitfenster von 2:00 bis 4:00 Uhr. Bei Schichtende müssen alle Postfächer
-    verfügbar sein. Die Schicht dauert 15 Minuten in Echtzeit.
+    von EVS1 auf einen bevorzugten Besitzer zu, möglichst im Zeitfenster von 2:00 bis 4:00 Uhr. Bei
+    Schichtende müssen alle Postfächer verfügbar sein. Die Schicht dauert 15 Minuten in Echtzeit.
   - >-
     Hinweise: Störungen treten zufällig und ohne Vorwarnung auf. Die Benutzer melden sich, sobald sie ein
     Problem bemerken. Ein ausgefallener Knoten steht erst nach der Reparatur wieder als Failoverziel zur
@@ -22,7 +22,7 @@ plan:
   - { label: Hilfe bei Reparaturen, value: "Schaltfläche „Techniker rufen“ unter dem Pager" }
 objectives:
   work:
-    title: Failback für EVS1 zulassen
+    title: Failback von EVS1 auf einen bevorzugten Besitzer zulassen
     hints:
       - >-
         Das Failback wird pro Gruppe konfiguriert. Jedes Failback unterbricht den Postfachzugriff für etwa
@@ -30,7 +30,8 @@ objectives:
       - >-
         Öffnen Sie in der Clusterverwaltung die Eigenschaften der Gruppe EVS1 und klicken Sie auf die
         Registerkarte „Failback“.
-      - - Wählen Sie „Failback zulassen“ und legen Sie das Zeitfenster auf 2 bis 4 Uhr fest.
+      - - Klicken Sie auf der Registerkarte „Allgemein“ auf „Ändern“ und fügen Sie NODE1 als bevorzugten Besitzer hinzu.
+        - Wählen Sie „Failback zulassen“ und legen Sie das Zeitfenster auf 2 bis 4 Uhr fest.
   shift:
     title: Postfachzugriff für alle bei Schichtende sicherstellen
     hints:
@@ -74,8 +75,8 @@ causes:
         Halten Sie an {hit:first|dem ausgefallenen Knoten} den Netzschalter gedrückt, bis sich der Server
         ausschaltet. Schalten Sie ihn dann wieder ein.
     takeaway: >-
-      Die LEDs eines Servers leuchten auch dann normal, wenn Windows nicht mehr reagiert. Prüfen Sie deshalb
-      auch den Bildschirm oder senden Sie einen Ping.
+      Ein Server hat auch dann Strom und leuchtende Verbindungs-LEDs, wenn Windows nicht mehr reagiert. Prüfen
+      Sie deshalb auch den Bildschirm oder senden Sie einen Ping.
     question: Was zeigen die LEDs und der Bildschirm des nicht verfügbaren Knotens?
   first-cable:
     fix:
@@ -106,8 +107,8 @@ causes:
         Halten Sie an {hit:second|dem ausgefallenen Knoten} den Netzschalter gedrückt, bis sich der Server
         ausschaltet. Schalten Sie ihn dann wieder ein.
     takeaway: >-
-      Die LEDs eines Servers leuchten auch dann normal, wenn Windows nicht mehr reagiert. Prüfen Sie deshalb
-      auch den Bildschirm oder senden Sie einen Ping.
+      Ein Server hat auch dann Strom und leuchtende Verbindungs-LEDs, wenn Windows nicht mehr reagiert. Prüfen
+      Sie deshalb auch den Bildschirm oder senden Sie einen Ping.
     question: Was zeigen die LEDs und der Bildschirm des nicht verfügbaren Knotens?
   second-disk:
     fix:

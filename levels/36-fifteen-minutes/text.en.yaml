@@ -7,9 +7,9 @@ briefing:
     Situation: It is 4:40 PM on Friday. Your colleagues are leaving for the weekend, and you are on call until
     4:55 PM. The two-node cluster is healthy and has redundant power feeds and storage paths.
   - >-
-    Task: Respond to incidents as they occur. You also need to allow failback for EVS1, preferably with a
-    window from 2:00 to 4:00 AM. All mailboxes must be available at the end of the shift. The shift lasts 15
-    minutes in real time.
+    Task: Respond to incidents as they occur. You also need to allow EVS1 to fail back to a preferred owner,
+    ideally with a window from 2:00 to 4:00 AM. All mailboxes must be available at the end of the shift. The
+    shift lasts 15 minutes in real time.
   - >-
     Advice: Failures occur at random and without warning. Users will report any problems that they notice. A
     failed node is unavailable for failover until you repair it.
@@ -20,11 +20,12 @@ plan:
   - { label: On-site support, value: "Select “Call a technician” below the pager" }
 objectives:
   work:
-    title: Allow failback for EVS1
+    title: Allow EVS1 to fail back to a preferred owner
     hints:
       - Failback is a group setting. Each failback interrupts mailbox access for about a minute.
       - In Cluster Administrator, open the properties of the EVS1 group and select the “Failback” tab.
-      - - Select “Allow failback”. For the failback window, enter 2 as the start hour and 4 as the end hour.
+      - - On the “General” tab, select “Modify” and add NODE1 as a preferred owner.
+        - Select “Allow failback”. For the failback window, enter 2 as the start hour and 4 as the end hour.
   shift:
     title: End the shift with all mailboxes available
     hints:
@@ -65,8 +66,8 @@ causes:
         Press and hold the power button on {hit:first|the failed node} until the server turns off. Then press
         the button again to start it.
     takeaway: >-
-      A server that has stopped responding still shows normal LEDs. Check its screen or ping it before you
-      rule it out.
+      A server that has stopped responding still has power, and its link lights stay on. Check its screen or
+      ping it before you rule it out.
     question: What do the LEDs and the screen of the unavailable node tell you?
   first-cable:
     fix:
@@ -95,8 +96,8 @@ causes:
         Press and hold the power button on {hit:second|the failed node} until the server turns off. Then press
         the button again to start it.
     takeaway: >-
-      A server that has stopped responding still shows normal LEDs. Check its screen or ping it before you
-      rule it out.
+      A server that has stopped responding still has power, and its link lights stay on. Check its screen or
+      ping it before you rule it out.
     question: What do the LEDs and the screen of the unavailable node tell you?
   second-disk:
     fix:

@@ -78,7 +78,7 @@ timing: { asrBackupMs: 4m }
 
 objectives:
   - id: work
-    need: { kind: nodesBackedUp, nodes: 1 }
+    need: { kind: nodesBackedUp, nodes: 1, offSystemDisk: true }
   - id: shift
     need: { kind: shiftOver }
 

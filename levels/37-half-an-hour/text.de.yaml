@@ -86,8 +86,8 @@ causes:
         Halten Sie an {hit:first|dem ausgefallenen Knoten} den Netzschalter gedrückt, bis sich der Server
         ausschaltet. Schalten Sie ihn dann wieder ein.
     takeaway: >-
-      Die LEDs eines Servers leuchten auch dann normal, wenn Windows nicht mehr reagiert. Prüfen Sie deshalb
-      auch den Bildschirm oder senden Sie einen Ping.
+      Ein Server hat auch dann Strom und leuchtende Verbindungs-LEDs, wenn Windows nicht mehr reagiert. Prüfen
+      Sie deshalb auch den Bildschirm oder senden Sie einen Ping.
     question: Was zeigen die LEDs und der Bildschirm des nicht verfügbaren Knotens?
   second-logs:
     fix:
@@ -156,8 +156,8 @@ causes:
         Halten Sie an {hit:third|dem ausgefallenen Knoten} den Netzschalter gedrückt, bis sich der Server
         ausschaltet. Schalten Sie ihn dann wieder ein.
     takeaway: >-
-      Die LEDs eines Servers leuchten auch dann normal, wenn Windows nicht mehr reagiert. Prüfen Sie deshalb
-      auch den Bildschirm oder senden Sie einen Ping.
+      Ein Server hat auch dann Strom und leuchtende Verbindungs-LEDs, wenn Windows nicht mehr reagiert. Prüfen
+      Sie deshalb auch den Bildschirm oder senden Sie einen Ping.
     question: Was zeigen die LEDs und der Bildschirm des nicht verfügbaren Knotens?
   third-disk:
     fix:

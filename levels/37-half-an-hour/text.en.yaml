@@ -79,8 +79,8 @@ causes:
         Press and hold the power button on {hit:first|the failed node} until the server turns off. Then press
         the button again to start it.
     takeaway: >-
-      A server that has stopped responding still shows normal LEDs. Check its screen or ping it before you
-      rule it out.
+      A server that has stopped responding still has power, and its link lights stay on. Check its screen or
+      ping it before you rule it out.
     question: What do the LEDs and the screen of the unavailable node tell you?
   second-logs:
     fix:
@@ -142,8 +142,8 @@ causes:
         Press and hold the power button on {hit:third|the failed node} until the server turns off. Then press
         the button again to start it.
     takeaway: >-
-      A server that has stopped responding still shows normal LEDs. Check its screen or ping it before you
-      rule it out.
+      A server that has stopped responding still has power, and its link lights stay on. Check its screen or
+      ping it before you rule it out.
     question: What do the LEDs and the screen of the unavailable node tell you?
   third-disk:
     fix:

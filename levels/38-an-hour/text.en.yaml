@@ -107,8 +107,8 @@ causes:
         Press and hold the power button on {hit:second|the failed node} until the server turns off. Then press
         the button again to start it.
     takeaway: >-
-      A server that has stopped responding still shows normal LEDs. Check its screen or ping it before you
-      rule it out.
+      A server that has stopped responding still has power, and its link lights stay on. Check its screen or
+      ping it before you rule it out.
     question: What do the LEDs and the screen of the unavailable node tell you?
   pauses:
     fix:
@@ -189,8 +189,8 @@ causes:
         Press and hold the power button on {hit:fourth|the failed node} until the server turns off. Then press
         the button again to start it.
     takeaway: >-
-      A server that has stopped responding still shows normal LEDs. Check its screen or ping it before you
-      rule it out.
+      A server that has stopped responding still has power, and its link lights stay on. Check its screen or
+      ping it before you rule it out.
     question: What do the LEDs and the screen of the unavailable node tell you?
   fourth-disk:
     fix:

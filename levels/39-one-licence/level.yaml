@@ -81,6 +81,8 @@ allowedWeaknesses: [backupOutdated]
 objectives:
   - id: planned
     need: { kind: maintenancePlanned, evs: EVS1 }
+    plan:
+      - { kind: maintenanceJob, every: month, startsAt: "22:00" }
   - id: first
     need: { kind: storesMaintained, evs: EVS1 }
     after: [planned]
@@ -89,6 +91,8 @@ objectives:
     after: [first]
   - id: home
     need: { kind: groupOnline, group: EVS2, on: [NODE2] }
+    plan:
+      - { kind: powerFeeds, node: NODE2 }
     after: [second]
   - id: next-month
     need: { kind: maintenancePlanned, evs: EVS1 }

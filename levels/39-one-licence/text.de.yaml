@@ -22,7 +22,8 @@ plan:
   - { label: Lizenz, value: "Ein Server, 250 Postfächer, für NODE1 vorgesehen" }
   - label: Wartungsauftrag
     value: >-
-      Vorbeugende Wartung, alle Speicher, alle 30 Tage um 22:00 Uhr, Laufzeitgrenze 06:00 Uhr
+      Vorbeugende Wartung, alle Speicher, alle 30 Tage um 22:00 Uhr, mit ausreichender Laufzeit (etwa bis
+      06:00 Uhr)
   - { label: Netzteile von NODE2, value: "PSU1 an OUT2 von PDU-A, PSU2 an OUT4 von UPS-A" }
 objectives:
   planned:

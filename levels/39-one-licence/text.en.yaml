@@ -20,7 +20,7 @@ plan:
   - { label: EVS2, value: "120 users, on NODE2" }
   - { label: License, value: "One server, 250 mailboxes, intended for NODE1" }
   - label: Job
-    value: Preventative Maintenance, all stores, every 30 days at 22:00, run time limit 06:00
+    value: Preventative Maintenance, all stores, every 30 days at 22:00, with enough time to finish (such as until 06:00)
   - { label: NODE2 power supplies, value: "PSU1 to OUT2 on PDU-A, PSU2 to OUT4 on UPS-A" }
 objectives:
   planned:

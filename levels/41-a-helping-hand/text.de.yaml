@@ -21,12 +21,12 @@ objectives:
     title: Ursache der gemeldeten Probleme beheben
     hints:
       - >-
-        Bereits angemeldete Benutzer können weiterarbeiten, aber neue Anmeldungen schlagen fehl. Welcher
-        Server authentifiziert die Benutzer?
+        Vergleichen Sie die Benutzer, die arbeiten können, mit den übrigen. Was haben die betroffenen Benutzer
+        gemeinsam?
       - >-
-        Prüfen Sie das Anwendungsprotokoll auf NODE1 und testen Sie mit ping die Verbindung zum
-        Domänencontroller. Sie dürfen EVS1 jetzt weder verschieben noch neu starten. Ohne Active Directory
-        lässt sich die Gruppe nicht wieder online schalten.
+        Prüfen Sie das Anwendungsprotokoll auf NODE1 und testen Sie mit ping die Verbindung zu jedem Server,
+        von dem Exchange abhängt. Verschieben Sie EVS1 nicht und starten Sie die Gruppe nicht neu, bevor Sie
+        die Ursache kennen. Sie lässt sich sonst womöglich nicht wieder online schalten.
       - - "{fixes:cause}"
         - Lassen Sie die Simulation laufen und achten Sie im Pager auf neue Meldungen.
   survive:

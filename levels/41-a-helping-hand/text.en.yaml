@@ -21,11 +21,10 @@ objectives:
     title: Fix the cause of the reported problems
     hints:
       - >-
-        Users who are already logged on can keep working, but new logons fail. Which server authenticates
-        users?
+        Compare the users who can work with those who cannot. What do the affected users have in common?
       - >-
-        Check the Application log on NODE1, and ping the domain controller. Do not move or restart EVS1,
-        because it cannot start without Active Directory.
+        Check the Application log on NODE1, and test each server that Exchange depends on. Do not move or
+        restart EVS1 until you know the cause, because it might not start again.
       - - "{fixes:cause}"
         - Let the simulation run, and watch the pager for new tickets.
   survive:

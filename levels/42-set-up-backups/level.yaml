@@ -77,7 +77,7 @@ objectives:
   - id: backup
     need: { kind: storesBackedUp, evs: EVS1 }
   - id: schedule
-    need: { kind: backupsScheduled, evs: EVS1, outsideMaintenance: true }
+    need: { kind: backupsScheduled, evs: EVS1, outsideMaintenance: true, nightly: true }
   - id: test-restore
     need: { kind: restoreMounted, evs: EVS1 }
     after: [backup]

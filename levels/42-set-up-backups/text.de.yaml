@@ -20,7 +20,7 @@ plan:
   - { label: Datenbanken, value: 'S:\Exchsrvr\MDBDATA' }
   - { label: Transaktionsprotokolle, value: 'L:\Exchsrvr\mdbdata' }
   - label: Nächtlicher Auftrag
-    value: Normale Sicherung aller Informationsspeicher auf Band, täglich um 22:00 Uhr
+    value: Normale Sicherung aller Informationsspeicher in jeder Nacht, etwa um 22:00 Uhr auf Band
   - { label: Wartungsfenster, value: '0:00 bis 5:00 Uhr' }
   - { label: Speichergruppe für die Wiederherstellung, value: 'Auf Laufwerk S' }
   - { label: Temporärer Ordner für Wiederherstellungen, value: 'S:\Temp' }
@@ -53,7 +53,7 @@ objectives:
         Startzeit so, dass sich beide nicht überschneiden.
       - >-
         Planen Sie eine tägliche normale Sicherung aller Informationsspeicher. Der Auftrag dauert etwa 20
-        Minuten und muss vor Mitternacht enden oder nach 5:00 Uhr beginnen.
+        Minuten und muss zwischen 18:00 Uhr und Mitternacht laufen oder zwischen 5:00 und 7:00 Uhr beginnen.
       - - >-
           Aktivieren Sie auf der Registerkarte „Sichern“ unter „Microsoft Exchange Server“ > EVS1 das
           Kontrollkästchen „Microsoft Information Store“.

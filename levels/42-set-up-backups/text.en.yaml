@@ -14,7 +14,7 @@ plan:
   - { label: EVS1, value: '300 users, on NODE1' }
   - { label: Databases, value: 'S:\Exchsrvr\MDBDATA' }
   - { label: Transaction logs, value: 'L:\Exchsrvr\mdbdata' }
-  - { label: Nightly job, value: 'Normal backup of all stores to tape, daily at 22:00' }
+  - { label: Nightly job, value: 'Normal backup of all stores every night, for example to tape at 22:00' }
   - { label: Maintenance window, value: '00:00 to 05:00' }
   - { label: Recovery storage group, value: 'On drive S' }
   - { label: Temporary folder for restores, value: 'S:\Temp' }
@@ -43,8 +43,8 @@ objectives:
         A backup stops online defragmentation in the storage group that it reads. Choose a time at which the
         two do not overlap.
       - >-
-        Schedule a daily normal backup of all stores. The job takes about 20 minutes and must end before
-        midnight or start after 5:00 AM.
+        Schedule a daily normal backup of all stores. The job takes about 20 minutes and must run between 6:00
+        PM and midnight, or start between 5:00 and 7:00 AM.
       - - >-
           On the “Backup” tab, under “Microsoft Exchange Server” > EVS1, select the check box for “Microsoft
           Information Store”.

@@ -166,7 +166,7 @@ causes:
     fixed:
       - { kind: logSpaceFree, evs: EVS1 }
       - { kind: storesBackedUp, evs: EVS1 }
-      - { kind: backupsScheduled, evs: EVS1 }
+      - { kind: backupsScheduled, evs: EVS1, nightly: true }
     required: true
     clues: [{ kind: event, id: 8012 }, { kind: event, id: 2013 }]
   - id: store-dismounted
@@ -177,7 +177,7 @@ causes:
     fixed:
       - { kind: logSpaceFree, evs: EVS1 }
       - { kind: storesBackedUp, evs: EVS1 }
-      - { kind: backupsScheduled, evs: EVS1 }
+      - { kind: backupsScheduled, evs: EVS1, nightly: true }
       - { kind: storesHealthy, evs: EVS1 }
     required: true
     clues: [{ kind: event, id: 9539 }, { kind: event, id: 8012 }, { kind: event, id: 225 }]
@@ -189,7 +189,7 @@ causes:
     fixed:
       - { kind: logSpaceFree, evs: EVS1 }
       - { kind: storesBackedUp, evs: EVS1 }
-      - { kind: backupsScheduled, evs: EVS1 }
+      - { kind: backupsScheduled, evs: EVS1, nightly: true }
     required: true
     clues: [{ kind: event, id: 225 }, { kind: event, id: 2013 }]
   - id: copy-backups
@@ -200,7 +200,7 @@ causes:
     fixed:
       - { kind: logSpaceFree, evs: EVS1 }
       - { kind: storesBackedUp, evs: EVS1 }
-      - { kind: backupsScheduled, evs: EVS1 }
+      - { kind: backupsScheduled, evs: EVS1, nightly: true }
     required: true
     clues:
       - { kind: command, computer: NODE1, line: dir L:\Exchsrvr\mdbdata, shows: E0000020.log }
@@ -213,7 +213,7 @@ causes:
     fixed:
       - { kind: logSpaceFree, evs: EVS1 }
       - { kind: storesBackedUp, evs: EVS1 }
-      - { kind: backupsScheduled, evs: EVS1 }
+      - { kind: backupsScheduled, evs: EVS1, nightly: true }
     required: true
     clues:
       # The timestamps show about 15 logs a minute for an hour.
@@ -228,7 +228,7 @@ causes:
     fixed:
       - { kind: logSpaceFree, evs: EVS1 }
       - { kind: storesBackedUp, evs: EVS1 }
-      - { kind: backupsScheduled, evs: EVS1 }
+      - { kind: backupsScheduled, evs: EVS1, nightly: true }
     required: true
     clues: [{ kind: event, id: 8012 }, { kind: event, id: 428 }, { kind: store, name: EVS1 }]
   - id: recovery-group

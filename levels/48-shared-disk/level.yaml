@@ -137,7 +137,10 @@ causes:
     role: root
     kind: hardwareFailure
     components: ["Disk S:", ARRAY1]
-    fixed: [{ kind: clusterVolumeReady, letter: S }, { kind: storesHealthy, evs: EVS1 }]
+    fixed:
+      - { kind: clusterVolumeReady, letter: S }
+      - { kind: storesHealthy, evs: EVS1 }
+      - { kind: volume, disk: 2, letter: S }
     required: true
     clues:
       - { kind: resource, name: "Disk S:", state: Failed }
@@ -166,7 +169,9 @@ causes:
     role: contributing
     kind: driveLetter
     components: [NODE2, "Disk S:"]
-    fixed: [{ kind: canHost, group: EVS1, node: NODE2 }]
+    fixed:
+      - { kind: canHost, group: EVS1, node: NODE2 }
+      - { kind: reservedLetter, letter: Q }
     required: true
     clues: [{ kind: event, id: 134, computer: NODE2 }, { kind: event, id: 9519, computer: NODE2 }]
   - id: node2-path

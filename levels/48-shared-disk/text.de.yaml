@@ -83,10 +83,12 @@ objectives:
           Wählen Sie im Kontextmenü der neuen Gruppe „Wiederherzustellende Datenbank hinzufügen“ und fügen Sie
           Mailbox Store (EVS1) hinzu.
         - >-
-          Wählen Sie auf NODE1 „Start“ > „Alle Programme“ > „Zubehör“ > „Systemprogramme“ > „Sicherung“ und dann „Erweiterter Modus“.
+          Wählen Sie auf NODE1 „Start“ > „Alle Programme“ > „Zubehör“ > „Systemprogramme“ > „Sicherung“ und
+          dann „Erweiterter Modus“.
         - >-
           Zeigen Sie auf der Registerkarte „Medien wiederherstellen und verwalten“ die Sicherungen von EVS1
-          an. Markieren Sie die letzte normale Sicherung, die Mailbox Store (EVS1) enthält, und darin den Speicher. Wählen Sie „Wiederherstellung starten“.
+          an. Markieren Sie die letzte normale Sicherung, die Mailbox Store (EVS1) enthält, und darin den
+          Speicher. Wählen Sie „Wiederherstellung starten“.
         - >-
           Geben Sie S:\Restore als temporären Speicherort ein. Aktivieren Sie „Letzter Wiederherstellungssatz“
           und „Datenbank nach der Wiederherstellung bereitstellen“ und wählen Sie „OK“.
@@ -119,8 +121,8 @@ objectives:
           Sie mit der rechten Maustaste auf sein Volume und weisen Sie einen anderen Buchstaben zu.
         - Löschen Sie in der Clusterverwaltung die alte Datenträgerressource, falls Sie sie ersetzt haben.
         - >-
-          Klicken Sie mit der rechten Maustaste auf die Gruppe EVS1 und wählen Sie „Gruppe verschieben“ > NODE2. Ist
-          die Gruppe bereits auf NODE2 ausgefallen, wählen Sie stattdessen „Online schalten“.
+          Klicken Sie mit der rechten Maustaste auf die Gruppe EVS1 und wählen Sie „Gruppe verschieben“ >
+          NODE2. Ist die Gruppe bereits auf NODE2 ausgefallen, wählen Sie stattdessen „Online schalten“.
 twists:
   destroyed: >-
     Während ARRAY1 seinen RAID-5-Verbund neu aufbaute, war eine zweite Festplatte ausgefallen. Dadurch wurde
@@ -213,7 +215,7 @@ causes:
     question: Über wie viele Netzwerke können die Knoten Heartbeats austauschen?
   cache-battery:
     fix: [Lassen Sie die Cachebatterie von ARRAY1 von einem Techniker austauschen.]
-    question: Warum hilft kein Failover, wenn das Speicherarray langsam ist?
+    question: Welche Komponente nutzen beide Knoten gemeinsam, und was hat sie protokolliert?
   array-feed:
     fix: [Schließen Sie PSU2 von ARRAY1 an eine freie Steckdose von UPS-A an.]
     question: Laufen alle Geräte weiter, wenn eine Stromquelle ausfällt?

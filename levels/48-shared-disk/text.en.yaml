@@ -6,8 +6,8 @@ briefing:
   - >-
     Situation: It is 7:00 AM on Thursday. Your colleague Tom took EVS1 offline while the storage team replaced
     a drive in ARRAY1 and connected a test server. For five minutes, Tom has been trying to bring the group
-    back online, but Disk S does not come online. Tom says: “Let's reset the node. If that doesn't help, we'll format the disk.
-    We have last night's backup.”
+    back online, but Disk S does not come online. Tom says: “Let's reset the node. If that doesn't help, we'll
+    format the disk. We have last night's backup.”
   - >-
     Task: Find the cause, and mount all stores for the 500 users. Then make sure that the cluster is fully
     redundant, and test failover by moving EVS1 to NODE2. Finish by 3:00 PM. Do not lose any delivered email.
@@ -101,8 +101,8 @@ objectives:
           different letter.
         - In Cluster Administrator, delete the old disk resource if you replaced it and it still exists.
         - >-
-          Right-click the EVS1 group and select “Move Group” > NODE2. If the group has already failed on NODE2, select
-          “Bring Online” instead.
+          Right-click the EVS1 group and select “Move Group” > NODE2. If the group has already failed on
+          NODE2, select “Bring Online” instead.
 twists:
   destroyed: >-
     A second drive had failed while ARRAY1 was rebuilding its RAID 5 set, which destroyed the database LUN.
@@ -184,7 +184,7 @@ causes:
     question: Over how many networks can the nodes exchange heartbeats?
   cache-battery:
     fix: [Call a technician to replace the cache battery in ARRAY1.]
-    question: Why does a failover not help when the storage array is slow?
+    question: Which component do both nodes share, and what has it logged?
   array-feed:
     fix: [Connect PSU2 on ARRAY1 to a free outlet on UPS-A.]
     question: Would every device keep running if one power source failed?
@@ -196,14 +196,14 @@ tempting:
     Re-creating the LUN erases intact databases. The array reported the LUN as healthy, and only its signature
     had changed.
   deletes-disk-resource: >-
-    Deleting the old disk resource also deletes the System Attendant and all other Exchange resources. Transfer
-    its dependents to the new resource first.
+    Deleting the old disk resource also deletes the System Attendant and all other Exchange resources.
+    Transfer its dependents to the new resource first.
   mounts-empty-database: >-
-    The Server Cluster Recovery Utility does not recover any data. Mounting the store on the new volume creates
-    an empty database, so users have none of their existing email.
+    The Server Cluster Recovery Utility does not recover any data. Mounting the store on the new volume
+    creates an empty database, so users have none of their existing email.
   ends-chkdsk: >-
-    Ending chkdsk.exe leaves the volume dirty. The disk resource fails and restarts, and the check starts again
-    from the beginning.
+    Ending chkdsk.exe leaves the volume dirty. The disk resource fails and restarts, and the check starts
+    again from the beginning.
   resets-node: >-
     NODE1 was checking the volume and had not stopped responding. After a reset, NODE2 has to run the whole
     check again, and that failover does not count as the required test.

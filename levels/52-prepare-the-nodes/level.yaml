@@ -70,12 +70,20 @@ objectives:
   # The nodes' objectives are milestones, because the test interrupts one of their networks.
   - id: first-node
     need: { kind: nodeNetworked, node: NODE1 }
+    plan:
+      - { kind: connection, node: NODE1, address: 10.1.0.21, mask: 255.255.0.0, gateway: 10.1.0.1, dns: 10.1.0.10 }
+      - { kind: connection, node: NODE1, address: 192.168.10.1, mask: 255.255.255.0 }
     standing: false
   - id: account
     need: { kind: serviceAccountReady }
+    plan:
+      - { kind: serviceAccount, name: svc-cluster, password: Heart-8eat }
     after: [first-node]
   - id: second-node
     need: { kind: nodeNetworked, node: NODE2 }
+    plan:
+      - { kind: connection, node: NODE2, address: 10.1.0.22, mask: 255.255.0.0, gateway: 10.1.0.1, dns: 10.1.0.10 }
+      - { kind: connection, node: NODE2, address: 192.168.10.2, mask: 255.255.255.0 }
     after: [account]
     standing: false
     solo: true
@@ -83,7 +91,7 @@ objectives:
       - { id: start, need: { kind: nodeRunning, node: NODE2 } }
       - { id: addresses, need: { kind: nodeNetworked, node: NODE2 } }
   - id: test
-    need: { kind: runsOnOnePath, node: NODE1, cables: network }
+    need: { kind: runsOnOnePath, node: NODE1, cables: network, port: NODE1/nic1 }
     after: [second-node]
   - id: restore
     need: { kind: nodeNetworked, node: NODE1 }

@@ -71,6 +71,12 @@ past:
 objectives:
   - id: first-node
     need: { kind: clusterFormed, nodes: 1 }
+    plan:
+      - { kind: volume, disk: 1, letter: Q }
+      - { kind: volume, disk: 2, letter: S }
+      - { kind: networkName, name: MAILCLUS, address: 10.1.0.30, mask: 255.255.0.0 }
+      - { kind: serviceAccount, name: svc-cluster }
+      - { kind: quorum, resource: Q }
     steps:
       - { id: disks, need: { kind: volumesReady, disks: 2 } }
       - { id: cluster, need: { kind: clusterFormed, nodes: 1 } }
@@ -81,7 +87,7 @@ objectives:
     standing: false
     solo: true
   - id: test
-    need: { kind: groupOnline, group: Cluster Group, on: [NODE2] }
+    need: { kind: groupOnline, group: Cluster Group, on: [NODE2], whileDown: NODE1 }
     after: [second-node]
   - id: restore
     need: { kind: clusterFormed, nodes: 2 }

@@ -70,9 +70,13 @@ past:
 objectives:
   - id: msdtc
     need: { kind: resourceTypeOnline, resourceType: Distributed Transaction Coordinator }
+    plan:
+      - { kind: resource, resourceType: Distributed Transaction Coordinator, group: Cluster Group }
     standing: false
   - id: first-node
     need: { kind: exchangeInstalled, nodes: 1 }
+    plan:
+      - { kind: programFiles, path: 'C:\Program Files\Exchsrvr' }
     after: [msdtc]
   - id: second-node
     need: { kind: exchangeInstalled, nodes: 2 }

@@ -16,7 +16,7 @@ challenge:
   targetMinutes: 65
   maxUsersPerVirtualServer: 2000
   maintenance:
-    - { id: hardware-refresh, hoursPerYear: 2900 }
+    - { id: hardware-refresh, hoursPerYear: 2900, eachNode: true }
 
 devices:
   - { name: DC1, model: server-1u, rack: B, unit: 1 }

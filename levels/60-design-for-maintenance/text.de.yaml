@@ -6,8 +6,8 @@ briefing:
   - >-
     Kunde: Meridian Air hat 6.000 Outlook-Benutzer in allen Zeitzonen. Eine Richtlinie erlaubt höchstens 2.000
     Postfächer pro Exchange-Server. Jedes Update muss auf einem Knoten außer Betrieb zertifiziert werden,
-    sodass ein Drittel des Jahres ein Knoten fehlt. Auch in dieser Zeit muss die E-Mail einen Ausfall
-    überstehen.
+    sodass ein Drittel des Jahres ein Knoten fehlt. Die Knoten wechseln sich dabei ab. Auch in dieser Zeit
+    muss die E-Mail einen Ausfall überstehen.
   - >-
     Standort: Im Rechenzentrum gibt es zwei Racks, einen Domänencontroller und eine Stromeinspeisung. Der
     Strom fällt etwa viermal im Jahr für jeweils eine halbe Stunde aus.
@@ -20,8 +20,8 @@ objectives:
     title: Einen Entwurf einreichen, der die Anforderungen erfüllt
     hints:
       - >-
-        Der Ausfalltest läuft zweimal: im Normalbetrieb und mit einem Knoten in Wartung. Vergleichen Sie die
-        beiden Ergebnisse für denselben Ausfall.
+        Der Ausfalltest läuft im Normalbetrieb und während der Wartung jedes Knotens. Vergleichen Sie die
+        Ergebnisse für denselben Ausfall.
       - >-
         Jeder Knoten kann nur einen virtuellen Server hosten. Wie viele Knoten bleiben, wenn einer
         heruntergefahren ist und ein weiterer ausfällt? Zählen Sie auch die Anschlüsse des Speichersystems.

@@ -6,7 +6,7 @@ briefing:
   - >-
     Customer: Meridian Air has 6,000 Outlook users in every time zone. Its policy allows no more than 2,000
     mailboxes on one Exchange server. Every update must be certified on an offline node, so one node is out of
-    service for a third of the year. Email must survive a failure during that time, too.
+    service for a third of the year. The nodes take turns. Email must survive a failure during that time, too.
   - >-
     Site: The data center has two racks, one domain controller and one building power feed. The power fails
     about four times a year, for half an hour each time.
@@ -19,8 +19,8 @@ objectives:
     title: Submit a design that meets the brief
     hints:
       - >-
-        The failure test runs twice: once in normal operation, and once with a node down for maintenance.
-        Compare the two results for the same failure.
+        The failure test runs in normal operation and during the maintenance of each node. Compare the results
+        for the same failure.
       - >-
         Each node can host only one virtual server. How many nodes remain after one is shut down and another
         fails? Also count the array's ports.

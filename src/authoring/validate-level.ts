@@ -31,6 +31,7 @@ import {
   MAX_BLIND_GOLD_SHARE,
 } from './blind-strategies.ts';
 import { findSetupStepProblems } from './find-located-setup-errors.ts';
+import { findStartWarnings } from './find-start-warnings.ts';
 import { findUnknownConstraintName, listUnknownConditionNames } from './unknown-names.ts';
 import { findClueProblems } from './validate-clues.ts';
 import type {
@@ -122,6 +123,7 @@ export function* validateLevelIncrementally(
     for (const seed of findSeedsForVariant(level, variant, deepSeeds))
       validateAlternative(level, id, seed, state);
   state.faults.push(...findClueProblems(level));
+  state.remarks.push(...findStartWarnings(level));
   // Skip the medal check for levels with variants, where a mistake's cost relative to par depends on the
   // variant, and for challenges, whose medals have fixed limits.
   const attainable = medalOrder.slice(medalOrder.indexOf(state.hasUsers ? 'bronze' : 'silver'));

@@ -21,6 +21,8 @@ export const validationCodes = [
   'stepRefused',
   'stepSpare',
   'stepDone',
+  'metAtStart',
+  'sheetNode',
   'stepOpen',
   'nothingWins',
   'blindGold',

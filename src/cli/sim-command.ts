@@ -79,7 +79,11 @@ function addStressCommand(sim: Command, invocation: CliInvocation): void {
     .command('stress')
     .description('Fail each part of a saved run in turn, and print the downtime that each failure causes.')
     .requiredOption('--from <save>', 'save file from any release; the run can be finished')
-    .option('--limit <duration>', 'length of each trial, such as 4h (default: 1h)', parseDurationMs)
+    .option(
+      '--limit <duration>',
+      'length of each trial, such as 4h (default: 1h, or the repair time in a design challenge)',
+      parseDurationMs,
+    )
     .addOption(json())
     .addHelpText('after', '\nExit codes: 0 = the test ran, 2 = invalid input.')
     .action(async (options: StressOptions) => {

@@ -1,17 +1,18 @@
 import { describeReason } from '#content';
 import { translateEnglish } from '#courseware/translate';
-import { getChallengeState, readDesign, type World } from '#domain';
+import { type Design, getChallengeState, readDesign, type World } from '#domain';
 import { countScoredUsers } from '#domain/selectors';
+import type { CompiledLevel } from '#levels';
 import {
   buildDesign,
   DESIGN_SEED,
   type Failure,
   forkForFailureTest,
   getInitialWorld,
+  getRepairMs,
   isChallenge,
   listFailures,
   runTrial,
-  type Session,
   sortTrials,
   TRIAL_LIMIT_MS,
   type Trial,
@@ -22,20 +23,25 @@ import { formatElapsedTime } from './report-text.ts';
 
 export interface StressOptions extends JsonOption {
   readonly from: string;
-  /** The length of each trial in milliseconds. */
+  /** The length of each trial in milliseconds. In a challenge, it defaults to the part's repair time. */
   readonly limit?: number;
 }
 
 /** Runs `sim stress`, which runs the failure test on the state in a save. */
 export async function runStressCommand(options: StressOptions, output: Output): Promise<number> {
-  const { from, json, limit = TRIAL_LIMIT_MS } = options;
+  const { from, json, limit } = options;
   if (limit === 0)
     return reportUsageError(output, { message: 'The limit is zero.', remedy: 'Use a duration such as 1h.' });
   const session = await openSaveOrReport(from, output);
   if (session === null) return exitCodes.badInput;
-  const fork = prepareFork(session, output);
+  const { level } = session;
+  const { world } = session.frame();
+  const design = isChallenge(level) ? (getChallengeState(world).submitted ?? readDesign(world)) : null;
+  const fork = design === null ? forkForFailureTest(world) : buildFork(level, design, output);
   if (fork === null) return exitCodes.badInput;
-  const trials = listFailures(fork).map((failure) => runTrial(fork, failure, limit));
+  const getLength = ({ part }: Failure) =>
+    limit ?? (design === null ? TRIAL_LIMIT_MS : getRepairMs(level, design, part));
+  const trials = listFailures(fork).map((failure) => runTrial(fork, failure, getLength(failure)));
   if (json) {
     output.line(JSON.stringify({ trials: trials.map(toJsonRow) }));
     return exitCodes.ok;
@@ -50,12 +56,9 @@ export async function runStressCommand(options: StressOptions, output: Output): 
   return exitCodes.ok;
 }
 
-/** In a challenge, builds the submitted design, or else the current one. Reports a design that cannot be built. */
-function prepareFork(session: Session, output: Output): World | null {
-  const { level } = session;
-  const { world } = session.frame();
-  if (!isChallenge(level)) return forkForFailureTest(world);
-  const built = buildDesign(level, getChallengeState(world).submitted ?? readDesign(world));
+/** Builds a challenge's design, or reports why it cannot be built. */
+function buildFork(level: CompiledLevel, design: Design, output: Output): World | null {
+  const built = buildDesign(level, design);
   if (built.ok) return forkForFailureTest(getInitialWorld(built.value, DESIGN_SEED));
   const reasons = built.error.map((problem) => describeReason(problem, translateEnglish));
   reportUsageError(output, {

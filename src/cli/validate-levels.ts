@@ -10,6 +10,7 @@ import { listBuiltInLevelIds, loadLevel } from '#courseware';
 import { translateEnglish } from '#courseware/translate';
 import type { CompiledLevel, LevelWithFaultyRuns } from '#levels';
 import { instantiateLevel } from '#session';
+import { reportUncheckedValues, reportUnequalDesigns } from './law-notes.ts';
 import { exitCodes, type Output } from './output.ts';
 import { reportLoadError } from './play.ts';
 
@@ -86,7 +87,11 @@ function validateAndReport(
   for (const error of faults) output.error(`  ${describeLevelValidationFinding(error, translateEnglish)}`);
   for (const remark of remarks)
     output.line(`  Note: ${describeLevelValidationFinding(remark, translateEnglish)}`);
-  if (checks !== null) reportLawChecks(checks, output);
+  if (checks !== null) {
+    reportLawChecks(checks, output);
+    reportUncheckedValues(level, output);
+    reportUnequalDesigns(level, output);
+  }
   return isValid ? exitCodes.ok : exitCodes.notWon;
 }
 
@@ -96,12 +101,16 @@ function reportLawChecks(checks: readonly LawCheck[], output: Output): void {
   );
   output.line(`  Runs that check the laws of scoring: ${counts.join(', ')}`);
   const violations = checks.filter(({ isObeyed }) => !isObeyed);
-  for (const { law, seed, variation, report } of violations) {
+  for (const { law, seed, variation, report, alternatives = [] } of violations) {
     const par = Math.round((report.floorUserMs ?? 0) / 60_000);
     const result = `medal: ${report.medal}, par: ${par} user-minutes`;
     output.error(
       `  seed ${seed}: The variation "${variation}" breaks law ${law} (${result}): ${scoringLaws[law - 1]}`,
     );
+    for (const id of alternatives)
+      output.error(
+        `    The alternative solution "${id}" excuses this outage. Remove it, or shorten its own outage.`,
+      );
   }
   if (violations.length > 0)
     output.error(

@@ -34,6 +34,7 @@ export {
   timelineMessageKey,
 } from './event-text.ts';
 export { formatJobName } from './job-text.ts';
+export { describeMissingPart } from './missing-part-text.ts';
 export { createPagerCard, type PagerCard, type PagerSeverity } from './pager.ts';
 export { formatPortLabel } from './port-label.ts';
 export { configAnalysisMessageKey, describeReason, reasonMessageKey } from './reason-text.ts';

@@ -588,6 +588,8 @@ export { listUnfixedCauses, listUnfixedRequiredCauseIds } from './run/incident/i
 export { listLatentDefects } from './run/latent-defects.ts';
 export { listReportedRisks, type RiskReportingMode, riskReportingModes } from './run/monitoring.ts';
 export { getGroupOwnerName } from './run/object-conditions.ts';
+export type { MissingPart, MissingPartCode } from './run/objectives/missing-part.ts';
+export { isObjectiveUnlocked, listVisibleMissingParts } from './run/objectives/objective-status.ts';
 export { type ConditionProgress, getConditionProgress, type StepCondition } from './run/progress.ts';
 export { isSettling } from './run/recovery-phase.ts';
 export { listCurrentRiskReasons } from './run/risk.ts';

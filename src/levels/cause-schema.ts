@@ -3,6 +3,7 @@ import { causeKinds, causeRoles, faultKinds, faultSpecs, type WeaknessId, weakne
 import { clueSchema } from './clue-schema.ts';
 import { objectiveConditionSchema } from './condition-schema.ts';
 import { groupNameSchema, machineNameSchema, portNameSchema, slugSchema } from './field-schemas.ts';
+import { plannedSettingSchema } from './plan-schema.ts';
 
 export const weaknessIdSchema = z.enum(weaknessIds as readonly [WeaknessId, ...WeaknessId[]]);
 
@@ -13,6 +14,7 @@ const clusterFaultKinds = faultKinds.filter((kind) => faultSpecs[kind].targets =
 
 const fixConditionSchema = z.discriminatedUnion('kind', [
   ...objectiveConditionSchema.options,
+  ...plannedSettingSchema.options,
   z
     .strictObject({ kind: z.literal('nodeReady'), node: machineNameSchema.optional() })
     .describe('The node is up and connected to the clients. It defaults to the target of `fault`.'),

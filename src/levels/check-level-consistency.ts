@@ -254,6 +254,8 @@ function checkCondition(
   if (need.kind === 'groupOnline')
     for (const [index, node] of (need.on ?? []).entries())
       checkKnownName(node, computerNames(level), 'computer', [...path, 'on', index], errors);
+  if ('whileDown' in need && need.whileDown !== undefined)
+    checkKnownName(need.whileDown, computerNames(level), 'computer', [...path, 'whileDown'], errors);
   if ('node' in need) checkKnownName(need.node, computerNames(level), 'computer', [...path, 'node'], errors);
   if (!('fault' in need)) return;
   const faults = listLevelFaults(level).map(({ fault }) => fault.id);

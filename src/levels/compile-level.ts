@@ -147,10 +147,11 @@ export function toSetup(level: LevelFile): WorldSetup {
     ...(level.clients === undefined ? {} : { clients: level.clients }),
     ...(level.frontEnds === undefined ? {} : { frontEnds: level.frontEnds }),
     ...(level.webAccess === undefined ? {} : { webAccess: level.webAccess }),
-    objectives: level.objectives.map(({ id, need, after, standing }) => ({
+    objectives: level.objectives.map(({ id, need, plan, after, standing }) => ({
       id,
       predicate: need,
       after,
+      ...(plan === undefined ? {} : { plan }),
       ...(standing === undefined ? {} : { isStanding: standing }),
     })),
     ...(level.constraints === undefined ? {} : { constraints: level.constraints }),

@@ -2,6 +2,7 @@ import { type Command, parseCommand } from '#domain';
 import { findClosestMatch } from '#kernel';
 import type { CompiledScriptStep, FaultyRun, ScriptVariation } from './compiled-level.ts';
 import type { LevelErrorCollector, LevelValuePath } from './level-error.ts';
+import { valueAt } from './parse-with-schema.ts';
 import type { FaultyRunsFile, ScriptFile, SolutionFile } from './script-schema.ts';
 import { durationToMs } from './units.ts';
 
@@ -30,6 +31,15 @@ export function compileSteps(
   return compiled;
 }
 
+/** Recognizes a bare word, such as `failback: immediate`, in a field that needs `{ kind: immediate }`. */
+function suggestKind(command: unknown, field: string): string | null {
+  const kind = valueAt(command, [field]);
+  if (typeof kind !== 'string' || field === 'type') return null;
+  const retried = parseCommand({ ...(command as object), [field]: { kind } });
+  const isKnown = retried.ok || ![field, `${field}.kind`].includes(retried.error.path);
+  return isKnown ? `${field} needs a mapping. Write "${field}: { kind: ${kind} }".` : null;
+}
+
 /** Parses a command. If it is invalid, reports the error and returns null. */
 export function parseCommandOrReport(
   value: unknown,
@@ -40,7 +50,8 @@ export function parseCommandOrReport(
   if (parsed.ok) return parsed.value;
   const { path, message, expected } = parsed.error;
   const steps = path === '' ? [] : path.split('.');
-  const withSuggestion = expected === '' ? message : `${message} (expected: ${expected})`;
+  const withSuggestion =
+    suggestKind(value, path) ?? (expected === '' ? message : `${message} (expected: ${expected})`);
   errors.add([...base, ...steps], 'value.command', { message: withSuggestion, expected });
   return null;
 }

@@ -1,8 +1,14 @@
 import { z } from 'zod';
 import { faultKindSchema } from './fault-schema.ts';
-import { evsNameSchema, groupNameSchema, machineNameSchema, slugSchema } from './field-schemas.ts';
+import {
+  evsNameSchema,
+  groupNameSchema,
+  machineNameSchema,
+  portNameSchema,
+  slugSchema,
+} from './field-schemas.ts';
 
-const resourceTypes = [
+export const resourceTypes = [
   'IP Address',
   'Network Name',
   'Physical Disk',
@@ -61,6 +67,7 @@ export const objectiveConditionSchema = z.discriminatedUnion('kind', [
         .boolean()
         .optional()
         .describe('Requires a deliberate move. A failover, or a move during an incident, does not count.'),
+      whileDown: machineNameSchema.optional().describe('A node that must not be up, as in a failover test.'),
     })
     .describe('The group is online.'),
   z
@@ -96,7 +103,11 @@ export const objectiveConditionSchema = z.discriminatedUnion('kind', [
     .strictObject({ kind: z.literal('nodeEvicted'), node: machineNameSchema })
     .describe('The node is not a cluster member.'),
   z
-    .strictObject({ kind: z.literal('nodesBackedUp'), nodes: count })
+    .strictObject({
+      kind: z.literal('nodesBackedUp'),
+      nodes: count,
+      offSystemDisk: z.boolean().optional().describe('Ignores backups that are stored on drive C.'),
+    })
     .describe('The specified number of nodes have an ASR backup set and floppy disk.'),
   z
     .strictObject({ kind: z.literal('faultSurvived'), fault: slugSchema })
@@ -121,7 +132,11 @@ export const objectiveConditionSchema = z.discriminatedUnion('kind', [
     .strictObject({ kind: z.literal('redundancyRestored') })
     .describe('All mailboxes are accessible, and no single point of failure remains.'),
   z
-    .strictObject({ kind: z.literal('failbackAllowed'), group: z.string().min(1).max(100) })
+    .strictObject({
+      kind: z.literal('failbackAllowed'),
+      group: z.string().min(1).max(100),
+      preferredOwner: z.boolean().optional().describe('Requires a preferred owner to fail back to.'),
+    })
     .describe('Failback is enabled for the group, which is online with no move pending.'),
   z
     .strictObject({
@@ -173,6 +188,10 @@ export const objectiveConditionSchema = z.discriminatedUnion('kind', [
         .boolean()
         .optional()
         .describe('Ignores backups that would run between 00:00 and 05:00.'),
+      nightly: z
+        .boolean()
+        .optional()
+        .describe('Requires a backup on every day, starting between 18:00 and 07:00.'),
     })
     .describe('Scheduled normal backups to working media cover every store.'),
   z
@@ -223,7 +242,12 @@ export const objectiveConditionSchema = z.discriminatedUnion('kind', [
     .strictObject({ kind: z.literal('nodeRunning'), node: machineNameSchema })
     .describe('Windows is running on the server.'),
   z
-    .strictObject({ kind: z.literal('runsOnOnePath'), node: machineNameSchema, cables })
+    .strictObject({
+      kind: z.literal('runsOnOnePath'),
+      node: machineNameSchema,
+      cables,
+      port: portNameSchema.optional().describe('The port that must be unplugged.'),
+    })
     .describe('Windows is running although the server has only one path of this kind.'),
   z
     .strictObject({ kind: z.literal('nodeNetworked'), node: machineNameSchema })

@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { durationPattern } from './units.ts';
+import { durationPattern, timeOfDayPattern } from './units.ts';
 
 /** A duration string, such as `1h30m`. The second argument of `regex` names the format in error messages. */
 export const durationSchema = z
@@ -37,3 +37,13 @@ export const slugSchema = z
 
 /** A fully qualified DNS name in lowercase. */
 export const dnsNameSchema = z.string().regex(/^[a-z0-9-]+(\.[a-z0-9-]+)+$/, 'domain');
+
+export const timeOfDaySchema = z
+  .string()
+  .regex(timeOfDayPattern, 'timeOfDay')
+  .describe('A time of day, such as 09:00.');
+
+export const addressSchema = z
+  .string()
+  .regex(/^(?:(?:25[0-5]|2[0-4]\d|1?\d?\d)(?:\.(?!$)|$)){4}$/, 'address')
+  .describe('An IPv4 address.');

@@ -11,25 +11,23 @@ import { skills } from './course-metadata.ts';
 import { type CardModelName, cardModels, type DeviceModelName, deviceModels } from './device-models.ts';
 import { examObjectiveIds, legacyWholeExamIds } from './exam-objectives.ts';
 import {
+  addressSchema,
   dnsNameSchema,
   durationSchema,
   machineNameSchema,
   portNameSchema,
   siteNameSchema,
   slugSchema,
+  timeOfDaySchema,
 } from './field-schemas.ts';
 import { colleagueActionsSchema, scheduledFaultSchema, variantPoolSchema } from './incident-schema.ts';
+import { plannedSettingSchema } from './plan-schema.ts';
 import { scriptStepsSchema } from './script-schema.ts';
 import { levelSizeLimits } from './size-limits.ts';
-import { sizePattern, timeOfDayPattern, weekdays } from './units.ts';
+import { sizePattern, weekdays } from './units.ts';
 import { webAccessSchema } from './web-access-schema.ts';
 
-const timeOfDay = z.string().regex(timeOfDayPattern, 'timeOfDay').describe('A time of day, such as 09:00.');
 const size = z.string().regex(sizePattern, 'size').describe('A size, such as 512MB or 100GB.');
-const address = z
-  .string()
-  .regex(/^(?:(?:25[0-5]|2[0-4]\d|1?\d?\d)(?:\.(?!$)|$)){4}$/, 'address')
-  .describe('An IPv4 address.');
 
 const cardNames = Object.keys(cardModels) as [CardModelName, ...CardModelName[]];
 const modelNames = Object.keys(deviceModels) as [DeviceModelName, ...DeviceModelName[]];
@@ -166,7 +164,7 @@ export const levelSchema = z.strictObject({
     .optional()
     .describe('The level details shown on the course map.'),
   weekday: z.enum(weekdays).describe('The day of the week on which the level starts.'),
-  starts: timeOfDay.describe('The time of day at which the level starts, such as "09:00".'),
+  starts: timeOfDaySchema.describe('The time of day at which the level starts, such as "09:00".'),
   examLab: z
     .boolean()
     .optional()
@@ -363,13 +361,13 @@ export const levelSchema = z.strictObject({
         .regex(/^[A-Z0-9-]{1,15}$/, 'netbiosName')
         .describe('The NetBIOS domain name, such as CORP.'),
       controller: machineNameSchema.describe('The device name of the first domain controller.'),
-      controllerAddress: address,
+      controllerAddress: addressSchema,
       otherControllers: z
-        .array(z.strictObject({ device: machineNameSchema, address }))
+        .array(z.strictObject({ device: machineNameSchema, address: addressSchema }))
         .max(7)
         .optional()
         .describe('Further domain controllers. Each is also a global catalog and a DNS server.'),
-      gateway: address.describe('The IPv4 address of the gateway to the client network.'),
+      gateway: addressSchema.describe('The IPv4 address of the gateway to the client network.'),
       exchangePrepared: z.boolean().describe('Whether ForestPrep and DomainPrep have been run.'),
       smtpDomains: z
         .array(z.string().min(1).max(64))
@@ -408,6 +406,12 @@ export const levelSchema = z.strictObject({
         need: objectiveConditionSchema.describe(
           'The condition that meets the objective. Except for `atMost`, each count is a minimum.',
         ),
+        plan: z
+          .array(plannedSettingSchema)
+          .min(1)
+          .max(20)
+          .optional()
+          .describe('The values from the written plan that the objective also requires, up to closing.'),
         after: z
           .array(slugSchema)
           .default([])

@@ -162,6 +162,8 @@ function listDiscriminatorValues(issue: Extract<Issue, { code: 'invalid_union' }
 /** Returns the keys that the schema allows at `path`. */
 function knownKeys(schema: Schema, path: readonly PropertyKey[], value: unknown): readonly string[] {
   const found = findSchemaAt(schema, path, value);
+  if (found instanceof z.core.$ZodRecord && found._zod.def.keyType instanceof z.core.$ZodEnum)
+    return Object.keys(found._zod.def.keyType._zod.def.entries);
   return found instanceof z.core.$ZodObject ? Object.keys(found._zod.def.shape) : [];
 }
 

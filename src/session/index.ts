@@ -15,6 +15,7 @@ export {
   type DesignEvaluation,
   evaluateDesign,
   evaluateDesignStepwise,
+  getRepairMs,
   type RatedTrial,
 } from './challenge/evaluate-design.ts';
 export { listReferenceDesigns } from './challenge/reference-designs.ts';
@@ -119,7 +120,7 @@ export { isWorkUnfinished, listHandoverWeaknesses } from './scoring/handover.ts'
 export { slowToHumanPace } from './scoring/reference-run.ts';
 export { getOutcome } from './scoring/score-run.ts';
 export { hasUnresolvedPlaceholders, resolvePlaceholders } from './script-placeholders.ts';
-export { type ScriptResult, type ScriptTarget, simulateUntil } from './script-runner.ts';
+export { runScriptOnTarget, type ScriptResult, type ScriptTarget, simulateUntil } from './script-runner.ts';
 export type {
   AdvanceableSession,
   Frame,

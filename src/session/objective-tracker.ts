@@ -2,7 +2,10 @@ import type { World } from '#domain';
 import {
   type ConditionProgress,
   getConditionProgress,
+  isObjectiveUnlocked,
   isUndone,
+  listVisibleMissingParts,
+  type MissingPart,
   type StepCondition,
 } from '#domain/selectors';
 import { ms, type SimTime } from '#kernel';
@@ -24,6 +27,10 @@ export interface ObjectiveView {
   /** The objective's condition. */
   readonly need: StepCondition;
   readonly progress: ConditionProgress;
+  /** What an open or undone objective lacks. In a case, nothing that could reveal the cause is included. */
+  readonly missing: readonly MissingPart[];
+  /** Whether the trainee has asked for the missing parts, which counts as a hint. */
+  readonly isMissingRevealed: boolean;
   /** The objective's steps, in order. Empty if it is not divided into steps. */
   readonly steps: readonly StepView[];
 }
@@ -43,10 +50,14 @@ export interface ObjectiveTracker {
   current(): ObjectiveView | null;
   /** Reveals the objective's next hint. Returns false if there are no more. */
   revealHint(objective: string): boolean;
+  revealMissingParts(objective: string): void;
   subscribe(listener: () => void): () => void;
   /** Returns the number of revealed hints per objective, for storing with the run. */
   shown(): Readonly<Record<string, number>>;
 }
+
+/** The key under which the request for an objective's missing parts is stored with the hints. */
+const getMissingKey = (objective: string): string => `${objective}/missing`;
 
 /** Creates a tracker for a session. `hintCounts` restores the hints revealed before the run was saved. */
 export function createObjectiveTracker(
@@ -74,17 +85,21 @@ export function createObjectiveTracker(
       last = { world, views: objectiveViews(world, revealed, objectivesById, worldBefore) };
     return last.views;
   };
+  const reveal = (key: string, count: number) => {
+    revealed.set(key, count);
+    last = null;
+    for (const listener of [...listeners]) listener();
+  };
   return {
     objectives: views,
     current: () => views().find(({ state }) => state === 'open') ?? null,
     revealHint: (objective) => {
       const next = (revealed.get(objective) ?? 0) + 1;
       if (next > (objectivesById.get(objective)?.hints ?? 0)) return false;
-      revealed.set(objective, next);
-      last = null;
-      for (const listener of [...listeners]) listener();
+      reveal(objective, next);
       return true;
     },
+    revealMissingParts: (objective) => reveal(getMissingKey(objective), 1),
     subscribe: (listener) => {
       listeners.add(listener);
       return () => listeners.delete(listener);
@@ -101,9 +116,10 @@ function objectiveViews(
 ): readonly ObjectiveView[] {
   const { objectives } = world.goal;
   const met = new Map(objectives.flatMap(({ id, metAt }) => (metAt === null ? [] : [[id, metAt]])));
-  return objectives.map(({ id, metAt, after, predicate, lapse }) => {
+  return objectives.map((objective) => {
+    const { id, metAt, after, predicate, lapse } = objective;
     const { hints = 0, steps = [] } = objectivesById.get(id) ?? {};
-    const isOpen = metAt === null && after.every((other) => met.has(other));
+    const isOpen = metAt === null && isObjectiveUnlocked(world, objective);
     // Repair progress is measured against the state when the objective opened.
     const opened = () => worldBefore(ms(Math.max(0, ...after.map((other) => met.get(other) ?? 0))));
     const before = isOpen ? opened : () => world;
@@ -116,6 +132,8 @@ function objectiveViews(
       hints,
       need: predicate,
       progress: getConditionProgress(world, predicate, before),
+      missing: isOpen || isUndone(objective) ? listVisibleMissingParts(world, objective) : [],
+      isMissingRevealed: revealed.has(getMissingKey(id)),
       steps: steps.map((step) => {
         const progress = getConditionProgress(world, step.need, before);
         return { ...step, progress, isDone: progress.done === progress.wanted };

@@ -176,7 +176,10 @@ describe('a design challenge', () => {
     await filter.selectOption({ label: 'Normal operation' });
     expect(await countRows()).toEqual([total - inMaintenance, 0]);
     await filter.selectOption({ label: 'Maintenance of NODE1' });
-    expect(await countRows()).toEqual([inMaintenance, inMaintenance]);
+    const [shown = 0, ofNode = 0] = await countRows();
+    expect(shown).toBe(ofNode);
+    expect(ofNode).toBeGreaterThan(0);
+    expect(ofNode).toBeLessThan(inMaintenance);
     await page.context().close();
   });
 });

@@ -15,10 +15,10 @@ const CASE = '47-failover-test';
 
 const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true });
 
-function play(levelId: string, omitted?: string): Session {
+function play(levelId: string, faultyRun?: string): Session {
   const level = getBuiltInLevel(levelId);
   const session = createSession({ level, seed: 1 });
-  const script = session.level.reference.filter(({ name }) => name !== omitted);
+  const script = level.blunders.find(({ id }) => id === faultyRun)?.script ?? session.level.reference;
   runScript(session, script, level.setup.deadlineMs + 1);
   return session;
 }
@@ -33,7 +33,7 @@ function playHardReset(): Session {
 
 it.each([
   ['perfect play', () => play('00-first-five-minutes'), 'Your downtime did not exceed par.'],
-  ['an omission', () => play('07-three-and-one', 'apart'), 'had no anti-affinity class'],
+  ['an omission', () => play('07-three-and-one', 'lets-them-meet'), 'had no anti-affinity class'],
   ['a hard reset', playHardReset, 'You cut the power to NODE2 while it was running.'],
 ] as const)('the verdict on %s fits one screen in both languages', async (name, playRun, statement) => {
   const page = await sharedGamePage('#/course');
@@ -107,4 +107,25 @@ it('counts the weaknesses in the wrap-up, and names each with its command in the
     .getByText(/you chose “Change group properties: EVS1”\. Set a failover threshold above 0/)
     .waitFor();
   expect(await findScreenProblems(page, 'verdict with a weakness')).toEqual([]);
+});
+
+it('says what an objective lacks: immediately in a guided lab, and elsewhere on request', async () => {
+  const guided = createSession({ level: getBuiltInLevel('51-cable-the-cluster'), seed: 1 });
+  for (const number of [1, 2])
+    guided.submit({
+      type: 'connectCable',
+      cableKind: 'power',
+      from: `NODE1/psu${number}`,
+      to: `PDU-A/out${number}`,
+    });
+  const page = await sharedGamePage('#/course');
+  const parts = page.locator('.missing-parts');
+  await importRun(page, guided);
+  await parts.getByText('NODE1 needs two power cords that lead to different power feeds.').waitFor();
+  expect(await findScreenProblems(page, 'missing parts in a guided lab')).toEqual([]);
+
+  await importRun(page, createSession({ level: getBuiltInLevel('03-one-road-too-few'), seed: 1 }));
+  await parts.getByRole('button', { name: 'Show what is missing' }).press('Enter');
+  await parts.getByText('The cluster is at risk: no redundant network.').waitFor();
+  expect(pageProblems(page)).toEqual([]);
 });

@@ -97,10 +97,8 @@ const renameRules: Partial<
     { readonly field: string; readonly referencedBy: readonly string[]; readonly other: string }
   >
 > = {
-  createCluster: { field: 'cluster', referencedBy: ['cluster'], other: 'POST' },
   createGroup: { field: 'group', referencedBy: ['group'], other: 'Post Group ' },
   createResource: { field: 'resource', referencedBy: ['resource', 'dependsOn', 'by'], other: 'Post Part ' },
-  createUser: { field: 'name', referencedBy: ['account', 'name'], other: 'svc-post-' },
   configureConnection: { field: 'name', referencedBy: ['name', 'network', 'networks'], other: 'Line ' },
   formatVolume: { field: 'label', referencedBy: ['label'], other: 'Data' },
 };

@@ -29,6 +29,8 @@ export interface LawCheck {
   readonly variation: string;
   readonly isObeyed: boolean;
   readonly report: ScoreReport;
+  /** The alternative solutions without which the run would not have earned its undeserved gold medal. */
+  readonly alternatives?: readonly string[];
 }
 
 /** The highest seed to try when searching for seeds that select a variant. */
@@ -79,6 +81,16 @@ function isSameForTrainee(session: Session): boolean {
   return describe(replayed) === describe(session);
 }
 
+/** Lists the alternative solutions whose outages each suffice to give a run gold. */
+function listExcusingAlternatives(run: Session): readonly string[] {
+  const { level, seed } = run;
+  const isGoldWith = (...alternatives: NonNullable<CompiledLevel['alternatives']>) =>
+    restoreSessionFromLog({ ...level, alternatives }, seed, run.log(), ms(run.frame().world.now)).report()
+      .medal === 'gold';
+  if (level.alternatives === undefined || isGoldWith()) return [];
+  return level.alternatives.filter((one) => isGoldWith(one)).map(({ id }) => id);
+}
+
 /**
  * Checks the laws of scoring on one seed by varying the reference solution. A law is skipped if the run offers
  * no moment at which it applies.
@@ -93,6 +105,7 @@ export function* checkLaws(template: CompiledLevel, seed: number): Generator<Law
     variation,
     isObeyed,
     report: run.report(),
+    ...(isObeyed ? {} : { alternatives: listExcusingAlternatives(run) }),
   });
   /** Inserts each variation at the first moment that allows it. The seed decides from which end to search. */
   function* vary(insertions: Readonly<Record<string, Insertion>>, isFromEnd = seed % 2 === 0) {

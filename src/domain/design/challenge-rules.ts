@@ -31,6 +31,8 @@ export interface MaintenanceState {
   readonly hoursPerYear: number;
   /** One of the customer's devices. If absent, it is the active node of the first virtual server. */
   readonly device?: string;
+  /** Whether the cluster nodes take turns, each for an equal part of the hours. Excludes `device`. */
+  readonly eachNode?: true;
 }
 
 /** The customer's requirements in a design challenge. */

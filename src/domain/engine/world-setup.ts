@@ -63,7 +63,7 @@ export interface WorldSetup {
   readonly frontEnds?: readonly string[];
   /** How browsers reach Outlook Web Access (I-45, J-2, J-7). */
   readonly webAccess?: Pick<NetworkEnvironment, 'owaName' | 'usersFrom' | 'nlbPlug'>;
-  readonly objectives: readonly (Pick<Objective, 'id' | 'predicate' | 'after'> &
+  readonly objectives: readonly (Pick<Objective, 'id' | 'predicate' | 'after' | 'plan'> &
     Partial<Pick<Objective, 'isStanding'>>)[];
   /** The prohibitions that the briefing states, if any. */
   readonly constraints?: readonly Constraint[];

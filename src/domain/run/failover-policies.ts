@@ -6,6 +6,7 @@ import type { Group } from '../cluster/world.ts';
 import type { NodeId } from '../core/ids.ts';
 import { findGroupByName, findNodeByName } from '../core/tables.ts';
 import type { World } from '../core/world.ts';
+import { type MissingParts, missingUnless } from './objectives/missing-part.ts';
 import type { Predicate } from './predicate.ts';
 import type { ConditionItemStatus } from './step-prerequisites.ts';
 
@@ -83,5 +84,7 @@ export const listPolicyCompliance = (world: World, policy: FailoverPolicy): read
     return { name, isSatisfied: group !== undefined && followsPolicy(world, group, policy) };
   });
 
-export const isPolicyFollowed = (world: World, policy: FailoverPolicy): boolean =>
-  listPolicyCompliance(world, policy).every(({ isSatisfied }) => isSatisfied);
+export const listPolicyGaps = (world: World, policy: FailoverPolicy): MissingParts =>
+  listPolicyCompliance(world, policy).flatMap(({ name, isSatisfied }) =>
+    missingUnless(isSatisfied, policy.kind, { group: name }),
+  );

@@ -7,6 +7,7 @@ import type { Constraint, UnsafeAct } from './conduct/unsafe-act.ts';
 import type { InjectedFault } from './faults/injected-faults.ts';
 import type { Handover } from './handover/handover.ts';
 import type { Incident } from './incident/incident.ts';
+import type { PlannedSetting } from './objectives/planned-setting.ts';
 import type { Predicate } from './predicate.ts';
 
 export interface Objective {
@@ -20,6 +21,10 @@ export interface Objective {
   readonly isStanding: boolean;
   /** The command or fault that ended a standing objective. Null if it holds or has not been met. */
   readonly lapse: Cause | null;
+  /** The values from the level's plan that the objective also requires. They must always hold at closing. */
+  readonly plan?: readonly PlannedSetting[];
+  /** The command or fault that has changed one of those values since the objective was met. */
+  readonly planLapse?: Cause | null;
 }
 
 /** The objectives, deadline and outcome of a run. */

@@ -6,7 +6,8 @@ import { listLiveFeedsForDevice } from '../hardware/devices.ts';
 import { isBuiltInAdministrator } from '../windows/accounts.ts';
 import { canReachDomainController, isWindowsResponsive, nicsReachEachOther } from '../windows/network.ts';
 import { fcAndScsiPorts } from '../windows/storage.ts';
-import type { ComputerNode } from '../windows/world.ts';
+import type { Account, ComputerNode } from '../windows/world.ts';
+import { type MissingParts, missing, missingUnless } from './objectives/missing-part.ts';
 import type { CablePurpose } from './predicate.ts';
 import { hasAddressesOnTwoSubnets } from './step-prerequisites.ts';
 
@@ -44,17 +45,25 @@ const pathNames = {
 export const countIndependentPaths = (world: World, node: ComputerNode, cables: CablePurpose): number =>
   new Set(pathNames[cables](world, node)).size;
 
-/** Whether a server has two independent paths for one purpose or, by default, for every purpose. */
-export function isCabledRedundantly(world: World, node: ComputerNode, cables?: CablePurpose): boolean {
-  const purposes = cables === undefined ? (Object.keys(pathNames) as CablePurpose[]) : [cables];
-  return purposes.every((purpose) => countIndependentPaths(world, node, purpose) >= 2);
+const cablingCodes = { power: 'powerFeeds', network: 'networkCables', storage: 'storagePaths' } as const;
+
+/** Lists the purposes for which a server lacks two independent paths. By default, every purpose is checked. */
+export function listCablingGaps(world: World, node: ComputerNode, cables?: CablePurpose): MissingParts {
+  const purposes = cables === undefined ? (Object.keys(cablingCodes) as CablePurpose[]) : [cables];
+  return purposes.flatMap((purpose) =>
+    missingUnless(countIndependentPaths(world, node, purpose) >= 2, cablingCodes[purpose], {
+      node: node.name,
+    }),
+  );
 }
 
 /**
- * Whether a server has addresses on two subnets, finds the domain controller, and reaches every other running
+ * A server needs addresses on two subnets. It must also find the domain controller, and reach every other running
  * server with such addresses over two networks (W-28, W-40, L-46).
  */
-export function isNodeNetworked(world: World, node: ComputerNode): boolean {
+export function listNetworkingGaps(world: World, node: ComputerNode): MissingParts {
+  const params = { node: node.name };
+  if (!hasAddressesOnTwoSubnets(world, node)) return missing('twoSubnets', params);
   const nicsOf = ({ id }: ComputerNode) => rows(world, 'nic').filter((nic) => nic.node === id);
   const countNetworksTo = (other: ComputerNode) =>
     nicsOf(node).filter((nic) => nicsOf(other).some((peer) => nicsReachEachOther(world, nic, peer))).length;
@@ -62,16 +71,28 @@ export function isNodeNetworked(world: World, node: ComputerNode): boolean {
     (other) =>
       other.id !== node.id && isWindowsResponsive(world, other.id) && hasAddressesOnTwoSubnets(world, other),
   );
-  return (
-    hasAddressesOnTwoSubnets(world, node) &&
-    canReachDomainController(world, node.id) &&
-    peers.every((other) => countNetworksTo(other) >= 2)
-  );
+  return [
+    ...missingUnless(canReachDomainController(world, node.id), 'noDomainController', params),
+    ...peers.flatMap((peer) =>
+      missingUnless(countNetworksTo(peer) >= 2, 'peerNetworks', { ...params, peer: peer.name }),
+    ),
+  ];
 }
 
-/** Whether an account other than Administrator has a password with which a service can keep logging on (F-26). */
-export const hasUsableServiceAccount = (world: World): boolean =>
-  rows(world, 'account').some(
-    (account) =>
-      !isBuiltInAdministrator(account) && account.passwordNeverExpires && !account.mustChangePassword,
-  );
+/** Lists the password options that would keep a service from logging on with the account (F-26). */
+export const listPasswordGaps = ({
+  name,
+  passwordNeverExpires,
+  mustChangePassword,
+}: Account): MissingParts => [
+  ...missingUnless(!mustChangePassword, 'mustChangePassword', { account: name }),
+  ...missingUnless(passwordNeverExpires, 'passwordExpires', { account: name }),
+];
+
+/** Any account other than Administrator can be the service account. If none is usable, the last one is described. */
+export function listServiceAccountGaps(world: World): MissingParts {
+  const gaps = rows(world, 'account')
+    .filter((account) => !isBuiltInAdministrator(account))
+    .map(listPasswordGaps);
+  return gaps.find(({ length }) => length === 0) ?? gaps.at(-1) ?? missing('noAccount');
+}

@@ -3,15 +3,16 @@ import { listClusterNodes } from '../cluster/members.ts';
 import { groupState, nodeState } from '../cluster/states.ts';
 import type { Group } from '../cluster/world.ts';
 import type { DomainEvent } from '../core/domain-event.ts';
-import { findEvsByName, findGroupByName, rows } from '../core/tables.ts';
+import { findEvsByName, findGroupByName, findNodeByName, rows } from '../core/tables.ts';
 import type { World } from '../core/world.ts';
 import { countWeightedAffectedEvsUsers } from '../exchange/availability.ts';
 import { mailServiceState } from '../exchange/mail-state.ts';
 import { logsShareDatabaseDisk, storesOf } from '../exchange/stores.ts';
 import type { ExchangeVirtualServer } from '../exchange/world.ts';
 import type { ComputerNode } from '../windows/world.ts';
+import { type MissingParts, missing, missingUnless } from './objectives/missing-part.ts';
 import { findIncidentAtCommand } from './outage-cause.ts';
-import type { Predicate } from './predicate.ts';
+import type { PredicateOf } from './predicate.ts';
 
 export const isMemberUp = (world: World, node: ComputerNode): boolean =>
   listClusterNodes(world).includes(node) && nodeState(world, node.id) === 'Up';
@@ -51,12 +52,20 @@ function wasMovedDeliberately(world: World, group: Group): boolean {
   );
 }
 
-/** Whether the group is where a `groupOnline` condition requires it, and got there in the required way. */
-export const isGroupPlaced = (
+/** Checks that the group is where a `groupOnline` condition requires it, and got there in the required way. */
+export function listPlacementGaps(
   world: World,
   group: Group,
-  { on, moved }: Extract<Predicate, { kind: 'groupOnline' }>,
-): boolean => isGroupOnAnyOf(world, group, on) && (moved !== true || wasMovedDeliberately(world, group));
+  { on, moved, whileDown }: PredicateOf<'groupOnline'>,
+): MissingParts {
+  if (!isGroupOnAnyOf(world, group, on))
+    return missing('groupOwner', { group: group.name, nodes: on?.join(', ') ?? '' });
+  const node = whileDown === undefined ? undefined : findNodeByName(world, whileDown);
+  if (node !== undefined && isMemberUp(world, node)) return missing('nodeStillUp', { node: node.name });
+  return missingUnless(moved !== true || wasMovedDeliberately(world, group), 'groupNotMoved', {
+    group: group.name,
+  });
+}
 
 /** Returns the named group if it is online. */
 export function findOnlineGroup(world: World, name: string): Group | undefined {
@@ -74,7 +83,7 @@ export const servesEveryone = (world: World, evs: ExchangeVirtualServer): boolea
 /** Counts the mailboxes that a `mailboxesOn` condition accepts. */
 export function countMailboxesOn(
   world: World,
-  { evs: name, separateLogs }: Extract<Predicate, { kind: 'mailboxesOn' }>,
+  { evs: name, separateLogs }: PredicateOf<'mailboxesOn'>,
 ): number {
   const evs = findEvsByName(world, name);
   if (evs === undefined || separateLogs !== true) return evs?.users ?? 0;

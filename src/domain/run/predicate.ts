@@ -8,7 +8,13 @@ export type Predicate =
   | { readonly kind: 'nodeCabled'; readonly node: string; readonly cables?: CablePurpose | undefined }
   | { readonly kind: 'nodeRunning'; readonly node: string }
   /** Windows is running although the server has only one path for this purpose. */
-  | { readonly kind: 'runsOnOnePath'; readonly node: string; readonly cables: CablePurpose }
+  | {
+      readonly kind: 'runsOnOnePath';
+      readonly node: string;
+      readonly cables: CablePurpose;
+      /** The port that must have no cable. */
+      readonly port?: string | undefined;
+    }
   /** The server finds the domain controller and reaches the other servers over two networks. */
   | { readonly kind: 'nodeNetworked'; readonly node: string }
   /** An account has a password that neither expires nor must be changed. */
@@ -33,6 +39,8 @@ export type Predicate =
       readonly on?: readonly string[] | undefined;
       /** Requires that the trainee moved the group there, and not in response to an outage. */
       readonly moved?: boolean | undefined;
+      /** A node that must not be up. */
+      readonly whileDown?: string | undefined;
     }
   /** All the groups are online. `atMost` limits how many of them one node can host (T-7, T-8, T-13). */
   | {
@@ -52,7 +60,7 @@ export type Predicate =
   | { readonly kind: 'exchangeRemoved'; readonly node: string }
   | { readonly kind: 'nodeEvicted'; readonly node: string }
   /** At least `nodes` members have a complete ASR backup set, including the floppy disk (A-1). */
-  | { readonly kind: 'nodesBackedUp'; readonly nodes: number }
+  | { readonly kind: 'nodesBackedUp'; readonly nodes: number; readonly offSystemDisk?: boolean | undefined }
   | { readonly kind: 'faultSurvived'; readonly fault: string }
   /** The fault has occurred and is permanently resolved. A dormant intermittent fault does not count. */
   | { readonly kind: 'faultMended'; readonly fault: string }
@@ -60,7 +68,11 @@ export type Predicate =
   | { readonly kind: 'initialFaultRepaired'; readonly faultKind: FaultKind; readonly target: string }
   | { readonly kind: 'redundancyRestored' }
   /** Failback is enabled for the group, and the group is online and not about to move (P-3, A-7). */
-  | { readonly kind: 'failbackAllowed'; readonly group: string }
+  | {
+      readonly kind: 'failbackAllowed';
+      readonly group: string;
+      readonly preferredOwner?: boolean | undefined;
+    }
   /** The EVS hosts at least this many mailboxes. */
   | {
       readonly kind: 'mailboxesOn';
@@ -90,6 +102,7 @@ export type Predicate =
       readonly kind: 'backupsScheduled';
       readonly evs: string;
       readonly outsideMaintenance?: boolean | undefined;
+      readonly nightly?: boolean | undefined;
     }
   /** A restored database is mounted in the recovery storage group (D-50). */
   | { readonly kind: 'restoreMounted'; readonly evs: string }
@@ -113,3 +126,5 @@ export type Predicate =
   | { readonly kind: 'serverAvailable'; readonly evs: string };
 
 export type PredicateKind = Predicate['kind'];
+
+export type PredicateOf<K extends PredicateKind> = Extract<Predicate, { kind: K }>;

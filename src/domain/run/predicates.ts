@@ -2,13 +2,10 @@ import { listClusterNodes, quorumResource } from '../cluster/members.ts';
 import { isClusterVolumeReady } from '../cluster/resources/volume-checks.ts';
 import { groupState, isGroupBusy, resourceState } from '../cluster/states.ts';
 import type { Group } from '../cluster/world.ts';
-import type { NodeId } from '../core/ids.ts';
-import { findEvsByName, findGroupByName, findNodeByName, rows } from '../core/tables.ts';
+import { findCableAtPort, findEvsByName, findGroupByName, findNodeByName, rows } from '../core/tables.ts';
 import type { World } from '../core/world.ts';
 import { countAffectedEvsUsers, listScoredEvss } from '../exchange/availability.ts';
 import {
-  areBackupsScheduled,
-  areStoresBackedUp,
   areStoresHealthy,
   hasLogSpace,
   isRestoreMounted,
@@ -27,42 +24,53 @@ import {
 import { hasExchangeServicePack } from '../exchange/versions.ts';
 import type { ExchangeVirtualServer } from '../exchange/world.ts';
 import { areAllMailboxStoresMaintained, hasWorkingRecurringMaintenance } from '../goexchange/readiness.ts';
-import { hasCompleteAsrSet } from '../windows/backups.ts';
 import { isWindowsRunning } from '../windows/computers.ts';
 import type { ComputerNode } from '../windows/world.ts';
 import { listComplaints } from './complaints.ts';
-import { isPolicyFollowed } from './failover-policies.ts';
+import { listPolicyGaps } from './failover-policies.ts';
 import { faultSpecs } from './faults/fault-specs.ts';
 import { listUnrepairedFaults } from './faults/unrepaired-faults.ts';
+import type { PlannedFault } from './goal.ts';
 import {
   countIndependentPaths,
-  hasUsableServiceAccount,
-  isCabledRedundantly,
-  isNodeNetworked,
+  listCablingGaps,
+  listNetworkingGaps,
+  listServiceAccountGaps,
 } from './node-preparation.ts';
 import {
   countMailboxesOn,
   findOnlineGroup,
   hasExchange2003,
-  isGroupPlaced,
   isMailServiceUp,
   isMemberUp,
+  listPlacementGaps,
   servesEveryone,
 } from './object-conditions.ts';
-import type { Predicate, PredicateKind } from './predicate.ts';
+import { listNodeBackupGaps, listScheduleGaps, listStoreBackupGaps } from './objectives/backup-conditions.ts';
+import {
+  type MissingPartCode,
+  type MissingParts,
+  missing,
+  missingUnless,
+} from './objectives/missing-part.ts';
+import type { Predicate, PredicateKind, PredicateOf } from './predicate.ts';
 import { listCurrentRiskReasons } from './risk.ts';
 
-type Evaluator<K extends PredicateKind> = (
-  world: World,
-  predicate: Extract<Predicate, { kind: K }>,
-) => boolean;
+type Evaluator<K extends PredicateKind> = (world: World, predicate: PredicateOf<K>) => MissingParts;
 
-/**
- * Whether every EVS that has users is up with all its mailboxes mounted. An EVS can be online while one of
- * its storage groups is dismounted (L-6).
- */
-const allMailboxesAvailable = (world: World): boolean =>
-  listScoredEvss(world).every((evs) => evs.users === 0 || areAllMailboxesMounted(world, evs));
+/** Lists the EVSs with unavailable mailboxes. An EVS can be online while a storage group is dismounted (L-6). */
+const listMailboxGaps = (world: World): MissingParts =>
+  listScoredEvss(world).flatMap((evs) =>
+    missingUnless(evs.users === 0 || areAllMailboxesMounted(world, evs), 'mailboxesDismounted', {
+      evs: evs.name,
+    }),
+  );
+
+const atLeast = (
+  code: MissingPartCode,
+  wanted: number,
+  { length: actual }: readonly unknown[],
+): MissingParts => missingUnless(actual >= wanted, code, { actual, wanted });
 
 /** Whether the group is online, idle and not about to move, as it may be when a node has just come up. */
 function isGroupStable(world: World, group: Group): boolean {
@@ -73,132 +81,228 @@ function isGroupStable(world: World, group: Group): boolean {
   return !mayMove && !isGroupBusy(world, group.id) && groupState(world, group) === 'Online';
 }
 
-/** Builds the evaluator of a predicate about one EVS. It is false if the EVS does not exist. */
+/** Builds the evaluator of a predicate about one EVS, which must exist. */
 const onServer =
   <P extends { readonly evs: string }>(
-    holds: (world: World, evs: ExchangeVirtualServer, predicate: NoInfer<P>) => boolean,
+    list: (world: World, evs: ExchangeVirtualServer, predicate: NoInfer<P>) => MissingParts,
   ) =>
-  (world: World, predicate: P): boolean => {
+  (world: World, predicate: P): MissingParts => {
     const row = findEvsByName(world, predicate.evs);
-    return row !== undefined && holds(world, row, predicate);
+    return row === undefined ? missing('notFound', { name: predicate.evs }) : list(world, row, predicate);
   };
 
-/** Builds the evaluator of a predicate about one computer. It is false if the computer does not exist. */
+/** Builds the evaluator of a predicate that requires one thing of an EVS. */
+const serverNeeds = (code: MissingPartCode, holds: (world: World, evs: ExchangeVirtualServer) => boolean) =>
+  onServer((world, evs) => missingUnless(holds(world, evs), code, { evs: evs.name }));
+
+/** Builds the evaluator of a predicate about one computer, which must exist. */
 const onNode =
   <P extends { readonly node: string }>(
-    holds: (world: World, node: ComputerNode, predicate: NoInfer<P>) => boolean,
+    list: (world: World, node: ComputerNode, predicate: NoInfer<P>) => MissingParts,
   ) =>
-  (world: World, predicate: P): boolean => {
+  (world: World, predicate: P): MissingParts => {
     const row = findNodeByName(world, predicate.node);
-    return row !== undefined && holds(world, row, predicate);
+    return row === undefined ? missing('notFound', { name: predicate.node }) : list(world, row, predicate);
   };
+
+/** Builds the evaluator of a predicate that cannot hold until an EVS is in service. */
+const inService =
+  (list: (world: World) => MissingParts) =>
+  (world: World): MissingParts =>
+    listScoredEvss(world).length === 0 ? missing('evsCount', { actual: 0, wanted: 1 }) : list(world);
+
+/** Builds the evaluator of a predicate that cannot hold until a fault has taken effect. */
+const afterFault =
+  (list: (world: World, fault: PlannedFault) => MissingParts) =>
+  (world: World, { fault }: { readonly fault: string }): MissingParts => {
+    const row = world.entities.fault[`fault:${fault}`];
+    return row?.felt === true ? list(world, row) : missing('awaited');
+  };
+
+const listGroupsGaps: Evaluator<'groupsOnline'> = (world, { groups, atMost = groups.length }) => {
+  const owners = groups.map((name) => findOnlineGroup(world, name)?.owner);
+  return [
+    ...groups.flatMap((group, index) =>
+      missingUnless(owners[index] !== undefined, 'groupOffline', { group }),
+    ),
+    ...rows(world, 'node').flatMap(({ id, name: node }) =>
+      missingUnless(owners.filter((owner) => owner === id).length <= atMost, 'tooManyGroups', {
+        node,
+        atMost,
+      }),
+    ),
+  ];
+};
+
+const listFailbackGaps: Evaluator<'failbackAllowed'> = (world, { group, preferredOwner }) => {
+  const row = findGroupByName(world, group);
+  if (row === undefined) return missing('notFound', { name: group });
+  return [
+    ...missingUnless(row.failback.kind !== 'prevent', 'failbackPrevented', { group }),
+    ...missingUnless(preferredOwner !== true || row.preferredOwners.length > 0, 'noPreferredOwner', {
+      group,
+    }),
+    ...missingUnless(isGroupStable(world, row), 'groupBusy', { group }),
+  ];
+};
 
 /**
  * The evaluator for each predicate kind. Evaluators test the resulting state, not the steps that led to it.
  */
 const evaluators: { readonly [K in PredicateKind]: Evaluator<K> } = {
-  nodeCabled: onNode((world, node, { cables }) => isCabledRedundantly(world, node, cables)),
-  designSubmitted: ({ goal }) => goal.challenge !== undefined && goal.challenge.submitted !== null,
-  nodeRunning: onNode((world, { id }) => isWindowsRunning(world, id)),
-  runsOnOnePath: onNode(
-    (world, node, { cables }) =>
-      isWindowsRunning(world, node.id) && countIndependentPaths(world, node, cables) === 1,
+  nodeCabled: onNode((world, node, { cables }) => listCablingGaps(world, node, cables)),
+  designSubmitted: ({ goal }) => missingUnless((goal.challenge?.submitted ?? null) !== null, 'awaited'),
+  nodeRunning: onNode((world, { id, name }) =>
+    missingUnless(isWindowsRunning(world, id), 'notRunning', { node: name }),
   ),
-  nodeNetworked: onNode(isNodeNetworked),
-  serviceAccountReady: hasUsableServiceAccount,
-  quorumWithoutDisk: (world) => (quorumResource(world)?.resourceType ?? 'Physical Disk') !== 'Physical Disk',
-  clusterFormed: (world, { nodes }) =>
-    listClusterNodes(world).filter((node) => isMemberUp(world, node)).length >= nodes,
-  resourceTypeOnline: (world, { resourceType }) =>
-    rows(world, 'resource').some(
-      (row) => row.resourceType === resourceType && resourceState(world, row.id) === 'Online',
+  runsOnOnePath: onNode((world, node, { cables, port }) => {
+    if (!isWindowsRunning(world, node.id)) return missing('notRunning', { node: node.name });
+    if (port !== undefined && findCableAtPort(world, port) !== undefined)
+      return missing('stillPlugged', { port });
+    const actual = countIndependentPaths(world, node, cables);
+    return missingUnless(actual === 1, 'notOnePath', { node: node.name, actual });
+  }),
+  nodeNetworked: onNode(listNetworkingGaps),
+  serviceAccountReady: listServiceAccountGaps,
+  quorumWithoutDisk: (world) =>
+    missingUnless(
+      (quorumResource(world)?.resourceType ?? 'Physical Disk') !== 'Physical Disk',
+      'quorumOnDisk',
     ),
-  exchangeInstalled: (world, { nodes }) => rows(world, 'node').filter(hasExchange2003).length >= nodes,
+  clusterFormed: (world, { nodes }) =>
+    world.cluster === null
+      ? missing('noCluster')
+      : atLeast(
+          'nodesUp',
+          nodes,
+          listClusterNodes(world).filter((node) => isMemberUp(world, node)),
+        ),
+  resourceTypeOnline: (world, { resourceType }) =>
+    missingUnless(
+      rows(world, 'resource').some(
+        (row) => row.resourceType === resourceType && resourceState(world, row.id) === 'Online',
+      ),
+      'resourceOffline',
+      { resourceType },
+    ),
+  exchangeInstalled: (world, { nodes }) =>
+    atLeast('exchangeNodes', nodes, rows(world, 'node').filter(hasExchange2003)),
   nodesUpdated: (world, { pack, nodes }) =>
-    listClusterNodes(world).filter((node) => hasExchangeServicePack(node, pack)).length >= nodes,
-  evsUpgraded: onServer(
-    (world, evs, { pack }) => (evs.servicePack ?? 0) >= pack && isMailServiceUp(world, evs),
-  ),
+    atLeast(
+      'updatedNodes',
+      nodes,
+      listClusterNodes(world).filter((node) => hasExchangeServicePack(node, pack)),
+    ),
+  evsUpgraded: onServer((world, evs, { pack }) => [
+    ...missingUnless((evs.servicePack ?? 0) >= pack, 'evsVersion', { evs: evs.name, pack }),
+    ...missingUnless(isMailServiceUp(world, evs), 'evsDown', { evs: evs.name }),
+  ]),
   evsOnline: (world, { count }) =>
-    listScoredEvss(world).filter((evs) => isMailServiceUp(world, evs)).length >= count,
-  everyoneServed: (world) =>
-    listScoredEvss(world).length > 0 && listScoredEvss(world).every((evs) => servesEveryone(world, evs)),
+    atLeast(
+      'evsCount',
+      count,
+      listScoredEvss(world).filter((evs) => isMailServiceUp(world, evs)),
+    ),
+  everyoneServed: inService((world) =>
+    listScoredEvss(world).flatMap((evs) =>
+      missingUnless(servesEveryone(world, evs), 'usersAffected', { evs: evs.name }),
+    ),
+  ),
   shiftOver: (world) =>
-    world.now >= world.goal.deadlineMs && listScoredEvss(world).length > 0 && allMailboxesAvailable(world),
+    world.now < world.goal.deadlineMs ? missing('awaited') : inService(listMailboxGaps)(world),
   groupOnline: (world, predicate) => {
     const row = findOnlineGroup(world, predicate.group);
-    return row !== undefined && isGroupPlaced(world, row, predicate);
+    return row === undefined
+      ? missing('groupOffline', { group: predicate.group })
+      : listPlacementGaps(world, row, predicate);
   },
-  groupsOnline: (world, { groups, atMost }) => {
-    const online = groups.flatMap((name) => findOnlineGroup(world, name)?.owner ?? []);
-    if (online.length < groups.length) return false;
-    const hostedCount = (owner: NodeId): number => online.filter((other) => other === owner).length;
-    return online.every((owner) => hostedCount(owner) <= (atMost ?? groups.length));
-  },
-  failoverRing: isPolicyFollowed,
-  failoverSpread: isPolicyFollowed,
-  failoverToPassive: isPolicyFollowed,
-  randomFailover: isPolicyFollowed,
-  evsRemoved: (world, { evs }) => world.cluster !== null && findEvsByName(world, evs) === undefined, // E-69, E-70
-  exchangeRemoved: (world, { node }) => findNodeByName(world, node)?.exchange === null, // E-71
+  groupsOnline: listGroupsGaps,
+  failoverRing: listPolicyGaps,
+  failoverSpread: listPolicyGaps,
+  failoverToPassive: listPolicyGaps,
+  randomFailover: listPolicyGaps,
+  // E-69, E-70
+  evsRemoved: (world, { evs }) =>
+    world.cluster === null
+      ? missing('noCluster')
+      : missingUnless(findEvsByName(world, evs) === undefined, 'evsRemains', { evs }),
+  exchangeRemoved: onNode((_, { exchange, name }) =>
+    missingUnless(exchange === null, 'exchangeRemains', { node: name }),
+  ), // E-71
   // N-28: An evicted node is no longer a cluster member.
-  nodeEvicted: (world, { node }) =>
-    world.cluster !== null && findNodeByName(world, node)?.clusterMember === false,
-  nodesBackedUp: (world, { nodes }) => listClusterNodes(world).filter(hasCompleteAsrSet).length >= nodes,
-  faultSurvived: (world, { fault }) => {
-    const row = world.entities.fault[`fault:${fault}`];
-    return row?.felt === true && allMailboxesAvailable(world);
-  },
-  faultMended: (world, { fault }) => {
-    const row = world.entities.fault[`fault:${fault}`];
-    return row?.felt === true && !listUnrepairedFaults(world).includes(row);
-  },
+  nodeEvicted: onNode(({ cluster }, { clusterMember, name }) =>
+    cluster === null ? missing('noCluster') : missingUnless(!clusterMember, 'nodeRemains', { node: name }),
+  ),
+  nodesBackedUp: listNodeBackupGaps,
+  faultSurvived: afterFault(listMailboxGaps),
+  faultMended: afterFault((world, fault) =>
+    missingUnless(!listUnrepairedFaults(world).includes(fault), 'faultRemains'),
+  ),
   initialFaultRepaired: (world, { faultKind, target }) =>
-    world.events.some(
-      ({ type, data }) => type === 'fault.struck' && data.faultKind === faultKind && data.hit === target,
-    ) && faultSpecs[faultKind].healed(world, target),
-  mailboxesOn: (world, predicate) => countMailboxesOn(world, predicate) >= predicate.atLeast,
-  separateStorageGroup: onServer((world, evs) => {
+    missingUnless(
+      world.events.some(
+        ({ type, data }) => type === 'fault.struck' && data.faultKind === faultKind && data.hit === target,
+      ) && faultSpecs[faultKind].healed(world, target),
+      'faultRemains',
+    ),
+  mailboxesOn: (world, predicate) => {
+    const { evs, atLeast: wanted } = predicate;
+    const actual = countMailboxesOn(world, predicate);
+    return missingUnless(actual >= wanted, 'mailboxCount', { evs, actual, wanted });
+  },
+  separateStorageGroup: serverNeeds('noSeparateStore', (world, evs) => {
     const isMounted = (placed: StoreWithStorageGroup): boolean =>
       placed.store.storeKind === 'mailbox' && getDismountReason(world, evs, placed) === null;
     return storesOf(evs).some((placed) => !logsShareDatabaseDisk(placed.group) && isMounted(placed));
   }),
-  storesMaintained: onServer((_, evs) => areAllMailboxStoresMaintained(evs)),
-  maintenancePlanned: onServer(hasWorkingRecurringMaintenance),
-  serverAvailable: onServer((world, evs) => getEvsMonitoringStatus(world, evs).state === 'available'),
-  storesBackedUp: onServer(areStoresBackedUp),
-  backupsScheduled: onServer(areBackupsScheduled),
-  restoreMounted: onServer((_, evs) => isRestoreMounted(evs)),
-  noRecoveryGroup: onServer((_, evs) => evs.recoveryGroup === undefined),
-  storesHealthy: onServer(areStoresHealthy),
-  mailRecovered: onServer(
-    (world, evs) =>
-      countDismountedMailboxes(world, evs) === 0 &&
-      !listMailLosses(world).some(({ server, mailboxes }) => server === evs.name && mailboxes > 0),
+  storesMaintained: serverNeeds('notMaintained', (_, evs) => areAllMailboxStoresMaintained(evs)),
+  maintenancePlanned: serverNeeds('maintenanceNotPlanned', hasWorkingRecurringMaintenance),
+  serverAvailable: serverNeeds(
+    'monitoringAlarm',
+    (world, evs) => getEvsMonitoringStatus(world, evs).state === 'available',
   ),
-  kerberosWorking: onServer(isKerberosWorking),
-  directoryAvailable: onServer(
+  storesBackedUp: onServer(listStoreBackupGaps),
+  backupsScheduled: onServer(listScheduleGaps),
+  restoreMounted: serverNeeds('noRestore', (_, evs) => isRestoreMounted(evs)),
+  noRecoveryGroup: serverNeeds('recoveryGroupRemains', (_, evs) => evs.recoveryGroup === undefined),
+  storesHealthy: serverNeeds('storeUnhealthy', areStoresHealthy),
+  mailRecovered: onServer((world, evs) =>
+    countDismountedMailboxes(world, evs) > 0
+      ? missing('mailboxesDismounted', { evs: evs.name })
+      : listMailLosses(world).flatMap(({ server, store, mailboxes }) =>
+          missingUnless(server !== evs.name || mailboxes === 0, 'mailMissing', { store }),
+        ),
+  ),
+  kerberosWorking: serverNeeds('kerberos', isKerberosWorking),
+  directoryAvailable: serverNeeds(
+    'directory',
     (world, evs) => evs.directoryAway === undefined && isMailServiceUp(world, evs),
   ),
-  clusterVolumeReady: (world, { letter, minSizeMb }) => isClusterVolumeReady(world, letter, minSizeMb),
-  noComplaints: onServer(
+  clusterVolumeReady: (world, { letter, minSizeMb }) =>
+    missingUnless(isClusterVolumeReady(world, letter, minSizeMb), 'volumeNotReady', { letter }),
+  noComplaints: serverNeeds(
+    'usersAffected',
     (world, evs) =>
       isMailServiceUp(world, evs) &&
       countAffectedEvsUsers(world, evs.id) === 0 &&
       listComplaints(world, evs).length === 0,
   ),
-  logSpaceFree: onServer(hasLogSpace),
-  redundancyRestored: (world) =>
-    listScoredEvss(world).length > 0 &&
-    allMailboxesAvailable(world) &&
-    listCurrentRiskReasons(world).length === 0,
-  failbackAllowed: (world, { group }) => {
-    const row = findGroupByName(world, group);
-    return row !== undefined && row.failback.kind !== 'prevent' && isGroupStable(world, row);
-  },
+  logSpaceFree: serverNeeds('logSpace', hasLogSpace),
+  redundancyRestored: inService((world) => {
+    const gaps = listMailboxGaps(world);
+    return gaps.length > 0
+      ? gaps
+      : listCurrentRiskReasons(world).flatMap((reasons) => missing('risk', { reasons }));
+  }),
+  failbackAllowed: listFailbackGaps,
 };
+
+/** Lists what keeps the predicate from being true. */
+export function listMissingParts(world: World, predicate: Predicate): MissingParts {
+  return (evaluators[predicate.kind] as Evaluator<PredicateKind>)(world, predicate as never);
+}
 
 /** Whether the predicate is currently true. */
 export function evaluatePredicate(world: World, predicate: Predicate): boolean {
-  return (evaluators[predicate.kind] as Evaluator<PredicateKind>)(world, predicate as never);
+  return listMissingParts(world, predicate).length === 0;
 }

@@ -7,18 +7,18 @@ import { listScoredEvss } from '../exchange/availability.ts';
 import { areAllMailboxesMounted } from '../exchange/stores.ts';
 import { hasExchangeServicePack } from '../exchange/versions.ts';
 import type { ExchangeVirtualServer } from '../exchange/world.ts';
-import { hasCompleteAsrSet } from '../windows/backups.ts';
 import type { ComputerNode } from '../windows/world.ts';
 import { listPolicyCompliance } from './failover-policies.ts';
 import {
   countMailboxesOn,
   findOnlineGroup,
   hasExchange2003,
-  isGroupPlaced,
   isMailServiceUp,
   isMemberUp,
+  listPlacementGaps,
   servesEveryone,
 } from './object-conditions.ts';
+import { listAsrGaps } from './objectives/backup-conditions.ts';
 import type { Predicate, PredicateKind } from './predicate.ts';
 import { evaluatePredicate } from './predicates.ts';
 import { getRedundancyProgress } from './redundancy-progress.ts';
@@ -110,7 +110,7 @@ const measures: { readonly [K in PredicateKind]?: Measure<K> } & {
     const row = findGroupByName(world, condition.group);
     const resources = row === undefined ? [] : listGroupResources(world, row);
     // Resources that are online on the wrong node are not progress.
-    const isPlaced = row !== undefined && isGroupPlaced(world, row, condition);
+    const isPlaced = row !== undefined && listPlacementGaps(world, row, condition).length === 0;
     return {
       parts: resources.map(({ id, name }) => ({
         name,
@@ -125,9 +125,9 @@ const measures: { readonly [K in PredicateKind]?: Measure<K> } & {
   failoverSpread: (world, policy) => ({ parts: listPolicyCompliance(world, policy) }),
   failoverToPassive: (world, policy) => ({ parts: listPolicyCompliance(world, policy) }),
   randomFailover: (world, policy) => ({ parts: listPolicyCompliance(world, policy) }),
-  nodesBackedUp: (world, { nodes }) => ({
-    parts: memberItems(world, hasCompleteAsrSet),
-    wanted: nodes,
+  nodesBackedUp: (world, condition) => ({
+    parts: memberItems(world, (node) => listAsrGaps(node, condition).length === 0),
+    wanted: condition.nodes,
   }),
   faultSurvived: (world, { fault }) => ({
     parts: evsItems(world, areAllMailboxesMounted),

@@ -8,6 +8,7 @@ import { faultSpecs, findAffectedObjectName } from './faults/fault-specs.ts';
 import { scheduleFlapRecovery } from './faults/flapping.ts';
 import type { DelayedTrigger, PlannedFault } from './goal.ts';
 import { FAULT_EFFECT_MS, markCausesOccurred, settleCauses } from './incident/incident-state.ts';
+import { isObjectiveFulfilled, isObjectiveUnlocked } from './objectives/objective-status.ts';
 import { evaluatePredicate } from './predicates.ts';
 import { settleStandingObjectives } from './standing-objectives.ts';
 
@@ -90,11 +91,9 @@ export function handleDeadline(tx: Tx): void {
 
 function settleObjectives(tx: Tx): void {
   const { goal } = tx.world;
-  const metIds = (): string[] =>
-    tx.world.goal.objectives.filter((objective) => objective.metAt !== null).map(({ id }) => id);
   for (const objective of goal.objectives) {
-    const ready = objective.metAt === null && objective.after.every((id) => metIds().includes(id));
-    if (!ready || !evaluatePredicate(tx.world, objective.predicate)) continue;
+    const isOpen = objective.metAt === null && isObjectiveUnlocked(tx.world, objective);
+    if (!isOpen || !isObjectiveFulfilled(tx.world, objective)) continue;
     const objectives = tx.world.goal.objectives.map((row) =>
       row.id === objective.id ? { ...row, metAt: tx.world.now } : row,
     );

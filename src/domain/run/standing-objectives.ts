@@ -2,6 +2,8 @@ import type { Cause } from '../core/domain-event.ts';
 import type { Tx } from '../core/tx.ts';
 import type { World } from '../core/world.ts';
 import { isTraineeCause } from './conduct/unsafe-act.ts';
+import type { Objective } from './goal.ts';
+import { listPlanDeviations } from './objectives/plan-deviations.ts';
 import type { Predicate, PredicateKind } from './predicate.ts';
 import { evaluatePredicate } from './predicates.ts';
 
@@ -38,15 +40,22 @@ export const getLapse = ({ cause }: Tx, holds: boolean, before: Cause | null): C
 export const isUndone = ({ lapse }: { readonly lapse: Cause | null }): boolean =>
   lapse !== null && isTraineeCause(lapse);
 
-/** Checks again each standing objective that has been met. */
+/** The plan has its own lapse, so that a fault that ends the condition cannot hide a deviation. */
+function recheck(tx: Tx, objective: Objective): Objective {
+  const { isStanding, predicate, plan, planLapse: before = null } = objective;
+  const holds = !isStanding || evaluatePredicate(tx.world, predicate);
+  const planLapse = getLapse(tx, listPlanDeviations(tx.world, plan).length === 0, before);
+  const lapse = isUndone({ lapse: planLapse })
+    ? planLapse
+    : (getLapse(tx, holds, objective.lapse) ?? planLapse);
+  if (lapse === objective.lapse && planLapse === before) return objective;
+  return { ...objective, lapse, ...(plan && { planLapse }) };
+}
+
+/** Checks again each standing objective and each plan that has been met. */
 export function settleStandingObjectives(tx: Tx): void {
-  const { world } = tx;
-  const { goal } = world;
-  const objectives = goal.objectives.map((objective) => {
-    if (!objective.isStanding || objective.metAt === null) return objective;
-    const lapse = getLapse(tx, evaluatePredicate(world, objective.predicate), objective.lapse);
-    return lapse === objective.lapse ? objective : { ...objective, lapse };
-  });
+  const { goal } = tx.world;
+  const objectives = goal.objectives.map((one) => (one.metAt === null ? one : recheck(tx, one)));
   if (objectives.some((one, index) => one !== goal.objectives[index])) tx.setGoal({ ...goal, objectives });
 }
 

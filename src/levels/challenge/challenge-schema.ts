@@ -25,6 +25,10 @@ const maintenanceState = z.strictObject({
   device: machineNameSchema
     .optional()
     .describe('The device that is down. By default, it is the active node of the first virtual server.'),
+  eachNode: z
+    .literal(true)
+    .optional()
+    .describe('Takes each cluster node down in turn, for an equal part of the hours, instead of one device.'),
 });
 
 const virtualServer = z.strictObject({

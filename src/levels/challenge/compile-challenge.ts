@@ -30,9 +30,11 @@ export function compileChallenge(level: LevelFile, challenge: ChallengeFile): Ch
   const { virtualServers, maintenance, catalog: _catalog, siteFailure: _siteFailure, ...limits } = challenge;
   return {
     ...limits,
-    maintenance: maintenance.map(({ device, ...state }) =>
-      device === undefined ? state : { ...state, device },
-    ),
+    maintenance: maintenance.map(({ device, eachNode, ...state }) => ({
+      ...state,
+      ...(device && { device }),
+      ...(eachNode && { eachNode }),
+    })),
     sheet: { ...emptyDesignSheet, virtualServers },
     catalog: compileCatalog(level, challenge),
   };
@@ -43,7 +45,7 @@ const conflictingKeys = ['past', 'twists', 'causes', 'constraints', 'mailboxes',
 
 /** Checks the rules that distinguish a design challenge from any other level. */
 export function checkChallenge(level: LevelFile, errors: LevelErrorCollector): void {
-  const { challenge, objectives, computers, shelf, devices } = level;
+  const { challenge, objectives, computers, shelf } = level;
   const submissions = objectives.filter(({ need }) => need.kind === 'designSubmitted').length;
   if (challenge === undefined) {
     if (submissions > 0) errors.add(['level'], 'key.missing', { key: 'challenge' });
@@ -59,14 +61,22 @@ export function checkChallenge(level: LevelFile, errors: LevelErrorCollector): v
     ...(['faults', 'colleagues', 'disks'] as const).filter((key) => level[key].length > 0),
   ];
   for (const key of conflicts) errors.add(['level', key], 'challenge.conflict', { key });
+  checkDeviceNames(level, challenge, errors);
+}
+
+function checkDeviceNames(
+  { devices }: LevelFile,
+  challenge: ChallengeFile,
+  errors: LevelErrorCollector,
+): void {
   const names = devices.map(({ name }) => name);
-  for (const [index, { device }] of challenge.maintenance.entries())
-    if (device !== undefined)
-      reportIfUnknownName(
-        device,
-        names,
-        'device',
-        ['level', 'challenge', 'maintenance', index, 'device'],
-        errors,
-      );
+  const check = (name: string, ...path: readonly (string | number)[]) =>
+    reportIfUnknownName(name, names, 'device', ['level', 'challenge', ...path], errors);
+  for (const [index, { device, eachNode }] of challenge.maintenance.entries()) {
+    if (device !== undefined) check(device, 'maintenance', index, 'device');
+    if (device !== undefined && eachNode)
+      errors.add(['level', 'challenge', 'maintenance', index], 'value.rule', {
+        rule: 'Specify either device or eachNode.',
+      });
+  }
 }

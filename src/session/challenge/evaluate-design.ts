@@ -42,6 +42,10 @@ function getReliability(level: CompiledLevel, parts: DesignParts, part: FailedPa
   return device;
 }
 
+/** Returns how long the failure of a part lasts in a challenge. */
+export const getRepairMs = (level: CompiledLevel, design: Design, part: FailedPart): number =>
+  getReliability(level, listDesignParts(level.setup, design), part).repairMs;
+
 const checkMaintenance = ({ maintenance, fork }: TestState): readonly DesignProblem[] =>
   problemIf(Object.keys(fork.ledger.open).length > 0, 'design.maintenanceOutage', {
     device: maintenance?.device ?? '',

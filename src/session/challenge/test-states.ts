@@ -5,7 +5,7 @@ import { forkForFailureTest } from '../failure-test/fork.ts';
 import { getInitialWorld } from '../initial-world.ts';
 import { worldToScriptTarget } from '../play-script.ts';
 import { DESIGN_SEED } from './build-design.ts';
-import { getChallengeRules } from './design-parts.ts';
+import { getChallengeRules, listDesignParts } from './design-parts.ts';
 
 const HOURS_PER_YEAR = 8_760;
 /** The time that the cluster gets to move its groups before the failure test starts. */
@@ -20,18 +20,40 @@ export interface TestState {
   readonly fork: World;
 }
 
-function beginMaintenance(normal: World, { sheet }: Design, state: MaintenanceState): TestState {
-  const device = state.device ?? sheet.virtualServers[0]?.activeNode ?? '';
+/** The maintenance of one device. A node is shut down cleanly. */
+interface Turn {
+  readonly id: string;
+  readonly hoursPerYear: number;
+  readonly device: string;
+  readonly isNode: boolean;
+}
+
+/** Turns a state in which the nodes take turns into one state for each node. */
+function listTurns({ setup }: CompiledLevel, design: Design, state: MaintenanceState): readonly Turn[] {
+  const { id, hoursPerYear, device, eachNode } = state;
+  if (device !== undefined) return [{ id, hoursPerYear, device, isNode: false }];
+  if (eachNode !== true)
+    return [{ id, hoursPerYear, device: design.sheet.virtualServers[0]?.activeNode ?? '', isNode: true }];
+  const { nodes } = listDesignParts(setup, design);
+  return nodes.map((node) => ({
+    id: `${id}/${node}`,
+    hoursPerYear: hoursPerYear / nodes.length,
+    device: node,
+    isNode: true,
+  }));
+}
+
+function beginMaintenance(normal: World, { id, hoursPerYear, device, isNode }: Turn): TestState {
   const target = worldToScriptTarget(normal);
   target.submit(
-    state.device === undefined
+    isNode
       ? { type: 'shutDownComputer', node: device }
       : { type: 'injectFault', fault: 'switch', target: { kind: 'device', device } },
   );
   target.advanceTo(SETTLING_MS);
   return {
-    maintenance: { id: state.id, device },
-    share: state.hoursPerYear / HOURS_PER_YEAR,
+    maintenance: { id, device },
+    share: hoursPerYear / HOURS_PER_YEAR,
     fork: forkForFailureTest(target.world()),
   };
 }
@@ -43,6 +65,8 @@ export function listTestStates(
   built: CompiledLevel,
 ): readonly TestState[] {
   const fork = forkForFailureTest(getInitialWorld(built, DESIGN_SEED));
-  const states = getChallengeRules(challenge).maintenance.map((one) => beginMaintenance(fork, design, one));
+  const states = getChallengeRules(challenge)
+    .maintenance.flatMap((state) => listTurns(challenge, design, state))
+    .map((turn) => beginMaintenance(fork, turn));
   return [{ maintenance: null, share: states.reduce((rest, { share }) => rest - share, 1), fork }, ...states];
 }

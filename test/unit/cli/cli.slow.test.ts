@@ -157,6 +157,7 @@ describe('levels', { timeout: 180_000 }, () => {
     expect(code).toBe(1);
     expect(out).not.toContain('Validation passed');
     expect(errors).toMatch(/Validation failed.*breaks law 5 .*A needless outage never earns gold/s);
+    expect(errors).toContain('The alternative solution "outage" excuses this outage.');
   });
 
   it('reports the position of an unknown key and suggests a correction', async () => {
@@ -313,7 +314,10 @@ describe('a design challenge', () => {
     const stress = () => sim('stress', '--from', file('design.json', JSON.stringify(session.save())));
     expect(await stress()).toMatchObject({ code: 2, errors: expect.stringContaining('cannot be built') });
     session.submit(loadDesign(getGoldDesign()));
-    expect((await stress()).out).toMatch(/^ARRAY1 +Needs a repair .* EVS1: 600 users/m);
+    const { out } = await stress();
+    expect(out).toMatch(/^ARRAY1 +Needs a repair .* EVS1: 600 users/m);
+    // The UPS outlasts the briefed power failure.
+    expect(out).toMatch(/^FEED1 +No interruption/m);
   });
 });
 

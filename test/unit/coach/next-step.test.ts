@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { Command } from '#domain';
+import type { Command, CommandOf } from '#domain';
 import { isRunningAsClusterMember, rows } from '#domain/selectors';
 import { ms } from '#kernel';
 import { createSession, type Session } from '#session';
@@ -128,8 +128,15 @@ describe("the coach's next step", () => {
   it('reports that the trainee has left the solution instead of telling them to wait', () => {
     const session = createSession({ level: getBuiltInLevel('52-prepare-the-nodes'), seed: 4 });
     follow(session, seconds(10), (command) =>
-      command.type === 'configureConnection' ? { ...command, dns: [] } : command,
+      command.type === 'createUser' ? { ...command, passwordNeverExpires: false } : command,
     );
     expect(suggestion(session)).toBe('offPath');
+  });
+
+  it('repeats a step that was completed with a value that differs from the plan', () => {
+    const session = createSession({ level: getBuiltInLevel('52-prepare-the-nodes'), seed: 4 });
+    const first = session.level.reference[0]?.command as CommandOf<'configureConnection'>;
+    session.submit({ ...first, mask: '255.255.255.0' });
+    expect(suggestion(session)).toEqual(first);
   });
 });

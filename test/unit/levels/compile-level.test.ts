@@ -163,8 +163,8 @@ describe('error reporting for an invalid level', () => {
     [
       'an unknown predicate',
       'level',
-      'kind: evsOnline, count: 1 }\n    after',
-      'kind: evsOnlin, count: 1 }\n    after',
+      'kind: evsOnline, count: 1 }\n    plan',
+      'kind: evsOnlin, count: 1 }\n    plan',
       'objectives[3].need.kind value.notOneOfMeant',
     ],
     [
@@ -177,8 +177,8 @@ describe('error reporting for an invalid level', () => {
     [
       'an objective with a step-only predicate',
       'level',
-      'need: { kind: evsOnline, count: 1 }\n    after',
-      'need: { kind: volumesReady, disks: 2 }\n    after',
+      'need: { kind: evsOnline, count: 1 }\n    plan',
+      'need: { kind: volumesReady, disks: 2 }\n    plan',
       'objectives[3].need.kind value.notOneOf',
     ],
     ['a duplicate step', 'level', 'id: networks,', 'id: power,', 'objectives[0].steps[1].id name.duplicate'],

@@ -27,11 +27,18 @@ export function ChallengeRequirements({ level }: Props) {
   const limits = [
     ...(limit < mailUsers ? [t('brief.userLimit', { users: formatNumber(limit) })] : []),
     ...(rules.needsFrontEnds ? [t('brief.frontEnds')] : []),
-    ...rules.maintenance.map(({ device, hoursPerYear }) =>
-      t(device === undefined ? 'brief.nodeMaintenance' : 'brief.maintenance', {
-        device: device ?? '',
-        hours: formatNumber(hoursPerYear),
-      }),
+    ...rules.maintenance.map(({ device, eachNode, hoursPerYear }) =>
+      t(
+        eachNode
+          ? 'brief.eachNodeMaintenance'
+          : device === undefined
+            ? 'brief.nodeMaintenance'
+            : 'brief.maintenance',
+        {
+          device: device ?? '',
+          hours: formatNumber(hoursPerYear),
+        },
+      ),
     ),
   ];
   return (

@@ -98,9 +98,13 @@ const completionChecks: { readonly [T in CommandType]?: CompletionCheck<T> } = {
     const row = findResourceByName(world, resource);
     return row !== undefined && hasNodes(world, row.possibleOwners.toSorted(), possibleOwners?.toSorted());
   },
-  configureConnection: (world, { node, address }) => {
+  configureConnection: (world, { node, address, mask, gateway, dns }) => {
     const computer = findNodeByName(world, node);
-    return rows(world, 'nic').some((nic) => nic.node === computer?.id && nic.address === address);
+    return rows(world, 'nic').some(
+      (nic) =>
+        nic.node === computer?.id &&
+        [nic.address, nic.mask, nic.gateway, ...nic.dns].join() === [address, mask, gateway, ...dns].join(),
+    );
   },
   initialiseDisk: (world, { disk }) =>
     rows(world, 'disk').some((row) => row.number === disk && row.initialised),

@@ -9,6 +9,7 @@ import { ActionButton } from '../../shell/controls/button.tsx';
 import { Card } from '../../shell/controls/card.tsx';
 import { GlossaryScope, GlossaryText } from '../../shell/glossary/glossary-text.tsx';
 import { NextHint } from './next-hint.tsx';
+import { MissingParts } from './objectives/missing-parts.tsx';
 import { ObjectiveChecklist } from './objectives/objective-checklist.tsx';
 import './objectives.css';
 
@@ -55,6 +56,7 @@ export function ObjectivesPanel({
             {view.state === 'open' && (view.id === director.current()?.id || !view.progress.isAwaited) && (
               <ObjectiveChecklist view={view} names={text?.objectives[view.id]?.steps} />
             )}
+            <MissingParts game={game} view={view} title={text?.objectives[view.id]?.title ?? view.id} />
             {view.state === 'open' && game.can.hints && (
               <Hints
                 view={view}

@@ -14,6 +14,7 @@ import { exchangeResourceDll } from '../../exchange/resource-dll.ts';
 import { isWindowsRunning } from '../../windows/computers.ts';
 import { isNicReachableByUsers } from '../../windows/network.ts';
 import { faultSpecs } from '../faults/fault-specs.ts';
+import { isPlannedSetting, listPlanDeviations } from '../objectives/plan-deviations.ts';
 import { evaluatePredicate } from '../predicates.ts';
 import { hasWeakness } from '../weaknesses/weaknesses.ts';
 import type { FixCondition } from './incident.ts';
@@ -53,6 +54,7 @@ function hasHeartbeatPath(world: World, name: string): boolean {
 
 /** Whether the condition is currently true. `hit` is the target of the cause's fault, if it has one. */
 export function isFixConditionMet(world: World, condition: FixCondition, hit: string | null): boolean {
+  if (isPlannedSetting(condition)) return listPlanDeviations(world, [condition]).length === 0;
   switch (condition.kind) {
     case 'nodeReady':
       return isNodeReady(world, condition.node ?? hit ?? '');

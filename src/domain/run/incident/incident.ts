@@ -2,6 +2,7 @@ import type { SimTime } from '#kernel';
 import type { Cause } from '../../core/domain-event.ts';
 import type { FaultKind } from '../../core/faults.ts';
 import type { FaultId } from '../../core/ids.ts';
+import type { PlannedSetting } from '../objectives/planned-setting.ts';
 import type { Predicate } from '../predicate.ts';
 import type { WeaknessId } from '../weaknesses/weakness-id.ts';
 
@@ -81,6 +82,7 @@ export type CauseRole = (typeof causeRoles)[number];
 /** A condition that shows that a cause has been fixed. Evaluated in `fix-conditions.ts`. */
 export type FixCondition =
   | Predicate
+  | PlannedSetting
   /** The node is up, is not paused and can reach the clients. Defaults to the target of the cause's fault. */
   | { readonly kind: 'nodeReady'; readonly node?: string | undefined }
   /** Nothing would prevent the group's resources from coming online on the node. */

@@ -9,6 +9,7 @@ import { getLocalizedLevelText } from '../../../game/level-text.ts';
 import { useThrottledWorld } from '../../../game/use-frame.ts';
 import { announce } from '../../../shell/announcements.ts';
 import { WrapUpBar } from '../incident/wrap-up-bar.tsx';
+import { describeMissingParts } from './missing-parts.tsx';
 import { formatMissingItems, formatProgress } from './progress-text.ts';
 import './goal.css';
 
@@ -29,7 +30,12 @@ export function CurrentObjectiveBar({ game }: { readonly game: Game }) {
           {t(hasOpenWork(world) ? 'incident:wrapUp.unfinished' : 'progress.allMet')}
         </p>
       ) : (
-        <CurrentObjective view={view} text={text?.objectives[view.id]} lang={text?.lang} />
+        <CurrentObjective
+          view={view}
+          missing={describeMissingParts(game, view)[0]}
+          text={text?.objectives[view.id]}
+          lang={text?.lang}
+        />
       )}
     </section>
   );
@@ -37,6 +43,8 @@ export function CurrentObjectiveBar({ game }: { readonly game: Game }) {
 
 function CurrentObjective(props: {
   readonly view: ObjectiveView;
+  /** The first thing that the objective lacks, if the trainee may see it. */
+  readonly missing: string | undefined;
   readonly text: LevelText['objectives'][string] | undefined;
   readonly lang: string | undefined;
 }) {
@@ -49,7 +57,7 @@ function CurrentObjective(props: {
   const wanted = hasSteps ? steps.length : progress.wanted;
   const detail =
     next === undefined
-      ? formatMissingItems(view.need, progress, translate)
+      ? formatMissingItems(view.need, progress, translate) || (props.missing ?? '')
       : formatProgress(next.need, next.progress, translate);
   return (
     <>

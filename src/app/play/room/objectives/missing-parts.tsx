@@ -1,0 +1,47 @@
+import { useTranslation } from 'react-i18next';
+import { describeMissingPart } from '#content';
+import { translate } from '#i18n';
+import type { ObjectiveView } from '#session';
+import type { Game } from '../../../game/game.ts';
+import { ActionButton } from '../../../shell/controls/button.tsx';
+
+/** More parts would push the other objectives off the screen. The rest follow as these are fixed. */
+const MAX_PARTS = 3;
+
+/** Describes what an objective lacks: immediately in a guided lab, and otherwise after the trainee has asked. */
+export function describeMissingParts({ can, session }: Game, view: ObjectiveView): readonly string[] {
+  const isGuided = can.coach && session.level.coach === 'on';
+  if (!isGuided && !(can.hints && view.isMissingRevealed)) return [];
+  return view.missing.slice(0, MAX_PARTS).map((part) => describeMissingPart(part, translate));
+}
+
+/** Lists what an objective lacks, or offers the list as a hint. */
+export function MissingParts(props: {
+  readonly game: Game;
+  readonly view: ObjectiveView;
+  readonly title: string;
+}) {
+  const { t } = useTranslation('room');
+  const { game, view, title: objective } = props;
+  const parts = describeMissingParts(game, view);
+  if (view.missing.length === 0 || (parts.length === 0 && !game.can.hints)) return null;
+  return (
+    <div className="missing-parts" aria-live="polite">
+      {parts.length === 0 ? (
+        <ActionButton
+          size="small"
+          aria-label={t('objectives.showMissingFor', { objective })}
+          onPress={() => game.director.revealMissingParts(view.id)}
+        >
+          {t('objectives.showMissing')}
+        </ActionButton>
+      ) : (
+        <ul>
+          {parts.map((part) => (
+            <li key={part}>{part}</li>
+          ))}
+        </ul>
+      )}
+    </div>
+  );
+}

@@ -1,0 +1,100 @@
+import { type Command, parseCommand, validateCommand, type World } from '#domain';
+import type { CompiledLevel, CompiledScriptStep } from '#levels';
+import {
+  createSession,
+  getInitialWorld,
+  instantiateLevel,
+  isChallenge,
+  resolvePlaceholders,
+  runScript,
+  runScriptOnTarget,
+  worldToScriptTarget,
+} from '#session';
+import { findHarmlessReason } from './harmless-values.ts';
+import { type CommandValue, followChange, listCommandValues, setValue } from './value-changes.ts';
+
+/** The reference solution with one value changed. */
+interface ValueChange {
+  /** The one-based number of the changed step. */
+  readonly step: number;
+  readonly kind: string;
+  readonly from: unknown;
+  readonly to: unknown;
+  /** Why the change may keep gold. Without a reason, it must not. */
+  readonly harmlessReason: string | undefined;
+  /** Plays the changed solution. */
+  earnsGold(): boolean;
+}
+
+/** Returns the world in which each step of the reference solution is submitted. */
+function listWorldsBeforeSteps(level: CompiledLevel, seed: number): readonly World[] {
+  const target = worldToScriptTarget(getInitialWorld(level, seed));
+  const worlds: World[] = [];
+  const submit = (command: Command) => {
+    worlds.push(target.world());
+    return target.submit(command);
+  };
+  runScriptOnTarget({ ...target, submit }, level.reference, level.setup.deadlineMs + 1);
+  return worlds;
+}
+
+const getDeviceName = (port: string): string => port.replace(/\/.*/, '');
+
+function changeScript(
+  script: readonly CompiledScriptStep[],
+  index: number,
+  value: CommandValue,
+  other: unknown,
+): readonly CompiledScriptStep[] {
+  return script.map((step, place) => {
+    if (place < index) return step;
+    const { command } = step;
+    return {
+      ...step,
+      command: place > index ? followChange(command, value, other) : setValue(command, value.path, other),
+    };
+  });
+}
+
+/**
+ * Generates the variations for law 10: changing one value in the reference solution either loses gold or is
+ * harmless for a stated reason. A change that the console would reject is left out, because it has no effect.
+ */
+export function* listValueChanges(template: CompiledLevel, seed: number): Generator<ValueChange> {
+  if (isChallenge(template)) return;
+  const level = instantiateLevel(template, seed);
+  const { reference, setup, texts } = level;
+  const plan = Object.values(texts).flatMap((text) => text.plan.map(({ value }) => value));
+  const types = reference.map(({ command }) => command.type);
+  const cabled = reference.flatMap(({ command }) =>
+    command.type === 'connectCable' ? [command.from, command.to].map(getDeviceName) : [],
+  );
+  // A port on a device that the solution leaves alone, such as a third power feed, can be just as good.
+  const isInSolution = (other: unknown) =>
+    !/^[\w-]+\/\w+$/.test(String(other)) || cabled.includes(getDeviceName(String(other)));
+  for (const [index, world] of listWorldsBeforeSteps(level, seed).entries()) {
+    const command = reference[index]?.command;
+    for (const value of command === undefined ? [] : listCommandValues(world, command)) {
+      const to = value.others.filter(isInSolution).find((other) => {
+        const parsed = parseCommand(setValue(command, value.path, other));
+        return parsed.ok && validateCommand(world, resolvePlaceholders(world, parsed.value)).ok;
+      });
+      if (to === undefined) continue;
+      const isPlanned = plan.some((line) => line.includes(String(value.value)));
+      const earnsGold = () => {
+        const session = createSession({ level, seed });
+        runScript(session, changeScript(reference, index, value, to), setup.deadlineMs + 1);
+        return session.frame().world.goal.outcome === 'won' && session.report().medal === 'gold';
+      };
+      const { kind, value: from } = value;
+      yield {
+        step: index + 1,
+        kind,
+        from,
+        to,
+        harmlessReason: findHarmlessReason(kind, isPlanned, types),
+        earnsGold,
+      };
+    }
+  }
+}

@@ -1,0 +1,73 @@
+import { listClusterNodes } from '../../cluster/members.ts';
+import type { World } from '../../core/world.ts';
+import { areBackupsScheduled, areStoresBackedUp } from '../../exchange/databases/recovery-status.ts';
+import type { BackupSchedule } from '../../exchange/databases/world.ts';
+import type { ExchangeVirtualServer } from '../../exchange/world.ts';
+import {
+  backupDriveLetter,
+  findLatestAsrSet,
+  hasCompleteAsrSet,
+  listComputerBackups,
+} from '../../windows/backups.ts';
+import type { ComputerNode } from '../../windows/world.ts';
+import type { PredicateOf } from '../predicate.ts';
+import { type MissingParts, missing, missingUnless } from './missing-part.ts';
+
+const WEEKDAYS = [0, 1, 2, 3, 4, 5, 6];
+const NIGHT = { fromHour: 18, toHour: 7 };
+
+function startsAtNight({ time }: BackupSchedule): boolean {
+  const hour = Number.parseInt(time, 10);
+  return hour >= NIGHT.fromHour || hour < NIGHT.toHour;
+}
+
+export function listScheduleGaps(
+  world: World,
+  server: ExchangeVirtualServer,
+  condition: PredicateOf<'backupsScheduled'>,
+): MissingParts {
+  const params = { evs: server.name };
+  if (!areBackupsScheduled(world, server, {})) return missing('scheduleMissing', params);
+  if (!areBackupsScheduled(world, server, condition)) return missing('scheduleOverlaps');
+  if (condition.nightly !== true) return [];
+  const covers = (backupSchedules: readonly BackupSchedule[]) =>
+    areBackupsScheduled(world, { ...server, backupSchedules }, condition);
+  const nightly = server.backupSchedules.filter(startsAtNight);
+  if (!covers(nightly)) return missing('scheduleDaytime');
+  const isDaily = WEEKDAYS.every((day) => covers(nightly.filter(({ days }) => days?.includes(day) ?? true)));
+  return missingUnless(isDaily, 'scheduleDays');
+}
+
+export function listStoreBackupGaps(
+  world: World,
+  server: ExchangeVirtualServer,
+  condition: PredicateOf<'storesBackedUp'>,
+): MissingParts {
+  if (areStoresBackedUp(world, server, condition)) return [];
+  const params = { evs: server.name };
+  if (condition.beforePack !== undefined) return missing('backupBeforeSetup', params);
+  return missing(condition.fresh === true ? 'backupStale' : 'backupMissing', params);
+}
+
+/** Says why a node has no usable ASR backup set. */
+export function listAsrGaps(
+  node: ComputerNode,
+  { offSystemDisk }: PredicateOf<'nodesBackedUp'>,
+): MissingParts {
+  const params = { node: node.name };
+  if (findLatestAsrSet(node) === undefined) return missing('asrMissing', params);
+  const sets = listComputerBackups(node).filter(
+    ({ backupKind, media }) =>
+      backupKind === 'asr' && (offSystemDisk !== true || backupDriveLetter(media) !== 'C'),
+  );
+  if (sets.length === 0) return missing('asrOnSystemDisk', params);
+  return missingUnless(hasCompleteAsrSet({ ...node, backups: sets }), 'asrFloppy', params);
+}
+
+export function listNodeBackupGaps(world: World, condition: PredicateOf<'nodesBackedUp'>): MissingParts {
+  const gaps = listClusterNodes(world).map((node) => listAsrGaps(node, condition));
+  if (gaps.filter(({ length }) => length === 0).length >= condition.nodes) return [];
+  return gaps.length < condition.nodes
+    ? missing('nodesUp', { actual: gaps.length, wanted: condition.nodes })
+    : gaps.flat();
+}

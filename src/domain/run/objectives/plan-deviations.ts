@@ -1,0 +1,181 @@
+import { hours } from '#kernel';
+import type { NlbCluster } from '../../balancing/world.ts';
+import { listClusterNodes, quorumResource } from '../../cluster/members.ts';
+import { parseDisklessQuorumType } from '../../cluster/membership/quorum-kind.ts';
+import { listGroupPossibleOwners } from '../../cluster/resources/resources.ts';
+import { findEvsByName, findNodeByName, findResourceByName, rows, sameName } from '../../core/tables.ts';
+import { msUntilTimeOfDay } from '../../core/time-of-day.ts';
+import type { World } from '../../core/world.ts';
+import { driveLetterOfPath, storesOf } from '../../exchange/stores.ts';
+import { diskLetterOrMountPath, isLetterTakenLocally } from '../../windows/volumes.ts';
+import { listCablingGaps, listPasswordGaps } from '../node-preparation.ts';
+import { type MissingParts, missing, missingUnless } from './missing-part.ts';
+import type { PlannedSetting } from './planned-setting.ts';
+
+type Kind = PlannedSetting['kind'];
+type Check<K extends Kind> = (world: World, setting: Extract<PlannedSetting, { kind: K }>) => MissingParts;
+
+const toFolderKey = (path: string): string => `${path.toLowerCase().replace(/\\+$/, '')}\\`;
+
+const checkConnection: Check<'connection'> = (world, { node, address, mask, gateway = '', dns = '' }) => {
+  const id = findNodeByName(world, node)?.id;
+  const nic = rows(world, 'nic').find((one) => one.node === id && one.address === address);
+  const params = { node, address, mask, gateway, dns };
+  if (nic === undefined) return missing('planConnection', params);
+  return [
+    ...missingUnless(nic.mask === mask, 'planMask', params),
+    ...missingUnless(nic.gateway === gateway, gateway === '' ? 'planNoGateway' : 'planGateway', params),
+    ...missingUnless(nic.dns.join() === dns, dns === '' ? 'planNoDns' : 'planDns', params),
+  ];
+};
+
+const checkServiceAccount: Check<'serviceAccount'> = (world, { name, password }) => {
+  const account = rows(world, 'account').find((one) => sameName(one.name, name));
+  const params = { account: name };
+  if (account === undefined) return missing('planAccount', params);
+  return [
+    ...listPasswordGaps(account),
+    ...missingUnless(password === undefined || password === account.password, 'planPassword', params),
+    ...missingUnless(sameName(world.cluster?.serviceAccount ?? name, name), 'planClusterAccount', params),
+  ];
+};
+
+const checkNetworkName: Check<'networkName'> = (world, { name, address, mask, spareAddress = address }) => {
+  const resource = rows(world, 'resource').find(({ parameters }) =>
+    sameName(parameters.networkName ?? '', name),
+  );
+  if (resource === undefined) return missing('planNetworkName', { name });
+  const hasAddress = resource.dependsOn.some((id) => {
+    const parameters = world.entities.resource[id]?.parameters;
+    return parameters?.mask === mask && [address, spareAddress].includes(parameters.address ?? '');
+  });
+  return missingUnless(hasAddress, 'planAddress', { name, address, mask });
+};
+
+const checkQuorum: Check<'quorum'> = (world, { resource }) => {
+  const quorum = quorumResource(world);
+  if (quorum === undefined) return missing('noCluster');
+  const { disk } = quorum.parameters;
+  const actual = disk === undefined ? quorum.resourceType : diskLetterOrMountPath(world, disk);
+  if (actual === resource) return [];
+  const resourceType = parseDisklessQuorumType(resource);
+  return resourceType === null
+    ? missing('planQuorumDisk', { resource })
+    : missing('planQuorumType', { resourceType });
+};
+
+const checkResource: Check<'resource'> = (world, { resourceType, group }) => {
+  const resources = rows(world, 'resource').filter((one) => one.resourceType === resourceType);
+  const placed = resources.find((one) => sameName(world.entities.group[one.group]?.name ?? '', group));
+  if (placed === undefined)
+    return missing(resources.length === 0 ? 'planResource' : 'planGroup', { resourceType, group });
+  return listClusterNodes(world).flatMap(({ id, name: node }) =>
+    missingUnless(placed.possibleOwners.includes(id), 'planOwner', { node, resource: placed.name }),
+  );
+};
+
+const checkPossibleOwners: Check<'possibleOwners'> = (world, { resource, nodes }) => {
+  const row = findResourceByName(world, resource);
+  const group = row && world.entities.group[row.group];
+  if (group === undefined) return missing('notFound', { name: resource });
+  const owners = listGroupPossibleOwners(world, group);
+  const planned = nodes.map((name) => findNodeByName(world, name)?.id);
+  const isSame = owners.length === planned.length && owners.every((id) => planned.includes(id));
+  return missingUnless(isSame, 'planOwners', { group: group.name, nodes: nodes.join(', ') });
+};
+
+const checkMailboxStore: Check<'mailboxStore'> = (world, { evs, database, logs, mailboxes }) => {
+  const server = findEvsByName(world, evs);
+  const stores = (server === undefined ? [] : storesOf(server)).filter(
+    ({ group, store }) =>
+      store.storeKind === 'mailbox' &&
+      driveLetterOfPath(store.database) === database &&
+      [group.logPath, group.systemPath].every((path) => driveLetterOfPath(path) === logs),
+  );
+  if (stores.length === 0) return missing('planStore', { evs, database, logs });
+  const actual = stores.reduce((sum, { store }) => sum + store.mailboxes, 0);
+  const wanted = mailboxes ?? actual;
+  return missingUnless(actual === wanted, 'planMailboxes', { actual, wanted });
+};
+
+/** Any rule that covers the port is accepted, including the default rule for all ports (B-13). */
+const isBalanced = ({ rules }: NlbCluster, port: number): boolean =>
+  rules.some(
+    ({ from, to, protocol, filtering, affinity }) =>
+      from <= port && port <= to && protocol !== 'udp' && filtering === 'multiple' && affinity === 'single',
+  );
+
+const checkNlbCluster: Check<'nlbCluster'> = (world, { name, address, mask, mode, ports, hosts }) => {
+  const { nlb } = world;
+  if (nlb === undefined) return missing('planNlbCluster', { name });
+  return [
+    ...missingUnless(sameName(nlb.name, name), 'planNlbName', { name }),
+    ...missingUnless(nlb.address === address && nlb.mask === mask, 'planAddress', { name, address, mask }),
+    ...missingUnless(nlb.mode === mode, 'planNlbMode', { name }),
+    ...ports.flatMap((port) => missingUnless(isBalanced(nlb, port), 'planNlbPort', { number: String(port) })),
+    ...hosts.flatMap((node, index) => {
+      const host = nlb.hosts.find((one) => one.node === findNodeByName(world, node)?.id);
+      if (host === undefined) return missing('planNlbHost', { node });
+      const isPlanned = host.priority === index + 1 && host.initialState === 'started';
+      return missingUnless(isPlanned, 'planNlbPriority', { node, priority: index + 1 });
+    }),
+  ];
+};
+
+const checkMaintenanceJob: Check<'maintenanceJob'> = (world, { every, startsAt }) => {
+  const start = world.now + (msUntilTimeOfDay(world, startsAt) ?? 0);
+  return rows(world, 'node')
+    .flatMap(({ goexchange }) => goexchange?.jobs ?? [])
+    .flatMap(({ name, script, plan }) => {
+      if (script !== 'preventive' || plan?.every === undefined) return [];
+      const isPlanned = plan.every === every && (plan.nextAt - start) % hours(24) === 0;
+      return missingUnless(isPlanned, 'planMaintenance', { job: name, time: startsAt });
+    });
+};
+
+const checks: { readonly [K in Kind]: Check<K> } = {
+  connection: checkConnection,
+  serviceAccount: checkServiceAccount,
+  powerFeeds: (world, { node }) => {
+    const row = findNodeByName(world, node);
+    return row === undefined ? missing('notFound', { name: node }) : listCablingGaps(world, row, 'power');
+  },
+  reservedLetter: (world, { letter }) =>
+    rows(world, 'node').flatMap(({ id, name: node }) =>
+      missingUnless(!isLetterTakenLocally(world, id, letter), 'planLocalLetter', { node, letter }),
+    ),
+  volume: (world, { disk, letter }) => {
+    const volume = rows(world, 'disk').find(({ number }) => number === disk)?.volume;
+    if (volume?.fileSystem !== 'NTFS') return missing('planVolume', { disk });
+    return missingUnless(volume.letter === letter, 'planLetter', { disk, letter });
+  },
+  networkName: checkNetworkName,
+  quorum: checkQuorum,
+  resource: checkResource,
+  possibleOwners: checkPossibleOwners,
+  programFiles: (world, { path }) =>
+    rows(world, 'node').flatMap(({ name: node, exchange }) =>
+      missingUnless(toFolderKey(exchange?.path ?? path) === toFolderKey(path), 'planProgramFiles', {
+        node,
+        path,
+      }),
+    ),
+  databases: (world, { evs, folder }) => {
+    const server = findEvsByName(world, evs);
+    if (server === undefined) return missing('notFound', { name: evs });
+    const isInFolder = storesOf(server).every(({ store }) =>
+      toFolderKey(store.database).startsWith(toFolderKey(folder)),
+    );
+    return missingUnless(isInFolder, 'planDatabases', { evs, folder });
+  },
+  mailboxStore: checkMailboxStore,
+  nlbCluster: checkNlbCluster,
+  maintenanceJob: checkMaintenanceJob,
+};
+
+export const isPlannedSetting = (condition: { readonly kind: string }): condition is PlannedSetting =>
+  Object.hasOwn(checks, condition.kind);
+
+/** Lists the differences between the world and these parts of a level's plan. */
+export const listPlanDeviations = (world: World, plan: readonly PlannedSetting[] = []): MissingParts =>
+  plan.flatMap((setting) => (checks[setting.kind] as Check<Kind>)(world, setting as never));

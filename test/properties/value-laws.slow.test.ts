@@ -1,0 +1,41 @@
+import { expect, it } from 'vitest';
+import { checkEquivalentDesigns, listSeedsCoveringVariants, listValueChanges } from '#authoring';
+import { isChallenge, listReferenceDesigns } from '#session';
+import { listBuiltInLevelIds } from '../../src/courseware/load-level.ts';
+import { getBuiltInLevel } from '../levels/support.ts';
+import { isFullSweep, sample, sampleCovering } from '../support/sample.ts';
+
+const ids = listBuiltInLevelIds();
+const challenges = ids.filter((id) => isChallenge(getBuiltInLevel(id)));
+const labs = ids.filter((id) => !challenges.includes(id));
+const TIMEOUT_MS = 1_800_000;
+
+it.each(sample(labs, 9, 5))(
+  'law 10: in level %s, changing a value loses gold or is harmless for a stated reason',
+  (id) => {
+    const level = getBuiltInLevel(id);
+    const seeds = isFullSweep() ? listSeedsCoveringVariants(level) : [1];
+    const changes = seeds.flatMap((seed) =>
+      [...listValueChanges(level, seed)].map((one) => ({ seed, ...one })),
+    );
+    expect(changes.length).toBeGreaterThan(0);
+    const significant = changes.filter(({ harmlessReason }) => harmlessReason === undefined);
+    const unnoticed = sampleCovering(significant, ({ kind }) => [kind]).filter((one) => one.earnsGold());
+    expect(
+      unnoticed.map(({ seed, step, kind, to }) => `seed ${seed}, step ${step}: ${kind} = ${to}`),
+    ).toEqual([]);
+  },
+  TIMEOUT_MS,
+);
+
+it.each(sample(challenges, 3))(
+  'law 12: in challenge %s, renaming or reordering does not change a score',
+  (id) => {
+    const level = getBuiltInLevel(id);
+    const designs = sample(listReferenceDesigns(level), 10);
+    const checks = designs.flatMap(({ design }) => [...checkEquivalentDesigns(level, design)]);
+    expect(checks.length).toBeGreaterThan(0);
+    expect(checks.filter(({ isObeyed }) => !isObeyed)).toEqual([]);
+  },
+  TIMEOUT_MS,
+);
