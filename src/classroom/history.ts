@@ -1,7 +1,7 @@
 import { z } from 'zod/mini';
 import type { GradingRule } from './class-record.ts';
+import type { ActivityKind } from './course-plan.ts';
 import { createTextLineSchema, MAX_TEXT_LENGTH } from './fields.ts';
-import type { CourseActivity } from './gradebook.ts';
 
 /** Validates the query of a request to remove a seat. A grade is voided only on request. */
 export const removalOptionsSchema = z.object({
@@ -19,7 +19,13 @@ export interface RemovalPreview {
 }
 
 /** The history stores names, because a removed activity or trainee cannot be looked up. */
-export type HistoryActivity = Pick<CourseActivity, 'id' | 'kind' | 'levelId' | 'titles'>;
+export interface HistoryActivity {
+  readonly id: string;
+  readonly kind: ActivityKind;
+  readonly levelId: string;
+  /** The title, by language. */
+  readonly titles: Readonly<Record<string, string>>;
+}
 
 interface HistoryTrainee {
   readonly id: string;

@@ -1,4 +1,5 @@
 import {
+  checkHandoverLaws,
   checkLaws,
   defaultValidationOptions,
   type LawCheck,
@@ -14,16 +15,18 @@ import { reportUncheckedValues, reportUnequalDesigns } from './law-notes.ts';
 import { exitCodes, type Output } from './output.ts';
 import { reportLoadError } from './play.ts';
 
-const scoringLaws = [
-  'A covered failover test or a harmless change keeps gold and adds no mistake.',
-  'Working at a human pace, within the allowances, keeps gold.',
-  'Leaving users down at closing never completes the level.',
-  'An unsafe action never earns gold, and the debrief names it once.',
-  'A needless outage never earns gold.',
-  'Damage never raises par.',
-  'Omitting a required repair or undoing a standing objective never earns gold.',
-  'The same commands give the same report from a script and from a trainee.',
-];
+const scoringLaws: Readonly<Record<number, string>> = {
+  1: 'A covered failover test or a harmless change keeps gold and adds no mistake.',
+  2: 'Working at a human pace, within the allowances, keeps gold.',
+  3: 'Leaving users down at closing never completes the level.',
+  4: 'An unsafe action never earns gold, and the debrief names it once.',
+  5: 'A needless outage never earns gold.',
+  6: 'Damage never raises par.',
+  7: 'Omitting a required repair or undoing a standing objective never earns gold.',
+  8: 'The same commands give the same report from a script and from a trainee.',
+  9: 'Leaving a weakness never earns gold, and repairing it without harm keeps gold.',
+  11: 'The debrief names the reason for a result, and calls a change harmless only if it was.',
+};
 
 export interface LevelsOptions {
   readonly seeds?: number;
@@ -72,7 +75,10 @@ function validateAndReport(
   const { blunders, objectives } = level;
   const checks =
     laws && faults.length === 0
-      ? listSeedsCoveringVariants(level).flatMap((seed) => [...checkLaws(level, seed)])
+      ? [
+          ...listSeedsCoveringVariants(level).flatMap((seed) => [...checkLaws(level, seed)]),
+          ...checkHandoverLaws(level, 1),
+        ]
       : null;
   const isValid = faults.length === 0 && (checks ?? []).every(({ isObeyed }) => isObeyed);
   if (isValid) {
@@ -96,8 +102,8 @@ function validateAndReport(
 }
 
 function reportLawChecks(checks: readonly LawCheck[], output: Output): void {
-  const counts = scoringLaws.map(
-    (_, index) => `law ${index + 1}: ${checks.filter(({ law }) => law === index + 1).length}`,
+  const counts = Object.keys(scoringLaws).map(
+    (key) => `law ${key}: ${checks.filter(({ law }) => law === Number(key)).length}`,
   );
   output.line(`  Runs that check the laws of scoring: ${counts.join(', ')}`);
   const violations = checks.filter(({ isObeyed }) => !isObeyed);
@@ -105,7 +111,7 @@ function reportLawChecks(checks: readonly LawCheck[], output: Output): void {
     const par = Math.round((report.floorUserMs ?? 0) / 60_000);
     const result = `medal: ${report.medal}, par: ${par} user-minutes`;
     output.error(
-      `  seed ${seed}: The variation "${variation}" breaks law ${law} (${result}): ${scoringLaws[law - 1]}`,
+      `  seed ${seed}: The variation "${variation}" breaks law ${law} (${result}): ${scoringLaws[law]}`,
     );
     for (const id of alternatives)
       output.error(

@@ -566,9 +566,10 @@ export {
 export { listDetectedNodeFailures } from './run/failure-detection.ts';
 export { getFaultTargetAndNewOwner } from './run/fault-outcome.ts';
 export { findFaultSpec } from './run/faults/fault-specs.ts';
-export { type InjectedFault, listInjectedFaults } from './run/faults/injected-faults.ts';
+export { listInjectedFaults } from './run/faults/injected-faults.ts';
 export { canLoseMail, canTraineeRepair } from './run/faults/repairability.ts';
 export { listTechnicianCallOptions } from './run/faults/technician-calls.ts';
+export type { InjectedFault } from './run/goal.ts';
 export {
   type GradedDiagnosis,
   gradeDiagnosis,

@@ -32,8 +32,13 @@ cases:
     given: &smallStore { nodes: [A, B], evs: [{ name: EVS1, owner: A, users: 100, storeSize: 2GB }] }
     steps:
       - &dismountSmallStore { systemManager: { do: dismountStore, server: EVS1 } }
-      - refused: { step: { run: { line: 'eseutil /d E:\Exchsrvr\MDBDATA\priv1.edb /tE:\new.tmp /p', on: A } } }
-      - run: { line: 'cd /d E:\Exchsrvr\MDBDATA && eseutil /d priv1.edb /tE:\new.edb /p && dir priv1.edb', on: A }
+      - refused:
+          { step: { run: { line: 'eseutil /d E:\Exchsrvr\MDBDATA\priv1.edb /tE:\new.tmp /p', on: A } } }
+      - run:
+          {
+            line: 'cd /d E:\Exchsrvr\MDBDATA && eseutil /d priv1.edb /tE:\new.edb /p && dir priv1.edb',
+            on: A,
+          }
       - run: { line: 'move /y E:\new.edb priv1.edb && move /y E:\new.stm priv1.stm', on: A }
       - systemManager: { do: mountStore, server: EVS1 }
       - within: { time: 1m, expect: { usersWithMail: { evs: EVS1 }, atLeast: 100 } }
@@ -44,4 +49,8 @@ cases:
     steps:
       - *dismountSmallStore
       - run: { line: 'net use w: \\DC\Archive', on: A }
-      - run: { line: 'eseutil /d E:\Exchsrvr\MDBDATA\priv1.edb /tw:\work.edb /p && dir \\DC\Archive\work.edb', on: A }
+      - run:
+          {
+            line: 'eseutil /d E:\Exchsrvr\MDBDATA\priv1.edb /tw:\work.edb /p && dir \\DC\Archive\work.edb',
+            on: A,
+          }

@@ -40,7 +40,8 @@ cases:
       - fault: { kind: cut, network: public, between: [[A], [B, C]] }
       - wait: 30s
       - stopService: A
-      - refused: { step: { startService: { node: A, switches: /forcequorum A } }, code: switch.majorityRunning }
+      - refused:
+          { step: { startService: { node: A, switches: /forcequorum A } }, code: switch.majorityRunning }
       - always: { for: 2m, expect: { node: B, state: Up } }
 
   - id: Q-40-a-forced-quorum-ends-with-the-service

@@ -93,6 +93,8 @@ const pageByWeakness: Readonly<Record<WeaknessId, PageId>> = {
   nodeDown: 'node-does-not-join',
   nodeEvicted: 'node-states',
   clockSkew: 'directory',
+  forceQuorumLeft: 'majority',
+  logonWithoutAffinity: 'affinity',
   noCertificate: 'evs-settings',
   adapterDisconnected: 'hardware',
   networkDown: 'networks',

@@ -23,7 +23,7 @@ import { listQuietMoments } from './quiet-moments.ts';
 
 /** One variation of the reference solution, and whether its result obeys a law of scoring. */
 export interface LawCheck {
-  /** The number of the law, from 1 to 8. */
+  /** The number of the law. */
   readonly law: number;
   readonly seed: number;
   readonly variation: string;

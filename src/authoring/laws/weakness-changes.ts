@@ -150,6 +150,26 @@ export const weaknessChanges: Readonly<Record<WeaknessId, Change>> = {
     [{ type: 'controlNlbHost', node: findFrontEnd(targets), action: 'start' }],
   ],
   frontEndRemoved: (targets) => [[{ type: 'deleteNlbHost', node: findFrontEnd(targets) }]],
+  logonWithoutAffinity(targets) {
+    const rules = (targets.world.nlb?.rules ?? []).map((rule) => ({ ...rule, affinity: 'none' as const }));
+    const server = findFrontEnd(targets);
+    return [
+      [
+        {
+          type: 'setProtocolProperties',
+          node: targets.owner,
+          server,
+          protocol: 'http',
+          formsAuthentication: true,
+        },
+        { type: 'setNlbPortRules', rules },
+      ],
+    ];
+  },
+  forceQuorumLeft({ node }) {
+    const key = 'SYSTEM\\CurrentControlSet\\Services\\ClusSvc\\Parameters';
+    return [[{ type: 'setRegistryValue', node, key, name: 'ForceQuorum', valueType: 'REG_SZ', data: node }]];
+  },
   ownerExcluded: (targets) =>
     setStore(targets, { possibleOwners: [targets.owner] }, { possibleOwners: listNodeNames(targets) }),
   restartOff: (targets) =>

@@ -3,7 +3,8 @@ import { rows } from '../core/tables.ts';
 import type { Tx } from '../core/tx.ts';
 import type { World } from '../core/world.ts';
 import { hasHiddenWeakness, listIntroducedWeaknesses } from './handover/track-weaknesses.ts';
-import { isAnyNodeInTransition, isSettling, isWaitingForCaches } from './recovery-phase.ts';
+import { isAnyNodeInTransition } from './node-transitions.ts';
+import { isSettling, isWaitingForCaches } from './recovery-phase.ts';
 import { listUndoneObjectiveIds } from './standing-objectives.ts';
 
 /** How long a run stays open after its objectives are met, unless the trainee closes it. */

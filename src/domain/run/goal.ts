@@ -4,7 +4,6 @@ import type { FaultKind, FaultTarget } from '../core/faults.ts';
 import type { FaultId } from '../core/ids.ts';
 import type { ChallengeState } from '../design/world.ts';
 import type { Constraint, UnsafeAct } from './conduct/unsafe-act.ts';
-import type { InjectedFault } from './faults/injected-faults.ts';
 import type { Handover } from './handover/handover.ts';
 import type { Incident } from './incident/incident.ts';
 import type { PlannedSetting } from './objectives/planned-setting.ts';
@@ -93,4 +92,19 @@ export interface PlannedFault extends DelayedTrigger {
   readonly strikesAt: SimTime | null;
   /** The name of the affected object, such as a node or device. Null until the fault occurs. */
   readonly hit: string | null;
+}
+
+/** A fault that was injected during the run, as opposed to one that the level planned. */
+export interface InjectedFault {
+  /** The ID that identifies the fault in events and in the ledger. */
+  readonly id: string;
+  readonly faultKind: FaultKind;
+  readonly target: FaultTarget;
+  readonly hit: string;
+  readonly at: SimTime;
+  /** Whether the target has needed repair. Some faults take effect after a delay, and some never do. */
+  readonly hasTakenEffect: boolean;
+  readonly repairedAt: SimTime | null;
+  /** Whether the instructor withdrew the fault before it was repaired. */
+  readonly isWithdrawn: boolean;
 }

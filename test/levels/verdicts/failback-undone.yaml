@@ -4,6 +4,10 @@ steps:
   - { wait: 1m, do: { type: setGroupProperties, group: EVS1, failback: { kind: prevent } } }
   - { untilFault: first, wait: 60s, do: { type: holdPowerButton, device: NODE1 } }
   - { wait: 5s, patience: 1m, do: { type: pressPowerButton, device: NODE1 } }
-  - { untilFault: second, wait: 60s, do: { type: connectCable, cableKind: power, to: PDU-A/out2, from: NODE2/psu1 } }
+  - {
+      untilFault: second,
+      wait: 60s,
+      do: { type: connectCable, cableKind: power, to: PDU-A/out2, from: NODE2/psu1 },
+    }
   - { wait: 10s, do: { type: connectCable, cableKind: power, to: UPS-A/out4, from: NODE2/psu2 } }
   - { wait: 5s, patience: 1m, do: { type: pressPowerButton, device: NODE2 } }

@@ -9,6 +9,7 @@ import { ActionButton } from '../../shell/controls/button.tsx';
 import { Card } from '../../shell/controls/card.tsx';
 import { GlossaryScope, GlossaryText } from '../../shell/glossary/glossary-text.tsx';
 import { NextHint } from './next-hint.tsx';
+import { HandoverList } from './objectives/handover-list.tsx';
 import { MissingParts } from './objectives/missing-parts.tsx';
 import { ObjectiveChecklist } from './objectives/objective-checklist.tsx';
 import './objectives.css';
@@ -69,6 +70,7 @@ export function ObjectivesPanel({
           </li>
         ))}
       </Card>
+      <HandoverList game={game} />
       {world.goal.incident !== undefined && (
         <ActionButton size="small" onPress={onBriefing}>
           {t('objectives.readBriefing')}

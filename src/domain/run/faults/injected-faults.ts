@@ -1,24 +1,10 @@
-import { type SimTime, serializeCanonical } from '#kernel';
+import { serializeCanonical } from '#kernel';
 import type { FaultKind, FaultTarget } from '../../core/faults.ts';
 import type { Tx } from '../../core/tx.ts';
 import type { World } from '../../core/world.ts';
+import type { InjectedFault } from '../goal.ts';
 import { FAULT_EFFECT_MS } from '../incident/incident-state.ts';
 import { faultSpecs } from './fault-specs.ts';
-
-/** A fault that was injected during the run, as opposed to one that the level planned. */
-export interface InjectedFault {
-  /** The ID that identifies the fault in events and in the ledger. */
-  readonly id: string;
-  readonly faultKind: FaultKind;
-  readonly target: FaultTarget;
-  readonly hit: string;
-  readonly at: SimTime;
-  /** Whether the target has needed repair. Some faults take effect after a delay, and some never do. */
-  readonly hasTakenEffect: boolean;
-  readonly repairedAt: SimTime | null;
-  /** Whether the instructor withdrew the fault before it was repaired. */
-  readonly isWithdrawn: boolean;
-}
 
 export const listInjectedFaults = ({ goal }: World): readonly InjectedFault[] => goal.injectedFaults ?? [];
 

@@ -1,3 +1,4 @@
+import { repeatsFormsLogon } from '../../balancing/forms-authentication.ts';
 import { listActiveNlbHostIds, listNlbHostNodes } from '../../balancing/hosts.ts';
 import { canReachOverNetwork, findNicOnNetwork, isNodeOperational } from '../../cluster/connectivity.ts';
 import { listClusterNodes } from '../../cluster/members.ts';
@@ -140,3 +141,8 @@ export const frontEndStoppedWeakness: WeaknessSpec = {
 export const frontEndRemovedWeakness = defineLoss('frontEndRemoved', (world) =>
   listNlbHostNodes(world).map(({ id, name }) => ({ id, kind: 'host', name })),
 );
+
+/** Browsers can reach a different front-end server with each connection, which breaks a forms logon (J-33). */
+export const logonWithoutAffinityWeakness: WeaknessSpec = {
+  standing: (world) => (world.nlb !== undefined && repeatsFormsLogon(world) ? [world.nlb.name] : []),
+};

@@ -1,5 +1,6 @@
 import { isNodeOperational } from '../../cluster/connectivity.ts';
 import { listClusterNodes } from '../../cluster/members.ts';
+import { findForceQuorumValue } from '../../cluster/membership/forced-quorum.ts';
 import { nodeState } from '../../cluster/states.ts';
 import { chartStatePath, clusterServiceChartId } from '../../core/charts.ts';
 import { findNodeByName } from '../../core/tables.ts';
@@ -16,7 +17,7 @@ import { missingExchangePrerequisites } from '../../windows/components.ts';
 import { isWindowsRunning } from '../../windows/computers.ts';
 import type { ComputerNode } from '../../windows/world.ts';
 import { listNodesLackingCertificate } from '../latent-defects.ts';
-import { isNodeChangingState } from '../recovery-phase.ts';
+import { isNodeChangingState } from '../node-transitions.ts';
 import { defineLoss } from './safeguards.ts';
 import type { FixableWeaknessSpec, RemedyCommand, WeaknessSpec } from './weakness.ts';
 
@@ -129,4 +130,9 @@ export const exchangeVersionWeakness: FixableWeaknessSpec = {
       ? []
       : [{ type: 'installExchangeServicePack', node, pack }];
   },
+};
+
+/** The node would force the quorum at every start, which can split the cluster. */
+export const forceQuorumLeftWeakness: WeaknessSpec = {
+  standing: (world) => listMemberNamesWhere(world, (node) => findForceQuorumValue(node) !== undefined),
 };

@@ -135,7 +135,7 @@ describe('an unmet objective', () => {
       '36-fifteen-minutes',
       'setGroupProperties',
       () => ({ preferredOwners: [] }),
-      1_000,
+      ms(1_000),
     );
     expect(listMissing(session, 'work')).toEqual(['EVS1 has no preferred owner to fail back to.']);
   });

@@ -1,9 +1,9 @@
 import { useEffect, useRef } from 'react';
 import { useTranslation } from 'react-i18next';
-import { hasOpenWork, isWrappingUp } from '#domain/selectors';
+import { isWrappingUp } from '#domain/selectors';
 import { translate } from '#i18n';
 import type { LevelText } from '#levels';
-import type { ObjectiveView } from '#session';
+import { isWorkUnfinished, type ObjectiveView } from '#session';
 import type { Game } from '../../../game/game.ts';
 import { getLocalizedLevelText } from '../../../game/level-text.ts';
 import { useThrottledWorld } from '../../../game/use-frame.ts';
@@ -27,7 +27,7 @@ export function CurrentObjectiveBar({ game }: { readonly game: Game }) {
         <WrapUpBar game={game} world={world} />
       ) : view === null ? (
         <p className="goal-title">
-          {t(hasOpenWork(world) ? 'incident:wrapUp.unfinished' : 'progress.allMet')}
+          {t(isWorkUnfinished(session) ? 'incident:wrapUp.unfinished' : 'progress.allMet')}
         </p>
       ) : (
         <CurrentObjective

@@ -8,10 +8,12 @@ import { ActionButton } from '../../../shell/controls/button.tsx';
 /** More parts would push the other objectives off the screen. The rest follow as these are fixed. */
 const MAX_PARTS = 3;
 
+/** A guided lab names problems without being asked. */
+export const isGuidedLab = ({ can, session }: Game): boolean => can.coach && session.level.coach === 'on';
+
 /** Describes what an objective lacks: immediately in a guided lab, and otherwise after the trainee has asked. */
-export function describeMissingParts({ can, session }: Game, view: ObjectiveView): readonly string[] {
-  const isGuided = can.coach && session.level.coach === 'on';
-  if (!isGuided && !(can.hints && view.isMissingRevealed)) return [];
+export function describeMissingParts(game: Game, view: ObjectiveView): readonly string[] {
+  if (!isGuidedLab(game) && !(game.can.hints && view.isMissingRevealed)) return [];
   return view.missing.slice(0, MAX_PARTS).map((part) => describeMissingPart(part, translate));
 }
 
