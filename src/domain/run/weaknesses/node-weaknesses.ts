@@ -134,5 +134,5 @@ export const exchangeVersionWeakness: FixableWeaknessSpec = {
 
 /** The node would force the quorum at every start, which can split the cluster. */
 export const forceQuorumLeftWeakness: WeaknessSpec = {
-  standing: (world) => listMemberNamesWhere(world, (node) => findForceQuorumValue(node) !== undefined),
+  standing: (world) => listMemberNamesWhere(world, (node) => Boolean(findForceQuorumValue(node)?.data)),
 };
