@@ -71,6 +71,8 @@ directory:
 
 past:
   presets: [windows-prepared, two-node-cluster, msdtc, exchange-on-node1, exchange-on-node2, first-evs]
+  steps:
+    - { do: { type: setGroupProperties, group: EVS1, preferredOwners: [NODE1] } }
   lasts: 504h
 
 objectives:

@@ -1,7 +1,7 @@
 # Fix each fault promptly so that both nodes are available for the next failure. One power cord is enough for
 # the rest of the shift.
 steps:
-  - { name: work, do: { type: setGroupProperties, group: EVS1, preferredOwners: [NODE1], failback: { kind: window, from: 2, to: 4 } } }
+  - { name: work, do: { type: setGroupProperties, group: EVS1, failback: { kind: window, from: 2, to: 4 } } }
   - { for: first-power, untilFault: first, wait: 90s, do: { type: connectCable, cableKind: power, from: "{hit}/psu1", to: PDU-A/out4 } }
   - { for: first-power, patience: 1m, do: { type: pressPowerButton, device: "{hit}" } }
   - { for: first-hang, untilFault: first, wait: 90s, do: { type: holdPowerButton, device: "{hit}" } }

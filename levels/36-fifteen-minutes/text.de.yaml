@@ -9,7 +9,7 @@ briefing:
     ausgelegt.
   - >-
     Aufgabe: Beheben Sie die Störungen, die während Ihrer Schicht auftreten. Lassen Sie außerdem das Failback
-    von EVS1 auf einen bevorzugten Besitzer zu, möglichst im Zeitfenster von 2:00 bis 4:00 Uhr. Bei
+    von EVS1 auf seinen bevorzugten Besitzer zu, möglichst im Zeitfenster von 2:00 bis 4:00 Uhr. Bei
     Schichtende müssen alle Postfächer verfügbar sein. Die Schicht dauert 15 Minuten in Echtzeit.
   - >-
     Hinweise: Störungen treten zufällig und ohne Vorwarnung auf. Die Benutzer melden sich, sobald sie ein
@@ -17,12 +17,12 @@ briefing:
     Verfügung.
 plan:
   - { label: Cluster, value: "MAILCLUS, 10.1.0.30, Knoten NODE1 und NODE2" }
-  - { label: Virtueller Exchange-Server, value: "EVS1, 10.1.0.31, Datenträger S" }
+  - { label: Virtueller Exchange-Server, value: "EVS1, 10.1.0.31, Datenträger S, bevorzugter Besitzer NODE1" }
   - { label: Freie Steckdosen, value: "PDU-A, OUT4 bis OUT8" }
   - { label: Hilfe bei Reparaturen, value: "Schaltfläche „Techniker rufen“ unter dem Pager" }
 objectives:
   work:
-    title: Failback von EVS1 auf einen bevorzugten Besitzer zulassen
+    title: Failback für EVS1 zulassen
     hints:
       - >-
         Das Failback wird pro Gruppe konfiguriert. Jedes Failback unterbricht den Postfachzugriff für etwa
@@ -30,8 +30,7 @@ objectives:
       - >-
         Öffnen Sie in der Clusterverwaltung die Eigenschaften der Gruppe EVS1 und klicken Sie auf die
         Registerkarte „Failback“.
-      - - Klicken Sie auf der Registerkarte „Allgemein“ auf „Ändern“ und fügen Sie NODE1 als bevorzugten Besitzer hinzu.
-        - Wählen Sie „Failback zulassen“ und legen Sie das Zeitfenster auf 2 bis 4 Uhr fest.
+      - - Wählen Sie „Failback zulassen“ und legen Sie das Zeitfenster auf 2 bis 4 Uhr fest.
   shift:
     title: Postfachzugriff für alle bei Schichtende sicherstellen
     hints:

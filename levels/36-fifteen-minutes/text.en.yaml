@@ -7,7 +7,7 @@ briefing:
     Situation: It is 4:40 PM on Friday. Your colleagues are leaving for the weekend, and you are on call until
     4:55 PM. The two-node cluster is healthy and has redundant power feeds and storage paths.
   - >-
-    Task: Respond to incidents as they occur. You also need to allow EVS1 to fail back to a preferred owner,
+    Task: Respond to incidents as they occur. You also need to allow EVS1 to fail back to its preferred owner,
     ideally with a window from 2:00 to 4:00 AM. All mailboxes must be available at the end of the shift. The
     shift lasts 15 minutes in real time.
   - >-
@@ -15,17 +15,16 @@ briefing:
     failed node is unavailable for failover until you repair it.
 plan:
   - { label: Cluster, value: "MAILCLUS, 10.1.0.30, nodes NODE1 and NODE2" }
-  - { label: Exchange Virtual Server, value: "EVS1, 10.1.0.31, disk S" }
+  - { label: Exchange Virtual Server, value: "EVS1, 10.1.0.31, disk S, preferred owner NODE1" }
   - { label: Free outlets, value: "PDU-A, OUT4 to OUT8" }
   - { label: On-site support, value: "Select “Call a technician” below the pager" }
 objectives:
   work:
-    title: Allow EVS1 to fail back to a preferred owner
+    title: Allow failback for EVS1
     hints:
       - Failback is a group setting. Each failback interrupts mailbox access for about a minute.
       - In Cluster Administrator, open the properties of the EVS1 group and select the “Failback” tab.
-      - - On the “General” tab, select “Modify” and add NODE1 as a preferred owner.
-        - Select “Allow failback”. For the failback window, enter 2 as the start hour and 4 as the end hour.
+      - - Select “Allow failback”. For the failback window, enter 2 as the start hour and 4 as the end hour.
   shift:
     title: End the shift with all mailboxes available
     hints:

@@ -124,6 +124,7 @@ it('says what an objective lacks: immediately in a guided lab, and elsewhere on 
   await parts.getByText('NODE1 needs two power cords that lead to different power feeds.').waitFor();
   expect(await findScreenProblems(page, 'missing parts in a guided lab')).toEqual([]);
 
+  await page.goto(page.url().replace(/#.*/, '#/course'));
   await importRun(page, createSession({ level: getBuiltInLevel('03-one-road-too-few'), seed: 1 }));
   await parts.getByRole('button', { name: 'Show what is missing' }).press('Enter');
   await parts.getByText('The cluster is at risk: no redundant network.').waitFor();

@@ -14,7 +14,7 @@ it.each(sample(labs, 9, 5))(
   'law 10: in level %s, changing a value loses gold or is harmless for a stated reason',
   (id) => {
     const level = getBuiltInLevel(id);
-    const seeds = isFullSweep() ? listSeedsCoveringVariants(level) : [1];
+    const seeds = listSeedsCoveringVariants(level).slice(0, isFullSweep() ? undefined : 2);
     const changes = seeds.flatMap((seed) =>
       [...listValueChanges(level, seed)].map((one) => ({ seed, ...one })),
     );

@@ -14,7 +14,9 @@ export const isGuidedLab = ({ can, session }: Game): boolean => can.coach && ses
 /** Describes what an objective lacks: immediately in a guided lab, and otherwise after the trainee has asked. */
 export function describeMissingParts(game: Game, view: ObjectiveView): readonly string[] {
   if (!isGuidedLab(game) && !(game.can.hints && view.isMissingRevealed)) return [];
-  return view.missing.slice(0, MAX_PARTS).map((part) => describeMissingPart(part, translate));
+  // An unfinished checklist already lists the later work.
+  const count = view.steps.every(({ isDone }) => isDone) ? MAX_PARTS : 1;
+  return view.missing.slice(0, count).map((part) => describeMissingPart(part, translate));
 }
 
 /** Lists what an objective lacks, or offers the list as a hint. */
