@@ -1,6 +1,7 @@
 import { useTranslation } from 'react-i18next';
+import { describeMissingPart } from '#content';
 import type { ScoreReport, World } from '#domain';
-import { getConditionProgress } from '#domain/selectors';
+import { getConditionProgress, listVisibleMissingParts } from '#domain/selectors';
 import { translate } from '#i18n';
 import type { LevelText } from '#levels';
 import { SectionCard } from '../../shell/controls/card.tsx';
@@ -22,6 +23,12 @@ function describeRemainder(world: World, objective: string): string {
   return progress.isAwaited ? '' : formatMissingItems(need, progress, translate);
 }
 
+const describeMissing = (world: World, objective: string): string =>
+  world.goal.objectives
+    .flatMap((one) => (one.id === objective ? listVisibleMissingParts(world, one) : []))
+    .map((part) => describeMissingPart(part, translate))
+    .join(' ');
+
 /** Explains how to meet the objectives that the trainee was working on when the level failed. */
 export function UnmetObjectivesCard({ world, report, text, explained }: Props) {
   const { t } = useTranslation('debrief');
@@ -34,6 +41,7 @@ export function UnmetObjectivesCard({ world, report, text, explained }: Props) {
       return {
         title: objective.title,
         remaining: describeRemainder(world, id),
+        missing: describeMissing(world, id),
         approach: [approach].flat().join(' '),
         steps: [steps].flat().filter((step) => !explained.includes(step)),
       };
@@ -42,11 +50,12 @@ export function UnmetObjectivesCard({ world, report, text, explained }: Props) {
   return (
     <SectionCard className="debrief-card case-card" title={t('objectives.unmet', { count: unmet.length })}>
       <p className="app-text">{t('objectives.aboutHints')}</p>
-      {unmet.map(({ title, remaining, approach, steps }) => (
+      {unmet.map(({ title, remaining, missing, approach, steps }) => (
         <div key={title}>
           <h3>
             <span lang={text?.lang}>{title}</span> {remaining !== '' && `(${remaining})`}
           </h3>
+          {missing !== '' && <p>{missing}</p>}
           <p lang={text?.lang}>{approach}</p>
           {steps.length > 0 && (
             <ul className="case-steps" lang={text?.lang}>
