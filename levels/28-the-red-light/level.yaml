@@ -160,7 +160,10 @@ causes:
     role: root
     kind: clockSkew
     components: [NODE2]
-    fixed: [{ kind: nodeReady, node: NODE2 }, { kind: canHost, group: EVS1, node: NODE2 }]
+    fixed:
+      - { kind: nodeReady, node: NODE2 }
+      - { kind: canHost, group: EVS1, node: NODE2 }
+      - { kind: noWeakness, weakness: clockSkew, subject: NODE2 }
     required: true
     clues: [{ kind: event, id: 36, computer: NODE2 }]
   - id: resolver

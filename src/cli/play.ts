@@ -18,6 +18,7 @@ import {
   type CounterfactualList,
   computeCounterfactuals,
   createSession,
+  filterByVariants,
   findMistakes,
   findNeedlessChanges,
   type Mistake,
@@ -112,7 +113,9 @@ function chooseScript(
   options: PlayOptions,
 ): Result<readonly CompiledScriptStep[], LoadError> {
   if (options.solution) return ok(level.reference);
-  return options.commands === undefined ? ok([]) : readScript(options.commands);
+  const script = options.commands === undefined ? ok([]) : readScript(options.commands);
+  // A step with `for` applies only to its variant. A level without variants ignores the key.
+  return script.ok && level.drawn !== undefined ? ok(filterByVariants(level.drawn, script.value)) : script;
 }
 
 /** Reads a command file, either in `solution.yaml` format or as a plain list of steps or commands. */

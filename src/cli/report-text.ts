@@ -1,6 +1,7 @@
 import {
   describeCommand,
   describeDomainEvent,
+  describeMissingPart,
   describeSafePractice,
   describeUnsafeAct,
   describeWeakness,
@@ -17,7 +18,12 @@ import {
   type Weakness,
   type World,
 } from '#domain';
-import { eventsSinceRunStart, listMailLosses, listUnfixedCauses } from '#domain/selectors';
+import {
+  eventsSinceRunStart,
+  listMailLosses,
+  listUnfixedCauses,
+  listVisibleMissingParts,
+} from '#domain/selectors';
 import { getCauseText, type LevelText } from '#levels';
 import {
   type CounterfactualList,
@@ -138,10 +144,27 @@ function formatLossLines(session: Session): readonly string[] {
   ];
 }
 
+/** Formats what the unmet and undone objectives lack. */
+function formatMissingLines(session: Session): readonly string[] {
+  const { world } = session.frame();
+  const undone = session.report().assessment?.undoneObjectives ?? [];
+  const lines = world.goal.objectives
+    .filter(({ id, metAt }) => metAt === null || undone.includes(id))
+    .filter(({ after }) =>
+      world.goal.objectives.every(({ id, metAt }) => metAt !== null || !after.includes(id)),
+    )
+    .flatMap((one) =>
+      listVisibleMissingParts(world, one).map(
+        (part) => `  ${one.id}: ${describeMissingPart(part, translateEnglish)}`,
+      ),
+    );
+  return lines.length === 0 ? [] : ['Missing', ...lines];
+}
+
 export const formatResultLines = (session: Session): readonly string[] =>
   isChallenge(session.level)
     ? formatChallengeLines(session)
-    : [...formatReportLines(session.report()), ...formatLossLines(session)];
+    : [...formatReportLines(session.report()), ...formatMissingLines(session), ...formatLossLines(session)];
 
 export function formatReportLines(report: ScoreReport): readonly string[] {
   const percent = (Math.floor(report.availability * 1_000_000) / 10_000).toFixed(4);

@@ -24,6 +24,7 @@ export const PROGRAM_NAMESPACES: readonly Namespace[] = [
   'prompt-network',
   'prompt-system',
   'reasons',
+  'room',
   'values',
   'windows-events',
 ];

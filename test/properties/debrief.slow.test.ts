@@ -100,8 +100,8 @@ function checkMistakes(session: Session): number {
     );
     expect(isCommandAllowedForActor('trainee:local', mistake.command.type)).toBe(true);
     expect(mistake.lostUserMinutes).toBe(lost);
-    // An unsafe act is listed even if it cost nothing.
-    if (mistake.rule !== undefined && mistake.without === lost) continue;
+    // An unsafe act or a weakness is listed even if it cost nothing.
+    if ((mistake.rule ?? mistake.weaknesses) !== undefined && mistake.without === lost) continue;
     expect(lost - mistake.without).toBeGreaterThan(0.999);
     expect(listReplayedMinutes(session, mistake)).toContain(mistake.without);
   }

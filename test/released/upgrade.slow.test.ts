@@ -1,6 +1,8 @@
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { simVersion } from '#domain';
-import { type SaveFile, saveToRecordedRun } from '#session';
+import { type SaveFile, type Session, saveToRecordedRun } from '#session';
+import { loadArchivedEngine } from '../../src/released/load-archive.ts';
+import { withOriginalMedalCriteria } from '../../src/released/open-any-save.ts';
 import { compiledProgram } from '../support/class/compiled-program.ts';
 import { play } from '../support/class/solution.ts';
 import { isFullSweep } from '../support/sample.ts';
@@ -42,14 +44,26 @@ describe('the simulated release', () => {
     },
   );
 
-  it('verifies a run that began in the first release with classes and was completed in this one', async () => {
+  it('verifies a run that began in the first release with classes and was completed in a later one', async () => {
     const [release] = recordedVersions;
-    const session = await openSaveOrThrow(readJsonFixture(`${release}/offline-save.json`));
-    play(session, readJsonFixture<ServerFixture>(`${release}/center.json`).remaining.class);
-    const run = saveToRecordedRun(session.save());
-    expect(run).toMatchObject({ simVersion, earlier: [{ simVersion: Number(release) }] });
-    const { level, seed } = session;
-    expect(await next.call('replayToReport', level, seed, run)).toEqual(session.report());
+    const save = readJsonFixture<SaveFile>(`${release}/offline-save.json`);
+    const engine = (await loadArchivedEngine(Number(latestVersion))) ?? expect.fail();
+    const opened = engine.openSave(save, () => null);
+    const released = await withOriginalMedalCriteria(
+      opened.ok ? opened.value : expect.fail(),
+      engine.continueSession,
+    );
+    // The simulated release has no archive of the current rules until they are released.
+    const cases = [
+      [released, Number(latestVersion), (...args) => next.call('replayToReport', ...args)],
+      [await openSaveOrThrow(save), simVersion, clients.replayToReport],
+    ] satisfies [Session, number, Clients['replayToReport']][];
+    for (const [session, rules, replay] of cases) {
+      play(session, readJsonFixture<ServerFixture>(`${release}/center.json`).remaining.class);
+      const run = saveToRecordedRun(session.save());
+      expect(run).toMatchObject({ simVersion: rules, earlier: [{ simVersion: Number(release) }] });
+      expect(await replay(session.level, session.seed, run)).toEqual(session.report());
+    }
   });
 
   it('resumes and grades SCORM attempts despite its new rules, levels and answer keys', async () => {

@@ -34,6 +34,7 @@ cases:
       - refused: { step: { run: { line: 'dir q:\mscs\quolog.log', on: B } }, code: 1 }
 
   - id: a-mapped-drive-leads-to-its-share-until-it-is-deleted
+    cites: [H-36]
     given: { nodes: [A, B] }
     steps:
       - run: { line: 'net use w: \\B\c$ && net use | find "W:"', on: A }

@@ -109,7 +109,7 @@ const pageByWeakness: Readonly<Record<WeaknessId, PageId>> = {
   dependencyMissing: 'dependency',
   checksOff: 'resource-monitor',
   restartsUnlimited: 'restart',
-  timeoutTooShort: 'restart',
+  timeoutUnsuitable: 'restart',
   hangDetectionOff: 'cluster-service',
   recoveryMode: 'quorum',
   quorumOnDataDisk: 'single-quorum',
@@ -128,6 +128,14 @@ const pageByWeakness: Readonly<Record<WeaknessId, PageId>> = {
   kerberosBroken: 'computer-objects',
   kerberosOff: 'computer-objects',
   sslOff: 'evs-settings',
+  daytimeFailback: 'failback',
+  loadUnbalanced: 'filtering',
+  dnsRecordMissing: 'dns-and-wins',
+  publicNetworkFirst: 'networks',
+  wrongStartType: 'evs-settings',
+  overwriteAllowed: 'store-restore',
+  backupOnOneNode: 'store-backup',
+  databaseShared: 'storage-groups',
 };
 
 const pageByEvent: { readonly [Type in DomainEvent['type']]?: PageId } = {

@@ -94,7 +94,6 @@ const harmlessValues: readonly HarmlessValues[] = [
       'setMonitoring.node',
       'setServerRole.node',
       'setStoreProperties.node',
-      'scheduleBackup.followsServer',
     ],
   },
   {

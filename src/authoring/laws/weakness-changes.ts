@@ -1,4 +1,4 @@
-import type { Command, CommandOf, WeaknessId } from '#domain';
+import type { Command, CommandOf, Group, WeaknessId } from '#domain';
 import {
   getArchiveShare,
   getControllerName,
@@ -25,6 +25,19 @@ const setStore = ({ store }: WeaknessTargets, weak: Fields<'setResourcePropertie
 
 const setGroup = ({ group }: WeaknessTargets, weak: Fields<'setGroupProperties'>, usual: typeof weak) =>
   toggle({ type: 'setGroupProperties', group: group.name, ...weak }, usual);
+
+function setFailback(targets: WeaknessTargets, failback: Group['failback']): WeaknessChange {
+  const { world, group, owner } = targets;
+  const preferredOwners = group.preferredOwners.map((id) => world.entities.node[id]?.name ?? '');
+  return setGroup(
+    targets,
+    { failback, preferredOwners: [owner] },
+    { failback: group.failback, preferredOwners },
+  );
+}
+
+const setStartType = (node: string, startType: CommandOf<'setServiceStartType'>['startType']) =>
+  toggle({ type: 'setServiceStartType', node, service: 'MSExchangeIS', startType }, { startType: 'manual' });
 
 const findNic = ({ nics }: WeaknessTargets, isPublic: boolean) =>
   nics.find(({ gateway }) => (gateway !== '') === isPublic);
@@ -85,16 +98,7 @@ export const weaknessChanges: Readonly<Record<WeaknessId, Change>> = {
   ],
   exchangeMissing: ({ node }) => [[{ type: 'removeExchange', node }]],
   exchangeVersion: ({ node }) => [[{ type: 'installExchangeServicePack', node, pack: 2 }]],
-  protocolDisabled: ({ node }) =>
-    toggle(
-      {
-        type: 'setServiceStartType',
-        node,
-        service: 'MSExchangeIS',
-        startType: 'disabled',
-      } as CommandOf<'setServiceStartType'>,
-      { startType: 'manual' },
-    ),
+  protocolDisabled: ({ node }) => setStartType(node, 'disabled'),
   clockSkew: ({ node }) => toggle({ type: 'setClock', node, aheadSeconds: 1800 }, { aheadSeconds: 0 }),
   noCertificate: (targets) => [
     [
@@ -170,6 +174,60 @@ export const weaknessChanges: Readonly<Record<WeaknessId, Change>> = {
     const key = 'SYSTEM\\CurrentControlSet\\Services\\ClusSvc\\Parameters';
     return [[{ type: 'setRegistryValue', node, key, name: 'ForceQuorum', valueType: 'REG_SZ', data: node }]];
   },
+  loadUnbalanced({ world }) {
+    const rules = world.nlb?.rules ?? [];
+    return toggle(
+      {
+        type: 'setNlbPortRules',
+        rules: rules.map((rule): (typeof rules)[number] => ({ ...rule, filtering: 'single' })),
+      },
+      { rules: [...rules] },
+    );
+  },
+  publicNetworkFirst({ world }) {
+    const networks = (world.cluster?.networkPriority ?? []).map(
+      (id) => world.entities.network[id]?.name ?? '',
+    );
+    return toggle({ type: 'setNetworkPriority', networks: networks.toReversed() }, { networks });
+  },
+  dnsRecordMissing: ({ world, owner }) => [
+    [{ type: 'deleteDnsRecord', node: owner, name: world.cluster?.name ?? '' }],
+  ],
+  wrongStartType: ({ node }) => setStartType(node, 'automatic'),
+  daytimeFailback: (targets) => setFailback(targets, { kind: 'window', from: 9, to: 17 }),
+  backupOnOneNode: ({ evs }) => [
+    evs.backupSchedules.map((job) => ({
+      type: 'scheduleBackup',
+      ...job,
+      server: evs.name,
+      followsServer: false,
+    })),
+    evs.backupSchedules.map((job) => ({ type: 'scheduleBackup', ...job, server: evs.name })),
+  ],
+  overwriteAllowed(targets) {
+    const fields = {
+      type: 'setStoreProperties',
+      ...inStorageGroup(targets),
+      store: targets.storageGroup.stores[0]?.name ?? '',
+    } as const;
+    return [[{ ...fields, canBeOverwritten: true }], [{ ...fields, canBeOverwritten: false }]];
+  },
+  databaseShared: ({ evs, group }) => [
+    [
+      {
+        type: 'createResource',
+        resource: 'Data',
+        description: '',
+        resourceType: 'File Share',
+        group: group.name,
+        separateMonitor: false,
+        possibleOwners: [],
+        dependsOn: [],
+        parameters: { shareName: 'Data', sharePath: evs.dataDirectory },
+      },
+    ],
+    [{ type: 'deleteResource', resource: 'Data' }],
+  ],
   ownerExcluded: (targets) =>
     setStore(targets, { possibleOwners: [targets.owner] }, { possibleOwners: listNodeNames(targets) }),
   restartOff: (targets) =>
@@ -178,7 +236,7 @@ export const weaknessChanges: Readonly<Record<WeaknessId, Change>> = {
     setStore(targets, { restartAction: 'restart' }, { restartAction: 'restartAffectGroup' }),
   checksOff: (targets) => setStore(targets, { isAliveMs: hours(1) }, { isAliveMs: 60_000 }),
   restartsUnlimited: (targets) => setStore(targets, { restartThreshold: 100 }, { restartThreshold: 3 }),
-  timeoutTooShort: (targets) =>
+  timeoutUnsuitable: (targets) =>
     setStore(targets, { pendingTimeoutMs: 10_000 }, { pendingTimeoutMs: 180_000 }),
   failoverOff: (targets) => setGroup(targets, { failoverThreshold: 0 }, { failoverThreshold: 10 }),
   noAntiAffinity: (targets) =>
@@ -187,17 +245,7 @@ export const weaknessChanges: Readonly<Record<WeaknessId, Change>> = {
       { antiAffinityClasses: [] },
       { antiAffinityClasses: [...targets.group.antiAffinityClasses] },
     ),
-  failbackAtOnce: (targets) =>
-    setGroup(
-      targets,
-      { failback: { kind: 'immediate' }, preferredOwners: [targets.owner] },
-      {
-        failback: targets.group.failback,
-        preferredOwners: targets.group.preferredOwners.map(
-          (id) => targets.world.entities.node[id]?.name ?? '',
-        ),
-      },
-    ),
+  failbackAtOnce: (targets) => setFailback(targets, { kind: 'immediate' }),
   resourceOffline: ({ search }) => [
     [{ type: 'offlineResource', resource: search?.name ?? '' }],
     [{ type: 'onlineResource', resource: search?.name ?? '' }],

@@ -113,7 +113,7 @@ export function getHostPortSettings({ ports = [] }: NlbHost, { from }: NlbPortRu
 }
 
 /** The load weight of a host that is configured for equal load (B-14). */
-const DEFAULT_LOAD_WEIGHT = 50;
+export const DEFAULT_LOAD_WEIGHT = 50;
 
 /** A host's share of connections, as a relative weight. */
 interface PortShare {

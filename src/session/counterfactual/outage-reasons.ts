@@ -1,10 +1,4 @@
-import {
-  type DomainEvent,
-  type DowntimeCauseRow,
-  type IncidentCause,
-  listUnrepairedFaults,
-  type World,
-} from '#domain';
+import { type DomainEvent, type DowntimeCauseRow, type IncidentCause, listUnrepairedFaults } from '#domain';
 import { eventsSinceRunStart } from '#domain/selectors';
 import { ms } from '#kernel';
 import { sumLoss } from '../scoring/allowances.ts';
@@ -15,12 +9,17 @@ import type { Session } from '../session-types.ts';
  * Lists the root causes that kept the cluster from recovering during a period of downtime. The fault that began
  * the outage only exposed them. A run in progress has none, because that would give away the answer.
  */
-export function listExposedCauses({ goal }: World, row: DowntimeCauseRow): readonly IncidentCause[] {
-  const { kind, cause, fromMs } = row;
-  const causes = goal.outcome === 'running' ? [] : (goal.incident?.causes ?? []);
-  const isTrigger =
-    cause.kind === 'fault' && causes.some(({ role, fault }) => role === 'trigger' && fault === cause.fault);
-  if (!isTrigger || (kind !== 'diagnosis' && kind !== 'repair')) return [];
+export function listExposedCauses(
+  session: Session,
+  { kind, cause, fromMs }: DowntimeCauseRow,
+): readonly IncidentCause[] {
+  const { outcome, incident } = session.frame().world.goal;
+  if (outcome === 'running' || cause.kind !== 'fault' || (kind !== 'diagnosis' && kind !== 'repair'))
+    return [];
+  const causes = incident?.causes ?? [];
+  const role = causes.find(({ fault }) => fault === cause.fault)?.role;
+  // A later failure exposes a root cause only if a repaired cluster would have recovered from it automatically.
+  if (role !== 'trigger' && (role !== 'test' || needsIntervention(session, cause.fault))) return [];
   return causes.filter(
     ({ role, occurredAt, fixedAt }) =>
       role === 'root' &&

@@ -203,7 +203,6 @@ describe('an unfinished run', () => {
 describe('with a limit of one attempt', () => {
   it('a restart uses the attempt, and an extra attempt is verified with its new seed', async () => {
     const first = await openCase();
-    first.desk.markAnswerSeen();
     await playUntil(first, 'firstObjective');
     const second = await restart(first, 'newSeed');
     await finish(second);

@@ -20,16 +20,15 @@ function play(id: string, seed: number, change: (reference: Script) => Script): 
   return session;
 }
 
-it('attributes waiting to the root cause that a trigger exposed', () => {
+it('attributes waiting to the root cause that a failure exposed', () => {
   const session = play('06-somebody-elses-cluster', 1, () => []);
-  const { world } = session.frame();
   const waiting = session.report().causes.find(({ kind }) => kind === 'diagnosis') ?? expect.fail();
-  expect(listExposedCauses(world, waiting)).toContainEqual(expect.objectContaining({ role: 'root' }));
-  expect(listExposedCauses(world, { ...waiting, kind: 'failover' })).toEqual([]);
+  expect(listExposedCauses(session, waiting)).toContainEqual(expect.objectContaining({ role: 'root' }));
+  expect(listExposedCauses(session, { ...waiting, kind: 'failover' })).toEqual([]);
 });
 
 it('blames a late repair only for a wait that a timely repair would have prevented', () => {
-  const late = play('35-one-after-the-other', 1, ([first, ...rest]) =>
+  const late = play('35-one-after-the-other', 7, ([first, ...rest]) =>
     first ? [{ ...first, waitMs: minutes(30) }, ...rest] : [],
   );
   expect(findLateRepair(late)?.fault.data).toMatchObject({ hit: 'NODE1' });

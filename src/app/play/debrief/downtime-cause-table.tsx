@@ -113,7 +113,7 @@ function RowCause(props: {
 }) {
   const { t } = useTranslation('debrief');
   const event = describeCause(props.row.cause, props.session, props.world);
-  const exposed = listExposedCauses(props.world, props.row);
+  const exposed = listExposedCauses(props.session, props.row);
   if (exposed.length === 0) return event;
   return (
     <>

@@ -16,7 +16,12 @@ import type { WeaknessSpec } from './weakness.ts';
 import type { Safeguard } from './weakness-id.ts';
 
 /** The limits beyond which a setting defeats failure detection or failover. Each is far from its default [SIM]. */
-const limits = { checkIntervalMs: minutes(5), restartsPerHour: 60, restarts: 15, timeoutMs: minutes(1) };
+const limits = {
+  checkIntervalMs: minutes(5),
+  restartsPerHour: 60,
+  restarts: 15,
+  timeoutMs: { from: minutes(1), to: minutes(60) },
+};
 /** A quarter of the default size (Q-8) [SIM]. */
 const MIN_QUORUM_LOG_KB = 1024;
 
@@ -90,9 +95,13 @@ export const restartsUnlimitedWeakness: WeaknessSpec = {
     ),
 };
 
-/** A resource's pending timeout can expire during a normal start. */
-export const timeoutTooShortWeakness: WeaknessSpec = {
-  standing: (world) => listResourceNamesWhere(world, (one) => one.pendingTimeoutMs < limits.timeoutMs),
+/** A resource's pending timeout can expire during a normal start, or lets a hung start last for hours. */
+export const timeoutUnsuitableWeakness: WeaknessSpec = {
+  standing: (world) =>
+    listResourceNamesWhere(
+      world,
+      ({ pendingTimeoutMs: ms }) => ms < limits.timeoutMs.from || ms > limits.timeoutMs.to,
+    ),
 };
 
 /** A node whose Cluster service hangs would keep its groups (N-36). */
@@ -122,4 +131,17 @@ export const quorumOnDataDiskWeakness: WeaknessSpec = {
 
 export const quorumLogSmallWeakness: WeaknessSpec = {
   standing: (world) => clusterNameIf(world, ({ quorumLog }) => quorumLog.maxSizeKb < MIN_QUORUM_LOG_KB),
+};
+
+/** The hours from 9:00 AM to 5:00 PM [SIM]. */
+const OFFICE_HOURS = [9, 10, 11, 12, 13, 14, 15, 16];
+
+/** A group can fail back, and so interrupt its users, during office hours (P-4). */
+export const daytimeFailbackWeakness: WeaknessSpec = {
+  standing: (world) =>
+    rows(world, 'group').flatMap(({ name, failback, preferredOwners }) => {
+      if (failback.kind !== 'window' || preferredOwners.length === 0) return [];
+      const hoursAfterStart = (hour: number) => (hour - failback.from + 24) % 24;
+      return OFFICE_HOURS.some((hour) => hoursAfterStart(hour) < hoursAfterStart(failback.to)) ? name : [];
+    }),
 };

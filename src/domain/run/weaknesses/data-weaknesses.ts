@@ -1,3 +1,4 @@
+import { listClusterNodes } from '../../cluster/members.ts';
 import { findEvsByName, rows } from '../../core/tables.ts';
 import type { World } from '../../core/world.ts';
 import {
@@ -109,4 +110,19 @@ export const recoveryGroupLeftWeakness: WeaknessSpec = {
 export const publicStoreDismountedWeakness: WeaknessSpec = {
   standing: (world) =>
     listStoreNamesWhere(world, ({ store }) => store.storeKind === 'public' && isKeptDismounted(world, store)),
+};
+
+/** Every backup job of a server runs on the same node, so none runs while that node is down (D-11). */
+export const backupOnOneNodeWeakness: WeaknessSpec = {
+  standing: (world) =>
+    listEvsNamesWhere(world, ({ backupPolicy, backupSchedules: jobs }) => {
+      const isTied = jobs.every(({ followsServer }) => followsServer !== true);
+      const hasOneNode = new Set(jobs.map(({ node }) => node.toLowerCase())).size === 1;
+      return backupPolicy !== 'nightly' && isTied && hasOneNode && listClusterNodes(world).length > 1;
+    }),
+};
+
+/** A restore to the wrong store would overwrite a production database (D-36). */
+export const overwriteAllowedWeakness: WeaknessSpec = {
+  standing: (world) => listStoreNamesWhere(world, ({ store }) => store.canBeOverwritten),
 };

@@ -1,14 +1,24 @@
 import { repeatsFormsLogon } from '../../balancing/forms-authentication.ts';
-import { listActiveNlbHostIds, listNlbHostNodes } from '../../balancing/hosts.ts';
+import {
+  DEFAULT_LOAD_WEIGHT,
+  findRuleForTcpPort,
+  getHostPortSettings,
+  listActiveNlbHostIds,
+  listNlbHostNodes,
+  OWA_PORT,
+} from '../../balancing/hosts.ts';
 import { canReachOverNetwork, findNicOnNetwork, isNodeOperational } from '../../cluster/connectivity.ts';
+import { shouldBeOnline } from '../../cluster/groups/persistent-state.ts';
 import { listClusterNodes } from '../../cluster/members.ts';
 import type { ClusterNetwork } from '../../cluster/world.ts';
+import { sameSubnet } from '../../core/addresses.ts';
 import type { PortId } from '../../core/ids.ts';
 import { findCableAtPort, findNodeByName, listDevicePorts, rows } from '../../core/tables.ts';
 import type { World } from '../../core/world.ts';
 import { getPortSegmentId } from '../../hardware/devices.ts';
 import { computerState, nicsOf } from '../../windows/computers.ts';
 import { listDomainControllers } from '../../windows/directory/controllers.ts';
+import { findDnsRecord } from '../../windows/dns-records.ts';
 import { portsOfNic } from '../../windows/nic-teams.ts';
 import type { ComputerNode } from '../../windows/world.ts';
 import { listMemberNamesWhere } from './node-weaknesses.ts';
@@ -19,6 +29,9 @@ import { findUncabledStoragePort } from './wiring-weaknesses.ts';
 const listUsedNetworks = (world: World): readonly ClusterNetwork[] =>
   rows(world, 'network').filter(({ role }) => role !== 'disabled');
 
+const isPublicNetwork = ({ directory }: World, { subnet, mask }: ClusterNetwork): boolean =>
+  sameSubnet(subnet, directory.gateway, mask);
+
 /** Lists the ports that should connect a node to a cluster network, but are unplugged or disabled. */
 function listDisconnectedPorts(
   world: World,
@@ -26,7 +39,9 @@ function listDisconnectedPorts(
   network: ClusterNetwork,
 ): readonly PortId[] {
   const nic = findNicOnNetwork(world, id, network);
-  if (nic === undefined) return [];
+  // A single node has no use for a private network.
+  if (nic === undefined || (listClusterNodes(world).length === 1 && !isPublicNetwork(world, network)))
+    return [];
   return portsOfNic(nic).filter(
     (port) => nic.disabled === true || findCableAtPort(world, port) === undefined,
   );
@@ -145,4 +160,42 @@ export const frontEndRemovedWeakness = defineLoss('frontEndRemoved', (world) =>
 /** Browsers can reach a different front-end server with each connection, which breaks a forms logon (J-33). */
 export const logonWithoutAffinityWeakness: WeaknessSpec = {
   standing: (world) => (world.nlb !== undefined && repeatsFormsLogon(world) ? [world.nlb.name] : []),
+};
+
+/**
+ * A private network has lost its priority, so heartbeats compete with client traffic (W-38). The wizard's own
+ * order is accepted in a new cluster.
+ */
+export const publicNetworkFirstWeakness = defineLoss('publicNetworkFirst', (world) => {
+  const first = world.entities.network[world.cluster?.networkPriority[0] ?? 'net:'];
+  return first === undefined || isPublicNetwork(world, first)
+    ? []
+    : [{ id: first.id, kind: 'private', name: first.name }];
+});
+
+/** The DNS record of a network name that is in use has been deleted (I-21). */
+export const dnsRecordMissingWeakness: WeaknessSpec = {
+  standing: (world) =>
+    rows(world, 'resource')
+      .filter((one) => one.resourceType === 'Network Name' && shouldBeOnline(world, one))
+      .flatMap(({ parameters: { networkName = '' } }) =>
+        findDnsRecord(world, networkName)?.address === '' ? networkName : [],
+      ),
+};
+
+/** The ratio of load weights from which one host takes nearly all of the traffic [SIM]. */
+const MAX_WEIGHT_RATIO = 10;
+
+/** One NLB host takes all or nearly all of the Outlook Web Access traffic (B-13, B-14). */
+export const loadUnbalancedWeakness: WeaknessSpec = {
+  standing({ nlb }) {
+    const rule = nlb && findRuleForTcpPort(nlb, OWA_PORT);
+    if (nlb === undefined || nlb.hosts.length < 2) return [];
+    const weights = nlb.hosts.flatMap((host) =>
+      rule ? (getHostPortSettings(host, rule).load ?? DEFAULT_LOAD_WEIGHT) : [],
+    );
+    const isShared =
+      rule?.filtering === 'multiple' && Math.max(...weights) < MAX_WEIGHT_RATIO * Math.min(...weights);
+    return isShared ? [] : [nlb.name];
+  },
 };

@@ -12,7 +12,7 @@ import {
   hasExchangeServicePack,
 } from '../../exchange/versions.ts';
 import { hasPower, isDeviceOn } from '../../hardware/devices.ts';
-import { exceedsKerberosSkew } from '../../windows/clock.ts';
+import { clockOffset, MAX_KERBEROS_SKEW_MS } from '../../windows/clock.ts';
 import { missingExchangePrerequisites } from '../../windows/components.ts';
 import { isWindowsRunning } from '../../windows/computers.ts';
 import type { ComputerNode } from '../../windows/world.ts';
@@ -80,9 +80,10 @@ export const nodeEvictedWeakness = defineLoss('nodeEvicted', (world) =>
   listClusterNodes(world).map(({ id, name }) => ({ id, kind: 'node', name })),
 );
 
-/** The node's clock is so far off that Kerberos fails (F-31). */
+/** The node's clock is off by more than half of what Kerberos tolerates (F-31). */
 export const clockSkewWeakness: WeaknessSpec = {
-  standing: (world) => listMemberNamesWhere(world, exceedsKerberosSkew),
+  standing: (world) =>
+    listMemberNamesWhere(world, (node) => Math.abs(clockOffset(node)) > MAX_KERBEROS_SKEW_MS / 2),
 };
 
 /** The node lacks the certificate that an EVS needs for SSL (E-75). */
@@ -135,4 +136,14 @@ export const exchangeVersionWeakness: FixableWeaknessSpec = {
 /** The node would force the quorum at every start, which can split the cluster. */
 export const forceQuorumLeftWeakness: WeaknessSpec = {
   standing: (world) => listMemberNamesWhere(world, (node) => Boolean(findForceQuorumValue(node)?.data)),
+};
+
+/** Windows would start a service that the cluster must control, or Exchange Management is disabled (E-6, E-23). */
+export const wrongStartTypeWeakness: WeaknessSpec = {
+  standing: (world) =>
+    listMemberNamesWhere(world, ({ startTypes = {} }) =>
+      Object.entries(startTypes).some(
+        ([service, type]) => type === (service === 'MSExchangeMGMT' ? 'disabled' : 'automatic'),
+      ),
+    ),
 };

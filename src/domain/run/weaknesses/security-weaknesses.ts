@@ -1,6 +1,9 @@
+import { listClusterNodes } from '../../cluster/members.ts';
 import { findComputerObjectProblem, isKerberosBroken } from '../../cluster/resources/computer-objects.ts';
-import { rows } from '../../core/tables.ts';
+import { rows, sameName } from '../../core/tables.ts';
+import type { World } from '../../core/world.ts';
 import { isSslRequired } from '../../exchange/certificates.ts';
+import { storesOf } from '../../exchange/stores.ts';
 import { findClusterServiceAccount, isBuiltInAdministrator } from '../../windows/accounts.ts';
 import { isExchangeGroupMember } from '../../windows/directory/exchange-groups.ts';
 import { grantsExchangeAuditing } from '../../windows/directory/group-policy.ts';
@@ -10,22 +13,43 @@ import {
   isServiceAccountLocalAdmin,
   missingClusterServiceRights,
 } from '../../windows/security.ts';
+import type { Account } from '../../windows/world.ts';
 import { listMemberNamesWhere } from './node-weaknesses.ts';
 import { defineLoss } from './safeguards.ts';
 import { listResourceNamesWhere } from './setting-weaknesses.ts';
 import type { WeaknessSpec } from './weakness.ts';
 
-/** An account administers the domain, or the Cluster service account administers Exchange (L-47, E-35). */
+function isPrivileged(world: World, account: Account): boolean {
+  const isListed = (names: readonly string[] = []) => names.some((name) => sameName(name, account.name));
+  const isLocalAdministrator = listClusterNodes(world).some((node) => isListed(node.localAdministrators));
+  return (
+    domainAdministratorGroupsOf(account).length > 0 ||
+    (exchangeRoleOf(world, account.name) ?? 'viewOnly') !== 'viewOnly' ||
+    Object.values(world.directory.policies?.domainControllers ?? {}).some(isListed) ||
+    (isLocalAdministrator && account !== findClusterServiceAccount(world))
+  );
+}
+
+/**
+ * An account administers the domain, Exchange or a node, or has a right on the domain controllers. The Cluster
+ * service account needs to administer only the nodes (L-47, E-35).
+ */
 export const excessPrivilegeWeakness: WeaknessSpec = {
   standing: (world) =>
     rows(world, 'account')
-      .filter((account) => !isBuiltInAdministrator(account))
-      .filter(
-        (account) =>
-          domainAdministratorGroupsOf(account).length > 0 ||
-          (account === findClusterServiceAccount(world) && exchangeRoleOf(world, account.name) !== null),
-      )
+      .filter((account) => !isBuiltInAdministrator(account) && isPrivileged(world, account))
       .map(({ name }) => name),
+};
+
+/** A file share gives network access to the files of a database. */
+export const databaseSharedWeakness: WeaknessSpec = {
+  standing: (world) =>
+    listResourceNamesWhere(world, ({ resourceType, parameters: { sharePath: path } }) => {
+      if (resourceType !== 'File Share' || !path) return false;
+      const folder = path.toLowerCase().replace(/\\?$/, '\\');
+      const stores = rows(world, 'evs').flatMap(storesOf);
+      return stores.some(({ store }) => store.database.toLowerCase().startsWith(folder));
+    }),
 };
 
 /** The Cluster service account cannot log on, or its password will expire (F-25, O-26). */
