@@ -1,5 +1,4 @@
 import { expect, it } from 'vitest';
-import { minutes } from '#kernel';
 import type { CompiledScriptStep } from '#levels';
 import {
   computeCounterfactuals,
@@ -28,10 +27,8 @@ it('attributes waiting to the root cause that a failure exposed', () => {
 });
 
 it('blames a late repair only for a wait that a timely repair would have prevented', () => {
-  const late = play('35-one-after-the-other', 7, ([first, ...rest]) =>
-    first ? [{ ...first, waitMs: minutes(30) }, ...rest] : [],
-  );
-  expect(findLateRepair(late)?.fault.data).toMatchObject({ hit: 'NODE1' });
+  const late = play('36-fifteen-minutes', 2, (reference) => reference.slice(0, 1));
+  expect(findLateRepair(late)?.fault.data).toMatchObject({ hit: 'NODE1/nic1' });
   expect(findLateRepair(play('37-half-an-hour', 4711, (reference) => reference))).toBeUndefined();
 });
 
