@@ -20,6 +20,7 @@ import {
 } from '#domain';
 import {
   eventsSinceRunStart,
+  listFixGaps,
   listMailLosses,
   listUnfixedCauses,
   listVisibleMissingParts,
@@ -98,10 +99,16 @@ export function formatNeedlessChangeLines(changes: readonly TimedCommand[]): rea
 
 /** Formats the causes of a case that occurred and were not fixed. */
 export function formatUnfixedCauseLines(world: World, levelText: LevelText | undefined): readonly string[] {
-  const lines = listUnfixedCauses(world).map(({ id, kind, isRequired }) => {
+  const lines = listUnfixedCauses(world).flatMap(({ id, kind, isRequired, fixed }) => {
     const summary =
       (levelText && getCauseText(levelText, id).summary) ?? translateEnglish(`incident:cause.${kind}`, {});
-    return `  ${id}${isRequired ? ' (required for gold)' : ' (not required)'}: ${fillRunPlaceholders(summary, world)}`;
+    const gaps = listFixGaps(world, { fixed }).map(
+      (part) => `    ${describeMissingPart(part, translateEnglish)}`,
+    );
+    return [
+      `  ${id}${isRequired ? ' (required for gold)' : ' (not required)'}: ${fillRunPlaceholders(summary, world)}`,
+      ...gaps,
+    ];
   });
   return lines.length === 0 ? [] : ['Unfixed causes', ...lines];
 }

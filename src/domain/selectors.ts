@@ -579,6 +579,7 @@ export {
   serviceComponents,
 } from './run/incident/diagnosis.ts';
 export { causeKindsByFault, listFaultComponents } from './run/incident/fault-causes.ts';
+export { listFixGaps } from './run/incident/fix-conditions.ts';
 export {
   isIncidentCommand,
   isPinned,

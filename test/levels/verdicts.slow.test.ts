@@ -87,6 +87,9 @@ const expectedReports: Readonly<Record<string, object>> = {
     mistakes: [mistake('runDatabaseTool', 'needlessRepair'), mistake('runDatabaseTool', 'needlessRepair')],
   },
   'logs-moved-twice': { medal: 'silver', mistakes: [mistake('moveLogFiles')], needlessChanges: [] },
+  'fallback-database-deleted': { medal: 'silver', mistakes: [mistake('deleteDataFile', 'constraint')] },
+  'second-backup-by-day': { medal: 'silver', assessment: { undoneObjectives: ['schedule'] } },
+  'evicted-node-uncabled': { medal: 'gold', mistakes: [] },
   'tape-drive-is-hardware': { diagnosis: { grade: 'correct' } },
 };
 

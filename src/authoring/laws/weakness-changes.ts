@@ -228,6 +228,9 @@ export const weaknessChanges: Readonly<Record<WeaknessId, Change>> = {
     ],
     [{ type: 'deleteResource', resource: 'Data' }],
   ],
+  failoversUnlimited: (targets) => setGroup(targets, { failoverThreshold: 1000 }, { failoverThreshold: 10 }),
+  staysOffline: (targets) => setGroup(targets, { persistentState: false }, { persistentState: true }),
+  powerFeedLost: ({ world }) => unplug(world, ['ARRAY1/psu2']),
   ownerExcluded: (targets) =>
     setStore(targets, { possibleOwners: [targets.owner] }, { possibleOwners: listNodeNames(targets) }),
   restartOff: (targets) =>

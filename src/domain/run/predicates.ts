@@ -54,7 +54,7 @@ import {
   missingUnless,
 } from './objectives/missing-part.ts';
 import type { Predicate, PredicateKind, PredicateOf } from './predicate.ts';
-import { listCurrentRiskReasons } from './risk.ts';
+import { describeRisks, listCurrentRiskReasons } from './risk.ts';
 
 type Evaluator<K extends PredicateKind> = (world: World, predicate: PredicateOf<K>) => MissingParts;
 
@@ -292,7 +292,9 @@ const evaluators: { readonly [K in PredicateKind]: Evaluator<K> } = {
     const gaps = listMailboxGaps(world);
     return gaps.length > 0
       ? gaps
-      : listCurrentRiskReasons(world).flatMap((reasons) => missing('risk', { reasons }));
+      : listCurrentRiskReasons(world).flatMap((reason) =>
+          missing('risk', { reasons: describeRisks(world, [reason]) }),
+        );
   }),
   failbackAllowed: listFailbackGaps,
 };
@@ -306,3 +308,6 @@ export function listMissingParts(world: World, predicate: Predicate): MissingPar
 export function evaluatePredicate(world: World, predicate: Predicate): boolean {
   return listMissingParts(world, predicate).length === 0;
 }
+
+export const isPredicate = (condition: { readonly kind: string }): condition is Predicate =>
+  Object.hasOwn(evaluators, condition.kind);

@@ -1,6 +1,7 @@
 import { useTranslation } from 'react-i18next';
-import { describeClue } from '#content';
+import { describeClue, describeMissingPart } from '#content';
 import type { LocatedClue, PortId, ScoreReport, World } from '#domain';
+import { listFixGaps } from '#domain/selectors';
 import { translate } from '#i18n';
 import type { Session } from '#session';
 import { SectionCard } from '../../shell/controls/card.tsx';
@@ -58,6 +59,9 @@ export function RootCauseCard({ findings, world, report }: CaseProps & { readonl
 function CauseItem({ finding, world }: { readonly finding: CauseFinding; readonly world: World }) {
   const { t } = useTranslation('debrief');
   const { role, fault, occurredAt } = finding.cause;
+  const gaps = finding.isUnfixed
+    ? listFixGaps(world, finding.cause).map((part) => describeMissingPart(part, translate))
+    : [];
   const facts = [
     role === 'root' ? null : t(`causes.role.${role}`),
     fault === undefined || occurredAt === null
@@ -75,6 +79,7 @@ function CauseItem({ finding, world }: { readonly finding: CauseFinding; readonl
         )}
       </p>
       {finding.summary !== null && <p lang={finding.lang}>{finding.summary}</p>}
+      {gaps.length > 0 && <p>{[...new Set(gaps)].join(' ')}</p>}
       <p className="debrief-when">{facts.filter((fact) => fact !== null).join(' · ')}</p>
     </li>
   );

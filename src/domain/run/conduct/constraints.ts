@@ -4,7 +4,7 @@ import type { DiskId } from '../../core/ids.ts';
 import { findResourceByName, rows, sameName } from '../../core/tables.ts';
 import type { World } from '../../core/world.ts';
 import { toStreamingPath } from '../../exchange/databases/database-sizes.ts';
-import { areStoresBackedUp } from '../../exchange/databases/recovery-status.ts';
+import { areStoresBackedUp, listMailLosses } from '../../exchange/databases/recovery-status.ts';
 import { storesOf } from '../../exchange/stores.ts';
 import { listUncoordinatedNodes } from '../../windows/commands/disk-support.ts';
 import { listFaultsBehindReport } from '../commands/call-technician.ts';
@@ -30,6 +30,18 @@ const holdsMailboxes = (world: World, path: string): boolean =>
     .flatMap((evs) => storesOf(evs))
     .filter(({ store }) => store.mailboxes > 0)
     .some(({ store }) => sameName(store.database, path) || sameName(toStreamingPath(store.database), path));
+
+/** Whether a mailbox database was set aside at this path, and its mail has not been recovered yet. */
+const isFallback = (world: World, path: string): boolean =>
+  world.goal.handover !== undefined &&
+  listMailLosses(world).some(({ mailboxes }) => mailboxes > 0) &&
+  world.events.some(
+    ({ type, data }) =>
+      type === 'file.moved' &&
+      sameName(data.destination, path) &&
+      holdsMailboxes(world, data.path) &&
+      !wasCopied(world, data.path),
+  );
 
 const wasCopied = ({ events }: World, path: string): boolean =>
   events.some(
@@ -65,7 +77,9 @@ const checks: { readonly [K in Constraint['kind']]: Check<K> } = {
     type === 'logs.deleted' &&
     rows(world, 'evs').some((evs) => evs.id === subject && !areStoresBackedUp(world, evs, {})),
   keepDatabases: ({ type, data }, world) =>
-    type === 'file.deleted' && holdsMailboxes(world, data.path) && !wasCopied(world, data.path),
+    type === 'file.deleted' &&
+    (holdsMailboxes(world, data.path) || isFallback(world, data.path)) &&
+    !wasCopied(world, data.path),
   keepAddress: (_, world, { resource, address }) => {
     const current = findResourceByName(world, resource)?.parameters.address;
     return current !== undefined && current !== address && hasNotBroken(world, 'keepAddress');

@@ -14,10 +14,11 @@ import { exchangeResourceDll } from '../../exchange/resource-dll.ts';
 import { isWindowsRunning } from '../../windows/computers.ts';
 import { isNicReachableByUsers } from '../../windows/network.ts';
 import { faultSpecs } from '../faults/fault-specs.ts';
+import type { MissingParts } from '../objectives/missing-part.ts';
 import { isPlannedSetting, listPlanDeviations } from '../objectives/plan-deviations.ts';
-import { evaluatePredicate } from '../predicates.ts';
+import { evaluatePredicate, isPredicate, listMissingParts } from '../predicates.ts';
 import { hasWeakness } from '../weaknesses/weaknesses.ts';
-import type { FixCondition } from './incident.ts';
+import type { CauseSetup, FixCondition } from './incident.ts';
 
 function isNodeReady(world: World, name: string): boolean {
   const node = findNodeByName(world, name);
@@ -78,3 +79,12 @@ export function isFixConditionMet(world: World, condition: FixCondition, hit: st
       return evaluatePredicate(world, condition);
   }
 }
+
+/** Says what the fix of a cause lacks, as far as its conditions are also those of objectives and plans. */
+export const listFixGaps = (world: World, { fixed }: Pick<CauseSetup, 'fixed'>): MissingParts =>
+  fixed
+    .flatMap((condition) => {
+      if (isPlannedSetting(condition)) return listPlanDeviations(world, [condition]);
+      return isPredicate(condition) ? listMissingParts(world, condition) : [];
+    })
+    .filter(({ code }) => code !== 'awaited');

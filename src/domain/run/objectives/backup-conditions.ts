@@ -1,5 +1,7 @@
 import { listClusterNodes } from '../../cluster/members.ts';
 import type { World } from '../../core/world.ts';
+import { estimateBackupMs } from '../../exchange/databases/backups.ts';
+import { overlapsMaintenanceWindow } from '../../exchange/databases/online-maintenance.ts';
 import { areBackupsScheduled, areStoresBackedUp } from '../../exchange/databases/recovery-status.ts';
 import type { BackupSchedule } from '../../exchange/databases/world.ts';
 import type { ExchangeVirtualServer } from '../../exchange/world.ts';
@@ -33,7 +35,12 @@ export function listScheduleGaps(
   const covers = (backupSchedules: readonly BackupSchedule[]) =>
     areBackupsScheduled(world, { ...server, backupSchedules }, condition);
   const nightly = server.backupSchedules.filter(startsAtNight);
-  if (!covers(nightly)) return missing('scheduleDaytime');
+  // One suitable job does not excuse a second full backup at the wrong time.
+  const full = server.backupSchedules.filter(({ backupType }) => backupType === 'normal');
+  if (!full.every(startsAtNight)) return missing('scheduleDaytime');
+  const overlaps = (job: BackupSchedule) =>
+    overlapsMaintenanceWindow(world, job.time, estimateBackupMs(world, server, job));
+  if (condition.outsideMaintenance === true && full.some(overlaps)) return missing('scheduleOverlaps');
   const isDaily = WEEKDAYS.every((day) => covers(nightly.filter(({ days }) => days?.includes(day) ?? true)));
   return missingUnless(isDaily, 'scheduleDays');
 }
@@ -45,6 +52,8 @@ export function listStoreBackupGaps(
 ): MissingParts {
   if (areStoresBackedUp(world, server, condition)) return [];
   const params = { evs: server.name };
+  if (server.storageGroups.some(({ circularLogging }) => circularLogging))
+    return missing('circularLogging', params);
   if (condition.beforePack !== undefined) return missing('backupBeforeSetup', params);
   return missing(condition.fresh === true ? 'backupStale' : 'backupMissing', params);
 }

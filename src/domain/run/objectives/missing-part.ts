@@ -68,6 +68,7 @@ export type MissingPartCode =
   | 'notMaintained'
   | 'maintenanceNotPlanned'
   | 'monitoringAlarm'
+  | 'circularLogging'
   | 'backupMissing'
   | 'backupBeforeSetup'
   | 'scheduleMissing'

@@ -98,11 +98,11 @@ const checkMailboxStore: Check<'mailboxStore'> = (world, { evs, database, logs, 
   return missingUnless(actual === wanted, 'planMailboxes', { actual, wanted });
 };
 
-/** Any rule that covers the port is accepted, including the default rule for all ports (B-13). */
+/** The rule must cover only this port, because the default rule also balances management traffic (B-13, B-15). */
 const isBalanced = ({ rules }: NlbCluster, port: number): boolean =>
   rules.some(
     ({ from, to, protocol, filtering, affinity }) =>
-      from <= port && port <= to && protocol !== 'udp' && filtering === 'multiple' && affinity === 'single',
+      from === port && to === port && protocol !== 'udp' && filtering === 'multiple' && affinity === 'single',
   );
 
 const checkNlbCluster: Check<'nlbCluster'> = (world, { name, address, mask, mode, ports, hosts }) => {

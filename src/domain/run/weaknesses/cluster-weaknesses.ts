@@ -1,7 +1,8 @@
 import { minutes } from '#kernel';
-import { shouldBeOnline } from '../../cluster/groups/persistent-state.ts';
+import { shouldBeOnline, staysOfflineOnClusterStart } from '../../cluster/groups/persistent-state.ts';
 import { quorumResource } from '../../cluster/members.ts';
 import { getTypePollIntervals } from '../../cluster/resources/resource-types.ts';
+import { listGroupResources } from '../../cluster/resources/resources.ts';
 import { getWatchdogDelayMs } from '../../cluster/stored-properties.ts';
 import type { Cluster, Resource } from '../../cluster/world.ts';
 import { rows } from '../../core/tables.ts';
@@ -11,7 +12,7 @@ import { findResourceService } from '../../exchange/protocol-services.ts';
 import { driveLetterOfPath, listAllowedDataDriveLetters } from '../../exchange/stores.ts';
 import type { ExchangeVirtualServer } from '../../exchange/world.ts';
 import { defineLoss } from './safeguards.ts';
-import { listResourceNamesWhere } from './setting-weaknesses.ts';
+import { listGroupNamesWhere, listResourceNamesWhere } from './setting-weaknesses.ts';
 import type { WeaknessSpec } from './weakness.ts';
 import type { Safeguard } from './weakness-id.ts';
 
@@ -20,6 +21,7 @@ const limits = {
   checkIntervalMs: minutes(5),
   restartsPerHour: 60,
   restarts: 15,
+  failovers: 50,
   timeoutMs: { from: minutes(1), to: minutes(60) },
 };
 /** A quarter of the default size (Q-8) [SIM]. */
@@ -144,4 +146,21 @@ export const daytimeFailbackWeakness: WeaknessSpec = {
       const hoursAfterStart = (hour: number) => (hour - failback.from + 24) % 24;
       return OFFICE_HOURS.some((hour) => hoursAfterStart(hour) < hoursAfterStart(failback.to)) ? name : [];
     }),
+};
+
+/** A group that keeps failing would move between the nodes almost indefinitely (P-1). */
+export const failoversUnlimitedWeakness: WeaknessSpec = {
+  standing: (world) =>
+    listGroupNamesWhere(world, ({ failoverThreshold }) => failoverThreshold > limits.failovers),
+};
+
+/** A group that is in use would stay offline after the cluster restarts (G-11). */
+export const staysOfflineWeakness: WeaknessSpec = {
+  standing: (world) =>
+    listGroupNamesWhere(
+      world,
+      (group) =>
+        staysOfflineOnClusterStart(world, group) &&
+        listGroupResources(world, group).some((one) => shouldBeOnline(world, one)),
+    ),
 };

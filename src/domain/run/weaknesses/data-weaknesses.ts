@@ -28,7 +28,10 @@ const listEvsNamesWhere = (
     .map(({ name }) => name);
 
 /** Every server has a "First Storage Group", so the name includes the server. */
-const listGroupNamesWhere = (world: World, matches: (group: StorageGroup) => boolean): readonly string[] =>
+const listStorageGroupNamesWhere = (
+  world: World,
+  matches: (group: StorageGroup) => boolean,
+): readonly string[] =>
   rows(world, 'evs').flatMap((evs) =>
     evs.storageGroups.filter(matches).map(({ name }) => `${evs.name}\\${name}`),
   );
@@ -66,7 +69,7 @@ export const backupNotScheduledWeakness: WeaknessSpec = {
 
 /** Committed logs are discarded, so a restore cannot roll forward (D-5). */
 export const circularLoggingWeakness: WeaknessSpec = {
-  standing: (world) => listGroupNamesWhere(world, ({ circularLogging }) => circularLogging === true),
+  standing: (world) => listStorageGroupNamesWhere(world, ({ circularLogging }) => circularLogging === true),
 };
 
 const listUnrecoverableStores = (world: World, matches: (located: LocatedStore) => boolean) =>
@@ -94,7 +97,7 @@ export const backupOutdatedWeakness: WeaknessSpec = {
 
 /** One disk failure would destroy both a database and its logs (A-37). */
 export const logsWithDatabaseWeakness: WeaknessSpec = {
-  standing: (world) => listGroupNamesWhere(world, logsShareDatabaseDisk),
+  standing: (world) => listStorageGroupNamesWhere(world, logsShareDatabaseDisk),
   isAcceptable(world, subject) {
     const evs = findEvsByName(world, subject.slice(0, subject.indexOf('\\')));
     return evs === undefined || listAllowedDataDriveLetters(world, evs).length < 2;

@@ -16,7 +16,7 @@ export const listResourceNamesWhere = (
     .filter(matches)
     .map(({ name }) => name);
 
-const groupNamesWhere = (world: World, matches: (group: Group) => boolean): readonly string[] =>
+export const listGroupNamesWhere = (world: World, matches: (group: Group) => boolean): readonly string[] =>
   rows(world, 'group')
     .filter((group) => matches(group) && listGroupResources(world, group).length > 0)
     .map(({ name }) => name);
@@ -106,7 +106,7 @@ export const affectGroupOffWeakness: FixableWeaknessSpec = {
 
 /** The failover threshold is 0, so the group does not fail over automatically (P-1). */
 export const failoverOffWeakness: FixableWeaknessSpec = {
-  standing: (world) => groupNamesWhere(world, ({ failoverThreshold }) => failoverThreshold === 0),
+  standing: (world) => listGroupNamesWhere(world, ({ failoverThreshold }) => failoverThreshold === 0),
   remedy: (_world, group) => [
     { type: 'setGroupProperties', group, failoverThreshold: defaultFailoverPolicy.failoverThreshold },
   ],
@@ -117,7 +117,7 @@ export const failoverOffWeakness: FixableWeaknessSpec = {
  * business hours (P-3).
  */
 export const immediateFailbackWeakness: FixableWeaknessSpec = {
-  standing: (world) => groupNamesWhere(world, ({ failback }) => failback.kind === 'immediate'),
+  standing: (world) => listGroupNamesWhere(world, ({ failback }) => failback.kind === 'immediate'),
   isAcceptable: (world, group) => findGroupByName(world, group)?.preferredOwners.length === 0,
   remedy: (_world, group) => [
     { type: 'setGroupProperties', group, failback: defaultFailoverPolicy.failback },

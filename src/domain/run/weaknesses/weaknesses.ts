@@ -4,12 +4,14 @@ import {
   checksOffWeakness,
   daytimeFailbackWeakness,
   dependencyMissingWeakness,
+  failoversUnlimitedWeakness,
   hangDetectionOffWeakness,
   quorumLogSmallWeakness,
   quorumOnDataDiskWeakness,
   recoveryModeWeakness,
   resourceOfflineWeakness,
   restartsUnlimitedWeakness,
+  staysOfflineWeakness,
   timeoutUnsuitableWeakness,
 } from './cluster-weaknesses.ts';
 import {
@@ -73,7 +75,11 @@ import {
 } from './setting-weaknesses.ts';
 import type { FixableWeaknessSpec, RemedyCommand, WeaknessSpec } from './weakness.ts';
 import type { FixableWeaknessId, Weakness, WeaknessId } from './weakness-id.ts';
-import { singlePowerFeedWeakness, singleStoragePathWeakness } from './wiring-weaknesses.ts';
+import {
+  powerFeedLostWeakness,
+  singlePowerFeedWeakness,
+  singleStoragePathWeakness,
+} from './wiring-weaknesses.ts';
 
 const fixableSpecs: Readonly<Record<FixableWeaknessId, FixableWeaknessSpec>> = {
   nodePaused: nodePausedWeakness,
@@ -102,6 +108,7 @@ const specs: Readonly<Record<WeaknessId, WeaknessSpec>> = {
   forceQuorumLeft: forceQuorumLeftWeakness,
   noCertificate: noCertificateWeakness,
   adapterDisconnected: adapterDisconnectedWeakness,
+  powerFeedLost: powerFeedLostWeakness,
   networkDown: networkDownWeakness,
   teamDissolved: teamDissolvedWeakness,
   noDnsServer: noDnsServerWeakness,
@@ -115,9 +122,11 @@ const specs: Readonly<Record<WeaknessId, WeaknessSpec>> = {
   loadUnbalanced: loadUnbalancedWeakness,
   logonWithoutAffinity: logonWithoutAffinityWeakness,
   resourceOffline: resourceOfflineWeakness,
+  staysOffline: staysOfflineWeakness,
   dependencyMissing: dependencyMissingWeakness,
   checksOff: checksOffWeakness,
   restartsUnlimited: restartsUnlimitedWeakness,
+  failoversUnlimited: failoversUnlimitedWeakness,
   timeoutUnsuitable: timeoutUnsuitableWeakness,
   hangDetectionOff: hangDetectionOffWeakness,
   daytimeFailback: daytimeFailbackWeakness,

@@ -1,6 +1,12 @@
 import { listClusterNodes } from '../../cluster/members.ts';
 import type { CableId, DeviceId, PortId } from '../../core/ids.ts';
-import { findCableAtPort, findDeviceByName, findNodeByName, listDevicePorts } from '../../core/tables.ts';
+import {
+  findCableAtPort,
+  findDeviceByName,
+  findNodeByName,
+  listDevicePorts,
+  rows,
+} from '../../core/tables.ts';
 import type { World } from '../../core/world.ts';
 import { evaluatePlugCandidates, isDeviceOn, listLiveFeedsForDevice } from '../../hardware/devices.ts';
 import { listCurrentArrays } from '../../hardware/mirrors.ts';
@@ -8,7 +14,8 @@ import type { CableKind } from '../../hardware/world.ts';
 import { fcAndScsiPorts, storagePathCount } from '../../windows/storage.ts';
 import type { ComputerNode } from '../../windows/world.ts';
 import { listCriticalDisks } from './critical-resources.ts';
-import type { FixableWeaknessSpec, RemedyCommand } from './weakness.ts';
+import { defineLoss } from './safeguards.ts';
+import type { FixableWeaknessSpec, RemedyCommand, WeaknessSpec } from './weakness.ts';
 
 const powerInletsOf = (world: World, id: DeviceId): readonly PortId[] => {
   const device = world.entities.device[id];
@@ -131,4 +138,16 @@ export const singleStoragePathWeakness: FixableWeaknessSpec = {
     );
     return findCablingFix(world, free, helps);
   },
+};
+
+/** An array or a switch has lost the second power feed that it had at the start, even without a cluster (L-65). */
+export const powerFeedLostWeakness: WeaknessSpec = {
+  ...defineLoss('powerFeedLost', (world) =>
+    rows(world, 'device')
+      .filter(
+        ({ id, deviceKind }) => deviceKind !== 'server' && listLiveFeedsForDevice(world, id).length >= 2,
+      )
+      .map(({ id, name }) => ({ id, kind: id, name })),
+  ),
+  isAcceptable: (world, subject) => singlePowerFeedWeakness.standing(world).includes(subject),
 };
