@@ -91,7 +91,9 @@ function* checkWeakness(
         !isAcceptable(world, one) &&
         !others.some((other) => hasWeakness(other, one)),
     );
-  for (const moment of moments.toReversed()) {
+  // A change could interrupt a backup or another job, which is harm of a different kind.
+  const idle = moments.filter(({ world }) => rows(world, 'job').every(({ state }) => state !== 'running'));
+  for (const moment of idle.toReversed()) {
     const targets = findWeaknessTargets(moment.world);
     const [introduce, repair] = targets === null ? [[]] : weaknessChanges[kind](targets);
     const run = moment.copy();
@@ -104,7 +106,9 @@ function* checkWeakness(
       yield [9, `leave ${kind}`, left, left.report().medal !== 'gold'];
     yield checkDebrief(`leave ${kind}`, left);
     if (repair === undefined || !repaired.act(STEP_MS, ...repair) || !finishJobs(repaired)) return;
-    const isHarmless = lostUserMs(repaired.world) === lostUserMs(moment.world);
+    // An unrepaired fault can keep a node from coming back.
+    const isRestored = listWeaknesses(repaired.world).every((one) => hasWeakness(moment.world, one));
+    const isHarmless = isRestored && lostUserMs(repaired.world) === lostUserMs(moment.world);
     const fixed = repaired.finish();
     // A briefing can forbid the change itself, as with moving cables.
     const isAllowed = fixed.report().assessment?.unsafeActs.every(({ rule }) => rule !== 'constraint');

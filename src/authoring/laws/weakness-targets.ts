@@ -6,6 +6,7 @@ import {
   listGroupResources,
   listScoredEvss,
   nodeState,
+  quorumResource,
   rows,
 } from '#domain/selectors';
 
@@ -14,8 +15,9 @@ export function findWeaknessTargets(world: World) {
   const evs = listScoredEvss(world).find(({ users }) => users > 0);
   const group = evs && world.entities.group[evs.group];
   const owner = group && world.entities.node[group.owner];
+  const quorumGroup = quorumResource(world)?.group;
   const isPassive = (id: string) =>
-    rows(world, 'evs').every((one) => world.entities.group[one.group]?.owner !== id);
+    rows(world, 'group').every((one) => one.owner !== id || one.id === quorumGroup);
   const standby = listClusterNodes(world).findLast(
     ({ id }) => isPassive(id) && nodeState(world, id) === 'Up',
   );

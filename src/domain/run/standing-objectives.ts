@@ -5,7 +5,7 @@ import { isTraineeCause } from './conduct/unsafe-act.ts';
 import type { Objective } from './goal.ts';
 import { listPlanDeviations } from './objectives/plan-deviations.ts';
 import type { Predicate, PredicateKind } from './predicate.ts';
-import { evaluatePredicate } from './predicates.ts';
+import { listMissingParts } from './predicates.ts';
 
 /** The conditions that describe an event. They need to be true only once. */
 const milestoneKinds: readonly PredicateKind[] = [
@@ -43,7 +43,9 @@ export const isUndone = ({ lapse }: { readonly lapse: Cause | null }): boolean =
 /** The plan has its own lapse, so that a fault that ends the condition cannot hide a deviation. */
 function recheck(tx: Tx, objective: Objective): Objective {
   const { isStanding, predicate, plan, planLapse: before = null } = objective;
-  const holds = !isStanding || evaluatePredicate(tx.world, predicate);
+  // A group that is busy or about to move delays an objective, but does not undo one.
+  const holds =
+    !isStanding || listMissingParts(tx.world, predicate).every(({ code }) => code === 'groupBusy');
   const planLapse = getLapse(tx, listPlanDeviations(tx.world, plan).length === 0, before);
   const lapse = isUndone({ lapse: planLapse })
     ? planLapse

@@ -184,3 +184,12 @@ describe('par', () => {
     expect(session.report().medal).toBe(medal);
   });
 });
+
+it('does not undo a failback objective when a node is paused and resumed', () => {
+  const session = createSession({ level: getBuiltInLevel('36-fifteen-minutes'), seed: 1 });
+  runScript(session, session.level.reference, minutes(1));
+  session.submit({ type: 'pauseNode', node: 'NODE2' });
+  session.submit({ type: 'resumeNode', node: 'NODE2' });
+  const { world } = session.frame();
+  expect(world.goal.objectives[0]).toMatchObject({ id: 'work', metAt: 0, lapse: null });
+});
