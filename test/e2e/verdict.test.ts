@@ -3,6 +3,7 @@ import { expect, it } from 'vitest';
 import { minutes, ms } from '#kernel';
 import { createSession, runScript, type Session } from '#session';
 import { getBuiltInLevel } from '../levels/support.ts';
+import { axeViolations } from '../support/axe.ts';
 import { pageProblems } from '../support/browser.ts';
 import { correctReportFor, wrappingUpSession } from '../support/cases.ts';
 import { importRun, importText } from '../support/screens/game-page.ts';
@@ -96,7 +97,7 @@ it('counts the weaknesses in the wrap-up, and names each with its command in the
   session.submit({ type: 'setGroupProperties', group: 'EVS1', failoverThreshold: 0 });
   const page = await sharedGamePage('#/course');
   await importRun(page, session);
-  await page.getByText('Your changes have left 1 weakness').waitFor();
+  await page.getByText('Your changes left 1 new weakness').waitFor();
   expect(await page.getByText('failover threshold').count()).toBe(0);
   expect(await findScreenProblems(page, 'wrap-up with a weakness')).toEqual([]);
   await button(page, 'Close incident…').press('Enter');
@@ -129,4 +130,14 @@ it('says what an objective lacks: immediately in a guided lab, and elsewhere on 
   await parts.getByRole('button', { name: 'Show what is missing' }).press('Enter');
   await parts.getByText('The cluster is at risk: no redundant network.').waitFor();
   expect(pageProblems(page)).toEqual([]);
+});
+
+it('names a weakness immediately in a guided lab', async () => {
+  const session = createSession({ level: getBuiltInLevel('04-first-virtual-server'), seed: 1 });
+  session.submit({ type: 'pauseNode', node: 'NODE2' });
+  const page = await sharedGamePage('#/course');
+  await importRun(page, session);
+  await page.getByText('Before you hand over').waitFor();
+  expect(await page.locator('.handover-list li').allTextContents()).toEqual(['Resume NODE2.']);
+  expect(await axeViolations(page)).toEqual([]);
 });

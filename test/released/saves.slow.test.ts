@@ -48,3 +48,14 @@ describe.each(recordedVersions)('the archived engine for rules version %s', (rel
     expect(replayed?.ok && replayed.value.report()).toEqual(save.report);
   });
 });
+
+it('does not hold a run from rules version 12 to the handover, and continues its command numbers', async () => {
+  const id = '48-shared-disk';
+  const session = await openSaveOrThrow(readSaveFixture('12', `${id}.middle`));
+  session.submit({ type: 'setGroupProperties', group: 'EVS1', failoverThreshold: 0 });
+  const earlier = readJsonFixture<SaveFile>(`12/${id}.middle.json`).log.length;
+  expect([earlier > 0, session.log()[0]?.seq]).toEqual([true, earlier + 1]);
+  const reopened = await openSaveOrThrow(session.save());
+  finishSolution(reopened, '12', id);
+  expect(reopened.report().medal).toBe('gold');
+});

@@ -67,7 +67,10 @@ function migrateToVersion12(old: OldWorld): OldWorld {
   return { ...migrateScoring(migrateNlb(migrateDatabases(old as unknown as World))) };
 }
 
-/** Version 13 has the handover (ADR 0026). A migrated run has no `handover`, so no weakness counts against it. */
+/**
+ * Version 13 stores a forced quorum for each node. It also has the handover (ADR 0026), but a migrated run has no
+ * `handover`, so no weakness counts against it.
+ */
 function migrateToVersion13(old: OldWorld): OldWorld {
   return { ...migrateForcedQuorum(old as unknown as World) };
 }

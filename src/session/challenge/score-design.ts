@@ -91,7 +91,10 @@ export function scoreChallenge(level: CompiledLevel, world: World): ScoreReport 
   const report = buildScoreReport(world, { horizonMs: level.horizonMs, floorUserMs: null });
   const submitted = world.goal.challenge?.submitted ?? null;
   if (submitted === null) return report;
-  const design = getDesignScores(level, submitted);
+  const scores = getDesignScores(level, submitted);
+  const { weaknesses: _weaknesses, ...figures } = scores;
+  // A run that began before the handover existed is judged by cost and downtime alone.
+  const design = world.goal.handover === undefined ? figures : scores;
   const medal = awardDesignMedal(getChallengeRules(level), design);
   if (medal !== 'none') return { ...report, design, medal };
   const objectives = report.objectives.map((objective) => ({ ...objective, metAtMs: null }));

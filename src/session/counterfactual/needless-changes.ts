@@ -65,14 +65,22 @@ export function findNeedlessChanges(session: Session, mistakes: readonly Mistake
     const replay = replayWithout(session, omitted);
     return replay.isComplete && describeResult(replay.world) === describeResult(world);
   };
-  let needless: readonly LogEntry[] = [];
-  for (const entry of candidates.slice(0, MAX_ANALYZED_CHANGES))
-    if (isSameWithout([...needless, entry])) needless = [...needless, entry];
+  const selectNeedless = (entries: readonly LogEntry[]): readonly LogEntry[] => {
+    const found: LogEntry[] = [];
+    for (const entry of entries) if (isSameWithout([...found, entry])) found.push(entry);
+    return found;
+  };
+  const needless = selectNeedless(candidates.slice(0, MAX_ANALYZED_CHANGES));
   // If either of two similar actions would have sufficed, such as two moves of logs, both are part of the repair.
   const hasSubstitute = ({ command }: LogEntry): boolean =>
     listOwnActions(session)
       .filter((other) => other.command.type === command.type && !needless.includes(other))
       .slice(0, MAX_ANALYZED_CHANGES)
       .some((other) => isSameWithout([other]));
-  return needless.filter((entry) => !hasSubstitute(entry)).map(({ command, at }) => ({ command, at }));
+  const rest = needless.filter((entry) => !hasSubstitute(entry));
+  // A change may have been needless only together with one that is no longer listed.
+  return (rest.length < needless.length ? selectNeedless(rest) : rest).map(({ command, at }) => ({
+    command,
+    at,
+  }));
 }

@@ -57,6 +57,8 @@ export function canRecoverWithoutLoss(
   evs: ExchangeVirtualServer,
   placed: StoreWithStorageGroup,
 ): boolean {
+  // A run that began before the handover existed keeps the narrower rule.
+  if (world.goal.handover === undefined) return canRollForward(world, evs, placed);
   const { group, store } = placed;
   const moved = evs.looseFiles.flatMap((file) =>
     file.kind === 'logs' && file.storageGroup === group.name && file.signature === group.logs.signature
