@@ -1,6 +1,12 @@
 import { expect, it } from 'vitest';
 import { checkHandoverLaws, listSeedsCoveringVariants } from '#authoring';
-import { type Command, listAddedWeaknesses, type WeaknessId, weaknessIds } from '#domain';
+import {
+  type Command,
+  listAddedWeaknesses,
+  listIntroducedWeaknesses,
+  type WeaknessId,
+  weaknessIds,
+} from '#domain';
 import { minutes } from '#kernel';
 import { buildDesign, createSession, DESIGN_SEED, listReferenceDesigns } from '#session';
 import { listBuiltInLevelIds } from '../../src/courseware/load-level.ts';
@@ -9,7 +15,7 @@ import { isFullSweep } from '../support/sample.ts';
 
 /** In CI, each weakness is introduced in the first of these levels that allows it. */
 const SAMPLE = ['48-shared-disk', '50-webmail-tickets', '19-four-ways-in'];
-/** No level starts with an adapter team, a second domain controller or anti-affinity, but a design can. */
+/** The sampled levels lack the equipment for these weaknesses, but a design has it. */
 const designChanges: Readonly<Partial<Record<WeaknessId, Command>>> = {
   teamDissolved: { type: 'dissolveTeam', node: 'NODE1', adapter: 'nic1' },
   controllerPinned: { type: 'setDirectoryAccess', node: 'NODE1', server: 'EVS1', controllers: ['DC1'] },
@@ -45,6 +51,15 @@ it.each(Object.entries(designChanges))('a change to a design can introduce %s', 
     expect.objectContaining({ weakness }),
   );
   introduced.add(`leave ${weakness}`);
+});
+
+it('an array can lose a power feed before there is a cluster', () => {
+  const session = createSession({ level: getBuiltInLevel('51-cable-the-cluster'), seed: 1 });
+  session.submit({ type: 'disconnectCable', port: 'ARRAY1/psu2' });
+  expect(listIntroducedWeaknesses(session.frame().world)).toEqual([
+    { weakness: 'powerFeedLost', subject: 'ARRAY1', seq: 1 },
+  ]);
+  introduced.add('leave powerFeedLost');
 });
 
 it('has introduced every kind of weakness', () => {

@@ -230,7 +230,7 @@ export const weaknessChanges: Readonly<Record<WeaknessId, Change>> = {
   ],
   failoversUnlimited: (targets) => setGroup(targets, { failoverThreshold: 1000 }, { failoverThreshold: 10 }),
   staysOffline: (targets) => setGroup(targets, { persistentState: false }, { persistentState: true }),
-  powerFeedLost: ({ world }) => unplug(world, ['ARRAY1/psu2']),
+  powerFeedLost: ({ world }) => unplug(world, ['FC-SW1/psu2']),
   ownerExcluded: (targets) =>
     setStore(targets, { possibleOwners: [targets.owner] }, { possibleOwners: listNodeNames(targets) }),
   restartOff: (targets) =>

@@ -1,4 +1,4 @@
-import type { Command, PortId, World } from '#domain';
+import type { Command, NodeId, PortId, World } from '#domain';
 import {
   findCableAtPort,
   findClusterServiceAccount,
@@ -16,8 +16,10 @@ export function findWeaknessTargets(world: World) {
   const group = evs && world.entities.group[evs.group];
   const owner = group && world.entities.node[group.owner];
   const quorumGroup = quorumResource(world)?.group;
-  const isPassive = (id: string) =>
-    rows(world, 'group').every((one) => one.owner !== id || one.id === quorumGroup);
+  const hosts = rows(world, 'resource').flatMap((one) =>
+    one.group === quorumGroup ? [] : (world.entities.group[one.group]?.owner ?? []),
+  );
+  const isPassive = (id: NodeId) => !hosts.includes(id);
   const standby = listClusterNodes(world).findLast(
     ({ id }) => isPassive(id) && nodeState(world, id) === 'Up',
   );
