@@ -45,5 +45,7 @@ blunders:
           - wait: 16m
             do:
               type: setNlbPortRules
-              rules: [{ from: 80, to: 443, protocol: tcp, filtering: multiple, affinity: single }]
+              rules:
+                - { from: 80, to: 80, protocol: tcp, filtering: multiple, affinity: single }
+                - { from: 443, to: 443, protocol: tcp, filtering: multiple, affinity: single }
     expect: { outcome: won, medal: silver }

@@ -60,7 +60,7 @@ describe('the debrief of level 46', () => {
 it('announces the restart after Exchange service pack Setup', () => {
   const messages = listPagerMessages(play(ROLLOUT, 'node1-active').frame().world, translateEnglish);
   expect(messages.find(({ title }) => title.includes('Exchange service pack'))?.body).toBe(
-    'room:pager.restarting',
+    'NODE2 is restarting. Wait until it is back up before you continue.',
   );
 });
 

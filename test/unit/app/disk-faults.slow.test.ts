@@ -112,7 +112,7 @@ describe('storage array faults', () => {
     expect(listPagerTitles(run.world).at(-1)).toBe('Monitoring: Storage array warning');
     run.wait(minutes(5));
     const titles = listPagerTitles(run.world, { monitoring: 'none' });
-    expect(titles.at(-1)).toContain('complaint.slow');
+    expect(titles.at(-1)).toContain('Outlook is slow');
     expect(titles.join()).not.toContain('Storage array');
     for (const node of ['NODE1', 'NODE2']) expect(listEvents(run.world, 3101, node)).toHaveLength(1);
     expect(modelOf(run.world).arrays).toMatchObject([{ isWriteCacheOff: true }]);

@@ -148,8 +148,8 @@ describe('pager during an on-call shift', () => {
       .join();
 
   it('includes questions from the manager during and after an outage', () => {
-    expect(messageBodies({ hasManager: true })).toMatch(/whatWasThat.*howLong/);
-    expect(messageBodies({})).not.toMatch(/whatWasThat|howLong/);
+    expect(messageBodies({ hasManager: true })).toMatch(/What just happened.*give people an ETA/);
+    expect(messageBodies({})).not.toMatch(/What just happened|give people an ETA/);
   });
 
   it('reports lost redundancy only with full monitoring', () => {
