@@ -43,7 +43,7 @@ export interface PredictedHealthFailure {
 }
 
 /** Returns the resource's polling intervals, defaulting to those of its type. */
-function pollIntervalsOf(world: World, { resourceType, looksAliveMs, isAliveMs }: Resource) {
+export function pollIntervalsOf(world: World, { resourceType, looksAliveMs, isAliveMs }: Resource) {
   const ofType = getTypePollIntervals(world, resourceType);
   return {
     looksAliveMs: looksAliveMs ?? ofType.looksAliveMs,

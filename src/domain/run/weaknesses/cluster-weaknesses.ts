@@ -1,7 +1,7 @@
 import { minutes } from '#kernel';
 import { shouldBeOnline, staysOfflineOnClusterStart } from '../../cluster/groups/persistent-state.ts';
 import { quorumResource } from '../../cluster/members.ts';
-import { getTypePollIntervals } from '../../cluster/resources/resource-types.ts';
+import { pollIntervalsOf } from '../../cluster/resources/health.ts';
 import { listGroupResources } from '../../cluster/resources/resources.ts';
 import { getWatchdogDelayMs } from '../../cluster/stored-properties.ts';
 import type { Cluster, Resource } from '../../cluster/world.ts';
@@ -69,12 +69,9 @@ export const dependencyMissingWeakness: WeaknessSpec = {
     }),
 };
 
-function getLongestCheckIntervalMs(
-  world: World,
-  { resourceType, looksAliveMs, isAliveMs }: Resource,
-): number {
-  const ofType = getTypePollIntervals(world, resourceType);
-  return Math.max(looksAliveMs ?? ofType.looksAliveMs, isAliveMs ?? ofType.isAliveMs);
+function getLongestCheckIntervalMs(world: World, resource: Resource): number {
+  const { looksAliveMs, isAliveMs } = pollIntervalsOf(world, resource);
+  return Math.max(looksAliveMs, isAliveMs);
 }
 
 /** A resource is in maintenance mode, or is checked so rarely that a failure goes unnoticed (C-4, R-32). */
