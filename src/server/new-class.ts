@@ -75,7 +75,7 @@ export async function getOrCreateClass(
   draft: ClassDraft,
   activities: readonly ClassDraft<ActivityDefinition>[] = [],
 ): Promise<AnyClass> {
-  // A derived ID can be that of a class whose rows are still being deleted.
+  // A derived ID can be that of a class whose rows are still being deleted or moved.
   await DetachedRows.waitUntilGone(store.database, draft.id);
   return store.db.transaction().execute(async (db) => {
     const { record, isNew } = await insertDraft(store, db, draft);

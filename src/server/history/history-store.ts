@@ -32,16 +32,7 @@ export async function readHistory(db: Queries, classId: string): Promise<readonl
   return rows.map(({ n, body }) => ({ ...fromJson(body), n, canRestore: restorable.has(n) }));
 }
 
-/** Makes simultaneous transactions on a class's history wait for each other. */
-export async function lockHistory(db: Queries, classId: string): Promise<void> {
-  await db
-    .updateTable('classes')
-    .set(({ ref }) => ({ orders: ref('orders') }))
-    .where('id', '=', classId)
-    .execute();
-}
-
-/** Stores an entry and returns its number. Call it within a transaction, after `lockHistory`. */
+/** Stores an entry and returns its number. Call it within a transaction, after `lockClass`. */
 export async function appendHistory(db: Queries, classId: string, record: HistoryRecord): Promise<number> {
   const last = await db
     .selectFrom('history')

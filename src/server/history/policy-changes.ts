@@ -6,8 +6,9 @@ import {
   type PolicyChange,
 } from '#classroom';
 import type { AnyClass } from '../class-kinds.ts';
+import { lockClass } from '../store/class-rows.ts';
 import type { ClassStore } from '../store/class-store.ts';
-import { appendHistory, findHistoryId, lockHistory, toHistoryActivity } from './history-store.ts';
+import { appendHistory, findHistoryId, toHistoryActivity } from './history-store.ts';
 
 const withDefaults = (policy: GradingPolicy = {}): GradingPolicy => ({
   ...policy,
@@ -43,7 +44,7 @@ export async function withRecordedChanges(
   const historyId = await findHistoryId(store, after);
   for (const change of listPolicyChanges(before, after))
     await store.db.transaction().execute(async (db) => {
-      await lockHistory(db, historyId);
+      await lockClass(db, historyId);
       await appendHistory(db, historyId, { ...change, ...author });
     });
 }

@@ -2,18 +2,13 @@ import type { Authorship, HistoryRecord, RemovalOptions, RemovalPreview } from '
 import type { Activity, Course, SeatIn } from '../class-kinds.ts';
 import { listActivitySeats } from '../course/activity-seats.ts';
 import { readSeatGrade } from '../course/gradebook.ts';
+import { HttpError } from '../requests.ts';
 import type { ServerServices } from '../services.ts';
-import { updateCourse } from '../store/class-rows.ts';
+import { exists, lockClass, updateCourse } from '../store/class-rows.ts';
 import type { ClassStore } from '../store/class-store.ts';
-import type { Queries } from '../store/database.ts';
+import { DetachedRows } from '../store/detached-rows.ts';
 import { getRemovalPrefix, hideActivity, hideSeats } from '../store/removed-rows.ts';
-import {
-  appendHistory,
-  findCourseOf,
-  findHistoryId,
-  lockHistory,
-  toHistoryActivity,
-} from './history-store.ts';
+import { appendHistory, findCourseOf, findHistoryId, toHistoryActivity } from './history-store.ts';
 
 /** Returns the grade that is at stake if a seat in an activity is removed. */
 export async function previewRemoval(
@@ -57,7 +52,7 @@ export async function removeSeat(
   };
   const [historyId, record] = [await findHistoryId(store, parent), await describe()];
   await store.db.transaction().execute(async (db) => {
-    await lockHistory(db, historyId);
+    await lockClass(db, historyId);
     if (!(await exists(db, 'seats', id))) return;
     await hideSeats(db, getRemovalPrefix(historyId, await appendHistory(db, historyId, record)), ids);
   });
@@ -80,23 +75,26 @@ export async function removeActivity(
     ...author,
   } as const;
   const seats = await store.seatsOf(id);
-  await store.db.transaction().execute(async (db) => {
-    await lockHistory(db, course.id);
-    if (!(await exists(db, 'classes', id))) return;
-    await hideActivity(db, getRemovalPrefix(course.id, await appendHistory(db, course.id, record)), id);
+  await DetachedRows.waitUntilGone(store.database, id);
+  const detached = await store.db.transaction().execute(async (db) => {
+    await lockClass(db, course.id);
+    if (!(await exists(db, 'classes', id))) return null;
+    const prefix = getRemovalPrefix(course.id, await appendHistory(db, course.id, record));
+    const lease = await DetachedRows.leaseActivity(store.database, id, prefix, db);
+    if (lease === null) throw new HttpError(409, 'failed');
+    await hideActivity(db, prefix, id);
     await updateCourse(db, course.id, ({ activities, current }) => ({
       activities: activities.filter((other) => other !== id),
       current: current?.id === id ? null : current,
     }));
+    return lease;
   });
   await disconnect(
     store,
     seats.map((seat) => seat.id),
   );
+  await detached?.discard();
 }
-
-export const exists = async (db: Queries, table: 'seats' | 'classes', id: string): Promise<boolean> =>
-  (await db.selectFrom(table).select('id').where('id', '=', id).executeTakeFirst()) !== undefined;
 
 async function disconnect(store: ClassStore, seats: readonly string[]): Promise<void> {
   for (const id of seats) await store.database.publish(`line ${id} removed`);

@@ -3,38 +3,45 @@ import { withExpiry } from '../class-kinds.ts';
 import { HttpError } from '../requests.ts';
 import { newId } from '../secrets.ts';
 import type { ServerServices } from '../services.ts';
-import { updateActivity, updateCourse } from '../store/class-rows.ts';
+import { exists, lockClass, updateActivity, updateCourse } from '../store/class-rows.ts';
 import type { ClassStore } from '../store/class-store.ts';
 import type { Queries } from '../store/database.ts';
 import { DetachedRows } from '../store/detached-rows.ts';
 import {
   deleteRemovedOwners,
   getRemovalPrefix,
+  hasMissingTrainee,
   listHiddenSeats,
-  restoreRows,
+  restoreNextSeat,
+  restoreSeats,
+  unhideActivity,
 } from '../store/removed-rows.ts';
-import { amendHistory, lockHistory, readHistory } from './history-store.ts';
-import { exists, removeActivity, removeSeat } from './remove.ts';
+import { amendHistory, readHistory } from './history-store.ts';
+import { removeActivity, removeSeat } from './remove.ts';
 
 /** A trainee who follows the course can recreate a seat between its removal and the restore. */
 const MAX_ROUNDS = 10;
 
+type HiddenSeats = Awaited<ReturnType<typeof listHiddenSeats>>;
+
 async function getRemoval(db: Queries, classId: string, n: number): Promise<HistoryEntry> {
-  await lockHistory(db, classId);
+  await lockClass(db, classId);
   const entry = (await readHistory(db, classId)).find((one) => one.n === n);
   if (!entry?.canRestore) throw new HttpError(409, 'notRestorable');
   return entry;
 }
 
 /** Returns the IDs of the seats that have taken the place of removed ones. Throws if a seat has nowhere to return. */
-async function findSuccessors(db: Queries, prefix: string, entry: HistoryEntry): Promise<readonly string[]> {
-  const seats = await listHiddenSeats(db, prefix);
+async function findSuccessors(
+  db: Queries,
+  seats: HiddenSeats,
+  entry: HistoryEntry,
+): Promise<readonly string[]> {
   const successors = new Set<string>();
   for (const { id, classId, called, trainee } of seats) {
-    const hasClass = entry.kind === 'activityRemoved' || (await exists(db, 'classes', classId));
     const hasTrainee =
       trainee === null || entry.kind === 'traineeRemoved' || (await exists(db, 'seats', trainee));
-    if (!hasClass) throw new HttpError(409, 'restoreActivityFirst');
+    if (!(await exists(db, 'classes', classId))) throw new HttpError(409, 'restoreActivityFirst');
     if (!hasTrainee) throw new HttpError(409, 'restoreTraineeFirst');
     const rivals = await db
       .selectFrom('seats')
@@ -69,35 +76,85 @@ async function reattachActivity(
   }));
 }
 
+/** Restores a trainee or their work. Returns false if it had to remove their successors first. */
+async function tryRestoreSeats(services: ServerServices, classId: string, n: number, author: Authorship) {
+  const { store } = services;
+  const prefix = getRemovalPrefix(classId, n);
+  const successors = await store.db.transaction().execute(async (db) => {
+    const entry = await getRemoval(db, classId, n);
+    const seats = await listHiddenSeats(db, prefix);
+    const found = await findSuccessors(db, seats, entry);
+    if (found.length > 0) return found;
+    await restoreSeats(
+      db,
+      prefix,
+      seats.map(({ id }) => id),
+    );
+    await amendHistory(db, classId, entry, { restored: author });
+    return [];
+  });
+  for (const id of successors) {
+    const seat = await store.seatBy('id', id);
+    if (seat !== null) await removeSeat(services, seat, { grade: 'keep' }, author);
+  }
+  return successors.length === 0;
+}
+
+/** Restores an activity, which stays removed until the last step. Returns false if it must be tried again. */
+async function tryRestoreActivity(
+  { store, courses }: ServerServices,
+  courseId: string,
+  { n, activity: { id }, position }: HistoryEntry & { readonly kind: 'activityRemoved' },
+  author: Authorship,
+): Promise<boolean> {
+  const prefix = getRemovalPrefix(courseId, n);
+  const requireRestorable = async (db: Queries) => {
+    const entry = await getRemoval(db, courseId, n);
+    if (await hasMissingTrainee(db, prefix, id)) throw new HttpError(409, 'restoreTraineeFirst');
+    return entry;
+  };
+  await DetachedRows.waitUntilGone(store.database, id);
+  const { successor, staged } = await store.db.transaction().execute(async (db) => {
+    await requireRestorable(db);
+    // An LMS link creates its activity again at the next launch.
+    const successor = await store.classBy('id', id, db);
+    return {
+      successor,
+      staged: successor ? null : await DetachedRows.leaseActivity(store.database, id, prefix, db),
+    };
+  });
+  if (successor !== null && successor.kind !== 'course')
+    await removeActivity(store, await courses.get(courseId), successor, author);
+  if (staged === null) return false;
+  try {
+    // A launch that was already under way can still create the activity, in which case the last step fails.
+    await staged.repeat(async (db) => !(await exists(db, 'classes', id)) && restoreNextSeat(db, prefix, id));
+    await staged.finish(async (db) => {
+      const entry = await requireRestorable(db);
+      await unhideActivity(db, prefix, id);
+      await reattachActivity(store, db, courseId, id, position);
+      await amendHistory(db, courseId, entry, { restored: author });
+    });
+  } catch (error) {
+    // If the database is unavailable, the periodic cleanup removes the seats again.
+    await staged.discard().catch(() => {});
+    throw error;
+  }
+  await courses.syncExamWindow(await courses.get(courseId), id);
+  return true;
+}
+
 /**
  * Undoes a removal. Anything that has taken the place of the removed data is removed in turn and keeps its grade,
  * so a restore never loses work.
  */
 export async function restore(services: ServerServices, classId: string, n: number, author: Authorship) {
-  const { store, courses } = services;
-  const prefix = getRemovalPrefix(classId, n);
+  const entry = await getRemoval(services.store.db, classId, n);
   for (let round = 0; round < MAX_ROUNDS; round++) {
-    const { activityId, successors } = await store.db.transaction().execute(async (db) => {
-      const entry = await getRemoval(db, classId, n);
-      const id = entry.kind === 'activityRemoved' ? entry.activity.id : null;
-      // An LMS link creates its activity again at the next launch.
-      const isRecreated = id !== null && (await exists(db, 'classes', id));
-      const found = isRecreated ? [id] : await findSuccessors(db, prefix, entry);
-      if (found.length > 0) return { activityId: id, successors: found };
-      await restoreRows(db, prefix);
-      if (entry.kind === 'activityRemoved')
-        await reattachActivity(store, db, classId, entry.activity.id, entry.position);
-      await amendHistory(db, classId, entry, { restored: author });
-      return { activityId: id, successors: [] };
-    });
-    for (const id of successors) {
-      const [seat, activity] = [await store.seatBy('id', id), await store.activityById(id)];
-      if (seat !== null) await removeSeat(services, seat, { grade: 'keep' }, author);
-      if (activity !== null) await removeActivity(store, await courses.get(classId), activity, author);
-    }
-    if (successors.length > 0) continue;
-    if (activityId !== null) await courses.syncExamWindow(await courses.get(classId), activityId);
-    return;
+    const isRestored = await (entry.kind === 'activityRemoved'
+      ? tryRestoreActivity(services, classId, entry, author)
+      : tryRestoreSeats(services, classId, n, author));
+    if (isRestored) return;
   }
   throw new HttpError(409, 'failed');
 }

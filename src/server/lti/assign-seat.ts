@@ -53,6 +53,8 @@ async function addSeat(
 ): Promise<void> {
   const isExam = kind !== 'lab';
   for (let tries = 1; (await store.seatBy('id', id)) === null; tries++) {
+    // The instructor can remove the activity during the launch. The next launch creates it again.
+    if ((await store.activityById(classId)) === null) throw new LaunchError('old');
     // Releasing an exam's review locks admission, because the answers are then known.
     if (isExam && isLocked) throw new LaunchError('examLocked');
     const number = name === '' ? (await store.seatsOf(classId)).length + tries : tries;

@@ -18,6 +18,19 @@ export const fromClassRow = ({ id, pin, created, locked, settings }: ClassRow): 
 
 export const toSettingsColumn = (one: AnyClass) => toJson(toClassRecord(one).settings);
 
+export const exists = async (db: Queries, table: 'seats' | 'classes', id: string): Promise<boolean> =>
+  (await db.selectFrom(table).select('id').where('id', '=', id).executeTakeFirst()) !== undefined;
+
+/** Makes other transactions that lock or change a class wait for this one. Returns whether the class exists. */
+export async function lockClass(db: Queries, id: string): Promise<boolean> {
+  const { numUpdatedRows } = await db
+    .updateTable('classes')
+    .set(({ ref }) => ({ orders: ref('orders') }))
+    .where('id', '=', id)
+    .executeTakeFirstOrThrow();
+  return numUpdatedRows > 0;
+}
+
 /**
  * Stores the definition that `change` returns for a class, and does nothing if the class does not exist. If
  * another request changes the class first, `change` is called again.

@@ -13,14 +13,19 @@ import { toClassRecord } from '../class-format.ts';
 import { type Activity, type AnyClass, listClassIds, type SeatIn } from '../class-kinds.ts';
 import { newId } from '../secrets.ts';
 import { AttemptResultStore } from './attempt-result-store.ts';
-import { type ClassRow, fromClassRow, toSettingsColumn } from './class-rows.ts';
+import { type ClassRow, exists, fromClassRow, toSettingsColumn } from './class-rows.ts';
 import type { Database, Queries } from './database.ts';
 import { DetachedRows } from './detached-rows.ts';
 import { insertForSeat } from './insert-for-seat.ts';
 import { fromJson, toJson } from './json.ts';
 import { archiveState, type LogChunk, saveCheckpoints, saveEntries, saveStates } from './log-chunks.ts';
 import { migrate } from './migrate.ts';
-import { getRemovalPrefix, isRemovedKey, REMOVED_KEY_PATTERN } from './removed-rows.ts';
+import {
+  deleteRemovedActivities,
+  getRemovalPrefix,
+  isRemovedKey,
+  REMOVED_KEY_PATTERN,
+} from './removed-rows.ts';
 import { type ReportedDeskState, SEAT_TABLES } from './tables.ts';
 
 /** The random numbers that determine a candidate's tasks (`seed`) and the order of the answer options (`salt`). */
@@ -123,6 +128,7 @@ export class ClassStore {
         .execute();
       const prefixes = withHistory.map((one) => getRemovalPrefix(one.class));
       await db.deleteFrom('classes').where('id', 'in', ids).execute();
+      for (const prefix of prefixes) await deleteRemovedActivities(db, prefix);
       return DetachedRows.lease(this.database, newId(), { classIds: ids, prefixes }, db);
     });
     await detached?.discard();
@@ -143,7 +149,7 @@ export class ClassStore {
       if (!played.has(hash)) await this.db.deleteFrom('levels').where('hash', '=', hash).execute();
   }
 
-  /** Adds a seat and its links in one transaction. Returns false if the name is taken. */
+  /** Adds a seat and its links in one transaction. Returns false if the name is taken or the class is gone. */
   async addSeat(
     { id, classId, name, seed }: Omit<SeatIn, 'class'>,
     tokenHash: string,
@@ -152,6 +158,7 @@ export class ClassStore {
   ): Promise<boolean> {
     const names = { ...toNameColumns(name), ...(isRetake && { called: id }) };
     await this.db.transaction().execute(async (db) => {
+      if (!(await exists(db, 'classes', classId))) return;
       await db
         .insertInto('seats')
         .values({ id, class: classId, ...names, token: tokenHash, seed, joined })
@@ -176,7 +183,7 @@ export class ClassStore {
       .updateTable('seats')
       .set(columns)
       .where('id', '=', id)
-      .where(({ not, exists }) => not(exists(namesake)))
+      .where((eb) => eb.not(eb.exists(namesake)))
       .executeTakeFirstOrThrow();
     return numUpdatedRows > 0;
   }

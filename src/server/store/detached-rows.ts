@@ -1,7 +1,7 @@
 import { setTimeout } from 'node:timers/promises';
 import { newId } from '../secrets.ts';
 import { type Database, type Queries, selectRows, untyped } from './database.ts';
-import { selectRemovedRows } from './removed-rows.ts';
+import { hideNextSeat, selectRemovedRows } from './removed-rows.ts';
 import { CLASS_TABLES } from './tables.ts';
 
 const FACT_PREFIX = 'detached:';
@@ -13,6 +13,8 @@ interface Scope {
   readonly classIds: readonly string[];
   /** The key prefixes of removed rows. */
   readonly prefixes: readonly string[];
+  /** The key prefix of a removed activity. Its seats get this prefix instead of being deleted. */
+  readonly removedAs?: string;
 }
 
 interface Lease extends Scope {
@@ -41,9 +43,9 @@ async function listAbsentClasses(db: Queries, ids: readonly string[]): Promise<r
 }
 
 /**
- * The rows of classes that are being loaded or deleted. A class exists only while it has a row in `classes`, so
- * one short transaction adds or removes it, however many other rows it has. Those are written or deleted in small
- * steps, under a lease in `facts` that lets any server clean up after an interruption.
+ * The rows of classes that are being loaded, deleted, removed or restored. A class exists only while it has a row
+ * in `classes`, so one short transaction adds or removes it, however many other rows it has. Those are changed in
+ * small steps, under a lease in `facts` that lets any server clean up after an interruption.
  */
 export class DetachedRows {
   private readonly database: Database;
@@ -70,7 +72,12 @@ export class DetachedRows {
     return row === undefined ? null : new DetachedRows(database, row);
   }
 
-  /** Deletes the rows whose lease has expired, optionally only for one class. Returns whether it found a lease. */
+  /** Takes the only lease on the seats of an activity that is being removed or restored. See `lease`. */
+  static leaseActivity(database: Database, id: string, removedAs: string, db = database.queries) {
+    return DetachedRows.lease(database, id, { classIds: [id], prefixes: [], removedAs }, db);
+  }
+
+  /** Discards the rows whose lease has expired, optionally only for one class. Returns whether it found a lease. */
   static async cleanUp(database: Database, classId?: string): Promise<boolean> {
     const all = await database.queries
       .selectFrom('facts')
@@ -105,6 +112,11 @@ export class DetachedRows {
     return result;
   }
 
+  /** Runs a step in one transaction after another, until it returns false. */
+  async repeat(step: (db: Queries) => Promise<boolean>): Promise<void> {
+    while (await this.write(step));
+  }
+
   /** Runs the last transaction, which gives up the lease. */
   finish<T>(work: (db: Queries) => Promise<T>): Promise<T> {
     return this.write(async (db) => {
@@ -113,11 +125,16 @@ export class DetachedRows {
     });
   }
 
-  /** Deletes the rows, except for those of a class that exists. A task that takes over the lease completes this. */
+  /**
+   * Deletes the rows, except for those of a class that exists or can be restored. A task that takes over the lease
+   * completes this.
+   */
   async discard(): Promise<void> {
-    const { classIds, prefixes } = parseLease(this.row);
+    const { classIds, prefixes, removedAs } = parseLease(this.row);
     try {
       const absent = await this.write((db) => listAbsentClasses(db, classIds));
+      if (removedAs !== undefined)
+        for (const id of absent) await this.repeat((db) => hideNextSeat(db, removedAs, id));
       const ofClasses =
         absent.length > 0 ? CLASS_TABLES.map((table) => selectRows(table, 'class', absent)) : [];
       for (const selection of [...ofClasses, ...prefixes.flatMap(selectRemovedRows)])

@@ -1,9 +1,10 @@
 import { gzipSync, strToU8 } from 'fflate';
-import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest';
+import { afterAll, beforeAll, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { DAY_MS, type HistoryEntry } from '#classroom';
 import { initI18n, loadTranslations } from '#i18n';
 import { ClassStore, openPostgres } from '#server';
 import { gradebookTables } from '../../../src/app/classroom/instructor/course/gradebook-export.ts';
+import { DetachedRows } from '../../../src/server/store/detached-rows.ts';
 import { CLASS_TABLES } from '../../../src/server/store/tables.ts';
 import { Instructor } from '../../support/class/archive-client.ts';
 import { Candidate } from '../../support/class/candidate.ts';
@@ -140,6 +141,71 @@ describe.each(['SQLite', ...(hasPostgres() ? ['PostgreSQL'] : [])])('the history
     expect(await countRows()).toBe(0);
   });
 
+  describe('an activity whose seats are being moved', () => {
+    const removeLab = () => outcomeOf(remove(`classes/${course.activities[LAB]}`));
+    const countSeats = async () =>
+      (await server.store.database.all('select 1 from seats where class = $1', course.activities[LAB] ?? ''))
+        .length;
+    /** Calls `action` before each further step, once only one of the two seats is in the lab. */
+    function interrupt(action: () => Promise<unknown>) {
+      const { write } = DetachedRows.prototype;
+      const spy = vi.spyOn(DetachedRows.prototype, 'write').mockImplementation(async function (
+        this: DetachedRows,
+        work,
+      ) {
+        if ((await countSeats()) === 1) await action();
+        return write.call(this, work);
+      });
+      onTestFinished(() => spy.mockRestore());
+      return () => spy.mockRestore();
+    }
+    const kill = () => Promise.reject(new Error('The server was killed'));
+    async function expireLeases() {
+      vi.useFakeTimers({ toFake: ['Date'], now: Date.now() + 60_000 });
+      await server.store.removeOldClasses(Date.now()).finally(() => vi.useRealTimers());
+    }
+    beforeEach(async () => {
+      await (await CourseTrainee.join(server.url, course.record.pin, 'Ben')).play(
+        course.activities[LAB],
+        1,
+        false,
+      );
+    });
+
+    it('stays removed and loses nothing if its removal or its restore is interrupted', async () => {
+      const [{ rows }, rowCount] = [await course.gradebook(), await countRows()];
+      for (const operation of [removeLab, () => act(1, 'restore')]) {
+        const resume = interrupt(kill);
+        expect(await operation()).toBe('500 failed');
+        resume();
+        expect([await countSeats(), (await anna.progress()).activities.length]).toEqual([1, 1]);
+        await expireLeases();
+        expect(await countSeats()).toBe(0);
+      }
+      expect(await act(1, 'restore')).toBe('ok');
+      // The only new row is the history entry.
+      expect([(await course.gradebook()).rows, await countRows()]).toEqual([rows, rowCount + 1]);
+    });
+
+    it('is not restored if one of its trainees is removed in the meantime', async () => {
+      const { rows } = await course.gradebook();
+      await removeLab();
+      const resume = interrupt(() => remove(`seats/${trainee}`));
+      expect([await act(1, 'restore'), await countSeats()]).toEqual(['409 restoreTraineeFirst', 0]);
+      resume();
+      for (const n of [2, 1]) expect(await act(n, 'restore')).toBe('ok');
+      expect((await course.gradebook()).rows).toEqual(rows);
+    });
+
+    it('leaves no rows if its course is deleted in the meantime', async () => {
+      const resume = interrupt(async () => {
+        resume();
+        for (const { id } of await server.store.classes()) await server.store.removeClass(id);
+      });
+      expect([await removeLab(), await countRows()]).toEqual(['ok', 0]);
+    });
+  });
+
   it('records changes to the grading policy, and is archived with its kept grades', async () => {
     await removeWork(LAB);
     await course.setRule('first');
@@ -194,4 +260,25 @@ it('an LMS receives a lower grade after a removal only if the grade was voided, 
   await earn('bob', 90);
   await poll();
   expect(await readSent()).toEqual([{ sent: '90 Completed' }, { sent: '90 Completed' }]);
+});
+
+it('an LMS launch fails and leaves no seat if its activity is removed in the meantime', async () => {
+  const { launch, server, store } = await setUpLti();
+  const { instructor: classId = '' } = await launch('t', { course: 'a', roles: ['Instructor'] });
+  const addSeat = store.addSeat.bind(store);
+  vi.spyOn(store, 'addSeat').mockImplementationOnce(async (...seat) => {
+    await server.trainer.request('DELETE', `trainer/classes/${classId}`);
+    return addSeat(...seat);
+  });
+  expect(await launch('ada', { course: 'a' })).toEqual({ problem: 'old' });
+  expect(await store.database.all('select id from seats')).toEqual([]);
+
+  // The restored activity replaces the one that the next launch creates.
+  await launch('ada', { course: 'a' });
+  const restore = (n: number) =>
+    server.trainer.request('POST', `trainer/classes/${classId}/history/${n}/restore`, {});
+  await restore(1);
+  expect(await store.seatsOf(classId)).toEqual([]);
+  await restore(2);
+  expect(await store.seatsOf(classId)).toMatchObject([{ name: 'ada' }]);
 });
