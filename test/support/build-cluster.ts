@@ -130,7 +130,7 @@ export function installExchange(run: EngineHarness): void {
 }
 
 /** Creates EVS1 from a new group and four resources (E-25 to E-31). */
-export function buildEvs(run: EngineHarness): void {
+export function buildEvs(run: EngineHarness, nameParameters: { requireKerberos?: boolean } = {}): void {
   run.do({ type: 'createGroup', group: 'EVS1', description: 'Mail', preferredOwners: [] });
   run.do({ type: 'changeResourceGroup', resource: 'Disk S:', group: 'EVS1' });
   run.do({
@@ -148,7 +148,7 @@ export function buildEvs(run: EngineHarness): void {
     resourceType: 'Network Name',
     group: 'EVS1',
     dependsOn: ['IP (EVS1)'],
-    parameters: { networkName: 'EVS1' },
+    parameters: { networkName: 'EVS1', ...nameParameters },
     ...resourceDefaults,
   });
   run.do({ type: 'onlineGroup', group: 'EVS1' });

@@ -1,10 +1,13 @@
 import { isSystemAttendant, MTA_TYPE } from '../cluster/resource-types/exchange-type-names.ts';
 import { addResource } from '../cluster/resources/add-resource.ts';
+import { ensureComputerObject, findComputerObjectProblem } from '../cluster/resources/computer-objects.ts';
+import { resourceState } from '../cluster/states.ts';
 import type { Group, Resource, ResourceTypeName } from '../cluster/world.ts';
 import type { ResourceId } from '../core/ids.ts';
 import { findEvsByName, rows } from '../core/tables.ts';
 import type { Tx } from '../core/tx.ts';
 import type { World } from '../core/world.ts';
+import { canReachDomainController } from '../windows/network.ts';
 import { createDatabaseFile } from './databases/database-sizes.ts';
 import { queueDefaultBackup } from './databases/default-backup.ts';
 import { queueOnlineMaintenance } from './databases/online-maintenance.ts';
@@ -98,10 +101,26 @@ export function provisionEvs(tx: Tx, attendant: Resource, group: Group, networkN
   if (orphan === undefined) addServer(tx, attendant, group, networkName);
   else reuseServer(tx, orphan, attendant, group);
   const id = orphan?.id ?? `evs:${networkName}`;
-  if (version !== undefined) tx.patch('evs', id, { version });
+  if (version === undefined) enableKerberos(tx, attendant, group, networkName);
+  else tx.patch('evs', id, { version });
   // A server object that is reused keeps a later service pack, because it cannot be downgraded (Y-7).
   if (servicePack !== undefined && servicePack > (orphan?.servicePack ?? 0))
     tx.patch('evs', id, { servicePack });
+}
+
+/**
+ * Exchange 2003 enables Kerberos for the name of a new server (E-39c). A name that is online gets its computer
+ * object immediately. If that is not possible, the name reports the problem at its next start [SIM].
+ */
+function enableKerberos(tx: Tx, { dependsOn }: Resource, { owner }: Group, networkName: string): void {
+  for (const id of dependsOn) {
+    const { parameters } = tx.get('resource', id);
+    if (parameters.networkName !== networkName || parameters.requireKerberos === true) continue;
+    tx.patch('resource', id, { parameters: { ...parameters, requireKerberos: true } });
+    const name = tx.get('resource', id);
+    const isReady = resourceState(tx.world, id) === 'Online' && canReachDomainController(tx.world, owner);
+    if (isReady && findComputerObjectProblem(tx.world, name) === null) ensureComputerObject(tx, name);
+  }
 }
 
 function addServer(tx: Tx, { parameters }: Resource, group: Group, name: string): void {

@@ -87,7 +87,7 @@ describe('evicting the last node (N-32)', () => {
     expect(countAllAffectedUsers(run.world)).toBe(500);
     run.do({ ...newCluster, node: 'NODE1' });
     run.wait(minutes(5));
-    buildEvs(run);
+    buildEvs(run, { requireKerberos: true }); // The computer object remains (O-7).
     run.waitUntil((world) => countAllAffectedUsers(world) === 0, minutes(5));
     const evs = run.world.entities.evs['evs:EVS1'];
     expect(evs).toMatchObject({ users: 500, name: 'EVS1' });
