@@ -75,6 +75,7 @@ const subjectFormatters: { readonly [T in CommandType]: SubjectFormatter<Command
   convertDisk: ({ node, disk }) => `${node}, ${disk}`,
   repairVolume: ({ node, disk }) => `${node}, ${disk}`,
   convertFileSystem: ({ node, disk }) => `${node}, ${disk}`,
+  deleteRegistryValue: ({ node, key, name }) => `${node}, ${key} ${name}`.trim(),
   setRegistryValue: ({ node, key, name }) => `${node}, ${key} ${name}`.trim(),
   shutDownComputer: ({ node }) => node,
   restartComputer: ({ node }) => node,

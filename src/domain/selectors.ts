@@ -159,6 +159,7 @@ export {
 } from './windows/principals.ts';
 export {
   findCanonicalRegistryKey,
+  findRegistryValue,
   listAllRegistryValues,
   listRegistryKeyValues,
   subkeysOf,
@@ -586,7 +587,11 @@ export {
   MAX_EVIDENCE,
   MAX_STATUS_UPDATES,
 } from './run/incident/incident-commands.ts';
-export { listUnfixedCauses, listUnfixedRequiredCauseIds } from './run/incident/incident-state.ts';
+export {
+  isFixUnconfirmed,
+  listUnfixedCauses,
+  listUnfixedRequiredCauseIds,
+} from './run/incident/incident-state.ts';
 export { listLatentDefects } from './run/latent-defects.ts';
 export { listReportedRisks, type RiskReportingMode, riskReportingModes } from './run/monitoring.ts';
 export { getGroupOwnerName } from './run/object-conditions.ts';
@@ -594,7 +599,7 @@ export type { MissingPart, MissingPartCode } from './run/objectives/missing-part
 export { isObjectiveUnlocked, listVisibleMissingParts } from './run/objectives/objective-status.ts';
 export { type ConditionProgress, getConditionProgress, type StepCondition } from './run/progress.ts';
 export { isSettling } from './run/recovery-phase.ts';
-export { listCurrentRiskReasons } from './run/risk.ts';
+export { type DisplayedRisk, listCurrentRiskReasons, toDisplayedRisks } from './run/risk.ts';
 export { eventsSinceRunStart, faultIdStartedBy } from './run/run-events.ts';
 export { isUndone, listUndoneObjectiveIds } from './run/standing-objectives.ts';
 
@@ -602,4 +607,5 @@ export { isUndone, listUndoneObjectiveIds } from './run/standing-objectives.ts';
 
 export { findFrontEnd } from './balancing/forms-authentication.ts';
 export { isClusterDatabaseLoaded } from './cluster/commands/replace-cluster-database.ts';
+export { beganBeforeHandover } from './core/rules-version.ts';
 export * from './deprecated-selectors.ts';

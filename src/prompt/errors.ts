@@ -121,6 +121,7 @@ const codeByReason: Readonly<Partial<Record<ReasonCode, WindowsErrorCode>>> = {
   'backup.mediaMissing': 21,
   'registry.keyInvalid': 161,
   'registry.keyUnknown': 2,
+  'registry.valueUnknown': 2,
   'checkpoint.exists': 183,
   'checkpoint.unknown': 2,
   'exchange.fileInvalid': 161,

@@ -252,6 +252,10 @@ const generators: { readonly [T in CommandType]: CommandGenerator } = {
       valueType: 'REG_SZ',
       data: String(pick % 5),
     })),
+  deleteRegistryValue: (world) =>
+    Object.values(world.entities.node).flatMap(({ name: node, registry = [] }) =>
+      registry.map(({ key, name }) => ({ type: 'deleteRegistryValue', node, key, name })),
+    ),
   addRegistryCheckpoint: (world, pick) =>
     each(resourceNames(world), (resource) => ({
       type: 'addRegistryCheckpoint',

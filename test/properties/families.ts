@@ -52,6 +52,7 @@ const resources = [
   'renameResource',
   'scriptResource',
   'setRegistryValue',
+  'deleteRegistryValue',
   'addRegistryCheckpoint',
   'removeRegistryCheckpoint',
   'removeVirtualServer',

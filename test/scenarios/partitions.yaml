@@ -32,6 +32,21 @@ cases:
           on: C
       - within: { time: 2m, expect: { group: G1, state: Online, owner: C } }
 
+  - id: Q-40-a-deleted-registry-value-no-longer-forces-quorum
+    cites: [Q-40]
+    given: *fourNodes
+    steps:
+      - run:
+          line: 'reg add HKLM\SYSTEM\CurrentControlSet\Services\ClusSvc\Parameters /v ForceQuorum /d C,D'
+          on: C
+      - run:
+          line: 'reg delete HKLM\SYSTEM\CurrentControlSet\Services\ClusSvc\Parameters /v ForceQuorum /f'
+          on: C
+      - *cutPrivate
+      - *cutPublic
+      - wait: 2m
+      - never: { for: 5m, expect: { group: G1, state: Online } }
+
   - id: Q-39-forcing-a-minority-does-not-stop-the-majority
     cites: [Q-39, W-26]
     given: { nodes: [A, B, C], quorum: mns }

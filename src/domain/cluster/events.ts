@@ -153,6 +153,7 @@ export interface ClusterEvents {
   };
   'resource.winsConflict': { resource: string; group: string; node: string; name: string };
   'registry.valueSet': { node: string; key: string; name: string };
+  'registry.valueDeleted': { node: string; key: string; name: string };
   'checkpoint.added': { resource: string; key: string };
   'checkpoint.removed': { resource: string; key: string };
   /** The owner's registry values were saved to the quorum. */

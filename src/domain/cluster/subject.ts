@@ -20,6 +20,7 @@ import { createGroup } from './commands/create-group.ts';
 import { defineCreateResource } from './commands/create-resource.ts';
 import { createResourceType } from './commands/create-resource-type.ts';
 import { deleteGroup } from './commands/delete-group.ts';
+import { deleteRegistryValue } from './commands/delete-registry-value.ts';
 import { defineDeleteResource } from './commands/delete-resource.ts';
 import { deleteResourceType } from './commands/delete-resource-type.ts';
 import { evictNode } from './commands/evict-node.ts';
@@ -115,6 +116,7 @@ export const defineClusterSubject = (dll: ResourceDll) =>
       deleteDnsRecord,
       deleteWinsMapping,
       setRegistryValue,
+      deleteRegistryValue,
       ...backupCommands,
       ...clusterAndNodeCommands,
       ...groupCommands,

@@ -125,6 +125,7 @@ export const reasonCodes = [
   'node.databaseInUse',
   'registry.keyInvalid',
   'registry.keyUnknown',
+  'registry.valueUnknown',
   'registry.dataInvalid',
   // cluster
   'cluster.exists',

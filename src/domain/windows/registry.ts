@@ -49,3 +49,7 @@ export function subkeysOf(node: ComputerNode, key: string): readonly string[] {
 export function listRegistryKeyValues(node: ComputerNode, key: string): readonly RegistryValue[] {
   return listAllRegistryValues(node).filter((value) => sameName(value.key, key));
 }
+
+export function findRegistryValue(node: ComputerNode, key: string, name: string): RegistryValue | undefined {
+  return listRegistryKeyValues(node, key).find((value) => sameName(value.name, name));
+}

@@ -85,9 +85,9 @@ const POP3_TYPE = 'Microsoft Exchange POP3 Server Instance';
 const prerequisites: readonly (readonly [RegExp, readonly string[]])[] = [
   [/^net start clussvc/, ['net stop clussvc']],
   [/^findstr (ERR|Status)/, ['cluster res "IP (EVS1)" /fail']],
-  [/^adrestore -r/, [`dsadd computer ${EVS_OBJECT}`, `dsrm ${EVS_OBJECT} -noprompt`]],
-  [/^setspn /, [`dsadd computer ${EVS_OBJECT}`]],
+  [/^adrestore -r/, [`dsrm ${EVS_OBJECT} -noprompt`]],
   [/^shutdown \/s/, ['cluster group EVS1 /offline /wait']],
+  [/^reg delete/, ['reg add HKLM\\System\\CurrentControlSet\\Services\\ClusSvc\\Parameters /v ForceQuorum']],
   [/^list /, ['diskpart']],
   [/^GET /, ['telnet EVS1 80']],
   [/usedefault/, ['cluster group EVS1 /priv Contacts=Amy']],

@@ -1,8 +1,9 @@
 import { describe, expect, it, test } from 'vitest';
 import { initialShellState } from '#prompt';
-import { clusterRun, typeLine } from './support.ts';
+import { clusterRun, twoHosts, typeLine } from './support.ts';
 
 const add = 'reg add HKLM\\Software\\Vendor\\App';
+const remove = 'reg delete HKLM\\Software\\Vendor\\App';
 
 describe('reg', () => {
   test('shows a key with its values and immediate subkeys', () => {
@@ -46,11 +47,65 @@ describe('reg', () => {
     expect(typeLine(run, 'reg query HKLM\\Software\\Vendor\\App').text).toMatch(/Port +REG_SZ +2$/);
   });
 
+  test('searches the subkeys for a value with /s', () => {
+    const run = clusterRun();
+    typeLine(run, `${add} /v Port /d 8080`);
+    expect(typeLine(run, 'reg query HKLM /v port /s').text).toMatch(/App\n +Port .*8080\n\n.*found: 1$/);
+  });
+
+  test('deletes a value only after confirmation', () => {
+    const run = clusterRun();
+    typeLine(run, `${add} /v Port /d 1`);
+    const { text, place, commands } = typeLine(run, `${remove} /v PORT`);
+    expect({ text, commands }).toEqual({ text: expect.stringContaining('Port will be'), commands: [] });
+    expect(typeLine(run, 'n', place)).toMatchObject({ exitCode: 1, commands: [] });
+    expect(typeLine(run, 'y', place).text).toBe('The operation completed successfully.');
+    expect(typeLine(run, 'reg query HKLM /v Port /s').exitCode).toBe(1);
+  });
+
+  it.each([
+    ['/v Port', ['(default)', 'Host', 'Log']],
+    ['/ve', ['Host', 'Port', 'Log']],
+    ['/va', ['Log']],
+  ])('delete %s /f leaves %j', (selection, remaining) => {
+    const run = clusterRun();
+    typeLine(run, `${add} /v Port & ${add} /v Host & ${add} /ve & ${add}\\Paths /v Log`);
+    expect(typeLine(run, `${remove} ${selection} /f`).exitCode).toBe(0);
+    expect(typeLine(run, 'reg query HKLM\\Software\\Vendor /s').text.match(/\S+(?= +REG_)/g)).toEqual(
+      remaining,
+    );
+  });
+
+  test('a checkpoint replicates a deletion (R-59)', () => {
+    const run = clusterRun();
+    typeLine(run, `${add} /v Port & ${add} /v Host & cluster res "IP (EVS1)" /addcheck:Software\\Vendor`);
+    typeLine(run, `${remove} /v Port /f & cluster group EVS1 /move /wait`);
+    const { text } = typeLine(run, 'reg query HKLM\\Software\\Vendor\\App', initialShellState('NODE2'));
+    expect(text.match(/\S+(?= +REG_)/g)).toEqual(['Host']);
+  });
+
+  test('deleting MaskSourceMAC restores its default (J-3)', () => {
+    const run = twoHosts();
+    const type = (line: string) => typeLine(run, line, initialShellState('H1'));
+    const value = 'HKLM\\SYSTEM\\CurrentControlSet\\Services\\WLBS\\Parameters /v MaskSourceMAC /f';
+    expect(type(`reg delete ${value}`).text).toContain('cannot delete');
+    expect(type(`reg add ${value} /t REG_DWORD /d 0`).text).not.toContain('no effect');
+    expect(type(`reg delete ${value} && nlb params`).text).toMatch(/MaskSourceMAC += 1/);
+  });
+
   it.each([
     ['reg', 1, 'REG QUERY'],
     ['reg /?', 0, 'REG ADD'],
     ['reg add /?', 0, 'REG ADD'],
-    ['reg delete HKLM\\Software', 1, 'Invalid argument: delete'],
+    ['reg erase HKLM\\Software', 1, 'Invalid argument: erase'],
+    ['reg export HKLM\\Software all.reg', 50, 'supports export, but'],
+    ['reg delete HKLM\\Software /f', 1, 'cannot delete registry keys'],
+    ['reg delete HKLM\\Software\\Nobody /va /f', 1, 'does not exist'],
+    ['reg delete HKLM\\Software /v Nothing /f', 1, 'The value Nothing was not found'],
+    ['reg delete HKLM\\Software /v A /v B', 1, 'Invalid argument: /v'],
+    ['reg delete HKLM\\Software /v A /d 1', 1, 'Invalid argument: /d'],
+    ['reg query HKLM\\Software /v Nothing /s', 1, 'Matches found: 0'],
+    ['reg add HKLM\\System\\CurrentControlSet\\Services\\ClusSvc /v Start /d 4', 0, 'has no effect'],
     ['reg query', 1, 'Specify a key'],
     ['reg query HKCU\\Software', 1, 'Only keys under HKLM'],
     ['reg query HKLM\\Software\\Nobody', 1, 'does not exist'],

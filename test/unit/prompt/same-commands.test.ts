@@ -273,6 +273,20 @@ const linesAfterFault: readonly (readonly [string, readonly Command[], Command])
     { type: 'addDnsRecord', node: 'NODE1', name: 'mail', address: '10.1.0.98' },
   ],
   [
+    'reg delete HKLM\\Software /v Port /f',
+    [
+      {
+        type: 'setRegistryValue',
+        node: 'NODE1',
+        key: 'Software',
+        name: 'Port',
+        valueType: 'REG_SZ',
+        data: '',
+      },
+    ],
+    { type: 'deleteRegistryValue', node: 'NODE1', key: 'Software', name: 'Port' },
+  ],
+  [
     'net stop VirusScanner',
     [{ type: 'injectFault', fault: 'filterDriver', target: { kind: 'node', node: 'NODE1' } }],
     { type: 'controlVirusScanner', node: 'NODE1', action: 'stop' },

@@ -134,6 +134,12 @@ export function writeRegistryValueAndCheckpoint(tx: Tx, node: ComputerNode, valu
   replaceRegistry(tx, node, sortValues([...before.filter((one) => one !== existing), canonical]));
 }
 
+/** Deletes one of the computer's registry values and updates any checkpoint that covers it. */
+export function deleteRegistryValueAndCheckpoint(tx: Tx, node: ComputerNode, value: RegistryValue): void {
+  const others = listAllRegistryValues(node).filter((one) => sortKeyOf(one) !== sortKeyOf(value));
+  replaceRegistry(tx, node, others);
+}
+
 /**
  * Restores a resource's saved keys on its owner before it starts. Keys that cannot be restored are left
  * unchanged (R-59, V-8).
