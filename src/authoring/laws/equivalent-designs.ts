@@ -1,6 +1,6 @@
 import type { Design, DesignScores } from '#domain';
 import type { CompiledLevel } from '#levels';
-import { getDesignScores } from '#session';
+import { evaluateDesign } from '#session';
 
 const MAX_NAME_LENGTH = 15;
 
@@ -53,16 +53,27 @@ export interface EquivalenceCheck {
   readonly varied: DesignScores;
 }
 
+/** Sums of floating-point numbers differ by this much when their terms are reordered. */
+const TOLERANCE_MINUTES = 1e-9;
+
+/** Returns the scores before rounding, which would hide a difference that another design could expose. */
+function getExactScores(level: CompiledLevel, design: Design): DesignScores {
+  const { scores, trials } = evaluateDesign(level, design);
+  const total = trials.reduce((sum, { minutesPerYear }) => sum + minutesPerYear, 0);
+  return { ...scores, downtimeMinutes: scores.downtimeMinutes && total };
+}
+
 /**
  * Checks law 12: renaming or reordering equivalent things never changes a score. A design with console changes
  * is skipped, because they refer to rows and devices by name.
  */
 export function* checkEquivalentDesigns(level: CompiledLevel, design: Design): Generator<EquivalenceCheck> {
   if (design.sheet.consoleChanges.length > 0) return;
-  const original = getDesignScores(level, design);
+  const original = getExactScores(level, design);
   for (const [variation, vary] of Object.entries(equivalentDesigns)) {
-    const varied = getDesignScores(level, vary(design));
-    const isObeyed = varied.cost === original.cost && varied.downtimeMinutes === original.downtimeMinutes;
+    const varied = getExactScores(level, vary(design));
+    const difference = Math.abs((varied.downtimeMinutes ?? -1) - (original.downtimeMinutes ?? -1));
+    const isObeyed = varied.cost === original.cost && difference < TOLERANCE_MINUTES;
     yield { variation, isObeyed, original, varied };
   }
 }

@@ -10,7 +10,7 @@ import {
 } from '#domain/selectors';
 import type { ClusterPlan, PlannedNode } from '../cluster-plan/cluster-plan.ts';
 import { findPrimaryArray } from './check-sheet.ts';
-import { type DesignParts, listExchangeNodes } from './design-parts.ts';
+import { type DesignParts, listExchangeNodes, listNodesInJoinOrder } from './design-parts.ts';
 import { type DesignProblem, problemIf } from './design-problem.ts';
 
 interface Adapter {
@@ -93,9 +93,13 @@ function planNode(world: World, name: string, hasExchange: boolean): PlannedNode
 export function planCluster(world: World, design: Design, parts: DesignParts): ClusterPlan {
   const { quorum, virtualServers, failoverThreshold, allowsFailback } = design.sheet;
   const exchangeNodes = listExchangeNodes(design);
-  const nodes = [...new Set([...exchangeNodes.slice(0, 1), ...parts.nodes])];
+  // Stored console changes contain the addresses that follow from this order.
+  const addressOrder = [...new Set([...exchangeNodes.slice(0, 1), ...parts.nodes])];
   return {
-    nodes: nodes.map((name) => planNode(world, name, exchangeNodes.includes(name))),
+    nodes: listNodesInJoinOrder(design, parts).map((name) => ({
+      ...planNode(world, name, exchangeNodes.includes(name)),
+      addressIndex: addressOrder.indexOf(name),
+    })),
     controllers: parts.controllers,
     frontEnds: parts.frontEnds.map((name) => ({ name, adapter: findPublicAdapter(world, name)?.name ?? '' })),
     quorum,

@@ -16,7 +16,7 @@ export function listClusterCommands(plan: ClusterPlan): readonly Command[] {
   if (first === undefined) return [];
   const exchangeNodes = plan.nodes.flatMap(({ name, hasExchange }) => (hasExchange ? name : []));
   return [
-    ...plan.nodes.flatMap((node, index) => configureNetworks(plan, node, index)),
+    ...plan.nodes.flatMap((node, index) => configureNetworks(plan, node, node.addressIndex ?? index)),
     ...formatDisks(plan, first.name),
     ...createCluster(plan, first),
     ...exchangeNodes.map(
@@ -31,7 +31,12 @@ export function listClusterCommands(plan: ClusterPlan): readonly Command[] {
     ...(plan.hasLogDrive ? exchangeNodes : []).map(
       (node): Command => ({ type: 'installExchangeServicePack', node, pack: 1 }),
     ),
-    ...plan.virtualServers.flatMap((server, index) => createEvs(plan, server, index)),
+    // Health checks keep the phase at which a resource came online, so the order must not depend on the names.
+    ...plan.nodes.flatMap(({ name }) =>
+      plan.virtualServers.flatMap((server, index) =>
+        server.preferredOwners[0] === name ? createEvs(plan, server, index) : [],
+      ),
+    ),
     ...(plan.hasLogDrive ? moveLogsAndScheduleBackup(first.name) : []),
     ...plan.frontEnds.flatMap(({ name, adapter }, index) => addNlbHost(plan, name, adapter, index)),
   ];

@@ -35,6 +35,8 @@ export interface PlannedNode {
   /** The heartbeat adapter. Absent in a single-node cluster that has none. */
   readonly privateAdapter?: string;
   readonly hasExchange: boolean;
+  /** The argument for `addressOf`. Defaults to the node's position in the plan. */
+  readonly addressIndex?: number;
 }
 
 export interface PlannedVirtualServer {
