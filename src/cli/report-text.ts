@@ -20,6 +20,7 @@ import {
 } from '#domain';
 import {
   eventsSinceRunStart,
+  isFixUnconfirmed,
   listFixGaps,
   listMailLosses,
   listUnfixedCauses,
@@ -99,14 +100,18 @@ export function formatNeedlessChangeLines(changes: readonly TimedCommand[]): rea
 
 /** Formats the causes of a case that occurred and were not fixed. */
 export function formatUnfixedCauseLines(world: World, levelText: LevelText | undefined): readonly string[] {
-  const lines = listUnfixedCauses(world).flatMap(({ id, kind, isRequired, fixed }) => {
+  const lines = listUnfixedCauses(world).flatMap((cause) => {
+    const { id, kind, isRequired } = cause;
     const summary =
       (levelText && getCauseText(levelText, id).summary) ?? translateEnglish(`incident:cause.${kind}`, {});
-    const gaps = listFixGaps(world, { fixed }).map(
+    const gaps = listFixGaps(world, cause).map(
       (part) => `    ${describeMissingPart(part, translateEnglish)}`,
     );
     return [
       `  ${id}${isRequired ? ' (required for gold)' : ' (not required)'}: ${fillRunPlaceholders(summary, world)}`,
+      ...(isFixUnconfirmed(world, cause)
+        ? [`    ${translateEnglish('debrief:causes.unconfirmed', {})}.`]
+        : []),
       ...gaps,
     ];
   });

@@ -54,7 +54,7 @@ import {
   missingUnless,
 } from './objectives/missing-part.ts';
 import type { Predicate, PredicateKind, PredicateOf } from './predicate.ts';
-import { describeRisks, listCurrentRiskReasons } from './risk.ts';
+import { listCurrentRiskReasons, toDisplayedRisks } from './risk.ts';
 
 type Evaluator<K extends PredicateKind> = (world: World, predicate: PredicateOf<K>) => MissingParts;
 
@@ -293,7 +293,7 @@ const evaluators: { readonly [K in PredicateKind]: Evaluator<K> } = {
     return gaps.length > 0
       ? gaps
       : listCurrentRiskReasons(world).flatMap((reason) =>
-          missing('risk', { reasons: describeRisks(world, [reason]) }),
+          missing('risk', { reasons: toDisplayedRisks(world, [reason]).join() }),
         );
   }),
   failbackAllowed: listFailbackGaps,

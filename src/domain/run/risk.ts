@@ -165,9 +165,14 @@ export function listCurrentRiskReasons(world: World): readonly RiskReason[] {
   return (Object.keys(found) as RiskReason[]).filter((reason) => found[reason]);
 }
 
-/** Names the risks for the event history, which distinguishes a missing NLB host from a missing standby node. */
-export function describeRisks(world: World, reasons: readonly RiskReason[]): string {
-  const lacksNode = listScoredEvss(world).some((evs) => evs.users > 0 && lacksFailoverTarget(world, evs));
-  const servers = [...(lacksNode ? ['node'] : []), ...(lacksSpareFrontEnd(world) ? ['frontEnd'] : [])];
-  return reasons.flatMap((reason) => (reason === 'node' ? servers : reason)).join();
+/** A risk as it is shown, which distinguishes a missing NLB host from a missing standby node. */
+export type DisplayedRisk = RiskReason | 'frontEnd';
+
+export function toDisplayedRisks(world: World, reasons: readonly RiskReason[]): readonly DisplayedRisk[] {
+  const lacksNode = () =>
+    listScoredEvss(world).some((evs) => evs.users > 0 && lacksFailoverTarget(world, evs));
+  return reasons.flatMap((reason): readonly DisplayedRisk[] => {
+    if (reason !== 'node' || !lacksSpareFrontEnd(world)) return [reason];
+    return lacksNode() ? ['node', 'frontEnd'] : ['frontEnd'];
+  });
 }

@@ -144,9 +144,13 @@ function emitUsersRestored(tx: Tx, evs: EvsId, open: OngoingOutage): void {
   const minutes = Math.round((tx.world.now - open.began) / 6_000) / 10;
   // Users can return in stages, so report the most who were affected at once.
   const { entries } = tx.world.ledger;
+  // The ledger has no entry for a first stage that ended while the clock was paused.
+  const lost = tx.world.events.findLast(({ type, subject }) => type === 'users.lost' && subject === evs);
+  const first = lost?.type === 'users.lost' && lost.at >= open.began ? lost.data.users : 0;
   const users = entries
     .slice(entries.findLastIndex(({ to }) => to <= open.began) + 1)
-    .reduce((most, entry) => (entry.evs === evs ? Math.max(most, entry.users) : most), open.users);
+    .filter((entry) => entry.evs === evs)
+    .reduce((most, entry) => Math.max(most, entry.users), Math.max(first, open.users));
   tx.emit('users.restored', evs, { evs: tx.get('evs', evs).name, users, minutes });
 }
 

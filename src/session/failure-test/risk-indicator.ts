@@ -1,11 +1,11 @@
-import type { CableKind, DeviceKind, RiskReason, World } from '#domain';
+import type { CableKind, DeviceKind, World } from '#domain';
 import type { RiskReportingMode } from '#domain/selectors';
-import { listReportedRisks, rows } from '#domain/selectors';
+import { type DisplayedRisk, listReportedRisks, rows, toDisplayedRisks } from '#domain/selectors';
 import type { FailedPart } from './list-failures.ts';
 import type { Trial } from './run-trial.ts';
 
 /** An area with a single point of failure. Only a `RiskReason` counts toward objectives and time at risk. */
-export type RiskArea = RiskReason | 'switch' | 'domainController' | 'storage' | 'site';
+export type RiskArea = DisplayedRisk | 'switch' | 'domainController' | 'storage' | 'site';
 
 /** The content of the "At risk" indicator. An area is listed at most once. */
 export interface RiskIndicator {
@@ -94,7 +94,7 @@ export function readRiskIndicator(
   monitoring: RiskReportingMode,
   trials: readonly Trial[] | null,
 ): RiskIndicator {
-  const fixable = new Set<RiskArea>(listReportedRisks(world, monitoring));
+  const fixable = new Set<RiskArea>(toDisplayedRisks(world, listReportedRisks(world, monitoring)));
   if (monitoring !== 'full')
     return { fixable: [...fixable], accepted: [], otherwise: monitoring === 'none' ? 'unknown' : 'noAlerts' };
   const parts = listCriticalParts(world, trials ?? []);

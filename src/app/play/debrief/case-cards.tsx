@@ -1,7 +1,7 @@
 import { useTranslation } from 'react-i18next';
 import { describeClue, describeMissingPart } from '#content';
 import type { LocatedClue, PortId, ScoreReport, World } from '#domain';
-import { listFixGaps } from '#domain/selectors';
+import { isFixUnconfirmed, listFixGaps } from '#domain/selectors';
 import { translate } from '#i18n';
 import type { Session } from '#session';
 import { SectionCard } from '../../shell/controls/card.tsx';
@@ -62,6 +62,7 @@ function CauseItem({ finding, world }: { readonly finding: CauseFinding; readonl
   const gaps = finding.isUnfixed
     ? listFixGaps(world, finding.cause).map((part) => describeMissingPart(part, translate))
     : [];
+  const openState = isFixUnconfirmed(world, finding.cause) ? 'unconfirmed' : 'unfixed';
   const facts = [
     role === 'root' ? null : t(`causes.role.${role}`),
     fault === undefined || occurredAt === null
@@ -74,7 +75,7 @@ function CauseItem({ finding, world }: { readonly finding: CauseFinding; readonl
         <strong>{formatCauseName(finding)}</strong>{' '}
         {finding.isUnfixed && (
           <span className="case-tag" data-tone="bad">
-            {t(finding.cause.fixedAt === null ? 'causes.unfixed' : 'causes.undone')}
+            {t(finding.cause.fixedAt === null ? `causes.${openState}` : 'causes.undone')}
           </span>
         )}
       </p>

@@ -1,6 +1,6 @@
 import { describeWeakness, localizeEnumValue } from '#content';
 import { isAcceptable, listUnrepairedFaults, listWeaknesses, type ScoreReport, type World } from '#domain';
-import { listCurrentRiskReasons, listLatentDefects, rows } from '#domain/selectors';
+import { listCurrentRiskReasons, listLatentDefects, rows, toDisplayedRisks } from '#domain/selectors';
 import { t, translate } from '#i18n';
 import type { CauseFinding } from './case-analysis.ts';
 import { formatCauseName } from './case-cards.tsx';
@@ -54,6 +54,8 @@ export function listUnresolvedProblems(
     ...(isUnfinished ? describeOpenWork(world) : []),
   ];
   if (problems.length > 0 || findings.length === 0 || isUnfinished) return problems;
-  const risks = listCurrentRiskReasons(world).map((one) => t(`room:play.risk.${one}`));
+  const risks = toDisplayedRisks(world, listCurrentRiskReasons(world)).map((one) =>
+    t(`room:play.risk.${one}`),
+  );
   return risks.length === 0 ? [] : [t('debrief:broken.atRisk', { risks: risks.join(', ') })];
 }

@@ -2,9 +2,10 @@ import { ms } from '#kernel';
 import type { FaultId } from '../../core/ids.ts';
 import type { Tx } from '../../core/tx.ts';
 import type { World } from '../../core/world.ts';
+import { listIntroducedWeaknesses } from '../handover/track-weaknesses.ts';
 import { getLapse, isUndone } from '../standing-objectives.ts';
 import { isFixConditionMet } from './fix-conditions.ts';
-import type { CauseSetup, Incident, IncidentCause } from './incident.ts';
+import type { CauseSetup, FixCondition, Incident, IncidentCause } from './incident.ts';
 
 /** The delay before a fault's effects are certain to have appeared (W-6). */
 export const FAULT_EFFECT_MS = 60_000;
@@ -54,6 +55,21 @@ export const listUnfixedCauses = ({ goal }: World): readonly IncidentCause[] =>
 /** Lists the IDs of the unfixed causes that rule out gold. */
 export const listUnfixedRequiredCauseIds = (world: World): readonly string[] =>
   listUnfixedCauses(world).flatMap(({ id, isRequired }) => (isRequired ? id : []));
+
+/**
+ * Whether the trainee's own damage hides the result of a fix. A fix that counts only when users have service again
+ * cannot be confirmed while they may be down for another reason.
+ */
+export function isFixUnconfirmed(world: World, { fixed, fixedAt, hit }: IncidentCause): boolean {
+  const isAboutService = ({ kind }: FixCondition) => kind === 'everyoneServed' || kind === 'noComplaints';
+  const outages = Object.values(world.ledger.open);
+  return (
+    fixedAt === null &&
+    fixed.every((condition) => isAboutService(condition) || isFixConditionMet(world, condition, hit)) &&
+    (outages.some(({ kind }) => kind === 'ownAction') ||
+      (outages.length > 0 && listIntroducedWeaknesses(world).length > 0))
+  );
+}
 
 function settleCause(tx: Tx, cause: IncidentCause): IncidentCause {
   const { world } = tx;
