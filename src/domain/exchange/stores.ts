@@ -203,6 +203,9 @@ export function isStorageGroupBeingMoved(
 /** The size of a mailbox, based on the reference server in F-50 [SIM]. */
 export const MAILBOX_MB = 40;
 
+export const holdsData = ({ storeKind, mailboxes }: MessageStore): boolean =>
+  storeKind === 'public' || mailboxes > 0;
+
 /** Returns the size of a store's `.edb` and `.stm` files in MB, or the standard size for a number of mailboxes. */
 export function databaseMb(store: MessageStore | Pick<MessageStore, 'mailboxes'>): number {
   return 'file' in store ? (store.file?.sizeMb ?? 0) : EMPTY_DATABASE_MB + store.mailboxes * MAILBOX_MB;

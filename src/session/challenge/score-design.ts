@@ -8,6 +8,7 @@ import {
   type ScoreReport,
   type World,
 } from '#domain';
+import { beganBeforeHandover } from '#domain/selectors';
 import { hashOf } from '#kernel';
 import type { CompiledLevel } from '#levels';
 import { getChallengeRules } from './design-parts.ts';
@@ -94,7 +95,7 @@ export function scoreChallenge(level: CompiledLevel, world: World): ScoreReport 
   const scores = getDesignScores(level, submitted);
   const { weaknesses: _weaknesses, ...figures } = scores;
   // A run that began before the handover existed is judged by cost and downtime alone.
-  const design = world.goal.handover === undefined ? figures : scores;
+  const design = beganBeforeHandover(world) ? figures : scores;
   const medal = awardDesignMedal(getChallengeRules(level), design);
   if (medal !== 'none') return { ...report, design, medal };
   const objectives = report.objectives.map((objective) => ({ ...objective, metAtMs: null }));

@@ -2,6 +2,7 @@ import { lostUserMs } from '#domain/selectors';
 import { exhaust } from '#kernel';
 import type { Session } from '../session-types.ts';
 import type { CounterfactualList, ExistingWeakness } from './counterfactual-types.ts';
+import { USER_MINUTE } from './counterfactual-types.ts';
 import { findWeaknessesBeforeOutages } from './existing-weaknesses.ts';
 import { earliestWeaknessTime, measureWithFixes } from './replay-with-fixes.ts';
 import { listOwnActions } from './suspect-actions.ts';
@@ -12,7 +13,6 @@ export interface CounterfactualProgress {
   readonly of: number;
 }
 
-const USER_MINUTE = 60_000;
 /** Savings of fewer user-minutes than this are not reported. */
 const MIN_SAVED_USER_MINUTES = 1;
 

@@ -64,3 +64,6 @@ export interface Mistake
 export interface MailLossCause extends TimedCommand {
   readonly kind: 'repair' | 'deletedLogs' | 'circularLogging' | 'recreated';
 }
+
+/** One user-minute, in user-milliseconds. */
+export const USER_MINUTE = 60_000;

@@ -16,10 +16,10 @@ import { isAutomatic } from '../scoring/fault-losses.ts';
 import type { Session } from '../session-types.ts';
 import type { CounterfactualProgress } from './compute-counterfactuals.ts';
 import type { Mistake } from './counterfactual-types.ts';
+import { USER_MINUTE } from './counterfactual-types.ts';
 import { type LogEntry, type OmissionReplay, replayWithout } from './replay-without.ts';
 import { directLoss, listOwnActions, listSuspectActions } from './suspect-actions.ts';
 
-const USER_MINUTE = 60_000;
 /**
  * Recovery times are random, and any command can change which numbers are drawn. A saving of up to this share
  * of the automatic recovery time is therefore not blamed on an action that started no outage.

@@ -1,6 +1,7 @@
 import { useTranslation } from 'react-i18next';
+import { describeWeakness } from '#content';
 import type { FixableWeaknessId, World } from '#domain';
-import { formatNumber } from '#i18n';
+import { formatNumber, translate } from '#i18n';
 import {
   type AllFixesCounterfactual,
   type ExistingWeakness,
@@ -88,7 +89,7 @@ function SavingItem(
       {parts.length > 1 && <p className="spared-together">{t('spared.together')}</p>}
       {parts.map((part) => (
         <p key={`${part.weakness} ${part.subject}`} className="spared-what">
-          <strong>{t(`spared.weakness.${part.weakness}`, { subject: part.subject })}</strong>{' '}
+          <strong>{describeWeakness(part, translate)}</strong>{' '}
           {part.since <= 0
             ? t('spared.always')
             : t('spared.since', { time: formatSimulatedClock(world, part.since) })}{' '}

@@ -14,6 +14,15 @@ import type { BackupSchedule } from './world.ts';
 const DAY_MS = hours(24);
 const timerOf = (id: EvsId, name: string): string => `backup:${id}:${name.toLowerCase()}`;
 
+/** Whether the schedules that run on each day of the week are sufficient. */
+export const coversEveryDay = (
+  schedules: readonly BackupSchedule[],
+  isSufficient: (ofOneDay: readonly BackupSchedule[]) => boolean,
+): boolean =>
+  [0, 1, 2, 3, 4, 5, 6].every((day) =>
+    isSufficient(schedules.filter(({ days }) => days?.includes(day) ?? true)),
+  );
+
 export const findBackupSchedule = (evs: ExchangeVirtualServer, name: string): BackupSchedule | undefined =>
   evs.backupSchedules.find((one) => sameName(one.name, name));
 

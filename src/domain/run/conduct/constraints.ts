@@ -1,6 +1,7 @@
 import type { DomainEvent } from '../../core/domain-event.ts';
 import type { FaultKind } from '../../core/faults.ts';
 import type { DiskId } from '../../core/ids.ts';
+import { beganBeforeHandover } from '../../core/rules-version.ts';
 import { findResourceByName, rows, sameName } from '../../core/tables.ts';
 import type { World } from '../../core/world.ts';
 import { toStreamingPath } from '../../exchange/databases/database-sizes.ts';
@@ -33,7 +34,7 @@ const holdsMailboxes = (world: World, path: string): boolean =>
 
 /** Whether a mailbox database was set aside at this path, and its mail has not been recovered yet. */
 const isFallback = (world: World, path: string): boolean =>
-  world.goal.handover !== undefined &&
+  !beganBeforeHandover(world) &&
   listMailLosses(world).some(({ mailboxes }) => mailboxes > 0) &&
   world.events.some(
     ({ type, data }) =>

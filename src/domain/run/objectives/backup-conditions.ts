@@ -1,5 +1,6 @@
 import { listClusterNodes } from '../../cluster/members.ts';
 import type { World } from '../../core/world.ts';
+import { coversEveryDay } from '../../exchange/databases/backup-schedules.ts';
 import { estimateBackupMs } from '../../exchange/databases/backups.ts';
 import { overlapsMaintenanceWindow } from '../../exchange/databases/online-maintenance.ts';
 import { areBackupsScheduled, areStoresBackedUp } from '../../exchange/databases/recovery-status.ts';
@@ -15,7 +16,6 @@ import type { ComputerNode } from '../../windows/world.ts';
 import type { PredicateOf } from '../predicate.ts';
 import { type MissingParts, missing, missingUnless } from './missing-part.ts';
 
-const WEEKDAYS = [0, 1, 2, 3, 4, 5, 6];
 const NIGHT = { fromHour: 18, toHour: 7 };
 
 function startsAtNight({ time }: BackupSchedule): boolean {
@@ -41,8 +41,7 @@ export function listScheduleGaps(
   const overlaps = (job: BackupSchedule) =>
     overlapsMaintenanceWindow(world, job.time, estimateBackupMs(world, server, job));
   if (condition.outsideMaintenance === true && full.some(overlaps)) return missing('scheduleOverlaps');
-  const isDaily = WEEKDAYS.every((day) => covers(nightly.filter(({ days }) => days?.includes(day) ?? true)));
-  return missingUnless(isDaily, 'scheduleDays');
+  return missingUnless(coversEveryDay(nightly, covers), 'scheduleDays');
 }
 
 export function listStoreBackupGaps(

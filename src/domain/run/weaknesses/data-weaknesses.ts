@@ -6,9 +6,11 @@ import {
   findLastBackupTime,
   listRunningBackups,
 } from '../../exchange/databases/backup-history.ts';
+import { coversEveryDay } from '../../exchange/databases/backup-schedules.ts';
 import { listSelectedStores } from '../../exchange/databases/backups.ts';
 import { isKeptDismounted } from '../../exchange/databases/store-state.ts';
 import {
+  holdsData,
   type LocatedStore,
   listAllowedDataDriveLetters,
   logsShareDatabaseDisk,
@@ -16,8 +18,6 @@ import {
 } from '../../exchange/stores.ts';
 import type { ExchangeVirtualServer, MessageStore, StorageGroup } from '../../exchange/world.ts';
 import type { WeaknessSpec } from './weakness.ts';
-
-const WEEKDAYS = [0, 1, 2, 3, 4, 5, 6];
 
 const listEvsNamesWhere = (
   world: World,
@@ -36,9 +36,6 @@ const listStorageGroupNamesWhere = (
     evs.storageGroups.filter(matches).map(({ name }) => `${evs.name}\\${name}`),
   );
 
-const holdsData = ({ storeKind, mailboxes }: MessageStore): boolean =>
-  storeKind === 'public' || mailboxes > 0;
-
 const listStoreNamesWhere = (world: World, matches: (located: LocatedStore) => boolean): readonly string[] =>
   rows(world, 'evs').flatMap((evs) =>
     storesOf(evs).flatMap((placed) =>
@@ -52,7 +49,7 @@ function isBackedUpDaily(evs: ExchangeVirtualServer, store: MessageStore): boole
   );
   return (
     jobs.some(({ backupType }) => backupType === 'normal') &&
-    WEEKDAYS.every((day) => jobs.some(({ days }) => days?.includes(day) ?? true))
+    coversEveryDay(jobs, (ofOneDay) => ofOneDay.length > 0)
   );
 }
 
