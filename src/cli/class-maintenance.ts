@@ -1,3 +1,4 @@
+import { isClutter } from '#courseware';
 import {
   ADMINISTRATOR,
   ClassStore,
@@ -29,7 +30,7 @@ function runTask(
 
 export const runBackupCommand = (file: string, options: StorageOptions, output: Output): Promise<number> =>
   runTask(options, 'shared', output, async (database) => {
-    await createBackup(database, dataFolderOf(options), file);
+    await createBackup(database, dataFolderOf(options), file, isClutter);
     return `The backup was saved to ${file}. Store the file securely because it contains personal data and signing keys.`;
   });
 

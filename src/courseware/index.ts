@@ -1,3 +1,4 @@
+export { isClutter } from './clutter.ts';
 export { customLevelFoldersByName } from './custom-levels.ts';
 export type { UsageError } from './errors.ts';
 export {

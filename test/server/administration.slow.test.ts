@@ -169,6 +169,9 @@ describe.runIf(hasPostgres()).each([
 
 it('backs up an unversioned database, rejects bad backups, and never overwrites', async () => {
   const [source, target] = [newFolder({ 'classes.db': readFixture('10/classes.db') }), newFolder()];
+  for (const folder of ['mine', '__MACOSX']) mkdirSync(join(source, 'levels', folder), { recursive: true });
+  for (const name of ['mine/level.yaml', 'mine/level.yaml.bak', '.DS_Store', '__MACOSX/level.yaml'])
+    writeFileSync(join(source, 'levels', name), '');
   const file = join(newFolder(), 'class.backup');
   expect(await run('backup', file, '--data', source)).toMatch(/^0 /);
   expect(await run('backup', file, '--data', source)).toMatch(/^1 .*already exists/);
@@ -186,6 +189,10 @@ it('backs up an unversioned database, rejects bad backups, and never overwrites'
   expect(await run('restore', join(root, 'missing'), '--data', target)).toMatch(/^1 .*cannot be read/);
   expect(await run('restore', file, '--data', target)).toMatch(/^0 /);
   expect(await run('restore', file, '--data', target)).toMatch(/^1 .*not empty/);
+  expect(readdirSync(join(target, 'levels'), { recursive: true })).toEqual([
+    'mine',
+    join('mine', 'level.yaml'),
+  ]);
   const rows = (folder: string, table: string) =>
     openSqlite(join(folder, 'classes.db')).all(`select * from ${table}`);
   for (const table of ['seats', 'pieces', 'orders', 'levels', 'facts', 'exam_acts', 'exam_results'])

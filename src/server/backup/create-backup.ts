@@ -11,23 +11,35 @@ export const existingDataTables = async (database: Database): Promise<readonly (
 /**
  * Backs up the database and the data folder's custom content. It changes neither, so the server can keep
  * running.
+ *
+ * @param isExcluded decides by name which files and folders within the custom content to leave out
  */
-export async function createBackup(database: Database, folder: string, file: string): Promise<void> {
+export async function createBackup(
+  database: Database,
+  folder: string,
+  file: string,
+  isExcluded: (name: string) => boolean,
+): Promise<void> {
   const schema = (await readSchemaVersion(database)) ?? BASELINE_MIGRATION_NAME;
   const tables = (await existingDataTables(database)).map((table) => ({ table }));
   async function* records(): AsyncGenerator<BackupRecord> {
     yield { format: 'cluster-room-backup', version: 1, schema };
     for await (const [table, row] of database.snapshot(tables)) yield { table, row };
     for (const name of existsSync(folder) ? readdirSync(folder) : [])
-      if (BACKED_UP_PATH_PATTERN.test(name)) yield* filesAt(folder, name);
+      if (BACKED_UP_PATH_PATTERN.test(name)) yield* filesAt(folder, name, isExcluded);
   }
   await writeBackupFile(file, records());
 }
 
-function* filesAt(folder: string, path: string): Generator<BackupRecord> {
+function* filesAt(
+  folder: string,
+  path: string,
+  isExcluded: (name: string) => boolean,
+): Generator<BackupRecord> {
   const absolute = join(folder, path);
   const stats = statSync(absolute, { throwIfNoEntry: false });
   if (stats?.isFile()) yield { path, base64: readFileSync(absolute, 'base64') };
   if (stats?.isDirectory())
-    for (const name of readdirSync(absolute)) yield* filesAt(folder, `${path}/${name}`);
+    for (const name of readdirSync(absolute))
+      if (!isExcluded(name)) yield* filesAt(folder, `${path}/${name}`, isExcluded);
 }

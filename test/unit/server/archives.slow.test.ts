@@ -294,7 +294,7 @@ describe('a course with a challenge and a lab from the sandbox', () => {
 
     const { folder } = createTempDataFolder({});
     const [file, database] = [join(folder, 'class.backup'), openSqlite(':memory:')];
-    await createBackup(server.store.database, folder, file);
+    await createBackup(server.store.database, folder, file, () => false);
     await restoreBackup(database, folder, file);
     const restored = await startTestServer({ store: await ClassStore.open(database) });
     onTestFinished(() => restored.close());
