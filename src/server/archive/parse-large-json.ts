@@ -9,7 +9,10 @@ const [QUOTE, BACKSLASH, COMMA, COLON, OPEN_ARRAY, CLOSE_ARRAY, OPEN_OBJECT, CLO
   Buffer.from('"\\,:[]{}');
 const WHITESPACE = Buffer.from(' \t\r\n');
 
-/** Like `JSON.parse`, but lets the server handle requests in the meantime. */
+/**
+ * Like `JSON.parse`, but lets the server handle requests in the meantime. An archive's checksum requires exactly
+ * the same values, and `@streamparser/json` drops the character U+FEFF from some strings.
+ */
 export async function parseLargeJson(bytes: Buffer): Promise<unknown> {
   let position = 0;
   const peek = () => {

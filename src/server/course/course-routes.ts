@@ -24,6 +24,7 @@ import { buildCourseReview } from './course-review.ts';
 import { exportPlan } from './export-plan.ts';
 import { buildCourseProgress, buildGradebook } from './gradebook.ts';
 import { describeQuizContent } from './quiz.ts';
+import { sendGradebook } from './send-gradebook.ts';
 
 const MAX_ROSTER_BYTES = 256_000;
 /** The maximum size of a plan, which can include custom levels. */
@@ -50,10 +51,10 @@ export function addCourseRoutes(app: FastifyInstance, services: ServerServices):
     toClassRecord(await courses.create(parseRequest(newCourseSchema, body), ownedBy(instructor))),
   );
 
-  app.get<ById>('/classes/:id/gradebook', async ({ params }) => {
+  app.get<ById>('/classes/:id/gradebook', async ({ params }, reply) => {
     const found = await store.classBy('id', params.id);
     if (found === null) throw new HttpError(404, 'noClass');
-    return buildGradebook(services, found);
+    return sendGradebook(reply, await buildGradebook(services, found));
   });
 
   app.get<ById>('/courses/:id/review', async ({ params }) =>

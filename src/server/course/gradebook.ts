@@ -15,6 +15,7 @@ import {
 import { toClassRecord } from '../class-format.ts';
 import type { Activity, AnyClass, Course, Lab, SeatIn } from '../class-kinds.ts';
 import { waitForDesigns } from '../design-wait.ts';
+import { mapInSlices } from '../event-loop.ts';
 import { readHistory } from '../history/history-store.ts';
 import { gradeLabWork } from '../lab-grades.ts';
 import type { ServerServices } from '../services.ts';
@@ -66,7 +67,7 @@ export async function buildGradebook(
   return {
     course: toClassRecord(record),
     activities: columns.map(({ activity }) => activity),
-    rows: trainees.map((trainee) => buildRow(context, trainee, columns)),
+    rows: await mapInSlices(trainees, (trainee) => buildRow(context, trainee, columns)),
     ...(changes.length > 0 && { history: changes }),
   };
 }

@@ -6,6 +6,7 @@ import { type ById, HttpError, parseRequest } from '../requests.ts';
 import type { ServerServices } from '../services.ts';
 import { buildGradebook } from './gradebook.ts';
 import { previewGradingUpgrade, upgradeGrading } from './grading-version.ts';
+import { sendGradebook } from './send-gradebook.ts';
 
 interface ByTraineeAndActivity {
   readonly Params: { readonly id: string; readonly activity: string };
@@ -27,9 +28,10 @@ export function addGradingRoutes(app: FastifyInstance, services: ServerServices)
     return {};
   });
 
-  app.get<ById>('/courses/:id/grading/preview', async ({ params }) => {
+  app.get<ById>('/courses/:id/grading/preview', async ({ params }, reply) => {
     const course = await courses.get(params.id);
-    return buildGradebook(services, course, await previewGradingUpgrade(store, course));
+    const upgraded = await previewGradingUpgrade(store, course);
+    return sendGradebook(reply, await buildGradebook(services, course, upgraded));
   });
 
   app.post<ById>('/courses/:id/grading', async ({ params, body }) => {

@@ -4,7 +4,9 @@ import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { GRACE_MS } from '#exam';
 import { DiskFullError, openSqlite, StallMonitor } from '#server';
 import { parseLargeJson } from '../../../src/server/archive/parse-large-json.ts';
+import { CourseRoster } from '../../../src/server/course/course-roster.ts';
 import { Candidate } from '../../support/class/candidate.ts';
+import { CourseClient } from '../../support/class/course.ts';
 import { DeskClient } from '../../support/class/desk-client.ts';
 import { questionBank, startTestServer } from '../../support/class/test-server.ts';
 import { createTempDataFolder } from '../cli/data-folder.ts';
@@ -20,6 +22,32 @@ it('handles other events during a long series of SQLite queries', async () => {
   expect(hasHandledEvent).toBe(true);
 });
 
+it('handles other events while it builds and sends the rows of a gradebook', async () => {
+  const server = await startTestServer();
+  onTestFinished(() => server.close());
+  const course = await CourseClient.create(server.trainer, ['01-first-cluster']);
+  const names = [...'ABCDEFGH'];
+  await server.trainer.request('POST', `${course.path}/roster`, { names });
+  let now = performance.now();
+  let [steps, mostSteps] = [0, 0];
+  /** Takes a second on a fake clock, and counts the calls since the event loop last had a turn. */
+  const slowly = <T>(result: T) => {
+    now += 1000;
+    steps += 1;
+    mostSteps = Math.max(mostSteps, steps);
+    setImmediate(() => {
+      steps = 0;
+    });
+    return result;
+  };
+  vi.spyOn(performance, 'now').mockImplementation(() => now);
+  const code = { toJSON: () => slowly('code') } as never;
+  vi.spyOn(CourseRoster.prototype, 'personalCodeOf').mockImplementation(() => slowly(code));
+  onTestFinished(() => void vi.restoreAllMocks());
+  expect((await course.gradebook()).rows.map((row) => row.code)).toEqual(names.map(() => 'code'));
+  expect(mostSteps).toBeLessThan(names.length / 2);
+});
+
 it('checks in advance whether the disk has room for an archive', async () => {
   const database = openSqlite(join(createTempDataFolder({}).folder, 'classes.db'));
   onTestFinished(() => database.close());
@@ -28,7 +56,7 @@ it('checks in advance whether the disk has room for an archive', async () => {
 });
 
 describe('a large JSON text', () => {
-  const LARGE = JSON.stringify('é\\"]},:'.repeat(30_000));
+  const LARGE = JSON.stringify('\ufeffé\\"]},:'.repeat(30_000));
   const parse = (text: string) => parseLargeJson(Buffer.from(text));
 
   it('has the value that JSON.parse returns', () =>
