@@ -24,10 +24,19 @@ export function findRunsInProgress(
   return { to: runs.map(([seat]) => seat), attempts: Object.fromEntries(runs) };
 }
 
-/** Returns a command as one desk receives it, without its other recipients. Null if it is not for that seat. */
-export function toOwnCommand(command: InstructorCommand, seat: string): InstructorCommand | null {
+/**
+ * Returns a command as one desk receives it, without its other recipients. Null if it is not for that seat.
+ *
+ * @param joined when the seat was created. A seat that replaces a removed one has the same ID, but not its runs.
+ */
+export function toOwnCommand(
+  command: InstructorCommand,
+  seat: string,
+  joined: number,
+): InstructorCommand | null {
   if (command.to === 'all') return command;
   if (!command.to.includes(seat)) return null;
   const attempt = command.attempts?.[seat];
+  if (attempt !== undefined && command.given < joined) return null;
   return { ...command, to: [seat], ...(attempt !== undefined && { attempts: { [seat]: attempt } }) };
 }

@@ -197,13 +197,13 @@ export class ClassStore {
   async desksByToken(tokens: readonly string[]) {
     const rows = await this.selectSeats()
       .leftJoin('states', 'states.seat', 'seats.id')
-      .select(['seats.token', 'states.body'])
+      .select(['seats.token', 'seats.joined', 'states.body'])
       .where('seats.token', 'in', tokens)
       .execute();
     return new Map(
-      rows.map(({ token, body, ...row }) => [
+      rows.map(({ token, joined, body, ...row }) => [
         token,
-        { seat: fromSeatRow(row), state: body === null ? null : fromJson(body) },
+        { seat: fromSeatRow(row), joined, state: body === null ? null : fromJson(body) },
       ]),
     );
   }

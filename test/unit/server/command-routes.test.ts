@@ -3,6 +3,7 @@ import { CONTROL_LEASE_MS, Desk } from '#classroom';
 import { ms } from '#kernel';
 import { createSession } from '#session';
 import { ControlLeases } from '../../../src/server/control-leases.ts';
+import { CourseClient, CourseTrainee } from '../../support/class/course.ts';
 import { DeskClient } from '../../support/class/desk-client.ts';
 import { outcomeOf, startTestServer } from '../../support/class/test-server.ts';
 
@@ -59,6 +60,31 @@ it('an immediate fault survives an undo, but reaches no later attempt and no lat
     request,
   );
   expect([playing, faults.length > 0]).toEqual([['Anna', 'Cleo'], true]);
+});
+
+it('an immediate fault does not reach the run that replaces a removed one', async () => {
+  const { trainer, url, store } = await startClass();
+  const course = await CourseClient.create(trainer, ['01-first-cluster']);
+  const [lab = ''] = course.activities;
+  await course.setState(0, 'open');
+  const anna = await CourseTrainee.join(url, course.record.pin, 'Anna');
+  const enter = async () => {
+    const client = await DeskClient.open(url, (await anna.enter(lab)).token, {
+      orders: [],
+      have: 0,
+      restarts: 0,
+    });
+    onTestFinished(() => client.close());
+    await expect.poll(() => store.state(client.seat.id), { timeout: 10_000 }).not.toBeNull();
+    return client;
+  };
+  const removed = await enter();
+  await trainer.sendCommand(lab, { id: 'a', to: 'all', at: null, do: fault });
+  await waitForCommands(1, removed);
+  await trainer.request('DELETE', `trainer/seats/${removed.seat.id}`);
+  const fresh = await enter();
+  await waitForCommands(1, fresh);
+  expect([removed, fresh].map(({ desk }) => listReceived(desk))).toEqual([['injectFault'], []]);
 });
 
 it('a withdrawal repairs a fault where it has occurred, and cancels it elsewhere', async () => {
