@@ -54,6 +54,13 @@ export async function removeSeat(
   await store.db.transaction().execute(async (db) => {
     await lockClass(db, historyId);
     if (!(await exists(db, 'seats', id))) return;
+    // A voided grade that the LMS has not received yet must not be sent.
+    if (record.kind === 'workRemoved' && record.grade === 'voided')
+      await db
+        .updateTable('lti_seats')
+        .set(({ ref }) => ({ sent: ref('result') }))
+        .where('seat', '=', id)
+        .execute();
     await hideSeats(db, getRemovalPrefix(historyId, await appendHistory(db, historyId, record)), ids);
   });
   await disconnect(store, ids);

@@ -5,6 +5,7 @@ import { newId } from '../secrets.ts';
 import { updateActivity } from '../store/class-rows.ts';
 import type { Database, Queries } from '../store/database.ts';
 import { type Json, toJson } from '../store/json.ts';
+import { REMOVED_KEY_PATTERN } from '../store/removed-rows.ts';
 import type { Tables } from '../store/tables.ts';
 import { parseStoredScore } from './result.ts';
 
@@ -30,6 +31,18 @@ function summarizeExamState(eb: ExpressionBuilder<Tables, 'exam_seats'>) {
     sql` || ' ' || `,
   )}`;
 }
+
+/** Whether the platform has accepted a grade for the seat that has taken the place of a removed one. */
+const hasNewerGrade = (eb: ExpressionBuilder<Tables, 'lti_seats'>) =>
+  eb.exists(
+    eb
+      .selectFrom('lti_seats as newer')
+      .select('newer.seat')
+      .whereRef('newer.learner', '=', 'lti_seats.learner')
+      .whereRef('newer.line_item', '=', 'lti_seats.line_item')
+      .where('newer.seat', 'not like', REMOVED_KEY_PATTERN)
+      .where('newer.sent', '<>', ''),
+  );
 
 const updateSeatsOf = (db: Queries, classId: string) =>
   db
@@ -141,8 +154,8 @@ export class LtiStore {
   }
 
   /**
-   * Returns the seats whose result may have changed or has not been delivered. Also removes the rows of
-   * deleted seats.
+   * Returns the seats whose result may have changed or has not been delivered. A removed seat comes first,
+   * so that its grade never replaces a newer one. Also removes the rows of deleted seats.
    */
   async listPendingSeats(): Promise<readonly LtiSeat[]> {
     const { db } = this;
@@ -159,12 +172,16 @@ export class LtiStore {
       .select(['line_item as lineItem', 'submitted as submittedAt', 'retry_at as retryAt'])
       .select(['regrade_until as regradeUntil', 'problem'])
       .where('line_item', '<>', '')
-      .where((eb) =>
-        eb.or([
-          eb('seen', '<>', eb.ref('state')),
-          eb('result', '<>', eb.ref('sent')).and('retry_at', '<=', Date.now()),
-        ]),
-      )
+      .where((eb) => {
+        const isDue = eb('result', '<>', eb.ref('sent')).and('retry_at', '<=', Date.now());
+        return eb
+          .case()
+          .when('lti_seats.seat', 'like', REMOVED_KEY_PATTERN)
+          .then(isDue.and(eb.not(hasNewerGrade(eb))))
+          .else(eb.or([eb('seen', '<>', eb.ref('state')), isDue]))
+          .end();
+      })
+      .orderBy((eb) => eb('lti_seats.seat', 'not like', REMOVED_KEY_PATTERN))
       .execute();
   }
 

@@ -262,6 +262,26 @@ it('an LMS receives a lower grade after a removal only if the grade was voided, 
   expect(await readSent()).toEqual([{ sent: '90 Completed' }, { sent: '90 Completed' }]);
 });
 
+it('the undelivered grade of a removed run is sent only if it was kept and no newer grade has arrived', async () => {
+  const { launch, earn, poll, server, store, platform, gradebook } = await setUpLti();
+  const { instructor: classId = '' } = await launch('t', { course: 'a', roles: ['Instructor'] });
+  const grades = Object.entries({ ada: 'keep', bob: 'void', cleo: 'keep' });
+  platform.rejectionStatus = 422;
+  for (const [name, grade] of grades) {
+    await launch(name, { course: 'a' });
+    await earn(name, 60);
+    const [{ id } = expect.fail()] = await store.seatsOf(classId);
+    await store.results.add({ id }, attemptWith(1, [60, true]));
+    await server.trainer.request('DELETE', `trainer/seats/${id}?grade=${grade}`);
+  }
+  await poll(10_000);
+  platform.rejectionStatus = 0;
+  await launch('cleo', { course: 'a' });
+  await earn('cleo', 90);
+  await poll(3_600_000);
+  expect(grades.map(([name]) => gradebook.cell('first', name).grade)).toEqual([60, null, 90]);
+});
+
 it('an LMS launch fails and leaves no seat if its activity is removed in the meantime', async () => {
   const { launch, server, store } = await setUpLti();
   const { instructor: classId = '' } = await launch('t', { course: 'a', roles: ['Instructor'] });
