@@ -109,6 +109,7 @@ export {
 export {
   computerState,
   findComputerByDevice,
+  findNicForAddress,
   isWindowsRunning,
   listClusterNodes,
   listJobsByKind,
@@ -210,6 +211,7 @@ export {
   findDefaultNlbHost,
   findNlbHostByName,
   findNlbHostState,
+  findRuleForPort,
   findRuleForTcpPort,
   getHostPortSettings,
   getNlbHostState,
@@ -319,6 +321,7 @@ export { isQuorumDefended } from './cluster/membership/quorum-actions.ts';
 export { quorumKind } from './cluster/membership/quorum-kind.ts';
 export { tallyVotes } from './cluster/membership/quorum-votes.ts';
 export { isClusterAuthenticationBroken } from './cluster/membership/service-logon.ts';
+export { listDiagnosticSwitches } from './cluster/membership/start-switches.ts';
 export { listMissingClusterHardware } from './cluster/missing-hardware.ts';
 export { activeClusterName, clusterNameResource, getActiveNetworkName } from './cluster/network-names.ts';
 export {
@@ -335,6 +338,7 @@ export {
   type ClusterObjectRef,
   detectionProperties,
   getClusterTiming,
+  getQuorumFolder,
   listStoredProperties,
   type StoredPropertyChange,
 } from './cluster/stored-properties.ts';

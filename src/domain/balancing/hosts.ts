@@ -107,6 +107,11 @@ export function findRuleForTcpPort(nlb: NlbCluster, port: number): NlbPortRule |
   return nlb.rules.find(({ from, to, protocol }) => protocol !== 'udp' && from <= port && port <= to);
 }
 
+/** Finds the rule that a port number identifies, whatever its protocol (B-26). A TCP rule takes precedence. */
+export function findRuleForPort(nlb: NlbCluster, port: number): NlbPortRule | undefined {
+  return findRuleForTcpPort(nlb, port) ?? nlb.rules.find(({ from, to }) => from <= port && port <= to);
+}
+
 /** Returns a host's settings for a port rule. If the host has no overrides, only `from` is set. */
 export function getHostPortSettings({ ports = [] }: NlbHost, { from }: NlbPortRule): NlbHostPort {
   return ports.find((port) => port.from === from) ?? { from };

@@ -104,3 +104,11 @@ export function getWatchdogDelayMs(world: World): number | null {
     findDetectionValue(world, 'HangRecoveryAction') ?? detectionProperties.HangRecoveryAction.usual;
   return action < 2 ? null : getClusterTiming(world).serviceHangMs;
 }
+
+/** Returns the folder of the quorum files on a drive, such as `\MSCS\`. `cluster /quorum /path` changes it. */
+export function getQuorumFolder(world: World, letter: string): string {
+  const path = listStoredProperties(world, { kind: 'cluster' }).find(
+    ({ scope, name }) => scope === 'common' && name === 'QuorumPath',
+  )?.value;
+  return typeof path === 'string' && sameName(path.slice(0, 1), letter) ? path.slice(2) : '\\MSCS\\';
+}

@@ -1,3 +1,4 @@
+import { sameSubnet } from '../core/addresses.ts';
 import { chartStatePath, computerChartId } from '../core/charts.ts';
 import type { DeviceId, NodeId } from '../core/ids.ts';
 import { memoizeByIdentity, rows } from '../core/tables.ts';
@@ -52,4 +53,9 @@ const membersOf = memoizeByIdentity((table: Entities['node']) =>
 /** Returns all configured cluster nodes, ordered by node ID (N-31, P-13). */
 export function listClusterNodes(world: World): readonly ComputerNode[] {
   return membersOf(world.entities.node);
+}
+
+/** Finds the computer's connection whose subnet contains the address. */
+export function findNicForAddress(world: World, node: ComputerNode, address: string): Nic | undefined {
+  return nicsOf(world, node).find((nic) => nic.address !== '' && sameSubnet(nic.address, address, nic.mask));
 }

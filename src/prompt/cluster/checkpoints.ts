@@ -13,6 +13,7 @@ import { columns } from './columns.ts';
 import { getOptionValues, type SubcommandCall } from './options.ts';
 import { findStoredValue } from './properties.ts';
 import { issueCommands, storeCommands } from './property-commands.ts';
+import { storedOnlyNote } from './stored-only.ts';
 
 function checkpointTable(resources: readonly Resource[]): PromptOutputItem {
   return tableOutput(
@@ -92,6 +93,9 @@ export function handleChangeCryptoCheckpoints(
   if (option === 'removeCrypto' && found < keys.length) return systemErrorResponse(2);
   const value = option === 'addCrypto' ? [...before, ...keys] : others;
   return issueCommands(storeCommands({ kind: 'resource', name: row.name }, [{ ...cryptoProperty, value }]), {
-    getOutput: (world) => cryptoOutput(world, [row]),
+    getOutput: (world) => [
+      ...cryptoOutput(world, [row]),
+      ...storedOnlyNote(option === 'addCrypto' ? keys : []),
+    ],
   });
 }

@@ -15,6 +15,7 @@ import {
   rows,
   sameName,
 } from '#domain/selectors';
+import { withNoEffectNote } from '../programs/switch-table.ts';
 import type { Program, ProgramResponse } from '../prompt-types.ts';
 import { messageLine, outputResponse, systemErrorResponse, systemLine } from '../responses.ts';
 import type { PromptMessageKey } from '../text-keys.ts';
@@ -63,8 +64,13 @@ export const clusterProgram: Program = ({ world, at, words }) => {
     // Only a local connection bypasses network authentication (K-27, K-28).
     if (isClusterAuthenticationBroken(world) && names.some((name) => name !== null && name !== '.'))
       return systemErrorResponse(5);
-  }
-  return action({ world, at, local, name: line.name, cluster: line.cluster, uses });
+  } else if (line.object === 'node' && !isKnownClusterName(world, line.cluster))
+    return systemErrorResponse(1722);
+  const ignored = uses.filter(([id]) => spec.options[id]?.noEffectOn?.includes(main) === true);
+  return withNoEffectNote(
+    action({ world, at, local, name: line.name, cluster: line.cluster, uses }),
+    ignored.map(([, { word }]) => `/${word}`),
+  );
 };
 
 function help(object: ClusterObjectType): ProgramResponse {
@@ -72,15 +78,29 @@ function help(object: ClusterObjectType): ProgramResponse {
   return outputResponse([messageLine(key)]);
 }
 
+const LOCAL_HOST = /^(\.|localhost|127\.0\.0\.1)$/i;
+
+/** Whether the name or address belongs to the cluster or to a server, even if it is down. */
+function isKnownClusterName(world: World, typed: string | null): boolean {
+  if (typed === null || LOCAL_HOST.test(typed)) return true;
+  const known = [
+    activeClusterName(world),
+    ...rows(world, 'node').flatMap((row) => [row.name, ...nicsOf(world, row).map(({ address }) => address)]),
+    ...rows(world, 'resource').flatMap((row) => [getActiveNetworkName(row), row.parameters.address]),
+  ];
+  return known.some((name) => namesHost(world, name, typed));
+}
+
+const namesHost = (world: World, name: string | null | undefined, typed: string): boolean =>
+  typeof name === 'string' && [name, `${name}.${world.directory.domain}`].some((one) => sameName(one, typed));
+
 /**
  * Whether the cluster is reachable through the name or address of a node or virtual server, or locally if
  * there is no name (C-12).
  */
 function isClusterReachable(world: World, local: string, typed: string | null): boolean {
-  const host = typed === null || /^(\.|localhost|127\.0\.0\.1)$/i.test(typed) ? local : typed;
-  const isHost = (name?: string | null): boolean =>
-    typeof name === 'string' &&
-    [name, `${name}.${world.directory.domain}`].some((one) => sameName(one, host));
+  const host = typed === null || LOCAL_HOST.test(typed) ? local : typed;
+  const isHost = (name?: string | null): boolean => namesHost(world, name, host);
   const node = rows(world, 'node').find(
     (row) => isHost(row.name) || nicsOf(world, row).some(({ address }) => address === host),
   );

@@ -2,8 +2,10 @@ import type { Resource, World } from '#domain';
 import {
   findDiskByLetter,
   findNetworkByName,
+  findNicForAddress,
   findNodeByName,
   findResourceByName,
+  getQuorumFolder,
   runningJobs,
   sameName,
 } from '#domain/selectors';
@@ -29,11 +31,14 @@ import {
   type SubcommandCall,
   type SubcommandSpec,
 } from './options.ts';
-import { findStoredValue } from './properties.ts';
 import { getOrSetProperties, issueCommands, propertyOptions, storeCommands } from './property-commands.ts';
+import { storedOnlyNote } from './stored-only.ts';
 
 /** The default maximum size of the quorum log (Q-8). */
 const DEFAULT_QUORUM_LOG_KB = 4_096;
+
+/** The actions that take the password of the Cluster service account. */
+const accountActions = ['create', 'addNodes', 'changePass'];
 
 /** Implements the cluster-level options of cluster.exe (C-1). */
 export const clusterRootCommand: SubcommandSpec = {
@@ -43,11 +48,11 @@ export const clusterRootCommand: SubcommandSpec = {
     user: { spelling: 'user', value: 'required', addsTo: ['create'] },
     pass: { spelling: 'pass[word]', value: 'required', addsTo: ['create', 'addNodes'] },
     node: { spelling: 'node', value: 'required', addsTo: ['create'] },
-    verbose: { spelling: 'verb[ose]', value: 'none', addsTo: ['create', 'addNodes', 'changePass'] },
+    verbose: { spelling: 'verb[ose]', value: 'none', addsTo: accountActions, noEffectOn: accountActions },
     quiet: { spelling: 'quiet', value: 'none', addsTo: ['changePass'] },
-    unattend: { spelling: 'unat[tended]', value: 'none', addsTo: ['create', 'addNodes', 'changePass'] },
-    min: { spelling: 'min[imum]', value: 'none', addsTo: ['create', 'addNodes'] },
-    addNodes: { spelling: 'add[nodes]', value: 'optional' },
+    unattend: { spelling: 'unat[tended]', value: 'none', addsTo: accountActions, noEffectOn: accountActions },
+    min: { spelling: 'min[imum]', value: 'none', addsTo: ['create', 'addNodes'], noEffectOn: ['addNodes'] },
+    addNodes: { spelling: 'add[nodes]', value: 'optional', isList: true },
     rename: { spelling: 'ren[ame]', value: 'required' },
     changePass: { spelling: 'changepass[word]', value: 'required' },
     skipDc: { spelling: 'skipdc', value: 'none', addsTo: ['changePass'] },
@@ -65,6 +70,7 @@ export const clusterRootCommand: SubcommandSpec = {
     regAdminExt: { spelling: 'regadminext[ensions]', value: 'required', words: true },
     unregAdminExt: { spelling: 'unregadminext[ensions]', value: 'required', words: true },
   },
+  notSimulated: ['wiz[ard]'],
   fallback: 'help',
   together: ['prop', 'priv'],
   withoutCluster: ['create', 'list'],
@@ -118,7 +124,9 @@ function create(call: SubcommandCall): ProgramResponse {
     if (!hasOption(call, id)) return usageErrorResponse('cluster', 'usage.missingOption', { option });
   const typed = getOptionValue(call, 'node') ?? local.name;
   const node = findNodeByName(world, typed)?.name ?? typed;
-  const [address = ''] = getOptionValues(call, 'ipAddr');
+  const [address = '', ...adapterWords] = getOptionValues(call, 'ipAddr');
+  const mismatch = checkAdapter(world, node, address, adapterWords);
+  if (mismatch !== null) return mismatch;
   return commandResponse({
     commands: [
       {
@@ -141,6 +149,23 @@ function create(call: SubcommandCall): ProgramResponse {
     ],
     getFailureCode: (now) => (jobsDone(now, [node]) && now.cluster === null ? 5898 : null),
   });
+}
+
+/** The cluster address takes the mask and network of the adapter in its subnet, so `/ipaddr` must agree. */
+function checkAdapter(
+  world: World,
+  node: string,
+  address: string,
+  [mask, connection, extra]: readonly string[],
+): ProgramResponse | null {
+  if (extra !== undefined) return usageErrorResponse('cluster', 'usage.extraParameter', { word: extra });
+  const computer = findNodeByName(world, node);
+  const nic = computer && findNicForAddress(world, computer, address);
+  // The engine rejects an unknown node or subnet.
+  if (nic === undefined || (nic.mask === (mask ?? nic.mask) && sameName(nic.name, connection ?? nic.name)))
+    return null;
+  const params = { address, mask: nic.mask, connection: nic.name };
+  return systemErrorResponse(87, messageLine('cluster.otherAdapter', params));
 }
 
 function jobsDone(world: World, nodes: readonly string[]): boolean {
@@ -210,7 +235,10 @@ function quorum(call: SubcommandCall): ProgramResponse {
     : [{ scope: 'common', name: 'QuorumPath', format: 'string', value } as const];
   return issueCommands([fields, ...storeCommands(clusterProperties.object, stored)], {
     opening: [messageLine('cluster.settingQuorum', { name: resource })],
-    getOutput: (after) => quorumTable(after).output ?? [],
+    getOutput: (after) => [
+      ...(quorumTable(after).output ?? []),
+      ...storedOnlyNote([...(isUnchanged ? [] : ['/path']), ...(size === undefined ? [] : ['/maxlogsize'])]),
+    ],
   });
 }
 
@@ -219,8 +247,7 @@ function quorumPath(world: World, resource: Resource | undefined): string {
   const { disk } = resource?.parameters ?? {};
   const letter = disk === undefined ? undefined : world.entities.disk[disk]?.volume?.letter;
   if (letter === undefined || findDiskByLetter(world, letter) === undefined) return '';
-  const stored = String(findStoredValue(world, clusterProperties.object, 'common', 'QuorumPath') ?? '');
-  return sameName(stored.slice(0, 1), letter) ? stored : `${letter}:\\MSCS\\`;
+  return `${letter}:${getQuorumFolder(world, letter)}`;
 }
 
 function quorumTable(world: World): ProgramResponse {

@@ -1,10 +1,11 @@
-import type { Group, World } from '#domain';
+import { type Group, shouldBeOnline, type World } from '#domain';
 import {
   findGroupByName,
   findNodeByName,
   groupState,
   isGroupBusy,
   listClusterNodes,
+  listGroupResources,
   rows,
   sameName,
 } from '#domain/selectors';
@@ -44,7 +45,7 @@ export const groupSubcommand: SubcommandSpec = {
     offline: { spelling: 'off[line]', value: 'optional' },
     ...propertyOptions,
     listOwners: { spelling: 'listown[ers]', value: 'none' },
-    setOwners: { spelling: 'setown[ers]', value: 'required' },
+    setOwners: { spelling: 'setown[ers]', value: 'required', isList: true },
     wait: { spelling: 'wait', value: 'seconds', addsTo: ['moveTo', 'online', 'offline'] },
   },
   fallback: 'status',
@@ -197,9 +198,13 @@ function bringOnline(call: SubcommandCall, name: string): ProgramResponse {
     return issueAndWait(call, name, { type: 'onlineGroup', group: name }, 'bringingOnline');
   if (findNodeByName(world, node)?.clusterMember !== true) return systemErrorResponse(5042);
   const moveGroup = { type: 'moveGroup', group: name, to: canonicalNodeName(world, node) };
-  return groupState(world, group) === 'Offline'
-    ? issueAndWait(call, name, [moveGroup, { type: 'onlineGroup', group: name }], 'bringingOnline')
-    : issueAndWait(call, name, moveGroup, 'moving');
+  if (groupState(world, group) === 'Offline')
+    return issueAndWait(call, name, [moveGroup, { type: 'onlineGroup', group: name }], 'bringingOnline');
+  // A move starts only the resources whose persistent state is online.
+  const starts = listGroupResources(world, group)
+    .filter((resource) => !shouldBeOnline(world, resource))
+    .map(({ name: resource }) => ({ type: 'setResourceProperties', resource, persistentState: true }));
+  return issueAndWait(call, name, [...starts, moveGroup], 'moving');
 }
 
 function owners(call: SubcommandCall, name: string): ProgramResponse {

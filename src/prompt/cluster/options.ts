@@ -1,5 +1,7 @@
 import type { ComputerNode, World } from '#domain';
+import { sameName } from '#domain/selectors';
 import { err, ok, type Result } from '#kernel';
+import { notSimulatedResponse } from '../programs/switch-table.ts';
 import type { ProgramResponse, ShellState } from '../prompt-types.ts';
 import { matchesAbbreviation, splitList, stripQuotes } from '../tokens.ts';
 import { type ClusterCommandLine, type ParsedOption, usageErrorResponse } from './cluster-command-line.ts';
@@ -18,10 +20,14 @@ export interface OptionSpec {
   readonly words?: boolean;
   /** Whether the option can be repeated. */
   readonly many?: boolean;
+  /** Whether the value is a list of names. That of a repeatable option always is. */
+  readonly isList?: true;
   /** The actions that this option modifies. If this is omitted, the option is itself an action. */
   readonly addsTo?: readonly string[];
   /** Other actions that this action can be combined with. */
   readonly joins?: readonly string[];
+  /** The actions that run without this option, and say so. */
+  readonly noEffectOn?: readonly string[];
 }
 
 /** A subcommand's options, keyed by ID. */
@@ -43,6 +49,8 @@ export interface SubcommandCall {
 /** Defines the options and actions of a cluster.exe subcommand. */
 export interface SubcommandSpec {
   readonly options: OptionSpecs;
+  /** The spellings of the real program's options that the simulation refuses. */
+  readonly notSimulated?: readonly string[];
   /** The ID of the action that runs if the command line does not specify one. */
   readonly fallback: string;
   /** Actions that can be combined on one command line and are merged into a single engine command. */
@@ -63,7 +71,7 @@ export function getOptionValue(call: SubcommandCall, id: string): string | undef
 }
 
 /** Returns the nonempty comma-separated values from every occurrence of an option. */
-export function getOptionValues(call: SubcommandCall, id: string): readonly string[] {
+export function getOptionValues(call: Pick<SubcommandCall, 'uses'>, id: string): readonly string[] {
   return call.uses
     .filter(([use]) => use === id)
     .flatMap(([, { value }]) => (value === null ? [] : splitList(value)))
@@ -89,6 +97,8 @@ export function resolveOptions(
         [spelling, alias].some((pattern) => matchesAbbreviation(pattern, option.word)),
       ) ?? [];
     const shown = `/${option.word}`;
+    if (spec.notSimulated?.some((spelling) => matchesAbbreviation(spelling, option.word)) === true)
+      return err(notSimulatedResponse('cluster', shown));
     if (id === undefined || optionSpec === undefined)
       return err(usageErrorResponse(line.object, 'usage.unknownOption', { option: shown }));
     const errorKey = findUsageError(option, optionSpec);
@@ -103,11 +113,24 @@ export function resolveOptions(
       return err(usageErrorResponse(line.object, 'usage.repeated', { option: shown }));
     uses.push([id, option]);
   }
+  const repeated = findRepeatedItem(spec, uses);
+  if (repeated !== undefined)
+    return err(usageErrorResponse(line.object, 'usage.repeatedItem', { word: repeated }));
   return resolveMainAction(line, spec, uses);
 }
 
+/** Finds a node, resource or key that the lists on a command line name more than once. */
+function findRepeatedItem(spec: SubcommandSpec, uses: SubcommandCall['uses']): string | undefined {
+  const lists = Object.entries(spec.options).filter(([, { many, isList }]) => many ?? isList);
+  return lists
+    .map(([id]) => getOptionValues({ uses }, id))
+    .flatMap((items) =>
+      items.filter((item, index) => items.slice(0, index).some((one) => sameName(one, item))),
+    )[0];
+}
+
 function findUsageError({ value, params }: ParsedOption, spec: OptionSpec) {
-  const empty = value === null || stripQuotes(value).trim() === '';
+  const empty = value === null || (spec.many === true ? /^[\s,]*$/ : /^\s*$/).test(stripQuotes(value));
   if (spec.words !== true && params.length > 0) return 'usage.extraParameter';
   if (spec.value === 'none' && value !== null) return 'usage.extraValue';
   if (spec.value === 'required' && empty) return 'usage.missingValue';

@@ -62,6 +62,8 @@ export interface PropertyTable<Row, Patch> {
 export interface PropertyChanges<Patch> {
   readonly patches: readonly Patch[];
   readonly stored: readonly StoredPropertyChange[];
+  /** The names of the changed properties, except for user-defined ones. */
+  readonly names: readonly string[];
 }
 
 export const storedDword = (name: string, usual: number, high = maxDword): StoredPropertySpec => ({
@@ -122,11 +124,14 @@ export function parsePropertyChanges<Row, Patch>(
 ): Result<PropertyChanges<Patch>, ProgramResponse> {
   const patches: Patch[] = [];
   const stored: StoredPropertyChange[] = [];
+  const names: string[] = [];
   for (const scope of propertyScopes)
     for (const [name, value] of listPropertyArgs(call, scope)) {
       const known = table[scope].find((one) => sameName(one.name, name));
       if (known === undefined && scope === 'common') return invalid('unknown', name);
-      if (value === null && !hasOption(call, 'useDefault')) return invalid('noValue', name);
+      if ((value === null) !== hasOption(call, 'useDefault'))
+        return invalid(value === null ? 'noValue' : 'valueAndDefault', name);
+      if (known !== undefined) names.push(known.name);
       const tail = value?.toLowerCase() === 'usedefault' ? null : value;
       if (known !== undefined && 'read' in known) {
         const patch = parseFieldAssignment(known, tail);
@@ -134,15 +139,22 @@ export function parsePropertyChanges<Row, Patch>(
         patches.push(patch.value);
         continue;
       }
+      const exists =
+        known !== undefined || findStoredValue(call.world, table.object, scope, name) !== undefined;
+      if (tail === null && !exists) return invalid('unknown', name);
       const spec = known ?? describeUserDefined(call.world, table.object, name, tail);
       const change = parseStoredAssignment(call.world, table.object, spec.scope ?? scope, spec, tail);
       if (!change.ok) return change;
       stored.push(change.value);
     }
-  return ok({ patches, stored });
+  return ok({ patches, stored, names });
 }
 
-function invalid(key: 'unknown' | 'noValue' | 'noDefault' | 'outOfRange', name: string, value = '') {
+function invalid(
+  key: 'unknown' | 'noValue' | 'valueAndDefault' | 'noDefault' | 'outOfRange',
+  name: string,
+  value = '',
+) {
   return err(systemErrorResponse(87, messageLine(`property.${key}`, { name, value: stripQuotes(value) })));
 }
 

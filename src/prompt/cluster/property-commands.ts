@@ -26,6 +26,7 @@ import {
   setsProperties,
 } from './properties.ts';
 import { formatPropertyValue, propertyFormats } from './property-values.ts';
+import { creationOnlyProperties, storedOnlyNote, storedOnlyProperties } from './stored-only.ts';
 
 /** The property options, which every subcommand has. */
 export const propertyOptions: OptionSpecs = {
@@ -76,7 +77,8 @@ export function getOrSetProperties<Row, Patch>(
   isNamed = call.name !== null,
 ): ProgramResponse {
   const [target] = targets;
-  if (target === undefined) return outputResponse([]);
+  // `/node` has excluded every object.
+  if (target === undefined) return setsProperties(call) ? systemErrorResponse(5016) : outputResponse([]);
   if (!setsProperties(call)) return listProperties(call, targets, isNamed ? target.label : null);
   const { kind } = target.object;
   if (!isNamed) return usageErrorResponse(kind, 'usage.missingName');
@@ -91,13 +93,16 @@ export function setProperties<Row, Patch>(
 ): ProgramResponse {
   const changes = parsePropertyChanges(call, target);
   if (!changes.ok) return changes.error;
-  const { patches, stored } = changes.value;
+  const { patches, stored, names } = changes.value;
+  const storedOnly = names.filter((name) =>
+    [...storedOnlyProperties, ...creationOnlyProperties].includes(name),
+  );
   const fields = target.toCommands?.(mergePatches(patches)) ?? ok([]);
   if (!fields.ok) return fields.error;
   const changesParameters = fields.value.some((one) => 'parameters' in one && !('dependsOn' in one));
   return issueCommands([...fields.value, ...storeCommands(target.object, stored)], {
     opening: [messageLine('property.setting', { name: target.label })],
-    getOutput: (world) => target.getOutput?.(world) ?? [],
+    getOutput: (world) => [...(target.getOutput?.(world) ?? []), ...storedOnlyNote(storedOnly)],
     // A private property that requires an offline resource fails with "not in the correct state" (C-11, O-2).
     mapErrorCode: (code) => (code === 5019 && changesParameters ? 5023 : code),
   });

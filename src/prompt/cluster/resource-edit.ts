@@ -21,6 +21,7 @@ import { getPrivatePropertySpecs } from './private-properties.ts';
 import { type PropertyTable, parsePropertyChanges } from './properties.ts';
 import { mergePatches, type PropertyTarget } from './property-commands.ts';
 import { commonProperties, type ResourcePatch } from './resource-properties.ts';
+import { storedOnlyNote, storedOnlyProperties } from './stored-only.ts';
 
 /**
  * All resource changes on one command line. They are sent as one command, as they are from the property
@@ -130,7 +131,7 @@ export function handleCreateResource(call: SubcommandCall, name: string): Progra
   if (resourceType === undefined) return systemErrorResponse(5078);
   const changes = parsePropertyChanges(call, getPropertyTable(name, resourceType));
   if (!changes.ok) return changes.error;
-  const { patches, stored } = changes.value;
+  const { patches, stored, names } = changes.value;
   const edit = parseResourceEdit(call, mergePatches(patches), null);
   if (!edit.ok) return edit.error;
   if (postCreationProperties.some((key) => edit.value[key] !== undefined))
@@ -158,7 +159,10 @@ export function handleCreateResource(call: SubcommandCall, name: string): Progra
   if (command === null) return systemErrorResponse(87);
   return commandResponse({
     commands: [command],
-    opening: [messageLine('resource.creating', { name })],
+    opening: [
+      messageLine('resource.creating', { name }),
+      ...storedOnlyNote(names.filter((one) => storedOnlyProperties.includes(one))),
+    ],
     getOutput: (world) => resourceStatusOutput(world, name),
   });
 }

@@ -60,6 +60,7 @@ export const resourceSubcommand: SubcommandSpec = {
     maint: { spelling: 'maint[enancemode]', value: 'optional' },
     wait: { spelling: 'wait', value: 'seconds', addsTo: ['online', 'offline', 'maint', 'create'] },
   },
+  notSimulated: ['extmaint[enancemode]', 'waitmaint[enancemode]'],
   fallback: 'status',
   together: ['create', 'prop', 'priv', 'addOwner', 'removeOwner', 'addDep', 'removeDep'],
   withoutCluster: [],
@@ -258,7 +259,11 @@ function issueAndWait(
  */
 function handleProperties(call: SubcommandCall): ProgramResponse {
   if (['addOwner', 'removeOwner', 'addDep', 'removeDep'].some((id) => hasOption(call, id)))
-    return withResource(call, (row) => setProperties(call, toPropertyTarget(call, row)));
+    return withResourceName(call, () =>
+      withResources(call, ([row]) =>
+        row === undefined ? systemErrorResponse(5016) : setProperties(call, toPropertyTarget(call, row)),
+      ),
+    );
   return withResources(call, (resources) =>
     getOrSetProperties(
       call,

@@ -55,7 +55,12 @@ export const resourceTypeSubcommand: SubcommandSpec = {
     listOwners: { spelling: 'listown[ers]', value: 'none' },
     create: { spelling: 'create', value: 'none' },
     dll: { spelling: 'dll[name]', value: 'required', addsTo: ['create'] },
-    type: { spelling: 'type', value: 'optional', addsTo: ['create', 'delete'] },
+    type: {
+      spelling: 'type',
+      value: 'optional',
+      addsTo: ['create', 'delete'],
+      noEffectOn: ['create', 'delete'],
+    },
     isAlive: { spelling: 'isalive', value: 'required', addsTo: ['create'] },
     looksAlive: { spelling: 'looksalive', value: 'required', addsTo: ['create'] },
     delete: { spelling: 'del[ete]', value: 'none' },

@@ -29,6 +29,8 @@ const withNewName =
     const dn = normalizeDn(call.target);
     const name = /^cn=([^,]+),/i.exec(dn)?.[1];
     if (name === undefined) return rejectSyntax(call.tool);
+    // The engine rejects the name of an existing user or computer, but it has no objects for groups.
+    if (findDirectoryObject(call.world, dn)?.type === 'group') return failOn(call, dn, 2224);
     return sameName(dn, toDistinguishedName(call.world, type, name))
       ? change(call, name)
       : failOn(call, dn, 8240);

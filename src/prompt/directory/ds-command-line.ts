@@ -1,11 +1,13 @@
 import type { Command, World } from '#domain';
 import type { WindowsErrorCode } from '../errors.ts';
+import { notSimulatedResponse } from '../programs/switch-table.ts';
 import { asksForHelp } from '../programs/switches.ts';
 import type { ProgramCall, ProgramEntry, ProgramResponse, PromptOutputItem } from '../prompt-types.ts';
 import { commandResponse, messageLine, outputResponse, systemLine } from '../responses.ts';
 import { stripQuotes } from '../tokens.ts';
 import { findDirectoryError } from './connection.ts';
 import { type LdapObjectType, listLdapObjects, objectTypes } from './distinguished-names.ts';
+import { unsimulatedDsSwitches, unsimulatedDsTypes } from './ds-unsimulated.ts';
 
 type DsTool = 'dsadd' | 'dsget' | 'dsmod' | 'dsquery' | 'dsrm';
 
@@ -72,8 +74,12 @@ function runAction(
   let values = targets;
   for (const word of words) {
     if (/^[-/][a-z]+$/i.test(word)) {
+      const name = word.slice(1).toLowerCase();
+      if (!Object.hasOwn(action.switches, name) && unsimulatedDsSwitches[tool].includes(name))
+        return notSimulatedResponse(tool, word);
+      if (switches.has(name)) return rejectSyntax(tool);
       values = [];
-      switches.set(word.slice(1).toLowerCase(), values);
+      switches.set(name, values);
     } else values.push(stripQuotes(word));
   }
   const isValid = [...switches].every(([name, given]) => {
@@ -81,6 +87,8 @@ function runAction(
     return kind !== undefined && isValidByKind[kind](given);
   });
   if (!isValid || targets.length !== (tool === 'dsquery' ? 0 : 1)) return rejectSyntax(tool);
+  // An asterisk makes the real tool ask for the password.
+  if (switches.get('pwd')?.[0] === '*') return notSimulatedResponse(tool, '-pwd *');
   const parsed = { ...call, tool, target: targets[0] ?? '', switches };
   const error = findDirectoryError(call);
   return error === null ? action.run(parsed) : failOn(parsed, parsed.target, error);
@@ -106,7 +114,11 @@ export function defineDsTool(
     run: (call) => {
       if (call.words.length === 0 || asksForHelp(call)) return outputResponse([systemLine(`help.${tool}`)]);
       const action = findAction(call.words[0]);
-      if (action === undefined) return rejectSyntax(tool);
+      const [type = ''] = call.words;
+      if (action === undefined)
+        return unsimulatedDsTypes[tool].includes(type.toLowerCase())
+          ? notSimulatedResponse(tool, type)
+          : rejectSyntax(tool);
       return runAction(call, tool, action, call.words.slice('run' in actions ? 0 : 1));
     },
     summary: `prompt-system:summary.${tool}`,

@@ -1,6 +1,7 @@
 import type { World } from '#domain';
 import { listJobsByKind } from '#domain/selectors';
 import type { MountedVolume } from '../files/drives.ts';
+import { withNoEffectNote } from '../programs/switch-table.ts';
 import type { Program, ProgramResponse, PromptOutputItem, ShellState } from '../prompt-types.ts';
 import { blankLine, messageLine, outputResponse, systemLine } from '../responses.ts';
 import { stripQuotes } from '../tokens.ts';
@@ -12,11 +13,21 @@ const NOT_CHECKED = 3;
 const TERMINATED = 3_221_225_786;
 
 /** Simulates `chkdsk [volume] [/f] [/r] [/x]`. The volume is a drive letter or a mount point. */
-export const chkdsk: Program = (call) => {
+export const chkdsk: Program = (call) =>
+  withNoEffectNote(
+    check(call),
+    call.words
+      .filter((word) => word.startsWith('/'))
+      .join('')
+      .match(/\/[vic](?![a-z])/gi) ?? [],
+  );
+
+const check: Program = (call) => {
   const { at, words } = call;
   const args = words.map((word) => stripQuotes(word).toLowerCase());
   if (args.includes('/?')) return outputResponse([messageLine('help.chkdsk')]);
-  const invalidArg = args.find((word) => !isVolumeName(word) && !/^(\/[frxvic])+$/.test(word));
+  const invalidArg =
+    args.find((word) => !isVolumeName(word) && !/^(\/[frxvic])+$/.test(word)) ?? args.filter(isVolumeName)[1];
   if (invalidArg !== undefined)
     return outputResponse([messageLine('chkdsk.badParameter', { word: invalidArg })], NOT_CHECKED);
   const switches = args.filter((word) => !isVolumeName(word)).join('');

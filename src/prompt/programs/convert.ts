@@ -10,7 +10,7 @@ import { stripQuotes } from '../tokens.ts';
  */
 export const convertProgram: Program = ({ world, at, words }) => {
   const args = words.map((word) => stripQuotes(word).toLowerCase());
-  const invalidArg = args.find((word) => !/^([a-z]:|\/(fs:\w+|v|x|nosecurity|\?))$/.test(word));
+  const invalidArg = args.find((word) => !/^([a-z]:|\/(fs:\w+|\?))$/.test(word));
   if (invalidArg !== undefined)
     return outputResponse([messageLine('chkdsk.badParameter', { word: invalidArg })], 1);
   const letter = args

@@ -4,7 +4,7 @@ import { findServer } from './remote-server.ts';
 
 /** Simulates `iisreset [computer] [/restart] [/noforce]` (J-27). */
 export const iisreset = serverProgram('help.iisreset', (call) => {
-  const [name, extra] = call.args.filter((arg) => !/^[/-](restart|noforce)$/i.test(arg));
+  const [name, extra] = call.args.filter((arg) => !/^[/-]restart$/i.test(arg));
   const unknown = name !== undefined && /^[/-]/.test(name) ? name : extra;
   if (unknown !== undefined) return rejectArgument(unknown, 'help.iisreset');
   const server = findServer(call, name);

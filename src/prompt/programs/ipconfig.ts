@@ -11,11 +11,12 @@ import type { PromptMessageKey } from '../text-keys.ts';
 export const ipconfig: Program = ({ world, at, words }) => {
   const [option = ''] = words.map((word) => word.toLowerCase().replace('-', '/'));
   const node = findNodeByName(world, at.node);
+  if (words.length > 1) return outputResponse([messageLine('help.ipconfig')], 1);
   // Servers do not cache names in the simulation, so there is nothing to flush.
   if (option === '/flushdns') return outputResponse([line('ipconfig.flushed')]);
   // Windows registers in the background, so the command succeeds even if DNS rejects the update.
   if (option === '/registerdns') return outputResponse([line('ipconfig.registering')]);
-  if (node === undefined || words.length > 1 || !['', '/all'].includes(option))
+  if (node === undefined || !['', '/all'].includes(option))
     return outputResponse([messageLine('help.ipconfig')], option === '/?' ? 0 : 1);
   const all = option === '/all';
   return outputResponse([

@@ -29,6 +29,7 @@ export function netLocalGroup({ world, at }: ProgramCall, words: readonly string
   const [group, ...accounts] = args.filter((word) => !word.startsWith('/'));
   const node = findNodeByName(world, at.node);
   if (node === undefined) return netErrorResponse(53);
+  if (group === undefined && switches.length > 0) return outputResponse([messageLine('help.net')], 1);
   if (group === undefined)
     return outputResponse([
       messageLine('net.groupsOf', { node: node.name }),

@@ -3,6 +3,7 @@ import {
   chartStatePath,
   clusterServiceChartId,
   findNodeByName,
+  listDiagnosticSwitches,
   sameName,
   serviceRows,
 } from '#domain/selectors';
@@ -12,6 +13,7 @@ import type { ProgramCall, ProgramResponse, PromptOutputItem } from '../prompt-t
 import { blankLine, commandResponse, messageLine, outputResponse } from '../responses.ts';
 import { stripQuotes } from '../tokens.ts';
 import { displayNameOf, lastClusterExitCode } from './services.ts';
+import { withNoEffectNote } from './switch-table.ts';
 
 /**
  * Cluster service startup switches and their Windows Server 2003 abbreviations (Q-41 to Q-45). A `list`
@@ -69,7 +71,7 @@ export function handleNetStart(call: ProgramCall, args: readonly string[]): Prog
   const node = findNodeByName(world, at.node);
   if (node === undefined) return netErrorResponse(1058);
   const settled = (now: World): boolean => isClusterServiceSettled(now, node);
-  return commandResponse({
+  const response = commandResponse({
     commands: [{ type: 'startClusterService', node: node.name, ...(read === '' ? {} : { switches: read }) }],
     opening: [messageLine('net.starting')],
     wait: { timeoutMs: null, done: settled },
@@ -84,6 +86,7 @@ export function handleNetStart(call: ProgramCall, args: readonly string[]): Prog
       return lastClusterExitCode(now, node) === 1069 ? 1069 : 1067; // O-24
     },
   });
+  return withNoEffectNote(response, listDiagnosticSwitches(read));
 }
 
 /** Simulates `net stop clussvc`. */

@@ -16,6 +16,8 @@ export interface NlbArguments {
   readonly port: number | 'all';
   /** The address in `vip:port`, or null if the command applies to all addresses. */
   readonly vip: string | null;
+  /** The remote control switches, which the simulation does not need (B-28). */
+  readonly ignored: readonly string[];
 }
 
 const isPort = (word: string): boolean => /^\d{1,5}$/.test(word) && Number(word) <= 65_535;
@@ -47,7 +49,8 @@ export function parseNlbArguments(words: readonly string[], takes: NlbPortArgume
   const ports = takes === 'none' ? { port: 'all' as const, vip: null } : parsePortSpec(plain[0] ?? '');
   const target = parseTarget(takes === 'none' ? plain : plain.slice(1));
   if (ports === null || target === null || (takes === 'port' && ports.port === 'all')) return null;
-  return { ...ports, ...target, isLocal: target.isLocal || options.includes(' /local') };
+  const ignored = options.map((word) => word.trim()).filter((word) => /^\/(passw|port|dest)$/.test(word));
+  return { ...ports, ...target, ignored, isLocal: target.isLocal || options.includes(' /local') };
 }
 
 /** Whether the word is the cluster's Internet name or one of its addresses. */

@@ -11,8 +11,9 @@ import {
 import {
   areHostsSeparated,
   findNodeByName,
-  findRuleForTcpPort,
+  findRuleForPort,
   getHostPortSettings,
+  getNlbHostState,
   getNlbPhase,
   isNicOperational,
   nicsOf,
@@ -40,6 +41,7 @@ import {
   parseNlbArguments,
   selectNlbHosts,
 } from './nlb-targets.ts';
+import { withNoEffectNote } from './switch-table.ts';
 
 /** An `nlb` command whose target has been resolved. */
 interface NlbCall {
@@ -146,7 +148,7 @@ function macAddressOutput(address: string): readonly PromptOutputItem[] {
 
 /** Reports a host's state for the port rule that covers `port` (B-27). */
 function portState(nlb: NlbCluster, host: NlbHost, port: number): PromptOutputItem {
-  const rule = findRuleForTcpPort(nlb, port);
+  const rule = findRuleForPort(nlb, port);
   if (rule === undefined) return messageLine('nlb.noRule', { port });
   const { closed } = getHostPortSettings(host, rule);
   const isDisabled = rule.filtering === 'disabled' || closed === 'disabled';
@@ -155,6 +157,16 @@ function portState(nlb: NlbCluster, host: NlbHost, port: number): PromptOutputIt
 }
 
 type ControlCommand = Extract<Command, { type: 'controlNlbHost' | 'controlNlbPort' }>;
+
+/** Enabling a port rule does not make a host accept traffic if the host is stopped or the rule blocks it. */
+function describeChange({ world, nlb }: NlbCall, host: NlbHost, command: ControlCommand): PromptOutputItem {
+  if (command.type === 'controlNlbPort' && command.action === 'enable') {
+    const rules = command.port === 'all' ? nlb.rules : [findRuleForPort(nlb, command.port)];
+    if (rules.every((rule) => rule?.filtering === 'disabled')) return messageLine('nlb.stillBlocked');
+    if (getNlbHostState(world, host) !== 'started') return messageLine('nlb.stillStopped');
+  }
+  return messageLine(`nlb.did.${command.action}`);
+}
 
 /**
  * Sends a command to each host. A host that is already in the requested state says so, and a host that
@@ -166,13 +178,15 @@ function control(call: NlbCall, toCommand: (node: string) => ControlCommand): Pr
     const result = validateCommand(call.world, command);
     const isFailure = !result.ok && !['nlb.alreadySo', 'nlb.notSuspended'].includes(result.reason);
     const line: PromptOutputItem = result.ok
-      ? messageLine(`nlb.did.${command.action}`)
+      ? describeChange(call, host, command)
       : { kind: 'reason', reason: result.reason, params: result.params };
     return { command, isAccepted: result.ok, isFailure, output: hostReport(call, host, line) };
   });
+  const affectsOtherAddresses = call.args.vip !== null && (call.nlb.moreAddresses ?? []).length > 0;
   const hasFailed = results.every(({ isFailure }) => isFailure);
   return commandResponse({
     commands: results.filter(({ isAccepted }) => isAccepted || hasFailed).map(({ command }) => command),
+    opening: affectsOtherAddresses ? [messageLine('nlb.allAddresses')] : [],
     getOutput: () => results.flatMap(({ output }) => output),
   });
 }
@@ -253,9 +267,12 @@ export const nlb: Program = ({ world, at, words }) => {
       !isDottedQuad(typed) && cluster !== undefined && namesNlbCluster(cluster, typed)
         ? cluster.address
         : typed;
-    return isDottedQuad(address) ? outputResponse(macAddressOutput(address)) : outputResponse(usage, 87);
+    if (!isDottedQuad(address) || parsed?.host !== null) return outputResponse(usage, 87);
+    return withNoEffectNote(outputResponse(macAddressOutput(address)), parsed.ignored);
   }
   if (verb === undefined || parsed === null) return outputResponse(usage, 87);
+  if (verb.isLocal === true && !parsed.isLocal && parsed.cluster === null)
+    return outputResponse([messageLine('nlb.onlyLocal', { verb: name.toUpperCase() })], 87);
   const args = { ...parsed, isLocal: parsed.isLocal || verb.isLocal === true };
   const local = findNodeByName(world, at.node);
   const isHost = cluster?.hosts.some(({ node }) => node === local?.id) === true;
@@ -270,5 +287,5 @@ export const nlb: Program = ({ world, at, words }) => {
       [messageLine('nlb.noResponse', { target: unknown ?? args.host ?? cluster.name })],
       53,
     );
-  return verb.run({ world, nlb: cluster, local, args, hosts });
+  return withNoEffectNote(verb.run({ world, nlb: cluster, local, args, hosts }), args.ignored);
 };

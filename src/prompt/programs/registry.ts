@@ -55,7 +55,11 @@ export const programTable: Readonly<Record<string, ProgramEntry>> = {
   },
   cls: { run: shellBuiltins.cls, summary: 'prompt-system:summary.cls' },
   cluster: { run: clusterProgram, summary: 'prompt-system:summary.cluster', stderrFromExitCode: 1 },
-  convert: { run: convertProgram, summary: 'prompt-system:summary.convert' },
+  convert: {
+    run: convertProgram,
+    summary: 'prompt-system:summary.convert',
+    switches: [{ noEffect: ['v', 'x', 'nosecurity'] }],
+  },
   echo: { run: shellBuiltins.echo, summary: 'prompt-system:summary.echo' },
   exit: { run: shellBuiltins.exit, summary: 'prompt-system:summary.exit' },
   find: {
@@ -68,7 +72,14 @@ export const programTable: Readonly<Record<string, ProgramEntry>> = {
   fltmc: { run: fltmc, summary: 'prompt-network:summary.fltmc', complete: () => ['filters', 'unload'] },
   help: { run: listPrograms, summary: 'prompt-system:summary.help' },
   hostname: { run: shellBuiltins.hostname, summary: 'prompt-system:summary.hostname' },
-  iisreset: { run: iisreset, summary: 'prompt-network:summary.iisreset', complete: listServerNames },
+  iisreset: {
+    run: iisreset,
+    summary: 'prompt-network:summary.iisreset',
+    complete: listServerNames,
+    switches: [
+      { noEffect: ['noforce'], notSimulated: ['start', 'stop', 'reboot', 'status', 'enable', 'disable'] },
+    ],
+  },
   ipconfig: { run: ipconfig, summary: 'prompt-system:summary.ipconfig' },
   iscsicli: { run: iscsicli, summary: 'prompt-system:summary.iscsicli' },
   more: {
@@ -107,6 +118,7 @@ export const programTable: Readonly<Record<string, ProgramEntry>> = {
     summary: 'prompt-system:summary.shutdown',
     stderrFromExitCode: 1,
     complete: (world) => [...listServerNames(world), '/s', '/r', '/m', '/f', '/t', '/c'],
+    switches: [{ noEffect: ['c=', 'd='], notSimulated: ['i', 'l', 'p', 'h', 'e'] }],
   },
   systeminfo: { run: systeminfo, summary: 'prompt-system:summary.systeminfo' },
   time: { run: timeProgram, summary: 'prompt-system:summary.time' },

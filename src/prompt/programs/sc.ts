@@ -2,6 +2,7 @@ import type { Command, ComputerNode, ServiceStartType, World } from '#domain';
 import {
   findNodeByName,
   getServiceEntry,
+  listDiagnosticSwitches,
   normalizePrincipalName,
   type ServiceRow,
   sameName,
@@ -27,6 +28,7 @@ import {
   listProcesses,
   listServiceNames,
 } from './services.ts';
+import { withNoEffectNote } from './switch-table.ts';
 import { asksForHelp } from './switches.ts';
 
 interface ScCall extends ProgramCall {
@@ -230,11 +232,13 @@ function control(call: ScCall, row: ServiceRow, action: 'start' | 'stop'): Progr
     action === 'stop'
       ? { type: 'stopClusterService', node }
       : { type: 'startClusterService', node, ...(switches === '' ? {} : { switches }) };
-  return commandResponse({
+  if (switches !== '' && (action === 'stop' || row.id !== 'cluster')) return usage(87);
+  const response = commandResponse({
     commands: [row.id === 'virusScanner' ? { type: 'controlVirusScanner', node, action } : clusterCommand],
     formatError,
     getOutput: (world) =>
       query({ ...call, world, node: findNodeByName(world, node) ?? call.node, args: [row.name] }, false)
         .output ?? [],
   });
+  return withNoEffectNote(response, listDiagnosticSwitches(switches));
 }

@@ -92,8 +92,6 @@ function parseOptions(words: readonly string[], local: string): ShutdownOptions 
     const option = /^[-/]([a-z?])$/i.exec(word)?.[1]?.toLowerCase();
     if (option === 's' || option === 'r' || option === 'a' || option === 'f') options[option] = true;
     else if (option === '?') options.help = true;
-    else if (option === 'c' && rest.length > 0) rest.shift();
-    else if (option === 'd' && rest.length > 0) rest.shift();
     else if (option === 'm' && /^\\\\[^\\]+$/.test(rest[0] ?? ''))
       options.machine = (rest.shift() ?? '').slice(2);
     else if (option === 't' && /^\d{1,3}$/.test(rest[0] ?? '') && Number(rest[0]) <= MAX_DELAY_SECONDS)

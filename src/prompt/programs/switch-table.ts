@@ -9,6 +9,13 @@ export const NOT_SUPPORTED = 50;
 export const notSimulatedResponse = (program: string, word: string): ProgramResponse =>
   outputResponse([systemLine('switch.notSimulated', { program, word })], NOT_SUPPORTED);
 
+/** Starts a response by naming the switches that were accepted but have no effect, if there are any. */
+export function withNoEffectNote(response: ProgramResponse, switches: readonly string[]): ProgramResponse {
+  if (switches.length === 0) return response;
+  const note = systemLine('switch.noEffect', { words: switches.join(', ') });
+  return { ...response, opening: [note, ...(response.opening ?? [])] };
+}
+
 interface Match {
   readonly support: 'effective' | 'noEffect' | 'notSimulated';
   /** The switch as it was typed, without its value. */
@@ -61,9 +68,6 @@ export function withSwitchTable(program: string, groups: readonly SwitchGroup[],
       if (match?.support === 'noEffect') ignored.push(match.word);
       else words.push(word, ...value);
     }
-    if (ignored.length === 0) return run(call);
-    const response = run({ ...call, words });
-    const note = systemLine('switch.noEffect', { words: ignored.join(', ') });
-    return { ...response, opening: [note, ...(response.opening ?? [])] };
+    return withNoEffectNote(run(ignored.length === 0 ? call : { ...call, words }), ignored);
   };
 }

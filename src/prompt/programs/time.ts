@@ -6,6 +6,7 @@ import {
   getControllerName,
   listDomainControllers,
   parseTimeOfDaySeconds,
+  sameName,
   timeOfDayToClockOffsetSeconds,
 } from '#domain/selectors';
 import {
@@ -26,6 +27,7 @@ import {
 import { stripQuotes } from '../tokens.ts';
 import { netErrorResponse } from './net-service.ts';
 import { findRespondingController, findServer } from './remote-server.ts';
+import { notSimulatedResponse } from './switch-table.ts';
 
 const daySeconds = 86_400;
 
@@ -68,6 +70,10 @@ export function netTime(call: ProgramCall, words: readonly string[]): ProgramRes
   const sets = args.includes('/set');
   const invalidArg = args.find((word) => !/^(\\\\.+|\/set|\/y|\/yes|\/domain(:.+)?)$/.test(word));
   if (node === undefined || invalidArg !== undefined) return outputResponse([messageLine('help.netTime')], 1);
+  const domain = args.find((word) => word.startsWith('/domain:'))?.slice('/domain:'.length);
+  const { domain: dnsName, netbiosName } = world.directory;
+  if (domain !== undefined && ![dnsName, netbiosName].some((name) => sameName(name, domain)))
+    return netErrorResponse(1355);
   const timeAt = (name: string, offsetMs = 0) =>
     messageLine('netTime.current', { host: name, time: timeOfDay(domainTime(world) + offsetMs) });
   const done = [blankLine, messageLine('net.done')];
@@ -117,7 +123,10 @@ export const w32tm: Program = (call) => {
   const { world, at, words } = call;
   const local = findNodeByName(world, at.node);
   const [option = '', ...others] = words.map((word) => stripQuotes(word).toLowerCase());
-  if (local !== undefined && /^[-/]monitor$/.test(option)) return monitorControllers(call, local);
+  if (local !== undefined && /^[-/]monitor$/.test(option))
+    return others[0] === undefined
+      ? monitorControllers(call, local)
+      : notSimulatedResponse('w32tm', `/monitor ${others[0]}`);
   const isValid = others.every((word) => /^[-/](computer:.+|nowait|rediscover|soft)$/.test(word));
   if (!/^[-/]resync$/.test(option) || !isValid)
     return outputResponse([messageLine('help.w32tm')], option === '/?' ? 0 : 1);

@@ -9,6 +9,7 @@ import { getPrivatePropertySpecs } from '../../../src/prompt/cluster/private-pro
 import type { PropertySpec } from '../../../src/prompt/cluster/properties.ts';
 import { commonProperties } from '../../../src/prompt/cluster/resource-properties.ts';
 import { resourceTypeProperties } from '../../../src/prompt/cluster/resource-type-subcommand.ts';
+import { storedOnlyProperties } from '../../../src/prompt/cluster/stored-only.ts';
 
 const tables: readonly (readonly [object: string, specs: readonly PropertySpec<never, unknown>[]])[] = [
   ['Cluster', [...clusterProperties.common, ...clusterProperties.private]],
@@ -52,4 +53,9 @@ test('a stored property that the engine does not read is listed as having no eff
   const readByEngine = [...Object.keys(detectionProperties), 'SkipChkdsk'];
   const unread = listProperties((spec) => !('read' in spec) && !readByEngine.includes(spec.name));
   expect(withoutEffect).toEqual(expect.arrayContaining([...unread]));
+});
+
+test('cluster.exe says so when a property has no effect, unless it is only a comment', () => {
+  const names = withoutEffect.map((entry) => entry.split(': ')[1]);
+  expect(new Set([...storedOnlyProperties, 'Description', 'Remark'])).toEqual(new Set(names));
 });

@@ -22,7 +22,11 @@ describe('published nlb syntax (B-22 to B-28)', () => {
     ['nlb stop all local', ['H1'], /^Cluster operations have stopped/],
     ['nlb stop 10.1.0.210 /local', ['H1'], /^Cluster operations have stopped/],
     ['nlb stop 10.1.0.210', ['H1', 'H2'], /H1[\s\S]*H2/],
-    ['wlbs drainstop 10.1.0.210:H2 /PASSW secret', ['H2'], /^Host 2 \(H2\) reported:\n.*no longer accepting/],
+    [
+      'wlbs drainstop 10.1.0.210:H2 /PASSW secret',
+      ['H2'],
+      /^These switches have no effect.*: \/passw\nHost 2 \(H2\) reported:\n.*no longer accepting/,
+    ],
     ['nlb suspend all global', ['H1', 'H2'], /suspended[\s\S]*suspended/],
     ['nlb start', [], /already/],
     ['nlb drain all:80', ['H1'], /no longer accepts new connections/],

@@ -11,16 +11,19 @@ const selection = '"JET EVS1\\Microsoft Information Store"';
 /** A working command line for each mode. */
 const modeLines: Readonly<Record<string, readonly string[]>> = {
   adrestore: [''],
+  convert: ['S: /fs:ntfs'],
   diskpart: [''],
   dnscmd: ['/enumzones'],
   eseutil: [
     ...['/mh', '/ms', '/p', '/d', '/g', '/k', '/y'].map((mode) => `${mode} priv1.edb`),
     ...['/mk E00.chk', '/ml E0000001.log', '/r E00', '/cc S:\\Restore', '/cm S:\\Restore', ''],
   ],
+  iisreset: [''],
   isinteg: ['-s EVS1 -test alltests'],
   nbtstat: [''],
   ntbackup: ['backup systemstate /f C:\\state.bkf', `backup ${selection} /t Monday`],
   setspn: [''],
+  shutdown: ['/r /m \\\\NODE2'],
 };
 
 /** The arguments that show a switch's effect, where appending it with some value would not. */

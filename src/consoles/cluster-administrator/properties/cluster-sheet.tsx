@@ -1,7 +1,7 @@
 import { type ReactNode, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { Cluster, World } from '#domain';
-import { findResourceByName, isSignatureRecognized, quorumOwner } from '#domain/selectors';
+import { findResourceByName, getQuorumFolder, isSignatureRecognized, quorumOwner } from '#domain/selectors';
 import { Button, ListBox, NumberField, Select, TextField } from '#ui';
 import { CommandSheet } from '../../shared/command-dialogs.tsx';
 import { type Draft, useDraft } from '../../shared/draft.ts';
@@ -113,7 +113,7 @@ function QuorumPage({ world, commands, fields, change }: ClusterSheetPageProps):
       <ReadOnlyPropertyList
         lines={[
           [t('field.partition'), disk?.volume ? `${disk.volume.letter}:` : ''],
-          [t('field.rootPath'), '\\MSCS\\'],
+          [t('field.rootPath'), getQuorumFolder(world, disk?.volume?.letter ?? '')],
           [t('field.node'), owner === null ? '' : (world.entities.node[owner]?.name ?? '')],
         ]}
       />

@@ -7,7 +7,7 @@ import { updateHostPortSettings } from '../convergence.ts';
 import {
   findNlbHostByName,
   findNlbHostState,
-  findRuleForTcpPort,
+  findRuleForPort,
   getHostPortSettings,
   nlbPortActions,
 } from '../hosts.ts';
@@ -31,7 +31,7 @@ const closedStateByAction: Readonly<Record<NlbPortAction, NlbHostPort['closed']>
 function selectRules(world: World, port: number | 'all'): readonly NlbPortRule[] {
   const nlb = getNlbCluster(world);
   if (port === 'all') return nlb.rules;
-  const rule = findRuleForTcpPort(nlb, port);
+  const rule = findRuleForPort(nlb, port);
   return rule === undefined ? [] : [rule];
 }
 

@@ -9,7 +9,7 @@ import { checkAddressesUnique } from '../../windows/commands/address-support.ts'
 import { checkNodeRunning, getNodeByName } from '../../windows/commands/computer-checks.ts';
 import { nicsOf } from '../../windows/computers.ts';
 import type { BoundAddress, Nic } from '../../windows/world.ts';
-import { findNlbHostByName, findRuleForTcpPort } from '../hosts.ts';
+import { findNlbHostByName, findRuleForPort } from '../hosts.ts';
 import type { NlbCluster, NlbHost, NlbPortRule } from '../world.ts';
 
 /** The maximum number of hosts, which is also the largest valid priority number (B-2, B-11). */
@@ -130,7 +130,7 @@ export function checkNlbHostExists(world: World, node: string): CheckResult {
 
 /** Checks that a port rule covers the port (B-12). */
 export function checkPortHasRule(world: World, port: number): CheckResult {
-  return rejectIf(findRuleForTcpPort(getNlbCluster(world), port) === undefined, 'nlb.noRule', { port });
+  return rejectIf(findRuleForPort(getNlbCluster(world), port) === undefined, 'nlb.noRule', { port });
 }
 
 export function buildNlbHostRecord(world: World, settings: NlbHostFields): NlbHost {

@@ -3,7 +3,7 @@ import { assertDefined, type CheckResult, rejectIf, runChecks } from '../../core
 import type { CommandSpec } from '../../core/command-spec.ts';
 import type { World } from '../../core/world.ts';
 import { updateHostPortSettings } from '../convergence.ts';
-import { findNlbHostByName, findRuleForTcpPort, getHostPortSettings } from '../hosts.ts';
+import { findNlbHostByName, findRuleForPort, getHostPortSettings } from '../hosts.ts';
 import type { NlbHostPort } from '../world.ts';
 import { checkNlbHostExists, checkPortHasRule, getNlbCluster, MAX_NLB_HOSTS } from './nlb-support.ts';
 
@@ -24,7 +24,7 @@ const MAX_LOAD_WEIGHT = 100;
 /** Checks that no other host has this handling priority, as single-host filtering requires (B-14). */
 function checkPriorityAvailable(world: World, node: string, port: number, priority: number): CheckResult {
   const nlb = getNlbCluster(world);
-  const rule = assertDefined(findRuleForTcpPort(nlb, port));
+  const rule = assertDefined(findRuleForPort(nlb, port));
   const targetHost = findNlbHostByName(world, node);
   const taken = nlb.hosts.some(
     (host) => host !== targetHost && getHostPortSettings(host, rule).handlingPriority === priority,
@@ -61,7 +61,7 @@ export const setNlbHostPort: CommandSpec<SetNlbHostPort> = {
         handlingPriority === undefined ? null : checkPriorityAvailable(world, node, port, handlingPriority),
     ]),
   execute(tx, { node, port, load, handlingPriority }) {
-    const rule = assertDefined(findRuleForTcpPort(getNlbCluster(tx.world), port));
+    const rule = assertDefined(findRuleForPort(getNlbCluster(tx.world), port));
     const host = assertDefined(findNlbHostByName(tx.world, node));
     const { load: before, ...rest } = getHostPortSettings(host, rule);
     const next = load === undefined ? before : (load ?? undefined);

@@ -1,6 +1,5 @@
 import { z } from 'zod/mini';
 import { findNlbHostByName } from '../../balancing/hosts.ts';
-import { sameSubnet } from '../../core/addresses.ts';
 import { spawnStatechart } from '../../core/chart-runner.ts';
 import { clusterServiceChartId, resourceChartId } from '../../core/charts.ts';
 import { assertDefined, rejectIf, runChecks } from '../../core/checks.ts';
@@ -23,7 +22,7 @@ import {
   type SourceComputerFields,
   sourceComputerSchemaFields,
 } from '../../windows/commands/directory-support.ts';
-import { nicsOf } from '../../windows/computers.ts';
+import { findNicForAddress } from '../../windows/computers.ts';
 import { startJob } from '../../windows/jobs.ts';
 import { canReachDomainController, isValidUnicastAddress, networkAddress } from '../../windows/network.ts';
 import type { JobOf, Nic } from '../../windows/world.ts';
@@ -82,12 +81,8 @@ function quorumDisk(world: World, { node, ...command }: CommandPayload<CreateClu
 /** Whether the quorum choice is a drive letter. */
 const isLetter = (choice: string): boolean => choice !== '' && parseDisklessQuorumType(choice) === null;
 
-/** Finds the node's connection whose subnet contains the address. */
-function nicForAddress(world: World, node: string, address: string): Nic | undefined {
-  return nicsOf(world, getNodeByName(world, node)).find(
-    (nic) => nic.address !== '' && sameSubnet(nic.address, address, nic.mask),
-  );
-}
+const nicForAddress = (world: World, node: string, address: string): Nic | undefined =>
+  findNicForAddress(world, getNodeByName(world, node), address);
 
 function validateCreateCluster(world: World, command: CommandPayload<CreateCluster>): CommandResult {
   const { node, from = node, cluster, domain, address, account, password } = command;

@@ -30,6 +30,12 @@ const diagnostics = [
   'loglevel',
 ];
 
+/** Lists the switches in the text that the simulation accepts but ignores. */
+export const listDiagnosticSwitches = (text: string): readonly string[] =>
+  text
+    .split(/[\s:]+/)
+    .filter((token) => /^[/-]/.test(token) && diagnostics.includes(token.slice(1).toLowerCase()));
+
 /** Parses the startup switches. Returns null if a switch is unknown or two switches conflict. */
 export function parseStartSwitches(text: string): StartSwitches | null {
   const tokens = text

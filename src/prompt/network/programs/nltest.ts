@@ -98,7 +98,9 @@ const locatorFlags = ['force', 'pdc', 'gc', 'kdc', 'timeserv', 'writable'];
 /** Simulates `nltest [/server:name] operation`. */
 export const nltest = serverProgram('help.nltest', ({ world, args }, node) => {
   const known = [...nltestOperations, ...locatorFlags, 'server'];
-  const invalid = args.find((arg) => !known.includes(parseSwitch(arg).name));
+  const invalid =
+    args.find((arg) => !known.includes(parseSwitch(arg).name)) ??
+    args.filter((arg) => operations.has(parseSwitch(arg).name))[1];
   if (invalid !== undefined) return rejectArgument(invalid, 'help.nltest');
   const switches = args.map(parseSwitch);
   const chosen = switches.find(({ name }) => operations.has(name));
