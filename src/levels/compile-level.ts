@@ -10,7 +10,7 @@ import {
 import { exchangePrerequisiteComponents, withComponentDependencies } from '#domain/selectors';
 import { err, ok, type Result } from '#kernel';
 import { applyCausesToTexts } from './cause-text.ts';
-import { compileChallenge } from './challenge/compile-challenge.ts';
+import { compileChallenge, withMeanDurations } from './challenge/compile-challenge.ts';
 import { checkLevelConsistency } from './check-level-consistency.ts';
 import { checkMistakeTexts, parseLevelTextsOrReport } from './check-texts.ts';
 import { compileCauses, compileClues } from './compile-causes.ts';
@@ -129,7 +129,7 @@ export function toSetup(level: LevelFile): WorldSetup {
   return {
     levelId: level.id,
     startsAtMs: weekdayOffsetMs(level.weekday) + timeOfDayToMs(level.starts),
-    timing: toTiming(level.timing ?? {}),
+    timing: toTiming(level),
     devices: level.devices.map(createDeviceSetup),
     ...(level.shelf === undefined ? {} : { shelf: toShelf(level.shelf) }),
     ...(level.sites === undefined ? {} : { sites: level.sites }),
@@ -234,7 +234,8 @@ function toShelf({ units, devices, cards }: NonNullable<LevelFile['shelf']>): Sh
   };
 }
 
-function toTiming(overrides: NonNullable<LevelFile['timing']>): TimingProfile {
+function toTiming({ timing: overrides = {}, challenge }: LevelFile): TimingProfile {
   const changed = Object.entries(overrides).map(([key, text]) => [key, durationToMs(text ?? '0s')]);
-  return { ...defaultTiming, ...Object.fromEntries(changed) };
+  const timing = { ...defaultTiming, ...Object.fromEntries(changed) };
+  return challenge === undefined ? timing : withMeanDurations(timing);
 }

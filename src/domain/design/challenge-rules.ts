@@ -50,4 +50,6 @@ export interface ChallengeRules {
   /** The design sheet with which the challenge starts. */
   readonly sheet: DesignSheet;
   readonly catalog: Catalog;
+  /** Absent in a level that release 802e4b09 compiled, whose designs must keep their scores. */
+  readonly buildsInRackOrder?: true;
 }

@@ -1,4 +1,10 @@
-import { type Catalog, type ChallengeRules, emptyDesignSheet, type Reliability } from '#domain';
+import {
+  type Catalog,
+  type ChallengeRules,
+  emptyDesignSheet,
+  type Reliability,
+  type TimingProfile,
+} from '#domain';
 import { reportIfUnknownName } from '../compile-script.ts';
 import type { LevelErrorCollector } from '../level-error.ts';
 import type { LevelFile } from '../level-schema.ts';
@@ -37,8 +43,25 @@ export function compileChallenge(level: LevelFile, challenge: ChallengeFile): Ch
     })),
     sheet: { ...emptyDesignSheet, virtualServers },
     catalog: compileCatalog(level, challenge),
+    buildsInRackOrder: true,
   };
 }
+
+function toMean([low, high]: TimingProfile['logReplayMs']): TimingProfile['logReplayMs'] {
+  const mean = Math.round((low + high) / 2);
+  return [mean, mean];
+}
+
+const toMeans = (ranges: TimingProfile['onlineMs']): TimingProfile['onlineMs'] =>
+  Object.fromEntries(Object.entries(ranges).map(([type, range]) => [type, toMean(range)]));
+
+/** Expected downtime uses mean durations. Random ones would depend on the order in which disks are named. */
+export const withMeanDurations = (timing: TimingProfile): TimingProfile => ({
+  ...timing,
+  onlineMs: toMeans(timing.onlineMs),
+  offlineMs: toMeans(timing.offlineMs),
+  logReplayMs: toMean(timing.logReplayMs),
+});
 
 /** The keys that describe a running cluster. In a challenge, the build creates the cluster instead. */
 const conflictingKeys = ['past', 'twists', 'causes', 'constraints', 'mailboxes', 'frontEnds'] as const;

@@ -14,14 +14,10 @@ import { createDomainSetup, evsName, listDiskSizesMb } from '../cluster-plan/clu
 import { createFreePlayLevel, freePlayGoal } from '../cluster-plan/free-play-level.ts';
 import { getInitialWorld, runSetupSteps } from '../initial-world.ts';
 import { worldToScriptTarget } from '../play-script.ts';
+import { type BuildOrder, getBuildOrder } from './build-order.ts';
 import { checkSheet, findPrimaryArray } from './check-sheet.ts';
 import { parseConsoleChanges } from './console-changes.ts';
-import {
-  type DesignParts,
-  getChallengeRules,
-  listDesignParts,
-  listNodesInJoinOrder,
-} from './design-parts.ts';
+import { type DesignParts, getChallengeRules, listDesignParts } from './design-parts.ts';
 import { type DesignProblem, problemIf } from './design-problem.ts';
 import { checkCabling, checkPower, planCluster } from './survey-cabling.ts';
 
@@ -30,18 +26,11 @@ export const DESIGN_SEED = 1;
 
 type BuildResult = Result<CompiledLevel, readonly DesignProblem[]>;
 
-/** Divides the users evenly among the virtual servers. Any remainder goes to those on the first nodes. */
-function listMailboxes(
-  setup: WorldSetup,
-  design: Design,
-  parts: DesignParts,
-): NonNullable<WorldSetup['mailboxes']> {
+/** Divides the users evenly among the virtual servers. Those that are built first get any remainder. */
+function listMailboxes(setup: WorldSetup, { rows }: BuildOrder): NonNullable<WorldSetup['mailboxes']> {
   const { usersPerStorageGroup } = getChallengeRules({ setup });
-  const activeNodes = design.sheet.virtualServers.map(({ activeNode }) => activeNode);
-  const ranking = listNodesInJoinOrder(design, parts).filter((node) => activeNodes.includes(node));
-  const count = activeNodes.length;
-  const layouts = activeNodes.map((node, index) => {
-    const users = Math.floor((setup.mailUsers + count - 1 - ranking.indexOf(node)) / count);
+  const layouts = rows.map((index, position) => {
+    const users = Math.floor((setup.mailUsers + rows.length - 1 - position) / rows.length);
     const storageGroups = Math.min(MAX_STORAGE_GROUPS, Math.max(1, Math.ceil(users / usersPerStorageGroup)));
     return [evsName(index), { users, storageGroups }] as const;
   });
@@ -52,24 +41,6 @@ const hasCards = ({ cards }: Design, name: string): boolean => cards.some(({ dev
 
 const isOnServerWithCards = (design: Design, { from, to }: Design['cables'][number]): boolean =>
   [from, to].some((port) => hasCards(design, port.slice(0, port.indexOf('/'))));
-
-type Range = readonly [number, number];
-
-function toMean([low, high]: Range): Range {
-  const mean = Math.round((low + high) / 2);
-  return [mean, mean];
-}
-
-const toMeans = (ranges: Readonly<Record<string, Range>>) =>
-  Object.fromEntries(Object.entries(ranges).map(([type, range]) => [type, toMean(range)]));
-
-/** Expected downtime uses mean durations. Random ones would depend on the order in which resources were created. */
-const withMeanDurations = (timing: WorldSetup['timing']): WorldSetup['timing'] => ({
-  ...timing,
-  onlineMs: toMeans(timing.onlineMs),
-  offlineMs: toMeans(timing.offlineMs),
-  logReplayMs: toMean(timing.logReplayMs),
-});
 
 /** Racks and cables the hardware. A server that needs cards stays off and uncabled until they are installed. */
 function createSetup(brief: WorldSetup, design: Design, parts: DesignParts): WorldSetup {
@@ -93,9 +64,8 @@ function createSetup(brief: WorldSetup, design: Design, parts: DesignParts): Wor
       edition: 'enterprise',
       windowsComponents: exchangePrerequisiteComponents,
     })),
-    timing: withMeanDurations(brief.timing),
     mailUsers: 0,
-    mailboxes: listMailboxes(brief, design, parts),
+    mailboxes: listMailboxes(brief, getBuildOrder(brief, design, parts)),
     ...(parts.frontEnds.length === 0 ? {} : { frontEnds: parts.frontEnds }),
     ...freePlayGoal,
   };
@@ -185,7 +155,9 @@ export function buildDesign(challenge: CompiledLevel, design: Design): BuildResu
   const built = createFreePlayLevel(setup, [
     ...listAssemblyCommands(design),
     ...listStartCommands(design, parts),
-    ...listClusterCommands(planCluster(assembled.value, design, parts)),
+    ...listClusterCommands(
+      planCluster(assembled.value, design, parts, getBuildOrder(challenge.setup, design, parts)),
+    ),
     ...changes.value,
   ]);
   const problems = checkBuild(built, challenge.setup.mailUsers, changes.value.length);

@@ -37,19 +37,6 @@ export function listDesignParts(setup: WorldSetup, design: Design): DesignParts 
   };
 }
 
-/**
- * Orders the nodes by their position in the racks, so that the order of rows and purchases cannot affect a score.
- * The first active node leads, because the node that creates the cluster must reach the disks.
- */
-export function listNodesInJoinOrder({ sheet }: Design, parts: DesignParts): readonly string[] {
-  const nodes = parts.all
-    .filter(({ name }) => parts.nodes.includes(name))
-    .toSorted((a, b) => Number(a.rack > b.rack) - Number(a.rack < b.rack) || b.unit - a.unit)
-    .map(({ name }) => name);
-  const active = nodes.filter((name) => sheet.virtualServers.some(({ activeNode }) => activeNode === name));
-  return [...new Set([...active.slice(0, 1), ...nodes])];
-}
-
 /** Lists the nodes that the sheet names as an owner of a virtual server. */
 export const listExchangeNodes = ({ sheet }: Design): readonly string[] => [
   ...new Set(sheet.virtualServers.flatMap(({ activeNode, standbyNodes }) => [activeNode, ...standbyNodes])),

@@ -9,8 +9,9 @@ import {
   segmentHasUplink,
 } from '#domain/selectors';
 import type { ClusterPlan, PlannedNode } from '../cluster-plan/cluster-plan.ts';
+import { type BuildOrder, listNodesByAddress } from './build-order.ts';
 import { findPrimaryArray } from './check-sheet.ts';
-import { type DesignParts, listExchangeNodes, listNodesInJoinOrder } from './design-parts.ts';
+import { type DesignParts, listExchangeNodes } from './design-parts.ts';
 import { type DesignProblem, problemIf } from './design-problem.ts';
 
 interface Adapter {
@@ -90,19 +91,24 @@ function planNode(world: World, name: string, hasExchange: boolean): PlannedNode
 }
 
 /** Derives the configuration from the design sheet, and the role of each adapter from its cable. */
-export function planCluster(world: World, design: Design, parts: DesignParts): ClusterPlan {
+export function planCluster(
+  world: World,
+  design: Design,
+  parts: DesignParts,
+  order: BuildOrder,
+): ClusterPlan {
   const { quorum, virtualServers, failoverThreshold, allowsFailback } = design.sheet;
   const exchangeNodes = listExchangeNodes(design);
-  // Stored console changes contain the addresses that follow from this order.
-  const addressOrder = [...new Set([...exchangeNodes.slice(0, 1), ...parts.nodes])];
+  const byAddress = listNodesByAddress(design, parts);
   return {
-    nodes: listNodesInJoinOrder(design, parts).map((name) => ({
+    nodes: order.nodes.map((name) => ({
       ...planNode(world, name, exchangeNodes.includes(name)),
-      addressIndex: addressOrder.indexOf(name),
+      addressIndex: byAddress.indexOf(name),
     })),
     controllers: parts.controllers,
     frontEnds: parts.frontEnds.map((name) => ({ name, adapter: findPublicAdapter(world, name)?.name ?? '' })),
     quorum,
+    creationOrder: order.rows,
     virtualServers: virtualServers.map(({ activeNode, standbyNodes }) => {
       const owners = [activeNode, ...new Set(standbyNodes.filter((node) => node !== activeNode))] as const;
       return {

@@ -15,6 +15,7 @@ export function listClusterCommands(plan: ClusterPlan): readonly Command[] {
   const [first] = plan.nodes;
   if (first === undefined) return [];
   const exchangeNodes = plan.nodes.flatMap(({ name, hasExchange }) => (hasExchange ? name : []));
+  const servers = plan.virtualServers.map((server, index) => createEvs(plan, server, index));
   return [
     ...plan.nodes.flatMap((node, index) => configureNetworks(plan, node, node.addressIndex ?? index)),
     ...formatDisks(plan, first.name),
@@ -31,12 +32,7 @@ export function listClusterCommands(plan: ClusterPlan): readonly Command[] {
     ...(plan.hasLogDrive ? exchangeNodes : []).map(
       (node): Command => ({ type: 'installExchangeServicePack', node, pack: 1 }),
     ),
-    // Health checks keep the phase at which a resource came online, so the order must not depend on the names.
-    ...plan.nodes.flatMap(({ name }) =>
-      plan.virtualServers.flatMap((server, index) =>
-        server.preferredOwners[0] === name ? createEvs(plan, server, index) : [],
-      ),
-    ),
+    ...(plan.creationOrder ?? [...servers.keys()]).flatMap((index) => servers[index] ?? []),
     ...(plan.hasLogDrive ? moveLogsAndScheduleBackup(first.name) : []),
     ...plan.frontEnds.flatMap(({ name, adapter }, index) => addNlbHost(plan, name, adapter, index)),
   ];

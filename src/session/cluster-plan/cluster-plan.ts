@@ -56,6 +56,8 @@ export interface ClusterPlan {
   readonly frontEnds: readonly { readonly name: string; readonly adapter: string }[];
   readonly quorum: 'disk' | 'majorityNodeSet';
   readonly virtualServers: readonly PlannedVirtualServer[];
+  /** The indexes of the virtual servers, in the order of their creation. Defaults to ascending order. */
+  readonly creationOrder?: readonly number[];
   /** Whether the last disk holds the logs of EVS1, which then also gets a nightly backup. */
   readonly hasLogDrive?: boolean;
 }

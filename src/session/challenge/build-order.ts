@@ -1,0 +1,31 @@
+import type { Design, WorldSetup } from '#domain';
+import { type DesignParts, getChallengeRules, listExchangeNodes } from './design-parts.ts';
+
+/** The order in which a design's cluster is built. It decides who owns the quorum and when health checks run. */
+export interface BuildOrder {
+  /** The first node creates the cluster. It is an active node, which must reach the disks. */
+  readonly nodes: readonly string[];
+  /** The indexes of the sheet's virtual servers. */
+  readonly rows: readonly number[];
+}
+
+/** Lists the nodes in the order of their addresses, which stored console changes depend on. */
+export const listNodesByAddress = (design: Design, parts: DesignParts): readonly string[] => [
+  ...new Set([...listExchangeNodes(design).slice(0, 1), ...parts.nodes]),
+];
+
+/** Follows the positions in the racks, so that the order of rows and purchases cannot affect a score. */
+export function getBuildOrder(setup: WorldSetup, design: Design, parts: DesignParts): BuildOrder {
+  const active = design.sheet.virtualServers.map(({ activeNode }) => activeNode);
+  if (getChallengeRules({ setup }).buildsInRackOrder !== true)
+    return { nodes: listNodesByAddress(design, parts), rows: [...active.keys()] };
+  const nodes = parts.all
+    .filter(({ name }) => parts.nodes.includes(name))
+    .toSorted((a, b) => Number(a.rack > b.rack) - Number(a.rack < b.rack) || b.unit - a.unit)
+    .map(({ name }) => name);
+  const activeNodes = nodes.filter((name) => active.includes(name));
+  return {
+    nodes: [...new Set([...activeNodes.slice(0, 1), ...nodes])],
+    rows: activeNodes.map((name) => active.indexOf(name)),
+  };
+}
