@@ -111,6 +111,40 @@ it('an instructor outside a course is warned of a missing grade column, can prev
   await page.context().close();
 });
 
+it('an instructor outside a course learns of an undelivered grade, and finds it on the dashboard', async () => {
+  const claim = 'https://purl.imsglobal.org/spec/lti/claim/';
+  const exam = {
+    [`${claim}resource_link`]: { id: 'no-course', title: 'Entry test' },
+    [`${claim}custom`]: { exam: 'clusters-in-brief' },
+  };
+  platform.rejectionStatus = 422;
+  onTestFinished(() => {
+    platform.rejectionStatus = 0;
+  });
+  const launch = async (claims: object) =>
+    (await platform.launch({ claims: { ...exam, ...claims } })).headers.get('location') ?? '';
+  const erin = new Candidate(server.url, 'Erin');
+  await erin.setToken((await launch({ sub: 'erin', name: 'Erin' })).split('seat=')[1] ?? '').begin();
+  await erin.act(0, { act: 'finish' });
+  const launchAsTeacher = () => launch({ sub: 'teacher', [`${claim}roles`]: ['Instructor'] });
+  await expect.poll(launchAsTeacher, { interval: 1000, timeout: 30_000 }).toContain('undelivered');
+
+  const page = await newPage(browser);
+  await page.goto(await launchAsTeacher());
+  await page.getByText('1 grade has not reached your learning platform').waitFor();
+  const opening = page.context().waitForEvent('page');
+  await page.getByRole('link', { name: 'Sign in as instructor' }).press('Enter');
+  const dashboard = await opening;
+  await dashboard.getByLabel('Password').fill(server.password);
+  await dashboard.keyboard.press('Enter');
+  await dashboard.getByText('Erin, Entry test: 0%').waitFor();
+  expect(await findScreenProblems(dashboard, 'undelivered grades without a course')).toEqual([]);
+  platform.rejectionStatus = 0;
+  await dashboard.getByRole('button', { name: 'Resend grades' }).press('Enter');
+  await dashboard.getByText('No undelivered grades remain').waitFor();
+  await page.context().close();
+});
+
 it("an instructor's launch opens the course's gradebook, after any problem with grades", async () => {
   const claim = 'https://purl.imsglobal.org/spec/lti/claim/';
   const course = {

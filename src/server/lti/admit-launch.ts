@@ -75,6 +75,9 @@ export function addLinkLaunchRoutes(
     const query = new URLSearchParams({ instructor: activity.id, level, grades: code, detail });
     if (courseId !== null && launch.role === 'instructor')
       query.set('signIn', await tickets.issue({ courseId, nonce: newId() }));
+    // Without a course, there is no gradebook that would list these grades.
+    const undelivered = courseId === null ? (await lti.listUndelivered(activity.id)).length : 0;
+    if (undelivered > 0) query.set('undelivered', String(undelivered));
     return `#/class?${query}`;
   };
 }

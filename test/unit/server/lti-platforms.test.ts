@@ -188,6 +188,16 @@ describe('an undelivered grade', () => {
     expect(await list()).toEqual([]);
   });
 
+  it('is counted on the launch page of a link that has no course', async () => {
+    const { platform, launch, earn } = await setUp('canvas');
+    const launchAsTeacher = () => launch('t', { roles: ['Instructor'] });
+    await launch('ada');
+    expect(await launchAsTeacher()).not.toHaveProperty('undelivered');
+    platform.rejectionStatus = 422;
+    await earn('ada', 70);
+    expect(await launchAsTeacher()).toMatchObject({ undelivered: '1' });
+  });
+
   it('is listed for every learner while the platform is unavailable', async () => {
     const { platform, earn, poll, list, resend } = await setUpCourse();
     platform.rejectionStatus = 503;

@@ -11,6 +11,7 @@ import { ClassHeader } from './class-header.tsx';
 import { ClassToolbar } from './class-toolbar.tsx';
 import { DeskTable } from './desk-table.tsx';
 import { HistoryButton } from './history/history-dialog.tsx';
+import { UndeliveredGradesNotice } from './lms/undelivered-grades.tsx';
 import type { ClassSnapshot } from './use-class.ts';
 
 /** Shows the desk table and the controls for the selected desks or the whole class. */
@@ -30,6 +31,7 @@ export function ClassDashboard({
       <main className="app-page trainer trainer-wide" id="main" tabIndex={-1}>
         <ClassHeader snapshot={snapshot} />
         <ApiErrorNotice problem={problem} />
+        {parent === undefined && <UndeliveredGradesNotice classId={snapshot.class.id} />}
         <ClassToolbar snapshot={snapshot} seats={seats} />
         {parent === undefined && (
           <AdmissionControls

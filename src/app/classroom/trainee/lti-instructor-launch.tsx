@@ -62,11 +62,12 @@ function LinkSetupPage({ query }: { readonly query: URLSearchParams }) {
   const level = levelIndex.find(({ id }) => id === query.get('level'));
   const problem = gradeProblems.find((one) => one === query.get('grades'));
   const [detail, courseId] = [query.get('detail'), query.get('course')];
+  const undelivered = Number(query.get('undelivered'));
   const view = query.get('level') === '' ? 'exam' : 'desks';
   const signIn = hrefOf({ screen: 'trainer', classId: query.get('instructor'), view });
   return (
     <NoticePage
-      tone={problem === undefined ? 'neutral' : 'warning'}
+      tone={problem !== undefined || undelivered > 0 ? 'warning' : 'neutral'}
       title={t('instructor.title')}
       actions={
         <>
@@ -96,6 +97,7 @@ function LinkSetupPage({ query }: { readonly query: URLSearchParams }) {
       <p className={problem && 'app-notice'} style={{ overflowWrap: 'anywhere' }}>
         {t(`instructor.${problem ?? 'ready'}`)} {problem && detail && <samp>{detail}</samp>}
       </p>
+      {undelivered > 0 && <p className="app-notice">{t('instructor.undelivered', { count: undelivered })}</p>}
     </NoticePage>
   );
 }

@@ -69,7 +69,7 @@ export function CourseDashboard({ courseId }: { readonly courseId: string }) {
           <ApiErrorNotice problem={problem ?? failure} />
         </div>
         <ExpiryWarning record={course} send={send} />
-        {settings?.isLms && <UndeliveredGradesNotice courseId={course.id} />}
+        {settings?.isLms && <UndeliveredGradesNotice classId={course.id} />}
         <CourseTools course={course} send={send} />
         {!settings?.isLms && (
           <>

@@ -14,6 +14,7 @@ import { JoinDetailsHeader } from '../class-header.tsx';
 import { ClassUnavailablePage } from '../class-unavailable-page.tsx';
 import { HistoryButton } from '../history/history-dialog.tsx';
 import { RemoveSeatDialog } from '../history/remove-seat-dialog.tsx';
+import { UndeliveredGradesNotice } from '../lms/undelivered-grades.tsx';
 import { AppealList } from './appeals.tsx';
 import { CandidateTableRow } from './candidate-table-row.tsx';
 import { hrefOfExamPage, useExamSubpage } from './exam-subpage.ts';
@@ -60,6 +61,7 @@ export function ExamSessionDashboard({ classId }: { readonly classId: string }) 
           })}
         />
         <ApiErrorNotice problem={problem} />
+        {course === undefined && <UndeliveredGradesNotice classId={classId} />}
         <SessionDetails overview={overview} />
         <SessionControls {...session} act={act} />
         {overview.isReviewHeld && (

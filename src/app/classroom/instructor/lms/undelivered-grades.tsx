@@ -8,11 +8,11 @@ import './undelivered-grades.css';
 
 const POLL_MS = 4000;
 
-/** Lists the grades that a course's LMS has not received, and lets the instructor resend them. */
-export function UndeliveredGradesNotice({ courseId }: { readonly courseId: string }) {
+/** Lists the grades of a course, class or exam session that its LMS has not received, if there are any. */
+export function UndeliveredGradesNotice({ classId }: { readonly classId: string }) {
   const { t } = useTranslation('lti');
   const { data, refresh } = useInstructorQuery(
-    `classes/${courseId}/undelivered`,
+    `classes/${classId}/undelivered`,
     undeliveredGradesSchema,
     POLL_MS,
   );
@@ -20,7 +20,7 @@ export function UndeliveredGradesNotice({ courseId }: { readonly courseId: strin
   const [hasResent, setResent] = useState(false);
   const titleId = useId();
   const grades = data?.grades ?? [];
-  const resend = async () => setResent((await send('POST', `classes/${courseId}/resend`, {})).ok);
+  const resend = async () => setResent((await send('POST', `classes/${classId}/resend`, {})).ok);
   if (grades.length === 0 && !hasResent) return null;
   return (
     <section className="app-notice undelivered-grades" aria-labelledby={titleId}>
