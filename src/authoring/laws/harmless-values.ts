@@ -65,7 +65,7 @@ const harmlessValues: readonly HarmlessValues[] = [
   },
   { reason: 'Joining the domain replaces the workgroup.', kinds: ['installWindows.workgroup'] },
   {
-    reason: 'Exchange Setup enables Kerberos on a real cluster, so no lab asks the trainee to do it (E-39c).',
+    reason: 'Creating the virtual server enables Kerberos for its name (E-39c).',
     kinds: ['*.requireKerberos'],
   },
   {

@@ -111,13 +111,24 @@ export const kerberosBrokenWeakness: WeaknessSpec = {
     ),
 };
 
-/** A network name no longer uses Kerberos (O-1). */
+const kerberosLoss = defineLoss('kerberosOff', (world) =>
+  rows(world, 'resource')
+    .filter(({ parameters }) => parameters.requireKerberos === true)
+    .map(({ id, group, name }) => ({ id, kind: group, name })),
+);
+
+/** A network name no longer uses Kerberos, or belongs to an Exchange 2003 EVS and does not use it (O-1). */
 export const kerberosOffWeakness: WeaknessSpec = {
-  ...defineLoss('kerberosOff', (world) =>
-    rows(world, 'resource')
-      .filter(({ parameters }) => parameters.requireKerberos === true)
-      .map(({ id, group, name }) => ({ id, kind: group, name })),
-  ),
+  ...kerberosLoss,
+  standing(world) {
+    const servers = rows(world, 'evs').filter(({ version }) => version === undefined);
+    const unsupported = listResourceNamesWhere(
+      world,
+      ({ parameters }) =>
+        parameters.requireKerberos !== true && servers.some(({ name }) => name === parameters.networkName),
+    );
+    return [...kerberosLoss.standing(world), ...unsupported];
+  },
   // `resourceOffline` reports a deleted name.
   isAcceptable: (world, subject) => !rows(world, 'resource').some(({ name }) => name === subject),
 };
