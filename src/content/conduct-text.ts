@@ -1,5 +1,6 @@
 import type { Constraint, UnsafeAct, Weakness } from '#domain';
 import type { Translate } from '#i18n';
+import { formatPortLabel } from './port-label.ts';
 
 /** States a constraint as the briefing shows it. */
 export function describeConstraint(constraint: Constraint, translate: Translate): string {
@@ -26,8 +27,8 @@ export const describeSafePractice = (
 
 /** Says what was weak, as in "NODE2 was paused". */
 export const describeWeakness = ({ weakness, subject }: Weakness, translate: Translate): string =>
-  translate(`debrief:spared.weakness.${weakness}`, { subject });
+  translate(`debrief:spared.weakness.${weakness}`, { subject: formatPortLabel(subject, translate) });
 
 /** Says how to fix a weakness, as in "Resume NODE2." */
 export const describeWeaknessFix = ({ weakness, subject }: Weakness, translate: Translate): string =>
-  translate(`debrief:handover.fix.${weakness}`, { subject });
+  translate(`debrief:handover.fix.${weakness}`, { subject: formatPortLabel(subject, translate) });

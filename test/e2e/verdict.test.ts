@@ -141,3 +141,29 @@ it('names a weakness immediately in a guided lab', async () => {
   expect(await page.locator('.handover-list li').allTextContents()).toEqual(['Resume NODE2.']);
   expect(await axeViolations(page)).toEqual([]);
 });
+
+it('leads the coach and the keyboard to the weaknesses in the wrap-up of a guided lab', async () => {
+  const level = getBuiltInLevel('00-first-five-minutes');
+  const session = createSession({ level, seed: 1 });
+  session.submit({ type: 'setGroupProperties', group: 'Cluster Group', failoverThreshold: 0 });
+  runScript(session, level.reference, minutes(2));
+  session.advanceTo(minutes(10));
+  const page = await sharedGamePage('#/course');
+  await importRun(page, session);
+  await page.locator('.coach').getByText('Set a failover threshold above 0').waitFor();
+  await button(page, 'Show fixes').press('Enter');
+  expect(await page.locator('.handover-list:focus li').count()).toBe(1);
+  expect(await findScreenProblems(page, 'wrap-up of a guided lab')).toEqual([]);
+});
+
+it('names an injected fault in the debrief, also when the diagnosis describes it', async () => {
+  const session = wrappingUpSession(CASE, 101);
+  const port = 'ARRAY1/psu2';
+  session.submit({ type: 'injectFault', fault: 'cable', target: { kind: 'port', port } }, 'instructor');
+  session.submit({ type: 'closeIncident', component: 'ARRAY1', cause: 'cableUnplugged' });
+  const page = await sharedGamePage('#/course');
+  await importRun(page, session);
+  await page.getByText('Your diagnosis named a fault that your instructor injected').waitFor();
+  await page.getByRole('region', { name: 'Injected faults' }).getByText('ARRAY1').waitFor();
+  expect(await findScreenProblems(page, 'debrief with an injected fault')).toEqual([]);
+});

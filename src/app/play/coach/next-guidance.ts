@@ -1,6 +1,8 @@
+import { describeWeaknessFix } from '#content';
 import type { Command } from '#domain';
-import { findNodeByName } from '#domain/selectors';
-import { t } from '#i18n';
+import { findNodeByName, isWrappingUp } from '#domain/selectors';
+import { t, translate } from '#i18n';
+import { listHandoverWeaknesses, type Session } from '#session';
 import type { Game } from '../../game/game.ts';
 import { getLocalizedLevelText } from '../../game/level-text.ts';
 import type { RoomHandle } from '../rack-room/room-pane.tsx';
@@ -45,6 +47,8 @@ function findGuidance(game: Game, room: RoomHandle | null, preferences: CoachPre
       ? textGuidance(t('coach:ended'))
       : { ...pointAtControl(link), goal: t('coach:ended') };
   }
+  const isIdle = step.kind === 'offPath' || (step.kind === 'wait' && step.pending === null);
+  if (isIdle && isWrappingUp(world) && world.goal.closesBy === null) return describeHandover(session);
   if (step.kind === 'wait') return pointAtFailover(game) ?? pointAtTime(game, step.pending);
   const id = director.current()?.id ?? '';
   const objective = getLocalizedLevelText(session.level, preferences.language, world)?.objectives[id];
@@ -59,6 +63,13 @@ function findGuidance(game: Game, room: RoomHandle | null, preferences: CoachPre
   const fallback: Guidance = how === undefined ? { ...textGuidance(''), isVague: true } : textGuidance(how);
   const correction = step.clearsPortFor && { goal: t('coach:wrongCable', { goal: task.goal }) };
   return { ...task, ...(isSolo ? {} : reason), ...correction, ...(pointer ?? fallback) };
+}
+
+/** No fault follows in the wrap-up, so waiting would only use up the time for repairs. */
+function describeHandover(session: Session): Guidance {
+  const [weakness] = listHandoverWeaknesses(session);
+  const task = weakness === undefined ? t('coach:wrapUp') : describeWeaknessFix(weakness, translate);
+  return { ...textGuidance(task), goal: t('debrief:handover.title') };
 }
 
 function pointAtCommand(context: RoomGuidanceContext, command: Command): Guidance | null {

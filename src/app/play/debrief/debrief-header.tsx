@@ -32,7 +32,8 @@ export function DebriefHeader({ session, report, rootCauses, back, classControls
   const summary = rootCauses[0] !== undefined && (
     <p>
       {t('verdict.rootCause', { cause: rootCauses[0], count: rootCauses.length })}{' '}
-      {diagnosis !== undefined && t(`verdict.diagnosis.${diagnosis.grade}`)}
+      {diagnosis !== undefined &&
+        t(`verdict.diagnosis.${diagnosis.isInjected ? 'injected' : diagnosis.grade}`)}
     </p>
   );
   return (

@@ -8,6 +8,7 @@ import { AvoidableDowntimeCard } from './avoidable-downtime.tsx';
 import type { CauseFinding } from './case-analysis.ts';
 import { CluesCard, RightFixCard, RootCauseCard } from './case-cards.tsx';
 import type { EventFormatter } from './event-formatter.ts';
+import { describeInjectedFaults } from './injected-faults.ts';
 import { MistakesCard } from './mistakes-card.tsx';
 import { UnmetObjectivesCard } from './unmet-objectives.tsx';
 import { listUnresolvedProblems } from './unresolved-problems.ts';
@@ -54,6 +55,7 @@ export function LessonCards(props: Props) {
           <RightFixCard findings={findings} />
         </>
       )}
+      <TextListCard id="injected" lines={describeInjectedFaults(props).map((line) => ({ line }))} />
       <div className="debrief-pair">
         {!isOpenCase && (
           <TextListCard id="lessons" lines={takeaways.map((line) => ({ line, lang: text?.lang }))} />
@@ -89,7 +91,7 @@ export function TextListCard({
   id,
   lines,
 }: {
-  readonly id: 'lessons' | 'broken';
+  readonly id: 'lessons' | 'broken' | 'injected';
   readonly lines: readonly ListLine[];
 }) {
   if (lines.length === 0) return null;

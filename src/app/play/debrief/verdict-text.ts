@@ -123,10 +123,11 @@ function findOmission({ report, world, titleOf, unfixedCauses }: JudgedRun) {
   if (unfixed !== undefined) return { kind: 'unfixed', name: unfixed.name } as const;
   if (undone !== undefined) return { kind: 'undone', name: titleOf(undone.id), by: undone.lapse } as const;
   if (unfixedCauses[0] !== undefined) return { kind: 'reverted', name: unfixedCauses[0].name } as const;
-  const [weakness] = report.assessment?.weaknesses ?? [];
-  return weakness
-    ? ({ kind: 'weakness', name: describeWeakness(weakness, translate), weakness } as const)
-    : null;
+  const [weakness, ...others] = report.assessment?.weaknesses ?? [];
+  if (weakness === undefined) return null;
+  const first = describeWeakness(weakness, translate);
+  const name = others.length === 0 ? first : t('debrief:verdict.job.andMore', { first, more: others.length });
+  return { kind: 'weakness', name, weakness } as const;
 }
 
 function describeCompleteness(run: JudgedRun): Text {

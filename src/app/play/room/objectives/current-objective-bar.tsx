@@ -1,5 +1,6 @@
 import { useEffect, useRef } from 'react';
 import { useTranslation } from 'react-i18next';
+import type { World } from '#domain';
 import { isWrappingUp } from '#domain/selectors';
 import { translate } from '#i18n';
 import type { LevelText } from '#levels';
@@ -8,6 +9,7 @@ import type { Game } from '../../../game/game.ts';
 import { getLocalizedLevelText } from '../../../game/level-text.ts';
 import { useThrottledWorld } from '../../../game/use-frame.ts';
 import { announce } from '../../../shell/announcements.ts';
+import { ClosingWarning } from '../incident/closing-warning.tsx';
 import { WrapUpBar } from '../incident/wrap-up-bar.tsx';
 import { describeMissingParts } from './missing-parts.tsx';
 import { formatMissingItems, formatProgress } from './progress-text.ts';
@@ -26,9 +28,7 @@ export function CurrentObjectiveBar({ game }: { readonly game: Game }) {
       {isWrappingUp(world) ? (
         <WrapUpBar game={game} world={world} />
       ) : view === null ? (
-        <p className="goal-title">
-          {t(isWorkUnfinished(session) ? 'incident:wrapUp.unfinished' : 'progress.allMet')}
-        </p>
+        <AllObjectivesMet game={game} world={world} />
       ) : (
         <CurrentObjective
           view={view}
@@ -101,4 +101,17 @@ function useAnnounceCompletions(views: readonly ObjectiveView[], text: LevelText
     for (const [key, step] of completed)
       if (!before.has(key) && step !== '') announce(t('progress.stepDone', { step }));
   }, [views, text, t]);
+}
+
+/** Shown while closing waits for a recovery, and after the run has ended. */
+function AllObjectivesMet({ game, world }: { readonly game: Game; readonly world: World }) {
+  const { t } = useTranslation(['room', 'incident']);
+  if (world.goal.outcome !== 'running' || !isWorkUnfinished(game.session))
+    return <p className="goal-title">{t('progress.allMet')}</p>;
+  return (
+    <div className="wrap-up">
+      <p className="goal-title">{t('incident:wrapUp.unfinished')}</p>
+      <ClosingWarning game={game} world={world} />
+    </div>
+  );
 }
