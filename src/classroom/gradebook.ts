@@ -86,6 +86,8 @@ export interface Grade {
   readonly percent: number | null;
   /** Present if the grade is the one that was kept when the trainee's work was removed. */
   readonly isKept?: true;
+  /** Whether the work behind a kept grade passed. */
+  readonly isPassed?: boolean | undefined;
   /** The trainee's adjustments, oldest first. Absent if there are none. */
   readonly history?: readonly AdjustmentRecord[];
 }

@@ -12,7 +12,7 @@ export type RemovalOptions = z.infer<typeof removalOptionsSchema>;
 
 /** The grade that is at stake if a seat in a lab, quiz or exam is removed. */
 export interface RemovalPreview {
-  /** The calculated grade from 0 to 100, or null if there is none yet. */
+  /** The calculated grade from 0 to 100, with unfinished work graded as it stands. Null if there is none yet. */
   readonly percent: number | null;
   /** Whether the trainee stays in a course or an LMS, where a grade can outlast their seat. */
   readonly canKeepGrade: boolean;
@@ -43,6 +43,12 @@ export type Removal =
       readonly percent: number | null;
       /** Absent if there was no grade to keep. */
       readonly grade?: 'kept' | 'voided' | undefined;
+      /** Whether the graded work passed. Absent if there was no grade. */
+      readonly isPassed?: boolean | undefined;
+      /** Present if the trainee had started the activity. */
+      readonly isStarted?: true | undefined;
+      /** The answers that the trainee had opened, whose forfeit outlasts the removal. See `listAnswerKeys`. */
+      readonly seenAnswers?: readonly string[] | undefined;
     }
   | { readonly kind: 'traineeRemoved'; readonly trainee: HistoryTrainee; readonly activity?: never }
   | {
@@ -99,15 +105,20 @@ export type HistoryEntry = HistoryRecord & {
 
 type RemovedWork = Extract<Removal, { kind: 'workRemoved' }>;
 
+export interface KeptGrade {
+  readonly percent: number;
+  readonly isPassed?: boolean | undefined;
+}
+
 /** Returns the best grade that was kept when the matching work was removed, or null if there is none. */
 export function findKeptGrade(
   history: readonly HistoryRecord[],
   matches: (removal: RemovedWork) => boolean,
-): number | null {
+): KeptGrade | null {
   const kept = history.flatMap((one) =>
     one.kind === 'workRemoved' && one.grade === 'kept' && one.restored === undefined && matches(one)
-      ? (one.percent ?? [])
+      ? { percent: one.percent ?? 0, isPassed: one.isPassed }
       : [],
   );
-  return kept.length === 0 ? null : Math.max(...kept);
+  return kept.toSorted((a, b) => b.percent - a.percent)[0] ?? null;
 }

@@ -2,6 +2,7 @@ import { type AdjustmentRecord, getCutoff } from './adjustment.ts';
 import type { GradingPolicy } from './class-record.ts';
 import type { CourseActivity, Grade, GradebookCell, GradeStatus } from './gradebook.ts';
 import { isAssigned } from './grading.ts';
+import type { KeptGrade } from './history.ts';
 
 export const DEFAULT_WEIGHT = 1;
 
@@ -42,19 +43,25 @@ export function determineGrade(
   cell: GradebookCell | null,
   history: readonly AdjustmentRecord[],
   now: number,
-  kept: number | null = null,
+  kept: KeptGrade | null = null,
 ): Grade {
   const { override, isExcused } = history.at(-1) ?? {};
   const calculated = cell?.percent ?? null;
-  const isKept = override === undefined && kept !== null && (calculated === null || kept > calculated);
-  const percent = override ?? (isKept ? kept : calculated);
+  const isKept =
+    override === undefined && kept !== null && (calculated === null || kept.percent > calculated);
+  const percent = override ?? (isKept ? kept.percent : calculated);
   const getStatus = (): GradeStatus => {
     if (getWeight(activity.grading) === 0) return 'ungraded';
     if (isExcused) return 'excused';
     if (override !== undefined) return 'overridden';
     return percent === null ? getStatusWithoutGrade(activity, cell, now) : 'graded';
   };
-  return { status: getStatus(), percent, ...(isKept && { isKept }), ...(history.length > 0 && { history }) };
+  return {
+    status: getStatus(),
+    percent,
+    ...(isKept && { isKept, isPassed: kept.isPassed }),
+    ...(history.length > 0 && { history }),
+  };
 }
 
 /** Returns the sum of the weighted grades that count, and the sum of their weights. */

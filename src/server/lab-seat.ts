@@ -1,10 +1,12 @@
 import { adjustOptions, adjustPolicy, getGradingOutlook, getLevelStorageKey } from '#classroom';
 import { simVersion } from '#domain';
+import { mergeAnswerKeys } from '#session';
 import { toSeatRecord } from './class-format.ts';
 import type { Lab, SeatIn } from './class-kinds.ts';
 import { listActivitySeats } from './course/activity-seats.ts';
 import { readLabRecords } from './course/lab-records.ts';
 import { waitForDesigns } from './design-wait.ts';
+import { listRemovedWork } from './history/history-store.ts';
 import type { ServerServices } from './services.ts';
 
 /** Returns a lab with the rule of its course and the adjustments for the trainee who has the seat. */
@@ -36,6 +38,15 @@ async function getOutlook(services: ServerServices, seat: string, lab: Lab) {
 export const getSeatOutlook = async (services: ServerServices, seat: SeatIn<Lab>) =>
   getOutlook(services, seat.id, await personalize(services, seat));
 
+/** Lists the answers that a trainee opened in each run that was removed from this lab. */
+async function listRemovedAnswers({ store }: ServerServices, { id, class: lab }: SeatIn<Lab>) {
+  const [link] = await listActivitySeats(store.db, 'seat', id);
+  // A course that was loaded from an archive has new seat IDs.
+  return (await listRemovedWork(store, lab))
+    .filter(({ seat, trainee }) => seat === id || trainee.id === link?.trainee)
+    .map(({ seenAnswers }) => seenAnswers);
+}
+
 /** Returns everything that a browser needs to continue a trainee's lab, and whether the attempt can be graded. */
 export async function openLabSeat(services: ServerServices, seat: SeatIn<Lab>) {
   const { store } = services;
@@ -51,7 +62,7 @@ export async function openLabSeat(services: ServerServices, seat: SeatIn<Lab>) {
     round,
     seedRound,
     hasSeenAnswer,
-    seenAnswers,
+    seenAnswers: mergeAnswerKeys(seenAnswers, ...(await listRemovedAnswers(services, seat))),
     ...run,
     ...(await getOutlook(services, seat.id, lab)),
   };

@@ -1,7 +1,9 @@
 import type { Activity } from '../class-kinds.ts';
+import { listRemovedWork } from '../history/history-store.ts';
 import { isStarted } from '../store/checkpoints.ts';
 import type { ClassStore } from '../store/class-store.ts';
 import type { Queries } from '../store/database.ts';
+import type { ReportedDeskState } from '../store/tables.ts';
 
 /** Links a seat in a lab, quiz or exam to the trainee's seat in the course. */
 export interface ActivitySeat {
@@ -22,16 +24,31 @@ export const listActivitySeats = (
     .where(column, '=', value)
     .execute();
 
-/** Whether nobody has started an activity. Reading a lab's briefing does not start it. */
-export async function isUnused(store: ClassStore, { id, kind }: Activity): Promise<boolean> {
-  if (kind === 'lab')
-    return [...(await store.states(id)).values()].every((state) => state.attempt === 1 && !isStarted(state));
-  const begun = store.db
+/** Reading a lab's briefing does not start it. */
+const hasStartedLab = (state: ReportedDeskState): boolean => state.attempt > 1 || isStarted(state);
+
+const selectBegunExams = (db: Queries, column: 'class' | 'seat', value: string) =>
+  db
     .selectFrom('exam_seats')
     .select('seat')
-    .where('class', '=', id)
-    .where('begun', 'is not', null);
-  return (await begun.limit(1).executeTakeFirst()) === undefined;
+    .where(column, '=', value)
+    .where('begun', 'is not', null)
+    .limit(1);
+
+/** Whether the trainee who has this seat has started the activity. */
+export async function hasStarted(store: ClassStore, seat: string): Promise<boolean> {
+  const state = await store.state(seat);
+  if (state !== null) return hasStartedLab(state);
+  return (await selectBegunExams(store.db, 'seat', seat).executeTakeFirst()) !== undefined;
+}
+
+/** Whether nobody has started an activity. Work that was removed from it counts as a start. */
+export async function isUnused(store: ClassStore, activity: Activity): Promise<boolean> {
+  const { id, kind } = activity;
+  if ((await listRemovedWork(store, activity)).some((one) => one.isStarted || one.percent !== null))
+    return false;
+  if (kind === 'lab') return ![...(await store.states(id)).values()].some(hasStartedLab);
+  return (await selectBegunExams(store.db, 'class', id).executeTakeFirst()) === undefined;
 }
 
 /** Tells all servers to close the connections to a class that is being deleted. */

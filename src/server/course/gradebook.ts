@@ -11,6 +11,7 @@ import {
   type GradebookRow,
   getCutoff,
   type HistoryEntry,
+  hasPassed,
 } from '#classroom';
 import { toClassRecord } from '../class-format.ts';
 import type { Activity, AnyClass, Course, Lab, SeatIn } from '../class-kinds.ts';
@@ -104,13 +105,29 @@ export async function buildCourseProgress(
   };
 }
 
-/** Returns the calculated grade of the trainee who has this seat. It waits until any design has been evaluated. */
+export interface SeatGrade {
+  readonly percent: number;
+  readonly isPassed: boolean;
+}
+
+const toSeatGrade = (cell: GradebookCell | null | undefined): SeatGrade | null =>
+  cell?.percent == null ? null : { percent: cell.percent, isPassed: hasPassed(cell) };
+
+/** Unfinished work can only raise a grade. Without any points, it leaves an open activity ungraded. */
+const withUnfinishedWork = (grade: SeatGrade | null, unfinished: SeatGrade | null): SeatGrade | null =>
+  (unfinished?.percent ?? 0) > (grade?.percent ?? 0) ? unfinished : grade;
+
+/**
+ * Returns the calculated grade of the trainee who has this seat, with unfinished work graded as it stands. It waits
+ * until any design has been evaluated.
+ */
 export async function readSeatGrade(
   services: ServerServices,
-  { id, class: stored }: SeatIn<Activity>,
+  seat: SeatIn<Activity>,
   course: Course | null,
-): Promise<number | null> {
-  const { store, courses, exams } = services;
+): Promise<SeatGrade | null> {
+  const { store, courses, exams, grader } = services;
+  const { id, class: stored } = seat;
   const [link = { seat: id, classId: stored.id, trainee: id }] = await listActivitySeats(
     store.db,
     'seat',
@@ -118,14 +135,21 @@ export async function readSeatGrade(
   );
   const historyOf = await courses.adjustments.read('seat', link.trainee);
   const context = { services, course, historyOf, changes: [], now: exams.now() };
+  const activity = describeActivity(stored, course);
+  if (stored.kind === 'lab') {
+    const read = async (gradesUnfinished?: true) =>
+      toSeatGrade(
+        (await readLabCells(context, stored, activity, [link], gradesUnfinished)).get(link.trainee),
+      );
+    return withUnfinishedWork(await read(), await read(true));
+  }
   const others = (await listActivitySeats(store.db, 'trainee', link.trainee)).filter(
-    ({ seat, classId }) => classId === stored.id && seat !== id,
+    (other) => other.classId === stored.id && other.seat !== id,
   );
-  const cells =
-    stored.kind === 'lab'
-      ? await readLabCells(context, stored, describeActivity(stored, course), [link])
-      : (await readColumn(context, stored, [link, ...others])).cells;
-  return cells.get(link.trainee)?.percent ?? null;
+  const grade = toSeatGrade((await readColumn(context, stored, [link, ...others])).cells.get(link.trainee));
+  const score =
+    grade !== null && activity.grading.rule === 'first' ? null : await grader.scoreUnfinished(seat);
+  return withUnfinishedWork(grade, score && { percent: score.points / 10, isPassed: score.isPassed });
 }
 
 function buildRow(
@@ -188,6 +212,8 @@ async function readLabCells(
   lab: Lab,
   { grading }: CourseActivity,
   seats: readonly ActivitySeat[],
+  // Only a course can close a lab. Elsewhere, a trainee can leave a run for good at any time.
+  gradesUnfinished = lab.parent === undefined,
 ): Promise<Column['cells']> {
   const [first, second] = seats;
   if (first === undefined) return new Map();
@@ -203,8 +229,8 @@ async function readLabCells(
       getCutoff(grading),
       ...history.map((one) => one.extendedUntil),
     ];
-    // Only a course can close a lab. Elsewhere, a trainee can leave a run for good at any time.
-    const gradedAt = lab.parent === undefined ? [now] : deadlines.filter((time) => time !== undefined);
+    const passed = lab.parent === undefined ? [] : deadlines.filter((time) => time !== undefined);
+    const gradedAt = gradesUnfinished ? [...passed, now] : passed;
     return record === undefined ? [] : [{ seat, trainee, policy, gradedAt, ...record }];
   });
   const graded = await gradeLabWork(services, lab, work, now);

@@ -82,7 +82,7 @@ export class ExamGrader {
   /** Returns a candidate's work for the instructor. Without a signed result, the labs are replayed now. */
   async reviewPaper(seat: ExamSeat): Promise<CandidatePaperReview> {
     const { result } = await this.gradingOf(seat);
-    const { candidate, content: paper, submissions, now } = await this.exams.getProgress(seat);
+    const { content: paper, now } = await this.exams.getProgress(seat);
     const describe = (sitting: ExamAttempt, saves: ExamEvidence['rooms'], grades: ExamResult['rooms']) => ({
       name: seat.name,
       now,
@@ -104,15 +104,31 @@ export class ExamGrader {
         score,
       };
     }
+    const { sitting, labs, withdrawn } = await this.replayWork(seat);
+    const { rooms: grades } = gradeExam(paper.exam, sitting, paper.stock, labs.reports);
+    return { ...describe(sitting, labs.saves, grades), withdrawn, score: null };
+  }
+
+  /** Returns the score that a candidate would have if they ended the exam now. Null unless they are working. */
+  async scoreUnfinished(seat: ExamSeat): Promise<ExamResult | null> {
+    if ((await this.exams.store.candidate(seat.id))?.begunAt == null) return null;
+    const { content: paper, now } = await this.exams.getProgress(seat);
+    if (now.isOver) return null;
+    const { sitting, labs, withdrawn } = await this.replayWork(seat);
+    return gradeExam(paper.exam, sitting, paper.stock, labs.reports, withdrawn);
+  }
+
+  /** Reconstructs the answers and labs of a candidate who has no signed result. */
+  private async replayWork(seat: ExamSeat) {
+    const { candidate, content: paper, submissions, now } = await this.exams.getProgress(seat);
     const accepted = <T extends { readonly arrived: number }>(all: readonly T[]) =>
       filterAcceptedSubmissions(all, now.endsAt ?? 0, candidate.countsLate);
     const drawn = createExamAttempt(paper.exam, paper.stock, candidate.seed);
     const sitting = unmaskAttempt(applyExamActions(drawn, accepted(submissions.acts)), paper, candidate);
     const runs = accepted(await this.exams.store.runs(seat.id));
     const labs = await verifyLabs(this.verifier, this.log, { paper, sitting, runs, previous: undefined });
-    const { rooms: grades } = gradeExam(paper.exam, sitting, paper.stock, labs.reports);
     const withdrawn = (await this.exams.store.withdrawn(seat.classId)).map(({ task }) => task);
-    return { ...describe(sitting, labs.saves, grades), withdrawn, score: null };
+    return { sitting, labs, withdrawn };
   }
 
   private async grade(seat: ExamSeat): Promise<GradingOutcome> {

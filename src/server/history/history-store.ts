@@ -64,5 +64,11 @@ export async function amendHistory(
 /** Returns the grade that was kept when an earlier seat with the same ID was removed, or null. */
 export async function readKeptGrade(store: ClassStore, seat: SeatIn): Promise<number | null> {
   const history = await readHistory(store.db, await findHistoryId(store, seat.class));
-  return findKeptGrade(history, (removal) => removal.seat === seat.id);
+  return findKeptGrade(history, (removal) => removal.seat === seat.id)?.percent ?? null;
+}
+
+/** Lists the removals of work in an activity, including those that were undone. */
+export async function listRemovedWork(store: ClassStore, activity: Activity) {
+  const history = await readHistory(store.db, await findHistoryId(store, activity));
+  return history.filter((one) => one.kind === 'workRemoved').filter((one) => one.activity.id === activity.id);
 }

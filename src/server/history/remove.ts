@@ -1,6 +1,6 @@
 import type { Authorship, HistoryRecord, RemovalOptions, RemovalPreview } from '#classroom';
 import type { Activity, Course, SeatIn } from '../class-kinds.ts';
-import { listActivitySeats } from '../course/activity-seats.ts';
+import { hasStarted, listActivitySeats } from '../course/activity-seats.ts';
 import { readSeatGrade } from '../course/gradebook.ts';
 import { HttpError } from '../requests.ts';
 import type { ServerServices } from '../services.ts';
@@ -10,18 +10,25 @@ import { DetachedRows } from '../store/detached-rows.ts';
 import { getRemovalPrefix, hideActivity, hideSeats } from '../store/removed-rows.ts';
 import { appendHistory, findCourseOf, findHistoryId, toHistoryActivity } from './history-store.ts';
 
+async function readStakes(services: ServerServices, seat: SeatIn<Activity>) {
+  const { store } = services;
+  const course = await findCourseOf(store, seat.class);
+  const ltiSeat = store.db.selectFrom('lti_seats').select('seat').where('seat', '=', seat.id);
+  const grade = await readSeatGrade(services, seat, course);
+  return {
+    percent: grade?.percent ?? null,
+    isPassed: grade?.isPassed,
+    canKeepGrade: course !== null || (await ltiSeat.executeTakeFirst()) !== undefined,
+  };
+}
+
 /** Returns the grade that is at stake if a seat in an activity is removed. */
 export async function previewRemoval(
   services: ServerServices,
   seat: SeatIn<Activity>,
 ): Promise<RemovalPreview> {
-  const { store } = services;
-  const course = await findCourseOf(store, seat.class);
-  const ltiSeat = store.db.selectFrom('lti_seats').select('seat').where('seat', '=', seat.id);
-  return {
-    percent: await readSeatGrade(services, seat, course),
-    canKeepGrade: course !== null || (await ltiSeat.executeTakeFirst()) !== undefined,
-  };
+  const { percent, canKeepGrade } = await readStakes(services, seat);
+  return { percent, canKeepGrade };
 }
 
 /** Removes a trainee's work in one activity, or a trainee from a whole course, so that it can be restored. */
@@ -38,13 +45,16 @@ export async function removeSeat(
   const describe = async (): Promise<HistoryRecord> => {
     if (parent.kind === 'course') return { kind: 'traineeRemoved', trainee: { id, name }, reason, ...author };
     const [link] = await listActivitySeats(store.db, 'seat', id);
-    const { percent, canKeepGrade } = await previewRemoval(services, { ...seat, class: parent });
+    const { percent, isPassed, canKeepGrade } = await readStakes(services, { ...seat, class: parent });
     return {
       kind: 'workRemoved',
       trainee: { id: link?.trainee ?? id, name },
       activity: toHistoryActivity(parent),
       seat: id,
       percent,
+      isPassed,
+      isStarted: (await hasStarted(store, id)) || undefined,
+      seenAnswers: (await store.state(id))?.seenAnswers,
       ...(canKeepGrade && percent !== null && { grade: grade === 'keep' ? 'kept' : 'voided' }),
       reason,
       ...author,

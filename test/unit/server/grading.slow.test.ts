@@ -111,6 +111,50 @@ describe('a case', () => {
   });
 });
 
+describe('removing an unfinished run', () => {
+  const remove = ({ seat }: DeskClient, grade: string) =>
+    server.trainer.request('DELETE', `trainer/seats/${seat.id}?grade=${grade}`);
+
+  it.each([
+    ['firstObjective', 'keep', PARTIAL_CREDIT, PARTIAL_CREDIT],
+    ['wrapUp', 'keep', 70, 70],
+    ['wrapUp', 'void', 70, 0],
+  ] as const)('at %s grades it as it stands (%s)', async (stage, grade, percent, total) => {
+    const client = await openCase();
+    await playUntil(client, stage);
+    client.close();
+    const preview = await server.trainer.request('GET', `trainer/seats/${client.seat.id}/removal`);
+    expect(preview).toEqual({ percent, canKeepGrade: true });
+    await remove(client, grade);
+    await course.setState(CASE, 'closed');
+    expect((await rowOf()).total).toBe(total);
+  });
+
+  it('leaves the lab unused if the trainee has only read the briefing', async () => {
+    const client = await openCase();
+    await waitForSync(client);
+    client.close();
+    await remove(client, 'keep');
+    await course.setState(CASE, 'closed');
+    expect((await rowOf()).grades[CASE]).toEqual({ status: 'unused', percent: null });
+  });
+
+  it.each(['keep', 'void'])('does not clear the forfeit of the answer hint (%s)', async (grade) => {
+    const client = await openCase();
+    client.desk.markAnswerSeen();
+    await playUntil(client, 'firstObjective');
+    client.close();
+    await remove(client, grade);
+    const saved = client.desk.getSavedState();
+    const response = (await getSeat()) as unknown as SeatResponse;
+    expect(response.seenAnswers).toEqual(saved.seenAnswers ?? expect.fail());
+    // The browser also remembers an answer that never reached the server.
+    const stored = { ...saved, version: 1, token: '', seat: client.seat, run: null } as const;
+    const restored = await restoreLatestRun(stored, { ...response, seenAnswers: undefined });
+    expect(restored?.memory.seenAnswers).toEqual(saved.seenAnswers);
+  });
+});
+
 it('a forfeit returns with its cause after restarts, even in another browser', async () => {
   const first = await openCase();
   const { level } = await getSeat();

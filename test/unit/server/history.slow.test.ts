@@ -11,7 +11,12 @@ import { Candidate } from '../../support/class/candidate.ts';
 import { CourseClient, CourseTrainee } from '../../support/class/course.ts';
 import { attemptWith, setUpLti } from '../../support/class/lti-server.ts';
 import { hasPostgres, TemporaryPostgres } from '../../support/class/temporary-postgres.ts';
-import { outcomeOf, startTestServer, type TestServer } from '../../support/class/test-server.ts';
+import {
+  outcomeOf,
+  questionBank,
+  startTestServer,
+  type TestServer,
+} from '../../support/class/test-server.ts';
 import { findFreePort } from '../../support/free-port.ts';
 
 const [LAB, QUIZ] = [0, 1];
@@ -85,8 +90,9 @@ describe.each(['SQLite', ...(hasPostgres() ? ['PostgreSQL'] : [])])('the history
 
   it('voids a grade only on request, and exports the reason', async () => {
     await removeWork(LAB, '?grade=void&reason=Copied');
-    await course.setState(LAB, 'closed');
     expect((await rowOf()).total).toBeNull();
+    await course.setState(LAB, 'closed');
+    expect((await rowOf()).total).toBe(0);
     await act(1, 'restore');
     expect((await rowOf()).total).toBe(100);
     await initI18n('en');
@@ -96,6 +102,31 @@ describe.each(['SQLite', ...(hasPostgres() ? ['PostgreSQL'] : [])])('the history
       ['Anna', 'admin', 'Work removed, grade voided: 100 points', 'Copied'],
       ['Anna', 'admin', 'Restored', ''],
     ]);
+  });
+
+  it('counts a lab whose only run was removed, and exports its kept grade as passed', async () => {
+    await CourseTrainee.join(server.url, course.record.pin, 'Ben');
+    await removeWork(LAB);
+    await course.setState(LAB, 'closed');
+    const gradebook = await course.gradebook();
+    expect(gradebook.rows.map(({ total }) => total)).toEqual([100, 0]);
+    await initI18n('en');
+    await loadTranslations('class');
+    expect(gradebookTables.calculation(gradebook)[1]?.slice(3, 9)).toEqual([100, 1, 1, 100, '', 'yes']);
+  });
+
+  it.each([
+    ['keeps the score of its answers', true, { status: 'graded', percent: 100, isPassed: true }],
+    ['gives no grade without answers', false, { status: 'pending', percent: null }],
+  ])('removing a quiz in progress %s, and leaves the quiz started', async (_, isAnswered, grade) => {
+    const { token } = await anna.enter(course.activities[QUIZ]);
+    const candidate = new Candidate(server.url, 'Anna').setToken(token);
+    await candidate.begin();
+    await candidate.answerAll(1000, questionBank().items, () => isAnswered);
+    await removeWork(QUIZ);
+    expect((await rowOf()).grades[QUIZ]).toMatchObject(grade);
+    await course.setState(QUIZ, 'closed');
+    expect((await course.gradebook()).activities[QUIZ]?.grading.isUnused).toBeUndefined();
   });
 
   it('restores a quiz result, an activity and a trainee, in an order that leaves nothing orphaned', async () => {

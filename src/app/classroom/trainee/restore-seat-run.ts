@@ -56,7 +56,7 @@ export async function restoreLatestRun(
   const local = opened?.ok === true ? opened.value : null;
   if (response === null) return local === null ? null : { session: local, memory: stored, run: stored.run };
   const { kept, entries, round, seedRound, hasSeenAnswer } = response;
-  const seenAnswers = mergeAnswerKeys(stored.seenAnswers, response.seenAnswers);
+  const seenAnswers = mergeAnswerKeys(seat.seenAnswers, response.seenAnswers);
   const own = {
     ...stored,
     seenAnswers,

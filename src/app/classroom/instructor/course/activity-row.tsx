@@ -27,7 +27,7 @@ export function ActivityRow({ isArranging, ...props }: RowProps & { readonly isA
   const { gradebook, activity, index } = props;
   const { id, name, kind, state, settings, grading } = activity;
   const isLms = gradebook.course.settings.course?.isLms === true;
-  const done = gradebook.rows.filter(({ cells }) => cells[index]?.percent != null).length;
+  const done = gradebook.rows.filter(({ grades }) => grades[index]?.percent != null).length;
   const asking = gradebook.rows.filter(({ cells }) => cells[index]?.isHandRaised).map((row) => row.name);
   const facts = [
     isLms ? t(`ruleNote.lms.${kind === 'lab' ? grading.rule : 'exam'}`) : t(`state.${state}`),

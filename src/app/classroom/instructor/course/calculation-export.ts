@@ -48,6 +48,8 @@ export function buildCalculationTable(
     const adjustment = grade.history?.at(-1);
     const weight = getCountedWeight(activity.grading, grade);
     const percent = grade.percent ?? (isCounted(grade) ? 0 : null);
+    const hasCalculatedPass = cell?.percent == null ? undefined : hasPassed(cell);
+    const isPassed = grade.isKept ? grade.isPassed : hasCalculatedPass;
     return [
       name,
       activity.name,
@@ -57,7 +59,7 @@ export function buildCalculationTable(
       weight,
       Number((weight * (percent ?? 0)).toFixed(4)),
       cell?.percent ?? '',
-      cell?.percent == null ? '' : formatYesNo(hasPassed(cell)),
+      isPassed === undefined ? '' : formatYesNo(isPassed),
       adjustment === undefined ? '' : describeAdjustment(adjustment),
       adjustment?.reason ?? '',
     ];
