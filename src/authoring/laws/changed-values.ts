@@ -74,7 +74,8 @@ export function* listValueChanges(template: CompiledLevel, seed: number): Genera
     !/^[\w-]+\/\w+$/.test(String(other)) || cabled.includes(getDeviceName(String(other)));
   for (const [index, world] of listWorldsBeforeSteps(level, seed).entries()) {
     const command = reference[index]?.command;
-    for (const value of command === undefined ? [] : listCommandValues(world, command)) {
+    if (command === undefined) continue;
+    for (const value of listCommandValues(world, command)) {
       const to = value.others.filter(isInSolution).find((other) => {
         const parsed = parseCommand(setValue(command, value.path, other));
         return parsed.ok && validateCommand(world, resolvePlaceholders(world, parsed.value)).ok;
@@ -92,7 +93,7 @@ export function* listValueChanges(template: CompiledLevel, seed: number): Genera
         kind,
         from,
         to,
-        harmlessReason: findHarmlessReason(kind, isPlanned, types),
+        harmlessReason: findHarmlessReason(kind, isPlanned, types, command),
         earnsGold,
       };
     }

@@ -7,7 +7,7 @@ import {
   type World,
   weaknessIds,
 } from '#domain';
-import { lostUserMs, rows } from '#domain/selectors';
+import { isSettling, lostUserMs, rows } from '#domain/selectors';
 import { minutes, seconds, serializeCanonical } from '#kernel';
 import type { CompiledLevel } from '#levels';
 import {
@@ -106,6 +106,8 @@ function* checkWeakness(
       yield [9, `leave ${kind}`, left, left.report().medal !== 'gold'];
     yield checkDebrief(`leave ${kind}`, left);
     if (repair === undefined || !repaired.act(STEP_MS, ...repair) || !finishJobs(repaired)) return;
+    // A server takes longer than one step to start.
+    if (isSettling(repaired.world) && !repaired.wait(STEP_MS)) return;
     // An unrepaired fault can keep a node from coming back.
     const isRestored = listWeaknesses(repaired.world).every((one) => hasWeakness(moment.world, one));
     const isHarmless = isRestored && lostUserMs(repaired.world) === lostUserMs(moment.world);

@@ -9,6 +9,8 @@ interface HarmlessValues {
   readonly unlessPlanned?: true;
   /** A command that the solution must contain for the reason to apply. */
   readonly onlyWith?: CommandType;
+  /** A field that the changed command must have for the reason to apply. */
+  readonly onlyWithField?: string;
 }
 
 const harmlessValues: readonly HarmlessValues[] = [
@@ -100,6 +102,11 @@ const harmlessValues: readonly HarmlessValues[] = [
     reason: 'Any node that has access to the shared disk can prepare it.',
     kinds: ['formatVolume.node', 'initialiseDisk.node', 'writeDiskSignature.node'],
   },
+  {
+    reason: 'Any node can form the cluster with a diagnostic switch.',
+    kinds: ['startClusterService.node'],
+    onlyWithField: 'switches',
+  },
   { reason: 'The technician inspects the whole network.', kinds: ['callTechnician.target.between'] },
   {
     reason: 'Only the drive matters. Any folder and file name on it will do.',
@@ -139,10 +146,12 @@ export function findHarmlessReason(
   kind: string,
   isPlanned: boolean,
   solution: readonly CommandType[],
+  command: object,
 ): string | undefined {
-  const applies = ({ kinds, unlessPlanned, onlyWith }: HarmlessValues) =>
+  const applies = ({ kinds, unlessPlanned, onlyWith, onlyWithField }: HarmlessValues) =>
     kinds.some(matches(kind)) &&
     !(unlessPlanned && isPlanned) &&
-    (onlyWith === undefined || solution.includes(onlyWith));
+    (onlyWith === undefined || solution.includes(onlyWith)) &&
+    (onlyWithField === undefined || onlyWithField in command);
   return harmlessValues.find(applies)?.reason;
 }
