@@ -122,3 +122,19 @@ describe('a weakness does not count', () => {
     );
   });
 });
+
+it('counts Kerberos that the trainee turns off on a virtual server that they built', () => {
+  const level = getBuiltInLevel('04-first-virtual-server');
+  const commands = level.reference.map(({ command }) => command);
+  const built = commands.slice(0, commands.findLastIndex(({ type }) => type === 'createResource') + 1);
+  const resource = 'EVS1 Network Name';
+  const session = play(
+    [
+      ...built,
+      { type: 'offlineResource', resource },
+      { type: 'setResourceProperties', resource, parameters: { requireKerberos: false } },
+    ],
+    level,
+  );
+  expect(listNames(session)).toContain(`kerberosOff ${resource}`);
+});
