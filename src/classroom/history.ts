@@ -12,7 +12,7 @@ export type RemovalOptions = z.infer<typeof removalOptionsSchema>;
 
 /** The grade that is at stake if a seat in a lab, quiz or exam is removed. */
 export interface RemovalPreview {
-  /** The calculated grade from 0 to 100, with unfinished work graded as it stands. Null if there is none yet. */
+  /** The calculated grade from 0 to 100, with unfinished work graded as it stands, or null. */
   readonly percent: number | null;
   /** Whether the trainee stays in a course or an LMS, where a grade can outlast their seat. */
   readonly canKeepGrade: boolean;
@@ -47,7 +47,7 @@ export type Removal =
       readonly isPassed?: boolean | undefined;
       /** Present if the trainee had started the activity. */
       readonly isStarted?: true | undefined;
-      /** The answers that the trainee had opened, whose forfeit outlasts the removal. See `listAnswerKeys`. */
+      /** The opened answers, whose forfeit outlasts the removal. See `listAnswerKeys`. */
       readonly seenAnswers?: readonly string[] | undefined;
     }
   | { readonly kind: 'traineeRemoved'; readonly trainee: HistoryTrainee; readonly activity?: never }

@@ -118,8 +118,8 @@ const withUnfinishedWork = (grade: SeatGrade | null, unfinished: SeatGrade | nul
   (unfinished?.percent ?? 0) > (grade?.percent ?? 0) ? unfinished : grade;
 
 /**
- * Returns the calculated grade of the trainee who has this seat, with unfinished work graded as it stands. It waits
- * until any design has been evaluated.
+ * Returns the calculated grade of the trainee who has this seat, with unfinished work graded as it stands.
+ * It waits until any design has been evaluated.
  */
 export async function readSeatGrade(
   services: ServerServices,

@@ -109,7 +109,7 @@ export class ExamGrader {
     return { ...describe(sitting, labs.saves, grades), withdrawn, score: null };
   }
 
-  /** Returns the score that a candidate would have if they ended the exam now. Null unless they are working. */
+  /** Returns a candidate's score if they ended the exam now. Null unless they are working. */
   async scoreUnfinished(seat: ExamSeat): Promise<ExamResult | null> {
     if ((await this.exams.store.candidate(seat.id))?.begunAt == null) return null;
     const { content: paper, now } = await this.exams.getProgress(seat);

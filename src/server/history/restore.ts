@@ -1,5 +1,6 @@
 import type { Authorship, HistoryEntry } from '#classroom';
 import { withExpiry } from '../class-kinds.ts';
+import { hasStarted, listActivitySeats } from '../course/activity-seats.ts';
 import { HttpError } from '../requests.ts';
 import { newId } from '../secrets.ts';
 import type { ServerServices } from '../services.ts';
@@ -100,6 +101,18 @@ async function tryRestoreSeats(services: ServerServices, classId: string, n: num
   return successors.length === 0;
 }
 
+/** Makes the activities count that were closed as unused only because this trainee's work was hidden. */
+async function markActivitiesUsed(store: ClassStore, trainee: string, removedAt: number): Promise<void> {
+  for (const { seat, classId } of await listActivitySeats(store.db, 'trainee', trainee)) {
+    const { isUnused, closedAt = 0 } = (await store.activityById(classId))?.grading ?? {};
+    if (!isUnused || closedAt < removedAt || !(await hasStarted(store, seat))) continue;
+    await updateActivity(store.db, classId, (one) => ({
+      ...one,
+      grading: { ...one.grading, isUnused: undefined },
+    }));
+  }
+}
+
 /** Restores an activity, which stays removed until the last step. Returns false if it must be tried again. */
 async function tryRestoreActivity(
   { store, courses }: ServerServices,
@@ -154,7 +167,9 @@ export async function restore(services: ServerServices, classId: string, n: numb
     const isRestored = await (entry.kind === 'activityRemoved'
       ? tryRestoreActivity(services, classId, entry, author)
       : tryRestoreSeats(services, classId, n, author));
-    if (isRestored) return;
+    if (!isRestored) continue;
+    if (entry.kind === 'traineeRemoved') await markActivitiesUsed(services.store, entry.trainee.id, entry.at);
+    return;
   }
   throw new HttpError(409, 'failed');
 }

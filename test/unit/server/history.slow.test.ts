@@ -115,6 +115,16 @@ describe.each(['SQLite', ...(hasPostgres() ? ['PostgreSQL'] : [])])('the history
     expect(gradebookTables.calculation(gradebook)[1]?.slice(3, 9)).toEqual([100, 1, 1, 100, '', 'yes']);
   });
 
+  it('counts a lab that was closed while its only participant was removed, once they are restored', async () => {
+    await CourseTrainee.join(server.url, course.record.pin, 'Ben');
+    const listTotals = async () => (await course.gradebook()).rows.map(({ total }) => total);
+    await remove(`seats/${trainee}`);
+    for (const index of [LAB, QUIZ]) await course.setState(index, 'closed');
+    expect(await listTotals()).toEqual([null]);
+    await act(1, 'restore');
+    expect(await listTotals()).toEqual([100, 0]);
+  });
+
   it.each([
     ['keeps the score of its answers', true, { status: 'graded', percent: 100, isPassed: true }],
     ['gives no grade without answers', false, { status: 'pending', percent: null }],
