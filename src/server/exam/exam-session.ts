@@ -1,10 +1,12 @@
 import {
   applyExamActions,
   type CandidateRow,
+  type ExamEvidence,
   type ExamSessionOverview,
   type ExamSessionSettings,
   isTaskComplete,
 } from '#exam';
+import type { SaveFile } from '#session';
 import type { ExamDefinition, ExamSession } from '../class-kinds.ts';
 import { type ClassDraft, getTitlesByLanguage } from '../new-class.ts';
 import { HttpError } from '../requests.ts';
@@ -38,6 +40,12 @@ export function draftExamSession(
     resultsKeptUntil: membership.keptUntil ?? getRetentionEnd(request.until, request.keptDays),
   };
   return { id, definition, created: exams.now(), exam: { settings: toJson(request), paper: toJson(paper) } };
+}
+
+/** Whether grading found a lab's work complete. The exam can end before the candidate has ended the lab. */
+function isLabCompleted(evidence: ExamEvidence | undefined, id: string): boolean {
+  const save = evidence?.rooms[id] as Partial<SaveFile> | undefined;
+  return save?.world?.goal.outcome === 'won' || evidence?.result.rooms[id] === 100;
 }
 
 /** Returns the status of every candidate in an exam session, and grades those who have finished. */
@@ -75,7 +83,9 @@ export async function getExamSessionOverview(
       isAskedFor: requested.has(seat.id),
       now,
       heard: record.heard,
-      done: tasks.filter((task) => isTaskComplete(task, questions)).length,
+      done: tasks.filter(
+        (task) => isTaskComplete(task, questions) || isLabCompleted(result?.evidence, task.id),
+      ).length,
       tasks: tasks.length,
       points: result?.evidence.result.points ?? null,
       isPassed: result?.evidence.result.isPassed ?? false,

@@ -1,10 +1,12 @@
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import type { SignedExamEvidence } from '#exam';
+import { isCase, type SaveFile } from '#session';
 import { getBuiltInLevel } from '../../levels/support.ts';
+import { wrappingUpSession } from '../../support/cases.ts';
 import { Candidate } from '../../support/class/candidate.ts';
 import { runEvidenceCommand } from '../../support/class/evidence-command.ts';
 import { InstructorClient } from '../../support/class/instructor-client.ts';
-import { solvedLab } from '../../support/class/solution.ts';
+import { labRunOf, solvedLab } from '../../support/class/solution.ts';
 import {
   outcomeOf,
   questionBank,
@@ -127,6 +129,18 @@ it.each([
     expect(await runEvidenceCommand((await anna.result()).evidence)).toMatch(/^0 /);
   },
 );
+
+it('a lab that is in its wrap-up when the exam ends counts as done', async () => {
+  const { anna, row, finish } = await startExamSession({ examId: 'exchange-clusters' });
+  await anna.submitLabs((id, seed) => {
+    const level = getBuiltInLevel(id);
+    return isCase(level) ? labRunOf(wrappingUpSession(id, seed)) : solvedLab(level, seed);
+  });
+  await finish();
+  const { done, tasks } = await row();
+  const saves = Object.values((await anna.result()).evidence.rooms) as readonly SaveFile[];
+  expect([done, saves.some(({ level }) => isCase(level))]).toEqual([tasks, true]);
+});
 
 it("evidence whose answer keys are no longer available is confirmed by the server's signature", async () => {
   bank = { ...bank, items: bank.items.map((item) => ({ ...item, options: item.options.toReversed() })) };
