@@ -1,4 +1,4 @@
-import type { DesignScores } from '#domain';
+import type { DesignScores, Weakness } from '#domain';
 import {
   countAllAffectedUsers,
   countScoredUsers,
@@ -7,7 +7,7 @@ import {
   isWrappingUp,
   lostUserMs,
 } from '#domain/selectors';
-import { fullLog, getOutcome, isChallenge, type Session } from '#session';
+import { fullLog, getOutcome, isCase, isChallenge, listHandoverWeaknesses, type Session } from '#session';
 
 /** The summary of a trainee's run that the instructor dashboard shows. */
 export interface DeskProgress {
@@ -26,6 +26,10 @@ export interface DeskProgress {
   readonly helped: number;
   /** Present while the objectives of a case are met but its incident is still open. */
   readonly isWrappingUp?: true;
+  /** Present while the objectives of any other lab are met but the trainee has not handed it over. */
+  readonly isHandingOver?: true;
+  /** The weaknesses that rule out gold, once the objectives are met. Absent if there are none. */
+  readonly weaknesses?: readonly Weakness[];
   /** Present once a case is completed. Null if the incident was closed without a diagnosis. */
   readonly diagnosis?: GradedDiagnosis | null;
   /**
@@ -51,6 +55,11 @@ export function getDeskProgress(session: Session): DeskProgress {
   };
 }
 
+function listLeftWeaknesses(session: Session): readonly Weakness[] {
+  if (isWrappingUp(session.frame().world)) return listHandoverWeaknesses(session);
+  return getOutcome(session) === 'won' ? (session.report().assessment?.weaknesses ?? []) : [];
+}
+
 function getLabProgress(session: Session): DeskProgress {
   const { world } = session.frame();
   const { objectives, incident } = world.goal;
@@ -59,6 +68,7 @@ function getLabProgress(session: Session): DeskProgress {
   const open = objectives.find(({ id, after }) => !met.has(id) && after.every((other) => met.has(other)));
   const withoutMail = countAllAffectedUsers(world);
   const users = countScoredUsers(world);
+  const weaknesses = listLeftWeaknesses(session).map(({ weakness, subject }) => ({ weakness, subject }));
   return {
     now: world.now,
     outcome,
@@ -73,7 +83,8 @@ function getLabProgress(session: Session): DeskProgress {
       ({ actor, command }) =>
         actor === 'instructor' && command.type !== 'injectFault' && !('withdraws' in command),
     ).length,
-    ...(isWrappingUp(world) ? { isWrappingUp: true } : {}),
+    ...(isWrappingUp(world) && (isCase(session.level) ? { isWrappingUp: true } : { isHandingOver: true })),
+    ...(weaknesses.length > 0 && { weaknesses }),
     ...(incident !== undefined && outcome === 'won' ? { diagnosis: gradeDiagnosis(world) } : {}),
   };
 }

@@ -4,13 +4,17 @@ import type { ClassRecord, DeskOverview } from '#classroom';
 import { getDeskProgress, sortDesksByUrgency } from '#classroom';
 import type { Command } from '#domain';
 import { i18n, initI18n, loadTranslations } from '#i18n';
+import { ms } from '#kernel';
+import { closeOpenIncident, createSession } from '#session';
 import { formatLessonFile } from '../../../src/app/classroom/instructor/lesson-file.ts';
 import { addLessonFaults } from '../../../src/app/classroom/instructor/level-from-lesson.ts';
 import { readLesson } from '../../../src/app/classroom/instructor/read-lesson.ts';
 import { buildClassResultsTable } from '../../../src/app/classroom/instructor/results.ts';
 import { formatCsv } from '../../../src/app/classroom/instructor/spreadsheet/csv.ts';
-import { getFirstLevel } from '../../levels/support.ts';
+import { formatWeaknesses } from '../../../src/app/classroom/instructor/weakness-text.ts';
+import { getBuiltInLevel, getFirstLevel } from '../../levels/support.ts';
 import { correctReportFor, wrappingUpSession } from '../../support/cases.ts';
+import { play, solutionOf } from '../../support/class/solution.ts';
 
 it.each([
   ['=1+1', `"'=1+1"`],
@@ -101,7 +105,7 @@ it('exports the exact time, medal, level and date, in the CSV dialect of each la
     /^"Name","State",.*,"Diagnosis","Medal","Points","Level","Date","Time \(minutes\)"$/,
   );
   expect(lines).toEqual([
-    '"Anna","finished",1,"=""1 / 1""","=""0:02:59""",0,0,1,"","","Gold",100,"First cluster",2026-03-04 09:30,2.98',
+    '"Anna","finished",2,"=""1 / 1""","=""0:02:59""",0,0,1,"","","Gold",100,"First cluster",2026-03-04 09:30,2.98',
     '"Bert","not started","","","",0,0,0,"","","","","First cluster","",""',
   ]);
   expect(formatCsv(table, 'de')).toContain(';100;"First cluster";2026-03-04 09:30;2,98\r\n');
@@ -137,6 +141,21 @@ it('exports the grade of each verified diagnosis', async () => {
     ['new', ''],
     ['unverified', ''],
   ]);
+});
+
+it('names the weaknesses of a lab that is not a case, and reports no diagnosis for its wrap-up', async () => {
+  const level = getBuiltInLevel('03-one-road-too-few');
+  const session = createSession({ level, seed: 1 });
+  const weakening = { type: 'pauseNode', node: 'NODE2' } as const;
+  const { entries, endMs } = solutionOf(level, 1);
+  play(session, { entries, endMs: endMs - 1 });
+  expect(session.submit(weakening)).toMatchObject({ ok: true });
+  session.advanceTo(ms(endMs + 60_000));
+  const open = getDeskProgress(session);
+  expect([open.isHandingOver, (await buildTable([desk('Anna', { row: open })]))[1]?.[9]]).toEqual([true, '']);
+  closeOpenIncident(session);
+  for (const { weaknesses } of [open, getDeskProgress(session)])
+    expect(formatWeaknesses(weaknesses)).toMatch(/^Weakness that rules out gold: .*NODE/);
 });
 
 it('exports instructor commands as a lesson that another class can import', async () => {

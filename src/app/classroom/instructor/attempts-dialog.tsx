@@ -11,6 +11,7 @@ import { USER_MS_PER_MINUTE } from '../../shell/user-minutes.ts';
 import { formatDateTime } from '../trainee/activity-text.ts';
 import { describePoints, formatPoints } from '../trainee/grade-text.ts';
 import { formatDiagnosis } from './diagnosis-text.ts';
+import { formatWeaknesses } from './weakness-text.ts';
 
 /** Every attempt by one trainee, each with a link to its debrief. */
 export function AttemptsDialog(props: {
@@ -63,6 +64,9 @@ export function AttemptsDialog(props: {
                       hints,
                     })}
                   </p>
+                )}
+                {score !== null && row?.weaknesses && (
+                  <p className="class-quiet">{formatWeaknesses(row.weaknesses)}</p>
                 )}
                 {diagnosis !== '' && (
                   <p className="class-quiet">{t('desk.diagnosis', { result: diagnosis })}</p>

@@ -16,6 +16,7 @@ import { formatDeskStatus } from './desk-status-text.ts';
 import { formatDiagnosisGrade } from './diagnosis-text.ts';
 import type { ClassSnapshot } from './use-class.ts';
 import { useClassLevel } from './use-class-level.ts';
+import { formatWeaknesses } from './weakness-text.ts';
 
 const toneOf: Readonly<Record<DeskStatus, StatusTone>> = {
   hand: 'warning',
@@ -152,6 +153,8 @@ function Objective({ desk: { row, doubt }, titles }: Pick<DeskTableRowProps, 'de
       <>
         {t('desk.allMet', { all: objectives })}
         {result !== '' && <small>{t('desk.diagnosis', { result })}</small>}
+        {row.isHandingOver && <small>{t('desk.handingOver')}</small>}
+        {row.weaknesses && <small>{formatWeaknesses(row.weaknesses)}</small>}
       </>
     );
   return t('desk.objectiveOf', { met, all: objectives, title: titles[objective] ?? objective });

@@ -11,7 +11,8 @@ import { formatCsv } from './spreadsheet/csv.ts';
 import type { CellValue, Table } from './spreadsheet/table.ts';
 import type { ClassSnapshot } from './use-class.ts';
 
-const minutesOf = (ms: number): number => Math.floor(ms / 60_000);
+/** Rounds downtime as the dashboard does. */
+const minutesOf = (ms: number): number => Math.round(ms / 60_000);
 const toDate = (wallClockMs: number | null) => (wallClockMs === null ? null : new Date(wallClockMs));
 
 const COLUMNS = [

@@ -7,6 +7,7 @@ import { fillRunPlaceholders } from '#session';
 import { useResolvedValue } from '../../../shell/use-resolved-value.ts';
 import { GradedTask } from '../../../study/exam/task/graded-task.tsx';
 import { useTaskTitleLabel } from '../../../study/exam/task/task-titles.ts';
+import { formatWeaknesses } from '../weakness-text.ts';
 
 const MS_PER_MINUTE = 60_000;
 
@@ -52,6 +53,7 @@ export function LabResultSummary(props: {
           medal: t(`appeal.medal.${report.medal}`),
         })}
       </p>
+      {report.assessment?.weaknesses && <p>{formatWeaknesses(report.assessment.weaknesses)}</p>}
       <ul>
         {report.objectives.map(({ id, metAtMs }) => (
           <li key={id}>
