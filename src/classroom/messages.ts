@@ -64,6 +64,11 @@ export interface InstructorCommand extends InstructorCommandBody {
    * survives an undo but not a restart. Commands from earlier releases lack it, and apply to every attempt.
    */
   readonly attempts?: Readonly<Record<string, number>>;
+  /**
+   * Accompanies `attempts` with each recipient's seed. A removed seat and its replacement have the same ID,
+   * and only the seed tells them apart. Desks do not receive it.
+   */
+  readonly seeds?: Readonly<Record<string, number>>;
 }
 
 export const logEntrySchema = z.strictObject({

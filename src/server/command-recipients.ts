@@ -1,6 +1,9 @@
 import { type InstructorCommand, type InstructorCommandBody, OFFLINE_AFTER_MS } from '#classroom';
+import type { SeatIn } from './class-kinds.ts';
 import { isStarted } from './store/checkpoints.ts';
 import type { ReportedDeskState } from './store/tables.ts';
+
+type SeededSeat = Pick<SeatIn, 'id' | 'seed'>;
 
 /** A trainee who read the briefing and left has no run in progress, but one who is reading it now does. */
 export const isRunInProgress = (
@@ -14,29 +17,28 @@ export const isRunInProgress = (
 /** Limits an immediate simulation command to the runs that its recipients have in progress. */
 export function findRunsInProgress(
   to: InstructorCommandBody['to'],
+  seats: readonly SeededSeat[],
   states: ReadonlyMap<string, ReportedDeskState>,
   now: number,
-): Pick<InstructorCommand, 'to' | 'attempts'> {
+): Pick<InstructorCommand, 'to' | 'attempts' | 'seeds'> {
   const runs = (to === 'all' ? [...states.keys()] : to).flatMap((seat) => {
     const state = states.get(seat);
     return isRunInProgress(state, now) ? [[seat, state.attempt] as const] : [];
   });
-  return { to: runs.map(([seat]) => seat), attempts: Object.fromEntries(runs) };
+  const attempts = Object.fromEntries(runs);
+  const seeds = Object.fromEntries(
+    seats.filter(({ id }) => id in attempts).map(({ id, seed }) => [id, seed]),
+  );
+  return { to: runs.map(([seat]) => seat), attempts, seeds };
 }
 
-/**
- * Returns a command as one desk receives it, without its other recipients. Null if it is not for that seat.
- *
- * @param joined when the seat was created. A seat that replaces a removed one has the same ID, but not its runs.
- */
+/** Returns a command as one desk receives it, without its other recipients. Null for any other seat. */
 export function toOwnCommand(
-  command: InstructorCommand,
-  seat: string,
-  joined: number,
+  { seeds, ...command }: InstructorCommand,
+  { id, seed }: SeededSeat,
 ): InstructorCommand | null {
   if (command.to === 'all') return command;
-  if (!command.to.includes(seat)) return null;
-  const attempt = command.attempts?.[seat];
-  if (attempt !== undefined && command.given < joined) return null;
-  return { ...command, to: [seat], ...(attempt !== undefined && { attempts: { [seat]: attempt } }) };
+  if (!command.to.includes(id) || (seeds?.[id] ?? seed) !== seed) return null;
+  const attempt = command.attempts?.[id];
+  return { ...command, to: [id], ...(attempt !== undefined && { attempts: { [id]: attempt } }) };
 }

@@ -29,7 +29,7 @@ async function withCircumstances(
   return {
     ...command,
     ...(isSelfPaced && isLessonStep && { sentAt: getTypicalSimulatedTime(desks, Date.now()) }),
-    ...(action !== undefined && findRunsInProgress(to, states, Date.now())),
+    ...(action !== undefined && findRunsInProgress(to, await store.seatsOf(target.id), states, Date.now())),
   };
 }
 

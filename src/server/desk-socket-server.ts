@@ -30,8 +30,6 @@ interface Client {
   /** The connection ID. It is published so that other servers drop older connections to the same seat. */
   readonly id: string;
   seat: SeatIn<Lab> | null;
-  /** When the seat was created. */
-  joined: number;
   /** The number of the last instructor command that was sent. */
   sent: number;
   kept: LogAck;
@@ -81,7 +79,6 @@ export class DeskSocketServer {
       socket,
       id: newId(),
       seat: null,
-      joined: 0,
       sent: 0,
       kept: { attempt: 1, seq: 0 },
       heard: Date.now(),
@@ -140,11 +137,10 @@ export class DeskSocketServer {
     hello: { readonly token: string; readonly have: number; readonly simVersion: number },
   ) {
     const token = hashToken(hello.token);
-    const { seat = null, joined = 0, state = null } = (await this.findDesks(token)).get(token) ?? {};
+    const { seat = null, state = null } = (await this.findDesks(token)).get(token) ?? {};
     if (!isLabSeat(seat)) return send(client, { t: 'over', why: 'unknown' });
     if (hello.simVersion !== simVersion) return send(client, { t: 'over', why: 'reload' });
     client.seat = seat;
-    client.joined = joined;
     client.sent = hello.have;
     const { attempt = 1, seq = 0 } = state ?? {};
     client.kept = { attempt, seq };
@@ -241,7 +237,7 @@ export class DeskSocketServer {
    */
   private sendNewer(
     client: Client,
-    { id }: SeatIn<Lab>,
+    seat: SeatIn<Lab>,
     orders: readonly InstructorCommand[],
     cache = new Map<number, string>(),
   ): void {
@@ -249,7 +245,7 @@ export class DeskSocketServer {
     const upTo = newer.at(-1)?.n;
     if (upTo === undefined) return;
     const write = () => {
-      const own = newer.flatMap((order) => toOwnCommand(order, id, client.joined) ?? []);
+      const own = newer.flatMap((order) => toOwnCommand(order, seat) ?? []);
       return serialize({ t: 'orders', after: client.sent, upTo, orders: own });
     };
     const isForAll = newer.every(({ to }) => to === 'all');

@@ -1,3 +1,4 @@
+import { setTimeout as sleep } from 'node:timers/promises';
 import type { FastifyInstance } from 'fastify';
 import {
   classLockRequestSchema,
@@ -22,6 +23,9 @@ import type { ClassStore } from './store/class-store.ts';
 
 /** How long the live overview waits for verification, so that one slow run does not freeze the table. */
 const LIVE_WAIT_MS = 400;
+
+/** How long a request waits for a deleted class's rows to be erased. A large course can take minutes. */
+const DELETION_WAIT_MS = 3000;
 
 /** The maximum size of a request to create a class, which can include a level with all its texts. */
 const MAX_LEVEL_BYTES = 2_000_000;
@@ -59,7 +63,12 @@ export function addClassRoutes(app: FastifyInstance, services: ServerServices): 
       return {};
     }
     for (const id of listClassIds(found)) await disconnectClass(store, id);
-    await store.removeClass(params.id);
+    const deleting = (await store.detachClass(params.id))
+      ?.discard()
+      .catch((error: unknown) =>
+        app.log.warn({ err: error }, 'The periodic cleanup will finish deleting a class'),
+      );
+    await Promise.race([deleting, sleep(DELETION_WAIT_MS, null, { ref: false })]);
     return {};
   });
 

@@ -117,9 +117,14 @@ export class ClassStore {
 
   /** Deletes a class and, if it is a course, its activities, including anything that was removed from them. */
   async removeClass(id: string): Promise<void> {
+    await (await this.detachClass(id))?.discard();
+  }
+
+  /** The first step of `removeClass`, after which the class no longer exists. Returns its remaining rows. */
+  async detachClass(id: string): Promise<DetachedRows | null> {
     const found = await this.classBy('id', id);
     const ids = found === null ? [id] : listClassIds(found);
-    const detached = await this.db.transaction().execute(async (db) => {
+    return this.db.transaction().execute(async (db) => {
       const withHistory = await db
         .selectFrom('history')
         .select('class')
@@ -131,7 +136,6 @@ export class ClassStore {
       for (const prefix of prefixes) await deleteRemovedActivities(db, prefix);
       return DetachedRows.lease(this.database, newId(), { classIds: ids, prefixes }, db);
     });
-    await detached?.discard();
   }
 
   /** Deletes the classes that are due for deletion, unused levels, and the rows of interrupted tasks. */
@@ -197,13 +201,13 @@ export class ClassStore {
   async desksByToken(tokens: readonly string[]) {
     const rows = await this.selectSeats()
       .leftJoin('states', 'states.seat', 'seats.id')
-      .select(['seats.token', 'seats.joined', 'states.body'])
+      .select(['seats.token', 'states.body'])
       .where('seats.token', 'in', tokens)
       .execute();
     return new Map(
-      rows.map(({ token, joined, body, ...row }) => [
+      rows.map(({ token, body, ...row }) => [
         token,
-        { seat: fromSeatRow(row), joined, state: body === null ? null : fromJson(body) },
+        { seat: fromSeatRow(row), state: body === null ? null : fromJson(body) },
       ]),
     );
   }

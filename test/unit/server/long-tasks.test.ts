@@ -5,6 +5,7 @@ import { GRACE_MS } from '#exam';
 import { DiskFullError, openSqlite, StallMonitor } from '#server';
 import { parseLargeJson } from '../../../src/server/archive/parse-large-json.ts';
 import { CourseRoster } from '../../../src/server/course/course-roster.ts';
+import { DetachedRows } from '../../../src/server/store/detached-rows.ts';
 import { Candidate } from '../../support/class/candidate.ts';
 import { CourseClient } from '../../support/class/course.ts';
 import { DeskClient } from '../../support/class/desk-client.ts';
@@ -46,6 +47,16 @@ it('handles other events while it builds and sends the rows of a gradebook', asy
   onTestFinished(() => void vi.restoreAllMocks());
   expect((await course.gradebook()).rows.map((row) => row.code)).toEqual(names.map(() => 'code'));
   expect(mostSteps).toBeLessThan(names.length / 2);
+});
+
+it('confirms the deletion of a large course while its rows are still being erased', async () => {
+  const server = await startTestServer();
+  onTestFinished(() => server.close());
+  const { record } = await CourseClient.create(server.trainer, ['01-first-cluster']);
+  const discard = vi.spyOn(DetachedRows.prototype, 'discard').mockReturnValue(new Promise(() => {}));
+  onTestFinished(() => discard.mockRestore());
+  await server.trainer.request('DELETE', `trainer/classes/${record.id}`);
+  expect([await server.store.classes(), discard.mock.calls.length]).toEqual([[], 1]);
 });
 
 it('checks in advance whether the disk has room for an archive', async () => {
