@@ -1,5 +1,11 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import { type AttemptResult, type DeskOverview, getRoundSeed, type InjectableFault } from '#classroom';
+import {
+  type AttemptResult,
+  type DeskOverview,
+  getLevelStorageKey,
+  getRoundSeed,
+  type InjectableFault,
+} from '#classroom';
 import type { AttemptVerifier } from './attempt-verifier.ts';
 import { isLabSeat, type Lab, type SeatIn } from './class-kinds.ts';
 import { isRunInProgress } from './command-recipients.ts';
@@ -69,12 +75,21 @@ export class ClassOverviewService {
       .map(({ name }) => name);
   }
 
-  /** The faults that could be injected on these seats, or on all seats if none are given. */
+  /**
+   * The faults that could be injected on these seats, or on all seats if none are given. Without a run in
+   * progress, it lists those of a new run, which can be scheduled.
+   */
   async faults(classId: string, seats: readonly string[]): Promise<readonly InjectableFault[]> {
     const desks = await this.desks(classId);
     const requested = new Set(seats);
     const selected = desks.map(({ id }) => id).filter((id) => requested.size === 0 || requested.has(id));
-    return this.verifier.request({ t: 'faults', seats: selected });
+    const faults = await this.verifier.request<readonly InjectableFault[]>({ t: 'faults', seats: selected });
+    const lab = faults.length === 0 ? await this.store.activityById(classId) : null;
+    if (lab?.kind !== 'lab' || lab.isChallenge) return faults;
+    const level = await this.store.level(getLevelStorageKey(lab));
+    return level === null
+      ? []
+      : this.verifier.request({ t: 'initialFaults', level, seed: desks[0]?.seed ?? 1 });
   }
 }
 

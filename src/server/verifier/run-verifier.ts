@@ -18,6 +18,7 @@ import { gradeRun } from '#exam';
 import { serializeCanonical } from '#kernel';
 import type { CompiledLevel } from '#levels';
 import {
+  createSession,
   fullLog,
   getDesignKey,
   isChallenge,
@@ -26,7 +27,9 @@ import {
   type RecordedRun,
   rememberDesignScores,
   reportAsItStands,
+  type Session,
 } from '#session';
+import { precomputeInitialWorld } from './setup-scheduler.ts';
 import {
   continueVerification,
   type ExpectedRunParameters,
@@ -107,35 +110,13 @@ export class RunVerifier {
 
   /** The faults that could be injected now, and the number of these seats that each applies to. */
   faults(seats: readonly string[]): readonly InjectableFault[] {
-    const found = new Map<string, InjectableFault>();
-    for (const seat of seats) {
-      const session = this.replayers.get(seat)?.session;
-      if (session === undefined || isChallenge(session.level)) continue;
-      const { world } = session.frame();
-      const faults = listInjectableFaults(world).flatMap((one) => [one, ...listScopedFaults(world, one)]);
-      // Without a server cluster, both lists contain the NLB hosts.
-      const byKey = new Map(
-        [...faults, ...listNlbHostFaults(world)].map((one) => [serializeCanonical(one), one]),
-      );
-      const calls = listTechnicianCallOptions(world);
-      for (const [key, { fault, target }] of byKey) {
-        const known = found.get(key);
-        const isRepairable = canTraineeRepair(
-          world,
-          fault,
-          findAffectedObjectName(world, fault, target) ?? '',
-          calls,
-        );
-        found.set(key, {
-          ...known,
-          fault,
-          target,
-          seats: (known?.seats ?? 0) + 1,
-          ...(!isRepairable && { needsInstructor: true }),
-        });
-      }
-    }
-    return [...found.values()];
+    return listFaults(seats.flatMap((seat) => this.replayers.get(seat)?.session ?? []));
+  }
+
+  /** The faults that could be injected into a run that has just begun. They apply to no seat yet. */
+  async initialFaults(level: CompiledLevel, seed: number): Promise<readonly InjectableFault[]> {
+    await precomputeInitialWorld(level, seed);
+    return listFaults([createSession({ level, seed })]).map((fault) => ({ ...fault, seats: 0 }));
   }
 
   /** Frees the memory held for a seat or a level. */
@@ -143,6 +124,37 @@ export class RunVerifier {
     this.replayers.delete(key);
     this.levels.delete(key);
   }
+}
+
+function listFaults(sessions: readonly Session[]): readonly InjectableFault[] {
+  const found = new Map<string, InjectableFault>();
+  for (const session of sessions) {
+    if (isChallenge(session.level)) continue;
+    const { world } = session.frame();
+    const faults = listInjectableFaults(world).flatMap((one) => [one, ...listScopedFaults(world, one)]);
+    // Without a server cluster, both lists contain the NLB hosts.
+    const byKey = new Map(
+      [...faults, ...listNlbHostFaults(world)].map((one) => [serializeCanonical(one), one]),
+    );
+    const calls = listTechnicianCallOptions(world);
+    for (const [key, { fault, target }] of byKey) {
+      const known = found.get(key);
+      const isRepairable = canTraineeRepair(
+        world,
+        fault,
+        findAffectedObjectName(world, fault, target) ?? '',
+        calls,
+      );
+      found.set(key, {
+        ...known,
+        fault,
+        target,
+        seats: (known?.seats ?? 0) + 1,
+        ...(!isRepairable && { needsInstructor: true }),
+      });
+    }
+  }
+  return [...found.values()];
 }
 
 const toScore = (report: ScoreReport) => ({ points: gradeRun(report), medal: report.medal });

@@ -9,6 +9,7 @@ export type VerifierRequest =
   | { readonly t: 'loadLevel'; readonly key: string; readonly level: CompiledLevel }
   | { readonly t: 'verify' | 'grade'; readonly update: LogUpdate }
   | { readonly t: 'faults'; readonly seats: readonly string[] }
+  | { readonly t: 'initialFaults'; readonly level: CompiledLevel; readonly seed: number }
   | { readonly t: 'design'; readonly level: CompiledLevel; readonly design: Design }
   | { readonly t: 'forget'; readonly key: string }
   | {
@@ -29,6 +30,8 @@ export function handleVerifierRequest(verifier: RunVerifier, request: VerifierRe
       return verifier.gradeAsItStands(request.update);
     case 'faults':
       return verifier.faults(request.seats);
+    case 'initialFaults':
+      return verifier.initialFaults(request.level, request.seed);
     case 'design':
       return evaluateDesign(request.level, request.design).scores;
     case 'forget':

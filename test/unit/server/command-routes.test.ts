@@ -62,7 +62,7 @@ it('an immediate fault survives an undo, but reaches no later attempt and no lat
   expect([playing, faults.length > 0]).toEqual([['Anna', 'Cleo'], true]);
 });
 
-it('an immediate fault does not reach the run that replaces a removed one', async () => {
+it('an immediate fault reaches neither the run that replaces a removed one nor a run that is restored', async () => {
   const { trainer, url, store } = await startClass();
   const course = await CourseClient.create(trainer, ['01-first-cluster']);
   const [lab = ''] = course.activities;
@@ -85,6 +85,27 @@ it('an immediate fault does not reach the run that replaces a removed one', asyn
   const fresh = await enter();
   await waitForCommands(1, fresh);
   expect([removed, fresh].map(({ desk }) => listReceived(desk))).toEqual([['injectFault'], []]);
+  await trainer.sendCommand(lab, { id: 'b', to: 'all', at: null, do: fault });
+  await waitForCommands(2, fresh);
+  await trainer.request('POST', `trainer/classes/${lab}/history/1/restore`, {});
+  const restored = await enter();
+  await waitForCommands(2, restored);
+  const listOrders = ({ desk }: DeskClient) => desk.getSavedState().orders.map(({ id }) => id);
+  expect([fresh, restored].map(listOrders)).toEqual([['b'], ['a']]);
+  expect(fresh.desk.getSavedState().orders[0]).not.toHaveProperty('seeds');
+});
+
+it('lists the faults of a new run when every trainee has finished, so that one can be scheduled', async () => {
+  const { trainer, url } = await startClass();
+  const course = await CourseClient.create(trainer, ['00-first-five-minutes']);
+  await course.setState(0, 'open');
+  await (await CourseTrainee.join(url, course.record.pin, 'Anna')).play(course.activities[0], 1, true);
+  expect(
+    await trainer.request('POST', `trainer/classes/${course.activities[0]}/faults`, { seats: [] }),
+  ).toEqual({
+    playing: [],
+    faults: expect.arrayContaining([expect.objectContaining({ fault: 'power', seats: 0 })]),
+  });
 });
 
 it('a withdrawal repairs a fault where it has occurred, and cancels it elsewhere', async () => {

@@ -5,6 +5,7 @@ import type { InjectableFault, InstructorCommandBody } from '#classroom';
 import { type FaultKind, type FaultTarget, faultSpecs } from '#domain';
 import { canLoseMail } from '#domain/selectors';
 import { t as anyText } from '#i18n';
+import { serializeCanonical } from '#kernel';
 import { ApiErrorNotice } from '../../platform/api/api-error-notice.tsx';
 import type { ApiError } from '../../platform/api/api-request.ts';
 import { type ResponseSchema, useApiQuery } from '../../platform/api/use-api-query.ts';
@@ -20,6 +21,7 @@ import type { ClassSnapshot } from './use-class.ts';
 
 const MS_PER_MINUTE = 60_000;
 const MAX_NAMES = 12;
+const POLL_MS = 3000;
 const TIMINGS = ['now', 'at'] as const;
 
 /** The sandbox's target group for each kind of target. A fault is listed under its first kind of target. */
@@ -37,6 +39,8 @@ const groupByTargetKind = {
   cluster: 'environment',
 } as const satisfies Record<FaultTarget['kind'], string>;
 
+const keyOf = ({ fault, target }: InjectableFault): string => serializeCanonical({ fault, target });
+
 const formatFaultGroup = (kind: FaultKind): string =>
   anyText(`sandbox:target.${groupByTargetKind[faultSpecs[kind].hits[0]]}`);
 
@@ -51,14 +55,16 @@ export function InjectFaultDialog(props: {
   readonly onClose: () => void;
 }) {
   const { t } = useTranslation('class');
-  const { faults, playing, problem } = usePossibleFaults(props.snapshot.class.id, props.seats);
-  const [kind, setKind] = useState<FaultKind | null>(null);
-  const [targetIndex, setTargetIndex] = useState(0);
+  const { listed, playing, problem } = usePossibleFaults(props.snapshot.class.id, props.seats);
+  const [selected, setSelected] = useState<InjectableFault | undefined>();
   const [timing, setTiming] = useState<(typeof TIMINGS)[number]>('now');
+  if (selected === undefined && listed?.[0] !== undefined) setSelected(listed[0]);
+  // An update must never change the selection, so a fault that is no longer possible stays in the list.
+  const current = selected && listed?.find((one) => keyOf(one) === keyOf(selected));
+  const chosen = current ?? (selected && { ...selected, seats: 0 });
+  const faults = current === undefined && chosen !== undefined ? [...(listed ?? []), chosen] : listed;
   const kinds = [...new Set(faults?.map(({ fault }) => fault))];
-  const shownKind = kind !== null && kinds.includes(kind) ? kind : kinds[0];
-  const targets = faults?.filter(({ fault }) => fault === shownKind) ?? [];
-  const chosen = targets[targetIndex] ?? targets[0];
+  const targets = faults?.filter(({ fault }) => fault === chosen?.fault) ?? [];
   const submit = (form: FormData) => {
     if (chosen === undefined) return;
     const minute = Number(form.get('minute') ?? 0);
@@ -90,19 +96,16 @@ export function InjectFaultDialog(props: {
                 label: anyText(`values:faultKind.${id}`),
                 group: formatFaultGroup(id),
               }))}
-              onChange={(id) => {
-                setKind(id);
-                setTargetIndex(0);
-              }}
+              onChange={(id) => setSelected(faults?.find(({ fault }) => fault === id))}
             />
             <SelectField
               label={t('inject.target')}
-              value={targets.indexOf(chosen)}
-              options={targets.map(({ target }, index) => ({
-                id: index,
-                label: faultTargetLabel(target, t),
+              value={keyOf(chosen)}
+              options={targets.map((one) => ({
+                id: keyOf(one),
+                label: faultTargetLabel(one.target, t),
               }))}
-              onChange={setTargetIndex}
+              onChange={(key) => setSelected(targets.find((one) => keyOf(one) === key))}
             />
             <RadioGroupField
               label={t('inject.when')}
@@ -128,7 +131,9 @@ export function InjectFaultDialog(props: {
         )}
         <DialogFormActions
           submitLabel={t('inject.go')}
-          isSubmitDisabled={chosen === undefined || (timing === 'now' && playing.length === 0)}
+          isSubmitDisabled={
+            chosen === undefined || (timing === 'now' && Math.min(chosen.seats, playing.length) === 0)
+          }
           onCancel={props.onClose}
         >
           {chosen !== undefined && faultSpecs[chosen.fault].heal !== undefined && (
@@ -195,12 +200,13 @@ const faultListSchema = z.object({
 function usePossibleFaults(classId: string, seats: readonly string[]) {
   const api = useInstructorApi();
   const path = `classes/${classId}/faults`;
-  // Never show a cached list, because replacing it could change the fault that the instructor has selected.
+  // The ID keeps an earlier dialog's list from being shown.
   const dialogId = useId();
   const { data, problem } = useApiQuery(
     [path, dialogId],
     () => api('POST', path, { seats }),
     faultListSchema,
+    POLL_MS,
   );
-  return { faults: data?.faults, playing: data?.playing ?? [], problem };
+  return { listed: data?.faults, playing: data?.playing ?? [], problem };
 }
