@@ -1,6 +1,7 @@
 import { type AttemptMistake, type CourseReview, getLevelStorageKey, isFinishedAttempt } from '#classroom';
 import { isCorrectAnswer } from '#exam';
 import type { LevelText } from '#levels';
+import { fillRunPlaceholders } from '#session';
 import type { Course, Lab } from '../class-kinds.ts';
 import { waitForDesigns } from '../design-wait.ts';
 import type { ServerServices } from '../services.ts';
@@ -57,8 +58,9 @@ async function countMistakes(services: ServerServices, lab: Lab): Promise<Course
   return [...unfinished, ...made];
 }
 
-function nameSubject({ kind, id }: AttemptMistake, { objectives, causes, twists }: LevelText): string {
-  return (kind === 'unmetObjective' ? objectives[id]?.title : (causes?.[id]?.summary ?? twists?.[id])) ?? id;
+export function nameSubject({ kind, id }: AttemptMistake, { objectives, causes, twists }: LevelText): string {
+  const text = kind === 'unmetObjective' ? objectives[id]?.title : (causes?.[id]?.summary ?? twists?.[id]);
+  return fillRunPlaceholders(text ?? id, null);
 }
 
 /** Adds the answers in a quiz or exam to `topics`. Withdrawn questions are skipped. */

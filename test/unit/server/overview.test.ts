@@ -3,6 +3,7 @@ import { Desk } from '#classroom';
 import { ms } from '#kernel';
 import { createSession } from '#session';
 import { AttemptVerifier } from '../../../src/server/attempt-verifier.ts';
+import { nameSubject } from '../../../src/server/course/course-review.ts';
 import { ClassOverviewService } from '../../../src/server/overview.ts';
 import type { ClassStore } from '../../../src/server/store/class-store.ts';
 import type { ReportedDeskState } from '../../../src/server/store/tables.ts';
@@ -64,4 +65,10 @@ it('a desk fails verification if its hash does not match its log', async () => {
   desk = deskAt(310_000, 60_000);
   overrides = { hash: '0123456789abcdef' };
   expect(await overview.desks('c')).toMatchObject([{ doubt: { why: 'hash' } }]);
+});
+
+it('a course review names an objective without its placeholders', () => {
+  const text = getBuiltInLevel('03-one-road-too-few').texts['en'] ?? expect.fail();
+  const names = Object.keys(text.objectives).map((id) => nameSubject({ kind: 'unmetObjective', id }, text));
+  expect(names).toContain('Survive the failure of the active node');
 });

@@ -1,10 +1,11 @@
 import { useEffect, useMemo } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { DeskView } from '#classroom';
-import { selectTranslation } from '#i18n';
 import { type CompiledLevel, consoleIds } from '#levels';
-import { isChallenge } from '#session';
+import { isChallenge, type Session } from '#session';
 import type { Game } from '../../game/game.ts';
+import { getLocalizedLevelText } from '../../game/level-text.ts';
+import { useSessionValue } from '../../game/use-frame.ts';
 import { ApiErrorNotice } from '../../platform/api/api-error-notice.tsx';
 import type { ApiError } from '../../platform/api/api-request.ts';
 import { formatApiError } from '../../platform/api/error-text.ts';
@@ -102,7 +103,7 @@ function WatchPanel(props: DeskProps & { readonly problem: ApiError | null }) {
     <section className="side-part class-strip" aria-label={t('follow.title', { name })}>
       <h2 className="app-eyebrow">{t('follow.title', { name })}</h2>
       <TraineeScreen view={useStore(desk.view)} level={game.session.level} />
-      <RunVariants level={game.session.level} />
+      <RunVariants session={game.session} />
       <p role="status">{controlStatus !== 'own' && t(`follow.${controlStatus}`, { name })}</p>
       {hasControl && <p className="class-quiet">{t('follow.body')}</p>}
       <ApiErrorNotice problem={problem} />
@@ -117,10 +118,11 @@ function WatchPanel(props: DeskProps & { readonly problem: ApiError | null }) {
 }
 
 /** Lists the variants that the trainee's seed selected. They are hidden at first, because they give away a case. */
-function RunVariants({ level: { drawn = [], texts } }: { readonly level: CompiledLevel }) {
+function RunVariants({ session }: { readonly session: Session }) {
   const { t, i18n } = useTranslation('class');
-  const text = selectTranslation(texts, i18n.language);
-  const variants = drawn.flatMap((id) => text?.twists?.[id] ?? []);
+  const { level } = session;
+  const text = useSessionValue(session, (world) => getLocalizedLevelText(level, i18n.language, world));
+  const variants = (level.drawn ?? []).flatMap((id) => text?.twists?.[id] ?? []);
   if (variants.length === 0) return null;
   return (
     <details>
