@@ -41,6 +41,8 @@ async function importRoster(page: Page): Promise<void> {
   );
   await page.getByRole('group', { name: 'Which spelling is correct?' }).waitFor();
   expect(await button(page, /^Add \d trainees/).isDisabled()).toBe(true);
+  // The question makes the dialog scroll, and must not take the table's space.
+  expect((await page.locator('.roster-scroll').boundingBox())?.height).toBeGreaterThan(160);
   await page.getByRole('radio', { name: /^Kovač/ }).check();
   await page.getByText('Skipped: repeated name').waitFor();
   for (const row of [4, 3, 6]) await tabAndPress(page.getByLabel(`Include row ${row}`), 'Space');
