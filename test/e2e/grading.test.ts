@@ -1,8 +1,10 @@
 import type { Locator, Page } from 'playwright-core';
-import { expect, it } from 'vitest';
+import { expect, it, onTestFinished } from 'vitest';
+import { getBuiltInLevel } from '../levels/support.ts';
 import { newPage, pageProblems } from '../support/browser.ts';
 import { setUpServerAndBrowser } from '../support/class/browser-fixture.ts';
 import { CourseClient, CourseTrainee } from '../support/class/course.ts';
+import { DeskClient } from '../support/class/desk-client.ts';
 import { InstructorClient } from '../support/class/instructor-client.ts';
 import {
   closeBriefing,
@@ -38,13 +40,21 @@ async function expectSealedWhileOpen(anna: Page, course: CourseClient): Promise<
 }
 
 /** Voids Anna's grade in the second lab, and restores it from the course's history. */
-async function removeAndRestore(instructor: Page): Promise<void> {
+async function removeAndRestore(instructor: Page, anna: Page): Promise<void> {
   const dialog = instructor.getByRole('dialog');
+  await anna.getByRole('button', { name: /: Lab 2/ }).click();
+  await anna.getByText('Progress synced').waitFor({ state: 'attached' });
   await instructor.getByRole('link', { name: /^Dashboard: Lab 2/ }).click();
   await tabAndPress(button(instructor, 'Remove Anna'));
   await dialog.getByLabel(/^Void the grade/).check();
   await expectClean(instructor, 'remove work', 'dialog');
   await tabAndPress(button(dialog, 'Remove'));
+  await button(instructor, 'Remove Anna').waitFor({ state: 'detached' });
+  await instructor.locator('main:focus').waitFor();
+  await anna.getByText('you can start it again from the beginning').waitFor();
+  await expectClean(anna, 'removed work');
+  await tabAndPress(anna.getByRole('link', { name: 'Return to your course' }));
+  await anna.locator('.course-total').waitFor();
   await instructor.getByRole('link', { name: 'Course overview' }).click();
   await button(instructor, /^60%/).waitFor();
   await tabAndPress(button(instructor, 'Change history'));
@@ -53,7 +63,15 @@ async function removeAndRestore(instructor: Page): Promise<void> {
   await tabAndPress(button(dialog, /^Restore/));
   await dialog.getByRole('status').getByText('Restored').waitFor();
   await instructor.keyboard.press('Escape');
-  await button(instructor, /^70%/).waitFor();
+  expect(await button(instructor, /^70%/).count()).toBe(1);
+}
+
+/** Checks that a kept grade is among an activity's grades. */
+async function removeAndKeep(instructor: Page, api: InstructorClient, labId: string): Promise<void> {
+  const [desk] = await api.desks(labId);
+  await api.request('DELETE', `trainer/seats/${desk?.id}`);
+  await instructor.getByText('kept from removed work').first().waitFor();
+  expect(await instructor.getByText('0 of 1 graded').count()).toBe(0);
 }
 
 it('a graded case warns before it costs points, and the instructor adjusts and explains the total', {
@@ -78,7 +96,7 @@ it('a graded case warns before it costs points, and the instructor adjusts and e
   await dialog.getByText('you lose the 30 points for the diagnosis').waitFor();
   await expectClean(anna, 'answer hint warning', 'dialog');
   await tabAndPress(button(dialog, 'Show the answer'));
-  await anna.getByText('You have seen the answer').waitFor();
+  await anna.getByText('You have seen an answer').waitFor();
   await anna.getByText('and none for the diagnosis').waitFor();
   await tabAndPress(button(anna, /Menu/));
   expect(await anna.locator('.app-menu-list').textContent()).not.toMatch(/Interim debrief|Export run/);
@@ -118,6 +136,31 @@ it('a graded case warns before it costs points, and the instructor adjusts and e
   await tabAndPress(anna.locator('.course-total summary'));
   await anna.getByText('Total: 280 ÷ 4 = 70%').waitFor();
   await expectClean(anna, 'total of a trainee');
-  await removeAndRestore(instructor);
+  await removeAndRestore(instructor, anna);
+  await removeAndKeep(instructor, api, course.activities[1] ?? '');
   expect([...pageProblems(anna), ...pageProblems(instructor)]).toEqual([]);
+});
+
+it('the instructor sees a run’s variants by name, and an open fault dialog follows the class', {
+  timeout: 120_000,
+}, async () => {
+  const { browser, server } = fixture;
+  const api = new InstructorClient(server.url);
+  await api.signIn(server.password);
+  const level = getBuiltInLevel('36-fifteen-minutes');
+  const { id, pin } = await api.createClass({ levelId: level.id, level: { ...level } });
+  const instructor = await signInAsInstructor(browser, server);
+  await instructor.goto(`${server.url}/#/trainer/${id}`);
+  await button(instructor, 'Inject fault').click();
+  const dialog = instructor.getByRole('dialog');
+  await dialog.getByText('To reach later runs, schedule the fault.').waitFor();
+  await dialog.getByLabel('Fault type').selectOption('hang');
+  const ben = await DeskClient.join(api, server.url, pin, 'Ben');
+  onTestFinished(() => ben.close());
+  await dialog.getByText('the current runs of: Ben').waitFor();
+  expect(await dialog.getByLabel('Fault type').inputValue()).toBe('hang');
+  await instructor.keyboard.press('Escape');
+  await instructor.getByRole('link', { name: 'Watch Ben' }).click();
+  const variants = instructor.locator('details', { hasText: 'causes and variants' });
+  expect(await variants.textContent()).toMatch(/^[^{]*active node[^{]*$/);
 });

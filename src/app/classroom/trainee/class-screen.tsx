@@ -10,6 +10,8 @@ import { ActionButton, LinkButton } from '../../shell/controls/button.tsx';
 import { useHiddenNavigation } from '../../shell/hidden-navigation.ts';
 import { LoadingScreen } from '../../shell/loading-screen.tsx';
 import { NoticePage } from '../../shell/notice-page.tsx';
+import { useResolvedValue } from '../../shell/use-resolved-value.ts';
+import { findRemainingCourse } from './course-access.ts';
 import { CoursePage } from './course-page.tsx';
 import { abandonSeat, type FoundSeat, findSeat } from './find-seat.ts';
 import { JoinForm } from './join-form.tsx';
@@ -90,7 +92,11 @@ function SeatView({ pin, path }: TraineeClassScreenProps) {
         />
       );
     case 'over':
-      return <DisconnectedPage why={entry.why} onHere={enterAgain} />;
+      return pin !== null && (entry.why === 'removed' || entry.why === 'unknown') ? (
+        <LostSeatPage pin={pin} why={entry.why} onHere={enterAgain} />
+      ) : (
+        <DisconnectedPage why={entry.why} onHere={enterAgain} />
+      );
   }
 }
 
@@ -114,7 +120,35 @@ function Waiting({
   );
 }
 
-function DisconnectedPage({ why, onHere }: { readonly why: DisconnectReason; readonly onHere: () => void }) {
+interface DisconnectedPageProps {
+  readonly why: DisconnectReason;
+  readonly onHere: () => void;
+}
+
+/** Leads a trainee who has lost only their seat in one activity back to their course. */
+function LostSeatPage({ pin, ...props }: DisconnectedPageProps & { readonly pin: string }) {
+  const { t } = useTranslation('class');
+  const { storage } = useServices();
+  const found = useResolvedValue(async () => ({ course: await findRemainingCourse(storage, pin) }), pin);
+  if (found === null) return <LoadingScreen />;
+  const { course } = found;
+  if (course === null) return <DisconnectedPage {...props} />;
+  return (
+    <NoticePage
+      tone="neutral"
+      title={t(`over.${course.removed}Removed.title`)}
+      actions={
+        <LinkButton kind="primary" href={hrefOf({ screen: 'class', pin: course.pin })}>
+          {t('course.return')}
+        </LinkButton>
+      }
+    >
+      <p>{t(`over.${course.removed}Removed.body`)}</p>
+    </NoticePage>
+  );
+}
+
+function DisconnectedPage({ why, onHere }: DisconnectedPageProps) {
   const { t } = useTranslation('class');
   return (
     <NoticePage

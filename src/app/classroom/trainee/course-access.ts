@@ -1,4 +1,4 @@
-import type { CourseSettings } from '#classroom';
+import type { CourseProgress, CourseSettings } from '#classroom';
 import { type ApiError, apiRequest } from '../../platform/api/api-request.ts';
 import { currentRoute, navigate } from '../../platform/routes/use-route.ts';
 import type { KeyValueStore } from '../../platform/store/key-value-store.ts';
@@ -14,6 +14,28 @@ let followed: { readonly pin: string; readonly pins: Set<string>; readonly stop:
 export async function readLastCoursePin(storage: KeyValueStore): Promise<string | null> {
   const pin = await storage.read(LAST_COURSE_KEY);
   return typeof pin === 'string' ? pin : null;
+}
+
+/** A course that a trainee is still in after losing their seat in one of its activities. */
+export interface RemainingCourse {
+  readonly pin: string;
+  readonly removed: 'work' | 'activity';
+}
+
+/** Returns null unless the lost seat with this PIN belonged to a course that the trainee can still open. */
+export async function findRemainingCourse(
+  storage: KeyValueStore,
+  activityPin: string,
+): Promise<RemainingCourse | null> {
+  const parentPin = (await readSeat(storage, activityPin))?.seat?.settings.parent?.coursePin;
+  // A seat in a quiz or exam does not store its course.
+  const pin = parentPin ?? (await readLastCoursePin(storage));
+  const seat = pin === null ? null : await readSeat(storage, pin);
+  if (pin === null || seat === null) return null;
+  const course = await apiRequest<CourseProgress>('GET', 'course', { token: seat.token });
+  if (!course.ok) return null;
+  if (course.value.activities.some((one) => one.pin === activityPin)) return { pin, removed: 'work' };
+  return parentPin === undefined ? null : { pin, removed: 'activity' };
 }
 
 /** Opens the trainee's seat in an activity. Returns the error if the server rejects the request. */

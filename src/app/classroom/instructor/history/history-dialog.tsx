@@ -1,5 +1,6 @@
 import { useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
+import { useSWRConfig } from 'swr';
 import { z } from 'zod/mini';
 import type { HistoryEntry } from '#classroom';
 import { ApiErrorNotice } from '../../../platform/api/api-error-notice.tsx';
@@ -40,8 +41,10 @@ type Action = 'restore' | 'purge';
 
 function HistoryDialog({ classId, onClose }: { readonly classId: string; readonly onClose: () => void }) {
   const { t } = useTranslation(['grading', 'app']);
-  const { data, problem, refresh } = useHistory(classId);
-  const [send, failure] = useChanges(refresh);
+  const { data, problem } = useHistory(classId);
+  const { mutate } = useSWRConfig();
+  // A restore also changes the gradebook or dashboard behind the dialog.
+  const [send, failure] = useChanges(() => mutate(() => true));
   const [purging, setPurging] = useState<HistoryEntry | null>(null);
   const [done, setDone] = useState('');
   const lead = useRef<HTMLParagraphElement>(null);

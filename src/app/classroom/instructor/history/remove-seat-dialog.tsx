@@ -1,4 +1,4 @@
-import { useId } from 'react';
+import { useEffect, useId, useRef } from 'react';
 import { useTranslation } from 'react-i18next';
 import { z } from 'zod/mini';
 import { MAX_TEXT_LENGTH, type RemovalPreview } from '#classroom';
@@ -30,13 +30,25 @@ export function RemoveSeatDialog(props: {
   const path = `seats/${props.seat.id}`;
   // The ID keeps an earlier dialog's grade from being shown.
   const { data, problem } = useApiQuery([path, useId()], () => api('GET', `${path}/removal`), previewSchema);
-  const remove = (form: FormData) => {
+  const isRemoving = useRef(false);
+  // The closing dialog returns the focus to the trainee's row, which is about to disappear.
+  useEffect(
+    () => () => {
+      if (isRemoving.current)
+        queueMicrotask(() => document.getElementById('main')?.focus({ preventScroll: true }));
+    },
+    [],
+  );
+  const remove = async (form: FormData) => {
     const reason = readText(form, 'reason')?.trim();
     const query = new URLSearchParams({
       grade: readText(form, 'grade') ?? 'keep',
       ...(reason && { reason }),
     });
-    return api('DELETE', `${path}?${query}`);
+    isRemoving.current = true;
+    const response = await api('DELETE', `${path}?${query}`);
+    isRemoving.current = response.ok;
+    return response;
   };
   return (
     <ApiFormDialog
