@@ -565,6 +565,7 @@ export {
   CLOSING_MS,
   countUsersDown,
   hasOpenWork,
+  isEnding,
   isWrappingUp,
   WRAP_UP_MS,
 } from './run/closing.ts';

@@ -3,9 +3,11 @@ import type { Tx } from '../core/tx.ts';
 import type { World } from '../core/world.ts';
 import { isTraineeCause } from './conduct/unsafe-act.ts';
 import type { Objective } from './goal.ts';
+import { listIntroducedWeaknesses } from './handover/track-weaknesses.ts';
 import { listPlanDeviations } from './objectives/plan-deviations.ts';
 import type { Predicate, PredicateKind } from './predicate.ts';
 import { listMissingParts } from './predicates.ts';
+import { faultIdStartedBy } from './run-events.ts';
 
 /** The conditions that describe an event. They need to be true only once. */
 const milestoneKinds: readonly PredicateKind[] = [
@@ -40,6 +42,22 @@ export const getLapse = ({ cause }: Tx, holds: boolean, before: Cause | null): C
 export const isUndone = ({ lapse }: { readonly lapse: Cause | null }): boolean =>
   lapse !== null && isTraineeCause(lapse);
 
+/**
+ * A fault can keep redundancy from returning after the trainee has repaired the weakness with which they ended it.
+ * The fault is then responsible.
+ */
+function passLapseToFault(world: World, { predicate, lapse }: Objective): Cause | null {
+  if (predicate.kind !== 'redundancyRestored' || lapse === null || !isTraineeCause(lapse)) return lapse;
+  const isOrigin = (cause: Cause) => isTraineeCause(cause) && cause.seq === lapse.seq;
+  if (world.goal.handover?.origins.some(({ cause }) => isOrigin(cause)) !== true) return lapse;
+  const latest = world.events.findLast(
+    (event) =>
+      faultIdStartedBy(event) !== null || (event.type === 'command.accepted' && isOrigin(event.cause)),
+  );
+  if (latest === undefined || isOrigin(latest.cause)) return lapse;
+  return listIntroducedWeaknesses(world).some(({ seq }) => seq === lapse.seq) ? lapse : latest.cause;
+}
+
 /** The plan has its own lapse, so that a fault that ends the condition cannot hide a deviation. */
 function recheck(tx: Tx, objective: Objective): Objective {
   const { isStanding, predicate, plan, planLapse: before = null } = objective;
@@ -49,7 +67,7 @@ function recheck(tx: Tx, objective: Objective): Objective {
   const planLapse = getLapse(tx, listPlanDeviations(tx.world, plan).length === 0, before);
   const lapse = isUndone({ lapse: planLapse })
     ? planLapse
-    : (getLapse(tx, holds, objective.lapse) ?? planLapse);
+    : (getLapse(tx, holds, passLapseToFault(tx.world, objective)) ?? planLapse);
   if (lapse === objective.lapse && planLapse === before) return objective;
   return { ...objective, lapse, ...(plan && { planLapse }) };
 }

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { type Command, listIntroducedWeaknesses } from '#domain';
-import { isWrappingUp } from '#domain/selectors';
+import { isWrappingUp, listUndoneObjectiveIds } from '#domain/selectors';
 import { type Actor, minutes, ms } from '#kernel';
 import type { CompiledLevel } from '#levels';
 import { closeOpenIncident, createSession, findMistakes, isWorkUnfinished, type Session } from '#session';
@@ -137,4 +137,28 @@ it('counts Kerberos that the trainee turns off on a virtual server that they bui
     level,
   );
   expect(listNames(session)).toContain(`kerberosOff ${resource}`);
+});
+
+describe('damage just before the fault of level 00', () => {
+  /** Restores redundancy, does the damage, and waits until NODE1 has failed and the wrap-up has opened. */
+  function damage(command: Command): Session {
+    const session = createSession({ level: getBuiltInLevel('00-first-five-minutes'), seed: 1 });
+    for (const step of session.level.reference) session.submit(step.command);
+    while (session.frame().world.goal.objectives[0]?.metAt === null)
+      session.advanceTo(session.nextEventAt() ?? expect.fail());
+    act(session, [command]).advanceTo(minutes(10));
+    expect(isWrappingUp(session.frame().world)).toBe(true);
+    return session;
+  }
+
+  it('earns gold once it is repaired, although the fault still prevents redundancy', () => {
+    const session = damage({ type: 'disconnectCable', port: 'NODE2/hba2' });
+    expect(listUndoneObjectiveIds(session.frame().world)).toHaveLength(1);
+    session.submit({ type: 'connectCable', cableKind: 'fc', from: 'NODE2/hba2', to: 'ARRAY1/b1' });
+    expect(session.report()).toMatchObject({ outcome: 'won', medal: 'gold' });
+  });
+
+  it('still counts a paused node after the node has failed', () => {
+    expect(listNames(damage({ type: 'pauseNode', node: 'NODE1' }))).toEqual(['nodePaused NODE1']);
+  });
 });

@@ -1,7 +1,6 @@
 import { isNodeOperational } from '../../cluster/connectivity.ts';
 import { listClusterNodes } from '../../cluster/members.ts';
 import { findForceQuorumValue } from '../../cluster/membership/forced-quorum.ts';
-import { nodeState } from '../../cluster/states.ts';
 import { chartStatePath, clusterServiceChartId } from '../../core/charts.ts';
 import { findNodeByName } from '../../core/tables.ts';
 import type { World } from '../../core/world.ts';
@@ -33,9 +32,9 @@ export const listMemberNamesWhere = (
 const listUnavailableNodes = (world: World): readonly string[] =>
   listMemberNamesWhere(world, ({ id }) => !isNodeOperational(world, id) || isNodeChangingState(world, id));
 
-/** The node is paused, so groups cannot fail over to it (N-9, P-20). */
+/** The node is paused, so groups cannot fail over to it. It stays paused while it is down (N-9, P-20). */
 export const nodePausedWeakness: FixableWeaknessSpec = {
-  standing: (world) => listMemberNamesWhere(world, ({ id }) => nodeState(world, id) === 'Paused'),
+  standing: (world) => listMemberNamesWhere(world, ({ paused }) => paused),
   remedy: (_world, node) => [{ type: 'resumeNode', node }],
 };
 
