@@ -105,7 +105,7 @@ export class Desk {
     this.now = now;
     this.timed = new InstructorCommandRunner(session, () => this.saved.orders, restarts);
     // Inject any faults that are scheduled for the start before the trainee can act, even while paused.
-    this.timed.runDueCommands();
+    this.runDueCommands();
   }
 
   getSavedState(): SavedDeskState {
@@ -122,9 +122,15 @@ export class Desk {
     if (after > have) return false;
     const newer = orders.filter(({ n }) => n > have);
     this.saved = { ...this.saved, orders: [...this.saved.orders, ...newer], have: Math.max(have, upTo) };
-    this.timed.runDueCommands();
+    this.runDueCommands();
     if (newer.length > 0) this.onCommands(newer);
     return true;
+  }
+
+  /** A run that has yet to catch up with a shared clock gets its faults only when the trainee can respond. */
+  private runDueCommands(): void {
+    if (this.session.frame().world.now === 0) this.timed.postponeUntil(Math.floor(this.classTime().at));
+    this.timed.runDueCommands();
   }
 
   /** Sets how far the server's clock is ahead of the local clock. */

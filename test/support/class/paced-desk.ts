@@ -25,5 +25,5 @@ export function createPacedDesk(session: Session, hasSharedClock: boolean) {
     const order = { n, id: `pace-${n}`, to: 'all', at: null, given: Date.now() - agoMs, pace } as const;
     desk.receiveCommands({ t: 'orders', after: have, upTo: n, orders: [order] });
   };
-  return { pacer, setClassSpeed };
+  return { desk, pacer, setClassSpeed };
 }

@@ -38,3 +38,17 @@ it('returns to the shared clock if the trainee undoes the repair', () => {
   vi.advanceTimersByTime(2000);
   expect([session.frame().world.now, pacer.isLed.get()]).toEqual([12_000 * 60, true]);
 });
+
+it('holds a scheduled fault until a late joiner has caught up with the shared clock', () => {
+  const session = createSession({ level: getBuiltInLevel('00-first-five-minutes'), seed: 1 });
+  const { desk } = createPacedDesk(session, true);
+  const fault = { type: 'injectFault', fault: 'power', target: { kind: 'node', node: 'NODE1' } } as const;
+  const common = { to: 'all', given: Date.now() - 30_000 } as const;
+  const orders = [
+    { ...common, n: 1, id: 'fault', at: 60_000, do: fault },
+    { ...common, n: 2, id: 'pace', at: null, pace: 60 },
+  ] as const;
+  desk.receiveCommands({ t: 'orders', after: 0, upTo: 2, orders });
+  vi.advanceTimersByTime(1000);
+  expect(session.log()).toMatchObject([{ at: 30_000 * 60, command: fault }]);
+});
