@@ -168,3 +168,14 @@ it('names an injected fault in the debrief, also when the diagnosis describes it
   await page.getByRole('region', { name: 'Injected faults' }).getByText('ARRAY1').waitFor();
   expect(await findScreenProblems(page, 'debrief with an injected fault')).toEqual([]);
 });
+
+it('does not let the coach wait for a recovery from an injected fault that needs a repair', async () => {
+  const session = createSession({ level: getBuiltInLevel('00-first-five-minutes'), seed: 1 });
+  for (const { command } of session.level.reference) session.submit(command);
+  session.submit({ type: 'injectFault', fault: 'disk', target: { kind: 'disk', letter: 'S' } }, 'instructor');
+  session.advanceTo(minutes(20));
+  const page = await sharedGamePage('#/course');
+  await importRun(page, session);
+  const coach = page.locator('.coach').filter({ hasText: 'The cluster cannot recover automatically.' });
+  expect(await coach.textContent()).not.toContain('Follow the recovery');
+});

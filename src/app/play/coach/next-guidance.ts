@@ -1,6 +1,6 @@
 import { describeWeaknessFix } from '#content';
-import type { Command } from '#domain';
-import { findNodeByName, isWrappingUp } from '#domain/selectors';
+import type { Command, World } from '#domain';
+import { findNodeByName, isEnding, listInjectedFaults } from '#domain/selectors';
 import { t, translate } from '#i18n';
 import { listHandoverWeaknesses, type Session } from '#session';
 import type { Game } from '../../game/game.ts';
@@ -48,7 +48,8 @@ function findGuidance(game: Game, room: RoomHandle | null, preferences: CoachPre
       : { ...pointAtControl(link), goal: t('coach:ended') };
   }
   const isIdle = step.kind === 'offPath' || (step.kind === 'wait' && step.pending === null);
-  if (isIdle && isWrappingUp(world) && world.goal.closesBy === null) return describeHandover(session);
+  if (isIdle && isEnding(world)) return describeHandover(session);
+  if (isIdle && needsRepair(world)) return textGuidance(t('coach:noRecovery'));
   if (step.kind === 'wait') return pointAtFailover(game) ?? pointAtTime(game, step.pending);
   const id = director.current()?.id ?? '';
   const objective = getLocalizedLevelText(session.level, preferences.language, world)?.objectives[id];
@@ -64,6 +65,11 @@ function findGuidance(game: Game, room: RoomHandle | null, preferences: CoachPre
   const correction = step.clearsPortFor && { goal: t('coach:wrongCable', { goal: task.goal }) };
   return { ...task, ...(isSolo ? {} : reason), ...correction, ...(pointer ?? fallback) };
 }
+
+/** The reference solution has no step for an instructor's fault from which the cluster cannot recover. */
+const needsRepair = (world: World): boolean =>
+  listInjectedFaults(world).length > 0 &&
+  Object.values(world.ledger.open).some(({ kind }) => kind === 'diagnosis');
 
 /** No fault follows in the wrap-up, so waiting would only use up the time for repairs. */
 function describeHandover(session: Session): Guidance {
