@@ -151,10 +151,9 @@ it('leads the coach and the keyboard to the weaknesses in the wrap-up of a guide
   const page = await sharedGamePage('#/course');
   await importRun(page, session);
   await page.locator('.coach').getByText('Set a failover threshold above 0').waitFor();
-  await button(page, 'Turn off coach').press('Enter');
   await button(page, 'Show fixes').press('Enter');
   expect(await page.locator('.handover-list:focus li').count()).toBe(1);
-  expect(await findScreenProblems(page, 'wrap-up of a guided lab')).toEqual([]);
+  expect(await axeViolations(page)).toEqual([]);
 });
 
 it('names an injected fault in the debrief, also when the diagnosis describes it', async () => {
