@@ -26,6 +26,11 @@ async function type(page: Page, label: string, text: string): Promise<void> {
   await page.keyboard.type(text);
 }
 
+function isInView(element: Element): boolean {
+  const { x, y, width, height } = element.getBoundingClientRect();
+  return element.contains(document.elementFromPoint(x + width / 2, y + height / 2));
+}
+
 async function importRoster(page: Page): Promise<void> {
   const selectFile = (buffer: Buffer) =>
     page.getByLabel('CSV or Excel file').setInputFiles({ name: 'roster', mimeType: 'text/csv', buffer });
@@ -43,6 +48,9 @@ async function importRoster(page: Page): Promise<void> {
   expect(await button(page, /^Add \d trainees/).isDisabled()).toBe(true);
   // The question makes the dialog scroll, and must not take the table's space.
   expect((await page.locator('.roster-scroll').boundingBox())?.height).toBeGreaterThan(160);
+  const [lock, add] = [page.getByText('Admit only the roster'), button(page, /^Add \d trainees/)];
+  for (const control of [lock, page.locator('.roster-summary'), add])
+    expect(await control.evaluate(isInView)).toBe(true);
   await page.getByRole('radio', { name: /^Kovač/ }).check();
   await page.getByText('Skipped: repeated name').waitFor();
   for (const row of [4, 3, 6]) await tabAndPress(page.getByLabel(`Include row ${row}`), 'Space');

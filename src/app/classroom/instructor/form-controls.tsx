@@ -1,4 +1,4 @@
-import { useState } from 'react';
+import { type ReactNode, useState } from 'react';
 import { MAX_DISPLAY_NAME_LENGTH } from '#classroom';
 import type { Result } from '#kernel';
 import { ApiErrorNotice } from '../../platform/api/api-error-notice.tsx';
@@ -9,10 +9,18 @@ import '../trainee/course.css';
 
 interface ApiFormDialogProps extends Omit<ModalFormProps, 'className'> {
   readonly onSubmit: (form: FormData) => Promise<Result<unknown, ApiError>>;
+  /** Content that stays in view above the buttons while the rest scrolls. */
+  readonly footer?: ReactNode;
 }
 
 /** A form that sends a request. It closes if the request succeeds, and otherwise shows the error. */
-export function ApiFormDialog({ onSubmit, isSubmitDisabled, children, ...props }: ApiFormDialogProps) {
+export function ApiFormDialog({
+  onSubmit,
+  isSubmitDisabled,
+  children,
+  footer,
+  ...props
+}: ApiFormDialogProps) {
   const [problem, setProblem] = useState<ApiError | null>(null);
   const [isBusy, setBusy] = useState(false);
   const submit = async (form: FormData) => {
@@ -30,6 +38,7 @@ export function ApiFormDialog({ onSubmit, isSubmitDisabled, children, ...props }
       onSubmit={submit}
     >
       <DialogBody>{children}</DialogBody>
+      {footer}
       <ApiErrorNotice problem={problem} />
     </ModalForm>
   );

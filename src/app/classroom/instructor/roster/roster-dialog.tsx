@@ -55,6 +55,21 @@ export function RosterDialog(props: {
       isSubmitDisabled={names.length === 0 || names.length > MAX_ROSTER_SIZE || isWaitingForAnswer}
       onSubmit={() => props.send('POST', `courses/${course.id}/roster`, { names, lockAdmission })}
       onClose={props.onClose}
+      footer={
+        <div className="roster-footer">
+          <p role="status" className="roster-summary">
+            {reading?.rows.ok && (isWaitingForAnswer ? t('summary.question') : <Summary rows={rows} />)}
+          </p>
+          {!course.isLocked && (
+            <CheckboxField checked={lockAdmission} onChange={setLockAdmission}>
+              {t('admission.lock')}
+            </CheckboxField>
+          )}
+          <p className="class-quiet">
+            {t(course.isLocked || lockAdmission ? 'admission.locked' : 'admission.open')}
+          </p>
+        </div>
+      }
     >
       <SourceFields onChange={load} />
       {error !== null && (
@@ -83,17 +98,6 @@ export function RosterDialog(props: {
           onEdit={(row, name) => setEdits(new Map(edits).set(row, name))}
         />
       )}
-      <p role="status" className="roster-summary">
-        {reading?.rows.ok && (isWaitingForAnswer ? t('summary.question') : <Summary rows={rows} />)}
-      </p>
-      {!course.isLocked && (
-        <CheckboxField checked={lockAdmission} onChange={setLockAdmission}>
-          {t('admission.lock')}
-        </CheckboxField>
-      )}
-      <p className="class-quiet">
-        {t(course.isLocked || lockAdmission ? 'admission.locked' : 'admission.open')}
-      </p>
     </ApiFormDialog>
   );
 }
