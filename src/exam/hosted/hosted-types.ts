@@ -102,6 +102,8 @@ export interface OpenExamResponse<Level = unknown> {
  * runs.
  */
 export interface ExamProgressUpdate {
+  /** The `seatSeed` of the seat in which the work was done. A restore can put another seat under the same token. */
+  readonly seatSeed?: number | undefined;
   readonly from: number;
   readonly acts: readonly TimedExamAction[];
   readonly rooms: Readonly<Record<string, LabRun>>;

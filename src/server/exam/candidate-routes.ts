@@ -40,7 +40,9 @@ export function addCandidateRoutes(
     // The time is taken before the first query, which can have to wait.
     const arrivedAt = exams.now() - getDelay();
     const seat = await seatOf(request);
-    return exams.receiveUpdate(seat, parseRequest(progressUpdateSchema, request.body), arrivedAt);
+    const update = parseRequest(progressUpdateSchema, request.body);
+    if ((update.seatSeed ?? seat.seed) !== seat.seed) throw new HttpError(409, 'seatReplaced');
+    return exams.receiveUpdate(seat, update, arrivedAt);
   });
   app.get('/class/exam/result', async (request) =>
     getCandidateResult(exams, grader, await reviewSeatOf(request)),

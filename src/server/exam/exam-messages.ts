@@ -30,6 +30,7 @@ const run = z.strictObject({
 
 /** Validates a progress update from a candidate's browser. */
 export const progressUpdateSchema: z.ZodMiniType<ExamProgressUpdate> = z.strictObject({
+  seatSeed: z.optional(count),
   from: count,
   acts: z.array(z.strictObject({ at: count, act })).check(z.maxLength(5000)),
   rooms: z.record(name, run),

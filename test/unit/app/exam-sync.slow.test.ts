@@ -36,12 +36,12 @@ async function startExam() {
   });
   const store = createInMemoryStore();
   const examLocks = await openCrossTabStore(store, EXAM_LOCKS_KEY, parseExamLocks);
-  const open = async (seat = { pin, token }) => {
+  const open = async (seat = { pin, token }, onOver = (_isReplaced: boolean) => {}) => {
     const opened = await openHostedExamClient(
       { storage: store, examLocks } as AppServices,
       seat.pin,
       seat.token,
-      () => {},
+      onOver,
     );
     const page = opened.ok ? opened.value : expect.fail();
     onTestFinished(() => page.close());
@@ -116,6 +116,28 @@ it('a trainee who is removed from a quiz starts again without their old answers'
   await server.trainer.request('DELETE', `trainer/seats/${(await anna.progress()).trainee.cells[0]?.seat}`);
   const second = await open(await anna.enter(course.activities[0]));
   expect([second.record.get().acts, second.paper.get()]).toEqual([[], null]);
+});
+
+it('a page that shows a retake reopens a restored quiz, and does not send it the retake’s actions', async () => {
+  const { server, open } = await startExam();
+  const course = await CourseClient.create(server.trainer, [
+    { quiz: 'Storage', topics: ['70-284.storage'], questions: 2, minutes: 10 },
+  ]);
+  await course.setState(0, 'open');
+  const anna = await CourseTrainee.join(server.url, course.record.pin, 'Anna');
+  const first = await open(await anna.enter(course.activities[0]));
+  await first.begin();
+  first.close();
+  await server.trainer.request('DELETE', `trainer/seats/${(await anna.progress()).trainee.cells[0]?.seat}`);
+  const [seat, onOver] = [await anna.enter(course.activities[0]), vi.fn()];
+  const retake = await open(seat, onOver);
+  await retake.begin();
+  retake.dispatch({ act: 'finish' });
+  await expect.poll(() => retake.record.get().now.isOver, POLL).toBe(true);
+  await server.trainer.request('POST', `trainer/classes/${course.record.id}/history/1/restore`, {});
+  await expect.poll(() => onOver.mock.calls, POLL).toEqual([[true]]);
+  const restored = await open(seat);
+  expect([restored.record.get().now.isOver, restored.attempt()?.finishedAt]).toEqual([false, null]);
 });
 
 describe('the exam lock', () => {

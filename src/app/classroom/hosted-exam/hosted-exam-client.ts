@@ -38,6 +38,9 @@ const SYNC_TIMEOUT_MS = 8000;
 
 type SeatResponse = OpenExamResponse<CompiledLevel>;
 
+/** Called when the seat is gone. If restored work has taken its place, the exam can be opened again. */
+type OverHandler = (isReplaced: boolean) => void;
+
 interface StoredExam {
   readonly record: CrossTabStore<HostedExamRecord>;
   readonly paper: CandidatePaper | null;
@@ -57,7 +60,7 @@ export class HostedExamClient {
   private readonly services: AppServices;
   private readonly pin: string;
   private readonly token: string;
-  private readonly onOver: () => void;
+  private readonly onOver: OverHandler;
   private readonly actor: ActorRefFrom<typeof examSyncMachine>;
   private readonly unsubscribe: () => void;
   private base: { readonly clock: number; readonly at: number };
@@ -66,7 +69,7 @@ export class HostedExamClient {
   /** The latest run of each lab. */
   private readonly runs: Map<string, LabRun>;
 
-  constructor(services: AppServices, pin: string, { record, paper, runs }: StoredExam, onOver: () => void) {
+  constructor(services: AppServices, pin: string, { record, paper, runs }: StoredExam, onOver: OverHandler) {
     this.services = services;
     this.pin = pin;
     this.token = record.get().token;
@@ -96,9 +99,9 @@ export class HostedExamClient {
     this.unsubscribe();
   }
 
-  private end(): void {
+  private end(isReplaced = false): void {
     this.close();
-    this.onOver();
+    this.onOver(isReplaced);
   }
 
   private isOwn(record: HostedExamRecord | null): boolean {
@@ -223,10 +226,10 @@ export class HostedExamClient {
   }
 
   private async send(): Promise<boolean> {
-    const { now, acts } = this.record.get();
+    const { now, acts, facts } = this.record.get();
     if (now.begunAt === null) return this.refreshSeat();
     const rooms = Object.fromEntries(this.unsentRuns);
-    const update = { from: now.kept, acts: acts.slice(now.kept), rooms };
+    const update = { seatSeed: facts.seatSeed, from: now.kept, acts: acts.slice(now.kept), rooms };
     const response = await this.request<CandidateExamStatus>('POST', 'exam/news', update);
     if (!response.ok) return false;
     for (const [id, run] of Object.entries(rooms))
@@ -255,6 +258,7 @@ export class HostedExamClient {
       ...(path === 'exam/news' ? { timeoutMs: SYNC_TIMEOUT_MS } : {}),
     });
     this.isOnline.set(response.ok || response.error.code !== 'noServer');
+    if (!response.ok && response.error.code === 'seatReplaced') this.end(true);
     if (!response.ok && response.error.code === 'noSeat') {
       this.end();
       await releaseExamLock(this.services.examLocks, this.token);
@@ -268,7 +272,7 @@ export async function openHostedExamClient(
   services: AppServices,
   pin: string,
   token: string,
-  onOver: () => void,
+  onOver: OverHandler,
 ): Promise<Result<HostedExamClient, ApiError>> {
   const { storage } = services;
   const response = await apiRequest<SeatResponse>('GET', 'exam', { token });

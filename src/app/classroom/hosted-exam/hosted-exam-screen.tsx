@@ -27,11 +27,18 @@ interface HostedExamScreenProps {
 export function HostedExamScreen({ pin, token, path, onSeatLost, onNoServer }: HostedExamScreenProps) {
   const services = useServices();
   const [held, setHeld] = useState<HostedExamClient | null>(null);
+  const [replacements, setReplacements] = useState(0);
   // biome-ignore lint/correctness/useExhaustiveDependencies: the callbacks change on every render
   useEffect(() => {
     let isActive = true;
     let close = () => {};
-    void openHostedExamClient(services, pin, token, () => isActive && onSeatLost()).then((opened) => {
+    const onOver = (isReplaced: boolean) => {
+      if (!isActive) return;
+      if (!isReplaced) return onSeatLost();
+      setHeld(null);
+      setReplacements((count) => count + 1);
+    };
+    void openHostedExamClient(services, pin, token, onOver).then((opened) => {
       if (!opened.ok) return isActive && (opened.error.code === 'noServer' ? onNoServer() : onSeatLost());
       close = () => opened.value.close();
       if (isActive) setHeld(opened.value);
@@ -41,7 +48,7 @@ export function HostedExamScreen({ pin, token, path, onSeatLost, onNoServer }: H
       isActive = false;
       close();
     };
-  }, [services, pin, token]);
+  }, [services, pin, token, replacements]);
   useHiddenNavigation(held === null);
   if (held === null) return <LoadingScreen />;
   return (
