@@ -86,6 +86,8 @@ export interface Grade {
   readonly percent: number | null;
   /** Present if the grade is the one that was kept when the trainee's work was removed. */
   readonly isKept?: true;
+  /** The kept grade if it takes the place of the calculated one, even while an override applies. */
+  readonly kept?: number;
   /** Whether the work behind a kept grade passed. */
   readonly isPassed?: boolean | undefined;
   /** The trainee's adjustments, oldest first. Absent if there are none. */

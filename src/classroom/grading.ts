@@ -1,7 +1,7 @@
 import { type Adjustment, adjustOptions, adjustPolicy } from './adjustment.ts';
 import type { AttemptResult, UngradedReason } from './attempt-result.ts';
 import type { GradingPolicy, GradingRule } from './class-record.ts';
-import type { CourseActivity, GradebookCell } from './gradebook.ts';
+import type { CourseActivity, Grade, GradebookCell } from './gradebook.ts';
 
 /** Whether an attempt was played to the end and verified, as opposed to restarted or undone. */
 export const isFinishedAttempt = ({ score, row }: AttemptResult): boolean =>
@@ -76,6 +76,21 @@ export const getCountedAttempt = ({ attempts, counted }: GradebookCell): Attempt
 export const isUnfinished = (cell: GradebookCell | null | undefined): boolean =>
   cell != null &&
   (cell.exam === undefined ? !cell.attempts.some(isFinishedAttempt) : cell.exam === 'running');
+
+/** Whether closing a lab at `now` can lower a grade, because a further attempt would become the latest one. */
+export function canLoseByClosing(
+  { grading }: CourseActivity,
+  cell: GradebookCell | null | undefined,
+  grade: Grade | undefined,
+  now: number,
+): boolean {
+  if (grading.version !== 2 || grading.rule !== 'latest' || cell == null || cell.exam !== undefined)
+    return false;
+  const isWorking = !cell.attempts.some((one) => one.attempt === cell.attempt);
+  const { notice } = getGradingOutlook(cell.attempts, adjustPolicy(grading, grade?.history?.at(-1)), now);
+  const isAtStake = grade?.status === 'graded' && !grade.isKept && (grade.percent ?? 0) > 0;
+  return isWorking && isAtStake && notice === undefined;
+}
 
 /** Whether the instructor has opened the activity at some point. */
 export const isAssigned = ({ state, grading }: CourseActivity): boolean =>

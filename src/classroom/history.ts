@@ -16,6 +16,10 @@ export interface RemovalPreview {
   readonly percent: number | null;
   /** Whether the trainee stays in a course or an LMS, where a grade can outlast their seat. */
   readonly canKeepGrade: boolean;
+  /** The grade that the gradebook shows. Absent if it shows none. */
+  readonly current?: { readonly percent: number; readonly source: 'work' | 'kept' | 'override' };
+  /** A grade that was kept earlier. Keeping the grade leaves it in effect, and voiding the grade ends it. */
+  readonly kept?: number;
 }
 
 /** The history stores names, because a removed activity or trainee cannot be looked up. */
@@ -41,7 +45,7 @@ export type Removal =
       readonly seat: string;
       /** The grade at the time of the removal. */
       readonly percent: number | null;
-      /** Absent if there was no grade to keep. */
+      /** Absent if there was no grade. Voiding also voids the grades that were kept earlier. */
       readonly grade?: 'kept' | 'voided' | undefined;
       /** Whether the graded work passed. Absent if there was no grade. */
       readonly isPassed?: boolean | undefined;
@@ -57,6 +61,15 @@ export type Removal =
       readonly activity: HistoryActivity;
       readonly position: number;
     };
+
+/** Voids the grades that were kept for a trainee in an activity. It can be undone like a removal. */
+interface GradeVoiding {
+  readonly kind: 'gradeVoided';
+  readonly trainee: HistoryTrainee;
+  readonly activity: HistoryActivity;
+  readonly seat: string;
+  readonly percent: number;
+}
 
 /** The settings of an activity that can change the grades that trainees already have. */
 export const gradingSettings = ['weight', 'dueAt', 'attemptLimit'] as const;
@@ -86,11 +99,17 @@ export interface Authorship {
   readonly by: string;
 }
 
-export type HistoryRecord = (Removal | PolicyChange) &
+export type HistoryRecord = (Removal | GradeVoiding | PolicyChange) &
   Authorship & {
     readonly reason?: string | undefined;
     /** Present if the removal was undone. */
     readonly restored?: Authorship;
+    /** The name under which a trainee was restored, if another trainee had taken theirs. */
+    readonly restoredAs?: string | undefined;
+    /** The grade that counted before work was restored, if the restored work earned less. */
+    readonly keptAtRestore?: (KeptGrade & { readonly lastEntry: number }) | undefined;
+    /** Present if a restore made this removal, to make room for the older data. */
+    readonly isReplaced?: true | undefined;
     /** Present if the removed data was deleted permanently. */
     readonly purged?: Authorship;
   };
@@ -99,7 +118,7 @@ export type HistoryRecord = (Removal | PolicyChange) &
 export type HistoryEntry = HistoryRecord & {
   /** The entry's number, which starts at 1 in each class. */
   readonly n: number;
-  /** Whether the server still has the removed data. */
+  /** Whether the entry can be undone. For a removal, the server must still have the removed data. */
   readonly canRestore: boolean;
 };
 
@@ -110,15 +129,46 @@ export interface KeptGrade {
   readonly isPassed?: boolean | undefined;
 }
 
-/** Returns the best grade that was kept when the matching work was removed, or null if there is none. */
-export function findKeptGrade(
-  history: readonly HistoryRecord[],
-  matches: (removal: RemovedWork) => boolean,
-): KeptGrade | null {
-  const kept = history.flatMap((one) =>
-    one.kind === 'workRemoved' && one.grade === 'kept' && one.restored === undefined && matches(one)
-      ? { percent: one.percent ?? 0, isPassed: one.isPassed }
-      : [],
+type NumberedRecord = HistoryRecord & Pick<HistoryEntry, 'n'>;
+
+/** Returns the grade that an entry keeps, and the last entry that existed when it was kept. */
+function getKeptGrade(entry: NumberedRecord): HistoryRecord['keptAtRestore'] {
+  if (entry.kind !== 'workRemoved') return undefined;
+  if (entry.restored !== undefined) return entry.keptAtRestore;
+  const { grade, percent, isPassed, n } = entry;
+  return grade === 'kept' && percent !== null ? { percent, isPassed, lastEntry: n } : undefined;
+}
+
+/** Returns the entry that voids the grade that `entry` keeps, unless it has been undone. */
+export function findVoiding(
+  history: readonly NumberedRecord[],
+  entry: NumberedRecord,
+): NumberedRecord | undefined {
+  const kept = getKeptGrade(entry);
+  if (kept === undefined) return undefined;
+  return history.find(
+    (one) =>
+      (one.kind === 'gradeVoided' || (one.kind === 'workRemoved' && one.grade === 'voided')) &&
+      one.n > kept.lastEntry &&
+      one.restored === undefined &&
+      one.trainee.id === entry.trainee?.id &&
+      one.activity.id === entry.activity?.id,
   );
+}
+
+/** Returns the best kept grade that is in effect for the matching work, or null if there is none. */
+export function findKeptGrade(
+  history: readonly NumberedRecord[],
+  matches: (removal: RemovedWork & NumberedRecord) => boolean,
+): KeptGrade | null {
+  const kept = history.flatMap((one) => {
+    const grade = one.kind === 'workRemoved' && matches(one) ? getKeptGrade(one) : undefined;
+    if (grade === undefined || findVoiding(history, one) !== undefined) return [];
+    return { percent: grade.percent, isPassed: grade.isPassed };
+  });
   return kept.toSorted((a, b) => b.percent - a.percent)[0] ?? null;
 }
+
+/** Returns the best kept grade that is in effect for a trainee in an activity, or null if there is none. */
+export const findKeptGradeOf = (history: readonly NumberedRecord[], trainee?: string, activity?: string) =>
+  findKeptGrade(history, (one) => one.trainee.id === trainee && one.activity.id === activity);

@@ -90,6 +90,7 @@ export {
 } from './gradebook.ts';
 export {
   adjustActivity,
+  canLoseByClosing,
   findUngradedAttempts,
   getCountedAttempt,
   getGradingOutlook,
@@ -103,10 +104,13 @@ export {
 export {
   type Authorship,
   findKeptGrade,
+  findKeptGradeOf,
+  findVoiding,
   gradingSettings,
   type HistoryActivity,
   type HistoryEntry,
   type HistoryRecord,
+  type KeptGrade,
   type PolicyChange,
   type RemovalOptions,
   type RemovalPreview,

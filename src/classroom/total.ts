@@ -47,8 +47,8 @@ export function determineGrade(
 ): Grade {
   const { override, isExcused } = history.at(-1) ?? {};
   const calculated = cell?.percent ?? null;
-  const isKept =
-    override === undefined && kept !== null && (calculated === null || kept.percent > calculated);
+  const isKeptHigher = kept !== null && (calculated === null || kept.percent > calculated);
+  const isKept = override === undefined && isKeptHigher;
   const percent = override ?? (isKept ? kept.percent : calculated);
   const getStatus = (): GradeStatus => {
     if (getWeight(activity.grading) === 0) return 'ungraded';
@@ -59,6 +59,7 @@ export function determineGrade(
   return {
     status: getStatus(),
     percent,
+    ...(isKeptHigher && { kept: kept.percent }),
     ...(isKept && { isKept, isPassed: kept.isPassed }),
     ...(history.length > 0 && { history }),
   };

@@ -3,6 +3,7 @@ import { expect, it, onTestFinished } from 'vitest';
 import { getBuiltInLevel } from '../levels/support.ts';
 import { newPage, pageProblems } from '../support/browser.ts';
 import { setUpServerAndBrowser } from '../support/class/browser-fixture.ts';
+import { Candidate } from '../support/class/candidate.ts';
 import { CourseClient, CourseTrainee } from '../support/class/course.ts';
 import { DeskClient } from '../support/class/desk-client.ts';
 import { InstructorClient } from '../support/class/instructor-client.ts';
@@ -66,12 +67,19 @@ async function removeAndRestore(instructor: Page, anna: Page): Promise<void> {
   expect(await button(instructor, /^70%/).count()).toBe(1);
 }
 
-/** Checks that a kept grade is among an activity's grades. */
+/** Checks that a kept grade is among an activity's grades, and voids it. */
 async function removeAndKeep(instructor: Page, api: InstructorClient, labId: string): Promise<void> {
   const [desk] = await api.desks(labId);
   await api.request('DELETE', `trainer/seats/${desk?.id}`);
   await instructor.getByText('kept from removed work').first().waitFor();
   expect(await instructor.getByText('0 of 1 graded').count()).toBe(0);
+  await tabAndPress(button(instructor, 'Change history'));
+  await tabAndPress(button(instructor, /^Void grade/));
+  await tabAndPress(
+    instructor.getByRole('dialog', { name: /^Void/ }).getByRole('button', { name: 'Void grade' }),
+  );
+  await instructor.getByText('Kept grade voided: 100 points').waitFor();
+  await instructor.getByText('kept from removed work').first().waitFor({ state: 'detached' });
 }
 
 it('a graded case warns before it costs points, and the instructor adjusts and explains the total', {
@@ -163,4 +171,41 @@ it('the instructor sees a run’s variants by name, and an open fault dialog fol
   await instructor.getByRole('link', { name: 'Watch Ben' }).click();
   const variants = instructor.locator('details', { hasText: 'causes and variants' });
   expect(await variants.textContent()).toMatch(/^[^{]*active node[^{]*$/);
+});
+
+it('closing asks before it can lower a grade, and a restored quiz replaces the retake on screen', async () => {
+  const { browser, server } = fixture;
+  const api = new InstructorClient(server.url);
+  await api.signIn(server.password);
+  const quiz = { quiz: 'Storage', topics: ['70-284.storage'], questions: 2, minutes: 10 };
+  const course = await CourseClient.create(api, ['00-first-five-minutes', quiz]);
+  for (const index of [0, 1]) await course.setState(index, 'open');
+  await course.setRule('latest');
+  const page = await joinClass(await newPage(browser), server, course.record.pin, 'Di');
+  const code = (await page.locator('.course-code code').textContent()) ?? '';
+  const di = await CourseTrainee.join(server.url, course.record.pin, 'Di', code);
+  const sit = async () => {
+    const { token } = await di.enter(course.activities[1]);
+    const candidate = new Candidate(server.url, 'Di').setToken(token);
+    await candidate.begin();
+    return candidate;
+  };
+  await sit();
+  await api.request('DELETE', `trainer/seats/${(await di.progress()).trainee.cells[1]?.seat}`);
+  await (await sit()).act(0, { act: 'finish' });
+  await tabAndPress(button(page, /^Review.*Storage/));
+  await page.getByText('Your answer review will appear here').waitFor();
+  await api.request('POST', `trainer/classes/${course.record.id}/history/2/restore`, {});
+  await page.getByText('Task 1 of 2').first().waitFor();
+
+  await di.play(course.activities[0], 1, true);
+  const { token } = await di.enter(course.activities[0]);
+  const desk = await DeskClient.open(server.url, token, { orders: [], have: 0, restarts: 1 });
+  onTestFinished(() => desk.close());
+  await expect.poll(async () => (await di.progress()).trainee.cells[0]?.attempt, { timeout: 20_000 }).toBe(2);
+  const instructor = await signInAsInstructor(browser, server);
+  await instructor.goto(`${server.url}/#/trainer/${course.record.id}/course`);
+  await tabAndPress(button(instructor, /^Close: Lab 1/));
+  await instructor.getByRole('dialog').getByText('which can lower their grades').waitFor();
+  expect(pageProblems(instructor)).toEqual([]);
 });

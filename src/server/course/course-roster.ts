@@ -29,7 +29,7 @@ export interface Trainee {
 }
 
 /** Tells the second and later trainees with the same name apart. */
-function numberName(name: string, number: number): string {
+export function numberName(name: string, number: number): string {
   const suffix = number === 1 ? '' : ` ${number}`;
   return name.slice(0, MAX_DISPLAY_NAME_LENGTH - suffix.length) + suffix;
 }

@@ -5,7 +5,7 @@ import {
   type CourseProgress,
   computeTotal,
   determineGrade,
-  findKeptGrade,
+  findKeptGradeOf,
   type Gradebook,
   type GradebookCell,
   type GradebookRow,
@@ -117,15 +117,20 @@ const toSeatGrade = (cell: GradebookCell | null | undefined): SeatGrade | null =
 const withUnfinishedWork = (grade: SeatGrade | null, unfinished: SeatGrade | null): SeatGrade | null =>
   (unfinished?.percent ?? 0) > (grade?.percent ?? 0) ? unfinished : grade;
 
-/**
- * Returns the calculated grade of the trainee who has this seat, with unfinished work graded as it stands.
- * It waits until any design has been evaluated.
- */
-export async function readSeatGrade(
+/** A trainee's calculated grade in an activity. */
+export interface WorkGrades {
+  /** The grade in the gradebook. */
+  readonly calculated: SeatGrade | null;
+  /** The grade with unfinished work graded as it stands. */
+  readonly asItStands: SeatGrade | null;
+}
+
+/** Grades the work of the trainee who has this seat. It waits until any design has been evaluated. */
+export async function readWorkGrades(
   services: ServerServices,
   seat: SeatIn<Activity>,
   course: Course | null,
-): Promise<SeatGrade | null> {
+): Promise<WorkGrades> {
   const { store, courses, exams, grader } = services;
   const { id, class: stored } = seat;
   const [link = { seat: id, classId: stored.id, trainee: id }] = await listActivitySeats(
@@ -141,15 +146,18 @@ export async function readSeatGrade(
       toSeatGrade(
         (await readLabCells(context, stored, activity, [link], gradesUnfinished)).get(link.trainee),
       );
-    return withUnfinishedWork(await read(), await read(true));
+    const calculated = await read();
+    return { calculated, asItStands: withUnfinishedWork(calculated, await read(true)) };
   }
   const others = (await listActivitySeats(store.db, 'trainee', link.trainee)).filter(
     (other) => other.classId === stored.id && other.seat !== id,
   );
-  const grade = toSeatGrade((await readColumn(context, stored, [link, ...others])).cells.get(link.trainee));
+  const { cells } = await readColumn(context, stored, [link, ...others]);
+  const calculated = toSeatGrade(cells.get(link.trainee));
   const score =
-    grade !== null && activity.grading.rule === 'first' ? null : await grader.scoreUnfinished(seat);
-  return withUnfinishedWork(grade, score && { percent: score.points / 10, isPassed: score.isPassed });
+    calculated !== null && activity.grading.rule === 'first' ? null : await grader.scoreUnfinished(seat);
+  const unfinished = score && { percent: score.points / 10, isPassed: score.isPassed };
+  return { calculated, asItStands: withUnfinishedWork(calculated, unfinished) };
 }
 
 function buildRow(
@@ -160,10 +168,7 @@ function buildRow(
   const cells = columns.map((column) => column.cells.get(trainee.id) ?? null);
   const grades = columns.map(({ activity }, index) => {
     const history = historyOf(trainee.id, activity.id);
-    const kept = findKeptGrade(
-      changes,
-      (one) => one.trainee.id === trainee.id && one.activity.id === activity.id,
-    );
+    const kept = findKeptGradeOf(changes, trainee.id, activity.id);
     const adjusted = adjustActivity(activity, history.at(-1), now);
     return determineGrade(adjusted, cells[index] ?? null, history, now, kept);
   });

@@ -4,6 +4,7 @@ import { type ById, HttpError, parseRequest } from '../requests.ts';
 import type { ServerServices } from '../services.ts';
 import { getAuthorship } from './authorship.ts';
 import { findHistoryId, readHistory } from './history-store.ts';
+import { voidKeptGrade } from './kept-grades.ts';
 import { previewRemoval, removeSeat } from './remove.ts';
 import { purge, restore } from './restore.ts';
 
@@ -42,6 +43,12 @@ export function addHistoryRoutes(app: FastifyInstance, services: ServerServices)
   app.post<ByEntry>('/classes/:id/history/:n/restore', async ({ params, instructor }) => {
     const author = await getAuthorship(services, instructor);
     await restore(services, await historyIdOf(params.id), Number(params.n), author);
+    return {};
+  });
+
+  app.post<ByEntry>('/classes/:id/history/:n/void', async ({ params, instructor }) => {
+    const author = await getAuthorship(services, instructor);
+    await voidKeptGrade(store, await historyIdOf(params.id), Number(params.n), author);
     return {};
   });
 

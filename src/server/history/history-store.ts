@@ -29,7 +29,11 @@ export async function readHistory(db: Queries, classId: string): Promise<readonl
   const rows = await db.selectFrom('history').selectAll().where('class', '=', classId).orderBy('n').execute();
   if (rows.length === 0) return [];
   const restorable = await listRestorableEntries(db, classId);
-  return rows.map(({ n, body }) => ({ ...fromJson(body), n, canRestore: restorable.has(n) }));
+  return rows.map(({ n, body }) => {
+    const record = fromJson(body);
+    const canRestore = record.kind === 'gradeVoided' ? record.restored === undefined : restorable.has(n);
+    return { ...record, n, canRestore };
+  });
 }
 
 /** Stores an entry and returns its number. Call it within a transaction, after `lockClass`. */
@@ -52,7 +56,7 @@ export async function amendHistory(
   db: Queries,
   classId: string,
   { n, canRestore: _, ...record }: HistoryEntry,
-  change: Pick<HistoryRecord, 'restored' | 'purged'>,
+  change: Pick<HistoryRecord, 'restored' | 'restoredAs' | 'keptAtRestore' | 'purged'>,
 ): Promise<void> {
   await db
     .updateTable('history')

@@ -9,6 +9,7 @@ import type { ClassStore } from '../store/class-store.ts';
 import type { Queries } from '../store/database.ts';
 import { DetachedRows } from '../store/detached-rows.ts';
 import {
+  deleteOrphanedSeats,
   deleteRemovedOwners,
   getRemovalPrefix,
   hasMissingTrainee,
@@ -18,7 +19,9 @@ import {
   unhideActivity,
 } from '../store/removed-rows.ts';
 import { amendHistory, readHistory } from './history-store.ts';
-import { removeActivity, removeSeat } from './remove.ts';
+import { expireLmsScore, readCountedGrade, releaseKeptGrade } from './kept-grades.ts';
+import { renameIfTaken } from './namesakes.ts';
+import { previewRemoval, removeActivity, removeSeat } from './remove.ts';
 
 /** A trainee who follows the course can recreate a seat between its removal and the restore. */
 const MAX_ROUNDS = 10;
@@ -51,7 +54,7 @@ async function findSuccessors(
       .where('seats.class', '=', classId)
       .where((eb) => eb('id', '=', id).or('called', '=', called))
       .execute();
-    // A trainee who has joined again is removed as a whole, together with their seats in the activities.
+    // A namesake who is replaced is removed as a whole, together with their seats in the activities.
     for (const rival of rivals)
       successors.add(entry.kind === 'traineeRemoved' ? (rival.trainee ?? rival.id) : rival.id);
   }
@@ -77,12 +80,37 @@ async function reattachActivity(
   }));
 }
 
+/** Removes the graded work among these seats, so that its grades outlast the removal of what contains it. */
+async function keepGrades(services: ServerServices, ids: readonly string[], author: Authorship) {
+  for (const id of ids) {
+    const seat = await services.store.seatBy('id', id);
+    if (seat === null || seat.class.kind === 'course') continue;
+    if ((await previewRemoval(services, { ...seat, class: seat.class })).percent !== null)
+      await removeSeat(services, seat, { grade: 'keep' }, { ...author, isReplaced: true });
+  }
+}
+
+/** Returns the grade that must still count after removed work is restored. */
+async function readGradeToKeep(services: ServerServices, classId: string, n: number) {
+  const history = await readHistory(services.store.db, classId);
+  const entry = history.find((one) => one.n === n);
+  if (entry?.kind !== 'workRemoved') return undefined;
+  const counted = await readCountedGrade(services, history, entry);
+  return counted === null ? undefined : { ...counted, lastEntry: history.at(-1)?.n ?? n };
+}
+
 /** Restores a trainee or their work. Returns false if it had to remove their successors first. */
 async function tryRestoreSeats(services: ServerServices, classId: string, n: number, author: Authorship) {
   const { store } = services;
   const prefix = getRemovalPrefix(classId, n);
+  const keptAtRestore = await readGradeToKeep(services, classId, n);
   const successors = await store.db.transaction().execute(async (db) => {
     const entry = await getRemoval(db, classId, n);
+    const isTrainee = entry.kind === 'traineeRemoved';
+    if (isTrainee) await deleteOrphanedSeats(db, prefix);
+    const restoredAs = isTrainee
+      ? await renameIfTaken(db, classId, await readHistory(db, classId), entry.trainee.id)
+      : undefined;
     const seats = await listHiddenSeats(db, prefix);
     const found = await findSuccessors(db, seats, entry);
     if (found.length > 0) return found;
@@ -91,12 +119,19 @@ async function tryRestoreSeats(services: ServerServices, classId: string, n: num
       prefix,
       seats.map(({ id }) => id),
     );
-    await amendHistory(db, classId, entry, { restored: author });
+    await amendHistory(db, classId, entry, { restored: author, restoredAs, keptAtRestore });
     return [];
   });
   for (const id of successors) {
+    // An LMS learner returns with the same ID, so the grades that are kept here apply to the restored trainee.
+    const work = await listActivitySeats(store.db, 'trainee', id);
+    await keepGrades(
+      services,
+      work.map(({ seat }) => seat),
+      author,
+    );
     const seat = await store.seatBy('id', id);
-    if (seat !== null) await removeSeat(services, seat, { grade: 'keep' }, author);
+    if (seat !== null) await removeSeat(services, seat, { grade: 'keep' }, { ...author, isReplaced: true });
   }
   return successors.length === 0;
 }
@@ -115,11 +150,12 @@ async function markActivitiesUsed(store: ClassStore, trainee: string, removedAt:
 
 /** Restores an activity, which stays removed until the last step. Returns false if it must be tried again. */
 async function tryRestoreActivity(
-  { store, courses }: ServerServices,
+  services: ServerServices,
   courseId: string,
   { n, activity: { id }, position }: HistoryEntry & { readonly kind: 'activityRemoved' },
   author: Authorship,
 ): Promise<boolean> {
+  const { store, courses } = services;
   const prefix = getRemovalPrefix(courseId, n);
   const requireRestorable = async (db: Queries) => {
     const entry = await getRemoval(db, courseId, n);
@@ -128,6 +164,8 @@ async function tryRestoreActivity(
   };
   await DetachedRows.waitUntilGone(store.database, id);
   const { successor, staged } = await store.db.transaction().execute(async (db) => {
+    await getRemoval(db, courseId, n);
+    await deleteOrphanedSeats(db, prefix);
     await requireRestorable(db);
     // An LMS link creates its activity again at the next launch.
     const successor = await store.classBy('id', id, db);
@@ -136,8 +174,15 @@ async function tryRestoreActivity(
       staged: successor ? null : await DetachedRows.leaseActivity(store.database, id, prefix, db),
     };
   });
-  if (successor !== null && successor.kind !== 'course')
-    await removeActivity(store, await courses.get(courseId), successor, author);
+  if (successor !== null && successor.kind !== 'course') {
+    const seats = await store.seatsOf(id);
+    await keepGrades(
+      services,
+      seats.map((seat) => seat.id),
+      author,
+    );
+    await removeActivity(store, await courses.get(courseId), successor, { ...author, isReplaced: true });
+  }
   if (staged === null) return false;
   try {
     // A launch that was already under way can still create the activity, in which case the last step fails.
@@ -158,18 +203,22 @@ async function tryRestoreActivity(
 }
 
 /**
- * Undoes a removal. Anything that has taken the place of the removed data is removed in turn and keeps its grade,
- * so a restore never loses work.
+ * Undoes a removal or a voiding. Anything that has taken the place of the removed data is removed in turn and keeps
+ * its grade, so a restore never loses work or lowers a grade.
  */
 export async function restore(services: ServerServices, classId: string, n: number, author: Authorship) {
   const entry = await getRemoval(services.store.db, classId, n);
+  if (entry.kind === 'gradeVoided') {
+    await amendHistory(services.store.db, classId, entry, { restored: author });
+    return expireLmsScore(services.store.db, entry.seat);
+  }
   for (let round = 0; round < MAX_ROUNDS; round++) {
     const isRestored = await (entry.kind === 'activityRemoved'
       ? tryRestoreActivity(services, classId, entry, author)
       : tryRestoreSeats(services, classId, n, author));
     if (!isRestored) continue;
     if (entry.kind === 'traineeRemoved') await markActivitiesUsed(services.store, entry.trainee.id, entry.at);
-    return;
+    return releaseKeptGrade(services, classId, n);
   }
   throw new HttpError(409, 'failed');
 }
@@ -183,7 +232,9 @@ export async function purge(
 ): Promise<void> {
   const prefix = getRemovalPrefix(classId, n);
   const detached = await store.db.transaction().execute(async (db) => {
-    await amendHistory(db, classId, await getRemoval(db, classId, n), { purged: author });
+    const entry = await getRemoval(db, classId, n);
+    if (entry.kind === 'gradeVoided') throw new HttpError(409, 'notRestorable');
+    await amendHistory(db, classId, entry, { purged: author });
     await deleteRemovedOwners(db, prefix);
     return DetachedRows.lease(store.database, newId(), { classIds: [], prefixes: [prefix] }, db);
   });

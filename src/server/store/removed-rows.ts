@@ -38,6 +38,10 @@ const KEY_COLUMNS = new Map<KeyedTable, readonly [string, ...string[]]>([
 const startsWith = (column: string, prefix: string) =>
   sql<boolean>`substr(${sql.ref(column)}, 1, ${sql.lit(prefix.length)}) = ${prefix}`;
 
+/** Matches the rows that have a key, whether or not they are removed. */
+export const selectKeyCopies = (column: string, key: string) =>
+  sql<boolean>`(${sql.ref(column)} = ${key} or ${sql.ref(column)} like ${`%${SEPARATOR}${key}`})`;
+
 const withoutPrefix = (column: string, prefix: string) =>
   sql<string>`substr(${sql.ref(column)}, ${sql.lit(prefix.length + 1)})`;
 
@@ -142,6 +146,33 @@ export async function hasMissingTrainee(db: Queries, prefix: string, classId: st
     .limit(1)
     .executeTakeFirst();
   return link !== undefined;
+}
+
+/** Deletes the removed seats whose trainee or activity has been deleted permanently, and so cannot return. */
+export async function deleteOrphanedSeats(db: Queries, prefix: string): Promise<void> {
+  const [courseId = ''] = prefix.split(SEPARATOR);
+  const toKeys = (rows: readonly { readonly id: string }[]) =>
+    new Set(rows.map(({ id }) => prefix + id.split(SEPARATOR).at(-1)));
+  const trainees = toKeys(
+    await db.selectFrom('seats').select('id').where(selectKeyCopies('class', courseId)).execute(),
+  );
+  const activities = toKeys(await db.selectFrom('classes').select('id').execute());
+  const links = await db
+    .selectFrom('activity_seats')
+    .selectAll()
+    .where(startsWith('class', prefix))
+    .execute();
+  for (const { seat, trainee, class: activity } of links) {
+    if (trainees.has(trainee) && activities.has(activity)) continue;
+    // The seats of an activity whose removal was interrupted still have their own keys.
+    const ids = activities.has(activity) ? [seat, seat.slice(prefix.length)] : [seat];
+    for (const table of ALL_SEAT_TABLES) await db.deleteFrom(table).where('seat', 'in', ids).execute();
+    await db.deleteFrom('seats').where('id', 'in', ids).execute();
+    await db
+      .deleteFrom('adjustments')
+      .where((eb) => eb.and({ seat: trainee, activity: activity.slice(prefix.length) }))
+      .execute();
+  }
 }
 
 /** Lists removed seats under their original keys. `trainee` is null for a seat that is not in a course's activity. */

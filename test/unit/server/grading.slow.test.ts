@@ -1,5 +1,12 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import { type Adjustment, DAY_MS, getRoundSeed, type RestartKind, type SavedDeskState } from '#classroom';
+import {
+  type Adjustment,
+  canLoseByClosing,
+  DAY_MS,
+  getRoundSeed,
+  type RestartKind,
+  type SavedDeskState,
+} from '#classroom';
 import { ms } from '#kernel';
 import { createSession, instantiateLevel } from '#session';
 import { restoreLatestRun, type SeatResponse } from '../../../src/app/classroom/trainee/restore-seat-run.ts';
@@ -111,6 +118,27 @@ describe('a case', () => {
   });
 });
 
+it('closing a lab puts a grade at risk only during a further attempt that would count', async () => {
+  const isAtRisk = async () => {
+    const { activities, rows } = await course.gradebook();
+    const activity = activities[CASE] ?? expect.fail();
+    return rows.some(({ cells, grades }) => canLoseByClosing(activity, cells[CASE], grades[CASE], 0));
+  };
+  await course.setRule('latest');
+  const first = await openCase();
+  await finish(first);
+  expect(await isAtRisk()).toBe(false);
+  first.close();
+  const second = await openCase({ orders: [], have: 0, restarts: 1 });
+  await waitForSync(second);
+  second.close();
+  expect(await isAtRisk()).toBe(false);
+  await adjust(CASE, { extraAttempts: 1 });
+  expect(await isAtRisk()).toBe(true);
+  await course.setRule('best');
+  expect(await isAtRisk()).toBe(false);
+});
+
 describe('removing an unfinished run', () => {
   const remove = ({ seat }: DeskClient, grade: string) =>
     server.trainer.request('DELETE', `trainer/seats/${seat.id}?grade=${grade}`);
@@ -128,6 +156,15 @@ describe('removing an unfinished run', () => {
     await remove(client, grade);
     await course.setState(CASE, 'closed');
     expect((await rowOf()).total).toBe(total);
+  });
+
+  it('keeps its grade when it is restored', async () => {
+    const client = await openCase();
+    await playUntil(client, 'firstObjective');
+    client.close();
+    await remove(client, 'keep');
+    await server.trainer.request('POST', `trainer/classes/${course.record.id}/history/1/restore`, {});
+    expect((await rowOf()).grades[CASE]).toMatchObject({ percent: PARTIAL_CREDIT, isKept: true });
   });
 
   it('leaves the lab unused if the trainee has only read the briefing', async () => {

@@ -166,6 +166,27 @@ describe.each(['SQLite', ...(hasPostgres() ? ['PostgreSQL'] : [])])('the history
     expect([restored.rows, restored.activities]).toEqual([rows, activities]);
   });
 
+  it('restores a trainee beside a namesake who has work, and replaces one who has none', async () => {
+    const listRows = async () => (await course.gradebook()).rows.map(({ name, total }) => [name, total]);
+    await remove(`seats/${trainee}`);
+    const namesake = await CourseTrainee.join(server.url, course.record.pin, 'Anna');
+    await namesake.play(course.activities[LAB], 1, true);
+    expect(await act(1, 'restore')).toBe('ok');
+    expect(Object.fromEntries(await listRows())).toEqual({ 'Anna 2': 100, Anna: 100 });
+    await remove(`seats/${trainee}`);
+    await CourseTrainee.join(server.url, course.record.pin, 'Anna 2');
+    await act(2, 'restore');
+    expect(await listRows()).toHaveLength(2);
+    expect(await historyOf()).toMatchObject([{ restoredAs: 'Anna 2' }, {}, { isReplaced: true }]);
+  });
+
+  it.each(['trainee', 'activity'])('restores the rest after a permanent deletion of the %s', async (kind) => {
+    const paths = [`seats/${trainee}`, `classes/${course.activities[LAB]}`];
+    for (const path of kind === 'trainee' ? paths.toReversed() : paths) await remove(path);
+    expect([await act(2, 'purge'), await act(1, 'restore')]).toEqual(['ok', 'ok']);
+    expect(await historyOf()).toMatchObject([{ canRestore: false }, { canRestore: false }]);
+  });
+
   it('keeps the level of a removed lab, and deletes removed data on request or with its course', async () => {
     const withWork = await countRows();
     await remove(`courses/${course.record.id}/activities/${course.activities[LAB]}`);
@@ -342,4 +363,17 @@ it('an LMS launch fails and leaves no seat if its activity is removed in the mea
   expect(await store.seatsOf(classId)).toEqual([]);
   await restore(2);
   expect(await store.seatsOf(classId)).toMatchObject([{ name: 'ada' }]);
+});
+
+it('restoring an LMS activity keeps the grades of the one that it replaces', async () => {
+  const { launch, earn, server, store } = await setUpLti();
+  const { instructor: classId = '' } = await launch('t', { course: 'a', roles: ['Instructor'] });
+  const path = `trainer/classes/${(await store.classBy('id', classId))?.owner}`;
+  await server.trainer.request('DELETE', `trainer/classes/${classId}`);
+  await launch('ada', { course: 'a' });
+  await earn('ada', 90);
+  const [{ id } = expect.fail()] = await store.seatsOf(classId);
+  await store.results.add({ id }, attemptWith(1, [90, true]));
+  await server.trainer.request('POST', `${path}/history/1/restore`, {});
+  expect(await server.trainer.request('GET', `${path}/gradebook`)).toMatchObject({ rows: [{ total: 90 }] });
 });

@@ -117,7 +117,7 @@ function TraineeActivity(props: {
     ...(attemptsLeft === undefined ? [] : [t('facts.attemptsLeft', { count: attemptsLeft })]),
     ...(notice === undefined || notice === 'closed' ? [] : [t(`facts.${notice}`)]),
     ...listGradeNotes(activity, cell, grade),
-    ...describeSittings(cell).map(({ text }) => text),
+    ...describeSittings(cell, grade).map(({ text }) => text),
   ];
   return (
     <ActivityItem name={name} settings={settings} facts={facts} state={state}>

@@ -1,5 +1,5 @@
 import { useTranslation } from 'react-i18next';
-import type { ExamSitting, GradebookCell } from '#classroom';
+import type { ExamSitting, Grade, GradebookCell } from '#classroom';
 import { t } from '#i18n';
 import { RowButton } from './activity-item.tsx';
 
@@ -9,9 +9,13 @@ function formatOutcome({ exam }: ExamSitting): string {
 }
 
 /** Describes each attempt of a trainee who has taken a quiz or exam more than once, and marks the graded one. */
-export function describeSittings(cell: GradebookCell | null): readonly { seat: string; text: string }[] {
+export function describeSittings(
+  cell: GradebookCell | null,
+  grade: Grade | undefined,
+): readonly { seat: string; text: string }[] {
   return (cell?.sittings ?? []).map((sitting, index) => {
-    const key = sitting.seat === cell?.seat && cell.percent !== null ? 'graded' : 'result';
+    const key =
+      sitting.seat === cell?.seat && cell.percent !== null && grade?.kept === undefined ? 'graded' : 'result';
     const values = { attempt: index + 1, result: formatOutcome(sitting) };
     return { seat: sitting.seat, text: t(`exam-session:attempt.${key}`, values) };
   });

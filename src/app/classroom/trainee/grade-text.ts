@@ -45,6 +45,14 @@ function listAdjustmentTexts(adjustment: Adjustment): readonly string[] {
 export const describeAdjustment = (adjustment: Adjustment): string =>
   listAdjustmentTexts(adjustment).join(', ') || t('grading:adjusted.none');
 
+/** States the grade that counts if there is no override. */
+export function describeGradeWithoutOverride(cell: GradebookCell | null, grade: Grade | undefined): string {
+  if (grade?.kept !== undefined) return t('grading:adjust.kept', { points: formatPoints(grade.kept) });
+  return cell?.percent == null
+    ? t('grading:adjust.noGrade')
+    : t('grading:adjust.calculated', { points: formatPoints(cell.percent) });
+}
+
 /** Lists what a grade's number does not show: whether a lab was passed or finished, and any exceptions. */
 export function listGradeNotes(
   { kind }: CourseActivity,

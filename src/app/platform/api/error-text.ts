@@ -43,6 +43,12 @@ const codes = [
   'noTopic',
   'tooManyActivities',
   'managedByLms',
+  'notInChallenge',
+  'designsPending',
+  'notRestorable',
+  'restoreActivityFirst',
+  'restoreTraineeFirst',
+  'noKeptGrade',
 ] as const;
 
 /** Returns the localized message for an API error. */

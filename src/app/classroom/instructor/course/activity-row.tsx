@@ -1,6 +1,6 @@
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import { type ActivityUpdate, type Gradebook, isUnfinished } from '#classroom';
+import { type ActivityUpdate, canLoseByClosing, type Gradebook, isUnfinished } from '#classroom';
 import { hrefOf } from '../../../platform/routes/route.ts';
 import { LinkButton } from '../../../shell/controls/button.tsx';
 import { ConfirmDialog } from '../../../shell/controls/dialog.tsx';
@@ -73,9 +73,16 @@ function RunControls(props: RowProps) {
     ? 'activities.closeChallengeBody'
     : 'activities.closeUnfinishedBody';
   const labWarning = activity.grading.version === 2 ? gradedWarning : 'activities.closeLabBody';
+  const atRisk = gradebook.rows.filter(({ cells, grades }) =>
+    canLoseByClosing(activity, cells[index], grades[index], Date.now()),
+  );
+  const warnings = [
+    working > 0 && t(activity.kind === 'lab' ? labWarning : 'activities.closeBody', { working }),
+    atRisk.length > 0 && t('activities.closeLatestBody', { working: atRisk.length }),
+  ].filter((text) => text !== false);
   const toggled = state === 'closed' ? 'open' : 'closed';
   const toggle = () =>
-    toggled === 'closed' && working > 0 ? setDialog('close') : void update({ state: toggled });
+    toggled === 'closed' && warnings.length > 0 ? setDialog('close') : void update({ state: toggled });
   return (
     <>
       <RowButton
@@ -96,7 +103,7 @@ function RunControls(props: RowProps) {
       {dialog === 'close' && (
         <ConfirmDialog
           title={t('activities.closeTitle', { name })}
-          body={t(activity.kind === 'lab' ? labWarning : 'activities.closeBody', { working })}
+          body={warnings.join(' ')}
           confirm={t('action.closed')}
           onConfirm={() => void update({ state: 'closed' }).then(() => setDialog(null))}
           onCancel={() => setDialog(null)}

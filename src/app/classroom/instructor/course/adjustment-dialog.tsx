@@ -11,7 +11,7 @@ import { CheckboxField } from '../../../shell/controls/choice.tsx';
 import { InputField } from '../../../shell/controls/field.tsx';
 import { readNumber, readText } from '../../../shell/controls/form.tsx';
 import { formatDateTime, type NamedActivity } from '../../trainee/activity-text.ts';
-import { describeAdjustment, formatPoints } from '../../trainee/grade-text.ts';
+import { describeAdjustment, describeGradeWithoutOverride } from '../../trainee/grade-text.ts';
 import { formatDateTimeInput } from '../exam/date-time-input.ts';
 import { ApiFormDialog } from '../form-controls.tsx';
 import { useHistory } from '../history/history-dialog.tsx';
@@ -44,7 +44,6 @@ export function AdjustmentDialog(props: {
   const history = row.grades[index]?.history ?? [];
   const current: Adjustment = history.at(-1) ?? {};
   const [hasOverride, setHasOverride] = useState(current.override !== undefined);
-  const calculated = row.cells[index]?.percent ?? null;
   const { realTime, answerHint, attempts } = activity.settings;
   const isLab = activity.kind === 'lab';
   const hasLimit = !isLab || attempts !== undefined;
@@ -59,11 +58,7 @@ export function AdjustmentDialog(props: {
     >
       <InputField
         label={t('adjust.override')}
-        hint={
-          calculated === null
-            ? t('adjust.noGrade')
-            : t('adjust.calculated', { points: formatPoints(calculated) })
-        }
+        hint={describeGradeWithoutOverride(row.cells[index] ?? null, row.grades[index])}
         name="override"
         type="number"
         min={0}

@@ -44,7 +44,7 @@ export function GradeCell({ send, ...props }: GradeCellProps) {
         )}
       </div>
       {notes.length > 0 && <small className="grade-notes">{notes.join(' · ')}</small>}
-      {describeSittings(row.cells[index] ?? null).map(({ seat, text }) => (
+      {describeSittings(row.cells[index] ?? null, row.grades[index]).map(({ seat, text }) => (
         <small key={seat} className="grade-notes">
           <a href={hrefOfExamPage(activity.id, { paper: seat })}>{text}</a>
         </small>
@@ -78,7 +78,7 @@ function WorkLink({ row, activity, index }: Omit<GradeCellProps, 'send'>) {
   }
   const noteOf = ({ attempt, ungraded }: AttemptResult) => {
     if (ungraded !== undefined) return t(`ungraded.${ungraded}`);
-    return attempt === cell.counted ? t('gradebook.graded') : '';
+    return attempt === cell.counted && row.grades[index]?.kept === undefined ? t('gradebook.graded') : '';
   };
   return (
     <>

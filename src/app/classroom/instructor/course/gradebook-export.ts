@@ -2,6 +2,7 @@ import {
   type AttemptResult,
   attemptStatus,
   type ExamSitting,
+  type Grade,
   type Gradebook,
   type GradebookCell,
   type GradebookRow,
@@ -84,9 +85,9 @@ export function buildAttemptTable(results: Results): Table {
   const added = hasAddedColumns(results) ? ADDED_ATTEMPT_COLUMNS : [];
   const designs = activities.some(({ isChallenge }) => isChallenge) ? DESIGN_COLUMNS : [];
   const named = withNames(activities);
-  const attempts = sortByName(rows).flatMap(({ name, cells }) =>
+  const attempts = sortByName(rows).flatMap(({ name, cells, grades }) =>
     named.flatMap((activity, index) =>
-      describeCell(cells[index] ?? null).map(
+      describeAttempts(cells[index] ?? null, grades[index]).map(
         (row): AttemptRow => ({ name, activity: activity.name, level: activity.levelId, ...row }),
       ),
     ),
@@ -101,17 +102,30 @@ export function buildAttemptTable(results: Results): Table {
   ];
 }
 
-function describeCell(cell: GradebookCell | null): readonly AttemptRow[] {
+/** A kept grade has a row of its own while it takes the place of the graded attempt. */
+function describeAttempts(cell: GradebookCell | null, grade: Grade | undefined): readonly AttemptRow[] {
+  if (grade?.kept === undefined) return describeCell(cell, true);
+  const kept = {
+    status: t('grading:keptAttempt'),
+    graded: formatYesNo(true),
+    points: grade.kept,
+    maximum: 100,
+    passed: grade.isPassed === undefined ? '' : formatYesNo(grade.isPassed),
+  };
+  return [kept, ...describeCell(cell, false)];
+}
+
+function describeCell(cell: GradebookCell | null, isGraded: boolean): readonly AttemptRow[] {
   if (cell === null) return [];
   if (cell.isVerifying) return [{ status: t('class:desk.need.verifying') }];
   if (cell.exam !== undefined)
     return (cell.sittings ?? [{ seat: cell.seat, exam: cell.exam }]).map(({ seat, exam }, index) => ({
       attempt: index + 1,
-      ...describeExam(exam, seat === cell.seat),
+      ...describeExam(exam, isGraded && seat === cell.seat),
     }));
   const ended = cell.attempts.map((result) => {
     const { attempt, endedAt, hints, ungraded: reason } = result;
-    const graded = formatYesNo(attempt === cell.counted);
+    const graded = formatYesNo(isGraded && attempt === cell.counted);
     return {
       attempt,
       date: endedAt === undefined ? '' : new Date(endedAt),

@@ -2,13 +2,14 @@ import { useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useSWRConfig } from 'swr';
 import { z } from 'zod/mini';
-import type { HistoryEntry } from '#classroom';
+import { findKeptGrade, findKeptGradeOf, type HistoryEntry } from '#classroom';
 import { ApiErrorNotice } from '../../../platform/api/api-error-notice.tsx';
 import { ActionButton } from '../../../shell/controls/button.tsx';
 import { Card } from '../../../shell/controls/card.tsx';
 import { ConfirmDialog, DialogCloseActions, ModalDialog } from '../../../shell/controls/dialog.tsx';
 import { RowButton } from '../../trainee/activity-item.tsx';
 import { formatDateTime } from '../../trainee/activity-text.ts';
+import { formatPoints } from '../../trainee/grade-text.ts';
 import { useChanges, useInstructorQuery } from '../instructor-api.ts';
 import { describeChange, describeSubject, listFollowUps } from './history-text.ts';
 
@@ -37,7 +38,8 @@ export function HistoryButton({ classId }: { readonly classId: string }) {
   );
 }
 
-type Action = 'restore' | 'purge';
+const DONE_KEYS = { restore: 'history.restored', purge: 'history.purged', void: 'history.voided' } as const;
+type Action = keyof typeof DONE_KEYS;
 
 function HistoryDialog({ classId, onClose }: { readonly classId: string; readonly onClose: () => void }) {
   const { t } = useTranslation(['grading', 'app']);
@@ -45,13 +47,14 @@ function HistoryDialog({ classId, onClose }: { readonly classId: string; readonl
   const { mutate } = useSWRConfig();
   // A restore also changes the gradebook or dashboard behind the dialog.
   const [send, failure] = useChanges(() => mutate(() => true));
-  const [purging, setPurging] = useState<HistoryEntry | null>(null);
+  const [asked, setAsked] = useState<{ action: 'purge' | 'void'; entry: HistoryEntry } | null>(null);
+  const history = data?.history ?? [];
   const [done, setDone] = useState('');
   const lead = useRef<HTMLParagraphElement>(null);
   const run = async (action: Action, entry: HistoryEntry) => {
-    setPurging(null);
+    setAsked(null);
     const { ok } = await send('POST', `classes/${classId}/history/${entry.n}/${action}`, {});
-    setDone(ok ? `${describeSubject(entry)}: ${t(`history.${action}d`)}` : '');
+    setDone(ok ? `${describeSubject(entry)}: ${t(DONE_KEYS[action])}` : '');
     // The button that had the focus no longer exists.
     if (ok) lead.current?.focus();
   };
@@ -64,31 +67,47 @@ function HistoryDialog({ classId, onClose }: { readonly classId: string; readonl
       <p role="status">{data === undefined && problem === null ? t('app:shell.loading') : done}</p>
       {data?.history.length === 0 && <p>{t('history.none')}</p>}
       <ul className="class-list history-list">
-        {data?.history.toReversed().map((entry) => (
+        {history.toReversed().map((entry) => (
           <HistoryItem
             key={entry.n}
             entry={entry}
-            onAction={(action) => (action === 'purge' ? setPurging(entry) : void run(action, entry))}
+            history={history}
+            onAction={(action) =>
+              action === 'restore' ? void run(action, entry) : setAsked({ action, entry })
+            }
           />
         ))}
       </ul>
       <DialogCloseActions onClose={onClose} />
-      {purging !== null && (
+      {asked !== null && (
         <ConfirmDialog
-          title={t('history.purgeTitle', { subject: describeSubject(purging) })}
-          body={t('history.purgeBody')}
-          confirm={t('history.purge')}
-          onConfirm={() => void run('purge', purging)}
-          onCancel={() => setPurging(null)}
+          title={t(`history.${asked.action}Title`, { subject: describeSubject(asked.entry) })}
+          body={t(`history.${asked.action}Body`, { points: formatKeptGrade(history, asked.entry) })}
+          confirm={t(`history.${asked.action}`)}
+          onConfirm={() => void run(asked.action, asked.entry)}
+          onCancel={() => setAsked(null)}
         />
       )}
     </ModalDialog>
   );
 }
 
-function HistoryItem(props: { readonly entry: HistoryEntry; readonly onAction: (action: Action) => void }) {
+const formatKeptGrade = (history: readonly HistoryEntry[], { trainee, activity }: HistoryEntry): string =>
+  formatPoints(findKeptGradeOf(history, trainee?.id, activity?.id)?.percent ?? 0);
+
+function HistoryItem(props: {
+  readonly entry: HistoryEntry;
+  readonly history: readonly HistoryEntry[];
+  readonly onAction: (action: Action) => void;
+}) {
   const { t } = useTranslation('grading');
-  const { entry, onAction } = props;
+  const { entry, history, onAction } = props;
+  const isOffered = {
+    restore: entry.canRestore,
+    void: findKeptGrade(history, ({ n }) => n === entry.n) !== null,
+    purge: entry.canRestore && entry.kind !== 'gradeVoided',
+  };
+  const actions = (['restore', 'void', 'purge'] as const).filter((action) => isOffered[action]);
   const subject = describeSubject(entry);
   return (
     <Card as="li">
@@ -101,21 +120,23 @@ function HistoryItem(props: { readonly entry: HistoryEntry; readonly onAction: (
         <p className="class-quiet">
           {formatDateTime(entry.at)} · {entry.by}
         </p>
-        {listFollowUps(entry).map(({ text, at, by }) => (
+        {listFollowUps(entry, history).map(({ text, at, by }) => (
           <p key={text} className="class-quiet">
             {text}: {formatDateTime(at)} · {by}
           </p>
         ))}
       </div>
-      {entry.canRestore && (
+      {actions.length > 0 && (
         <div className="app-row">
-          <RowButton label={t('history.restore')} subject={subject} onClick={() => onAction('restore')} />
-          <RowButton
-            label={t('history.purge')}
-            subject={subject}
-            kind="quiet"
-            onClick={() => onAction('purge')}
-          />
+          {actions.map((action) => (
+            <RowButton
+              key={action}
+              label={t(`history.${action}`)}
+              subject={subject}
+              kind={action === 'restore' ? undefined : 'quiet'}
+              onClick={() => onAction(action)}
+            />
+          ))}
         </div>
       )}
     </Card>

@@ -1,4 +1,11 @@
-import type { Authorship, HistoryActivity, HistoryEntry, PolicyChange } from '#classroom';
+import {
+  type Authorship,
+  findVoiding,
+  type HistoryActivity,
+  type HistoryEntry,
+  type PolicyChange,
+  type RemovalPreview,
+} from '#classroom';
 import { i18n, selectTranslation, t } from '#i18n';
 import { formatDateTime, formatDecimal } from '../../trainee/activity-text.ts';
 import { formatPoints } from '../../trainee/grade-text.ts';
@@ -22,23 +29,51 @@ export function describeChange(entry: HistoryEntry): string {
       from: t(`courses:rules.${entry.from}`),
       to: t(`courses:rules.${entry.to}`),
     });
-  if (entry.kind !== 'workRemoved') return t(`grading:history.${entry.kind}`);
-  return entry.percent === null
-    ? t('grading:history.work.ungraded')
-    : t(`grading:history.work.${entry.grade ?? 'graded'}`, { points: formatPoints(entry.percent) });
+  if (entry.kind === 'gradeVoided')
+    return t('grading:history.gradeVoided', { points: formatPoints(entry.percent) });
+  const change = entry.kind === 'workRemoved' ? describeWork(entry) : t(`grading:history.${entry.kind}`);
+  return entry.isReplaced ? t('grading:history.replaced', { change }) : change;
+}
+
+function describeWork({ percent, grade }: HistoryEntry & { readonly kind: 'workRemoved' }): string {
+  if (percent !== null)
+    return t(`grading:history.work.${grade ?? 'graded'}`, { points: formatPoints(percent) });
+  return t(grade === 'voided' ? 'grading:history.work.keptVoided' : 'grading:history.work.ungraded');
+}
+
+function describeRestore({ restoredAs, keptAtRestore }: HistoryEntry): string {
+  if (restoredAs !== undefined) return t('grading:history.restoredAs', { name: restoredAs });
+  return keptAtRestore === undefined
+    ? t('grading:history.restored')
+    : t('grading:history.restoredKept', { points: formatPoints(keptAtRestore.percent) });
 }
 
 /** Lists what became of a removal later. */
-export function listFollowUps({
-  restored,
-  purged,
-}: HistoryEntry): readonly (Authorship & { text: string })[] {
-  return [
-    ...(restored === undefined ? [] : [{ ...restored, text: t('grading:history.restored') }]),
-    ...(purged === undefined ? [] : [{ ...purged, text: t('grading:history.purged') }]),
-  ];
+export function listFollowUps(
+  entry: HistoryEntry,
+  history: readonly HistoryEntry[] = [],
+): readonly (Authorship & { text: string })[] {
+  const followUps = [
+    [entry.restored, describeRestore(entry)],
+    [findVoiding(history, entry), t('grading:history.voided')],
+    [entry.purged, t('grading:history.purged')],
+  ] as const;
+  return followUps.flatMap(([change, text]) => (change ? { at: change.at, by: change.by, text } : []));
 }
 
 /** Names the trainee and the activity that a change concerns. Empty for a change to the whole course. */
 export const describeSubject = ({ trainee, activity }: HistoryEntry): string =>
   [trainee?.name, activity && formatActivityTitle(activity)].filter(Boolean).join(' · ');
+
+/** Words the choice between keeping and voiding a grade. Returns null if a removal puts no grade at stake. */
+export function describeGradeChoice({ percent, kept, current, canKeepGrade }: RemovalPreview) {
+  if (!canKeepGrade || (percent === null && kept === undefined)) return null;
+  const points = formatPoints(Math.max(percent ?? 0, kept ?? 0));
+  return {
+    label:
+      current === undefined
+        ? t('grading:remove.current.none')
+        : t(`grading:remove.current.${current.source}`, { points: formatPoints(current.percent) }),
+    options: (['keep', 'void'] as const).map((id) => ({ id, label: t(`grading:remove.${id}`, { points }) })),
+  };
+}

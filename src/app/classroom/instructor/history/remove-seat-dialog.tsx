@@ -7,11 +7,9 @@ import { type ResponseSchema, useApiQuery } from '../../../platform/api/use-api-
 import { RadioGroupField } from '../../../shell/controls/choice.tsx';
 import { InputField } from '../../../shell/controls/field.tsx';
 import { readText } from '../../../shell/controls/form.tsx';
-import { formatPoints } from '../../trainee/grade-text.ts';
 import { ApiFormDialog } from '../form-controls.tsx';
 import { useInstructorApi } from '../instructor-api.ts';
-
-const GRADE_CHOICES = ['keep', 'void'] as const;
+import { describeGradeChoice } from './history-text.ts';
 
 const previewSchema: ResponseSchema<RemovalPreview> = z.object({
   percent: z.nullable(z.number()),
@@ -30,6 +28,7 @@ export function RemoveSeatDialog(props: {
   const path = `seats/${props.seat.id}`;
   // The ID keeps an earlier dialog's grade from being shown.
   const { data, problem } = useApiQuery([path, useId()], () => api('GET', `${path}/removal`), previewSchema);
+  const choice = data && describeGradeChoice(data);
   const isRemoving = useRef(false);
   // The closing dialog returns the focus to the trainee's row, which is about to disappear.
   useEffect(
@@ -62,13 +61,7 @@ export function RemoveSeatDialog(props: {
         {props.body} {data?.canKeepGrade && t('remove.startsAgain')} {t('remove.undo')}
       </p>
       <ApiErrorNotice problem={problem} />
-      {data?.canKeepGrade && data.percent !== null && (
-        <RadioGroupField
-          name="grade"
-          label={t('remove.grade', { points: formatPoints(data.percent) })}
-          options={GRADE_CHOICES.map((id) => ({ id, label: t(`remove.${id}`) }))}
-        />
-      )}
+      {choice && <RadioGroupField name="grade" label={choice.label} options={choice.options} />}
       <InputField label={t('remove.reason')} name="reason" maxLength={MAX_TEXT_LENGTH} autoComplete="off" />
     </ApiFormDialog>
   );
