@@ -151,8 +151,8 @@ it('leads the coach and the keyboard to the weaknesses in the wrap-up of a guide
   const page = await sharedGamePage('#/course');
   await importRun(page, session);
   await page.locator('.coach').getByText('Set a failover threshold above 0').waitFor();
-  await button(page, 'Show fixes').press('Enter');
-  expect(await page.locator('.handover-list:focus li').count()).toBe(1);
+  await page.getByText('Show fixes').press('Enter');
+  expect(await page.locator('.wrap-up li:visible').count()).toBe(1);
   expect(await axeViolations(page)).toEqual([]);
 });
 

@@ -1,8 +1,8 @@
 import { describeWeaknessFix } from '#content';
-import type { Command, World } from '#domain';
+import { type Command, getRemedyCommands, listFixableWeaknesses, type World } from '#domain';
 import { findNodeByName, isEnding, listInjectedFaults } from '#domain/selectors';
 import { t, translate } from '#i18n';
-import { listHandoverWeaknesses, type Session } from '#session';
+import { listHandoverWeaknesses } from '#session';
 import type { Game } from '../../game/game.ts';
 import { getLocalizedLevelText } from '../../game/level-text.ts';
 import type { RoomHandle } from '../rack-room/room-pane.tsx';
@@ -48,7 +48,7 @@ function findGuidance(game: Game, room: RoomHandle | null, preferences: CoachPre
       : { ...pointAtControl(link), goal: t('coach:ended') };
   }
   const isIdle = step.kind === 'offPath' || (step.kind === 'wait' && step.pending === null);
-  if (isIdle && isEnding(world)) return describeHandover(session);
+  if (isIdle && isEnding(world)) return describeHandover({ session, room });
   if (isIdle && needsRepair(world)) return textGuidance(t('coach:noRecovery'));
   if (step.kind === 'wait') return pointAtFailover(game) ?? pointAtTime(game, step.pending);
   const id = director.current()?.id ?? '';
@@ -72,10 +72,21 @@ const needsRepair = (world: World): boolean =>
   Object.values(world.ledger.open).some(({ kind }) => kind === 'diagnosis');
 
 /** No fault follows in the wrap-up, so waiting would only use up the time for repairs. */
-function describeHandover(session: Session): Guidance {
-  const [weakness] = listHandoverWeaknesses(session);
-  const task = weakness === undefined ? t('coach:wrapUp') : describeWeaknessFix(weakness, translate);
-  return { ...textGuidance(task), goal: t('debrief:handover.title') };
+function describeHandover(context: RoomGuidanceContext): Guidance {
+  const { world } = context.session.frame();
+  const [first] = listHandoverWeaknesses(context.session);
+  if (first === undefined) return { ...textGuidance(t('coach:wrapUp')), goal: t('debrief:handover.title') };
+  const fix = describeWeaknessFix(first, translate);
+  const fixable = listFixableWeaknesses(world).find(
+    ({ weakness, subject }) => weakness === first.weakness && subject === first.subject,
+  );
+  const [remedy] = fixable === undefined ? [] : getRemedyCommands(world, fixable);
+  // The texts of the consoles are loaded only for a level whose solution uses them.
+  const isCabling = remedy?.type === 'connectCable' || remedy?.type === 'disconnectCable';
+  const pointer = isCabling ? pointAtCommand(context, remedy) : null;
+  return pointer === null
+    ? { ...textGuidance(fix), goal: t('debrief:handover.title') }
+    : { ...pointer, goal: fix };
 }
 
 function pointAtCommand(context: RoomGuidanceContext, command: Command): Guidance | null {

@@ -6,7 +6,7 @@ import { isWorkUnfinished } from '#session';
 import type { Game } from '../../../game/game.ts';
 import { ActionButton } from '../../../shell/controls/button.tsx';
 import { submitWithFeedback } from '../../rack-room/hardware-commands.ts';
-import { ShowHandoverListButton } from '../objectives/handover-list.tsx';
+import { HandoverDisclosure } from '../objectives/handover-list.tsx';
 import { CloseRunDialog } from './close-run-dialog.tsx';
 import { ClosingWarning } from './closing-warning.tsx';
 import { IncidentReportDialog } from './report-dialog.tsx';
@@ -42,7 +42,7 @@ export function WrapUpBar({ game, world }: { readonly game: Game; readonly world
         {isCase && describeWrapUp(game)}
       </p>
       <ClosingWarning game={game} world={world} />
-      <ShowHandoverListButton game={game} />
+      <HandoverDisclosure game={game} />
       {game.can.controls && (
         <ActionButton kind="primary" size="small" onPress={() => (isCase ? setOpen(true) : close())}>
           {t(isCase ? 'wrapUp.open' : 'wrapUp.end')}
