@@ -1,5 +1,5 @@
 import { z } from 'zod/mini';
-import type { GradingRule } from './class-record.ts';
+import { type GradingRule, gradingRules } from './class-record.ts';
 import type { ActivityKind } from './course-plan.ts';
 import { createTextLineSchema, MAX_TEXT_LENGTH } from './fields.ts';
 
@@ -36,7 +36,7 @@ interface HistoryTrainee {
   readonly name: string;
 }
 
-/** The removal of a trainee's work in one activity, of a trainee from a course, or of an activity. */
+/** The removal of all of a trainee's work in one activity, of a trainee from a course, or of an activity. */
 export type Removal =
   | {
       readonly kind: 'workRemoved';
@@ -47,8 +47,8 @@ export type Removal =
       readonly percent: number | null;
       /** Absent if there was no grade. Voiding also voids the grades that were kept earlier. */
       readonly grade?: 'kept' | 'voided' | undefined;
-      /** Whether the graded work passed. Absent if there was no grade. */
-      readonly isPassed?: boolean | undefined;
+      /** The grades of the removed work. */
+      readonly grades: GradesByRule;
       /** Present if the trainee had started the activity. */
       readonly isStarted?: true | undefined;
       /** The opened answers, whose forfeit outlasts the removal. See `listAnswerKeys`. */
@@ -68,7 +68,7 @@ interface GradeVoiding {
   readonly trainee: HistoryTrainee;
   readonly activity: HistoryActivity;
   readonly seat: string;
-  readonly percent: number;
+  readonly grades: GradesByRule;
 }
 
 /** The settings of an activity that can change the grades that trainees already have. */
@@ -106,8 +106,8 @@ export type HistoryRecord = (Removal | GradeVoiding | PolicyChange) &
     readonly restored?: Authorship;
     /** The name under which a trainee was restored, if another trainee had taken theirs. */
     readonly restoredAs?: string | undefined;
-    /** The grade that counted before work was restored, if the restored work earned less. */
-    readonly keptAtRestore?: (KeptGrade & { readonly lastEntry: number }) | undefined;
+    /** The grades that counted before work was restored, for the rules under which that work earned less. */
+    readonly keptAtRestore?: { readonly grades: GradesByRule; readonly lastEntry: number } | undefined;
     /** Present if a restore made this removal, to make room for the older data. */
     readonly isReplaced?: true | undefined;
     /** Present if the removed data was deleted permanently. */
@@ -129,46 +129,64 @@ export interface KeptGrade {
   readonly isPassed?: boolean | undefined;
 }
 
+/** A grade for each rule that yields one, because the rule can change after work was removed. */
+export type GradesByRule = { readonly [Rule in GradingRule]?: KeptGrade };
+
+export const toGradesByRule = (gradeOf: (rule: GradingRule) => KeptGrade | null | undefined): GradesByRule =>
+  Object.fromEntries(gradingRules.map((rule) => [rule, gradeOf(rule)]).filter(([, grade]) => grade != null));
+
+export const hasAnyGrade = (grades: GradesByRule): boolean => Object.keys(grades).length > 0;
+
+/** Returns the highest grade under each rule. Among equal grades, the first one is returned. */
+export const selectHighestGrades = (all: readonly GradesByRule[]): GradesByRule =>
+  toGradesByRule(
+    (rule) => all.flatMap((one) => one[rule] ?? []).toSorted((a, b) => b.percent - a.percent)[0],
+  );
+
 type NumberedRecord = HistoryRecord & Pick<HistoryEntry, 'n'>;
 
-/** Returns the grade that an entry keeps, and the last entry that existed when it was kept. */
-function getKeptGrade(entry: NumberedRecord): HistoryRecord['keptAtRestore'] {
+/** Returns the grades that an entry keeps, and the last entry that existed when they were kept. */
+function getKeptGrades(entry: NumberedRecord): HistoryRecord['keptAtRestore'] {
   if (entry.kind !== 'workRemoved') return undefined;
   if (entry.restored !== undefined) return entry.keptAtRestore;
-  const { grade, percent, isPassed, n } = entry;
-  return grade === 'kept' && percent !== null ? { percent, isPassed, lastEntry: n } : undefined;
+  return entry.grade === 'kept' ? { grades: entry.grades, lastEntry: entry.n } : undefined;
 }
+
+/** Returns the first voiding after entry `n` that is in effect for the trainee and the activity of `entry`. */
+export const findVoidingAfter = (
+  history: readonly NumberedRecord[],
+  { trainee, activity }: NumberedRecord,
+  n: number,
+): NumberedRecord | undefined =>
+  history.find(
+    (one) =>
+      (one.kind === 'gradeVoided' || (one.kind === 'workRemoved' && one.grade === 'voided')) &&
+      one.n > n &&
+      one.restored === undefined &&
+      one.trainee.id === trainee?.id &&
+      one.activity.id === activity?.id,
+  );
 
 /** Returns the entry that voids the grade that `entry` keeps, unless it has been undone. */
 export function findVoiding(
   history: readonly NumberedRecord[],
   entry: NumberedRecord,
 ): NumberedRecord | undefined {
-  const kept = getKeptGrade(entry);
-  if (kept === undefined) return undefined;
-  return history.find(
-    (one) =>
-      (one.kind === 'gradeVoided' || (one.kind === 'workRemoved' && one.grade === 'voided')) &&
-      one.n > kept.lastEntry &&
-      one.restored === undefined &&
-      one.trainee.id === entry.trainee?.id &&
-      one.activity.id === entry.activity?.id,
-  );
+  const kept = getKeptGrades(entry);
+  return kept && findVoidingAfter(history, entry, kept.lastEntry);
 }
 
-/** Returns the best kept grade that is in effect for the matching work, or null if there is none. */
-export function findKeptGrade(
+/** Returns the highest kept grades that are in effect for the matching work. */
+export const findKeptGrades = (
   history: readonly NumberedRecord[],
   matches: (removal: RemovedWork & NumberedRecord) => boolean,
-): KeptGrade | null {
-  const kept = history.flatMap((one) => {
-    const grade = one.kind === 'workRemoved' && matches(one) ? getKeptGrade(one) : undefined;
-    if (grade === undefined || findVoiding(history, one) !== undefined) return [];
-    return { percent: grade.percent, isPassed: grade.isPassed };
-  });
-  return kept.toSorted((a, b) => b.percent - a.percent)[0] ?? null;
-}
+): GradesByRule =>
+  selectHighestGrades(
+    history
+      .filter((one) => one.kind === 'workRemoved' && matches(one) && findVoiding(history, one) === undefined)
+      .flatMap((one) => getKeptGrades(one)?.grades ?? []),
+  );
 
-/** Returns the best kept grade that is in effect for a trainee in an activity, or null if there is none. */
-export const findKeptGradeOf = (history: readonly NumberedRecord[], trainee?: string, activity?: string) =>
-  findKeptGrade(history, (one) => one.trainee.id === trainee && one.activity.id === activity);
+/** Returns the highest kept grades that are in effect for a trainee in an activity. */
+export const findKeptGradesOf = (history: readonly NumberedRecord[], trainee?: string, activity?: string) =>
+  findKeptGrades(history, (one) => one.trainee.id === trainee && one.activity.id === activity);

@@ -103,18 +103,23 @@ export {
 } from './grading.ts';
 export {
   type Authorship,
-  findKeptGrade,
-  findKeptGradeOf,
+  findKeptGrades,
+  findKeptGradesOf,
   findVoiding,
+  findVoidingAfter,
+  type GradesByRule,
   gradingSettings,
   type HistoryActivity,
   type HistoryEntry,
   type HistoryRecord,
+  hasAnyGrade,
   type KeptGrade,
   type PolicyChange,
   type RemovalOptions,
   type RemovalPreview,
   removalOptionsSchema,
+  selectHighestGrades,
+  toGradesByRule,
 } from './history.ts';
 export { LogReplayer } from './log-replayer.ts';
 export {

@@ -36,7 +36,7 @@ function getStatusWithoutGrade(
  *
  * @param activity the activity with the trainee's adjustment applied
  * @param history the trainee's adjustments, oldest first
- * @param kept the grade that was kept when earlier work was removed, which counts until new work matches it
+ * @param kept the grade that was kept when earlier work was removed, which is a minimum until it is voided
  */
 export function determineGrade(
   activity: CourseActivity,

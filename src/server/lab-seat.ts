@@ -34,9 +34,11 @@ async function getOutlook(services: ServerServices, seat: string, lab: Lab) {
   return getGradingOutlook(records?.get(seat)?.attempts ?? [], policy, services.exams.now());
 }
 
-/** Returns whether a trainee's current attempt can be graded, and how many attempts they have left. */
-export const getSeatOutlook = async (services: ServerServices, seat: SeatIn<Lab>) =>
-  getOutlook(services, seat.id, await personalize(services, seat));
+/** Returns whether a trainee's current attempt can be graded, how many attempts they have left, and the rule. */
+export async function getSeatOutlook(services: ServerServices, seat: SeatIn<Lab>) {
+  const lab = await personalize(services, seat);
+  return { ...(await getOutlook(services, seat.id, lab)), rule: lab.grading?.rule };
+}
 
 /** Lists the answers that a trainee opened in each run that was removed from this lab. */
 async function listRemovedAnswers({ store }: ServerServices, { id, class: lab }: SeatIn<Lab>) {

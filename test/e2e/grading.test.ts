@@ -47,6 +47,7 @@ async function removeAndRestore(instructor: Page, anna: Page): Promise<void> {
   await anna.getByText('Progress synced').waitFor({ state: 'attached' });
   await instructor.getByRole('link', { name: /^Dashboard: Lab 2/ }).click();
   await tabAndPress(button(instructor, 'Remove Anna'));
+  await dialog.getByText('Remove all attempts by Anna?').waitFor();
   await dialog.getByLabel(/^Void the grade/).check();
   await expectClean(instructor, 'remove work', 'dialog');
   await tabAndPress(button(dialog, 'Remove'));
@@ -110,6 +111,9 @@ it('a graded case warns before it costs points, and the instructor adjusts and e
   expect(await anna.locator('.app-menu-list').textContent()).not.toMatch(/Interim debrief|Export run/);
   await tabAndPress(button(anna, 'Restart level'));
   await dialog.getByText('You will have 1 graded attempt left.').waitFor();
+  await course.setRule('latest');
+  await dialog.getByText('Your latest attempt counts').waitFor();
+  await course.setRule('best');
   await course.update(0, { settings: { attempts: 2, weight: 3, answerHint: false } });
   await tabAndPress(button(dialog, 'Restart'));
   await closeBriefing(anna);
@@ -205,6 +209,9 @@ it('closing asks before it can lower a grade, and a restored quiz replaces the r
   await expect.poll(async () => (await di.progress()).trainee.cells[0]?.attempt, { timeout: 20_000 }).toBe(2);
   const instructor = await signInAsInstructor(browser, server);
   await instructor.goto(`${server.url}/#/trainer/${course.record.id}/course`);
+  const keptCell = instructor.getByRole('cell').filter({ hasText: 'kept from removed work' });
+  await keptCell.waitFor();
+  expect(await keptCell.getByRole('link').allTextContents()).toEqual([expect.stringMatching(/^Attempt 1/)]);
   await tabAndPress(button(instructor, /^Close: Lab 1/));
   await instructor.getByRole('dialog').getByText('which can lower their grades').waitFor();
   expect(pageProblems(instructor)).toEqual([]);

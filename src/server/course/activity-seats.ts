@@ -24,6 +24,19 @@ export const listActivitySeats = (
     .where(column, '=', value)
     .execute();
 
+/**
+ * Lists a seat, followed by the seats of its trainee's other attempts at the same quiz or exam. Outside a course, a
+ * seat is its own trainee.
+ */
+export async function listAttemptSeats(
+  db: Queries,
+  { seat, classId }: Omit<ActivitySeat, 'trainee'>,
+): Promise<readonly [ActivitySeat, ...ActivitySeat[]]> {
+  const [link = { seat, classId, trainee: seat }] = await listActivitySeats(db, 'seat', seat);
+  const all = await listActivitySeats(db, 'trainee', link.trainee);
+  return [link, ...all.filter((other) => other.classId === classId && other.seat !== seat)];
+}
+
 /** Reading a lab's briefing does not start it. */
 const hasStartedLab = (state: ReportedDeskState): boolean => state.attempt > 1 || isStarted(state);
 

@@ -5,22 +5,26 @@ import {
   type CourseProgress,
   computeTotal,
   determineGrade,
-  findKeptGradeOf,
+  findKeptGradesOf,
   type Gradebook,
   type GradebookCell,
   type GradebookRow,
+  type GradesByRule,
+  type GradingRule,
   getCutoff,
+  gradingRules,
   type HistoryEntry,
   hasPassed,
+  toGradesByRule,
 } from '#classroom';
 import { toClassRecord } from '../class-format.ts';
 import type { Activity, AnyClass, Course, Lab, SeatIn } from '../class-kinds.ts';
 import { waitForDesigns } from '../design-wait.ts';
 import { mapInSlices } from '../event-loop.ts';
-import { readHistory } from '../history/history-store.ts';
+import { readHistory, readNamedHistory } from '../history/history-store.ts';
 import { gradeLabWork } from '../lab-grades.ts';
 import type { ServerServices } from '../services.ts';
-import { type ActivitySeat, listActivitySeats } from './activity-seats.ts';
+import { type ActivitySeat, listActivitySeats, listAttemptSeats } from './activity-seats.ts';
 import type { AdjustmentHistories } from './adjustment-store.ts';
 import { describeActivity, loadActivities } from './course-record.ts';
 import type { Trainee } from './course-roster.ts';
@@ -54,7 +58,7 @@ export async function buildGradebook(
   const { store, courses, exams } = services;
   const course = record.kind === 'course' ? record : null;
   const historyOf = await courses.adjustments.read('class', record.id);
-  const changes = await readHistory(store.db, record.id);
+  const changes = await readNamedHistory(store.db, record.id);
   const context = { services, course, historyOf, changes, now: exams.now() };
   const trainees = await courses.roster.list(record.id);
   const columns: Column[] = [];
@@ -117,47 +121,64 @@ const toSeatGrade = (cell: GradebookCell | null | undefined): SeatGrade | null =
 const withUnfinishedWork = (grade: SeatGrade | null, unfinished: SeatGrade | null): SeatGrade | null =>
   (unfinished?.percent ?? 0) > (grade?.percent ?? 0) ? unfinished : grade;
 
-/** A trainee's calculated grade in an activity. */
+/** A trainee's calculated grades in an activity. */
 export interface WorkGrades {
-  /** The grade in the gradebook. */
-  readonly calculated: SeatGrade | null;
-  /** The grade with unfinished work graded as it stands. */
-  readonly asItStands: SeatGrade | null;
+  /** The rule that is in effect. */
+  readonly rule: GradingRule;
+  /** The grades that the gradebook shows under each rule. */
+  readonly calculated: GradesByRule;
+  /** The grades with unfinished work graded as it stands. */
+  readonly asItStands: GradesByRule;
 }
 
-/** Grades the work of the trainee who has this seat. It waits until any design has been evaluated. */
+/** Grades the attempt at a quiz or exam that is in progress in one of these seats. */
+async function gradeRunningSitting(
+  { store, grader }: ServerServices,
+  links: readonly ActivitySeat[],
+): Promise<SeatGrade | null> {
+  for (const link of links) {
+    const seat = await store.seatBy('id', link.seat);
+    const score = seat && (await grader.scoreUnfinished(seat));
+    if (score) return { percent: score.points / 10, isPassed: score.isPassed };
+  }
+  return null;
+}
+
+/** Grades all attempts of the trainee who has this seat. It waits until any design has been evaluated. */
 export async function readWorkGrades(
   services: ServerServices,
-  seat: SeatIn<Activity>,
+  { id, class: stored }: SeatIn<Activity>,
   course: Course | null,
 ): Promise<WorkGrades> {
-  const { store, courses, exams, grader } = services;
-  const { id, class: stored } = seat;
-  const [link = { seat: id, classId: stored.id, trainee: id }] = await listActivitySeats(
-    store.db,
-    'seat',
-    id,
-  );
-  const historyOf = await courses.adjustments.read('seat', link.trainee);
+  const { store, courses, exams } = services;
+  const links = await listAttemptSeats(store.db, { seat: id, classId: stored.id });
+  const [{ trainee }] = links;
+  const historyOf = await courses.adjustments.read('seat', trainee);
   const context = { services, course, historyOf, changes: [], now: exams.now() };
-  const activity = describeActivity(stored, course);
-  if (stored.kind === 'lab') {
+  const running = stored.kind === 'lab' ? null : await gradeRunningSitting(services, links);
+  const gradeUnder = async (rule: GradingRule) => {
+    const ruled = { ...stored, grading: { ...stored.grading, rule } };
+    if (ruled.kind !== 'lab') {
+      const calculated = toSeatGrade((await readColumn(context, ruled, links)).cells.get(trainee));
+      return { calculated, unfinished: calculated !== null && rule === 'first' ? null : running };
+    }
+    const activity = describeActivity(ruled, course);
     const read = async (gradesUnfinished?: true) =>
-      toSeatGrade(
-        (await readLabCells(context, stored, activity, [link], gradesUnfinished)).get(link.trainee),
-      );
-    const calculated = await read();
-    return { calculated, asItStands: withUnfinishedWork(calculated, await read(true)) };
+      toSeatGrade((await readLabCells(context, ruled, activity, links, gradesUnfinished)).get(trainee));
+    return { calculated: await read(), unfinished: await read(true) };
+  };
+  const calculated = new Map<GradingRule, SeatGrade | null>();
+  const asItStands = new Map<GradingRule, SeatGrade | null>();
+  for (const rule of gradingRules) {
+    const grades = await gradeUnder(rule);
+    calculated.set(rule, grades.calculated);
+    asItStands.set(rule, withUnfinishedWork(grades.calculated, grades.unfinished));
   }
-  const others = (await listActivitySeats(store.db, 'trainee', link.trainee)).filter(
-    (other) => other.classId === stored.id && other.seat !== id,
-  );
-  const { cells } = await readColumn(context, stored, [link, ...others]);
-  const calculated = toSeatGrade(cells.get(link.trainee));
-  const score =
-    calculated !== null && activity.grading.rule === 'first' ? null : await grader.scoreUnfinished(seat);
-  const unfinished = score && { percent: score.points / 10, isPassed: score.isPassed };
-  return { calculated, asItStands: withUnfinishedWork(calculated, unfinished) };
+  return {
+    rule: describeActivity(stored, course).grading.rule,
+    calculated: toGradesByRule((rule) => calculated.get(rule)),
+    asItStands: toGradesByRule((rule) => asItStands.get(rule)),
+  };
 }
 
 function buildRow(
@@ -168,7 +189,7 @@ function buildRow(
   const cells = columns.map((column) => column.cells.get(trainee.id) ?? null);
   const grades = columns.map(({ activity }, index) => {
     const history = historyOf(trainee.id, activity.id);
-    const kept = findKeptGradeOf(changes, trainee.id, activity.id);
+    const kept = findKeptGradesOf(changes, trainee.id, activity.id)[activity.grading.rule];
     const adjusted = adjustActivity(activity, history.at(-1), now);
     return determineGrade(adjusted, cells[index] ?? null, history, now, kept);
   });

@@ -3,7 +3,7 @@ import { removalOptionsSchema } from '#classroom';
 import { type ById, HttpError, parseRequest } from '../requests.ts';
 import type { ServerServices } from '../services.ts';
 import { getAuthorship } from './authorship.ts';
-import { findHistoryId, readHistory } from './history-store.ts';
+import { findHistoryId, readNamedHistory } from './history-store.ts';
 import { voidKeptGrade } from './kept-grades.ts';
 import { previewRemoval, removeSeat } from './remove.ts';
 import { purge, restore } from './restore.ts';
@@ -36,7 +36,7 @@ export function addHistoryRoutes(app: FastifyInstance, services: ServerServices)
 
   app.get<ById>('/classes/:id/history', async ({ params }) => {
     const historyId = await historyIdOf(params.id);
-    const entries = await readHistory(store.db, historyId);
+    const entries = await readNamedHistory(store.db, historyId);
     return { history: entries.filter(({ activity }) => [historyId, activity?.id].includes(params.id)) };
   });
 

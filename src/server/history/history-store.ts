@@ -1,4 +1,10 @@
-import { findKeptGrade, type HistoryActivity, type HistoryEntry, type HistoryRecord } from '#classroom';
+import {
+  findKeptGrades,
+  type GradingRule,
+  type HistoryActivity,
+  type HistoryEntry,
+  type HistoryRecord,
+} from '#classroom';
 import type { Activity, AnyClass, Course, SeatIn } from '../class-kinds.ts';
 import type { ClassStore } from '../store/class-store.ts';
 import type { Queries } from '../store/database.ts';
@@ -36,6 +42,18 @@ export async function readHistory(db: Queries, classId: string): Promise<readonl
   });
 }
 
+/** Returns a class's history with each trainee's current name, or their last one if they have been removed. */
+export async function readNamedHistory(db: Queries, classId: string): Promise<readonly HistoryEntry[]> {
+  const history = await readHistory(db, classId);
+  if (history.length === 0) return history;
+  const current = await db.selectFrom('seats').select(['id', 'name']).where('class', '=', classId).execute();
+  const trainees = [...history.flatMap(({ trainee }) => trainee ?? []), ...current];
+  const byId = new Map(trainees.map((one) => [one.id, one]));
+  return history.map((entry) =>
+    entry.trainee === undefined ? entry : { ...entry, trainee: byId.get(entry.trainee.id) ?? entry.trainee },
+  );
+}
+
 /** Stores an entry and returns its number. Call it within a transaction, after `lockClass`. */
 export async function appendHistory(db: Queries, classId: string, record: HistoryRecord): Promise<number> {
   const last = await db
@@ -66,9 +84,13 @@ export async function amendHistory(
 }
 
 /** Returns the grade that was kept when an earlier seat with the same ID was removed, or null. */
-export async function readKeptGrade(store: ClassStore, seat: SeatIn): Promise<number | null> {
+export async function readKeptGrade(
+  store: ClassStore,
+  seat: SeatIn,
+  rule: GradingRule,
+): Promise<number | null> {
   const history = await readHistory(store.db, await findHistoryId(store, seat.class));
-  return findKeptGrade(history, (removal) => removal.seat === seat.id)?.percent ?? null;
+  return findKeptGrades(history, (removal) => removal.seat === seat.id)[rule]?.percent ?? null;
 }
 
 /** Lists the removals of work in an activity, including those that were undone. */

@@ -1,9 +1,12 @@
 import {
   type Authorship,
-  findKeptGrade,
-  findKeptGradeOf,
+  findKeptGrades,
+  findKeptGradesOf,
+  type GradesByRule,
   type HistoryEntry,
-  type KeptGrade,
+  hasAnyGrade,
+  selectHighestGrades,
+  toGradesByRule,
 } from '#classroom';
 import { listActivitySeats } from '../course/activity-seats.ts';
 import { readWorkGrades } from '../course/gradebook.ts';
@@ -18,23 +21,23 @@ import { amendHistory, appendHistory, findCourseOf, readHistory } from './histor
 
 type RemovedWork = HistoryEntry & { readonly kind: 'workRemoved' };
 
-/** Returns the grade that counts, apart from an override, for the trainee and the activity of a removal. */
-export async function readCountedGrade(
+/** Returns the grades that count, apart from an override, for the trainee and the activity of a removal. */
+export async function readCountedGrades(
   services: ServerServices,
   history: readonly HistoryEntry[],
   { trainee, activity, seat: removed }: RemovedWork,
-): Promise<KeptGrade | null> {
+): Promise<GradesByRule> {
   const { store } = services;
   const links = await listActivitySeats(store.db, 'trainee', trainee.id);
   const seat = await store.seatBy(
     'id',
     links.find(({ classId }) => classId === activity.id)?.seat ?? removed,
   );
-  const kept = findKeptGradeOf(history, trainee.id, activity.id);
+  const kept = findKeptGradesOf(history, trainee.id, activity.id);
   if (seat === null || seat.class.kind === 'course') return kept;
   const course = await findCourseOf(store, seat.class);
   const { calculated } = await readWorkGrades(services, { ...seat, class: seat.class }, course);
-  return (kept?.percent ?? -1) > (calculated?.percent ?? -1) ? kept : calculated;
+  return selectHighestGrades([calculated, kept]);
 }
 
 /**
@@ -47,9 +50,14 @@ export async function releaseKeptGrade(services: ServerServices, classId: string
   const entry = history.find((one) => one.n === n);
   if (entry?.kind !== 'workRemoved' || entry.keptAtRestore === undefined) return;
   const others = history.filter((one) => one !== entry);
-  const counted = await readCountedGrade(services, others, entry);
-  if (counted === null || counted.percent < entry.keptAtRestore.percent) return;
-  await amendHistory(db, classId, entry, { keptAtRestore: undefined });
+  const counted = await readCountedGrades(services, others, entry);
+  const { grades: kept, lastEntry } = entry.keptAtRestore;
+  const grades = toGradesByRule((rule) =>
+    (kept[rule]?.percent ?? -1) > (counted[rule]?.percent ?? -1) ? kept[rule] : null,
+  );
+  await amendHistory(db, classId, entry, {
+    keptAtRestore: hasAnyGrade(grades) ? { grades, lastEntry } : undefined,
+  });
 }
 
 /** Makes the server calculate a seat's score for the LMS again. */
@@ -72,11 +80,11 @@ export async function voidKeptGrade(store: ClassStore, classId: string, n: numbe
     await lockClass(db, classId);
     const history = await readHistory(db, classId);
     const entry = history.find((one) => one.n === n);
-    if (entry?.kind !== 'workRemoved' || findKeptGrade(history, (one) => one.n === n) === null)
+    if (entry?.kind !== 'workRemoved' || !hasAnyGrade(findKeptGrades(history, (one) => one.n === n)))
       throw new HttpError(409, 'noKeptGrade');
     const { trainee, activity, seat } = entry;
-    const percent = findKeptGradeOf(history, trainee.id, activity.id)?.percent ?? 0;
-    await appendHistory(db, classId, { kind: 'gradeVoided', trainee, activity, seat, percent, ...author });
+    const grades = findKeptGradesOf(history, trainee.id, activity.id);
+    await appendHistory(db, classId, { kind: 'gradeVoided', trainee, activity, seat, grades, ...author });
     await cancelLmsDelivery(db, seat);
     await expireLmsScore(db, seat);
   });

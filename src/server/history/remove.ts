@@ -1,12 +1,13 @@
 import {
   type Authorship,
-  findKeptGradeOf,
+  findKeptGradesOf,
   type HistoryRecord,
+  hasAnyGrade,
   type RemovalOptions,
   type RemovalPreview,
 } from '#classroom';
 import type { Activity, Course, SeatIn } from '../class-kinds.ts';
-import { hasStarted, listActivitySeats } from '../course/activity-seats.ts';
+import { hasStarted, listActivitySeats, listAttemptSeats } from '../course/activity-seats.ts';
 import { readWorkGrades } from '../course/gradebook.ts';
 import { HttpError } from '../requests.ts';
 import type { ServerServices } from '../services.ts';
@@ -30,28 +31,39 @@ async function readStakes(services: ServerServices, seat: SeatIn<Activity>) {
   const { store } = services;
   const course = await findCourseOf(store, seat.class);
   const ltiSeat = store.db.selectFrom('lti_seats').select('seat').where('seat', '=', seat.id);
-  const trainee = (await listActivitySeats(store.db, 'seat', seat.id))[0]?.trainee ?? seat.id;
+  const attempts = await listAttemptSeats(store.db, { seat: seat.id, classId: seat.classId });
+  const [{ trainee }] = attempts;
   const history = await readHistory(store.db, (course ?? seat.class).id);
   return {
     ...(await readWorkGrades(services, seat, course)),
+    attempts,
     trainee,
-    kept: findKeptGradeOf(history, trainee, seat.classId),
+    kept: findKeptGradesOf(history, trainee, seat.classId),
     canKeepGrade: course !== null || (await ltiSeat.executeTakeFirst()) !== undefined,
   };
 }
+
+/** Whether the trainee who has this seat has work in its activity that earns a grade under any rule. */
+export const hasGradedWork = async (services: ServerServices, seat: SeatIn<Activity>): Promise<boolean> =>
+  hasAnyGrade((await readStakes(services, seat)).asItStands);
 
 /** Returns the grade that is at stake if a seat in an activity is removed. */
 export async function previewRemoval(
   services: ServerServices,
   seat: SeatIn<Activity>,
 ): Promise<RemovalPreview> {
-  const { calculated, asItStands, kept, trainee, canKeepGrade } = await readStakes(services, seat);
+  const { rule, trainee, canKeepGrade, ...grades } = await readStakes(services, seat);
+  const [calculated, asItStands, kept] = [
+    grades.calculated[rule],
+    grades.asItStands[rule],
+    grades.kept[rule],
+  ];
   const override = (await services.courses.adjustments.current(trainee, seat.classId))?.override;
   const getCurrent = (): RemovalPreview['current'] => {
     if (override !== undefined) return { percent: override, source: 'override' };
-    if (kept !== null && kept.percent > (calculated?.percent ?? -1))
+    if (kept !== undefined && kept.percent > (calculated?.percent ?? -1))
       return { percent: kept.percent, source: 'kept' };
-    return calculated === null ? undefined : { percent: calculated.percent, source: 'work' };
+    return calculated && { percent: calculated.percent, source: 'work' };
   };
   const current = getCurrent();
   return {
@@ -69,22 +81,23 @@ async function describeWorkRemoval(
 ) {
   const { store } = services;
   const { id, name } = seat;
-  const { asItStands, kept, trainee, canKeepGrade } = await readStakes(services, seat);
-  const hasGrade = canKeepGrade && (asItStands !== null || (choice === 'void' && kept !== null));
+  const { rule, asItStands, kept, attempts, trainee, canKeepGrade } = await readStakes(services, seat);
+  const hasGrade = canKeepGrade && (hasAnyGrade(asItStands) || (choice === 'void' && hasAnyGrade(kept)));
+  const started = await Promise.all(attempts.map((one) => hasStarted(store, one.seat)));
   return {
     kind: 'workRemoved',
     trainee: { id: trainee, name },
     activity: toHistoryActivity(seat.class),
     seat: id,
-    percent: asItStands?.percent ?? null,
-    isPassed: asItStands?.isPassed,
-    isStarted: (await hasStarted(store, id)) || undefined,
+    percent: asItStands[rule]?.percent ?? null,
+    grades: asItStands,
+    isStarted: started.includes(true) || undefined,
     seenAnswers: (await store.state(id))?.seenAnswers,
     ...(hasGrade && { grade: choice === 'keep' ? ('kept' as const) : ('voided' as const) }),
   } as const;
 }
 
-/** Removes a trainee's work in one activity, or a trainee from a whole course, so that it can be restored. */
+/** Removes all of a trainee's attempts at one activity, or a trainee from a course, so that they can be restored. */
 export async function removeSeat(
   services: ServerServices,
   seat: SeatIn,
@@ -98,9 +111,8 @@ export async function removeSeat(
       ? ({ kind: 'traineeRemoved', trainee: { id, name } } as const)
       : await describeWorkRemoval(services, { ...seat, class: parent }, grade);
   const isVoided = removal.kind === 'workRemoved' && removal.grade === 'voided';
-  // Only new work counts after a grade is voided, so the trainee's other attempts at a quiz or exam go as well.
   const linked = (await listActivitySeats(store.db, 'trainee', removal.trainee.id)).filter(
-    ({ classId }) => parent.kind === 'course' || (isVoided && classId === parent.id),
+    ({ classId }) => parent.kind === 'course' || classId === parent.id,
   );
   const ids = [...new Set([id, ...linked.map((link) => link.seat)])];
   const historyId = await findHistoryId(store, parent);

@@ -1,4 +1,4 @@
-import type { Authorship, HistoryEntry } from '#classroom';
+import { type Authorship, findVoidingAfter, type HistoryEntry, hasAnyGrade } from '#classroom';
 import { withExpiry } from '../class-kinds.ts';
 import { hasStarted, listActivitySeats } from '../course/activity-seats.ts';
 import { HttpError } from '../requests.ts';
@@ -19,9 +19,9 @@ import {
   unhideActivity,
 } from '../store/removed-rows.ts';
 import { amendHistory, readHistory } from './history-store.ts';
-import { expireLmsScore, readCountedGrade, releaseKeptGrade } from './kept-grades.ts';
+import { expireLmsScore, readCountedGrades, releaseKeptGrade } from './kept-grades.ts';
 import { renameIfTaken } from './namesakes.ts';
-import { previewRemoval, removeActivity, removeSeat } from './remove.ts';
+import { hasGradedWork, removeActivity, removeSeat } from './remove.ts';
 
 /** A trainee who follows the course can recreate a seat between its removal and the restore. */
 const MAX_ROUNDS = 10;
@@ -85,7 +85,7 @@ async function keepGrades(services: ServerServices, ids: readonly string[], auth
   for (const id of ids) {
     const seat = await services.store.seatBy('id', id);
     if (seat === null || seat.class.kind === 'course') continue;
-    if ((await previewRemoval(services, { ...seat, class: seat.class })).percent !== null)
+    if (await hasGradedWork(services, { ...seat, class: seat.class }))
       await removeSeat(services, seat, { grade: 'keep' }, { ...author, isReplaced: true });
   }
 }
@@ -95,8 +95,8 @@ async function readGradeToKeep(services: ServerServices, classId: string, n: num
   const history = await readHistory(services.store.db, classId);
   const entry = history.find((one) => one.n === n);
   if (entry?.kind !== 'workRemoved') return undefined;
-  const counted = await readCountedGrade(services, history, entry);
-  return counted === null ? undefined : { ...counted, lastEntry: history.at(-1)?.n ?? n };
+  const grades = await readCountedGrades(services, history, entry);
+  return hasAnyGrade(grades) ? { grades, lastEntry: history.at(-1)?.n ?? n } : undefined;
 }
 
 /** Restores a trainee or their work. Returns false if it had to remove their successors first. */
@@ -209,6 +209,8 @@ async function tryRestoreActivity(
 export async function restore(services: ServerServices, classId: string, n: number, author: Authorship) {
   const entry = await getRemoval(services.store.db, classId, n);
   if (entry.kind === 'gradeVoided') {
+    if (findVoidingAfter(await readHistory(services.store.db, classId), entry, n) !== undefined)
+      throw new HttpError(409, 'restoreLaterVoidFirst');
     await amendHistory(services.store.db, classId, entry, { restored: author });
     return expireLmsScore(services.store.db, entry.seat);
   }

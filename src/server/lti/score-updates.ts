@@ -11,6 +11,8 @@ type Score = Pick<LtiSeat, 'result' | 'submittedAt'>;
 /** An exam has 1,000 points, and a grade has 100. */
 const EXAM_POINTS_PER_PERCENT = 10;
 
+const getRule = ({ class: one }: SeatIn) => (one.kind === 'lab' ? one.grading?.rule : undefined) ?? 'latest';
+
 /** Whether a seat's lab attempts or its exam are unchanged since its score was computed. */
 export const isScoreCurrent = ({ seen, state, submittedAt }: LtiSeat): boolean =>
   seen === state && submittedAt > 0;
@@ -24,12 +26,13 @@ export async function updateScore(
   const score = await (isLabSeat(seat) ? scoreLab(context, seat, stored) : scoreExam(context, seat, stored));
   if (score === null) return stored;
   const { submittedAt } = score;
-  const result = withKeptGrade(score.result, await readKeptGrade(context.services.store, seat));
+  const kept = await readKeptGrade(context.services.store, seat, getRule(seat));
+  const result = withKeptGrade(score.result, kept);
   if (!(await context.lti.saveResult(stored, result, submittedAt))) return null;
   return { ...stored, result, submittedAt, ...(result !== stored.result && { rejections: 0, retryAt: 0 }) };
 }
 
-/** A grade that was kept when the learner's earlier work was removed counts until new work earns more. */
+/** A grade that was kept when the learner's earlier work was removed is a minimum until it is voided. */
 const withKeptGrade = (result: string, kept: number | null): string =>
   result === '' || kept === null || parseStoredScore(result).points > kept
     ? result
@@ -38,7 +41,7 @@ const withKeptGrade = (result: string, kept: number | null): string =>
 async function scoreLab({ services }: LtiContext, seat: SeatIn<Lab>, stored: LtiSeat): Promise<Score> {
   const newest = JSON.parse(stored.state) as ReportedDeskState;
   const attempts = await services.attempts.verifyThrough(seat, newest);
-  const policy = { ...seat.class.grading, rule: seat.class.grading?.rule ?? 'latest' };
+  const policy = { ...seat.class.grading, rule: getRule(seat) };
   // An LMS reports no deadline, so the trainee can leave the run for good at any time.
   const work = { seat: seat.id, attempt: newest.attempt, attempts, policy, gradedAt: [newest.heard] };
   const graded = await gradeLabWork(services, seat.class, [work], newest.heard);

@@ -5,6 +5,7 @@ import { formatApiError } from '../../../src/app/platform/api/error-text.ts';
 it.each([
   ['restoreActivityFirst', 'Restore the activity first'],
   ['restoreTraineeFirst', 'Restore the trainee first'],
+  ['restoreLaterVoidFirst', 'Restore that entry first'],
   ['notRestorable', 'already been restored'],
   ['noKeptGrade', 'no longer keeps a grade'],
   ['notInChallenge', 'is a design challenge'],

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import type { Gradebook, HistoryEntry, RemovalPreview } from '#classroom';
+import { type Gradebook, gradingRules, type HistoryEntry, type RemovalPreview } from '#classroom';
 import { initI18n, loadTranslations } from '#i18n';
 import { gradebookTables } from '../../../src/app/classroom/instructor/course/gradebook-export.ts';
 import { describeGradeChoice } from '../../../src/app/classroom/instructor/history/history-text.ts';
@@ -79,7 +79,33 @@ async function removeWork(scene: Scene, choice: 'keep' | 'void'): Promise<void> 
   await send('DELETE', `seats/${seat}?grade=${choice}`);
   const { rows } = await scene.course.gradebook();
   const { cells = [], grades = [] } = rows.find((row) => row.id === id) ?? {};
-  if (choice === 'void') expect([cells[0]?.percent, grades[0]?.kept]).toEqual([undefined, undefined]);
+  expect(cells[0]).toBeNull();
+  if (choice === 'void') expect(grades[0]?.kept).toBeUndefined();
+}
+
+/** Returns the gradebook's rows under each rule. */
+async function readUnderEachRule({ course, book }: Scene): Promise<readonly Gradebook['rows'][]> {
+  const all = [];
+  for (const rule of gradingRules) {
+    await course.setRule(rule);
+    all.push((await course.gradebook()).rows);
+  }
+  await course.setRule(book.activities[0]?.grading.rule ?? 'best');
+  return all;
+}
+
+/** Checks under each rule that keeping the grade of finished work changes no grade, and that a restore undoes it. */
+async function keepAndRestore(scene: Scene): Promise<void> {
+  const [seat, cell] = [seatOf(scene), rowOf(scene)?.cells[0]];
+  if (!cell || (cell.sittings ?? [cell]).some(({ exam }) => exam === 'running')) return;
+  const toPercents = (all: readonly Gradebook['rows'][]) =>
+    all.flat().map(({ grades }) => grades[0]?.percent);
+  const before = await readUnderEachRule(scene);
+  await send('DELETE', `seats/${seat}`);
+  const n = (await scene.course.gradebook()).history?.at(-1)?.n;
+  expect(toPercents(await readUnderEachRule(scene))).toEqual(toPercents(before));
+  expect(await send('POST', `classes/${scene.course.record.id}/history/${n}/restore`, {})).toBe('ok');
+  expect(await readUnderEachRule(scene)).toEqual(before);
 }
 
 async function actOnEntry(scene: Scene, action: 'restore' | 'void' | 'purge'): Promise<void> {
@@ -88,7 +114,7 @@ async function actOnEntry(scene: Scene, action: 'restore' | 'void' | 'purge'): P
   if (entry === undefined) return;
   const outcome = await send('POST', `classes/${scene.course.record.id}/history/${entry.n}/${action}`, {});
   const expected = {
-    restore: /^(ok|409 restore(Activity|Trainee)First)$/,
+    restore: /^(ok|409 restore(Activity|Trainee|LaterVoid)First)$/,
     void: /^(ok|409 noKeptGrade)$/,
     purge: /^(ok|409 notRestorable)$/,
   };
@@ -106,6 +132,8 @@ const steps = {
   keep: (scene) => removeWork(scene, 'keep'),
   void: (scene) => removeWork(scene, 'void'),
   restore: (scene) => actOnEntry(scene, 'restore'),
+  keepAndRestore,
+  changeRule: (scene) => scene.course.setRule(choose(scene, gradingRules) ?? 'best'),
   voidKept: (scene) => actOnEntry(scene, 'void'),
   purge: (scene) => actOnEntry(scene, 'purge'),
   allowRetakes: (scene) => adjust(scene, { extraAttempts: 2 }),
@@ -161,7 +189,7 @@ async function play(rule: string, sequence: readonly (readonly [Step, number])[]
 const parse = (text: string) =>
   text.split(', ').map((one): [Step, number] => [one.split(' ')[0] as Step, Number(one.split(' ')[1] ?? 0)]);
 
-it('only voiding lowers a grade, and dialogs and exports state the grade that counts', async () => {
+it('only voiding or a new rule lowers a grade, and dialogs and exports state the grade that counts', async () => {
   const step = fc.constantFrom(...FREQUENT, ...FREQUENT, ...(Object.keys(steps) as Step[]));
   const sequence = fc.array(fc.tuple(step, fc.nat(11)), { minLength: 8, maxLength: 24, size: 'max' });
   await fc.assert(fc.asyncProperty(fc.constantFrom('best', 'first', 'latest'), sequence, play), {
@@ -171,6 +199,8 @@ it('only voiding lowers a grade, and dialogs and exports state the grade that co
       ['best', parse('submit 2, removeAndRejoin, submit 3, restore, keep, restore, keep 1, restore')],
       ['best', parse('submit 3, keep, submit 2, void, restore 1, voidKept, restore 1')],
       ['best', parse('leaveUnfinished 2, keep, submit 0, restore, voidKept')],
+      ['latest', parse('allowRetakes, submit 3, submit 0, keepAndRestore 1, keepAndRestore 0')],
+      ['first', parse('allowRetakes, submit 2, submit 3, keep, changeRule 2, submit 0, keepAndRestore')],
       ['latest', parse('allowRetakes, submit 3, submit 0, keep 1, restore, void')],
     ],
   });

@@ -4,6 +4,7 @@ import { DAY_MS, type HistoryEntry } from '#classroom';
 import { initI18n, loadTranslations } from '#i18n';
 import { ClassStore, openPostgres } from '#server';
 import { gradebookTables } from '../../../src/app/classroom/instructor/course/gradebook-export.ts';
+import { describeChange } from '../../../src/app/classroom/instructor/history/history-text.ts';
 import { DetachedRows } from '../../../src/server/store/detached-rows.ts';
 import { CLASS_TABLES } from '../../../src/server/store/tables.ts';
 import { Instructor } from '../../support/class/archive-client.ts';
@@ -53,7 +54,7 @@ describe.each(['SQLite', ...(hasPostgres() ? ['PostgreSQL'] : [])])('the history
   const remove = (path: string) => server.trainer.request('DELETE', `trainer/${path}`);
   const removeWork = async (index: number, query = '') =>
     remove(`seats/${(await rowOf()).cells[index]?.seat}${query}`);
-  const act = (n: number, action: 'restore' | 'purge', id = course.record.id) =>
+  const act = (n: number, action: 'restore' | 'purge' | 'void', id = course.record.id) =>
     outcomeOf(server.trainer.request('POST', `trainer/classes/${id}/history/${n}/${action}`, {}));
   const historyOf = async (id = course.record.id) =>
     (await server.trainer.request<{ history: HistoryEntry[] }>('GET', `trainer/classes/${id}/history`))
@@ -86,6 +87,60 @@ describe.each(['SQLite', ...(hasPostgres() ? ['PostgreSQL'] : [])])('the history
       { kind: 'workRemoved', percent: newer.cells[LAB]?.percent, canRestore: true },
     ]);
     expect(await act(1, 'restore')).toBe('409 notRestorable');
+  });
+
+  it('keeps the grade that each rule selects among the removed attempts', async () => {
+    await anna.play(course.activities[LAB], 2, false);
+    await course.setRule('latest');
+    const latest = (await rowOf()).total;
+    await removeWork(LAB);
+    expect([(await rowOf()).total, latest === 100]).toEqual([latest, false]);
+    await course.setRule('best');
+    expect((await rowOf()).total).toBe(100);
+    await initI18n('en');
+    await loadTranslations('class');
+    expect((await historyOf()).map(describeChange)[1]).toContain('100 points if the best attempt counts');
+  });
+
+  it('tells an open lab the rule that is in effect', async () => {
+    const { token } = await anna.enter(course.activities[LAB]);
+    await course.setRule('first');
+    const headers = { authorization: `Bearer ${token}` };
+    const response = await fetch(`${server.url}/class/seat/grading`, { headers });
+    expect(await response.json()).toEqual({ rule: 'first' });
+  });
+
+  it('does not restore a voided grade while a later entry voids it as well', async () => {
+    await removeWork(LAB);
+    await act(1, 'void');
+    await anna.play(course.activities[LAB], 1, false);
+    await removeWork(LAB, '?grade=void');
+    expect(await act(2, 'restore')).toBe('409 restoreLaterVoidFirst');
+    for (const n of [3, 2]) expect(await act(n, 'restore')).toBe('ok');
+    expect((await rowOf()).total).toBe(100);
+  });
+
+  it('exports the history of a trainee under their current name', async () => {
+    await removeWork(LAB);
+    await remove(`seats/${trainee}`);
+    await (await CourseTrainee.join(server.url, course.record.pin, 'Anna')).play(
+      course.activities[LAB],
+      1,
+      true,
+    );
+    await act(2, 'restore');
+    await initI18n('en');
+    await loadTranslations('class');
+    const listNames = async () =>
+      new Set(
+        gradebookTables
+          .history(await course.gradebook())
+          .slice(1)
+          .map(([name]) => name),
+      );
+    expect(await listNames()).toEqual(new Set(['Anna 2']));
+    await remove(`seats/${trainee}`);
+    expect(await listNames()).toEqual(new Set(['Anna 2']));
   });
 
   it('voids a grade only on request, and exports the reason', async () => {

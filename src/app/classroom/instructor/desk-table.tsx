@@ -75,7 +75,12 @@ export function DeskTable(props: {
         <AttemptsDialog classId={snapshot.class.id} desk={selected} onClose={close} />
       )}
       {dialog?.kind === 'remove' && selected && (
-        <RemoveSeatDialog seat={selected} body={t('desk.removeBody')} onClose={close} />
+        <RemoveSeatDialog
+          seat={selected}
+          body={t('desk.removeBody')}
+          isInCourse={snapshot.class.settings.parent !== undefined}
+          onClose={close}
+        />
       )}
     </Card>
   );

@@ -8,12 +8,13 @@ function formatOutcome({ exam }: ExamSitting): string {
   return t(exam.isPassed ? 'courses:result.passed' : 'courses:result.failed', { points: exam.points });
 }
 
-/** Describes each attempt of a trainee who has taken a quiz or exam more than once, and marks the graded one. */
+/** Describes each attempt at a quiz or exam if there are several or a kept grade counts, and marks the graded one. */
 export function describeSittings(
   cell: GradebookCell | null,
   grade: Grade | undefined,
 ): readonly { seat: string; text: string }[] {
-  return (cell?.sittings ?? []).map((sitting, index) => {
+  const single = grade?.isKept && cell?.exam !== undefined ? [{ seat: cell.seat, exam: cell.exam }] : [];
+  return (cell?.sittings ?? single).map((sitting, index) => {
     const key =
       sitting.seat === cell?.seat && cell.percent !== null && grade?.kept === undefined ? 'graded' : 'result';
     const values = { attempt: index + 1, result: formatOutcome(sitting) };

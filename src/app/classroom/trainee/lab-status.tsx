@@ -1,5 +1,6 @@
 import { useTranslation } from 'react-i18next';
 import { z } from 'zod/mini';
+import { gradingRules } from '#classroom';
 import { getDiagnosisPoints, gradeLab } from '#exam';
 import { ok } from '#kernel';
 import { isCase, isChallenge, type Session } from '#session';
@@ -21,6 +22,8 @@ const outlookSchema = z.object({
   notice: z.optional(z.enum(['closed', 'overdue', 'attemptLimit'])),
   /** The number of attempts that can still be graded, including one that is in progress. */
   attemptsLeft: z.optional(z.number()),
+  /** The course's rule, which can change while the lab is open. */
+  rule: z.optional(z.enum(gradingRules)),
 });
 
 /** Loads the prospects of a course's lab. Other labs have no deadline or limit. */
@@ -51,7 +54,7 @@ export function useIsGradedAgain(activeSeat: ActiveSeat): boolean {
 /** Returns the warning that precedes a restart, or undefined if a restart costs nothing. */
 export function useRestartWarning(activeSeat: ActiveSeat): string | undefined {
   const { t } = useTranslation('grading');
-  const { notice, attemptsLeft } = useGradingOutlook(activeSeat) ?? {};
+  const { notice, attemptsLeft, rule } = useGradingOutlook(activeSeat) ?? {};
   const isRunning = useSessionValue(activeSeat.game.session, ({ goal }) => goal.outcome === 'running');
   const { settings } = activeSeat.seat;
   const kind = getRestartKind(settings);
@@ -60,7 +63,7 @@ export function useRestartWarning(activeSeat: ActiveSeat): string | undefined {
   const describeNext = () => {
     if (notice !== undefined || left === 0) return t('restart.notGraded');
     const limit = left === undefined ? '' : t('restart.left', { count: left });
-    return `${limit} ${t(`rule.${settings.grading?.rule ?? 'best'}`)}`.trim();
+    return `${limit} ${t(`rule.${rule ?? settings.grading?.rule ?? 'best'}`)}`.trim();
   };
   const current = isRunning && notice !== 'attemptLimit' ? [t('restart.usesAttempt')] : [];
   return [...current, describeNext(), t(`restart.${settings.isChallenge ? 'challenge' : kind}`)].join(' ');
@@ -69,14 +72,14 @@ export function useRestartWarning(activeSeat: ActiveSeat): string | undefined {
 /** In a lab, shows how the attempt is graded, how many attempts remain, or why further ones are not graded. */
 export function LabGradingStatus({ activeSeat }: { readonly activeSeat: ActiveSeat }) {
   const { t } = useTranslation(['class', 'grading']);
-  const { notice, attemptsLeft } = useGradingOutlook(activeSeat) ?? {};
+  const { notice, attemptsLeft, rule: currentRule } = useGradingOutlook(activeSeat) ?? {};
   const { game, seat } = activeSeat;
   const isRunning = useSessionValue(game.session, ({ goal }) => goal.outcome === 'running');
   const hasSeenAnswer = useHasSeenAnswer(game);
   const { level } = game.session;
   const labKind = isChallenge(level) ? 'challenge' : 'graded';
   const kind = hasSeenAnswer ? 'forfeited' : isCase(level) ? 'case' : labKind;
-  const rule = seat.settings.grading?.rule ?? 'best';
+  const rule = currentRule ?? seat.settings.grading?.rule ?? 'best';
   return (
     <>
       {game.grading !== null && isRunning && notice === undefined && (

@@ -48,6 +48,7 @@ const codes = [
   'notRestorable',
   'restoreActivityFirst',
   'restoreTraineeFirst',
+  'restoreLaterVoidFirst',
   'noKeptGrade',
 ] as const;
 

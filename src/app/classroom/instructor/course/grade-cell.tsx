@@ -62,7 +62,8 @@ function WorkLink({ row, activity, index }: Omit<GradeCellProps, 'send'>) {
   const [isOpen, setOpen] = useState(false);
   const cell: GradebookCell | null = row.cells[index] ?? null;
   const result = <ActivityResult activity={activity} cell={cell} grade={row.grades[index]} />;
-  if (cell === null) return result;
+  // No paper is behind a kept grade. The newer papers are linked below it.
+  if (cell === null || (activity.kind !== 'lab' && row.grades[index]?.isKept)) return result;
   const subject = <span className="u-hidden"> {row.name}</span>;
   if (cell.attempts.length === 0) {
     const href =

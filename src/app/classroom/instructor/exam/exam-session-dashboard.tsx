@@ -216,7 +216,12 @@ function Candidates(props: {
         />
       )}
       {dialog?.what === 'remove' && (
-        <RemoveSeatDialog seat={dialog.of} body={t('exam.removeBody')} onClose={close} />
+        <RemoveSeatDialog
+          seat={dialog.of}
+          body={t('exam.removeBody')}
+          isInCourse={overview.course !== undefined}
+          onClose={close}
+        />
       )}
     </Card>
   );

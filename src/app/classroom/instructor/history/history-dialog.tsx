@@ -2,16 +2,15 @@ import { useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useSWRConfig } from 'swr';
 import { z } from 'zod/mini';
-import { findKeptGrade, findKeptGradeOf, type HistoryEntry } from '#classroom';
+import { findKeptGrades, findKeptGradesOf, type HistoryEntry, hasAnyGrade } from '#classroom';
 import { ApiErrorNotice } from '../../../platform/api/api-error-notice.tsx';
 import { ActionButton } from '../../../shell/controls/button.tsx';
 import { Card } from '../../../shell/controls/card.tsx';
 import { ConfirmDialog, DialogCloseActions, ModalDialog } from '../../../shell/controls/dialog.tsx';
 import { RowButton } from '../../trainee/activity-item.tsx';
 import { formatDateTime } from '../../trainee/activity-text.ts';
-import { formatPoints } from '../../trainee/grade-text.ts';
 import { useChanges, useInstructorQuery } from '../instructor-api.ts';
-import { describeChange, describeSubject, listFollowUps } from './history-text.ts';
+import { describeChange, describeSubject, formatKeptGrades, listFollowUps } from './history-text.ts';
 
 const POLL_MS = 5000;
 
@@ -93,7 +92,7 @@ function HistoryDialog({ classId, onClose }: { readonly classId: string; readonl
 }
 
 const formatKeptGrade = (history: readonly HistoryEntry[], { trainee, activity }: HistoryEntry): string =>
-  formatPoints(findKeptGradeOf(history, trainee?.id, activity?.id)?.percent ?? 0);
+  formatKeptGrades(findKeptGradesOf(history, trainee?.id, activity?.id));
 
 function HistoryItem(props: {
   readonly entry: HistoryEntry;
@@ -104,7 +103,7 @@ function HistoryItem(props: {
   const { entry, history, onAction } = props;
   const isOffered = {
     restore: entry.canRestore,
-    void: findKeptGrade(history, ({ n }) => n === entry.n) !== null,
+    void: hasAnyGrade(findKeptGrades(history, ({ n }) => n === entry.n)),
     purge: entry.canRestore && entry.kind !== 'gradeVoided',
   };
   const actions = (['restore', 'void', 'purge'] as const).filter((action) => isOffered[action]);

@@ -1,6 +1,8 @@
 import {
   type Authorship,
   findVoiding,
+  type GradesByRule,
+  gradingRules,
   type HistoryActivity,
   type HistoryEntry,
   type PolicyChange,
@@ -12,6 +14,18 @@ import { formatPoints } from '../../trainee/grade-text.ts';
 
 export const formatActivityTitle = ({ titles, levelId }: HistoryActivity): string =>
   selectTranslation(titles, i18n.language) ?? levelId;
+
+/** States kept grades, and names their rules if the rule makes a difference. */
+export function formatKeptGrades(grades: GradesByRule): string {
+  const [first, ...others] = gradingRules.map((rule) => grades[rule]?.percent);
+  if (others.every((percent) => percent === first)) return formatPoints(first ?? 0);
+  return gradingRules
+    .flatMap((rule) => {
+      const grade = grades[rule];
+      return grade ? t(`grading:history.underRule.${rule}`, { points: formatPoints(grade.percent) }) : [];
+    })
+    .join(', ');
+}
 
 function describeSettingChange({ setting, from, to }: Extract<PolicyChange, { kind: 'settingChanged' }>) {
   const format = (value: number | null) => {
@@ -30,12 +44,13 @@ export function describeChange(entry: HistoryEntry): string {
       to: t(`courses:rules.${entry.to}`),
     });
   if (entry.kind === 'gradeVoided')
-    return t('grading:history.gradeVoided', { points: formatPoints(entry.percent) });
+    return t('grading:history.gradeVoided', { points: formatKeptGrades(entry.grades) });
   const change = entry.kind === 'workRemoved' ? describeWork(entry) : t(`grading:history.${entry.kind}`);
   return entry.isReplaced ? t('grading:history.replaced', { change }) : change;
 }
 
-function describeWork({ percent, grade }: HistoryEntry & { readonly kind: 'workRemoved' }): string {
+function describeWork({ percent, grade, grades }: HistoryEntry & { readonly kind: 'workRemoved' }): string {
+  if (grade === 'kept') return t('grading:history.work.kept', { points: formatKeptGrades(grades) });
   if (percent !== null)
     return t(`grading:history.work.${grade ?? 'graded'}`, { points: formatPoints(percent) });
   return t(grade === 'voided' ? 'grading:history.work.keptVoided' : 'grading:history.work.ungraded');
@@ -45,7 +60,7 @@ function describeRestore({ restoredAs, keptAtRestore }: HistoryEntry): string {
   if (restoredAs !== undefined) return t('grading:history.restoredAs', { name: restoredAs });
   return keptAtRestore === undefined
     ? t('grading:history.restored')
-    : t('grading:history.restoredKept', { points: formatPoints(keptAtRestore.percent) });
+    : t('grading:history.restoredKept', { points: formatKeptGrades(keptAtRestore.grades) });
 }
 
 /** Lists what became of a removal later. */

@@ -19,8 +19,10 @@ const previewSchema: ResponseSchema<RemovalPreview> = z.object({
 /** Removes a trainee from a lab, quiz or exam, and asks what happens to their grade. */
 export function RemoveSeatDialog(props: {
   readonly seat: { readonly id: string; readonly name: string };
-  /** Describes what is removed. */
+  /** Describes what is removed outside a course. */
   readonly body: string;
+  /** In a course, the trainee stays and all of their attempts at the activity are removed. */
+  readonly isInCourse: boolean;
   readonly onClose: () => void;
 }) {
   const { t } = useTranslation(['grading', 'class']);
@@ -51,14 +53,15 @@ export function RemoveSeatDialog(props: {
   };
   return (
     <ApiFormDialog
-      title={t('class:desk.removeTitle', { name: props.seat.name })}
+      title={t(props.isInCourse ? 'remove.title' : 'class:desk.removeTitle', { name: props.seat.name })}
       submitLabel={t('class:desk.remove')}
       isSubmitDisabled={data === undefined}
       onSubmit={remove}
       onClose={props.onClose}
     >
       <p className="app-text">
-        {props.body} {data?.canKeepGrade && t('remove.startsAgain')} {t('remove.undo')}
+        {props.isInCourse ? t('remove.body') : props.body} {data?.canKeepGrade && t('remove.startsAgain')}{' '}
+        {t('remove.undo')}
       </p>
       <ApiErrorNotice problem={problem} />
       {choice && <RadioGroupField name="grade" label={choice.label} options={choice.options} />}
