@@ -152,7 +152,7 @@ function getKeptGrades(entry: NumberedRecord): HistoryRecord['keptAtRestore'] {
   return entry.grade === 'kept' ? { grades: entry.grades, lastEntry: entry.n } : undefined;
 }
 
-/** Returns the first voiding after entry `n` that is in effect for the trainee and the activity of `entry`. */
+/** Returns the first voiding after entry `n` that is in effect for an entry's trainee and activity. */
 export const findVoidingAfter = (
   history: readonly NumberedRecord[],
   { trainee, activity }: NumberedRecord,

@@ -34,7 +34,7 @@ async function getOutlook(services: ServerServices, seat: string, lab: Lab) {
   return getGradingOutlook(records?.get(seat)?.attempts ?? [], policy, services.exams.now());
 }
 
-/** Returns whether a trainee's current attempt can be graded, how many attempts they have left, and the rule. */
+/** Returns whether the current attempt can be graded, how many attempts are left, and the rule. */
 export async function getSeatOutlook(services: ServerServices, seat: SeatIn<Lab>) {
   const lab = await personalize(services, seat);
   return { ...(await getOutlook(services, seat.id, lab)), rule: lab.grading?.rule };

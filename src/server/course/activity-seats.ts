@@ -25,8 +25,8 @@ export const listActivitySeats = (
     .execute();
 
 /**
- * Lists a seat, followed by the seats of its trainee's other attempts at the same quiz or exam. Outside a course, a
- * seat is its own trainee.
+ * Lists a seat, followed by the seats of its trainee's other attempts at the same quiz or exam. Outside a
+ * course, a seat is its own trainee.
  */
 export async function listAttemptSeats(
   db: Queries,

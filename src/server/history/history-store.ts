@@ -42,7 +42,7 @@ export async function readHistory(db: Queries, classId: string): Promise<readonl
   });
 }
 
-/** Returns a class's history with each trainee's current name, or their last one if they have been removed. */
+/** Returns a class's history with each trainee's current name, or the last one if they were removed. */
 export async function readNamedHistory(db: Queries, classId: string): Promise<readonly HistoryEntry[]> {
   const history = await readHistory(db, classId);
   if (history.length === 0) return history;

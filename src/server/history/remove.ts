@@ -97,7 +97,7 @@ async function describeWorkRemoval(
   } as const;
 }
 
-/** Removes all of a trainee's attempts at one activity, or a trainee from a course, so that they can be restored. */
+/** Removes all of a trainee's attempts at one activity, or a trainee from a course. Both can be undone. */
 export async function removeSeat(
   services: ServerServices,
   seat: SeatIn,

@@ -94,7 +94,7 @@ async function readUnderEachRule({ course, book }: Scene): Promise<readonly Grad
   return all;
 }
 
-/** Checks under each rule that keeping the grade of finished work changes no grade, and that a restore undoes it. */
+/** Checks under each rule that removing finished work changes no grade, and that a restore undoes it. */
 async function keepAndRestore(scene: Scene): Promise<void> {
   const [seat, cell] = [seatOf(scene), rowOf(scene)?.cells[0]];
   if (!cell || (cell.sittings ?? [cell]).some(({ exam }) => exam === 'running')) return;
@@ -189,7 +189,7 @@ async function play(rule: string, sequence: readonly (readonly [Step, number])[]
 const parse = (text: string) =>
   text.split(', ').map((one): [Step, number] => [one.split(' ')[0] as Step, Number(one.split(' ')[1] ?? 0)]);
 
-it('only voiding or a new rule lowers a grade, and dialogs and exports state the grade that counts', async () => {
+it('only voiding or a new rule lowers a grade, and dialogs and exports state the grade', async () => {
   const step = fc.constantFrom(...FREQUENT, ...FREQUENT, ...(Object.keys(steps) as Step[]));
   const sequence = fc.array(fc.tuple(step, fc.nat(11)), { minLength: 8, maxLength: 24, size: 'max' });
   await fc.assert(fc.asyncProperty(fc.constantFrom('best', 'first', 'latest'), sequence, play), {

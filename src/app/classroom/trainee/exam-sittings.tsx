@@ -8,7 +8,7 @@ function formatOutcome({ exam }: ExamSitting): string {
   return t(exam.isPassed ? 'courses:result.passed' : 'courses:result.failed', { points: exam.points });
 }
 
-/** Describes each attempt at a quiz or exam if there are several or a kept grade counts, and marks the graded one. */
+/** Describes each attempt if there are several or a kept grade counts, and marks the graded one. */
 export function describeSittings(
   cell: GradebookCell | null,
   grade: Grade | undefined,
