@@ -1,7 +1,7 @@
 import type { Reason } from '#domain';
 import type { BlindStrategyId } from './blind-strategies.ts';
 
-/** The problems that level validation can report. Their messages are in `levels-schema:proof.<code>`. */
+/** The problems that level validation can report. Their messages are in `level-validation:<code>`. */
 export const validationCodes = [
   'invariant',
   'pastRefused',

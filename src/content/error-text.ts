@@ -46,10 +46,10 @@ export function describeLevelValidationFinding(
 ): string {
   const { seed, blunder, because } = finding;
   const reason = because === undefined ? '' : describeReason(because, translate);
-  const text = translate(`levels-schema:proof.${finding.code}`, { reason, ...finding.params });
+  const text = translate(`level-validation:${finding.code}`, { reason, ...finding.params });
   if (seed === null) return text;
   const run = blunder === null ? 'run' : 'blunderRun';
-  return translate(`levels-schema:proof.${run}`, { seed, blunder: blunder ?? '', text });
+  return translate(`level-validation:${run}`, { seed, blunder: blunder ?? '', text });
 }
 
 /** Returns a localized explanation of why a save cannot be opened. */

@@ -19,6 +19,7 @@ export const PROGRAM_NAMESPACES: readonly Namespace[] = [
   'event-reference',
   'events',
   'incident',
+  'level-validation',
   'levels-schema',
   'prompt-database',
   'prompt-network',

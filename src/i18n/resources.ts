@@ -39,6 +39,7 @@ import type inspector from './locales/en/inspector.json';
 import type lab from './locales/en/lab.json';
 import type learn from './locales/en/learn.json';
 import type lesson from './locales/en/lesson.json';
+import type levelValidation from './locales/en/level-validation.json';
 import type levelsSchema from './locales/en/levels-schema.json';
 import type lms from './locales/en/lms.json';
 import type lti from './locales/en/lti.json';
@@ -116,6 +117,7 @@ export interface Resources {
   lesson: typeof lesson;
   lms: typeof lms;
   commands: typeof commands;
+  'level-validation': typeof levelValidation;
   'levels-schema': typeof levelsSchema;
 }
 

@@ -31,6 +31,7 @@ export const chunkByNamespace = {
   debrief: 'game',
   editor: 'editor',
   lab: 'editor',
+  'level-validation': 'editor',
   events: 'game',
   'failure-test': 'game',
   incident: 'game',

@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { createBlankLevelFiles, editYaml, validationCodes } from '#authoring';
 import { levelErrorCodes } from '#levels';
+import findings from '../../../src/i18n/locales/en/level-validation.json' with { type: 'json' };
 import en from '../../../src/i18n/locales/en/levels-schema.json' with { type: 'json' };
 import { compileWithFile, getFirstLevel, type LevelFileKey, readLevelFile } from '../../levels/support.ts';
 
@@ -290,7 +291,7 @@ describe('error reporting for an invalid level', () => {
   });
 
   it('has an English message for every validation finding', () => {
-    for (const code of validationCodes) expect(en.proof[code], code).toEqual(expect.any(String));
+    for (const code of validationCodes) expect(findings[code], code).toEqual(expect.any(String));
   });
 
   it('has an English message and remedy for every error code', () => {

@@ -5,7 +5,7 @@ import { lazyView } from '#ui';
 export const LazyValidationPanel = lazyView(async () => {
   const [{ ValidationPanel }] = await Promise.all([
     import('./validation-panel.tsx'),
-    loadTranslations('game'),
+    loadTranslations('game', 'editor'),
   ]);
   return ValidationPanel;
 });
