@@ -98,7 +98,10 @@ describe.each([
     expect(exported.tables.pieces?.length).toBe(archive.chunks);
     expect(exported.checksum).toBe(toArchiveRecords(exported.tables).checksum);
     await answerDuring(nina.send('DELETE', `classes/${id}`));
-    expect(await countChunks()).toBe(0);
+    // The rows of a large class are erased after the response.
+    await answerDuring(
+      vi.waitFor(async () => expect(await countChunks()).toBe(0), { timeout: 240_000, interval: 500 }),
+    );
     await candidate.act(2000, { act: 'finish' });
     const { evidence } = await candidate.result();
     expect(evidence.version === 2 && Object.keys(evidence.held.arrived)).toHaveLength(1);
