@@ -3,11 +3,11 @@ import type { Tx } from '../core/tx.ts';
 import type { World } from '../core/world.ts';
 import { isTraineeCause } from './conduct/unsafe-act.ts';
 import type { Objective } from './goal.ts';
-import { listIntroducedWeaknesses } from './handover/track-weaknesses.ts';
 import { listPlanDeviations } from './objectives/plan-deviations.ts';
 import type { Predicate, PredicateKind } from './predicate.ts';
 import { listMissingParts } from './predicates.ts';
 import { faultIdStartedBy } from './run-events.ts';
+import { hasWeakness, isAcceptable } from './weaknesses/weaknesses.ts';
 
 /** The conditions that describe an event. They need to be true only once. */
 const milestoneKinds: readonly PredicateKind[] = [
@@ -49,13 +49,14 @@ export const isUndone = ({ lapse }: { readonly lapse: Cause | null }): boolean =
 function passLapseToFault(world: World, { predicate, lapse }: Objective): Cause | null {
   if (predicate.kind !== 'redundancyRestored' || lapse === null || !isTraineeCause(lapse)) return lapse;
   const isOrigin = (cause: Cause) => isTraineeCause(cause) && cause.seq === lapse.seq;
-  if (world.goal.handover?.origins.some(({ cause }) => isOrigin(cause)) !== true) return lapse;
+  const damage = world.goal.handover?.origins.filter(({ cause }) => isOrigin(cause)) ?? [];
+  if (damage.length === 0) return lapse;
   const latest = world.events.findLast(
     (event) =>
       faultIdStartedBy(event) !== null || (event.type === 'command.accepted' && isOrigin(event.cause)),
   );
   if (latest === undefined || isOrigin(latest.cause)) return lapse;
-  return listIntroducedWeaknesses(world).some(({ seq }) => seq === lapse.seq) ? lapse : latest.cause;
+  return damage.some((one) => hasWeakness(world, one) && !isAcceptable(world, one)) ? lapse : latest.cause;
 }
 
 /** The plan has its own lapse, so that a fault that ends the condition cannot hide a deviation. */

@@ -162,3 +162,15 @@ describe('damage just before the fault of level 00', () => {
     expect(listNames(damage({ type: 'pauseNode', node: 'NODE1' }))).toEqual(['nodePaused NODE1']);
   });
 });
+
+it('keeps redundancy undone through a fault if the trainee brings back a weakness from the start', () => {
+  const session = createSession({ level: base, seed: 1 });
+  const commands: readonly Command[] = [
+    ...base.reference.map(({ command }) => command),
+    { type: 'disconnectCable', port: 'NODE1/psu1' },
+    { type: 'connectCable', cableKind: 'power', from: 'NODE1/psu1', to: 'UPS-A/out6' },
+  ];
+  for (const command of commands) expect(session.submit(command)).toMatchObject({ ok: true });
+  session.advanceTo(minutes(180));
+  expect(session.report()).toMatchObject({ outcome: 'won', medal: 'silver' });
+});
