@@ -9,7 +9,7 @@ export interface ClassClockState {
 
 /**
  * Computes the class's speed and simulated time from the instructor's speed changes alone, so that trainees
- * who join late or were offline get the same result.
+ * who were offline get the same result.
  *
  * @param serverNow the server's wall-clock time in ms
  */

@@ -32,6 +32,8 @@ export interface SavedDeskState extends Round {
   readonly have: number;
   /** The number of attempts that had ended as of the last restart. */
   readonly restarts: number;
+  /** The time on a shared clock at which the run began. Absent for a run that began with the class. */
+  readonly startedAt?: number | undefined;
   /** Whether the trainee has opened the hint that gives the answer to the current run. */
   readonly hasSeenAnswer?: boolean | undefined;
   /** The answers that the trainee has opened in any attempt. See `listAnswerKeys`. */
@@ -94,18 +96,18 @@ export class Desk {
     now: () => number,
   ) {
     this.session = session;
-    const { orders, have, restarts, ended, round, seedRound, seenAnswers } = saved;
+    const { orders, have, restarts, ended, round, seedRound, seenAnswers, startedAt } = saved;
     const hasSeenAnswer = isAnswerKnown(session.level, seenAnswers) || saved.hasSeenAnswer;
     const unsent =
       saved.unsent ?? (ended === undefined ? [] : [{ ...ended, simVersion: FIRST_RECORDED_RULES_VERSION }]);
-    this.saved = { orders, have, restarts, unsent, round, seedRound, hasSeenAnswer, seenAnswers };
+    this.saved = { orders, have, restarts, unsent, round, seedRound, hasSeenAnswer, seenAnswers, startedAt };
     // Earlier releases stored only the flag.
     if (hasSeenAnswer && seenAnswers === undefined) this.markAnswerSeen();
     this.onCommands = onCommands;
     this.now = now;
     this.timed = new InstructorCommandRunner(session, () => this.saved.orders, restarts);
     // Inject any faults that are scheduled for the start before the trainee can act, even while paused.
-    this.runDueCommands();
+    this.timed.runDueCommands();
   }
 
   getSavedState(): SavedDeskState {
@@ -122,15 +124,11 @@ export class Desk {
     if (after > have) return false;
     const newer = orders.filter(({ n }) => n > have);
     this.saved = { ...this.saved, orders: [...this.saved.orders, ...newer], have: Math.max(have, upTo) };
-    this.runDueCommands();
+    // The first batch sets the class clock. The time before it is not part of this run.
+    if (have === 0) this.saved = { ...this.saved, startedAt: this.getLag(this.session.frame().world.now) };
+    this.timed.runDueCommands();
     if (newer.length > 0) this.onCommands(newer);
     return true;
-  }
-
-  /** A run that has yet to catch up with a shared clock gets its faults only when the trainee can respond. */
-  private runDueCommands(): void {
-    if (this.session.frame().world.now === 0) this.timed.postponeUntil(Math.floor(this.classTime().at));
-    this.timed.runDueCommands();
   }
 
   /** Sets how far the server's clock is ahead of the local clock. */
@@ -140,6 +138,17 @@ export class Desk {
 
   classTime(): ClassClockState {
     return computeClassClockState(this.saved.orders, this.now() + this.aheadMs);
+  }
+
+  /** The simulated time that this run should have reached on a shared clock. */
+  dueTime(): number {
+    return this.classTime().at - (this.saved.startedAt ?? 0);
+  }
+
+  /** Returns how far a simulated time is behind the class clock, or undefined if it is not behind. */
+  private getLag(now: number): number | undefined {
+    const lag = Math.floor(this.classTime().at - now);
+    return lag > 0 ? lag : undefined;
   }
 
   attempt(): number {
@@ -155,6 +164,7 @@ export class Desk {
     return {
       ...this.saved,
       restarts: this.attempt(),
+      startedAt: this.getLag(0),
       unsent: [...this.saved.unsent, this.currentLog()],
       ...(kind !== 'free' && { round }),
       ...(kind === 'newSeed' && { seedRound: round, hasSeenAnswer: false }),

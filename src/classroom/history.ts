@@ -54,7 +54,13 @@ export type Removal =
       /** The opened answers, whose forfeit outlasts the removal. See `listAnswerKeys`. */
       readonly seenAnswers?: readonly string[] | undefined;
     }
-  | { readonly kind: 'traineeRemoved'; readonly trainee: HistoryTrainee; readonly activity?: never }
+  | {
+      readonly kind: 'traineeRemoved';
+      readonly trainee: HistoryTrainee;
+      readonly activity?: never;
+      /** The opened answers by level ID. Their forfeit applies if the trainee joins again. */
+      readonly seenAnswersByLevel?: Readonly<Record<string, readonly string[]>> | undefined;
+    }
   | {
       readonly kind: 'activityRemoved';
       readonly trainee?: never;

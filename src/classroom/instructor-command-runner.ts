@@ -24,7 +24,6 @@ export class InstructorCommandRunner implements AdvanceableSession {
    * rewind.
    */
   private applied: Set<number> | null = null;
-  private earliestMs = 0;
 
   /** @param restarts the number of attempts that had ended when the run began */
   constructor(session: Session, orders: () => readonly InstructorCommand[], restarts = 0) {
@@ -61,11 +60,6 @@ export class InstructorCommandRunner implements AdvanceableSession {
     return own === null ? this.dueTime(next) : ms(Math.min(own, this.dueTime(next)));
   }
 
-  /** Delays every command that is due before this simulated time until then. */
-  postponeUntil(at: number): void {
-    this.earliestMs = at;
-  }
-
   /** Runs the commands that are due at the current simulated time. */
   runDueCommands(): void {
     this.advanceTo(this.session.frame().world.now);
@@ -89,7 +83,7 @@ export class InstructorCommandRunner implements AdvanceableSession {
   }
 
   private dueTime({ at }: InstructorSimCommand): SimTime {
-    return ms(Math.max(this.session.frame().world.now, this.earliestMs, at));
+    return ms(Math.max(this.session.frame().world.now, at));
   }
 
   private hasEnded(): boolean {

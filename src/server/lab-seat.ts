@@ -6,7 +6,7 @@ import type { Lab, SeatIn } from './class-kinds.ts';
 import { listActivitySeats } from './course/activity-seats.ts';
 import { readLabRecords } from './course/lab-records.ts';
 import { waitForDesigns } from './design-wait.ts';
-import { listRemovedWork } from './history/history-store.ts';
+import { listRemovedAnswers } from './history/removed-answers.ts';
 import type { ServerServices } from './services.ts';
 
 /** Returns a lab with the rule of its course and the adjustments for the trainee who has the seat. */
@@ -40,15 +40,6 @@ export async function getSeatOutlook(services: ServerServices, seat: SeatIn<Lab>
   return { ...(await getOutlook(services, seat.id, lab)), rule: lab.grading?.rule };
 }
 
-/** Lists the answers that a trainee opened in each run that was removed from this lab. */
-async function listRemovedAnswers({ store }: ServerServices, { id, class: lab }: SeatIn<Lab>) {
-  const [link] = await listActivitySeats(store.db, 'seat', id);
-  // A course that was loaded from an archive has new seat IDs.
-  return (await listRemovedWork(store, lab))
-    .filter(({ seat, trainee }) => seat === id || trainee.id === link?.trainee)
-    .map(({ seenAnswers }) => seenAnswers);
-}
-
 /** Returns everything that a browser needs to continue a trainee's lab, and whether the attempt can be graded. */
 export async function openLabSeat(services: ServerServices, seat: SeatIn<Lab>) {
   const { store } = services;
@@ -64,7 +55,7 @@ export async function openLabSeat(services: ServerServices, seat: SeatIn<Lab>) {
     round,
     seedRound,
     hasSeenAnswer,
-    seenAnswers: mergeAnswerKeys(seenAnswers, ...(await listRemovedAnswers(services, seat))),
+    seenAnswers: mergeAnswerKeys(seenAnswers, await listRemovedAnswers(store, seat)),
     ...run,
     ...(await getOutlook(services, seat.id, lab)),
   };

@@ -44,6 +44,7 @@ describe.each(sample(caseIds, 3))('the wrap-up of %s', (id) => {
     const lastCommandAt = fullLog(open).at(-1)?.at ?? 0;
     const session = open.fork(ms(Math.max(wrapUpFrom - 1, lastCommandAt)));
     const { setClassSpeed } = createPacedDesk(session, true);
+    setClassSpeed('paused', 3_600_000);
     setClassSpeed(60, 3_600_000);
     vi.advanceTimersByTime(200);
     // A wrap-up that has already begun runs in real time.

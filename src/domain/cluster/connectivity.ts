@@ -45,8 +45,18 @@ export function isSplitByInjectedPartition(
   return world.surroundings.cuts.some((cut) => cut.subnet === subnet && areSeparated(cut, a, b));
 }
 
-/** Whether two nodes can exchange heartbeats over the given network. */
-export function canReachOverNetwork(world: World, a: NodeId, b: NodeId, network: ClusterNetwork): boolean {
+/**
+ * Whether two nodes can exchange heartbeats over the given network.
+ *
+ * @param canCommunicate the test for their two connections
+ */
+export function canReachOverNetwork(
+  world: World,
+  a: NodeId,
+  b: NodeId,
+  network: ClusterNetwork,
+  canCommunicate = nicsReachEachOther,
+): boolean {
   const nicA = findNicOnNetwork(world, a, network);
   const nicB = findNicOnNetwork(world, b, network);
   return (
@@ -54,7 +64,7 @@ export function canReachOverNetwork(world: World, a: NodeId, b: NodeId, network:
     nicB !== undefined &&
     !isSplitByInjectedPartition(world, a, b, network) &&
     !isBlockedByFirewall(world.surroundings, 'heartbeat', a, b) &&
-    nicsReachEachOther(world, nicA, nicB)
+    canCommunicate(world, nicA, nicB)
   );
 }
 

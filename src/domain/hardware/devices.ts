@@ -54,3 +54,22 @@ export function segmentHasUplink(world: World, segment: string): boolean {
 export const withDeviceSwitchedOff = ({ entities }: World, device: Device): Pick<Entities, 'device'> => ({
   device: { ...entities.device, [device.id]: { ...device, switchedOn: false } },
 });
+
+/** Returns the world as it would be if these devices were on, so that their data cabling can be judged. */
+export function withDevicesOn(world: World, ids: readonly DeviceId[]): World {
+  const { device, port, cable } = world.entities;
+  const off = ids.filter((id) => !isDeviceOn(world, id)).flatMap((id) => device[id] ?? []);
+  if (off.length === 0) return world;
+  const on = off.map((one) => {
+    // A device without inlets always has power.
+    const ports = one.ports.filter((id) => port[id]?.portKind !== 'inlet');
+    return [one.id, { ...one, ports, switchedOn: true, broken: false }] as const;
+  });
+  // The wiring graph is cached by cable table, so a copy keeps the graph of the real world in the cache.
+  const entities = {
+    ...world.entities,
+    device: { ...device, ...Object.fromEntries(on) },
+    cable: { ...cable },
+  };
+  return { ...world, entities };
+}

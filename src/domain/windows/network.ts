@@ -46,14 +46,13 @@ export function findConflictingNic(world: World, nic: Nic): Nic | null {
   return null;
 }
 
+/** Whether the connection has a link and a unique static address. */
+const isNicUsable = (world: World, nic: Nic): boolean =>
+  nicHasLink(world, nic) && isValidUnicastAddress(nic.address) && findConflictingNic(world, nic) === null;
+
 /** Whether TCP/IP works, which requires a link, a responsive computer and a unique static address. */
 export function isNicOperational(world: World, nic: Nic): boolean {
-  return (
-    nicHasLink(world, nic) &&
-    isWindowsResponsive(world, nic.node) &&
-    isValidUnicastAddress(nic.address) &&
-    findConflictingNic(world, nic) === null
-  );
+  return isWindowsResponsive(world, nic.node) && isNicUsable(world, nic);
 }
 
 /**
@@ -65,14 +64,18 @@ function shareMacAddress({ nlb }: World, a: Nic, b: Nic): boolean {
   return [a, b].every(({ id }) => nlb.hosts.some(({ nic }) => nic === id));
 }
 
+/** Whether two connections can communicate now. */
+export const nicsReachEachOther = (world: World, a: Nic, b: Nic): boolean =>
+  isWindowsResponsive(world, a.node) && isWindowsResponsive(world, b.node) && areNicsConnected(world, a, b);
+
 /**
- * Whether two connections can communicate. Both must be operational and on the same segment, and each must be
- * in the other's subnet. There is no routing between them (W-26, W-40).
+ * Whether two connections can communicate while Windows is running. Both must be on the same segment, and each
+ * must be in the other's subnet. There is no routing between them (W-26, W-40).
  */
-export function nicsReachEachOther(world: World, a: Nic, b: Nic): boolean {
+export function areNicsConnected(world: World, a: Nic, b: Nic): boolean {
   return (
-    isNicOperational(world, a) &&
-    isNicOperational(world, b) &&
+    isNicUsable(world, a) &&
+    isNicUsable(world, b) &&
     getNicSegmentId(world, a) === getNicSegmentId(world, b) &&
     sameSubnet(a.address, b.address, a.mask) &&
     sameSubnet(a.address, b.address, b.mask) &&

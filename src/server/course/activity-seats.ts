@@ -38,7 +38,7 @@ export async function listAttemptSeats(
 }
 
 /** Reading a lab's briefing does not start it. */
-const hasStartedLab = (state: ReportedDeskState): boolean => state.attempt > 1 || isStarted(state);
+export const hasStartedLab = (state: ReportedDeskState): boolean => state.attempt > 1 || isStarted(state);
 
 const selectBegunExams = (db: Queries, column: 'class' | 'seat', value: string) =>
   db

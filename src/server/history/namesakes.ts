@@ -1,6 +1,6 @@
 import { type HistoryEntry, toNameKey } from '#classroom';
+import { hasStartedLab } from '../course/activity-seats.ts';
 import { numberName } from '../course/course-roster.ts';
-import { isStarted } from '../store/checkpoints.ts';
 import { toNameColumns } from '../store/class-store.ts';
 import type { Queries } from '../store/database.ts';
 import { fromJson } from '../store/json.ts';
@@ -14,8 +14,7 @@ async function hasRecords(db: Queries, history: readonly HistoryEntry[], trainee
   if (history.some((one) => one.kind === 'workRemoved' && one.trainee.id === trainee)) return true;
   const seats = selectSeatsOf(db, trainee);
   const states = await db.selectFrom('states').select('body').where('seat', 'in', seats).execute();
-  if (states.map(({ body }) => fromJson(body)).some((state) => state.attempt > 1 || isStarted(state)))
-    return true;
+  if (states.some(({ body }) => hasStartedLab(fromJson(body)))) return true;
   const other = await db
     .selectFrom('exam_seats')
     .select('seat')

@@ -23,6 +23,7 @@ import {
   toHistoryActivity,
 } from './history-store.ts';
 import { cancelLmsDelivery } from './kept-grades.ts';
+import { readSeenAnswersByLevel } from './removed-answers.ts';
 
 /** Who makes a removal, and whether it makes room for a restore. */
 export type Remover = Authorship & Pick<HistoryRecord, 'isReplaced'>;
@@ -108,7 +109,11 @@ export async function removeSeat(
   const { id, name, class: parent } = seat;
   const removal =
     parent.kind === 'course'
-      ? ({ kind: 'traineeRemoved', trainee: { id, name } } as const)
+      ? ({
+          kind: 'traineeRemoved',
+          trainee: { id, name },
+          seenAnswersByLevel: await readSeenAnswersByLevel(store, id),
+        } as const)
       : await describeWorkRemoval(services, { ...seat, class: parent }, grade);
   const isVoided = removal.kind === 'workRemoved' && removal.grade === 'voided';
   const linked = (await listActivitySeats(store.db, 'trainee', removal.trainee.id)).filter(

@@ -2,13 +2,14 @@ import { onTestFinished, vi } from 'vitest';
 import { type ClassSpeed, Desk } from '#classroom';
 import type { Session } from '#session';
 import { InstructorControlledPacer } from '../../../src/app/classroom/trainee/instructor-controlled-pacer.ts';
+import { INITIAL_DESK_STATE } from '../../../src/app/platform/store/stored-seat.ts';
 
 const FRAME_MS = 20;
 
 /** Runs a session in a class with fake timers. Use `vi.advanceTimersByTime` to let real time pass. */
-export function createPacedDesk(session: Session, hasSharedClock: boolean) {
-  vi.useFakeTimers();
-  const desk = new Desk(session, { orders: [], have: 0, restarts: 0 }, () => {}, Date.now);
+export function createPacedDesk(session: Session, hasSharedClock: boolean, saved = INITIAL_DESK_STATE) {
+  if (!vi.isFakeTimers()) vi.useFakeTimers();
+  const desk = new Desk(session, saved, () => {}, Date.now);
   const schedule = (callback: () => void) => {
     const timer = setTimeout(callback, FRAME_MS);
     return () => clearTimeout(timer);

@@ -192,6 +192,18 @@ describe('removing an unfinished run', () => {
   });
 });
 
+it('a forfeit follows a trainee who is removed from the course and joins again', async () => {
+  const client = await openCase();
+  client.desk.markAnswerSeen();
+  await playUntil(client, 'firstObjective');
+  client.close();
+  await server.trainer.request('DELETE', `trainer/seats/${(await rowOf()).id}`);
+  const join = (name: string) => CourseTrainee.join(server.url, course.record.pin, name);
+  const [again, other] = [await getSeat(await join('anna')), await getSeat(await join('Ben'))];
+  expect(again).toMatchObject({ seenAnswers: client.desk.getSavedState().seenAnswers ?? expect.fail() });
+  expect(other).not.toHaveProperty('seenAnswers');
+});
+
 it('a forfeit returns with its cause after restarts, even in another browser', async () => {
   const first = await openCase();
   const { level } = await getSeat();

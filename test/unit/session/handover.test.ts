@@ -70,6 +70,22 @@ describe('a weakness that the trainee leaves', () => {
     expect([session.report().outcome, ...listNames(session)]).toEqual(['running', 'nodeOff NODE2']);
   });
 
+  it.each<[string, Command[]]>([
+    ['singlePath NODE2', [{ type: 'setLunMask', disk: 2, nodes: ['NODE1'] }]],
+    [
+      'networkDown Private',
+      [
+        { type: 'disconnectCable', port: 'NODE2/nic1' },
+        { type: 'disconnectCable', port: 'NODE2/nic2' },
+        { type: 'connectCable', cableKind: 'crossover', from: 'NODE2/nic1', to: 'NODE1/nic2' },
+        { type: 'connectCable', cableKind: 'lan', from: 'NODE2/nic2', to: 'LAN-SW1/9' },
+      ],
+    ],
+  ])('includes %s if a fault keeps the node down meanwhile', (name, commands) => {
+    const fault: Command = { type: 'injectFault', fault: 'power', target: { kind: 'node', node: 'NODE2' } };
+    expect(listNames(act(act(play([]), [fault], 'instructor'), commands))).toContain(name);
+  });
+
   it('includes an eviction, which removes the weaknesses of the node', () => {
     const commands: readonly Command[] = [
       { type: 'stopClusterService', node: 'NODE2' },

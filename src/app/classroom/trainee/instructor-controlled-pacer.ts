@@ -6,10 +6,7 @@ import { createStore, type ReadableStore } from '../../platform/store/external-s
 
 /** How often the desk checks the class clock. */
 const POLL_MS = 200;
-/**
- * The most simulated time to advance per tick when a late joiner catches up. The limit keeps the page
- * responsive.
- */
+/** The most simulated time to advance per tick after an absence. The limit keeps the page responsive. */
 const CATCH_UP_MS = 20 * 60_000;
 
 /**
@@ -73,8 +70,8 @@ export class InstructorControlledPacer implements Pacer {
 
   /** Applies the instructor's pause and catches up with a shared clock, even while the page is hidden. */
   private sync(): void {
-    const { pace, at } = this.desk.classTime();
-    if (this.followsSharedClock()) this.catchUp(at);
+    const { pace } = this.desk.classTime();
+    if (this.followsSharedClock()) this.catchUp(this.desk.dueTime());
     const isControlled = this.followsSharedClock() || pace === 'paused';
     this.controlled.set(isControlled);
     const isSuspended = this.isHidden || isControlled;

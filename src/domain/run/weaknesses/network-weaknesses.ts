@@ -7,7 +7,7 @@ import {
   listNlbHostNodes,
   OWA_PORT,
 } from '../../balancing/hosts.ts';
-import { canReachOverNetwork, findNicOnNetwork, isNodeOperational } from '../../cluster/connectivity.ts';
+import { canReachOverNetwork, findNicOnNetwork } from '../../cluster/connectivity.ts';
 import { shouldBeOnline } from '../../cluster/groups/persistent-state.ts';
 import { listClusterNodes } from '../../cluster/members.ts';
 import type { ClusterNetwork } from '../../cluster/world.ts';
@@ -15,10 +15,11 @@ import { sameSubnet } from '../../core/addresses.ts';
 import type { PortId } from '../../core/ids.ts';
 import { findCableAtPort, findNodeByName, listDevicePorts, rows } from '../../core/tables.ts';
 import type { World } from '../../core/world.ts';
-import { getPortSegmentId } from '../../hardware/devices.ts';
+import { getPortSegmentId, withDevicesOn } from '../../hardware/devices.ts';
 import { computerState, nicsOf } from '../../windows/computers.ts';
 import { listDomainControllers } from '../../windows/directory/controllers.ts';
 import { findDnsRecord } from '../../windows/dns-records.ts';
+import { areNicsConnected } from '../../windows/network.ts';
 import { portsOfNic } from '../../windows/nic-teams.ts';
 import type { ComputerNode } from '../../windows/world.ts';
 import { listMemberNamesWhere } from './node-weaknesses.ts';
@@ -57,25 +58,26 @@ export const adapterDisconnectedWeakness: WeaknessSpec = {
     ),
 };
 
-const areAllNodesOperational = (world: World): boolean =>
-  listClusterNodes(world).every(({ id }) => isNodeOperational(world, id));
-
-function isNetworkImpaired(world: World, network: ClusterNetwork): boolean {
-  const [first, ...others] = listClusterNodes(world);
-  return first !== undefined && others.some(({ id }) => !canReachOverNetwork(world, first.id, id, network));
-}
-
-function listSuspectNetworks(world: World): readonly string[] {
-  const isHidden = !areAllNodesOperational(world);
+/** Lists the networks that do not connect all nodes. A node that is down is judged by its cabling and settings. */
+function listImpairedNetworks(world: World): readonly string[] {
+  const nodes = listClusterNodes(world);
+  const [first, ...others] = nodes;
+  const running = withDevicesOn(
+    world,
+    nodes.map(({ device }) => device),
+  );
   return listUsedNetworks(world)
-    .filter((network) => isHidden || isNetworkImpaired(world, network))
+    .filter(
+      (network) =>
+        first !== undefined &&
+        others.some(({ id }) => !canReachOverNetwork(running, first.id, id, network, areNicsConnected)),
+    )
     .map(({ name }) => name);
 }
 
-/** A cluster network does not connect all nodes. That can be judged only while all of them are running (W-41). */
+/** A cluster network does not connect all nodes (W-41). */
 export const networkDownWeakness: WeaknessSpec = {
-  standing: (world) => (areAllNodesOperational(world) ? listSuspectNetworks(world) : []),
-  suspects: listSuspectNetworks,
+  standing: listImpairedNetworks,
   // `adapterDisconnected` names the port.
   isAcceptable: (world, subject) =>
     listUsedNetworks(world).some(

@@ -8,7 +8,7 @@ import {
   rows,
 } from '../../core/tables.ts';
 import type { World } from '../../core/world.ts';
-import { evaluatePlugCandidates, isDeviceOn, listLiveFeedsForDevice } from '../../hardware/devices.ts';
+import { evaluatePlugCandidates, listLiveFeedsForDevice, withDevicesOn } from '../../hardware/devices.ts';
 import { listCurrentArrays } from '../../hardware/mirrors.ts';
 import type { CableKind } from '../../hardware/world.ts';
 import { fcAndScsiPorts, storagePathCount } from '../../windows/storage.ts';
@@ -86,13 +86,14 @@ export const singlePowerFeedWeakness: FixableWeaknessSpec = {
 
 /**
  * Returns the actual and possible path counts for the first critical disk to which the node is missing a
- * path, or `[0, 0]` if there is no such disk.
+ * path, or `[0, 0]` if there is no such disk. A node that is off is judged as if it were on.
  */
 function findPathShortfall(world: World, { id, device }: ComputerNode): readonly [number, number] {
+  const running = withDevicesOn(world, [device]);
   const counts = listCriticalDisks(world).map((disk) => {
     const array = world.entities.disk[disk]?.array ?? 'dev:';
     const possible = Math.min(2, fcAndScsiPorts(world, device).length, fcAndScsiPorts(world, array).length);
-    return [storagePathCount(world, id, disk), possible] as const;
+    return [storagePathCount(running, id, disk), possible] as const;
   });
   return counts.find(([count, possible]) => count < possible) ?? [0, 0];
 }
@@ -116,14 +117,10 @@ export const singleStoragePathWeakness: FixableWeaknessSpec = {
         return count < possible;
       })
       .map(({ name }) => name),
-  // `nodeOff`, `nodeDown` and `adapterDisconnected` name the reason.
+  // `adapterDisconnected` names the reason.
   isAcceptable(world, subject) {
     const node = findNodeByName(world, subject);
-    return (
-      node === undefined ||
-      !isDeviceOn(world, node.device) ||
-      findUncabledStoragePort(world, node) !== undefined
-    );
+    return node === undefined || findUncabledStoragePort(world, node) !== undefined;
   },
   remedy: (world, subject) => {
     const node = findNodeByName(world, subject);
