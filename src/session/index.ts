@@ -17,6 +17,7 @@ export {
   evaluateDesignStepwise,
   getRepairMs,
   type RatedTrial,
+  sumYearlyMinutes,
 } from './challenge/evaluate-design.ts';
 export { listReferenceDesigns } from './challenge/reference-designs.ts';
 export {

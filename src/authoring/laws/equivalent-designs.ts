@@ -1,6 +1,6 @@
 import type { Design, DesignScores } from '#domain';
 import type { CompiledLevel } from '#levels';
-import { evaluateDesign } from '#session';
+import { evaluateDesign, sumYearlyMinutes } from '#session';
 
 const MAX_NAME_LENGTH = 15;
 
@@ -59,8 +59,7 @@ const TOLERANCE_MINUTES = 1e-9;
 /** Returns the scores before rounding, which would hide a difference that another design could expose. */
 function getExactScores(level: CompiledLevel, design: Design): DesignScores {
   const { scores, trials } = evaluateDesign(level, design);
-  const total = trials.reduce((sum, { minutesPerYear }) => sum + minutesPerYear, 0);
-  return { ...scores, downtimeMinutes: scores.downtimeMinutes && total };
+  return { ...scores, downtimeMinutes: scores.downtimeMinutes && sumYearlyMinutes(trials) };
 }
 
 /**

@@ -43,7 +43,7 @@ const isOnServerWithCards = (design: Design, { from, to }: Design['cables'][numb
   [from, to].some((port) => hasCards(design, port.slice(0, port.indexOf('/'))));
 
 /** Racks and cables the hardware. A server that needs cards stays off and uncabled until they are installed. */
-function createSetup(brief: WorldSetup, design: Design, parts: DesignParts): WorldSetup {
+function createSetup(brief: WorldSetup, design: Design, parts: DesignParts, order: BuildOrder): WorldSetup {
   const { challenge: _challenge, ...base } = brief;
   const array = findPrimaryArray(design, parts) ?? '';
   return {
@@ -65,7 +65,7 @@ function createSetup(brief: WorldSetup, design: Design, parts: DesignParts): Wor
       windowsComponents: exchangePrerequisiteComponents,
     })),
     mailUsers: 0,
-    mailboxes: listMailboxes(brief, getBuildOrder(brief, design, parts)),
+    mailboxes: listMailboxes(brief, order),
     ...(parts.frontEnds.length === 0 ? {} : { frontEnds: parts.frontEnds }),
     ...freePlayGoal,
   };
@@ -149,15 +149,14 @@ export function buildDesign(challenge: CompiledLevel, design: Design): BuildResu
   if (sheetProblems.length > 0) return err(sheetProblems);
   const changes = parseConsoleChanges(design.sheet);
   if (!changes.ok) return err([changes.error]);
-  const setup = createSetup(challenge.setup, design, parts);
+  const order = getBuildOrder(challenge.setup, design, parts);
+  const setup = createSetup(challenge.setup, design, parts, order);
   const assembled = assemble(setup, design, parts);
   if (!assembled.ok) return assembled;
   const built = createFreePlayLevel(setup, [
     ...listAssemblyCommands(design),
     ...listStartCommands(design, parts),
-    ...listClusterCommands(
-      planCluster(assembled.value, design, parts, getBuildOrder(challenge.setup, design, parts)),
-    ),
+    ...listClusterCommands(planCluster(assembled.value, design, parts, order)),
     ...changes.value,
   ]);
   const problems = checkBuild(built, challenge.setup.mailUsers, changes.value.length);

@@ -76,12 +76,15 @@ export function* evaluateDesignStepwise(
     trials.push(trial);
     yield { state, trial, done: trials.length, of: planned.length };
   }
-  const total = trials.reduce((sum, { minutesPerYear }) => sum + minutesPerYear, 0);
   // The medal follows from the figure that the trainee sees.
-  const scores = { cost, downtimeMinutes: Math.round(total * 10) / 10 };
+  const scores = { cost, downtimeMinutes: Math.round(sumYearlyMinutes(trials) * 10) / 10 };
   const weaknesses = built.ok ? listDesignWeaknesses(level, design, built.value) : [];
   return { scores: weaknesses.length === 0 ? scores : { ...scores, weaknesses }, problems, trials };
 }
+
+/** Returns the expected downtime of a design in minutes per year, before rounding. */
+export const sumYearlyMinutes = (trials: readonly RatedTrial[]): number =>
+  trials.reduce((sum, { minutesPerYear }) => sum + minutesPerYear, 0);
 
 export function evaluateDesign(level: CompiledLevel, design: Design): DesignEvaluation {
   return exhaust(evaluateDesignStepwise(level, design));

@@ -83,7 +83,13 @@ describe('a weakness that the trainee leaves', () => {
     ],
   ])('includes %s if a fault keeps the node down meanwhile', (name, commands) => {
     const fault: Command = { type: 'injectFault', fault: 'power', target: { kind: 'node', node: 'NODE2' } };
-    expect(listNames(act(act(play([]), [fault], 'instructor'), commands))).toContain(name);
+    const twoPaths = levelWith({
+      ...getBuiltInLevel('50-webmail-tickets').setup,
+      faults: [],
+      causes: [],
+      objectives: defaultLevel.setup.objectives,
+    });
+    expect(listNames(act(act(play([], twoPaths), [fault], 'instructor'), commands))).toContain(name);
   });
 
   it('includes an eviction, which removes the weaknesses of the node', () => {
