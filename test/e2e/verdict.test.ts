@@ -1,11 +1,13 @@
 import type { Page } from 'playwright-core';
 import { expect, it } from 'vitest';
+import { findCableAtPort } from '#domain/selectors';
 import { minutes, ms } from '#kernel';
 import { createSession, runScript, type Session } from '#session';
 import { getBuiltInLevel } from '../levels/support.ts';
 import { axeViolations } from '../support/axe.ts';
 import { pageProblems } from '../support/browser.ts';
 import { correctReportFor, wrappingUpSession } from '../support/cases.ts';
+import { createKeyboardDriver } from '../support/play/keyboard-driver.ts';
 import { importRun, importText } from '../support/screens/game-page.ts';
 import { findScreenProblems, switchPageLanguage } from '../support/screens/screen-problems.ts';
 import { sharedGamePage } from '../support/screens/shared-page.ts';
@@ -108,6 +110,24 @@ it('counts the weaknesses in the wrap-up, and names each with its command in the
     .getByText(/you chose “Change group properties: EVS1”\. Set a failover threshold above 0/)
     .waitFor();
   expect(await findScreenProblems(page, 'verdict with a weakness')).toEqual([]);
+});
+
+it('lets a keyboard user fix a weakness in the wrap-up and close the incident', async () => {
+  const session = wrappingUpSession(CASE, 101);
+  const cord = findCableAtPort(session.frame().world, 'NODE2/psu2') ?? expect.fail();
+  session.submit({ type: 'disconnectCable', port: cord.from });
+  const page = await sharedGamePage('#/course');
+  await importRun(page, session);
+  const warning = page.getByText('Your changes left 1 new weakness');
+  await warning.waitFor();
+  const keyboard = createKeyboardDriver(page);
+  await keyboard.connect(cord.from, cord.to);
+  await warning.waitFor({ state: 'detached' });
+  for (const name of ['Close incident…', 'Close without a diagnosis'])
+    await keyboard.press(button(page, name));
+  await keyboard.press(page.getByRole('link', { name: 'View debrief' }));
+  await page.getByRole('heading', { name: 'Level complete' }).waitFor();
+  expect(await page.getByText('Weakness left behind').count()).toBe(0);
 });
 
 it('says what an objective lacks: immediately in a guided lab, and elsewhere on request', async () => {

@@ -42,7 +42,7 @@ const CHROMIUM_FLAGS: readonly string[] = [
   '--font-render-hinting=none',
 ];
 
-const TIMEOUT_MS = 120_000;
+const TIMEOUT_MS = Number(process.env['CLUSTER_ROOM_TIMEOUT_MS'] ?? 120_000);
 const problemsByPage = new WeakMap<Page, string[]>();
 
 /** Flags that save CPU time in short-lived pages on a machine without a GPU. */
