@@ -165,6 +165,7 @@ export const SUBJECTS = [
   'core',
   'hardware',
   'windows',
+  'repair',
   'balancing',
   'cluster',
   'shelf',

@@ -1,6 +1,6 @@
 import type { Translate } from '#i18n';
 
-type PortLabelKind = 'powerSupply' | 'outlet' | 'port' | 'labelled';
+type PortLabelKind = 'powerSupply' | 'outlet' | 'port' | 'labelled' | 'bay' | 'controller' | 'battery';
 
 /** Patterns that classify a port by its name. The capture group is the label printed beside the port. */
 const portPatterns: readonly (readonly [pattern: RegExp, sort: PortLabelKind])[] = [
@@ -8,16 +8,21 @@ const portPatterns: readonly (readonly [pattern: RegExp, sort: PortLabelKind])[]
   [/^out(\d+)$/, 'outlet'],
   [/^(\d+|[a-z]\d)$/, 'port'],
   [/^((?:nic|hba|scsi)\d+)$/, 'labelled'],
+  [/^bay(\d+)$/, 'bay'],
+  [/^controller([AB])$/, 'controller'],
+  [/^(battery)$/, 'battery'],
 ];
 
-/** The event and rejection fields that can contain a port ID. */
-const portFields: ReadonlySet<string> = new Set(['port', 'from', 'to', 'hit']);
+/** The event and rejection fields that can contain a port ID or a part name. */
+const portFields: ReadonlySet<string> = new Set(['port', 'from', 'to', 'hit', 'part']);
 
 /**
- * Localizes a port ID. For example, `NODE1/psu1` is power supply 1 on NODE1. Other strings are returned
- * unchanged.
+ * Localizes a port ID or a part name. For example, `NODE1/psu1` is power supply 1 of NODE1. Other strings are
+ * returned unchanged.
  */
 export function formatPortLabel(id: string, translate: Translate): string {
+  const port = /^(.+\/.+)\/cable$/.exec(id)?.[1];
+  if (port !== undefined) return translate('values:port.cable', { port: formatPortLabel(port, translate) });
   const [device, name, ...rest] = id.split('/');
   if (device === undefined || name === undefined || rest.length > 0) return id;
   for (const [pattern, kind] of portPatterns) {

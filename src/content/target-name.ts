@@ -14,6 +14,8 @@ export function faultTargetName(target: FaultTarget, portName: (id: string) => s
       return portName(target.port);
     case 'device':
       return target.device;
+    case 'part':
+      return portName(target.part);
     case 'site':
       return target.site;
     case 'disk':

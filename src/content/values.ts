@@ -8,6 +8,7 @@ import type {
   FaultKind,
   Job,
   MaintenanceResult,
+  PartKind,
   RiskReason,
   ServerRole,
   StoreBackupType,
@@ -25,6 +26,7 @@ type ValueKey = LeafPath<Resources['values']>;
 
 type RequiredValueKey =
   | `cableKind.${CableKind}`
+  | `partKind.${PartKind}`
   | `jobKind.${Job['jobKind']}`
   | `faultKind.${FaultKind}`
   | `risk.${RiskReason | 'frontEnd'}`
@@ -46,6 +48,7 @@ const complete: AssertTranslated<RequiredValueKey, ValueKey> = true;
 /** Maps an event field to the section of `values` that translates it. */
 const sectionByField: Readonly<Record<string, string>> = {
   cableKind: 'cableKind',
+  partKind: 'partKind',
   jobKind: 'jobKind',
   faultKind: 'faultKind',
   outcome: 'outcome',
@@ -70,6 +73,7 @@ const sectionByField: Readonly<Record<string, string>> = {
 /** Sections in which every value has a translation, as enforced at compile time by {@link complete}. */
 const completeSections = [
   'cableKind',
+  'partKind',
   'jobKind',
   'faultKind',
   'risk',

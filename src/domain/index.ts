@@ -63,9 +63,11 @@ export type { World } from './core/world.ts';
 
 // Hardware
 
+export { withEquipment } from './engine/equip-world.ts';
 export type { DeviceSetup } from './hardware/device-setup.ts';
 export type {
   Battery,
+  Bay,
   Cable,
   CableKind,
   Device,
@@ -73,12 +75,17 @@ export type {
   Disk,
   DiskMirror,
   HardwareCertification,
+  LooseCable,
   PartPort,
   Port,
   PortKind,
+  RaidLevel,
+  RaidSet,
   Volume,
   Zone,
 } from './hardware/world.ts';
+export type { RaidSetup } from './repair/raid/raid-setup.ts';
+export type { PartKind, RemovedPart, Spare, SpareStock, SparesCart } from './repair/world.ts';
 export type { Shelf, ShelfCard, ShelfDevice } from './shelf/world.ts';
 
 // Windows and Active Directory

@@ -43,7 +43,7 @@ export { addSourceComputerToCommand } from './engine/source-computer.ts';
 
 // Hardware
 
-export { getBatteryChargeMs } from './hardware/batteries.ts';
+export { raidSetChartId, upsChartId } from './core/charts.ts';
 export {
   getPortSegmentId,
   hasInputPower,
@@ -58,6 +58,8 @@ export { findTargetDevice } from './hardware/faults.ts';
 export { serversOnLoop } from './hardware/fibre-channel-loops.ts';
 export { listCurrentArrays } from './hardware/mirrors.ts';
 export { getScsiPortStatus, listFreeRackPositions, type ScsiPortStatus } from './hardware/parts.ts';
+export { getBatteryChargeMs, getUpsRuntimeMs } from './hardware/power/batteries.ts';
+export { getNominalWatts, getOutputWatts, listSourcesWithoutHeadroom } from './hardware/power/watts.ts';
 export { findSiteOfRack, listSiteDevices } from './hardware/sites.ts';
 export {
   checkCableFits,
@@ -67,6 +69,33 @@ export {
   recommendCableKind,
 } from './hardware/wiring.ts';
 export { hasPowerButton, isPowerSource, isSwitchOrHub } from './hardware/wiring-graph.ts';
+export { raidLevels } from './hardware/world.ts';
+export { getBayOfPart } from './repair/kinds/drives.ts';
+export { type PartState, partStates } from './repair/kinds/part-behavior.ts';
+export {
+  getPartLed,
+  getPowerSourceLed,
+  getPowerSourceState,
+  type PartLed,
+  type PowerSourceState,
+  partLeds,
+  powerSourceStates,
+} from './repair/leds.ts';
+export { getPartState, isPartTagged } from './repair/parts.ts';
+export { getBayChartId } from './repair/raid/drives.ts';
+export {
+  getRaidState,
+  getRebuildSpan,
+  hasRaidSet,
+  listRaidDisks,
+  type RaidDisk,
+  type RaidState,
+  raidLevelRules,
+  raidStates,
+} from './repair/raid/raid-sets.ts';
+export { findPart, listDeviceParts, listParts, listSlots, type Part } from './repair/slots.ts';
+export { getSparesCart } from './repair/spares-cart.ts';
+export { partKinds } from './repair/world.ts';
 
 // Active Directory
 

@@ -1,6 +1,7 @@
 import { type CableKind, faultSpecs, type PortKind } from '#domain';
 import { findClosestMatch } from '#kernel';
 import { checkChallenge } from './challenge/compile-challenge.ts';
+import { checkParts, listPartNames } from './check-parts.ts';
 import { findDeviceModel } from './device-models.ts';
 import type { LevelErrorCollector, LevelValuePath } from './level-error.ts';
 import type { LevelFile } from './level-schema.ts';
@@ -34,6 +35,7 @@ export function checkLevelConsistency(level: LevelFile, errors: LevelErrorCollec
       );
   checkSites(level, errors, at);
   checkShelf(level, errors, at);
+  checkParts(level, errors);
   checkObjectives(level, errors, at);
   checkChallenge(level, errors);
   checkVariants(level, errors);
@@ -324,6 +326,8 @@ function checkFaults(level: LevelFile, errors: LevelErrorCollector): void {
     if ('node' in target && target.node !== undefined)
       checkKnownName(target.node, computerNames(level), 'computer', [...path, 'node'], errors);
     if (target.kind === 'port') checkPort(level, target.port, [...path, 'port'], errors);
+    if (target.kind === 'part')
+      checkKnownName(target.part, listPartNames(level), 'part', [...path, 'part'], errors);
     if (target.kind === 'site')
       checkKnownName(target.site, Object.keys(level.sites ?? {}), 'site', [...path, 'site'], errors);
     if ('between' in target)

@@ -1,4 +1,5 @@
 import {
+  type DeviceSetup,
   type Directory,
   type DiskSetup,
   defaultTiming,
@@ -18,7 +19,8 @@ import { compileFaultyRuns, compileScriptVariation, compileSteps } from './compi
 import { compileColleagueActions, compileVariantPools, toScheduledFault } from './compile-variant-pools.ts';
 import type { LevelSetupSteps, LevelWithFaultyRuns, UncheckedLevelData } from './compiled-level.ts';
 import { consoleIds } from './console-ids.ts';
-import { cardModels, createDeviceSetup, deviceModels } from './device-models.ts';
+import { cardModels, createDeviceSetup, deviceModels, getRatingField } from './device-models.ts';
+import { driveSizeToGb, toRaidSetup, toSparesCart } from './hardware-schema.ts';
 import { type LevelError, LevelErrorCollector, type SourceLocator } from './level-error.ts';
 import { levelHashOf } from './level-hash.ts';
 import { withFallbackTexts } from './level-languages.ts';
@@ -130,8 +132,9 @@ export function toSetup(level: LevelFile): WorldSetup {
     levelId: level.id,
     startsAtMs: weekdayOffsetMs(level.weekday) + timeOfDayToMs(level.starts),
     timing: toTiming(level),
-    devices: level.devices.map(createDeviceSetup),
-    ...(level.shelf === undefined ? {} : { shelf: toShelf(level.shelf) }),
+    devices: level.devices.map((device) => toDevice(device, level.ratedPower)),
+    ...(level.shelf === undefined ? {} : { shelf: toShelf(level.shelf, level.ratedPower) }),
+    ...(level.spares === undefined ? {} : { spares: toSparesCart(level.spares) }),
     ...(level.sites === undefined ? {} : { sites: level.sites }),
     cables: level.cables.map(({ kind, from, to }) => ({ cableKind: kind, from, to })),
     disks: level.disks.map(toDisk),
@@ -163,15 +166,26 @@ export function toSetup(level: LevelFile): WorldSetup {
   };
 }
 
+function toDevice(device: LevelFile['devices'][number], isRated: boolean | undefined): DeviceSetup {
+  const { model, rating, hotSpares, zoning } = device;
+  return {
+    ...createDeviceSetup(device),
+    ...getRatingField(model, isRated, rating),
+    ...(hotSpares && { hotSparesGb: hotSpares.map(driveSizeToGb) }),
+    ...(zoning === 'wwn' && { zonesByWwn: true }),
+  };
+}
+
 function toDisk({
   array,
   number,
   size,
   dynamic = false,
   gpt = false,
+  raid,
 }: LevelFile['disks'][number]): DiskSetup {
   const kind = { ...(dynamic ? { dynamic } : {}), ...(gpt ? { gpt } : {}) };
-  return { array, number, sizeMb: sizeToMb(size), ...kind };
+  return { array, number, sizeMb: sizeToMb(size), ...kind, ...(raid && { raid: toRaidSetup(raid) }) };
 }
 
 /** Builds the Active Directory setup. `exchangePrepared` covers both ForestPrep and DomainPrep (E-39b). */
@@ -217,13 +231,17 @@ function toComputer({
   };
 }
 
-function toShelf({ units, devices, cards }: NonNullable<LevelFile['shelf']>): Shelf {
+function toShelf(
+  { units, devices, cards }: NonNullable<LevelFile['shelf']>,
+  isRated: boolean | undefined,
+): Shelf {
   return {
     units,
     devices: devices.map(({ model, count = null, edition = 'enterprise', exchangePrerequisites, disks }) => ({
       listing: 'cluster' as const,
       slots: 0,
       ...deviceModels[model],
+      ...getRatingField(model, isRated),
       model,
       edition,
       left: count,

@@ -12,7 +12,7 @@ export interface DeviceModel {
   readonly listing?: HardwareCertification;
   /** The number of accessible PCI slots. Defaults to none. */
   readonly slots?: number;
-  /** The runtime of a UPS on a full battery [SIM]. */
+  /** The runtime of a UPS on a full battery at half load [SIM]. */
   readonly batteryMs?: number;
   /** Whether a storage array can be one half of a mirrored pair. */
   readonly canMirror?: true;
@@ -203,6 +203,23 @@ export const deviceModels = {
 } as const satisfies Readonly<Record<string, DeviceModel>>;
 
 export type DeviceModelName = keyof typeof deviceModels;
+
+/** The ratings of the PDUs and UPSs in a level that has `ratedPower` (HW-32) [SIM]. */
+const ratingsWatts: Readonly<Record<string, number>> = {
+  'pdu-12': 3_600,
+  'ups-small': 2_000,
+  'ups-large': 4_000,
+};
+
+/** Returns the rating field for a device, which is empty if it has neither a rated model nor its own rating. */
+export function getRatingField(
+  model: string,
+  isRated: boolean | undefined,
+  own?: number,
+): { readonly ratingWatts?: number } {
+  const ratingWatts = own ?? (isRated === true ? ratingsWatts[model] : undefined);
+  return ratingWatts === undefined ? {} : { ratingWatts };
+}
 
 export function findDeviceModel(name: string): DeviceModel | undefined {
   return Object.hasOwn(deviceModels, name) ? deviceModels[name as DeviceModelName] : undefined;

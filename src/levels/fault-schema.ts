@@ -9,6 +9,7 @@ import {
   portNameSchema,
   siteNameSchema,
 } from './field-schemas.ts';
+import { partNameSchema } from './hardware-schema.ts';
 import { durationToMs } from './units.ts';
 
 const name = z.string().min(1).max(64);
@@ -25,6 +26,9 @@ const targets = {
     .describe('The node that owns the group when the fault occurs.'),
   port: z.strictObject({ kind: z.literal('port'), port: portNameSchema }).describe('A port.'),
   device: z.strictObject({ kind: z.literal('device'), device: machineNameSchema }).describe('A device.'),
+  part: z
+    .strictObject({ kind: z.literal('part'), part: partNameSchema })
+    .describe('A replaceable part, or a feed, PDU or UPS.'),
   site: z.strictObject({ kind: z.literal('site'), site: siteNameSchema }).describe('All devices at a site.'),
   disk: z
     .strictObject({ kind: z.literal('disk'), letter: z.string().regex(/^[A-Z]$/, 'driveLetter') })

@@ -25,6 +25,7 @@ export {
   type DeviceModelName,
   deviceModels,
   findDeviceModel,
+  getRatingField,
 } from './device-models.ts';
 export { examObjectiveIds } from './exam-objectives.ts';
 export {
@@ -37,6 +38,7 @@ export {
   getObjectiveFormFields,
   timingKeys,
 } from './forms.ts';
+export { driveSizeSchema, driveSizeToGb, raidFields, ratingSchema, toRaidSetup } from './hardware-schema.ts';
 export { levelJsonSchema, listSchemaFields } from './json-schema.ts';
 export {
   type LevelError,

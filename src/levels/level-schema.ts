@@ -20,6 +20,7 @@ import {
   slugSchema,
   timeOfDaySchema,
 } from './field-schemas.ts';
+import { driveSizeSchema, MAX_BAYS, raidSchema, ratingSchema, sparesSchema } from './hardware-schema.ts';
 import { colleagueActionsSchema, scheduledFaultSchema, variantPoolSchema } from './incident-schema.ts';
 import { plannedSettingSchema } from './plan-schema.ts';
 import { scriptStepsSchema } from './script-schema.ts';
@@ -45,6 +46,20 @@ const device = z.strictObject({
     .describe('The lowest rack unit that the device occupies, counted from the bottom.'),
   on: z.boolean().default(false).describe('Whether the device is turned on when the level starts.'),
   uplink: z.boolean().optional().describe('Whether a LAN switch has an uplink to the client network.'),
+  hotSpares: z
+    .array(driveSizeSchema)
+    .max(MAX_BAYS)
+    .optional()
+    .describe("The sizes of a storage array's hot spares, which follow its RAID sets."),
+  zoning: z
+    .enum(['port', 'wwn'])
+    .optional()
+    .describe('Whether the zones of a Fibre Channel switch list ports (the default) or World Wide Names.'),
+  rating: ratingSchema
+    .optional()
+    .describe(
+      "The watts that a PDU or UPS can deliver. It overrides the model's rating, and applies even without `ratedPower`.",
+    ),
 });
 
 const shelfCount = z
@@ -262,6 +277,13 @@ export const levelSchema = z.strictObject({
     ),
   devices: z.array(device).min(1).max(levelSizeLimits.devices).describe('The devices in the racks.'),
   shelf: shelf.optional(),
+  spares: sparesSchema.optional(),
+  ratedPower: z
+    .boolean()
+    .optional()
+    .describe(
+      "Whether each PDU and UPS that has an inlet has its model's rating, so that breakers trip and the runtime depends on the load.",
+    ),
   cables: z
     .array(
       z.strictObject({
@@ -290,6 +312,7 @@ export const levelSchema = z.strictObject({
           .describe(
             'Whether the disk uses GPT rather than MBR (the default). Simulated clusters cannot use GPT disks.',
           ),
+        raid: raidSchema.optional(),
       }),
     )
     .default([])

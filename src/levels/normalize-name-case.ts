@@ -1,3 +1,4 @@
+import { listPartNames } from './check-parts.ts';
 import { findDeviceModel } from './device-models.ts';
 import type { LevelFile } from './level-schema.ts';
 
@@ -23,12 +24,14 @@ export function normalizeNameCase(level: LevelFile): LevelFile {
   const device = createNormalizer(level.devices.map(({ name }) => name));
   const computer = createNormalizer(level.computers.map(({ name }) => name));
   const port = createPortNormalizer(level, device);
+  const disks = level.disks.map((disk) => ({ ...disk, array: device(disk.array) }));
+  const part = createNormalizer(listPartNames({ ...level, disks }));
   const normalizeTrigger = <T extends Pick<Fault, 'when'>>(one: T): T =>
     one.when === undefined ? one : { ...one, when: normalizeCondition(one.when, computer) };
   const normalizeIncidents = ({ faults, colleagues }: Pick<LevelFile, 'faults' | 'colleagues'>) => ({
     faults: faults.map((one) => ({
       ...normalizeTrigger(one),
-      target: normalizeTarget(one.target, { computer, device, port }),
+      target: normalizeTarget(one.target, { computer, device, port, part }),
     })),
     colleagues: colleagues.map(normalizeTrigger),
   });
@@ -36,7 +39,7 @@ export function normalizeNameCase(level: LevelFile): LevelFile {
     ...level,
     ...(level.frontEnds === undefined ? {} : { frontEnds: level.frontEnds.map(computer) }),
     cables: level.cables.map((cable) => ({ ...cable, from: port(cable.from), to: port(cable.to) })),
-    disks: level.disks.map((disk) => ({ ...disk, array: device(disk.array) })),
+    disks,
     computers: level.computers.map((one) => ({ ...one, device: device(one.device) })),
     directory: {
       ...level.directory,
@@ -84,11 +87,12 @@ function normalizeCondition<N extends StepCondition>(need: N, computer: NameNorm
 
 function normalizeTarget(
   target: Target,
-  normalize: Readonly<Record<'computer' | 'device' | 'port', NameNormalizer>>,
+  normalize: Readonly<Record<'computer' | 'device' | 'port' | 'part', NameNormalizer>>,
 ): Target {
   if ('node' in target && target.node !== undefined)
     return { ...target, node: normalize.computer(target.node) };
   if (target.kind === 'device') return { ...target, device: normalize.device(target.device) };
+  if (target.kind === 'part') return { ...target, part: normalize.part(target.part) };
   if ('between' in target && target.between !== undefined)
     return { ...target, between: target.between.map((side) => side.map(normalize.computer)) };
   return target.kind === 'port' ? { ...target, port: normalize.port(target.port) } : target;

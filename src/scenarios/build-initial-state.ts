@@ -6,7 +6,7 @@ import {
   type WorldSetup,
   withNamedServicesInstalled,
 } from '#domain';
-import { findNetworkByName } from '#domain/selectors';
+import { findNetworkByName, isPowerSource } from '#domain/selectors';
 import { err, hours, ms, ok, type Result } from '#kernel';
 import { worldToScriptTarget } from '#session';
 import { buildEvs, configureLogs } from './build-evs.ts';
@@ -14,6 +14,7 @@ import { buildNlb } from './build-nlb.ts';
 import type { GivenEvs, GivenGroup, GivenResource, InitialState } from './given-schema.ts';
 import { LabBuildError, LabBuilder, type ScenarioLab } from './lab-builder.ts';
 import { withCreatedComputerObjects } from './lab-directory.ts';
+import { withGivenEquipment, withPowerSources } from './lab-equipment.ts';
 import {
   createLabWorldSetup,
   ISCSI_NETWORK_NAME,
@@ -67,7 +68,7 @@ export function buildInitialLab(
 ): Result<ScenarioLab, string> & { readonly because?: Reason | undefined } {
   const { given } = scenario;
   const plan = createLabPlan(scenario);
-  const setup = withMirrorAndSites(createLabWorldSetup(plan), plan);
+  const setup = createLabHardware(plan);
   const groups = (given.groups ?? []).flatMap(expandNumberedGroups);
   const services = withNamedServicesInstalled({}, [scenario, listDefaultServices([groups, scenario])]);
   const inputs = { given, plan, services };
@@ -79,6 +80,9 @@ export function buildInitialLab(
     throw problem;
   }
 }
+
+const createLabHardware = (plan: LabInventory): WorldSetup =>
+  withPowerSources(withMirrorAndSites(createLabWorldSetup(plan), plan), plan);
 
 function buildInitialWorld(inputs: LabInputs, setup: WorldSetup): World {
   // Logs accumulate during the history, so it begins only as early as the `longAgo` steps require.
@@ -108,7 +112,9 @@ function buildLabFrom(startMs: number, { given, plan, services }: LabInputs, set
   }
   setStates(builder, given, groups);
   if (given.nlb !== undefined) buildNlb(builder, given.nlb);
-  const stage = worldToScriptTarget(withCreatedComputerObjects(builder.world, given.objectsMade ?? 0));
+  const stage = worldToScriptTarget(
+    withCreatedComputerObjects(withGivenEquipment(builder.world, given), given.objectsMade ?? 0),
+  );
   const lab = { stage, plan, setup };
   runLongAgoSteps(lab, [...listInstallSteps(given), ...(given.longAgo ?? [])]);
   return lab;
@@ -187,7 +193,7 @@ export function createLabPlan({ given, steps }: Pick<TestScenario, 'given' | 'st
     storage:
       given.storage ?? (Object.values(hardwareOf(given)).includes('endsWhilePowered') ? 'scsi' : 'fabric'),
     hasMirror: given.mirror === true,
-    ...omitUndefined({ sites: given.sites }),
+    ...omitUndefined({ sites: given.sites, power: given.power, zoning: given.zoning }),
     hardware: hardwareOf(given),
     nlbHosts: listDedicatedNlbHosts({ given, steps }),
     spareDisks: given.spareDisks ?? [],
@@ -336,4 +342,12 @@ function listDefaultServices(data: unknown): readonly { readonly serviceName: un
   if (typeof data !== 'object' || data === null) return [];
   const isService = 'type' in data && data.type === 'Generic Service' && 'name' in data;
   return isService ? [{ serviceName: data.name }] : Object.values(data).flatMap(listDefaultServices);
+}
+
+/** Lists the devices that the `power` key can supply. */
+export function listLabDeviceNames(scenario: Pick<TestScenario, 'given' | 'steps'>): readonly string[] {
+  const plan = createLabPlan(scenario);
+  return withMirrorAndSites(createLabWorldSetup(plan), plan).devices.flatMap((device) =>
+    isPowerSource(device) ? [] : device.name,
+  );
 }

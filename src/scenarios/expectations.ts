@@ -17,6 +17,7 @@ import { exchangeExpectations } from './subjects/exchange.ts';
 import { goExchangeExpectations } from './subjects/goexchange.ts';
 import { groupExpectations } from './subjects/groups.ts';
 import { hardwareExpectations } from './subjects/hardware.ts';
+import { partExpectations } from './subjects/parts.ts';
 import { volumeExpectations } from './subjects/volumes.ts';
 import type { Validator } from './validator.ts';
 
@@ -25,6 +26,7 @@ export const expectations = {
   ...clusterExpectations,
   ...groupExpectations,
   ...hardwareExpectations,
+  ...partExpectations,
   ...computerExpectations,
   ...volumeExpectations,
   ...balancingExpectations,

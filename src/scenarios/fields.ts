@@ -34,6 +34,8 @@ export function scenarioSizeToMb(text: string): number {
 
 export const nameSchema = z.string().min(1);
 export const namesSchema = z.array(nameSchema);
+/** A LUN, identified by its disk number or by the name of its Physical Disk resource. */
+export const lunSchema = z.union([z.number().int().min(1), nameSchema]);
 export const countSchema = z.number().int().min(0);
 export const spanSchema = z.string().regex(timeSpanPattern, 'span');
 export const clockSchema = z.string().regex(timeOfDayPattern, 'timeOfDay');

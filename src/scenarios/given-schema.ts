@@ -1,7 +1,16 @@
 import { z } from 'zod';
 import { clientKinds } from '#domain';
 import { browserLocations, exchangePrerequisiteComponents, windowsEditions } from '#domain/selectors';
-import { clockSchema, countSchema, nameSchema, namesSchema, sizeSchema, spanSchema } from './fields.ts';
+import { driveSizeSchema, raidFields, ratingSchema } from '#levels';
+import {
+  clockSchema,
+  countSchema,
+  lunSchema,
+  nameSchema,
+  namesSchema,
+  sizeSchema,
+  spanSchema,
+} from './fields.ts';
 import { nlbSchema } from './nlb-schema.ts';
 
 const backupPolicySchema = z.enum(['nightly', 'none']);
@@ -247,6 +256,42 @@ export const givenSchema = z.strictObject({
     .record(nameSchema, namesSchema)
     .optional()
     .describe('The computers and other devices at each site, as in `{London: [A, DC, ARRAY], Leeds: [B]}`.'),
+  raid: z
+    .array(
+      z.strictObject({
+        disk: lunSchema.describe('A disk number or a Physical Disk resource.'),
+        ...raidFields,
+      }),
+    )
+    .max(8)
+    .optional()
+    .describe('The RAID sets behind the disks of ARRAY. Bays are numbered from 1 across the list.'),
+  hotSpares: z
+    .array(driveSizeSchema)
+    .max(8)
+    .optional()
+    .describe('The sizes of the hot spares, which take the next bays.'),
+  power: z
+    .record(
+      nameSchema,
+      z.strictObject({
+        model: z.enum(['building-feed', 'pdu-12', 'ups-small', 'ups-large']).describe('The device model.'),
+        rating: ratingSchema.optional().describe("Overrides a PDU's or UPS's rating, in watts."),
+        outlets: namesSchema.describe(
+          "The devices that it supplies. A device's first mention is its `psu1`, and a second adds `psu2`.",
+        ),
+      }),
+    )
+    .optional()
+    .describe(
+      'The feeds, PDUs and UPSs, keyed by name. Each PDU or UPS must be in exactly one list of outlets. Unlisted devices keep a feed of their own.',
+    ),
+  zoning: z
+    .enum(['port', 'wwn'])
+    .optional()
+    .describe(
+      'With `wwn`, a `zones` step records the cards that are installed at that time (HW-26). Defaults to `port`.',
+    ),
   recipientPolicies: namesSchema.optional().describe('The SMTP domains in recipient policies (E-36).'),
   editions: z
     .record(nameSchema, z.enum(windowsEditions))

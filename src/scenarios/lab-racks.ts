@@ -1,4 +1,5 @@
 import type { DeviceSetup, Shelf } from '#domain';
+import { partKinds } from '#domain/selectors';
 import { cardModels, type DeviceModel, deviceModels } from '#levels';
 
 /** The first rack to be filled. Parts from the shelf are also installed here. */
@@ -71,3 +72,5 @@ export const labShelf: Shelf = {
   })),
   cards: Object.entries(cardModels).map(([card, part]) => ({ card, ...part, left: null })),
 };
+
+export const labSpares = { stock: partKinds.map((kind) => ({ kind, left: null })) };

@@ -17,7 +17,7 @@ import { exchangePrerequisiteComponents } from '#domain/selectors';
 import { timeOfDayToMs } from '#levels';
 import type { InitialState } from './given-schema.ts';
 import { DOMAIN_CONTROLLER_NAME, exampleActiveDirectory, listLabControllers } from './lab-directory.ts';
-import { assignRackPositions, labShelf, placeholderPlacement } from './lab-racks.ts';
+import { assignRackPositions, labShelf, labSpares, placeholderPlacement } from './lab-racks.ts';
 
 const dayMs = 86_400_000;
 /** The time at which building the lab begins. It is negative so that the scenario starts at time 0. */
@@ -75,6 +75,9 @@ export interface LabInventory {
   readonly hasMirror?: boolean;
   /** The names of the devices at each site. */
   readonly sites?: InitialState['sites'];
+  /** The feeds, PDUs and UPSs that replace the dedicated feeds of the devices that they supply. */
+  readonly power?: InitialState['power'];
+  readonly zoning?: InitialState['zoning'];
   /** Computers with nonstandard hardware (L-49, L-53). */
   readonly hardware: Readonly<Record<string, 'listedAlone' | 'unlisted' | 'different' | 'endsWhilePowered'>>;
   readonly webAccess?: WorldSetup['webAccess'];
@@ -82,7 +85,7 @@ export interface LabInventory {
   readonly nlbHosts: readonly string[];
   /** The share of users for each client type, or null for the default. */
   readonly clients: ClientShares | null;
-  /** Whether there is a parts shelf. */
+  /** Whether there are a parts shelf and a spares cart. */
   readonly shelf: boolean;
   /** The time of day at which the scenario starts. */
   readonly startsAt: string;
@@ -148,7 +151,7 @@ export function createLabWorldSetup(plan: LabInventory): WorldSetup {
     startsAtMs: timeOfDayToMs(plan.startsAt),
     timing: defaultTiming,
     devices: assignRackPositions(machines, machines.map(powerStrip)),
-    ...(plan.shelf ? { shelf: labShelf } : {}),
+    ...(plan.shelf ? { shelf: labShelf, spares: labSpares } : {}),
     cables: [...machines.map(powerCable), ...lanCables(plan), ...storageCables(plan)],
     disks: [
       ...Array.from({ length: disks }, (_, index) => ({
@@ -301,9 +304,10 @@ function storageOf(plan: LabInventory): readonly DeviceSetup[] {
     ];
   if (storage === 'fabric')
     return [
-      ...FC_SWITCH_NAMES.map((name) =>
-        device(name, 'fcSwitch', [...numberedPorts('', fibrePortCount(plan), 'fc'), ['psu1', 'inlet']]),
-      ),
+      ...FC_SWITCH_NAMES.map((name) => ({
+        ...device(name, 'fcSwitch', [...numberedPorts('', fibrePortCount(plan), 'fc'), ['psu1', 'inlet']]),
+        ...(plan.zoning === 'wwn' && { zonesByWwn: true as const }),
+      })),
       device(STORAGE_ARRAY_NAME, 'storageArray', [
         ['a0', 'fc'],
         ['b0', 'fc'],

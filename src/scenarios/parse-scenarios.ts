@@ -7,10 +7,11 @@ import {
   type SourceLocator,
 } from '#levels';
 import { evsResourceShortNames } from './build-evs.ts';
-import { listComputerNames } from './build-initial-state.ts';
+import { listComputerNames, listLabDeviceNames } from './build-initial-state.ts';
 import { validateExpectation } from './expectations.ts';
 import type { GivenGroup, GivenResource } from './given-schema.ts';
 import { listLabControllers } from './lab-directory.ts';
+import { validateEquipment } from './lab-equipment.ts';
 import { type ScenarioStep, scenarioFileSchema, type TestScenario } from './scenario-schema.ts';
 import { expandNameShorthand, expandNumberedGroups } from './shorthand.ts';
 import { validateCommandStep } from './steps.ts';
@@ -84,6 +85,7 @@ function listKnownObjects(scenario: TestScenario): KnownObjects {
   return {
     names: { node: listComputerNames(scenario), network: Object.keys(networks), ...collectNames(scenario) },
     domainControllers: listLabControllers({ controllers: domainControllers }).map(({ name }) => name),
+    powerSources: Object.keys(scenario.given.power ?? {}),
     hasDynamicNames: scenario.steps.some(({ run, connection }) => (run ?? connection) !== undefined),
   };
 }
@@ -94,6 +96,8 @@ function validateScenario({ given, steps }: TestScenario, validator: Validator):
   if (nodes.length === 0 && nlb === undefined && computers === undefined)
     validator.at('given', 'nodes').report('key.missing', { key: 'nodes' });
   for (const [index, group] of groups.entries()) validateGroup(group, validator.at('given', 'groups', index));
+  if ((given.raid ?? given.power) !== undefined)
+    validateEquipment(given, listLabDeviceNames({ given, steps }), validator.at('given'));
   for (const [index, step] of steps.entries()) validateStep(step, validator.at('steps', index));
 }
 

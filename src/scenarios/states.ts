@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { sameName } from '#domain/selectors';
+import { partStates, powerSourceStates, raidStates, sameName } from '#domain/selectors';
 import type { ExpectationCheckResult, PropertyValues } from './definitions.ts';
 import { nameSchema, namesSchema } from './fields.ts';
 
@@ -21,6 +21,8 @@ export const statesBySelector = {
     'Unreachable',
     'Pending',
   ],
+  raid: raidStates,
+  part: [...partStates, ...powerSourceStates],
   backup: ['Running', 'Completed', 'Errors'],
 } as const;
 

@@ -8,6 +8,7 @@ export type ObjectKind = 'node' | 'network' | 'group' | 'resource' | 'evs';
 export interface KnownObjects {
   readonly names: Readonly<Record<ObjectKind, readonly string[]>>;
   readonly domainControllers: readonly string[];
+  readonly powerSources: readonly string[];
   /** Whether steps can introduce names: a command line can rename objects, and a new subnet creates a network. */
   readonly hasDynamicNames: boolean;
 }

@@ -6,6 +6,9 @@ import type { MembershipFacts } from '../../src/domain/cluster/membership/member
 import type { QuorumFacts } from '../../src/domain/cluster/membership/quorum-machine.ts';
 import type { ResourceFacts } from '../../src/domain/cluster/resources/resource-machine.ts';
 import type { StoreFacts } from '../../src/domain/exchange/databases/store-machine.ts';
+import type { UpsFacts } from '../../src/domain/hardware/power/ups-machine.ts';
+import type { DriveFacts } from '../../src/domain/repair/raid/drive-machine.ts';
+import type { RaidSetFacts } from '../../src/domain/repair/raid/raid-set-machine.ts';
 import type { ComputerFacts } from '../../src/domain/windows/computer-machine.ts';
 import type { EventDomain } from './explore-machine.ts';
 
@@ -53,6 +56,15 @@ export const eventDomains: Readonly<Record<string, EventDomain>> = {
     inputs: [undefined, { running: true }, { running: true, bare: true }],
   },
   convergence: { facts: { sameHosts: booleans, rulesMatch: booleans } satisfies FactTable<ConvergenceFacts> },
+  drive: {
+    facts: {
+      role: ['absent', 'failed', 'unused', 'receiving', 'member', 'failingMember'],
+    } satisfies FactTable<DriveFacts>,
+  },
+  raidSet: {
+    facts: { drives: ['Ok', 'Degraded', 'Rebuilding', 'Failed'] } satisfies FactTable<RaidSetFacts>,
+  },
+  ups: { facts: { input: ['live', 'dead', 'failed'], isOverloaded: booleans } satisfies FactTable<UpsFacts> },
   group: {
     facts: {
       settled: booleans,

@@ -160,6 +160,12 @@ const parts = [
   'setTermination',
   'setZones',
   'mirrorArray',
+  'removePart',
+  'installPart',
+  'tagPart',
+  'orderPart',
+  'resetBreaker',
+  'enableArrayDisk',
   'setLunMask',
   'setPortalAddress',
 ] as const;

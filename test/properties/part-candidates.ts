@@ -1,5 +1,5 @@
 import type { Command, CommandType, PortId, World } from '#domain';
-import { listFreeRackPositions, rows } from '#domain/selectors';
+import { getSparesCart, listFreeRackPositions, listParts, partKinds, rows } from '#domain/selectors';
 
 type CommandGenerator = (world: World, pick: number) => readonly Command[];
 const pickFrom = <T>(list: readonly T[], pick: number): T | undefined =>
@@ -26,6 +26,19 @@ export const partCommandGenerators = {
     })),
   removeCard: (world, pick) =>
     deviceNames(world).map((device) => ({ type: 'removeCard', device, slot: 1 + (pick % 4) })),
+  removePart: (world) => listParts(world).map(({ name }) => ({ type: 'removePart', part: name })),
+  installPart: (world, pick) =>
+    getSparesCart(world).removed.map(({ from, label }) => ({
+      type: 'installPart',
+      part: from,
+      ...(pick % 3 > 0 && { removed: label }),
+    })),
+  tagPart: (world) => listParts(world).map(({ name }) => ({ type: 'tagPart', part: name })),
+  orderPart: () =>
+    partKinds.map((kind) => ({ type: 'orderPart', kind, ...(kind === 'drive' && { sizeGb: 72 }) })),
+  resetBreaker: (world) => deviceNames(world).map((device) => ({ type: 'resetBreaker', device })),
+  enableArrayDisk: (world) =>
+    rows(world, 'disk').map(({ number }) => ({ type: 'enableArrayDisk', disk: number })),
   setScsiId: (world, pick) =>
     scsiPorts(world).map((port) => ({ type: 'setScsiId', port, id: [7, 6, 0, 16][pick % 4] ?? 7 })),
   setTermination: (world, pick) =>

@@ -2,14 +2,22 @@ import type { Command, CommandOf, Group, WeaknessId } from '#domain';
 import {
   getArchiveShare,
   getControllerName,
+  getRaidState,
   listClusterNodes,
   listDomainControllers,
   listNlbHostNodes,
+  listRaidDisks,
   quorumResource,
   rows,
 } from '#domain/selectors';
 import { hours } from '#kernel';
-import { unplug, type WeaknessChange, type WeaknessTargets } from './weakness-targets.ts';
+import {
+  overloadSource,
+  pullPart,
+  unplug,
+  type WeaknessChange,
+  type WeaknessTargets,
+} from './weakness-targets.ts';
 
 type Change = (targets: WeaknessTargets) => WeaknessChange;
 type Fields<Type extends Command['type']> = Partial<Omit<CommandOf<Type>, 'type'>>;
@@ -231,6 +239,18 @@ export const weaknessChanges: Readonly<Record<WeaknessId, Change>> = {
   failoversUnlimited: (targets) => setGroup(targets, { failoverThreshold: 1000 }, { failoverThreshold: 10 }),
   staysOffline: (targets) => setGroup(targets, { persistentState: false }, { persistentState: true }),
   powerFeedLost: ({ world }) => unplug(world, ['FC-SW1/psu2']),
+  partOutOfService: ({ device }) => pullPart(`${device}/psu2`),
+  raidDegraded({ world }) {
+    const disk = listRaidDisks(world).find(
+      (one) => one.raid.level !== '0' && getRaidState(world, one) === 'Ok',
+    );
+    const array = world.entities.device[disk?.array ?? 'dev:'];
+    // A hot spare would take over immediately.
+    const spares = (array?.bays ?? []).filter(({ isSpare }) => isSpare).map(({ number }) => number);
+    const changes = [...spares, disk?.raid.bays[0]].map((bay) => pullPart(`${array?.name}/bay${bay}`));
+    return [changes.flatMap(([pull]) => pull), changes.toReversed().flatMap(([, putBack]) => putBack)];
+  },
+  noPowerHeadroom: ({ world }) => overloadSource(world),
   ownerExcluded: (targets) =>
     setStore(targets, { possibleOwners: [targets.owner] }, { possibleOwners: listNodeNames(targets) }),
   restartOff: (targets) =>

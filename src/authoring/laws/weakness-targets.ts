@@ -5,6 +5,7 @@ import {
   listClusterNodes,
   listGroupResources,
   listScoredEvss,
+  listSourcesWithoutHeadroom,
   nodeState,
   quorumResource,
   rows,
@@ -64,4 +65,36 @@ export function unplug(
     ports.map((port) => ({ type: 'disconnectCable', port: port as PortId })),
     cables.map(({ cableKind, from, to }) => ({ type: 'connectCable', cableKind, from, to })),
   ];
+}
+
+/** Removes a part, and puts it back. */
+export const pullPart = (part: string): readonly [readonly Command[], readonly Command[]] => [
+  [{ type: 'removePart', part }],
+  [{ type: 'installPart', part, removed: part }],
+];
+
+/** Moves one cord of a device with two supplies to an outlet whose source then lacks headroom, and moves it back. */
+export function overloadSource(world: World): WeaknessChange {
+  const lacking = listSourcesWithoutHeadroom(world).length;
+  const outlets = rows(world, 'port').filter(
+    ({ id, portKind, device }) =>
+      portKind === 'outlet' &&
+      world.entities.device[device]?.ratingWatts !== undefined &&
+      findCableAtPort(world, id) === undefined,
+  );
+  const inlets = rows(world, 'port').filter(({ id }) => id.endsWith('/psu2'));
+  for (const { id: inlet } of inlets)
+    for (const { id: outlet } of outlets) {
+      const cord = findCableAtPort(world, inlet);
+      if (cord === undefined) continue;
+      const cable = { ...world.entities.cable, [cord.id]: { ...cord, from: inlet, to: outlet } };
+      if (listSourcesWithoutHeadroom({ ...world, entities: { ...world.entities, cable } }).length <= lacking)
+        continue;
+      const [pull, plug] = unplug(world, [inlet]);
+      return [
+        [...pull, { type: 'connectCable', cableKind: 'power', from: inlet, to: outlet }],
+        [...pull, ...plug],
+      ];
+    }
+  return [[]];
 }

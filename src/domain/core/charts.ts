@@ -1,5 +1,5 @@
 import { toStatePath } from '#kernel';
-import type { GroupId, NetworkId, NodeId, ResourceId } from './ids.ts';
+import type { DeviceId, DiskId, GroupId, NetworkId, NodeId, ResourceId } from './ids.ts';
 import { memoizeByText } from './tables.ts';
 import type { World } from './world.ts';
 
@@ -27,3 +27,6 @@ export const resourceChartId = createChartIdLookup<ResourceId>('resource');
 export const interfaceChartId = (node: NodeId, network: NetworkId): string => `interface:${node}|${network}`;
 export const nlbHostChartId = createChartIdLookup<NodeId>('nlbHost');
 export const NLB_CHART_ID = 'nlb';
+export const upsChartId = createChartIdLookup<DeviceId>('ups');
+export const raidSetChartId = createChartIdLookup<DiskId>('raidSet');
+export const driveChartId = (array: DeviceId, bay: number): string => `drive:${array}|${bay}`;

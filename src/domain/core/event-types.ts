@@ -5,6 +5,7 @@ import type { DatabaseEvents } from '../exchange/databases/events.ts';
 import type { ExchangeEvents } from '../exchange/events.ts';
 import type { GoExchangeEvents } from '../goexchange/events.ts';
 import type { HardwareEvents } from '../hardware/events.ts';
+import type { RepairEvents } from '../repair/events.ts';
 import type { RunEvents } from '../run/events.ts';
 import type { ShelfEvents } from '../shelf/events.ts';
 import type { WindowsEvents } from '../windows/events.ts';
@@ -18,6 +19,7 @@ export interface DomainEventDataByType
     WindowsEvents,
     BalancingEvents,
     ClusterEvents,
+    RepairEvents,
     ShelfEvents,
     ExchangeEvents,
     DatabaseEvents,

@@ -62,6 +62,8 @@ export interface FaultSpec {
    * The duration of a technician's visit in ms. Absent if a technician cannot be called for this fault [SIM].
    */
   readonly visitMs?: number;
+  /** Whether the fault is in a part that the trainee can also replace from the spares cart. */
+  readonly isInPart?: (world: World, hit: string) => boolean;
   /**
    * For a fault that is reported as another fault with the same symptom. Returns this fault's target if it
    * explains the report. Such a fault has no call option of its own, because that would reveal the cause.

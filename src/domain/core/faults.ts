@@ -17,6 +17,8 @@ export type FaultTarget =
   | { readonly kind: 'ownerOfGroup'; readonly group: string }
   | { readonly kind: 'port'; readonly port: string }
   | { readonly kind: 'device'; readonly device: string }
+  /** A replaceable part such as `ARRAY1/bay3`, or a feed, PDU or UPS. */
+  | { readonly kind: 'part'; readonly part: string }
   | { readonly kind: 'site'; readonly site: string }
   | { readonly kind: 'disk'; readonly letter: string }
   | {

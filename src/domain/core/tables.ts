@@ -91,3 +91,11 @@ export function findDiskByLetter(world: World, letter: string): Disk | undefined
 export function nextSerial(existing: readonly { readonly serial: number }[]): number {
   return existing.reduce((highest, { serial }) => Math.max(highest, serial), 0) + 1;
 }
+
+/** Returns a copy of a row without some of its optional fields, which the world omits while they are not needed. */
+export function withoutFields<T extends object, K extends keyof T>(
+  row: T,
+  ...keys: readonly K[]
+): Omit<T, K> {
+  return Object.fromEntries(Object.entries(row).filter(([key]) => !keys.includes(key as K))) as Omit<T, K>;
+}

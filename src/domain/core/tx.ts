@@ -12,6 +12,7 @@ import {
 import type { NlbCluster } from '../balancing/world.ts';
 import type { Cluster } from '../cluster/world.ts';
 import type { IssuedLicense } from '../goexchange/world.ts';
+import type { SparesCart } from '../repair/world.ts';
 import type { Goal } from '../run/goal.ts';
 import type { Ledger } from '../run/ledger.ts';
 import type { Shelf } from '../shelf/world.ts';
@@ -203,6 +204,11 @@ export class Tx {
   /** Replaces the parts that are left on the shelf. */
   setShelf(shelf: Shelf): void {
     this.update({ shelf });
+  }
+
+  /** Replaces the contents of the spares cart. */
+  setSpares(spares: SparesCart): void {
+    this.update({ spares });
   }
 
   /** Replaces the list of GOexchange licenses issued to servers. */

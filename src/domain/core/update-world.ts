@@ -16,6 +16,7 @@ export function updateWorld(world: World, fields: Partial<World>): World {
     timing: world.timing,
     entities: world.entities,
     shelf: world.shelf,
+    spares: world.spares,
     sites: world.sites,
     charts: world.charts,
     queue: world.queue,

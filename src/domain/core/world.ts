@@ -6,6 +6,7 @@ import type { BackupPolicy } from '../exchange/databases/world.ts';
 import type { ExchangeVirtualServer, InitialMailboxLayout } from '../exchange/world.ts';
 import type { IssuedLicense, PurchasedLicenses } from '../goexchange/world.ts';
 import type { Cable, Device, Disk, Port, Sites } from '../hardware/world.ts';
+import type { SparesCart } from '../repair/world.ts';
 import type { Goal, PlannedFault } from '../run/goal.ts';
 import type { Ledger } from '../run/ledger.ts';
 import type { Shelf } from '../shelf/world.ts';
@@ -65,6 +66,8 @@ export interface World {
   readonly entities: Entities;
   /** The parts that the trainee can install. Absent if the level offers none. */
   readonly shelf?: Shelf | undefined;
+  /** The replacement parts and the removed parts. Absent until there are any. */
+  readonly spares?: SparesCart | undefined;
   /** The racks of each site. Absent if the level does not define sites. */
   readonly sites?: Sites | undefined;
   /**

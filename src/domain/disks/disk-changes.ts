@@ -2,6 +2,8 @@ import type { DiskId } from '../core/ids.ts';
 import { rows } from '../core/tables.ts';
 import type { Tx } from '../core/tx.ts';
 import { deriveSignature, getDiskSignature, getExpectedSignature } from '../hardware/disk-signatures.ts';
+import { hasRaidSet } from '../repair/raid/raid-sets.ts';
+import { recreateRaidSet } from '../repair/raid/raid-setup.ts';
 import { findDiskResource, listNodesWithDiskMounted } from '../windows/storage.ts';
 import { breakVolumeLock } from '../windows/volume-locks.ts';
 import { eraseVolumeContents } from './shared-volumes.ts';
@@ -38,7 +40,7 @@ export function eraseDisk(tx: Tx, id: DiskId): void {
 /** Replaces a disk with an empty, uninitialized one that has the same number, size and LUN mask (H-29, H-32). */
 export function replaceWithEmptyDisk(tx: Tx, id: DiskId): void {
   eraseDisk(tx, id);
-  const { array, number, sizeMb, unallocatedMb = 0, presentedTo, mirror } = tx.get('disk', id);
+  const { array, number, sizeMb, unallocatedMb = 0, presentedTo, mirror, raid } = tx.get('disk', id);
   tx.put('disk', id, {
     id,
     array,
@@ -50,6 +52,9 @@ export function replaceWithEmptyDisk(tx: Tx, id: DiskId): void {
     broken: false,
     ...(presentedTo === undefined ? {} : { presentedTo }),
     ...(mirror === undefined ? {} : { mirror }),
+    ...(raid === undefined ? {} : { raid }),
   });
+  const disk = tx.get('disk', id);
+  if (hasRaidSet(disk)) recreateRaidSet(tx, disk);
   tx.emit('disk.replaced', id, { disk: number, array: tx.get('device', array).name });
 }

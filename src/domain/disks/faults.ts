@@ -2,12 +2,16 @@ import { minutes } from '#kernel';
 import { listClusterNodes } from '../cluster/members.ts';
 import type { FaultSpec } from '../core/fault-spec.ts';
 import { clusterConsoles } from '../core/fault-spec.ts';
-import { findDeviceByName, findNodeByName, findResourceByName, rows } from '../core/tables.ts';
+import { findNodeByName, findResourceByName, rows } from '../core/tables.ts';
 import type { Tx } from '../core/tx.ts';
 import type { World } from '../core/world.ts';
 import { getDiskSignature, getExpectedSignature } from '../hardware/disk-signatures.ts';
 import { failRedundantCopy, repairFailedCopy } from '../hardware/mirrors.ts';
 import type { Disk } from '../hardware/world.ts';
+import { repairFaults } from '../repair/faults.ts';
+import { hasFailedRaidSet, hasRaidSet } from '../repair/raid/raid-sets.ts';
+import { eraseRaidSet } from '../repair/raid/settle-raid.ts';
+import { findPart } from '../repair/slots.ts';
 import { findDiskResource, listNodesWithDiskMounted } from '../windows/storage.ts';
 import { findDiskByLetterOrMountPath } from '../windows/volumes.ts';
 import { createSignature, eraseDisk, replaceWithEmptyDisk, writeSignature } from './disk-changes.ts';
@@ -19,7 +23,8 @@ function repairDisk(tx: Tx, letter: string): void {
   const disk = findDiskByLetterOrMountPath(tx.world, letter);
   if (disk !== undefined) repairFailedCopy(tx, disk);
   if (disk?.destroyed === true) replaceWithEmptyDisk(tx, disk.id);
-  else if (disk !== undefined) tx.patch('disk', disk.id, { broken: false });
+  else if (disk !== undefined && !hasFailedRaidSet(tx.world, disk))
+    tx.patch('disk', disk.id, { broken: false });
 }
 
 const failedDisk = {
@@ -37,6 +42,12 @@ const diskFault: FaultSpec = {
   ...failedDisk,
   visitMs: minutes(30),
   handbookPage: 'requirements-storage',
+  // A disk that has a RAID set fails through its drives.
+  appliesTo: (world, hit) => !hasRaidSet(findDiskByLetterOrMountPath(world, hit)),
+  healed(world, hit) {
+    const disk = findDiskByLetterOrMountPath(world, hit);
+    return failedDisk.healed(world, hit) || hasFailedRaidSet(world, disk);
+  },
   inject(tx, hit) {
     const disk = findDiskByLetterOrMountPath(tx.world, hit);
     if (disk !== undefined && !failRedundantCopy(tx, disk)) tx.patch('disk', disk.id, { broken: true });
@@ -60,6 +71,7 @@ const raidFailureFault: FaultSpec = {
       'error',
     );
     eraseDisk(tx, disk.id);
+    if (hasRaidSet(disk)) eraseRaidSet(tx, disk);
   },
   isPresent: (world, hit) => findDiskByLetterOrMountPath(world, hit)?.destroyed === true,
 };
@@ -169,6 +181,8 @@ const letterTakenFault: FaultSpec = {
     ),
 };
 
+const batteryOf = (array: string): string => `${array}/battery`;
+
 /** The array's cache battery fails. Exchange becomes slow on every node, but nothing fails (F2-52). */
 const cacheBatteryFault: FaultSpec = {
   visitMs: minutes(45),
@@ -176,20 +190,14 @@ const cacheBatteryFault: FaultSpec = {
   targets: 'storageArrays',
   handbookPage: 'extending-volumes',
   consoles: ['event-viewer'],
-  inject(tx, hit) {
-    const array = findDeviceByName(tx.world, hit);
-    if (array?.deviceKind !== 'storageArray' || array.cacheDisabled === true) return;
-    tx.patch('device', array.id, { cacheDisabled: true });
-    tx.emit('array.cacheDisabled', array.id, { array: array.name }, 'warning');
+  isInPart: () => true,
+  inject: (tx, hit, target) => {
+    if (findPart(tx.world, batteryOf(hit)) !== undefined)
+      repairFaults.part.inject(tx, batteryOf(hit), target);
   },
-  heal(tx, hit) {
-    const found = findDeviceByName(tx.world, hit);
-    if (found?.cacheDisabled === undefined) return;
-    const { cacheDisabled: _disabled, ...array } = found;
-    tx.put('device', array.id, array);
-    tx.emit('array.cacheEnabled', array.id, { array: array.name });
-  },
-  healed: (world, hit) => findDeviceByName(world, hit)?.cacheDisabled !== true,
+  heal: (tx, hit) => repairFaults.part.heal?.(tx, batteryOf(hit)),
+  healed: (world, hit) =>
+    findPart(world, batteryOf(hit)) === undefined || repairFaults.part.healed(world, batteryOf(hit)),
 };
 
 /** Shared disk faults. */

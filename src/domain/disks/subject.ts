@@ -1,6 +1,6 @@
 import type { Subject } from '../core/subject.ts';
 import { addMountPoint } from './commands/add-mount-point.ts';
-import { growArrayDisk, replaceArrayDisk } from './commands/array-disks.ts';
+import { enableArrayDisk, growArrayDisk, replaceArrayDisk } from './commands/array-disks.ts';
 import { changeDriveLetter } from './commands/change-drive-letter.ts';
 import { convertDisk } from './commands/convert-disk.ts';
 import { convertFileSystem } from './commands/convert-file-system.ts';
@@ -31,6 +31,7 @@ export const disksSubject = {
     repairVolume,
     growArrayDisk,
     replaceArrayDisk,
+    enableArrayDisk,
     extendVolume,
     writeDiskSignature,
     setLocalDriveLetter,

@@ -14,6 +14,7 @@ import { isStandingByDefault } from '../run/standing-objectives.ts';
 import { startMissingStatecharts } from '../shelf/hardware-lifecycle.ts';
 import { addComputer } from '../windows/clean-install.ts';
 import { advanceWorldTo, settleDerivedState, simVersion } from './engine.ts';
+import { addEquipment } from './equip-world.ts';
 import type { WorldSetup } from './world-setup.ts';
 
 const noEntities: Entities = {
@@ -44,6 +45,7 @@ function emptyWorld(setup: WorldSetup, seed: number, at: SimTime): World {
     timing: setup.timing,
     entities: noEntities,
     ...(setup.shelf === undefined ? {} : { shelf: setup.shelf }),
+    ...(setup.spares === undefined ? {} : { spares: { ...setup.spares, removed: [] } }),
     ...(setup.sites === undefined ? {} : { sites: setup.sites }),
     charts: {},
     queue: [],
@@ -105,6 +107,7 @@ export function createBaseWorld(setup: WorldSetup, seed: number, at: SimTime): W
   for (const device of setup.devices) addDevice(tx, device);
   addComputers(tx, setup);
   addCablesDisksAndAccounts(tx, setup);
+  addEquipment(tx, setup);
   startMissingStatecharts(tx);
   settleDerivedState(tx);
   return advanceWorldTo(tx.world, tx.world.now);

@@ -5,6 +5,7 @@ import { migrateDatabases } from './version-12/databases.ts';
 import { migrateNlb } from './version-12/nlb.ts';
 import { migrateScoring } from './version-12/scoring.ts';
 import { migrateForcedQuorum } from './version-13/forced-quorum.ts';
+import { migrateUpss } from './version-13/ups.ts';
 
 /** A world saved under older rules, as plain JSON. Only the migrations in this file interpret its fields. */
 export type OldWorld = Readonly<Record<string, unknown>>;
@@ -68,11 +69,11 @@ function migrateToVersion12(old: OldWorld): OldWorld {
 }
 
 /**
- * Version 13 stores a forced quorum for each node. It also has the handover (ADR 0026), but a migrated run has no
- * `handover`, so no weakness counts against it.
+ * Version 13 stores a forced quorum for each node, and a statechart for each UPS. It also has the handover
+ * (ADR 0026), but a migrated run has no `handover`, so no weakness counts against it.
  */
 function migrateToVersion13(old: OldWorld): OldWorld {
-  return { ...migrateForcedQuorum(old as unknown as World) };
+  return { ...migrateUpss(migrateForcedQuorum(old as unknown as World)) };
 }
 
 /** The rules version and migrations of this build. */

@@ -8,12 +8,14 @@ import { exchangeResourceDll } from '../exchange/resource-dll.ts';
 import { exchangeSubject } from '../exchange/subject.ts';
 import { goExchangeSubject } from '../goexchange/subject.ts';
 import { hardwareSubject } from '../hardware/subject.ts';
+import { repairSubject } from '../repair/subject.ts';
 import { runSubject } from '../run/subject.ts';
 import { shelfSubject } from '../shelf/subject.ts';
 import { windowsSubject } from '../windows/subject.ts';
 
 const orderedSubjects = [
   hardwareSubject,
+  repairSubject,
   shelfSubject,
   windowsSubject,
   disksSubject,

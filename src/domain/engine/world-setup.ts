@@ -7,6 +7,8 @@ import type { InitialMailboxLayout } from '../exchange/world.ts';
 import type { PurchasedLicenses } from '../goexchange/world.ts';
 import type { DeviceSetup } from '../hardware/device-setup.ts';
 import type { CableKind, Sites } from '../hardware/world.ts';
+import type { RaidSetup } from '../repair/raid/raid-setup.ts';
+import type { SparesCart } from '../repair/world.ts';
 import type { Constraint } from '../run/conduct/unsafe-act.ts';
 import type { ColleagueAction, Objective, PlannedFault } from '../run/goal.ts';
 import type { CauseSetup } from '../run/incident/incident.ts';
@@ -25,6 +27,7 @@ export interface DiskSetup {
   readonly dynamic?: boolean;
   /** Whether the disk is already initialized with a GUID partition table (L-33). */
   readonly gpt?: boolean;
+  readonly raid?: RaidSetup;
 }
 
 /** A level's input to the engine. `src/levels` compiles it from YAML. */
@@ -36,6 +39,7 @@ export interface WorldSetup {
   readonly devices: readonly DeviceSetup[];
   /** The parts that the trainee can install. If absent, hardware cannot be added or removed. */
   readonly shelf?: Shelf;
+  readonly spares?: Omit<SparesCart, 'removed'>;
   /** The racks of each site, if the level defines sites. */
   readonly sites?: Sites;
   readonly cables: readonly { readonly cableKind: CableKind; readonly from: string; readonly to: string }[];

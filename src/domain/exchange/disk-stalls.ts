@@ -6,6 +6,7 @@ import { listCurrentArrays } from '../hardware/mirrors.ts';
 import { reachableArraysByPort } from '../hardware/storage-reachability.ts';
 import { getDerivedWiringState } from '../hardware/wiring-graph.ts';
 import type { Device } from '../hardware/world.ts';
+import { isSlowedByRebuild, listRaidDisks } from '../repair/raid/raid-sets.ts';
 import { iscsiPathCount } from '../windows/iscsi.ts';
 import type { ExchangeVirtualServer } from './world.ts';
 
@@ -50,14 +51,14 @@ const hasDisabledCache = memoizeByIdentity((table: object): boolean =>
   (Object.values(table) as Device[]).some(({ cacheDisabled }) => cacheDisabled === true),
 );
 
-/** Whether one of the EVS's disks is on an array whose write cache is off, which slows the server down (H-40). */
+/** Whether one of the EVS's disks has no write cache or is being rebuilt, which slows the server down (H-40, HW-12). */
 export function isDiskIoSlow(world: World, evs: ExchangeVirtualServer): boolean {
   const group = world.entities.group[evs.group];
-  return (
-    group !== undefined &&
-    hasDisabledCache(world.entities.device) &&
-    listGroupResources(world, group).some(({ parameters }) =>
+  if (group === undefined || (!hasDisabledCache(world.entities.device) && listRaidDisks(world).length === 0))
+    return false;
+  return listGroupResources(world, group).some(
+    ({ parameters }) =>
+      isSlowedByRebuild(world, world.entities.disk[parameters.disk ?? 'disk:']) ||
       arraysOf(world, parameters.disk).some((array) => world.entities.device[array]?.cacheDisabled === true),
-    )
   );
 }

@@ -4,13 +4,15 @@ import type { Device, PartPort } from './world.ts';
 
 type SharedWithDevice =
   | ('name' | 'deviceKind' | 'model' | 'rack' | 'unit' | 'heightUnits')
-  | ('switchedOn' | 'uplink' | 'listing' | 'slots' | 'canMirror');
+  | ('switchedOn' | 'uplink' | 'listing' | 'slots' | 'canMirror' | 'zonesByWwn' | 'ratingWatts');
 
 /** A device as defined in a level. */
 export interface DeviceSetup extends Pick<Device, SharedWithDevice> {
   readonly ports: readonly PartPort[];
-  /** The runtime of a UPS on a full battery. */
+  /** The runtime of a UPS on a full battery at half load. */
   readonly batteryMs?: number;
+  /** The sizes of a storage array's hot spares. */
+  readonly hotSparesGb?: readonly number[];
 }
 
 /** Adds a device and its ports to a rack. */
@@ -18,7 +20,7 @@ export function addDevice(tx: Tx, setup: DeviceSetup): DeviceId {
   const id = deviceId(setup.name);
   const ports: PortId[] = setup.ports.map((port) => portId(setup.name, port.name));
   const { name, deviceKind, model, rack, unit, heightUnits, switchedOn, uplink, listing, slots } = setup;
-  const { batteryMs, canMirror } = setup;
+  const { batteryMs, canMirror, zonesByWwn, ratingWatts } = setup;
   tx.put('device', id, {
     id,
     name,
@@ -34,6 +36,8 @@ export function addDevice(tx: Tx, setup: DeviceSetup): DeviceId {
     ...(listing === undefined ? {} : { listing }),
     ...(slots === undefined ? {} : { slots }),
     ...(canMirror === undefined ? {} : { canMirror }),
+    ...(zonesByWwn && { zonesByWwn }),
+    ...(ratingWatts === undefined ? {} : { ratingWatts }),
     ...(batteryMs === undefined
       ? {}
       : { battery: { state: 'off', capacityMs: batteryMs, chargeMs: batteryMs, since: tx.world.now } }),

@@ -14,6 +14,11 @@ export interface HardwareEvents {
   'ups.onBattery': { device: string; minutes: number };
   'ups.depleted': { device: string };
   'ups.powerRestored': { device: string };
+  'ups.overloadShutdown': { device: string };
+  'power.overloaded': { device: string; watts: number; ratingWatts: number };
+  'power.overloadEnded': { device: string };
+  'breaker.tripped': { device: string };
+  'breaker.reset': { device: string };
   'site.lost': { site: string };
   'site.restored': { site: string };
   'mirror.created': { array: string; mirror: string };

@@ -1,10 +1,18 @@
 import { minutes } from '#kernel';
 import type { FaultSpec } from '../core/fault-spec.ts';
 import { computerTargetKinds } from '../core/fault-spec.ts';
-import { findCableAtPort, findDeviceByName, findNodeByName, listDevicePorts } from '../core/tables.ts';
+import type { PortId } from '../core/ids.ts';
+import {
+  findCableAtPort,
+  findDeviceByName,
+  findNodeByName,
+  listDevicePorts,
+  withoutFields,
+} from '../core/tables.ts';
 import type { Tx } from '../core/tx.ts';
 import type { World } from '../core/world.ts';
-import { hasInputPower } from './devices.ts';
+import { unplugCable } from './cabling.ts';
+import { hasInputPower, hasPowerButton } from './devices.ts';
 import { listSiteDevices } from './sites.ts';
 import type { Device } from './world.ts';
 
@@ -27,14 +35,7 @@ const powerFault: FaultSpec = {
     if (device === undefined) return;
     for (const port of listDevicePorts(tx.world, device).filter((row) => row.portKind === 'inlet')) {
       const cable = findCableAtPort(tx.world, port.id);
-      if (cable === undefined) continue;
-      tx.remove('cable', cable.id);
-      tx.emit(
-        'cable.disconnected',
-        cable.id,
-        { from: cable.from, to: cable.to, cableKind: cable.cableKind },
-        'debug',
-      );
+      if (cable !== undefined) unplugCable(tx, cable, port.id, 'debug');
     }
   },
   healed(world, hit) {
@@ -57,14 +58,7 @@ const cableFault: FaultSpec = {
   handbookPage: 'hardware',
   inject(tx, hit) {
     const cable = findCableAtPort(tx.world, hit);
-    if (cable === undefined) return;
-    tx.remove('cable', cable.id);
-    tx.emit(
-      'cable.disconnected',
-      cable.id,
-      { from: cable.from, to: cable.to, cableKind: cable.cableKind },
-      'debug',
-    );
+    if (cable !== undefined) unplugCable(tx, cable, hit as PortId, 'debug');
   },
   healed: (world, hit) => findCableAtPort(world, hit) !== undefined,
 };
@@ -75,9 +69,17 @@ const nicFault: FaultSpec = {
   hits: ['port'],
   targets: 'connectedPorts',
   handbookPage: 'networks',
-  inject: (tx, hit) => tx.patch('port', hit as `${string}/${string}`, { broken: true }),
-  heal: (tx, hit) => tx.patch('port', hit as `${string}/${string}`, { broken: false }),
-  healed: (world, hit) => world.entities.port[hit as `${string}/${string}`]?.broken === false,
+  inject: (tx, hit) => tx.patch('port', hit as PortId, { broken: true }),
+  heal: (tx, hit) =>
+    tx.put('port', hit as PortId, {
+      ...withoutFields(tx.get('port', hit as PortId), 'service'),
+      broken: false,
+    }),
+  isInPart(world, hit) {
+    const device = world.entities.device[world.entities.port[hit as PortId]?.device ?? 'dev:'];
+    return device !== undefined && hasPowerButton(device);
+  },
+  healed: (world, hit) => world.entities.port[hit as PortId]?.broken === false,
 };
 
 /** An entire device fails, such as a switch or storage array (F-5, F-18). */

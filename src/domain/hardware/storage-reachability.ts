@@ -1,12 +1,22 @@
 import type { DeviceId, PortId } from '../core/ids.ts';
 import type { HardwareTables, PortLinkState } from './wiring-types.ts';
-import type { Cable, Device, Port } from './world.ts';
+import type { Cable, Device, Port, Zone } from './world.ts';
+
+/** Identifies the adapter behind a port (HW-26). */
+export const getWorldWideName = ({ id, wwn }: Port): string => wwn ?? id;
 
 /** Whether a switch forwards frames between two ports: they share a zone, or zoning is off (T-17). */
-function zoningAllows({ zones = [] }: Device, from: PortId, to: PortId): boolean {
-  if (zones.length === 0) return true;
-  const portName = (port: PortId) => port.slice(port.indexOf('/') + 1);
-  return zones.some(({ ports }) => ports.includes(portName(from)) && ports.includes(portName(to)));
+function zoningAllows(
+  { zones = [] }: Device,
+  ends: readonly PortId[],
+  findPeer: (port: PortId) => Port | undefined,
+): boolean {
+  const isMember = ({ ports, wwns }: Zone, port: PortId): boolean => {
+    if (wwns === undefined) return ports.includes(port.slice(port.indexOf('/') + 1));
+    const peer = findPeer(port);
+    return peer !== undefined && wwns.includes(getWorldWideName(peer));
+  };
+  return zones.length === 0 || zones.some((zone) => ends.every((port) => isMember(zone, port)));
 }
 
 /**
@@ -55,7 +65,7 @@ export function arraysFrom(
       device.deviceKind === 'fcHub' ||
       (device.deviceKind === 'storageArray' && port.portKind === 'scsi');
     if (!forwardsFrames) continue;
-    const next = device.ports.filter((id) => id !== port.id && zoningAllows(device, port.id, id));
+    const next = device.ports.filter((id) => id !== port.id && zoningAllows(device, [port.id, id], peerPort));
     queue.push(...next.filter((id) => tables.port[id]?.portKind === port.portKind && !queue.includes(id)));
   }
   return arrays;

@@ -58,6 +58,11 @@ export function hasPowerButton(device: Device): boolean {
   );
 }
 
+/** Whether a card is being installed in a computer, which therefore cannot start yet (HW-25). */
+export const isCoverOpen = ({ port }: HardwareTables, { deviceKind, ports }: Device): boolean =>
+  deviceKind !== 'storageArray' &&
+  ports.some((id) => port[id]?.service === 'starting' && port[id].portKind !== 'inlet');
+
 function buildGraph(tables: HardwareTables): DerivedWiringState {
   const devices = Object.values(tables.device) as Device[];
   const cables = Object.values(tables.cable) as Cable[];
@@ -67,7 +72,8 @@ function buildGraph(tables: HardwareTables): DerivedWiringState {
   const on = new Set<DeviceId>();
   for (const device of devices) {
     const isSwitchedOn = device.switchedOn || !hasPowerButton(device);
-    if (powered.has(device.id) && isSwitchedOn && !device.broken) on.add(device.id);
+    if (powered.has(device.id) && isSwitchedOn && !device.broken && !isCoverOpen(tables, device))
+      on.add(device.id);
   }
   const busProblem = findScsiBusProblems(tables, devices, cables, on);
   const link = findLinks(tables, cables, powered, on, busProblem);
@@ -82,20 +88,25 @@ function cableEnds(tables: HardwareTables, cable: Cable): readonly [Port, Port] 
   return from === undefined || to === undefined ? null : [from, to];
 }
 
-/** Returns the devices at the ends of a power cable, or null if a port or the source is broken or a site is down. */
+/** Returns the devices at the ends of a power cable, or null if it cannot carry power. */
 function powerConnection(tables: HardwareTables, cable: Cable): { source: Device; sink: DeviceId } | null {
-  if (cable.cableKind !== 'power') return null;
+  if (cable.cableKind !== 'power' || cable.broken) return null;
   const pair = cableEnds(tables, cable);
   if (pair === null || pair[0].broken || pair[1].broken) return null;
   const [outlet, inlet] = pair[0].portKind === 'outlet' ? pair : [pair[1], pair[0]];
   const source = tables.device[outlet.device];
   const isSiteDown = source?.siteDown ?? tables.device[inlet.device]?.siteDown ?? false;
-  return source === undefined || source.broken || isSiteDown ? null : { source, sink: inlet.device };
+  return source === undefined || source.broken || source.tripped || isSiteDown
+    ? null
+    : { source, sink: inlet.device };
 }
+
+const isRatedUps = (device: Device | undefined): boolean =>
+  device?.battery !== undefined && device.ratingWatts !== undefined;
 
 /**
  * Traces power from the building supply and from batteries through strips and UPSs. An isolated ring of strips
- * has no power, and a UPS cannot supply its own inlet.
+ * has no power, and a UPS cannot supply its own inlet. A rated UPS rejects another's battery output (HW-40).
  */
 function findPower(tables: HardwareTables, devices: readonly Device[], cables: readonly Cable[]) {
   const sinks = new Map<DeviceId, DeviceId[]>();
@@ -114,8 +125,10 @@ function findPower(tables: HardwareTables, devices: readonly Device[], cables: r
     if (device.siteDown === true || !(isFedByBuilding || hasBatteryPower)) continue;
     powered.add(device.id);
     if (isFedByBuilding) supplied.add(device.id);
-    const downstream = new Set(sinks.get(device.id));
-    for (const id of downstream) for (const next of sinks.get(id) ?? []) downstream.add(next);
+    const listSinks = (id: DeviceId) =>
+      (sinks.get(id) ?? []).filter((sink) => isFedByBuilding || !isRatedUps(tables.device[sink]));
+    const downstream = new Set(listSinks(device.id));
+    for (const id of downstream) for (const next of listSinks(id)) downstream.add(next);
     const isRing = downstream.has(device.id);
     for (const id of downstream) {
       powered.add(id);
@@ -149,7 +162,7 @@ function findLinks(
 }
 
 /**
- * Whether a data cable has a link. Both devices must be on and both ports must work. A direct connection
+ * Whether a data cable has a link. Both devices must be on, and the cable and both ports must work. A direct connection
  * between two network adapters requires a crossover cable.
  */
 function hasDataLink(
@@ -158,7 +171,7 @@ function hasDataLink(
   [from, to]: readonly [Port, Port],
   on: ReadonlySet<DeviceId>,
 ): boolean {
-  if (from.broken || to.broken || !on.has(from.device) || !on.has(to.device)) return false;
+  if (cable.broken || from.broken || to.broken || !on.has(from.device) || !on.has(to.device)) return false;
   if (from.portKind !== to.portKind) return false;
   return cable.cableKind !== 'lan' || !areBothAdapters(tables, from, to);
 }

@@ -27,6 +27,8 @@ export function checkCableFits(world: World, from: PortId, to: PortId, cableKind
   if (!plugPairs[cableKind].some(([one, other]) => a.portKind === one && b.portKind === other)) {
     return rejectedResult('plug.doesNotFit', { from, to, cableKind });
   }
+  const removed = [a, b].find(({ service }) => service === 'removed');
+  if (removed !== undefined) return rejectedResult('port.partRemoved', { port: removed.id });
   const { cableAt } = getDerivedWiringState(world);
   if (cableAt.has(from)) return rejectedResult('port.occupied', { port: from });
   if (cableAt.has(to)) return rejectedResult('port.occupied', { port: to });

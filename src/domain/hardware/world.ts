@@ -52,6 +52,20 @@ export interface Device {
   readonly silentUntil?: SimTime;
   /** Set while a storage array's cache battery is dead, which turns off its write cache (H-40). */
   readonly cacheDisabled?: true;
+  /** Set while `cacheDisabled` has a reason other than a failure (HW-24). */
+  readonly cacheBattery?: 'removed' | 'charging';
+  /** The drive bays of a storage array that has RAID sets or hot spares. */
+  readonly bays?: readonly Bay[];
+  /** The slots whose part has a "Replace" tag. */
+  readonly taggedSlots?: readonly string[];
+  /** Set for a Fibre Channel switch whose zones list World Wide Names instead of ports (HW-26). */
+  readonly zonesByWwn?: true;
+  /** The most that a PDU or UPS can deliver (HW-32). Without a rating, the load has no effect. */
+  readonly ratingWatts?: number;
+  /** Set while the load exceeds the rating. */
+  readonly overloaded?: true;
+  /** Set while a PDU's breaker is open (HW-33). */
+  readonly tripped?: true;
   /** The battery of a UPS that has an inlet. */
   readonly battery?: Battery;
   /** Set for a storage array that can be one half of a mirrored pair. */
@@ -67,11 +81,60 @@ export type Sites = Readonly<Record<string, readonly string[]>>;
 export interface Battery {
   /** `off` means that the UPS has never had input power, has run out, has failed or has lost its site. */
   readonly state: 'off' | 'online' | 'onBattery';
-  /** The runtime on a full charge. */
+  /** The runtime on a full charge at half load. */
   readonly capacityMs: number;
-  /** The runtime that remained at `since`. */
+  /** The part of that runtime that remained at `since`. */
   readonly chargeMs: number;
   readonly since: SimTime;
+  /** On battery, the runtime at the present load as a percentage of that at half load. Defaults to 100. */
+  readonly runtimePercent?: number;
+}
+
+export type PartCondition = 'healthy' | 'predictive' | 'failed';
+
+export const raidLevels = ['0', '1', '5', '6', '1+0'] as const;
+
+export type RaidLevel = (typeof raidLevels)[number];
+
+/** The drives behind a shared disk. Each member is identified by the number of its own bay. */
+export interface RaidSet {
+  readonly level: RaidLevel;
+  readonly driveGb: number;
+  readonly bays: readonly number[];
+}
+
+export interface RaidMember {
+  readonly disk: DiskId;
+  readonly member: number;
+}
+
+/** A physical drive. */
+export interface Drive {
+  readonly sizeGb: number;
+  readonly condition: PartCondition;
+  /** The member whose current data is on this drive. */
+  readonly holds?: RaidMember;
+  /** The member whose data is being rebuilt or copied onto this drive. */
+  readonly receives?: RaidMember;
+}
+
+export interface Bay {
+  readonly array: DeviceId;
+  /** Bays are numbered from 1. */
+  readonly number: number;
+  /** The size of the original drive. */
+  readonly sizeGb: number;
+  /** Set if a drive in this bay is a hot spare. */
+  readonly isSpare?: true;
+  readonly drive: Drive | null;
+}
+
+/** A cable that has been pulled from one port. It does not occupy either port. */
+export interface LooseCable extends Pick<Cable, 'cableKind' | 'broken'> {
+  readonly hangsFrom: PortId;
+  readonly pulledFrom: PortId;
+  /** Set for a replacement that is about to be connected. */
+  readonly isBeingInstalled?: true;
 }
 
 /** A physical connector on a device. */
@@ -81,7 +144,13 @@ export interface Port {
   readonly portKind: PortKind;
   /** The label printed next to the port, such as `NIC1`. */
   readonly label: string;
+  /** Whether the port is out of service, which includes both `service` states. */
   readonly broken: boolean;
+  /** Set while the port's supply, card or controller is removed, or has been inserted but is not ready. */
+  readonly service?: 'removed' | 'starting';
+  /** Identifies an HBA that has been replaced or moved. Defaults to the port ID (HW-26). */
+  readonly wwn?: string;
+  readonly looseCable?: LooseCable;
   /** The SCSI ID of the controller or storage array (T-15). Absent for the factory default. */
   readonly scsiId?: number;
   /** Whether SCSI termination is enabled (T-15). Defaults to true, the factory setting. */
@@ -92,12 +161,14 @@ export interface Port {
   readonly portal?: { readonly address: string; readonly mask: string };
 }
 
-/** A cable connected at both ends. Unplugging either end removes the cable. */
+/** A cable connected at both ends. Unplugging either end turns it into a `LooseCable`. */
 export interface Cable {
   readonly id: CableId;
   readonly cableKind: CableKind;
   readonly from: PortId;
   readonly to: PortId;
+  /** Set if the cable has failed (HW-28). */
+  readonly broken?: true;
 }
 
 /** A shared disk in a storage array (L-31 to L-44). */
@@ -127,6 +198,8 @@ export interface Disk {
   readonly destroyed?: true;
   /** The LUN mask: the computers that can see the disk (T-17). Defaults to all computers. */
   readonly presentedTo?: readonly NodeId[];
+  /** Absent if the disk's drives are not simulated. */
+  readonly raid?: RaidSet;
   /** Set if a second array holds a copy of the disk. */
   readonly mirror?: DiskMirror;
 }
@@ -176,6 +249,8 @@ export interface InstalledCard {
 export interface Zone {
   readonly name: string;
   readonly ports: readonly string[];
+  /** On a switch that zones by WWN, the devices that were connected to those ports when the zone was saved. */
+  readonly wwns?: readonly string[];
 }
 
 /**

@@ -1,6 +1,7 @@
 import { savesDatabases } from '../exchange/databases/backup-history.ts';
 import type { StoreBackupType } from '../exchange/databases/world.ts';
 import { databaseStatus, failureStatus } from './failure-status.ts';
+import { hardwareAgentEvents } from './hardware-agent-events.ts';
 import { ACCESS_DENIED, type LogData } from './log-context.ts';
 import { nameAndSoftwareEvents } from './name-and-software-events.ts';
 import type { routineEventDefinitions } from './routine-events.ts';
@@ -365,6 +366,7 @@ const catalog = {
     { eventId: 29, ...wlbs, loggedOn: 'defaultHost' }, // J-20
   ],
   ...nameAndSoftwareEvents,
+  ...hardwareAgentEvents,
 } as const satisfies WindowsEventCatalog;
 
 /** The Windows event definitions, indexed by domain event type. */

@@ -30,7 +30,7 @@ export interface DowntimeEntry {
 }
 
 /** An area that lacks redundancy and therefore adds to the time at risk. */
-export type RiskReason = 'node' | 'path' | 'network' | 'power' | 'quorum' | 'load';
+export type RiskReason = 'node' | 'path' | 'network' | 'power' | 'quorum' | 'load' | 'raid';
 
 /** The current interval of an ongoing outage. */
 export interface OngoingOutage {

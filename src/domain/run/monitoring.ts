@@ -23,6 +23,7 @@ const alarms: Readonly<Record<RiskReason, (world: World) => boolean>> = {
   power: () => true,
   quorum: () => false,
   load: () => false,
+  raid: () => true,
 };
 
 /** Lists the risks that monitoring reports to the trainee. Unreported risks still count toward the score. */

@@ -15,6 +15,8 @@ import { serverLoadParameters } from '../exchange/load-model.ts';
 import { MAX_STORAGE_GROUPS } from '../exchange/stores.ts';
 import { canRunExchangeVersion } from '../exchange/versions.ts';
 import type { ExchangeVirtualServer } from '../exchange/world.ts';
+import { listSourcesWithoutHeadroom } from '../hardware/power/watts.ts';
+import { getRaidState, listRaidDisks } from '../repair/raid/raid-sets.ts';
 import { isWindowsRunning } from '../windows/computers.ts';
 import { isNicReachableByUsers } from '../windows/network.ts';
 import { getNicSegmentId } from '../windows/nic-teams.ts';
@@ -158,9 +160,10 @@ export function listCurrentRiskReasons(world: World): readonly RiskReason[] {
     node: serving.some((evs) => lacksFailoverTarget(world, evs)) || lacksSpareFrontEnd(world),
     path: lacksRedundantPath(world),
     network: independentNetworks(world) < 2, // W-41, W-42: Heartbeats need two independent networks.
-    power: singlePowerFeedWeakness.standing(world).length > 0,
+    power: singlePowerFeedWeakness.standing(world).length > 0 || listSourcesWithoutHeadroom(world).length > 0,
     quorum: quorumAtRisk(world),
     load: isOverloaded(world),
+    raid: listRaidDisks(world).some((disk) => getRaidState(world, disk) !== 'Ok'),
   };
   return (Object.keys(found) as RiskReason[]).filter((reason) => found[reason]);
 }

@@ -5,6 +5,7 @@ import { beginClosing, continueClosing } from './closing.ts';
 import { callTechnician, finishTechnicianVisit } from './commands/call-technician.ts';
 import { healFault } from './commands/heal-fault.ts';
 import { applyInjectedFault, injectFault } from './commands/inject-fault.ts';
+import { deliverPart, orderPart } from './commands/order-part.ts';
 import { settleComplaints } from './complaints.ts';
 import { settleConduct } from './conduct/record-unsafe-acts.ts';
 import { toggleFlappingFault } from './faults/flapping.ts';
@@ -38,11 +39,13 @@ export const runSubject = {
     injectFault,
     healFault,
     callTechnician,
+    orderPart,
     ...incidentCommands,
   },
   handlers: {
     faults: (tx, event) => assertDefined(onFault[event.type])(tx, event),
     goal: (tx, event) => assertDefined(onGoal[event.type])(tx, event),
+    deliveries: deliverPart,
     risk: confirmRedundancy,
   },
   settle: [settleComplaints, settleConduct, settleLedger, settleInjectedFaults, settleHandover, settleGoal],

@@ -1,10 +1,11 @@
 import { clusterServiceMachineSpec } from '../cluster/membership/cluster-service-actions.ts';
 import { spawnStatechart } from '../core/chart-runner.ts';
-import { clusterServiceChartId, computerChartId } from '../core/charts.ts';
+import { clusterServiceChartId, computerChartId, upsChartId } from '../core/charts.ts';
 import { assertDefined } from '../core/checks.ts';
 import { type DeviceId, nicId, type PortId } from '../core/ids.ts';
 import { rows } from '../core/tables.ts';
 import type { Tx } from '../core/tx.ts';
+import { takeLooseCable } from '../hardware/cabling.ts';
 import { addPort } from '../hardware/device-setup.ts';
 import type { PartPort } from '../hardware/world.ts';
 import { isAddressInUse } from '../windows/address-conflicts.ts';
@@ -63,6 +64,7 @@ export function deletePort(tx: Tx, port: PortId): void {
   const team = findTeamByPort(tx.world, port);
   if (team !== undefined) dissolveNicTeam(tx, team.id);
   if (tx.find('nic', nicId(port)) !== undefined) removeNic(tx, nicId(port));
+  takeLooseCable(tx, port);
   tx.setChart(`port:${port}`, null);
   tx.remove('port', port);
 }
@@ -91,7 +93,8 @@ export function deleteDevice(tx: Tx, id: DeviceId): void {
     if (frontEnds !== undefined) tx.setFrontEnds(frontEnds.filter((name) => name !== computer.name));
   }
   removeDomainController(tx, id);
-  tx.cancel('batteries', id);
+  tx.cancel('breakers', id);
+  if (tx.get('device', id).battery !== undefined) tx.setChart(upsChartId(id), null);
   tx.setChart(`device:${id}`, null);
   tx.remove('device', id);
 }

@@ -22,6 +22,8 @@ export interface ShelfDevice {
   readonly canMirror?: true;
   /** UPSs only: the runtime on a full battery. */
   readonly batteryMs?: number;
+  /** PDUs and UPSs only: the rating, if the level uses ratings. */
+  readonly ratingWatts?: number;
   /** Servers only: whether the server becomes a front-end server when it is installed. */
   readonly isFrontEnd?: true;
 }

@@ -12,6 +12,7 @@ import {
 import { defineExpectation, defineNodeStep, defineStep, type StepContext } from '../definitions.ts';
 import { boundFields, countSchema, nameSchema, namesSchema } from '../fields.ts';
 import { componentsSchema } from '../given-schema.ts';
+import { listCordsOf } from '../lab-equipment.ts';
 import {
   createDeviceFailureFault,
   getAdapterPortForNetwork,
@@ -26,20 +27,28 @@ import { fieldsReferTo } from '../validator.ts';
  * Starts a computer, first restoring its power or forcing it off if it has stopped responding. Does nothing
  * if it is already running or starting.
  */
-function switchOn(node: string, { world }: StepContext): readonly Command[] {
+function switchOn(node: string, { world, plan }: StepContext): readonly Command[] {
+  if (plan.power?.[node] !== undefined) return [{ type: 'resetBreaker', device: node }];
   const status = deviceOperatingStatus(world, deviceId(node));
   if (status === 'on' || status === 'starting') return [];
   const press = { type: 'pressPowerButton', device: node } as const;
   if (status === 'hung') return [{ type: 'holdPowerButton', device: node }, press];
-  return status === 'noPower'
+  return status === 'noPower' && listCordsOf(plan, node).length === 0
     ? [{ type: 'healFault', ...createDeviceFailureFault(getDevicePowerStripName(node)) }, press]
     : [press];
 }
 
 /** The steps for a computer's power, Windows components and network connections. */
 export const computerSteps = {
-  /** Starts a computer, first restoring its power or forcing it off if it has stopped responding. */
-  powerOn: defineNodeStep(switchOn),
+  /**
+   * Starts a computer, first restoring its dedicated feed or forcing it off if it has stopped responding. For a PDU, it
+   * resets the breaker.
+   */
+  powerOn: defineStep(nameSchema, switchOn, {
+    validate(name, validator) {
+      if (!validator.known.powerSources.includes(name)) validator.requireName('node', name);
+    },
+  }),
   /** Shuts down a computer. */
   shutdown: defineNodeStep((node) => [{ type: 'shutDownComputer', node }]),
   /** Restarts a computer. */

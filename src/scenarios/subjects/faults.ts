@@ -19,6 +19,7 @@ import {
   spanSchema,
 } from '../fields.ts';
 import { listLabControllers } from '../lab-directory.ts';
+import { listCordsOf } from '../lab-equipment.ts';
 import {
   createDeviceFailureFault,
   getAdapterPortForNetwork,
@@ -34,6 +35,7 @@ import { omitUndefined } from '../properties.ts';
 import type { Validator } from '../validator.ts';
 import { isNlbNetwork } from './balancing.ts';
 import { findUnknownStore } from './databases.ts';
+import { findUnknownPart } from './parts.ts';
 
 /** Scenario-only fault kinds, which are shorthand for a device failure or for disconnected cables. */
 const labFaults = ['array', 'mirror', 'domainController', 'hba', 'path'] as const;
@@ -57,6 +59,7 @@ const faultSchema = z.strictObject({
   inDirectoryOnly: z.boolean().optional(),
   evs: nameSchema.optional(),
   site: nameSchema.optional(),
+  part: nameSchema.optional(),
   storageGroup: nameSchema.optional(),
   store: nameSchema.optional(),
   writes: sizeSchema.optional(),
@@ -66,7 +69,7 @@ const faultSchema = z.strictObject({
 /** The value of a `fault` or `heal` step. */
 export type ScenarioFault = z.output<typeof faultSchema>;
 
-type Field = 'node' | 'network' | 'resource' | 'evs' | 'site' | 'between';
+type Field = 'node' | 'network' | 'resource' | 'evs' | 'site' | 'part' | 'between';
 
 /** The scenario fields that identify each kind of fault target, such as `node` and `network` for a port. */
 const fieldsByTarget: Readonly<Record<FaultTarget['kind'], readonly Field[]>> = {
@@ -76,6 +79,7 @@ const fieldsByTarget: Readonly<Record<FaultTarget['kind'], readonly Field[]>> = 
   port: ['node', 'network'],
   device: ['network'],
   site: ['site'],
+  part: ['part'],
   disk: ['resource'],
   resource: ['resource'],
   network: ['network'],
@@ -142,6 +146,7 @@ const targetBuilders: {
   ownerOfGroup: () => ({ kind: 'ownerOfGroup', group: '' }),
   port: (fault, { plan }) => ({ kind: 'port', port: portOf(plan, fault) }),
   device: ({ network = '' }) => ({ kind: 'device', device: getNetworkSwitchName(network) }),
+  part: ({ part = '' }) => ({ kind: 'part', part }),
   site: ({ site = '' }) => ({ kind: 'site', site }),
   disk: (fault, { world }) => ({ kind: 'disk', letter: letterOf(world, fault) }),
   resource: ({ resource = '', seenBy, node, takes }) => ({
@@ -185,6 +190,7 @@ function toEngineFault(
         ? { fault: 'nic', target: { kind: 'port', port: `${fault.node}/scsi1` } }
         : null;
     case 'power':
+      if (listCordsOf(context.plan, fault.node ?? '').length > 0) return null;
       return createDeviceFailureFault(getDevicePowerStripName(fault.node ?? ''));
     case 'array':
       return createDeviceFailureFault(STORAGE_ARRAY_NAME);
@@ -206,6 +212,8 @@ function toEngineFault(
 /** Returns the cables that the fault disconnects. */
 function affectedCables(fault: ScenarioFault, plan: LabInventory) {
   const { kind, node = '', network = '' } = fault;
+  if (kind === 'power')
+    return listCordsOf(plan, node).map(({ cableKind, from, to }) => ({ cableKind, from: to, to: from }));
   const cables: WorldSetup['cables'] =
     kind === 'cable'
       ? [{ cableKind: 'lan', from: portOf(plan, fault), to: switchPortFor(plan.nodes, node, network) }]
@@ -233,10 +241,11 @@ function repairOne(fault: ScenarioFault, context: StepContext): readonly Command
   if (kind === 'hang') return [{ type: 'holdPowerButton', device: node }, start];
   if (kind === 'serviceCrash') return [{ type: 'startClusterService', node }];
   const engineFault = toEngineFault(fault, context);
-  if (engineFault === null)
-    return affectedCables(fault, context.plan).map((cable) => ({ type: 'connectCable', ...cable }));
-  const repair = { type: 'healFault', ...engineFault } as const;
-  return kind === 'power' ? [repair, start] : [repair];
+  const repairs: readonly Command[] =
+    engineFault === null
+      ? affectedCables(fault, context.plan).map((cable) => ({ type: 'connectCable', ...cable }))
+      : [{ type: 'healFault', ...engineFault }];
+  return kind === 'power' ? [...repairs, start] : repairs;
 }
 
 /** The fields that postpone a step, either for a time span or until an expectation is met. */
@@ -285,6 +294,7 @@ export const faultSteps = {
         const required = requiredFaultFields(fault.kind).filter((key) => key !== 'between');
         validateFault(fault, required, validator);
       },
+      findUnknownName: ({ part }, world) => (part === undefined ? null : findUnknownPart(world, part)),
       // The fault may have cleared by itself.
       isAlreadyDone: () => true,
     },

@@ -1,8 +1,10 @@
 import { z } from 'zod';
-import type { PortId, World } from '#domain';
-import { findResourceByName, isDiskVisible, rows } from '#domain/selectors';
+import type { PortId } from '#domain';
+import { findResourceByName, getSparesCart, isDiskVisible, rows, sameName } from '#domain/selectors';
+import { driveSizeSchema, driveSizeToGb } from '#levels';
 import { defineExpectation, defineStep } from '../definitions.ts';
-import { nameSchema, namesSchema, scenarioSizeToMb, sizeSchema } from '../fields.ts';
+import { lunSchema, nameSchema, namesSchema, scenarioSizeToMb, sizeSchema } from '../fields.ts';
+import { getLunNumber } from '../lab-equipment.ts';
 import { FIRST_RACK_NAME } from '../lab-racks.ts';
 import { FC_SWITCH_NAMES, getNodeFibreCableEnds, STORAGE_ARRAY_NAME } from '../lab-setup.ts';
 import { MIRROR_ARRAY_NAME, MIRROR_SWITCH_PORT } from '../lab-sites.ts';
@@ -10,15 +12,6 @@ import { haveSameNames } from '../states.ts';
 
 /** The name that scenarios use for the storage array. */
 const ARRAY_ALIAS = 'array';
-
-/** Returns the number of a Physical Disk resource's disk, or 0 if there is none. */
-function getDiskNumber(world: World, resource: string): number {
-  const id = findResourceByName(world, resource)?.parameters.disk;
-  return id === undefined ? 0 : (world.entities.disk[id]?.number ?? 0);
-}
-
-/** A LUN, identified by its disk number or by the name of its Physical Disk resource. */
-const lun = z.union([z.number().int().min(1), nameSchema]);
 
 /** The steps for the rack, its parts and the shared storage hardware. */
 export const hardwareSteps = {
@@ -31,17 +24,31 @@ export const hardwareSteps = {
       return [{ type: 'placeDevice', model, name, rack: FIRST_RACK_NAME, unit: unit ?? Math.max(...tops) }];
     },
   ),
-  /** Removes a device or an expansion card. */
+  /** Removes a device, an expansion card, or a part such as `ARRAY/bay2`. */
   takeOut: defineStep(
     z.union([nameSchema, z.strictObject({ device: nameSchema, slot: z.number().int() })]),
-    (part) => [
-      typeof part === 'string' ? { type: 'removeDevice', device: part } : { type: 'removeCard', ...part },
-    ],
+    (part) => {
+      if (typeof part !== 'string') return [{ type: 'removeCard', ...part }];
+      return [part.includes('/') ? { type: 'removePart', part } : { type: 'removeDevice', device: part }];
+    },
   ),
-  /** Installs an expansion card. */
+  /**
+   * Installs an expansion card or a new `part`. A drive's `size` defaults to that of its bay. With `same`, the part that
+   * was last removed from there is put back instead.
+   */
   fit: defineStep(
-    z.strictObject({ device: nameSchema, slot: z.number().int(), card: nameSchema }),
-    (card) => [{ type: 'fitCard', ...card }],
+    z.union([
+      z.strictObject({ device: nameSchema, slot: z.number().int(), card: nameSchema }),
+      z.strictObject({ part: nameSchema, size: driveSizeSchema.optional(), same: z.boolean().optional() }),
+    ]),
+    (step, { world }) => {
+      if ('card' in step) return [{ type: 'fitCard', ...step }];
+      const { part, size, same } = step;
+      const removed =
+        getSparesCart(world).removed.findLast(({ from }) => sameName(from, part))?.label ?? part;
+      const source = same === true ? { removed } : size !== undefined && { sizeGb: driveSizeToGb(size) };
+      return [{ type: 'installPart', part, ...source }];
+    },
   ),
   /**
    * Sets identical zones on both Fibre Channel switches, as in `{name: [A, array]}`. To remove all zones,
@@ -65,7 +72,7 @@ export const hardwareSteps = {
   /** Sets the LUN mask of a resource's disk. If `nodes` is omitted, all computers can see it (T-17). */
   mask: defineStep(
     z.strictObject({ disk: nameSchema, nodes: namesSchema.optional() }),
-    ({ disk, nodes = null }, { world }) => [{ type: 'setLunMask', disk: getDiskNumber(world, disk), nodes }],
+    ({ disk, nodes = null }, { world }) => [{ type: 'setLunMask', disk: getLunNumber(world, disk), nodes }],
   ),
   /** Sets the SCSI ID and termination `of` a computer or the `array`, which must be turned off (T-15). */
   scsi: defineStep(
@@ -79,19 +86,21 @@ export const hardwareSteps = {
     },
   ),
   /**
-   * Expands a LUN (H-20), replaces it with an empty one, or mirrors the array to MIRROR. `disk` is a disk
-   * number or the name of a Physical Disk resource.
+   * Expands a LUN (H-20), replaces it with an empty one, enables its failed RAID set (HW-7), or mirrors the array
+   * to MIRROR. `disk` is a disk number or the name of a Physical Disk resource.
    */
   array: defineStep(
     z.discriminatedUnion('do', [
-      z.strictObject({ do: z.literal('grow'), disk: lun, by: sizeSchema }),
-      z.strictObject({ do: z.literal('replace'), disk: lun }),
+      z.strictObject({ do: z.literal('grow'), disk: lunSchema, by: sizeSchema }),
+      z.strictObject({ do: z.literal('replace'), disk: lunSchema }),
+      z.strictObject({ do: z.literal('enable'), disk: lunSchema }),
       z.strictObject({ do: z.literal('mirror') }),
     ]),
     (step, { world }) => {
       if (step.do === 'mirror')
         return [{ type: 'mirrorArray', array: STORAGE_ARRAY_NAME, mirror: MIRROR_ARRAY_NAME }];
-      const disk = typeof step.disk === 'number' ? step.disk : getDiskNumber(world, step.disk);
+      const disk = getLunNumber(world, step.disk);
+      if (step.do === 'enable') return [{ type: 'enableArrayDisk', disk }];
       return step.do === 'grow'
         ? [{ type: 'growArrayDisk', disk, byMb: scenarioSizeToMb(step.by) }]
         : [{ type: 'replaceArrayDisk', disk }];

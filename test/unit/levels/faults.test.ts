@@ -9,6 +9,7 @@ const targets: Readonly<Record<FaultTarget['kind'], string>> = {
   ownerOfGroup: '{ kind: ownerOfGroup, group: Cluster Group }',
   port: '{ kind: port, port: NODE1/nic1 }',
   device: '{ kind: device, device: LAN-SW1 }',
+  part: '{ kind: part, part: NODE1/psu1 }',
   site: '{ kind: site, site: Leeds }',
   disk: '{ kind: disk, letter: Q }',
   resource: '{ kind: resource, resource: EVS1 Network Name, seenBy: isAlive }',

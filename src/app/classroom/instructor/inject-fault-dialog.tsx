@@ -32,6 +32,7 @@ const groupByTargetKind = {
   port: 'node',
   network: 'network',
   device: 'device',
+  part: 'device',
   site: 'environment',
   disk: 'disk',
   resource: 'resource',

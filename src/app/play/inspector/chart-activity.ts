@@ -31,6 +31,8 @@ const KNOWN_DELAYS: readonly string[] = [
   'serviceHangMs',
   'nlbHeartbeatMs',
   'convergenceMs',
+  'rebuildMs',
+  'runtimeMs',
 ];
 
 const lookUp: TextLookup = (key) =>

@@ -1,9 +1,12 @@
 import { z } from 'zod/mini';
 import { type CheckResult, rejectIf, runChecks } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
+import { rejectedResult } from '../../core/reasons.ts';
 import type { World } from '../../core/world.ts';
 import { listCurrentArrays } from '../../hardware/mirrors.ts';
 import { getDerivedWiringState } from '../../hardware/wiring-graph.ts';
+import { deriveRaidState, hasFailedRaidSet, hasRaidSet } from '../../repair/raid/raid-sets.ts';
+import { enableRaidSet, hasAllDrives } from '../../repair/raid/raid-setup.ts';
 import { findDiskByNumber, getDiskByNumber } from '../../windows/commands/disk-support.ts';
 import { volumeAccessPath } from '../../windows/volumes.ts';
 import { replaceWithEmptyDisk } from '../disk-changes.ts';
@@ -64,6 +67,7 @@ export const replaceArrayDisk: CommandSpec<ReplaceArrayDisk> = {
     const result = runChecks([() => checkArrayDisk(world, disk)]);
     if (!result.ok) return result;
     const row = getDiskByNumber(world, disk);
+    if (hasRaidSet(row) && !hasAllDrives(world, row)) return rejectedResult('raid.incomplete', { disk });
     if (row.volume === null || row.destroyed === true) return result;
     return {
       ...result,
@@ -71,4 +75,25 @@ export const replaceArrayDisk: CommandSpec<ReplaceArrayDisk> = {
     };
   },
   execute: (tx, { disk }) => replaceWithEmptyDisk(tx, getDiskByNumber(tx.world, disk).id),
+};
+
+export interface EnableArrayDisk {
+  readonly type: 'enableArrayDisk';
+  readonly disk: number;
+}
+
+function checkCanEnable(world: World, disk: number): CheckResult {
+  const row = getDiskByNumber(world, disk);
+  if (!hasRaidSet(row) || !hasFailedRaidSet(world, row)) return rejectIf(true, 'raid.notFailed', { disk });
+  return rejectIf(deriveRaidState(world, row) === 'Failed', 'raid.incomplete', { disk });
+}
+
+/** Returns a LUN to service after the drive whose removal failed its RAID set has been put back (HW-7). */
+export const enableArrayDisk: CommandSpec<EnableArrayDisk> = {
+  type: 'enableArrayDisk',
+  schema: () => z.strictObject({ disk: z.int().check(z.nonnegative()) }),
+  place: 'Array Manager ▸ LUN ▸ Re-enable',
+  query: (world, { disk }) =>
+    runChecks([() => checkArrayDisk(world, disk), () => checkCanEnable(world, disk)]),
+  execute: (tx, { disk }) => enableRaidSet(tx, getDiskByNumber(tx.world, disk)),
 };

@@ -1,7 +1,8 @@
 import { z } from 'zod/mini';
 import { portIdSchema } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
-import type { CableId, PortId } from '../../core/ids.ts';
+import type { PortId } from '../../core/ids.ts';
+import { plugCable } from '../cabling.ts';
 import { checkCableFits } from '../devices.ts';
 import type { CableKind } from '../world.ts';
 
@@ -23,9 +24,5 @@ export const connectCable: CommandSpec<ConnectCable> = {
     }),
   place: 'Rack room ▸ drag from port to port; wiring list ▸ Connect',
   query: (world, { from, to, cableKind }) => checkCableFits(world, from, to, cableKind),
-  execute(tx, { from, to, cableKind }) {
-    const id: CableId = `cable:${tx.nextNumber()}`;
-    tx.put('cable', id, { id, cableKind, from, to });
-    tx.emit('cable.connected', id, { from, to, cableKind });
-  },
+  execute: plugCable,
 };

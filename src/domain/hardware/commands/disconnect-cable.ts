@@ -3,13 +3,14 @@ import { assertDefined, portIdSchema, rejectIf, runChecks } from '../../core/che
 import type { CommandSpec } from '../../core/command-spec.ts';
 import type { PortId } from '../../core/ids.ts';
 import { findCableAtPort } from '../../core/tables.ts';
+import { unplugCable } from '../cabling.ts';
 
 export interface DisconnectCable {
   readonly type: 'disconnectCable';
   readonly port: PortId;
 }
 
-/** Removes the cable that is plugged into a port, which frees the ports at both ends. */
+/** Pulls the cable from a port, which frees the ports at both ends. */
 export const disconnectCable: CommandSpec<DisconnectCable> = {
   type: 'disconnectCable',
   schema: () => z.strictObject({ port: portIdSchema }),
@@ -23,9 +24,5 @@ export const disconnectCable: CommandSpec<DisconnectCable> = {
     const { [assertDefined(findCableAtPort(world, port)).id]: _unplugged, ...cable } = world.entities.cable;
     return { cable };
   },
-  execute(tx, { port }) {
-    const { id, from, to, cableKind } = assertDefined(findCableAtPort(tx.world, port));
-    tx.remove('cable', id);
-    tx.emit('cable.disconnected', id, { from, to, cableKind });
-  },
+  execute: (tx, { port }) => unplugCable(tx, assertDefined(findCableAtPort(tx.world, port)), port),
 };

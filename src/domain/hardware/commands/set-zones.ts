@@ -2,8 +2,11 @@ import { z } from 'zod/mini';
 import { assertDefined, type CheckResult, checkNameValid, rejectIf, runChecks } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
 import { portId } from '../../core/ids.ts';
-import { findDeviceByName, sameName } from '../../core/tables.ts';
+import { findCableAtPort, findDeviceByName, sameName } from '../../core/tables.ts';
+import type { World } from '../../core/world.ts';
+import { getOtherEnd } from '../cabling.ts';
 import { isDeviceOn } from '../devices.ts';
+import { getWorldWideName } from '../storage-reachability.ts';
 import type { Device, Zone } from '../world.ts';
 import { checkDeviceExists } from './device-checks.ts';
 
@@ -33,6 +36,16 @@ function checkZone(device: Device, zone: Zone, earlierZones: readonly Zone[]): C
   );
 }
 
+/** Records the adapters that are connected to a zone's ports now (HW-26). */
+function withWwns(world: World, { name }: Device, zone: Zone): Zone {
+  const wwns = zone.ports.flatMap((port) => {
+    const cable = findCableAtPort(world, portId(name, port));
+    const peer = cable && world.entities.port[getOtherEnd(cable, portId(name, port))];
+    return peer === undefined || peer.service === 'removed' ? [] : getWorldWideName(peer);
+  });
+  return { ...zone, wwns };
+}
+
 /**
  * Replaces the zones on a Fibre Channel switch. Two ports can communicate if they share a zone or if the
  * switch has no zones (T-17).
@@ -57,8 +70,10 @@ export const setZones: CommandSpec<SetZones> = {
     ]);
   },
   execute(tx, { device: name, zones }) {
-    const { id, name: deviceName } = assertDefined(findDeviceByName(tx.world, name));
-    tx.patch('device', id, { zones });
-    tx.emit('zones.set', id, { device: deviceName, count: zones.length });
+    const device = assertDefined(findDeviceByName(tx.world, name));
+    tx.patch('device', device.id, {
+      zones: device.zonesByWwn ? zones.map((zone) => withWwns(tx.world, device, zone)) : zones,
+    });
+    tx.emit('zones.set', device.id, { device: device.name, count: zones.length });
   },
 };

@@ -6,6 +6,7 @@ import type { Tx } from '../../core/tx.ts';
 import type { World } from '../../core/world.ts';
 import { faultKinds, faultSpecs, findAffectedObjectName } from '../faults/fault-specs.ts';
 import { faultTargetNeedsRepair, repairFault } from '../faults/flapping.ts';
+import { isSelfServiceRepair } from '../faults/technician-calls.ts';
 import { faultOnTargetSchema } from './inject-fault.ts';
 
 /** The command to call a technician for a suspected fault at `target`. */
@@ -22,9 +23,9 @@ interface VisitEvent extends QueuedEvent {
   readonly hit: string;
 }
 
-/** Whether a technician's visit is in progress. */
+/** Whether a technician's visit or delivery is in progress. */
 export const isTechnicianBusy = (world: World): boolean =>
-  world.queue.some(({ to, event }) => to === 'faults' && event.type === 'VISIT');
+  world.queue.some(({ to, event }) => to === 'deliveries' || (to === 'faults' && event.type === 'VISIT'));
 
 /**
  * Calls a technician for a fault that the trainee cannot repair, such as failed hardware, an external
@@ -39,6 +40,11 @@ export const callTechnician: CommandSpec<CallTechnician> = {
     runChecks([
       () => rejectIf(faultSpecs[fault].visitMs === undefined, 'fault.mendedByHand', { fault }),
       () => rejectIf(findAffectedObjectName(world, fault, target) === null, 'fault.noTarget', { fault }),
+      () =>
+        rejectIf(
+          isSelfServiceRepair(world, fault, findAffectedObjectName(world, fault, target) ?? ''),
+          'technician.ownPart',
+        ),
       () => rejectIf(isTechnicianBusy(world), 'technician.busy'),
     ]),
   execute(tx, { fault, target }) {

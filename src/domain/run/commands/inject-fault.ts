@@ -27,6 +27,7 @@ export const faultOnTargetSchema = z.strictObject({
     z.strictObject({ kind: z.literal('ownerOfGroup'), group: text }),
     z.strictObject({ kind: z.literal('port'), port: text }),
     z.strictObject({ kind: z.literal('device'), device: text }),
+    z.strictObject({ kind: z.literal('part'), part: text }),
     z.strictObject({ kind: z.literal('site'), site: text }),
     z.strictObject({ kind: z.literal('disk'), letter: text }),
     z.strictObject({

@@ -4,6 +4,7 @@ import type { Cause } from '../../core/domain-event.ts';
 /** The rules of safe work. Breaking one limits the medal to silver. */
 export const unsafeRules = [
   'powerCut',
+  'unprotectedPart',
   'interruptedWork',
   'uncommittedLogs',
   'logsWithoutBackup',

@@ -7,6 +7,7 @@ import { diskFaults } from '../../disks/faults.ts';
 import { databaseFaults } from '../../exchange/databases/faults.ts';
 import { exchangeFaults } from '../../exchange/faults.ts';
 import { hardwareFaults } from '../../hardware/faults.ts';
+import { repairFaults } from '../../repair/faults.ts';
 import { windowsFaults } from '../../windows/faults.ts';
 import { resolveTargetToObjectName } from './targets.ts';
 
@@ -19,6 +20,7 @@ const allFaults = {
   ...databaseFaults,
   ...exchangeFaults,
   ...balancingFaults,
+  ...repairFaults,
 };
 
 declare module '../../core/faults.ts' {

@@ -1,7 +1,7 @@
 import type { FaultKind } from '../../core/faults.ts';
 import type { World } from '../../core/world.ts';
 import { faultSpecs, findAffectedObjectName } from './fault-specs.ts';
-import { listTechnicianCallOptions } from './technician-calls.ts';
+import { isSelfServiceRepair, listTechnicianCallOptions } from './technician-calls.ts';
 
 /** The faults after which stored mail can be recovered only from a backup or by a repair that discards data. */
 const destructiveFaults: readonly FaultKind[] = ['raidFailure', 'storeDamaged', 'badPage', 'logMissing'];
@@ -23,7 +23,8 @@ export function canTraineeRepair(
 ): boolean {
   if (kind === 'site') return false;
   const { visitMs, findByReport } = faultSpecs[kind];
-  if (visitMs === undefined || findByReport !== undefined) return true;
+  if (visitMs === undefined || findByReport !== undefined || isSelfServiceRepair(world, kind, hit))
+    return true;
   return calls.some(
     ({ fault, target }) => fault === kind && findAffectedObjectName(world, fault, target) === hit,
   );

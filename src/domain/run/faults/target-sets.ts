@@ -2,6 +2,7 @@ import { listClusterNodes } from '../../cluster/members.ts';
 import type { FaultTarget } from '../../core/faults.ts';
 import { rows } from '../../core/tables.ts';
 import type { World } from '../../core/world.ts';
+import { listParts } from '../../repair/slots.ts';
 import { getControllerName, listDomainControllers } from '../../windows/directory/controllers.ts';
 
 type TargetSet = (world: World) => readonly FaultTarget[];
@@ -53,4 +54,5 @@ export const faultTargetSets = {
       .filter(({ deviceKind }) => deviceKind === 'storageArray')
       .map(({ name }) => ({ kind: 'device', device: name })),
   sites: ({ sites = {} }) => Object.keys(sites).map((site) => ({ kind: 'site', site })),
+  parts: (world) => listParts(world).map(({ name }) => ({ kind: 'part', part: name })),
 } satisfies Record<string, TargetSet>;

@@ -15,6 +15,8 @@ import type { World } from '../../core/world.ts';
 import { listScoredEvss } from '../../exchange/availability.ts';
 import { listTargetStores } from '../../exchange/target-stores.ts';
 import { findSiteName } from '../../hardware/sites.ts';
+import { isPowerSource } from '../../hardware/wiring-graph.ts';
+import { findPart } from '../../repair/slots.ts';
 import { findDiskByLetterOrMountPath } from '../../windows/volumes.ts';
 
 type TargetKind = FaultTarget['kind'];
@@ -40,6 +42,10 @@ const resolvers: {
   ownerOfGroup: (world, { group }) => ownerOf(world, findGroupByName(world, group)),
   port: (world, { port }) => (world.entities.port[port as PortId] === undefined ? null : { name: port }),
   device: (world, { device }) => findDeviceByName(world, device),
+  part(world, { part }) {
+    const device = findDeviceByName(world, part);
+    return device !== undefined && isPowerSource(device) ? device : findPart(world, part);
+  },
   site(world, { site }) {
     const name = findSiteName(world, site);
     return name === undefined ? null : { name };

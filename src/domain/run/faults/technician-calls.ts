@@ -1,7 +1,13 @@
 import { listClusterNodes } from '../../cluster/members.ts';
+import type { FaultKind } from '../../core/faults.ts';
+import type { PortId } from '../../core/ids.ts';
 import type { World } from '../../core/world.ts';
-import { faultSpecs } from './fault-specs.ts';
+import { faultSpecs, findAffectedObjectName } from './fault-specs.ts';
 import { type FaultOnTarget, listInjectableFaults } from './possible-faults.ts';
+
+/** Whether the level leaves this repair to the trainee, although a technician could do it. */
+export const isSelfServiceRepair = (world: World, fault: FaultKind, hit: string): boolean =>
+  world.spares?.isSelfService === true && faultSpecs[fault].isInPart?.(world, hit) === true;
 
 /**
  * Lists every fault and target that can be reported to a technician, whether or not the fault is present. The
@@ -9,12 +15,10 @@ import { type FaultOnTarget, listInjectableFaults } from './possible-faults.ts';
  */
 export function listTechnicianCallOptions(world: World): readonly FaultOnTarget[] {
   if (listClusterNodes(world).length === 0) return [];
-  return listInjectableFaults(world).filter(({ fault, target }) => {
+  return listInjectableFaults(world, ({ fault, target }) => {
     const { visitMs, findByReport } = faultSpecs[fault];
     if (visitMs === undefined || findByReport !== undefined) return false;
-    return (
-      target.kind !== 'port' ||
-      world.entities.port[target.port as `${string}/${string}`]?.portKind !== 'inlet'
-    );
+    if (isSelfServiceRepair(world, fault, findAffectedObjectName(world, fault, target) ?? '')) return false;
+    return target.kind !== 'port' || world.entities.port[target.port as PortId]?.portKind !== 'inlet';
   });
 }

@@ -75,6 +75,8 @@ export const causeKindsByFault = {
   backEndSsl: ['sslWithoutCertificate'],
   multicastArp: ['nlbNetwork'],
   switchFlooding: ['nlbNetwork'],
+  part: ['hardwareFailure'],
+  predictive: ['hardwareFailure'],
 } as const satisfies Readonly<Record<FaultKind, readonly [CauseKind, ...CauseKind[]]>>;
 
 type Name = string | undefined;
@@ -111,20 +113,24 @@ function resourcesOfEvs(world: World, name: string, ...words: readonly string[])
 
 const computer: ListNames = (world, hit) => [deviceOfNode(world, hit)];
 
+/** Either end of a cable can be blamed for it. */
+const devicesAtCable: ListNames = (world, hit) => {
+  const cables = world.events.flatMap(({ type, data }) => (type === 'cable.disconnected' ? [data] : []));
+  const cable = [...cables, ...rows(world, 'cable')].findLast(({ from, to }) =>
+    [from, to].includes(hit as PortId),
+  );
+  return [hit, cable?.from, cable?.to].map((port) => port?.split('/')[0]);
+};
+
 const componentsByTarget: { readonly [Kind in FaultTarget['kind']]?: ListNames } = {
   node: computer,
   ownerOfEvs: computer,
   ownerOfGroup: computer,
   site: (world, hit) => namesOf(listSiteDevices(world, hit)),
   device: (_, hit) => [hit],
-  // Either end of a cable can be blamed for it.
-  port: (world, hit) => {
-    const cables = world.events.flatMap(({ type, data }) => (type === 'cable.disconnected' ? [data] : []));
-    const cable = [...cables, ...rows(world, 'cable')].findLast(({ from, to }) =>
-      [from, to].includes(hit as PortId),
-    );
-    return [hit, cable?.from, cable?.to].map((port) => port?.split('/')[0]);
-  },
+  port: devicesAtCable,
+  part: (world, hit) =>
+    hit.endsWith('/cable') ? devicesAtCable(world, hit.slice(0, -'/cable'.length)) : [hit.split('/')[0]],
   disk: (world, hit) => {
     const disk = findDiskByLetter(world, hit);
     return disk ? [findDiskResource(world, disk.id)?.name, world.entities.device[disk.array]?.name] : [];

@@ -53,6 +53,11 @@ import {
   wrongStartTypeWeakness,
 } from './node-weaknesses.ts';
 import {
+  noPowerHeadroomWeakness,
+  partOutOfServiceWeakness,
+  raidDegradedWeakness,
+} from './part-weaknesses.ts';
+import {
   databaseSharedWeakness,
   excessPrivilegeWeakness,
   exchangeRightsMissingWeakness,
@@ -109,6 +114,9 @@ const specs: Readonly<Record<WeaknessId, WeaknessSpec>> = {
   noCertificate: noCertificateWeakness,
   adapterDisconnected: adapterDisconnectedWeakness,
   powerFeedLost: powerFeedLostWeakness,
+  partOutOfService: partOutOfServiceWeakness,
+  raidDegraded: raidDegradedWeakness,
+  noPowerHeadroom: noPowerHeadroomWeakness,
   networkDown: networkDownWeakness,
   teamDissolved: teamDissolvedWeakness,
   noDnsServer: noDnsServerWeakness,

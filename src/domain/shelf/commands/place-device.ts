@@ -79,7 +79,7 @@ export const placeDevice: CommandSpec<PlaceDevice> = {
   execute(tx, { model, name, rack, unit }) {
     const part = assertDefined(findShelfDevice(tx.world, model));
     const { deviceKind, heightUnits, ports, uplink, listing, slots, edition, windowsComponents } = part;
-    const { batteryMs, canMirror } = part;
+    const { batteryMs, canMirror, ratingWatts } = part;
     const id = addDevice(tx, {
       name,
       model,
@@ -93,6 +93,7 @@ export const placeDevice: CommandSpec<PlaceDevice> = {
       ...(listing === 'cluster' ? {} : { listing }),
       ...(slots === 0 ? {} : { slots }),
       ...(batteryMs === undefined ? {} : { batteryMs }),
+      ...(ratingWatts === undefined ? {} : { ratingWatts }),
       ...(canMirror === undefined ? {} : { canMirror }),
     });
     const isSiteDown = rows(tx.world, 'device').some((other) => other.rack === rack && other.siteDown);

@@ -11,6 +11,7 @@ import { findDeviceByName } from '../../core/tables.ts';
 import type { World } from '../../core/world.ts';
 import { checkHasPowerButton } from '../../hardware/commands/hold-power-button.ts';
 import { hasPower, isDeviceOn, withDeviceSwitchedOff } from '../../hardware/devices.ts';
+import { isCoverOpen } from '../../hardware/wiring-graph.ts';
 import type { Device } from '../../hardware/world.ts';
 import { computerState, findComputerByDevice, isWindowsRunning } from '../computers.ts';
 
@@ -48,7 +49,10 @@ export const pressPowerButton: CommandSpec<PressPowerButton> = {
     if (!result.ok || device === undefined || findComputerByDevice(world, device.id) === undefined)
       return result;
     const durationMs = isDeviceOn(world, device.id) ? world.timing.shutdownMs : world.timing.bootMs;
-    return { ...result, simSeconds: durationMs / 1000 };
+    const warnings = isCoverOpen(world.entities, device)
+      ? [{ reason: 'device.coverOpen', params: { device: device.name } } as const]
+      : result.warnings;
+    return { ...result, warnings, simSeconds: durationMs / 1000 };
   },
   cutsPower(world, { device: name }) {
     const device = assertDefined(findDeviceByName(world, name));

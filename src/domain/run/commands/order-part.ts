@@ -1,0 +1,44 @@
+import { z } from 'zod/mini';
+import type { QueuedEvent } from '#kernel';
+import { rejectIf, runChecks } from '../../core/checks.ts';
+import type { CommandSpec } from '../../core/command-spec.ts';
+import type { Tx } from '../../core/tx.ts';
+import { driveSizeSchema } from '../../repair/commands/part-checks.ts';
+import { addToStock } from '../../repair/spares-cart.ts';
+import { type PartKind, partKinds, type Spare } from '../../repair/world.ts';
+import { isTechnicianBusy } from './call-technician.ts';
+
+export interface OrderPart {
+  readonly type: 'orderPart';
+  readonly kind: PartKind;
+  /** Required for a drive. */
+  readonly sizeGb?: number;
+}
+
+/** The time that the technician needs to fetch a part from the central store [SIM]. */
+export const DELIVERY_MINUTES = 20;
+
+/** Asks the technician to bring one part to the spares cart. */
+export const orderPart: CommandSpec<OrderPart> = {
+  type: 'orderPart',
+  schema: () => z.strictObject({ kind: z.enum(partKinds), sizeGb: driveSizeSchema() }),
+  place: 'Spares cart ▸ Order part',
+  query: (world, { kind, sizeGb }) =>
+    runChecks([
+      () => rejectIf((kind === 'drive') !== (sizeGb !== undefined), 'part.sizeRequired'),
+      () => rejectIf(isTechnicianBusy(world), 'technician.busy'),
+    ]),
+  execute(tx, { type: _, ...spare }) {
+    tx.emit('part.ordered', spare.kind, { partKind: spare.kind, minutes: DELIVERY_MINUTES });
+    tx.schedule('deliveries', { type: 'DELIVERY', spare }, DELIVERY_MINUTES * 60_000);
+    // The repair phase starts with the order, so the ledger must be updated now.
+    tx.touched = true;
+  },
+};
+
+export function deliverPart(tx: Tx, event: QueuedEvent): void {
+  const spare = event.spare as Spare;
+  addToStock(tx, spare);
+  tx.emit('part.delivered', spare.kind, { partKind: spare.kind });
+  tx.touched = true;
+}
