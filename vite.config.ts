@@ -8,7 +8,6 @@ import { contentPlugin } from './scripts/vite/content-plugin.ts';
 import { lazyImportsPlugin } from './scripts/vite/lazy-imports.ts';
 import { licenseNotices } from './scripts/vite/license-notices.ts';
 import { offlinePlugin } from './scripts/vite/offline-plugin.ts';
-import { phaserSlimPlugin } from './scripts/vite/phaser-slim.ts';
 import { preloadRoomPlugin } from './scripts/vite/preload-room-plugin.ts';
 import { strictCspPlugin } from './scripts/vite/strict-csp-plugin.ts';
 import { stripDescriptionsPlugin } from './scripts/vite/strip-descriptions-plugin.ts';
@@ -32,7 +31,6 @@ export function createGameConfig(compile = createContentCompiler()): UserConfig 
     // URLs, so opening the page as a file shows an explanation instead.
     base: './',
     plugins: [
-      phaserSlimPlugin(),
       strictCspPlugin(),
       stripDescriptionsPlugin(),
       react(),
@@ -56,11 +54,11 @@ export function createGameConfig(compile = createContentCompiler()): UserConfig 
     preview: {
       host: '127.0.0.1',
       port: 5173,
-      headers: { 'Content-Security-Policy': "default-src 'self'" },
+      headers: { 'Content-Security-Policy': "default-src 'self'; img-src 'self' data:" },
     },
     build: {
       target: 'es2023',
-      // Do not inline small files as `data:` URLs, which a strict Content Security Policy blocks.
+      // Do not inline small files as `data:` URLs, which the Content Security Policy allows only for images.
       assetsInlineLimit: 0,
       // `npm run bench size` enforces size limits on each screen's total download instead of on individual
       // chunks.

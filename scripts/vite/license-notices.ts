@@ -2,7 +2,6 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { dirname, join, resolve } from 'node:path';
 import { normalizePath, type Plugin, type Rolldown } from 'vite';
-import { PHASER_SLIM_MODULE_ID } from './phaser-slim.ts';
 
 const FILE_NAME = 'third-party-licenses.txt';
 const NOTICE_FILE = /^(?:licen[cs]e|copying|notice|copyright)/i;
@@ -45,11 +44,12 @@ export function licenseNotices(): { readonly collect: () => Plugin; readonly emi
 
 /** The folders of the packages that a module or asset comes from. */
 function packagesOf(id: string): readonly string[] {
-  if (id === PHASER_SLIM_MODULE_ID) return withDependencies(packageFolder('phaser'));
   if (id.startsWith('\0vite/')) return [packageFolder('vite')];
   if (id.startsWith('\0rolldown/')) return [packageFolder('rolldown', packageFolder('vite'))];
   const folder = /^.*\/node_modules\/(?:@[^/]+\/)?[^/]+/.exec(normalizePath(id.replace('\0', '')))?.[0];
-  return folder === undefined ? [] : [folder];
+  if (folder === undefined) return [];
+  // Phaser's published bundle contains its dependencies.
+  return folder.endsWith('/phaser') ? withDependencies(folder) : [folder];
 }
 
 function packageFolder(name: string, importer = import.meta.dirname): string {

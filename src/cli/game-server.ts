@@ -13,7 +13,7 @@ import sirv from 'sirv';
 /** The build output folder. The relative path is the same from the sources and from the packaged program. */
 export const DIST_FOLDER = resolve(dirname(fileURLToPath(import.meta.url)), '../../dist');
 /** The Content-Security-Policy header: the strictest policy that the game supports. */
-const CONTENT_SECURITY_POLICY = "default-src 'self'";
+const CONTENT_SECURITY_POLICY = "default-src 'self'; img-src 'self' data:";
 /** The headers of a page that the server generates. */
 export const PAGE_HEADERS = {
   'Content-Security-Policy': CONTENT_SECURITY_POLICY,

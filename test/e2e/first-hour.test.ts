@@ -27,8 +27,7 @@ async function completeFirstModule(page: Page, setup: LearnerSetup): Promise<rea
   await page.locator('.briefing-enter').waitFor();
   await proceed(page, setup);
   await page.getByRole('figure').waitFor();
-  if (!setup.lacksWebgl)
-    expect((await page.locator('.room-canvas').boundingBox())?.height).toBeGreaterThan(250);
+  expect((await page.locator('.room-canvas').boundingBox())?.height).toBeGreaterThan(250);
   const lab = await completeFirstLevel(page, setup, { skipsWaiting: setup.input !== 'touch' });
   expect(lab.introductions).toHaveLength(4);
   // A phone shows the medal's name without the disc.

@@ -1,12 +1,18 @@
-import { expect, it } from 'vitest';
+import { expect, inject, it } from 'vitest';
+import { newPage, workerBrowser } from '../support/browser.ts';
 import { isInView } from '../support/layout.ts';
-import { LEARNER_SETUPS, openLearnerPage } from '../support/learner/learner-page.ts';
 import { waitForPendingWrites } from '../support/screens/game-page.ts';
 
 const ROUTE = '#/play/00-first-five-minutes?seed=1';
 
-it('keeps the panels in step with reloads and undo, and the cluster view uncovered without WebGL', async () => {
-  const page = await openLearnerPage(LEARNER_SETUPS.noWebgl, ROUTE);
+it('keeps the panels in step with reloads and undo, and the cluster view uncovered without racks', async () => {
+  const page = await newPage(await workerBrowser());
+  // This policy blocks Phaser's built-in textures.
+  await page.route(inject('baseUrl'), async (route) => {
+    const headers = { 'content-type': 'text/html', 'content-security-policy': "default-src 'self'" };
+    await route.fulfill({ response: await route.fetch(), headers });
+  });
+  await page.goto(`${inject('baseUrl')}${ROUTE}`);
   const speed = page.getByRole('radiogroup', { name: 'Speed' });
   await page.getByRole('button', { name: 'Press the power button on NODE2' }).press('Enter');
   await speed.waitFor();

@@ -117,12 +117,12 @@ describe('interface edge cases', () => {
     await page.context().close();
   });
 
-  it('a failed download of the rack room is not reported as a WebGL problem', async () => {
+  it('a failed download of the rack room is not reported as a graphics problem', async () => {
     const page = await newPage(browser);
     await blockRackScene(page);
     await page.goto(`${inject('baseUrl')}${RUNNING_LEVEL}`);
     await page.getByText('The rack room could not be loaded').waitFor();
-    expect(await page.getByText('WebGL').count()).toBe(0);
+    expect(await page.getByText('blocks its graphics').count()).toBe(0);
     await page.context().close();
   });
 

@@ -13,7 +13,9 @@ let site: StaticSite;
 beforeAll(async () => {
   folder = mkdtempSync(join(tmpdir(), 'cluster-room-'));
   cpSync('dist', folder, { recursive: true });
-  site = await serveFolder(folder, '/a room/', { 'Content-Security-Policy': "default-src 'self'" });
+  site = await serveFolder(folder, '/a room/', {
+    'Content-Security-Policy': "default-src 'self'; img-src 'self' data:",
+  });
 });
 afterAll(async () => {
   await site.close();

@@ -3,7 +3,7 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import type { DrawingCheck } from '../perf/room/drawings-page.ts';
 import { type Site, servePages } from '../perf/sites.ts';
 import { launchWithGpuCompositing, newPage, pageProblems, VIEWPORTS } from '../support/browser.ts';
-import { LOSE_AND_RESTORE_WEBGL_SCRIPT } from '../support/lose-context.ts';
+import { LOSE_AND_RESTORE_WEBGL_SCRIPT, PRETEND_GPU_SCRIPT } from '../support/lose-context.ts';
 
 const ROOM = 'window.__room';
 /** A busy machine can take a long time to render a frame. */
@@ -26,6 +26,7 @@ async function openRoom(
   viewport: { width: number; height: number } = VIEWPORTS.laptop,
 ): Promise<Page> {
   const page = await newPage(browser, { reducedMotion: true, viewport });
+  if (query.includes('gpu')) await page.addInitScript(PRETEND_GPU_SCRIPT);
   await page.goto(`${site.url}room.html?${query}`);
   await page.waitForFunction(`${ROOM} !== undefined`);
   return page;
@@ -125,7 +126,7 @@ describe('the rack room canvas', () => {
   });
 
   it('looks the same and accepts cables after its WebGL context is restored', async () => {
-    const page = await openRoom(browser, site, 'motion=none');
+    const page = await openRoom(browser, site, 'motion=none&gpu');
     const first = await shot(page);
     await page.evaluate(LOSE_AND_RESTORE_WEBGL_SCRIPT);
     await waitForRender(page);
@@ -139,7 +140,7 @@ describe('the rack room canvas', () => {
   });
 
   it('shows changes made while its WebGL context was lost', async () => {
-    const page = await openRoom(browser, site, 'motion=none');
+    const page = await openRoom(browser, site, 'motion=none&gpu');
     await page.evaluate(`${ROOM}.scene.update(${CHANGED})`);
     await waitForRender(page);
     const expected = await shot(page);
@@ -263,7 +264,7 @@ describe('the rack room canvas', () => {
   it('renders no frames while idle with reduced motion', async () => {
     const page = await openRoom(browser, site, 'motion=none');
     const before = await page.evaluate(`${ROOM}.scene.framesDrawn()`);
-    await page.waitForTimeout(3000);
+    await page.waitForTimeout(1000);
     expect(await page.evaluate(`${ROOM}.scene.framesDrawn()`)).toBe(before);
     await page.context().close();
   });

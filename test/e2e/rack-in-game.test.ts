@@ -2,7 +2,7 @@ import type { Browser, Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, inject, it } from 'vitest';
 import { POWER_BUTTON_HOLD_MS, type Point } from '../../src/rack/model/index.ts';
 import { launchWithGpuCompositing, newPage, pageProblems } from '../support/browser.ts';
-import { LOSE_AND_RESTORE_WEBGL_SCRIPT } from '../support/lose-context.ts';
+import { PRETEND_GPU_SCRIPT } from '../support/lose-context.ts';
 import { exportRun, importRun } from '../support/screens/game-page.ts';
 import { recoverySessionBeforeCommand } from '../support/screens/session-fixtures.ts';
 
@@ -12,8 +12,9 @@ const SLOW_POLL = { timeout: 30_000 } as const;
 const PLAYABLE = () => performance.getEntriesByName('room-playable').length > 0;
 const CABLES = (count: number): string => `${count} cables are connected.`;
 
-async function openGame(browser: Browser): Promise<Page> {
+async function openGame(browser: Browser, { hasGpu = false } = {}): Promise<Page> {
   const page = await newPage(browser, { reducedMotion: true });
+  if (hasGpu) await page.addInitScript(PRETEND_GPU_SCRIPT);
   await page.goto(`${inject('baseUrl')}#/play/01-first-cluster?seed=7`);
   return page;
 }
@@ -89,19 +90,6 @@ describe('the rack room in the game', () => {
     await page.context().close();
   });
 
-  it('keeps working after its WebGL context is restored', async () => {
-    const page = await openGame(browser);
-    await page.waitForFunction(PLAYABLE);
-    await page.evaluate(LOSE_AND_RESTORE_WEBGL_SCRIPT);
-    await tool(page, 'Port names').click();
-    await waitForLabels(page);
-    await page.getByText(CABLES(3)).waitFor();
-    await plug(page, 'NODE1/nic1', 'LAN-SW1/2');
-    await page.getByText(CABLES(4)).waitFor();
-    expect(pageProblems(page)).toEqual([]);
-    await page.context().close();
-  });
-
   it('replaces a system disk from the front and turns off a server whose power button is held', async () => {
     const page = await newPage(browser, { reducedMotion: true });
     await page.goto(inject('baseUrl'));
@@ -134,10 +122,10 @@ describe('the rack room in the game', () => {
   });
 
   it('falls back to the wiring list until a lost WebGL context is restored', async () => {
-    const page = await openGame(browser);
+    const page = await openGame(browser, { hasGpu: true });
     await page.waitForFunction(PLAYABLE);
     await page.evaluate(`{
-      const canvas = [...document.querySelectorAll('canvas')].at(-1);
+      const canvas = document.querySelector('.room-canvas canvas');
       window.taken = canvas.getContext('webgl').getExtension('WEBGL_lose_context');
       taken.loseContext();
     }`);
@@ -172,7 +160,7 @@ describe('the rack room in the game', () => {
     const zoomed = { width: 1200, height: 750, deviceScaleFactor: 1.5, mobile: false };
     await screen.send('Emulation.setDeviceMetricsOverride', zoomed);
     await expect.poll(pixelRatio, SLOW_POLL).toBeCloseTo(1.5);
-    expect(await page.locator('.room-canvas > div').count()).toBe(1);
+    expect(await page.locator('.room-canvas canvas').count()).toBe(1);
     await tool(page, 'Port names').click();
     await waitForLabels(page);
     await plug(page, 'NODE1/nic1', 'LAN-SW1/2');
@@ -183,15 +171,14 @@ describe('the rack room in the game', () => {
 });
 
 describe('a browser without WebGL', () => {
-  it('falls back to the wiring list immediately', async () => {
+  it('draws the racks and accepts cables', async () => {
     const browser = await launchWithGpuCompositing('--disable-gpu', '--disable-3d-apis');
     const page = await openGame(browser);
-    await page.getByText('WebGL is not available').waitFor();
+    await page.waitForFunction(PLAYABLE);
     expect(await page.evaluate("document.createElement('canvas').getContext('webgl')")).toBeNull();
-    await page.getByRole('treegrid').or(page.getByRole('grid')).first().waitFor();
-    await tool(page, 'Connect NODE1 · NIC1').click();
-    await page.getByRole('dialog').getByRole('listbox').selectOption('LAN-SW1/2');
-    await tool(page, 'Plug in').click();
+    await tool(page, 'Port names').click();
+    await waitForLabels(page);
+    await plug(page, 'NODE1/nic1', 'LAN-SW1/2');
     await page.getByText(CABLES(4)).waitFor();
     expect(pageProblems(page)).toEqual([]);
     await browser.close();

@@ -8,7 +8,7 @@ import { importRun, reloadAtRoute } from '../support/screens/game-page.ts';
 import { sessionBeforeCommand as until } from '../support/screens/session-fixtures.ts';
 import { serveFolder } from '../support/static-site.ts';
 
-const STRICT = { 'Content-Security-Policy': "default-src 'self'" };
+const STRICT = { 'Content-Security-Policy': "default-src 'self'; img-src 'self' data:" };
 
 /** Records Content Security Policy violations from the moment the page starts loading. */
 const watchPolicy = (page: Page) =>
@@ -50,7 +50,7 @@ describe('the built game as a static site', () => {
     expect(await policyViolations(page)).toEqual([]);
     expect(pageProblems(page)).toEqual([]);
     // Confirm that a violation would have been detected.
-    await page.evaluate(`new Image().src = 'data:,'`);
+    await page.evaluate(`new Image().src = URL.createObjectURL(new Blob())`);
     await expect.poll(() => policyViolations(page)).toHaveLength(1);
     await page.context().close();
     await site.close();

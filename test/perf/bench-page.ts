@@ -1,5 +1,3 @@
-import type { RoomPage } from './room/room-page.ts';
-
 /** The values that the comparison pages in `test/perf/pages` expose to the benchmark. */
 export interface BenchPage {
   /** `performance.now()` after the first frame; undefined until then. */
@@ -21,30 +19,28 @@ declare global {
 export interface PageProbe {
   readonly isReady: string;
   readonly drawnFrames: string;
-  /** Forces a render on every animation frame. */
+  /** Makes the page draw on every animation frame. */
   readonly drive: string;
 }
 
 /** The global that the rack room page exposes. `satisfies` keeps this string in sync with its declaration. */
 const ROOM = 'window.__room' satisfies `window.${keyof Pick<Window, '__room'>}`;
-type SceneMethod = keyof Pick<RoomPage['scene'], 'framesDrawn' | 'redraw'>;
-const callScene = (method: SceneMethod): string => `${ROOM}.scene.${method}()`;
 
 export const roomProbe: PageProbe = {
   isReady: `${ROOM} !== undefined`,
-  drawnFrames: callScene('framesDrawn'),
+  drawnFrames: `${ROOM}.scene.framesDrawn()`,
+  // Each zoom starts before the previous one has ended, so the camera never rests.
   drive: `(() => {
-    const step = () => { ${callScene('redraw')}; requestAnimationFrame(step); };
-    step();
+    let turn = 0;
+    const zoom = () => ${ROOM}.scene.zoomBy(turn++ % 6 < 3 ? 1.6 : 1 / 1.6);
+    zoom();
+    setInterval(zoom, 350);
   })()`,
 };
 
 export const loopProbe: PageProbe = {
   isReady: 'window.benchPage?.readyAtMs !== undefined',
   drawnFrames: 'window.benchPage.drawnFrames',
-  // These pages render continuously. The empty loop adds the same overhead as the rack room's driver.
-  drive: `(() => {
-    const step = () => { requestAnimationFrame(step); };
-    step();
-  })()`,
+  // These pages render continuously.
+  drive: 'undefined',
 };

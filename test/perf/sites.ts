@@ -2,7 +2,6 @@ import { readdirSync } from 'node:fs';
 import { createServer } from 'node:net';
 import { join, resolve } from 'node:path';
 import { build, type PreviewServer, preview } from 'vite';
-import { phaserSlimPlugin } from '../../scripts/vite/phaser-slim.ts';
 
 /** A build that is being served on the loopback interface. */
 export interface Site {
@@ -26,13 +25,10 @@ export async function buildProgram(): Promise<string> {
   return resolve('program/cli/cluster-room.js');
 }
 
-/**
- * Builds and serves either the rack room pages or the comparison pages, using the same settings. `slim`
- * selects the game's trimmed Phaser build, and `whole` selects stock Phaser.
- */
-export async function servePages(name: 'room' | 'pages', phaser: 'slim' | 'whole' = 'slim'): Promise<Site> {
+/** Builds and serves either the rack room pages or the comparison pages, using the same settings. */
+export async function servePages(name: 'room' | 'pages'): Promise<Site> {
   const root = resolve('test/perf', name);
-  const folder = resolve('test-results', `bench-${name}-${phaser}`);
+  const folder = resolve('test-results', `bench-${name}`);
   const pages = readdirSync(root).filter((file) => file.endsWith('.html'));
   await build({
     configFile: false,
@@ -40,7 +36,6 @@ export async function servePages(name: 'room' | 'pages', phaser: 'slim' | 'whole
     base: './',
     publicDir: resolve('public'),
     logLevel: 'warn',
-    plugins: phaser === 'slim' ? [phaserSlimPlugin()] : [],
     build: {
       outDir: folder,
       emptyOutDir: true,

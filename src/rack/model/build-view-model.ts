@@ -27,6 +27,7 @@ import type {
 } from './view-model.ts';
 
 const MIN_RACK_UNITS = 8;
+const HEARTBEAT_NAME = /privat|heartbeat/i;
 
 /** The UPS load shown when every outlet is in use. It is an estimate that does not affect the simulation. */
 const ALL_OUTLETS_LOAD_PERCENT = 84;
@@ -47,7 +48,7 @@ export function buildRackViewModel(
   return {
     racks: buildRacks(world, devices),
     devices,
-    cables: rows(world, 'cable').map(cableView),
+    cables: rows(world, 'cable').map((cable) => cableView(world, cable)),
   };
 }
 
@@ -59,11 +60,19 @@ function buildRacks(world: World, devices: readonly DeviceView[]): readonly Sing
   const tops = devices.map((device) => device.unit + device.heightUnits - 1);
   const units = Math.max(MIN_RACK_UNITS, world.shelf?.units ?? 0, ...tops);
   const ids = new Set(devices.map((device) => device.rack));
-  return [...ids].toSorted().map((id) => ({ id, units, site: findSiteOfRack(world, id) }));
+  const racks = [...ids].toSorted().map((id) => ({ id, units, site: findSiteOfRack(world, id) }));
+  // The racks of a site share a room.
+  return [...new Set(racks.map(({ site }) => site))].flatMap((site) =>
+    racks.filter((rack) => rack.site === site),
+  );
 }
 
-function cableView(cable: Cable): CableView {
-  return { id: cable.id, cableKind: cable.cableKind, from: cable.from, to: cable.to };
+/** A cable's color follows the connection name, which the port's tooltip also shows, so it reveals no setting. */
+function cableView(world: World, { id, cableKind, from, to }: Cable): CableView {
+  const isHeartbeat =
+    cableKind === 'lan' &&
+    rows(world, 'nic').some(({ port, name }) => (port === from || port === to) && HEARTBEAT_NAME.test(name));
+  return { id, cableKind, jacket: isHeartbeat ? 'crossover' : cableKind, from, to };
 }
 
 function deviceView(
@@ -186,12 +195,11 @@ function diskView(world: World, disk: Disk, array: Device): DiskView {
 }
 
 /** Returns the LED of the copy that this array holds. */
-function getDiskLed(world: World, { broken, mirror, volume }: Disk, array: Device): LedState {
+function getDiskLed(world: World, { broken, mirror }: Disk, array: Device): LedState {
   const isStale = mirror?.stale === array.id;
   if (isStale ? mirror.failed : broken) return 'fault';
   if (!isDeviceOn(world, array.id)) return 'off';
-  if (isStale) return 'warning';
-  return volume === null ? 'good' : 'activity';
+  return isStale ? 'warning' : 'good';
 }
 
 /** Returns the UPS load as a percentage. Every connected device contributes equally. */

@@ -1,4 +1,5 @@
 import type { CableId, CableKind } from '#domain';
+import { getBounds } from './geometry.ts';
 import { type PlacedPort, type RoomLayout, rackDimensions } from './layout.ts';
 import type { CableView, RackViewModel } from './view-model.ts';
 
@@ -11,7 +12,8 @@ export interface Point {
 /** The path of a connected cable between its two ports, as a polyline. */
 export interface CableRoute {
   readonly cable: CableId;
-  readonly cableKind: CableKind;
+  readonly jacket: CableKind;
+  readonly ends: readonly [PlacedPort, PlacedPort];
   readonly points: readonly Point[];
 }
 
@@ -46,6 +48,8 @@ const LANES_WIDTH = 32;
 const CORNER_RADIUS = 14;
 /** Line segments per bend. This is enough for a bend to look smooth at maximum zoom. */
 const BEND_STEPS = 14;
+const MAX_RUN_WIDTH = 64;
+const RUN_OVERLAP = 10;
 
 /**
  * Routes all connected cables. A cable drops from its port, runs horizontally below the labels, follows a
@@ -66,9 +70,45 @@ export function routeCables(viewModel: RackViewModel, layout: RoomLayout): reado
   const trays = new Map(plans.filter(crossesRacks).map((plan, index) => [plan.cable.id, index]));
   return plans.map((plan) => ({
     cable: plan.cable.id,
-    cableKind: plan.cable.cableKind,
+    jacket: plan.cable.jacket,
+    ends: plan.ends,
     points: roundCorners(getCorners(plan, lanes, strips, trays.get(plan.cable.id) ?? 0)),
   }));
+}
+
+/** A nearly straight part of a route. `overlapping` continues a short way into the adjacent runs. */
+export interface CableRun {
+  readonly points: readonly Point[];
+  readonly overlapping: readonly Point[];
+}
+
+/** Divides a route into runs whose bounding boxes are narrow. */
+export function splitRoute({ points }: CableRoute): readonly CableRun[] {
+  const runs: CableRun[] = [];
+  for (let start = 0, end = 1; end < points.length; start = end, end += 1) {
+    while (end + 1 < points.length && isNarrow(points.slice(start, end + 2))) end += 1;
+    const run = points.slice(start, end + 1);
+    const before = takeLength(points.slice(0, start + 1).reverse(), RUN_OVERLAP).reverse();
+    runs.push({
+      points: run,
+      overlapping: [...before, ...run, ...takeLength(points.slice(end), RUN_OVERLAP)],
+    });
+  }
+  return runs;
+}
+
+function isNarrow(points: readonly Point[]): boolean {
+  const { width, height } = getBounds(points);
+  return Math.min(width, height) <= MAX_RUN_WIDTH;
+}
+
+/** Returns the points that follow the first one, up to a distance along the path. */
+function takeLength([first, next, ...rest]: readonly Point[], length: number): Point[] {
+  if (first === undefined || next === undefined) return [];
+  const step = distance(first, next);
+  return step >= length
+    ? [towards(first, next, length)]
+    : [next, ...takeLength([next, ...rest], length - step)];
 }
 
 /** Returns a sagging curve between two points, used to draw the cable that is being dragged. */

@@ -19,6 +19,8 @@ export interface GestureTracker {
   isPanning(): boolean;
   /** Whether a power button is held down. */
   isHoldingPower(): boolean;
+  /** Whether the pointer is pressed on something that a click would select. */
+  isSelecting(): boolean;
   context(): GestureContext;
   stop(): void;
 }
@@ -38,6 +40,9 @@ export function createGestureTracker(
     isHoldingCable: () => isHoldingCable(state()),
     isPanning: () => isPanningState(state()),
     isHoldingPower: () => isPressingNonPort(state()) && actor.getSnapshot().context.pressed.kind === 'power',
+    isSelecting: () =>
+      isPressingNonPort(state()) &&
+      ['device', 'background'].includes(actor.getSnapshot().context.pressed.kind),
     context: () => actor.getSnapshot().context,
     stop: () => actor.stop(),
   };

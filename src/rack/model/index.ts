@@ -7,6 +7,7 @@ export {
   createHangingCurve,
   type Point,
   routeCables,
+  splitRoute,
 } from './cable-routes.ts';
 export {
   type DrawableDevice,
@@ -23,11 +24,13 @@ export {
   renderDeviceRearSvg,
 } from './drawings/drawings.ts';
 export type { Shape, SvgAttributes, SvgDrawing } from './drawings/svg.ts';
-export type { GestureEvent, GestureOutput, PluggedEnd } from './gesture-machine.ts';
+export { containsRect, getBounds, getCenter, inflateRect, intersectRects, type Size } from './geometry.ts';
+export type { GestureContext, GestureEvent, GestureOutput, PluggedEnd } from './gesture-machine.ts';
 export { getPowerHoldProgress, POWER_BUTTON_HOLD_MS } from './gesture-machine.ts';
 export { createGestureTracker, type GestureTracker } from './gesture-tracker.ts';
 export {
   type ClickableArea,
+  findClickableArea,
   type HitTestResult,
   hitTest,
   layoutRoom,
@@ -36,7 +39,8 @@ export {
   type RoomLayout,
   rackDimensions,
 } from './layout.ts';
-export { BLINK_STEP_MS, hasBlinkingLeds, isLitAtBlinkStep, type Led, listActiveLeds } from './leds.ts';
+export { BLINK_STEP_MS, isBlinking, isLitAtBlinkStep, type Led, listActiveLeds } from './leds.ts';
+export { withLooseCables } from './loose-cables.ts';
 export type {
   CableTargetResult,
   CableView,
@@ -45,6 +49,7 @@ export type {
   DeviceView,
   DiskView,
   LedState,
+  LooseCable,
   PortLedState,
   PortView,
   RackHighlight,
@@ -55,18 +60,6 @@ export type {
   SingleRackView,
   WallTone,
 } from './view-model.ts';
-export {
-  canvasToRoom,
-  clampViewport,
-  fitBox,
-  fitRoom,
-  interpolateViewport,
-  MAX_ZOOM,
-  roomToCanvas,
-  type Size,
-  type Viewport,
-  zoomAtPoint,
-} from './viewport.ts';
 export {
   pointAlongPath,
   type WallBox,

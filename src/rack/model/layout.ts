@@ -12,6 +12,8 @@ export const rackDimensions = {
   channelX: 16,
   channelWidth: 46,
   gap: 64,
+  /** The distance between racks at different sites. */
+  siteGap: 170,
   margin: 34,
   /**
    * Clearance above the racks for the lights. Rooms with several racks also need space for the cable tray.
@@ -75,12 +77,16 @@ export function layoutRoom(viewModel: RackViewModel, side: RackSide): RoomLayout
   const tallest = Math.max(1, ...viewModel.racks.map((rack) => rack.units)) * UNIT_HEIGHT;
   const ceiling = viewModel.racks.length > 1 ? m.ceilingWithTray : m.ceiling;
   const floorY = ceiling + m.top + tallest + m.base;
+  let right = 0;
   const racks = viewModel.racks.map((rack, index): PlacedRack => {
+    const previous = viewModel.racks[index - 1];
+    const x = previous === undefined ? m.margin : right + (previous.site === rack.site ? m.gap : m.siteGap);
+    right = x + m.width;
     const height = m.top + rack.units * UNIT_HEIGHT + m.base;
     const y = floorY - height;
     return {
       ...rack,
-      x: m.margin + index * (m.width + m.gap),
+      x,
       y,
       width: m.width,
       height,
@@ -98,10 +104,9 @@ export function layoutRoom(viewModel: RackViewModel, side: RackSide): RoomLayout
     if (side === 'rear') placePorts(device, box, getFreeSpaceBelow(device, viewModel.devices), ports);
     placeHits(device, box, side, hits);
   }
-  const count = Math.max(1, racks.length);
   return {
     side,
-    width: 2 * m.margin + count * m.width + (count - 1) * m.gap,
+    width: Math.max(right, m.margin + m.width) + m.margin,
     height: floorY + m.floor,
     racks,
     devices,
@@ -119,6 +124,14 @@ export function hitTest(layout: RoomLayout, x: number, y: number, reach = 3): Hi
   for (const [device, box] of layout.devices)
     if (containsPoint(box, x, y, 0)) return { kind: 'device', device };
   return { kind: 'background' };
+}
+
+export function findClickableArea(
+  layout: RoomLayout,
+  device: DeviceId,
+  action: ClickableArea['action'],
+): ClickableArea | undefined {
+  return layout.hits.find((hit) => hit.device === device && hit.action === action);
 }
 
 function nearestPort(layout: RoomLayout, x: number, y: number, reach: number): PlacedPort | null {

@@ -8,7 +8,7 @@ export interface Led {
   readonly x: number;
   readonly y: number;
   readonly r: number;
-  readonly state: LedState;
+  readonly state: Exclude<LedState, 'off'>;
 }
 
 /** Lists the steady and blinking LEDs on the visible side. Unlit LEDs are part of the device drawings. */
@@ -65,12 +65,13 @@ export const BLINK_STEP_MS = 320;
  */
 export function isLitAtBlinkStep(led: Led, step: number): boolean {
   if (led.state === 'fault') return step % 6 === 0 || step % 6 === 2;
+  if (led.state === 'flashingGreen' || led.state === 'flashingAmber') return step % 3 !== 2;
   if (led.state !== 'activity') return true;
   let mix = step * 7;
   for (let index = 0; index < led.key.length; index += 1) mix = (mix * 31 + led.key.charCodeAt(index)) | 0;
   return ((mix ^ (mix >>> 9)) & 7) < 5;
 }
 
-export function hasBlinkingLeds(leds: readonly Led[]): boolean {
-  return leds.some((led) => led.state === 'activity' || led.state === 'fault');
+export function isBlinking({ state }: Led): boolean {
+  return state !== 'good' && state !== 'warning';
 }

@@ -23,7 +23,7 @@ export type DeviceDisplayStatus =
   | 'on';
 
 /** An LED's appearance. Shapes and blink patterns supplement the colors. */
-export type LedState = 'off' | 'good' | 'activity' | 'warning' | 'fault';
+export type LedState = 'off' | 'good' | 'activity' | 'warning' | 'fault' | 'flashingGreen' | 'flashingAmber';
 
 export interface PortView {
   readonly id: PortId;
@@ -94,8 +94,17 @@ export interface DeviceView {
 export interface CableView {
   readonly id: CableId;
   readonly cableKind: CableKind;
+  /** The cable type whose color it has. Every heartbeat cable looks like a crossover cable. */
+  readonly jacket: CableKind;
   readonly from: PortId;
   readonly to: PortId;
+}
+
+/** A cable that was pulled from one port, and hangs from the other. */
+export interface LooseCable {
+  readonly port: PortId;
+  readonly pulledFrom: PortId;
+  readonly jacket: CableKind;
 }
 
 export interface SingleRackView {
@@ -110,6 +119,7 @@ export interface RackViewModel {
   readonly racks: readonly SingleRackView[];
   readonly devices: readonly DeviceView[];
   readonly cables: readonly CableView[];
+  readonly looseCables?: readonly LooseCable[];
 }
 
 /** The result of validating a port as the target of a cable. */

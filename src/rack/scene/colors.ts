@@ -19,8 +19,10 @@ export const cableColors: Readonly<Record<CableKind, CableColors>> = {
 /** The core and glow colors of a lit LED. */
 export const ledColors: Readonly<Record<Exclude<LedState, 'off'>, { core: string; glow: string }>> = {
   good: { core: '#7dffb0', glow: '#2fe07f' },
+  flashingGreen: { core: '#7dffb0', glow: '#2fe07f' },
+  flashingAmber: { core: '#ffb52e', glow: '#ff9d1c' },
   activity: { core: '#ffe0a0', glow: '#ffab2e' },
-  warning: { core: '#ffd27a', glow: '#ff9d1c' },
+  warning: { core: '#ffb52e', glow: '#ff9d1c' },
   fault: { core: '#ff9b9b', glow: '#ff3b3b' },
 };
 
@@ -41,8 +43,8 @@ export const statusColors: Readonly<Record<DeviceDisplayStatus, string>> = {
   fault: '#ff8080',
 };
 
-/** Highlight ring colors for a valid target port, an invalid one and the port under the pointer. */
-export const ringColors = { legal: '#3fb6ff', illegal: '#ff8080', hover: '#ffffff' } as const;
+/** Outline colors for a valid target or a selection, an invalid target and the object under the pointer. */
+export const outlineColors = { legal: '#3fb6ff', illegal: '#ff8080', hover: '#ffffff' } as const;
 
 /** The font for device labels. The application shell loads it. */
 export const MONO_FONT = '"IBM Plex Mono", "DejaVu Sans Mono", monospace';

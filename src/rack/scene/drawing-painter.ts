@@ -1,5 +1,5 @@
 import type { Shape, SvgAttributes, SvgDrawing } from '#rack/model';
-import { createCpuCanvas } from './painted-texture.ts';
+import { createCpuCanvas } from './cpu-canvas.ts';
 
 type Context = CanvasRenderingContext2D;
 

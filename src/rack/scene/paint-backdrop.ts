@@ -1,80 +1,62 @@
-import {
-  type PlacedRack,
-  type RackViewModel,
-  type RoomLayout,
-  rackDimensions,
-  type Size,
-  UNIT_HEIGHT,
-  type Viewport,
-} from '#rack/model';
-import { MONO_FONT } from './colors.ts';
-import { paintDeviceDrawing, paintRoomFixture } from './draw-art.ts';
-import { createCpuCanvas } from './painted-texture.ts';
-import type { RackTranslator } from './rack-text.ts';
+import { type PlacedRack, type RectMm, type RoomLayout, rackDimensions, UNIT_HEIGHT } from '#rack/model';
+import { MONO_FONT, SANS_FONT } from './colors.ts';
+import { createCpuCanvas } from './cpu-canvas.ts';
+import { paintRoomFixture } from './draw-art.ts';
 
 /** The space on a rack's title plate, in mm. A longer title is condensed. */
 const TITLE_WIDTH = 216;
 
 type Context = CanvasRenderingContext2D;
 
-/** A rectangle in room coordinates (mm). */
-interface Area {
-  readonly x: number;
-  readonly y: number;
-  readonly width: number;
-  readonly height: number;
-}
-
-export interface BackdropInput {
-  readonly viewModel: RackViewModel;
-  readonly layout: RoomLayout;
-  readonly text: RackTranslator;
-}
-
-/**
- * Paints the wall, lights, racks and device chassis, which change only when the layout does. The same input
- * always produces the same pixels, regardless of the previous canvas content.
- */
-export function paintBackdrop(context: Context, size: Size, parts: BackdropInput, view: Viewport): void {
-  const { layout } = parts;
-  const visibleArea = {
-    x: -view.x / view.zoom,
-    y: -view.y / view.zoom,
-    width: size.width / view.zoom,
-    height: size.height / view.zoom,
-  };
-  context.setTransform(view.zoom, 0, 0, view.zoom, view.x, view.y);
+/** Fills an area with everything around the racks: the walls, floor, lights and cable tray. */
+export function paintWalls(context: Context, layout: RoomLayout, area: RectMm, zoom: number): void {
   const floorY = layout.height - rackDimensions.floor - 20;
-  paintWall(context, layout, visibleArea, floorY);
-  paintFloor(context, layout, visibleArea, floorY);
-  const visibleRacks = layout.racks.filter(
-    (rack) => rack.x < visibleArea.x + visibleArea.width && rack.x + rack.width > visibleArea.x,
-  );
-  for (const rack of visibleRacks) paintRackShadow(context, rack, floorY);
+  paintWall(context, layout, area, floorY);
+  paintFloor(context, layout, area, floorY);
+  for (const rack of layout.racks) paintRackShadow(context, rack, floorY);
   paintTray(context, layout);
   paintLights(context, layout);
-  for (const rack of visibleRacks) paintRack(context, rack, parts, visibleArea, view.zoom);
-  paintDevices(context, parts, visibleArea);
-  for (const rack of visibleRacks) paintRackLighting(context, rack);
-  for (const rack of visibleRacks) paintReflection(context, rack, view.zoom);
-  paintVignette(context, size);
+  paintSites(context, layout, area);
+  for (const rack of layout.racks) paintReflection(context, rack, zoom);
+  paintVignette(context, area);
 }
 
-/** Fills the canvas with the wall and adds the fading light from the ceiling fixtures. */
-function paintWall(context: Context, layout: RoomLayout, visibleArea: Area, floorY: number): void {
+/** Names each site, and separates its room from the previous one with walls that only the cable tray crosses. */
+function paintSites(context: Context, { racks }: RoomLayout, area: RectMm): void {
+  const { siteGap, trayY } = rackDimensions;
+  const wall = { thickness: 14, span: siteGap - 90 };
+  context.font = `600 24px ${SANS_FONT}`;
+  context.textBaseline = 'middle';
+  for (const [index, { site, x, y }] of racks.entries()) {
+    if (site === undefined || site === racks[index - 1]?.site) continue;
+    context.fillStyle = '#dbe8f2';
+    context.fillText(site, x + 76, y - 14, 480);
+    if (index === 0) continue;
+    const left = x - (siteGap + wall.span) / 2;
+    context.fillStyle = '#5d6b77';
+    context.fillRect(left, area.y, wall.span, area.height);
+    context.fillStyle = '#05070a';
+    context.fillRect(left + wall.thickness, area.y, wall.span - 2 * wall.thickness, area.height);
+    context.fillStyle = '#2c363e';
+    context.fillRect(left - 6, trayY - 16, wall.span + 12, 32);
+  }
+}
+
+/** Fills the area with the wall and adds the fading light from the ceiling fixtures. */
+function paintWall(context: Context, layout: RoomLayout, area: RectMm, floorY: number): void {
   const wall = context.createLinearGradient(0, 0, 0, floorY);
   wall.addColorStop(0, '#1a232b');
   wall.addColorStop(0.25, '#2a3742');
   wall.addColorStop(0.7, '#222d36');
   wall.addColorStop(1, '#182027');
   context.fillStyle = wall;
-  context.fillRect(visibleArea.x, visibleArea.y, visibleArea.width, visibleArea.height);
+  context.fillRect(area.x, area.y, area.width, area.height);
   const seam = 240;
-  for (let x = Math.floor(visibleArea.x / seam) * seam; x < visibleArea.x + visibleArea.width; x += seam) {
+  for (let x = Math.floor(area.x / seam) * seam; x < area.x + area.width; x += seam) {
     context.fillStyle = 'rgba(0,0,0,0.26)';
-    context.fillRect(x, visibleArea.y, 1.6, floorY - visibleArea.y);
+    context.fillRect(x, area.y, 1.6, floorY - area.y);
     context.fillStyle = 'rgba(255,255,255,0.035)';
-    context.fillRect(x + 1.6, visibleArea.y, 1.4, floorY - visibleArea.y);
+    context.fillRect(x + 1.6, area.y, 1.4, floorY - area.y);
   }
   for (const rack of layout.racks) {
     const middle = rack.x + rack.width / 2;
@@ -83,7 +65,7 @@ function paintWall(context: Context, layout: RoomLayout, visibleArea: Area, floo
     pool.addColorStop(0.45, 'rgba(176,210,240,0.12)');
     pool.addColorStop(1, 'rgba(170,205,235,0)');
     context.fillStyle = pool;
-    context.fillRect(middle - 760, visibleArea.y, 1520, floorY - visibleArea.y);
+    context.fillRect(middle - 760, area.y, 1520, floorY - area.y);
     paintLightCone(context, middle, floorY);
   }
 }
@@ -106,14 +88,14 @@ function paintLightCone(context: Context, middle: number, floorY: number): void 
   context.globalAlpha = 1;
 }
 
-function paintFloor(context: Context, layout: RoomLayout, visibleArea: Area, floorY: number): void {
-  const bottom = Math.max(visibleArea.y + visibleArea.height, floorY + 1);
+function paintFloor(context: Context, layout: RoomLayout, area: RectMm, floorY: number): void {
+  const bottom = Math.max(area.y + area.height, floorY + 1);
   const floor = context.createLinearGradient(0, floorY, 0, layout.height + 60);
   floor.addColorStop(0, '#303c46');
   floor.addColorStop(0.4, '#212a32');
   floor.addColorStop(1, '#131920');
   context.fillStyle = floor;
-  context.fillRect(visibleArea.x, floorY, visibleArea.width, bottom - floorY);
+  context.fillRect(area.x, floorY, area.width, bottom - floorY);
   const middle = layout.width / 2;
   context.lineWidth = 1.2;
   context.strokeStyle = 'rgba(165,200,225,0.12)';
@@ -123,14 +105,14 @@ function paintFloor(context: Context, layout: RoomLayout, visibleArea: Area, flo
     context.lineTo(middle + index * 118 * 2.1, floorY + 240);
   }
   for (const depth of [10, 24, 44, 72, 112, 168]) {
-    context.moveTo(visibleArea.x, floorY + depth);
-    context.lineTo(visibleArea.x + visibleArea.width, floorY + depth);
+    context.moveTo(area.x, floorY + depth);
+    context.lineTo(area.x + area.width, floorY + depth);
   }
   context.stroke();
   context.fillStyle = 'rgba(0,0,0,0.45)';
-  context.fillRect(visibleArea.x, floorY - 5, visibleArea.width, 5);
+  context.fillRect(area.x, floorY - 5, area.width, 5);
   context.fillStyle = 'rgba(200,225,245,0.16)';
-  context.fillRect(visibleArea.x, floorY - 6.2, visibleArea.width, 1.2);
+  context.fillRect(area.x, floorY - 6.2, area.width, 1.2);
 }
 
 /** Paints the overhead tray that carries cables between racks. */
@@ -180,19 +162,12 @@ function paintRackShadow(context: Context, rack: PlacedRack, floorY: number): vo
   context.fillRect(rack.x + rack.width, rack.y + 10, 46, floorY - rack.y - 10);
 }
 
-function paintRack(
-  context: Context,
-  rack: PlacedRack,
-  parts: BackdropInput,
-  visibleArea: Area,
-  zoom: number,
-): void {
-  const { layout, text } = parts;
-  for (let index = 0; index < rack.units; index += 1) {
-    const y = rack.unitsTop + index * UNIT_HEIGHT;
-    if (y < visibleArea.y + visibleArea.height && y + UNIT_HEIGHT > visibleArea.y)
-      paintRoomFixture(context, 'rack-unit', rack.x, y);
-  }
+export function paintRack(context: Context, rack: PlacedRack, title: string, zoom: number): void {
+  // Otherwise the wall would show through the antialiased seams between the units.
+  context.fillStyle = '#0b0f13';
+  context.fillRect(rack.x, rack.unitsTop - 1, rack.width, rack.units * UNIT_HEIGHT + 2);
+  for (let index = 0; index < rack.units; index += 1)
+    paintRoomFixture(context, 'rack-unit', rack.x, rack.unitsTop + index * UNIT_HEIGHT);
   paintRoomFixture(context, 'rack-top', rack.x, rack.y);
   paintRoomFixture(context, 'rack-base', rack.x, rack.unitsBottom);
   const inner = context.createLinearGradient(0, rack.unitsTop, 0, rack.unitsTop + 60);
@@ -204,14 +179,9 @@ function paintRack(
   context.textBaseline = 'middle';
   context.fillStyle = '#e3ecf2';
   context.font = `600 16px ${MONO_FONT}`;
-  const title = text('rack.title', { rack: rack.id, side: text(`side.${layout.side}`) });
-  context.fillText(
-    rack.site === undefined ? title : `${rack.site.toUpperCase()} · ${title}`,
-    rack.x + rack.width / 2,
-    rack.y + 20,
-    TITLE_WIDTH,
-  );
+  context.fillText(title, rack.x + rack.width / 2, rack.y + 20, TITLE_WIDTH);
   paintUnitNumbers(context, rack, zoom);
+  paintRackLighting(context, rack);
 }
 
 /** Paints the unit numbers on the outer frame, where cables cannot cover them. */
@@ -226,17 +196,6 @@ function paintUnitNumbers(context: Context, rack: PlacedRack, zoom: number): voi
   }
 }
 
-function paintDevices(context: Context, { viewModel, layout }: BackdropInput, visibleArea: Area): void {
-  for (const device of viewModel.devices) {
-    const box = layout.devices.get(device.id);
-    if (box === undefined) continue;
-    if (box.y > visibleArea.y + visibleArea.height || box.y + box.height < visibleArea.y) continue;
-    context.fillStyle = 'rgba(0,0,0,0.5)';
-    context.fillRect(box.x + 2, box.y + box.height, box.width - 4, 2.5);
-    paintDeviceDrawing(context, device, layout.side, box.x, box.y);
-  }
-}
-
 /** Adds overhead lighting to a rack, fading toward the floor. */
 function paintRackLighting(context: Context, rack: PlacedRack): void {
   const light = context.createLinearGradient(0, rack.y, 0, rack.y + rack.height);
@@ -244,6 +203,7 @@ function paintRackLighting(context: Context, rack: PlacedRack): void {
   light.addColorStop(0.35, 'rgba(215,235,255,0.04)');
   light.addColorStop(0.6, 'rgba(0,0,0,0.02)');
   light.addColorStop(1, 'rgba(0,0,0,0.18)');
+  context.globalCompositeOperation = 'source-atop';
   context.fillStyle = light;
   context.fillRect(rack.x, rack.y, rack.width, rack.height);
 }
@@ -270,21 +230,18 @@ function paintReflection(context: Context, rack: PlacedRack, zoom: number): void
   context.drawImage(mirror.canvas, rack.x, foot, mirror.canvas.width / zoom, mirror.canvas.height / zoom);
 }
 
-function paintVignette(context: Context, { width, height }: Size): void {
-  context.save();
-  context.setTransform(1, 0, 0, 1, 0, 0);
-  const [x, y] = [width / 2, height * 0.45];
+function paintVignette(context: Context, { x, y, width, height }: RectMm): void {
+  const [cx, cy] = [x + width / 2, y + height * 0.45];
   const shade = context.createRadialGradient(
-    x,
-    y,
+    cx,
+    cy,
     Math.min(width, height) * 0.5,
-    x,
-    y,
+    cx,
+    cy,
     Math.hypot(width, height) * 0.6,
   );
   shade.addColorStop(0, 'rgba(0,0,0,0)');
   shade.addColorStop(1, 'rgba(0,0,0,0.34)');
   context.fillStyle = shade;
-  context.fillRect(0, 0, width, height);
-  context.restore();
+  context.fillRect(x, y, width, height);
 }

@@ -1,4 +1,4 @@
-import { type CableKind, type CableRoute, cableThickness, type PlacedPort } from '#rack/model';
+import { type CableKind, cableThickness, type PlacedPort, type Point } from '#rack/model';
 import { cableColors } from './colors.ts';
 
 type Context = CanvasRenderingContext2D;
@@ -6,27 +6,31 @@ type Context = CanvasRenderingContext2D;
 /** A port's center and size. */
 type PortBounds = Pick<PlacedPort, 'cx' | 'cy' | 'width' | 'height'>;
 
-/** Paints a connected cable with its shadow and highlight. The context must use room coordinates (mm). */
-export function paintCable(context: Context, route: CableRoute): void {
-  const colors = cableColors[route.cableKind];
-  const thickness = cableThickness[route.cableKind];
-  context.lineCap = 'round';
+/**
+ * Paints a run of a cable. Its jacket follows `overlapping`, which continues into the adjacent runs and so covers
+ * the shadow that falls on them.
+ */
+export function paintCable(
+  context: Context,
+  kind: CableKind,
+  points: readonly Point[],
+  overlapping: readonly Point[],
+  isHighlighted: boolean,
+): void {
+  const { dark, body, gloss } = cableColors[kind];
+  const thickness = cableThickness[kind];
+  const [own, jacket] = [tracePath(points), tracePath(overlapping)];
   context.lineJoin = 'round';
-  stroke(context, route, 'rgba(0,0,0,0.16)', thickness + 5, 2.2, 5);
-  stroke(context, route, 'rgba(0,0,0,0.34)', thickness + 2, 1.2, 3);
-  stroke(context, route, colors.dark, thickness, 0, 0);
-  stroke(context, route, colors.body, thickness - 1.6, -0.3, -0.3);
-  context.globalAlpha = 0.75;
-  stroke(context, route, colors.gloss, thickness * 0.2, -thickness * 0.16, -thickness * 0.2);
-  context.globalAlpha = 1;
-}
-
-/** Paints the outline that marks a cable as selected. Call it before `paintCable`. */
-export function paintCableGlow(context: Context, route: CableRoute): void {
-  context.lineCap = 'round';
-  context.lineJoin = 'round';
-  stroke(context, route, 'rgba(63,182,255,0.4)', cableThickness[route.cableKind] + 11, 0, 0);
-  stroke(context, route, '#ffffff', cableThickness[route.cableKind] + 5, 0, 0);
+  if (isHighlighted) {
+    stroke(context, own, 'rgba(63,182,255,0.4)', thickness + 11, 0, 0);
+    stroke(context, jacket, '#ffffff', thickness + 5, 0, 0);
+  } else {
+    stroke(context, own, 'rgba(0,0,0,0.16)', thickness + 5, 2.2, 5);
+    stroke(context, own, 'rgba(0,0,0,0.34)', thickness + 2, 1.2, 3);
+  }
+  stroke(context, jacket, dark, thickness, 0, 0);
+  stroke(context, jacket, body, thickness - 1.6, -0.3, -0.3);
+  stroke(context, jacket, `${gloss}bf`, thickness * 0.2, -thickness * 0.16, -thickness * 0.2);
 }
 
 /** Paints a plug in a port. Its shape depends on the cable type. */
@@ -100,31 +104,18 @@ function paintBlockPlug(context: Context, port: PortBounds, body: string, gloss:
     context.fillRect(cx - w * 0.3, cy - height * 0.08 + rib * height * 0.16, w * 0.6, height * 0.06);
 }
 
-function stroke(
-  context: Context,
-  route: CableRoute,
-  style: string,
-  width: number,
-  dx: number,
-  dy: number,
-): void {
+function stroke(context: Context, path: Path2D, style: string, width: number, dx: number, dy: number): void {
   context.strokeStyle = style;
   context.lineWidth = width;
   context.save();
   context.translate(dx, dy);
-  context.stroke(getPath(route));
+  context.stroke(path);
   context.restore();
 }
 
-const paths = new WeakMap<CableRoute, Path2D>();
-
-/** Traces a route only once, because it has about a hundred points and each repaint strokes it five times. */
-function getPath(route: CableRoute): Path2D {
-  const cached = paths.get(route);
-  if (cached !== undefined) return cached;
+function tracePath(points: readonly Point[]): Path2D {
   const path = new Path2D();
-  for (const { x, y } of route.points) path.lineTo(x, y);
-  paths.set(route, path);
+  for (const { x, y } of points) path.lineTo(x, y);
   return path;
 }
 

@@ -1,5 +1,6 @@
 import { type DeviceView, getDeviceAnchors, getPortAnchors, type RackSide, type RectMm } from '#rack/model';
 import { MONO_FONT, statusColors } from './colors.ts';
+import { paintDeviceDrawing } from './draw-art.ts';
 import type { RackTranslator } from './rack-text.ts';
 
 type Context = CanvasRenderingContext2D;
@@ -11,10 +12,13 @@ const MIN_NAME_PX = 8.5;
 const MAX_NAME_SIZE = 20;
 
 /**
- * Dims an unpowered device, matches the drawn sockets to its actual ports (rear), and outlines a failed
- * system disk (front). The context must use room coordinates (mm).
+ * Paints a device's drawing. It dims an unpowered device, matches the drawn sockets to its actual ports (rear),
+ * and outlines a failed system disk (front).
  */
-export function paintDeviceOverlay(context: Context, device: DeviceView, box: RectMm, side: RackSide): void {
+export function paintChassis(context: Context, device: DeviceView, box: RectMm, side: RackSide): void {
+  context.fillStyle = 'rgba(0,0,0,0.5)';
+  context.fillRect(box.x + 2, box.y + box.height, box.width - 4, 2.5);
+  paintDeviceDrawing(context, device, side, box.x, box.y);
   if (!device.powered) {
     context.fillStyle = 'rgba(4,7,10,0.42)';
     context.fillRect(box.x + 15, box.y, box.width - 30, box.height);
@@ -60,10 +64,7 @@ function paintSockets(context: Context, device: DeviceView, box: RectMm): void {
   }
 }
 
-/**
- * Paints a device's labels. `zoom` is in pixels per mm. Call it after painting the cables, whose shadows
- * would otherwise dim the text.
- */
+/** Paints a device's labels. `zoom` is in pixels per mm. */
 export function paintDeviceLabels(
   context: Context,
   device: DeviceView,

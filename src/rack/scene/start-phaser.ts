@@ -1,105 +1,63 @@
-import { Game, Scene } from 'phaser';
-import { type CanvasWithWebGlContext, createWebGlCanvas } from './room-canvas.ts';
+import { CANVAS, Game, Scene, Textures, type Types, WEBGL } from 'phaser';
 
-/** A booted Phaser game with a detached canvas and a stopped render loop. */
-export interface PhaserInstance {
+/** A running Phaser game. The `hud` scene is drawn above the room and does not move with its camera. */
+export interface PhaserGame {
   readonly game: Game;
-  readonly scene: Scene;
+  readonly room: Scene;
+  readonly hud: Scene;
 }
 
-let prestarted: Promise<PhaserInstance> | null = null;
+const SOFTWARE_RENDERERS = /swiftshader|llvmpipe|softpipe|software|basic render/i;
 
-/** Starts Phaser in advance for the next scene. Never throws. */
-export function startPhaserEarly(): void {
-  prestarted ??= startPhaser();
-  prestarted.catch(() => {});
-}
+let cachedHasGpu: boolean | undefined;
 
-/** Returns the prestarted Phaser instance or starts a new one. Rejects if WebGL is unavailable. */
-export function acquirePhaser(): Promise<PhaserInstance> {
-  const instance = prestarted ?? startPhaser();
-  prestarted = null;
-  return instance;
-}
-
-async function startPhaser(): Promise<PhaserInstance> {
-  const opened = createWebGlCanvas();
-  if (opened === null) throw new Error('Cannot create a WebGL context');
-  await waitForDom();
-  const started = await bootPhaser(opened);
-  // The scene renders on demand, so stop Phaser's 60 fps loop. The loop starts after the scene's `create`
-  // method returns and cannot be stopped from there.
-  started.game.loop.stop();
-  warmUpShader(started);
-  return started;
-}
-
-/** Triggers compilation of the sprite shader, so that the GPU compiles it while the page does other work. */
-function warmUpShader({ game, scene }: PhaserInstance): void {
-  const blitter = scene.add.blitter(0, 0, '__WHITE');
-  blitter.create(0, 0);
-  game.step(performance.now(), 0);
-  blitter.destroy();
-}
-
-/** Activates any shader programs that have finished compiling. */
-export function activateCompiledShaders(game: Game): void {
-  for (const program of unfinishedShaders(game)) program.checkParallelCompile();
-}
-
-/** Whether a shader is still compiling, in which case a frame may be incomplete. */
-export const hasPendingShaders = (game: Game): boolean => unfinishedShaders(game).length > 0;
-
-function unfinishedShaders({ renderer }: Game) {
-  return 'glProgramWrappers' in renderer
-    ? renderer.glProgramWrappers.filter(({ compiling }) => compiling)
-    : [];
-}
-
-/** Phaser defers booting until the DOM is ready. Wait for that first so that boot errors can be caught. */
-async function waitForDom(): Promise<void> {
-  if (document.readyState !== 'loading') return;
-  await new Promise((resolve) => document.addEventListener('DOMContentLoaded', resolve, { once: true }));
-}
-
-function bootPhaser({ canvas, context }: CanvasWithWebGlContext): Promise<PhaserInstance> {
+/** Starts Phaser inside `parent`. Rejects if it cannot draw. */
+export function startPhaser(parent: HTMLElement): Promise<PhaserGame> {
   return new Promise((resolve, reject) => {
-    class RoomScene extends Scene {
-      create(): void {
-        resolve({ game: this.game, scene: this });
-      }
-    }
-    try {
-      new Game({
-        type: WEBGL,
-        canvas,
-        context: context as never,
-        parent: null as never,
-        width: canvas.width,
-        height: canvas.height,
-        transparent: true,
-        banner: false,
-        audio: { noAudio: true },
-        input: { keyboard: false, mouse: false, touch: false, gamepad: false },
-        disableContextMenu: false,
-        autoFocus: false,
-        // The scene draws soft-edged sprites from one texture at a time, so disable costlier features.
-        render: {
-          antialiasGL: false,
-          stencil: false,
-          maxTextures: 1,
-          batchSize: 2048,
-          skipUnreadyShaders: true,
-        },
-        scale: { mode: NO_SCALING },
-        scene: RoomScene,
-      });
-    } catch (error) {
-      reject(error instanceof Error ? error : new Error(String(error)));
-    }
+    const room = new Scene('room');
+    const hud = new Scene({ key: 'hud', active: true });
+    const { textures } = new Game({
+      ...chooseRenderer(),
+      parent,
+      width: 1,
+      height: 1,
+      banner: false,
+      autoFocus: false,
+      audio: { noAudio: true },
+      input: {
+        keyboard: false,
+        mouse: { preventDefaultDown: false, preventDefaultUp: false },
+        touch: true,
+        activePointers: 2,
+        windowEvents: false,
+      },
+      scene: [room, hud],
+      callbacks: { postBoot: (game) => resolve({ game, room, hud }) },
+    });
+    // Phaser's built-in textures are `data:` images. If a policy blocks them, it must not finish booting.
+    textures.once(Textures.Events.ERROR, () => {
+      textures.removeAllListeners();
+      reject(new Error('Phaser cannot load its built-in textures'));
+    });
   });
 }
 
-/** The values of `Phaser.WEBGL` and `Phaser.Scale.NONE`, inlined to keep their modules out of the bundle. */
-const WEBGL = 2;
-const NO_SCALING = 0;
+/** Selects WebGL on a GPU. Without one, the Canvas renderer is several times faster than emulated WebGL. */
+function chooseRenderer(): Types.Core.GameConfig {
+  cachedHasGpu ??= hasGpu();
+  const canvas = document.createElement('canvas');
+  if (cachedHasGpu) return { type: WEBGL, canvas };
+  const context = canvas.getContext('2d', { alpha: false, willReadFrequently: true });
+  if (context === null) throw new Error('Cannot create a canvas context');
+  // The wall covers the whole canvas.
+  return { type: CANVAS, canvas, context, render: { clearBeforeRender: false } };
+}
+
+function hasGpu(): boolean {
+  const gl = document.createElement('canvas').getContext('webgl', { failIfMajorPerformanceCaveat: true });
+  if (gl === null) return false;
+  const info = gl.getExtension('WEBGL_debug_renderer_info');
+  const name = String(gl.getParameter(info?.UNMASKED_RENDERER_WEBGL ?? gl.RENDERER));
+  gl.getExtension('WEBGL_lose_context')?.loseContext();
+  return !SOFTWARE_RENDERERS.test(name);
+}

@@ -9,7 +9,7 @@ import type {
 } from '#rack/model';
 import { statusColors } from './colors.ts';
 import type { RackTranslator } from './rack-text.ts';
-import type { TooltipLine } from './tooltip-layer.ts';
+import type { TooltipLine } from './tooltip.ts';
 
 const PLAIN = '#dbe5ec';
 const MUTED = '#a8bac7';
@@ -27,7 +27,7 @@ export function getHoverTooltip(
   const device = viewModel.devices.find((each) => each.id === hit.device);
   if (device === undefined) return [];
   if (hit.kind !== 'port')
-    return [deviceLine(device, text), { text: describeClickAction(hit, device, text), colour: MUTED }];
+    return [deviceLine(device, text), { text: describeClickAction(hit, device, text), color: MUTED }];
   const port = device.ports.find((each) => each.id === hit.port);
   if (port === undefined) return [];
   return getPortTooltip(device, port, viewModel, text);
@@ -36,7 +36,7 @@ export function getHoverTooltip(
 /** Returns a line with the device's name and status. */
 function deviceLine(device: DeviceView, text: RackTranslator): TooltipLine {
   const status = text(`status.${device.status}`);
-  return { text: text('tip.device', { device: device.name, status }), colour: statusColors[device.status] };
+  return { text: text('tip.device', { device: device.name, status }), color: statusColors[device.status] };
 }
 
 function describeClickAction(hit: HitTestResult, device: DeviceView, text: RackTranslator): string {
@@ -55,7 +55,7 @@ export function getPowerHoldTooltip(
 ): readonly TooltipLine[] {
   const held = viewModel.devices.find((each) => each.id === device);
   if (held === undefined) return [];
-  return [deviceLine(held, text), { text: text('tip.holding', { seconds }), colour: WARN }];
+  return [deviceLine(held, text), { text: text('tip.holding', { seconds }), color: WARN }];
 }
 
 /** Returns the tooltip shown while a plug is dragged over a port. */
@@ -64,8 +64,8 @@ export function getDropTooltip(
   viewModel: RackViewModel,
   text: RackTranslator,
 ): readonly TooltipLine[] {
-  const title = { text: text('tip.drop', { port: formatPortName(port, viewModel) }), colour: PLAIN };
-  return note === '' ? [title] : [title, { text: note, colour: ok ? WARN : BAD }];
+  const title = { text: text('tip.drop', { port: formatPortName(port, viewModel) }), color: PLAIN };
+  return note === '' ? [title] : [title, { text: note, color: ok ? WARN : BAD }];
 }
 
 /** Returns the device name and the port's printed label, such as `NODE1 · NIC1`. */
@@ -89,14 +89,14 @@ function getPortTooltip(
   text: RackTranslator,
 ): readonly TooltipLine[] {
   const lines: TooltipLine[] = [
-    { text: text('tip.port', { device: device.name, port: port.label }), colour: PLAIN },
+    { text: text('tip.port', { device: device.name, port: port.label }), color: PLAIN },
   ];
   if (port.connection !== '')
-    lines.push({ text: text('tip.connection', { name: port.connection }), colour: MUTED });
-  if (port.broken) lines.push({ text: text('tip.broken'), colour: BAD });
+    lines.push({ text: text('tip.connection', { name: port.connection }), color: MUTED });
+  if (port.broken) lines.push({ text: text('tip.broken'), color: BAD });
   const cable = viewModel.cables.find((each) => each.id === port.cable);
   if (cable === undefined) {
-    lines.push({ text: text('tip.free'), colour: MUTED });
+    lines.push({ text: text('tip.free'), color: MUTED });
     return lines;
   }
   const other = otherEnd(cable, port);
@@ -106,11 +106,11 @@ function getPortTooltip(
   const name = far === undefined ? formatPortId(other) : `${far.device.name} ${far.port.label}`;
   lines.push({
     text: text('tip.connected', { cable: text(`cable.${cable.cableKind}`), port: name }),
-    colour: MUTED,
+    color: MUTED,
   });
   lines.push({
     text: `${port.link === 'up' ? '●' : '○'} ${text(`link.${port.link}`)}`,
-    colour: linkColors[port.link],
+    color: linkColors[port.link],
   });
   return lines;
 }

@@ -68,6 +68,7 @@ export function createCabledRoom(
     ([cableKind, from, to], index): CableView => ({
       id: `cable:${index + 1}`,
       cableKind,
+      jacket: cableKind,
       from: from as CableView['from'],
       to: to as CableView['to'],
     }),
@@ -107,7 +108,7 @@ export function createPowerFailureRoom(): RackViewModel {
     createDeviceView('ARRAY1', 'storageArray', 'storage-array', 'A', 6, 3, {
       disks: [
         { number: 1, letter: 'Q', led: 'good' },
-        { number: 2, letter: 'S', led: 'activity' },
+        { number: 2, letter: 'S', led: 'good' },
       ],
     }),
     createDeviceView('PDU-A', 'powerStrip', 'power-strip-8', 'A', 4, 1),

@@ -1,6 +1,5 @@
 import { fileURLToPath } from 'node:url';
 import { defineConfig } from 'vite';
-import { phaserSlimPlugin } from '../../../scripts/vite/phaser-slim.ts';
 
 const here = (path: string): string => fileURLToPath(new URL(path, import.meta.url));
 
@@ -9,7 +8,6 @@ export default defineConfig({
   root: here('.'),
   base: './',
   publicDir: here('../../../public'),
-  plugins: [phaserSlimPlugin()],
   server: { host: '127.0.0.1', port: 5202, strictPort: true, fs: { allow: [here('../../..')] } },
   preview: { host: '127.0.0.1', port: 5202, strictPort: true },
   build: {

@@ -35,7 +35,7 @@ export const clusterViewBenchmark: BenchSection = {
   name: 'failover',
   run: async () => {
     const app = await serveApp();
-    const others = await servePages('pages', 'whole');
+    const others = await servePages('pages');
     const browser = await launchWithGpuCompositing();
     try {
       const failover: number[] = [];

@@ -16,12 +16,12 @@ interface Subject {
   readonly probe: PageProbe;
 }
 
-/** Compares rendering a full room with an empty scene and a full-screen image, both using stock Phaser. */
+/** Compares zooming a full room with an empty Phaser scene and a full-screen image, both in WebGL. */
 export const roomRenderingBenchmark: BenchSection = {
   name: 'frames',
   run: async () => {
     const rooms = await servePages('room');
-    const others = await servePages('pages', 'whole');
+    const others = await servePages('pages');
     const browser = await launchWithGpuCompositing();
     try {
       const room = { url: `${rooms.url}room.html?room=full`, probe: roomProbe };
@@ -48,7 +48,7 @@ async function scriptRatio(browser: Browser, room: Subject, empty: Subject): Pro
     () => scriptMsPerFrame(browser, empty),
   );
   return {
-    name: 'Script time per frame: full room vs. empty scene, CPU throttled 4x',
+    name: 'Script time per frame: zooming a full room vs. empty scene, CPU throttled 4x',
     value: roomMs / baselineMs,
     unit: 'x',
     limit: 4,
@@ -63,10 +63,10 @@ async function frameTimeRatio(browser: Browser, room: Subject, picture: Subject)
     () => p95FrameMs(browser, picture),
   );
   return {
-    name: 'p95 frame time: full room vs. full-screen image',
+    name: 'p95 frame time: zooming a full room vs. full-screen WebGL image',
     value: roomMs / baselineMs,
     unit: 'x',
-    limit: 1.3,
+    limit: 0.6,
     sense: 'at most',
     detail: `${roomMs.toFixed(1)} ms vs. ${baselineMs.toFixed(1)} ms`,
   };

@@ -14,26 +14,21 @@ const PLAYABLE_MARK = 'room-playable';
 
 /**
  * Compares the time from opening a level link to a playable room with the load time of an empty Phaser page,
- * both uncached. The baseline uses stock Phaser, because the game's trimmed build is one of the optimizations
- * being measured. The ratio to an empty page with the trimmed build is also reported.
+ * both uncached.
  */
 export const roomStartupBenchmark: BenchSection = {
   name: 'start',
   run: async () => {
     const app = await serveApp();
-    const whole = await servePages('pages', 'whole');
-    const slim = await servePages('pages', 'slim');
+    const empty = await servePages('pages');
     const browser = await launchWithGpuCompositing();
     try {
       const room: number[] = [];
       const bare: number[] = [];
-      const trimmed: number[] = [];
       for (let round = 0; round < ROUNDS; round += 1) {
         room.push(await roomMs(browser, `${app.url}#/play/01-first-cluster?seed=7`));
-        bare.push(await bareMs(browser, `${whole.url}empty.html`));
-        trimmed.push(await bareMs(browser, `${slim.url}empty.html`));
+        bare.push(await bareMs(browser, `${empty.url}empty.html`));
       }
-      const trimmedRatio = (median(room) / median(trimmed)).toFixed(2);
       return [
         {
           name: 'Time to a playable room: game vs. empty Phaser page',
@@ -41,12 +36,12 @@ export const roomStartupBenchmark: BenchSection = {
           unit: 'x',
           limit: 1.7,
           sense: 'at most',
-          detail: `${formatMedian(room)} vs. ${formatMedian(bare)}; ${trimmedRatio} x vs. trimmed Phaser (${formatMedian(trimmed)})`,
+          detail: `${formatMedian(room)} vs. ${formatMedian(bare)}`,
         },
       ];
     } finally {
       await browser.close();
-      for (const site of [app, whole, slim]) await site.close();
+      for (const site of [app, empty]) await site.close();
     }
   },
 };

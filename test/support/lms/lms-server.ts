@@ -79,7 +79,8 @@ export class LmsServer {
       if (isInPackage) this.missing.push(path);
       return void response.writeHead(404).end();
     }
-    if (isInPackage) response.setHeader('Content-Security-Policy', "default-src 'self'");
+    if (isInPackage)
+      response.setHeader('Content-Security-Policy', "default-src 'self'; img-src 'self' data:");
     const contentType =
       CONTENT_TYPES[path === '/' ? 'html' : (path.split('.').at(-1) ?? '')] ?? 'application/octet-stream';
     response.writeHead(200, { 'Content-Type': contentType }).end(body);

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { createWorld, deviceId, executeCommand, type World } from '#domain';
+import { type Command, createWorld, deviceId, type PortId, type World } from '#domain';
 import { minutes, ms } from '#kernel';
 import {
   buildRackViewModel,
@@ -8,9 +8,10 @@ import {
   getDeviceDrawingKey,
   layoutRoom,
   routeCables,
+  withLooseCables,
 } from '#rack/model';
 import { createSession } from '#session';
-import { diffViewModels } from '../../../src/rack/scene/diff-view-models.ts';
+import { createTemplateSession } from '../../../src/app/sandbox/templates/template-level.ts';
 import { getBuiltInLevel } from '../../levels/support.ts';
 import { EngineHarness } from '../../support/engine-harness.ts';
 import { roomWithShelf } from '../../support/shelf.ts';
@@ -98,24 +99,32 @@ describe('rack room view model', () => {
     expect(buildRackViewModel(run.world).racks).toEqual([{ id: 'A', units: 30 }]);
   });
 
-  it('is equal for equal worlds and treats a new cable as a change to the static layer', () => {
-    const before = fresh();
-    expect(buildRackViewModel(before)).toEqual(buildRackViewModel(fresh()));
-    expect(diffViewModels(buildRackViewModel(before), buildRackViewModel(before))).toEqual({
-      places: false,
-      resting: false,
-      leds: false,
-    });
-    const { world } = executeCommand(before, {
-      seq: 0,
-      at: before.now,
-      actor: 'trainee:1',
-      command: { type: 'connectCable', cableKind: 'power', from: 'NODE1/psu1', to: 'PDU-A/out2' },
-    });
-    expect(diffViewModels(buildRackViewModel(before), buildRackViewModel(world))).toMatchObject({
-      places: false,
-      resting: true,
-    });
-    expect(getDeviceView(world, 'NODE1').status).toBe('off');
+  it('lets a pulled cable hang from its other end until either port is used again', () => {
+    const run = new EngineHarness(twoNodeRoom());
+    let rack = buildRackViewModel(run.world);
+    const looseAfter = (command: Command, pulled: PortId | null = null) => {
+      run.do(command);
+      rack = withLooseCables(buildRackViewModel(run.world), rack, pulled);
+      return rack.looseCables;
+    };
+    const connect = {
+      type: 'connectCable',
+      cableKind: 'power',
+      from: 'NODE1/psu1',
+      to: 'PDU-A/out2',
+    } as const;
+    const loose = [{ port: 'NODE1/psu1', pulledFrom: 'PDU-A/out2', jacket: 'power' }];
+    expect(looseAfter(connect)).toBeUndefined();
+    expect(looseAfter({ type: 'disconnectCable', port: 'PDU-A/out2' }, 'PDU-A/out2')).toEqual(loose);
+    expect(looseAfter({ ...connect, from: 'NODE2/psu1', to: 'PDU-A/out3' })).toEqual(loose);
+    expect(looseAfter({ ...connect, to: 'PDU-A/out4' })).toBeUndefined();
+  });
+
+  it('gives heartbeat cables through a switch the color of the legend, and lights healthy disks green', () => {
+    const { cables, devices } = buildRackViewModel(createTemplateSession('eight-nodes').frame().world);
+    const cableAt = (port: string) => cables.find(({ from, to }) => from === port || to === port);
+    expect(cableAt('NODE3/nic1')).toMatchObject({ cableKind: 'lan', jacket: 'lan' });
+    expect(cableAt('NODE3/nic2')).toMatchObject({ cableKind: 'lan', jacket: 'crossover' });
+    expect(new Set(devices.flatMap(({ disks }) => disks.map(({ led }) => led)))).toEqual(new Set(['good']));
   });
 });

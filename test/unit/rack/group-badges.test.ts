@@ -8,12 +8,10 @@ const groups = [
 ] as const;
 
 it.each([
-  [22, 'EVS1 good, Cluster Group good, MSDTC alarm'],
-  [21, 'EVS1 good, Cluster Group good, +1 alarm'],
-  [6, 'EVS1 good, +2 alarm'],
-  [5, 'EV… good, +2 alarm'],
-  [2, '+3 alarm'],
-])('accounts for every group in a width of %i characters', (width, expected) => {
-  const badges = fitGroupBadges(groups, width, (label) => label.length);
+  [3, 'EVS1 good, Cluster Group good, MSDTC alarm'],
+  [2, 'EVS1 good, +2 alarm'],
+  [1, '+3 alarm'],
+])('accounts for every group in %i rows', (rows, expected) => {
+  const badges = fitGroupBadges(groups, rows);
   expect(badges.map(({ name, tone }) => `${name} ${tone}`).join(', ')).toBe(expected);
 });

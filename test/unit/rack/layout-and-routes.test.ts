@@ -5,6 +5,7 @@ import {
   layoutRoom,
   type RackViewModel,
   routeCables,
+  splitRoute,
 } from '../../../src/rack/model/index.ts';
 import {
   createFullRoom,
@@ -19,6 +20,14 @@ describe('layout', () => {
     const rack = layout.racks[0];
     expect(ups?.y).toBe((rack?.unitsBottom ?? 0) - 2 * 44);
     expect(ups?.height).toBe(87);
+  });
+
+  it('leaves space for walls between the racks of different sites', () => {
+    const racks = ['Berlin', 'Berlin', 'Hamburg'].map((site, index) => ({ id: `R${index}`, units: 8, site }));
+    const [a = 0, b = 0, c = 0] = layoutRoom({ racks, devices: [], cables: [] }, 'rear').racks.map(
+      ({ x }) => x,
+    );
+    expect(c - b).toBeGreaterThan(b - a + 100);
   });
 
   it('finds the nearest port at a point', () => {
@@ -70,6 +79,15 @@ describe('cable routes', () => {
       const to = layout.ports.get(cable?.to ?? '/');
       expect(route.points[0]?.x).toBe(from?.cx);
       expect(route.points.at(-1)?.x).toBe(to?.cx);
+    }
+  });
+
+  it('are split into a few runs that join up', () => {
+    const room = createFullRoom();
+    for (const route of routeCables(room, layoutRoom(room, 'rear'))) {
+      const runs = splitRoute(route);
+      expect(runs.flatMap(({ points }, index) => points.slice(Math.min(1, index)))).toEqual(route.points);
+      expect(runs.length).toBeLessThanOrEqual(5);
     }
   });
 

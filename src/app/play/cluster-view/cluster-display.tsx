@@ -1,7 +1,6 @@
 import { useMemo, useRef } from 'react';
 import { useTranslation } from 'react-i18next';
 import { type Disclosure, listObjectsUsingDevice } from '#cluster-view';
-import type { RackScene } from '#rack/scene';
 import type { Session } from '#session';
 import { getSelectionStore } from '../../game/selection.ts';
 import { useStore } from '../../platform/store/external-store.ts';
@@ -14,14 +13,12 @@ import './cluster-view.css';
 interface ClusterDisplayProps {
   readonly session: Session;
   readonly disclosure: Disclosure;
-  /** The room that animates the display. Without it, the display shows the same information but is still. */
-  readonly scene: RackScene | null;
   /** Withholds the phase strip, whose explanations could reveal the answer to a question about the cluster. */
   readonly isQuestionOpen?: boolean;
 }
 
 /** The wall display with the live cluster view, and the phase strip below it. */
-export function ClusterDisplay({ session, disclosure, scene, isQuestionOpen = false }: ClusterDisplayProps) {
+export function ClusterDisplay({ session, disclosure, isQuestionOpen = false }: ClusterDisplayProps) {
   const { t } = useTranslation('cluster-view');
   const store = getSelectionStore(session);
   const selection = useStore(store);
@@ -35,7 +32,7 @@ export function ClusterDisplay({ session, disclosure, scene, isQuestionOpen = fa
         : [],
     [session, snapshot, selection],
   );
-  const wall = useWallDisplay(session, viewport, scene, layout?.drawing ?? null);
+  const wall = useWallDisplay(session, layout?.drawing ?? null);
   return (
     <section className="cluster-view" aria-label={t('title')}>
       <h2 className="u-hidden">{t('title')}</h2>

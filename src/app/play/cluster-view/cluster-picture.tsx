@@ -18,7 +18,7 @@ export function ClusterPicture(props: { readonly session: Session; readonly disc
   const { width } = useElementSize(frame);
   const size = useMemo(() => ({ width, height: LAYOUT_HEIGHT_PX }), [width]);
   const { layout } = useWallLayout(session, disclosure, null, size);
-  const wall = useWallDisplay(session, frame, null, layout?.drawing ?? null);
+  const wall = useWallDisplay(session, layout?.drawing ?? null);
   const objects = layout?.hotspots.map(({ description }) => description) ?? [];
   return (
     <div className="cluster-picture" ref={frame}>

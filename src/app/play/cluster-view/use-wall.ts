@@ -1,4 +1,4 @@
-import { type RefObject, useLayoutEffect, useMemo, useRef, useState } from 'react';
+import { useLayoutEffect, useMemo, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import {
   type ClusterSnapshot,
@@ -11,7 +11,7 @@ import type { World } from '#domain';
 import { rows } from '#domain/selectors';
 import { formatClock } from '#i18n';
 import type { Size, WallDrawing } from '#rack/model';
-import { type RackScene, WallDisplay } from '#rack/scene';
+import { WallDisplay } from '#rack/scene';
 import type { Session } from '#session';
 import { isMotionReduced } from '#ui';
 import { useSessionValue } from '../../game/use-frame.ts';
@@ -80,19 +80,13 @@ function useSampledWorld(session: Session, disclosure: Disclosure): World {
 }
 
 /** Paints the drawing and keeps its heartbeats moving. Returns the ref for the canvas's parent. */
-export function useWallDisplay(
-  session: Session,
-  viewport: RefObject<HTMLElement | null>,
-  scene: RackScene | null,
-  drawing: WallDrawing | null,
-) {
+export function useWallDisplay(session: Session, drawing: WallDrawing | null) {
   const [parent, setParent] = useState<HTMLElement | null>(null);
   const [display, setDisplay] = useState<WallDisplay | null>(null);
   useLayoutEffect(() => {
-    if (parent === null || viewport.current === null) return;
+    if (parent === null) return;
     const created = new WallDisplay({
       parent,
-      viewport: viewport.current,
       reducedMotion: () => isMotionReduced(),
     });
     const unsubscribe = session.subscribe(({ world }) => created.setTime(world.now));
@@ -101,8 +95,7 @@ export function useWallDisplay(
       unsubscribe();
       created.destroy();
     };
-  }, [session, parent, viewport]);
-  useLayoutEffect(() => display?.attach(scene?.wallSprites ?? null), [display, scene]);
+  }, [session, parent]);
   useLayoutEffect(() => {
     if (drawing !== null) display?.show(drawing);
   }, [display, drawing]);

@@ -2,7 +2,6 @@ import { useEffect, useRef } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { DeviceId, PortId } from '#domain';
 import { rows } from '#domain/selectors';
-import type { RackSide } from '#rack/model';
 import type { RackScene } from '#rack/scene';
 import type { Session } from '#session';
 
@@ -11,23 +10,14 @@ import type { Session } from '#session';
  * its target, whose ID is in `data-port`, `data-power` or `data-disk`. Pointer events pass through to the
  * canvas.
  */
-export function PortLabelOverlay(props: {
-  readonly scene: RackScene;
-  readonly session: Session;
-  readonly side: RackSide;
-}) {
+export function PortLabelOverlay(props: { readonly scene: RackScene; readonly session: Session }) {
   const { scene, session } = props;
   const layer = useRef<HTMLDivElement>(null);
   const { t } = useTranslation('room');
   const { world } = session.frame();
   useEffect(() => {
-    let lastFrame = -1;
-    let request = 0;
     const positionLabels = () => {
-      request = requestAnimationFrame(positionLabels);
-      // The scene renders only when something changes, so reposition the labels only after a new frame.
-      if (scene.framesDrawn() === lastFrame || layer.current === null) return;
-      lastFrame = scene.framesDrawn();
+      if (layer.current === null) return;
       const origin = layer.current.getBoundingClientRect();
       for (const label of layer.current.children as HTMLCollectionOf<HTMLElement>) {
         const { port, power, disk } = label.dataset;
@@ -42,8 +32,8 @@ export function PortLabelOverlay(props: {
       }
     };
     positionLabels();
-    return () => cancelAnimationFrame(request);
-  }, [scene]);
+    return scene.onFrame(positionLabels);
+  });
   return (
     <div className="port-names" ref={layer} aria-hidden="true">
       {rows(world, 'port').map((port) => (

@@ -59,8 +59,8 @@ interface RoomPaneProps extends RoomCallbacks {
 }
 
 /**
- * The racks with their toolbar, and the cluster view. Without WebGL, a notice replaces the racks and
- * `onUnavailable` is called.
+ * The racks with their toolbar, and the cluster view. If the racks cannot be drawn, a notice replaces
+ * them and `onUnavailable` is called.
  */
 export function RoomPane(props: RoomPaneProps) {
   const { t } = useTranslation('cluster-view');
@@ -96,7 +96,7 @@ export function RoomPane(props: RoomPaneProps) {
       <div className="room-racks">
         {trouble !== null && <RoomUnavailable error={trouble} onWiring={props.onWiring} />}
         {hasCanvas && <div className="room-canvas" ref={box} aria-hidden="true" />}
-        {hasNames && scene !== null && <PortLabelOverlay scene={scene} session={session} side={side} />}
+        {hasNames && scene !== null && <PortLabelOverlay scene={scene} session={session} />}
         {hasCanvas && layout !== 'cluster' && (
           <RoomToolbar
             side={side}
@@ -109,11 +109,8 @@ export function RoomPane(props: RoomPaneProps) {
             onToggleLabels={() => setHasNames(!hasNames)}
             onZoom={(factor) => scene?.zoomBy(factor)}
             devices={rows(session.frame().world, 'device')}
-            onFit={() => {
-              scene?.focusDevice(null);
-              scene?.fit();
-            }}
-            onZoomToDevice={(device) => scene?.focusDevice(device)}
+            onFit={() => scene?.fit()}
+            onZoomToDevice={(device) => scene?.zoomToDevice(device)}
             onParts={session.level.setup.shelf === undefined ? undefined : props.onParts}
             onWiring={props.onWiring}
           />
@@ -123,7 +120,7 @@ export function RoomPane(props: RoomPaneProps) {
       <ErrorBoundary name={t('title')}>
         <Suspense>
           {hasDisplay && layout !== 'rack' && (
-            <LazyClusterDisplay session={session} disclosure={disclosure} scene={scene} />
+            <LazyClusterDisplay session={session} disclosure={disclosure} />
           )}
         </Suspense>
       </ErrorBoundary>

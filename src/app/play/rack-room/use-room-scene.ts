@@ -7,10 +7,16 @@ import {
   selectDevice,
 } from '#cluster-view';
 import { describeReason } from '#content';
-import type { World } from '#domain';
+import type { PortId, World } from '#domain';
 import { evaluatePlugCandidates, findComputerByDevice, type PlugCandidate } from '#domain/selectors';
 import { onLanguageChange, translate } from '#i18n';
-import { buildRackViewModel, type CableTargetResult, type RackIntent, type RackViewModel } from '#rack/model';
+import {
+  buildRackViewModel,
+  type CableTargetResult,
+  type RackIntent,
+  type RackViewModel,
+  withLooseCables,
+} from '#rack/model';
 import type { RackScene, RackSceneOptions } from '#rack/scene';
 import type { Session } from '#session';
 import { isMotionReduced } from '#ui';
@@ -32,8 +38,8 @@ export interface RoomCallbacks {
   readonly onUnavailable: (error: RoomSceneError) => void;
 }
 
-/** Why the scene is unavailable: no WebGL, a failed download, or a lost context that may be restored. */
-export type RoomSceneError = 'noWebgl' | 'noCode' | 'lostContext';
+/** Why the scene is unavailable: Phaser cannot start, a failed download, or a lost context that may be restored. */
+export type RoomSceneError = 'noGraphics' | 'noCode' | 'lostContext';
 
 /** Creates the rack scene and syncs it with the session. `scene` is null while loading or after an error. */
 export function useRoomScene(
@@ -69,14 +75,9 @@ export function useRoomScene(
       built = null;
       show(null, reason);
     };
-    const onIntent = (intent: RackIntent) => {
-      // Clicking the background clears the device highlight.
-      if (intent.type === 'select' && intent.device === null) built?.focusDevice(null);
-      handleIntent(session, intent, latest.current.onOpenScreen);
-    };
+    const onIntent = (intent: RackIntent) => handleIntent(session, intent, latest.current.onOpenScreen);
     const onCreated = (created: RackScene) => {
       if (!isActive) return created.destroy();
-      built?.destroy();
       built = created;
       show(created, null);
       // The benchmark uses this mark as the time when the rack room becomes interactive.
@@ -88,9 +89,8 @@ export function useRoomScene(
         ...optionsFor(session, disclosure, parent),
         onIntent,
         onUnavailable,
-        onPixelRatioChange: () => build(code),
       };
-      code.createRackScene(options).then(onCreated, () => fail('noWebgl'));
+      code.createRackScene(options).then(onCreated, () => fail('noGraphics'));
     };
     loadSceneModule().then(build, () => fail('noCode'));
     return () => {
@@ -115,25 +115,34 @@ function useSceneSync(scene: RackScene | null, session: Session, disclosure: Dis
     if (scene === null) return;
     const selection = getSelectionStore(session);
     const marked = getMarkedHardwareStore(session);
-    let shown: ClusterSnapshot | null = null;
+    let shown: { readonly snapshot: ClusterSnapshot; readonly rack: RackViewModel } | null = null;
     const highlight = () => {
       const [{ world }, selected] = [session.frame(), selection.get()];
       const { model } = getClusterSnapshot(world, disclosure);
       scene.setHighlight(selected === null ? marked.get() : findRelatedHardware(world, model, selected));
     };
+    const follow = () => {
+      const [{ world }, selected] = [session.frame(), selection.get()];
+      const { model } = getClusterSnapshot(world, disclosure);
+      scene.followSelection(selected === null ? [] : findRelatedHardware(world, model, selected).devices);
+    };
     const show = (world: World, isJump: boolean) => {
       // The snapshot is unchanged if only the clock has advanced.
       const snapshot = getClusterSnapshot(world, disclosure);
-      if (snapshot === shown) return;
-      shown = snapshot;
-      if (isJump) scene.rebuild(buildAnnotatedRack(world, disclosure));
-      else scene.update(buildAnnotatedRack(world, disclosure));
+      if (snapshot === shown?.snapshot) return;
+      const built = buildAnnotatedRack(world, disclosure);
+      const rack =
+        isJump || shown === null ? built : withLooseCables(built, shown.rack, findPulledPort(session));
+      shown = { snapshot, rack };
+      if (isJump) scene.rebuild(rack);
+      else scene.update(rack);
       highlight();
     };
     show(session.frame().world, false);
     const unsubscribers = [
       session.subscribe(({ world, jump }) => show(world, jump)),
       selection.subscribe(highlight),
+      selection.subscribe(follow),
       marked.subscribe(highlight),
       onLanguageChange(() => scene.setText(rackText)),
     ];
@@ -141,6 +150,11 @@ function useSceneSync(scene: RackScene | null, session: Session, disclosure: Dis
       for (const stop of unsubscribers) stop();
     };
   }, [scene, session, disclosure]);
+}
+
+function findPulledPort(session: Session): PortId | null {
+  const command = session.log().at(-1)?.command;
+  return command?.type === 'disconnectCable' ? (command.port as PortId) : null;
 }
 
 const rackText = (key: string, values: Readonly<Record<string, string | number>> = {}): string =>
@@ -156,7 +170,7 @@ function optionsFor(
     viewModel: buildAnnotatedRack(session.frame().world, disclosure),
     text: rackText,
     reducedMotion: () => isMotionReduced(),
-    onRejected: (_port, note) => {
+    onRejected: (note) => {
       if (note !== '') showNotice('refused', note);
     },
     getLegalTargets: (port, cable, lifted) =>

@@ -29,10 +29,10 @@ export function preloadPlayRoute(): FinishPreload {
   };
 }
 
-/** Loads the level and starts Phaser. Phaser is the slowest part, so rendering does not wait for it. */
+/** Loads the level and the rack room's code and fonts. Phaser is the slowest part, so rendering does not wait for it. */
 async function prepareRoom(levelId: string): Promise<void> {
   const fetched = isCustomLevelId(levelId) ? null : loadLevel(levelId);
-  const { prepareRackScene } = await loadSceneModule();
-  prepareRackScene();
+  const { loadRackFonts } = await loadSceneModule();
+  void loadRackFonts();
   await fetched;
 }

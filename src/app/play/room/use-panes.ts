@@ -21,7 +21,7 @@ export function usePanes(game: Game, panels: VisiblePanels) {
   const [racks, setRacks] = useState<'loading' | 'ready' | RoomSceneError>('loading');
   const room = useRef<RoomHandle | null>(null);
   const stage = useRef<HTMLElement>(null);
-  // The cluster view is painted by the same code as the racks, but it does not need WebGL.
+  // The cluster view is painted by the same code as the racks, but it does not need Phaser to start.
   const canDrawCluster = racks !== 'noCode';
   const dock = useClusterDock(game, {
     screen: view === 'kvm' ? node : null,
@@ -43,7 +43,7 @@ export function usePanes(game: Game, panels: VisiblePanels) {
     isRoomUp: racks !== 'loading',
     hasRacks: racks === 'loading' || racks === 'ready',
     canDrawCluster,
-    isListInline: racks === 'noWebgl' || racks === 'lostContext',
+    isListInline: racks === 'noGraphics' || racks === 'lostContext',
     openScreen: (name: string) => {
       show('kvm');
       setNode(name === WORKSTATION_SCREEN ? name : (findNodeByName(session.frame().world, name)?.id ?? null));

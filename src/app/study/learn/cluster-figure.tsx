@@ -34,7 +34,6 @@ export function ClusterFigure({ module, screen, phase, onEnd }: FigureProps) {
       <ClusterDisplay
         session={playback.session}
         disclosure={fullDisclosure}
-        scene={null}
         isQuestionOpen={!isAnswered && screen.question !== undefined}
       />
       {isAnswered && <PlaybackControls playback={playback} />}

@@ -106,14 +106,24 @@ function fitPhrase(
 ): FittedPhrase {
   context.font = font;
   const indent = icon === undefined ? 0 : ICON_WIDTH;
+  const shown = shortenText(context, text, available - indent);
+  const width = context.measureText(shown).width + indent;
+  return { text: shown, color, width, ...(icon === undefined ? {} : { icon }) };
+}
+
+/** Ends text with an ellipsis if it is too wide in the current font. */
+export function shortenText(context: Context, text: string, available: number): string {
   const fullWidth = context.measureText(text).width;
   let [shown, width] = [text, fullWidth];
-  let length = Math.floor((text.length * (available - indent)) / fullWidth);
-  for (; width + indent > available && length > 0; length -= 1) {
+  for (
+    let length = Math.floor((text.length * available) / fullWidth);
+    width > available && length > 0;
+    length -= 1
+  ) {
     shown = `${text.slice(0, length).trimEnd()}…`;
     width = context.measureText(shown).width;
   }
-  return { text: shown, color, width: width + indent, ...(icon === undefined ? {} : { icon }) };
+  return shown;
 }
 
 function paintPhrase(context: Context, { text, color, icon }: WallPhrase, x: number, y: number): void {

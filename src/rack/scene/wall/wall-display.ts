@@ -1,9 +1,7 @@
-import { type Point, pointAlongPath, type WallDrawing, type WallFigure, type WallRect } from '#rack/model';
+import { pointAlongPath, type WallDrawing, type WallFigure, type WallRect } from '#rack/model';
 import { WALL_BACKGROUND } from '../colors.ts';
-import { createCpuCanvas } from '../painted-texture.ts';
-import { getClampedPixelRatio } from '../room-canvas.ts';
+import { createCpuCanvas, getClampedPixelRatio } from '../cpu-canvas.ts';
 import { paintFigure } from './paint-figure.ts';
-import type { WallSprites } from './wall-sprites.ts';
 
 /** The heartbeat interval (W-5). */
 const HEARTBEAT_MS = 1200;
@@ -12,47 +10,43 @@ const PULSE_STEPS = 6;
 const MIN_PULSE_INTERVAL_MS = 150;
 /** The margin around a figure that its strokes can reach, in drawing units. */
 const BLEED = 3;
+const SLIDE = { duration: 700, easing: 'ease-in-out' };
+const PULSE_STYLE =
+  'position:absolute;inset:-7px auto auto -7px;width:14px;height:14px;' +
+  'background:radial-gradient(closest-side,#fff 30%,#fff6 45%,#fff0)';
 
 export interface WallDisplayOptions {
   /** The element that receives the canvas. */
   readonly parent: HTMLElement;
-  /** The scrolling ancestor, outside which no sprite is shown. */
-  readonly viewport: HTMLElement;
   readonly reducedMotion: () => boolean;
 }
 
 /**
- * Shows a drawing on the room's wall. Like the racks, it is painted on a canvas behind the Phaser canvas, and
- * Phaser draws only what moves. Without Phaser, it is complete but still.
+ * Shows the cluster view's diagram. It is a scrolling panel of its own, so it does not use the room's Phaser game.
+ * Pulses and sliding groups are small elements above the canvas.
  */
 export class WallDisplay {
   readonly #options: WallDisplayOptions;
   readonly #surface = createCpuCanvas(1, 1);
   readonly #listeners = new AbortController();
-  #sprites: WallSprites | null = null;
+  readonly #overlay = document.createElement('div');
+  readonly #pulses: HTMLElement[] = [];
   #drawing: WallDrawing | null = null;
   #pixelsPerUnit = 0;
   /** The figures on the canvas, with a serialized form for detecting changes. */
   #painted = new Map<string, { readonly bounds: WallRect; readonly content: string }>();
-  /** The keys of the figures that Phaser is drawing instead. */
-  readonly #sliding = new Set<string>();
+  /** The figures that are sliding, and therefore not on the canvas, by key. */
+  readonly #sliding = new Map<string, Animation>();
   #pulseStep = 0;
   #pulsedAt = 0;
 
   constructor(options: WallDisplayOptions) {
     this.#options = options;
-    options.parent.append(this.#surface.canvas);
+    options.parent.style.position = 'relative';
+    this.#overlay.style.cssText = 'position:absolute;inset:0;overflow:hidden;pointer-events:none';
+    options.parent.append(this.#surface.canvas, this.#overlay);
     const { signal } = this.#listeners;
-    options.viewport.addEventListener('scroll', () => this.#placePulses(), { signal, passive: true });
     document.fonts.addEventListener('loadingdone', () => this.#paint(true), { signal });
-  }
-
-  /** Sets the Phaser layer that animates the display. */
-  attach(sprites: WallSprites | null): void {
-    this.#sprites = sprites;
-    this.#sliding.clear();
-    this.#paint(false);
-    this.#placePulses();
   }
 
   /** Displays a drawing. Only the figures that changed are repainted. */
@@ -80,8 +74,7 @@ export class WallDisplay {
   destroy(): void {
     this.#listeners.abort();
     this.#drawing = null;
-    this.#sprites?.finishSlides();
-    this.#sprites?.showPulses([]);
+    this.#overlay.remove();
     this.#surface.canvas.remove();
   }
 
@@ -119,63 +112,54 @@ export class WallDisplay {
   }
 
   #startSlides(before: WallDrawing, { figures, scale }: WallDrawing): void {
-    const sprites = this.#sprites;
-    const moves = figures.flatMap((figure) => {
+    for (const figure of figures) {
       const old =
         figure.place === undefined ? undefined : before.figures.find(({ key }) => key === figure.key);
-      return old === undefined || old.place === figure.place ? [] : [{ figure, from: old.bounds }];
-    });
-    if (sprites === null || moves.length === 0) return;
-    sprites.finishSlides();
-    const toSprite = this.#getSpriteProjection(sprites, scale);
-    for (const { figure, from: origin } of moves) {
-      const { key, bounds } = figure;
-      const [from, to] = [toSprite(origin), toSprite(bounds)];
-      if (from === null || to === null) continue;
-      this.#sliding.add(key);
-      const paint = (context: CanvasRenderingContext2D) => {
-        context.scale(scale, scale);
-        context.translate(-bounds.x, -bounds.y);
-        paintFigure(context, figure);
-      };
-      const onArrived = () => {
-        this.#sliding.delete(key);
-        this.#paint(false);
-      };
-      sprites.slide({
-        width: bounds.width * scale,
-        height: bounds.height * scale,
-        paint,
-        from,
-        to,
-        onArrived,
-      });
+      if (old !== undefined && old.place !== figure.place) this.#slide(figure, old.bounds, scale);
     }
   }
 
+  #slide(figure: WallFigure, from: WallRect, scale: number): void {
+    const { key, bounds } = figure;
+    const zoom = this.#pixelsPerUnit;
+    const { canvas, context } = createCpuCanvas(bounds.width * zoom, bounds.height * zoom);
+    if (context === null) return;
+    context.setTransform(zoom, 0, 0, zoom, -bounds.x * zoom, -bounds.y * zoom);
+    paintFigure(context, figure);
+    canvas.style.cssText = `position:absolute;inset:0 auto auto 0;width:${bounds.width * scale}px`;
+    this.#overlay.append(canvas);
+    const translate = [from, bounds].map(({ x, y }) => `${x * scale}px ${y * scale}px`);
+    const animation = canvas.animate({ translate }, SLIDE);
+    this.#sliding.get(key)?.finish();
+    this.#sliding.set(key, animation);
+    animation.onfinish = () => {
+      canvas.remove();
+      if (this.#sliding.get(key) === animation) this.#sliding.delete(key);
+      this.#paint(false);
+    };
+  }
+
   #placePulses(): void {
-    const [sprites, drawing] = [this.#sprites, this.#drawing];
-    if (sprites === null || drawing === null) return;
-    const toSprite = this.#getSpriteProjection(sprites, drawing.scale);
+    if (this.#drawing === null) return;
+    const { pulsePaths, scale } = this.#drawing;
     // Heartbeats travel in both directions.
     const fraction = (this.#pulseStep + 0.5) / PULSE_STEPS;
-    const points = drawing.pulsePaths.flatMap((path) => [
+    const points = pulsePaths.flatMap((path) => [
       pointAlongPath(path, fraction),
       pointAlongPath(path, 1 - fraction),
     ]);
-    sprites.showPulses(points.flatMap((point) => toSprite(point) ?? []));
+    for (const unused of this.#pulses.splice(points.length)) unused.remove();
+    for (const [index, { x, y }] of points.entries()) {
+      const pulse = this.#pulses[index] ?? this.#addPulse();
+      pulse.style.translate = `${x * scale}px ${y * scale}px`;
+    }
   }
 
-  /** Returns a function that maps a drawing point to the Phaser canvas, or to null if it is out of view. */
-  #getSpriteProjection(sprites: WallSprites, scale: number): (point: Point) => Point | null {
-    const wall = this.#surface.canvas.getBoundingClientRect();
-    const visible = this.#options.viewport.getBoundingClientRect();
-    const origin = sprites.canvas.getBoundingClientRect();
-    return ({ x, y }) => {
-      const top = wall.top + y * scale;
-      if (top < visible.top || top >= visible.bottom) return null;
-      return { x: wall.left + x * scale - origin.left, y: top - origin.top };
-    };
+  #addPulse(): HTMLElement {
+    const pulse = this.#overlay.appendChild(document.createElement('div'));
+    pulse.style.cssText = PULSE_STYLE;
+    this.#pulses.push(pulse);
+    return pulse;
   }
 }
 

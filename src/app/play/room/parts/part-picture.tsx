@@ -1,9 +1,6 @@
 import { useLayoutEffect, useRef } from 'react';
 
-/**
- * Shows a part's rear view. The SVG goes in a shadow root because all drawings use the same element IDs. An
- * `<img>` would need a `data:` URL, which a strict Content Security Policy blocks.
- */
+/** Shows a part's rear view. The SVG goes in a shadow root because all drawings use the same element IDs. */
 export function PartPicture({ svg }: { readonly svg: string }) {
   const host = useRef<HTMLSpanElement>(null);
   useLayoutEffect(() => {

@@ -39,7 +39,7 @@ export function RecordingPlayer(props: RecordingPlayerProps) {
       <div className="playback-caption" role="status">
         {playback.isAtEnd ? <Outcome {...props} /> : frame && <Caption {...frame} />}
       </div>
-      <ClusterDisplay session={playback.session} disclosure={fullDisclosure} scene={null} />
+      <ClusterDisplay session={playback.session} disclosure={fullDisclosure} />
     </>
   );
 }

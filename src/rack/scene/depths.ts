@@ -1,0 +1,15 @@
+/** The drawing order in the room, from back to front. */
+export const DEPTH = {
+  wall: 0,
+  rack: 1,
+  device: 2,
+  part: 3,
+  cable: 4,
+  highlightedCable: 5,
+  label: 6,
+  led: 7,
+  looseCable: 8,
+  outline: 9,
+  held: 10,
+  tooltip: 11,
+} as const;

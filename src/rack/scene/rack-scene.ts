@@ -1,0 +1,73 @@
+import type {
+  CableTargetResult,
+  ClickableArea,
+  DeviceId,
+  Point,
+  PortId,
+  RackHighlight,
+  RackIntent,
+  RackSide,
+  RackViewModel,
+  SelectedCableKind,
+} from '#rack/model';
+import type { RackTranslator } from './rack-text.ts';
+
+export interface RackSceneOptions {
+  /** The positioned element that the racks fill. Its size must not depend on its content. */
+  readonly parent: HTMLElement;
+  /** The initial view model. */
+  readonly viewModel: RackViewModel;
+  readonly text: RackTranslator;
+  /** Returns whether motion is reduced. It is a function so that the setting can change at any time. */
+  readonly reducedMotion: () => boolean;
+  readonly onIntent: (intent: RackIntent) => void;
+  /** Called with the reason when a target rejects what was dropped on it, and no command results. */
+  readonly onRejected?: (note: string) => void;
+  /**
+   * Returns the possible targets for a cable that has one end in `port`. If `lifted` is set, that cable is
+   * treated as disconnected. Ports omitted from the result get no highlight or explanation.
+   */
+  readonly getLegalTargets: (
+    port: PortId,
+    cable: SelectedCableKind,
+    lifted: string | null,
+  ) => readonly CableTargetResult[];
+  /**
+   * Called with true if a lost WebGL context is not restored in time, and with false once it is restored. In
+   * between, the application should show the wiring list.
+   */
+  readonly onUnavailable?: (isUnavailable: boolean) => void;
+}
+
+/** The interface through which the application controls the rack room. */
+export interface RackScene {
+  /** Displays a new view model, and animates what was added or removed. */
+  update(viewModel: RackViewModel): void;
+  /** Like `update`, but without animation, as after a jump in time. */
+  rebuild(viewModel: RackViewModel): void;
+  setText(text: RackTranslator): void;
+  setView(side: RackSide): void;
+  view(): RackSide;
+  setCable(cable: SelectedCableKind): void;
+  /** Outlines devices and cables without moving the camera. */
+  setHighlight(highlight: RackHighlight): void;
+  /**
+   * Glides to the selected devices, unless they already fill the view. An empty list returns to the whole room,
+   * unless the user has moved the camera in the meantime.
+   */
+  followSelection(devices: readonly DeviceId[]): void;
+  zoomToDevice(device: DeviceId): void;
+  zoomToPort(port: PortId): void;
+  zoomBy(factor: number): void;
+  fit(): void;
+  /** Returns the center of a port on the page, in CSS pixels, or null if it is not on the visible side. */
+  portScreenPosition(port: PortId): Point | null;
+  /** Like `portScreenPosition`, but for a clickable area on a device. */
+  hitScreenPosition(device: DeviceId, action: ClickableArea['action']): Point | null;
+  /** Resolves when the room is fully rendered and the camera has stopped. */
+  screenshotReady(): Promise<void>;
+  /** Calls `listener` after each frame. Returns a function that unsubscribes. */
+  onFrame(listener: () => void): () => void;
+  framesDrawn(): number;
+  destroy(): void;
+}
