@@ -19,7 +19,7 @@ export interface GestureTracker {
   isPanning(): boolean;
   /** Whether a power button is held down. */
   isHoldingPower(): boolean;
-  /** Whether the pointer is pressed on something that a click would select. */
+  /** Whether the pointer is pressed on something that a click would only select or pick up. */
   isSelecting(): boolean;
   context(): GestureContext;
   stop(): void;

@@ -79,9 +79,10 @@ export class RoomInput {
     this.pressedAt = performance.now();
     const isNear = last !== null && Math.hypot(at.x - last.at.x, at.y - last.at.y) < DOUBLE_CLICK.distance;
     // The first click may have moved the camera, so the second must not act on what is now under the pointer.
-    if (isNear && pointer.downTime - last.time < DOUBLE_CLICK.ms)
+    if (isNear && pointer.downTime - last.time < DOUBLE_CLICK.ms) {
+      this.cancel();
       this.#host.onDoubleClick(last.hit, lastPressAt);
-    else this.#host.gesture.send({ type: 'DOWN', hit, at, plugged: this.#host.findPlug(hit) });
+    } else this.#host.gesture.send({ type: 'DOWN', hit, at, plugged: this.#host.findPlug(hit) });
   }
 
   #move(pointer: Input.Pointer): void {
