@@ -3,7 +3,7 @@ summary: >-
   Verkabeln Sie Strom, Netzwerk und Speicher von zwei Servern redundant und ziehen Sie dann ein Netzkabel.
 briefing:
   - >-
-    Situation: In den nächsten fünf Übungen bauen Sie aus zwei neuen Servern, NODE1 und NODE2, einen
+    Situation: In einer Reihe von fünf Übungen bauen Sie aus zwei neuen Servern, NODE1 und NODE2, einen
     E-Mail-Cluster auf. Die Server sind im Rack montiert, aber noch nicht verkabelt.
   - >-
     Konzept: Ein Single Point of Failure ist eine Komponente, deren Ausfall den gesamten Dienst stilllegt. Um

@@ -2,7 +2,7 @@ title: Cable the cluster
 summary: Give two servers redundant power, network, and storage connections, and then pull a power cord.
 briefing:
   - >-
-    Situation: Over the next five labs, you will build a mail cluster from two new servers, NODE1 and NODE2.
+    Situation: In a series of five labs, you will build a mail cluster from two new servers, NODE1 and NODE2.
     They are mounted in the rack but have no cables.
   - >-
     Concept: A single point of failure is a component whose failure stops the whole service. To avoid one,

@@ -259,6 +259,7 @@ function checkCondition(
   if ('whileDown' in need && need.whileDown !== undefined)
     checkKnownName(need.whileDown, computerNames(level), 'computer', [...path, 'whileDown'], errors);
   if ('node' in need) checkKnownName(need.node, computerNames(level), 'computer', [...path, 'node'], errors);
+  if ('part' in need) checkKnownName(need.part, listPartNames(level), 'part', [...path, 'part'], errors);
   if (!('fault' in need)) return;
   const faults = listLevelFaults(level).map(({ fault }) => fault.id);
   checkKnownName(need.fault, faults, 'fault', [...path, 'fault'], errors);

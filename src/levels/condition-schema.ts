@@ -7,6 +7,7 @@ import {
   portNameSchema,
   slugSchema,
 } from './field-schemas.ts';
+import { partNameSchema } from './hardware-schema.ts';
 
 export const resourceTypes = [
   'IP Address',
@@ -19,6 +20,7 @@ export const resourceTypes = [
 
 const count = z.int().min(1).max(8);
 const groups = z.array(groupNameSchema).min(1).max(20).describe('The groups that the policy applies to.');
+const devices = z.array(machineNameSchema).min(1).max(20).optional();
 const cables = z.enum(['power', 'network', 'storage']);
 const pack = z.int().min(1).max(2).describe('The Exchange service pack number.');
 
@@ -249,6 +251,25 @@ export const objectiveConditionSchema = z.discriminatedUnion('kind', [
       port: portNameSchema.optional().describe('The port that must be unplugged.'),
     })
     .describe('Windows is running although the server has only one path of this kind.'),
+  z
+    .strictObject({ kind: z.literal('partRemoved'), part: partNameSchema })
+    .describe("The part's slot is empty."),
+  z
+    .strictObject({ kind: z.literal('partsHealthy'), name: partNameSchema.describe('A part or a device.') })
+    .describe(
+      'The part, or every part of the device, is in service and shows no fault. A drive can still be rebuilding.',
+    ),
+  z
+    .strictObject({ kind: z.literal('raidSetsHealthy') })
+    .describe('Every RAID set has all of its members, and no rebuild is running.'),
+  z
+    .strictObject({
+      kind: z.literal('sourceSupplies'),
+      source: machineNameSchema,
+      includes: devices.describe('The devices that must have a cord that leads to the source.'),
+      excludes: devices.describe('The devices that must not have one.'),
+    })
+    .describe('A feed, PDU or UPS is cabled, directly or through others, to the right devices.'),
   z
     .strictObject({ kind: z.literal('nodeNetworked'), node: machineNameSchema })
     .describe(

@@ -18,6 +18,9 @@ const rackCommands: readonly CommandType[] = [
   'pressPowerButton',
   'holdPowerButton',
   'shutDownComputer',
+  'removePart',
+  'installPart',
+  'resetBreaker',
 ];
 
 function countWords({ texts }: CompiledLevel): number {

@@ -15,6 +15,18 @@ export type Predicate =
       /** The port that must have no cable. */
       readonly port?: string | undefined;
     }
+  | { readonly kind: 'partRemoved'; readonly part: string }
+  /** The named part, or every part of the named device, is in service and shows no fault. */
+  | { readonly kind: 'partsHealthy'; readonly name: string }
+  /** Every RAID set has all of its members, and no rebuild is running (HW-4). */
+  | { readonly kind: 'raidSetsHealthy' }
+  /** The power cords of some devices lead to this feed, PDU or UPS, and those of others do not. */
+  | {
+      readonly kind: 'sourceSupplies';
+      readonly source: string;
+      readonly includes?: readonly string[] | undefined;
+      readonly excludes?: readonly string[] | undefined;
+    }
   /** The server finds the domain controller and reaches the other servers over two networks. */
   | { readonly kind: 'nodeNetworked'; readonly node: string }
   /** An account has a password that neither expires nor must be changed. */

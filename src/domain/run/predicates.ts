@@ -48,6 +48,12 @@ import {
 } from './object-conditions.ts';
 import { listNodeBackupGaps, listScheduleGaps, listStoreBackupGaps } from './objectives/backup-conditions.ts';
 import {
+  listPartGaps,
+  listRaidGaps,
+  listRemovalGaps,
+  listSupplyGaps,
+} from './objectives/hardware-conditions.ts';
+import {
   type MissingPartCode,
   type MissingParts,
   missing,
@@ -162,6 +168,10 @@ const evaluators: { readonly [K in PredicateKind]: Evaluator<K> } = {
     const actual = countIndependentPaths(world, node, cables);
     return missingUnless(actual === 1, 'notOnePath', { node: node.name, actual });
   }),
+  partRemoved: listRemovalGaps,
+  partsHealthy: listPartGaps,
+  raidSetsHealthy: listRaidGaps,
+  sourceSupplies: listSupplyGaps,
   nodeNetworked: onNode(listNetworkingGaps),
   serviceAccountReady: listServiceAccountGaps,
   quorumWithoutDisk: (world) =>

@@ -17,6 +17,7 @@ const milestoneKinds: readonly PredicateKind[] = [
   'restoreMounted',
   'storesMaintained',
   'runsOnOnePath',
+  'partRemoved',
 ];
 
 /** Whether an objective must still hold at closing, unless its level says otherwise. */

@@ -1,0 +1,54 @@
+title: Replace a drive
+summary: Find a failed drive by its LED, and replace it while 120 users keep working.
+briefing:
+  - >-
+    Situation: A drive in the storage array, ARRAY1, failed last night. The mailboxes of 120 users are stored
+    on that array, but nobody has noticed a problem.
+  - >-
+    Concept: A RAID set spreads one shared disk over several drives. A RAID 5 set survives the loss of one
+    drive, and is then called degraded. If it loses a second drive, the disk stops. When you insert a
+    replacement, the array rebuilds the missing data from the other drives.
+  - "Task: Replace the failed drive with one from the spares cart. Leave the array and the servers running."
+plan:
+  - { label: Bays 1 and 2, value: "LUN 1 (quorum), RAID 1, 36 GB drives" }
+  - { label: Bays 3 to 6, value: "LUN 2 (mailboxes), RAID 5, 72 GB drives" }
+  - { label: Drive LEDs, value: "Green: online. Amber: failed. Flashing green: rebuilding." }
+objectives:
+  remove:
+    title: Remove the failed drive
+    why: >-
+      The failed drive has an amber LED. Check the LED before you pull a drive, because the set cannot lose
+      another one.
+    hints:
+      - The drives are on the front of ARRAY1. Each one has an LED.
+      - Only one drive has an amber LED. Leave every drive with a green LED in place.
+      - - Select “Front” below the rack.
+        - Drag the drive in bay 5 of ARRAY1 to the spares cart.
+  install:
+    title: Install a replacement
+    why: A replacement must be at least as large as the other drives in its set. The array rejects a smaller one.
+    hints:
+      - The spares cart has two new drives of different sizes.
+      - The other drives in this set hold 72 GB each. An amber LED on a new drive means that it is too small.
+      - - Drag the 72 GB drive from the spares cart into bay 5.
+        - Let the simulation run for 30 seconds while the drive spins up.
+  rebuild:
+    title: Wait for the rebuild
+    why: >-
+      The LED flashes green while the array rebuilds the drive. The set is not redundant until the rebuild has
+      finished.
+    hints:
+      - The rebuild takes about two and a half hours. Do not remove another drive during that time.
+      - >-
+        If you removed a working drive and the disk has stopped, put that drive back into its bay. Then
+        re-enable the LUN on ARRAY1, and bring the EVS1 group online in Cluster Administrator.
+      - Select “Next event” until the LED in bay 5 stops flashing.
+tempting:
+  pulls-the-wrong-drive: >-
+    Removing a working drive from a degraded RAID 5 set stops the disk. A failover cannot help, because both
+    nodes use the same disk.
+lessons:
+  - >-
+    RAID hides a failed drive from Windows and from the cluster. Only the LED and the storage agent’s events
+    report it, so someone must watch them.
+  - A degraded set has no redundancy until its rebuild has finished. Replace a failed drive promptly.
