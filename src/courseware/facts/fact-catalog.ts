@@ -17,6 +17,7 @@ import failures from './subjects/failures.json' with { type: 'json' };
 import goexchange from './subjects/goexchange.json' with { type: 'json' };
 import groups from './subjects/groups.json' with { type: 'json' };
 import hardware from './subjects/hardware.json' with { type: 'json' };
+import hardwareRepair from './subjects/hardware-repair.json' with { type: 'json' };
 import limits from './subjects/limits.json' with { type: 'json' };
 import loadBalancing from './subjects/load-balancing.json' with { type: 'json' };
 import networkFailures from './subjects/network-failures.json' with { type: 'json' };
@@ -85,6 +86,7 @@ export const factsRequiringTests: Readonly<Record<string, Fact>> = {
   ...otherSoftware,
   ...networkFailures,
   ...softwareFailures,
+  ...hardwareRepair,
 };
 
 /** The core facts and the background facts, for which tests are optional. */
@@ -134,6 +136,7 @@ export const FACT_SUBJECTS: Readonly<Record<string, string>> = {
   J: 'NLB networking',
   O: 'Active Directory',
   H: 'Shared disks',
+  HW: 'Hardware repair and power',
   I: 'Names and IP addresses',
   M: 'Certification exams',
   D: 'Databases and backup',

@@ -1,5 +1,6 @@
 import apiReference from './sources/api-reference.json' with { type: 'json' };
 import databases from './sources/databases.json' with { type: 'json' };
+import hardware from './sources/hardware.json' with { type: 'json' };
 import knowledgeBase from './sources/knowledge-base.json' with { type: 'json' };
 import networkingAndSoftware from './sources/networking-and-software.json' with { type: 'json' };
 import other from './sources/other.json' with { type: 'json' };
@@ -21,6 +22,7 @@ export const publicSources: Readonly<Record<string, PublicSource>> = {
   ...databases,
   ...knowledgeBase,
   ...networkingAndSoftware,
+  ...hardware,
   ...other,
   ...technet,
 };

@@ -123,7 +123,7 @@ export const availabilityExpectations = {
   }),
   /** A single point of failure or an overload risk exists. To negate the check, add `is: false`. */
   risk: defineExpectation({
-    schema: z.enum(['node', 'path', 'network', 'power', 'quorum', 'load']),
+    schema: z.enum(['node', 'path', 'network', 'power', 'quorum', 'load', 'raid']),
     properties: { is: isSchema },
     check(world, risk, { is = true }) {
       const reasons = listCurrentRiskReasons(world);

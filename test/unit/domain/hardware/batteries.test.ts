@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { PortId } from '#domain';
+import { migrateWorld, type PortId } from '#domain';
 import { hasPower, listLiveFeedsForDevice } from '#domain/selectors';
 import { hours, minutes } from '#kernel';
 import { EngineHarness } from '../../../support/engine-harness.ts';
@@ -51,7 +51,7 @@ describe('a UPS with an inlet', () => {
   it('bridges a failed feed for its runtime, and recovers with the feed', () => {
     const run = createFedRoom();
     run.do(deviceFault('injectFault', 'FEED1'));
-    expect(run.world.queue.filter(({ to }) => to === 'batteries')).toHaveLength(1);
+    expect(run.world.queue.filter(({ to }) => to === 'ups:dev:UPS1')).toHaveLength(1);
     expectRuntime(run, minutes(10));
     run.do(deviceFault('healFault', 'FEED1'));
     expect(isNodePowered(run)).toBe(true);
@@ -115,4 +115,20 @@ describe('building feeds', () => {
     unplug(run, 'UPS1/psu1');
     expect(listLiveFeedsForDevice(run.world, 'dev:NODE1')).toEqual(['dev:FEED2']);
   });
+});
+
+it('a UPS from rules version 12 keeps the time at which its battery runs out', () => {
+  const run = createFedRoom();
+  unplug(run, 'UPS1/psu1');
+  run.wait(minutes(4));
+  const { charts, queue } = run.world;
+  const timer = { to: 'batteries', timerId: 'dev:UPS1', event: { type: 'DEPLETED', device: 'dev:UPS1' } };
+  const old = {
+    ...run.world,
+    charts: Object.fromEntries(Object.entries(charts).filter(([, { machine }]) => machine !== 'ups')),
+    queue: queue.map((item) => (item.to === 'ups:dev:UPS1' ? { ...item, ...timer } : item)),
+  };
+  run.world = migrateWorld(old, 12) ?? expect.fail();
+  expectRuntime(run, minutes(6));
+  expect(upsEvents(run)).toEqual(['ups.onBattery', 'ups.depleted']);
 });
