@@ -8,6 +8,15 @@ import { chartStatePath, groupState, listGroupResources, resourceState, rows } f
 const stableStates: Readonly<Record<string, readonly string[]>> = {
   clusterService: ['stopped', 'up', 'paused', 'waitingForRestart', 'starting', 'arbitrating'],
   computer: ['off', 'running', 'hung', 'noSystem'],
+  // A rebuild takes longer than the tests wait.
+  drive: [
+    'absent',
+    'failed',
+    ...['idle', 'rebuilding', 'online', 'predictive'].map((state) => `working.${state}`),
+  ],
+  raidSet: ['serving.healthy', 'serving.degraded', 'serving.rebuilding', 'failed'],
+  // So does the battery of a UPS with a light load.
+  ups: ['off', 'online.normal', 'online.overloaded', 'onBattery.normal'],
   group: ['idle'],
   interface: ['unavailable', 'up', 'failed', 'unreachable'],
   link: ['up', 'down'],

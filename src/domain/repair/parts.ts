@@ -7,6 +7,7 @@ import { cacheBatteryBehavior } from './kinds/cache-batteries.ts';
 import { driveBehavior } from './kinds/drives.ts';
 import type { PartBehavior, PartState } from './kinds/part-behavior.ts';
 import { portPartBehavior } from './kinds/port-parts.ts';
+import { getDriveState } from './raid/drives.ts';
 import { findPart, type Part } from './slots.ts';
 import type { PartKind } from './world.ts';
 
@@ -28,6 +29,13 @@ export const getPartState = (world: World, part: Part): PartState =>
 /** Whether the slot holds a part that has not failed, even if that part is not in service yet. */
 export const isPartWorking = (world: World, part: Part): boolean =>
   !['Failed', 'Absent'].includes(getPartState(world, part));
+
+/** Whether a part has been inserted but is not in service yet. A charging cache battery does not count. */
+export const isAnyPartStarting = (world: World): boolean =>
+  rows(world, 'port').some(
+    ({ service, looseCable }) => service === 'starting' || looseCable?.isBeingInstalled,
+  ) ||
+  rows(world, 'device').some(({ bays = [] }) => bays.some((bay) => getDriveState(world, bay) === 'Starting'));
 
 /** Whether someone has attached a tag that marks the part for replacement. */
 export const isPartTagged = (world: World, { device, slot }: Part): boolean =>

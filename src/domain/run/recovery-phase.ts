@@ -9,6 +9,7 @@ import { rows } from '../core/tables.ts';
 import type { World } from '../core/world.ts';
 import { countAffectedEvsUsers, listScoredEvss } from '../exchange/availability.ts';
 import { countUsersWithStaleCaches } from '../exchange/client-problems.ts';
+import { isAnyPartStarting } from '../repair/parts.ts';
 import { isControllerRestarting, listDomainControllers } from '../windows/directory/controllers.ts';
 import { isTechnicianBusy } from './commands/call-technician.ts';
 import { isAnyNodeInTransition, isServerStarting, isServiceRestarting } from './node-transitions.ts';
@@ -70,9 +71,10 @@ function isNeededServerStarting(world: World, evs: EvsId): boolean {
   );
 }
 
-/** Whether a technician is at work, a server is starting, or a job other than a backup is running. */
+/** Whether a technician is at work, a part or server is starting, or a job other than a backup is running. */
 export const isRepairRunning = (world: World, evs: EvsId): boolean =>
   isTechnicianBusy(world) ||
+  isAnyPartStarting(world) ||
   listDomainControllers(world).some(({ device }) => isControllerRestarting(world, device)) ||
   isNeededServerStarting(world, evs) ||
   rows(world, 'job').some(({ state, jobKind }) => state === 'running' && !jobKind.startsWith('backUp'));

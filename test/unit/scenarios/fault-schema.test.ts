@@ -17,6 +17,7 @@ const faultFields = {
   resource: 'Disk (EVS1)',
   evs: 'EVS1',
   site: 'Leeds',
+  part: 'A/psu1',
   between: [['A'], ['B']],
 };
 
