@@ -3,6 +3,7 @@ import {
   findCableAtPort,
   findComputerByDevice,
   findNicOnNetwork,
+  findPart,
   listCurrentArrays,
   listDevicePorts,
   rows,
@@ -39,6 +40,10 @@ export function findRelatedHardware(
   switch (selection.kind) {
     case 'device':
       return whole([selection.id]);
+    case 'part': {
+      const part = findPart(world, selection.id);
+      return part === undefined ? whole([]) : withCables(world, [part.device], part.ports);
+    }
     case 'node':
       return whole(devicesOf([selection.id]));
     case 'group':

@@ -8,6 +8,8 @@ export type Selection =
   | { readonly kind: 'network'; readonly id: NetworkId }
   | { readonly kind: 'disk'; readonly id: DiskId }
   | { readonly kind: 'device'; readonly id: DeviceId }
+  /** A replaceable part, by the name of its slot, such as `ARRAY1/bay3`. */
+  | { readonly kind: 'part'; readonly id: string }
   | { readonly kind: 'quorum'; readonly id: 'quorum' }
   | { readonly kind: 'nlb'; readonly id: 'nlb' };
 

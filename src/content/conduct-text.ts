@@ -14,7 +14,7 @@ export function describeConstraint(constraint: Constraint, translate: Translate)
 export const describeUnsafeAct = (
   { rule, subject }: Pick<UnsafeAct, 'rule' | 'subject'>,
   translate: Translate,
-): string => translate(`debrief:unsafe.${rule}.act`, { subject });
+): string => translate(`debrief:unsafe.${rule}.act`, { subject: formatPortLabel(subject, translate) });
 
 /** Says what to do instead of an unsafe act. */
 export const describeSafePractice = (

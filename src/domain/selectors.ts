@@ -44,6 +44,7 @@ export { addSourceComputerToCommand } from './engine/source-computer.ts';
 // Hardware
 
 export { raidSetChartId, upsChartId } from './core/charts.ts';
+export { listUnzonedAdapters } from './hardware/commands/set-zones.ts';
 export {
   getPortSegmentId,
   hasInputPower,
@@ -70,8 +71,9 @@ export {
 } from './hardware/wiring.ts';
 export { hasPowerButton, isPowerSource, isSwitchOrHub } from './hardware/wiring-graph.ts';
 export { raidLevels } from './hardware/world.ts';
+export { findCableRoute } from './repair/kinds/cables.ts';
 export { getBayOfPart } from './repair/kinds/drives.ts';
-export { type PartState, partStates } from './repair/kinds/part-behavior.ts';
+export { installTimesMs, type PartState, partStates } from './repair/kinds/part-behavior.ts';
 export {
   getPartLed,
   getPowerSourceLed,
@@ -82,7 +84,9 @@ export {
   powerSourceStates,
 } from './repair/leds.ts';
 export { getPartState, isPartTagged } from './repair/parts.ts';
+export { findDelivery, findRebuild, listInstallations, type TimeSpan } from './repair/pending-repairs.ts';
 export { getBayChartId } from './repair/raid/drives.ts';
+export { findRaidDiskOfBay, getRaidProtection } from './repair/raid/raid-protection.ts';
 export {
   getRaidState,
   getRebuildSpan,
@@ -94,7 +98,7 @@ export {
   raidStates,
 } from './repair/raid/raid-sets.ts';
 export { findPart, listDeviceParts, listParts, listSlots, type Part } from './repair/slots.ts';
-export { getSparesCart } from './repair/spares-cart.ts';
+export { DELIVERY_MINUTES, getSparesCart } from './repair/spares-cart.ts';
 export { partKinds } from './repair/world.ts';
 
 // Active Directory

@@ -5,17 +5,19 @@ import type { Cable, Device, Port, Zone } from './world.ts';
 /** Identifies the adapter behind a port (HW-26). */
 export const getWorldWideName = ({ id, wwn }: Port): string => wwn ?? id;
 
+/** Whether a zone includes a switch port, or the adapter `peer` that is connected to it. */
+export function isZoneMember({ ports, wwns }: Zone, port: PortId, peer: Port | undefined): boolean {
+  if (wwns === undefined) return ports.includes(port.slice(port.indexOf('/') + 1));
+  return peer !== undefined && wwns.includes(getWorldWideName(peer));
+}
+
 /** Whether a switch forwards frames between two ports: they share a zone, or zoning is off (T-17). */
 function zoningAllows(
   { zones = [] }: Device,
   ends: readonly PortId[],
   findPeer: (port: PortId) => Port | undefined,
 ): boolean {
-  const isMember = ({ ports, wwns }: Zone, port: PortId): boolean => {
-    if (wwns === undefined) return ports.includes(port.slice(port.indexOf('/') + 1));
-    const peer = findPeer(port);
-    return peer !== undefined && wwns.includes(getWorldWideName(peer));
-  };
+  const isMember = (zone: Zone, port: PortId) => isZoneMember(zone, port, findPeer(port));
   return zones.length === 0 || zones.some((zone) => ends.every((port) => isMember(zone, port)));
 }
 

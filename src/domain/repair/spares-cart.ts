@@ -2,6 +2,9 @@ import type { Tx } from '../core/tx.ts';
 import type { World } from '../core/world.ts';
 import type { LoosePart, RemovedPart, Spare, SpareStock, SparesCart } from './world.ts';
 
+/** The time that the technician needs to fetch a part from the central store [SIM]. */
+export const DELIVERY_MINUTES = 20;
+
 const emptyCart: SparesCart = { stock: [], removed: [] };
 
 /** Returns the spares cart, which is empty if the level stocks none. */

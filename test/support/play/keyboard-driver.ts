@@ -1,5 +1,5 @@
 import type { Locator, Page } from 'playwright-core';
-import { addressOctet, rowWithText, type UiDriver } from './ui-driver.ts';
+import { addressOctet, type RepairDriver, rowWithText, type UiDriver } from './ui-driver.ts';
 
 /** An element that needs more Tab presses than this is considered unreachable. */
 const MAX_TAB_PRESSES = 150;
@@ -7,11 +7,11 @@ const MAX_TAB_PRESSES = 150;
 const MAX_ROWS = 120;
 
 /** Creates a driver that navigates with Tab and the arrow keys and never sets focus programmatically. */
-export function createKeyboardDriver(page: Page): UiDriver {
+export function createKeyboardDriver(page: Page): UiDriver & RepairDriver {
   return new KeyboardDriver(page);
 }
 
-class KeyboardDriver implements UiDriver {
+class KeyboardDriver implements UiDriver, RepairDriver {
   readonly page: Page;
 
   constructor(page: Page) {
@@ -101,6 +101,25 @@ class KeyboardDriver implements UiDriver {
     await this.#key('Enter');
   }
 
+  async removePart(part: string): Promise<void> {
+    await this.#pressPartButton(part, /^Remove /);
+  }
+
+  async installPart(part: string, spare: Parameters<RepairDriver['installPart']>[1] = {}): Promise<void> {
+    await this.#pressPartButton(part, /^Install /);
+    await this.#chooseSpare(spare.removed === undefined ? `new:${spare.sizeGb ?? ''}` : `removed:${spare.removed}`);
+  }
+
+  async replaceCable(port: string): Promise<void> {
+    await this.#pressPartButton(`${port}/cable`, /^Replace /);
+    await this.#chooseSpare('new:');
+  }
+
+  async resetBreaker(device: string): Promise<void> {
+    await this.#wiringCell(`Reset breaker of ${device}`);
+    await this.#key('Enter');
+  }
+
   async openScreen(node: string): Promise<void> {
     await this.#tabTo(this.page.getByRole('button', { name: `${node} screen`, exact: true }));
     await this.#key('Enter');
@@ -141,16 +160,43 @@ class KeyboardDriver implements UiDriver {
     }
   }
 
-  async #wiringCell(name: string): Promise<void> {
+  /** Expands the device's parts if necessary, and presses a button in the part's row. */
+  async #pressPartButton(part: string, name: RegExp): Promise<void> {
+    const row = `[data-part="${part}"]`;
+    if ((await (await this.#openWiringList()).locator(row).count()) === 0) {
+      await this.#wiringCell(`Parts of ${part.split('/')[0]}`);
+      await this.#key('Enter');
+    }
+    await this.#wiringCell(name, this.page.locator(row));
+    await this.#key('Enter');
+  }
+
+  /** Selects the first option whose value starts with `prefix`, and submits the dialog. */
+  async #chooseSpare(prefix: string): Promise<void> {
+    const spares = this.page.getByRole('dialog').getByRole('group', { name: 'Spares cart' });
+    await this.#tabTo(spares);
+    await this.#arrowTo(spares.locator(`[value^="${prefix}"]`), 'ArrowDown');
+    await this.#key('Enter');
+    await spares.waitFor({ state: 'hidden' });
+  }
+
+  async #openWiringList(): Promise<Locator> {
     const grid = this.page.getByRole('grid', { name: 'Devices and ports' });
     if (!(await grid.isVisible())) {
       await this.#tabTo(this.page.getByRole('button', { name: 'Open wiring list' }));
       await this.#key('Enter');
     }
-    const cell = this.page.getByRole('button', { name, exact: true });
+    await grid.waitFor();
+    return grid;
+  }
+
+  /** Moves the focus to the button with this name, in `row` if several buttons match. */
+  async #wiringCell(name: string | RegExp, inRow?: Locator): Promise<void> {
+    const grid = await this.#openWiringList();
+    const cell = (inRow ?? this.page).getByRole('button', { name, exact: true });
     await this.#tabTo(grid);
     await this.#key('End');
-    const row = grid.getByRole('row').filter({ has: cell });
+    const row = inRow ?? grid.getByRole('row').filter({ has: cell });
     await this.#arrowTo(row, (await row.first().evaluate(precedesFocus)) ? 'ArrowUp' : 'ArrowDown');
     await this.#key('Home');
     await this.#arrowTo(cell, 'ArrowRight');

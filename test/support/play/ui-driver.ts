@@ -31,6 +31,16 @@ export interface UiDriver {
   openScreen(node: string): Promise<void>;
 }
 
+/** The hands-on repairs. A part is written as `DEVICE/slot`, and a port as `DEVICE/port`. */
+export interface RepairDriver {
+  removePart(part: string): Promise<void>;
+  /** Installs a new part, of the given size if it is a drive, or the removed part that has this label. */
+  installPart(part: string, spare?: { readonly sizeGb?: number; readonly removed?: string }): Promise<void>;
+  /** Replaces the cable at a port with a new one. */
+  replaceCable(port: string): Promise<void>;
+  resetBreaker(device: string): Promise<void>;
+}
+
 /** Locates one octet (1 to 4) of an IP address field. */
 export function addressOctet(form: Locator, label: string, position: number): Locator {
   return form.getByRole('textbox', { name: new RegExp(`^${label}:* .*${position} of 4$`) });

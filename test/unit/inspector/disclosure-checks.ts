@@ -8,7 +8,7 @@ import { inspect } from '../../../src/app/play/inspector/inspect.ts';
 import { findDefinitions } from '../../../src/app/play/inspector/statechart.ts';
 import { machineSpecs } from '../../../src/domain/engine/machine-specs.ts';
 import { sample } from '../../support/sample.ts';
-import { listSelections } from './support.ts';
+import { listSelections, visibleFacts } from './support.ts';
 
 /** The number of worlds per run that a full sweep inspects. */
 const WORLDS_PER_RUN = 12;
@@ -54,9 +54,8 @@ function listLeaks(world: World, selection: Selection, disclosure: Disclosure): 
     ...charts.map((chart) => `chart ${world.charts[chart]?.machine}`),
     ...facts.map(({ id }) => id.split(':')[0] ?? ''),
   ];
-  // A device's site follows from the rack in which it is installed.
   return shown
-    .filter((item) => item !== 'site' && !permitted.includes(item))
+    .filter((item) => !visibleFacts[selection.kind]?.includes(item) && !permitted.includes(item))
     .map((item) => `${selection.id}: ${item}`);
 }
 

@@ -16,7 +16,7 @@ import { createTemplateSession } from '../../../src/app/sandbox/templates/templa
 import { getMachineSpec } from '../../../src/domain/engine/machine-specs.ts';
 import { getBuiltInLevel } from '../../levels/support.ts';
 import { playStory } from '../../support/cluster-stories.ts';
-import { listSelections, loadEnglish } from './support.ts';
+import { listSelections, loadEnglish, visibleFacts } from './support.ts';
 
 const restricted: Disclosure = { ...fullDisclosure, internals: false };
 const quorum: Selection = { kind: 'quorum', id: 'quorum' };
@@ -105,12 +105,11 @@ describe('the inspector', () => {
     const { session } = startFailover();
     for (const device of ['NODE1', 'NODE2']) submit(session, { type: 'holdPowerButton', device });
     wait(session, 10_000);
-    for (const selection of listSelections(worldOf(session)))
-      expect(inspect(worldOf(session), selection, restricted)).toMatchObject({
-        status: null,
-        charts: [],
-        facts: [],
-      });
+    for (const selection of listSelections(worldOf(session))) {
+      const inspection = inspect(worldOf(session), selection, restricted);
+      expect(inspection).toMatchObject({ status: null, charts: [] });
+      expect(inspection?.facts.filter(({ id }) => !visibleFacts[selection.kind]?.includes(id))).toEqual([]);
+    }
   });
 
   it('shows the votes of a majority node set instead of disk arbitration', () => {
@@ -156,7 +155,7 @@ describe('the inspector', () => {
 
   it('returns nothing for an object that no longer exists', () => {
     const empty = worldOf(createSession({ level: getBuiltInLevel('01-first-cluster'), seed: 1 }));
-    const kinds = ['node', 'group', 'resource', 'network', 'disk', 'device', 'quorum', 'nlb'];
+    const kinds = ['node', 'group', 'resource', 'network', 'disk', 'device', 'part', 'quorum', 'nlb'];
     for (const kind of kinds)
       expect(inspect(empty, { kind, id: 'gone' } as unknown as Selection, fullDisclosure)).toBeNull();
   });

@@ -1,7 +1,7 @@
 import { beforeAll, describe, expect, it } from 'vitest';
 import { type Disclosure, fullDisclosure } from '#cluster-view';
 import type { World } from '#domain';
-import { builtInResourceTypeNames, rows } from '#domain/selectors';
+import { builtInResourceTypeNames, listParts, rows } from '#domain/selectors';
 import { createSession } from '#session';
 import { inspect } from '../../../src/app/play/inspector/inspect.ts';
 import { deviceModels } from '../../../src/levels/device-models.ts';
@@ -30,10 +30,11 @@ describe("an object's purpose", () => {
 
   it('is given for everything that can be selected', () => {
     const world = startOf('32-every-second-click');
-    const { device, resource, ...general } = purpose;
+    const { device, resource, part, ...general } = purpose;
     const expected = [
       ...Object.values(general),
       ...rows(world, 'device').map(({ deviceKind }) => device[deviceKind]),
+      ...listParts(world).map(({ kind }) => part[kind]),
       ...rows(world, 'resource').map(({ resourceType }) => resource[resourceType]),
     ];
     expect(new Set(listPurposes(world, fullDisclosure))).toEqual(new Set(expected));

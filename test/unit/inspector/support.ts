@@ -1,5 +1,6 @@
 import type { Selection } from '#cluster-view';
 import type { World } from '#domain';
+import { listParts } from '#domain/selectors';
 import { initI18n, loadTranslations } from '#i18n';
 
 export async function loadEnglish(): Promise<void> {
@@ -7,11 +8,18 @@ export async function loadEnglish(): Promise<void> {
   await loadTranslations('game', 'inspector');
 }
 
+/** The facts that anyone can read from the racks: labels, LEDs, meters and breakers. */
+export const visibleFacts: Readonly<Partial<Record<Selection['kind'], readonly string[]>>> = {
+  device: ['site', 'led', 'load', 'battery', 'breaker'],
+  part: ['contents', 'led', 'tag', 'raidSet'],
+};
+
 /** Lists everything that can be selected in a world. */
 export function listSelections(world: World): readonly Selection[] {
   const kinds = ['node', 'group', 'resource', 'network', 'disk', 'device'] as const;
   return [
     ...kinds.flatMap((kind) => Object.keys(world.entities[kind]).map((id) => ({ kind, id }) as Selection)),
+    ...listParts(world).map(({ name }) => ({ kind: 'part', id: name }) as const),
     ...(world.cluster === null ? [] : [{ kind: 'quorum', id: 'quorum' } as const]),
     ...(world.nlb === undefined ? [] : [{ kind: 'nlb', id: 'nlb' } as const]),
   ];

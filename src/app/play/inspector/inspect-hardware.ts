@@ -1,27 +1,36 @@
-import type { Battery, ComputerNode, DeviceId, DiskId, NodeId, World } from '#domain';
+import type { ComputerNode, Device, DeviceId, DiskId, NodeId, World } from '#domain';
 import {
   clusterServiceChartId,
   computerChartId,
   findDiskResource,
   findSiteOfRack,
-  getBatteryChargeMs,
+  getNominalWatts,
+  getPowerSourceLed,
+  getUpsRuntimeMs,
   groupState,
   hasPower,
+  hasRaidSet,
   interfaceState,
+  isDeviceOn,
+  isPowerSource,
   listClusterNodes,
   listCurrentArrays,
   listLiveFeedsForDevice,
   listNodesWithDiskMounted,
   nlbHostChartId,
   nodeState,
+  raidSetChartId,
   resourceChartId,
   resourceState,
   rows,
   storagePathCount,
+  upsChartId,
   volumeAccessPath,
 } from '#domain/selectors';
 import { formatDuration, formatNumber, t } from '#i18n';
+import { formatLoad, formatRaidSet, formatWatts } from '../room/repair/part-text.ts';
 import { describeNlbHost } from './inspect-nlb.ts';
+import { describeRaidSet } from './inspect-part.ts';
 import {
   describeStatus,
   fact,
@@ -91,7 +100,10 @@ export function inspectDisk({ world, shows }: InspectionContext, id: DiskId): In
   return {
     name: resource?.name ?? t('inspector:value.disk', { name: disk.number }),
     status: shows.internals && disk.broken ? 'broken' : state,
-    charts: shows.resources && resource !== undefined ? [resourceChartId(resource.id)] : [],
+    charts: [
+      ...(shows.resources && resource !== undefined ? [resourceChartId(resource.id)] : []),
+      ...when(shows.internals, raidSetChartId(id)),
+    ],
     facts: [
       ...when(shows.resources && resource !== undefined, fact('owner', formatNodeNames(world, [owner]))),
       ...when(
@@ -101,6 +113,9 @@ export function inspectDisk({ world, shows }: InspectionContext, id: DiskId): In
         fact('array', formatNames(listCurrentArrays(disk).map((array) => world.entities.device[array]))),
         ...paths,
       ),
+      ...(shows.internals && hasRaidSet(disk)
+        ? [fact('raidSet', formatRaidSet(world, disk)), ...describeRaidSet(world, disk)]
+        : []),
     ],
     console:
       resource === undefined
@@ -110,8 +125,17 @@ export function inspectDisk({ world, shows }: InspectionContext, id: DiskId): In
   };
 }
 
-const describeBattery = ({ now }: World, battery: Battery): string =>
-  t(`inspector:battery.${battery.state}`, { runtime: formatDuration(getBatteryChargeMs(battery, now)) });
+/** Describes the LED, the meter and the breaker on the front of a feed, PDU or UPS. */
+function describePowerSource(world: World, device: Device): readonly InspectorRow[] {
+  const runtime = formatDuration(getUpsRuntimeMs(world, device) ?? 0);
+  const { battery, tripped = false } = device;
+  return [
+    fact('led', t(`room:repair.led.${getPowerSourceLed(world, device)}`)),
+    fact('load', formatLoad(world, device)),
+    ...when(tripped, fact('breaker', t('inspector:value.tripped'))),
+    ...(battery === undefined ? [] : [fact('battery', t(`inspector:battery.${battery.state}`, { runtime }))]),
+  ];
+}
 
 export function inspectDevice({ world, shows }: InspectionContext, id: DeviceId): Inspection | null {
   const device = world.entities.device[id];
@@ -123,13 +147,13 @@ export function inspectDevice({ world, shows }: InspectionContext, id: DeviceId)
   return {
     name: device.name,
     status: shows.internals ? problem : null,
-    charts: when(shows.internals, `device:${id}`),
+    charts: when(shows.internals, upsChartId(id), `device:${id}`),
     facts: [
       ...when(site !== undefined, fact('site', site ?? '')),
       ...when(shows.internals && feeds.length > 0, fact('feeds', formatNames(feeds))),
-      ...(device.battery === undefined || !shows.internals
-        ? []
-        : [fact('battery', describeBattery(world, device.battery))]),
+      ...(isPowerSource(device)
+        ? describePowerSource(world, device)
+        : when(shows.internals && isDeviceOn(world, id), fact('draw', formatWatts(getNominalWatts(device))))),
     ],
     console: null,
     page: 'hardware',

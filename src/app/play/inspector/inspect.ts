@@ -4,6 +4,7 @@ import { isWindowsRunning } from '#domain/selectors';
 import { inspectGroup, inspectNetwork, inspectQuorum, inspectResource } from './inspect-cluster.ts';
 import { inspectDevice, inspectDisk, inspectNode } from './inspect-hardware.ts';
 import { inspectNlb } from './inspect-nlb.ts';
+import { inspectPart } from './inspect-part.ts';
 import type { ConsoleLink, Inspection, InspectionContext } from './inspection.ts';
 import { describePurpose } from './purpose.ts';
 
@@ -16,6 +17,7 @@ const inspectors: { readonly [S in Selection as S['kind']]: Inspector<S> } = {
   network: inspectNetwork,
   disk: inspectDisk,
   device: inspectDevice,
+  part: inspectPart,
   quorum: inspectQuorum,
   nlb: inspectNlb,
 };

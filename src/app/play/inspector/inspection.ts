@@ -44,6 +44,8 @@ export interface InspectionContext {
 const tones: Readonly<Partial<Record<Status, StatusTone>>> = {
   Online: 'good',
   Up: 'good',
+  Ok: 'good',
+  Spare: 'neutral',
   converged: 'good',
   Offline: 'neutral',
   Unavailable: 'neutral',

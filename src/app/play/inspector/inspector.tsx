@@ -13,6 +13,7 @@ import { ChartSection } from './chart-section.tsx';
 import { FactList } from './fact-list.tsx';
 import { findConsoleServer, inspect } from './inspect.ts';
 import { type ConsoleLink, describeStatus, type Inspection } from './inspection.ts';
+import { RepairButton } from './repair-button.tsx';
 import './inspector.css';
 import './statechart.css';
 
@@ -25,6 +26,8 @@ export interface InspectorPanelProps {
   readonly onHandbook?: ((page: PageId) => void) | undefined;
   /** Explains what the object is for. By default, this requires the handbook, which exams do not offer. */
   readonly showsPurpose?: boolean;
+  /** Offers to remove or install the selected part. */
+  readonly canRepair?: boolean;
 }
 
 /** Shows the purpose, the statechart and the properties of the selected object. */
@@ -57,6 +60,8 @@ export function Inspector(props: InspectorPanelProps & { readonly selection: Sel
       ) : (
         <>
           <Summary inspection={inspection} kind={selection.kind} />
+          {props.canRepair && <RepairButton session={session} world={world} selection={selection} />}
+          {selection.kind === 'part' && <FactList facts={inspection.facts} />}
           {showsPurpose && (
             <p className="inspector-purpose">
               <GlossaryText text={inspection.purpose} />
@@ -68,7 +73,7 @@ export function Inspector(props: InspectorPanelProps & { readonly selection: Sel
             inspection={inspection}
             showsInternals={disclosure.internals}
           />
-          <FactList facts={inspection.facts} />
+          {selection.kind !== 'part' && <FactList facts={inspection.facts} />}
           {disclosure.clusterStates &&
             inspection.console?.id === 'cluster-administrator' &&
             findConnectableNode(world) === undefined && <p className="inspector-note">{t('unreachable')}</p>}

@@ -1,6 +1,6 @@
 import type { Selection } from '#cluster-view';
 import type { GroupId, NodeId } from '#domain';
-import { listClusterNodes, rows } from '#domain/selectors';
+import { findPart, listClusterNodes, rows } from '#domain/selectors';
 import { t } from '#i18n';
 import type { InspectionContext } from './inspection.ts';
 
@@ -19,6 +19,10 @@ export function describePurpose(context: InspectionContext, { kind, id }: Select
   if (kind === 'device') {
     const device = entities.device[id];
     return device === undefined ? '' : t(`inspector:purpose.device.${device.deviceKind}`);
+  }
+  if (kind === 'part') {
+    const part = findPart(context.world, id);
+    return part === undefined ? '' : t(`inspector:purpose.part.${part.kind}`);
   }
   return t(`inspector:purpose.${kind}`);
 }

@@ -114,6 +114,12 @@ interface CacheEntry {
   readonly message: PagerMessage | null;
 }
 
+/** Reduced monitoring raises alarms only for hardware that has failed or is overloaded, or none at all. */
+const unreportedEvents: Partial<Record<RiskReportingMode, RegExp>> = {
+  alarms: /^(risk\.|array\.|part\.predictive)/,
+  none: /^((risk|array|raid|power|breaker)\.|part\.(failed|predictive)|ups\.overloadShutdown)/,
+};
+
 function listAlerts(
   world: PagerWorldState,
   { hasManager = false, monitoring = 'full' }: PagerOptions,
@@ -128,7 +134,7 @@ function listAlerts(
     .filter(({ type }) => type !== 'network.down')
     .filter((event) => !isRestoredEmpty(event, events))
     .filter((event) => !isAutomaticCheck(event))
-    .filter(({ type }) => monitoring === 'full' || !/^(risk|array)\./.test(type));
+    .filter(({ type }) => unreportedEvents[monitoring]?.test(type) !== true);
   return [
     ...listOutageCalls(events, now, hasManager, world.goal?.incident?.updates),
     ...listFaultsDueForTicket(events, now).map((alert): Alert => ({ ...alert, turn: 'ticket' })),

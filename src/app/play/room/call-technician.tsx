@@ -10,8 +10,9 @@ import { ModalForm } from '../../shell/controls/dialog.tsx';
 import { SelectField } from '../../shell/controls/field.tsx';
 import { submitWithFeedback } from '../rack-room/hardware-commands.ts';
 import { formatPortName } from '../rack-room/port-text.ts';
+import { openOrderDialog } from './repair/cart-store.ts';
 
-/** Opens the Call a technician dialog. Hidden until a cluster exists. */
+/** Offers to call the technician or to order a part. Hidden until a cluster exists. */
 export function CallTechnicianButton({
   session,
   world,
@@ -26,6 +27,9 @@ export function CallTechnicianButton({
     <>
       <ActionButton size="small" onPress={() => setOpen(true)}>
         {t('room:call.open')}
+      </ActionButton>
+      <ActionButton className="order-open" size="small" onPress={() => openOrderDialog(session)}>
+        {t('room:repair.order.open')}
       </ActionButton>
       {isOpen && <CallDialog session={session} onClose={() => setOpen(false)} />}
     </>

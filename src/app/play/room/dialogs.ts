@@ -1,4 +1,5 @@
 export { BriefingDialog } from './briefing-dialog.tsx';
 export { HelpDialog } from './help-dialog.tsx';
 export { PartsShelfDialog } from './parts/parts-shelf-dialog.tsx';
+export { OrderPartDialog, SparesCartDialog } from './repair/cart-dialogs.tsx';
 export { WiringPanel } from './wiring/wiring-panel.tsx';

@@ -2,13 +2,24 @@ import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { formatJobName } from '#content';
 import type { World } from '#domain';
-import { computerState, findActiveMaintenanceRun, maintenanceEndTime, rows } from '#domain/selectors';
+import {
+  computerState,
+  findActiveMaintenanceRun,
+  findDelivery,
+  findRebuild,
+  listInstallations,
+  listRaidDisks,
+  maintenanceEndTime,
+  rows,
+  type TimeSpan,
+} from '#domain/selectors';
 import { formatDuration, translate } from '#i18n';
 import type { Game } from '../../game/game.ts';
 import { usePace } from '../../game/use-frame.ts';
 import { ActionButton } from '../../shell/controls/button.tsx';
 import { Card } from '../../shell/controls/card.tsx';
 import { ConfirmDialog } from '../../shell/controls/dialog.tsx';
+import { formatLun, formatPartName, formatSpare } from './repair/part-text.ts';
 
 const formatRemaining = (spanMs: number): string => formatDuration(Math.ceil(spanMs / 1000) * 1000);
 
@@ -30,13 +41,41 @@ function listRunningJobs(world: World, showsCauses: boolean) {
       },
     ];
   });
-  return [...jobs.map((job) => ({ ...job, words: formatJobName(job, translate) })), ...runs];
+  return [...jobs.map((job) => ({ ...job, words: formatJobName(job, translate) })), ...runs].map((job) => ({
+    ...job,
+    name: translate('room:jobs.on', { job: job.words, node: world.entities.node[job.node]?.name ?? '' }),
+  }));
+}
+
+/**
+ * Returns the delivery, and the rebuilds that monitoring reports. Installations are internals, because a failed
+ * part that is put back does not start one.
+ */
+function listRepairJobs(world: World, { disclosure, session }: Game) {
+  const job = (name: string, { startedAt, endsAt }: TimeSpan) => ({ id: name, name, startedAt, endsAt });
+  const delivery = findDelivery(world);
+  const monitoredDisks = session.level.monitoring === 'none' ? [] : listRaidDisks(world);
+  return [
+    ...(delivery
+      ? [job(translate('room:jobs.delivery', { part: formatSpare(delivery.spare) }), delivery)]
+      : []),
+    ...(disclosure.internals ? listInstallations(world) : []).map((one) =>
+      job(translate('room:jobs.installation', { part: formatPartName(one.part.name) }), one),
+    ),
+    ...monitoredDisks.flatMap((disk) => {
+      const rebuild = findRebuild(world, disk);
+      return rebuild ? [job(translate('room:jobs.rebuild', { lun: formatLun(world, disk) }), rebuild)] : [];
+    }),
+  ];
 }
 
 /** Shows running jobs and servers that are starting or shutting down, with a button to skip ahead. */
 export function RunningJobsPanel({ game, world }: { readonly game: Game; readonly world: World }) {
   const { t } = useTranslation('room');
-  const jobs = listRunningJobs(world, game.session.level.showsInternals === true);
+  const jobs = [
+    ...listRunningJobs(world, game.session.level.showsInternals === true),
+    ...listRepairJobs(world, game),
+  ];
   const { outcome, deadlineMs } = world.goal;
   const isLate = ({ endsAt }: { readonly endsAt: number }) => outcome === 'running' && endsAt >= deadlineMs;
   const transitions = rows(world, 'node').flatMap((node) => {
@@ -51,10 +90,7 @@ export function RunningJobsPanel({ game, world }: { readonly game: Game; readonl
       </h2>
       <Card className="jobs">
         {jobs.map((job) => {
-          const name = t('jobs.on', {
-            job: job.words,
-            node: world.entities.node[job.node]?.name ?? '',
-          });
+          const { name } = job;
           return (
             <div key={job.id} className="job">
               <span>{name}</span>

@@ -1,6 +1,6 @@
-import { type ReactNode, Suspense, use } from 'react';
+import { type ReactNode, Suspense, use, useEffect } from 'react';
 import { useTranslation } from 'react-i18next';
-import type { PortId } from '#domain';
+import type { PortId, World } from '#domain';
 import { rows } from '#domain/selectors';
 import type { Session } from '#session';
 import { useNarrowScreen } from '#ui';
@@ -15,16 +15,25 @@ import type { PlayScreenPaneId } from '../rack-room/view.ts';
 import { AddressPlanPanel } from './address-plan/plan-panel.tsx';
 import { CallTechnicianButton } from './call-technician.tsx';
 import { ClientAccessPanel } from './client-access-panel.tsx';
+import { isCompactScreen } from './compact-screen.ts';
 import { VisiblePanelsContext } from './gradual/visible-panels.ts';
 import { OpenHandbookContext } from './handbook-provider.tsx';
 import { EvidencePanel } from './incident/evidence-list.tsx';
 import { RunningJobsPanel } from './jobs.tsx';
 import { KvmPanel, NoServersPanel } from './kvm-panel.tsx';
-import { BriefingDialog, HelpDialog, PartsShelfDialog, WiringPanel } from './lazy-dialogs.ts';
+import {
+  BriefingDialog,
+  HelpDialog,
+  OrderPartDialog,
+  PartsShelfDialog,
+  SparesCartDialog,
+  WiringPanel,
+} from './lazy-dialogs.ts';
 import { MilestoneCard } from './milestones/milestone-card.tsx';
 import { getSidebarTab } from './mobile-tab-bar.tsx';
 import { ObjectivesPanel } from './objectives.tsx';
 import { PagerPanel } from './pager.tsx';
+import { getCartDialogStore } from './repair/cart-store.ts';
 import { type ScreenId, WORKSTATION_SCREEN } from './screens.ts';
 import { ServerScreenButtons, WiringSummary } from './sidebar-panels.tsx';
 import type { ClusterDock } from './use-cluster-dock.ts';
@@ -92,6 +101,19 @@ function Parts({ session, onClose }: { readonly session: Session; readonly onClo
   return <PartsShelfDialog session={session} world={useThrottledWorld(session)} onClose={onClose} />;
 }
 
+function CartDialog({ session, world }: { readonly session: Session; readonly world: World }) {
+  const store = getCartDialogStore(session);
+  const open = useStore(store);
+  useEffect(() => () => store.set(null), [store]);
+  if (open === null) return null;
+  const Content = open === 'order' ? OrderPartDialog : SparesCartDialog;
+  return (
+    <OnDemand>
+      <Content session={session} world={world} onClose={() => store.set(null)} />
+    </OnDemand>
+  );
+}
+
 function GameInspector({
   game,
   onScreen,
@@ -106,6 +128,7 @@ function GameInspector({
       disclosure={game.disclosure}
       onOpenScreen={onScreen}
       onHandbook={onHandbook}
+      canRepair
     />
   );
 }
@@ -144,11 +167,17 @@ export function Overlays(props: {
             showsInternals={props.game.disclosure.internals}
             onOpenScreen={props.onScreen}
             onShowPort={props.onShowPort}
+            onInspectPart={({ name }) => {
+              getSelectionStore(session).set({ kind: 'part', id: name });
+              // On a small screen, the list takes the inspector's place.
+              if (!hasSidebar || isCompactScreen()) props.onClose();
+            }}
             onParts={props.onParts}
             onClose={props.onClose}
           />
         </OnDemand>
       )}
+      <CartDialog session={session} world={world} />
       <KvmPanel
         game={props.game}
         world={world}
@@ -206,7 +235,11 @@ export function Sidebar(props: {
             <>
               <ClientAccessPanel world={world} />
               <ServerScreenButtons world={world} shown={props.node} onOpen={props.onScreen} />
-              <WiringSummary world={world} onOpen={props.onWiring} />
+              <WiringSummary
+                world={world}
+                showsInternals={game.disclosure.internals}
+                onOpen={props.onWiring}
+              />
             </>
           )}
         </div>

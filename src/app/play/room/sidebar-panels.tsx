@@ -6,6 +6,9 @@ import { Card } from '../../shell/controls/card.tsx';
 import { formatPortName, getLinkStateTextKeys } from '../rack-room/port-text.ts';
 import { hasWorkstation, type ScreenId, WORKSTATION_SCREEN } from './screens.ts';
 
+/** A server that has stopped responding still displays its last image. */
+const LIT_STATES: readonly string[] = ['running', 'hung', 'noSystem', 'setup'];
+
 /** Shows a button for each server, and for the user's workstation, that opens its screen. */
 export function ServerScreenButtons(props: {
   readonly world: World;
@@ -30,7 +33,7 @@ export function ServerScreenButtons(props: {
                 isSelected={props.shown === node.id}
                 onPress={() => props.onOpen(node.name)}
               >
-                <ScreenIcon isLit={state === 'running' || state === 'noSystem' || state === 'setup'} />
+                <ScreenIcon isLit={LIT_STATES.includes(state)} />
                 {node.name}
               </ToggleButton>
             </li>
@@ -56,9 +59,14 @@ export function ServerScreenButtons(props: {
 /** The summary lists at most this many cables without a link. The wiring list shows them all. */
 const MAX_LISTED = 6;
 
-/** Summarizes the cable status, with a button that opens the wiring list. */
-export function WiringSummary({ world, onOpen }: { readonly world: World; readonly onOpen: () => void }) {
+/** Counts the cables and opens the wiring list. It names inactive links only if the level shows internals. */
+export function WiringSummary(props: {
+  readonly world: World;
+  readonly showsInternals: boolean;
+  readonly onOpen: () => void;
+}) {
   const { t } = useTranslation('room');
+  const { world, showsInternals, onOpen } = props;
   const cables = rows(world, 'cable');
   const down = cables.flatMap((cable) => {
     const state = cableStatusAtPort(world, cable.from);
@@ -71,8 +79,9 @@ export function WiringSummary({ world, onOpen }: { readonly world: World; readon
       </h2>
       <Card className="wiring-summary">
         <p>{t('wiring.summary', { count: cables.length })}</p>
-        {cables.length > 0 && down.length === 0 && <p>{t('wiring.allLinked')}</p>}
-        {down.length > 0 && (
+        {!showsInternals && <p>{t('wiring.checkLeds')}</p>}
+        {showsInternals && cables.length > 0 && down.length === 0 && <p>{t('wiring.allLinked')}</p>}
+        {showsInternals && down.length > 0 && (
           <ul aria-label={t('wiring.darkTitle')}>
             {down.slice(0, MAX_LISTED).map(({ cable, state }) => (
               <li key={cable.id}>

@@ -107,6 +107,8 @@ function listRelatedTargets(world: World, selection: Selection): readonly FaultT
         { kind: 'device', device: entities.device[selection.id]?.name ?? '' },
         { kind: 'node', node: findComputerByDevice(world, selection.id)?.name ?? '' },
       ];
+    case 'part':
+      return [{ kind: 'part', part: selection.id }];
     case 'network':
       return [{ kind: 'network', network: entities.network[selection.id]?.name ?? '' }];
     case 'disk':

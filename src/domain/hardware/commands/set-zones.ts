@@ -6,8 +6,8 @@ import { findCableAtPort, findDeviceByName, sameName } from '../../core/tables.t
 import type { World } from '../../core/world.ts';
 import { getOtherEnd } from '../cabling.ts';
 import { isDeviceOn } from '../devices.ts';
-import { getWorldWideName } from '../storage-reachability.ts';
-import type { Device, Zone } from '../world.ts';
+import { getWorldWideName, isZoneMember } from '../storage-reachability.ts';
+import type { Device, Port, Zone } from '../world.ts';
 import { checkDeviceExists } from './device-checks.ts';
 
 /**
@@ -44,6 +44,20 @@ function withWwns(world: World, { name }: Device, zone: Zone): Zone {
     return peer === undefined || peer.service === 'removed' ? [] : getWorldWideName(peer);
   });
   return { ...zone, wwns };
+}
+
+/** Lists the adapters that are connected to a switch that zones by WWN, but are in none of its zones (HW-26). */
+export function listUnzonedAdapters(
+  world: World,
+  { ports, zones = [], zonesByWwn }: Device,
+): readonly Port[] {
+  if (!zonesByWwn || zones.length === 0) return [];
+  return ports.flatMap((id) => {
+    const cable = findCableAtPort(world, id);
+    const peer = cable?.cableKind === 'fc' ? world.entities.port[getOtherEnd(cable, id)] : undefined;
+    if (peer === undefined || peer.service === 'removed') return [];
+    return zones.some((zone) => isZoneMember(zone, id, peer)) ? [] : [peer];
+  });
 }
 
 /**

@@ -4,7 +4,7 @@ import { rejectIf, runChecks } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
 import type { Tx } from '../../core/tx.ts';
 import { driveSizeSchema } from '../../repair/commands/part-checks.ts';
-import { addToStock } from '../../repair/spares-cart.ts';
+import { addToStock, DELIVERY_MINUTES } from '../../repair/spares-cart.ts';
 import { type PartKind, partKinds, type Spare } from '../../repair/world.ts';
 import { isTechnicianBusy } from './call-technician.ts';
 
@@ -14,9 +14,6 @@ export interface OrderPart {
   /** Required for a drive. */
   readonly sizeGb?: number;
 }
-
-/** The time that the technician needs to fetch a part from the central store [SIM]. */
-export const DELIVERY_MINUTES = 20;
 
 /** Asks the technician to bring one part to the spares cart. */
 export const orderPart: CommandSpec<OrderPart> = {

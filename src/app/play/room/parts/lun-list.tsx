@@ -1,13 +1,14 @@
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { describeReason } from '#content';
-import type { Disk } from '#domain';
-import { rows, volumeAccessPath } from '#domain/selectors';
+import type { Disk, World } from '#domain';
+import { findRebuild, getRaidState, hasRaidSet, rows, volumeAccessPath } from '#domain/selectors';
 import { formatNumber, translate } from '#i18n';
 import { ActionButton } from '../../../shell/controls/button.tsx';
 import { ConfirmDialog } from '../../../shell/controls/dialog.tsx';
 import { InputField } from '../../../shell/controls/field.tsx';
 import { Form } from '../../../shell/controls/form.tsx';
+import { formatProgress } from '../repair/part-text.ts';
 import { LunMask } from './lun-masks.tsx';
 import type { DeviceSectionProps } from './section-props.ts';
 
@@ -23,11 +24,14 @@ export function LunList(props: LunListProps) {
   const { t } = useTranslation('room');
   const disks = rows(props.world, 'disk').filter(({ array }) => array === props.device.id);
   const isCacheDisabled = props.device.cacheDisabled === true;
+  const outage = ({ removed: 'Removed', charging: 'Charging', failed: 'Failed' } as const)[
+    props.device.cacheBattery ?? 'failed'
+  ];
   return (
     <section className="parts-section" aria-labelledby="disks-title">
       <h3 id="disks-title">{t('parts.disksTitle')}</h3>
       <p className={isCacheDisabled ? 'parts-problem' : undefined}>
-        {t(isCacheDisabled ? 'parts.lun.batteryFailed' : 'parts.lun.batteryHealthy')}
+        {t(`parts.lun.battery${isCacheDisabled ? outage : 'Healthy'}`)}
       </p>
       {disks.map((disk) => (
         <Lun key={disk.id} {...props} disk={disk} />
@@ -40,19 +44,26 @@ function Lun(props: LunListProps & { readonly disk: Disk }) {
   const { t } = useTranslation('room');
   const { world, disk, onRecreate } = props;
   const { number, sizeMb, unallocatedMb = 0 } = disk;
-  const status = disk.destroyed === true ? 'destroyed' : disk.broken ? 'failed' : 'healthy';
   const volume = volumeAccessPath(world, disk);
   const toGb = (mb: number) => formatNumber(mb / GIGABYTE_MB, mb % GIGABYTE_MB === 0 ? 0 : 1);
   return (
     <fieldset className="parts-set">
       <legend>{t('parts.diskNumber', { disk: number, size: toGb(sizeMb + unallocatedMb) })}</legend>
       <div className="parts-checks">
-        <span className={disk.broken ? 'parts-problem' : undefined}>{t(`parts.lun.status.${status}`)}</span>
+        <LunStatus world={world} disk={disk} />
         {volume !== '' && <span>{t('parts.lun.volume', { volume })}</span>}
         {unallocatedMb > 0 && <span>{t('parts.lun.unallocated', { size: toGb(unallocatedMb) })}</span>}
       </div>
       <LunMask {...props} />
       <ExpandLun {...props} />
+      {hasRaidSet(disk) && (
+        <ActionButton
+          aria-label={t('parts.lun.enableNamed', { disk: number })}
+          onPress={() => props.onSet({ type: 'enableArrayDisk', disk: number })}
+        >
+          {t('parts.lun.enable')}
+        </ActionButton>
+      )}
       <ActionButton
         aria-label={t('parts.lun.recreateNamed', { disk: number })}
         onPress={() => onRecreate(number)}
@@ -60,6 +71,31 @@ function Lun(props: LunListProps & { readonly disk: Disk }) {
         {t('parts.lun.recreate')}
       </ActionButton>
     </fieldset>
+  );
+}
+
+/** Shows the state of a LUN and, if its drives are simulated, the layout of its RAID set. */
+function LunStatus({ world, disk }: { readonly world: World; readonly disk: Disk }) {
+  const { t } = useTranslation('room');
+  const status = disk.destroyed === true ? 'destroyed' : disk.broken ? 'failed' : 'healthy';
+  const lunStatus = t(`parts.lun.status.${status}`);
+  if (!hasRaidSet(disk))
+    return <span className={disk.broken ? 'parts-problem' : undefined}>{lunStatus}</span>;
+  const { level, driveGb, bays } = disk.raid;
+  const state = getRaidState(world, disk);
+  // A LUN can also fail for a reason that has nothing to do with its drives.
+  const isRaidState = status === 'healthy' || (status === 'failed' && state === 'Failed');
+  const rebuild = findRebuild(world, disk);
+  return (
+    <>
+      <span className={disk.broken || state !== 'Ok' ? 'parts-problem' : undefined}>
+        {isRaidState ? t('parts.lun.raidState', { state: t(`repair.raidState.${state}`) }) : lunStatus}
+      </span>
+      <span>{t('parts.lun.raid', { level, size: driveGb, bays: bays.join(', ') })}</span>
+      {rebuild !== undefined && (
+        <span>{t('parts.lun.rebuild', { progress: formatProgress(world, rebuild) })}</span>
+      )}
+    </>
   );
 }
 

@@ -1,7 +1,7 @@
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { Device, PortId, World, Zone } from '#domain';
-import { listDevicePorts } from '#domain/selectors';
+import { listDevicePorts, listUnzonedAdapters } from '#domain/selectors';
 import { ActionButton } from '../../../shell/controls/button.tsx';
 import { CheckboxField } from '../../../shell/controls/choice.tsx';
 import { TextInput } from '../../../shell/controls/input.tsx';
@@ -15,6 +15,7 @@ const localPortName = (port: PortId): string => port.slice(port.indexOf('/') + 1
 export function ZoneEditor({ world, device, onSet }: DeviceSectionProps) {
   const { t } = useTranslation('room');
   const [zones, setZones] = useState<readonly Zone[]>(device.zones ?? []);
+  const unzoned = listUnzonedAdapters(world, device).map(({ id }) => formatPortName(world, id));
   const activate = () =>
     onSet({
       type: 'setZones',
@@ -25,6 +26,10 @@ export function ZoneEditor({ world, device, onSet }: DeviceSectionProps) {
     <section className="parts-section" aria-labelledby="zones-title">
       <h3 id="zones-title">{t('parts.zonesTitle')}</h3>
       <p>{t(zones.length === 0 ? 'parts.zonesOpen' : 'parts.zonesLead')}</p>
+      <p>{t(device.zonesByWwn ? 'parts.zoningByWwn' : 'parts.zoningByPort')}</p>
+      {unzoned.length > 0 && (
+        <p className="parts-problem">{t('parts.unzoned', { adapters: unzoned.join(', ') })}</p>
+      )}
       {zones.map((zone, index) => (
         <ZoneFieldset
           // biome-ignore lint/suspicious/noArrayIndexKey: zones have no ID, and their names are editable

@@ -1,6 +1,13 @@
 import { useTranslation } from 'react-i18next';
 import type { Device, DeviceId, World } from '#domain';
-import { findComputerByDevice, visibleDeviceStatus } from '#domain/selectors';
+import {
+  findComputerByDevice,
+  getPowerSourceLed,
+  getUpsRuntimeMs,
+  isPowerSource,
+  visibleDeviceStatus,
+} from '#domain/selectors';
+import { formatDuration } from '#i18n';
 import type { Session } from '#session';
 import {
   submitPowerButtonPress,
@@ -8,6 +15,9 @@ import {
   submitWithFeedback,
 } from '../../rack-room/hardware-commands.ts';
 import { hasDeviceSettings } from '../parts/device-dialog.tsx';
+import { LedText } from '../repair/led-text.tsx';
+import { resetBreaker } from '../repair/part-commands.ts';
+import { formatLoad } from '../repair/part-text.ts';
 import { CellButton } from './cell-button.tsx';
 import { PressAndHoldButton } from './press-and-hold-button.tsx';
 
@@ -17,6 +27,9 @@ export function DeviceRow(props: {
   readonly world: World;
   readonly device: Device;
   readonly showsInternals: boolean;
+  /** Null if the device's parts cannot be listed. */
+  readonly showsParts: boolean | null;
+  readonly onToggleParts: () => void;
   readonly onOpenScreen: (node: string) => void;
   readonly onSettings: (device: DeviceId) => void;
 }) {
@@ -26,13 +39,14 @@ export function DeviceRow(props: {
   const computer = findComputerByDevice(world, device.id);
   const { name } = device;
   return (
-    <tr className="wiring-device" data-status={status}>
+    <tr className="wiring-device" data-device={name} data-status={status}>
       <th scope="rowgroup" colSpan={3} tabIndex={-1} data-cell="">
         <span className="wiring-device-name">{name}</span>{' '}
         <span className="wiring-device-kind">{t(`wiring.kind.${device.deviceKind}`)}</span>{' '}
         <span className="wiring-status" data-status={status}>
           {t(`wiring.status.${status}`)}
         </span>
+        {isPowerSource(device) && <PowerMeter world={world} device={device} />}
       </th>
       <td colSpan={2}>
         <span className="wiring-actions">
@@ -41,6 +55,14 @@ export function DeviceRow(props: {
               label={t('wiring.pressNamed', { device: name })}
               onPress={() => submitPowerButtonPress(session, device.id)}
               text={t('wiring.press')}
+            />
+          )}
+          {device.tripped && (
+            <CellButton
+              className="wiring-repair"
+              label={t('repair.resetBreakerNamed', { device: name })}
+              onPress={() => resetBreaker(session, name)}
+              text={t('repair.resetBreaker')}
             />
           )}
           {hasDeviceSettings(world, device) && (
@@ -70,9 +92,33 @@ export function DeviceRow(props: {
               />
             </>
           )}
+          {props.showsParts !== null && (
+            <CellButton
+              className="wiring-toggle"
+              aria-expanded={props.showsParts}
+              label={t('repair.partsNamed', { device: name })}
+              onPress={props.onToggleParts}
+              text={t('repair.parts')}
+            />
+          )}
         </span>
       </td>
     </tr>
+  );
+}
+
+/** Shows the front panel of a feed, PDU or UPS. */
+function PowerMeter({ world, device }: { readonly world: World; readonly device: Device }) {
+  const { t } = useTranslation('room');
+  const runtimeMs = device.battery?.state === 'off' ? null : getUpsRuntimeMs(world, device);
+  return (
+    <span className="wiring-meter">
+      {' '}
+      <LedText led={getPowerSourceLed(world, device)} />{' '}
+      <span>{t('repair.load', { load: formatLoad(world, device) })}</span>{' '}
+      {runtimeMs !== null && <span>{t('repair.runtime', { runtime: formatDuration(runtimeMs) })}</span>}
+      {device.tripped && <span>{t('repair.breakerTripped')}</span>}
+    </span>
   );
 }
 

@@ -1,18 +1,22 @@
 import { useTranslation } from 'react-i18next';
 import type { Port, PortId, World } from '#domain';
-import { cableStatusAtPort } from '#domain/selectors';
+import { cableStatusAtPort, findPart, getPartLed, type Part } from '#domain/selectors';
 import type { Session } from '#session';
-import { ActionButton } from '../../../shell/controls/button.tsx';
 import { findConnectedPort, unplugCable } from '../../rack-room/hardware-commands.ts';
 import { formatPortName, getLinkStateTextKeys, getWindowsConnectionName } from '../../rack-room/port-text.ts';
+import { LedText } from '../repair/led-text.tsx';
+import { getPartAction } from '../repair/part-action.ts';
 import { CellButton } from './cell-button.tsx';
+import { PartTag } from './part-row.tsx';
 
 /** A port's row in the wiring list, with its cable destination, link state and actions. */
 export function PortRow(props: {
   readonly session: Session;
   readonly world: World;
   readonly port: Port;
+  readonly showsInternals: boolean;
   readonly onConnect: (port: PortId) => void;
+  readonly onInstall: (part: Part) => void;
   readonly onShow: ((port: PortId) => void) | undefined;
 }) {
   const { t } = useTranslation('room');
@@ -20,10 +24,10 @@ export function PortRow(props: {
   const other = findConnectedPort(world, port.id);
   const name = formatPortName(world, port.id);
   const connection = getWindowsConnectionName(world, port.id);
-  const isPower = port.portKind === 'inlet' || port.portKind === 'outlet';
-  const link = cableStatusAtPort(world, port.id);
+  const cable = findPart(world, `${port.id}/cable`);
+  const cableAction = cable && getPartAction(session, world, cable, () => props.onInstall(cable));
   return (
-    <tr data-port={port.id}>
+    <tr data-port={port.id} data-part={cable?.name}>
       <th scope="row" tabIndex={-1} data-cell="">
         <span className="u-hidden">{name}</span>
         <span aria-hidden="true">{port.label}</span>
@@ -32,40 +36,62 @@ export function PortRow(props: {
         )}
       </th>
       <td tabIndex={-1} data-cell="">
-        {other === null ? (
-          <span className="wiring-free">{t('wiring.empty')}</span>
-        ) : (
-          formatPortName(world, other)
-        )}
+        {other === null ? <FreePort world={world} port={port} /> : formatPortName(world, other)}
+        {cable !== undefined && <PartTag world={world} part={cable} />}
       </td>
-      <td tabIndex={-1} data-cell="" className="wiring-link" data-link={link}>
-        {t(`wiring.${getLinkStateTextKeys(isPower)[link]}`)}
-      </td>
+      <LinkCell world={world} port={port} showsInternals={props.showsInternals} />
       <td>
-        <CellButton
-          label={
-            other === null
-              ? t('wiring.connectNamed', { port: name })
-              : t('wiring.disconnectNamed', { port: name })
-          }
-          onPress={() => (other === null ? props.onConnect(port.id) : unplugCable(session, port.id))}
-          text={other === null ? t('wiring.connect') : t('wiring.disconnect')}
-        />
+        <span className="wiring-actions">
+          <CellButton
+            label={t(other === null ? 'wiring.connectNamed' : 'wiring.disconnectNamed', { port: name })}
+            onPress={() => (other === null ? props.onConnect(port.id) : unplugCable(session, port.id))}
+            text={other === null ? t('wiring.connect') : t('wiring.disconnect')}
+          />
+          {cableAction && <CellButton className="wiring-repair" {...cableAction} />}
+        </span>
       </td>
       <td>
         {onShow !== undefined && (
-          <ActionButton
-            size="small"
+          <CellButton
             kind="quiet"
-            tabIndex={-1}
-            data-cell=""
-            aria-label={t('wiring.showNamed', { port: name })}
+            label={t('wiring.showNamed', { port: name })}
             onPress={() => onShow(port.id)}
-          >
-            {t('wiring.show')}
-          </ActionButton>
+            text={t('wiring.show')}
+          />
         )}
       </td>
     </tr>
+  );
+}
+
+/** Mentions a loose cable, because connecting the port would reuse it. */
+function FreePort({ world, port: { id, looseCable } }: { readonly world: World; readonly port: Port }) {
+  const { t } = useTranslation('room');
+  if (looseCable === undefined) return <span className="wiring-free">{t('wiring.empty')}</span>;
+  const { hangsFrom, pulledFrom, isBeingInstalled } = looseCable;
+  const key = isBeingInstalled ? 'newCable' : id === hangsFrom ? 'hangingCable' : 'looseCable';
+  const other = formatPortName(world, id === hangsFrom ? pulledFrom : hangsFrom);
+  return <span className="wiring-free">{t(`repair.${key}`, { port: other })}</span>;
+}
+
+/** Without internals, the cell gives only the color of the port's LED. An outlet has none. */
+function LinkCell(props: { readonly world: World; readonly port: Port; readonly showsInternals: boolean }) {
+  const { t } = useTranslation('room');
+  const { world, port } = props;
+  const isPower = port.portKind === 'inlet' || port.portKind === 'outlet';
+  const link = cableStatusAtPort(world, port.id);
+  if (props.showsInternals)
+    return (
+      <td tabIndex={-1} data-cell="" className="wiring-link" data-link={link}>
+        {t(`wiring.${getLinkStateTextKeys(isPower)[link]}`)}
+      </td>
+    );
+  const supply = isPower ? findPart(world, port.id) : undefined;
+  const linkLed = link === 'up' ? 'green' : 'off';
+  const led = isPower ? supply && getPartLed(world, supply) : linkLed;
+  return (
+    <td tabIndex={-1} data-cell="">
+      {led === undefined ? t('wiring.linkNone') : <LedText led={led} />}
+    </td>
   );
 }

@@ -9,8 +9,8 @@ const moves: Readonly<Record<string, Move>> = {
   ArrowLeft: (_, from) => moveHorizontally(from, -1),
   ArrowDown: (grid, from) => moveVertically(grid, from, 1),
   ArrowUp: (grid, from) => moveVertically(grid, from, -1),
-  PageDown: (grid, from) => moveVertically(grid, from, 10),
-  PageUp: (grid, from) => moveVertically(grid, from, -10),
+  PageDown: (_, from) => cellsOf(from.closest('tbody')?.nextElementSibling)[0],
+  PageUp: (_, from) => findPreviousGroupStart(from),
   Home: (_, from) => cellsOf(rowOf(from))[0],
   End: (_, from) => cellsOf(rowOf(from)).at(-1),
 };
@@ -71,6 +71,12 @@ function cellsOf(row: Element | null | undefined): readonly HTMLElement[] {
 function moveHorizontally(from: HTMLElement, step: number): HTMLElement | undefined {
   const cells = cellsOf(rowOf(from));
   return cells[cells.indexOf(from) + step];
+}
+
+/** Returns the first cell of the current row group or, from its first row, that of the previous group. */
+function findPreviousGroupStart(from: HTMLElement): HTMLElement | undefined {
+  const group = from.closest('tbody');
+  return cellsOf(group?.firstElementChild === rowOf(from) ? group?.previousElementSibling : group)[0];
 }
 
 /** Returns the cell `step` rows away in the same column, clamped to the grid. */

@@ -1,21 +1,11 @@
 import { useRef } from 'react';
 import { useTranslation } from 'react-i18next';
-import type { PortId, World } from '#domain';
-import type { Session } from '#session';
 import { ErrorBoundary } from '../../../shell/error-boundary.tsx';
 import { usePanelFocus } from '../use-panel-focus.ts';
-import { WiringList } from './wiring-list.tsx';
+import { WiringList, type WiringListProps } from './wiring-list.tsx';
 
 /** Shows the wiring list as an overlay and focuses it. Escape closes it and restores focus. */
-export function WiringPanel(props: {
-  readonly session: Session;
-  readonly world: World;
-  readonly showsInternals: boolean;
-  readonly onOpenScreen: (node: string) => void;
-  readonly onShowPort: ((port: PortId) => void) | undefined;
-  readonly onParts: () => void;
-  readonly onClose: () => void;
-}) {
+export function WiringPanel(props: WiringListProps) {
   const { t } = useTranslation('room');
   const panel = useRef<HTMLDivElement>(null);
   usePanelFocus(panel, true, '[data-cell][tabindex="0"]');

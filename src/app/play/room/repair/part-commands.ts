@@ -1,0 +1,43 @@
+import type { CommandResult } from '#domain';
+import { findPart, getPartState } from '#domain/selectors';
+import { formatDuration, t } from '#i18n';
+import type { Session } from '#session';
+import { submitWithFeedback } from '../../rack-room/hardware-commands.ts';
+import { showNotice } from '../../rack-room/notices.ts';
+import { formatPartName } from './part-text.ts';
+import { getSpareOptionId, listSpareOptions, type SpareChoice } from './spare-choices.ts';
+
+/** Moves a part from its slot to the spares cart. */
+export const removePart = (session: Session, part: string): CommandResult =>
+  submitWithFeedback(session, { type: 'removePart', part }, () =>
+    t('room:repair.done.removed', { part: formatPartName(part) }),
+  );
+
+/** Moves a part from the spares cart to an empty slot. */
+export function installPart(session: Session, part: string, spare: SpareChoice = {}): CommandResult {
+  const command = { type: 'installPart', part, ...spare } as const;
+  const forecast = session.query(command);
+  const duration = formatDuration((forecast.ok ? (forecast.simSeconds ?? 0) : 0) * 1000);
+  return submitWithFeedback(session, command, () =>
+    t('room:repair.done.installed', { part: formatPartName(part), duration }),
+  );
+}
+
+/** Removes any cable at a port and installs another. The old cable stays if the cart has no replacement. */
+export function replaceCable(session: Session, name: string, spare: SpareChoice = {}): void {
+  const { world } = session.frame();
+  const part = findPart(world, name);
+  if (part !== undefined && getPartState(world, part) !== 'Absent') {
+    if (!listSpareOptions(world, part).some(({ id }) => id === getSpareOptionId(spare))) {
+      showNotice('refused', t('room:repair.noSpare'));
+      return;
+    }
+    if (!removePart(session, name).ok) return;
+  }
+  installPart(session, name, spare);
+}
+
+export const resetBreaker = (session: Session, device: string): CommandResult =>
+  submitWithFeedback(session, { type: 'resetBreaker', device }, () =>
+    t('room:repair.done.breakerReset', { device }),
+  );
