@@ -9,6 +9,8 @@ import {
   normalize,
   render,
   type Sound,
+  startAtQuietPoint,
+  toLoop,
   tone,
 } from './synth.ts';
 
@@ -24,6 +26,14 @@ export const SOUNDS = {
   key: key(),
   ding: ding(),
   success: success(),
+  latch: latch(),
+  unlatch: unlatch(),
+  breaker: breaker(),
+  failover: failover(),
+  defense: defense(),
+  driveAlarm: driveAlarm(),
+  powerAlarm: powerAlarm(),
+  fans: fans(),
 } as const satisfies Readonly<Record<string, Sound>>;
 
 /** A plastic latch engaging: two quick clicks, the second lower in pitch. */
@@ -154,6 +164,81 @@ function success(): Sound {
     );
   const parts = [523.25, 659.25, 783.99].map((hertz, index) => ({ sound: note(hertz), atS: index * 0.1 }));
   return finalize(mix(0.75, parts), 0.5);
+}
+
+/** A carrier sliding along its rails. */
+function slide(seed: number): Sound {
+  return applyFades(highPass(lowPass(noise(seed, 0.16), 1900), 500), 0.04, 0.05);
+}
+
+/** A metal lever snapping over its catch. */
+function lever(seed: number, hertz: number): Sound {
+  return mix(0.08, [
+    { sound: applyEnvelope(lowPass(noise(seed, 0.08), 2400), 0.0005, 0.01), level: 2 },
+    { sound: applyEnvelope(render(0.08, tone(hertz)), 0.001, 0.02), level: 0.7 },
+  ]);
+}
+
+/** A part sliding in, followed by its latch closing. */
+function latch(): Sound {
+  return finalize(
+    mix(0.24, [
+      { sound: slide(81), level: 0.8 },
+      { sound: lever(82, 170), atS: 0.15 },
+    ]),
+    0.65,
+  );
+}
+
+/** A latch opening, followed by the part sliding out. */
+function unlatch(): Sound {
+  return finalize(mix(0.24, [{ sound: lever(91, 260) }, { sound: slide(92), atS: 0.07, level: 0.8 }]), 0.6);
+}
+
+/** The heavy clack of a circuit breaker. */
+function breaker(): Sound {
+  return finalize(mix(0.12, [{ sound: lever(101, 95) }, { sound: lever(102, 70), atS: 0.02 }]), 0.8);
+}
+
+/** Two notes joined by a glide, for a group that moves from one node to another. */
+function failover(): Sound {
+  const note = (hertz: number) => applyEnvelope(render(0.25, tone(hertz)), 0.005, 0.08);
+  const path = applyFades(render(0.22, glide(392, 587, 0.22)), 0.05, 0.05);
+  const parts = [{ sound: note(392) }, { sound: path, atS: 0.1, level: 0.5 }, { sound: note(587), atS: 0.3 }];
+  return finalize(mix(0.55, parts), 0.45);
+}
+
+/** Two low knocks, for a challenge that the quorum owner turns away. */
+function defense(): Sound {
+  const knock = applyEnvelope(render(0.1, softSquare(220)), 0.002, 0.025);
+  return finalize(mix(0.22, [{ sound: knock }, { sound: knock, atS: 0.12 }]), 0.5);
+}
+
+/** One long beep from a storage array. */
+function driveAlarm(): Sound {
+  return finalize(applyFades(render(0.35, tone(1320)), 0.01, 0.05), 0.28);
+}
+
+/** Four short beeps from a UPS or PDU. */
+function powerAlarm(): Sound {
+  const beep = applyFades(render(0.06, tone(2600)), 0.005, 0.015);
+  return finalize(
+    mix(
+      0.45,
+      [0, 0.13, 0.26, 0.39].map((atS) => ({ sound: beep, atS })),
+    ),
+    0.28,
+  );
+}
+
+/** One second of moving air and motor hum. The tones complete whole cycles, so that it can be looped. */
+function fans(): Sound {
+  const parts = [
+    { sound: toLoop(lowPass(noise(111, 1.25), 520), 1), level: 4 },
+    { sound: render(1, tone(120)), level: 0.12 },
+    { sound: render(1, tone(420)), level: 0.04 },
+  ];
+  return startAtQuietPoint(normalize(mix(1, parts), 0.5));
 }
 
 /** A tone with the partials of a small bell. */

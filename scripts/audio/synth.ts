@@ -91,3 +91,21 @@ export function normalize(sound: Sound, peak: number): Sound {
   const loudest = sound.reduce((max, sample) => Math.max(max, Math.abs(sample)), 0);
   return loudest === 0 ? sound : sound.map((sample) => (sample / loudest) * peak);
 }
+
+/** Shortens noise to `lengthS`, and crossfades the rest into its start so that it repeats without a seam. */
+export function toLoop(sound: Sound, lengthS: number): Sound {
+  const length = Math.round(lengthS * SAMPLE_RATE);
+  const overlap = sound.length - length;
+  return sound.slice(0, length).map((sample, index) => {
+    const angle = (Math.min(1, index / overlap) * Math.PI) / 2;
+    return sample * Math.sin(angle) + (sound[length + index] ?? 0) * Math.cos(angle);
+  });
+}
+
+/** Rotates a loop to start between two nearly silent samples, because a fade would be heard on each repeat. */
+export function startAtQuietPoint(loop: Sound): Sound {
+  const start = loop.findIndex(
+    (sample, index) => Math.abs(sample) + Math.abs(loop.at(index - 1) ?? 0) < 0.005,
+  );
+  return loop.map((_, index) => loop.at((start + index) % loop.length) ?? 0);
+}

@@ -1,4 +1,5 @@
 import type { DomainEvent } from '#domain';
+import { type Ambience, createAmbiencePlayer, SILENCE } from './ambience.ts';
 import { type CaptionKey, findSoundCue, type SoundCue } from './cue-table.ts';
 import { loadHowlerPlayer } from './howler-player.ts';
 import type { SoundPlayer } from './sound-player.ts';
@@ -30,6 +31,8 @@ export interface AudioOptions {
 export interface GameAudio {
   /** Plays and captions the cues for these events. Do not pass past events that are only being reviewed. */
   handle(events: readonly DomainEvent[]): void;
+  /** Sets the continuous sounds, and captions an alarm when it starts. Pass `SILENCE` to stop them all. */
+  setAmbience(ambience: Ambience): void;
   /** Sets the volume, clamped to the range 0 to 1. */
   setVolume(volume: number): void;
   setMuted(muted: boolean): void;
@@ -49,10 +52,22 @@ export function createGameAudio(options: AudioOptions): GameAudio {
   let settings = options.settings ?? DEFAULT_SETTINGS;
   let player: SoundPlayer | undefined;
   let unlocking: Promise<void> | undefined;
+  let ambience = SILENCE;
+  let playAmbience: ((ambience: Ambience) => void) | undefined;
+  let hasCaptionedFans = false;
 
+  const applyAmbience = (): void => {
+    const audible = settings.muted ? SILENCE : ambience;
+    playAmbience?.(audible);
+    // The fans report nothing new after a pause, so they are captioned only when they are first heard.
+    if (hasCaptionedFans || playAmbience === undefined || audible.fans === 0) return;
+    hasCaptionedFans = true;
+    options.onCaption('caption.fans');
+  };
   const apply = (): void => {
     player?.setVolume(settings.volume);
     player?.setMuted(settings.muted);
+    applyAmbience();
   };
   const change = (next: AudioSettings): void => {
     settings = next;
@@ -75,6 +90,12 @@ export function createGameAudio(options: AudioOptions): GameAudio {
         if (cue !== undefined) playCue(cue);
       }
     },
+    setAmbience: (next) => {
+      for (const alarm of next.alarms)
+        if (!ambience.alarms.includes(alarm)) options.onCaption(`caption.${alarm}`);
+      ambience = next;
+      applyAmbience();
+    },
     setVolume: (volume) => change({ ...settings, volume: Math.max(0, Math.min(1, volume)) }),
     setMuted: (muted) => change({ ...settings, muted }),
     settings: () => settings,
@@ -82,6 +103,7 @@ export function createGameAudio(options: AudioOptions): GameAudio {
       unlocking ??= (options.loadPlayer ?? loadHowlerPlayer)().then(
         (loaded) => {
           player = loaded;
+          playAmbience = createAmbiencePlayer(loaded);
           apply();
         },
         () => {

@@ -1,4 +1,5 @@
 import type { DomainEvent, DomainEventType } from '#domain';
+import type { Alarm } from './ambience.ts';
 import type { CueName } from './sprite-ranges.ts';
 
 /** The sound and caption for an event. */
@@ -28,7 +29,12 @@ type CaptionName =
   | 'quorumWon'
   | 'quorumDefended'
   | 'groupMoves'
-  | 'converged';
+  | 'converged'
+  | 'latch'
+  | 'unlatch'
+  | 'breaker'
+  | 'fans'
+  | Alarm;
 
 type CueTable = { readonly [T in DomainEventType]?: SoundCue };
 
@@ -39,6 +45,10 @@ type CueTable = { readonly [T in DomainEventType]?: SoundCue };
 const CUES: CueTable = {
   'cable.connected': { sound: 'plug', captionKey: 'caption.plug' },
   'cable.disconnected': { sound: 'unplug', captionKey: 'caption.unplug' },
+  'part.installed': { sound: 'latch', captionKey: 'caption.latch' },
+  'part.removed': { sound: 'unlatch', captionKey: 'caption.unlatch' },
+  'breaker.tripped': { sound: 'breaker', captionKey: 'caption.breaker' },
+  'breaker.reset': { sound: 'breaker', captionKey: 'caption.breaker' },
   'device.poweredOn': { sound: 'powerOn', captionKey: 'caption.powerOn' },
   'device.poweredOff': { sound: 'powerOff', captionKey: 'caption.powerOff' },
   'computer.died': { sound: 'powerOff', captionKey: 'caption.powerOff' },
@@ -53,12 +63,12 @@ const CUES: CueTable = {
   'objective.met': { sound: 'ding', captionKey: 'caption.goal' },
 };
 
-const GROUP_MOVE_CUE: SoundCue = { sound: 'unplug', captionKey: 'caption.groupMoves' };
+const GROUP_MOVE_CUE: SoundCue = { sound: 'failover', captionKey: 'caption.groupMoves' };
 
 /** The cues that accompany the cluster view in levels that show the cluster's internals. */
 const CLUSTER_VIEW_CUES: CueTable = {
   'quorum.acquired': { sound: 'ding', captionKey: 'caption.quorumWon' },
-  'quorum.defended': { sound: 'plug', captionKey: 'caption.quorumDefended' },
+  'quorum.defended': { sound: 'defense', captionKey: 'caption.quorumDefended' },
   'group.failingOver': GROUP_MOVE_CUE,
   'group.failingBack': GROUP_MOVE_CUE,
   'group.moving': GROUP_MOVE_CUE,
@@ -71,6 +81,8 @@ const LEVEL_COMPLETE_CUE: SoundCue = { sound: 'success', captionKey: 'caption.wo
 /** Returns the cue for an event, or undefined if the event is silent. */
 export function findSoundCue(event: DomainEvent, showsInternals = false): SoundCue | undefined {
   if (event.type === 'level.ended') return event.data.outcome === 'won' ? LEVEL_COMPLETE_CUE : undefined;
+  // A cable has no latch, and its connectors have cues of their own.
+  if (event.type.startsWith('part.') && event.subject.endsWith('/cable')) return undefined;
   if (!showsInternals) return CUES[event.type];
   if (event.type === 'regroup.stage') return event.data.stage === 'activate' ? REGROUP_CUE : undefined;
   if (event.type === 'nlb.converged' && event.data.hosts === 0) return undefined;

@@ -19,9 +19,10 @@ export function loadHowlerPlayer(): Promise<SoundPlayer> {
 }
 
 async function load(): Promise<SoundPlayer> {
-  const { Howl } = await import('howler');
-  const sprite: Record<string, [number, number]> = {};
-  for (const [name, [startMs, lengthMs]] of Object.entries(SPRITE_RANGES)) sprite[name] = [startMs, lengthMs];
+  const { Howl, Howler } = await import('howler');
+  const sprite: Record<string, [startMs: number, lengthMs: number, loops: boolean]> = {};
+  for (const [name, [startMs, lengthMs]] of Object.entries(SPRITE_RANGES))
+    sprite[name] = [startMs, lengthMs, name === 'fans'];
   const howl = await new Promise<Howl>((resolve, reject) => {
     const loading: Howl = new Howl({
       src: [`${import.meta.env.BASE_URL}audio/sprite.wav`],
@@ -33,12 +34,23 @@ async function load(): Promise<SoundPlayer> {
       },
     });
   });
+  let fans: number | null = null;
   return {
     play: (sound) => {
       howl.play(sound);
     },
+    setFans: (level) => {
+      if (level > 0) {
+        fans ??= howl.play('fans');
+        howl.volume(level, fans);
+      } else if (fans !== null) {
+        howl.stop(fans);
+        fans = null;
+      }
+    },
+    // The global volume multiplies the level of the fans, whereas the sprite's own volume would replace it.
     setVolume: (volume) => {
-      howl.volume(volume);
+      Howler.volume(volume);
     },
     setMuted: (muted) => {
       howl.mute(muted);

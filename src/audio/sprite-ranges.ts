@@ -12,6 +12,14 @@ export const SPRITE_RANGES = {
   key: [5131, 60],
   ding: [5211, 500],
   success: [5731, 751],
+  latch: [6502, 240],
+  unlatch: [6762, 240],
+  breaker: [7022, 120],
+  failover: [7162, 551],
+  defense: [7733, 220],
+  driveAlarm: [7973, 350],
+  powerAlarm: [8343, 451],
+  fans: [8814, 1000],
 } as const satisfies Readonly<Record<string, readonly [startMs: number, lengthMs: number]>>;
 
 /** The name of a sound. */

@@ -85,7 +85,7 @@ export {
 } from './repair/leds.ts';
 export { getPartState, isPartTagged } from './repair/parts.ts';
 export { findDelivery, findRebuild, listInstallations, type TimeSpan } from './repair/pending-repairs.ts';
-export { getBayChartId } from './repair/raid/drives.ts';
+export { getBayChartId, isDriveTooSmall } from './repair/raid/drives.ts';
 export { findRaidDiskOfBay, getRaidProtection } from './repair/raid/raid-protection.ts';
 export {
   getRaidState,

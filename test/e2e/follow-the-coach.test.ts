@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest';
+import { getBuiltInLevel } from '../levels/support.ts';
 import { pageProblems } from '../support/browser.ts';
 import { LEARNER_SETUPS, type LearnerSetup, openLearnerPage } from '../support/learner/learner-page.ts';
 import { followCoachToEnd } from '../support/play/follow-coach-to-end.ts';
@@ -17,6 +18,7 @@ const LEVELS = [
   ['52-prepare-the-nodes', 'zoom'],
   ['04-first-virtual-server', 'desktop'],
   ['54-install-exchange', 'touch'],
+  ['61-replace-a-drive', 'desktop'],
 ] as const;
 
 it.each(sample(LEVELS, 2))(
@@ -30,7 +32,9 @@ it.each(sample(LEVELS, 2))(
     expect(steps.length).toBeLessThanOrEqual(MAX_STEPS);
     // Only the last step, which opens the debrief, needs no reason.
     expect(steps.slice(0, -1).filter(({ explanation }) => explanation === '')).toEqual([]);
-    expect(steps.some(({ isOnRequest }) => isOnRequest)).toBe(id !== '04-first-virtual-server');
+    expect(steps.some(({ isOnRequest }) => isOnRequest)).toBe(
+      getBuiltInLevel(id).objectives.some(({ isSolo }) => isSolo),
+    );
     expect(pageProblems(page)).toEqual([]);
   },
 );

@@ -1,5 +1,5 @@
-import { describe, expect, it } from 'vitest';
-import { createGameAudio } from '#audio';
+import { describe, expect, it, onTestFinished, vi } from 'vitest';
+import { createGameAudio, SILENCE } from '#audio';
 import type { DomainEvent, DomainEventDataByType } from '#domain';
 import type { SimTime } from '#kernel';
 
@@ -18,6 +18,7 @@ function setUp() {
     played: [] as string[],
     volumes: [] as number[],
     mutes: [] as boolean[],
+    fans: 0,
     loads: 0,
   };
   const clock = { ms: 0 };
@@ -31,6 +32,9 @@ function setUp() {
       seen.loads += 1;
       return {
         play: (sound) => seen.played.push(sound),
+        setFans: (level) => {
+          seen.fans = level;
+        },
         setVolume: (volume) => seen.volumes.push(volume),
         setMuted: (muted) => seen.mutes.push(muted),
       };
@@ -95,6 +99,24 @@ describe('audio', () => {
     await audio.unlock();
     audio.handle([LOST]);
     expect({ captions, tries }).toEqual({ captions: ['caption.phone'], tries: 2 });
+  });
+
+  it('repeats an alarm and loops the fans until they are stopped or muted', async () => {
+    vi.useFakeTimers();
+    onTestFinished(() => void vi.useRealTimers());
+    const { audio, seen } = setUp();
+    audio.setAmbience({ fans: 0.2, alarms: ['driveAlarm'] });
+    await audio.unlock();
+    expect(seen).toMatchObject({ fans: 0, played: [], captions: ['caption.driveAlarm'] });
+    audio.setMuted(false);
+    vi.advanceTimersByTime(5000);
+    expect(seen).toMatchObject({ fans: 0.2, played: ['driveAlarm', 'driveAlarm'] });
+    audio.setMuted(true);
+    expect([seen.fans, vi.getTimerCount()]).toEqual([0, 0]);
+    audio.setMuted(false);
+    audio.setAmbience(SILENCE);
+    expect([seen.fans, vi.getTimerCount()]).toEqual([0, 0]);
+    expect(seen.captions).toEqual(['caption.driveAlarm', 'caption.fans']);
   });
 
   it('plays the victory sound only when the level is won', () => {

@@ -5,7 +5,7 @@ import { buildSprite } from '../../../scripts/audio/sprite.ts';
 import { SPRITE_RANGES } from '../../../src/audio/sprite-ranges.ts';
 
 const HEADER_BYTES = 44;
-const MAX_BYTES = 300_000;
+const MAX_BYTES = 450_000;
 const shipped = readFileSync('public/audio/sprite.wav');
 const generated = buildSprite(SOUNDS);
 

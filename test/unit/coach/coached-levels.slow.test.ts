@@ -19,6 +19,11 @@ const rackCommands = [
   'pressPowerButton',
   'holdPowerButton',
   'shutDownComputer',
+  'removePart',
+  'installPart',
+  'resetBreaker',
+  'orderPart',
+  'enableArrayDisk',
 ];
 
 // A design challenge is an open problem, so it has no steps for the coach to suggest.

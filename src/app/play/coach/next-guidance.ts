@@ -15,6 +15,13 @@ import {
   textGuidance,
 } from './guidance.ts';
 import { getNextSolutionStep } from './next-step.ts';
+import {
+  pointAtBreaker,
+  pointAtInstallation,
+  pointAtLun,
+  pointAtOrder,
+  pointAtRemoval,
+} from './point-at-repair.ts';
 import { pointAtTime } from './point-at-time.ts';
 import { pointInConsole } from './point-in-console.ts';
 import { pointAtCable, pointAtPlug, pointAtPowerButton, type RoomGuidanceContext } from './point-in-room.ts';
@@ -55,7 +62,8 @@ function findGuidance(game: Game, room: RoomHandle | null, preferences: CoachPre
   const objective = getLocalizedLevelText(session.level, preferences.language, world)?.objectives[id];
   const goal = objective?.title ?? id;
   if (step.kind === 'offPath') return { ...textGuidance(t('coach:offPath')), goal };
-  const reason = objective?.why === undefined ? {} : { why: objective.why };
+  // A correction does not serve the objective, so it keeps its own reason.
+  const reason = objective?.why === undefined || step.isCorrection ? {} : { why: objective.why };
   const isSolo = session.level.objectives.some((one) => one.id === id && one.isSolo === true);
   if (isSolo && preferences.guidedObjective !== id)
     return { ...textGuidance(t('coach:solo')), goal, ...reason, soloObjective: id };
@@ -100,6 +108,16 @@ function pointAtCommand(context: RoomGuidanceContext, command: Command): Guidanc
       return pointAtPowerButton(context, command.device, 'press');
     case 'holdPowerButton':
       return pointAtPowerButton(context, command.device, 'hold');
+    case 'removePart':
+      return pointAtRemoval(context, command);
+    case 'installPart':
+      return pointAtInstallation(context, command);
+    case 'resetBreaker':
+      return pointAtBreaker(context, command);
+    case 'enableArrayDisk':
+      return pointAtLun(context, command);
+    case 'orderPart':
+      return pointAtOrder(command);
     case 'shutDownComputer': {
       const node = findNodeByName(world, command.node);
       const device = node && world.entities.device[node.device];

@@ -8,13 +8,19 @@ import {
   rows,
 } from '#domain/selectors';
 import { hasUnresolvedPlaceholders, resolvePlaceholders, type Session } from '#session';
-import { findPendingOperation, type PendingOperation } from './pending-operation.ts';
+import { findPendingOperation, hardwareWaits, type PendingOperation } from './pending-operation.ts';
+import { isLunAwaitingDrive, listRepairCorrections } from './repair-corrections.ts';
 import { hasMisplacedCable, isStepComplete, listOpenSteps } from './step-completion.ts';
 
 /** The trainee's next action. */
 export type NextSolutionStep =
   /** `clearsPortFor` is set if the command only unplugs a cable that is in the way of another step. */
-  | { readonly kind: 'give'; readonly command: Command; readonly clearsPortFor?: Command }
+  | {
+      readonly kind: 'give';
+      readonly command: Command;
+      readonly clearsPortFor?: Command;
+      readonly isCorrection?: true;
+    }
   /** The trainee must wait for an operation or, if none is pending, for a fault or a recovery. */
   | { readonly kind: 'wait'; readonly pending: PendingOperation | null }
   /** The solution has no step for this situation, and waiting would change nothing. */
@@ -43,8 +49,12 @@ export function getNextSolutionStep(session: Session): NextSolutionStep {
   const { commands, since } = findCurrentStage(world, session.level.reference);
   const issued = session.deeds().flatMap(({ at, command }) => (at >= since ? [command] : []));
   const solution = session.level.reference.map(({ command }) => resolvePlaceholders(world, command));
+  const correction = listRepairCorrections(session, solution).find((one) => session.query(one).ok);
+  if (correction !== undefined) return { kind: 'give', command: correction, isCorrection: true };
+  if (isLunAwaitingDrive(world)) return { kind: 'wait', pending };
+  const isClusterBusy = pending !== null && !hardwareWaits.some((kind) => kind === pending.kind);
   for (const command of listOpenSteps(world, commands, issued)) {
-    if (pending !== null && NEEDS_IDLE_CLUSTER.includes(command.type)) break;
+    if (isClusterBusy && NEEDS_IDLE_CLUSTER.includes(command.type)) break;
     if (command.type === 'connectCable' && hasMisplacedCable(world, command.from, solution))
       return {
         kind: 'give',

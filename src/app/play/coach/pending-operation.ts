@@ -3,7 +3,11 @@ import {
   chartStatePath,
   clusterServiceChartId,
   computerState,
+  findDelivery,
+  findRebuild,
   isGroupBusy,
+  listInstallations,
+  listRaidDisks,
   resourceState,
   rows,
 } from '#domain/selectors';
@@ -11,16 +15,26 @@ import {
 /** The jobs that the coach explains individually. */
 const explainedJobs = ['formatVolume', 'createCluster', 'addNode', 'installExchange'] as const;
 
+/** The waits for hardware, during which the cluster can be managed as usual. */
+export const hardwareWaits = ['installation', 'delivery', 'rebuild'] as const;
+
 /** An operation that finishes without the trainee, and the name of the node or group that it affects. */
 export interface PendingOperation {
-  readonly kind: (typeof explainedJobs)[number] | 'job' | 'starting' | 'shuttingDown' | 'joining' | 'group';
+  readonly kind:
+    | (typeof explainedJobs)[number]
+    | 'job'
+    | 'starting'
+    | 'shuttingDown'
+    | 'joining'
+    | 'group'
+    | (typeof hardwareWaits)[number];
   readonly name: string;
 }
 
 /** States of a Cluster service that is about to join or form the cluster. */
 const JOINING_STATES = ['starting', 'joining', 'arbitrating', 'forming'];
 
-/** Returns a job, startup, shutdown or group transition that is in progress. */
+/** Returns a job, startup, shutdown, group transition or repair that is in progress. */
 export function findPendingOperation(world: World): PendingOperation | null {
   const job = rows(world, 'job').find(({ state }) => state === 'running');
   if (job !== undefined)
@@ -36,5 +50,14 @@ export function findPendingOperation(world: World): PendingOperation | null {
   }
   const changing = rows(world, 'resource').find(({ id }) => resourceState(world, id).endsWith('Pending'));
   const group = rows(world, 'group').find(({ id }) => id === changing?.group || isGroupBusy(world, id));
-  return group === undefined ? null : { kind: 'group', name: group.name };
+  return group === undefined ? findHardwareWait(world) : { kind: 'group', name: group.name };
+}
+
+function findHardwareWait(world: World): PendingOperation | null {
+  const [installation] = listInstallations(world);
+  const rebuilding = listRaidDisks(world).find((disk) => findRebuild(world, disk) !== undefined);
+  if (installation !== undefined)
+    return { kind: 'installation', name: world.entities.device[installation.part.device]?.name ?? '' };
+  if (findDelivery(world) !== undefined) return { kind: 'delivery', name: '' };
+  return rebuilding === undefined ? null : { kind: 'rebuild', name: String(rebuilding.number) };
 }

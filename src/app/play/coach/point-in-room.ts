@@ -98,7 +98,7 @@ function inWiringList(selector: string): Guidance | null {
 }
 
 /** Points at the control that closes whatever covers the racks or, if they cannot be drawn, the wiring list. */
-function pointAtRoom(hasRacks: boolean): Guidance | null {
+export function pointAtRoom(hasRacks: boolean): Guidance | null {
   const control = hasRacks
     ? (findUsableElement('.play[data-view=pager] .tabs .tab') ??
       findElementByName(document, '.kvm-switch button', t('room:kvm.close')) ??

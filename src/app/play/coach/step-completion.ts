@@ -8,7 +8,9 @@ import {
   findComputerByDevice,
   findGroupByName,
   findNodeByName,
+  findPart,
   findResourceByName,
+  getPartState,
   groupState,
   hasExchangeServicePack,
   listClusterNodes,
@@ -78,6 +80,10 @@ const completionChecks: { readonly [T in CommandType]?: CompletionCheck<T> } = {
     const node = row === undefined ? undefined : findComputerByDevice(world, row.id);
     const status = row === undefined ? 'off' : deviceOperatingStatus(world, row.id);
     return node === undefined ? status === 'on' : status !== 'off' && status !== 'noPower';
+  },
+  installPart: (world, { part: name }) => {
+    const part = findPart(world, name);
+    return part !== undefined && getPartState(world, part) !== 'Absent';
   },
   disconnectCable: (world, { port }) => findCableAtPort(world, port) === undefined,
   shutDownComputer: (world, { node }) => {
@@ -169,6 +175,10 @@ const completionChecks: { readonly [T in CommandType]?: CompletionCheck<T> } = {
 /** The fields that tell commands of one type apart. The console's node and any new names are the trainee's choice. */
 const identifyingFields: { readonly [T in CommandType]?: keyof CommandOf<T> } = {
   fitCard: 'device',
+  removePart: 'part',
+  orderPart: 'kind',
+  resetBreaker: 'device',
+  enableArrayDisk: 'disk',
   installWindows: 'node',
   joinDomain: 'node',
   restartComputer: 'node',

@@ -1,8 +1,16 @@
 import { describeCommand, localizeEnumValue } from '#content';
 import type { Command, CommandOf, CommandType, PortId, World } from '#domain';
-import { computerState, findCableAtPort, rows } from '#domain/selectors';
+import {
+  computerState,
+  findCableAtPort,
+  findPart,
+  getBayOfPart,
+  isDriveTooSmall,
+  rows,
+} from '#domain/selectors';
 import { type Resources, t, translate } from '#i18n';
 import { formatPortName } from '../rack-room/port-text.ts';
+import { formatPartName, formatSpare } from '../room/repair/part-text.ts';
 
 /** The coach's description of one command in a reference solution. */
 export interface TaskText {
@@ -76,6 +84,16 @@ const selectors: { readonly [T in CommandType]?: TaskSelector<T> } = {
   disconnectCable: selectPortTask,
   setScsiId: selectPortTask,
   setTermination: selectPortTask,
+  removePart: ({ part }, world) => {
+    const found = findPart(world, part);
+    const isWrongDrive = found?.kind === 'drive' && isDriveTooSmall(getBayOfPart(world, found));
+    return [isWrongDrive ? 'removeSmallDrive' : 'removePart', { part: formatPartName(part) }];
+  },
+  installPart: ({ part, removed }, world) => {
+    const newPartTask = findPart(world, part)?.kind === 'drive' ? 'installDrive' : 'installPart';
+    return [removed === undefined ? newPartTask : 'reinstallPart', { part: formatPartName(part) }];
+  },
+  orderPart: (command) => ['orderPart', { part: formatSpare(command) }],
   pressPowerButton: selectPowerTask,
   setGroupProperties: selectGroupTask,
   shutDownComputer: (_, world) => [world.cluster === null ? 'shutDownSecondServer' : 'shutDownNode'],

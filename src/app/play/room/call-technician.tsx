@@ -28,7 +28,7 @@ export function CallTechnicianButton({
       <ActionButton size="small" onPress={() => setOpen(true)}>
         {t('room:call.open')}
       </ActionButton>
-      <ActionButton className="order-open" size="small" onPress={() => openOrderDialog(session)}>
+      <ActionButton size="small" onPress={() => openOrderDialog(session)}>
         {t('room:repair.order.open')}
       </ActionButton>
       {isOpen && <CallDialog session={session} onClose={() => setOpen(false)} />}

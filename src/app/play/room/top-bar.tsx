@@ -22,6 +22,7 @@ import { GameMenu } from './game-menu.tsx';
 import { PanelIntroduction, ShowAllPanelsButton } from './gradual/panel-introduction.tsx';
 import { VisiblePanelsContext } from './gradual/visible-panels.ts';
 import { RunEndedNotice } from './run-ended-notice.tsx';
+import { SilenceAlarmButton } from './silence-alarm-button.tsx';
 import { SpeedControl } from './speed-control.tsx';
 import { UndoButton } from './undo.tsx';
 import './top-bar.css';
@@ -54,6 +55,7 @@ export function TopBar({
       )}
       <div className="top-actions">
         {!visible.speed && <ShowAllPanelsButton />}
+        <SilenceAlarmButton session={session} />
         {game.can.controls && <UndoButton game={game} />}
         <RunEndedNotice game={game} />
         <FullScreenButton />

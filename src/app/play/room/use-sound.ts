@@ -1,14 +1,18 @@
 import { useEffect, useState } from 'react';
-import { createGameAudio } from '#audio';
+import { createGameAudio, type GameAudio, SILENCE } from '#audio';
 import { t } from '#i18n';
 import type { Game } from '../../game/game.ts';
 import { useSettings } from '../../platform/services.ts';
+import { getAmbience, getSilencedAlarmStore } from './room-sounds.ts';
 import type { SoundCaption } from './sound-captions.tsx';
 
 const CAPTION_MS = 3500;
+/** The fans' caption reports no event, so it covers the room only briefly. */
+const FANS_CAPTION_MS = 1800;
 
 /** Plays sounds for the session's events and returns their captions. */
-export function useSoundWithCaptions({ session, disclosure }: Game): readonly SoundCaption[] {
+export function useSoundWithCaptions(game: Game): readonly SoundCaption[] {
+  const { session, disclosure } = game;
   const [settings] = useSettings();
   const [captions, setCaptions] = useState<readonly SoundCaption[]>([]);
   const [audio] = useState(() => {
@@ -20,7 +24,8 @@ export function useSoundWithCaptions({ session, disclosure }: Game): readonly So
         count += 1;
         const caption: SoundCaption = { id: String(count), text: t(`audio:${key}`) };
         setCaptions((current) => [...current.slice(-2), caption]);
-        setTimeout(() => setCaptions((current) => current.filter((one) => one !== caption)), CAPTION_MS);
+        const hide = () => setCaptions((current) => current.filter((one) => one !== caption));
+        setTimeout(hide, key === 'caption.fans' ? FANS_CAPTION_MS : CAPTION_MS);
       },
     });
   });
@@ -35,6 +40,7 @@ export function useSoundWithCaptions({ session, disclosure }: Game): readonly So
       }),
     [audio, session],
   );
+  useEffect(() => followRoom(audio, game), [audio, game]);
   useEffect(() => {
     // Browsers block audio until the first user gesture. Capture the events, because presses do not bubble.
     const unlock = () => void audio.unlock();
@@ -46,4 +52,25 @@ export function useSoundWithCaptions({ session, disclosure }: Game): readonly So
     };
   }, [audio]);
   return settings.captions ? captions : [];
+}
+
+/** Plays the fans and alarms while the clock is running and the page is visible. Returns a function to stop. */
+function followRoom(audio: GameAudio, { session, pacer }: Game): () => void {
+  const silenced = getSilencedAlarmStore(session);
+  let playing = '';
+  const update = () => {
+    const isQuiet = pacer.pace() === 'paused' || document.hidden;
+    const ambience = isQuiet ? SILENCE : getAmbience(session.frame().world, silenced.get());
+    if (JSON.stringify(ambience) === playing) return;
+    playing = JSON.stringify(ambience);
+    audio.setAmbience(ambience);
+  };
+  update();
+  const unsubscribers = [session, pacer, silenced].map((source) => source.subscribe(update));
+  document.addEventListener('visibilitychange', update);
+  return () => {
+    for (const unsubscribe of unsubscribers) unsubscribe();
+    document.removeEventListener('visibilitychange', update);
+    audio.setAmbience(SILENCE);
+  };
 }

@@ -15,9 +15,13 @@ export function setDrive(tx: Tx, { array, number }: Bay, drive: Drive | null): v
   tx.patch('device', array, { bays });
 }
 
+/** Whether a bay's drive is too small for its set (HW-9). */
+export const isDriveTooSmall = ({ drive, sizeGb, isSpare }: Bay): boolean =>
+  drive !== null && isSpare !== true && drive.sizeGb < sizeGb;
+
 /** Whether the controller marks the drive as failed, which includes one that is too small for its set (HW-9). */
-export const isDriveRejected = ({ drive, sizeGb, isSpare }: Bay): boolean =>
-  drive !== null && (drive.condition === 'failed' || (isSpare !== true && drive.sizeGb < sizeGb));
+export const isDriveRejected = (bay: Bay): boolean =>
+  bay.drive?.condition === 'failed' || isDriveTooSmall(bay);
 
 const statesByPath: Readonly<Record<string, PartState>> = {
   absent: 'Absent',

@@ -117,7 +117,7 @@ function Header(props: WiringListProps) {
     <header className="wiring-header">
       <h2>{t('room:wiring.title')}</h2>
       {props.onInspectPart !== undefined && (
-        <ActionButton size="small" onPress={() => openSparesCart(props.session)}>
+        <ActionButton className="wiring-cart" size="small" onPress={() => openSparesCart(props.session)}>
           {t('room:repair.cart.title')}
         </ActionButton>
       )}
