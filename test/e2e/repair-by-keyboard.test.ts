@@ -12,7 +12,7 @@ it('replaces a drive and a cable with only the keyboard', { timeout: 180_000 }, 
   const problems: string[] = [];
   const check = async (screen: string, part?: string) =>
     problems.push(...(await findScreenProblems(page, screen, part)));
-  await driver.press(page.getByRole('button', { name: 'Stop guidance' }));
+  await driver.press(button('Turn off coach'));
 
   await driver.press(button('Silence alarm'));
   await page.getByRole('button', { name: 'Silence alarm', pressed: true }).waitFor();
@@ -51,8 +51,7 @@ it('replaces a drive and a cable with only the keyboard', { timeout: 180_000 }, 
 
   const skipUntil = async (text: string) => {
     const found = page.getByText(text).first();
-    while (!(await found.isVisible()))
-      await driver.press(page.getByRole('button', { name: /^Next/ }).first());
+    while (!(await found.isVisible())) await driver.press(button('Next event'));
   };
   await skipUntil('Part delivered');
   await driver.replaceCable('NODE2/hba1');
