@@ -33,7 +33,9 @@ async function openRoom(
 }
 
 async function portPosition(page: Page, port: string): Promise<ScreenPoint> {
-  return (await page.evaluate(`${ROOM}.scene.portScreenPosition(${JSON.stringify(port)})`)) as ScreenPoint;
+  return (await page.evaluate(
+    `${ROOM}.scene.screenPositionOf({ kind: 'port', port: '${port}' })`,
+  )) as ScreenPoint;
 }
 
 async function drag(page: Page, from: string, to: string): Promise<void> {

@@ -40,4 +40,6 @@ export interface DrawingAnchors {
   readonly labels: Readonly<Record<string, LabelAnchor>>;
   readonly slots: Readonly<Record<string, RectMm>>;
   readonly hits: Readonly<Record<string, RectMm>>;
+  /** The slots of the removable parts. */
+  readonly parts: Readonly<Record<string, RectMm>>;
 }

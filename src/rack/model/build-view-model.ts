@@ -1,19 +1,22 @@
-import type { Cable, ComputerNode, Device, DeviceId, Disk, Port, World } from '#domain';
+import type { Cable, CableKind, ComputerNode, Device, DeviceId, Disk, Port, PortId, World } from '#domain';
 import {
   cableStatusAtPort,
   findCableAtPort,
   findComputerByDevice,
   findSiteOfRack,
+  getPowerSourceLed,
+  getPowerSourceState,
   getScsiPortStatus,
   hasPower,
   hasPowerButton,
   isDeviceOn,
+  isPowerSource,
   isWindowsRunning,
   listDevicePorts,
-  portLinkState,
   rows,
   visibleDeviceStatus,
 } from '#domain/selectors';
+import { getPowerDisplay, ledStates, listBayGroups, listPartViews } from './part-views.ts';
 import type {
   CableView,
   ClusterAnnotation,
@@ -28,9 +31,6 @@ import type {
 
 const MIN_RACK_UNITS = 8;
 const HEARTBEAT_NAME = /privat|heartbeat/i;
-
-/** The UPS load shown when every outlet is in use. It is an estimate that does not affect the simulation. */
-const ALL_OUTLETS_LOAD_PERCENT = 84;
 
 /**
  * Builds the rack room's view model from the world. This function is pure. `annotations` holds the cluster
@@ -49,6 +49,12 @@ export function buildRackViewModel(
     racks: buildRacks(world, devices),
     devices,
     cables: rows(world, 'cable').map((cable) => cableView(world, cable)),
+    looseCables: rows(world, 'port').flatMap(({ id, looseCable: loose }) =>
+      loose?.hangsFrom === id
+        ? [{ port: id, jacket: getJacket(world, loose.cableKind, [id, loose.pulledFrom]) }]
+        : [],
+    ),
+    hidesCauses: !showsInternals,
   };
 }
 
@@ -68,11 +74,15 @@ function buildRacks(world: World, devices: readonly DeviceView[]): readonly Sing
 }
 
 /** A cable's color follows the connection name, which the port's tooltip also shows, so it reveals no setting. */
-function cableView(world: World, { id, cableKind, from, to }: Cable): CableView {
+function getJacket(world: World, kind: CableKind, ends: readonly PortId[]): CableKind {
   const isHeartbeat =
-    cableKind === 'lan' &&
-    rows(world, 'nic').some(({ port, name }) => (port === from || port === to) && HEARTBEAT_NAME.test(name));
-  return { id, cableKind, jacket: isHeartbeat ? 'crossover' : cableKind, from, to };
+    kind === 'lan' &&
+    rows(world, 'nic').some(({ port, name }) => ends.includes(port) && HEARTBEAT_NAME.test(name));
+  return isHeartbeat ? 'crossover' : kind;
+}
+
+function cableView(world: World, { id, cableKind, from, to }: Cable): CableView {
+  return { id, cableKind, jacket: getJacket(world, cableKind, [from, to]), from, to };
 }
 
 function deviceView(
@@ -83,7 +93,6 @@ function deviceView(
 ): DeviceView {
   const status = statusOf(world, device, annotation, showsInternals);
   const powered = hasPower(world, device.id);
-  const { battery } = device;
   return {
     id: device.id,
     name: device.name,
@@ -93,20 +102,22 @@ function deviceView(
     unit: device.unit,
     heightUnits: device.heightUnits,
     status,
-    led: getStatusLed(status),
+    led: isPowerSource(device) ? ledStates[getPowerSourceLed(world, device)] : STATUS_LEDS[status],
     powered,
     hasPowerButton: hasPowerButton(device),
     hasConsole: findComputerByDevice(world, device.id) !== undefined,
-    ports: listDevicePorts(world, device).map((port) => portView(world, port)),
+    ports: listDevicePorts(world, device).map((port) => portView(world, port, showsInternals)),
     slots: slotsOf(device),
     disks: rows(world, 'disk')
-      .filter((disk) => disk.array === device.id || disk.mirror?.array === device.id)
+      .filter(
+        (disk) => (disk.array === device.id && disk.raid === undefined) || disk.mirror?.array === device.id,
+      )
       .map((disk) => diskView(world, disk, device)),
     systemDisk: systemDiskOf(world, device),
-    loadPercent: device.deviceKind === 'ups' ? getUpsLoad(world, device) : null,
-    ...(battery?.state === 'onBattery'
-      ? { batteryEndsAtMs: world.startsAtMs + battery.since + battery.chargeMs }
-      : {}),
+    parts: listPartViews(world, device),
+    bayCount: device.bays?.length ?? 0,
+    bayGroups: listBayGroups(world, device),
+    power: getPowerDisplay(world, device),
     groups: annotation?.groups ?? [],
   };
 }
@@ -130,11 +141,19 @@ function statusOf(
   annotation: ClusterAnnotation | undefined,
   showsInternals: boolean,
 ): DeviceDisplayStatus {
+  const alarm = isPowerSource(device) ? POWER_ALARMS[getPowerSourceState(world, device)] : undefined;
+  if (alarm !== undefined) return alarm;
   const status = visibleDeviceStatus(world, device.id, showsInternals);
   if (status === 'broken') return 'fault';
   if (status === 'shuttingDown') return 'stopping';
   return status === 'on' ? (annotation?.status ?? status) : status;
 }
+
+const POWER_ALARMS: Readonly<Record<string, DeviceDisplayStatus>> = {
+  Tripped: 'tripped',
+  Overloaded: 'overloaded',
+  OnBattery: 'onBattery',
+};
 
 const STATUS_LEDS: Readonly<Record<DeviceDisplayStatus, LedState>> = {
   up: 'good',
@@ -150,13 +169,12 @@ const STATUS_LEDS: Readonly<Record<DeviceDisplayStatus, LedState>> = {
   off: 'off',
   noPower: 'fault',
   fault: 'fault',
+  tripped: 'off',
+  overloaded: 'flashingAmber',
+  onBattery: 'warning',
 };
 
-function getStatusLed(status: DeviceDisplayStatus): LedState {
-  return STATUS_LEDS[status];
-}
-
-function portView(world: World, port: Port): PortView {
+function portView(world: World, port: Port, showsInternals: boolean): PortView {
   const cable = findCableAtPort(world, port.id);
   const link = cableStatusAtPort(world, port.id);
   const isData = port.portKind !== 'inlet' && port.portKind !== 'outlet';
@@ -169,7 +187,8 @@ function portView(world: World, port: Port): PortView {
     cable: cable?.id ?? null,
     link: link === 'none' ? 'empty' : link,
     active: isData && link === 'up' && cable !== undefined && hasTraffic(world, cable),
-    broken: port.broken,
+    broken: showsInternals && port.broken && port.service === undefined,
+    isRemoved: port.service === 'removed',
   };
 }
 
@@ -200,11 +219,4 @@ function getDiskLed(world: World, { broken, mirror }: Disk, array: Device): LedS
   if (isStale ? mirror.failed : broken) return 'fault';
   if (!isDeviceOn(world, array.id)) return 'off';
   return isStale ? 'warning' : 'good';
-}
-
-/** Returns the UPS load as a percentage. Every connected device contributes equally. */
-function getUpsLoad(world: World, ups: Device): number {
-  const outlets = listDevicePorts(world, ups).filter(({ portKind }) => portKind === 'outlet');
-  const fed = outlets.filter((port) => portLinkState(world, port.id) === 'up').length;
-  return Math.round((fed / outlets.length) * ALL_OUTLETS_LOAD_PERCENT);
 }

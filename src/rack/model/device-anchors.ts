@@ -8,12 +8,14 @@ export const DEVICE_WIDTH = 480;
 export const UNIT_HEIGHT = 44;
 
 /** The device properties that determine which drawing is used. */
-export type DrawableDevice = Pick<DeviceView, 'model' | 'heightUnits'> & Partial<Pick<DeviceView, 'slots'>>;
+export type DrawableDevice = Pick<DeviceView, 'model' | 'heightUnits'> &
+  Partial<Pick<DeviceView, 'slots' | 'bayCount' | 'disks'>>;
 
 /** Returns the device's drawing key. A model without a drawing uses a plain box of the same height. */
 export function getDeviceDrawingKey(device: DrawableDevice): string {
-  if (getModelHeightUnits(device.model) !== undefined)
-    return buildDrawingKey(device.model, device.slots ?? []);
+  const { model, slots = [], bayCount = 0, disks = [] } = device;
+  if (getModelHeightUnits(model) !== undefined)
+    return buildDrawingKey(model, bayCount > 0 ? [bayCount, disks.length].map(String) : slots);
   return `plain-${Math.min(3, Math.max(1, device.heightUnits))}u`;
 }
 
@@ -26,6 +28,7 @@ export function getDeviceAnchors(device: DrawableDevice, side: RackSide): Drawin
       labels: {},
       slots: {},
       hits: {},
+      parts: {},
     }
   );
 }

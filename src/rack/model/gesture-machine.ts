@@ -1,8 +1,10 @@
 import { assign, enqueueActions, setup } from 'xstate';
-import type { CableId, CableKind, DeviceId, PortId } from '#domain';
+import type { CableId, CableKind, PortId } from '#domain';
 import type { Point } from './cable-routes.ts';
+import { type GestureOutput, getClickOutput, isSameHit } from './gesture-output.ts';
 import type { HitTestResult } from './layout.ts';
-import type { RackIntent, SelectedCableKind } from './view-model.ts';
+import type { Movable, PlaceResult } from './places.ts';
+import type { SelectedCableKind } from './view-model.ts';
 
 /** The distance in CSS pixels that turns a press into a drag. Smaller movements are treated as jitter. */
 export const DRAG_THRESHOLD = 6;
@@ -21,20 +23,24 @@ export interface PluggedEnd {
 interface PointerInfo {
   readonly hit: HitTestResult;
   readonly at: Point;
+  /** The place under the pointer for a part that is being held. */
+  readonly place?: PlaceResult | undefined;
 }
 
-/** Pointer input. `refusal` is the reason why the port under the pointer rejects the plug, or null. */
+/**
+ * Pointer input. `movable` is what a press would pick up. `refusal` is the reason why the port under the pointer rejects
+ * the plug, or null.
+ */
 export type GestureEvent =
-  | ({ readonly type: 'DOWN'; readonly plugged: PluggedEnd | null } & PointerInfo)
+  | ({
+      readonly type: 'DOWN';
+      readonly plugged: PluggedEnd | null;
+      readonly movable?: Movable | undefined;
+    } & PointerInfo)
   | ({ readonly type: 'MOVE' } & PointerInfo)
   | ({ readonly type: 'UP'; readonly refusal: string | null } & PointerInfo)
   | { readonly type: 'CANCEL' }
   | { readonly type: 'SHELF'; readonly cable: SelectedCableKind };
-
-/** An event that the gesture machine emits: a user action, or a plug that a port rejected. */
-export type GestureOutput =
-  | { readonly type: 'intent'; readonly intent: RackIntent }
-  | { readonly type: 'refused'; readonly port: PortId; readonly note: string };
 
 /** The state of a cabling gesture, including the fixed end, the unplugged end and the pointer position. */
 export interface GestureContext {
@@ -43,21 +49,23 @@ export interface GestureContext {
   readonly pressed: HitTestResult;
   readonly fixedPort: PortId | null;
   readonly lifted: { readonly cable: CableId; readonly cableKind: CableKind; readonly port: PortId } | null;
+  readonly held: Movable | null;
   readonly pointer: Point;
   readonly over: HitTestResult;
 }
 
 const NO_HIT: HitTestResult = { kind: 'background' };
 
-const NO_GESTURE = { fixedPort: null, lifted: null, pressed: NO_HIT } as const;
+const NO_GESTURE = { fixedPort: null, lifted: null, held: null, pressed: NO_HIT } as const;
 
 const samePort = (hit: HitTestResult, port: PortId | null | undefined): boolean =>
   hit.kind === 'port' && hit.port === port;
 
 /**
- * The state machine for cabling, panning and device clicks with a single pointer. To connect a cable, the
+ * The state machine for cabling, moving parts, panning and device clicks with a single pointer. To connect a cable, the
  * user drags between two ports or clicks each in turn. Starting on an occupied port picks up its plug, and
- * releasing the plug away from any port disconnects the cable. Escape cancels the gesture.
+ * releasing the plug away from any port disconnects the cable. A part is dragged to its place, or an item on the cart and
+ * then its place are clicked. Escape cancels the gesture.
  */
 export const gestureMachine = setup({
   types: {
@@ -68,6 +76,18 @@ export const gestureMachine = setup({
   },
   guards: {
     onPort: ({ event }) => event.type === 'DOWN' && event.hit.kind === 'port',
+    onMovable: ({ event }) => event.type === 'DOWN' && event.movable !== undefined,
+    onCartItem: ({ event }) =>
+      event.type === 'DOWN' && event.movable !== undefined && 'cartItem' in event.movable,
+    holdsCartItem: ({ context }) => context.held !== null && 'cartItem' in context.held,
+    overInvalidPlace: ({ event }) => event.type === 'UP' && event.place?.ok === false,
+    overPager: ({ event }) =>
+      event.type === 'UP' && event.hit.kind === 'cart' && event.hit.control === 'pager',
+    isPlugOverTray: ({ context, event }) =>
+      context.lifted !== null &&
+      event.type === 'UP' &&
+      event.hit.kind === 'cart' &&
+      event.hit.control === 'tray',
     onNonPort: ({ event }) => event.type === 'DOWN' && event.hit.kind !== 'port',
     movedFar: ({ context, event }) =>
       event.type === 'MOVE' &&
@@ -93,6 +113,21 @@ export const gestureMachine = setup({
       if (event.plugged === null) return { fixedPort: event.hit.port, lifted: null };
       const { cable, cableKind, otherPort } = event.plugged;
       return { fixedPort: otherPort, lifted: { cable, cableKind, port: event.hit.port } };
+    }),
+    grab: assign(({ event }) => (event.type === 'DOWN' ? { held: event.movable ?? null } : {})),
+    putDown: enqueueActions(({ context: { held }, event, enqueue }) => {
+      if (event.type !== 'UP' || event.place === undefined || held === null) return;
+      const { ok, place, note } = event.place;
+      enqueue.emit(
+        ok ? { type: 'intent', intent: { type: 'move', held, to: place } } : { type: 'refused', note },
+      );
+    }),
+    removeCable: enqueueActions(({ context: { lifted }, enqueue }) => {
+      if (lifted === null) return;
+      enqueue.emit({
+        type: 'intent',
+        intent: { type: 'move', held: { part: `${lifted.port}/cable` }, to: { kind: 'cart' } },
+      });
     }),
     resetGesture: assign(NO_GESTURE),
     setShelf: assign(({ event }) => (event.type === 'SHELF' ? { shelf: event.cable } : {})),
@@ -137,7 +172,7 @@ export const gestureMachine = setup({
      */
     reportRejection: enqueueActions(({ context, event, enqueue }) => {
       if (event.type !== 'UP' || event.hit.kind !== 'port' || context.lifted === null) return;
-      enqueue.emit({ type: 'refused', port: event.hit.port, note: event.refusal ?? '' });
+      enqueue.emit({ type: 'refused', note: event.refusal ?? '' });
     }),
     holdPower: enqueueActions(({ context, enqueue }) => {
       if (context.pressed.kind !== 'power') return;
@@ -145,8 +180,8 @@ export const gestureMachine = setup({
     }),
     emitClick: enqueueActions(({ context, event, enqueue }) => {
       if (event.type !== 'UP') return;
-      const intent = getClickIntent(context.pressed, event.hit);
-      if (intent !== null) enqueue.emit({ type: 'intent', intent });
+      const output = isSameHit(context.pressed, event.hit) ? getClickOutput(event.hit) : null;
+      if (output !== null) enqueue.emit(output);
     }),
   },
   delays: { holdMs: POWER_BUTTON_HOLD_MS },
@@ -167,6 +202,7 @@ export const gestureMachine = setup({
       on: {
         DOWN: [
           { guard: 'onPort', target: 'pressingPort', actions: ['press', 'take'] },
+          { guard: 'onMovable', target: 'pressingMovable', actions: ['press', 'grab'] },
           { guard: 'onNonPort', target: 'pressingNonPort', actions: 'press' },
         ],
         MOVE: { actions: 'follow' },
@@ -196,6 +232,7 @@ export const gestureMachine = setup({
           { guard: 'isAtOriginalPort', target: 'idle' },
           { guard: 'isRejected', target: 'idle', actions: ['reportRejection', 'tryAnyway'] },
           { guard: 'overPort', target: 'idle', actions: 'plugIn' },
+          { guard: 'isPlugOverTray', target: 'idle', actions: 'removeCable' },
           { target: 'idle', actions: 'dropPlug' },
         ],
         CANCEL: 'idle',
@@ -215,11 +252,45 @@ export const gestureMachine = setup({
           { guard: 'isAtOriginalPort', target: 'idle' },
           { guard: 'isRejected', target: 'carrying', actions: ['follow', 'reportRejection', 'tryAnyway'] },
           { guard: 'overPort', target: 'idle', actions: 'plugIn' },
+          { guard: 'isPlugOverTray', target: 'idle', actions: 'removeCable' },
           { target: 'idle', actions: 'dropPlug' },
         ],
         CANCEL: 'idle',
       },
     },
+    pressingMovable: {
+      on: {
+        MOVE: { guard: 'movedFar', target: 'draggingPart' },
+        UP: [
+          { guard: 'holdsCartItem', target: 'carryingPart' },
+          { target: 'idle', actions: 'emitClick' },
+        ],
+        CANCEL: 'idle',
+      },
+    },
+    draggingPart: { on: { UP: { target: 'idle', actions: 'putDown' }, CANCEL: 'idle' } },
+    /** An item on the cart was clicked, and its place is next. */
+    carryingPart: {
+      on: {
+        DOWN: [
+          { guard: 'onCartItem', target: 'pressingMovable', actions: ['press', 'grab'] },
+          { target: 'placingPart', actions: 'press' },
+        ],
+        CANCEL: 'idle',
+      },
+    },
+    placingPart: {
+      on: {
+        MOVE: { guard: 'movedFar', target: 'panningWithPart' },
+        UP: [
+          { guard: 'overInvalidPlace', target: 'carryingPart', actions: 'putDown' },
+          { guard: 'overPager', target: 'idle', actions: 'emitClick' },
+          { target: 'idle', actions: 'putDown' },
+        ],
+        CANCEL: 'idle',
+      },
+    },
+    panningWithPart: { on: { UP: 'carryingPart', CANCEL: 'idle' } },
     /** After picking up a cable with a click, the trainee is either panning or dragging it to a port. */
     carryingMoved: {
       on: {
@@ -235,43 +306,8 @@ export const gestureMachine = setup({
   },
 });
 
-/** Whether the user is holding a cable in this state. */
-export function isHoldingCable(state: string): boolean {
-  return (
-    state === 'dragging' || state === 'carrying' || state === 'carryingPressed' || state === 'carryingMoved'
-  );
-}
-
-/** Whether the pointer is pressed on anything other than a port in this state. */
-export function isPressingNonPort(state: string): boolean {
-  return state === 'pressingNonPort';
-}
-
 /** Returns the progress of a power button hold, from 0 to 1. With reduced motion, it advances in quarters. */
 export function getPowerHoldProgress(heldMs: number, reducedMotion: boolean): number {
   const progress = Math.min(1, Math.max(0, heldMs / POWER_BUTTON_HOLD_MS));
   return reducedMotion ? Math.floor(progress * 4) / 4 : progress;
-}
-
-/** Whether pointer movement pans the view in this state. */
-export function isPanningState(state: string): boolean {
-  return state === 'panning' || state === 'carryingMoved';
-}
-
-function getClickIntent(pressed: HitTestResult, released: HitTestResult): RackIntent | null {
-  if (pressed.kind !== released.kind) return null;
-  if (pressed.kind === 'background') return { type: 'select', device: null };
-  if (pressed.kind === 'port' || released.kind === 'port' || released.kind === 'background') return null;
-  if (pressed.device !== released.device) return null;
-  return getDeviceIntent(pressed.kind, pressed.device);
-}
-
-function getDeviceIntent(
-  kind: Exclude<HitTestResult['kind'], 'port' | 'background'>,
-  device: DeviceId,
-): RackIntent {
-  if (kind === 'systemDisk') return { type: 'replaceDisk', device };
-  if (kind === 'console') return { type: 'openConsole', device };
-  if (kind === 'power') return { type: 'pressPower', device };
-  return { type: 'select', device };
 }

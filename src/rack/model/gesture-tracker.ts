@@ -1,13 +1,7 @@
-import { createActor } from 'xstate';
-import {
-  type GestureContext,
-  type GestureEvent,
-  type GestureOutput,
-  gestureMachine,
-  isHoldingCable,
-  isPanningState,
-  isPressingNonPort,
-} from './gesture-machine.ts';
+import { createActor, type StateValueFrom } from 'xstate';
+import { type GestureContext, type GestureEvent, gestureMachine } from './gesture-machine.ts';
+import type { GestureOutput } from './gesture-output.ts';
+import type { Movable } from './places.ts';
 import type { SelectedCableKind } from './view-model.ts';
 
 /** A running gesture machine for one canvas. */
@@ -15,6 +9,8 @@ export interface GestureTracker {
   send(event: GestureEvent): void;
   /** Whether the user is holding a cable. */
   isHoldingCable(): boolean;
+  /** Returns the part or cart item in the user's hand, or null. */
+  getHeldPart(): Movable | null;
   /** Whether pointer movement currently pans the view. */
   isPanning(): boolean;
   /** Whether a power button is held down. */
@@ -33,16 +29,20 @@ export function createGestureTracker(
   const actor = createActor(gestureMachine, { input: { shelf } });
   actor.on('intent', onOutput);
   actor.on('refused', onOutput);
+  actor.on('cartControl', onOutput);
   actor.start();
-  const state = () => String(actor.getSnapshot().value);
+  const isIn = (...states: readonly StateValueFrom<typeof gestureMachine>[]) =>
+    states.includes(actor.getSnapshot().value);
+  const pressed = () => actor.getSnapshot().context.pressed.kind;
   return {
     send: (event) => actor.send(event),
-    isHoldingCable: () => isHoldingCable(state()),
-    isPanning: () => isPanningState(state()),
-    isHoldingPower: () => isPressingNonPort(state()) && actor.getSnapshot().context.pressed.kind === 'power',
+    isHoldingCable: () => isIn('dragging', 'carrying', 'carryingPressed', 'carryingMoved'),
+    getHeldPart: () => (isIn('pressingMovable') ? null : actor.getSnapshot().context.held),
+    isPanning: () => isIn('panning', 'carryingMoved', 'panningWithPart'),
+    isHoldingPower: () => isIn('pressingNonPort') && pressed() === 'power',
     isSelecting: () =>
-      isPressingNonPort(state()) &&
-      ['device', 'background'].includes(actor.getSnapshot().context.pressed.kind),
+      isIn('pressingPort', 'pressingNonPort', 'pressingMovable') &&
+      ['port', 'part', 'device', 'background'].includes(pressed()),
     context: () => actor.getSnapshot().context,
     stop: () => actor.stop(),
   };

@@ -1,4 +1,4 @@
-export type { CableId, CableKind, DeviceId, PortId } from '#domain';
+export type { CableId, CableKind, DeviceId, PartKind, PortId } from '#domain';
 export type { RectMm } from './anchor-types.ts';
 export { buildRackViewModel } from './build-view-model.ts';
 export {
@@ -9,6 +9,7 @@ export {
   routeCables,
   splitRoute,
 } from './cable-routes.ts';
+export { type CartLayout, hitTestCart, layoutCart } from './cart-layout.ts';
 export {
   type DrawableDevice,
   getDeviceAnchors,
@@ -23,10 +24,12 @@ export {
   type RoomFixtureName,
   renderDeviceRearSvg,
 } from './drawings/drawings.ts';
+export { extractPart, withoutParts } from './drawings/removable.ts';
 export type { Shape, SvgAttributes, SvgDrawing } from './drawings/svg.ts';
 export { containsRect, getBounds, getCenter, inflateRect, intersectRects, type Size } from './geometry.ts';
-export type { GestureContext, GestureEvent, GestureOutput, PluggedEnd } from './gesture-machine.ts';
+export type { GestureContext, GestureEvent, PluggedEnd } from './gesture-machine.ts';
 export { getPowerHoldProgress, POWER_BUTTON_HOLD_MS } from './gesture-machine.ts';
+export type { GestureOutput } from './gesture-output.ts';
 export { createGestureTracker, type GestureTracker } from './gesture-tracker.ts';
 export {
   type ClickableArea,
@@ -40,18 +43,23 @@ export {
   rackDimensions,
 } from './layout.ts';
 export { BLINK_STEP_MS, isBlinking, isLitAtBlinkStep, type Led, listActiveLeds } from './leds.ts';
-export { withLooseCables } from './loose-cables.ts';
+export { findPlaceAt, getPlaceArea, type Movable, type Place, type PlaceResult } from './places.ts';
 export type {
+  BayGroup,
   CableTargetResult,
   CableView,
+  CartItem,
+  CartView,
   ClusterAnnotation,
   DeviceDisplayStatus,
   DeviceView,
   DiskView,
   LedState,
   LooseCable,
+  PartLedState,
   PortLedState,
   PortView,
+  PowerDisplay,
   RackHighlight,
   RackIntent,
   RackSide,

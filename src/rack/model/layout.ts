@@ -1,6 +1,8 @@
 import type { DeviceId, PortId } from '#domain';
 import type { PortAnchor, RectMm } from './anchor-types.ts';
+import type { Point } from './cable-routes.ts';
 import { DEVICE_WIDTH, getDeviceAnchors, getPortAnchors, UNIT_HEIGHT } from './device-anchors.ts';
+import { containsRect, getCenter } from './geometry.ts';
 import type { DeviceView, RackSide, RackViewModel, SingleRackView } from './view-model.ts';
 
 /** Rack dimensions in mm. They must match `drawings/rack.ts`. */
@@ -47,10 +49,19 @@ export interface PlacedPort extends RectMm {
   readonly laneRoom: number;
 }
 
-/** A clickable area: the server screen button, the power button or a failed system disk. */
+/** A clickable area: the server screen button, the power button, a failed system disk or a tripped breaker. */
 export interface ClickableArea extends RectMm {
   readonly device: DeviceId;
-  readonly action: 'console' | 'power' | 'systemDisk';
+  readonly action: 'console' | 'power' | 'systemDisk' | 'breaker';
+}
+
+/** A slot's position in the room. */
+export interface PlacedPart extends RectMm {
+  readonly name: string;
+  readonly device: DeviceId;
+  readonly isPresent: boolean;
+  /** A point at which the part can be grabbed without touching one of its ports. */
+  readonly handle: Point;
 }
 
 /** The positions of all objects, in room coordinates (mm). */
@@ -63,12 +74,19 @@ export interface RoomLayout {
   /** The ports that are visible from this side. */
   readonly ports: ReadonlyMap<PortId, PlacedPort>;
   readonly hits: readonly ClickableArea[];
+  /** The slots that are visible from this side, by part name. */
+  readonly parts: ReadonlyMap<string, PlacedPart>;
+  /** The visible expansion slots, by `<device ID>/<slot number>`. */
+  readonly cardSlots: ReadonlyMap<string, RectMm>;
 }
 
 /** The result of a hit test. */
 export type HitTestResult =
   | { readonly kind: 'port'; readonly port: PortId; readonly device: DeviceId }
   | { readonly kind: ClickableArea['action'] | 'device'; readonly device: DeviceId }
+  | { readonly kind: 'part'; readonly part: string; readonly device: DeviceId }
+  | { readonly kind: 'cartItem'; readonly item: string }
+  | { readonly kind: 'cart'; readonly control: 'title' | 'pager' | 'tray' | null }
   | { readonly kind: 'background' };
 
 /** Arranges the racks side by side and positions their devices, ports and buttons. */
@@ -97,12 +115,19 @@ export function layoutRoom(viewModel: RackViewModel, side: RackSide): RoomLayout
   const devices = new Map<DeviceId, RectMm>();
   const ports = new Map<PortId, PlacedPort>();
   const hits: ClickableArea[] = [];
+  const parts = new Map<string, PlacedPart>();
+  const cardSlots = new Map<string, RectMm>();
   for (const device of viewModel.devices) {
     const box = deviceBox(device, racks);
     if (box === null) continue;
     devices.set(device.id, box);
     if (side === 'rear') placePorts(device, box, getFreeSpaceBelow(device, viewModel.devices), ports);
     placeHits(device, box, side, hits);
+    for (const part of placeParts(device, box, side)) parts.set(part.name, part);
+    for (const number of device.slots.keys()) {
+      const slot = getDeviceAnchors(device, side).hits[`cardSlot${number + 1}`];
+      if (slot !== undefined) cardSlots.set(`${device.id}/${number + 1}`, within(box, slot));
+    }
   }
   return {
     side,
@@ -112,13 +137,26 @@ export function layoutRoom(viewModel: RackViewModel, side: RackSide): RoomLayout
     devices,
     ports,
     hits,
+    parts,
+    cardSlots,
   };
 }
 
-/** Returns the object at a point in the room. Ports are enlarged by `reach` to make them easier to hit. */
-export function hitTest(layout: RoomLayout, x: number, y: number, reach = 3): HitTestResult {
-  const port = nearestPort(layout, x, y, reach);
+/**
+ * Returns the object at a point in the room. Ports are enlarged by `reach` to make them easier to hit, but by
+ * no more than `reachOnParts` where they would cover a part.
+ */
+export function hitTest(
+  layout: RoomLayout,
+  x: number,
+  y: number,
+  reach = 3,
+  reachOnParts = reach,
+): HitTestResult {
+  const part = [...layout.parts.values()].find((area) => containsPoint(area, x, y, 0));
+  const port = nearestPort(layout, x, y, part === undefined ? reach : Math.min(reach, reachOnParts));
   if (port !== null) return { kind: 'port', port: port.id, device: port.device };
+  if (part !== undefined) return { kind: 'part', part: part.name, device: part.device };
   const button = layout.hits.find((hit) => containsPoint(hit, x, y, 0));
   if (button !== undefined) return { kind: button.action, device: button.device };
   for (const [device, box] of layout.devices)
@@ -180,9 +218,10 @@ function placePorts(device: DeviceView, box: RectMm, free: number, ports: Map<Po
   const sockets = getPortAnchors(device);
   for (const port of device.ports) {
     const socket = sockets[port.key];
-    if (socket === undefined) continue;
+    if (socket === undefined || (port.isRemoved && port.cable === null)) continue;
     const x = box.x + socket.x;
-    const y = box.y + socket.y;
+    // The plug of a removed part lies at the bottom of the empty slot.
+    const y = box.y + (port.isRemoved ? Math.max(socket.y, socket.laneY - socket.height - 1) : socket.y);
     ports.set(port.id, {
       id: port.id,
       device: device.id,
@@ -204,12 +243,29 @@ function isLowest(socket: PortAnchor, box: RectMm): boolean {
   return socket.laneY + socket.laneRoom > box.height - 6;
 }
 
+const within = (box: RectMm, area: RectMm): RectMm => ({ ...area, x: box.x + area.x, y: box.y + area.y });
+
 function placeHits(device: DeviceView, box: RectMm, side: RackSide, hits: ClickableArea[]): void {
-  for (const [key, hit] of Object.entries(getDeviceAnchors(device, side).hits)) {
-    if (key === 'console' && !device.hasConsole) continue;
-    if (key === 'power' && !device.hasPowerButton) continue;
-    if (key === 'systemDisk' && device.systemDisk !== 'dead') continue;
-    if (key !== 'console' && key !== 'power' && key !== 'systemDisk') continue;
-    hits.push({ ...hit, x: box.x + hit.x, y: box.y + hit.y, device: device.id, action: key });
+  const anchors = getDeviceAnchors(device, side).hits;
+  for (const [action, isActive] of [
+    ['console', device.hasConsole],
+    ['power', device.hasPowerButton],
+    ['systemDisk', device.systemDisk === 'dead'],
+    ['breaker', device.status === 'tripped'],
+  ] as const) {
+    const area = anchors[action];
+    if (isActive && area !== undefined) hits.push({ ...within(box, area), device: device.id, action });
   }
+}
+
+function placeParts(device: DeviceView, box: RectMm, side: RackSide): readonly PlacedPart[] {
+  const anchors = getDeviceAnchors(device, side);
+  return device.parts.flatMap(({ name, slot, isPresent }) => {
+    const anchor = anchors.parts[slot];
+    if (anchor === undefined) return [];
+    const area = within(box, anchor);
+    const hasPort = Object.values(anchors.ports).some((port) => containsRect(anchor, port));
+    const handle = hasPort ? { x: area.x + Math.min(area.width / 2, 24), y: area.y + 4 } : getCenter(area);
+    return [{ ...area, name, device: device.id, isPresent, handle }];
+  });
 }

@@ -1,5 +1,6 @@
 import { getDeviceAnchors } from './device-anchors.ts';
 import type { RoomLayout } from './layout.ts';
+import { ledStates } from './part-views.ts';
 import type { DeviceView, LedState, PortView, RackViewModel } from './view-model.ts';
 
 /** An LED's position, radius and state. `key` has the form `<device id>#<LED name>`. */
@@ -30,11 +31,14 @@ function getLedState(device: DeviceView, ports: ReadonlyMap<string, PortView>, k
   if (key === 'systemDisk') return getSystemDiskLed(device);
   if (key.startsWith('disk'))
     return device.powered ? (device.disks[Number(key.slice(4)) - 1]?.led ?? 'off') : 'off';
-  if (key.startsWith('psu')) return getPowerSupplyLed(device, ports.get(key));
+  const part = device.parts.find(({ slot }) => slot === key);
+  if (part !== undefined) return ledStates[part.led];
   const dash = key.indexOf('-');
   const port = ports.get(key.slice(dash + 1));
   if (port === undefined || !device.powered) return 'off';
-  if (port.broken) return key.startsWith('link-') ? 'fault' : 'off';
+  // A failed card looks like any dark link (HW-41), but a switch flags its failed port.
+  const isCard = device.parts.some(({ slot }) => slot === port.key);
+  if (port.broken && !isCard) return key.startsWith('link-') ? 'fault' : 'off';
   if (port.link !== 'up') return 'off';
   if (key.startsWith('link-')) return 'good';
   return port.active ? 'activity' : 'off';
@@ -48,13 +52,6 @@ function getSystemDiskLed(device: DeviceView): LedState {
   if (!device.powered || device.systemDisk === 'none') return 'off';
   if (device.systemDisk === 'dead') return 'warning';
   return device.led === 'off' ? 'off' : 'good';
-}
-
-/** A power supply shows green if it has power, and red if it is broken or only another supply has power. */
-function getPowerSupplyLed(device: DeviceView, port: PortView | undefined): LedState {
-  if (port === undefined) return 'off';
-  if (port.link === 'up') return port.broken ? 'fault' : 'good';
-  return device.powered ? 'fault' : 'off';
 }
 
 /** Duration of one blink step. It keeps blinking below four frames per second. */

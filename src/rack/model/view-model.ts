@@ -1,4 +1,5 @@
-import type { CableId, CableKind, DeviceId, DeviceKind, PortId, PortKind } from '#domain';
+import type { CableId, CableKind, DeviceId, DeviceKind, PartKind, PortId, PortKind } from '#domain';
+import type { Movable, Place } from './places.ts';
 
 /** The visible side of the racks. Ports are at the rear, and power buttons and disks are at the front. */
 export type RackSide = 'front' | 'rear';
@@ -20,6 +21,9 @@ export type DeviceDisplayStatus =
   | 'off'
   | 'noPower'
   | 'fault'
+  | 'tripped'
+  | 'overloaded'
+  | 'onBattery'
   | 'on';
 
 /** An LED's appearance. Shapes and blink patterns supplement the colors. */
@@ -37,10 +41,65 @@ export interface PortView {
   readonly link: PortLedState;
   /** Whether the link carries traffic, which makes its activity LED blink. */
   readonly active: boolean;
+  /** Whether the port is known to have failed. It is never set where the trainee must find the cause. */
   readonly broken: boolean;
+  /** Whether the part that provides the port has been taken out. */
+  readonly isRemoved: boolean;
 }
 
-/** A storage array disk, shown on the front panel with an LED and a drive letter. */
+export type PartLedState = 'green' | 'flashingGreen' | 'flashingAmber' | 'amber' | 'off';
+
+/** A slot for a replaceable part. */
+export interface PartView {
+  /** The device name and the slot, as in `ARRAY1/bay3`. */
+  readonly name: string;
+  /** The anchor key in the drawing. */
+  readonly slot: string;
+  readonly kind: PartKind;
+  readonly isPresent: boolean;
+  readonly isTagged: boolean;
+  readonly led: PartLedState;
+  readonly sizeGb: number | undefined;
+}
+
+/** The bays of a RAID set or, if `level` is null, of the hot spares. */
+export interface BayGroup {
+  readonly bays: readonly number[];
+  readonly level: string | null;
+  /** The drive letter without the colon. Empty if none is assigned. */
+  readonly letter: string;
+}
+
+export interface PowerDisplay {
+  readonly watts: number;
+  /** Null if the device has no rating. */
+  readonly loadPercent: number | null;
+  /** Null if the device has no battery. */
+  readonly runtimeMinutes: number | null;
+}
+
+/** A spare, a removed part, or a device or card from the parts shelf. Its text is localized. */
+export interface CartItem {
+  readonly id: string;
+  readonly picture:
+    | { readonly kind: PartKind; readonly sizeGb?: number | undefined }
+    | { readonly model: string; readonly heightUnits: number };
+  readonly caption: string;
+  /** The quantity, the price or the place that it came from. */
+  readonly detail: string;
+  readonly isAvailable: boolean;
+  /** Whether it was removed from a device. */
+  readonly isUsed: boolean;
+}
+
+export interface CartView {
+  readonly title: string;
+  readonly items: readonly CartItem[];
+  /** Whether installed parts can be moved to the cart, and spares can be ordered. */
+  readonly acceptsParts: boolean;
+}
+
+/** A storage array disk that has no physical drives, shown on the front panel with an LED and a drive letter. */
 export interface DiskView {
   readonly number: number;
   /** The drive letter without the colon. Empty if none is assigned. */
@@ -61,6 +120,8 @@ export interface ClusterAnnotation {
 export interface RackHighlight {
   readonly devices: readonly DeviceId[];
   readonly cables: readonly CableId[];
+  /** The name of the selected part. */
+  readonly part?: string;
 }
 
 export interface DeviceView {
@@ -83,10 +144,12 @@ export interface DeviceView {
   readonly disks: readonly DiskView[];
   /** The state of the Windows system disk in the first drive bay. A failed disk can be replaced there. */
   readonly systemDisk: 'none' | 'good' | 'dead';
-  /** The load as a percentage of capacity, or null if the device is not a UPS. */
-  readonly loadPercent: number | null;
-  /** Set while a UPS is on battery: the clock time, in ms since midnight, at which its battery runs out. */
-  readonly batteryEndsAtMs?: number;
+  readonly parts: readonly PartView[];
+  /** The number of bays for physical drives. */
+  readonly bayCount: number;
+  readonly bayGroups: readonly BayGroup[];
+  /** Null unless the device is a feed, PDU or UPS. */
+  readonly power: PowerDisplay | null;
   /** The cluster groups that the server hosts. */
   readonly groups: ClusterAnnotation['groups'];
 }
@@ -103,7 +166,6 @@ export interface CableView {
 /** A cable that was pulled from one port, and hangs from the other. */
 export interface LooseCable {
   readonly port: PortId;
-  readonly pulledFrom: PortId;
   readonly jacket: CableKind;
 }
 
@@ -120,6 +182,9 @@ export interface RackViewModel {
   readonly devices: readonly DeviceView[];
   readonly cables: readonly CableView[];
   readonly looseCables?: readonly LooseCable[];
+  /** Set where the trainee must find the cause. Tooltips then describe an LED instead of explaining it. */
+  readonly hidesCauses?: boolean;
+  readonly cart?: CartView | undefined;
 }
 
 /** The result of validating a port as the target of a cable. */
@@ -149,5 +214,9 @@ export type RackIntent =
   | { readonly type: 'holdPower'; readonly device: DeviceId }
   /** The trainee asked to replace a server's failed system disk. */
   | { readonly type: 'replaceDisk'; readonly device: DeviceId }
+  | { readonly type: 'resetBreaker'; readonly device: DeviceId }
+  | { readonly type: 'move'; readonly held: Movable; readonly to: Place }
+  | { readonly type: 'selectPart'; readonly part: string }
+  | { readonly type: 'openCart' }
   | { readonly type: 'openConsole'; readonly device: DeviceId }
   | { readonly type: 'select'; readonly device: DeviceId | null };

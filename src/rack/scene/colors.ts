@@ -41,6 +41,9 @@ export const statusColors: Readonly<Record<DeviceDisplayStatus, string>> = {
   off: '#8fa1ad',
   noPower: '#ff8080',
   fault: '#ff8080',
+  tripped: '#ff8080',
+  overloaded: '#ffc866',
+  onBattery: '#ffc866',
 };
 
 /** Outline colors for a valid target or a selection, an invalid target and the object under the pointer. */

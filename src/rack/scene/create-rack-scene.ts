@@ -1,28 +1,31 @@
 import {
-  type ClickableArea,
   type DeviceId,
   findClickableArea,
   getBounds,
   getCenter,
+  getPlaceArea,
   type HitTestResult,
   inflateRect,
+  layoutRoom,
+  type Place,
   type Point,
   type PortId,
   type RackHighlight,
   type RackSide,
   type RackViewModel,
   type RectMm,
+  type RoomLayout,
   type SelectedCableKind,
 } from '#rack/model';
 import { CameraControls } from './camera-controls.ts';
 import { getClampedPixelRatio } from './cpu-canvas.ts';
-import type { RackScene, RackSceneOptions } from './rack-scene.ts';
+import { HudView } from './hud-view.ts';
+import type { RackScene, RackSceneOptions, SceneTarget } from './rack-scene.ts';
 import type { RackTranslator } from './rack-text.ts';
 import { RenderLoop } from './render-loop.ts';
 import { RoomController } from './room-controller.ts';
 import { RoomView } from './room-view.ts';
 import { type PhaserGame, startPhaser } from './start-phaser.ts';
-import { Tooltip } from './tooltip.ts';
 import { fillParent, watchContext } from './watch-canvas.ts';
 
 /** The space around a device that shows where its cables lead, in mm. */
@@ -51,7 +54,7 @@ class PhaserRackScene implements RackScene {
   readonly #camera: CameraControls;
   readonly #view: RoomView;
   readonly #controller: RoomController;
-  readonly #tooltip: Tooltip;
+  readonly #hud: HudView;
   /** The sizes to which the cameras were last adapted. */
   #sizes = '';
   /** The area that the camera showed for the selection, and when it started to move there. */
@@ -66,13 +69,24 @@ class PhaserRackScene implements RackScene {
     this.#loop = new RenderLoop(game, () => this.#prepareFrame());
     this.#camera = new CameraControls(room, options.reducedMotion);
     this.#view = new RoomView(room, options.viewModel, options.text, requestFrame);
-    this.#tooltip = new Tooltip(hud);
-    const onDoubleClick = this.#toggleZoom.bind(this);
-    const host = { options, camera: this.#camera, view: this.#view, onDoubleClick, requestFrame };
+    this.#hud = new HudView(hud);
+    const host = {
+      options,
+      camera: this.#camera,
+      view: this.#view,
+      hud: this.#hud,
+      requestFrame,
+      onDoubleClick: this.#toggleZoom.bind(this),
+      revealPlaces: this.#revealPlaces.bind(this),
+      turnCartPage: () => {
+        this.#hud.turnPage();
+        this.#layOut(false);
+      },
+    };
     this.#controller = new RoomController(room, host, signal);
     const onResize = (isHidden: boolean) => {
       this.#loop.setPaused(isHidden);
-      this.#adaptCameras();
+      this.#layOut(false);
       // Resizing clears the canvas.
       this.#loop.drawNow();
     };
@@ -94,7 +108,8 @@ class PhaserRackScene implements RackScene {
   }
 
   setText(text: RackTranslator): void {
-    this.#change(() => this.#view.restyle({ text }));
+    this.#view.restyle({ text });
+    this.rebuild(this.#view.state.viewModel);
   }
 
   setView(side: RackSide): void {
@@ -114,8 +129,9 @@ class PhaserRackScene implements RackScene {
       this.#change(() => this.#view.restyle({ highlight }));
   }
 
-  followSelection(devices: readonly DeviceId[]): void {
+  followSelection({ devices, part }: RackHighlight): void {
     this.#change(() => {
+      if (part !== undefined) this.#revealPlaces([{ kind: 'part', part }]);
       const area = this.#getDeviceArea(devices);
       if (area === null) {
         if (this.#followed !== null && this.#camera.isHeadingFor(this.#followed.area)) this.fit();
@@ -144,12 +160,11 @@ class PhaserRackScene implements RackScene {
     this.#change(() => this.#camera.showOverview());
   }
 
-  portScreenPosition(port: PortId): Point | null {
-    return this.#toPage(this.#view.state.layout.ports.get(port));
-  }
-
-  hitScreenPosition(device: DeviceId, action: ClickableArea['action']): Point | null {
-    return this.#toPage(findClickableArea(this.#view.state.layout, device, action));
+  screenPositionOf(target: SceneTarget): Point | null {
+    if (this.#lifetime.signal.aborted) return null;
+    const at = this.#findOnCanvas(target);
+    const { left, top } = this.#options.parent.getBoundingClientRect();
+    return at === null ? null : { x: left + at.x, y: top + at.y };
   }
 
   async screenshotReady(): Promise<void> {
@@ -181,33 +196,45 @@ class PhaserRackScene implements RackScene {
     this.#change(() => {
       this.#view.show(viewModel, side, isAnimated);
       this.#controller.revalidate();
-      this.#adaptCameras();
+      this.#layOut(isAnimated && !this.#options.reducedMotion());
     });
   }
 
-  #adaptCameras(): void {
-    const { game, hud } = this.#phaser;
-    const { layout } = this.#view.state;
-    const { width, height } = game.scale;
+  /** Divides the canvas between the cart and the room's camera. */
+  #layOut(isAnimated: boolean): void {
+    const { layout, viewModel, text } = this.#view.state;
     const ratio = getClampedPixelRatio();
+    const room = this.#hud.show(viewModel.cart, text, isAnimated);
+    const [width, height] = [
+      Math.max(1, Math.round(room.width * ratio)),
+      Math.max(1, Math.round(room.height * ratio)),
+    ];
     const sizes = [layout.width, layout.height, width, height, ratio].join();
-    if (sizes === this.#sizes) return;
+    if (sizes !== this.#sizes) this.#camera.resize(layout, { width, height }, ratio);
     this.#sizes = sizes;
-    hud.cameras.main.setOrigin(0).setZoom(ratio);
-    this.#camera.resize(layout, { width, height }, ratio);
+  }
+
+  #revealPlaces(places: readonly Place[]): void {
+    const { layout, viewModel } = this.#view.state;
+    const showsAny = (shown: RoomLayout) => places.some((place) => getPlaceArea(shown, place) !== undefined);
+    const other = layout.side === 'rear' ? 'front' : 'rear';
+    if (showsAny(layout) || !showsAny(layoutRoom(viewModel, other))) return;
+    this.setView(other);
+    this.#options.onSideChange?.(other);
   }
 
   #prepareFrame(): boolean {
-    const { game, room } = this.#phaser;
+    const { room, hud } = this.#phaser;
     const { feedback, lifted, input, isAnimating } = this.#controller;
     const camera = this.#camera.view;
     const ratio = getClampedPixelRatio();
     const { x, y } = input.position ?? { x: 0, y: 0 };
     this.#view.update(camera, this.#camera.bounds, lifted, feedback, this.#options.reducedMotion());
-    const canvas = { width: game.scale.width / ratio, height: game.scale.height / ratio };
-    this.#tooltip.show(feedback.tooltip, { x: x / ratio, y: y / ratio }, canvas);
+    this.#hud.update(feedback, { x: x / ratio, y: y / ratio });
     room.input.setDefaultCursor(feedback.cursor);
-    return isAnimating || !camera.isSettled || room.tweens.getTweens().length > 0;
+    return (
+      isAnimating || !camera.isSettled || [room, hud].some(({ tweens }) => tweens.getTweens().length > 0)
+    );
   }
 
   /** Zooms in on a device or back out, unless the first click has just moved the camera. */
@@ -223,11 +250,28 @@ class PhaserRackScene implements RackScene {
     return boxes.length === 0 ? null : inflateRect(getBounds(boxes), DEVICE_MARGIN);
   }
 
-  #toPage(area: RectMm | undefined): Point | null {
-    if (area === undefined || this.#lifetime.signal.aborted) return null;
-    const { x, y } = this.#camera.toCanvas(getCenter(area));
-    const { left, top } = this.#options.parent.getBoundingClientRect();
-    const ratio = getClampedPixelRatio();
-    return { x: left + x / ratio, y: top + y / ratio };
+  /** Returns a position in CSS pixels. */
+  #findOnCanvas(target: SceneTarget): Point | null {
+    const { cart } = this.#hud;
+    const centerOf = (area: RectMm | null | undefined) => (area == null ? null : getCenter(area));
+    if (target.kind === 'cart') return centerOf(cart?.tray);
+    if (target.kind === 'cartPager') return centerOf(cart?.pager);
+    if (target.kind === 'cartItem') return centerOf(cart?.cells.find(({ item }) => item.id === target.item));
+    const inRoom = findInRoom(this.#view.state.layout, target);
+    if (inRoom === undefined) return null;
+    const { x, y } = this.#camera.toCanvas(inRoom);
+    return { x: x / getClampedPixelRatio(), y: y / getClampedPixelRatio() };
   }
+}
+
+function findInRoom(
+  layout: RoomLayout,
+  target: Exclude<SceneTarget, { kind: `cart${string}` }>,
+): Point | undefined {
+  if (target.kind === 'part') return layout.parts.get(target.part)?.handle;
+  const area =
+    target.kind === 'port' || target.kind === 'slot' || target.kind === 'unit'
+      ? getPlaceArea(layout, target)
+      : findClickableArea(layout, target.device, target.kind);
+  return area && getCenter(area);
 }

@@ -1,11 +1,13 @@
 import {
   type DrawableDevice,
+  extractPart,
   getDeviceDrawing,
   getDeviceDrawingKey,
   getRoomFixtureDrawing,
   type RackSide,
   type RoomFixtureName,
   type SvgDrawing,
+  withoutParts,
 } from '#rack/model';
 import { compileDrawing, type PaintFunction } from './drawing-painter.ts';
 
@@ -19,18 +21,41 @@ export function paintRoomFixture(context: Context, name: RoomFixtureName, x: num
   drawAt(context, fixturePainter(name), x, y);
 }
 
-/** Draws one side of a device with its top-left corner at (x, y), in mm. */
+/** Draws one side of a device with its top-left corner at (x, y), in mm. `emptySlots` hold no parts. */
 export function paintDeviceDrawing(
   context: Context,
   device: DrawableDevice,
   side: RackSide,
   x: number,
   y: number,
+  emptySlots: readonly string[] = [],
 ): void {
-  drawAt(context, devicePainter(device, side), x, y);
+  drawAt(
+    context,
+    devicePainter(device, side, `without ${emptySlots}`, (whole) => withoutParts(whole, emptySlots)),
+    x,
+    y,
+  );
 }
 
-/** Runs a painter at (x, y). It draws vectors, because a cached bitmap would blur between whole pixels. */
+/** Draws only the part in one slot. (x, y) is the top-left corner of its device. */
+export function paintPartDrawing(
+  context: Context,
+  device: DrawableDevice,
+  side: RackSide,
+  slot: string,
+  x: number,
+  y: number,
+): void {
+  drawAt(
+    context,
+    devicePainter(device, side, slot, (whole) => extractPart(whole, slot)),
+    x,
+    y,
+  );
+}
+
+/** Runs a painter at (x, y). */
 function drawAt(context: Context, paint: PaintFunction, x: number, y: number): void {
   context.translate(x, y);
   paint(context);
@@ -40,9 +65,17 @@ function drawAt(context: Context, paint: PaintFunction, x: number, y: number): v
 const fixturePainter = (name: RoomFixtureName): PaintFunction =>
   getOrCompile(name, () => getRoomFixtureDrawing(name));
 
-function devicePainter(device: DrawableDevice, side: RackSide): PaintFunction {
+function devicePainter(
+  device: DrawableDevice,
+  side: RackSide,
+  variant: string,
+  select: (whole: SvgDrawing) => SvgDrawing,
+): PaintFunction {
   const key = getDeviceDrawingKey(device);
-  return getOrCompile(`${key}-${side}`, () => getDeviceDrawing(key, side));
+  return getOrCompile(`${key} ${side} ${variant}`, () => {
+    const whole = getDeviceDrawing(key, side);
+    return whole && select(whole);
+  });
 }
 
 function getOrCompile(name: string, drawing: () => SvgDrawing | undefined): PaintFunction {

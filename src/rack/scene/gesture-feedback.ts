@@ -2,17 +2,21 @@ import { Display, type GameObjects } from 'phaser';
 import {
   type CableKind,
   type CableTargetResult,
+  type CartLayout,
   cableThickness,
   createHangingCurve,
   findClickableArea,
   type GestureContext,
   getCenter,
+  getPlaceArea,
   getPowerHoldProgress,
   type HitTestResult,
   inflateRect,
   POWER_BUTTON_HOLD_MS,
   type Point,
   type PortId,
+  type RectMm,
+  type RoomLayout,
 } from '#rack/model';
 import { getPlugArt } from './cable-sprites.ts';
 import { cableColors } from './colors.ts';
@@ -26,6 +30,8 @@ import { getDropTooltip, getHoverTooltip, getPowerHoldTooltip } from './tooltips
 /** The room's response to the pointer. */
 export interface Feedback {
   readonly sprites: readonly Sprite[];
+  /** Sprites above the cart, positioned in CSS pixels. */
+  readonly hudSprites?: readonly Sprite[];
   readonly tooltip: readonly TooltipLine[];
   /** A CSS cursor. */
   readonly cursor: string;
@@ -37,18 +43,36 @@ export const NO_FEEDBACK: Feedback = { sprites: [], tooltip: [], cursor: 'defaul
 const HELD_PLUG = { width: 27, height: 22 };
 const HOLD_RING = { radius: 24, steps: 64 };
 
-export function getHoverFeedback(hit: HitTestResult, { layout, viewModel, text }: RoomState): Feedback {
-  const area =
-    hit.kind === 'port'
-      ? layout.ports.get(hit.port)
-      : hit.kind === 'systemDisk'
-        ? findClickableArea(layout, hit.device, hit.kind)
-        : undefined;
+export function getHoverFeedback(hit: HitTestResult, cart: CartLayout | null, state: RoomState): Feedback {
+  const { layout, viewModel, highlight, text } = state;
+  const area = findHoverArea(hit, layout);
+  const cell = cart?.cells.find(
+    ({ item }) => hit.kind === 'cartItem' && item.id === hit.item && item.isAvailable,
+  );
+  // A click on the tray removes the selected part.
+  const tray =
+    highlight.part !== undefined && layout.parts.get(highlight.part)?.isPresent ? cart?.tray : null;
+  const isMovable =
+    cell !== undefined ||
+    (hit.kind === 'part' && cart?.tray != null && layout.parts.get(hit.part)?.isPresent);
+  const isInert =
+    hit.kind === 'background' || hit.kind === 'device' || (hit.kind === 'cart' && hit.control === null);
   return {
-    sprites: area === undefined ? [] : [getOutlineSprite('hover', area, 'hover', 1.6)],
+    sprites: area === undefined ? [] : [getOutlineSprite('hover', area, 'hover', 1.4)],
+    hudSprites: [
+      ...(cell === undefined ? [] : [getOutlineSprite('hover', cell, 'hover', 1.2)]),
+      ...(tray == null ? [] : [getOutlineSprite('tray', tray, 'legal', 1.6)]),
+    ],
     tooltip: getHoverTooltip(hit, viewModel, text),
-    cursor: hit.kind === 'background' || hit.kind === 'device' ? 'default' : 'pointer',
+    cursor: isMovable ? 'grab' : isInert ? 'default' : 'pointer',
   };
+}
+
+function findHoverArea(hit: HitTestResult, layout: RoomLayout): RectMm | undefined {
+  if (hit.kind === 'port' || hit.kind === 'part') return getPlaceArea(layout, hit);
+  return hit.kind === 'systemDisk' || hit.kind === 'breaker'
+    ? findClickableArea(layout, hit.device, hit.kind)
+    : undefined;
 }
 
 /** Shows the progress toward a forced power-off. */

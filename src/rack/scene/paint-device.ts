@@ -1,24 +1,38 @@
-import { type DeviceView, getDeviceAnchors, getPortAnchors, type RackSide, type RectMm } from '#rack/model';
-import { MONO_FONT, statusColors } from './colors.ts';
+import {
+  containsRect,
+  type DeviceView,
+  getDeviceAnchors,
+  getPortAnchors,
+  type RackSide,
+  type RectMm,
+} from '#rack/model';
+import { statusColors } from './colors.ts';
 import { paintDeviceDrawing } from './draw-art.ts';
+import { paintBayLabels, paintPowerDisplay, paintTrippedBreaker } from './paint-panels.ts';
+import { drawFittedText, drawText, fitFontSize } from './paint-text.ts';
 import type { RackTranslator } from './rack-text.ts';
 
 type Context = CanvasRenderingContext2D;
 
-/** Text smaller than this would be illegible, so it is not drawn. */
-const MIN_FONT_PX = 5;
 /** A name smaller than this, in pixels, is enlarged to replace the status text. The LED shows the status. */
 const MIN_NAME_PX = 8.5;
 const MAX_NAME_SIZE = 20;
 
 /**
- * Paints a device's drawing. It dims an unpowered device, matches the drawn sockets to its actual ports (rear),
+ * Paints a device without its parts. It dims an unpowered device, matches the drawn sockets to its actual ports (rear),
  * and outlines a failed system disk (front).
  */
 export function paintChassis(context: Context, device: DeviceView, box: RectMm, side: RackSide): void {
   context.fillStyle = 'rgba(0,0,0,0.5)';
   context.fillRect(box.x + 2, box.y + box.height, box.width - 4, 2.5);
-  paintDeviceDrawing(context, device, side, box.x, box.y);
+  paintDeviceDrawing(
+    context,
+    device,
+    side,
+    box.x,
+    box.y,
+    device.parts.map(({ slot }) => slot),
+  );
   if (!device.powered) {
     context.fillStyle = 'rgba(4,7,10,0.42)';
     context.fillRect(box.x + 15, box.y, box.width - 30, box.height);
@@ -40,10 +54,12 @@ function paintDeadDisk(context: Context, device: DeviceView, box: RectMm): void 
  * Covers drawn ports that the device lacks, and adds a generic socket for each port that the drawing lacks.
  */
 function paintSockets(context: Context, device: DeviceView, box: RectMm): void {
-  const drawn = getDeviceAnchors(device, 'rear').ports;
-  const present = new Set(device.ports.map((port) => port.key));
+  const { ports: drawn, parts } = getDeviceAnchors(device, 'rear');
+  const present = new Set(device.ports.flatMap(({ key, isRemoved }) => (isRemoved ? [] : key)));
+  const isInSlot = (socket: RectMm) =>
+    device.parts.some(({ slot }) => parts[slot] !== undefined && containsRect(parts[slot], socket));
   for (const [key, socket] of Object.entries(drawn)) {
-    if (present.has(key)) continue;
+    if (present.has(key) || isInSlot(socket)) continue;
     const x = box.x + socket.x;
     const y = box.y + socket.y;
     context.fillStyle = '#1c2329';
@@ -73,7 +89,7 @@ export function paintDeviceLabels(
   zoom: number,
   text: RackTranslator,
 ): void {
-  const { labels, slots } = getDeviceAnchors(device, side);
+  const { labels, slots, hits, parts } = getDeviceAnchors(device, side);
   context.textBaseline = 'middle';
   context.textAlign = 'center';
   const shown = new Map(device.ports.map((port) => [port.key, port.label]));
@@ -84,8 +100,11 @@ export function paintDeviceLabels(
   }
   context.textAlign = 'left';
   paintPlate(context, device, box, slots, zoom, text);
-  if (slots['lcd'] !== undefined && device.powered)
-    paintLcd(context, device, at(box, slots['lcd']), zoom, text);
+  if (slots['lcd'] !== undefined && device.power !== null && device.powered)
+    paintPowerDisplay(context, device, device.power, at(box, slots['lcd']), zoom, text);
+  if (hits['breaker'] !== undefined && device.status === 'tripped')
+    paintTrippedBreaker(context, at(box, hits['breaker']));
+  paintBayLabels(context, device.bayGroups, parts, zoom, text);
   device.disks.forEach((disk, index) => {
     const area = slots[`disk${index + 1}`];
     if (area !== undefined && disk.letter !== '')
@@ -113,7 +132,9 @@ function paintPlate(
     } else {
       drawFittedText(context, device.name, at(box, name), color, zoom, 600, MAX_NAME_SIZE);
       if (status !== undefined) {
-        const caption = text(`status.${device.status}`);
+        // The rear of a PDU has no space for a display.
+        const watts = device.status === 'on' && slots['lcd'] === undefined ? device.power?.watts : undefined;
+        const caption = watts === undefined ? text(`status.${device.status}`) : text('lcd.watts', { watts });
         drawFittedText(context, caption, at(box, status), statusColors[device.status], zoom, 600, 12);
       }
     }
@@ -144,76 +165,6 @@ function paintScreenButton(context: Context, box: RectMm, zoom: number, text: Ra
   drawFittedText(context, text('plate.screen'), area, '#c9eaff', zoom, 600, 8.4);
 }
 
-function paintLcd(
-  context: Context,
-  device: DeviceView,
-  box: RectMm,
-  zoom: number,
-  text: RackTranslator,
-): void {
-  const glow = context.createLinearGradient(0, box.y, 0, box.y + box.height);
-  const isOnBattery = device.batteryEndsAtMs !== undefined;
-  glow.addColorStop(0, isOnBattery ? 'rgba(255,150,20,0.45)' : 'rgba(70,255,150,0.14)');
-  glow.addColorStop(1, isOnBattery ? 'rgba(255,150,20,0.3)' : 'rgba(70,255,150,0.05)');
-  context.fillStyle = glow;
-  context.fillRect(box.x - 4, box.y - 2, box.width + 8, box.height + 4);
-  const half = { ...box, height: box.height / 2 };
-  if (device.batteryEndsAtMs !== undefined) {
-    const until = text('lcd.until', { time: new Date(device.batteryEndsAtMs).toISOString().slice(11, 16) });
-    drawFittedText(context, text('lcd.onBattery'), half, '#ffc857', zoom, 600, 13);
-    drawFittedText(context, until, { ...half, y: half.y + half.height }, '#ffc857', zoom, 600, 13);
-    return;
-  }
-  const load = device.loadPercent ?? 0;
-  drawFittedText(context, text('lcd.load', { percent: load }), half, '#6dffae', zoom, 600, 13);
-  const bars = 12;
-  const lit = Math.round((load / 100) * bars);
-  for (let bar = 0; bar < bars; bar += 1) {
-    context.fillStyle = bar < lit ? '#4be38d' : 'rgba(75,227,141,0.18)';
-    context.fillRect(
-      box.x + (box.width / bars) * bar,
-      box.y + box.height * 0.62,
-      box.width / bars - 1.6,
-      box.height * 0.28,
-    );
-  }
-}
-
 function at(box: RectMm, area: RectMm): RectMm {
   return { x: box.x + area.x, y: box.y + area.y, width: area.width, height: area.height };
-}
-
-/** Returns the largest font size at which the text fits. IBM Plex Mono characters are 0.6 em wide. */
-function fitFontSize(caption: string, area: RectMm, maxSize: number): number {
-  return Math.min(maxSize, area.height * 0.82, area.width / (Math.max(1, caption.length) * 0.602));
-}
-
-/** Draws text at the largest size that fits the area. */
-function drawFittedText(
-  context: Context,
-  caption: string,
-  area: RectMm,
-  color: string,
-  zoom: number,
-  weight: number,
-  maxSize: number,
-): void {
-  const size = fitFontSize(caption, area, maxSize);
-  drawText(context, caption, area.x, area.y + area.height / 2, size, color, zoom, weight);
-}
-
-function drawText(
-  context: Context,
-  caption: string,
-  x: number,
-  y: number,
-  size: number,
-  color: string,
-  zoom: number,
-  weight: number,
-): void {
-  if (size * zoom < MIN_FONT_PX) return;
-  context.font = `${weight} ${size}px ${MONO_FONT}`;
-  context.fillStyle = color;
-  context.fillText(caption, x, y + size * 0.04);
 }

@@ -2,6 +2,9 @@ import type {
   CableTargetResult,
   ClickableArea,
   DeviceId,
+  Movable,
+  Place,
+  PlaceResult,
   Point,
   PortId,
   RackHighlight,
@@ -11,6 +14,13 @@ import type {
   SelectedCableKind,
 } from '#rack/model';
 import type { RackTranslator } from './rack-text.ts';
+
+/** Something whose position the scene can report. The place `cart` is the cart's tray. */
+export type SceneTarget =
+  | Place
+  | { readonly kind: ClickableArea['action']; readonly device: DeviceId }
+  | { readonly kind: 'cartItem'; readonly item: string }
+  | { readonly kind: 'cartPager' };
 
 export interface RackSceneOptions {
   /** The positioned element that the racks fill. Its size must not depend on its content. */
@@ -32,6 +42,10 @@ export interface RackSceneOptions {
     cable: SelectedCableKind,
     lifted: string | null,
   ) => readonly CableTargetResult[];
+  /** Returns the places that a part or an item on the cart fits, whether or not it can go there now. */
+  readonly getPlaces?: (held: Movable) => readonly PlaceResult[];
+  /** Called when the scene turns to the other side of the racks to show a part or its place. */
+  readonly onSideChange?: (side: RackSide) => void;
   /**
    * Called with true if a lost WebGL context is not restored in time, and with false once it is restored. In
    * between, the application should show the wiring list.
@@ -52,18 +66,16 @@ export interface RackScene {
   /** Outlines devices and cables without moving the camera. */
   setHighlight(highlight: RackHighlight): void;
   /**
-   * Glides to the selected devices, unless they already fill the view. An empty list returns to the whole room,
-   * unless the user has moved the camera in the meantime.
+   * Glides to the selected devices, unless they already fill the view, and turns to the side of a selected part.
+   * An empty selection returns to the whole room, unless the user has moved the camera in the meantime.
    */
-  followSelection(devices: readonly DeviceId[]): void;
+  followSelection(selection: RackHighlight): void;
   zoomToDevice(device: DeviceId): void;
   zoomToPort(port: PortId): void;
   zoomBy(factor: number): void;
   fit(): void;
-  /** Returns the center of a port on the page, in CSS pixels, or null if it is not on the visible side. */
-  portScreenPosition(port: PortId): Point | null;
-  /** Like `portScreenPosition`, but for a clickable area on a device. */
-  hitScreenPosition(device: DeviceId, action: ClickableArea['action']): Point | null;
+  /** Returns a target's position on the page, in CSS pixels, or null if it is on another side or cart page. */
+  screenPositionOf(target: SceneTarget): Point | null;
   /** Resolves when the room is fully rendered and the camera has stopped. */
   screenshotReady(): Promise<void>;
   /** Calls `listener` after each frame. Returns a function that unsubscribes. */

@@ -1,4 +1,4 @@
-import type { CableKind, DeviceDisplayStatus, PortLedState } from '#rack/model';
+import type { CableKind, DeviceDisplayStatus, PartKind, PartLedState, PortLedState } from '#rack/model';
 
 /** Keys in the `rack` translation namespace for text that is drawn on the canvas. */
 export type RackTextKey =
@@ -6,7 +6,12 @@ export type RackTextKey =
   | `side.${'front' | 'rear'}`
   | `cable.${CableKind}`
   | `link.${PortLedState}`
-  | `lcd.${'load' | 'onBattery' | 'until'}`
+  | `lcd.${'load' | 'watts' | 'runtime'}`
+  | `part.${Exclude<PartKind, 'cable'>}`
+  | `led.${PartLedState}`
+  | `cart.${'tray' | 'tag'}`
+  | 'bays.spare'
+  | `tip.${'led' | 'linkLed' | 'empty' | 'tagged' | 'dragPart' | 'dragItem' | 'breaker' | 'tray' | 'title' | 'pager'}`
   | 'plate.screen'
   | 'rack.title'
   | 'tip.port'

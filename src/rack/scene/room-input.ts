@@ -1,5 +1,5 @@
 import { Input, type Scene } from 'phaser';
-import type { GestureTracker, HitTestResult, PluggedEnd, Point } from '#rack/model';
+import type { GestureTracker, HitTestResult, Movable, PlaceResult, PluggedEnd, Point } from '#rack/model';
 import type { CameraControls } from './camera-controls.ts';
 import { getClampedPixelRatio } from './cpu-canvas.ts';
 
@@ -10,7 +10,10 @@ export interface InputHost {
   /** `reach` is the distance by which the pointer can miss a port, in canvas pixels. */
   readonly hitTest: (at: Point, reach: number) => HitTestResult;
   readonly findPlug: (hit: HitTestResult) => PluggedEnd | null;
-  /** Returns the reason why a target rejects what the user is holding, or null. */
+  readonly findMovable: (hit: HitTestResult) => Movable | undefined;
+  /** Returns the place at a point for the part that the user is holding. */
+  readonly findPlace: (at: Point, reach: number) => PlaceResult | undefined;
+  /** Returns the reason why a port rejects the plug that the user is holding, or null. */
   readonly findRefusal: (hit: HitTestResult) => string | null;
   /** `firstPressAt` is the time of the first press, from `performance.now()`. */
   readonly onDoubleClick: (hit: HitTestResult, firstPressAt: number) => void;
@@ -59,7 +62,12 @@ export class RoomInput {
 
   /** The object under the pointer. */
   get hover(): HitTestResult {
-    return this.position === null ? { kind: 'background' } : this.#hitTest(this.position);
+    return this.position === null ? { kind: 'background' } : this.#host.hitTest(this.position, this.#reach);
+  }
+
+  /** The place under the pointer, while the user is holding a part. */
+  get place(): PlaceResult | undefined {
+    return this.position === null ? undefined : this.#host.findPlace(this.position, this.#reach);
   }
 
   cancel(): void {
@@ -82,7 +90,14 @@ export class RoomInput {
     if (isNear && pointer.downTime - last.time < DOUBLE_CLICK.ms) {
       this.cancel();
       this.#host.onDoubleClick(last.hit, lastPressAt);
-    } else this.#host.gesture.send({ type: 'DOWN', hit, at, plugged: this.#host.findPlug(hit) });
+    } else
+      this.#host.gesture.send({
+        type: 'DOWN',
+        hit,
+        at,
+        plugged: this.#host.findPlug(hit),
+        movable: this.#host.findMovable(hit),
+      });
   }
 
   #move(pointer: Input.Pointer): void {
@@ -104,7 +119,7 @@ export class RoomInput {
     const { gesture } = this.#host;
     const { hit, at } = this.#track(pointer);
     if (gesture.isSelecting()) this.#lastClick = { time: pointer.upTime, at, hit };
-    gesture.send({ type: 'UP', hit, at, refusal: this.#host.findRefusal(hit) });
+    gesture.send({ type: 'UP', hit, at, place: this.place, refusal: this.#host.findRefusal(hit) });
     if (pointer.wasTouch && !gesture.isHoldingCable()) this.position = null;
   }
 
@@ -125,11 +140,10 @@ export class RoomInput {
   #track({ x, y }: Input.Pointer): { readonly hit: HitTestResult; readonly at: Point } {
     const ratio = getClampedPixelRatio();
     this.position = { x, y };
-    return { hit: this.#hitTest(this.position), at: { x: x / ratio, y: y / ratio } };
+    return { hit: this.hover, at: { x: x / ratio, y: y / ratio } };
   }
 
-  #hitTest(at: Point): HitTestResult {
-    const reach = this.#input.activePointer.wasTouch ? REACH.touch : REACH.mouse;
-    return this.#host.hitTest(at, reach * getClampedPixelRatio());
+  get #reach(): number {
+    return (this.#input.activePointer.wasTouch ? REACH.touch : REACH.mouse) * getClampedPixelRatio();
   }
 }

@@ -29,14 +29,16 @@ export interface RoomState {
 /** Lists the walls, racks, devices and connected cables. `bounds` is the area that the walls must fill. */
 export function listRoomSprites(state: RoomState, bounds: RectMm): readonly Sprite[] {
   const { viewModel, layout, highlight } = state;
+  const part = layout.parts.get(highlight.part ?? '');
   return [
     getWallSprite(layout, inflateRect(bounds, 8)),
     ...listRackSprites(state),
     ...viewModel.devices.flatMap((device) => listDeviceSprites(device, state)),
     ...state.routes.flatMap((route) => getCableSprites(route, highlight.cables)),
     ...[...layout.devices].flatMap(([id, box]) =>
-      highlight.devices.includes(id) ? [getOutlineSprite(id, box, 'legal', 2.6)] : [],
+      highlight.devices.includes(id) && part === undefined ? [getOutlineSprite(id, box, 'legal', 2.6)] : [],
     ),
+    ...(part === undefined ? [] : [getOutlineSprite('part', part, 'legal', 2)]),
   ];
 }
 
@@ -62,10 +64,10 @@ function listDeviceSprites(device: DeviceView, { layout, text }: RoomState): rea
   const { side } = layout;
   const { x, y, width, height } = placed;
   const box = { x: 0, y: 0, width, height };
-  const { ports, led, groups, ...labeled } = device;
+  const { ports, led, groups, parts, ...labeled } = device;
   const drawing = [getDeviceDrawingKey(device), side, device.powered, device.systemDisk];
   const chassis: Sprite['art'] = {
-    key: JSON.stringify([drawing, ports.map(({ key }) => key)]),
+    key: JSON.stringify([drawing, ports.map(({ key, isRemoved }) => [key, isRemoved]), parts.length]),
     bounds: { ...box, height: height + 2.5 },
     paint: (context) => paintChassis(context, device, box, side),
   };

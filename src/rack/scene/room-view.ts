@@ -2,6 +2,7 @@ import type { GameObjects, Scene } from 'phaser';
 import {
   BLINK_STEP_MS,
   type CableId,
+  containsRect,
   layoutRoom,
   listActiveLeds,
   type PortId,
@@ -15,6 +16,7 @@ import { getLooseCableSprites } from './cable-sprites.ts';
 import { DEPTH } from './depths.ts';
 import { drawHeldCable, type Feedback } from './gesture-feedback.ts';
 import { getLedSprite } from './led-sprites.ts';
+import { listPartSprites } from './part-sprites.ts';
 import type { RackTranslator } from './rack-text.ts';
 import { listRoomSprites, type RoomState } from './room-sprites.ts';
 import { type CameraView, SpriteLayer } from './sprite-layer.ts';
@@ -23,6 +25,7 @@ import { type CameraView, SpriteLayer } from './sprite-layer.ts';
 export interface Lifted {
   readonly cable: CableId | null;
   readonly port: PortId | null;
+  readonly part: string | null;
 }
 
 /** The game objects of the room scene. */
@@ -51,7 +54,11 @@ export class RoomView {
   show(viewModel: RackViewModel, side: RackSide, isAnimated: boolean): void {
     const layout = layoutRoom(viewModel, side);
     // Most updates change only a node's state or groups.
-    const cabling = JSON.stringify([viewModel.cables, [...layout.devices], layout.ports.size]);
+    const cabling = JSON.stringify([
+      viewModel.cables,
+      [...layout.ports.values()].map(({ x, y }) => x + y),
+      layout.racks,
+    ]);
     const routes = cabling === this.#cabling ? this.state.routes : routeCables(viewModel, layout);
     this.#cabling = cabling;
     this.#isAnimated = isAnimated && (this.#isAnimated || this.#listed?.state === this.state);
@@ -89,9 +96,14 @@ export class RoomView {
     const { viewModel, layout } = this.state;
     const routes = this.state.routes.filter(({ cable }) => cable !== lifted.cable);
     const loose = (viewModel.looseCables ?? []).filter(({ port }) => port !== lifted.port);
-    const leds = listActiveLeds(viewModel, layout).map((led) => getLedSprite(led, reducedMotion));
+    const emptied = layout.parts.get(lifted.part ?? '');
+    const tag = this.state.text('cart.tag');
+    const leds = listActiveLeds(viewModel, layout)
+      .filter((led) => emptied === undefined || !containsRect(emptied, led))
+      .map((led) => getLedSprite(led, reducedMotion));
     const sprites = [
       ...listRoomSprites({ ...this.state, routes }, bounds),
+      ...viewModel.devices.flatMap((device) => listPartSprites(device, layout, lifted.part, tag)),
       ...loose.flatMap((cable) => getLooseCableSprites(cable, layout)),
       ...leds,
     ];

@@ -4,6 +4,7 @@ import type {
   DeviceId,
   DeviceView,
   HitTestResult,
+  PlaceResult,
   PortView,
   RackViewModel,
 } from '#rack/model';
@@ -24,13 +25,57 @@ export function getHoverTooltip(
   text: RackTranslator,
 ): readonly TooltipLine[] {
   if (hit.kind === 'background') return [];
+  if (hit.kind === 'cart')
+    return hit.control === null ? [] : [{ text: text(`tip.${hit.control}`), color: PLAIN }];
+  if (hit.kind === 'cartItem') return getCartItemTooltip(hit.item, viewModel, text);
   const device = viewModel.devices.find((each) => each.id === hit.device);
   if (device === undefined) return [];
+  if (hit.kind === 'part') return getPartTooltip(device, hit.part, viewModel, text);
   if (hit.kind !== 'port')
     return [deviceLine(device, text), { text: describeClickAction(hit, device, text), color: MUTED }];
   const port = device.ports.find((each) => each.id === hit.port);
   if (port === undefined) return [];
   return getPortTooltip(device, port, viewModel, text);
+}
+
+function getCartItemTooltip(
+  id: string,
+  { cart }: RackViewModel,
+  text: RackTranslator,
+): readonly TooltipLine[] {
+  const item = cart?.items.find((each) => each.id === id);
+  if (item === undefined) return [];
+  const title = { text: `${item.caption} · ${item.detail}`, color: PLAIN };
+  return item.isAvailable ? [title, { text: text('tip.dragItem'), color: MUTED }] : [title];
+}
+
+/** Describes what anyone can see of a part. It says what the LED shows, and never what that means. */
+function getPartTooltip(
+  device: DeviceView,
+  name: string,
+  { cart }: RackViewModel,
+  text: RackTranslator,
+): readonly TooltipLine[] {
+  const part = device.parts.find((each) => each.name === name);
+  if (part === undefined || part.kind === 'cable') return [];
+  const { kind, slot, isPresent, isTagged, led } = part;
+  const label = text(`part.${kind}`, { slot: slot.replace(/^(bay|psu|controller)/, '').toUpperCase() });
+  const details = isPresent
+    ? [
+        text('tip.led', { led: text(`led.${led}`) }),
+        isTagged && text('tip.tagged'),
+        cart?.acceptsParts === true && text('tip.dragPart'),
+      ]
+    : [text('tip.empty')];
+  return [
+    { text: text('tip.port', { device: device.name, port: label }), color: PLAIN },
+    ...details.flatMap((line) => (line === false ? [] : [{ text: line, color: MUTED }])),
+  ];
+}
+
+/** Returns the tooltip shown while a part is held over a place. */
+export function getPlaceTooltip({ title, note, ok }: PlaceResult): readonly TooltipLine[] {
+  return [{ text: title, color: PLAIN }, ...(note === '' ? [] : [{ text: note, color: ok ? WARN : BAD }])];
 }
 
 /** Returns a line with the device's name and status. */
@@ -40,6 +85,7 @@ function deviceLine(device: DeviceView, text: RackTranslator): TooltipLine {
 }
 
 function describeClickAction(hit: HitTestResult, device: DeviceView, text: RackTranslator): string {
+  if (hit.kind === 'breaker') return text('tip.breaker');
   if (hit.kind === 'systemDisk') return text('tip.systemDisk');
   if (hit.kind === 'console') return text('tip.console', { device: device.name });
   if (hit.kind === 'power') return text('tip.power', { device: device.name });
@@ -108,6 +154,12 @@ function getPortTooltip(
     text: text('tip.connected', { cable: text(`cable.${cable.cableKind}`), port: name }),
     color: MUTED,
   });
+  if (viewModel.hidesCauses === true) {
+    const led = text(`led.${port.link === 'up' ? 'green' : 'off'}`);
+    return cable.cableKind === 'power'
+      ? lines
+      : [...lines, { text: text('tip.linkLed', { led }), color: MUTED }];
+  }
   lines.push({
     text: `${port.link === 'up' ? '●' : '○'} ${text(`link.${port.link}`)}`,
     color: linkColors[port.link],

@@ -23,6 +23,7 @@ export function createDeviceView(
       link: 'empty',
       active: false,
       broken: false,
+      isRemoved: false,
     }),
   );
   const server = deviceKind === 'server' || deviceKind === 'domainController';
@@ -44,7 +45,20 @@ export function createDeviceView(
     disks: [],
     systemDisk: server ? 'good' : 'none',
     groups: [],
-    loadPercent: deviceKind === 'ups' ? 62 : null,
+    parts: Object.keys(getDeviceAnchors({ model, heightUnits }, 'rear').parts)
+      .filter((slot) => slot.startsWith('psu'))
+      .map((slot) => ({
+        name: `${name}/${slot}`,
+        slot,
+        kind: 'supply',
+        isPresent: true,
+        isTagged: false,
+        led: overrides.powered === false ? 'off' : 'green',
+        sizeGb: undefined,
+      })),
+    bayCount: 0,
+    bayGroups: [],
+    power: deviceKind === 'ups' ? { watts: 1240, loadPercent: 62, runtimeMinutes: 7 } : null,
     ...overrides,
   };
 }

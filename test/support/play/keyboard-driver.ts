@@ -7,7 +7,7 @@ const MAX_TAB_PRESSES = 150;
 const MAX_ROWS = 120;
 
 /** Creates a driver that navigates with Tab and the arrow keys and never sets focus programmatically. */
-export function createKeyboardDriver(page: Page): UiDriver & RepairDriver {
+export function createKeyboardDriver(page: Page): UiDriver {
   return new KeyboardDriver(page);
 }
 
@@ -107,7 +107,9 @@ class KeyboardDriver implements UiDriver, RepairDriver {
 
   async installPart(part: string, spare: Parameters<RepairDriver['installPart']>[1] = {}): Promise<void> {
     await this.#pressPartButton(part, /^Install /);
-    await this.#chooseSpare(spare.removed === undefined ? `new:${spare.sizeGb ?? ''}` : `removed:${spare.removed}`);
+    await this.#chooseSpare(
+      spare.removed === undefined ? `new:${spare.sizeGb ?? ''}` : `removed:${spare.removed}`,
+    );
   }
 
   async replaceCable(port: string): Promise<void> {

@@ -1,7 +1,8 @@
 import type { Page } from 'playwright-core';
+import { clickMarker, createRepairDriver, dragBetween } from './rack-pointer.ts';
 import { addressOctet, rowWithText, type UiDriver } from './ui-driver.ts';
 
-/** Creates a driver that uses the mouse to drag cables on the canvas and click through menus and wizards. */
+/** Creates a driver that uses the mouse to drag cables and parts on the canvas and click through menus and wizards. */
 export function createPointerDriver(page: Page): UiDriver {
   const pickFrom = async (path: readonly string[]) => {
     for (const [index, item] of path.entries()) {
@@ -12,6 +13,7 @@ export function createPointerDriver(page: Page): UiDriver {
   };
   const driver: UiDriver = {
     page,
+    ...createRepairDriver(page),
     async press(target) {
       // Radio buttons and check boxes are drawn by their labels, so the label receives the click.
       const label = target.locator('xpath=ancestor::label[1]');
@@ -48,22 +50,9 @@ export function createPointerDriver(page: Page): UiDriver {
       await button.click();
       await pickFrom(path);
     },
-    async connect(from, to) {
-      const [a, b] = [
-        await getMarkerPosition(page, portSelector(from)),
-        await getMarkerPosition(page, portSelector(to)),
-      ];
-      await page.mouse.move(a.x, a.y);
-      await page.mouse.down();
-      await page.mouse.move((a.x + b.x) / 2, (a.y + b.y) / 2 + 30, { steps: 4 });
-      await page.mouse.move(b.x, b.y, { steps: 4 });
-      await page.mouse.up();
-    },
+    connect: (from, to) => dragBetween(page, ['port', from], ['port', to]),
     async pressPower(device) {
-      // Power buttons are on the front and ports are on the rear.
-      await page.getByRole('button', { name: 'Front view' }).click();
-      const { x, y } = await getMarkerPosition(page, `[data-power="dev:${device}"]`);
-      await page.mouse.click(x, y);
+      await clickMarker(page, ['power', `dev:${device}`]);
       await page.getByRole('button', { name: 'Rear view' }).click();
     },
     async openScreen(node) {
@@ -71,18 +60,4 @@ export function createPointerDriver(page: Page): UiDriver {
     },
   };
   return driver;
-}
-
-const portSelector = (port: string) => `.port-name[data-port="${port}"]`;
-
-/** Returns the position, in CSS pixels, of the DOM marker that overlays a port or button on the canvas. */
-async function getMarkerPosition(page: Page, selector: string): Promise<{ x: number; y: number }> {
-  const names = page.getByRole('button', { name: 'Port names', pressed: false });
-  if (await names.isVisible()) await names.click();
-  // A marker is not positioned until the rack room has rendered.
-  await page.locator(`${selector}[style*=translate]:not([hidden])`).waitFor({ state: 'attached' });
-  return page.locator(selector).evaluate((element) => {
-    const { x, y } = element.getBoundingClientRect();
-    return { x, y };
-  });
 }

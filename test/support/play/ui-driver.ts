@@ -4,7 +4,7 @@ import type { Locator, Page } from 'playwright-core';
  * The user actions needed to play a level, with elements located by role and label. One implementation uses
  * the mouse, and the other uses only the keyboard.
  */
-export interface UiDriver {
+export interface UiDriver extends RepairDriver {
   readonly page: Page;
   /** Activates a button, link, check box or radio button. */
   press(target: Locator): Promise<void>;

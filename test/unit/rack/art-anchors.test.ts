@@ -1,6 +1,8 @@
 import { describe, expect, it } from 'vitest';
+import { listSlots } from '../../../src/domain/repair/slots.ts';
 import { deviceModels } from '../../../src/levels/device-models.ts';
 import {
+  buildDrawingKey,
   getDeviceDrawing,
   getModelAnchors,
   getModelHeightUnits,
@@ -46,6 +48,19 @@ describe('drawings', () => {
       }
     }
   });
+
+  it.each(Object.entries(deviceModels))(
+    '%s shows each replaceable part on exactly one side',
+    (name, model) => {
+      const bays = model.deviceKind === 'storageArray' ? 14 : 0;
+      const key = bays > 0 ? buildDrawingKey(name, ['14', '0']) : name;
+      const drawn = bothSides.flatMap((side) => Object.keys(getModelAnchors(key, side)?.parts ?? {}));
+      const slots = listSlots(model, model.ports, bays).flatMap(({ slot, kind }) =>
+        kind === 'cable' ? [] : slot,
+      );
+      expect(drawn.toSorted()).toEqual(slots.toSorted());
+    },
+  );
 
   it('have unique IDs and no unresolved references', () => {
     for (const model of MODELS_WITH_DRAWINGS) {

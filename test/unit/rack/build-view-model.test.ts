@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { type Command, createWorld, deviceId, type PortId, type World } from '#domain';
+import { createWorld, deviceId, type World } from '#domain';
 import { minutes, ms } from '#kernel';
 import {
   buildRackViewModel,
@@ -7,8 +7,8 @@ import {
   getDeviceAnchors,
   getDeviceDrawingKey,
   layoutRoom,
+  listActiveLeds,
   routeCables,
-  withLooseCables,
 } from '#rack/model';
 import { createSession } from '#session';
 import { createTemplateSession } from '../../../src/app/sandbox/templates/template-level.ts';
@@ -46,7 +46,7 @@ describe('rack room view model', () => {
       powered: false,
       hasConsole: true,
     });
-    expect(getDeviceView(world, 'UPS-A').loadPercent).toBeGreaterThan(0);
+    expect(getDeviceView(world, 'UPS-A').power?.watts).toBeGreaterThan(0);
     expect(getDeviceView(changeDevice(world, deviceId('LAN-SW1'), { broken: true }), 'LAN-SW1').status).toBe(
       'fault',
     );
@@ -99,25 +99,46 @@ describe('rack room view model', () => {
     expect(buildRackViewModel(run.world).racks).toEqual([{ id: 'A', units: 30 }]);
   });
 
-  it('lets a pulled cable hang from its other end until either port is used again', () => {
+  it('lets a pulled cable hang from its other end', () => {
     const run = new EngineHarness(twoNodeRoom());
-    let rack = buildRackViewModel(run.world);
-    const looseAfter = (command: Command, pulled: PortId | null = null) => {
-      run.do(command);
-      rack = withLooseCables(buildRackViewModel(run.world), rack, pulled);
-      return rack.looseCables;
+    run.do({ type: 'connectCable', cableKind: 'power', from: 'NODE1/psu1', to: 'PDU-A/out2' });
+    run.do({ type: 'disconnectCable', port: 'PDU-A/out2' });
+    expect(buildRackViewModel(run.world).looseCables).toEqual([{ port: 'NODE1/psu1', jacket: 'power' }]);
+  });
+
+  it('shows the bays of each RAID set, and the LEDs of a drive that is replaced', () => {
+    const session = createSession({ level: getBuiltInLevel('61-replace-a-drive'), seed: 1 });
+    const readBayLeds = () => {
+      const model = buildRackViewModel(session.frame().world);
+      return listActiveLeds(model, layoutRoom(model, 'front')).flatMap(({ key, state }) =>
+        key.includes('#bay') ? state : [],
+      );
     };
-    const connect = {
-      type: 'connectCable',
-      cableKind: 'power',
-      from: 'NODE1/psu1',
-      to: 'PDU-A/out2',
-    } as const;
-    const loose = [{ port: 'NODE1/psu1', pulledFrom: 'PDU-A/out2', jacket: 'power' }];
-    expect(looseAfter(connect)).toBeUndefined();
-    expect(looseAfter({ type: 'disconnectCable', port: 'PDU-A/out2' }, 'PDU-A/out2')).toEqual(loose);
-    expect(looseAfter({ ...connect, from: 'NODE2/psu1', to: 'PDU-A/out3' })).toEqual(loose);
-    expect(looseAfter({ ...connect, to: 'PDU-A/out4' })).toBeUndefined();
+    const sets = getDeviceView(session.frame().world, 'ARRAY1').bayGroups;
+    expect(sets.map(({ level, bays }) => `${level}: ${bays}`)).toEqual(['1: 1,2', '5: 3,4,5,6']);
+    expect(readBayLeds()).toEqual(['good', 'good', 'good', 'good', 'warning', 'good']);
+    session.submit({ type: 'removePart', part: 'ARRAY1/bay5' });
+    expect(readBayLeds()).toEqual(['good', 'good', 'good', 'good', 'good']);
+    session.submit({ type: 'installPart', part: 'ARRAY1/bay5' });
+    expect(readBayLeds()[4]).toBe('flashingGreen');
+  });
+
+  it('shows a failed card, cable or switch port in the same way unless the level shows internals', () => {
+    const views = (['NODE1/nic1', 'NODE1/nic1/cable', 'LAN-SW1/2'] as const).map((name) => {
+      const session = createSession({ level: getBuiltInLevel('61-replace-a-drive'), seed: 1 });
+      if (name === 'LAN-SW1/2')
+        return buildRackViewModel(breakPort(session.frame().world, name), new Map(), false);
+      session.submit(
+        { type: 'injectFault', fault: 'part', target: { kind: 'part', part: name } },
+        'instructor',
+      );
+      return buildRackViewModel(session.frame().world, new Map(), false);
+    });
+    expect(views[0]?.devices.flatMap(({ ports }) => ports).find(({ id }) => id === 'NODE1/nic1')?.link).toBe(
+      'down',
+    );
+    expect(views[1]).toEqual(views[0]);
+    expect(views[2]).toEqual(views[0]);
   });
 
   it('gives heartbeat cables through a switch the color of the legend, and lights healthy disks green', () => {

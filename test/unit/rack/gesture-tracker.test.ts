@@ -96,7 +96,7 @@ describe('wiring gesture', () => {
     move(port('B/1'), 40);
     up(port('B/1'), 60, 'occupied');
     expect(intents()).toEqual([]);
-    expect(outputs).toEqual([{ type: 'refused', port: 'B/1', note: 'occupied' }]);
+    expect(outputs).toEqual([{ type: 'refused', note: 'occupied' }]);
   });
 
   it('cancels on Escape', () => {

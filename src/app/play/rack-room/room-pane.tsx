@@ -20,6 +20,7 @@ import { ActionButton } from '../../shell/controls/button.tsx';
 import { ErrorBoundary } from '../../shell/error-boundary.tsx';
 import { useMinWidth } from '../../shell/use-min-width.ts';
 import { LazyClusterDisplay } from '../cluster-view/lazy-cluster-display.ts';
+import { getCartItemId } from './cart-offers.ts';
 import { PortLabelOverlay } from './port-label-overlay.tsx';
 import type { PortOrPowerButton } from './port-or-power-button.ts';
 import { RoomLayoutSwitch, SIDE_BY_SIDE_MIN_WIDTH } from './room-layout.tsx';
@@ -50,7 +51,7 @@ interface RoomPaneProps extends RoomCallbacks {
   readonly onLayout: (layout: RoomLayoutChoice) => void;
   /** Called with the handle when the scene is ready, and with null when it is destroyed. */
   readonly onReady: (handle: RoomHandle | null) => void;
-  /** Hides the cable selector, as in the debrief. */
+  /** Hides the cable selector and the spares cart, as in the debrief. */
   readonly isReadOnly?: boolean;
   /** Opens the parts shelf. */
   readonly onParts?: () => void;
@@ -65,8 +66,8 @@ interface RoomPaneProps extends RoomCallbacks {
 export function RoomPane(props: RoomPaneProps) {
   const { t } = useTranslation('cluster-view');
   const { session, disclosure, hasClusterView = true } = props;
-  const { box, scene, trouble } = useRoomScene(session, disclosure, props);
   const [side, setSide] = useState<RackSide>('rear');
+  const { box, scene, trouble } = useRoomScene(session, disclosure, { ...props, onSideChange: setSide });
   const [cable, setCable] = useState<SelectedCableKind>('auto');
   const [hasNames, setHasNames] = useState(false);
   const room = useRef<HTMLDivElement>(null);
@@ -150,13 +151,21 @@ function useRoomHandle(
       flip: () => setSide(otherSide),
       fit: () => scene.fit(),
       side: () => scene.view(),
-      screenPositionOf: (place) =>
-        typeof place === 'string'
-          ? scene.portScreenPosition(place)
-          : scene.hitScreenPosition(place.power, 'power'),
+      screenPositionOf: (place) => locate(scene, latest.current.session, place),
     });
     return () => latest.current.onReady(null);
   }, [scene, setSide]);
+}
+
+/** For an item on another page of the cart, this returns the button that turns the page. */
+function locate(scene: RackScene, session: Session, place: PortOrPowerButton) {
+  if (typeof place === 'string') return scene.screenPositionOf({ kind: 'port', port: place });
+  if ('power' in place) return scene.screenPositionOf({ kind: 'power', device: place.power });
+  if ('breaker' in place) return scene.screenPositionOf({ kind: 'breaker', device: place.breaker });
+  if ('part' in place) return scene.screenPositionOf({ kind: 'part', part: place.part });
+  if ('cart' in place) return scene.screenPositionOf({ kind: 'cart' });
+  const item = getCartItemId(session.frame().world, place.spare);
+  return scene.screenPositionOf({ kind: 'cartItem', item }) ?? scene.screenPositionOf({ kind: 'cartPager' });
 }
 
 /**

@@ -1,27 +1,31 @@
 import { type RefObject, useEffect, useLayoutEffect, useRef, useState } from 'react';
-import {
-  type ClusterSnapshot,
-  type Disclosure,
-  findRelatedHardware,
-  getClusterSnapshot,
-  selectDevice,
-} from '#cluster-view';
+import { type Disclosure, findRelatedHardware, getClusterSnapshot, selectDevice } from '#cluster-view';
 import { describeReason } from '#content';
-import type { PortId, World } from '#domain';
-import { evaluatePlugCandidates, findComputerByDevice, type PlugCandidate } from '#domain/selectors';
+import type { World } from '#domain';
+import {
+  evaluatePlugCandidates,
+  findComputerByDevice,
+  getUpsRuntimeMs,
+  type PlugCandidate,
+  rows,
+} from '#domain/selectors';
 import { onLanguageChange, translate } from '#i18n';
 import {
   buildRackViewModel,
   type CableTargetResult,
+  type RackHighlight,
   type RackIntent,
+  type RackSide,
   type RackViewModel,
-  withLooseCables,
 } from '#rack/model';
 import type { RackScene, RackSceneOptions } from '#rack/scene';
 import type { Session } from '#session';
 import { isMotionReduced } from '#ui';
 import { getMarkedHardwareStore, getSelectionStore } from '../../game/selection.ts';
 import { getRackAnnotations } from '../cluster-view/rack-annotations.ts';
+import { openSparesCart } from '../room/repair/cart-store.ts';
+import { resetBreaker } from '../room/repair/part-commands.ts';
+import { buildCartView, listPlaces, moveTo } from './cart-offers.ts';
 import {
   plugInCable,
   submitPowerButtonHold,
@@ -45,7 +49,10 @@ export type RoomSceneError = 'noGraphics' | 'noCode' | 'lostContext';
 export function useRoomScene(
   session: Session,
   disclosure: Disclosure,
-  callbacks: RoomCallbacks,
+  callbacks: RoomCallbacks & {
+    readonly isReadOnly?: boolean;
+    readonly onSideChange: (side: RackSide) => void;
+  },
 ): {
   /** Attach this ref to the element that the scene should fill. */
   readonly box: RefObject<HTMLDivElement | null>;
@@ -53,6 +60,7 @@ export function useRoomScene(
   readonly trouble: RoomSceneError | null;
 } {
   const box = useRef<HTMLDivElement>(null);
+  const hasCart = callbacks.isReadOnly !== true;
   const latest = useRef(callbacks);
   latest.current = callbacks;
   const [scene, setScene] = useState<RackScene | null>(null);
@@ -86,7 +94,9 @@ export function useRoomScene(
     const build = (code: SceneModule) => {
       const onUnavailable = (isAway: boolean) => (isAway ? show(null, 'lostContext') : show(built, null));
       const options = {
-        ...optionsFor(session, disclosure, parent),
+        ...optionsFor(session, parent),
+        viewModel: buildAnnotatedRack(session, disclosure, hasCart),
+        onSideChange: (side: RackSide) => latest.current.onSideChange(side),
         onIntent,
         onUnavailable,
       };
@@ -98,76 +108,75 @@ export function useRoomScene(
       setScene(null);
       built?.destroy();
     };
-  }, [session, disclosure]);
+  }, [session, disclosure, hasCart]);
 
-  useSceneSync(scene, session, disclosure);
+  useSceneSync(scene, session, disclosure, hasCart);
   return { box, scene, trouble };
 }
 
-function buildAnnotatedRack(world: World, disclosure: Disclosure): RackViewModel {
+function buildAnnotatedRack(session: Session, disclosure: Disclosure, hasCart: boolean): RackViewModel {
+  const { world } = session.frame();
   const annotations = getRackAnnotations(world, getClusterSnapshot(world, disclosure).model);
-  return buildRackViewModel(world, annotations, disclosure.internals);
+  return {
+    ...buildRackViewModel(world, annotations, disclosure.internals),
+    cart: hasCart ? buildCartView(session) : undefined,
+  };
 }
 
 /** Updates the scene when the world, the selection or the language changes. */
-function useSceneSync(scene: RackScene | null, session: Session, disclosure: Disclosure): void {
+function useSceneSync(
+  scene: RackScene | null,
+  session: Session,
+  disclosure: Disclosure,
+  hasCart: boolean,
+): void {
   useEffect(() => {
     if (scene === null) return;
     const selection = getSelectionStore(session);
     const marked = getMarkedHardwareStore(session);
-    let shown: { readonly snapshot: ClusterSnapshot; readonly rack: RackViewModel } | null = null;
-    const highlight = () => {
+    let shown: readonly unknown[] = [];
+    const getSelected = (): RackHighlight | null => {
       const [{ world }, selected] = [session.frame(), selection.get()];
-      const { model } = getClusterSnapshot(world, disclosure);
-      scene.setHighlight(selected === null ? marked.get() : findRelatedHardware(world, model, selected));
+      if (selected === null) return null;
+      const related = findRelatedHardware(world, getClusterSnapshot(world, disclosure).model, selected);
+      return selected.kind === 'part' ? { ...related, part: selected.id } : related;
     };
-    const follow = () => {
-      const [{ world }, selected] = [session.frame(), selection.get()];
-      const { model } = getClusterSnapshot(world, disclosure);
-      scene.followSelection(selected === null ? [] : findRelatedHardware(world, model, selected).devices);
-    };
+    const highlight = () => scene.setHighlight(getSelected() ?? marked.get());
     const show = (world: World, isJump: boolean) => {
-      // The snapshot is unchanged if only the clock has advanced.
-      const snapshot = getClusterSnapshot(world, disclosure);
-      if (snapshot === shown?.snapshot) return;
-      const built = buildAnnotatedRack(world, disclosure);
-      const rack =
-        isJump || shown === null ? built : withLooseCables(built, shown.rack, findPulledPort(session));
-      shown = { snapshot, rack };
-      if (isJump) scene.rebuild(rack);
-      else scene.update(rack);
+      // The snapshot is unchanged if only the clock has advanced, but a UPS displays its runtime in minutes.
+      const inputs = [getClusterSnapshot(world, disclosure), world.spares, listRuntimes(world).join()];
+      if (inputs.every((input, index) => input === shown[index])) return;
+      shown = inputs;
+      scene[isJump ? 'rebuild' : 'update'](buildAnnotatedRack(session, disclosure, hasCart));
       highlight();
     };
     show(session.frame().world, false);
     const unsubscribers = [
       session.subscribe(({ world, jump }) => show(world, jump)),
       selection.subscribe(highlight),
-      selection.subscribe(follow),
+      selection.subscribe(() => scene.followSelection(getSelected() ?? { devices: [], cables: [] })),
       marked.subscribe(highlight),
-      onLanguageChange(() => scene.setText(rackText)),
+      onLanguageChange(() => {
+        scene.setText(rackText);
+        scene.rebuild(buildAnnotatedRack(session, disclosure, hasCart));
+      }),
     ];
     return () => {
       for (const stop of unsubscribers) stop();
     };
-  }, [scene, session, disclosure]);
+  }, [scene, session, disclosure, hasCart]);
 }
 
-function findPulledPort(session: Session): PortId | null {
-  const command = session.log().at(-1)?.command;
-  return command?.type === 'disconnectCable' ? (command.port as PortId) : null;
-}
+const listRuntimes = (world: World): readonly number[] =>
+  rows(world, 'device').map((device) => Math.floor((getUpsRuntimeMs(world, device) ?? 0) / 60_000));
 
 const rackText = (key: string, values: Readonly<Record<string, string | number>> = {}): string =>
   translate(`rack:${key}`, values);
 
-function optionsFor(
-  session: Session,
-  disclosure: Disclosure,
-  parent: HTMLElement,
-): Omit<RackSceneOptions, 'onIntent'> {
+function optionsFor(session: Session, parent: HTMLElement): Omit<RackSceneOptions, 'onIntent' | 'viewModel'> {
   return {
     parent,
-    viewModel: buildAnnotatedRack(session.frame().world, disclosure),
+    getPlaces: (held) => listPlaces(session, held),
     text: rackText,
     reducedMotion: () => isMotionReduced(),
     onRejected: (note) => {
@@ -212,6 +221,18 @@ function handleIntent(session: Session, intent: RackIntent, openScreen: (node: s
       if (computer !== undefined) openScreen(computer.name);
       return;
     }
+    case 'move':
+      moveTo(session, intent.held, intent.to);
+      return;
+    case 'resetBreaker':
+      resetBreaker(session, session.frame().world.entities.device[intent.device]?.name ?? '');
+      return;
+    case 'openCart':
+      if (session.frame().world.goal.challenge === undefined) openSparesCart(session);
+      return;
+    case 'selectPart':
+      getSelectionStore(session).set({ kind: 'part', id: intent.part });
+      return;
     case 'select':
       getSelectionStore(session).set(
         intent.device === null ? null : selectDevice(session.frame().world, intent.device),

@@ -1,6 +1,7 @@
 import type { DrawingAnchors } from '../anchor-types.ts';
 import type { RackSide } from '../view-model.ts';
 import { extractAnchors } from './anchors.ts';
+import { drawStorageArrayFront } from './array-front.ts';
 import { BLUE_STEEL, TEAL_STEEL, VIOLET_STEEL, WARM_GRAY } from './metal.ts';
 import {
   drawCoreSwitchRear,
@@ -20,7 +21,6 @@ import {
   drawPduRear,
   drawPowerStripFront,
   drawPowerStripRear,
-  drawStorageArrayFront,
   drawStorageArrayRear,
   drawUpsFront,
   drawUpsRear,
@@ -30,7 +30,8 @@ import { type SvgDrawing, serializeSvg } from './svg.ts';
 /** The functions that draw the front and rear of a device model. */
 interface ModelDrawings {
   readonly units: number;
-  readonly front: () => SvgDrawing;
+  /** For a storage array, `counts` contains the numbers of physical drives and of other disks. */
+  readonly front: (counts: readonly string[]) => SvgDrawing;
   /** `slots` contains the port name of each slot's card, or an empty string for an empty slot. */
   readonly rear: (slots: readonly string[]) => SvgDrawing;
 }
@@ -74,10 +75,14 @@ const models: Readonly<Record<string, ModelDrawings>> = {
     front: () => drawNetworkDeviceFront(TEAL_STEEL),
     rear: () => drawLanSwitchRear(TEAL_STEEL),
   },
-  'core-switch-24': { units: 1, front: () => drawNetworkDeviceFront(TEAL_STEEL), rear: drawCoreSwitchRear },
+  'core-switch-24': {
+    units: 1,
+    front: () => drawNetworkDeviceFront(TEAL_STEEL, 2),
+    rear: drawCoreSwitchRear,
+  },
   'fc-switch-16': {
     units: 1,
-    front: () => drawNetworkDeviceFront(VIOLET_STEEL),
+    front: () => drawNetworkDeviceFront(VIOLET_STEEL, 2),
     rear: drawLargeFcSwitchRear,
   },
   'storage-array-mirror': { units: 3, front: drawStorageArrayFront, rear: () => drawStorageArrayRear('fc') },
@@ -122,7 +127,7 @@ export function getRoomFixtureDrawing(name: RoomFixtureName): SvgDrawing {
 /** Separates the model name and the cards' port names in a drawing key. */
 const SLOT_SEPARATOR = '_';
 
-/** Builds a drawing key from a model and the port name in each slot (an empty string for an empty slot). */
+/** Builds a drawing key from a model and the values that its drawing functions receive. */
 export function buildDrawingKey(model: string, slots: readonly string[]): string {
   return slots.some((key) => key !== '') ? [model, ...slots].join(SLOT_SEPARATOR) : model;
 }

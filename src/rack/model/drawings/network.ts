@@ -2,6 +2,7 @@ import {
   BLUE_STEEL,
   DEVICE_WIDTH,
   drawChassis,
+  drawRaisedPanel,
   drawRecessedPanel,
   drawVents,
   getCommonSvgDefs,
@@ -20,6 +21,7 @@ import {
   drawRj45Port,
   drawRj45PortWithLeds,
 } from './parts.ts';
+import { drawRemovable } from './removable.ts';
 import { createDrawing, line, rect, type ShapeTree, type SvgDrawing } from './svg.ts';
 
 /** The cable lane along the bottom edge of a 1U device, in mm. */
@@ -125,11 +127,26 @@ export function drawHubRear(): SvgDrawing {
   ]);
 }
 
-/** Draws the front of a switch or hub, which has no ports. */
-export function drawNetworkDeviceFront(metal: MetalPalette): SvgDrawing {
+/** Draws the front of a switch or hub, which has its power supplies but no ports. */
+export function drawNetworkDeviceFront(metal: MetalPalette, supplyCount: 1 | 2 = 1): SvgDrawing {
+  const supplies = Array.from({ length: supplyCount }, (_, index) => {
+    const [key, x] = [`psu${index + 1}`, 24 + index * 77];
+    return drawRemovable(
+      key,
+      [x, 6, 72, 30],
+      [
+        drawRaisedPanel(x, 6, 72, 30),
+        drawVents(x + 4, 10, 26, 22),
+        drawLed(key, x + 37, 15, 2.8),
+        drawLabelAnchor(key, x + 56, 15, 9),
+        rect(x + 34, 26, 33, 5, { rx: 2.4, fill: '#9b3550' }),
+      ],
+    );
+  });
   return createDrawing(DEVICE_WIDTH, RACK_UNIT_MM - 1, getCommonSvgDefs(metal), [
     ...drawChassis(1),
-    drawVents(24, 8, 150, 26),
+    supplies,
+    supplyCount === 1 ? drawVents(104, 8, 70, 26) : [],
     drawVents(190, 8, 100, 26, 'slots'),
     drawVents(306, 8, 62, 26),
     drawNamePlate(378, 5, 82, 32, false),

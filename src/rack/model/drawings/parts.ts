@@ -1,4 +1,5 @@
 import { drawRaisedPanel, drawRecessedPanel } from './metal.ts';
+import { drawRemovable } from './removable.ts';
 import { circle, formatCoordinate, path, rect, reusableShape, type ShapeTree, svgElement } from './svg.ts';
 
 /**
@@ -328,17 +329,22 @@ export function drawPowerSupply(
 ): ShapeTree {
   const middle = y + height * 0.46;
   const isLow = height < 40;
-  return [
-    drawRaisedPanel(x, y, 70, height),
-    isLow ? drawLabelAnchor(key, x + 17, y + 6.2, 8) : drawLabelAnchor(key, x + 55, y + 8.8, 10),
-    framedFan(
-      x + 19 + (isLow ? 0 : 4),
-      middle + (isLow ? 5.5 : 2),
-      isLow ? 7.6 : Math.min(20, height * 0.29),
-    ),
-    drawPowerInlet(key, x + 44.5, isLow ? y + 4 : middle - 8, 21, isLow ? 20 : 22, lane),
-    isLow ? drawLed(key, x + 34.5, y + 6.2, 2.4) : drawLed(key, x + 38, y + 8.8, 2.8),
-  ];
+  return drawRemovable(
+    key,
+    [x, y, 70, height],
+    [
+      drawRaisedPanel(x, y, 70, height),
+      isLow ? drawLabelAnchor(key, x + 17, y + 6.2, 8) : drawLabelAnchor(key, x + 55, y + 8.8, 10),
+      framedFan(
+        x + 19 + (isLow ? 0 : 4),
+        middle + (isLow ? 5.5 : 2),
+        isLow ? 7.6 : Math.min(20, height * 0.29),
+      ),
+      drawPowerInlet(key, x + 44.5, isLow ? y + 4 : middle - 8, 21, isLow ? 20 : 22, lane),
+      isLow ? drawLed(key, x + 34.5, y + 6.2, 2.4) : drawLed(key, x + 38, y + 8.8, 2.8),
+      isLow ? [] : rect(x + 45, y + height - 7, 20, 4, { rx: 2, fill: '#9b3550' }),
+    ],
+  );
 }
 
 function framedFan(cx: number, cy: number, r: number): ShapeTree {

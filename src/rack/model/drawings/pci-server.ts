@@ -17,7 +17,9 @@ import {
   drawRj45Port,
   drawScsiPort,
   type HorizontalCableStrip,
+  hitArea,
 } from './parts.ts';
+import { drawRemovable } from './removable.ts';
 import { circle, createDrawing, line, rect, type ShapeTree, type SvgDrawing } from './svg.ts';
 
 const HEIGHT_2U = RACK_UNIT_MM * 2 - 1;
@@ -36,22 +38,29 @@ export function drawPciServerRear(slots: readonly string[]): SvgDrawing {
     drawPowerSupply('psu1', 22, 6, 62, LANE),
     drawPowerSupply('psu2', 97, 6, 62, LANE),
     drawRecessedPanel(174, 8, 44, 56, '#2c353d'),
-    ...networkSocket('nic1', 182, 28),
-    ...Array.from({ length: PCI_SLOT_COUNT }, (_, index) =>
-      slotContents(slots[index] ?? '', SLOT.x + index * SLOT.pitch),
+    drawRemovable(
+      'nic1',
+      [177, 9, 38, 54],
+      [drawRaisedPanel(177, 9, 38, 54), networkSocket('nic1', 182, 28)],
     ),
+    ...Array.from({ length: PCI_SLOT_COUNT }, (_, index) => slotContents(slots[index] ?? '', index)),
     drawNamePlate(382, 6, 78, 58, true),
     drawVents(174, 69, 200, 13),
     line(20, RACK_UNIT_MM * 2 - 7, DEVICE_WIDTH - 20, RACK_UNIT_MM * 2 - 7, '#ffffff', 0.7, 0.06),
   ]);
 }
 
-function slotContents(key: string, x: number): ShapeTree {
-  const plate = [drawRaisedPanel(x, SLOT.y, SLOT.width, SLOT.height), screw(x + SLOT.width - 5, SLOT.y + 5)];
-  if (key === '') return [plate, blankingPlate(x)];
-  if (key.startsWith('scsi')) return [plate, scsiCard(key, x)];
-  if (key.startsWith('hba')) return [plate, fibreCard(key, x)];
-  return [plate, networkSocket(key, x + 10, 28)];
+function slotContents(key: string, index: number): ShapeTree {
+  const x = SLOT.x + index * SLOT.pitch;
+  const area = [x, SLOT.y, SLOT.width, SLOT.height] as const;
+  const plate = [drawRaisedPanel(...area), screw(x + SLOT.width - 5, SLOT.y + 5)];
+  const contents = key === '' ? [plate, blankingPlate(x)] : drawRemovable(key, area, [plate, card(key, x)]);
+  return [contents, hitArea(`cardSlot${index + 1}`, ...area)];
+}
+
+function card(key: string, x: number): ShapeTree {
+  if (key.startsWith('scsi')) return scsiCard(key, x);
+  return key.startsWith('hba') ? fibreCard(key, x) : networkSocket(key, x + 10, 28);
 }
 
 function networkSocket(key: string, x: number, width: number): readonly ShapeTree[] {

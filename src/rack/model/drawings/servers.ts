@@ -21,6 +21,7 @@ import {
   type HorizontalCableStrip,
   hitArea,
 } from './parts.ts';
+import { drawRemovable } from './removable.ts';
 import { circle, createDrawing, line, path, rect, type ShapeTree, type SvgDrawing } from './svg.ts';
 
 const HEIGHT_2U = RACK_UNIT_MM * 2 - 1;
@@ -31,17 +32,18 @@ const LANE_2U = { y: 69.5, room: 13 };
 export function drawServerRear(storage: 'fc' | 'scsi' | 'none'): SvgDrawing {
   const adapters = {
     none: () => [drawVents(292, 10, 78, 52, 'slots')],
-    fc: () => [
-      card(290, 'hba1'),
-      drawFibreChannelPort('hba1', 297, 34, 28, 19, LANE_2U),
-      card(334, 'hba2'),
-      drawFibreChannelPort('hba2', 341, 34, 28, 19, LANE_2U),
-    ],
+    fc: () => [card(290, 'hba1'), card(334, 'hba2')],
     scsi: () => [
-      drawRaisedPanel(290, 8, 80, 56),
-      drawLabelAnchor('scsi1', 330, 16, 10),
-      drawLed('link-scsi1', 330, 26),
-      drawScsiPort('scsi1', 302, 34, 56, 18, LANE_2U),
+      drawRemovable(
+        'scsi1',
+        [290, 8, 80, 56],
+        [
+          drawRaisedPanel(290, 8, 80, 56),
+          drawLabelAnchor('scsi1', 330, 16, 10),
+          drawLed('link-scsi1', 330, 26),
+          drawScsiPort('scsi1', 302, 34, 56, 18, LANE_2U),
+        ],
+      ),
     ],
   }[storage]();
   return createDrawing(DEVICE_WIDTH, HEIGHT_2U, getCommonSvgDefs(GRAPHITE), [
@@ -49,8 +51,8 @@ export function drawServerRear(storage: 'fc' | 'scsi' | 'none'): SvgDrawing {
     drawPowerSupply('psu1', 22, 6, 62, LANE_2U),
     drawPowerSupply('psu2', 97, 6, 62, LANE_2U),
     drawRecessedPanel(174, 8, 76, 56, '#2c353d'),
-    ...adapter('nic1', 180),
-    ...adapter('nic2', 216),
+    adapter('nic1', 180),
+    adapter('nic2', 216),
     ...consolePorts(256),
     ...adapters,
     drawNamePlate(382, 6, 78, 58, true),
@@ -87,8 +89,8 @@ export function drawSmallServerRear(): SvgDrawing {
     drawPowerSupply('psu1', 22, 3, 29, lane),
     drawVents(98, 8, 74, 22),
     drawRecessedPanel(176, 2, 76, 30.5, '#2c353d'),
-    ...smallAdapter('nic1', 182, lane),
-    ...smallAdapter('nic2', 218, lane),
+    smallAdapter('nic1', 182, lane),
+    smallAdapter('nic2', 218, lane),
     ...consolePorts(258, 14, 17),
     drawVents(308, 8, 66, 22),
     drawNamePlate(382, 3.2, 78, 28, true),
@@ -111,27 +113,45 @@ export function drawSmallServerFront(): SvgDrawing {
   ]);
 }
 
-function adapter(key: string, x: number): readonly ShapeTree[] {
-  return [
-    drawLabelAnchor(key, x + 14, 15.6, 10.4),
-    drawLed(`link-${key}`, x + 5.5, 26.6, 2.9),
-    drawLed(`act-${key}`, x + 22.5, 26.6, 2.9),
-    drawRj45Port(key, x, 33, 28, 24, LANE_2U),
-  ];
+function adapter(key: string, x: number): ShapeTree {
+  return drawRemovable(
+    key,
+    [x - 3, 9, 34, 54],
+    [
+      drawRaisedPanel(x - 3, 9, 34, 54),
+      drawLabelAnchor(key, x + 14, 15.6, 10.4),
+      drawLed(`link-${key}`, x + 5.5, 26.6, 2.9),
+      drawLed(`act-${key}`, x + 22.5, 26.6, 2.9),
+      drawRj45Port(key, x, 33, 28, 24, LANE_2U),
+    ],
+  );
 }
 
-function smallAdapter(key: string, x: number, lane: HorizontalCableStrip): readonly ShapeTree[] {
-  return [drawLabelAnchor(key, x + 14, 6.8, 9.2), drawRj45PortWithLeds(key, x + 2, 11, 24, 20, lane)];
+function smallAdapter(key: string, x: number, lane: HorizontalCableStrip): ShapeTree {
+  return drawRemovable(
+    key,
+    [x - 3, 2, 34, 30],
+    [
+      drawRaisedPanel(x - 3, 2, 34, 30),
+      drawLabelAnchor(key, x + 14, 6.8, 9.2),
+      drawRj45PortWithLeds(key, x + 2, 11, 24, 20, lane),
+    ],
+  );
 }
 
 function card(x: number, key: string): ShapeTree {
-  return [
-    drawRaisedPanel(x, 8, 42, 56),
-    drawLabelAnchor(key, x + 21, 15.6, 10.4),
-    drawLed(`link-${key}`, x + 13, 26.6, 2.9),
-    drawLed(`act-${key}`, x + 29, 26.6, 2.9),
-    drawVents(x + 8, 56.5, 26, 4.6),
-  ];
+  return drawRemovable(
+    key,
+    [x, 8, 42, 56],
+    [
+      drawRaisedPanel(x, 8, 42, 56),
+      drawLabelAnchor(key, x + 21, 15.6, 10.4),
+      drawLed(`link-${key}`, x + 13, 26.6, 2.9),
+      drawLed(`act-${key}`, x + 29, 26.6, 2.9),
+      drawVents(x + 8, 56.5, 26, 4.6),
+      drawFibreChannelPort(key, x + 7, 34, 28, 19, LANE_2U),
+    ],
+  );
 }
 
 /** Draws the monitor and keyboard ports. They are decorative, because the room has a KVM switch. */

@@ -24,6 +24,7 @@ import {
   type HorizontalCableStrip,
   hitArea,
 } from './parts.ts';
+import { drawRemovable } from './removable.ts';
 import { circle, createDrawing, line, path, rect, type ShapeTree, type SvgDrawing } from './svg.ts';
 
 /** The cable lanes below each storage array controller and along the bottom edge of other devices, in mm. */
@@ -35,51 +36,35 @@ const LANE_1U = { y: 35, room: 4 };
 /** The storage array's host interface. */
 type ArrayPorts = 'fc' | 'scsi' | 'iscsi';
 
-/** Draws the rear of a storage array, with two stacked controllers and two power supplies. */
+/** Draws the rear of a storage array, with two stacked controllers, two power supplies and a cache battery. */
 export function drawStorageArrayRear(storage: ArrayPorts): SvgDrawing {
   return createDrawing(DEVICE_WIDTH, RACK_UNIT_MM * 3 - 1, getCommonSvgDefs(GRAPHITE), [
     ...drawChassis(3),
     drawPowerSupply('psu1', 22, 8, 50, LANE_UPPER),
     drawPowerSupply('psu2', 22, 72, 47, LANE_LOWER),
-    ...controller('a', 102, 8, LANE_UPPER, storage),
-    ...controller('b', 102, 70, LANE_LOWER, storage),
+    controller('a', 102, 8, LANE_UPPER, storage),
+    controller('b', 102, 70, LANE_LOWER, storage),
     drawNamePlate(382, 8, 78, 52, false),
-    drawRecessedPanel(382, 70, 78, 50),
-    drawVents(386, 74, 70, 42),
+    cacheBattery(382, 70),
   ]);
 }
 
-/** Draws the front of a storage array, with two rows of seven disks and an LED for each disk. */
-export function drawStorageArrayFront(): SvgDrawing {
-  const disks = Array.from({ length: 14 }, (_, index) => {
-    const x = 24 + (index % 7) * 50;
-    const y = 9 + Math.floor(index / 7) * 58;
-    const key = `disk${index + 1}`;
-    return [
-      drawRaisedPanel(x, y, 47, 54),
-      rect(x + 5, y + 17, 37, 26, { rx: 2, fill: '#12171b', stroke: '#5a6771', 'stroke-width': 0.7 }),
-      drawVents(x + 8, y + 20, 31, 14),
-      rect(x + 9, y + 37, 29, 3.6, { rx: 1.6, fill: '#4c5963' }),
-      drawLed(key, x + 8, y + 9, 2.4),
-      drawDynamicTextAnchor(key, x + 13, y + 3.5, 31, 11),
-    ];
-  });
-  return createDrawing(DEVICE_WIDTH, RACK_UNIT_MM * 3 - 1, getCommonSvgDefs(GRAPHITE), [
-    ...drawChassis(3),
-    ...disks,
-    drawNamePlate(382, 9, 78, 52, false),
-    drawRecessedPanel(382, 70, 48, 50),
-    drawVents(385, 74, 42, 42, 'slots'),
-    circle(446, 95, 12, { fill: '#000000', 'fill-opacity': 0.5 }),
-    circle(446, 94, 11, { fill: 'url(#hub)', stroke: '#8a98a3', 'stroke-width': 1 }),
-    path('M446 89.4v4.4M442.9 91.1a4.4 4.4 0 1 0 6.2 0', {
-      fill: 'none',
-      stroke: '#d7e3ea',
-      'stroke-width': 1.5,
-      'stroke-linecap': 'round',
-    }),
-    hitArea('power', 433, 81, 26, 26),
-  ]);
+function cacheBattery(x: number, y: number): ShapeTree {
+  return drawRemovable(
+    'battery',
+    [x, y, 78, 50],
+    [
+      drawRaisedPanel(x, y, 78, 50),
+      drawLed('battery', x + 10, y + 10, 3),
+      rect(x + 22, y + 12, 36, 19, { rx: 2, fill: '#12171b', stroke: '#c5d3dd', 'stroke-width': 1.4 }),
+      rect(x + 58.7, y + 17.5, 3.5, 8, { fill: '#c5d3dd' }),
+      path(`M${x + 27} ${y + 21.5}h8M${x + 45} ${y + 21.5}h8M${x + 49} ${y + 17.5}v8`, {
+        stroke: '#c5d3dd',
+        'stroke-width': 1.6,
+      }),
+      rect(x + 8, y + 39, 62, 5, { rx: 2.4, fill: '#9b3550' }),
+    ],
+  );
 }
 
 function controller(
@@ -88,7 +73,8 @@ function controller(
   y: number,
   lane: HorizontalCableStrip,
   storage: ArrayPorts,
-): readonly ShapeTree[] {
+): ShapeTree {
+  const slot = `controller${key.toUpperCase()}`;
   const sockets = {
     fc: () => [port(`${key}0`, x + 108, y, lane), port(`${key}1`, x + 158, y, lane)],
     scsi: () => [
@@ -103,15 +89,21 @@ function controller(
       drawRj45Port(`${key}0`, x + 121, y + 22, 24, 20, lane),
     ],
   }[storage]();
-  return [
-    drawRaisedPanel(x, y, 270, 50),
-    circle(x + 12, y + 25, 5, { fill: 'url(#screw)' }),
-    circle(x + 258, y + 25, 5, { fill: 'url(#screw)' }),
-    drawVents(x + 24, y + 8, 66, 34),
-    ...sockets,
-    drawVents(x + 206, y + 8, 40, 34, 'slots'),
-    line(x + 98, y + 4, x + 98, y + 46, '#000000', 1, 0.5),
-  ];
+  return drawRemovable(
+    slot,
+    [x, y, 270, 50],
+    [
+      drawRaisedPanel(x, y, 270, 50),
+      drawLed(slot, x + 12, y + 10, 3),
+      rect(x + 24, y + 42, 66, 4.5, { rx: 2, fill: '#9b3550' }),
+      circle(x + 12, y + 25, 5, { fill: 'url(#screw)' }),
+      circle(x + 258, y + 25, 5, { fill: 'url(#screw)' }),
+      drawVents(x + 24, y + 6, 66, 32),
+      ...sockets,
+      drawVents(x + 206, y + 8, 40, 34, 'slots'),
+      line(x + 98, y + 4, x + 98, y + 46, '#000000', 1, 0.5),
+    ],
+  );
 }
 
 function port(key: string, x: number, y: number, lane: HorizontalCableStrip): ShapeTree {
@@ -193,6 +185,7 @@ export function drawPowerStripRear(): SvgDrawing {
     drawRecessedPanel(108, 2, 322, 30.5, '#1b2126'),
     ...outlets,
     rocker(437, 8),
+    hitArea('breaker', 437, 8, 20, 24),
   ]);
 }
 
@@ -232,12 +225,15 @@ export function drawBuildingFeedRear(): SvgDrawing {
   ]);
 }
 
-/** Draws the front of a power strip, which is a plain cover. */
+/** Draws the front of a power strip, PDU or feed, with its meter and circuit breaker. */
 export function drawPowerStripFront(): SvgDrawing {
   return createDrawing(DEVICE_WIDTH, RACK_UNIT_MM - 1, getCommonSvgDefs(BLACK_STEEL), [
     ...drawChassis(1),
-    drawRecessedPanel(24, 8, 340, 26, '#1a2026'),
-    line(28, 21, 360, 21, '#ffffff', 0.7, 0.08),
+    drawRecessedPanel(24, 8, 160, 26, '#1a2026'),
+    line(28, 21, 180, 21, '#ffffff', 0.7, 0.08),
+    lcd(196, 9, 132, 24),
+    rocker(344, 9),
+    hitArea('breaker', 344, 9, 20, 24),
     drawNamePlate(378, 5, 82, 32, false),
   ]);
 }

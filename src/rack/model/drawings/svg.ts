@@ -120,7 +120,7 @@ function serializeShape({ name, attributes, children }: Shape): string {
 }
 
 /** Flattens nested shapes, preserving paint order. */
-function flatten(drawn: ShapeTree): readonly Shape[] {
+export function flatten(drawn: ShapeTree): readonly Shape[] {
   return isShape(drawn) ? [drawn] : drawn.flatMap(flatten);
 }
 
