@@ -88,7 +88,7 @@ async function findPersistentProblems(page: Page, find: FindProblems): Promise<r
 
 /**
  * Changes the language without a reload, as another tab would. The "Names and addresses" panel and the
- * cluster view stay open.
+ * cluster view stay open, and a coach that was turned off stays off.
  */
 export async function switchPageLanguage(page: Page, language: LanguageId): Promise<void> {
   const settings = JSON.stringify({ version: 1, language });
@@ -96,7 +96,15 @@ export async function switchPageLanguage(page: Page, language: LanguageId): Prom
     const planOpen = document.querySelector('.side-plan[data-open=true]') !== null;
     const roomLayout = document.querySelector('.room[data-layout=cluster]:not([data-dock=beside] *)') ? 'cluster' : 'both';
     const showsAllPanels = document.querySelector('.play[data-gradual=false]') !== null;
-    new BroadcastChannel('cluster-room:settings').postMessage({ ...${settings}, planOpen, roomLayout, showsAllPanels });
+    const coach = await new Promise((done) => {
+      const open = indexedDB.open('cluster-room');
+      open.onsuccess = () => {
+        const read = open.result.transaction('kept').objectStore('kept').get('settings');
+        read.onsuccess = () => done(read.result?.coach === 'off' ? 'off' : undefined);
+        open.result.close();
+      };
+    });
+    new BroadcastChannel('cluster-room:settings').postMessage({ ...${settings}, coach, planOpen, roomLayout, showsAllPanels });
     while (document.documentElement.lang !== '${getLanguageById(language).tag}') await new Promise((done) => setTimeout(done, 5));
     await new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(done)));
   })()`);

@@ -27,7 +27,7 @@ export function PartRow(props: {
       <td tabIndex={-1} data-cell="">
         {formatContents(world, part)}
         {part.kind === 'drive' && (
-          <span className="wiring-connection"> · {formatBayAssignment(world, part)}</span>
+          <span className="wiring-assignment"> {formatBayAssignment(world, part)}</span>
         )}
         <PartTag world={world} part={part} />
       </td>
