@@ -100,7 +100,7 @@ function readCoach(page: Page) {
 
 async function act(page: Page, view: CoachView, input: 'mouse' | 'touch'): Promise<void> {
   const { instruction } = view.text;
-  const [first] = view.points;
+  const [first, second] = view.points;
   if (first === undefined) return;
   if (view.isPortList) {
     await page
@@ -108,6 +108,11 @@ async function act(page: Page, view: CoachView, input: 'mouse' | 'touch'): Promi
       .selectOption({ label: / to (.+), and/.exec(instruction)?.[1] ?? '' });
   } else if (instruction.startsWith('Touch and hold')) {
     await longPress(page, first);
+  } else if (second !== undefined && instruction.endsWith('to the spares cart.')) {
+    await page.mouse.move(first.x, first.y);
+    await page.mouse.down();
+    await page.mouse.move(second.x, second.y, { steps: 4 });
+    await page.mouse.up();
   } else if (/^(Hold|Drag the plug)/.test(instruction)) {
     await page.mouse.move(first.x, first.y);
     await page.mouse.down();

@@ -1,6 +1,8 @@
 import type { CommandOf } from '#domain';
 import { findPart, getBayOfPart, rows } from '#domain/selectors';
 import { t } from '#i18n';
+import { installPart, removePart, replaceCable, resetBreaker } from '../room/repair/part-commands.ts';
+import { formatPartName, formatSpare } from '../room/repair/part-text.ts';
 import { getSpareOptionId } from '../room/repair/spare-choices.ts';
 import {
   elementBounds,
@@ -10,7 +12,7 @@ import {
   type Guidance,
   pointAtControl,
 } from './guidance.ts';
-import { pointAtRoom, type RoomGuidanceContext } from './point-in-room.ts';
+import { onRack, pointAtRoom, type RoomGuidanceContext } from './point-in-room.ts';
 
 const pointAt = (element: HTMLElement | null | undefined): Guidance | null =>
   element ? pointAtControl(element) : null;
@@ -43,30 +45,58 @@ function inInstallDialog(part: string, optionId: string): Guidance | null {
     : pointAtControl(wanted, elementText(wanted.closest('label')));
 }
 
+/** Whether to guide on the racks. The coach stays in the wiring list or a dialog that the trainee has opened. */
+const usesRacks = ({ room }: RoomGuidanceContext): boolean =>
+  room !== null && findUsableElement('.wiring-panel, dialog:modal') === null;
+
 export function pointAtRemoval(
-  _context: RoomGuidanceContext,
+  context: RoomGuidanceContext,
   { part }: CommandOf<'removePart'>,
 ): Guidance | null {
-  // In the wiring list, one dialog removes a cable and installs its replacement.
-  return inInstallDialog(part, getSpareOptionId({})) ?? viaWiringList(...partSelectors(part));
+  const { session } = context;
+  const slot = findPart(session.frame().world, part);
+  // One action removes a cable and installs its replacement.
+  if (slot?.kind === 'cable') return pointAtInstallation(context, { type: 'installPart', part });
+  if (!usesRacks(context)) return viaWiringList(...partSelectors(part));
+  const what = t('coach:dragToCart', { part: formatPartName(part) });
+  return onRack(context, [{ part }, { cart: true }], what, () => removePart(session, part));
 }
 
 export function pointAtInstallation(
   context: RoomGuidanceContext,
   command: CommandOf<'installPart'>,
 ): Guidance | null {
-  const { world } = context.session.frame();
-  const part = findPart(world, command.part);
-  const spare = part?.kind === 'drive' ? { sizeGb: getBayOfPart(world, part).sizeGb, ...command } : command;
-  return (
-    inInstallDialog(command.part, getSpareOptionId(spare)) ?? viaWiringList(...partSelectors(command.part))
-  );
+  const { session } = context;
+  const { world } = session.frame();
+  const slot = findPart(world, command.part);
+  if (slot === undefined) return null;
+  const { name: part, kind } = slot;
+  const { removed } = command;
+  const size = kind === 'drive' ? { sizeGb: command.sizeGb ?? getBayOfPart(world, slot).sizeGb } : {};
+  const choice = removed === undefined ? size : { removed };
+  if (!usesRacks(context))
+    return inInstallDialog(part, getSpareOptionId(choice)) ?? viaWiringList(...partSelectors(part));
+  const spare = removed === undefined ? { kind, ...size } : { removed };
+  const what =
+    removed === undefined
+      ? t('coach:dragFromCart', { part: formatSpare({ kind, ...size }) })
+      : t('coach:dragBack');
+  const [port] = slot.ports;
+  return kind === 'cable' && port !== undefined
+    ? onRack(context, [{ spare }, port], what, () => replaceCable(session, part, choice))
+    : onRack(context, [{ spare }, { part }], what, () => installPart(session, part, choice));
 }
 
-export const pointAtBreaker = (
-  _context: RoomGuidanceContext,
+export function pointAtBreaker(
+  context: RoomGuidanceContext,
   { device }: CommandOf<'resetBreaker'>,
-): Guidance | null => viaWiringList(`[data-device="${device}"] .wiring-repair`);
+): Guidance | null {
+  const { session } = context;
+  const breaker = rows(session.frame().world, 'device').find(({ name }) => name === device)?.id;
+  return usesRacks(context) && breaker !== undefined
+    ? onRack(context, [{ breaker }], t('coach:breaker', { device }), () => resetBreaker(session, device))
+    : viaWiringList(`[data-device="${device}"] .wiring-repair`);
+}
 
 export function pointAtLun(
   { session }: RoomGuidanceContext,

@@ -110,7 +110,7 @@ export function pointAtRoom(hasRacks: boolean): Guidance | null {
 }
 
 /** Highlights locations on the racks, or the button that brings them into view. */
-function onRack(
+export function onRack(
   { room }: RoomGuidanceContext,
   places: readonly PortOrPowerButton[],
   what: string,
