@@ -24,7 +24,7 @@ objectives:
         in die oberste Zeile der Ausfalltabelle.
       - >-
         Ein zweiter Knoten schützt nur vor einem Serverausfall. Wovon hängen beide Knoten außerdem ab?
-        Vergleichen Sie auch die Laufzeit jeder USV mit der Dauer eines Stromausfalls.
+        Vergleichen Sie auch die Laufzeit jeder USV bei ihrer Last mit der Dauer eines Stromausfalls.
       - - >-
           Kaufen Sie zwei Server mit Steckplätzen, und bauen Sie in jeden eine Netzwerkkarte und einen HBA
           ein. Schließen Sie beide HBAs an ein Speichersystem an, und verbinden Sie die Netzwerkkarten mit

@@ -23,7 +23,7 @@ objectives:
         failure table.
       - >-
         A second node protects only against a server failure. What else do both nodes depend on? Also compare
-        the runtime of each UPS with the length of a power outage.
+        the runtime of each UPS at its load with the length of a power outage.
       - - >-
           Buy two servers with expansion slots, and install a network card and an HBA in each. Connect both
           HBAs to one storage array, and join the network cards with a crossover cable.

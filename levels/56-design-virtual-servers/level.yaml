@@ -10,6 +10,7 @@ horizon: 8760h
 mailUsers: 3600
 certification: [70-293.plan-clusters, 70-285.availability]
 tools: [cluster-administrator, network-connections, command-prompt]
+ratedPower: true
 
 challenge:
   budget: 56000

@@ -11,6 +11,7 @@ mailUsers: 1500
 clients: { outlook: 1, owa: 3 }
 certification: [70-293.plan-balancing, 70-285.availability]
 tools: [cluster-administrator, network-connections, command-prompt]
+ratedPower: true
 
 challenge:
   budget: 43000

@@ -11,6 +11,7 @@ mailUsers: 1200
 sites: { Portland: [A], Salem: [B] }
 certification: [70-293.plan-clusters, 70-285.availability]
 tools: [cluster-administrator, network-connections, command-prompt]
+ratedPower: true
 
 challenge:
   budget: 70000

@@ -52,8 +52,9 @@ alternatives:
               type: loadDesign
               design:
                 devices:
-                  - { name: DC2, model: controller-2u, rack: A, unit: 23 }
+                  - { name: DC2, model: server-1u, rack: A, unit: 23 }
                   - { name: LAN-SW2, model: uplink-switch-16, rack: A, unit: 22 }
+                  - { name: UPS2, model: ups-small, rack: A, unit: 5 }
                 cards: []
                 cables:
                   - { kind: lan, from: LAN-SW1/1, to: LAN-SW2/1 }
@@ -72,13 +73,12 @@ alternatives:
                   - { kind: power, from: UPS1/out3, to: NODE2/psu1 }
                   - { kind: power, from: UPS1/out4, to: DC1/psu1 }
                   - { kind: power, from: UPS1/out5, to: ARRAY1/psu1 }
-                  - { kind: power, from: UPS1/out6, to: DC2/psu1 }
-                  - { kind: power, from: FEED1/out2, to: PDU1/psu1 }
-                  - { kind: power, from: PDU1/out1, to: NODE1/psu2 }
-                  - { kind: power, from: PDU1/out2, to: NODE2/psu2 }
-                  - { kind: power, from: PDU1/out3, to: ARRAY1/psu2 }
-                  - { kind: power, from: PDU1/out4, to: DC2/psu2 }
-                  - { kind: power, from: PDU1/out5, to: LAN-SW2/psu1 }
+                  - { kind: power, from: FEED1/out2, to: UPS2/psu1 }
+                  - { kind: power, from: UPS2/out1, to: NODE1/psu2 }
+                  - { kind: power, from: UPS2/out2, to: NODE2/psu2 }
+                  - { kind: power, from: UPS2/out3, to: ARRAY1/psu2 }
+                  - { kind: power, from: UPS2/out4, to: DC2/psu1 }
+                  - { kind: power, from: UPS2/out5, to: LAN-SW2/psu1 }
                 sheet:
                   quorum: disk
                   array: ARRAY1

@@ -33,7 +33,7 @@ objectives:
           den zweiten Switch an die PDU.
 designs:
   solution: Ein zweiter Switch und eine große USV
-  second-controller: Ein zweiter Switch und Domänencontroller
+  second-controller: Zweiter Switch, zweiter Domänencontroller und kleine USV
 lessons:
   - >-
     Testen Sie einen übernommenen Cluster, bevor Sie etwas kaufen. Besitzer und Verkabelung zu korrigieren ist

@@ -29,7 +29,7 @@ objectives:
           both. Put DC1 and the first switch on the UPS, and the second switch on the PDU.
 designs:
   solution: A second switch and a large UPS
-  second-controller: A second switch and domain controller
+  second-controller: A second switch, domain controller and small UPS
 lessons:
   - >-
     Test an inherited cluster before you buy anything. Correcting its owners and cables is free and can

@@ -10,9 +10,10 @@ horizon: 8760h
 mailUsers: 6000
 certification: [70-293.plan-clusters, 70-285.availability]
 tools: [cluster-administrator, network-connections, command-prompt]
+ratedPower: true
 
 challenge:
-  budget: 80000
+  budget: 83000
   targetMinutes: 65
   maxUsersPerVirtualServer: 2000
   maintenance:
@@ -37,7 +38,7 @@ shelf:
     - { model: lan-switch-16 }
     - { model: hub-8 }
     - { model: building-feed }
-    - { model: pdu-12 }
+    - { model: pdu-12, rating: 2400 }
     - { model: ups-small }
     - { model: ups-large }
   cards:

@@ -17,7 +17,7 @@ steps:
           - { name: ARRAY1, model: storage-array, rack: A, unit: 6 }
           - { name: FC-SW1, model: fc-switch-16, rack: A, unit: 5 }
           - { name: UPS1, model: ups-large, rack: B, unit: 2 }
-          - { name: PDU1, model: pdu-12, rack: B, unit: 5 }
+          - { name: UPS2, model: ups-large, rack: B, unit: 5 }
         cards:
           - { device: NODE1, slot: 1, card: network }
           - { device: NODE1, slot: 2, card: network }
@@ -70,16 +70,16 @@ steps:
           - { kind: power, from: UPS1/out8, to: HUB1/psu1 }
           - { kind: power, from: UPS1/out9, to: ARRAY1/psu1 }
           - { kind: power, from: UPS1/out10, to: FC-SW1/psu1 }
-          - { kind: power, from: FEED1/out2, to: PDU1/psu1 }
-          - { kind: power, from: PDU1/out1, to: NODE1/psu2 }
-          - { kind: power, from: PDU1/out2, to: NODE2/psu2 }
-          - { kind: power, from: PDU1/out3, to: NODE3/psu2 }
-          - { kind: power, from: PDU1/out4, to: NODE4/psu2 }
-          - { kind: power, from: PDU1/out5, to: NODE5/psu2 }
-          - { kind: power, from: PDU1/out6, to: DC2/psu1 }
-          - { kind: power, from: PDU1/out7, to: LAN-SW2/psu1 }
-          - { kind: power, from: PDU1/out8, to: ARRAY1/psu2 }
-          - { kind: power, from: PDU1/out9, to: FC-SW1/psu2 }
+          - { kind: power, from: FEED1/out2, to: UPS2/psu1 }
+          - { kind: power, from: UPS2/out1, to: NODE1/psu2 }
+          - { kind: power, from: UPS2/out2, to: NODE2/psu2 }
+          - { kind: power, from: UPS2/out3, to: NODE3/psu2 }
+          - { kind: power, from: UPS2/out4, to: NODE4/psu2 }
+          - { kind: power, from: UPS2/out5, to: NODE5/psu2 }
+          - { kind: power, from: UPS2/out6, to: DC2/psu1 }
+          - { kind: power, from: UPS2/out7, to: LAN-SW2/psu1 }
+          - { kind: power, from: UPS2/out8, to: ARRAY1/psu2 }
+          - { kind: power, from: UPS2/out9, to: FC-SW1/psu2 }
         sheet:
           quorum: majorityNodeSet
           array: ARRAY1
@@ -116,7 +116,7 @@ alternatives:
                   - { name: FC-SW1, model: fc-switch-8, rack: A, unit: 6 }
                   - { name: FC-SW2, model: fc-switch-8, rack: A, unit: 5 }
                   - { name: UPS1, model: ups-large, rack: B, unit: 2 }
-                  - { name: PDU1, model: pdu-12, rack: B, unit: 5 }
+                  - { name: UPS2, model: ups-large, rack: B, unit: 5 }
                 cards:
                   - { device: NODE1, slot: 1, card: network }
                   - { device: NODE1, slot: 2, card: hba }
@@ -169,16 +169,16 @@ alternatives:
                   - { kind: power, from: UPS1/out8, to: HUB1/psu1 }
                   - { kind: power, from: UPS1/out9, to: ARRAY1/psu1 }
                   - { kind: power, from: UPS1/out10, to: FC-SW1/psu1 }
-                  - { kind: power, from: FEED1/out2, to: PDU1/psu1 }
-                  - { kind: power, from: PDU1/out1, to: NODE1/psu2 }
-                  - { kind: power, from: PDU1/out2, to: NODE2/psu2 }
-                  - { kind: power, from: PDU1/out3, to: NODE3/psu2 }
-                  - { kind: power, from: PDU1/out4, to: NODE4/psu2 }
-                  - { kind: power, from: PDU1/out5, to: NODE5/psu2 }
-                  - { kind: power, from: PDU1/out6, to: DC2/psu1 }
-                  - { kind: power, from: PDU1/out7, to: LAN-SW1/psu2 }
-                  - { kind: power, from: PDU1/out8, to: ARRAY1/psu2 }
-                  - { kind: power, from: PDU1/out9, to: FC-SW2/psu1 }
+                  - { kind: power, from: FEED1/out2, to: UPS2/psu1 }
+                  - { kind: power, from: UPS2/out1, to: NODE1/psu2 }
+                  - { kind: power, from: UPS2/out2, to: NODE2/psu2 }
+                  - { kind: power, from: UPS2/out3, to: NODE3/psu2 }
+                  - { kind: power, from: UPS2/out4, to: NODE4/psu2 }
+                  - { kind: power, from: UPS2/out5, to: NODE5/psu2 }
+                  - { kind: power, from: UPS2/out6, to: DC2/psu1 }
+                  - { kind: power, from: UPS2/out7, to: LAN-SW1/psu2 }
+                  - { kind: power, from: UPS2/out8, to: ARRAY1/psu2 }
+                  - { kind: power, from: UPS2/out9, to: FC-SW2/psu1 }
                 sheet:
                   quorum: disk
                   array: ARRAY1

@@ -10,7 +10,8 @@ briefing:
     muss die E-Mail einen Ausfall überstehen.
   - >-
     Standort: Im Rechenzentrum gibt es zwei Racks, einen Domänencontroller und eine Stromeinspeisung. Der
-    Strom fällt etwa viermal im Jahr für jeweils eine halbe Stunde aus.
+    Strom fällt etwa viermal im Jahr für jeweils eine halbe Stunde aus. Die einzige angebotene PDU ist für
+    2.400 W ausgelegt.
   - >-
     Aufgabe: Entwerfen Sie ein System, das im Budget bleibt und die Zielvorgabe für die Ausfallzeit erfüllt.
     Kaufen und verkabeln Sie die Teile, füllen Sie das Entwurfsblatt aus, und wählen Sie dann „Erstellen und
@@ -33,8 +34,9 @@ objectives:
           Taktsignale und einem Fibre-Channel-Switch mit 16 Anschlüssen, der zum Speichersystem führt.
           Schließen Sie an jeden Uplink-Switch einen eigenen Domänencontroller an.
         - >-
-          Versorgen Sie jedes Gerät mit zwei Netzteilen über eine große USV und eine PDU. Schließen Sie einen
-          Uplink-Switch und seinen Domänencontroller an die USV an, die beiden anderen an die PDU.
+          Versorgen Sie jedes Gerät mit zwei Netzteilen über zwei große USVs, weil eine allein die gesamte
+          Last keine halbe Stunde trägt. Schließen Sie an jede USV einen Uplink-Switch und seinen
+          Domänencontroller an.
         - >-
           Wählen Sie auf dem Entwurfsblatt einen Hauptknotensatz aus. Fügen Sie drei virtuelle Server hinzu,
           jeweils mit beiden passiven Knoten als Reserve.
@@ -48,3 +50,6 @@ lessons:
   - >-
     Ein Knoten in Wartung hat keine Stimme. Ein Hauptknotensatz mit vier Knoten wird dann beim nächsten
     Ausfall beendet, während einer mit fünf Knoten weiterläuft.
+  - >-
+    Jede Seite einer redundanten Stromversorgung muss die gesamte Last tragen können. Andernfalls löst der
+    Ausfall einer Seite den Schutzschalter der anderen aus.

@@ -9,7 +9,7 @@ briefing:
     service for a third of the year. The nodes take turns. Email must survive a failure during that time, too.
   - >-
     Site: The data center has two racks, one domain controller and one building power feed. The power fails
-    about four times a year, for half an hour each time.
+    about four times a year, for half an hour each time. The only PDU on offer is rated for 2,400 W.
   - >-
     Task: Design a system that stays within the budget and meets the downtime target. Buy and cable the parts,
     fill in the design sheet, and then select “Build and test”. You can test as often as you like before you
@@ -31,8 +31,8 @@ objectives:
           Connect each node to two linked uplink switches, a heartbeat hub and a 16-port Fibre Channel switch
           that leads to the array. Give each uplink switch its own domain controller.
         - >-
-          Power every device that has two power supplies from both a large UPS and a PDU. Put one uplink
-          switch and its domain controller on the UPS, and the other two on the PDU.
+          Power every device that has two power supplies from two large UPSs, because one cannot carry the
+          whole load for half an hour. Put one uplink switch and its domain controller on each UPS.
         - >-
           On the design sheet, select a majority node set. Add three virtual servers, each with both passive
           nodes as standby nodes.
@@ -46,3 +46,6 @@ lessons:
   - >-
     A node that is down for maintenance does not vote. A majority node set with four nodes then stops at the
     next failure, whereas one with five nodes keeps running.
+  - >-
+    Each side of a redundant power design must be able to carry the whole load. Otherwise, the failure of one
+    side trips the breaker on the other.

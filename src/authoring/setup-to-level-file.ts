@@ -18,6 +18,7 @@ const withoutUndefined = (entries: Entries): Entries =>
   Object.fromEntries(Object.entries(entries).filter(([, value]) => value !== undefined));
 
 const toSize = (mb: number): string => (mb % 1024 === 0 ? `${mb / 1024}GB` : `${mb}MB`);
+const toDriveSize = (gb: number): string => `${gb}GB`;
 const toDeviceName = (id: string): string => id.replace(/^dev:/, '');
 const hasAllPrerequisites = (components: readonly string[]): boolean =>
   exchangePrerequisiteComponents.every((component) => components.includes(component));
@@ -47,7 +48,8 @@ export function setupToLevelFile(setup: WorldSetup): Entries {
     devices: setup.devices.map(toDevice),
     shelf: setup.shelf && toShelf(setup.shelf),
     cables: setup.cables.map(({ cableKind, ...ends }) => ({ kind: cableKind, ...ends })),
-    disks: setup.disks.map(({ sizeMb, ...disk }) => ({ ...disk, size: toSize(sizeMb) })),
+    disks: setup.disks.map(toDisk),
+    spares: setup.spares && toSpares(setup.spares),
     computers: setup.computers.map(toComputer),
     directory: toDirectory(setup.directory),
     accounts: setup.accounts,
@@ -65,10 +67,35 @@ export const stepToLevelFile = ({ waitMs, patienceMs, command }: CompiledScriptS
     do: command,
   });
 
-function toDevice({ name, model, rack, unit, switchedOn, uplink }: DeviceSetup): Entries {
+function toDevice(device: DeviceSetup): Entries {
+  const { name, model, rack, unit, switchedOn, uplink, hotSparesGb, zonesByWwn, ratingWatts } = device;
   const hasDefaultUplink = uplink === findDeviceModel(model)?.uplink;
-  return { name, model, rack, unit, on: switchedOn, ...(hasDefaultUplink ? {} : { uplink }) };
+  return withoutUndefined({
+    name,
+    model,
+    rack,
+    unit,
+    on: switchedOn,
+    uplink: hasDefaultUplink ? undefined : uplink,
+    hotSpares: hotSparesGb?.map(toDriveSize),
+    zoning: zonesByWwn ? 'wwn' : undefined,
+    rating: ratingWatts,
+  });
 }
+
+const toDisk = ({ sizeMb, raid, ...disk }: WorldSetup['disks'][number]): Entries => ({
+  ...disk,
+  size: toSize(sizeMb),
+  ...(raid && { raid: { level: raid.level, drives: raid.drives, size: toDriveSize(raid.driveGb) } }),
+});
+
+const toSpares = ({ stock, isSelfService }: NonNullable<WorldSetup['spares']>): Entries =>
+  withoutUndefined({
+    stock: stock.map(({ kind, sizeGb, left }) =>
+      withoutUndefined({ part: kind, size: sizeGb && toDriveSize(sizeGb), count: left ?? undefined }),
+    ),
+    selfService: isSelfService,
+  });
 
 function toMailboxes({ storeMb, logsFromMs, backupPolicy, ...counts }: InitialMailboxLayout): Entries {
   return withoutUndefined({
@@ -105,10 +132,11 @@ function toDirectory(directory: WorldSetup['directory']): Entries {
 function toShelf({ units, devices, cards }: Shelf): Entries {
   return {
     units,
-    devices: devices.map(({ model, left, edition, windowsComponents, disksMb }) =>
+    devices: devices.map(({ model, left, edition, windowsComponents, disksMb, ratingWatts }) =>
       withoutUndefined({
         model,
         count: left ?? undefined,
+        rating: ratingWatts,
         edition,
         exchangePrerequisites: hasAllPrerequisites(windowsComponents),
         disks: disksMb.map(toSize),

@@ -12,6 +12,7 @@ import {
   getRepairMs,
   isChallenge,
   listFailures,
+  listRatedFailures,
   runTrial,
   sortTrials,
   TRIAL_LIMIT_MS,
@@ -41,7 +42,8 @@ export async function runStressCommand(options: StressOptions, output: Output): 
   if (fork === null) return exitCodes.badInput;
   const getLength = ({ part }: Failure) =>
     limit ?? (design === null ? TRIAL_LIMIT_MS : getRepairMs(level, design, part));
-  const trials = listFailures(fork).map((failure) => runTrial(fork, failure, getLength(failure)));
+  const failures = design === null ? listFailures(fork) : listRatedFailures(fork);
+  const trials = failures.map((failure) => runTrial(fork, failure, getLength(failure)));
   if (json) {
     output.line(JSON.stringify({ trials: trials.map(toJsonRow) }));
     return exitCodes.ok;

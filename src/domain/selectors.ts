@@ -59,7 +59,7 @@ export { findTargetDevice } from './hardware/faults.ts';
 export { serversOnLoop } from './hardware/fibre-channel-loops.ts';
 export { listCurrentArrays } from './hardware/mirrors.ts';
 export { getScsiPortStatus, listFreeRackPositions, type ScsiPortStatus } from './hardware/parts.ts';
-export { getBatteryChargeMs, getUpsRuntimeMs } from './hardware/power/batteries.ts';
+export { getBatteryChargeMs, getRuntimePercentAtLoad, getUpsRuntimeMs } from './hardware/power/batteries.ts';
 export { getNominalWatts, getOutputWatts, listSourcesWithoutHeadroom } from './hardware/power/watts.ts';
 export { findSiteOfRack, listSiteDevices } from './hardware/sites.ts';
 export {

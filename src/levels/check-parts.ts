@@ -36,6 +36,15 @@ export function checkParts(level: LevelFile, errors: LevelErrorCollector): void 
         found: set.drives,
       });
   }
+  for (const [index, { model, rating }] of level.shelf?.devices.entries() ?? []) {
+    const kind = deviceModels[model].deviceKind;
+    if (rating !== undefined && !kindsByKey.rating.some((one) => one === kind))
+      errors.add(['level', 'shelf', 'devices', index, 'rating'], 'device.kind', {
+        name: model,
+        kind,
+        expected: kindsByKey.rating.join(', '),
+      });
+  }
   for (const [index, device] of level.devices.entries()) {
     const { name, model } = device;
     const kind = deviceModels[model].deviceKind;

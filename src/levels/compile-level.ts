@@ -237,17 +237,19 @@ function toShelf(
 ): Shelf {
   return {
     units,
-    devices: devices.map(({ model, count = null, edition = 'enterprise', exchangePrerequisites, disks }) => ({
-      listing: 'cluster' as const,
-      slots: 0,
-      ...deviceModels[model],
-      ...getRatingField(model, isRated),
-      model,
-      edition,
-      left: count,
-      disksMb: disks.map(sizeToMb),
-      windowsComponents: exchangePrerequisites ? exchangePrerequisiteComponents : [],
-    })),
+    devices: devices.map(
+      ({ model, count = null, edition = 'enterprise', exchangePrerequisites, disks, rating }) => ({
+        listing: 'cluster' as const,
+        slots: 0,
+        ...deviceModels[model],
+        ...getRatingField(model, isRated, rating),
+        model,
+        edition,
+        left: count,
+        disksMb: disks.map(sizeToMb),
+        windowsComponents: exchangePrerequisites ? exchangePrerequisiteComponents : [],
+      }),
+    ),
     cards: cards.map(({ card, count = null }) => ({ card, ...cardModels[card], left: count })),
   };
 }

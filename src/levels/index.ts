@@ -38,7 +38,14 @@ export {
   getObjectiveFormFields,
   timingKeys,
 } from './forms.ts';
-export { driveSizeSchema, driveSizeToGb, raidFields, ratingSchema, toRaidSetup } from './hardware-schema.ts';
+export {
+  driveSizeSchema,
+  driveSizeToGb,
+  MAX_BAYS,
+  raidFields,
+  ratingSchema,
+  toRaidSetup,
+} from './hardware-schema.ts';
 export { levelJsonSchema, listSchemaFields } from './json-schema.ts';
 export {
   type LevelError,

@@ -81,6 +81,7 @@ const shelf = z
               'The device model. A domain controller is already promoted, and receives the first unused address after that of the first controller. A `web-server-1u` is added to `frontEnds`.',
             ),
           count: shelfCount,
+          rating: ratingSchema.optional().describe('The rating of a PDU or UPS, in watts.'),
           edition: z
             .enum(['enterprise', 'datacenter', 'standard'])
             .optional()

@@ -19,6 +19,7 @@ export {
   type RatedTrial,
   sumYearlyMinutes,
 } from './challenge/evaluate-design.ts';
+export { listPowerLoads, type PowerLoad } from './challenge/power-loads.ts';
 export { listReferenceDesigns } from './challenge/reference-designs.ts';
 export {
   awardDesignMedal,
@@ -38,7 +39,7 @@ export {
   listDiskSizesMb,
   standardNames,
 } from './cluster-plan/cluster-plan.ts';
-export { createFreePlayLevel, freePlayGoal } from './cluster-plan/free-play-level.ts';
+export { createFreePlayLevel, freePlayGoal, unlimitedSpares } from './cluster-plan/free-play-level.ts';
 export {
   type ApproachComparison,
   type ApproachOutcome,
@@ -79,7 +80,12 @@ export {
 export { continueSession, createSession, restoreSessionFromLog } from './create-session.ts';
 export * from './deprecated.ts';
 export { forkForFailureTest } from './failure-test/fork.ts';
-export { type FailedPart, type Failure, listFailures } from './failure-test/list-failures.ts';
+export {
+  type FailedPart,
+  type Failure,
+  listFailures,
+  listRatedFailures,
+} from './failure-test/list-failures.ts';
 export { type RiskArea, type RiskIndicator, readRiskIndicator } from './failure-test/risk-indicator.ts';
 export {
   injectFailure,

@@ -15,9 +15,9 @@ it('tests a sandbox template by keyboard and a finished run, but not a case', as
   await page.route('**/trial-worker*.js', () => {}, { times: 1 });
   await tabAndPress(button('Test every failure'));
   await tabAndPress(button('Cancel test'));
-  await page.getByText('Canceled after 0 of 25 failures').waitFor();
+  await page.getByText('Canceled after 0 of 31 failures').waitFor();
   await page.keyboard.press('Enter');
-  await page.getByText('Service continues or recovers automatically in 15 of 25 failures').waitFor();
+  await page.getByText('Service continues or recovers automatically in 20 of 31 failures').waitFor();
   const row = (name: string) => page.getByRole('row').filter({ has: button(`Watch: ${name}`) });
   expect(await row('LAN-SW1').textContent()).toMatch(
     /Down until repaired\s+EVS1: 300 users, 18,000 user-minutes/,
@@ -25,6 +25,13 @@ it('tests a sandbox template by keyboard and a finished run, but not a case', as
   expect(await row('NODE1').textContent()).toMatch(/Recovers in \d+ min/);
   expect(await row('NODE2').textContent()).toContain('No interruption');
 
+  expect(await row('Drive 3 of ARRAY1').textContent()).toContain('Same result for: drive 4 of ARRAY1');
+  await tabAndPress(button('Watch highlights'));
+  await page.getByText(/Failure 2 of 5:.*Down until repaired/).waitFor();
+  await page.keyboard.press('Enter');
+  await page.getByText('Select a failure to watch it.').waitFor();
+
+  await button('Test again').focus();
   await tabAndPress(button('Watch: NODE1'));
   await tabAndPress(button('Skip to playback'));
   await page.getByText('Users without access: 300').waitFor();
@@ -42,7 +49,7 @@ it('tests a sandbox template by keyboard and a finished run, but not a case', as
   await importText(page, JSON.stringify(wonSession().save()));
   await page.locator('summary', { hasText: 'Failure test' }).press('Enter');
   await page.getByRole('radio', { name: 'Before the first fault' }).click();
-  await page.getByText('Service continues or recovers automatically in 15 of 25 failures').waitFor();
+  await page.getByText('Service continues or recovers automatically in 17 of 28 failures').waitFor();
 
   await page.goto(`${inject('baseUrl')}#/course`);
   await importRun(page, almostWonSession('06-somebody-elses-cluster'));

@@ -41,6 +41,12 @@ it('lets the instructor choose a store for a fault, and repair a full log drive'
   expect(await findScreenProblems(instructor, 'repair-fault')).toEqual([]);
   await submit('Repair', /users connected.*The disk has enough space/);
 
+  await choose('Part failure');
+  await dialog.getByLabel('Target').selectOption('Cache battery of ARRAY1');
+  expect(await dialog.locator('optgroup[label="ARRAY1"] option:checked').count()).toBe(1);
+  await instructor.keyboard.press('Escape');
+  await dialog.waitFor({ state: 'detached' });
+
   await choose('Damaged database');
   expect(await dialog.locator('optgroup[label="Groups"] option:checked').textContent()).toBe(
     'Damaged database',

@@ -88,6 +88,16 @@ describe('the sandbox', () => {
     await warning.waitFor({ state: 'detached' });
   });
 
+  it('fails only the chosen drive on a double-click, and repairs it', async () => {
+    await page.getByLabel('Target', { exact: true }).selectOption({ label: 'ARRAY1' });
+    await page.getByLabel('Fault', { exact: true }).selectOption('Part failure');
+    await page.getByLabel('Part', { exact: true }).selectOption({ label: 'Drive 3 of ARRAY1' });
+    expect(await findScreenProblems(page, 'sandbox part fault', '.sandbox-form')).toEqual([]);
+    await button(page, 'Inject fault').dblclick();
+    await button(page, 'Repair: Part failure: Drive 3 of ARRAY1').click();
+    await expect.poll(() => button(page, /^Repair: Part failure/).count()).toBe(0);
+  });
+
   it('keeps the fault controls in view beside the inspector', async () => {
     await page.getByLabel('Target', { exact: true }).selectOption({ label: 'NODE2' });
     await button(page, 'Enlarge statechart').waitFor();

@@ -49,9 +49,10 @@ describe('the failure test', () => {
     const trials = runAllTrials(world);
     expect(JSON.stringify(world)).toBe(json);
     const parts = (['device', 'cable', 'disk'] as const).map((kind) => rows(world, kind).length);
-    expect(new Set(trials.map(({ target }) => JSON.stringify(target))).size).toBe(
-      parts.reduce((a, b) => a + b, Object.keys(world.sites ?? {}).length),
-    );
+    expect(
+      new Set(trials.flatMap(({ part, target }) => (part.kind === 'part' ? [] : JSON.stringify(target))))
+        .size,
+    ).toBe(parts.reduce((a, b) => a + b, Object.keys(world.sites ?? {}).length));
     for (const trial of trials) expectSameInSession(session, trial, TRIAL_LIMIT_MS);
     expectTruthfulIndicator(world, trials);
   });

@@ -23,7 +23,7 @@ import { AttemptsPlot } from './results/attempts-plot.tsx';
 import { MedalLimitTable } from './results/challenge-brief.tsx';
 import { continueChallenge } from './results/continue-challenge.ts';
 import { describeCountedDesign, explainMedal } from './results/design-verdict.ts';
-import { findTrialWorld } from './results/largest-risk.ts';
+import { findTrialWorld, listStateTrials } from './results/largest-risk.ts';
 import { LargestRiskNote } from './results/largest-risk-note.tsx';
 import { OpenInSandboxButton } from './results/open-in-sandbox.tsx';
 import { PrintReportButton } from './results/print-report-button.tsx';
@@ -223,7 +223,15 @@ function Failures({ session, test }: { readonly session: Session; readonly test:
       <div className="debrief-failures">
         <RatedTrials world={world} trials={trials} selected={selected} onSelect={setSelected} />
       </div>
-      {fork && <FailureWatch key={selected.maintenance?.id} session={session} fork={fork} trial={selected} />}
+      {fork && (
+        <FailureWatch
+          key={selected.maintenance?.id}
+          session={session}
+          fork={fork}
+          trial={selected}
+          trials={listStateTrials(test, selected)}
+        />
+      )}
     </DesignCard>
   );
 }

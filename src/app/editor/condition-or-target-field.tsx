@@ -16,6 +16,7 @@ const defaults: Readonly<Record<string, unknown>> = {
   device: 'NODE1',
   target: 'NODE1',
   port: 'NODE1/nic1',
+  part: 'NODE1/psu1',
   letter: 'R',
   network: 'Public',
   group: 'EVS1',

@@ -28,12 +28,14 @@ export function getTargetForms(kind: FaultKind, current: object = {}): FormField
 export function adaptTarget(
   kind: FaultKind,
   current: ConditionOrFaultTarget,
-  { directory, computers }: Pick<LevelFileInput, 'directory' | 'computers'>,
+  { directory, computers, disks }: Pick<LevelFileInput, 'directory' | 'computers' | 'disks'>,
 ): ConditionOrFaultTarget {
   if (faultSpecs[kind].resourceType === 'Network Name')
     return { kind: 'resource', resource: 'EVS1 Network Name' };
   if (faultSpecs[kind].targets === 'domainControllers')
     return { kind: 'device', device: directory.controller };
+  if (kind === 'predictive' && !String(current['part']).includes('/bay'))
+    return { kind: 'part', part: `${disks?.find(({ raid }) => raid !== undefined)?.array ?? 'ARRAY1'}/bay1` };
   const kinds = getFaultTargetKinds(kind);
   const target = kinds.includes(current.kind)
     ? current

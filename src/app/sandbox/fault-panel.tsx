@@ -3,7 +3,6 @@ import { useTranslation } from 'react-i18next';
 import { isSameSelection, type Selection } from '#cluster-view';
 import { describeReason } from '#content';
 import type { CommandResult, World } from '#domain';
-import { faultSpecs } from '#domain';
 import { translate } from '#i18n';
 import type { Session } from '#session';
 import type { Game } from '../game/game.ts';
@@ -15,8 +14,14 @@ import { ActionButton } from '../shell/controls/button.tsx';
 import { SelectField } from '../shell/controls/field.tsx';
 import { Form } from '../shell/controls/form.tsx';
 import { describeEffect, formatFault, formatOffer } from './fault-labels.ts';
+import { useFaultPart } from './fault-part.tsx';
 import { useFaultScope } from './fault-scope.tsx';
-import { type ActiveFault, findManualRepair, listActiveFaults } from './faults/active-faults.ts';
+import {
+  type ActiveFault,
+  findManualRepair,
+  getRepairResult,
+  listActiveFaults,
+} from './faults/active-faults.ts';
 import { injectFaults, submitFaultRepair } from './faults/fault-commands.ts';
 import { type FaultOffer, listFaultOffers } from './faults/fault-offers.ts';
 import { listSelectableTargets, type SelectableTarget } from './faults/fault-targets.ts';
@@ -31,8 +36,9 @@ export function FaultPanel({ game }: { readonly game: Game }) {
   const repair = (fault: ActiveFault) => {
     // The button is about to disappear, so keep the keyboard focus in the panel.
     heading.current?.focus();
-    const done = `faults.${faultSpecs[fault.fault].repairResult ?? 'repaired'}` as const;
-    report(submitFaultRepair(game.session, fault), t(done, { fault: formatFault(world, fault) }));
+    const result = submitFaultRepair(game.session, fault);
+    const done = `faults.${getRepairResult(game.session.frame().world, fault)}` as const;
+    report(result, t(done, { fault: formatFault(world, fault) }));
   };
   return (
     <section className="side-part" aria-labelledby="sandbox-faults">
@@ -125,7 +131,8 @@ const InjectForm = memo(function InjectForm(props: {
   // Nothing is preselected until a target is, because the template's suggestion can name any target.
   const fallback = hasChosen || selected === undefined ? undefined : offers[0];
   const chosen = offers.find(({ label }) => label === chosenLabel) ?? fallback;
-  const { offer, scopeField } = useFaultScope(world, chosen?.offer);
+  const { offer: scoped, scopeField } = useFaultScope(world, chosen?.offer);
+  const { offer, partField } = useFaultPart(world, selected?.selection ?? null, scoped);
   const inject = () => {
     if (chosen === undefined || offer === undefined) return;
     choose(chosen.label);
@@ -148,12 +155,13 @@ const InjectForm = memo(function InjectForm(props: {
           onChange={choose}
         />
         {scopeField}
+        {partField}
       </div>
       <p className="side-quiet" id={effectId}>
         {offers.length === 0 && t('faults.noneOffered')}
         {chosen !== undefined && describeEffect(chosen.offer)}
       </p>
-      <ActionButton type="submit" kind="primary" isDisabled={chosen === undefined}>
+      <ActionButton type="submit" kind="primary" isDisabled={offer === undefined}>
         {t('faults.inject')}
       </ActionButton>
     </Form>

@@ -527,6 +527,8 @@ export const reasonCodes = [
   'design.noArray',
   'design.noFrontEnd',
   'design.powerAcrossSites',
+  'design.overloaded',
+  'design.noRepairs',
   'design.unknownDevice',
   'design.mirrorsItself',
   'design.noVirtualServer',

@@ -1,6 +1,7 @@
 import type { PortId } from '../core/ids.ts';
 import { acceptedResult, type CommandResult, rejectedResult } from '../core/reasons.ts';
 import type { World } from '../core/world.ts';
+import { findSiteOfRack } from './sites.ts';
 import { getDerivedWiringState, isSwitchOrHub } from './wiring-graph.ts';
 import type { CableKind, Port, PortKind } from './world.ts';
 
@@ -17,7 +18,7 @@ const plugPairs: Readonly<Record<CableKind, readonly (readonly [PortKind, PortKi
 };
 
 /** Checks that a cable physically fits two free ports. Wiring mistakes are left for the trainee to find. */
-export function checkCableFits(world: World, from: PortId, to: PortId, cableKind: CableKind): CommandResult {
+export function checkPlugsFit(world: World, from: PortId, to: PortId, cableKind: CableKind): CommandResult {
   const a = world.entities.port[from];
   const b = world.entities.port[to];
   if (a === undefined) return rejectedResult('port.unknown', { port: from });
@@ -33,6 +34,15 @@ export function checkCableFits(world: World, from: PortId, to: PortId, cableKind
   if (cableAt.has(from)) return rejectedResult('port.occupied', { port: from });
   if (cableAt.has(to)) return rejectedResult('port.occupied', { port: to });
   return acceptedResult;
+}
+
+/** Checks that a cable can be connected. In a design challenge, a power cord must also stay within its site. */
+export function checkCableFits(world: World, from: PortId, to: PortId, cableKind: CableKind): CommandResult {
+  const result = checkPlugsFit(world, from, to, cableKind);
+  if (!result.ok || cableKind !== 'power' || world.goal.challenge === undefined) return result;
+  const findSite = (port: PortId) =>
+    findSiteOfRack(world, world.entities.device[world.entities.port[port]?.device ?? 'dev:']?.rack ?? '');
+  return findSite(from) === findSite(to) ? result : rejectedResult('design.powerAcrossSites', { from, to });
 }
 
 function isAdapter(world: World, port: Port): boolean {

@@ -19,7 +19,7 @@ import { checkSheet, findPrimaryArray } from './check-sheet.ts';
 import { parseConsoleChanges } from './console-changes.ts';
 import { type DesignParts, getChallengeRules, listDesignParts } from './design-parts.ts';
 import { type DesignProblem, problemIf } from './design-problem.ts';
-import { checkCabling, checkPower, planCluster } from './survey-cabling.ts';
+import { checkCabling, checkLoads, checkPower, planCluster } from './survey-cabling.ts';
 
 /** Every design is built and tested with this seed, so that it always gets the same scores. */
 export const DESIGN_SEED = 1;
@@ -113,6 +113,7 @@ function assemble(
     () => submitAll(listAssemblyCommands(design)),
     () => checkPower(target.world(), design),
     () => submitAll(listStartCommands(design, parts)),
+    () => checkLoads(target.world()),
     () => checkCabling(target.world(), design, parts),
   ];
   for (const stage of stages) {

@@ -20,9 +20,13 @@ export interface DesignParts {
 }
 
 export function listDesignParts(setup: WorldSetup, design: Design): DesignParts {
-  const purchased = design.devices.map((device) =>
-    createDeviceSetup({ ...device, model: device.model as DeviceModelName, on: false }),
-  );
+  const purchased = design.devices.map((device) => {
+    const { ratingWatts } = setup.shelf?.devices.find(({ model }) => model === device.model) ?? {};
+    return {
+      ...createDeviceSetup({ ...device, model: device.model as DeviceModelName, on: false }),
+      ...(ratingWatts !== undefined && { ratingWatts }),
+    };
+  });
   const all = [...setup.devices, ...purchased];
   const namesOf = (kind: DeviceSetup['deviceKind'], isFrontEnd = false) =>
     all.flatMap(({ name, model, deviceKind }) =>

@@ -1,7 +1,7 @@
 import type { Design, DesignScores, Reliability } from '#domain';
 import { exhaust, invariant } from '#kernel';
 import type { CompiledLevel } from '#levels';
-import { type FailedPart, listFailures } from '../failure-test/list-failures.ts';
+import { type FailedPart, listRatedFailures } from '../failure-test/list-failures.ts';
 import { runTrial, type Trial } from '../failure-test/run-trial.ts';
 import { getBill } from './bill.ts';
 import { buildDesign } from './build-design.ts';
@@ -36,6 +36,7 @@ function getReliability(level: CompiledLevel, parts: DesignParts, part: FailedPa
   const { catalog } = getChallengeRules(level);
   if (part.kind === 'cable')
     return isSiteLink(level.setup, parts, part) ? catalog.siteLink : catalog.cables[part.cableKind];
+  invariant(part.kind !== 'part', "a device's failure rate includes its parts");
   if (part.kind !== 'device') return catalog[part.kind];
   const device = catalog.devices[part.model];
   invariant(device !== undefined, `the catalog has no ${part.model}`);
@@ -53,7 +54,7 @@ const checkMaintenance = ({ maintenance, fork }: TestState): readonly DesignProb
 
 /** A device that is down for maintenance cannot fail. */
 const listStateFailures = ({ maintenance, fork }: TestState) =>
-  listFailures(fork).filter(({ part }) => part.kind !== 'device' || part.name !== maintenance?.device);
+  listRatedFailures(fork).filter(({ part }) => part.kind !== 'device' || part.name !== maintenance?.device);
 
 /** Builds a design and tests every failure in every state. Yields after each trial. */
 export function* evaluateDesignStepwise(

@@ -2,6 +2,7 @@ import { type Design, type Device, deviceId, nodeId, type World } from '#domain'
 import {
   domainControllerSegments,
   findCableAtPort,
+  getOutputWatts,
   getPortSegmentId,
   hasPower,
   hasStoragePath,
@@ -47,6 +48,16 @@ export function checkPower(world: World, { devices }: Design): readonly DesignPr
     devices: unpowered.map(({ name }) => name).join(', '),
   });
 }
+
+/** Checks that no breaker would trip in normal operation. An overloaded UPS works until its input fails (HW-38). */
+export const checkLoads = (world: World): readonly DesignProblem[] =>
+  rows(world, 'device').flatMap(({ id, name, overloaded, battery, ratingWatts = 0 }) =>
+    problemIf(overloaded === true && battery === undefined, 'design.overloaded', {
+      device: name,
+      watts: Math.round(getOutputWatts(world, id)),
+      ratingWatts,
+    }),
+  );
 
 /** Checks that all servers share one client network, and that the nodes also have a second network (W-41). */
 function checkNetworks(

@@ -1,4 +1,5 @@
 import type { Command, WorldSetup } from '#domain';
+import { partKinds } from '#domain/selectors';
 import { hours } from '#kernel';
 import { type CompiledLevel, type CompiledScriptStep, consoleIds, levelHashOf } from '#levels';
 
@@ -11,6 +12,17 @@ export const freePlayGoal = {
   deadlineMs: 36_500 * DAY_MS,
   faults: [],
 } satisfies Partial<WorldSetup>;
+
+/** A cart with every kind of part. One drive size is smaller than the sandbox's, and one is larger. */
+export const unlimitedSpares: NonNullable<WorldSetup['spares']> = {
+  stock: partKinds.flatMap((kind) =>
+    (kind === 'drive' ? [{ sizeGb: 72 }, { sizeGb: 146 }, { sizeGb: 300 }] : [{}]).map((size) => ({
+      kind,
+      ...size,
+      left: null,
+    })),
+  ),
+};
 
 /** Converts commands to setup steps, each of which waits until its command is allowed. */
 const toSetupSteps = (commands: readonly Command[]): readonly CompiledScriptStep[] =>

@@ -51,6 +51,8 @@ function countAvailable(
 function isFixable(world: World, part: FailedPart, area: RiskArea): boolean {
   // The cluster survives losing a whole device at one end of this cable, so no hardware is missing.
   if (part.kind === 'cable') return true;
+  // An array has a second controller, to which a cable can be moved.
+  if (part.kind === 'part') return part.partKind === 'controller';
   const countArea = () => countAvailable(world, ({ deviceKind }) => areaByDevice[deviceKind] === area);
   const hasTwoControllers = countAvailable(world, ({ deviceKind }) => deviceKind === 'domainController') >= 2;
   // A switch and a domain controller each have one power cord, and a domain controller has one connection.
@@ -68,6 +70,7 @@ function isFixable(world: World, part: FailedPart, area: RiskArea): boolean {
 
 function toArea(part: FailedPart): RiskArea {
   if (part.kind === 'cable') return areaByCable[part.cableKind];
+  if (part.kind === 'part') return ['drive', 'battery'].includes(part.partKind) ? 'storage' : 'path';
   return part.kind === 'device'
     ? areaByDevice[part.deviceKind]
     : part.kind === 'disk'

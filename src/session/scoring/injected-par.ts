@@ -71,7 +71,11 @@ function isMoveForRepair({ at, failover }: OwnOutage, fault: InjectedFault): boo
   const { findManualRepair, repairResult } = faultSpecs[fault.faultKind];
   const needsRestart = findManualRepair !== undefined || repairResult === 'restartNode';
   const isOpen = fault.hasTakenEffect && at < (fault.repairedAt ?? Number.POSITIVE_INFINITY);
-  return failover?.isClean === true && isOpen && (needsRestart || fault.hit.split('/')[0] === failover.from);
+  if (failover?.isClean !== true) return false;
+  const [device] = fault.hit.split('/');
+  // A card is replaced while its node is off, so the group can return only after the repair.
+  const isReturn = fault.faultKind === 'part' && fault.hasTakenEffect && device === failover.to;
+  return isReturn || (isOpen && (needsRestart || device === failover.from));
 }
 
 /**

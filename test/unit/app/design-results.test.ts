@@ -184,7 +184,24 @@ describe('the cause of a risk', () => {
     expect(explain('NODE1', {}, { quorum: 'majorityNodeSet' }).risk).toContain('1 of the 2 required votes');
     const virtualServers = [{ activeNode: 'NODE1', standbyNodes: [] }];
     expect(explain('NODE1', {}, { virtualServers }).risk).toContain('No other possible owner of EVS1');
-    expect(explain('FEED1', { circuits: ['ups-small'] }).risk).toContain('when the UPS battery runs out');
+    expect(explain('FEED1', { circuits: ['ups-small'] }).risk).toMatch(
+      /At a load of 1,550 W, the battery of UPS1 runs out after 5 min/,
+    );
+  });
+
+  it('names a breaker that trips after a feed has failed', () => {
+    const recipe = {
+      virtualServers: 3,
+      fabric: 'fc-switch-8',
+      circuits: ['pdu-12', 'pdu-12'],
+      feeds: 2,
+    } as const;
+    const airline = getBuiltInLevel('60-design-for-maintenance');
+    const rules = getChallengeRules(airline);
+    const level = { ...airline, setup: { ...airline.setup, challenge: { ...rules, maintenance: [] } } };
+    expect(explain('FEED2', recipe, {}, level).risk).toContain(
+      'The load on PDU1 rises to 2,450 W, above its rating of 2,400 W, and its breaker trips.',
+    );
   });
 });
 

@@ -1,6 +1,6 @@
 import { beforeAll, describe, expect, it } from 'vitest';
 import type { Command, World } from '#domain';
-import { countAllAffectedUsers, lostUserMs } from '#domain/selectors';
+import { countAllAffectedUsers, listParts, lostUserMs } from '#domain/selectors';
 import { initI18n, loadTranslations } from '#i18n';
 import { hours, minutes, ms } from '#kernel';
 import {
@@ -15,7 +15,12 @@ import {
 } from '#session';
 import { isLockedDuringExams } from '../../../src/app/platform/routes/locked-routes.ts';
 import { allowsFailureTest, offersFailureTest } from '../../../src/app/play/failure-test/availability.ts';
-import { createPlayback, findPartHardware, LEAD_IN_MS } from '../../../src/app/play/failure-test/playback.ts';
+import {
+  createPlayback,
+  findPartHardware,
+  LEAD_IN_MS,
+  listHighlights,
+} from '../../../src/app/play/failure-test/playback.ts';
 import { describeResult, formatPart } from '../../../src/app/play/failure-test/trial-text.ts';
 import { createTemplateSession } from '../../../src/app/sandbox/templates/template-level.ts';
 import { listBuiltInLevelIds } from '../../../src/courseware/load-level.ts';
@@ -158,4 +163,43 @@ describe('the availability of the failure test', () => {
     expect(isLockedDuringExams({ screen: 'sandbox', sandboxId: 'active-passive' }, exams)).toBe(true);
     expect(isLockedDuringExams({ screen: 'debrief', levelId: level.id }, exams)).toBe(true);
   });
+});
+
+describe('replaceable parts', () => {
+  const failures = listFailures(healthy);
+  const getResult = ({ lostUserMs, recovered }: Trial) => ({ lostUserMs, recovered });
+
+  it('have one trial each, or the same result as the trial that covers them', () => {
+    const tested = failures.flatMap(({ part, covers = [] }) =>
+      part.kind === 'part' ? [part.name, ...covers] : covers,
+    );
+    const inUse = listParts(healthy).filter(({ kind, name }) => kind !== 'cable' && name !== 'DC1/nic2');
+    expect(tested.toSorted()).toEqual(inUse.map(({ name }) => name).toSorted());
+    for (const failure of failures)
+      for (const part of failure.covers ?? []) {
+        const own = runTrial(
+          healthy,
+          { ...failure, fault: 'part', target: { kind: 'part', part } },
+          TRIAL_LIMIT_MS,
+        );
+        expect(getResult(own), part).toEqual(getResult(runTrial(healthy, failure, TRIAL_LIMIT_MS)));
+      }
+  });
+
+  it('show that a degraded RAID set cannot lose another drive', () => {
+    expect(trialOf(healthy, 'Drive 3 of ARRAY1').outages).toEqual([]);
+    const fail = (part: string) =>
+      ({ type: 'injectFault', fault: 'part', target: { kind: 'part', part } }) as const;
+    const degraded = after(minutes(1), fail('ARRAY1/bay6'), fail('ARRAY1/bay3'));
+    expect(trialOf(degraded, 'Drive 4 of ARRAY1')).toMatchObject({
+      recovered: false,
+      covers: ['ARRAY1/bay5'],
+    });
+  });
+});
+
+it('selects highlights of different kinds, from the worst failure to one that the cluster handles', () => {
+  const highlights = listHighlights(runAll(healthy));
+  expect(highlights.map(({ recovered }) => recovered)).toEqual([false, false, false, false, true]);
+  expect(highlights.at(-1)?.lostUserMs).toBeGreaterThan(0);
 });

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import type { Command } from '#domain';
-import { hours } from '#kernel';
+import type { Command, Design } from '#domain';
+import { hours, minutes } from '#kernel';
 import type { CompiledLevel } from '#levels';
 import {
   awardDesignMedal,
@@ -14,12 +14,14 @@ import {
   getOutcome,
   getStage,
   listFailures,
+  listPowerLoads,
   listReferenceDesigns,
   listTestStates,
   reportAsItStands,
   runTrial,
 } from '#session';
 import { getBuiltInLevel } from '../../levels/support.ts';
+import { getNamedFaultyDesign } from '../../support/designs/challenge-runs.ts';
 import { getCurrentDesign, startWithDesign, startWithRecipe } from '../../support/designs/challenges.ts';
 import type { Recipe } from '../../support/designs/design-recipe.ts';
 
@@ -28,6 +30,7 @@ const virtualServers = getBuiltInLevel('56-design-virtual-servers');
 const webmail = getBuiltInLevel('57-design-webmail');
 const twoSites = getBuiltInLevel('58-design-two-sites');
 const inherited = getBuiltInLevel('59-design-inherited-cluster');
+const airline = getBuiltInLevel('60-design-for-maintenance');
 
 function createDesignWith(level: CompiledLevel, recipe: Partial<Recipe>, ...edits: readonly Command[]) {
   const session = startWithRecipe(level, recipe);
@@ -68,13 +71,8 @@ describe('the build', () => {
     type: 'setDesignSheet',
     sheet: fields,
   });
+  const fiveNodes = { virtualServers: 3, passiveNodes: 2, fabric: 'fc-switch-8' } as const;
   const onNode1 = { activeNode: 'NODE1', standbyNodes: [] };
-  const powerFromSalem: Command = {
-    type: 'connectCable',
-    cableKind: 'power',
-    from: 'FEED2/out4',
-    to: 'NODE1/psu2',
-  };
 
   it.each<[string, object, CompiledLevel, Partial<Recipe>, readonly Command[]]>([
     ['design.unpowered', { devices: 'NODE2' }, office, {}, [unplug('NODE2/psu1')]],
@@ -93,7 +91,7 @@ describe('the build', () => {
     ['design.mirrorsItself', {}, office, {}, [sheet({ mirror: 'ARRAY1' })]],
     ['design.tooManyUsers', { needed: 2 }, virtualServers, {}, []],
     ['design.noFrontEnd', {}, webmail, {}, []],
-    ['design.powerAcrossSites', { to: 'NODE1/psu2' }, twoSites, {}, [powerFromSalem]],
+    ['design.overloaded', { watts: 2_850, ratingWatts: 2_400 }, airline, fiveNodes, []],
     [
       'design.otherArray',
       { devices: 'NODE2' },
@@ -126,6 +124,62 @@ describe('the build', () => {
     expect(buildDesign(office, createDesignWith(office, {}, withConsoleChanges(change)))).toMatchObject({
       error: [{ reason: 'design.notASetting', consoleChange: 0 }],
     });
+  });
+});
+
+describe('the workbench', () => {
+  it('rejects a power cord between two sites, but loads a stored design that has one', () => {
+    const session = startWithRecipe(twoSites);
+    const ends = { from: 'FEED2/out4', to: 'NODE1/psu2' } as const;
+    const problem = { reason: 'design.powerAcrossSites', params: ends };
+    expect(session.query({ type: 'connectCable', cableKind: 'power', ...ends })).toMatchObject(problem);
+    const design = getCurrentDesign(session);
+    const stored = startWithDesign(twoSites, {
+      ...design,
+      cables: [...design.cables, { kind: 'power', ...ends }],
+    });
+    expect(buildDesign(twoSites, getCurrentDesign(stored))).toMatchObject({ error: [problem] });
+  });
+
+  it.each<Command>([
+    { type: 'removePart', part: 'NODE1/nic1/cable' },
+    { type: 'installPart', part: 'NODE1/psu2/cable' },
+    { type: 'orderPart', kind: 'cable' },
+  ])('rejects $type', (command) => {
+    expect(startWithRecipe(office).query(command)).toMatchObject({ reason: 'design.noRepairs' });
+  });
+});
+
+describe('power', () => {
+  const chained = getNamedFaultyDesign('chained-ups');
+  const listLoads = (level: CompiledLevel, design: Design) =>
+    listPowerLoads(startWithDesign(level, design).frame().world);
+
+  function getMsUntilOutage(level: CompiledLevel, design: Design): number | undefined {
+    const built = buildDesign(level, design);
+    const [{ fork } = expect.fail()] = built.ok ? listTestStates(level, design, built.value) : [];
+    const feed = listFailures(fork).find(({ part }) => part.kind === 'device' && part.name === 'FEED1');
+    return feed && runTrial(fork, feed, hours(1)).outages[0]?.startsAfterMs;
+  }
+
+  it('predicts the runtime that the test measures, to which chained UPSs add nothing', () => {
+    const [last, middle] = listLoads(office, chained);
+    expect(last).toMatchObject({
+      watts: 900,
+      peakWatts: 1_550,
+      isChained: true,
+      onBattery: { watts: 1_550 },
+    });
+    expect(middle).toMatchObject({ watts: 900, onBattery: null });
+    expect(getMsUntilOutage(office, chained)).toBe(last?.onBattery?.runtimeMs);
+  });
+
+  it('keeps the constant runtimes of a level that was stored without ratings', () => {
+    const stored = JSON.parse(
+      JSON.stringify(office, (key, value) => (key === 'ratingWatts' ? undefined : value)),
+    );
+    expect(listLoads(stored, chained)).toEqual([]);
+    expect(getMsUntilOutage(stored, chained)).toBe(minutes(30));
   });
 });
 

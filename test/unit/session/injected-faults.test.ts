@@ -1,8 +1,10 @@
 import { describe, expect, it } from 'vitest';
-import type { Command, FaultKind, FaultTarget } from '#domain';
+import { type Command, type FaultKind, type FaultTarget, listOwnOutages } from '#domain';
 import { countUsersDown, listInjectedFaults } from '#domain/selectors';
 import { minutes, ms } from '#kernel';
 import { createSession, instantiateLevel, reportAsItStands, type Session } from '#session';
+import { sumLoss } from '../../../src/session/scoring/allowances.ts';
+import { sumRepairOutages } from '../../../src/session/scoring/injected-par.ts';
 import { getBuiltInLevel } from '../../levels/support.ts';
 import { correctReportFor, wrappingUpSession } from '../../support/cases.ts';
 
@@ -128,5 +130,43 @@ describe('a withdrawal', () => {
     const { world } = session.frame();
     expect(listInjectedFaults(world)).toMatchObject([{ hit, isWithdrawn: true }]);
     expect(world.events.findLast(({ type }) => type === 'fault.healed')?.subject).toBe(hit);
+  });
+});
+
+describe('an injected part fault in a level without a spares cart', () => {
+  function replace(session: Session, part: string, kind: 'hba' | 'battery', thenMinutes: number): void {
+    act(session, { type: 'removePart', part }, 1);
+    act(session, { type: 'orderPart', kind }, 20);
+    act(session, { type: 'installPart', part }, thenMinutes);
+  }
+
+  it('covers the moves around a card swap, and is a correct diagnosis', () => {
+    const session = repairedCase();
+    const [first, second] = ownerName(session) === 'NODE1' ? ['NODE1', 'NODE2'] : ['NODE2', 'NODE1'];
+    const move = (to = '') => act(session, { type: 'moveGroup', group: 'EVS1', to }, 3);
+    for (const to of [second, first]) move(to);
+    const before = sumRepairOutages(session.frame().world);
+    inject(session, 'part', { kind: 'part', part: `${first}/hba1` }, 1);
+    move(second);
+    act(session, { type: 'shutDownComputer', node: first }, 3);
+    replace(session, `${first}/hba1`, 'hba', 3);
+    act(session, { type: 'pressPowerButton', device: first }, 8);
+    move(first);
+    const { world } = session.frame();
+    expect(listInjectedFaults(world)).toMatchObject([{ repairedAt: expect.any(Number) }]);
+    expect(sumRepairOutages(world) - before).toBe(sumLoss(listOwnOutages(world).slice(-2)));
+    act(session, { type: 'closeIncident', component: first, cause: 'hardwareFailure' }, 10);
+    expect(session.report()).toMatchObject({
+      medal: 'gold',
+      diagnosis: { grade: 'correct', isInjected: true },
+    });
+  });
+
+  it('covers the delivery and the charging of a cache battery', () => {
+    const session = repairedCase();
+    inject(session, 'part', { kind: 'part', part: 'ARRAY1/battery' }, 8);
+    replace(session, 'ARRAY1/battery', 'battery', 125);
+    expect(session.frame().world.entities.device['dev:ARRAY1']?.cacheDisabled).toBeUndefined();
+    expect(reportAsItStands(session).medal).toBe('gold');
   });
 });

@@ -13,6 +13,12 @@ export const findTrialWorld = (
   trial: RatedTrial,
 ): World | undefined => states.find(({ maintenance }) => maintenance?.id === trial.maintenance?.id)?.fork;
 
+/** Lists the trials that started from the same state as this one. */
+export const listStateTrials = (
+  { trials }: Pick<DesignTest, 'trials'>,
+  trial: RatedTrial,
+): readonly RatedTrial[] => trials.filter(({ maintenance }) => maintenance?.id === trial.maintenance?.id);
+
 /** Sorts trials by their contribution to the expected downtime, largest first. */
 const sortByRisk = (trials: readonly RatedTrial[]): readonly RatedTrial[] =>
   trials.toSorted((a, b) => b.minutesPerYear - a.minutesPerYear);

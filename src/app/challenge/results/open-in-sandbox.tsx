@@ -4,7 +4,7 @@ import { describeReason } from '#content';
 import type { Design } from '#domain';
 import { loadTranslations, translate } from '#i18n';
 import type { CompiledLevel } from '#levels';
-import { buildDesign, createSession, DESIGN_SEED } from '#session';
+import { buildDesign, createSession, DESIGN_SEED, unlimitedSpares } from '#session';
 import { createAddressPlan } from '../../game/generated-address-plan.ts';
 import { replaceLevelRun } from '../../game/level-runs.ts';
 import { getLocalizedLevelText } from '../../game/level-text.ts';
@@ -34,7 +34,7 @@ export function OpenInSandboxButton(props: {
     if (isBuilding) return;
     setBuilding(true);
     await Promise.all([afterPaint(), loadTranslations('sandbox')]);
-    const setup = { ...level.setup, levelId: toSandboxLevelId(CHALLENGE_DESIGN) };
+    const setup = { ...level.setup, levelId: toSandboxLevelId(CHALLENGE_DESIGN), spares: unlimitedSpares };
     const built = buildDesign({ ...level, setup }, design);
     if (!built.ok) {
       setBuilding(false);

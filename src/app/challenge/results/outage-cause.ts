@@ -1,9 +1,10 @@
 import { describeResourceFailure } from '#content';
-import type { Group, NodeId, World } from '#domain';
+import type { Device, DomainEvent, Group, NodeId, World } from '#domain';
 import {
   canReachDomainController,
   countRecentFailovers,
   findEvsByName,
+  getOutputWatts,
   groupState,
   hasInputPower,
   hasStoragePath,
@@ -19,7 +20,7 @@ import {
   rows,
   tallyVotes,
 } from '#domain/selectors';
-import { t, translate } from '#i18n';
+import { formatDuration, formatNumber, t, translate } from '#i18n';
 import { findDeviceModel } from '#levels';
 import { injectFailure, type RatedTrial, simulateAftermath } from '#session';
 
@@ -42,7 +43,35 @@ function replayTrial(before: World, trial: RatedTrial): Replay {
   return replay;
 }
 
+const shutdownKeys: Partial<Record<DomainEvent['type'], 'tripped' | 'upsOverloaded' | 'depleted'>> = {
+  'breaker.tripped': 'tripped',
+  'ups.overloadShutdown': 'upsOverloaded',
+  'ups.depleted': 'depleted',
+};
+
 const getNodeName = (world: World, id: NodeId): string => world.entities.node[id]?.name ?? '';
+
+/** Describes each breaker that tripped and each UPS that stopped, with the load that was responsible. */
+function describeShutdowns(before: World, failed: World, end: World): readonly string[] {
+  const events = end.events.slice(before.events.length);
+  const getWatts = (source: Device) => {
+    const [overload] = events.flatMap(({ type, subject, data }) =>
+      type === 'power.overloaded' && subject === source.id ? data.watts : [],
+    );
+    return formatNumber(Math.round(overload ?? getOutputWatts(failed, source.id)));
+  };
+  return events.flatMap(({ type, subject, at }) => {
+    const key = shutdownKeys[type];
+    const source = rows(before, 'device').find(({ id }) => id === subject);
+    if (key === undefined || source === undefined) return [];
+    return t(`design-results:cause.${key}`, {
+      device: source.name,
+      watts: getWatts(source),
+      rating: formatNumber(source.ratingWatts ?? 0),
+      duration: formatDuration(at - before.now),
+    });
+  });
+}
 
 function describePowerLoss({ before, failed, end }: Replay, { part }: RatedTrial): readonly string[] {
   const lost = rows(before, 'device').filter(
@@ -52,13 +81,9 @@ function describePowerLoss({ before, failed, end }: Replay, { part }: RatedTrial
       isDeviceOn(before, device.id) &&
       !hasInputPower(end, device.id),
   );
-  return (['power', 'battery'] as const).flatMap((key) => {
-    const names = lost
-      .filter(({ id }) => hasInputPower(failed, id) === (key === 'battery'))
-      .map(({ name }) => name);
-    const values = { devices: names.join(', '), count: names.length };
-    return names.length === 0 ? [] : t(`design-results:cause.${key}`, values);
-  });
+  if (lost.length === 0) return [];
+  const values = { devices: lost.map(({ name }) => name).join(', '), count: lost.length };
+  return [...describeShutdowns(before, failed, end), t('design-results:cause.power', values)];
 }
 
 function describeStoppedCluster(end: World): string {

@@ -19,7 +19,7 @@ import { SegmentedControl } from '../../shell/controls/segmented-control.tsx';
 import { ErrorBoundary } from '../../shell/error-boundary.tsx';
 import { NewBuildNotice } from '../../shell/new-build-notice.tsx';
 import { useMinWidth } from '../../shell/use-min-width.ts';
-import { findTrialWorld } from '../results/largest-risk.ts';
+import { findTrialWorld, listStateTrials } from '../results/largest-risk.ts';
 import { OpenInSandboxButton } from '../results/open-in-sandbox.tsx';
 import { type ChallengeDialog, ChallengeTopBar } from './challenge-top-bar.tsx';
 import { ClusterTab } from './cluster-tab.tsx';
@@ -54,6 +54,7 @@ function useWatchedTrial({ session }: Workbench, { test }: Attempts) {
   return {
     trial,
     fork: test !== null && trial !== null ? findTrialWorld(test, trial) : undefined,
+    trials: test !== null && trial !== null ? listStateTrials(test, trial) : [],
     setChosen,
   };
 }
@@ -71,6 +72,7 @@ export function ChallengeLayout(props: GameLayoutProps) {
   const isWide = useMinWidth(root, TWO_COLUMNS_MIN_WIDTH);
   const { tab, setTab, goTo, watch, stopWatching } = useWorkTabs(root, isWide, watched);
   const [dialog, setDialog] = useState<ChallengeDialog>(props.showsBriefing === true ? 'briefing' : 'none');
+  const [rack, setRack] = useState('');
   const close = () => setDialog('none');
   const { title } = useCompiledLevelTitle(session.level);
   const test = () => {
@@ -126,7 +128,7 @@ export function ChallengeLayout(props: GameLayoutProps) {
           </Pane>
           {tab !== 'rack' && tab !== 'results' && (
             <Pane key={tab} name={t(`tabs.${tab}`)}>
-              {tab === 'parts' && <PartsTab bench={bench} />}
+              {tab === 'parts' && <PartsTab bench={bench} rack={rack} onRack={setRack} />}
               {tab === 'sheet' && <SheetTab bench={bench} />}
               {tab === 'cluster' && watched.fork === undefined && <ClusterTab bench={bench} />}
               {tab === 'cluster' && watched.fork !== undefined && (
@@ -144,6 +146,7 @@ export function ChallengeLayout(props: GameLayoutProps) {
                     session={session}
                     fork={watched.fork}
                     trial={watched.trial}
+                    trials={watched.trials}
                   />
                 </div>
               )}

@@ -4,6 +4,7 @@ import { localizeEnumValue } from '#content';
 import type { Device } from '#domain';
 import { findCableAtPort, findSiteOfRack, hasInputPower } from '#domain/selectors';
 import { translate } from '#i18n';
+import { listPowerLoads, type PowerLoad } from '#session';
 import { getMarkedHardwareStore } from '../../game/selection.ts';
 import { plugInCable, submitWithFeedback, unplugCable } from '../../play/rack-room/hardware-commands.ts';
 import { showNotice } from '../../play/rack-room/notices.ts';
@@ -15,6 +16,7 @@ import { ToneIcon } from '../../shell/tone.tsx';
 import { type DeviceCabling, listDeviceCabling, listMissingCards, type PortCabling } from './cabling.ts';
 import { ConsumerList } from './consumer-list.tsx';
 import { keepFocusInSection } from './keep-focus-in-section.ts';
+import { describeDraw, describeLoad, hasRatings } from './power-text.ts';
 import { listFreeSlots, planCardPurchase } from './purchases.ts';
 import type { Workbench } from './workbench.ts';
 
@@ -34,6 +36,7 @@ export function DeviceList(props: {
       ),
     [bench],
   );
+  const loads = useMemo(() => listPowerLoads(bench.world), [bench]);
   const unpowered = entries.flatMap(({ device }) =>
     hasInputPower(bench.world, device.id) ? [] : device.name,
   );
@@ -61,6 +64,7 @@ export function DeviceList(props: {
             key={entry.device.id}
             bench={bench}
             entry={entry}
+            load={loads.find(({ source }) => source.id === entry.device.id)}
             followers={entries.flatMap(({ device, template }) => (template === entry.device ? device : []))}
           />
         ))}
@@ -72,6 +76,7 @@ export function DeviceList(props: {
 function DeviceEntry(props: {
   readonly bench: Workbench;
   readonly entry: DeviceCabling;
+  readonly load: PowerLoad | undefined;
   /** The devices that have this one as their template. */
   readonly followers: readonly Device[];
 }) {
@@ -84,6 +89,7 @@ function DeviceEntry(props: {
   const details = [
     localizeEnumValue('model', device.model, translate),
     findSiteOfRack(world, device.rack),
+    ...(hasRatings(world) ? describeDraw(device) : []),
     freePorts === null ? undefined : t('devices.freePorts', { free: freePorts }),
   ];
   const remove = () => {
@@ -120,6 +126,7 @@ function DeviceEntry(props: {
         )}
       </div>
       <p className="challenge-note">{details.filter(Boolean).join(' · ')}</p>
+      {props.load !== undefined && <Load load={props.load} />}
       <div className="challenge-device-body" tabIndex={-1}>
         {template !== undefined && (
           <CopyButton bench={bench} template={template} targets={[device]} side="from" />
@@ -141,6 +148,21 @@ function DeviceEntry(props: {
         )}
       </div>
     </Card>
+  );
+}
+
+function Load({ load }: { readonly load: PowerLoad }) {
+  const { facts, warnings } = describeLoad(load);
+  return (
+    <>
+      <p className="challenge-load">{facts}</p>
+      {warnings.map((warning) => (
+        <p key={warning} className="challenge-load" data-tone="warning">
+          <ToneIcon tone="warning" />
+          {warning}
+        </p>
+      ))}
+    </>
   );
 }
 

@@ -1,4 +1,3 @@
-import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { localizeEnumValue } from '#content';
 import type { CableKind, Reliability, ShelfCard, ShelfDevice } from '#domain';
@@ -11,14 +10,20 @@ import { ActionButton } from '../../shell/controls/button.tsx';
 import { SelectField } from '../../shell/controls/field.tsx';
 import { formatDollars } from '../../shell/design-scores-text.ts';
 import { BillTable } from './bill-table.tsx';
+import { describeOfferPower, hasRatings } from './power-text.ts';
 import { listDevicesByRole, planCardPurchase, planPurchase } from './purchases.ts';
 import type { Workbench } from './workbench.ts';
 
 /** The catalog, the bill and the remaining model values. */
-export function PartsTab({ bench }: { readonly bench: Workbench }) {
+export function PartsTab(props: {
+  readonly bench: Workbench;
+  /** The rack in which purchases are installed. Empty selects the first one that has space. */
+  readonly rack: string;
+  readonly onRack: (rack: string) => void;
+}) {
+  const { bench, rack, onRack } = props;
   const { t } = useTranslation('challenge');
   const { world } = bench;
-  const [rack, setRack] = useState('');
   const racks = [...new Set(rows(world, 'device').map((device) => device.rack))].toSorted();
   const describeRack = (name: string) => {
     const site = findSiteOfRack(world, name);
@@ -38,7 +43,7 @@ export function PartsTab({ bench }: { readonly bench: Workbench }) {
                 { id: '', label: t('parts.anyRack') },
                 ...racks.map((name) => ({ id: name, label: describeRack(name) })),
               ]}
-              onChange={setRack}
+              onChange={onRack}
             />
           )}
         </div>
@@ -96,12 +101,21 @@ const formatRate = ({ failuresPerYear }: Reliability): string =>
 const formatRoundDuration = (durationMs: number): string =>
   formatDuration(durationMs).replace(/\s0+\s\S+$/, '');
 
-function getPurpose({ deviceKind, isFrontEnd, uplink, canMirror, slots, batteryMs }: ShelfDevice) {
+function getPurpose({
+  deviceKind,
+  isFrontEnd,
+  uplink,
+  canMirror,
+  slots,
+  batteryMs,
+  ratingWatts,
+}: ShelfDevice) {
   if (isFrontEnd === true) return 'frontEnd';
   if (canMirror === true) return 'mirror';
   if (deviceKind === 'lanSwitch' && uplink) return 'uplink';
   if (deviceKind === 'server' && slots > 0) return 'slots';
-  return batteryMs === undefined ? deviceKind : 'battery';
+  if (batteryMs === undefined) return deviceKind;
+  return ratingWatts === undefined ? 'battery' : 'ratedBattery';
 }
 
 function DeviceOffer(props: {
@@ -130,6 +144,7 @@ function DeviceOffer(props: {
       lines={[
         t(`parts.purpose.${getPurpose(part)}`, { runtime: formatRoundDuration(part.batteryMs ?? 0) }),
         formatPartSpecs({ ...part, disksMb: [] }, roomText),
+        ...(hasRatings(bench.world) ? describeOfferPower(part) : []),
         t('parts.reliability', { rate: formatRate(entry), repair: formatRoundDuration(entry.repairMs) }),
       ]}
       onBuy={buy}

@@ -3,11 +3,13 @@ import type { InstructorCommand } from '#classroom';
 import { describeCommand, faultTargetName } from '#content';
 import type { FaultTarget } from '#domain';
 import { t as anyText, formatNumber, translate } from '#i18n';
+import { formatPartTitle } from '../../shell/part-title.ts';
 
 /** Returns a fault target's name as it appears in the rack room. */
 export function faultTargetLabel(target: FaultTarget, t: TFunction<'class'>): string {
   if (target.kind === 'ownerOfEvs') return t('inject.owner');
   if (target.kind === 'ownerOfGroup') return t('inject.ownerOf', { group: target.group });
+  if (target.kind === 'part') return formatPartTitle(target.part);
   if (target.kind === 'evs')
     return [target.evs, target.storageGroup, target.store].filter(Boolean).join(' · ');
   return (

@@ -105,6 +105,7 @@ export function InjectFaultDialog(props: {
               options={targets.map((one) => ({
                 id: keyOf(one),
                 label: faultTargetLabel(one.target, t),
+                group: one.target.kind === 'part' ? one.target.part.split('/')[0] : undefined,
               }))}
               onChange={(key) => setSelected(targets.find((one) => keyOf(one) === key))}
             />

@@ -4,7 +4,7 @@ import type { World } from '#domain';
 import type { Trial } from '#session';
 import { ActionButton, ToggleButton } from '../../shell/controls/button.tsx';
 import { ToneIcon } from '../../shell/tone.tsx';
-import { describePart, describeResult, formatPart, getFailureKey } from './trial-text.ts';
+import { describeCovered, describePart, describeResult, formatPart, getFailureKey } from './trial-text.ts';
 import '../../shell/data-table.css';
 import './failure-test.css';
 
@@ -50,7 +50,8 @@ export function FailureTable<T extends Trial>(props: FailureTableProps<T>) {
             <tr key={keyOf(trial)} data-selected={isSelected} onClick={() => onSelect(trial)}>
               <th scope="row">
                 {part.text} {part.detail !== null && <small>{part.detail}</small>}{' '}
-                {state !== null && <small>{state}</small>}
+                {state !== null && <small>{state}</small>}{' '}
+                {trial.covers !== undefined && <small>{describeCovered(trial)}</small>}
               </th>
               <td data-tone={result.tone}>
                 <ToneIcon tone={result.tone} />

@@ -66,7 +66,7 @@ function Results({ session, fork }: { readonly session: Session; readonly fork: 
             />
           </div>
         </div>
-        <FailureWatch session={session} fork={fork} trial={selected} />
+        <FailureWatch session={session} fork={fork} trial={selected} trials={isRunning ? [] : trials} />
       </div>
     </div>
   );

@@ -1,4 +1,4 @@
-import { useEffect, useMemo, useRef, useState } from 'react';
+import { useCallback, useEffect, useMemo, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { fullDisclosure } from '#cluster-view';
 import type { World } from '#domain';
@@ -12,7 +12,8 @@ import { Card } from '../../shell/controls/card.tsx';
 import { RangeInput } from '../../shell/controls/input.tsx';
 import { ErrorBoundary } from '../../shell/error-boundary.tsx';
 import { ReadOnlyRoom } from '../rack-room/read-only-room.tsx';
-import { createPlayback, findPartHardware, LEAD_IN_MS, STEP_MS } from './playback.ts';
+import { Highlights } from './highlights.tsx';
+import { createPlayback, findPartHardware, LEAD_IN_MS, listHighlights, STEP_MS } from './playback.ts';
 import { formatPart, getFailureKey } from './trial-text.ts';
 import './failure-test.css';
 
@@ -26,25 +27,43 @@ export function FailureWatch(props: {
   /** The world from `forkForFailureTest` in which the trial ran. */
   readonly fork: World;
   readonly trial: Trial | null;
+  /** The trials that ran in this world, from which the highlights are selected. */
+  readonly trials: readonly Trial[];
 }) {
   const { t } = useTranslation('failure-test');
   const { fork, trial } = props;
   const [view] = useState(() => createFrozenSession(props.session, fork));
   const section = useRef<HTMLElement>(null);
+  const [sequence, setSequence] = useState<{ trials: readonly Trial[]; selected: Trial | null } | null>(null);
+  const endSequence = useCallback(() => setSequence(null), []);
+  // Selecting another trial also ends the sequence.
+  if (sequence !== null && sequence.selected !== trial) endSequence();
+  const toggleSequence = () => {
+    setSequence(sequence === null ? { trials: listHighlights(props.trials), selected: trial } : null);
+    section.current?.scrollIntoView({ block: 'nearest' });
+  };
   useEffect(() => {
+    if (sequence !== null) return;
     view.show(fork);
     getSelectionStore(view.session).set(null);
     const hardware = trial === null ? { devices: [], cables: [] } : findPartHardware(fork, trial.part);
     getMarkedHardwareStore(view.session).set(hardware);
     if (trial !== null) section.current?.scrollIntoView({ block: 'nearest' });
-  }, [view, fork, trial]);
+  }, [view, fork, trial, sequence]);
   return (
     <Card as="section" className="failure-watch" aria-label={t('watch.title')} ref={section}>
       <div className="failure-controls">
-        {trial === null ? (
+        {sequence !== null ? (
+          <Highlights view={view} fork={fork} trials={sequence.trials} onEnd={endSequence} />
+        ) : trial === null ? (
           <p>{t('watch.choose')}</p>
         ) : (
           <PlaybackControls key={getFailureKey(trial)} view={view} fork={fork} trial={trial} />
+        )}
+        {(props.trials.length > 0 || sequence !== null) && (
+          <ActionButton className="failure-sequence" size="small" onPress={toggleSequence}>
+            {t(sequence === null ? 'highlights.play' : 'highlights.skip')}
+          </ActionButton>
         )}
       </div>
       <div className="failure-stage">

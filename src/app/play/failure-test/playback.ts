@@ -4,10 +4,11 @@ import {
   findCableAtPort,
   findDeviceByName,
   findDiskByLetterOrMountPath,
+  findPart,
   listSiteDevices,
 } from '#domain/selectors';
 import { minutes, ms } from '#kernel';
-import { type FailedPart, injectFailure, simulateAftermath, type Trial } from '#session';
+import { type FailedPart, injectFailure, simulateAftermath, sortTrials, type Trial } from '#session';
 
 /** The smallest step of the playback, in simulated time. */
 export const STEP_MS = 1000;
@@ -56,6 +57,7 @@ export function findPartHardware(world: World, part: FailedPart): RelatedHardwar
     const devices = [part.from, part.to].flatMap((port) => world.entities.port[port]?.device ?? []);
     return { devices, cables: [findCableAtPort(world, part.from)?.id ?? []].flat() };
   }
+  if (part.kind === 'part') return { devices: [findPart(world, part.name)?.device ?? []].flat(), cables: [] };
   if (part.kind === 'site')
     return { devices: listSiteDevices(world, part.name).map(({ id }) => id), cables: [] };
   const device =
@@ -63,4 +65,20 @@ export function findPartHardware(world: World, part: FailedPart): RelatedHardwar
       ? findDiskByLetterOrMountPath(world, part.letter)?.array
       : findDeviceByName(world, part.name)?.id;
   return { devices: device === undefined ? [] : [device], cables: [] };
+}
+
+const MAX_HIGHLIGHTS = 5;
+
+/** Selects the trials that summarize a test: the worst of each kind of part, worst first. */
+export function listHighlights(trials: readonly Trial[]): readonly Trial[] {
+  const getKind = ({ part }: Trial): string => {
+    if (part.kind === 'device') return part.deviceKind;
+    return part.kind === 'part' ? part.partKind : part.kind;
+  };
+  const sorted = sortTrials(trials);
+  const worst = sorted.filter((trial) => sorted.find((one) => getKind(one) === getKind(trial)) === trial);
+  // The sequence ends with a failure that the cluster handles, if there is one.
+  const handled = worst.find(({ recovered }) => recovered);
+  const first = worst.slice(0, MAX_HIGHLIGHTS);
+  return handled === undefined || first.includes(handled) ? first : [...first.slice(0, -1), handled];
 }

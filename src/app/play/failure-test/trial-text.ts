@@ -1,7 +1,9 @@
+import { formatPortLabel } from '#content';
 import type { World } from '#domain';
 import { findEvsByName } from '#domain/selectors';
-import { formatDuration, formatNumber, t } from '#i18n';
+import { formatDuration, formatNumber, t, translate } from '#i18n';
 import type { FailedPart, Failure, Trial } from '#session';
+import { formatPartTitle } from '../../shell/part-title.ts';
 import type { StatusTone } from '../../shell/tone.tsx';
 import { formatPortName } from '../rack-room/port-text.ts';
 
@@ -33,10 +35,19 @@ export function describePart(world: World, part: FailedPart): Description {
     };
   }
   if (part.kind === 'site') return { text: t('failure-test:part.site', part), detail: null };
+  if (part.kind === 'part') return { text: formatPartTitle(part.name), detail: null };
   if (part.kind !== 'disk') return { text: part.name, detail: null };
   const name = part.letter.length === 1 ? `${part.letter}:` : part.letter;
   return { text: t('failure-test:part.disk', { name }), detail: null };
 }
+
+/** Names the replaceable parts that a trial also stands for. */
+export const describeCovered = ({ covers }: Failure): string | null =>
+  covers === undefined
+    ? null
+    : t('failure-test:part.covers', {
+        parts: covers.map((name) => formatPortLabel(name, translate)).join(', '),
+      });
 
 /** Names a part in one line. */
 export function formatPart(world: World, part: FailedPart): string {

@@ -7,7 +7,14 @@ import {
   findAffectedObjectName,
   type World,
 } from '#domain';
-import { findNodeByName } from '#domain/selectors';
+import {
+  findNodeByName,
+  findPart,
+  getBayOfPart,
+  getPartState,
+  getRaidState,
+  listRaidDisks,
+} from '#domain/selectors';
 
 /** An injected fault that is still in effect. */
 export interface ActiveFault extends FaultOnTarget {
@@ -44,6 +51,26 @@ export function listActiveFaults(world: World): readonly ActiveFault[] {
 }
 
 /** Returns the work that the user must carry out to remove the fault, or undefined if the panel can repair it. */
-export function findManualRepair(world: World, { fault, target }: FaultOnTarget): ManualRepair | undefined {
+export function findManualRepair(
+  world: World,
+  { fault, target }: FaultOnTarget,
+): ManualRepair | 'finishReplacement' | undefined {
+  const part = target.kind === 'part' ? findPart(world, target.part) : undefined;
+  if (part !== undefined && ['Absent', 'Starting'].includes(getPartState(world, part)))
+    return 'finishReplacement';
   return faultSpecs[fault].findManualRepair?.(world, findAffectedObjectName(world, fault, target) ?? '');
+}
+
+/** Returns the key under `faults` in `sandbox.json` that reports a repair, given the world after it. */
+export function getRepairResult(world: World, { fault, target }: FaultOnTarget) {
+  const part = target.kind === 'part' ? findPart(world, target.part) : undefined;
+  const isSetDown =
+    part?.kind === 'drive' &&
+    listRaidDisks(world).some(
+      (disk) =>
+        disk.array === part.device &&
+        disk.raid.bays.includes(getBayOfPart(world, part).number) &&
+        getRaidState(world, disk) === 'Failed',
+    );
+  return isSetDown ? 'raidStillFailed' : (faultSpecs[fault].repairResult ?? 'repaired');
 }

@@ -43,6 +43,7 @@ export function submitFaultRepair(session: Session, { id, fault, target }: Activ
     return result.ok ? mountStores(session, target.evs) : result;
   }
   if (target.kind === 'site') return restoreSite(session, heal, target.site);
+  if (target.kind === 'part') return repairPart(session, heal, target.part);
   // A server stays off after a device failure, so that repair continues below.
   const isHealEnough = heal.length > 0 && fault !== 'switch';
   // The engine explains why a fault on a server has no automatic repair.
@@ -65,6 +66,17 @@ export function submitFaultRepair(session: Session, { id, fault, target }: Activ
   return result.ok && canTurnOn
     ? submitAll(session, [{ type: 'pressPowerButton', device: device.name }])
     : result;
+}
+
+/** Repairs a part, and turns on a server that has stayed off because the part was its only source of power. */
+function repairPart(session: Session, heal: readonly Command[], name: string): CommandResult {
+  const { world } = session.frame();
+  const device = findTargetDevice(world, name.split('/', 1).join());
+  const result = submitAll(session, heal);
+  if (!result.ok || device === undefined || hasPower(world, device.id)) return result;
+  const after = session.frame().world;
+  const canTurnOn = hasPowerButton(device) && hasPower(after, device.id) && !isDeviceOn(after, device.id);
+  return canTurnOn ? submitAll(session, [{ type: 'pressPowerButton', device: device.name }]) : result;
 }
 
 /** Restores a site and turns on its servers, which stay off after a power loss. */

@@ -1,5 +1,6 @@
 import type { Selection } from '#cluster-view';
 import {
+  type FaultKind,
   type FaultOnTarget,
   type FaultTarget,
   faultKinds,
@@ -11,6 +12,8 @@ import {
 import {
   findComputerByDevice,
   findDiskResource,
+  findPart,
+  getBayOfPart,
   listClusterNodes,
   listGroupResources,
   listNlbHostNodes,
@@ -22,8 +25,27 @@ import { isFaultPresent } from './active-faults.ts';
 /** One choice in the fault panel. A partition of all networks consists of one fault per network. */
 export type FaultOffer = readonly [FaultOnTarget, ...FaultOnTarget[]];
 
-/** Lists the faults that can be injected on the selection. Null selects the cluster and its environment. */
-export function listFaultOffers(world: World, selection: Selection | null): readonly FaultOffer[] {
+/**
+ * Lists the faults that can be injected on the selection. Null selects the cluster and its environment. A fault
+ * that applies to parts is listed once, and `listPartFaults` has its choices.
+ */
+export const listFaultOffers = (world: World, selection: Selection | null): readonly FaultOffer[] =>
+  listAllOffers(world, selection).filter(
+    ([{ fault, target }], index, all) =>
+      target.kind !== 'part' || all.findIndex(([other]) => other.fault === fault) === index,
+  );
+
+/** Lists the fault once for each part of the selection on which it can be injected. */
+export const listPartFaults = (
+  world: World,
+  selection: Selection | null,
+  fault: FaultKind,
+): readonly FaultOnTarget[] =>
+  listAllOffers(world, selection).flatMap(([one]) =>
+    one.fault === fault && one.target.kind === 'part' ? one : [],
+  );
+
+function listAllOffers(world: World, selection: Selection | null): readonly FaultOffer[] {
   const isRelated = createTargetFilter(world, selection);
   // A full partition combines the cuts of all networks, whatever is selected.
   const faults = listAllFaults(world, (one) => isRelated(one) || one.fault === 'cut');
@@ -73,9 +95,16 @@ function createTargetFilter(world: World, selection: Selection | null): (one: Fa
   const diskResource = findSelectedDiskResource(world, selection);
   return ({ fault, target }) => {
     if (target.kind === 'cluster') return faultSpecs[fault].alsoOfferedOn === selection.kind;
+    if (target.kind === 'part' && selection.kind === 'disk')
+      return isDriveOfDisk(world, target.part, selection.id);
     const isVolumeFault = target.kind === 'resource' && faultSpecs[fault].resourceType === 'Physical Disk';
     return keys.has(keyOf(target)) || (isVolumeFault && target.resource === diskResource?.name);
   };
+}
+
+function isDriveOfDisk(world: World, name: string, disk: string): boolean {
+  const part = findPart(world, name);
+  return part?.kind === 'drive' && getBayOfPart(world, part).drive?.holds?.disk === disk;
 }
 
 /** Volume faults name the Physical Disk resource, but users also look for them on the disk itself. */
@@ -84,9 +113,10 @@ function findSelectedDiskResource(world: World, selection: Selection) {
   return selection.kind === 'quorum' ? quorumResource(world) : undefined;
 }
 
-/** Identifies the object that a target refers to. A port counts as a part of its device. */
+/** Identifies the object that a target refers to. A port or a part counts as its device. */
 function keyOf(target: FaultTarget): string {
   if (target.kind === 'port') return `device:${target.port.split('/')[0]}`;
+  if (target.kind === 'part') return `device:${target.part.split('/')[0]}`;
   const { kind, ...fields } = target;
   return `${kind}:${Object.values(fields)[0]}`;
 }

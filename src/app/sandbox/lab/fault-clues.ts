@@ -2,6 +2,7 @@ import { isClueVisible } from '#authoring';
 import type { Clue, FaultKind, StateClue, World } from '#domain';
 import {
   findDnsRecord,
+  findPart,
   findResourceByName,
   listClusterNodes,
   listWindowsEvents,
@@ -64,6 +65,9 @@ function listStateClues({ fault, hit, start }: FaultHistory): readonly StateClue
   return [
     ...(byFault[fault] ?? []),
     ...named.map((kind) => ({ kind, name: hit })),
+    ...(findPart(start, hit)?.ports ?? [])
+      .filter((port) => port !== hit)
+      .map((name) => ({ kind: 'linkLight' as const, name })),
     { kind: 'node', name: hit, state: 'Down' },
     { kind: 'resource', name: hit, state: 'Failed' },
     ...commands.slice(0, 1),

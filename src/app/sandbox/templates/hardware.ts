@@ -1,6 +1,14 @@
 import type { CableKind, DeviceSetup, Shelf, WorldSetup } from '#domain';
 import { exchangePrerequisiteComponents } from '#domain/selectors';
-import { cardModels, createDeviceSetup, type DeviceModel, type DeviceModelName, deviceModels } from '#levels';
+import {
+  cardModels,
+  createDeviceSetup,
+  type DeviceModel,
+  type DeviceModelName,
+  deviceModels,
+  getRatingField,
+  MAX_BAYS,
+} from '#levels';
 import { listDiskSizesMb } from '#session';
 import { listDevices, listOtherControllers, type SandboxTemplate } from './catalog.ts';
 
@@ -28,6 +36,28 @@ const NODES_PER_SWITCH_PAIR = 4;
 /** Without backups, the logs of 300 users fill this disk in less than a week. */
 export const LOG_DISK_MB = 3_072;
 
+const DRIVE_GB = 146;
+/** Smaller disks hold the quorum or logs. */
+const MIN_DATA_DISK_MB = 100 * 1_024;
+
+/**
+ * Returns the array's disks. Data disks use RAID 5 if the array has enough bays, and all others use RAID 1. Disks
+ * for which no bays remain have no RAID set.
+ */
+export function createDisks(sizesMb: readonly number[]): WorldSetup['disks'] {
+  const bays = MAX_BAYS - 1; // One bay holds the hot spare.
+  const isData = (sizeMb: number) => sizeMb >= MIN_DATA_DISK_MB;
+  const fitsRaid5 = 2 * sizesMb.length + sizesMb.filter(isData).length <= bays;
+  return sizesMb.map((sizeMb, index) => {
+    const set =
+      fitsRaid5 && isData(sizeMb)
+        ? ({ level: '5', drives: 3 } as const)
+        : ({ level: '1', drives: 2 } as const);
+    const raid = 2 * (index + 1) <= bays && { raid: { ...set, driveGb: DRIVE_GB } };
+    return { array: 'ARRAY1', number: index + 1, sizeMb, ...raid };
+  });
+}
+
 /** Returns the template's devices, installed in their racks and switched on. */
 export function createDevices({ racks }: SandboxTemplate): readonly DeviceSetup[] {
   return racks.flatMap((names, index) => {
@@ -38,7 +68,7 @@ export function createDevices({ racks }: SandboxTemplate): readonly DeviceSetup[
       const { deviceKind, heightUnits, uplink } = deviceModels[model];
       const unit = nextUnit;
       nextUnit += heightUnits;
-      return createDeviceSetup({
+      const device = createDeviceSetup({
         name,
         model,
         rack,
@@ -46,6 +76,7 @@ export function createDevices({ racks }: SandboxTemplate): readonly DeviceSetup[
         on: true,
         uplink: uplink || deviceKind === 'lanSwitch',
       });
+      return deviceKind === 'storageArray' ? { ...device, hotSparesGb: [DRIVE_GB] } : device;
     });
   });
 }
@@ -115,6 +146,7 @@ export const fullShelf: Shelf = {
     listing: 'cluster',
     slots: 0,
     ...part,
+    ...getRatingField(model, true),
     model,
     edition: 'enterprise',
     windowsComponents: exchangePrerequisiteComponents,

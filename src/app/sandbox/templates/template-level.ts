@@ -9,10 +9,11 @@ import {
   freePlayGoal,
   listDiskSizesMb,
   type Session,
+  unlimitedSpares,
 } from '#session';
 import { type SandboxTemplateId, toSandboxLevelId } from '../../platform/routes/sandbox-ids.ts';
 import { listDevices, type SandboxTemplate, sandboxTemplates } from './catalog.ts';
-import { createCables, createDevices, fullShelf, LOG_DISK_MB } from './hardware.ts';
+import { createCables, createDevices, createDisks, fullShelf, LOG_DISK_MB } from './hardware.ts';
 import { listSetupCommands } from './setup-commands.ts';
 
 const HOUR_MS = 3_600_000;
@@ -47,7 +48,8 @@ function createSetup(levelId: string, template: SandboxTemplate): WorldSetup {
     ...(template.hasShelf ? { shelf: fullShelf } : {}),
     ...(template.isMultiSite ? { sites: { London: ['A'], Leeds: ['B'] } } : {}),
     cables: createCables(template),
-    disks: diskSizes.map((sizeMb, index) => ({ array: 'ARRAY1', number: index + 1, sizeMb })),
+    disks: createDisks(diskSizes),
+    spares: unlimitedSpares,
     computers: [...listDevices(template, 'NODE'), ...frontEnds].map((name) => ({
       name,
       device: name,

@@ -5,6 +5,7 @@ import { acceptedResult, type CommandResult } from '../../core/reasons.ts';
 import { rows } from '../../core/tables.ts';
 import { Tx } from '../../core/tx.ts';
 import { connectCable } from '../../hardware/commands/connect-cable.ts';
+import { checkPlugsFit } from '../../hardware/wiring.ts';
 import { fitCard } from '../../shelf/commands/fit-card.ts';
 import { placeDevice } from '../../shelf/commands/place-device.ts';
 import { removeCard } from '../../shelf/commands/remove-card.ts';
@@ -40,6 +41,12 @@ function executeAll<C extends BaseCommand>(
   return null;
 }
 
+/** A stored design can have a power cord between two sites. It still loads, and the build reports the cord. */
+const restoreCable: typeof connectCable = {
+  ...connectCable,
+  query: (world, { from, to, cableKind }) => checkPlugsFit(world, from, to, cableKind),
+};
+
 function replaceHardware(tx: Tx, { devices, cards, cables }: Design): CommandResult | null {
   clearRacks(tx);
   const placements = devices.map((device) => ({ type: 'placeDevice' as const, ...device }));
@@ -53,7 +60,7 @@ function replaceHardware(tx: Tx, { devices, cards, cables }: Design): CommandRes
   return (
     executeAll(tx, placeDevice, placements) ??
     executeAll(tx, fitCard, fittings) ??
-    executeAll(tx, connectCable, connections)
+    executeAll(tx, restoreCable, connections)
   );
 }
 

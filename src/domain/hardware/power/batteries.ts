@@ -15,13 +15,17 @@ const runtimeCurve = [
   [100, 40],
 ] as const;
 
-/** Returns the runtime at the present load as a percentage of that at half load. It is constant without a rating. */
-export function getRuntimePercent(world: World, { id, ratingWatts }: Device): number {
-  if (ratingWatts === undefined) return 100;
-  const load = Math.min(100, (100 * getOutputWatts(world, id)) / ratingWatts);
+/** Returns the runtime at a percentage of the rating, as a percentage of the runtime at half load. */
+export function getRuntimePercentAtLoad(load: number): number {
   const [toLoad, toRuntime] = runtimeCurve.find(([limit]) => load <= limit) ?? runtimeCurve[0];
   const [fromLoad, fromRuntime] = runtimeCurve.findLast(([limit]) => limit < load) ?? [0, toRuntime];
   return Math.round(fromRuntime + ((toRuntime - fromRuntime) * (load - fromLoad)) / (toLoad - fromLoad));
+}
+
+/** Returns the runtime at the present load as a percentage of that at half load. It is constant without a rating. */
+export function getRuntimePercent(world: World, { id, ratingWatts }: Device): number {
+  if (ratingWatts === undefined) return 100;
+  return getRuntimePercentAtLoad(Math.min(100, (100 * getOutputWatts(world, id)) / ratingWatts));
 }
 
 /** Returns the charge that remains at `now`, expressed as the runtime at half load. */

@@ -11,7 +11,14 @@ import { isDriveRejected } from '../raid/drives.ts';
 import type { Part } from '../slots.ts';
 import { findRemovedPart, findStock, getSparesCart, setRemovedParts, takeFromStock } from '../spares-cart.ts';
 import type { Spare } from '../world.ts';
-import { checkHotSwap, checkPartExists, driveSizeSchema, getPart, partNameSchema } from './part-checks.ts';
+import {
+  checkHotSwap,
+  checkPartExists,
+  checkRepairsAllowed,
+  driveSizeSchema,
+  getPart,
+  partNameSchema,
+} from './part-checks.ts';
 
 /** Installs a new part from the stock or, with `removed`, the part on the cart that has this label. */
 export interface InstallPart {
@@ -58,6 +65,7 @@ export const installPart: CommandSpec<InstallPart> = {
   query(world, command) {
     const part = () => getPart(world, command.part);
     const result = runChecks([
+      () => checkRepairsAllowed(world),
       () => checkPartExists(world, command.part),
       () => rejectIf(getPartState(world, part()) !== 'Absent', 'slot.occupied', { part: command.part }),
       () => checkHotSwap(world, part()),

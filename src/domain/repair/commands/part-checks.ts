@@ -10,6 +10,10 @@ export const driveSizeSchema = () => z.optional(z.int().check(z.positive(), z.lt
 
 export const getPart = (world: World, name: string): Part => assertDefined(findPart(world, name));
 
+/** A design records whole devices and cables, so its workbench has no repairs. */
+export const checkRepairsAllowed = ({ goal }: World): CheckResult =>
+  rejectIf(goal.challenge !== undefined, 'design.noRepairs');
+
 export const checkPartExists = (world: World, part: string): CheckResult =>
   rejectIf(findPart(world, part) === undefined, 'part.noSuchSlot', { part });
 

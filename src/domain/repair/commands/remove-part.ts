@@ -4,7 +4,13 @@ import type { CommandSpec } from '../../core/command-spec.ts';
 import { emitPartEvent, getPartState, partBehaviors, setPartTag } from '../parts.ts';
 import { isRemovalUnsafe } from '../removal-risk.ts';
 import { putOnCart } from '../spares-cart.ts';
-import { checkHotSwap, checkPartExists, getPart, partNameSchema } from './part-checks.ts';
+import {
+  checkHotSwap,
+  checkPartExists,
+  checkRepairsAllowed,
+  getPart,
+  partNameSchema,
+} from './part-checks.ts';
 
 export interface RemovePart {
   readonly type: 'removePart';
@@ -18,6 +24,7 @@ export const removePart: CommandSpec<RemovePart> = {
   place: 'Rack room ▸ drag the part to the spares cart; wiring list ▸ Remove',
   query: (world, { part }) =>
     runChecks([
+      () => checkRepairsAllowed(world),
       () => checkPartExists(world, part),
       () => rejectIf(getPartState(world, getPart(world, part)) === 'Absent', 'slot.empty', { part }),
       () => checkHotSwap(world, getPart(world, part)),

@@ -1,0 +1,150 @@
+import { beforeAll, describe, expect, it } from 'vitest';
+import { compileParsedLevel, editYaml, findSilverAndBronzeRuns, validateLevel } from '#authoring';
+import type { Command, FaultKind } from '#domain';
+import { getRaidState, isDeviceOn, listRaidDisks } from '#domain/selectors';
+import { initI18n, loadTranslations } from '#i18n';
+import { minutes, ms } from '#kernel';
+import { createSession, type Session } from '#session';
+import {
+  findManualRepair,
+  getRepairResult,
+  listActiveFaults,
+} from '../../../src/app/sandbox/faults/active-faults.ts';
+import { injectFaults, submitFaultRepair } from '../../../src/app/sandbox/faults/fault-commands.ts';
+import { listFaultOffers, listPartFaults } from '../../../src/app/sandbox/faults/fault-offers.ts';
+import { analyzeRun } from '../../../src/app/sandbox/lab/analyze-run.ts';
+import { createTemplateSession } from '../../../src/app/sandbox/templates/template-level.ts';
+import {
+  compileWithPlaceholders,
+  createFiles,
+  finishLab,
+  openRecording,
+  parseFiles,
+  unwrap,
+  wait,
+  worldOf,
+} from '../../support/sandbox-lab.ts';
+
+const template = createTemplateSession('active-passive');
+
+function startWith(fault: FaultKind, ...parts: readonly string[]): Session {
+  const session = template.fork(ms(0));
+  for (const part of parts)
+    expect(injectFaults(session, [{ fault, target: { kind: 'part', part } }]).ok).toBe(true);
+  wait(session, minutes(1));
+  return session;
+}
+
+const getFault = (session: Session) =>
+  listActiveFaults(worldOf(session))[0] ?? expect.fail('No fault is active.');
+
+beforeAll(async () => {
+  await initI18n('en');
+  await loadTranslations('game', 'editor');
+});
+
+describe('part faults in the sandbox', () => {
+  it('are offered once for a device, with the parts that still work as choices', () => {
+    const world = worldOf(startWith('part', 'ARRAY1/bay3'));
+    const offers = listFaultOffers(world, { kind: 'device', id: 'dev:ARRAY1' });
+    expect(offers.flatMap(([{ fault, target }]) => (target.kind === 'part' ? fault : []))).toEqual([
+      'part',
+      'predictive',
+    ]);
+    expect(listPartFaults(world, { kind: 'disk', id: 'disk:2' }, 'part').map(({ target }) => target)).toEqual(
+      ['ARRAY1/bay4', 'ARRAY1/bay5'].map((part) => ({ kind: 'part', part })),
+    );
+  });
+
+  it('turn a server back on when its only power supply is repaired', () => {
+    const session = startWith('part', 'DC1/psu1');
+    expect(submitFaultRepair(session, getFault(session)).ok).toBe(true);
+    expect(isDeviceOn(worldOf(session), 'dev:DC1')).toBe(true);
+  });
+
+  it('are left to the user once the part has been removed', () => {
+    const session = startWith('part', 'NODE1/hba1/cable');
+    session.submit({ type: 'removePart', part: 'NODE1/hba1/cable' });
+    expect(findManualRepair(worldOf(session), getFault(session))).toBe('finishReplacement');
+    session.submit({ type: 'installPart', part: 'NODE1/hba1/cable' });
+    wait(session, minutes(1));
+    expect(listActiveFaults(worldOf(session))).toEqual([]);
+  });
+
+  it('report that a new drive does not restore a failed RAID set', () => {
+    const session = startWith('part', 'ARRAY1/bay3', 'ARRAY1/bay4');
+    const fault = getFault(session);
+    submitFaultRepair(session, fault);
+    expect(listRaidDisks(worldOf(session)).map((disk) => getRaidState(worldOf(session), disk))).toEqual([
+      'Ok',
+      'Failed',
+    ]);
+    expect(getRepairResult(worldOf(session), fault)).toBe('raidStillFailed');
+  });
+});
+
+describe('a lab from a part fault', () => {
+  const swap = (part: string): readonly Command[] => [
+    { type: 'removePart', part },
+    { type: 'installPart', part },
+  ];
+
+  it.each<[FaultKind, string, readonly Command[]]>([
+    ['part', 'ARRAY1/bay3', swap('ARRAY1/bay3')],
+    ['predictive', 'ARRAY1/bay4', swap('ARRAY1/bay4')],
+    ['part', 'NODE1/hba1/cable', swap('NODE1/hba1/cable')],
+    [
+      'part',
+      'NODE2/hba1',
+      [
+        { type: 'shutDownComputer', node: 'NODE2' },
+        ...swap('NODE2/hba1'),
+        { type: 'pressPowerButton', device: 'NODE2' },
+      ],
+    ],
+  ])('validates and is won by hand: %s on %s', (fault, part, repair) => {
+    const files = createFiles(analyzeRun(startWith(fault, part)));
+    const recording = openRecording(files);
+    for (const command of repair) {
+      expect(recording.submit(command), command.type).toMatchObject({ ok: true });
+      wait(recording, minutes(4));
+    }
+    wait(recording, minutes(240));
+    const finished = finishLab(files, recording);
+    const blunders = editYaml(
+      '',
+      ['blunders'],
+      findSilverAndBronzeRuns(unwrap(compileParsedLevel(parseFiles(finished)))),
+    );
+    const level = unwrap(compileParsedLevel(parseFiles({ ...finished, 'blunders.yaml': blunders })));
+    expect(validateLevel(level, { seeds: 1, deepSeeds: 1 }).faults).toEqual([]);
+  });
+
+  it('can come from any other kind of part', () => {
+    for (const part of [
+      'NODE1/psu1',
+      'NODE2/nic2',
+      'ARRAY1/controllerA',
+      'ARRAY1/battery',
+      'ARRAY1/bay6',
+      'LAN-SW1/psu1',
+      'ARRAY1/psu2/cable',
+    ])
+      expect(analyzeRun(startWith('part', part)).causes, part).toMatchObject([{ hit: part }]);
+  });
+
+  it('keeps ratings and zoning', () => {
+    const { level } = createTemplateSession('n-plus-one');
+    const extras: Readonly<Record<string, object>> = {
+      'PDU-A': { ratingWatts: 3_000 },
+      'FC-SW1': { zonesByWwn: true },
+    };
+    const devices = level.setup.devices.map((device) => ({ ...device, ...extras[device.name] }));
+    const run = createSession({
+      level: { ...level, hash: 'rated', setup: { ...level.setup, devices } },
+      seed: 1,
+    });
+    injectFaults(run, [{ fault: 'part', target: { kind: 'part', part: 'ARRAY1/bay1' } }]);
+    expect(compileWithPlaceholders(createFiles(analyzeRun(run))).setup.devices).toEqual(devices);
+  });
+});
