@@ -13,6 +13,7 @@ import { showNotice } from '../play/rack-room/notices.ts';
 import { ActionButton } from '../shell/controls/button.tsx';
 import { SelectField } from '../shell/controls/field.tsx';
 import { Form } from '../shell/controls/form.tsx';
+import { formatPartTitle } from '../shell/part-title.ts';
 import { describeEffect, formatFault, formatOffer } from './fault-labels.ts';
 import { useFaultPart } from './fault-part.tsx';
 import { useFaultScope } from './fault-scope.tsx';
@@ -118,7 +119,16 @@ const InjectForm = memo(function InjectForm(props: {
   const effectId = useId();
   const store = getSelectionStore(session);
   const selection = useStore(store);
-  const targets = useMemo(() => listSelectableTargets(world), [world]);
+  // Parts are too many to list, so only the selected one is a target.
+  const part = selection?.kind === 'part' ? selection : null;
+  // biome-ignore lint/correctness/useExhaustiveDependencies: `t` changes with the language of the part's name
+  const targets = useMemo(
+    () => [
+      ...listSelectableTargets(world),
+      ...(part === null ? [] : [{ selection: part, name: formatPartTitle(part.id) }]),
+    ],
+    [world, part, t],
+  );
   const selected = targets.find((target) => isSameSelection(target.selection, selection));
   // biome-ignore lint/correctness/useExhaustiveDependencies: `t` changes with the language of the labels
   const offers = useMemo(() => listLabeledOffers(world, selected), [world, selected, t]);

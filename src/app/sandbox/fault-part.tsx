@@ -15,7 +15,7 @@ const getPartName = ({ target }: FaultOnTarget): string => (target.kind === 'par
 export function useFaultPart(world: World, selection: Selection | null, offer: FaultOffer | undefined) {
   const { t } = useTranslation('sandbox');
   const [name, setName] = useState('');
-  const fault = offer?.[0].target.kind === 'part' ? offer[0].fault : undefined;
+  const fault = offer?.[0].target.kind === 'part' && selection?.kind !== 'part' ? offer[0].fault : undefined;
   const choices = useMemo(() => fault && listPartFaults(world, selection, fault), [world, selection, fault]);
   if (choices === undefined) return { offer, partField: null };
   const chosen = choices.find((one) => getPartName(one) === name);

@@ -42,8 +42,9 @@ const diskFault: FaultSpec = {
   ...failedDisk,
   visitMs: minutes(30),
   handbookPage: 'requirements-storage',
-  // A disk that has a RAID set fails through its drives.
-  appliesTo: (world, hit) => !hasRaidSet(findDiskByLetterOrMountPath(world, hit)),
+  // Where trainees repair the array themselves, a disk that has a RAID set fails only through its drives.
+  appliesTo: (world, hit) =>
+    world.spares?.isSelfService !== true || !hasRaidSet(findDiskByLetterOrMountPath(world, hit)),
   healed(world, hit) {
     const disk = findDiskByLetterOrMountPath(world, hit);
     return failedDisk.healed(world, hit) || hasFailedRaidSet(world, disk);

@@ -32,6 +32,10 @@ const partFault: FaultSpec = {
     if (part === undefined) return deviceFault.healed(world, hit);
     return isPartWorking(world, part) && getPartState(world, part) !== 'Starting';
   },
+  isPresent(world, hit) {
+    const part = findPart(world, hit);
+    return part === undefined ? !deviceFault.healed(world, hit) : !isPartWorking(world, part);
+  },
 };
 
 function findDrive(world: World, hit: string): Part | undefined {
@@ -53,6 +57,10 @@ const predictiveFault: FaultSpec = {
   appliesTo(world, hit) {
     const part = findDrive(world, hit);
     return part !== undefined && getBayOfPart(world, part).isSpare !== true;
+  },
+  isTargetReady(world, hit) {
+    const part = findDrive(world, hit);
+    return part !== undefined && getPartState(world, part) === 'Ok';
   },
   inject: (tx, hit) =>
     withDrive(tx, hit, 'Ok', (part) => {

@@ -13,10 +13,10 @@ export const freePlayGoal = {
   faults: [],
 } satisfies Partial<WorldSetup>;
 
-/** A cart with every kind of part. One drive size is smaller than the sandbox's, and one is larger. */
+/** A cart with every kind of part. The smallest drive is too small for the sandbox's RAID sets. */
 export const unlimitedSpares: NonNullable<WorldSetup['spares']> = {
   stock: partKinds.flatMap((kind) =>
-    (kind === 'drive' ? [{ sizeGb: 72 }, { sizeGb: 146 }, { sizeGb: 300 }] : [{}]).map((size) => ({
+    (kind === 'drive' ? [{ sizeGb: 36 }, { sizeGb: 72 }, { sizeGb: 146 }] : [{}]).map((size) => ({
       kind,
       ...size,
       left: null,

@@ -27,7 +27,11 @@ import {
   listActiveFaults,
 } from '../../../src/app/sandbox/faults/active-faults.ts';
 import { injectFaults, submitFaultRepair } from '../../../src/app/sandbox/faults/fault-commands.ts';
-import { type FaultOffer, listFaultOffers } from '../../../src/app/sandbox/faults/fault-offers.ts';
+import {
+  type FaultOffer,
+  listFaultOffers,
+  listPartFaults,
+} from '../../../src/app/sandbox/faults/fault-offers.ts';
 import { listSelectableTargets } from '../../../src/app/sandbox/faults/fault-targets.ts';
 import { createTemplateSession } from '../../../src/app/sandbox/templates/template-level.ts';
 
@@ -38,7 +42,13 @@ const wait = (session: Session, seconds: number) =>
 
 function listAllOffers(world: World): readonly FaultOffer[] {
   const selections = [null, ...listSelectableTargets(world).map(({ selection }) => selection)];
-  const offers = selections.flatMap((selection) => listFaultOffers(world, selection));
+  const offers = selections.flatMap((selection) =>
+    listFaultOffers(world, selection).flatMap((offer): readonly FaultOffer[] =>
+      offer[0].target.kind === 'part'
+        ? listPartFaults(world, selection, offer[0].fault).map((one) => [one])
+        : [offer],
+    ),
+  );
   return [...new Map(offers.map((offer) => [JSON.stringify(offer), offer])).values()];
 }
 

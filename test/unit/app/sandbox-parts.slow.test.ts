@@ -56,6 +56,15 @@ describe('part faults in the sandbox', () => {
     );
   });
 
+  it.each([
+    ['ARRAY1/bay4', ['part', 'predictive']],
+    ['ARRAY1/bay3', []],
+    ['LAN-SW1/2/cable', ['part']],
+  ])('are the only faults on the selected part %s', (id, faults) => {
+    const offers = listFaultOffers(worldOf(startWith('part', 'ARRAY1/bay3')), { kind: 'part', id });
+    expect(offers).toEqual(faults.map((fault) => [{ fault, target: { kind: 'part', part: id } }]));
+  });
+
   it('turn a server back on when its only power supply is repaired', () => {
     const session = startWith('part', 'DC1/psu1');
     expect(submitFaultRepair(session, getFault(session)).ok).toBe(true);
@@ -109,7 +118,7 @@ describe('a lab from a part fault', () => {
       expect(recording.submit(command), command.type).toMatchObject({ ok: true });
       wait(recording, minutes(4));
     }
-    wait(recording, minutes(240));
+    wait(recording, minutes(360));
     const finished = finishLab(files, recording);
     const blunders = editYaml(
       '',

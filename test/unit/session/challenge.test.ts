@@ -187,8 +187,8 @@ describe('expected downtime', () => {
   it('is the sum of each failure rate times the measured loss, up to the repair time', () => {
     const { trials, scores } = evaluateDesign(office, createDesignWith(office, { circuits: ['ups-small'] }));
     const find = (name: string) => trials.find(({ part }) => part.kind === 'device' && part.name === name);
-    // Four 30-minute power outages, of which the battery covers 10 minutes each.
-    expect(find('FEED1')).toMatchObject({ recovered: false, minutesPerYear: 4 * 20 });
+    // Four 30-minute power outages, of which the battery covers 5.4 minutes each.
+    expect(find('FEED1')).toMatchObject({ recovered: false, minutesPerYear: expect.closeTo(4 * (30 - 5.4)) });
     expect(find('NODE2')).toMatchObject({ recovered: true, minutesPerYear: 0 });
     expect(find('NODE1')?.minutesPerYear).toBeGreaterThan(1);
     expect(find('NODE1')?.minutesPerYear).toBeLessThan(5);

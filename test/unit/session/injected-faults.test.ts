@@ -163,9 +163,11 @@ describe('an injected part fault in a level without a spares cart', () => {
   });
 
   it('covers the delivery and the charging of a cache battery', () => {
-    const session = repairedCase();
+    const session = createSession({ level, seed });
     inject(session, 'part', { kind: 'part', part: 'ARRAY1/battery' }, 8);
     replace(session, 'ARRAY1/battery', 'battery', 125);
+    act(session, plugInNode2);
+    act(session, { type: 'startClusterService', node: 'NODE2' }, 110);
     expect(session.frame().world.entities.device['dev:ARRAY1']?.cacheDisabled).toBeUndefined();
     expect(reportAsItStands(session).medal).toBe('gold');
   });

@@ -56,8 +56,7 @@ export function findManualRepair(
   { fault, target }: FaultOnTarget,
 ): ManualRepair | 'finishReplacement' | undefined {
   const part = target.kind === 'part' ? findPart(world, target.part) : undefined;
-  if (part !== undefined && ['Absent', 'Starting'].includes(getPartState(world, part)))
-    return 'finishReplacement';
+  if (part !== undefined && getPartState(world, part) === 'Absent') return 'finishReplacement';
   return faultSpecs[fault].findManualRepair?.(world, findAffectedObjectName(world, fault, target) ?? '');
 }
 

@@ -46,6 +46,11 @@ export const listPartFaults = (
   );
 
 function listAllOffers(world: World, selection: Selection | null): readonly FaultOffer[] {
+  // A cable can be selected by either of its ends, but the engine's list has only one.
+  if (selection?.kind === 'part')
+    return faultKinds
+      .map((fault): FaultOffer => [{ fault, target: { kind: 'part', part: selection.id } }])
+      .filter(([one]) => canTakeEffect(world, one));
   const isRelated = createTargetFilter(world, selection);
   // A full partition combines the cuts of all networks, whatever is selected.
   const faults = listAllFaults(world, (one) => isRelated(one) || one.fault === 'cut');

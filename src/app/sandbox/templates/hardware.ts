@@ -1,4 +1,4 @@
-import type { CableKind, DeviceSetup, Shelf, WorldSetup } from '#domain';
+import type { CableKind, DeviceSetup, RaidSetup, Shelf, WorldSetup } from '#domain';
 import { exchangePrerequisiteComponents } from '#domain/selectors';
 import {
   cardModels,
@@ -36,7 +36,9 @@ const NODES_PER_SWITCH_PAIR = 4;
 /** Without backups, the logs of 300 users fill this disk in less than a week. */
 export const LOG_DISK_MB = 3_072;
 
-const DRIVE_GB = 146;
+const DRIVE_GB = 72;
+/** The size of the hot spare, and of the drives that mirror a data disk. */
+const LARGE_DRIVE_GB = 146;
 /** Smaller disks hold the quorum or logs. */
 const MIN_DATA_DISK_MB = 100 * 1_024;
 
@@ -49,11 +51,11 @@ export function createDisks(sizesMb: readonly number[]): WorldSetup['disks'] {
   const isData = (sizeMb: number) => sizeMb >= MIN_DATA_DISK_MB;
   const fitsRaid5 = 2 * sizesMb.length + sizesMb.filter(isData).length <= bays;
   return sizesMb.map((sizeMb, index) => {
-    const set =
+    const set: RaidSetup =
       fitsRaid5 && isData(sizeMb)
-        ? ({ level: '5', drives: 3 } as const)
-        : ({ level: '1', drives: 2 } as const);
-    const raid = 2 * (index + 1) <= bays && { raid: { ...set, driveGb: DRIVE_GB } };
+        ? { level: '5', drives: 3, driveGb: DRIVE_GB }
+        : { level: '1', drives: 2, driveGb: isData(sizeMb) ? LARGE_DRIVE_GB : DRIVE_GB };
+    const raid = 2 * (index + 1) <= bays && { raid: set };
     return { array: 'ARRAY1', number: index + 1, sizeMb, ...raid };
   });
 }
@@ -76,7 +78,7 @@ export function createDevices({ racks }: SandboxTemplate): readonly DeviceSetup[
         on: true,
         uplink: uplink || deviceKind === 'lanSwitch',
       });
-      return deviceKind === 'storageArray' ? { ...device, hotSparesGb: [DRIVE_GB] } : device;
+      return deviceKind === 'storageArray' ? { ...device, hotSparesGb: [LARGE_DRIVE_GB] } : device;
     });
   });
 }
