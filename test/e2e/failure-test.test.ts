@@ -17,7 +17,7 @@ it('tests a sandbox template by keyboard and a finished run, but not a case', as
   await tabAndPress(button('Cancel test'));
   await page.getByText('Canceled after 0 of 31 failures').waitFor();
   await page.keyboard.press('Enter');
-  await page.getByText('Service continues or recovers automatically in 20 of 31 failures').waitFor();
+  await page.getByText('Service continues or recovers automatically in 21 of 31 failures').waitFor();
   const row = (name: string) => page.getByRole('row').filter({ has: button(`Watch: ${name}`) });
   expect(await row('LAN-SW1').textContent()).toMatch(
     /Down until repaired\s+EVS1: 300 users, 18,000 user-minutes/,
@@ -49,7 +49,7 @@ it('tests a sandbox template by keyboard and a finished run, but not a case', as
   await importText(page, JSON.stringify(wonSession().save()));
   await page.locator('summary', { hasText: 'Failure test' }).press('Enter');
   await page.getByRole('radio', { name: 'Before the first fault' }).click();
-  await page.getByText('Service continues or recovers automatically in 17 of 28 failures').waitFor();
+  await page.getByText('Service continues or recovers automatically in 18 of 28 failures').waitFor();
 
   await page.goto(`${inject('baseUrl')}#/course`);
   await importRun(page, almostWonSession('06-somebody-elses-cluster'));

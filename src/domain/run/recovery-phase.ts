@@ -71,18 +71,10 @@ function isNeededServerStarting(world: World, evs: EvsId): boolean {
   );
 }
 
-/** Whether a new cache battery is charging. It takes hours, and helps only an EVS that is slow but online. */
-function isNeededBatteryCharging(world: World, evs: EvsId): boolean {
-  if (!rows(world, 'device').some(({ cacheBattery }) => cacheBattery === 'charging')) return false;
-  const group = findEvsGroup(world, evs);
-  return group !== undefined && groupState(world, group) === 'Online';
-}
-
 /** Whether a technician is at work, a part or server is starting, or a job other than a backup is running. */
 export const isRepairRunning = (world: World, evs: EvsId): boolean =>
   isTechnicianBusy(world) ||
   isAnyPartStarting(world) ||
-  isNeededBatteryCharging(world, evs) ||
   listDomainControllers(world).some(({ device }) => isControllerRestarting(world, device)) ||
   isNeededServerStarting(world, evs) ||
   rows(world, 'job').some(({ state, jobKind }) => state === 'running' && !jobKind.startsWith('backUp'));

@@ -134,7 +134,7 @@ describe('a withdrawal', () => {
 });
 
 describe('an injected part fault in a level without a spares cart', () => {
-  function replace(session: Session, part: string, kind: 'hba' | 'battery', thenMinutes: number): void {
+  function replace(session: Session, part: string, kind: 'hba' | 'supply', thenMinutes: number): void {
     act(session, { type: 'removePart', part }, 1);
     act(session, { type: 'orderPart', kind }, 20);
     act(session, { type: 'installPart', part }, thenMinutes);
@@ -162,13 +162,17 @@ describe('an injected part fault in a level without a spares cart', () => {
     });
   });
 
-  it('covers the delivery and the charging of a cache battery', () => {
-    const session = createSession({ level, seed });
-    inject(session, 'part', { kind: 'part', part: 'ARRAY1/battery' }, 8);
-    replace(session, 'ARRAY1/battery', 'battery', 125);
-    act(session, plugInNode2);
-    act(session, { type: 'startClusterService', node: 'NODE2' }, 110);
-    expect(session.frame().world.entities.device['dev:ARRAY1']?.cacheDisabled).toBeUndefined();
-    expect(reportAsItStands(session).medal).toBe('gold');
-  });
+  it.each([
+    [8, 'gold'],
+    [20, 'silver'],
+  ])(
+    'covers the delivery while users are down: a diagnosis of %i minutes earns %s',
+    (thinkMinutes, medal) => {
+      const session = repairedCase();
+      inject(session, 'part', { kind: 'part', part: 'LAN-SW1/psu1' }, thinkMinutes);
+      expect(countUsersDown(session.frame().world)).toBeGreaterThan(0);
+      replace(session, 'LAN-SW1/psu1', 'supply', 10);
+      expect(reportAsItStands(session).medal).toBe(medal);
+    },
+  );
 });
