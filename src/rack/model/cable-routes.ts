@@ -1,13 +1,7 @@
 import type { CableId, CableKind } from '#domain';
-import { getBounds } from './geometry.ts';
+import { getBounds, type Point } from './geometry.ts';
 import { type PlacedPort, type RoomLayout, rackDimensions } from './layout.ts';
 import type { CableView, RackViewModel } from './view-model.ts';
-
-/** A point in room coordinates (mm). */
-export interface Point {
-  readonly x: number;
-  readonly y: number;
-}
 
 /** The path of a connected cable between its two ports, as a polyline. */
 export interface CableRoute {

@@ -1,5 +1,5 @@
 import type { RectMm } from './anchor-types.ts';
-import type { Point } from './cable-routes.ts';
+import type { Point } from './geometry.ts';
 import { containsRect, type Size } from './geometry.ts';
 import type { HitTestResult } from './layout.ts';
 import type { CartItem, CartView } from './view-model.ts';
@@ -22,7 +22,7 @@ export interface CartLayout {
 }
 
 const COLUMN = { width: 136, cell: 68 };
-const ROW = { height: 104, cell: 84 };
+const ROW = { height: 104, cell: 84, cellForDevices: 112 };
 const HEADER = 28;
 const PAGER_WIDTH = 52;
 const GAP = 5;
@@ -36,7 +36,8 @@ export function layoutCart({ title, items, acceptsParts }: CartView, canvas: Siz
   const area = isColumn
     ? { x: room.width, y: 0, width: COLUMN.width, height: canvas.height }
     : { x: 0, y: room.height, width: canvas.width, height: ROW.height };
-  const [length, pitch] = isColumn ? [area.height - HEADER, COLUMN.cell] : [area.width - GAP, ROW.cell];
+  const rowPitch = items.some(({ picture }) => 'model' in picture) ? ROW.cellForDevices : ROW.cell;
+  const [length, pitch] = isColumn ? [area.height - HEADER, COLUMN.cell] : [area.width - GAP, rowPitch];
   const perPage = Math.max(1, Math.floor(length / pitch) - Number(acceptsParts));
   const pageCount = Math.max(1, Math.ceil(items.length / perPage));
   const getCell = (index: number): RectMm => ({

@@ -1,5 +1,9 @@
 import type { RectMm } from './anchor-types.ts';
-import type { Point } from './cable-routes.ts';
+
+export interface Point {
+  readonly x: number;
+  readonly y: number;
+}
 
 export interface Size {
   readonly width: number;

@@ -1,10 +1,9 @@
 import { assign, enqueueActions, setup } from 'xstate';
 import type { CableId, CableKind, PortId } from '#domain';
-import type { Point } from './cable-routes.ts';
+import type { Point } from './geometry.ts';
 import { type GestureOutput, getClickOutput, isSameHit } from './gesture-output.ts';
 import type { HitTestResult } from './layout.ts';
-import type { Movable, PlaceResult } from './places.ts';
-import type { SelectedCableKind } from './view-model.ts';
+import type { Movable, PlaceResult, SelectedCableKind } from './view-model.ts';
 
 /** The distance in CSS pixels that turns a press into a drag. Smaller movements are treated as jitter. */
 export const DRAG_THRESHOLD = 6;

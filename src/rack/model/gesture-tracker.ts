@@ -1,8 +1,7 @@
 import { createActor, type StateValueFrom } from 'xstate';
 import { type GestureContext, type GestureEvent, gestureMachine } from './gesture-machine.ts';
 import type { GestureOutput } from './gesture-output.ts';
-import type { Movable } from './places.ts';
-import type { SelectedCableKind } from './view-model.ts';
+import type { Movable, SelectedCableKind } from './view-model.ts';
 
 /** A running gesture machine for one canvas. */
 export interface GestureTracker {

@@ -5,7 +5,6 @@ export {
   type CableRoute,
   cableThickness,
   createHangingCurve,
-  type Point,
   routeCables,
   splitRoute,
 } from './cable-routes.ts';
@@ -26,7 +25,15 @@ export {
 } from './drawings/drawings.ts';
 export { extractPart, withoutParts } from './drawings/removable.ts';
 export type { Shape, SvgAttributes, SvgDrawing } from './drawings/svg.ts';
-export { containsRect, getBounds, getCenter, inflateRect, intersectRects, type Size } from './geometry.ts';
+export {
+  containsRect,
+  getBounds,
+  getCenter,
+  inflateRect,
+  intersectRects,
+  type Point,
+  type Size,
+} from './geometry.ts';
 export type { GestureContext, GestureEvent, PluggedEnd } from './gesture-machine.ts';
 export { getPowerHoldProgress, POWER_BUTTON_HOLD_MS } from './gesture-machine.ts';
 export type { GestureOutput } from './gesture-output.ts';
@@ -43,7 +50,7 @@ export {
   rackDimensions,
 } from './layout.ts';
 export { BLINK_STEP_MS, isBlinking, isLitAtBlinkStep, type Led, listActiveLeds } from './leds.ts';
-export { findPlaceAt, getPlaceArea, type Movable, type Place, type PlaceResult } from './places.ts';
+export { findPlaceAt, getPlaceArea, listPlaceAreas } from './places.ts';
 export type {
   BayGroup,
   CableTargetResult,
@@ -56,7 +63,10 @@ export type {
   DiskView,
   LedState,
   LooseCable,
+  Movable,
   PartLedState,
+  Place,
+  PlaceResult,
   PortLedState,
   PortView,
   PowerDisplay,

@@ -1,7 +1,7 @@
 import type { DeviceId, PortId } from '#domain';
 import type { PortAnchor, RectMm } from './anchor-types.ts';
-import type { Point } from './cable-routes.ts';
 import { DEVICE_WIDTH, getDeviceAnchors, getPortAnchors, UNIT_HEIGHT } from './device-anchors.ts';
+import type { Point } from './geometry.ts';
 import { containsRect, getCenter } from './geometry.ts';
 import type { DeviceView, RackSide, RackViewModel, SingleRackView } from './view-model.ts';
 

@@ -1,30 +1,9 @@
-import type { DeviceId, PortId } from '#domain';
 import type { RectMm } from './anchor-types.ts';
-import type { Point } from './cable-routes.ts';
 import { DEVICE_WIDTH, UNIT_HEIGHT } from './device-anchors.ts';
-import { containsRect, getCenter, inflateRect } from './geometry.ts';
+import type { Point } from './geometry.ts';
+import { containsRect, getBounds, getCenter, inflateRect, intersectRects } from './geometry.ts';
 import { type RoomLayout, rackDimensions } from './layout.ts';
-
-/** Something that can be picked up: an installed part, by name, or an item on the spares cart, by ID. */
-export type Movable = { readonly part: string } | { readonly cartItem: string };
-
-/** A place to which something can be moved. A rack position's `unit` is the lowest one that it covers. */
-export type Place =
-  | { readonly kind: 'cart' }
-  | { readonly kind: 'part'; readonly part: string }
-  | { readonly kind: 'port'; readonly port: PortId }
-  | { readonly kind: 'slot'; readonly device: DeviceId; readonly slot: number }
-  | { readonly kind: 'unit'; readonly rack: string; readonly unit: number; readonly heightUnits: number };
-
-/** The engine's verdict on moving something to a place. */
-export interface PlaceResult {
-  readonly place: Place;
-  readonly ok: boolean;
-  /** The localized action, such as "Install in bay 3". */
-  readonly title: string;
-  /** A localized rejection reason, warning or duration. Empty if there is none. */
-  readonly note: string;
-}
+import type { Place, PlaceResult } from './view-model.ts';
 
 /** Returns a place's area in the room, or undefined if it is not on the visible side. */
 export function getPlaceArea(layout: RoomLayout, place: Place): RectMm | undefined {
@@ -69,4 +48,20 @@ export function findPlaceAt(
     return [{ result, rank, distance: Math.hypot(x - point.x, y - point.y) }];
   });
   return near.toSorted((a, b) => a.rank - b.rank || a.distance - b.distance)[0]?.result;
+}
+
+/** Returns the areas of places. Overlapping rack positions are joined into one area for each free span. */
+export function listPlaceAreas(layout: RoomLayout, places: readonly Place[]): readonly RectMm[] {
+  const areas: RectMm[] = [];
+  for (const place of places) {
+    const [area, previous] = [getPlaceArea(layout, place), areas.at(-1)];
+    if (area === undefined) continue;
+    const joins =
+      place.kind === 'unit' &&
+      previous !== undefined &&
+      intersectRects(previous, inflateRect(area, 1)) !== null;
+    if (joins) areas[areas.length - 1] = getBounds([previous, area]);
+    else areas.push(area);
+  }
+  return areas;
 }

@@ -1,5 +1,4 @@
 import type { CableId, CableKind, DeviceId, DeviceKind, PartKind, PortId, PortKind } from '#domain';
-import type { Movable, Place } from './places.ts';
 
 /** The visible side of the racks. Ports are at the rear, and power buttons and disks are at the front. */
 export type RackSide = 'front' | 'rear';
@@ -199,6 +198,27 @@ export interface CableTargetResult {
 
 /** The cable type that the trainee selected. `auto` chooses a type that fits the ports. */
 export type SelectedCableKind = CableKind | 'auto';
+
+/** Something that can be picked up: an installed part, by name, or an item on the spares cart, by ID. */
+export type Movable = { readonly part: string } | { readonly cartItem: string };
+
+/** A place to which something can be moved. A rack position's `unit` is the lowest one that it covers. */
+export type Place =
+  | { readonly kind: 'cart' }
+  | { readonly kind: 'part'; readonly part: string }
+  | { readonly kind: 'port'; readonly port: PortId }
+  | { readonly kind: 'slot'; readonly device: DeviceId; readonly slot: number }
+  | { readonly kind: 'unit'; readonly rack: string; readonly unit: number; readonly heightUnits: number };
+
+/** The engine's verdict on moving something to a place. */
+export interface PlaceResult {
+  readonly place: Place;
+  readonly ok: boolean;
+  /** The localized action, such as "Install in bay 3". */
+  readonly title: string;
+  /** A localized rejection reason, warning or duration. Empty if there is none. */
+  readonly note: string;
+}
 
 /** A user action in the rack room, which the application converts to commands. */
 export type RackIntent =

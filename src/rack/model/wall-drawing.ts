@@ -1,4 +1,4 @@
-import type { Point } from './cable-routes.ts';
+import type { Point } from './geometry.ts';
 import type { WallTone } from './view-model.ts';
 
 export type WallColor = WallTone | 'plain' | 'dim' | 'client' | 'heartbeat' | 'storage';

@@ -31,6 +31,8 @@ import { fillParent, watchContext } from './watch-canvas.ts';
 /** The space around a device that shows where its cables lead, in mm. */
 const DEVICE_MARGIN = 60;
 const PORT_MARGIN = 60;
+/** The zoom at which a part's labels are easy to read, in CSS pixels per mm. */
+const PART_ZOOM = 1.15;
 const FONT_TIMEOUT_MS = 1500;
 
 /** Loads the fonts for the labels, with a timeout so that a missing font does not block the scene. */
@@ -132,7 +134,7 @@ class PhaserRackScene implements RackScene {
   followSelection({ devices, part }: RackHighlight): void {
     this.#change(() => {
       if (part !== undefined) this.#revealPlaces([{ kind: 'part', part }]);
-      const area = this.#getDeviceArea(devices);
+      const area = this.#getPartArea(part) ?? this.#getDeviceArea(devices);
       if (area === null) {
         if (this.#followed !== null && this.#camera.isHeadingFor(this.#followed.area)) this.fit();
       } else if (!this.#camera.isShowing(inflateRect(area, -DEVICE_MARGIN), area)) {
@@ -212,6 +214,8 @@ class PhaserRackScene implements RackScene {
     const sizes = [layout.width, layout.height, width, height, ratio].join();
     if (sizes !== this.#sizes) this.#camera.resize(layout, { width, height }, ratio);
     this.#sizes = sizes;
+    // The page keeps its messages clear of a cart that is below the racks.
+    this.#options.parent.toggleAttribute('data-cart-below', (this.#hud.cart?.area.y ?? 0) > 0);
   }
 
   #revealPlaces(places: readonly Place[]): void {
@@ -248,6 +252,19 @@ class PhaserRackScene implements RackScene {
   #getDeviceArea(devices: readonly DeviceId[]): RectMm | null {
     const boxes = devices.flatMap((id) => this.#view.state.layout.devices.get(id) ?? []);
     return boxes.length === 0 ? null : inflateRect(getBounds(boxes), DEVICE_MARGIN);
+  }
+
+  /** Returns the area around a part's device or, if the view is too narrow for that, around the part. */
+  #getPartArea(name: string | undefined): RectMm | null {
+    const part = this.#view.state.layout.parts.get(name ?? '');
+    const area = part === undefined ? null : this.#getDeviceArea([part.device]);
+    if (part === undefined || area === null) return null;
+    const width = Math.min(
+      area.width,
+      this.#phaser.room.cameras.main.width / getClampedPixelRatio() / PART_ZOOM,
+    );
+    const x = Math.max(area.x, Math.min(area.x + area.width - width, getCenter(part).x - width / 2));
+    return { ...area, x, width };
   }
 
   /** Returns a position in CSS pixels. */

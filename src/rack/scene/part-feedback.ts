@@ -1,11 +1,11 @@
 import {
   type CartLayout,
   getPlaceArea,
-  inflateRect,
+  listPlaceAreas,
   type Movable,
   type PlaceResult,
   type Point,
-  UNIT_HEIGHT,
+  type RectMm,
 } from '#rack/model';
 import { DEPTH } from './depths.ts';
 import type { Feedback } from './gesture-feedback.ts';
@@ -34,30 +34,20 @@ const MIN_HELD_WIDTH = 44;
 /** Outlines the valid places, explains the one under the pointer, and lets the held part follow the pointer. */
 export function getPartFeedback(hand: Hand, cart: CartLayout | null, state: RoomState): Feedback {
   const { held, places, aim } = hand;
-  const outlined = places.filter((result) => result.ok || result === aim);
-  const outline = (result: PlaceResult, area: ReturnType<typeof getPlaceArea> | null) =>
-    area == null
-      ? []
-      : getOutlineSprite(
-          JSON.stringify(result.place),
-          area,
-          result.ok ? 'legal' : 'illegal',
-          result === aim ? 2.8 : 1.6,
-        );
-  const sprites = outlined.flatMap((result) => {
-    const area = getPlaceArea(state.layout, result.place);
-    if (area === undefined || result.place.kind !== 'unit' || result === aim) return outline(result, area);
-    // Rack positions overlap, so only the lowest unit of each is marked.
-    return outline(
-      result,
-      inflateRect({ ...area, y: area.y + area.height - UNIT_HEIGHT, height: UNIT_HEIGHT }, -14),
-    );
-  });
+  const valid = places.flatMap(({ ok, place }) => (ok ? place : []));
+  const outlineAim = (area: RectMm | null | undefined) =>
+    area == null ? [] : [getOutlineSprite('aim', area, aim?.ok === true ? 'legal' : 'illegal', 2.8)];
+  const tray = cart?.tray != null && valid.some(({ kind }) => kind === 'cart') ? [cart.tray] : [];
+  const outline = (area: RectMm, index: number) => getOutlineSprite(String(index), area, 'legal', 1.6);
   const cell = cart?.cells.find(({ item }) => 'cartItem' in held && item.id === held.cartItem);
   return {
-    sprites,
+    sprites: [
+      ...listPlaceAreas(state.layout, valid).map(outline),
+      ...outlineAim(aim && getPlaceArea(state.layout, aim.place)),
+    ],
     hudSprites: [
-      ...outlined.flatMap((result) => outline(result, result.place.kind === 'cart' ? cart?.tray : null)),
+      ...tray.map(outline),
+      ...outlineAim(aim?.place.kind === 'cart' ? cart?.tray : null),
       ...(cell === undefined ? [] : [getOutlineSprite('held item', cell, 'hover', 1.2)]),
       ...listHeldSprites(hand, state),
     ],

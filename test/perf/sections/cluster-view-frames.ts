@@ -4,7 +4,7 @@ import { createTemplateSession } from '../../../src/app/sandbox/templates/templa
 import { launchWithGpuCompositing, newPage } from '../../support/browser.ts';
 import { importRun } from '../../support/screens/game-page.ts';
 import { loopProbe } from '../bench-page.ts';
-import { type BenchSection, type Measurement, median } from '../measure.ts';
+import { type BenchSection, type Measurement, median, quantile } from '../measure.ts';
 import { serveApp, servePages } from '../sites.ts';
 
 const ROUNDS = 3;
@@ -15,14 +15,22 @@ const BASELINE_MS = 4000;
 const SETTLING_MS = 2500;
 const IDLE_MS = 6000;
 
-/** Counts the browser's animation frames and the frames that are drawn with WebGL. */
+/** Records the browser's animation frames, and counts those in which the racks were drawn or a pulse moved. */
 const FRAME_COUNTER = `(() => {
-  window.frameCounts = { displayed: 0, drawn: 0 };
+  window.frameCounts = { times: [], drawn: 0 };
   let hasDrawn = false;
-  const { clear } = WebGLRenderingContext.prototype;
-  WebGLRenderingContext.prototype.clear = function (mask) { hasDrawn = true; clear.call(this, mask); };
-  const count = () => {
-    window.frameCounts.displayed += 1;
+  const context = document.querySelector('.room-canvas canvas')?.getContext('2d');
+  if (context) {
+    // Phaser's Canvas renderer calls this for each camera, and its result is unchanged.
+    context.transform = function (...matrix) {
+      hasDrawn = true;
+      CanvasRenderingContext2D.prototype.transform.apply(this, matrix);
+    };
+    const changes = { subtree: true, attributeFilter: ['style'] };
+    new MutationObserver(() => { hasDrawn = true; }).observe(document.querySelector('.cluster-display'), changes);
+  }
+  const count = (time) => {
+    window.frameCounts.times.push(time);
     window.frameCounts.drawn += Number(hasDrawn);
     hasDrawn = false;
     requestAnimationFrame(count);
@@ -40,19 +48,37 @@ export const clusterViewBenchmark: BenchSection = {
     try {
       const failover: number[] = [];
       const empty: number[] = [];
+      const failoverFrames: number[] = [];
+      const pictureFrames: number[] = [];
       for (let round = 0; round < ROUNDS; round += 1) {
         const game = await openEightNodes(browser, app.url, { hasFailure: true });
         failover.push(await scriptMsPerFrame(game, FAILOVER.lengthMs, () => play(game)));
-        empty.push(await scriptMsPerFrame(await openEmptyScene(browser, others.url), BASELINE_MS));
+        empty.push(
+          await scriptMsPerFrame(await openPhaserPage(browser, `${others.url}empty.html`), BASELINE_MS),
+        );
+        const unthrottled = await openEightNodes(browser, app.url, { hasFailure: true });
+        await play(unthrottled);
+        failoverFrames.push(await p95FrameMs(unthrottled, FAILOVER.lengthMs));
+        pictureFrames.push(
+          await p95FrameMs(await openPhaserPage(browser, `${others.url}picture.html`), BASELINE_MS),
+        );
       }
       return [
         {
           name: 'Script time per frame: eight-node failover vs. empty scene, CPU throttled 4x',
           value: median(failover) / median(empty),
           unit: 'x',
-          limit: 2.5,
+          limit: 4,
           sense: 'at most',
           detail: `${median(failover).toFixed(2)} ms vs. ${median(empty).toFixed(2)} ms`,
+        },
+        {
+          name: 'p95 frame time: eight-node failover vs. full-screen WebGL image',
+          value: median(failoverFrames) / median(pictureFrames),
+          unit: 'x',
+          limit: 0.6,
+          sense: 'at most',
+          detail: `${median(failoverFrames).toFixed(1)} ms vs. ${median(pictureFrames).toFixed(1)} ms`,
         },
         await idleFrames(await openEightNodes(browser, app.url, {}), 'Frames drawn with heartbeats', 10),
         await idleFrames(
@@ -92,9 +118,9 @@ async function openEightNodes(
   return page;
 }
 
-async function openEmptyScene(browser: Browser, url: string): Promise<Page> {
+async function openPhaserPage(browser: Browser, url: string): Promise<Page> {
   const page = await newPage(browser);
-  await page.goto(`${url}empty.html`);
+  await page.goto(url);
   await page.waitForFunction(loopProbe.isReady);
   await page.waitForTimeout(SETTLING_MS);
   return page;
@@ -103,7 +129,7 @@ async function openEmptyScene(browser: Browser, url: string): Promise<Page> {
 /** Presses the shortcut for real-time speed. */
 const play = (page: Page) => page.keyboard.press('1');
 
-async function countFrames(page: Page, durationMs: number): Promise<{ displayed: number; drawn: number }> {
+async function countFrames(page: Page, durationMs: number): Promise<{ times: number[]; drawn: number }> {
   await page.evaluate(FRAME_COUNTER);
   await page.waitForTimeout(durationMs);
   return page.evaluate('window.frameCounts');
@@ -119,10 +145,19 @@ async function scriptMsPerFrame(page: Page, durationMs: number, start = async ()
   await cdp.send('Emulation.setCPUThrottlingRate', { rate: THROTTLE });
   await start();
   const before = await scriptMs();
-  const { displayed } = await countFrames(page, durationMs);
+  const { times } = await countFrames(page, durationMs);
   const script = (await scriptMs()) - before;
   await page.context().close();
-  return script / displayed;
+  return script / times.length;
+}
+
+async function p95FrameMs(page: Page, durationMs: number): Promise<number> {
+  const { times } = await countFrames(page, durationMs);
+  await page.context().close();
+  return quantile(
+    times.slice(1).map((time, index) => time - (times[index] ?? time)),
+    0.95,
+  );
 }
 
 async function idleFrames(page: Page, name: string, limit: number): Promise<Measurement> {

@@ -11,6 +11,7 @@ import {
   hitTestCart,
   layoutCart,
   layoutRoom,
+  listPlaceAreas,
   type Movable,
   type PlaceResult,
 } from '#rack/model';
@@ -72,6 +73,11 @@ describe('places', () => {
     expect(layout.parts.size).toBeGreaterThan(8);
     for (const { name, handle } of layout.parts.values())
       expect(hitTest(layout, handle.x, handle.y, 40, 3)).toMatchObject({ kind: 'part', part: name });
+  });
+
+  it('join into one outline for each free span of a rack', () => {
+    const places = [1, 2, 3, 7].map((unit) => ({ kind: 'unit', rack: 'B', unit, heightUnits: 2 }) as const);
+    expect(listPlaceAreas(layout, places).map(({ height }) => height / 44)).toEqual([4, 2]);
   });
 
   it('prefer a valid rack position to a nearer invalid one', () => {

@@ -80,14 +80,19 @@ export function RoomStage(props: RoomStageProps) {
   );
 }
 
-/** Returns the layout and its setter. While panels are being introduced, the saved layout does not apply. */
-function useRoomLayout({ ref, view, onView, canDrawCluster, isListInline }: RoomStageProps) {
+/**
+ * Returns the layout and its setter. The saved layout does not apply while panels are being introduced, or in a
+ * repair lab, which starts with only the racks.
+ */
+function useRoomLayout({ game, ref, view, onView, canDrawCluster, isListInline }: RoomStageProps) {
   const panels = use(VisiblePanelsContext);
   const [{ roomLayout }, change] = useSettings();
-  const [gradualLayout, setGradualLayout] = useState<RoomLayoutChoice>('both');
+  const isRepairLab = game.session.level.setup.spares?.isSelfService === true;
+  const isSaved = panels.all && !isRepairLab;
+  const [ownLayout, setOwnLayout] = useState<RoomLayoutChoice>(isRepairLab ? 'rack' : 'both');
   const revealClusterView = useEffectEvent(() => {
     const isWide = (ref.current?.clientWidth ?? 0) >= SIDE_BY_SIDE_MIN_WIDTH;
-    setGradualLayout(isWide ? 'both' : 'cluster');
+    setOwnLayout(isWide ? 'both' : 'cluster');
     if (view !== 'kvm' && !(isWide && isListInline)) onView('room');
   });
   const isIntroduced = panels.clusterView && !panels.all && canDrawCluster;
@@ -95,11 +100,11 @@ function useRoomLayout({ ref, view, onView, canDrawCluster, isListInline }: Room
     if (isIntroduced) revealClusterView();
   }, [isIntroduced]);
   const setLayout = (layout: RoomLayoutChoice) => {
-    if (panels.all) change({ roomLayout: layout });
-    else setGradualLayout(layout);
+    if (isSaved) change({ roomLayout: layout });
+    else setOwnLayout(layout);
     if (isListInline) onView(layout === 'cluster' ? 'room' : 'wiring');
   };
-  const chosen = panels.all ? roomLayout : gradualLayout;
+  const chosen = isSaved ? roomLayout : ownLayout;
   const needsRackArea = isListInline && view === 'wiring';
   return [needsRackArea && chosen === 'cluster' ? 'both' : chosen, setLayout] as const;
 }
