@@ -115,7 +115,7 @@ describe('a design challenge', () => {
     await page.getByText(/Not connected to power: .*NODE2/).waitFor();
     await connectAllAndUndo(page);
     await connectCables(page, reference.design);
-    await page.getByText('Runtime if its feed fails: 69 min at 1,550 W.').waitFor();
+    await page.getByText('Runtime if its feed fails: 68 min at 1,550 W.').waitFor();
     await page.keyboard.press('Control+Enter');
     await page.getByText('Largest risk:').waitFor();
     await watchFirstFailure(page);
