@@ -6,11 +6,12 @@ import {
   findPart,
   getPartState,
   getRaidState,
+  getUpsRuntimeMs,
   listRaidDisks,
   listUnzonedAdapters,
   rows,
 } from '#domain/selectors';
-import { translate } from '#i18n';
+import { formatDuration, translate } from '#i18n';
 import { minutes, ms } from '#kernel';
 import type { CompiledLevel } from '#levels';
 import { createSession, type Session } from '#session';
@@ -56,7 +57,10 @@ function followCoach(session: Session): readonly Command[] {
   for (let step = getNextSolutionStep(session); step.kind !== 'ended'; step = getNextSolutionStep(session)) {
     if (step.kind === 'offPath' || commands.length > 10) throw new Error(JSON.stringify(commands));
     if (step.kind === 'wait') wait(session, 5);
-    else submit(session, commands[commands.push(step.command) - 1] as Command);
+    else {
+      commands.push(step.command);
+      submit(session, step.command);
+    }
   }
   return commands;
 }
@@ -105,6 +109,21 @@ describe('the inspector', () => {
       expect(view(card, selection)).not.toEqual(view(cable, selection));
     }
   });
+});
+
+it('shows the runtime of a UPS at its present load, and its statechart only with internals', () => {
+  const session = start(getBuiltInLevel('64-power-failure'));
+  const ups = rows(worldOf(session), 'device').find(({ battery }) => battery) ?? expect.unreachable();
+  const runtimeMs = getUpsRuntimeMs(worldOf(session), ups) ?? 0;
+  expect(runtimeMs).not.toBe(ups.battery?.chargeMs);
+  expect(view(session, { kind: 'device', id: ups.id }, restricted)).toMatchObject({
+    machines: [],
+    facts: {
+      battery: expect.stringContaining(formatDuration(runtimeMs)),
+      load: expect.stringMatching(/W of .* W/),
+    },
+  });
+  expect(view(session, { kind: 'device', id: ups.id }).machines).toContain('ups');
 });
 
 describe('the spares cart', () => {

@@ -13,10 +13,7 @@ const nothing: Disclosure = { clusterStates: false, resources: false, nlbStates:
 const startOf = (id: string, seed = 1): World =>
   createSession({ level: getBuiltInLevel(id), seed }).frame().world;
 const listPurposes = (world: World, disclosure: Disclosure) =>
-  listSelections(world)
-    // A cause can unplug a cable, which is then not listed.
-    .filter(({ id }) => !id.endsWith('/cable'))
-    .map((selection) => inspect(world, selection, disclosure)?.purpose);
+  listSelections(world).map((selection) => inspect(world, selection, disclosure)?.purpose);
 
 beforeAll(loadEnglish);
 
@@ -37,7 +34,7 @@ describe("an object's purpose", () => {
     const expected = [
       ...Object.values(general),
       ...rows(world, 'device').map(({ deviceKind }) => device[deviceKind]),
-      ...listParts(world).flatMap(({ kind }) => (kind === 'cable' ? [] : part[kind])),
+      ...listParts(world).map(({ kind }) => part[kind]),
       ...rows(world, 'resource').map(({ resourceType }) => resource[resourceType]),
     ];
     expect(new Set(listPurposes(world, fullDisclosure))).toEqual(new Set(expected));

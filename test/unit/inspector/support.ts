@@ -14,12 +14,15 @@ export const visibleFacts: Readonly<Partial<Record<Selection['kind'], readonly s
   part: ['contents', 'led', 'tag', 'raidSet'],
 };
 
-/** Lists everything that can be selected in a world. */
+/** Lists everything that can be selected in a world. Apart from drives, one part stands for its kind. */
 export function listSelections(world: World): readonly Selection[] {
   const kinds = ['node', 'group', 'resource', 'network', 'disk', 'device'] as const;
+  const parts = listParts(world).filter(
+    ({ kind }, index, all) => kind === 'drive' || all.findIndex((one) => one.kind === kind) === index,
+  );
   return [
     ...kinds.flatMap((kind) => Object.keys(world.entities[kind]).map((id) => ({ kind, id }) as Selection)),
-    ...listParts(world).map(({ name }) => ({ kind: 'part', id: name }) as const),
+    ...parts.map(({ name }) => ({ kind: 'part', id: name }) as const),
     ...(world.cluster === null ? [] : [{ kind: 'quorum', id: 'quorum' } as const]),
     ...(world.nlb === undefined ? [] : [{ kind: 'nlb', id: 'nlb' } as const]),
   ];

@@ -28,8 +28,12 @@ export function CallTechnicianButton({
       <ActionButton size="small" onPress={() => setOpen(true)}>
         {t('room:call.open')}
       </ActionButton>
-      <ActionButton size="small" onPress={() => openOrderDialog(session)}>
-        {t('room:repair.order.open')}
+      <ActionButton
+        size="small"
+        aria-label={t('room:repair.order.open')}
+        onPress={() => openOrderDialog(session)}
+      >
+        {t('room:repair.order.short')}
       </ActionButton>
       {isOpen && <CallDialog session={session} onClose={() => setOpen(false)} />}
     </>

@@ -59,6 +59,7 @@ function Lun(props: LunListProps & { readonly disk: Disk }) {
       {hasRaidSet(disk) && (
         <ActionButton
           aria-label={t('parts.lun.enableNamed', { disk: number })}
+          isDisabled={getRaidState(world, disk) !== 'Failed'}
           onPress={() => props.onSet({ type: 'enableArrayDisk', disk: number })}
         >
           {t('parts.lun.enable')}

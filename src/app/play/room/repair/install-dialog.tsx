@@ -10,7 +10,7 @@ import { RadioGroupField } from '../../../shell/controls/choice.tsx';
 import { DialogCloseActions, ModalDialog, ModalForm } from '../../../shell/controls/dialog.tsx';
 import { openOrderDialog } from './cart-store.ts';
 import { installPart, replaceCable } from './part-commands.ts';
-import { formatPartName } from './part-text.ts';
+import { getPartTextValues } from './part-text.ts';
 import { listSpareOptions } from './spare-choices.ts';
 
 /** Lets the user choose the part on the cart that goes into an empty slot, or that replaces a cable. */
@@ -26,9 +26,7 @@ export function InstallPartDialog(props: {
   const [chosenId, setChosenId] = useState('');
   const chosen = options.find(({ id }) => id === chosenId) ?? options[0];
   const isReplacement = part.kind === 'cable' && getPartState(world, part) !== 'Absent';
-  const title = t(isReplacement ? 'repair.replaceNamed' : 'repair.installNamed', {
-    part: formatPartName(part.name),
-  });
+  const title = t(isReplacement ? 'repair.replaceNamed' : 'repair.installNamed', getPartTextValues(part));
   if (chosen === undefined) {
     const order = () => {
       onClose();

@@ -3,7 +3,7 @@ import { findCableRoute, getPartState, getSparesCart, type Part } from '#domain/
 import { t } from '#i18n';
 import type { Session } from '#session';
 import { removePart } from './part-commands.ts';
-import { formatPartName } from './part-text.ts';
+import { getPartTextValues } from './part-text.ts';
 
 /** The text, accessible name and effect of a part's button. */
 export interface PartAction {
@@ -22,7 +22,7 @@ export function getPartAction(
   const isEmpty = getPartState(world, part) === 'Absent';
   const action = (id: 'remove' | 'install' | 'replace', onPress: () => void) => ({
     text: t(`room:repair.${id}`),
-    label: t(`room:repair.${id}Named`, { part: formatPartName(part.name) }),
+    label: t(`room:repair.${id}Named`, getPartTextValues(part)),
     onPress,
   });
   if (part.kind !== 'cable')

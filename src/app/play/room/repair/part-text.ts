@@ -15,6 +15,12 @@ import { formatDuration, formatNumber, formatPercent, t, translate } from '#i18n
 /** Names a part within a sentence, as in "drive 3 of ARRAY1". */
 export const formatPartName = (name: string): string => formatPortLabel(name, translate);
 
+/** Returns the names of a part and of its port, for the text of an action. */
+export const getPartTextValues = ({ name, ports: [port] }: Part) => ({
+  part: formatPartName(name),
+  port: formatPartName(port ?? ''),
+});
+
 /** Returns the label that is printed beside a slot, such as "Bay 3" or "PSU1". */
 export function formatSlotLabel(world: World, part: Part): string {
   if (part.kind === 'drive') return t('room:repair.bay', { number: getBayOfPart(world, part).number });

@@ -38,14 +38,18 @@ export function DeviceRow(props: {
   const status = visibleDeviceStatus(world, device.id, props.showsInternals);
   const computer = findComputerByDevice(world, device.id);
   const { name } = device;
+  // A power source has only its LED to go by, and one whose breaker has tripped still counts as on.
+  const showsStatus = !isPowerSource(device) || (props.showsInternals && !device.tripped);
   return (
     <tr className="wiring-device" data-device={name} data-status={status}>
       <th scope="rowgroup" colSpan={3} tabIndex={-1} data-cell="">
         <span className="wiring-device-name">{name}</span>{' '}
         <span className="wiring-device-kind">{t(`wiring.kind.${device.deviceKind}`)}</span>{' '}
-        <span className="wiring-status" data-status={status}>
-          {t(`wiring.status.${status}`)}
-        </span>
+        {showsStatus && (
+          <span className="wiring-status" data-status={status}>
+            {t(`wiring.status.${status}`)}
+          </span>
+        )}
         {isPowerSource(device) && <PowerMeter world={world} device={device} />}
       </th>
       <td colSpan={2}>

@@ -25,7 +25,7 @@ export function PartRow(props: {
         {formatSlotLabel(world, part)}
       </th>
       <td tabIndex={-1} data-cell="">
-        {formatContents(world, part)}
+        <span className="wiring-contents">{formatContents(world, part)}</span>
         {part.kind === 'drive' && (
           <span className="wiring-assignment"> {formatBayAssignment(world, part)}</span>
         )}
