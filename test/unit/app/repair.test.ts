@@ -22,6 +22,7 @@ import { listPagerMessages } from '../../../src/app/play/pager/pager-messages.ts
 import { replaceCable } from '../../../src/app/play/room/repair/part-commands.ts';
 import { listSpareOptions } from '../../../src/app/play/room/repair/spare-choices.ts';
 import { getAmbience } from '../../../src/app/play/room/room-sounds.ts';
+import { deviceModels } from '../../../src/levels/device-models.ts';
 import { getBuiltInLevel } from '../../levels/support.ts';
 import { loadEnglish } from '../inspector/support.ts';
 
@@ -112,7 +113,13 @@ describe('the inspector', () => {
 });
 
 it('shows the runtime of a UPS at its present load, and its statechart only with internals', () => {
-  const session = start(getBuiltInLevel('64-power-failure'));
+  const base = getBuiltInLevel('61-replace-a-drive');
+  const { ports } = deviceModels['ups-small'];
+  const devices = base.setup.devices.map((one) =>
+    one.name === 'UPS-A' ? { ...one, ports, batteryMs: minutes(10), ratingWatts: 1000 } : one,
+  );
+  const session = start({ ...base, setup: { ...base.setup, devices } });
+  submit(session, { type: 'connectCable', cableKind: 'power', from: 'PDU-A/out5', to: 'UPS-A/psu1' });
   const ups = rows(worldOf(session), 'device').find(({ battery }) => battery) ?? expect.unreachable();
   const runtimeMs = getUpsRuntimeMs(worldOf(session), ups) ?? 0;
   expect(runtimeMs).not.toBe(ups.battery?.chargeMs);
