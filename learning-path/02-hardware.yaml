@@ -3,6 +3,7 @@ summary:
   en: Learn what each device and cable is for, and why most of them come in pairs.
   de: Lernen Sie, wozu die Geräte und Kabel dienen und warum die meisten doppelt vorhanden sind.
 labs: [51-cable-the-cluster, 61-replace-a-drive]
+optionalLabs: [61-replace-a-drive]
 handbook: [hardware, requirements-networks, requirements-storage]
 given: { nodes: [NODE1, NODE2], evs: [{ name: EVS1, owner: NODE1 }] }
 

@@ -11,6 +11,11 @@ labs:
   - 33-all-lamps-green
   - 34-the-night-shift
   - 35-one-after-the-other
+  - 62-degraded-array
+  - 63-dead-storage-path
+  - 64-power-failure
+  - 65-tripped-breaker
+optionalLabs: [62-degraded-array, 63-dead-storage-path, 64-power-failure, 65-tripped-breaker]
 handbook: [troubleshooting, events, cluster-log]
 given: { nodes: [NODE1, NODE2], evs: [{ name: EVS1, owner: NODE1 }] }
 

@@ -20,3 +20,11 @@ steps:
   - { for: third-hang, name: last, wait: 5s, patience: 1m, do: { type: pressPowerButton, device: "{hit}" } }
   # The technician has moved logs away, so the last backup can no longer be rolled forward.
   - { for: second-logs, untilObjective: shift, patience: 10m, do: { type: backUpStores, node: "{survivor}", server: EVS1, backupType: normal } }
+
+  # The drive affects no one, so it can wait until the urgent work is done.
+  - { for: worn-data-drive, untilObjective: shift, do: { type: removePart, part: ARRAY1/bay4 } }
+  - { for: worn-data-drive, do: { type: installPart, part: ARRAY1/bay4 } }
+  - { for: worn-quorum-drive, untilObjective: shift, do: { type: removePart, part: ARRAY1/bay2 } }
+  - { for: worn-quorum-drive, do: { type: installPart, part: ARRAY1/bay2 } }
+  - { for: failed-hot-spare, untilObjective: shift, do: { type: removePart, part: ARRAY1/bay7 } }
+  - { for: failed-hot-spare, do: { type: installPart, part: ARRAY1/bay7 } }

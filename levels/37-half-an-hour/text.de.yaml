@@ -70,6 +70,11 @@ twists:
   third-power: "{hit:third|Der aktive Knoten} fiel aus, weil beide Stromkabel abgezogen wurden."
   third-hang: Auf {hit:third|dem aktiven Knoten} reagierte Windows nicht mehr.
   third-disk: In {hit:third|dem aktiven Knoten} fiel der Systemdatenträger aus.
+  worn-data-drive: >-
+    Die Festplatte in Schacht 4 von ARRAY1, die zum Postfachdatenträger gehört, kündigte ihren Ausfall an.
+  worn-quorum-drive: >-
+    Die Festplatte in Schacht 2 von ARRAY1, die zum Quorumdatenträger gehört, kündigte ihren Ausfall an.
+  failed-hot-spare: Das Hot-Spare in Schacht 7 von ARRAY1 fiel aus.
 causes:
   first-power:
     fix:
@@ -169,6 +174,30 @@ causes:
       Ein Knoten mit defektem Systemdatenträger muss wiederhergestellt oder neu installiert werden. Halten Sie
       für jeden Knoten eine aktuelle ASR-Sicherung bereit.
     question: Was zeigen die LEDs und der Bildschirm des nicht verfügbaren Knotens?
+  worn-data-drive:
+    fix:
+      - >-
+        Ersetzen Sie die Festplatte in Schacht 4 von ARRAY1 durch die vom Ersatzteilwagen.
+    takeaway: >-
+      Eine Festplatte mit Ausfallwarnung ist kein Notfall. Stellen Sie zuerst den Dienst wieder her und
+      tauschen Sie sie aus, solange ihr Spiegel intakt ist.
+    question: Was zeigen die LEDs an der Vorderseite des Speichersystems?
+  worn-quorum-drive:
+    fix:
+      - >-
+        Ersetzen Sie die Festplatte in Schacht 2 von ARRAY1 durch die vom Ersatzteilwagen.
+    takeaway: >-
+      Eine Festplatte mit Ausfallwarnung ist kein Notfall. Stellen Sie zuerst den Dienst wieder her und
+      tauschen Sie sie aus, solange ihr Spiegel intakt ist.
+    question: Was zeigen die LEDs an der Vorderseite des Speichersystems?
+  failed-hot-spare:
+    fix:
+      - >-
+        Ersetzen Sie die Festplatte in Schacht 7 von ARRAY1 durch die vom Ersatzteilwagen.
+    takeaway: >-
+      Ein ausgefallenes Hot-Spare beeinträchtigt keinen RAID-Verbund. Die nächste defekte Festplatte müsste
+      aber warten, bis jemand sie austauscht.
+    question: Was zeigen die LEDs an der Vorderseite des Speichersystems?
 tickets:
   noise-path:
     from: Storage-Team
@@ -221,6 +250,11 @@ tickets:
   third-disk:
     from: Ines Wolff, Vorstandsbüro
     says: Liegt es an mir, oder ist der Mailserver ausgefallen?
+  drive:
+    from: Haustechnik
+    says: >-
+      Ich bin gerade an eurem Rack vorbeigekommen, und an einem Gerät ist ein gelbes Licht zu sehen. Ist das
+      normal?
 lessons:
   - >-
     Ein Cluster mit zwei Knoten fängt den ersten Knotenausfall automatisch ab. Einen zweiten Ausfall übersteht

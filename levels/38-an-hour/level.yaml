@@ -30,7 +30,7 @@ devices:
   - { name: NODE1, model: server-2u, rack: A, unit: 11, on: true }
   - { name: NODE2, model: server-2u, rack: A, unit: 9, on: true }
   - { name: DC1, model: server-1u, rack: A, unit: 8, on: true }
-  - { name: ARRAY1, model: storage-array, rack: A, unit: 5, on: true }
+  - { name: ARRAY1, model: storage-array, rack: A, unit: 5, on: true, hotSpares: [72GB] }
   - { name: PDU-A, model: power-strip-8, rack: A, unit: 4, on: true }
   - { name: UPS-A, model: ups-2u, rack: A, unit: 1, on: true }
 
@@ -53,8 +53,11 @@ cables:
   - { kind: fc, from: NODE2/hba2, to: ARRAY1/b1 }
 
 disks:
-  - { array: ARRAY1, number: 1, size: 1GB }
-  - { array: ARRAY1, number: 2, size: 100GB }
+  - { array: ARRAY1, number: 1, size: 1GB, raid: { level: 1, drives: 2 } }
+  - { array: ARRAY1, number: 2, size: 100GB, raid: { level: 1+0, drives: 4 } }
+
+spares:
+  stock: [{ part: drive, count: 1 }]
 
 computers:
   - { name: NODE1, device: NODE1, edition: enterprise, exchangePrerequisites: true }
@@ -146,6 +149,17 @@ twists:
         faults: [{ id: fourth, kind: hang, target: { kind: ownerOfEvs }, delay: [40m, 42m] }]
       - id: fourth-disk
         faults: [{ id: fourth, kind: systemDisk, target: { kind: ownerOfEvs }, delay: [40m, 42m] }]
+
+  # A drive needs attention, but no redundancy is lost. This pool must stay last, so that each seed keeps its
+  # other incidents. As a colleague action, the fault does not change what {hit} stands for in a script.
+  - draw: 1
+    from:
+      - id: worn-data-drive
+        colleagues: [{ id: drive, do: { type: injectFault, fault: predictive, target: { kind: part, part: ARRAY1/bay4 } }, delay: [31m, 34m] }]
+      - id: worn-quorum-drive
+        colleagues: [{ id: drive, do: { type: injectFault, fault: predictive, target: { kind: part, part: ARRAY1/bay2 } }, delay: [31m, 34m] }]
+      - id: failed-hot-spare
+        colleagues: [{ id: drive, do: { type: injectFault, fault: part, target: { kind: part, part: ARRAY1/bay7 } }, delay: [31m, 34m] }]
 
 causes:
   - id: first-store
@@ -274,3 +288,27 @@ causes:
   - { id: noise-path, for: noise-path, role: noise, kind: hardwareFailure, components: [ARRAY1], fault: noise }
   - { id: noise-heartbeat, for: noise-heartbeat, role: noise, kind: hardwareFailure, components: [NODE2, Private], fault: noise }
   - { id: noise-router, for: noise-router, role: noise, kind: gatewayFailure, components: [router, Public], fault: noise }
+  - id: worn-data-drive
+    for: worn-data-drive
+    role: contributing
+    kind: hardwareFailure
+    components: [ARRAY1]
+    fault: drive
+    fixed: [{ kind: partsHealthy, name: ARRAY1/bay4 }]
+    clues: [{ kind: flashingLed, name: ARRAY1/bay4 }, { kind: event, id: 3121 }]
+  - id: worn-quorum-drive
+    for: worn-quorum-drive
+    role: contributing
+    kind: hardwareFailure
+    components: [ARRAY1]
+    fault: drive
+    fixed: [{ kind: partsHealthy, name: ARRAY1/bay2 }]
+    clues: [{ kind: flashingLed, name: ARRAY1/bay2 }, { kind: event, id: 3121 }]
+  - id: failed-hot-spare
+    for: failed-hot-spare
+    role: contributing
+    kind: hardwareFailure
+    components: [ARRAY1]
+    fault: drive
+    fixed: [{ kind: partsHealthy, name: ARRAY1/bay7 }]
+    clues: [{ kind: amberLed, name: ARRAY1/bay7 }, { kind: event, id: 3120 }]

@@ -77,6 +77,10 @@ twists:
   fourth-power: "{hit:fourth|The active node} lost power because both power cables were unplugged."
   fourth-hang: Windows stopped responding on {hit:fourth|the active node}.
   fourth-disk: The system disk in {hit:fourth|the active node} failed.
+  worn-data-drive: >-
+    The drive in bay 4 of ARRAY1, a member of the mailbox disk, predicted its own failure.
+  worn-quorum-drive: The drive in bay 2 of ARRAY1, a member of the quorum disk, predicted its own failure.
+  failed-hot-spare: The hot spare in bay 7 of ARRAY1 failed.
 causes:
   first-store:
     fix:
@@ -201,6 +205,27 @@ causes:
       A node with a failed system disk must be restored or reinstalled. Keep a current ASR backup set for
       every node.
     question: What do the LEDs and the screen of the unavailable node tell you?
+  worn-data-drive:
+    fix:
+      - Replace the drive in bay 4 of ARRAY1 with the one from the spares cart.
+    takeaway: >-
+      A drive that predicts its failure is not an emergency. Restore service first, and replace the drive
+      while its mirror is healthy.
+    question: What do the LEDs on the front of the array show?
+  worn-quorum-drive:
+    fix:
+      - Replace the drive in bay 2 of ARRAY1 with the one from the spares cart.
+    takeaway: >-
+      A drive that predicts its failure is not an emergency. Restore service first, and replace the drive
+      while its mirror is healthy.
+    question: What do the LEDs on the front of the array show?
+  failed-hot-spare:
+    fix:
+      - Replace the drive in bay 7 of ARRAY1 with the one from the spares cart.
+    takeaway: >-
+      A failed hot spare degrades no RAID set, but the next failed drive would have to wait for someone to
+      replace it.
+    question: What do the LEDs on the front of the array show?
 tickets:
   first-store:
     from: Petra Lang, Accounting
@@ -250,6 +275,10 @@ tickets:
   fourth-disk:
     from: Ines Wolff, Executive Office
     says: Is it just me, or is email down?
+  drive:
+    from: Facilities
+    says: >-
+      I just walked past your rack and saw an amber light on one of the boxes. Is that normal?
 lessons:
   - >-
     A two-node cluster handles the first node failure automatically. The cluster can survive a second failure

@@ -50,3 +50,11 @@ steps:
     wait: 4m
     do: { type: moveDataFile, node: NODE2, server: EVS1, path: S:\Exchsrvr\MDBDATA\Backup.bkf, destination: \\DC1\Archive\Backup.bkf }
   - { for: battery-and-drive, name: online, wait: 1m, do: { type: mountStore, node: NODE2, server: EVS1, storageGroup: First Storage Group, store: Mailbox Store (EVS1) } }
+
+  # The drive affects no one, so it can wait until the urgent work is done.
+  - { for: worn-data-drive, untilObjective: shift, do: { type: removePart, part: ARRAY1/bay4 } }
+  - { for: worn-data-drive, do: { type: installPart, part: ARRAY1/bay4 } }
+  - { for: worn-quorum-drive, untilObjective: shift, do: { type: removePart, part: ARRAY1/bay2 } }
+  - { for: worn-quorum-drive, do: { type: installPart, part: ARRAY1/bay2 } }
+  - { for: failed-hot-spare, untilObjective: shift, do: { type: removePart, part: ARRAY1/bay7 } }
+  - { for: failed-hot-spare, do: { type: installPart, part: ARRAY1/bay7 } }

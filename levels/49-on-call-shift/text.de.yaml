@@ -75,6 +75,11 @@ twists:
     gelöscht.
   memory-and-dns: Dem Informationsspeicher ging der virtuelle Speicher aus. Später fiel DNS aus.
   battery-and-drive: Eine Cachebatterie fiel aus. Später lief das Datenbanklaufwerk voll.
+  worn-data-drive: >-
+    Die Festplatte in Schacht 4 von ARRAY1, die zum Postfachdatenträger gehört, kündigte ihren Ausfall an.
+  worn-quorum-drive: >-
+    Die Festplatte in Schacht 2 von ARRAY1, die zum Quorumdatenträger gehört, kündigte ihren Ausfall an.
+  failed-hot-spare: Das Hot-Spare in Schacht 7 von ARRAY1 fiel aus.
 causes:
   cached-address:
     fix:
@@ -294,6 +299,30 @@ causes:
       Gruppe umziehen. Überwachen Sie den freien Platz und legen Sie Sicherungen nie auf einem
       Datenbanklaufwerk ab.
     question: Alle Ressourcen sind online. Sind auch alle Speicher bereitgestellt?
+  worn-data-drive:
+    fix:
+      - >-
+        Ersetzen Sie die Festplatte in Schacht 4 von ARRAY1 durch die vom Ersatzteilwagen.
+    takeaway: >-
+      Eine Festplatte mit Ausfallwarnung ist kein Notfall. Stellen Sie zuerst den Dienst wieder her und
+      tauschen Sie sie aus, solange ihr Spiegel intakt ist.
+    question: Was zeigen die LEDs an der Vorderseite des Speichersystems?
+  worn-quorum-drive:
+    fix:
+      - >-
+        Ersetzen Sie die Festplatte in Schacht 2 von ARRAY1 durch die vom Ersatzteilwagen.
+    takeaway: >-
+      Eine Festplatte mit Ausfallwarnung ist kein Notfall. Stellen Sie zuerst den Dienst wieder her und
+      tauschen Sie sie aus, solange ihr Spiegel intakt ist.
+    question: Was zeigen die LEDs an der Vorderseite des Speichersystems?
+  failed-hot-spare:
+    fix:
+      - >-
+        Ersetzen Sie die Festplatte in Schacht 7 von ARRAY1 durch die vom Ersatzteilwagen.
+    takeaway: >-
+      Ein ausgefallenes Hot-Spare beeinträchtigt keinen RAID-Verbund. Die nächste defekte Festplatte müsste
+      aber warten, bis jemand sie austauscht.
+    question: Was zeigen die LEDs an der Vorderseite des Speichersystems?
 tickets:
   false-alarm:
     from: Tom, Ihr Kollege
@@ -337,6 +366,11 @@ tickets:
     says: >-
       Ich habe den monatlichen Failovertest gestartet und muss jetzt in eine Besprechung. Prüfst du, ob EVS1
       wieder online geht?
+  drive:
+    from: Haustechnik
+    says: >-
+      Ich bin gerade an eurem Rack vorbeigekommen, und an einem Gerät ist ein gelbes Licht zu sehen. Ist das
+      normal?
 tempting:
   deletes-correct-record: >-
     Das Löschen eines richtigen Eintrags leert die Caches der Clients nicht. Bis sich der Name neu

@@ -66,6 +66,10 @@ twists:
     {hit:offloading|The active node} received a Windows service pack. Later, a computer object was deleted.
   memory-and-dns: The Information Store ran low on virtual memory. Later, DNS failed.
   battery-and-drive: A cache battery failed. Later, the database drive filled up.
+  worn-data-drive: >-
+    The drive in bay 4 of ARRAY1, a member of the mailbox disk, predicted its own failure.
+  worn-quorum-drive: The drive in bay 2 of ARRAY1, a member of the quorum disk, predicted its own failure.
+  failed-hot-spare: The hot spare in bay 7 of ARRAY1 failed.
 causes:
   cached-address:
     fix:
@@ -255,6 +259,27 @@ causes:
       A dismounted store does not cause a failover, and the full disk would move with the group. Monitor free
       space, and never save backups on a database drive.
     question: All resources are online. Are all stores mounted?
+  worn-data-drive:
+    fix:
+      - Replace the drive in bay 4 of ARRAY1 with the one from the spares cart.
+    takeaway: >-
+      A drive that predicts its failure is not an emergency. Restore service first, and replace the drive
+      while its mirror is healthy.
+    question: What do the LEDs on the front of the array show?
+  worn-quorum-drive:
+    fix:
+      - Replace the drive in bay 2 of ARRAY1 with the one from the spares cart.
+    takeaway: >-
+      A drive that predicts its failure is not an emergency. Restore service first, and replace the drive
+      while its mirror is healthy.
+    question: What do the LEDs on the front of the array show?
+  failed-hot-spare:
+    fix:
+      - Replace the drive in bay 7 of ARRAY1 with the one from the spares cart.
+    takeaway: >-
+      A failed hot spare degrades no RAID set, but the next failed drive would have to wait for someone to
+      replace it.
+    question: What do the LEDs on the front of the array show?
 tickets:
   false-alarm:
     from: Tom, your colleague
@@ -296,6 +321,10 @@ tickets:
     says: >-
       I've started the monthly failover test, and now I'm off to a meeting. Can you check that EVS1 comes
       back?
+  drive:
+    from: Facilities
+    says: >-
+      I just walked past your rack and saw an amber light on one of the boxes. Is that normal?
 tempting:
   deletes-correct-record: >-
     Deleting a correct record does not clear the caches on the clients. Until the name registers again,

@@ -13,6 +13,7 @@ export function compileLearningPath(): Modules {
     title: module.title,
     summary: module.summary,
     labs: module.labs,
+    optionalLabs: module.optionalLabs,
     introductionMinutes: estimateIntroductionMinutes(module),
     checkLength: module.check.length,
   }));

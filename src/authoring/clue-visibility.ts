@@ -9,13 +9,16 @@ import {
   findNetworkByName,
   findNlbHostByName,
   findNodeByName,
+  findPart,
   findResourceByName,
+  getPartLed,
   isDeviceOn,
   isRunningAsClusterMember,
   isSwitchFlooded,
   isWindowsRunning,
   listClusterNodes,
   listDevicePorts,
+  listPowerSourcesOf,
   listReportedRisks,
   nlbHostStatus,
   nodeState,
@@ -57,6 +60,10 @@ const consoleByClueKind = {
   linkLight: null,
   powerLight: null,
   sharedFeed: null,
+  powerCord: null,
+  amberLed: null,
+  flashingLed: null,
+  trippedBreaker: null,
   systemDisk: null,
   screen: null,
   nodeRisk: null,
@@ -74,6 +81,10 @@ export function isClueVisible(level: LevelTools, world: World, clue: LocatedClue
     return check(findNodeByName(world, clue.name), ({ id }) => nodeState(world, id) === clue.state);
   if (clue.kind === 'resource')
     return check(findResourceByName(world, clue.name), ({ id }) => resourceState(world, id) === clue.state);
+  if (clue.kind === 'powerCord')
+    return check(findDeviceByName(world, clue.name), (device) =>
+      listPowerSourcesOf(world, device).some(({ name }) => sameName(name, clue.source)),
+    );
   return objectChecks[clue.kind](world, clue.name);
 }
 
@@ -150,6 +161,10 @@ const objectChecks = {
   linkLight: (world, name) => check(findPort(world, name), ({ id }) => portLinkState(world, id) === 'down'),
   powerLight: (world, name) => check(findDeviceByName(world, name), ({ id }) => !isDeviceOn(world, id)),
   sharedFeed: hasSharedFeed,
+  amberLed: (world, name) => check(findPart(world, name), (part) => getPartLed(world, part) === 'amber'),
+  flashingLed: (world, name) =>
+    check(findPart(world, name), (part) => getPartLed(world, part) === 'flashingAmber'),
+  trippedBreaker: (world, name) => findDeviceByName(world, name)?.tripped === true,
   systemDisk: (world, name) => findNodeByName(world, name)?.systemDisk === 'dead',
   screen: (world, name) =>
     check(findNodeByName(world, name), ({ id }) => computerState(world, id) === 'hung'),

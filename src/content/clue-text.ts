@@ -27,6 +27,7 @@ export function describeClue(
     return text('command.fails', { computer, line });
   }
   if (clue.kind === 'nodeRisk') return text(clue.kind, {});
+  if (clue.kind === 'powerCord') return text(clue.kind, { name: clue.name, source: clue.source });
   return text('state' in clue ? `${clue.kind}.${clue.state.replace(' ', '')}` : clue.kind, {
     name: clue.name,
   });

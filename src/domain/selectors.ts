@@ -647,3 +647,4 @@ export { findFrontEnd } from './balancing/forms-authentication.ts';
 export { isClusterDatabaseLoaded } from './cluster/commands/replace-cluster-database.ts';
 export { beganBeforeHandover } from './core/rules-version.ts';
 export * from './deprecated-selectors.ts';
+export { listPowerSourcesOf } from './run/objectives/hardware-conditions.ts';

@@ -307,7 +307,8 @@ function checkFlapping(
 ): void {
   if (flapping === undefined) return;
   const allowed = Object.entries(faultSpecs).flatMap(([name, { visitMs }]) =>
-    visitMs === undefined ? [] : name,
+    // Nobody in the room can end a utility failure, so it needs a duration.
+    visitMs === undefined && name !== 'utility' ? [] : name,
   );
   if (!allowed.includes(kind)) errors.add(path, 'fault.flapping', { kind, allowed: allowed.join(', ') });
   for (const key of ['bad', 'good'] as const)

@@ -52,6 +52,12 @@ export const clueSchema = z.discriminatedUnion('kind', [
   namedClue('linkLight', 'A connected port whose link light is off.'),
   namedClue('powerLight', 'A device that is not running.'),
   namedClue('sharedFeed', 'A device whose power cables all lead to the same power source.'),
+  z
+    .strictObject({ kind: z.literal('powerCord'), name, source: name })
+    .describe('A device with a power cable that leads to the feed, PDU or UPS `source`.'),
+  namedClue('amberLed', 'A part whose LED is amber.'),
+  namedClue('flashingLed', 'A drive whose LED flashes amber.'),
+  namedClue('trippedBreaker', 'A PDU whose breaker has tripped.'),
   namedClue('systemDisk', 'A server whose system disk shows a fault LED.'),
   namedClue('screen', 'A computer whose screen shows that Windows has stopped responding.'),
   z.strictObject({ kind: z.literal('nodeRisk') }).describe('A node risk in the "At risk" indicator.'),

@@ -263,6 +263,11 @@ export const objectiveConditionSchema = z.discriminatedUnion('kind', [
     .strictObject({ kind: z.literal('raidSetsHealthy') })
     .describe('Every RAID set has all of its members, and no rebuild is running.'),
   z
+    .strictObject({ kind: z.literal('outageBridged'), fault: slugSchema })
+    .describe(
+      'The fault occurred at least a minute ago, all users can work, and no UPS will run out before its `flapping.bad` period ends.',
+    ),
+  z
     .strictObject({
       kind: z.literal('sourceSupplies'),
       source: machineNameSchema,

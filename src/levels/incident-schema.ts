@@ -34,7 +34,7 @@ export const scheduledFaultSchema = z.strictObject({
     })
     .optional()
     .describe(
-      'Makes a fault that a technician can repair intermittent. The technician can find it at any time.',
+      'Makes a fault that a technician can repair intermittent. The technician can find it at any time. It also sets the length of a `utility` fault.',
     ),
 });
 

@@ -159,7 +159,7 @@ export const levelSchema = z.strictObject({
     .enum(chapters)
     .default(defaultChapter)
     .describe(
-      'The kind of level. `cases` and `call` mark a troubleshooting level, which hides causes in the cluster view. The daily challenge uses the built-in `cases` levels. The other values have no effect.',
+      'The kind of level. `cases` and `call` mark a troubleshooting level, which hides causes in the cluster view. The daily challenge uses the built-in `cases` levels up to number 60. The other values have no effect.',
     ),
   course: z
     .strictObject({

@@ -35,6 +35,8 @@ export interface GradeRecord {
   readonly exempt?: readonly string[];
   /** Present once the attempt has been opened in a package that contains design challenges. */
   readonly knowsChallenges?: true;
+  /** Present once the attempt has been opened in a package that contains a module's optional labs. */
+  readonly knowsOptionalLabs?: true;
   /** Grades by level ID. */
   readonly labs: Readonly<Record<string, LabGrade>>;
 }

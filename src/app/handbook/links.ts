@@ -78,12 +78,8 @@ const eventsByPage: { readonly [Page in PageId]?: readonly WindowsEventSourceAnd
     'MSExchangeSA 9186',
     'MSExchangeSA 9187',
   ],
-  hardware: [
-    'Tcpip 4201',
-    'Tcpip 4202',
-    'Disk 11',
-    'Disk 15',
-    'ClusSvc 1038',
+  hardware: ['Tcpip 4201', 'Tcpip 4202', 'Disk 11', 'Disk 15', 'ClusSvc 1038'],
+  'hardware-repair': [
     'StorageAgent 3111',
     'StorageAgent 3112',
     'StorageAgent 3113',

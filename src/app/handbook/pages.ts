@@ -197,9 +197,11 @@ export const handbookPages: readonly HandbookPageMetadata[] = [
     {
       id: 'hardware',
       room: 'paths',
-      see: ['requirements', 'requirements-storage', 'networks'],
+      see: ['requirements', 'requirements-storage', 'networks', 'hardware-repair'],
       drawn: ['wiring'],
     },
+    // Facts about parts and power: HW-1 to HW-11, HW-15 to HW-20, HW-25 to HW-41
+    { id: 'hardware-repair', room: 'drives', see: ['hardware', 'requirements-storage', 'events'] },
     // Facts about storage requirements: L-31 to L-44, L-14, H-11, H-52, H-133, H-140
     {
       id: 'requirements-storage',

@@ -12,6 +12,7 @@ const pageByCause: Readonly<Record<CauseKind, PageId>> = {
   powerLoss: 'failover',
   turnedOff: 'node-states',
   singlePowerFeed: 'hardware',
+  powerOverload: 'hardware-repair',
   cableUnplugged: 'hardware',
   hardwareFailure: 'hardware',
   systemDiskFailure: 'asr',
@@ -97,9 +98,9 @@ const pageByWeakness: Readonly<Record<WeaknessId, PageId>> = {
   logonWithoutAffinity: 'affinity',
   noCertificate: 'evs-settings',
   adapterDisconnected: 'hardware',
-  partOutOfService: 'hardware',
-  raidDegraded: 'hardware',
-  noPowerHeadroom: 'hardware',
+  partOutOfService: 'hardware-repair',
+  raidDegraded: 'hardware-repair',
+  noPowerHeadroom: 'hardware-repair',
   networkDown: 'networks',
   teamDissolved: 'requirements-networks',
   noDnsServer: 'requirements-networks',
@@ -145,6 +146,7 @@ const pageByWeakness: Readonly<Record<WeaknessId, PageId>> = {
 };
 
 const pageByEvent: { readonly [Type in DomainEvent['type']]?: PageId } = {
+  'part.installed': 'hardware-repair',
   'cluster.created': 'building',
   'node.evicted': 'building',
   'group.failingOver': 'failover-minute',

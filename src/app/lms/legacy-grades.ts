@@ -2,6 +2,7 @@ import { levelIndex } from 'virtual:levels';
 import { gradeRun } from '#exam';
 import type { GradeRecord, LabGrade, LmsPackageConfig, ScormResult } from '#lms';
 import type { SaveFile } from '#session';
+import { optionalLabIds } from '../platform/progress/course-order.ts';
 import { getLevelProgress, parseProgress } from '../platform/progress/progress.ts';
 import type { KeyValueStore } from '../platform/store/key-value-store.ts';
 import { readCurrentRun, writeGradedRun } from '../platform/store/runs.ts';
@@ -48,22 +49,29 @@ export async function createGradeRecord(
   const stored = await store.read(GRADES_KEY);
   const record =
     stored === undefined ? await startGradeRecord(store, config, recorded) : parseGradeRecord(stored);
-  const updated = exemptLaterChallenges(record, config.levels);
+  const updated = (['knowsChallenges', 'knowsOptionalLabs'] as const).reduce(
+    (one, flag) => exemptAddedLevels(one, flag, config.levels),
+    record,
+  );
   if (stored === undefined || updated !== record) await store.write(GRADES_KEY, updated);
 }
 
-/** Keeps the challenges of a replacement package from lowering a grade that was earned without them. */
-function exemptLaterChallenges(record: GradeRecord, levels: readonly string[]): GradeRecord {
-  const challenges = levelIndex.flatMap(({ id, isChallenge }) =>
-    isChallenge && levels.includes(id) ? id : [],
-  );
-  if (record.knowsChallenges || challenges.length === 0) return record;
+/** The levels that later releases added, by the flag with which a grade record notes that it has met them. */
+const addedLevels = {
+  knowsChallenges: levelIndex.flatMap(({ id, isChallenge }) => (isChallenge ? id : [])),
+  knowsOptionalLabs: optionalLabIds,
+};
+
+/** Keeps the new levels of a replacement package from lowering a grade that was earned without them. */
+function exemptAddedLevels(
+  record: GradeRecord,
+  flag: keyof typeof addedLevels,
+  levels: readonly string[],
+): GradeRecord {
+  const added = addedLevels[flag].filter((id) => levels.includes(id));
+  if (record[flag] || added.length === 0) return record;
   const hasBegun = levels.some((id) => id in record.labs);
-  return {
-    ...record,
-    knowsChallenges: true,
-    ...(hasBegun && { exempt: [...(record.exempt ?? []), ...challenges] }),
-  };
+  return { ...record, [flag]: true, ...(hasBegun && { exempt: [...(record.exempt ?? []), ...added] }) };
 }
 
 async function startGradeRecord(

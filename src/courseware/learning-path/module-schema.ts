@@ -71,6 +71,12 @@ export const learningModuleSchema = z.strictObject({
   title: text.describe('The title on the course map.'),
   summary: text.describe('The description on the course map.'),
   labs: z.array(name).min(1).describe('The level IDs, in teaching order.'),
+  optionalLabs: z
+    .array(name)
+    .optional()
+    .describe(
+      'The labs without which the module is complete. List every lab that you add to a released module.',
+    ),
   handbook: z.array(name).min(1).describe('The IDs of the handbook pages to read next.'),
   given: given.describe('The cluster that the screens show, as in a test scenario.'),
   introduction: z.array(introductionScreenSchema).min(1).describe('The screens that precede the labs.'),

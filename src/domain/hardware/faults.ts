@@ -7,6 +7,7 @@ import {
   findDeviceByName,
   findNodeByName,
   listDevicePorts,
+  rows,
   withoutFields,
 } from '../core/tables.ts';
 import type { Tx } from '../core/tx.ts';
@@ -117,6 +118,28 @@ const siteFault: FaultSpec = {
   healed: (world, site) => listSiteDevices(world, site).every(({ siteDown }) => siteDown !== true),
 };
 
+const listBuildingFeeds = (world: World): readonly Device[] =>
+  // At several sites, a feed that is down belongs to a site that has been lost.
+  world.sites === undefined
+    ? rows(world, 'device').filter(({ deviceKind }) => deviceKind === 'powerFeed')
+    : [];
+
+/** The utility supply fails. Every building feed is dead, and no technician can change that (HW-37). */
+const utilityFault: FaultSpec = {
+  hits: ['cluster'],
+  targets: 'cluster',
+  handbookPage: 'hardware-repair',
+  appliesTo: (world) => listBuildingFeeds(world).length > 0,
+  inject(tx) {
+    for (const { id } of listBuildingFeeds(tx.world)) tx.patch('device', id, { siteDown: true });
+  },
+  heal(tx) {
+    for (const feed of listBuildingFeeds(tx.world))
+      tx.put('device', feed.id, withoutFields(feed, 'siteDown'));
+  },
+  healed: (world) => listBuildingFeeds(world).every(({ siteDown }) => siteDown !== true),
+};
+
 /** Power, cable, port, device and site faults. */
 export const hardwareFaults = {
   power: powerFault,
@@ -124,4 +147,5 @@ export const hardwareFaults = {
   nic: nicFault,
   switch: switchFault,
   site: siteFault,
+  utility: utilityFault,
 };

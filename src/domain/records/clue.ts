@@ -58,6 +58,11 @@ export type StateClue =
   | { readonly kind: 'powerLight'; readonly name: string }
   /** All of the device's power cables lead to the same power source. */
   | { readonly kind: 'sharedFeed'; readonly name: string }
+  /** One of the device's power cables leads to this feed, PDU or UPS. */
+  | { readonly kind: 'powerCord'; readonly name: string; readonly source: string }
+  /** The part's LED is steady amber, or flashes amber. */
+  | { readonly kind: 'amberLed' | 'flashingLed'; readonly name: string }
+  | { readonly kind: 'trippedBreaker'; readonly name: string }
   /** The server's system disk shows a fault LED. */
   | { readonly kind: 'systemDisk'; readonly name: string }
   /** The computer's screen shows that Windows has stopped responding. */

@@ -12,7 +12,7 @@ const deviceFault = hardwareFaults.switch;
 const partFault: FaultSpec = {
   hits: ['part'],
   targets: 'parts',
-  handbookPage: 'hardware',
+  handbookPage: 'hardware-repair',
   consoles: ['event-viewer'],
   isTargetReady: (world, hit) => partFault.healed(world, hit),
   inject(tx, hit, target) {
@@ -52,7 +52,7 @@ function withDrive(tx: Tx, hit: string, state: 'Ok' | 'Predictive', change: (dri
 const predictiveFault: FaultSpec = {
   hits: ['part'],
   targets: 'parts',
-  handbookPage: 'hardware',
+  handbookPage: 'hardware-repair',
   consoles: ['event-viewer'],
   appliesTo(world, hit) {
     const part = findDrive(world, hit);

@@ -20,6 +20,8 @@ export type Predicate =
   | { readonly kind: 'partsHealthy'; readonly name: string }
   /** Every RAID set has all of its members, and no rebuild is running (HW-4). */
   | { readonly kind: 'raidSetsHealthy' }
+  /** The fault has occurred, all users can work, and no UPS will run out before the fault ends. */
+  | { readonly kind: 'outageBridged'; readonly fault: string }
   /** The power cords of some devices lead to this feed, PDU or UPS, and those of others do not. */
   | {
       readonly kind: 'sourceSupplies';

@@ -48,6 +48,7 @@ import {
 } from './object-conditions.ts';
 import { listNodeBackupGaps, listScheduleGaps, listStoreBackupGaps } from './objectives/backup-conditions.ts';
 import {
+  listBatteryGaps,
   listPartGaps,
   listRaidGaps,
   listRemovalGaps,
@@ -70,6 +71,11 @@ const listMailboxGaps = (world: World): MissingParts =>
     missingUnless(evs.users === 0 || areAllMailboxesMounted(world, evs), 'mailboxesDismounted', {
       evs: evs.name,
     }),
+  );
+
+const listServiceGaps = (world: World): MissingParts =>
+  listScoredEvss(world).flatMap((evs) =>
+    missingUnless(servesEveryone(world, evs), 'usersAffected', { evs: evs.name }),
   );
 
 const atLeast = (
@@ -171,6 +177,7 @@ const evaluators: { readonly [K in PredicateKind]: Evaluator<K> } = {
   partRemoved: listRemovalGaps,
   partsHealthy: listPartGaps,
   raidSetsHealthy: listRaidGaps,
+  outageBridged: afterFault((world, fault) => [...listServiceGaps(world), ...listBatteryGaps(world, fault)]),
   sourceSupplies: listSupplyGaps,
   nodeNetworked: onNode(listNetworkingGaps),
   serviceAccountReady: listServiceAccountGaps,
@@ -213,11 +220,7 @@ const evaluators: { readonly [K in PredicateKind]: Evaluator<K> } = {
       count,
       listScoredEvss(world).filter((evs) => isMailServiceUp(world, evs)),
     ),
-  everyoneServed: inService((world) =>
-    listScoredEvss(world).flatMap((evs) =>
-      missingUnless(servesEveryone(world, evs), 'usersAffected', { evs: evs.name }),
-    ),
-  ),
+  everyoneServed: inService(listServiceGaps),
   shiftOver: (world) =>
     world.now < world.goal.deadlineMs ? missing('awaited') : inService(listMailboxGaps)(world),
   groupOnline: (world, predicate) => {

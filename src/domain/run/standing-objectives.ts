@@ -18,6 +18,7 @@ const milestoneKinds: readonly PredicateKind[] = [
   'storesMaintained',
   'runsOnOnePath',
   'partRemoved',
+  'outageBridged',
 ];
 
 /** Whether an objective must still hold at closing, unless its level says otherwise. */

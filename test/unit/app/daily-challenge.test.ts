@@ -18,6 +18,13 @@ describe('daily challenge', () => {
     expect([...drawn].sort()).toEqual(['26-a', '27-b', '28-c']);
   });
 
+  it('keeps the level of each date when cases are added', () => {
+    const released = levelIndex.filter(({ id }) => id < '61');
+    expect(levelIndex.some(({ id, chapter }) => id > '61' && chapter === 'cases')).toBe(true);
+    for (const day of ['2026-12-24', '2026-12-31', '2027-01-01', '2027-06-15'])
+      expect(getDailyChallenge(day, levelIndex)).toEqual(getDailyChallenge(day, released));
+  });
+
   it('never draws a design challenge', () => {
     const challenges = levelIndex.filter(({ isChallenge }) => isChallenge);
     expect(challenges).not.toEqual([]);

@@ -45,6 +45,7 @@ export const englishSearchTerms: Readonly<Record<string, Terms>> = {
     designs: 'server cluster designs',
     modes: 'cluster operation modes',
     hardware: 'hardware components, connections, zoning, LUN masking',
+    'hardware-repair': 'hot spare, predictive failure, breaker, load shedding',
     'requirements-storage':
       'shared drive, cluster storage device, Physical Disk, Disk resource, NTFS, Dynamic disks, Basic',
     requirements: 'requirements, domain membership, Standard',

@@ -8,6 +8,7 @@ import {
   findNextStep,
   hasMovedPast,
   isStepCompleted,
+  listCountedSteps,
   pathSteps,
 } from '../../../src/app/platform/progress/learning-path.ts';
 import { mergeProgress } from '../../../src/app/platform/progress/merge-progress.ts';
@@ -111,6 +112,19 @@ describe('the next step', () => {
 });
 
 describe('progress on the path', () => {
+  it('keeps a module complete without its optional lab', () => {
+    const module = findModuleOfLevel('61-replace-a-drive') ?? expect.fail();
+    const begun = won(['51-cable-the-cluster']);
+    const finished = { ...begun, steps: ['hardware/introduction', 'hardware/check'] };
+    expect(listCountedSteps(begun, module)).toHaveLength(4);
+    expect(listCountedSteps(finished, module).map((step) => isStepCompleted(finished, step))).toEqual([
+      true,
+      true,
+      true,
+    ]);
+    expect(listCountedSteps(mergeProgress(finished, won(['61-replace-a-drive'])), module)).toHaveLength(4);
+  });
+
   it('is merged on import without losing a step', () => {
     const mine = { ...emptyProgress, steps: ['a/check'], position: 'a/check' };
     const theirs = { ...emptyProgress, steps: ['b/check', 'a/check'], position: 'b/check' };

@@ -147,7 +147,7 @@ describe.each(['1.2', '2004'] as const)('SCORM %s lab grades', (version) => {
         ? { 'cmi.core.score.raw': '70', 'cmi.core.lesson_status': 'passed' }
         : { 'cmi.score.raw': '70', 'cmi.success_status': 'passed', 'cmi.exit': 'suspend' };
     activity.stored = { ...result, 'cmi.suspend_data': `writer~attempt~.${progress}` };
-    const replacement = { ...content, levels: [CASE, '51-cable-the-cluster'] };
+    const replacement = { ...content, levels: [CASE, '51-cable-the-cluster', '62-degraded-array'] };
     await (await visit(activity, replacement)).write('settings', {});
     expect(activity.result).toEqual({ score: '70', status: 'passed' });
     await savePackageRun(await visit(activity, replacement), closed, 'new', findAnswerHints(closed.level));

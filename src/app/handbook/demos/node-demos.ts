@@ -71,6 +71,19 @@ export const nodeDemos = {
       [{ fault: { kind: 'hba', node: 'A' } }, waitUntilStep(groupOnlineExpectation('B'))],
     ],
   },
+  drives: {
+    given: { ...activePassiveCluster, raid: [{ disk: 'Disk (EVS1)', level: 5, drives: 4 }] },
+    holds: [groupOnlineExpectation('A'), { raid: 'Disk (EVS1)', state: 'Ok' }],
+    acts: [
+      [{ fault: { kind: 'part', part: 'ARRAY/bay2' } }, staysTrueStep(groupOnlineExpectation('A'))],
+      [
+        { takeOut: 'ARRAY/bay2' },
+        { fit: { part: 'ARRAY/bay2' } },
+        waitUntilStep({ part: 'ARRAY/bay2', led: 'flashingGreen' }),
+      ],
+      [{ wait: '150m' }, waitUntilStep({ raid: 'Disk (EVS1)', state: 'Ok' })],
+    ],
+  },
   dynamic: {
     given: { nodes: ['A', 'B'], groups: [groupWithOneResource], spareDisks: ['dynamic'] },
     before: [{ disks: { do: 'format', node: 'A', disk: 2, letter: 'S' } }, { wait: '2m' }],

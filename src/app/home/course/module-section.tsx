@@ -1,6 +1,6 @@
 import type { ModuleIndexEntry } from 'virtual:learning-path';
 import { useTranslation } from 'react-i18next';
-import { getModuleStep, isStepCompleted, pathSteps } from '../../platform/progress/learning-path.ts';
+import { getModuleStep, isStepCompleted, listCountedSteps } from '../../platform/progress/learning-path.ts';
 import { useServices } from '../../platform/services.ts';
 import { useStore } from '../../platform/store/external-store.ts';
 import { formatModuleTitle, localize } from '../../shell/module-title.ts';
@@ -13,9 +13,10 @@ export const moduleHeadingId = (moduleId: string): string => `module-${moduleId}
 /** Returns the steps of a module, and whether the trainee has completed each one. */
 export function useModuleSteps(module: ModuleIndexEntry) {
   const progress = useStore(useServices().progress);
-  return pathSteps
-    .filter((step) => step.module === module)
-    .map((step) => ({ id: step.id, isCompleted: isStepCompleted(progress, step) }));
+  return listCountedSteps(progress, module).map((step) => ({
+    id: step.id,
+    isCompleted: isStepCompleted(progress, step),
+  }));
 }
 
 /** Shows how many of a module's steps the trainee has completed. */

@@ -6,6 +6,9 @@ export const levelsInTeachingOrder = moduleIndex.flatMap(({ labs }) =>
   labs.flatMap((lab) => levelIndex.filter(({ id }) => id === lab)),
 );
 
+/** The labs that were added to a module after its release, and without which it is complete. */
+export const optionalLabIds: readonly string[] = moduleIndex.flatMap(({ optionalLabs = [] }) => optionalLabs);
+
 export const findModule = (moduleId: string): ModuleIndexEntry | undefined =>
   moduleIndex.find(({ id }) => id === moduleId);
 

@@ -1,7 +1,7 @@
 import { type ModuleIndexEntry, moduleIndex } from 'virtual:learning-path';
 import { type ModulePart, moduleRoute } from '../routes/module-route.ts';
 import type { Route } from '../routes/route.ts';
-import { levelsInTeachingOrder } from './course-order.ts';
+import { levelsInTeachingOrder, optionalLabIds } from './course-order.ts';
 import { findFirstOpenLevel } from './next-level.ts';
 import { getLevelProgress, type Progress } from './progress.ts';
 
@@ -32,6 +32,15 @@ export function isStepCompleted(progress: Progress, { id, kind }: PathStep): boo
   return kind === 'lab' ? getLevelProgress(progress, id).wins > 0 : (progress.steps?.includes(id) ?? false);
 }
 
+/** Lists the steps that a module's progress counts. Once the required steps are completed, no lab is left open. */
+export function listCountedSteps(progress: Progress, module: ModuleIndexEntry): readonly PathStep[] {
+  const steps = pathSteps.filter((step) => step.module === module);
+  const open = steps.filter((step) => !isStepCompleted(progress, step));
+  return open.every(({ id }) => optionalLabIds.includes(id))
+    ? steps.filter((step) => !open.includes(step))
+    : steps;
+}
+
 export function completeStep(progress: Progress, step: PathStep): Progress {
   return isStepCompleted(progress, step)
     ? progress
@@ -51,7 +60,8 @@ const indexOfStep = (stepId: string | undefined, steps = pathSteps): number =>
 function getPosition(progress: Progress, steps: readonly PathStep[]): number {
   const stored = indexOfStep(progress.position, steps);
   if (stored >= 0) return stored;
-  const lab = indexOfStep(findFirstOpenLevel(levelsInTeachingOrder, progress), steps);
+  const required = levelsInTeachingOrder.filter(({ id }) => !optionalLabIds.includes(id));
+  const lab = indexOfStep(findFirstOpenLevel(required, progress), steps);
   return steps[lab - 1]?.kind === 'introduction' ? lab - 1 : Math.max(0, lab);
 }
 

@@ -1,6 +1,7 @@
 import { deliverStatechartEvent, spawnStatechart } from '../../core/chart-runner.ts';
 import { chartStatePath, upsChartId } from '../../core/charts.ts';
 import { assertDefined } from '../../core/checks.ts';
+import type { Cause } from '../../core/domain-event.ts';
 import type { DeviceId } from '../../core/ids.ts';
 import type { MachineActionHandler, MachineSpec } from '../../core/machine-spec.ts';
 import { rows } from '../../core/tables.ts';
@@ -77,6 +78,19 @@ export const upsMachineSpec: MachineSpec = {
   },
 };
 
+/** A change of load moves the end of the runtime, but the loss of input power remains its cause. */
+function recalculateRuntime(tx: Tx, chartId: string): void {
+  const listTimers = () => tx.world.queue.filter(({ to }) => to === chartId);
+  const before = listTimers();
+  deliverStatechartEvent(tx, chartId, upsMachineSpec, { type: 'LOAD_CHANGED' });
+  for (const { timerId, event, at } of listTimers()) {
+    const cause = before.find((timer) => timer.timerId === timerId)?.cause;
+    if (timerId === undefined || cause === undefined) continue;
+    tx.cancel(chartId, timerId);
+    tx.scheduleInjection(chartId, event, at - tx.world.now, cause as Cause, timerId);
+  }
+}
+
 /** Updates one UPS, and returns whether it changed. */
 function settleUps(tx: Tx, ups: Device): boolean {
   if (ups.battery === undefined) return false;
@@ -87,7 +101,7 @@ function settleUps(tx: Tx, ups: Device): boolean {
   if (chartStatePath(tx.world, chartId) !== before) return true;
   const { state, runtimePercent = 100 } = ups.battery;
   if (state !== 'onBattery' || runtimePercent === getRuntimePercent(tx.world, ups)) return false;
-  deliverStatechartEvent(tx, chartId, upsMachineSpec, { type: 'LOAD_CHANGED' });
+  recalculateRuntime(tx, chartId);
   return true;
 }
 

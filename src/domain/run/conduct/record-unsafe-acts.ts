@@ -54,11 +54,13 @@ function settleInterruption(tx: Tx, { type, subject }: DomainEvent): void {
   if (!abortsRepair) recordUnsafeAct(tx, { rule: 'interruptedWork', subject: tx.get('node', job.node).name });
 }
 
-/** Records the interrupted work and broken constraints among the effects of a trainee's command. */
+/** Records the interrupted work, tripped breakers and broken constraints among the effects of a trainee's command. */
 export function settleConduct(tx: Tx): void {
   if (!isTraineeCause(tx.cause)) return;
   for (const event of tx.listEmittedEvents()) {
     settleInterruption(tx, event);
+    if (event.type === 'breaker.tripped')
+      recordUnsafeAct(tx, { rule: 'trippedBreaker', subject: event.data.device });
     const constraint = findBrokenConstraint(tx.world, event);
     if (constraint !== undefined) recordUnsafeAct(tx, { rule: 'constraint', subject: '', constraint });
   }

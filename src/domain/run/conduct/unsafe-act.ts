@@ -5,6 +5,7 @@ import type { Cause } from '../../core/domain-event.ts';
 export const unsafeRules = [
   'powerCut',
   'unprotectedPart',
+  'trippedBreaker',
   'interruptedWork',
   'uncommittedLogs',
   'logsWithoutBackup',

@@ -47,6 +47,10 @@ export function toggleFlappingFault(tx: Tx, event: QueuedEvent): void {
   }
 }
 
+/** Returns the time at which an intermittent fault next ends or returns, if it does. */
+export const findNextToggleTime = (world: World, { id }: PlannedFault): number | undefined =>
+  world.queue.find(({ to, event }) => to === 'faults' && event.type === 'TURN' && event.fault === id)?.at;
+
 const dormantFaultsOn = (world: World, kind: FaultKind, name: string): readonly PlannedFault[] =>
   rows(world, 'fault').filter(
     ({ state, faultKind, hit }) => state === 'resting' && faultKind === kind && hit === name,

@@ -10,8 +10,8 @@ const destructiveFaults: readonly FaultKind[] = ['raidFailure', 'storeDamaged', 
 export const canLoseMail = (kind: FaultKind): boolean => destructiveFaults.includes(kind);
 
 /**
- * Only an instructor can restore a site. Faults can also be injected on more targets than the list in which
- * trainees report a fault that needs a technician.
+ * Only an instructor can restore a site or utility power. Faults can also be injected on more targets than the list
+ * in which trainees report a fault that needs a technician.
  *
  * @param calls that list, which a caller can compute once for many faults
  */
@@ -21,7 +21,7 @@ export function canTraineeRepair(
   hit: string,
   calls = listTechnicianCallOptions(world),
 ): boolean {
-  if (kind === 'site') return false;
+  if (kind === 'site' || kind === 'utility') return false;
   const { visitMs, findByReport } = faultSpecs[kind];
   if (visitMs === undefined || findByReport !== undefined || isSelfServiceRepair(world, kind, hit))
     return true;

@@ -23,6 +23,7 @@ export const causeKindsByFault = {
   nic: ['hardwareFailure'],
   switch: ['hardwareFailure'],
   site: ['powerLoss'],
+  utility: ['powerLoss'],
   hang: ['windowsHang'],
   systemDisk: ['systemDiskFailure'],
   webHang: ['processFailure'],
@@ -156,6 +157,7 @@ const componentsByTarget: { readonly [Kind in FaultTarget['kind']]?: ListNames }
 /** The components of the faults that their target does not describe fully. They replace those of an EVS. */
 const componentsByFault: { readonly [Kind in FaultKind]?: ListNames } = {
   gateway: () => ['router'],
+  utility: (world) => devicesOfKind(world, 'powerFeed'),
   letterTaken: members,
   firewall: (world) => [...namesOf(rows(world, 'network')), ...members(world)],
   maskChanged: (world) => [...namesOf(rows(world, 'network')), ...resourcesOfType(world, 'IP Address')],

@@ -11,6 +11,7 @@ export const causeKinds = [
   'powerLoss',
   'turnedOff',
   'singlePowerFeed',
+  'powerOverload',
   'cableUnplugged',
   'hardwareFailure',
   'systemDiskFailure',

@@ -1,11 +1,14 @@
-import { findCableAtPort, findDeviceByName, listDevicePorts } from '../../core/tables.ts';
+import { findCableAtPort, findDeviceByName, listDevicePorts, rows } from '../../core/tables.ts';
 import type { World } from '../../core/world.ts';
 import { getOtherEnd } from '../../hardware/cabling.ts';
+import { getUpsRuntimeMs } from '../../hardware/power/batteries.ts';
 import type { Device } from '../../hardware/world.ts';
 import type { PartState } from '../../repair/kinds/part-behavior.ts';
 import { getPartState } from '../../repair/parts.ts';
 import { getRaidState, listRaidDisks } from '../../repair/raid/raid-sets.ts';
 import { findPart, listDeviceParts } from '../../repair/slots.ts';
+import { findNextToggleTime } from '../faults/flapping.ts';
+import type { PlannedFault } from '../goal.ts';
 import type { PredicateOf } from '../predicate.ts';
 import { type MissingPartCode, type MissingParts, missing, missingUnless } from './missing-part.ts';
 
@@ -39,6 +42,18 @@ export const listRaidGaps = (world: World): MissingParts =>
     const code = state === 'Rebuilding' ? 'raidRebuilding' : 'raidIncomplete';
     return missingUnless(state === 'Ok', code, { disk: disk.number });
   });
+
+/** Lists the UPSs whose batteries will be empty before the fault ends (HW-37). */
+export function listBatteryGaps(world: World, fault: PlannedFault): MissingParts {
+  const remainingMs = (findNextToggleTime(world, fault) ?? Number.POSITIVE_INFINITY) - world.now;
+  return rows(world, 'device').flatMap((ups) =>
+    missingUnless(
+      ups.battery?.state !== 'onBattery' || (getUpsRuntimeMs(world, ups) ?? 0) > remainingMs,
+      'batteryTooShort',
+      { device: ups.name },
+    ),
+  );
+}
 
 /** Lists the feeds, PDUs and UPSs to which a device's cords lead, directly or not, whether or not they are live. */
 export function listPowerSourcesOf(world: World, device: Device): readonly Device[] {

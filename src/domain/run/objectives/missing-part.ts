@@ -9,6 +9,7 @@ const taskCodes = [
   'groupOwner',
   'groupNotMoved',
   'nodeStillUp',
+  'batteryTooShort',
 ] as const;
 
 /** The parts of a plan that have not been built yet, as opposed to having been built differently. */

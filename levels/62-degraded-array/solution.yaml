@@ -1,0 +1,13 @@
+# Replace the drive whose LED is steady amber, whatever the tag says.
+steps:
+  - { for: miscounted, name: replace, wait: 2m, do: { type: removePart, part: ARRAY1/bay5 } }
+  - { for: miscounted, name: replace, wait: 20s, do: { type: installPart, part: ARRAY1/bay5, sizeGb: 72 } }
+  - { for: two-warnings, name: first, wait: 2m, do: { type: removePart, part: ARRAY1/bay6 } }
+  - { for: two-warnings, name: first, wait: 20s, do: { type: installPart, part: ARRAY1/bay6, sizeGb: 72 } }
+  # The set can tolerate another loss only after the rebuild (HW-20).
+  - { for: two-warnings, name: second, untilObjective: redundancy, do: { type: removePart, part: ARRAY1/bay3 } }
+  - { for: two-warnings, name: second, wait: 20s, do: { type: installPart, part: ARRAY1/bay3, sizeGb: 72 } }
+  - { for: small-drive, name: replace, wait: 2m, do: { type: removePart, part: ARRAY1/bay4 } }
+  - { for: small-drive, name: replace, wait: 20s, do: { type: installPart, part: ARRAY1/bay4, sizeGb: 72 } }
+  - { for: dark-spare, name: replace, wait: 2m, do: { type: removePart, part: ARRAY1/bay7 } }
+  - { for: dark-spare, name: replace, wait: 20s, do: { type: installPart, part: ARRAY1/bay7, sizeGb: 72 } }

@@ -1,0 +1,124 @@
+title: Das Speichersystem meldet einen Fehler
+summary: >-
+  Dem Postfachdatenträger fehlt eine Festplatte, und die Nachtschicht hat eine Notiz hinterlassen. Die Ursache
+  wechselt von Durchlauf zu Durchlauf.
+briefing:
+  - >-
+    Situation: Es ist Donnerstag, 8:15 Uhr, und 400 Benutzer beginnen mit der Arbeit. Tom von der Nachtschicht
+    hat eine Notiz hinterlassen: „ARRAY1 hat wegen des Postfachdatenträgers Alarm geschlagen. Ich bin nicht
+    fertig geworden, habe aber die Festplatte markiert. Du musst sie nur noch tauschen.“
+  - >-
+    Aufgabe: Stellen Sie die Redundanz des Postfachdatenträgers wieder her und übergeben Sie ein
+    Speichersystem, das keine Fehler meldet.
+  - >-
+    Hinweis: Auf dem Ersatzteilwagen liegen nur wenige Festplatten. Ein Techniker liefert weitere in 20
+    Minuten.
+plan:
+  - { label: "Schächte 1 und 2", value: "LUN 1 (Disk Q:), RAID 1, Festplatten mit 36 GB" }
+  - { label: "Schächte 3 bis 7", value: "LUN 2 (Disk S:), RAID 5, Festplatten mit 72 GB" }
+  - { label: "Schacht 8", value: "Hot-Spare, 36 GB" }
+objectives:
+  redundancy:
+    title: Redundanz des Postfachdatenträgers wiederherstellen
+    hints:
+      - >-
+        Klären Sie zuerst, was mit dem Speichersystem geschehen ist. Der Speicheragent schreibt auf beiden
+        Knoten ins Systemprotokoll.
+      - >-
+        Ein beeinträchtigter RAID-5-Verbund verkraftet keinen weiteren Verlust. Das Handbuch erklärt jede LED.
+        Ist der Datenträger ausgefallen, weil Sie eine Festplatte gezogen haben, setzen Sie sie wieder ein,
+        aktivieren Sie die LUN in den Einstellungen von ARRAY1 wieder und schalten Sie EVS1 online.
+      - - "{fixes:root}"
+  parts:
+    title: Alle Fehler an ARRAY1 beheben
+    hints:
+      - Prüfen Sie die LEDs aller Bauteile von ARRAY1.
+      - >-
+        In jeden Schacht gehört eine Festplatte, deren LED nicht gelb leuchtet oder blinkt. Ein Rebuild darf
+        noch laufen.
+      - - "{fixes}"
+twists:
+  miscounted: >-
+    Die Festplatte in Schacht 5 war ausgefallen. Tom hatte sich verzählt und die funktionierende in Schacht 4
+    markiert.
+  two-warnings: >-
+    Die Festplatte in Schacht 6 war ausgefallen. Tom hatte die blinkende in Schacht 3 markiert, die noch im
+    Verbund arbeitete.
+  small-drive: >-
+    Tom hatte die ausgefallene Festplatte in Schacht 4 durch eine mit 36 GB ersetzt, die abgelehnt wurde.
+    Daraufhin hatte er Schacht 5 markiert.
+  dark-spare: >-
+    Die Festplatte in Schacht 7 war ausgefallen. Tom hatte das Hot-Spare in Schacht 8 markiert, weil dessen
+    LED aus war.
+causes:
+  miscounted:
+    fix:
+      - >-
+        Bauen Sie die Festplatte aus Schacht 5 von ARRAY1 aus und setzen Sie dort eine neue mit 72 GB ein.
+      - Warten Sie, bis ihre LED nicht mehr grün blinkt.
+    takeaway: >-
+      Eine Markierung gibt nur wieder, was jemand vermutet hat. Gleichen Sie sie mit LED und Ereignisprotokoll
+      ab, bevor Sie eine Festplatte ziehen.
+    question: >-
+      Welche Festplatte meldet das Speichersystem selbst als ausgefallen, und wo sehen Sie das?
+  two-warnings:
+    fix:
+      - >-
+        Bauen Sie die Festplatte aus Schacht 6 von ARRAY1 aus und setzen Sie dort eine neue mit 72 GB ein.
+      - Warten Sie, bis ihre LED nicht mehr grün blinkt.
+    takeaway: >-
+      Sind zwei Festplatten auffällig, tauschen Sie zuerst die ausgefallene. Der Rebuild benötigt die Daten
+      aller anderen Mitglieder.
+    question: >-
+      Welche Festplatte meldet das Speichersystem selbst als ausgefallen, und wo sehen Sie das?
+  worn-drive:
+    summary: Die Festplatte in Schacht 3 kündigte ihren Ausfall an.
+    fix:
+      - >-
+        Stellen Sie sicher, dass keine andere Festplatte von LUN 2 ausgefallen oder im Rebuild ist.
+      - >-
+        Bauen Sie die Festplatte aus Schacht 3 von ARRAY1 aus und setzen Sie dort eine neue mit 72 GB ein.
+    takeaway: >-
+      Eine Festplatte mit Ausfallwarnung ist noch online. Tauschen Sie sie bald aus, aber nur, wenn ihr
+      Verbund den Verlust verkraftet.
+    question: Was bedeuten die einzelnen LEDs am Speichersystem?
+  small-drive:
+    fix:
+      - >-
+        Bauen Sie die Festplatte aus Schacht 4 von ARRAY1 aus und setzen Sie dort eine neue mit 72 GB ein.
+      - Warten Sie, bis ihre LED nicht mehr grün blinkt.
+    takeaway: >-
+      Ist eine Ersatzfestplatte kleiner als die anderen Mitglieder, gilt sie als ausgefallen. Prüfen Sie, ob
+      der Rebuild begonnen hat, bevor Sie gehen.
+    question: >-
+      Welche Festplatte meldet das Speichersystem selbst als ausgefallen, und wo sehen Sie das?
+  dark-spare:
+    fix:
+      - >-
+        Bauen Sie die Festplatte aus Schacht 7 von ARRAY1 aus und setzen Sie dort eine neue mit 72 GB ein.
+      - Warten Sie, bis ihre LED nicht mehr grün blinkt.
+    takeaway: >-
+      Die LED eines Hot-Spares in Bereitschaft ist aus. Dieses sprang nicht ein, weil es kleiner ist als die
+      Festplatten von LUN 2.
+    question: >-
+      Welche Festplatte meldet das Speichersystem selbst als ausgefallen, und wo sehen Sie das?
+tempting:
+  follows-the-tag: >-
+    Die markierte Festplatte arbeitete noch im beeinträchtigten Verbund. Wird sie gezogen, fällt der
+    Datenträger auf beiden Knoten aus.
+  warning-first: >-
+    Die blinkende Festplatte enthielt noch Daten, die der beeinträchtigte Verbund benötigte. Wird sie zuerst
+    gezogen, fällt der Datenträger auf beiden Knoten aus.
+  tries-the-neighbor: >-
+    Der erste Tausch scheiterte an der Größe der Festplatte und nicht am Schacht. Wird die markierte
+    Festplatte gezogen, fällt der Datenträger auf beiden Knoten aus.
+  replaces-the-spare: >-
+    Ein größeres Hot-Spare startet zwar einen Rebuild, doch die ausgefallene Festplatte bleibt im Schacht, und
+    es ist kein Hot-Spare mehr frei.
+lessons:
+  - >-
+    Bestimmen Sie eine ausgefallene Festplatte anhand von zwei Quellen, bevor Sie sie ziehen. Die LED und das
+    Ereignis des Speicheragenten müssen denselben Schacht nennen.
+  - >-
+    Ein Cluster schützt nicht vor dem Ausfall eines RAID-Verbunds. Beide Knoten verwenden denselben
+    Datenträger, ein Failover hilft also nicht.

@@ -1,0 +1,107 @@
+title: The building loses power
+summary: >-
+  Keep email running on one battery through a 40-minute power failure. The obstacles vary from run to run.
+briefing:
+  - >-
+    Situation: It is 2:00 PM on Monday, and Facilities is on the phone: “An excavator has damaged our supply
+    line. The utility is cutting both feeds right now, for 40 minutes. But your UPS was sized for an hour,
+    wasn't it?” The 400 users work at other sites and still need their email.
+  - >-
+    Task: Keep email available until power returns. Then restore redundancy, and leave the UPS cabled
+    according to the plan.
+  - >-
+    Advice: Shut down a running server before you unplug it. Nobody needs the test lab today.
+plan:
+  - { label: "Mail system", value: "NODE1, NODE2, DC1, ARRAY1, LAN-SW1" }
+  - { label: "Test lab", value: "TEST1, TEST2, TEST3, ARRAY2, PDU-C" }
+  - { label: "UPS-A", value: "Supplies every device of the mail system, and nothing else" }
+  - { label: "Power draw", value: "Array 500 W, node or test server 400 W, DC1 200 W, switch 50 W" }
+objectives:
+  bridge:
+    title: Make sure that email stays available until power returns
+    hints:
+      - >-
+        When the power has failed, check which devices are still running, and read the display on UPS-A.
+      - >-
+        The runtime must exceed the rest of the outage, and it depends on the load. Decide for each device
+        whether users need it during the next 40 minutes. Cluster Administrator shows which node is active.
+      - - "{fixes}"
+  redundancy:
+    title: Restore redundancy after power returns
+    hints:
+      - Power returns at 2:40 PM.
+      - >-
+        Arrays and switches start automatically when power returns, but servers that were off stay off.
+      - >-
+        When both feeds are live, turn on any node that is off. Each node and ARRAY1 need one cord in UPS-A
+        and one in PDU-B.
+twists:
+  test-servers: >-
+    Three test servers had their second cords in UPS-A, and drew 1,200 W from its battery.
+  test-array: TEST1, TEST3, and ARRAY2 had cords in UPS-A, and drew 1,300 W from its battery.
+  whole-rack: PDU-C was plugged into UPS-A, so the whole test lab drew 1,700 W from its battery.
+  switch: >-
+    Both cords of LAN-SW1 were in PDU-B, so users were cut off as soon as the power failed.
+  domain-controller: >-
+    Both cords of DC1 were in PDU-B, so the domain controller stopped when the power failed.
+  moved: EVS1 was running on NODE2, so NODE1 was the passive node.
+causes:
+  test-servers:
+    fix:
+      - >-
+        Press the power button on TEST1, TEST2, and TEST3. If the runtime is still too short, also shut down
+        the passive node.
+      - When those devices are off, move their cords from UPS-A to PDU-C.
+    takeaway: >-
+      A server with one cord in the UPS puts half of its load there on a normal day, and all of it during a
+      power failure.
+    question: What does the display on UPS-A show, and which devices account for that load?
+  test-array:
+    fix:
+      - >-
+        Press the power button on TEST1, TEST3, and ARRAY2. If the runtime is still too short, also shut down
+        the passive node.
+      - When those devices are off, move their cords from UPS-A to PDU-C.
+    takeaway: >-
+      An idle array draws more power than a server. Review what is connected to a UPS whenever equipment is
+      added.
+    question: What does the display on UPS-A show, and which devices account for that load?
+  whole-rack:
+    fix:
+      - >-
+        Press the power button on TEST1, TEST2, TEST3, and ARRAY2. If the runtime is still too short, also
+        shut down the passive node.
+      - When those devices are off, move the cord of PDU-C from UPS-A to FEED-B.
+    takeaway: >-
+      One cord can carry a whole rack. Compare the load on the display with the sum that you expect.
+    question: What does the display on UPS-A show, and which devices account for that load?
+  switch:
+    fix:
+      - Move one power cord of LAN-SW1 from PDU-B to UPS-A.
+    takeaway: >-
+      A UPS must also protect the network. Servers that keep running are of no use if nobody can reach them.
+    question: >-
+      Which devices do users need in order to reach their mailboxes, and are all of them running?
+  domain-controller:
+    fix:
+      - Move one power cord of DC1 from PDU-B to UPS-A.
+    takeaway: >-
+      Exchange depends on Active Directory and DNS, so at least one domain controller belongs on the UPS.
+    question: >-
+      Which devices do users need in order to reach their mailboxes, and are all of them running?
+  blackout:
+    summary: The utility cut both feeds for 40 minutes.
+tempting:
+  trusts-the-battery: >-
+    The UPS was sized for the mail system alone. With the additional load, its battery is empty long before
+    power returns, and both nodes crash.
+  stops-the-active-node: >-
+    NODE2 was the active node. Shutting it down saves as much power as shutting down NODE1, but it also causes
+    a failover.
+lessons:
+  - >-
+    The runtime of a UPS falls faster than its load rises. Shed load early, because a watt that you save in
+    the first minute is worth the most.
+  - >-
+    Decide before a power failure what the service needs. That includes the switch and a domain controller,
+    but not the passive node.
