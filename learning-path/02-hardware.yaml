@@ -4,7 +4,7 @@ summary:
   de: Lernen Sie, wozu die Geräte und Kabel dienen und warum die meisten doppelt vorhanden sind.
 labs: [51-cable-the-cluster, 61-replace-a-drive]
 optionalLabs: [61-replace-a-drive]
-handbook: [hardware, requirements-networks, requirements-storage]
+handbook: [hardware, hardware-repair, requirements-networks, requirements-storage]
 given: { nodes: [NODE1, NODE2], evs: [{ name: EVS1, owner: NODE1 }] }
 
 introduction:

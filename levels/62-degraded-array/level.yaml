@@ -68,14 +68,31 @@ spares:
   stock:
     - { part: drive, size: 36GB, count: 2 }
     - { part: drive, size: 72GB, count: 2 }
+    - { part: supply, count: 1 }
+    - { part: controller, count: 1 }
+    - { part: battery, count: 1 }
 
 # The hot spare in bay 8 is too small for LUN 2 (HW-16).
 past:
   presets: [windows-prepared, two-node-cluster, msdtc, exchange-on-node1, exchange-on-node2, first-evs]
   lasts: 48h
 
-# A drive of LUN 2 has failed, and the night shift has tagged a different one.
 twists:
+  # An older fault that nobody has noticed.
+  - draw: 1
+    from:
+      - id: first-supply
+        past: [{ wait: 1m, do: { type: injectFault, fault: part, target: { kind: part, part: ARRAY1/psu1 } } }]
+      - id: second-supply
+        past: [{ wait: 1m, do: { type: injectFault, fault: part, target: { kind: part, part: ARRAY1/psu2 } } }]
+      - id: controller
+        past: [{ wait: 1m, do: { type: injectFault, fault: part, target: { kind: part, part: ARRAY1/controllerB } } }]
+      - id: battery
+        past: [{ wait: 1m, do: { type: injectFault, fault: part, target: { kind: part, part: ARRAY1/battery } } }]
+      - id: quorum-drive
+        past: [{ wait: 1m, do: { type: injectFault, fault: predictive, target: { kind: part, part: ARRAY1/bay2 } } }]
+
+  # A drive of LUN 2 has failed, and the night shift has tagged a different one.
   - draw: 1
     from:
       - id: miscounted
@@ -147,3 +164,38 @@ causes:
     fixed: [{ kind: partsHealthy, name: ARRAY1/bay7 }]
     required: true
     clues: [{ kind: amberLed, name: ARRAY1/bay7 }, { kind: event, id: 3120 }]
+  - id: first-supply
+    for: first-supply
+    role: contributing
+    kind: hardwareFailure
+    components: [ARRAY1]
+    fixed: [{ kind: partsHealthy, name: ARRAY1/psu1 }]
+    clues: [{ kind: amberLed, name: ARRAY1/psu1 }]
+  - id: second-supply
+    for: second-supply
+    role: contributing
+    kind: hardwareFailure
+    components: [ARRAY1]
+    fixed: [{ kind: partsHealthy, name: ARRAY1/psu2 }]
+    clues: [{ kind: amberLed, name: ARRAY1/psu2 }]
+  - id: controller
+    for: controller
+    role: contributing
+    kind: hardwareFailure
+    components: [ARRAY1]
+    fixed: [{ kind: partsHealthy, name: ARRAY1/controllerB }]
+    clues: [{ kind: amberLed, name: ARRAY1/controllerB }]
+  - id: battery
+    for: battery
+    role: contributing
+    kind: hardwareFailure
+    components: [ARRAY1]
+    fixed: [{ kind: partsHealthy, name: ARRAY1/battery }]
+    clues: [{ kind: amberLed, name: ARRAY1/battery }]
+  - id: quorum-drive
+    for: quorum-drive
+    role: contributing
+    kind: hardwareFailure
+    components: [ARRAY1]
+    fixed: [{ kind: partsHealthy, name: ARRAY1/bay2 }]
+    clues: [{ kind: flashingLed, name: ARRAY1/bay2 }]

@@ -11,8 +11,7 @@ briefing:
     Aufgabe: Stellen Sie die Redundanz des Postfachdatenträgers wieder her und übergeben Sie ein
     Speichersystem, das keine Fehler meldet.
   - >-
-    Hinweis: Auf dem Ersatzteilwagen liegen nur wenige Festplatten. Ein Techniker liefert weitere in 20
-    Minuten.
+    Hinweis: Auf dem Ersatzteilwagen liegen nur wenige Teile. Ein Techniker liefert weitere in 20 Minuten.
 plan:
   - { label: "Schächte 1 und 2", value: "LUN 1 (Disk Q:), RAID 1, Festplatten mit 36 GB" }
   - { label: "Schächte 3 bis 7", value: "LUN 2 (Disk S:), RAID 5, Festplatten mit 72 GB" }
@@ -34,8 +33,8 @@ objectives:
     hints:
       - Prüfen Sie die LEDs aller Bauteile von ARRAY1.
       - >-
-        In jeden Schacht gehört eine Festplatte, deren LED nicht gelb leuchtet oder blinkt. Ein Rebuild darf
-        noch laufen.
+        Prüfen Sie auch die Rückseite. Kein Steckplatz darf leer sein, und keine LED darf gelb leuchten oder
+        blinken. Ein Rebuild oder Ladevorgang darf noch laufen.
       - - "{fixes}"
 twists:
   miscounted: >-
@@ -50,6 +49,13 @@ twists:
   dark-spare: >-
     Die Festplatte in Schacht 7 war ausgefallen. Tom hatte das Hot-Spare in Schacht 8 markiert, weil dessen
     LED aus war.
+  first-supply: Netzteil 1 von ARRAY1 war unbemerkt ausgefallen.
+  second-supply: Netzteil 2 von ARRAY1 war unbemerkt ausgefallen.
+  controller: >-
+    Controller B von ARRAY1 war ausgefallen, sodass jeder Knoten nur noch einen Speicherpfad hatte.
+  battery: Der Cache-Akku von ARRAY1 war ausgefallen, sodass der Schreibcache abgeschaltet war.
+  quorum-drive: >-
+    Die Festplatte in Schacht 2, die zum Quorumdatenträger gehört, kündigte ihren Ausfall an.
 causes:
   miscounted:
     fix:
@@ -102,6 +108,40 @@ causes:
       Festplatten von LUN 2.
     question: >-
       Welche Festplatte meldet das Speichersystem selbst als ausgefallen, und wo sehen Sie das?
+  first-supply:
+    fix:
+      - Tauschen Sie Netzteil 1 von ARRAY1 aus, dessen LED gelb leuchtet.
+    takeaway: >-
+      Eines von zwei Netzteilen lässt sich im laufenden Betrieb tauschen. Ziehen Sie das funktionierende,
+      fällt das Gerät aus.
+    question: Welche anderen LEDs im Rack sind nicht grün?
+  second-supply:
+    fix:
+      - Tauschen Sie Netzteil 2 von ARRAY1 aus, dessen LED gelb leuchtet.
+    takeaway: >-
+      Eines von zwei Netzteilen lässt sich im laufenden Betrieb tauschen. Ziehen Sie das funktionierende,
+      fällt das Gerät aus.
+    question: Welche anderen LEDs im Rack sind nicht grün?
+  controller:
+    fix:
+      - Tauschen Sie Controller B von ARRAY1 aus, dessen LED gelb leuchtet.
+    takeaway: >-
+      Multipathing verbirgt einen ausgefallenen Controller. Prüfen Sie das ganze Speichersystem und nicht nur
+      das gemeldete Bauteil.
+    question: Welche anderen LEDs im Rack sind nicht grün?
+  battery:
+    fix:
+      - Tauschen Sie den Cache-Akku von ARRAY1 aus. Das Laden müssen Sie nicht abwarten.
+    takeaway: >-
+      Ohne geladenen Cache-Akku schreibt ein Speichersystem langsam. Ein neuer Akku lädt etwa zwei Stunden.
+    question: Welche anderen LEDs im Rack sind nicht grün?
+  quorum-drive:
+    fix:
+      - Ersetzen Sie die Festplatte in Schacht 2 durch eine neue mit 36 GB.
+    takeaway: >-
+      Jeder RAID-Verbund hat seine eigene Redundanz. Ein intakter Spiegel verkraftet den Verlust einer
+      Festplatte auch dann, wenn ein anderer Verbund beeinträchtigt ist.
+    question: Welche anderen LEDs im Rack sind nicht grün?
 tempting:
   follows-the-tag: >-
     Die markierte Festplatte arbeitete noch im beeinträchtigten Verbund. Wird sie gezogen, fällt der

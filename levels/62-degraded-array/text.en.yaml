@@ -10,7 +10,7 @@ briefing:
   - >-
     Task: Make the mailbox disk redundant again, and hand over an array that reports no faults.
   - >-
-    Advice: The spares cart has only a few drives. A technician can deliver more in 20 minutes.
+    Advice: The spares cart has only a few parts. A technician can deliver more in 20 minutes.
 plan:
   - { label: "Bays 1 and 2", value: "LUN 1 (Disk Q:), RAID 1, 36 GB drives" }
   - { label: "Bays 3 to 7", value: "LUN 2 (Disk S:), RAID 5, 72 GB drives" }
@@ -32,7 +32,8 @@ objectives:
     hints:
       - Check the LED of every part of ARRAY1.
       - >-
-        Every bay needs a drive that shows no amber light. A drive that is still rebuilding is acceptable.
+        Check the rear of the array too. No slot can be empty or show an amber light, but a part can still be
+        rebuilding or charging.
       - - "{fixes}"
 twists:
   miscounted: >-
@@ -45,6 +46,11 @@ twists:
     bay 5 and tagged it.
   dark-spare: >-
     The drive in bay 7 had failed. Tom tagged the hot spare in bay 8 because its LED was off.
+  first-supply: Power supply 1 of ARRAY1 had failed unnoticed.
+  second-supply: Power supply 2 of ARRAY1 had failed unnoticed.
+  controller: Controller B of ARRAY1 had failed, so each node had only one storage path.
+  battery: The cache battery of ARRAY1 had failed, so the array was not caching writes.
+  quorum-drive: The drive in bay 2, a member of the quorum disk, predicted its own failure.
 causes:
   miscounted:
     fix:
@@ -86,6 +92,39 @@ causes:
     takeaway: >-
       An idle hot spare is dark. This one did not take over because it is smaller than the drives of LUN 2.
     question: Which drive does the array itself report as failed, and where can you see that?
+  first-supply:
+    fix:
+      - Replace power supply 1 of ARRAY1, whose LED is amber.
+    takeaway: >-
+      You can replace one of two power supplies while the device runs. Pulling the working one stops the
+      device.
+    question: Which other LEDs in the rack are not green?
+  second-supply:
+    fix:
+      - Replace power supply 2 of ARRAY1, whose LED is amber.
+    takeaway: >-
+      You can replace one of two power supplies while the device runs. Pulling the working one stops the
+      device.
+    question: Which other LEDs in the rack are not green?
+  controller:
+    fix:
+      - Replace controller B of ARRAY1, whose LED is amber.
+    takeaway: >-
+      Multipathing hides a failed controller. Check the whole array, and not only the part that was reported.
+    question: Which other LEDs in the rack are not green?
+  battery:
+    fix:
+      - Replace the cache battery of ARRAY1. You do not need to wait for it to charge.
+    takeaway: >-
+      Without a charged cache battery, an array writes slowly. A new battery takes about two hours to charge.
+    question: Which other LEDs in the rack are not green?
+  quorum-drive:
+    fix:
+      - Replace the drive in bay 2 with a new 36 GB drive.
+    takeaway: >-
+      Each RAID set has its own redundancy. A healthy mirror can lose a drive even while another set is
+      degraded.
+    question: Which other LEDs in the rack are not green?
 tempting:
   follows-the-tag: >-
     The tagged drive was a working member of the degraded set. Pulling it stops the disk on both nodes.

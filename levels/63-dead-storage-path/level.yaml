@@ -95,6 +95,20 @@ twists:
         past: [{ wait: 44h, do: { type: injectFault, fault: part, target: { kind: part, part: NODE1/hba1 } } }]
       - id: controller # HW-21
         past: [{ wait: 44h, do: { type: injectFault, fault: part, target: { kind: part, part: ARRAY1/controllerA } } }]
+      - id: array-cable
+        past: [{ wait: 44h, do: { type: injectFault, fault: part, target: { kind: part, part: ARRAY1/a0/cable } } }]
+
+  # A distraction that requires no action (W-21).
+  - draw: 1
+    from:
+      - id: noise-heartbeat
+        faults: [{ id: noise, kind: nic, target: { kind: port, port: NODE2/nic2 }, delay: [40s, 80s], flapping: { bad: 4s, good: 1s, times: 1 } }]
+      - id: noise-router
+        faults: [{ id: noise, kind: gateway, target: { kind: network, network: Public }, delay: [40s, 80s], flapping: { bad: 15s, good: 1s, times: 1 } }]
+      - id: noise-dns
+        faults: [{ id: noise, kind: dns, target: { kind: cluster }, delay: [40s, 80s], flapping: { bad: 4s, good: 1s, times: 1 } }]
+      - id: wrong-tag
+        past: [{ wait: 1h, do: { type: tagPart, part: NODE1/hba2 } }]
 
 # The announced firmware update takes the other fabric down.
 faults:
@@ -144,4 +158,16 @@ causes:
     fixed: [{ kind: partsHealthy, name: ARRAY1/controllerA }]
     required: true
     clues: [{ kind: amberLed, name: ARRAY1/controllerA }, { kind: event, id: 3120 }]
+  - id: array-cable
+    for: array-cable
+    role: root
+    kind: hardwareFailure
+    components: [ARRAY1, FC-SW1]
+    fixed: [{ kind: noWeakness, weakness: singlePath, subject: NODE1 }]
+    required: true
+    clues: [{ kind: linkLight, name: ARRAY1/a0 }, { kind: linkLight, name: FC-SW1/8 }]
+  - { id: noise-heartbeat, for: noise-heartbeat, role: noise, kind: hardwareFailure, components: [NODE2, Private], fault: noise }
+  - { id: noise-router, for: noise-router, role: noise, kind: gatewayFailure, components: [router, Public], fault: noise }
+  - { id: noise-dns, for: noise-dns, role: noise, kind: dnsRegistration, components: [dns-service], fault: noise }
+  - { id: wrong-tag, for: wrong-tag, role: noise, kind: falseAlarm, components: [NODE1] }
   - { id: firmware, role: test, kind: turnedOff, fault: firmware }

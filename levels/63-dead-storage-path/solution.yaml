@@ -22,3 +22,6 @@ steps:
 
   - { for: controller, name: controller, wait: 3m, do: { type: removePart, part: ARRAY1/controllerA } }
   - { for: controller, name: controller, wait: 20s, do: { type: installPart, part: ARRAY1/controllerA } }
+
+  - { for: array-cable, name: cable, wait: 3m, do: { type: removePart, part: ARRAY1/a0/cable } }
+  - { for: array-cable, name: cable, wait: 20s, do: { type: installPart, part: ARRAY1/a0/cable } }

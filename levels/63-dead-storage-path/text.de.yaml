@@ -42,6 +42,14 @@ twists:
   card: HBA1 in NODE1 war ausgefallen.
   controller: >-
     Controller A von ARRAY1 war ausgefallen, sodass jeder Knoten nur noch einen Pfad hatte.
+  array-cable: >-
+    Das Kabel zwischen FC-SW1 und Controller A von ARRAY1 war defekt, sodass jeder Knoten nur noch einen Pfad
+    hatte.
+  noise-heartbeat: Die private Netzwerkverbindung von NODE2 fiel für wenige Sekunden aus.
+  noise-router: Der Router antwortete 15 Sekunden lang nicht.
+  noise-dns: Der DNS-Server lehnte für wenige Sekunden Registrierungen ab.
+  wrong-tag: >-
+    Ein Kollege hatte HBA2 in NODE1 zum Austausch markiert, obwohl der Adapter funktionierte.
 causes:
   switch-port:
     fix:
@@ -87,6 +95,16 @@ causes:
       Benutzer zu stören?
   firmware:
     summary: FC-SW2 war wegen einer Firmwareaktualisierung fünf Minuten außer Betrieb.
+  array-cable:
+    fix:
+      - >-
+        Ersetzen Sie das Kabel an Anschluss A0 von ARRAY1 durch das neue vom Ersatzteilwagen.
+    takeaway: >-
+      Ein Pfad über einen Switch besteht aus zwei Verbindungen. Eine grüne LED am Adapter sagt nichts über die
+      Verbindung zum Speichersystem aus.
+    question: >-
+      Aus welchen Komponenten besteht der gestörte Pfad, und wie schließen Sie eine davon aus, ohne die
+      Benutzer zu stören?
 tickets:
   firmware:
     from: Speicherteam

@@ -39,6 +39,12 @@ twists:
   cable: The cable between HBA1 on NODE1 and FC-SW1 had failed.
   card: HBA1 in NODE1 had failed.
   controller: Controller A of ARRAY1 had failed, so each node had only one path.
+  array-cable: >-
+    The cable between FC-SW1 and controller A of ARRAY1 had failed, so each node had only one path.
+  noise-heartbeat: The private network link of NODE2 dropped for a few seconds.
+  noise-router: The router did not respond for 15 seconds.
+  noise-dns: The DNS server rejected registrations for a few seconds.
+  wrong-tag: A colleague had tagged HBA2 in NODE1 for replacement, although it was working.
 causes:
   switch-port:
     fix:
@@ -81,6 +87,15 @@ causes:
       users?
   firmware:
     summary: FC-SW2 was down for five minutes for a firmware update.
+  array-cable:
+    fix:
+      - Replace the cable at port A0 of ARRAY1 with the new one from the spares cart.
+    takeaway: >-
+      A path through a switch consists of two links. A green LED on the adapter says nothing about the link to
+      the array.
+    question: >-
+      Which components does the dead path consist of, and how can you rule out one of them without affecting
+      users?
 tickets:
   firmware:
     from: Storage team

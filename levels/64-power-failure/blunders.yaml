@@ -9,7 +9,7 @@ blunders:
         steps:
           - { untilFault: blackout, wait: 41m, do: { type: pressPowerButton, device: NODE1 } }
           - { wait: 1m, do: { type: pressPowerButton, device: NODE2 } }
-    expect: { outcome: won, medal: bronze, loss: { kind: diagnosis, userMinutes: 2000 } }
+    expect: { outcome: won, medal: bronze, loss: { kind: diagnosis, userMinutes: 1500 } }
 
   # Sheds the load by unplugging servers that are running.
   - id: pulls-the-cords
@@ -24,7 +24,7 @@ blunders:
 
   # Assumes that NODE2 is the passive node.
   - id: stops-the-active-node
-    for: moved
+    for: domain-controller
     tempting: true
     leaveOut: [passive, restart]
     insert:

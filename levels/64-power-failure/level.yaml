@@ -93,7 +93,8 @@ spares:
   selfService: true
   stock:
     - { part: supply, count: 1 }
-    - { part: cable, count: 1 }
+    - { part: controller, count: 1 }
+    - { part: battery, count: 1 }
 
 past:
   presets: [windows-prepared, two-node-cluster, msdtc, exchange-on-node1, exchange-on-node2, first-evs]
@@ -146,8 +147,21 @@ twists:
         past:
           - { do: { type: disconnectCable, port: DC1/psu1 } }
           - { do: { type: connectCable, cableKind: power, from: DC1/psu1, to: PDU-B/out6 } }
-      - id: moved
-        past: [{ wait: 1h, do: { type: moveGroup, group: EVS1, to: NODE2 } }]
+          - { wait: 1h, do: { type: moveGroup, group: EVS1, to: NODE2 } }
+      - id: passive-node
+        past:
+          - { do: { type: disconnectCable, port: NODE2/psu1 } }
+          - { do: { type: connectCable, cableKind: power, from: NODE2/psu1, to: PDU-B/out6 } }
+
+  # A failed power supply on the side without a battery. It does not make the power failure worse.
+  - draw: 1
+    from:
+      - id: node1-supply
+        past: [{ wait: 1m, do: { type: injectFault, fault: part, target: { kind: part, part: NODE1/psu2 } } }]
+      - id: node2-supply
+        past: [{ wait: 1m, do: { type: injectFault, fault: part, target: { kind: part, part: NODE2/psu2 } } }]
+      - id: array-supply
+        past: [{ wait: 1m, do: { type: injectFault, fault: part, target: { kind: part, part: ARRAY1/psu2 } } }]
 
 objectives:
   - id: bridge
@@ -210,4 +224,36 @@ causes:
     fixed: [{ kind: sourceSupplies, source: UPS-A, includes: [DC1] }]
     required: true
     clues: [{ kind: powerLight, name: DC1 }, { kind: sharedFeed, name: DC1 }]
+  - id: passive-node
+    for: passive-node
+    role: contributing
+    kind: singlePowerFeed
+    components: [NODE2]
+    fixed: [{ kind: sourceSupplies, source: UPS-A, includes: [NODE2] }]
+    required: true
+    clues: [{ kind: powerLight, name: NODE2 }, { kind: sharedFeed, name: NODE2 }]
+  - id: node1-supply
+    for: node1-supply
+    role: contributing
+    kind: hardwareFailure
+    components: [NODE1]
+    fixed: [{ kind: partsHealthy, name: NODE1/psu2 }]
+    required: true
+    clues: [{ kind: amberLed, name: NODE1/psu2 }]
+  - id: node2-supply
+    for: node2-supply
+    role: contributing
+    kind: hardwareFailure
+    components: [NODE2]
+    fixed: [{ kind: partsHealthy, name: NODE2/psu2 }]
+    required: true
+    clues: [{ kind: amberLed, name: NODE2/psu2 }]
+  - id: array-supply
+    for: array-supply
+    role: contributing
+    kind: hardwareFailure
+    components: [ARRAY1]
+    fixed: [{ kind: partsHealthy, name: ARRAY1/psu2 }]
+    required: true
+    clues: [{ kind: amberLed, name: ARRAY1/psu2 }]
   - { id: blackout, role: trigger, kind: powerLoss, components: [FEED-A, FEED-B], fault: blackout }

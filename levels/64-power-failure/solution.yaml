@@ -16,8 +16,7 @@ steps:
 
   # The passive node is not needed to deliver mail.
   - { for: switch, name: passive, wait: 30s, do: { type: pressPowerButton, device: NODE2 } }
-  - { for: domain-controller, name: passive, wait: 30s, do: { type: pressPowerButton, device: NODE2 } }
-  - { for: moved, name: passive, wait: 30s, do: { type: pressPowerButton, device: NODE1 } }
+  - { for: domain-controller, name: passive, wait: 30s, do: { type: pressPowerButton, device: NODE1 } }
 
   # Users lose access only gradually without a domain controller. The wait allows time to notice that (O-33).
   - { for: domain-controller, name: protect, untilFault: blackout, wait: 13m, do: { type: disconnectCable, port: DC1/psu1 } }
@@ -39,7 +38,16 @@ steps:
   - { for: test-array, name: recable, do: { type: connectCable, cableKind: power, from: ARRAY2/psu1, to: PDU-C/out7 } }
   - { for: whole-rack, name: recable, wait: 2m, do: { type: disconnectCable, port: PDU-C/psu1 } }
   - { for: whole-rack, name: recable, do: { type: connectCable, cableKind: power, from: PDU-C/psu1, to: FEED-B/out2 } }
+  - { for: passive-node, name: protect, wait: 1m, do: { type: disconnectCable, port: NODE2/psu1 } }
+  - { for: passive-node, name: protect, do: { type: connectCable, cableKind: power, from: NODE2/psu1, to: UPS-A/out3 } }
+
+  - { for: node1-supply, name: other-part, wait: 1m, do: { type: removePart, part: NODE1/psu2 } }
+  - { for: node1-supply, name: other-part, wait: 20s, do: { type: installPart, part: NODE1/psu2 } }
+  - { for: node2-supply, name: other-part, wait: 1m, do: { type: removePart, part: NODE2/psu2 } }
+  - { for: node2-supply, name: other-part, wait: 20s, do: { type: installPart, part: NODE2/psu2 } }
+  - { for: array-supply, name: other-part, wait: 1m, do: { type: removePart, part: ARRAY1/psu2 } }
+  - { for: array-supply, name: other-part, wait: 20s, do: { type: installPart, part: ARRAY1/psu2 } }
 
   - { for: switch, name: restart, untilFault: blackout, wait: 41m, do: { type: pressPowerButton, device: NODE2 } }
-  - { for: domain-controller, name: restart, untilFault: blackout, wait: 41m, do: { type: pressPowerButton, device: NODE2 } }
-  - { for: moved, name: restart, untilFault: blackout, wait: 41m, do: { type: pressPowerButton, device: NODE1 } }
+  - { for: domain-controller, name: restart, untilFault: blackout, wait: 41m, do: { type: pressPowerButton, device: NODE1 } }
+  - { for: passive-node, name: restart, untilFault: blackout, wait: 41m, do: { type: pressPowerButton, device: NODE2 } }

@@ -39,7 +39,7 @@ objectives:
         bleiben dagegen aus.
       - >-
         Sobald beide Stromkreise Spannung führen, schalten Sie jeden ausgeschalteten Knoten ein. Die Knoten
-        und ARRAY1 benötigen je ein Netzkabel an UPS-A und an PDU-B.
+        und ARRAY1 benötigen zwei funktionierende Netzteile, eines an UPS-A und eines an PDU-B.
 twists:
   test-servers: >-
     Drei Testserver waren mit ihrem zweiten Netzkabel an UPS-A angeschlossen und belasteten den Akku mit 1.200
@@ -53,7 +53,11 @@ twists:
     wurden.
   domain-controller: >-
     Beide Netzkabel von DC1 steckten in PDU-B, sodass der Domänencontroller mit dem Strom ausfiel.
-  moved: EVS1 lief auf NODE2, der passive Knoten war also NODE1.
+  passive-node: >-
+    Beide Netzkabel von NODE2 steckten in PDU-B, sodass der passive Knoten mit dem Strom ausfiel.
+  node1-supply: Netzteil 2 von NODE1 war unbemerkt ausgefallen.
+  node2-supply: Netzteil 2 von NODE2 war unbemerkt ausgefallen.
+  array-supply: Netzteil 2 von ARRAY1 war unbemerkt ausgefallen.
 causes:
   test-servers:
     fix:
@@ -102,6 +106,36 @@ causes:
       Welche Geräte sind nötig, damit die Benutzer ihre Postfächer erreichen, und laufen sie alle?
   blackout:
     summary: Der Versorger schaltete beide Stromkreise für 40 Minuten ab.
+  passive-node:
+    fix:
+      - >-
+        Stecken Sie das Netzkabel an Netzteil 1 von NODE2 von PDU-B an UPS-A um. Lassen Sie den Knoten aus,
+        bis der Strom zurückkehrt.
+    takeaway: >-
+      Bei einem Stromausfall kann jeder der beiden Knoten aktiv sein. Deshalb benötigen beide ein Netzkabel an
+      der USV.
+    question: Welche Geräte des E-Mail-Systems sind ausgefallen, und warum?
+  node1-supply:
+    fix:
+      - Tauschen Sie Netzteil 2 von NODE1 aus, dessen LED gelb leuchtet.
+    takeaway: >-
+      Eines von zwei Netzteilen lässt sich im laufenden Betrieb tauschen. Ziehen Sie das funktionierende,
+      fällt das Gerät aus.
+    question: Welche anderen LEDs im Rack sind nicht grün?
+  node2-supply:
+    fix:
+      - Tauschen Sie Netzteil 2 von NODE2 aus, dessen LED gelb leuchtet.
+    takeaway: >-
+      Eines von zwei Netzteilen lässt sich im laufenden Betrieb tauschen. Ziehen Sie das funktionierende,
+      fällt das Gerät aus.
+    question: Welche anderen LEDs im Rack sind nicht grün?
+  array-supply:
+    fix:
+      - Tauschen Sie Netzteil 2 von ARRAY1 aus, dessen LED gelb leuchtet.
+    takeaway: >-
+      Eines von zwei Netzteilen lässt sich im laufenden Betrieb tauschen. Ziehen Sie das funktionierende,
+      fällt das Gerät aus.
+    question: Welche anderen LEDs im Rack sind nicht grün?
 tempting:
   trusts-the-battery: >-
     Die USV war nur für das E-Mail-System ausgelegt. Mit der zusätzlichen Last ist ihr Akku lange vor der

@@ -33,8 +33,8 @@ objectives:
       - >-
         Arrays and switches start automatically when power returns, but servers that were off stay off.
       - >-
-        When both feeds are live, turn on any node that is off. Each node and ARRAY1 need one cord in UPS-A
-        and one in PDU-B.
+        When both feeds are live, turn on any node that is off. Each node and ARRAY1 need two working power
+        supplies, one on UPS-A and one on PDU-B.
 twists:
   test-servers: >-
     Three test servers had their second cords in UPS-A, and drew 1,200 W from its battery.
@@ -44,7 +44,10 @@ twists:
     Both cords of LAN-SW1 were in PDU-B, so users were cut off as soon as the power failed.
   domain-controller: >-
     Both cords of DC1 were in PDU-B, so the domain controller stopped when the power failed.
-  moved: EVS1 was running on NODE2, so NODE1 was the passive node.
+  passive-node: Both cords of NODE2 were in PDU-B, so the passive node stopped when the power failed.
+  node1-supply: Power supply 2 of NODE1 had failed unnoticed.
+  node2-supply: Power supply 2 of NODE2 had failed unnoticed.
+  array-supply: Power supply 2 of ARRAY1 had failed unnoticed.
 causes:
   test-servers:
     fix:
@@ -91,6 +94,34 @@ causes:
       Which devices do users need in order to reach their mailboxes, and are all of them running?
   blackout:
     summary: The utility cut both feeds for 40 minutes.
+  passive-node:
+    fix:
+      - >-
+        Move the cord of power supply 1 on NODE2 from PDU-B to UPS-A. Leave the node off until power returns.
+    takeaway: >-
+      Either node can be the active one when the power fails, so both need a cord in the UPS.
+    question: Which devices of the mail system have stopped, and why?
+  node1-supply:
+    fix:
+      - Replace power supply 2 of NODE1, whose LED is amber.
+    takeaway: >-
+      You can replace one of two power supplies while the device runs. Pulling the working one stops the
+      device.
+    question: Which other LEDs in the rack are not green?
+  node2-supply:
+    fix:
+      - Replace power supply 2 of NODE2, whose LED is amber.
+    takeaway: >-
+      You can replace one of two power supplies while the device runs. Pulling the working one stops the
+      device.
+    question: Which other LEDs in the rack are not green?
+  array-supply:
+    fix:
+      - Replace power supply 2 of ARRAY1, whose LED is amber.
+    takeaway: >-
+      You can replace one of two power supplies while the device runs. Pulling the working one stops the
+      device.
+    question: Which other LEDs in the rack are not green?
 tempting:
   trusts-the-battery: >-
     The UPS was sized for the mail system alone. With the additional load, its battery is empty long before

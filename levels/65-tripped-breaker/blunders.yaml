@@ -7,6 +7,7 @@ blunders:
       - after: start
         steps:
           - { for: second-cords, wait: 1m, do: { type: resetBreaker, device: PDU-B } }
+          - { for: one-sided, wait: 1m, do: { type: resetBreaker, device: PDU-A } }
           - { for: chained-pdu, wait: 1m, do: { type: resetBreaker, device: PDU-B } }
           - { for: new-array, wait: 1m, do: { type: resetBreaker, device: PDU-A } }
           - { wait: 30s, do: { type: pressPowerButton, device: NODE1 } }
@@ -21,6 +22,7 @@ blunders:
       - after: start
         steps:
           - { for: second-cords, wait: 10m, do: { type: callTechnician, fault: switch, target: { kind: device, device: FEED-A } } }
+          - { for: one-sided, wait: 10m, do: { type: callTechnician, fault: switch, target: { kind: device, device: FEED-B } } }
           - { for: chained-pdu, wait: 10m, do: { type: callTechnician, fault: switch, target: { kind: device, device: FEED-A } } }
           - { for: new-array, wait: 10m, do: { type: callTechnician, fault: switch, target: { kind: device, device: FEED-B } } }
           - { wait: 20m, do: { type: postStatusUpdate, to: manager, status: identified } }

@@ -90,14 +90,29 @@ spares:
   selfService: true
   stock:
     - { part: supply, count: 1 }
-    - { part: cable, count: 1 }
+    - { part: controller, count: 1 }
+    - { part: battery, count: 1 }
 
 past:
   presets: [windows-prepared, two-node-cluster, msdtc, exchange-on-node1, exchange-on-node2, first-evs]
   lasts: 48h
 
-# Each PDU can carry the mail system's 1,550 W alone, but not with lab equipment on top (HW-34, HW-35).
 twists:
+  # An unrelated fault, or a transient one that requires no action (W-21).
+  - draw: 1
+    from:
+      - id: controller
+        past: [{ wait: 1m, do: { type: injectFault, fault: part, target: { kind: part, part: ARRAY1/controllerB } } }]
+      - id: battery
+        past: [{ wait: 1m, do: { type: injectFault, fault: part, target: { kind: part, part: ARRAY1/battery } } }]
+      - id: noise-heartbeat
+        faults: [{ id: noise, kind: nic, target: { kind: port, port: NODE2/nic2 }, when: { kind: everyoneServed }, delay: [8m, 10m], flapping: { bad: 4s, good: 1s, times: 1 } }]
+      - id: noise-router
+        faults: [{ id: noise, kind: gateway, target: { kind: network, network: Public }, when: { kind: everyoneServed }, delay: [8m, 10m], flapping: { bad: 15s, good: 1s, times: 1 } }]
+      - id: noise-dns
+        faults: [{ id: noise, kind: dns, target: { kind: cluster }, when: { kind: everyoneServed }, delay: [8m, 10m], flapping: { bad: 4s, good: 1s, times: 1 } }]
+
+  # Each PDU can carry the mail system's 1,550 W alone, but not with lab equipment on top (HW-34, HW-35).
   - draw: 1
     from:
       - id: second-cords
@@ -113,6 +128,24 @@ twists:
           - id: feed-test
             kind: switch
             target: { kind: device, device: FEED-B }
+            when: { kind: redundancyRestored }
+            delay: [4m, 6m]
+            flapping: { bad: 3m, good: 1s, times: 1 }
+      - id: one-sided
+        past:
+          - { do: { type: disconnectCable, port: TEST1/psu1 } }
+          - { do: { type: connectCable, cableKind: power, from: TEST1/psu1, to: PDU-A/out6 } }
+          - { do: { type: disconnectCable, port: TEST1/psu2 } }
+          - { do: { type: connectCable, cableKind: power, from: TEST1/psu2, to: PDU-A/out7 } }
+          - { do: { type: disconnectCable, port: ARRAY2/psu1 } }
+          - { do: { type: connectCable, cableKind: power, from: ARRAY2/psu1, to: PDU-A/out8 } }
+          - { do: { type: disconnectCable, port: ARRAY2/psu2 } }
+          - { do: { type: connectCable, cableKind: power, from: ARRAY2/psu2, to: PDU-A/out9 } }
+          - { wait: 47h25m, do: { type: injectFault, fault: switch, target: { kind: device, device: FEED-B } } }
+        faults:
+          - id: feed-test
+            kind: switch
+            target: { kind: device, device: FEED-A }
             when: { kind: redundancyRestored }
             delay: [4m, 6m]
             flapping: { bad: 3m, good: 1s, times: 1 }
@@ -179,6 +212,29 @@ causes:
       - { kind: initialFaultRepaired, faultKind: switch, target: FEED-A }
       - { kind: sourceSupplies, source: FEED-A, includes: [PDU-A] }
     required: true
+  - id: one-sided
+    for: one-sided
+    role: root
+    kind: powerOverload
+    components: [PDU-A, TEST1, ARRAY2]
+    fixed:
+      - { kind: sourceSupplies, source: PDU-A, includes: [NODE1, NODE2, DC1, ARRAY1, LAN-SW1], excludes: [TEST1, TEST2, ARRAY2] }
+      - { kind: sourceSupplies, source: PDU-B, includes: [NODE1, NODE2, DC1, ARRAY1, LAN-SW1], excludes: [TEST1, TEST2, ARRAY2] }
+    required: true
+    clues:
+      - { kind: powerCord, name: TEST1, source: PDU-A }
+      - { kind: powerCord, name: ARRAY2, source: PDU-A }
+      - { kind: trippedBreaker, name: PDU-A }
+  - id: one-sided-feed
+    for: one-sided
+    role: trigger
+    kind: powerLoss
+    otherKinds: [hardwareFailure]
+    components: [FEED-B]
+    fixed:
+      - { kind: initialFaultRepaired, faultKind: switch, target: FEED-B }
+      - { kind: sourceSupplies, source: FEED-B, includes: [PDU-B] }
+    required: true
   - id: chained-pdu
     for: chained-pdu
     role: root
@@ -223,4 +279,23 @@ causes:
       - { kind: initialFaultRepaired, faultKind: switch, target: FEED-B }
       - { kind: sourceSupplies, source: FEED-B, includes: [PDU-B] }
     required: true
+  - id: controller
+    for: controller
+    role: contributing
+    kind: hardwareFailure
+    components: [ARRAY1]
+    fixed: [{ kind: partsHealthy, name: ARRAY1/controllerB }]
+    required: true
+    clues: [{ kind: amberLed, name: ARRAY1/controllerB }]
+  - id: battery
+    for: battery
+    role: contributing
+    kind: hardwareFailure
+    components: [ARRAY1]
+    fixed: [{ kind: partsHealthy, name: ARRAY1/battery }]
+    required: true
+    clues: [{ kind: amberLed, name: ARRAY1/battery }]
+  - { id: noise-heartbeat, for: noise-heartbeat, role: noise, kind: hardwareFailure, components: [NODE2, Private], fault: noise }
+  - { id: noise-router, for: noise-router, role: noise, kind: gatewayFailure, components: [router, Public], fault: noise }
+  - { id: noise-dns, for: noise-dns, role: noise, kind: dnsRegistration, components: [dns-service], fault: noise }
   - { id: feed-test, role: test, kind: powerLoss, fault: feed-test }

@@ -35,7 +35,8 @@ objectives:
     title: Redundanz wiederherstellen
     hints:
       - >-
-        Beide Knoten müssen aktiv sein, und jeder benötigt zwei Stromkreise, die Spannung führen.
+        Beide Knoten müssen aktiv sein, und jeder benötigt zwei Stromkreise unter Spannung und zwei
+        Speicherpfade.
       - >-
         Die Stromversorgung ist nur redundant, wenn jede PDU die gesamte Last allein tragen kann. Für einen
         ausgefallenen Stromkreis rufen Sie über den Pager einen Techniker.
@@ -55,9 +56,18 @@ twists:
   chained-pdu: >-
     PDU-C war an PDU-B statt an FEED-C angeschlossen. Nach dem Ausfall von FEED-A musste PDU-B 2.450 W
     liefern, und ihr Schutzschalter löste aus.
+  one-sided: >-
+    TEST1 und ARRAY2 waren mit beiden Netzkabeln an PDU-A angeschlossen. Nach dem Ausfall von FEED-B musste
+    PDU-A 2.450 W liefern, und ihr Schutzschalter löste aus.
   new-array: >-
     ARRAY2 war an PDU-A und PDU-B angeschlossen. Nach dem Ausfall von FEED-B musste PDU-A 2.050 W liefern, und
     ihr Schutzschalter löste aus.
+  controller: >-
+    Controller B von ARRAY1 war ausgefallen, sodass jeder Knoten nur noch einen Speicherpfad hatte.
+  battery: Der Cache-Akku von ARRAY1 war ausgefallen, sodass der Schreibcache abgeschaltet war.
+  noise-heartbeat: Die private Netzwerkverbindung von NODE2 fiel für wenige Sekunden aus.
+  noise-router: Der Router antwortete 15 Sekunden lang nicht.
+  noise-dns: Der DNS-Server lehnte für wenige Sekunden Registrierungen ab.
 causes:
   second-cords:
     fix:
@@ -90,6 +100,23 @@ causes:
       mehr redundant.
     question: >-
       Wie viel Watt müsste jede PDU liefern, wenn sie alle angeschlossenen Geräte allein versorgt?
+  one-sided:
+    fix:
+      - Stecken Sie alle Netzkabel von TEST1 und ARRAY2 von PDU-A an PDU-C um.
+      - >-
+        Setzen Sie den Schutzschalter von PDU-A zurück und schalten Sie NODE1 und NODE2 ein.
+    takeaway: >-
+      Eine freie Steckdose bedeutet keine freie Kapazität. Jede PDU braucht genug Reserve, um die Last der
+      anderen zu übernehmen.
+    question: >-
+      Wie viel Watt müsste jede PDU liefern, wenn sie alle angeschlossenen Geräte allein versorgt?
+  one-sided-feed:
+    summary: FEED-B fiel aus, und seine Last ging auf die andere PDU über.
+    fix:
+      - >-
+        Rufen Sie einen Techniker, der FEED-B repariert, und stellen Sie sicher, dass PDU-B dort angeschlossen
+        ist.
+    question: Hängt jede PDU am vorgesehenen Stromkreis, und führt dieser Spannung?
   second-cords-feed:
     summary: FEED-A fiel aus, und seine Last ging auf die andere PDU über.
     fix:
@@ -114,6 +141,19 @@ causes:
   feed-test:
     summary: >-
       Die Haustechnik schaltete {hit:feed-test|einen Stromkreis} zum Test für drei Minuten ab.
+  controller:
+    fix:
+      - Tauschen Sie Controller B von ARRAY1 aus, dessen LED gelb leuchtet.
+    takeaway: >-
+      Multipathing verbirgt einen ausgefallenen Controller. Prüfen Sie das ganze Speichersystem und nicht nur
+      das gemeldete Bauteil.
+    question: Welche anderen LEDs im Rack sind nicht grün?
+  battery:
+    fix:
+      - Tauschen Sie den Cache-Akku von ARRAY1 aus. Das Laden müssen Sie nicht abwarten.
+    takeaway: >-
+      Ohne geladenen Cache-Akku schreibt ein Speichersystem langsam. Ein neuer Akku lädt etwa zwei Stunden.
+    question: Welche anderen LEDs im Rack sind nicht grün?
 tickets:
   feed-test:
     from: Haustechnik

@@ -31,7 +31,7 @@ objectives:
   redundancy:
     title: Restore redundancy
     hints:
-      - Both nodes must be up, and each one needs two live feeds.
+      - Both nodes must be up, and each one needs two live feeds and two storage paths.
       - >-
         Power is redundant only if either PDU can carry the whole load alone. Use the pager to call a
         technician for a failed feed.
@@ -49,9 +49,17 @@ twists:
   chained-pdu: >-
     PDU-C was plugged into PDU-B instead of FEED-C. When FEED-A failed, PDU-B had to deliver 2,450 W, and its
     breaker tripped.
+  one-sided: >-
+    TEST1 and ARRAY2 had both of their cords in PDU-A. When FEED-B failed, PDU-A had to deliver 2,450 W, and
+    its breaker tripped.
   new-array: >-
     ARRAY2 was connected to PDU-A and PDU-B. When FEED-B failed, PDU-A had to deliver 2,050 W, and its breaker
     tripped.
+  controller: Controller B of ARRAY1 had failed, so each node had only one storage path.
+  battery: The cache battery of ARRAY1 had failed, so the array was not caching writes.
+  noise-heartbeat: The private network link of NODE2 dropped for a few seconds.
+  noise-router: The router did not respond for 15 seconds.
+  noise-dns: The DNS server rejected registrations for a few seconds.
 causes:
   second-cords:
     fix:
@@ -78,6 +86,20 @@ causes:
       Each PDU showed only 51 percent on a normal day. Above 50 percent, two feeds are no longer redundant.
     question: >-
       How many watts would each PDU deliver if it had to supply everything that is connected to it?
+  one-sided:
+    fix:
+      - Move all cords of TEST1 and ARRAY2 from PDU-A to PDU-C.
+      - Reset the breaker of PDU-A, and turn on NODE1 and NODE2.
+    takeaway: >-
+      A free outlet is not free capacity. Each PDU must keep enough in reserve to take over the other one’s
+      load.
+    question: >-
+      How many watts would each PDU deliver if it had to supply everything that is connected to it?
+  one-sided-feed:
+    summary: FEED-B failed, and its load moved to the other PDU.
+    fix:
+      - Call a technician to repair FEED-B, and make sure that PDU-B is connected to it.
+    question: Does each PDU have the feed that the plan gives it, and is that feed live?
   second-cords-feed:
     summary: FEED-A failed, and its load moved to the other PDU.
     fix:
@@ -95,6 +117,18 @@ causes:
     question: Does each PDU have the feed that the plan gives it, and is that feed live?
   feed-test:
     summary: Facilities turned off {hit:feed-test|a feed} for three minutes to test the repair.
+  controller:
+    fix:
+      - Replace controller B of ARRAY1, whose LED is amber.
+    takeaway: >-
+      Multipathing hides a failed controller. Check the whole array, and not only the part that was reported.
+    question: Which other LEDs in the rack are not green?
+  battery:
+    fix:
+      - Replace the cache battery of ARRAY1. You do not need to wait for it to charge.
+    takeaway: >-
+      Without a charged cache battery, an array writes slowly. A new battery takes about two hours to charge.
+    question: Which other LEDs in the rack are not green?
 tickets:
   feed-test:
     from: Facilities

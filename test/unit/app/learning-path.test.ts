@@ -63,6 +63,7 @@ describe('the modules', () => {
       screenIds.length + module.check.length,
     );
     for (const { taughtBy } of module.check) expect(screenIds).toContain(taughtBy);
+    for (const lab of module.optionalLabs ?? []) expect(module.labs).toContain(lab);
     for (const page of module.handbook) expect(handbook.page).toHaveProperty(page);
     for (const figure of module.introduction.flatMap(({ figure }) => figure ?? [])) {
       if ('diagram' in figure) expect(handbook.drawing).toHaveProperty(figure.diagram);

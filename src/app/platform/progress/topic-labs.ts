@@ -9,6 +9,7 @@ export const LABS_BY_PAGE: Readonly<Record<string, readonly string[]>> = {
   // Hardware and installation
   requirements: ['10-first-installation'],
   hardware: ['09-from-the-catalogue', '02-two-of-everything'],
+  'hardware-repair': ['61-replace-a-drive', '62-degraded-array'],
   'requirements-storage': ['08-before-the-cluster', '48-shared-disk'],
   building: ['10-first-installation', '11-the-last-one-out'],
   'before-exchange': ['08-before-the-cluster'],
