@@ -58,3 +58,4 @@ steps:
   - { for: worn-quorum-drive, do: { type: installPart, part: ARRAY1/bay2 } }
   - { for: failed-hot-spare, untilObjective: shift, do: { type: removePart, part: ARRAY1/bay7 } }
   - { for: failed-hot-spare, do: { type: installPart, part: ARRAY1/bay7 } }
+  - { wait: 1m, do: { type: postStatusUpdate, to: drive, status: resolved } }
