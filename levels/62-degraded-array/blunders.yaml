@@ -40,7 +40,6 @@ blunders:
   # The set is rebuilt onto the new spare, but the failed drive stays in its bay.
   - id: replaces-the-spare
     for: dark-spare
-    tempting: true
     leaveOut: [replace]
     insert:
       - after: start
@@ -48,6 +47,17 @@ blunders:
           - { wait: 2m, do: { type: removePart, part: ARRAY1/bay8 } }
           - { wait: 20s, do: { type: installPart, part: ARRAY1/bay8, sizeGb: 72 } }
     expect: { outcome: lost, unmet: [parts] }
+
+  # Drives are hot-pluggable, and the nodes lose the quorum disk with the array.
+  - id: turns-off-the-array
+    for: dark-spare
+    tempting: true
+    insert:
+      - after: start
+        steps:
+          - { wait: 2m, do: { type: pressPowerButton, device: ARRAY1 } }
+          - { wait: 2m, do: { type: pressPowerButton, device: ARRAY1 } }
+    expect: { outcome: won, medal: bronze, loss: { kind: ownAction, userMinutes: 1000 } }
 
   # The first drive is still rebuilding when the second one is pulled.
   - id: does-not-wait

@@ -143,6 +143,9 @@ causes:
       Festplatte auch dann, wenn ein anderer Verbund beeinträchtigt ist.
     question: Welche anderen LEDs im Rack sind nicht grün?
 tempting:
+  turns-off-the-array: >-
+    Ein Neustart des Speichersystems aktiviert weder das Hot-Spare noch repariert er eine Festplatte. Beide
+    Knoten verlieren dabei alle gemeinsamen Datenträger.
   follows-the-tag: >-
     Die markierte Festplatte arbeitete noch im beeinträchtigten Verbund. Wird sie gezogen, fällt der
     Datenträger auf beiden Knoten aus.
@@ -152,9 +155,6 @@ tempting:
   tries-the-neighbor: >-
     Der erste Tausch scheiterte an der Größe der Festplatte und nicht am Schacht. Wird die markierte
     Festplatte gezogen, fällt der Datenträger auf beiden Knoten aus.
-  replaces-the-spare: >-
-    Ein größeres Hot-Spare startet zwar einen Rebuild, doch die ausgefallene Festplatte bleibt im Schacht, und
-    es ist kein Hot-Spare mehr frei.
 lessons:
   - >-
     Bestimmen Sie eine ausgefallene Festplatte anhand von zwei Quellen, bevor Sie sie ziehen. Die LED und das

@@ -126,6 +126,9 @@ causes:
       degraded.
     question: Which other LEDs in the rack are not green?
 tempting:
+  turns-off-the-array: >-
+    Restarting the array does not wake the hot spare or repair a drive. It takes every shared disk away from
+    both nodes.
   follows-the-tag: >-
     The tagged drive was a working member of the degraded set. Pulling it stops the disk on both nodes.
   warning-first: >-
@@ -134,9 +137,6 @@ tempting:
   tries-the-neighbor: >-
     The first replacement failed because of its size, not because it was in the wrong bay. Pulling the tagged
     drive stops the disk on both nodes.
-  replaces-the-spare: >-
-    A larger hot spare starts a rebuild, but the failed drive stays in its bay, and the array has no spare
-    left.
 lessons:
   - >-
     Identify a failed drive from two sources before you pull it. The LED and the storage agent’s event must

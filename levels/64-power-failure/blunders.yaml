@@ -33,5 +33,6 @@ blunders:
           - { wait: 30s, do: { type: pressPowerButton, device: NODE2 } }
       - after: restart
         steps:
+          - { wait: 1m, patience: 5m, do: { type: onlineGroup, group: EVS1 } }
           - { untilFault: blackout, wait: 41m, do: { type: pressPowerButton, device: NODE2 } }
     expect: { outcome: won, loss: { kind: ownAction, userMinutes: 300 } }

@@ -141,8 +141,8 @@ tempting:
     Die USV war nur für das E-Mail-System ausgelegt. Mit der zusätzlichen Last ist ihr Akku lange vor der
     Rückkehr des Stroms leer, und beide Knoten stürzen ab.
   stops-the-active-node: >-
-    NODE2 war der aktive Knoten. Ihn herunterzufahren spart so viel Strom wie bei NODE1, löst aber ein
-    Failover aus.
+    NODE2 war der aktive Knoten. Ihn herunterzufahren löst ein Failover aus, und Exchange startet auf NODE1
+    erst, wenn der Domänencontroller wieder läuft.
 lessons:
   - >-
     Die Laufzeit einer USV sinkt schneller, als ihre Last steigt. Werfen Sie Last früh ab, denn in der ersten

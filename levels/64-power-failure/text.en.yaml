@@ -127,8 +127,8 @@ tempting:
     The UPS was sized for the mail system alone. With the additional load, its battery is empty long before
     power returns, and both nodes crash.
   stops-the-active-node: >-
-    NODE2 was the active node. Shutting it down saves as much power as shutting down NODE1, but it also causes
-    a failover.
+    NODE2 was the active node. Shutting it down causes a failover, and Exchange cannot start on NODE1 until
+    the domain controller is back.
 lessons:
   - >-
     The runtime of a UPS falls faster than its load rises. Shed load early, because a watt that you save in

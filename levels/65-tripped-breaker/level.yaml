@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../../public/level.schema.json
 id: 65-tripped-breaker
 chapter: cases
-course: { minutes: 15, difficulty: 3, skills: [diagnosis, cabling, planning], buildsOn: [64-power-failure] }
+course: { minutes: 20, difficulty: 3, skills: [diagnosis, cabling, planning], buildsOn: [64-power-failure] }
 weekday: friday
 starts: "10:20"
 deadline: 4h
