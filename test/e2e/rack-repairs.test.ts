@@ -1,6 +1,6 @@
 import type { Page } from 'playwright-core';
 import { expect, it } from 'vitest';
-import { pageProblems, SCREENSHOT_FOLDER } from '../support/browser.ts';
+import { pageProblems } from '../support/browser.ts';
 import { LEARNER_SETUPS, type LearnerSetup, openLearnerPage } from '../support/learner/learner-page.ts';
 import { clickMarker, createRepairDriver, dragBetween } from '../support/play/rack-pointer.ts';
 import { exportRun } from '../support/screens/game-page.ts';
@@ -15,7 +15,7 @@ const readCommands = async (page: Page) => (await exportRun(page)).log.map(({ co
 const notice = (page: Page, text: string | RegExp) => page.getByText(text).first().waitFor();
 
 it.each([
-  ['drag', { input: 'mouse' }],
+  ['drag', { input: 'mouse', reducedMotion: false }],
   ['tap', LEARNER_SETUPS.touch],
 ] as const)(
   'a drive is replaced in the rack, and an occupied bay gives its reason (%s)',
@@ -28,7 +28,6 @@ it.each([
     await page.keyboard.press('Escape');
     await driver.removePart('ARRAY1/bay5');
     await driver.installPart('ARRAY1/bay5', { sizeGb: 72 });
-    if (SCREENSHOT_FOLDER !== '') await page.screenshot({ path: `${SCREENSHOT_FOLDER}/repair-${input}.png` });
     expect(await readCommands(page)).toEqual([
       { type: 'removePart', part: 'ARRAY1/bay5' },
       { type: 'installPart', part: 'ARRAY1/bay5', sizeGb: 72 },

@@ -27,14 +27,6 @@ describe('browser test support', () => {
   });
   afterAll(() => browser.close());
 
-  it('has WebGL without a GPU', async () => {
-    const renderer = await page.evaluate(() => {
-      const gl = document.createElement('canvas').getContext('webgl2');
-      return gl === null ? 'none' : String(gl.getParameter(gl.VERSION));
-    });
-    expect(renderer).toContain('WebGL 2');
-  });
-
   it('reports no problems on a valid page', async () => {
     await page.setContent(GOOD);
     expect(await layoutProblems(page)).toEqual([]);

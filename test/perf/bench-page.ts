@@ -31,10 +31,10 @@ export const roomProbe: PageProbe = {
   drawnFrames: `${ROOM}.scene.framesDrawn()`,
   // Each zoom starts before the previous one has ended, so the camera never rests.
   drive: `(() => {
-    let turn = 0;
-    const zoom = () => ${ROOM}.scene.zoomBy(turn++ % 6 < 3 ? 1.6 : 1 / 1.6);
+    let isClose = false;
+    const zoom = () => ((isClose = !isClose) ? ${ROOM}.scene.zoomToDevice('dev:SW-A7') : ${ROOM}.scene.fit());
     zoom();
-    setInterval(zoom, 350);
+    setInterval(zoom, 400);
   })()`,
 };
 

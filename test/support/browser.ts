@@ -47,8 +47,10 @@ const problemsByPage = new WeakMap<Page, string[]>();
 
 /** Flags that save CPU time in short-lived pages on a machine without a GPU. */
 const LOW_CPU_FLAGS: readonly string[] = [
-  // Compositing on the CPU costs half as much as emulating a GPU. WebGL remains available.
+  // Compositing on the CPU costs half as much as emulating a GPU.
   '--disable-gpu-compositing',
+  // The rack room does not use emulated WebGL, and detecting it takes each page 0.15 s.
+  '--disable-3d-apis',
   '--force-prefers-reduced-motion',
   // A larger buffer wakes the audio threads less often.
   '--audio-buffer-size=8192',
@@ -75,9 +77,12 @@ export async function launchForScreenshots(...flags: readonly string[]): Promise
   return launchWithGpuCompositing(...LOW_CPU_FLAGS, ...flags);
 }
 
+/** Launches Chromium as it runs on a computer without a GPU: it composites on the CPU, and emulates WebGL. */
+export const launchWithoutGpu = (): Promise<Browser> => launchWithGpuCompositing('--disable-gpu-compositing');
+
 /**
  * Launches Chromium with GPU compositing and all of V8's compilers, as players have it. Use this for canvas
- * screenshots and measurements.
+ * screenshots.
  */
 export async function launchWithGpuCompositing(...flags: readonly string[]): Promise<Browser> {
   return chromium.launch({

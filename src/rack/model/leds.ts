@@ -1,3 +1,4 @@
+import type { DeviceId } from '#domain';
 import { getDeviceAnchors } from './device-anchors.ts';
 import type { RoomLayout } from './layout.ts';
 import { ledStates } from './part-views.ts';
@@ -6,6 +7,7 @@ import type { DeviceView, LedState, PortView, RackViewModel } from './view-model
 /** An LED's position, radius and state. `key` has the form `<device id>#<LED name>`. */
 export interface Led {
   readonly key: string;
+  readonly device: DeviceId;
   readonly x: number;
   readonly y: number;
   readonly r: number;
@@ -21,7 +23,16 @@ export function listActiveLeds(viewModel: RackViewModel, layout: RoomLayout): re
     return Object.entries(getDeviceAnchors(device, layout.side).leds).flatMap(([key, led]): Led[] => {
       const state = getLedState(device, ports, key);
       if (state === 'off') return [];
-      return [{ key: `${device.id}#${key}`, x: box.x + led.x, y: box.y + led.y, r: led.r, state }];
+      return [
+        {
+          key: `${device.id}#${key}`,
+          device: device.id,
+          x: box.x + led.x,
+          y: box.y + led.y,
+          r: led.r,
+          state,
+        },
+      ];
     });
   });
 }

@@ -1,4 +1,4 @@
-import { isBlinking, isLitAtBlinkStep, type Led, type LedState } from '#rack/model';
+import { getBounds, inflateRect, isBlinking, isLitAtBlinkStep, type Led, type LedState } from '#rack/model';
 import { ledColors } from './colors.ts';
 import { DEPTH } from './depths.ts';
 import type { Sprite } from './sprite-layer.ts';
@@ -8,24 +8,43 @@ type LitState = Exclude<LedState, 'off'>;
 /** The radius of an LED's glow, as a multiple of its own. */
 const GLOW = 3.3;
 
-/** With reduced motion, a flashing LED stays lit and has a ring around it. */
-export function getLedSprite(led: Led, reducedMotion: boolean): Sprite {
-  const { key, x, y, r, state } = led;
-  const hasRing = reducedMotion && (state === 'flashingGreen' || state === 'flashingAmber');
-  const reach = r * GLOW;
-  return {
-    id: key,
-    x,
-    y,
-    depth: DEPTH.led,
-    art: {
-      key: `led ${state} ${r} ${hasRing}`,
-      bounds: { x: -reach, y: -reach, width: 2 * reach, height: 2 * reach },
+/**
+ * Returns an image for each blinking LED, and one for the steady LEDs of each device. With reduced motion, all
+ * LEDs are steady.
+ */
+export function listLedSprites(leds: readonly Led[], reducedMotion: boolean): readonly Sprite[] {
+  const blinking = leds.filter((led) => isBlinking(led) && !reducedMotion);
+  const steady = leds.filter((led) => !isBlinking(led) || reducedMotion);
+  return [
+    ...[...new Set(steady.map(({ device }) => device))].map((id) =>
+      getLedSprite(
+        `leds ${id}`,
+        steady.filter(({ device }) => device === id),
+        reducedMotion,
+      ),
+    ),
+    ...blinking.map((led) => ({
+      ...getLedSprite(led.key, [led], false),
+      isLit: (step: number) => isLitAtBlinkStep(led, step),
+    })),
+  ];
+}
+
+/** With reduced motion, a ring marks an LED that would flash. */
+function getLedSprite(id: string, leds: readonly Led[], reducedMotion: boolean): Sprite {
+  const { x, y } = getBounds(leds);
+  const placed = leds.map(({ state, r, ...at }) => ({ state, r, x: at.x - x, y: at.y - y }));
+  const paint = (context: CanvasRenderingContext2D, zoom: number) => {
+    for (const { state, r, ...at } of placed) {
+      context.save();
+      context.translate(at.x, at.y);
       // The extra pixel keeps an LED visible in the whole-room view.
-      paint: (context, zoom) => paintLed(context, state, r + 1 / zoom / GLOW, hasRing),
-    },
-    ...(isBlinking(led) && !reducedMotion ? { isLit: (step: number) => isLitAtBlinkStep(led, step) } : {}),
+      paintLed(context, state, r + 1 / zoom / GLOW, reducedMotion && state.startsWith('flashing'));
+      context.restore();
+    }
   };
+  const bounds = inflateRect(getBounds(placed), GLOW * Math.max(...leds.map(({ r }) => r)));
+  return { id, x, y, depth: DEPTH.led, art: { key: JSON.stringify([placed, reducedMotion]), bounds, paint } };
 }
 
 /** Paints an LED's glow and core. Fault and warning LEDs can be recognized by their shapes. */

@@ -15,7 +15,7 @@ import {
 import { getLooseCableSprites } from './cable-sprites.ts';
 import { DEPTH } from './depths.ts';
 import { drawHeldCable, type Feedback } from './gesture-feedback.ts';
-import { getLedSprite } from './led-sprites.ts';
+import { listLedSprites } from './led-sprites.ts';
 import { listPartSprites } from './part-sprites.ts';
 import type { RackTranslator } from './rack-text.ts';
 import { listRoomSprites, type RoomState } from './room-sprites.ts';
@@ -98,9 +98,10 @@ export class RoomView {
     const loose = (viewModel.looseCables ?? []).filter(({ port }) => port !== lifted.port);
     const emptied = layout.parts.get(lifted.part ?? '');
     const tag = this.state.text('cart.tag');
-    const leds = listActiveLeds(viewModel, layout)
-      .filter((led) => emptied === undefined || !containsRect(emptied, led))
-      .map((led) => getLedSprite(led, reducedMotion));
+    const lit = listActiveLeds(viewModel, layout).filter(
+      (led) => emptied === undefined || !containsRect(emptied, led),
+    );
+    const leds = listLedSprites(lit, reducedMotion);
     const sprites = [
       ...listRoomSprites({ ...this.state, routes }, bounds),
       ...viewModel.devices.flatMap((device) => listPartSprites(device, layout, lifted.part, tag)),

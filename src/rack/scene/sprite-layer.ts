@@ -1,4 +1,4 @@
-import type { GameObjects, Scene, Types } from 'phaser';
+import { CANVAS, type GameObjects, type Scene, Textures, type Types } from 'phaser';
 import { containsRect, inflateRect, intersectRects, type RectMm } from '#rack/model';
 import { type Art, type BakedTexture, TextureCache } from './texture-cache.ts';
 
@@ -42,10 +42,12 @@ interface Item {
 const MIN_SCALE = 0.6;
 /** Keeps sprites of the same depth in the order in which they were listed. */
 const DEPTH_STEP = 1e-5;
+const { LINEAR, NEAREST } = Textures.FilterMode;
 
 /** Keeps a Phaser image for each sprite, with a texture that is sharp at the camera's zoom. */
 export class SpriteLayer {
   readonly #scene: Scene;
+  readonly #isCanvas: boolean;
   readonly #cache: TextureCache;
   readonly #leaving = new Set<Item>();
   #items = new Map<string, Item>();
@@ -53,6 +55,7 @@ export class SpriteLayer {
 
   constructor(scene: Scene) {
     this.#scene = scene;
+    this.#isCanvas = scene.game.renderer.type === CANVAS;
     this.#cache = new TextureCache(scene.textures);
   }
 
@@ -105,6 +108,8 @@ export class SpriteLayer {
     image.visible = visiblePart !== null && (sprite.isLit?.(blinkStep) ?? true);
     if (visiblePart === null) return;
     if (!isUsable(item, visiblePart, view)) this.#setTexture(item, this.#bake(sprite.art, localArea, view));
+    // Filtering a scaled texture on the CPU takes most of a frame's time, and is not missed during a camera move.
+    if (this.#isCanvas) image.texture.setFilter(view.isSettled ? LINEAR : NEAREST);
     // On whole pixels, a texture is copied without resampling.
     image.x = view.isSettled ? snapToPixel(sprite.x, area.x, zoom) : sprite.x;
     image.y = view.isSettled ? snapToPixel(sprite.y, area.y, zoom) : sprite.y;

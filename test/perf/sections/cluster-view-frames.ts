@@ -1,7 +1,7 @@
 import type { Browser, Page } from 'playwright-core';
 import { ms } from '#kernel';
 import { createTemplateSession } from '../../../src/app/sandbox/templates/template-level.ts';
-import { launchWithGpuCompositing, newPage } from '../../support/browser.ts';
+import { launchWithoutGpu, newPage } from '../../support/browser.ts';
 import { importRun } from '../../support/screens/game-page.ts';
 import { loopProbe } from '../bench-page.ts';
 import { type BenchSection, type Measurement, median, quantile } from '../measure.ts';
@@ -44,7 +44,7 @@ export const clusterViewBenchmark: BenchSection = {
   run: async () => {
     const app = await serveApp();
     const others = await servePages('pages');
-    const browser = await launchWithGpuCompositing();
+    const browser = await launchWithoutGpu();
     try {
       const failover: number[] = [];
       const empty: number[] = [];

@@ -1,5 +1,5 @@
 import type { Browser, CDPSession, Page } from 'playwright-core';
-import { launchWithGpuCompositing, newPage } from '../../support/browser.ts';
+import { launchWithoutGpu, newPage } from '../../support/browser.ts';
 import { loopProbe, type PageProbe, roomProbe } from '../bench-page.ts';
 import { type BenchSection, type Measurement, median, quantile } from '../measure.ts';
 import { servePages } from '../sites.ts';
@@ -22,7 +22,7 @@ export const roomRenderingBenchmark: BenchSection = {
   run: async () => {
     const rooms = await servePages('room');
     const others = await servePages('pages');
-    const browser = await launchWithGpuCompositing();
+    const browser = await launchWithoutGpu();
     try {
       const room = { url: `${rooms.url}room.html?room=full`, probe: roomProbe };
       const reducedMotion = { url: `${room.url}&motion=none`, probe: roomProbe };

@@ -1,5 +1,5 @@
 import type { Browser } from 'playwright-core';
-import { launchWithGpuCompositing, newPage } from '../../support/browser.ts';
+import { launchWithoutGpu, newPage } from '../../support/browser.ts';
 import { loopProbe } from '../bench-page.ts';
 import { type BenchSection, median } from '../measure.ts';
 import { serveApp, servePages } from '../sites.ts';
@@ -21,7 +21,7 @@ export const roomStartupBenchmark: BenchSection = {
   run: async () => {
     const app = await serveApp();
     const empty = await servePages('pages');
-    const browser = await launchWithGpuCompositing();
+    const browser = await launchWithoutGpu();
     try {
       const room: number[] = [];
       const bare: number[] = [];

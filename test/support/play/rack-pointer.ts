@@ -15,7 +15,10 @@ const PAGER: Marker = ['cart', 'pager'];
 export function createRepairDriver(page: Page, input: 'drag' | 'tap' = 'drag'): RepairDriver {
   const move = async (from: Marker, to: Marker) => {
     if (input === 'drag') return dragBetween(page, from, to);
-    for (const marker of [from, to]) await clickMarker(page, marker, 'touch');
+    await clickMarker(page, from, 'touch');
+    // On a phone, the inspector takes space from the racks.
+    if (from[0] === 'part') await page.locator('.inspector').waitFor();
+    await clickMarker(page, to, 'touch');
   };
   const toMarker = (part: string): Marker =>
     part.endsWith('/cable') ? ['port', part.slice(0, -'/cable'.length)] : ['part', part];

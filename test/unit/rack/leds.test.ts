@@ -37,7 +37,7 @@ describe('LEDs', () => {
   });
 
   it('blink twice and pause for a fault, and stay lit for a link', () => {
-    const base = { key: 'x', x: 0, y: 0, r: 1 };
+    const base = { key: 'x', device: 'dev:X', x: 0, y: 0, r: 1 } as const;
     const fault = Array.from({ length: 12 }, (_, step) =>
       isLitAtBlinkStep({ ...base, state: 'fault' }, step),
     );
