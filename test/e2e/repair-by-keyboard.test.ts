@@ -37,8 +37,6 @@ it('replaces a drive and a cable with only the keyboard', { timeout: 180_000 }, 
   await page.getByText('The installation takes 30 s.').waitFor();
   await check('install part', 'dialog');
   await page.keyboard.press('Escape');
-  await driver.installPart('ARRAY1/bay5', { sizeGb: 72 });
-  await slot('ARRAY1/bay5').getByText('LED: flashing green').waitFor();
 
   await driver.press(button('Spares cart'));
   await page.getByRole('list', { name: 'Removed parts' }).getByText('previously drive 5 of ARRAY1').waitFor();
@@ -56,6 +54,9 @@ it('replaces a drive and a cable with only the keyboard', { timeout: 180_000 }, 
   await skipUntil('Part delivered');
   await driver.replaceCable('NODE2/hba1');
   await slot('NODE2/hba1/cable').getByText('is being installed').waitFor();
+
+  await driver.installPart('ARRAY1/bay5', { sizeGb: 72 });
+  await slot('ARRAY1/bay5').getByText('LED: flashing green').waitFor();
   await skipUntil('Level complete');
   expect([...problems, ...pageProblems(page)]).toEqual([]);
 });
