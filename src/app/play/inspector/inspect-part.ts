@@ -99,6 +99,6 @@ export function inspectPart({ world, shows }: InspectionContext, name: string): 
       ...(shows.internals ? describeInternals(world, part, set) : []),
     ],
     console: null,
-    page: 'hardware',
+    page: 'hardware-repair',
   };
 }
