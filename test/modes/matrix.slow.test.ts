@@ -148,6 +148,11 @@ const fileAndNameCommands: readonly Command[] = [
   { type: 'runDatabaseTool', ...mailboxStore, tool: 'checksum', path: copy },
   { type: 'addDnsRecord', node: 'NODE1', name: 'webmail', address: '10.1.0.99' },
 ];
+const spareCommands: readonly Command[] = [
+  { type: 'orderPart', kind: 'drive', sizeGb: 146 },
+  { type: 'removePart', part: 'NODE2/psu2' },
+  { type: 'installPart', part: 'NODE2/psu2', removed: 'NODE2/psu2' },
+];
 
 /** A level's reference solution, played solo. */
 interface SoloRun {
@@ -257,6 +262,12 @@ describe.each([
     '44-dial-tone-recovery',
     fileAndNameCommands,
     Object.entries(MODES),
+  ] as const,
+  [
+    'an ordered part and a reseated one',
+    '61-replace-a-drive',
+    spareCommands,
+    Object.entries(MODES).filter(([mode]) => ENCODING_MODES.includes(mode)),
   ] as const,
 ])('%s', (_name, id, extras, modes) => {
   let run: SoloRun;

@@ -20,6 +20,7 @@ import type { Command, PortId } from '#domain';
 import { ms } from '#kernel';
 import type { LevelFileInput, LevelWithFaultyRuns } from '#levels';
 import { createSession, type Session } from '#session';
+import { adaptTarget } from '../../../src/app/editor/fault-targets.ts';
 import { type LevelFileKey, levelFileNames, readLevelFile } from '../../levels/support.ts';
 import { readLevelsSubfolder } from './level-files.ts';
 
@@ -80,6 +81,21 @@ it('keeps a second domain controller in build mode', () => {
   expect(computeHardwareEdits(site.frame().world, draft.parsed().sources.level as LevelFileInput)).toEqual(
     [],
   );
+});
+
+it('keeps RAID sets, the cart and a part fault while the hardware is edited', () => {
+  const draft = new Draft();
+  installHardware(draft);
+  const getLevel = () => draft.parsed().sources.level as LevelFileInput;
+  draft.edit('level.yaml', ['disks', 0, 'raid'], { level: 1, drives: 2 });
+  draft.edit('level.yaml', ['spares'], { stock: [{ part: 'drive' }] });
+  const target = adaptTarget('predictive', { kind: 'ownerOfEvs' }, getLevel());
+  expect(target).toEqual({ kind: 'part', part: 'ARRAY1/bay1' });
+  draft.edit('level.yaml', ['faults'], [{ id: 'drive', kind: 'predictive', target, delay: ['1m', '1m'] }]);
+  expect(computeHardwareEdits(draft.open('build').frame().world, getLevel())).toEqual([]);
+  expect(draft.open('start').frame().world.spares?.stock).toEqual([
+    { kind: 'drive', sizeGb: 72, left: null },
+  ]);
 });
 
 function submitAll(session: Session, ...commands: readonly Command[]): void {
