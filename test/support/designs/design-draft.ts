@@ -7,7 +7,7 @@ import {
   type DeviceModelName,
   deviceModels,
 } from '#levels';
-import { getDeviceNamePrefix } from '../../../src/app/play/room/parts/device-names.ts';
+import { getDeviceNamePrefix } from '../../../src/app/play/rack-room/device-names.ts';
 
 /** Thrown if a recipe needs more ports or rack space than there are, or a part that is not on the shelf. */
 export class DoesNotFit extends Error {}

@@ -1,6 +1,6 @@
 import type { Command, Device, ShelfDevice, World } from '#domain';
 import { isPowerSource, listFreeRackPositions, rows } from '#domain/selectors';
-import { findFreeDeviceName, getDeviceNamePrefix } from '../../play/room/parts/device-names.ts';
+import { findFreeDeviceName, getDeviceNamePrefix } from '../../play/rack-room/device-names.ts';
 
 type CommandOf<Type extends Command['type']> = Extract<Command, { readonly type: Type }>;
 

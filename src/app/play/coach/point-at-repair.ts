@@ -1,9 +1,9 @@
 import type { CommandOf } from '#domain';
 import { findPart, getBayOfPart, rows } from '#domain/selectors';
 import { t } from '#i18n';
-import { installPart, removePart, replaceCable, resetBreaker } from '../room/repair/part-commands.ts';
-import { formatPartName, formatSpare } from '../room/repair/part-text.ts';
-import { getSpareOptionId } from '../room/repair/spare-choices.ts';
+import { installPart, removePart, replaceCable, resetBreaker } from '../rack-room/part-commands.ts';
+import { formatPartName, formatSpare } from '../rack-room/part-text.ts';
+import { getSpareOptionId } from '../rack-room/spare-choices.ts';
 import {
   elementBounds,
   elementText,

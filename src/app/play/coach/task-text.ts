@@ -9,8 +9,8 @@ import {
   rows,
 } from '#domain/selectors';
 import { type Resources, t, translate } from '#i18n';
+import { formatPartName, formatSpare } from '../rack-room/part-text.ts';
 import { formatPortName } from '../rack-room/port-text.ts';
-import { formatPartName, formatSpare } from '../room/repair/part-text.ts';
 
 /** The coach's description of one command in a reference solution. */
 export interface TaskText {

@@ -28,7 +28,7 @@ import {
   volumeAccessPath,
 } from '#domain/selectors';
 import { formatDuration, formatNumber, t } from '#i18n';
-import { formatLoad, formatRaidSet, formatWatts } from '../room/repair/part-text.ts';
+import { formatLoad, formatRaidSet, formatWatts } from '../rack-room/part-text.ts';
 import { describeNlbHost } from './inspect-nlb.ts';
 import { describeRaidSet } from './inspect-part.ts';
 import {

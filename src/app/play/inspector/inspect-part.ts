@@ -27,7 +27,7 @@ import {
   formatRaidSet,
   formatSlotLabel,
   formatWatts,
-} from '../room/repair/part-text.ts';
+} from '../rack-room/part-text.ts';
 import { fact, type Inspection, type InspectionContext, type InspectorRow, when } from './inspection.ts';
 
 const raidTones = { Ok: 'good', Degraded: 'warning', Rebuilding: 'warning', Failed: 'alarm' } as const;

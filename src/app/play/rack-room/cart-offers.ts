@@ -5,11 +5,11 @@ import { formatDuration, t, translate } from '#i18n';
 import type { CartItem, CartView, Movable, Place, PlaceResult } from '#rack/model';
 import { getChallengeRules, type Session } from '#session';
 import { formatDollars } from '../../shell/design-scores-text.ts';
-import { findFreeDeviceName, getDeviceNamePrefix } from '../room/parts/device-names.ts';
-import { installPart, removePart, replaceCable } from '../room/repair/part-commands.ts';
-import type { SpareChoice } from '../room/repair/spare-choices.ts';
+import { findFreeDeviceName, getDeviceNamePrefix } from './device-names.ts';
 import { submitWithFeedback } from './hardware-commands.ts';
+import { installPart, removePart, replaceCable } from './part-commands.ts';
 import { formatPortName } from './port-text.ts';
+import type { SpareChoice } from './spare-choices.ts';
 
 /** One way to move something in the rack. The engine's verdict on `command` decides whether it is valid. */
 interface Move {

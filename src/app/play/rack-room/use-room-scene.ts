@@ -23,9 +23,8 @@ import type { Session } from '#session';
 import { isMotionReduced } from '#ui';
 import { getMarkedHardwareStore, getSelectionStore } from '../../game/selection.ts';
 import { getRackAnnotations } from '../cluster-view/rack-annotations.ts';
-import { openSparesCart } from '../room/repair/cart-store.ts';
-import { resetBreaker } from '../room/repair/part-commands.ts';
 import { buildCartView, listPlaces, moveTo } from './cart-offers.ts';
+import { openSparesCart } from './cart-store.ts';
 import {
   plugInCable,
   submitPowerButtonHold,
@@ -34,6 +33,7 @@ import {
   unplugCable,
 } from './hardware-commands.ts';
 import { showNotice } from './notices.ts';
+import { resetBreaker } from './part-commands.ts';
 import { loadSceneModule, type SceneModule } from './scene-module.ts';
 
 /** Callbacks from the rack room to the screen that contains it. */

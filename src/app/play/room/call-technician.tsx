@@ -8,9 +8,9 @@ import type { Session } from '#session';
 import { ActionButton } from '../../shell/controls/button.tsx';
 import { ModalForm } from '../../shell/controls/dialog.tsx';
 import { SelectField } from '../../shell/controls/field.tsx';
+import { openOrderDialog } from '../rack-room/cart-store.ts';
 import { submitWithFeedback } from '../rack-room/hardware-commands.ts';
 import { formatPortName } from '../rack-room/port-text.ts';
-import { openOrderDialog } from './repair/cart-store.ts';
 
 /** Offers to call the technician or to order a part. Hidden until a cluster exists. */
 export function CallTechnicianButton({

@@ -19,7 +19,7 @@ import { usePace } from '../../game/use-frame.ts';
 import { ActionButton } from '../../shell/controls/button.tsx';
 import { Card } from '../../shell/controls/card.tsx';
 import { ConfirmDialog } from '../../shell/controls/dialog.tsx';
-import { formatLun, formatPartName, formatSpare } from './repair/part-text.ts';
+import { formatLun, formatPartName, formatSpare } from '../rack-room/part-text.ts';
 
 const formatRemaining = (spanMs: number): string => formatDuration(Math.ceil(spanMs / 1000) * 1000);
 

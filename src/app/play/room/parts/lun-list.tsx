@@ -8,7 +8,7 @@ import { ActionButton } from '../../../shell/controls/button.tsx';
 import { ConfirmDialog } from '../../../shell/controls/dialog.tsx';
 import { InputField } from '../../../shell/controls/field.tsx';
 import { Form } from '../../../shell/controls/form.tsx';
-import { formatProgress } from '../repair/part-text.ts';
+import { formatProgress } from '../../rack-room/part-text.ts';
 import { LunMask } from './lun-masks.tsx';
 import type { DeviceSectionProps } from './section-props.ts';
 

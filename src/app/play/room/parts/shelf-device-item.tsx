@@ -6,7 +6,7 @@ import { isPowerSource, listFreeRackPositions } from '#domain/selectors';
 import { translate } from '#i18n';
 import { renderDeviceRearSvg } from '#rack/model';
 import { InputField, SelectField } from '../../../shell/controls/field.tsx';
-import { findFreeDeviceName, getDeviceNamePrefix } from './device-names.ts';
+import { findFreeDeviceName, getDeviceNamePrefix } from '../../rack-room/device-names.ts';
 import { formatPartSpecs } from './part-specs.ts';
 import { InstallForm, ShelfEntry, type ShelfItemProps } from './shelf-entry.tsx';
 

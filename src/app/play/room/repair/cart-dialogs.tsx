@@ -8,10 +8,10 @@ import type { Session } from '#session';
 import { ActionButton } from '../../../shell/controls/button.tsx';
 import { DialogBody, DialogCloseActions, ModalDialog, ModalForm } from '../../../shell/controls/dialog.tsx';
 import { SelectField } from '../../../shell/controls/field.tsx';
+import { openOrderDialog } from '../../rack-room/cart-store.ts';
 import { submitWithFeedback } from '../../rack-room/hardware-commands.ts';
-import { openOrderDialog } from './cart-store.ts';
-import { formatRemovedPart, formatSpare } from './part-text.ts';
-import { formatStockCount, listDriveSizes } from './spare-choices.ts';
+import { formatRemovedPart, formatSpare } from '../../rack-room/part-text.ts';
+import { formatStockCount, listDriveSizes } from '../../rack-room/spare-choices.ts';
 import './repair.css';
 
 interface CartDialogProps {

@@ -14,10 +14,10 @@ import {
   submitSystemDiskReplacement,
   submitWithFeedback,
 } from '../../rack-room/hardware-commands.ts';
+import { resetBreaker } from '../../rack-room/part-commands.ts';
+import { formatLoad } from '../../rack-room/part-text.ts';
 import { hasDeviceSettings } from '../parts/device-dialog.tsx';
 import { LedText } from '../repair/led-text.tsx';
-import { resetBreaker } from '../repair/part-commands.ts';
-import { formatLoad } from '../repair/part-text.ts';
 import { CellButton } from './cell-button.tsx';
 import { PressAndHoldButton } from './press-and-hold-button.tsx';
 

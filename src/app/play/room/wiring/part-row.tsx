@@ -2,9 +2,14 @@ import { useTranslation } from 'react-i18next';
 import type { World } from '#domain';
 import { getPartLed, isPartTagged, type Part } from '#domain/selectors';
 import type { Session } from '#session';
+import {
+  formatBayAssignment,
+  formatContents,
+  formatPartName,
+  formatSlotLabel,
+} from '../../rack-room/part-text.ts';
 import { LedText } from '../repair/led-text.tsx';
 import { getPartAction } from '../repair/part-action.ts';
-import { formatBayAssignment, formatContents, formatPartName, formatSlotLabel } from '../repair/part-text.ts';
 import { CellButton } from './cell-button.tsx';
 
 /** A part's row in the wiring list. It shows only what anyone can see at the rack. */

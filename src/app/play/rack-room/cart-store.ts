@@ -1,5 +1,5 @@
 import type { Session } from '#session';
-import { createStore, type Store } from '../../../platform/store/external-store.ts';
+import { createStore, type Store } from '../../platform/store/external-store.ts';
 
 type CartDialogId = 'contents' | 'order' | null;
 

@@ -2,8 +2,8 @@ import type { CommandResult } from '#domain';
 import { findPart, getPartState } from '#domain/selectors';
 import { formatDuration, t } from '#i18n';
 import type { Session } from '#session';
-import { submitWithFeedback } from '../../rack-room/hardware-commands.ts';
-import { showNotice } from '../../rack-room/notices.ts';
+import { submitWithFeedback } from './hardware-commands.ts';
+import { showNotice } from './notices.ts';
 import { formatPartName } from './part-text.ts';
 import { getSpareOptionId, listSpareOptions, type SpareChoice } from './spare-choices.ts';
 
