@@ -5,9 +5,9 @@ import type { World } from '#domain';
 import { findPart } from '#domain/selectors';
 import type { Session } from '#session';
 import { ActionButton } from '../../shell/controls/button.tsx';
+import { InstallPartDialog } from '../rack-room/install-dialog.tsx';
+import { getPartAction } from '../rack-room/part-action.ts';
 import { resetBreaker } from '../rack-room/part-commands.ts';
-import { InstallPartDialog } from '../room/repair/install-dialog.tsx';
-import { getPartAction } from '../room/repair/part-action.ts';
 
 /** Removes or installs the selected part, or resets the selected PDU's breaker. */
 export function RepairButton(props: {

@@ -2,6 +2,7 @@ import { useTranslation } from 'react-i18next';
 import type { World } from '#domain';
 import { getPartLed, isPartTagged, type Part } from '#domain/selectors';
 import type { Session } from '#session';
+import { getPartAction } from '../../rack-room/part-action.ts';
 import {
   formatBayAssignment,
   formatContents,
@@ -9,7 +10,6 @@ import {
   formatSlotLabel,
 } from '../../rack-room/part-text.ts';
 import { LedText } from '../repair/led-text.tsx';
-import { getPartAction } from '../repair/part-action.ts';
 import { CellButton } from './cell-button.tsx';
 
 /** A part's row in the wiring list. It shows only what anyone can see at the rack. */

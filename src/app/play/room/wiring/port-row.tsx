@@ -3,9 +3,9 @@ import type { Port, PortId, World } from '#domain';
 import { cableStatusAtPort, findPart, getPartLed, type Part } from '#domain/selectors';
 import type { Session } from '#session';
 import { findConnectedPort, unplugCable } from '../../rack-room/hardware-commands.ts';
+import { getPartAction } from '../../rack-room/part-action.ts';
 import { formatPortName, getLinkStateTextKeys, getWindowsConnectionName } from '../../rack-room/port-text.ts';
 import { LedText } from '../repair/led-text.tsx';
-import { getPartAction } from '../repair/part-action.ts';
 import { CellButton } from './cell-button.tsx';
 import { PartTag } from './part-row.tsx';
 

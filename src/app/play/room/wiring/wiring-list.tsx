@@ -5,8 +5,8 @@ import { listDeviceParts, listDevicePorts, type Part, rows } from '#domain/selec
 import type { Session } from '#session';
 import { ActionButton } from '../../../shell/controls/button.tsx';
 import { openSparesCart } from '../../rack-room/cart-store.ts';
+import { InstallPartDialog } from '../../rack-room/install-dialog.tsx';
 import { DeviceSettingsDialog } from '../parts/device-dialog.tsx';
-import { InstallPartDialog } from '../repair/install-dialog.tsx';
 import { ConnectCableDialog } from './connect-dialog.tsx';
 import { DeviceRow } from './device-row.tsx';
 import { PartRow } from './part-row.tsx';

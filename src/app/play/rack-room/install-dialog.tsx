@@ -5,13 +5,13 @@ import type { World } from '#domain';
 import { getPartState, installTimesMs, type Part } from '#domain/selectors';
 import { formatDuration, translate } from '#i18n';
 import type { Session } from '#session';
-import { ActionButton } from '../../../shell/controls/button.tsx';
-import { RadioGroupField } from '../../../shell/controls/choice.tsx';
-import { DialogCloseActions, ModalDialog, ModalForm } from '../../../shell/controls/dialog.tsx';
-import { openOrderDialog } from '../../rack-room/cart-store.ts';
-import { installPart, replaceCable } from '../../rack-room/part-commands.ts';
-import { getPartTextValues } from '../../rack-room/part-text.ts';
-import { listSpareOptions } from '../../rack-room/spare-choices.ts';
+import { ActionButton } from '../../shell/controls/button.tsx';
+import { RadioGroupField } from '../../shell/controls/choice.tsx';
+import { DialogCloseActions, ModalDialog, ModalForm } from '../../shell/controls/dialog.tsx';
+import { openOrderDialog } from './cart-store.ts';
+import { installPart, replaceCable } from './part-commands.ts';
+import { getPartTextValues } from './part-text.ts';
+import { listSpareOptions } from './spare-choices.ts';
 
 /** Lets the user choose the part on the cart that goes into an empty slot, or that replaces a cable. */
 export function InstallPartDialog(props: {

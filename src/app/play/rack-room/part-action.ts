@@ -2,8 +2,8 @@ import type { World } from '#domain';
 import { findCableRoute, getPartState, getSparesCart, type Part } from '#domain/selectors';
 import { t } from '#i18n';
 import type { Session } from '#session';
-import { removePart } from '../../rack-room/part-commands.ts';
-import { getPartTextValues } from '../../rack-room/part-text.ts';
+import { removePart } from './part-commands.ts';
+import { getPartTextValues } from './part-text.ts';
 
 /** The text, accessible name and effect of a part's button. */
 export interface PartAction {
