@@ -16,7 +16,11 @@ import type { Art } from './texture-cache.ts';
 
 /** The distance that a cable's shadow or outline can reach from its path, in mm. */
 const REACH = 12;
-const LOOSE_PATH = Array.from({ length: 13 }, (_, step) => ({ x: 9 * Math.sin(step / 2.6), y: step * 5 }));
+/** A loose plug hangs beside its port's column, so that it does not seem to be in the port below. */
+const LOOSE_PATH = Array.from({ length: 13 }, (_, step) => ({
+  x: 12 - 12 * Math.cos((step * Math.PI) / 12),
+  y: step * 3.2,
+}));
 const LOOSE_PLUG = { width: 22, height: 18 };
 
 const runsByRoute = new WeakMap<CableRoute, ReturnType<typeof splitRoute>>();

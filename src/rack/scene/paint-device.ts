@@ -100,7 +100,7 @@ export function paintDeviceLabels(
   }
   context.textAlign = 'left';
   paintPlate(context, device, box, slots, zoom, text);
-  if (slots['lcd'] !== undefined && device.power !== null && device.powered)
+  if (slots['lcd'] !== undefined && device.power !== null && device.powered && device.status !== 'fault')
     paintPowerDisplay(context, device, device.power, at(box, slots['lcd']), zoom, text);
   if (hits['breaker'] !== undefined && device.status === 'tripped')
     paintTrippedBreaker(context, at(box, hits['breaker']));
