@@ -1,22 +1,22 @@
 # Restore service, shed load, and correct the cabling while the lab is off.
 steps:
-  - { for: switch, name: protect, untilFault: blackout, wait: 1m, do: { type: disconnectCable, port: LAN-SW1/psu1 } }
+  - { for: switch, name: protect, untilFault: blackout, wait: 20s, do: { type: disconnectCable, port: LAN-SW1/psu1 } }
   - { for: switch, name: protect, do: { type: connectCable, cableKind: power, from: LAN-SW1/psu1, to: UPS-A/out1 } }
 
-  - { for: test-servers, name: shed, untilFault: blackout, wait: 1m, do: { type: pressPowerButton, device: TEST1 } }
-  - { for: test-servers, name: shed, wait: 10s, do: { type: pressPowerButton, device: TEST2 } }
-  - { for: test-servers, name: shed, wait: 10s, do: { type: pressPowerButton, device: TEST3 } }
-  - { for: test-array, name: shed, untilFault: blackout, wait: 1m, do: { type: pressPowerButton, device: TEST1 } }
-  - { for: test-array, name: shed, wait: 10s, do: { type: pressPowerButton, device: TEST3 } }
-  - { for: test-array, name: shed, wait: 10s, do: { type: pressPowerButton, device: ARRAY2 } }
-  - { for: whole-rack, name: shed, untilFault: blackout, wait: 1m, do: { type: pressPowerButton, device: TEST1 } }
-  - { for: whole-rack, name: shed, wait: 10s, do: { type: pressPowerButton, device: TEST2 } }
-  - { for: whole-rack, name: shed, wait: 10s, do: { type: pressPowerButton, device: TEST3 } }
-  - { for: whole-rack, name: shed, wait: 10s, do: { type: pressPowerButton, device: ARRAY2 } }
+  - { for: test-servers, name: shed, untilFault: blackout, wait: 30s, do: { type: pressPowerButton, device: TEST1 } }
+  - { for: test-servers, name: shed, wait: 5s, do: { type: pressPowerButton, device: TEST2 } }
+  - { for: test-servers, name: shed, wait: 5s, do: { type: pressPowerButton, device: TEST3 } }
+  - { for: test-array, name: shed, untilFault: blackout, wait: 30s, do: { type: pressPowerButton, device: TEST1 } }
+  - { for: test-array, name: shed, wait: 5s, do: { type: pressPowerButton, device: TEST3 } }
+  - { for: test-array, name: shed, wait: 5s, do: { type: pressPowerButton, device: ARRAY2 } }
+  - { for: whole-rack, name: shed, untilFault: blackout, wait: 30s, do: { type: pressPowerButton, device: TEST1 } }
+  - { for: whole-rack, name: shed, wait: 5s, do: { type: pressPowerButton, device: TEST2 } }
+  - { for: whole-rack, name: shed, wait: 5s, do: { type: pressPowerButton, device: TEST3 } }
+  - { for: whole-rack, name: shed, wait: 5s, do: { type: pressPowerButton, device: ARRAY2 } }
 
   # The passive node is not needed to deliver mail.
-  - { for: switch, name: passive, wait: 30s, do: { type: pressPowerButton, device: NODE2 } }
-  - { for: domain-controller, name: passive, wait: 30s, do: { type: pressPowerButton, device: NODE1 } }
+  - { for: switch, name: passive, wait: 10s, do: { type: pressPowerButton, device: NODE2 } }
+  - { for: domain-controller, name: passive, wait: 10s, do: { type: pressPowerButton, device: NODE1 } }
 
   # Users lose access only gradually without a domain controller. The wait allows time to notice that (O-33).
   - { for: domain-controller, name: protect, untilFault: blackout, wait: 13m, do: { type: disconnectCable, port: DC1/psu1 } }
