@@ -101,10 +101,10 @@ twists:
   # An unrelated fault, or a transient one that requires no action (W-21).
   - draw: 1
     from:
-      - id: controller
-        past: [{ wait: 1m, do: { type: injectFault, fault: part, target: { kind: part, part: ARRAY1/controllerB } } }]
       - id: battery
         past: [{ wait: 1m, do: { type: injectFault, fault: part, target: { kind: part, part: ARRAY1/battery } } }]
+      - id: controller
+        past: [{ wait: 1m, do: { type: injectFault, fault: part, target: { kind: part, part: ARRAY1/controllerB } } }]
       - id: noise-heartbeat
         faults: [{ id: noise, kind: nic, target: { kind: port, port: NODE2/nic2 }, when: { kind: everyoneServed }, delay: [8m, 10m], flapping: { bad: 4s, good: 1s, times: 1 } }]
       - id: noise-router
@@ -279,14 +279,6 @@ causes:
       - { kind: initialFaultRepaired, faultKind: switch, target: FEED-B }
       - { kind: sourceSupplies, source: FEED-B, includes: [PDU-B] }
     required: true
-  - id: controller
-    for: controller
-    role: contributing
-    kind: hardwareFailure
-    components: [ARRAY1]
-    fixed: [{ kind: partsHealthy, name: ARRAY1/controllerB }]
-    required: true
-    clues: [{ kind: amberLed, name: ARRAY1/controllerB }]
   - id: battery
     for: battery
     role: contributing
@@ -295,6 +287,14 @@ causes:
     fixed: [{ kind: partsHealthy, name: ARRAY1/battery }]
     required: true
     clues: [{ kind: amberLed, name: ARRAY1/battery }]
+  - id: controller
+    for: controller
+    role: contributing
+    kind: hardwareFailure
+    components: [ARRAY1]
+    fixed: [{ kind: partsHealthy, name: ARRAY1/controllerB }]
+    required: true
+    clues: [{ kind: amberLed, name: ARRAY1/controllerB }]
   - { id: noise-heartbeat, for: noise-heartbeat, role: noise, kind: hardwareFailure, components: [NODE2, Private], fault: noise }
   - { id: noise-router, for: noise-router, role: noise, kind: gatewayFailure, components: [router, Public], fault: noise }
   - { id: noise-dns, for: noise-dns, role: noise, kind: dnsRegistration, components: [dns-service], fault: noise }

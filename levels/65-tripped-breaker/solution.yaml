@@ -35,7 +35,7 @@ steps:
   - { for: chained-pdu, name: technician, wait: 1m, untilObjective: mail, do: { type: callTechnician, fault: switch, target: { kind: device, device: FEED-A } } }
   - { for: new-array, name: technician, wait: 1m, untilObjective: mail, do: { type: callTechnician, fault: switch, target: { kind: device, device: FEED-B } } }
 
-  - { for: controller, name: other-part, wait: 1m, untilObjective: mail, do: { type: removePart, part: ARRAY1/controllerB } }
-  - { for: controller, name: other-part, wait: 20s, do: { type: installPart, part: ARRAY1/controllerB } }
   - { for: battery, name: other-part, wait: 1m, untilObjective: mail, do: { type: removePart, part: ARRAY1/battery } }
   - { for: battery, name: other-part, wait: 20s, do: { type: installPart, part: ARRAY1/battery } }
+  - { for: controller, name: other-part, wait: 1m, untilObjective: mail, do: { type: removePart, part: ARRAY1/controllerB } }
+  - { for: controller, name: other-part, wait: 20s, do: { type: installPart, part: ARRAY1/controllerB } }

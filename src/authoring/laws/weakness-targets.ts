@@ -4,6 +4,7 @@ import {
   findClusterServiceAccount,
   listClusterNodes,
   listGroupResources,
+  listPowerSourcesOf,
   listScoredEvss,
   listSourcesWithoutHeadroom,
   nodeState,
@@ -73,28 +74,30 @@ export const pullPart = (part: string): readonly [readonly Command[], readonly C
   [{ type: 'installPart', part, removed: part }],
 ];
 
-/** Moves one cord of a device with two supplies to an outlet whose source then lacks headroom, and moves it back. */
+/** Moves the second cords of other devices to a PDU or UPS until it lacks headroom, and moves them back. */
 export function overloadSource(world: World): WeaknessChange {
   const lacking = listSourcesWithoutHeadroom(world).length;
-  const outlets = rows(world, 'port').filter(
-    ({ id, portKind, device }) =>
-      portKind === 'outlet' &&
-      world.entities.device[device]?.ratingWatts !== undefined &&
-      findCableAtPort(world, id) === undefined,
-  );
-  const inlets = rows(world, 'port').filter(({ id }) => id.endsWith('/psu2'));
-  for (const { id: inlet } of inlets)
-    for (const { id: outlet } of outlets) {
+  const devices = rows(world, 'device');
+  for (const source of devices.filter(({ ratingWatts }) => ratingWatts !== undefined)) {
+    const outlets = source.ports.filter(
+      (id) => world.entities.port[id]?.portKind === 'outlet' && findCableAtPort(world, id) === undefined,
+    );
+    const inlets = devices
+      .filter((device) => !listPowerSourcesOf(world, device).includes(source))
+      .flatMap(({ ports }) => ports.filter((id) => id.endsWith('/psu2')));
+    let { cable } = world.entities;
+    const [there, back]: [Command[], Command[]] = [[], []];
+    for (const inlet of inlets) {
       const cord = findCableAtPort(world, inlet);
-      if (cord === undefined) continue;
-      const cable = { ...world.entities.cable, [cord.id]: { ...cord, from: inlet, to: outlet } };
-      if (listSourcesWithoutHeadroom({ ...world, entities: { ...world.entities, cable } }).length <= lacking)
-        continue;
+      const outlet = cord && outlets.shift();
+      if (cord === undefined || outlet === undefined) continue;
       const [pull, plug] = unplug(world, [inlet]);
-      return [
-        [...pull, { type: 'connectCable', cableKind: 'power', from: inlet, to: outlet }],
-        [...pull, ...plug],
-      ];
+      there.push(...pull, { type: 'connectCable', cableKind: 'power', from: inlet, to: outlet });
+      back.push(...pull, ...plug);
+      cable = { ...cable, [cord.id]: { ...cord, from: inlet, to: outlet } };
+      if (listSourcesWithoutHeadroom({ ...world, entities: { ...world.entities, cable } }).length > lacking)
+        return [there, back];
     }
+  }
   return [[]];
 }
