@@ -70,13 +70,16 @@ export function* listValueChanges(template: CompiledLevel, seed: number): Genera
     command.type === 'connectCable' ? [command.from, command.to].map(getDeviceName) : [],
   );
   // A port on a device that the solution leaves alone, such as a third power feed, can be just as good.
-  const isInSolution = (other: unknown) =>
-    !/^[\w-]+\/\w+$/.test(String(other)) || cabled.includes(getDeviceName(String(other)));
+  const isInSolution = (other: unknown, { kind }: CommandValue) =>
+    kind.endsWith('.part') ||
+    !/^[\w-]+\/\w+$/.test(String(other)) ||
+    cabled.includes(getDeviceName(String(other)));
   for (const [index, world] of listWorldsBeforeSteps(level, seed).entries()) {
     const command = reference[index]?.command;
     if (command === undefined) continue;
     for (const value of listCommandValues(world, command)) {
-      const to = value.others.filter(isInSolution).find((other) => {
+      const to = value.others.find((other) => {
+        if (!isInSolution(other, value)) return false;
         const parsed = parseCommand(setValue(command, value.path, other));
         return parsed.ok && validateCommand(world, resolvePlaceholders(world, parsed.value)).ok;
       });

@@ -1,5 +1,5 @@
 import type { Command, PortId, World } from '#domain';
-import { findCableAtPort, listClusterNodes, rows } from '#domain/selectors';
+import { findCableAtPort, findPart, listClusterNodes, listParts, rows } from '#domain/selectors';
 
 /** One value of a command, and the other values that a trainee could have entered instead. */
 export interface CommandValue {
@@ -38,17 +38,30 @@ const defaults: { readonly [T in Command['type']]?: object } = {
 /** Lists the free ports of the same kind that lead to another device or array controller. */
 function listOtherPorts(world: World, id: string): readonly PortId[] {
   const port = world.entities.port[id as PortId];
+  const isArray = world.entities.device[port?.device ?? 'dev:']?.deviceKind === 'storageArray';
   return rows(world, 'port')
     .filter((one) => one.portKind === port?.portKind && findCableAtPort(world, one.id) === undefined)
-    .filter((one) => one.device !== port?.device || (one.portKind === 'fc' && one.label[0] !== port.label[0]))
+    .filter(
+      (one) =>
+        one.device !== port?.device || (isArray && one.portKind === 'fc' && one.label[0] !== port.label[0]),
+    )
     .map((one) => one.id)
     .toReversed();
+}
+
+/** Lists the parts of the same kind in the same device. */
+function listSimilarParts(world: World, name: string): readonly string[] {
+  const part = findPart(world, name);
+  return listParts(world).flatMap((one) =>
+    one.device === part?.device && one.kind === part.kind ? one.name : [],
+  );
 }
 
 function listOtherTexts(world: World, key: string, text: string): readonly string[] {
   const nodes = rows(world, 'node').map(({ name }) => name);
   const listed = choices[key];
   if (listed !== undefined) return listed;
+  if (key === 'part') return listSimilarParts(world, text);
   if (nodes.includes(text)) return nodes;
   if (Object.hasOwn(world.entities.port, text)) return listOtherPorts(world, text);
   if (key === 'gateway' && text === '') return ['192.168.10.254'];
