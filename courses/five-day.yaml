@@ -18,6 +18,7 @@ activities:
     start: "09:45"
     minutes: 15
     weight: 0
+  - { lab: 61-replace-a-drive, day: 1, minutes: 10, optional: true, weight: 0 }
   - lab: 52-prepare-the-nodes
     day: 1
     teaching: 15
@@ -195,6 +196,10 @@ activities:
     answerHint: false
   - { lab: 34-the-night-shift, day: 4, minutes: 25, optional: true, weight: 0 }
   - { lab: 35-one-after-the-other, day: 4, minutes: 25, optional: true, weight: 0 }
+  - { lab: 62-degraded-array, day: 4, minutes: 15, optional: true, weight: 0 }
+  - { lab: 63-dead-storage-path, day: 4, minutes: 25, optional: true, weight: 0 }
+  - { lab: 64-power-failure, day: 4, minutes: 30, optional: true, weight: 0 }
+  - { lab: 65-tripped-breaker, day: 4, minutes: 30, optional: true, weight: 0 }
   - lab: 31-half-the-house
     day: 4
     teaching: 15

@@ -24,6 +24,9 @@ describe('level 49', () => {
     expect(session.level.reference.map(({ command }) => command.type)).toEqual([
       'shutDownOldServer',
       'onlineGroup',
+      'removePart',
+      'installPart',
+      'postStatusUpdate',
     ]);
     expect(session.report()).toMatchObject({ outcome: 'won', medal: 'gold' });
     expect(findClosestMistake(session)).toBeNull();

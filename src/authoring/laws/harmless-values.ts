@@ -15,6 +15,10 @@ interface HarmlessValues {
 
 const harmlessValues: readonly HarmlessValues[] = [
   {
+    reason: 'A status update does not affect the simulated systems.',
+    kinds: ['postStatusUpdate.to', 'postStatusUpdate.status'],
+  },
+  {
     reason: 'It is a label that only administrators see, and nothing outside the console refers to it.',
     kinds: [
       '*.description',

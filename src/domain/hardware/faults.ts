@@ -118,11 +118,12 @@ const siteFault: FaultSpec = {
   healed: (world, site) => listSiteDevices(world, site).every(({ siteDown }) => siteDown !== true),
 };
 
+/** Lists the feeds and self-supplied power strips. Where there are sites, the `site` fault covers them instead. */
 const listBuildingFeeds = (world: World): readonly Device[] =>
-  // At several sites, a feed that is down belongs to a site that has been lost.
-  world.sites === undefined
-    ? rows(world, 'device').filter(({ deviceKind }) => deviceKind === 'powerFeed')
-    : [];
+  rows(world, 'device').filter(
+    ({ deviceKind, uplink }) =>
+      world.sites === undefined && uplink && (deviceKind === 'powerFeed' || deviceKind === 'powerStrip'),
+  );
 
 /** The utility supply fails. Every building feed is dead, and no technician can change that (HW-37). */
 const utilityFault: FaultSpec = {

@@ -109,7 +109,7 @@ describe('a lab from each fault', () => {
   const ungraded: Readonly<Record<string, readonly FaultKind[]>> = {
     notActive: ['serviceCrash', 'monitorCrash', 'mtaAlert'],
     clearsAutomatically: ['serviceHang', 'sick', 'crash', 'controllerRestart', 'mailLoop'],
-    noRepair: ['site', 'switch'],
+    noRepair: ['site', 'utility', 'switch'],
     noSymptoms: [
       ...(['dirty', 'signature', 'firewall', 'hangs', 'duplicateName', 'dns', 'passwordChanged'] as const),
       ...([

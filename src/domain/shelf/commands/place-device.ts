@@ -96,7 +96,9 @@ export const placeDevice: CommandSpec<PlaceDevice> = {
       ...(ratingWatts === undefined ? {} : { ratingWatts }),
       ...(canMirror === undefined ? {} : { canMirror }),
     });
-    const isSiteDown = rows(tx.world, 'device').some((other) => other.rack === rack && other.siteDown);
+    const isSiteDown =
+      tx.world.sites !== undefined &&
+      rows(tx.world, 'device').some((other) => other.rack === rack && other.siteDown);
     tx.patch('device', id, { fromShelf: true, ...(isSiteDown ? { siteDown: true } : {}) });
     if (deviceKind === 'server')
       addComputer(tx, { name, device: name, edition, windowsComponents, domain: null });
