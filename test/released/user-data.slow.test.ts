@@ -2,10 +2,10 @@ import { strFromU8, unzipSync } from 'fflate';
 import { describe, expect, it } from 'vitest';
 import { parseYaml } from '#authoring';
 import { readPlan } from '#classroom';
-import { designSchema } from '#domain';
 import type { ExamEvidence } from '#exam';
 import { replayRun } from '#released';
 import { createSession, type SaveFile, saveToRecordedRun } from '#session';
+import { readSubmittedDesign } from '../../src/app/challenge/workbench/submitted-designs.ts';
 import { loadCustomLevel } from '../../src/app/game/custom-levels/load-custom-level.ts';
 import { readStoredScores } from '../../src/app/game/design-scores/stored-design-scores.ts';
 import { INSTRUCTOR_TOKEN_KEY } from '../../src/app/platform/api/instructor-token.ts';
@@ -22,6 +22,7 @@ import { readSandboxOrigin } from '../../src/app/platform/store/sandbox-origin.t
 import { readSeat } from '../../src/app/platform/store/stored-seat.ts';
 import { parseExamRecord } from '../../src/app/study/exam/exam-record.ts';
 import { hashQuestionBank, loadBankForRunningExam } from '../../src/app/study/exam/question-bank.ts';
+import { listBuiltInLevelIds } from '../../src/courseware/load-level.ts';
 import { runEvidenceCommand } from '../support/class/evidence-command.ts';
 import { play, solutionOf } from '../support/class/solution.ts';
 import { expectSaveToOpen } from './expect-save.ts';
@@ -68,7 +69,11 @@ describe.each(recordedVersions)('a browser profile from rules version %s', (rele
       const solved = play(createSession({ level, seed: 1 }), solutionOf(level, 1));
       expect(solved.report()).toMatchObject({ outcome: 'won', medal: 'gold' });
     },
-    'submitted-design': (value) => expect(designSchema().parse(value)).toEqual(value),
+    async 'submitted-design'(value, key) {
+      const store = await storeWith(key, value);
+      const offers = listBuiltInLevelIds().map((id) => readSubmittedDesign(store, { id, hash: 'current' }));
+      expect((await Promise.all(offers)).filter(Boolean)).toEqual([value]);
+    },
     // The scores are a cache that only the build that computed them uses.
     async 'design-scores'(value, key) {
       const [[design = ''] = []] = (value as { entries: string[][] }).entries;
