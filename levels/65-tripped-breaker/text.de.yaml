@@ -12,7 +12,8 @@ briefing:
     Plan. Danach schaltet die Haustechnik zum Test einen Stromkreis ab.
   - >-
     Hinweis: Einen Stromkreis kann nur ein Techniker reparieren, was 20 Minuten dauert. Das Testlabor wird
-    heute nicht benötigt.
+    heute nicht benötigt. Prüfen Sie die LEDs an Vorder- und Rückseite, sobald der Strom wieder da ist, und
+    ersetzen Sie defekte Komponenten.
 plan:
   - { label: "E-Mail-System", value: "NODE1, NODE2, DC1, ARRAY1, LAN-SW1" }
   - { label: "Testlabor", value: "TEST1, TEST2, ARRAY2" }

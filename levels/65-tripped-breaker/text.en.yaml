@@ -11,6 +11,7 @@ briefing:
     Facilities will then test your work by turning off a feed.
   - >-
     Advice: Only a technician can repair a feed, which takes 20 minutes. Nobody needs the test lab today.
+    When the power is back, check the LEDs at the front and the rear, and replace any faulty part.
 plan:
   - { label: "Mail system", value: "NODE1, NODE2, DC1, ARRAY1, LAN-SW1" }
   - { label: "Test lab", value: "TEST1, TEST2, ARRAY2" }

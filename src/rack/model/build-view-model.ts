@@ -93,6 +93,7 @@ function deviceView(
 ): DeviceView {
   const status = statusOf(world, device, annotation, showsInternals);
   const powered = hasPower(world, device.id);
+  const parts = listPartViews(world, device);
   return {
     id: device.id,
     name: device.name,
@@ -102,7 +103,7 @@ function deviceView(
     unit: device.unit,
     heightUnits: device.heightUnits,
     status,
-    led: isPowerSource(device) ? ledStates[getPowerSourceLed(world, device)] : STATUS_LEDS[status],
+    led: getStatusLed(world, device, status, parts),
     powered,
     hasPowerButton: hasPowerButton(device),
     hasConsole: findComputerByDevice(world, device.id) !== undefined,
@@ -114,12 +115,24 @@ function deviceView(
       )
       .map((disk) => diskView(world, disk, device)),
     systemDisk: systemDiskOf(world, device),
-    parts: listPartViews(world, device),
+    parts,
     bayCount: device.bays?.length ?? 0,
     bayGroups: listBayGroups(world, device),
     power: getPowerDisplay(world, device),
     groups: annotation?.groups ?? [],
   };
+}
+
+/** A device's status LED also turns amber for a faulty part, whose own LED may be on the other side. */
+function getStatusLed(
+  world: World,
+  device: Device,
+  status: DeviceDisplayStatus,
+  parts: DeviceView['parts'],
+): LedState {
+  if (isPowerSource(device)) return ledStates[getPowerSourceLed(world, device)];
+  const hasFaultyPart = parts.some(({ led }) => led === 'amber' || led === 'flashingAmber');
+  return hasFaultyPart && STATUS_LEDS[status] === 'good' ? 'warning' : STATUS_LEDS[status];
 }
 
 function systemDiskOf(world: World, device: Device): DeviceView['systemDisk'] {

@@ -61,4 +61,9 @@ describe('pager', () => {
     expect(sortMessagesForDisplay(messages, true).map(({ id }) => id)).toEqual(['people', 'node', 'cable']);
     expect(sortMessagesForDisplay(messages, false).map(({ id }) => id)).toEqual(['node', 'cable', 'people']);
   });
+
+  test('does not hide a new overload behind an outage', () => {
+    const overload = { ...message('overload', false), isUrgent: true };
+    expect(sortMessagesForDisplay([...messages, overload], true)[0]).toBe(overload);
+  });
 });

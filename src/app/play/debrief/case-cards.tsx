@@ -5,6 +5,7 @@ import { isFixUnconfirmed, listFixGaps } from '#domain/selectors';
 import { translate } from '#i18n';
 import type { Session } from '#session';
 import { SectionCard } from '../../shell/controls/card.tsx';
+import { formatPartName } from '../rack-room/part-text.ts';
 import { formatPortName } from '../rack-room/port-text.ts';
 import { formatSimulatedClock } from '../room/clock-text.ts';
 import { formatComponentName } from '../room/incident/component-name.ts';
@@ -112,11 +113,14 @@ function DiagnosisResult({ diagnosis }: { readonly diagnosis: ScoreReport['diagn
   );
 }
 
-/** Replaces a port ID with the name that the rack room displays. */
-const withPortName = (world: World, clue: LocatedClue): LocatedClue =>
-  clue.kind === 'emptyPort' || clue.kind === 'linkLight'
+/** Replaces a port ID or a part name with the name that the rack room displays. */
+function withPortName(world: World, clue: LocatedClue): LocatedClue {
+  if (clue.kind === 'amberLed' || clue.kind === 'flashingLed')
+    return { ...clue, name: formatPartName(clue.name) };
+  return clue.kind === 'emptyPort' || clue.kind === 'linkLight'
     ? { ...clue, name: formatPortName(world, clue.name as PortId) }
     : clue;
+}
 
 /** Shows where each cause could be seen, and the evidence that the trainee pinned. */
 export function CluesCard({ findings, world, session }: CaseProps & { readonly session: Session }) {

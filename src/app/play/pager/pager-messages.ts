@@ -21,6 +21,8 @@ export interface PagerMessage {
   readonly isTicket?: boolean;
   /** Whether users are reporting an outage. */
   readonly isOutage: boolean;
+  /** Whether the trainee may have less than a minute to react. */
+  readonly isUrgent?: boolean;
   /** The recipient of a status update that answers the message. Absent for automatic alerts. */
   readonly replyTo?: string;
 }
@@ -48,13 +50,17 @@ export function listPagerMessages(
   return createPagerMessageSelector(translate, options)(world);
 }
 
-/** Sorts messages newest first. During an outage, the latest user report is pinned to the top. */
+/**
+ * Sorts messages newest first. During an outage, the latest user report is pinned to the top, unless the newest
+ * message is urgent.
+ */
 export function sortMessagesForDisplay(
   messages: readonly PagerMessage[],
   hasOutage: boolean,
 ): readonly PagerMessage[] {
   const newest = messages.toReversed();
-  const outageReport = hasOutage ? newest.find(({ isOutage }) => isOutage) : undefined;
+  const outageReport =
+    hasOutage && !newest[0]?.isUrgent ? newest.find(({ isOutage }) => isOutage) : undefined;
   return outageReport === undefined
     ? newest
     : [outageReport, ...newest.filter((message) => message !== outageReport)];
@@ -79,7 +85,12 @@ export function createPagerMessageSelector(
       alert.turn === 'ticket'
         ? createTicketCard(alert.event, options.tickets ?? {})
         : createCard(alert, alert.turn, world, translate);
-    const kind = { isTicket: alert.turn === 'ticket', isOutage: alert.event.type === 'users.lost' };
+    const { type } = alert.event;
+    const kind = {
+      isTicket: alert.turn === 'ticket',
+      isOutage: type === 'users.lost',
+      ...((type === 'power.overloaded' || type === 'breaker.tripped') && { isUrgent: true }),
+    };
     const message = card === null ? null : { id, at: alert.at, ...card, ...kind, ...recipientOf(alert) };
     cache.set(id, { event: alert.event, message });
     return message;

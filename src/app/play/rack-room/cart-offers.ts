@@ -8,6 +8,7 @@ import { formatDollars } from '../../shell/design-scores-text.ts';
 import { findFreeDeviceName, getDeviceNamePrefix } from './device-names.ts';
 import { submitWithFeedback } from './hardware-commands.ts';
 import { installPart, removePart, replaceCable } from './part-commands.ts';
+import { formatOrigin } from './part-text.ts';
 import { formatPortName } from './port-text.ts';
 import type { SpareChoice } from './spare-choices.ts';
 
@@ -131,7 +132,7 @@ function offerRemovedPart(world: World, part: RemovedPart): Offer {
     item: {
       id: getCartItemId(world, choice),
       ...describeSpare(part),
-      detail: part.label,
+      detail: formatOrigin(world, part),
       isAvailable: true,
       isUsed: true,
     },

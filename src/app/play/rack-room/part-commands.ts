@@ -1,5 +1,5 @@
 import type { CommandResult } from '#domain';
-import { findPart, getPartState } from '#domain/selectors';
+import { findPart, getPartLed, getPartState } from '#domain/selectors';
 import { formatDuration, t } from '#i18n';
 import type { Session } from '#session';
 import { submitWithFeedback } from './hardware-commands.ts';
@@ -18,9 +18,14 @@ export function installPart(session: Session, part: string, spare: SpareChoice =
   const command = { type: 'installPart', part, ...spare } as const;
   const forecast = session.query(command);
   const duration = formatDuration((forecast.ok ? (forecast.simSeconds ?? 0) : 0) * 1000);
-  return submitWithFeedback(session, command, () =>
+  const result = submitWithFeedback(session, command, () =>
     t('room:repair.done.installed', { part: formatPartName(part), duration }),
   );
+  const { world } = session.frame();
+  const slot = findPart(world, part);
+  if (result.ok && slot !== undefined && getPartLed(world, slot) === 'amber')
+    showNotice('warning', t('room:repair.done.amber', { part: formatPartName(part) }));
+  return result;
 }
 
 /** Removes any cable at a port and installs another. The old cable stays if the cart has no replacement. */

@@ -1,6 +1,7 @@
 import { formatPortLabel } from '#content';
 import type { Device, RemovedPart, Spare, World } from '#domain';
 import {
+  findPart,
   findRaidDiskOfBay,
   getBayOfPart,
   getOutputWatts,
@@ -40,6 +41,14 @@ export const formatSpare = ({
 export function formatRemovedPart(part: RemovedPart): string {
   const text = t('room:repair.removedPart', { part: formatSpare(part), origin: formatPartName(part.from) });
   return [text, part.label.slice(part.from.length)].join(' ').trim();
+}
+
+/** Names the place from which a part was removed, briefly enough for the cart, as in "ARRAY1 · Bay 5". */
+export function formatOrigin(world: World, { from }: RemovedPart): string {
+  const part = findPart(world, from);
+  return part === undefined
+    ? from
+    : `${world.entities.device[part.device]?.name} · ${formatSlotLabel(world, part)}`;
 }
 
 /** Says what a slot holds. */
