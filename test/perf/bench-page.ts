@@ -33,8 +33,12 @@ export const roomProbe: PageProbe = {
   drive: `(() => {
     let isClose = false;
     const zoom = () => ((isClose = !isClose) ? ${ROOM}.scene.zoomToDevice('dev:SW-A7') : ${ROOM}.scene.fit());
-    zoom();
-    setInterval(zoom, 400);
+    let zoomedAt = -Infinity;
+    const step = (now) => {
+      if (now - zoomedAt >= 400) { zoomedAt = now; zoom(); }
+      requestAnimationFrame(step);
+    };
+    requestAnimationFrame(step);
   })()`,
 };
 

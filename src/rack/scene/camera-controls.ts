@@ -5,7 +5,7 @@ import type { CameraView } from './sprite-layer.ts';
 /** In CSS pixels per mm. */
 const MAX_ZOOM = 6;
 const GLIDE_MS = 420;
-/** After a pan or zoom gesture, textures are baked again once the camera has rested for this long. */
+/** After a gesture or a glide, textures are baked again once the camera has rested for this long. */
 const SETTLE_MS = 130;
 /** The part of the view that an area fills when the camera shows it. */
 const FILL = 0.94;
@@ -20,7 +20,7 @@ export class CameraControls {
   #showsOverview = true;
   /** The area of the latest `show`, until the camera is moved in another way. */
   #destination: RectMm | null = null;
-  #gestureAt = Number.NEGATIVE_INFINITY;
+  #movedAt = Number.NEGATIVE_INFINITY;
 
   constructor(scene: Scene, reducedMotion: () => boolean) {
     this.#scene = scene;
@@ -36,8 +36,7 @@ export class CameraControls {
 
   get view(): CameraView {
     const camera = this.#refresh();
-    const isSettled =
-      !this.#scene.tweens.isTweening(camera) && performance.now() - this.#gestureAt > SETTLE_MS;
+    const isSettled = !this.#scene.tweens.isTweening(camera) && performance.now() - this.#movedAt > SETTLE_MS;
     return { area: camera.worldView, zoom: camera.zoom, overviewZoom: this.#overviewZoom, isSettled };
   }
 
@@ -105,7 +104,7 @@ export class CameraControls {
     );
     this.#destination = null;
     this.#showsOverview = camera.zoom === this.#overviewZoom;
-    if (factor !== 1 || !this.#showsOverview) this.#gestureAt = performance.now();
+    if (factor !== 1 || !this.#showsOverview) this.#movedAt = performance.now();
   }
 
   #glide(center: Point, zoom: number): void {
@@ -123,7 +122,10 @@ export class CameraControls {
         scrollY: center.y - camera.height / 2,
         duration: GLIDE_MS,
         ease: 'Sine.easeInOut',
-        onComplete: arrive,
+        onComplete: () => {
+          arrive();
+          this.#movedAt = performance.now();
+        },
       });
   }
 

@@ -169,6 +169,10 @@ class PhaserRackScene implements RackScene {
     return at === null ? null : { x: left + at.x, y: top + at.y };
   }
 
+  zoom(): number {
+    return this.#lifetime.signal.aborted ? 1 : this.#camera.view.zoom / getClampedPixelRatio();
+  }
+
   async screenshotReady(): Promise<void> {
     while (!this.#loop.isIdle) await new Promise(requestAnimationFrame);
   }

@@ -76,6 +76,8 @@ export interface RackScene {
   fit(): void;
   /** Returns a target's position on the page, in CSS pixels, or null if it is on another side or cart page. */
   screenPositionOf(target: SceneTarget): Point | null;
+  /** Returns the number of CSS pixels per mm. */
+  zoom(): number;
   /** Resolves when the room is fully rendered and the camera has stopped. */
   screenshotReady(): Promise<void>;
   /** Calls `listener` after each frame. Returns a function that unsubscribes. */

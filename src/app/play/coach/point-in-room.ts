@@ -23,6 +23,8 @@ import type { PageRect } from './place-bubble.ts';
 
 /** Half the side length of the highlight around a port or button. */
 const HALF = 12;
+/** The highlight surrounds a whole drive, so that it does not cover the LED. */
+const DRIVE_HALF_MM = 24;
 
 /** The session and the rack room canvas, which is null until it has loaded. */
 export interface RoomGuidanceContext {
@@ -128,9 +130,12 @@ export function onRack(
     const other = t(`room:rackTools.${room.side() === 'rear' ? 'front' : 'rear'}`);
     return tool(t('room:rackTools.flip', { side: other }));
   }
-  const boxes = found.flatMap((at): readonly PageRect[] =>
-    at === null ? [] : [{ left: at.x - HALF, top: at.y - HALF, width: 2 * HALF, height: 2 * HALF }],
-  );
+  const boxes = places.flatMap((place, index): readonly PageRect[] => {
+    const at = found[index];
+    const isDrive = typeof place !== 'string' && 'part' in place && /\/bay\d+$/.test(place.part);
+    const half = isDrive ? Math.max(HALF, DRIVE_HALF_MM * room.zoom()) : HALF;
+    return at == null ? [] : [{ left: at.x - half, top: at.y - half, width: 2 * half, height: 2 * half }];
+  });
   const isInside = boxes.every(
     (box) =>
       box.left >= canvas.left - HALF &&

@@ -34,6 +34,8 @@ export interface RoomHandle {
   flip(): void;
   fit(): void;
   side(): RackSide;
+  /** Returns the number of CSS pixels per mm. */
+  zoom(): number;
   /** Returns the target's center in page coordinates, or null if it is not visible from this side. */
   screenPositionOf(place: PortOrPowerButton): { readonly x: number; readonly y: number } | null;
 }
@@ -151,6 +153,7 @@ function useRoomHandle(
       flip: () => setSide(otherSide),
       fit: () => scene.fit(),
       side: () => scene.view(),
+      zoom: () => scene.zoom(),
       screenPositionOf: (place) => locate(scene, latest.current.session, place),
     });
     return () => latest.current.onReady(null);
