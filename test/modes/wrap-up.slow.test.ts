@@ -48,7 +48,7 @@ describe.each(sample(caseIds, 3))('the wrap-up of %s', (id) => {
     setClassSpeed(60, 3_600_000);
     vi.advanceTimersByTime(200);
     // A wrap-up that has already begun runs in real time.
-    const expectedAt = lastCommandAt === wrapUpFrom ? wrapUpFrom + 200 : wrapUpFrom;
+    const expectedAt = lastCommandAt >= wrapUpFrom ? lastCommandAt + 200 : wrapUpFrom;
     expect([isWrappingUp(session.frame().world), session.frame().world.now]).toEqual([true, expectedAt]);
   });
 
