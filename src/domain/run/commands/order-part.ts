@@ -3,7 +3,7 @@ import type { QueuedEvent } from '#kernel';
 import { rejectIf, runChecks } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
 import type { Tx } from '../../core/tx.ts';
-import { driveSizeSchema, checkRepairsAllowed } from '../../repair/commands/part-checks.ts';
+import { checkRepairsAllowed, driveSizeSchema } from '../../repair/commands/part-checks.ts';
 import { addToStock, DELIVERY_MINUTES } from '../../repair/spares-cart.ts';
 import { type PartKind, partKinds, type Spare } from '../../repair/world.ts';
 import { isTechnicianBusy } from './call-technician.ts';
