@@ -602,6 +602,7 @@ export {
   isWrappingUp,
   WRAP_UP_MS,
 } from './run/closing.ts';
+export { findTechnicianVisit } from './run/commands/call-technician.ts';
 export { listDetectedNodeFailures } from './run/failure-detection.ts';
 export { getFaultTargetAndNewOwner } from './run/fault-outcome.ts';
 export { findFaultSpec } from './run/faults/fault-specs.ts';

@@ -27,5 +27,6 @@ it('the on-call pager shows messages, mutes the manager and calls a technician',
   await page.getByLabel('Problem').selectOption('logDriveFull');
   await page.getByRole('button', { name: 'Call', exact: true }).press('Enter');
   await pager.getByText('A technician is on the way').waitFor();
+  await page.getByRole('progressbar', { name: 'Technician visit' }).waitFor();
   expect(pageProblems(page)).toEqual([]);
 });

@@ -7,6 +7,7 @@ import {
   findActiveMaintenanceRun,
   findDelivery,
   findRebuild,
+  findTechnicianVisit,
   listInstallations,
   listRaidDisks,
   maintenanceEndTime,
@@ -48,14 +49,16 @@ function listRunningJobs(world: World, showsCauses: boolean) {
 }
 
 /**
- * Returns the delivery, and the rebuilds that monitoring reports. Installations are internals, because a failed
- * part that is put back does not start one.
+ * Returns the technician's visit or delivery, and the rebuilds that monitoring reports. Installations are
+ * internals, because a failed part that is put back does not start one.
  */
 function listRepairJobs(world: World, { disclosure, session }: Game) {
   const job = (name: string, { startedAt, endsAt }: TimeSpan) => ({ id: name, name, startedAt, endsAt });
+  const visit = findTechnicianVisit(world);
   const delivery = findDelivery(world);
   const monitoredDisks = session.level.monitoring === 'none' ? [] : listRaidDisks(world);
   return [
+    ...(visit ? [job(translate('room:jobs.visit', {}), visit)] : []),
     ...(delivery
       ? [job(translate('room:jobs.delivery', { part: formatSpare(delivery.spare) }), delivery)]
       : []),

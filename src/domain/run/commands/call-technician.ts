@@ -4,6 +4,7 @@ import type { CommandSpec } from '../../core/command-spec.ts';
 import type { FaultKind, FaultTarget } from '../../core/faults.ts';
 import type { Tx } from '../../core/tx.ts';
 import type { World } from '../../core/world.ts';
+import { findDelivery, type TimeSpan } from '../../repair/pending-repairs.ts';
 import { faultKinds, faultSpecs, findAffectedObjectName } from '../faults/fault-specs.ts';
 import { faultTargetNeedsRepair, repairFault } from '../faults/flapping.ts';
 import { isSelfServiceRepair } from '../faults/technician-calls.ts';
@@ -23,9 +24,17 @@ interface VisitEvent extends QueuedEvent {
   readonly hit: string;
 }
 
+/** Returns the technician's visit that is in progress. */
+export function findTechnicianVisit(world: World): TimeSpan | undefined {
+  const entry = world.queue.find(({ to, event }) => to === 'faults' && event.type === 'VISIT');
+  if (entry === undefined) return undefined;
+  const { visitMs = 0 } = faultSpecs[(entry.event as VisitEvent).faultKind];
+  return { startedAt: entry.at - visitMs, endsAt: entry.at };
+}
+
 /** Whether a technician's visit or delivery is in progress. */
 export const isTechnicianBusy = (world: World): boolean =>
-  world.queue.some(({ to, event }) => to === 'deliveries' || (to === 'faults' && event.type === 'VISIT'));
+  (findTechnicianVisit(world) ?? findDelivery(world)) !== undefined;
 
 /**
  * Calls a technician for a fault that the trainee cannot repair, such as failed hardware, an external
