@@ -215,7 +215,7 @@ causes:
     components: [LAN-SW1]
     fixed: [{ kind: sourceSupplies, source: UPS-A, includes: [LAN-SW1] }]
     required: true
-    clues: [{ kind: powerLight, name: LAN-SW1 }, { kind: sharedFeed, name: LAN-SW1 }]
+    clues: [{ kind: powerCord, name: LAN-SW1, source: PDU-B }, { kind: sharedFeed, name: LAN-SW1 }]
   - id: domain-controller
     for: domain-controller
     role: root
@@ -223,7 +223,7 @@ causes:
     components: [DC1]
     fixed: [{ kind: sourceSupplies, source: UPS-A, includes: [DC1] }]
     required: true
-    clues: [{ kind: powerLight, name: DC1 }, { kind: sharedFeed, name: DC1 }]
+    clues: [{ kind: powerCord, name: DC1, source: PDU-B }, { kind: sharedFeed, name: DC1 }]
   - id: passive-node
     for: passive-node
     role: contributing
@@ -231,7 +231,7 @@ causes:
     components: [NODE2]
     fixed: [{ kind: sourceSupplies, source: UPS-A, includes: [NODE2] }]
     required: true
-    clues: [{ kind: powerLight, name: NODE2 }, { kind: sharedFeed, name: NODE2 }]
+    clues: [{ kind: powerCord, name: NODE2, source: PDU-B }, { kind: sharedFeed, name: NODE2 }]
   - id: node1-supply
     for: node1-supply
     role: contributing

@@ -21,7 +21,7 @@ plan:
   - { label: "Leistungsaufnahme", value: "Speichersystem 500 W, Knoten oder Testserver 400 W, DC1 200 W, Switch 50 W" }
 objectives:
   bridge:
-    title: E-Mail bis zur Rückkehr des Stroms sicherstellen
+    title: E-Mail mit genug Akkulaufzeit für den ganzen Stromausfall in Betrieb halten
     hints:
       - >-
         Prüfen Sie nach dem Stromausfall, welche Geräte noch laufen, und lesen Sie das Display von UPS-A ab.
@@ -49,12 +49,13 @@ twists:
   whole-rack: >-
     PDU-C war an UPS-A angeschlossen, sodass das ganze Testlabor den Akku mit 1.700 W belastete.
   switch: >-
-    Beide Netzkabel von LAN-SW1 steckten in PDU-B, sodass die Benutzer mit dem Stromausfall sofort getrennt
-    wurden.
+    Beide Netzkabel von LAN-SW1 steckten in PDU-B, sodass der Switch, den alle Benutzer benötigen, nicht
+    durch den Akku geschützt war.
   domain-controller: >-
-    Beide Netzkabel von DC1 steckten in PDU-B, sodass der Domänencontroller mit dem Strom ausfiel.
+    Beide Netzkabel von DC1 steckten in PDU-B, sodass der Domänencontroller nicht durch den Akku geschützt
+    war.
   passive-node: >-
-    Beide Netzkabel von NODE2 steckten in PDU-B, sodass der passive Knoten mit dem Strom ausfiel.
+    Beide Netzkabel von NODE2 steckten in PDU-B, sodass der passive Knoten nicht durch den Akku geschützt war.
   node1-supply: Netzteil 2 von NODE1 war unbemerkt ausgefallen.
   node2-supply: Netzteil 2 von NODE2 war unbemerkt ausgefallen.
   array-supply: Netzteil 2 von ARRAY1 war unbemerkt ausgefallen.

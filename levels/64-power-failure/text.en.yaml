@@ -18,7 +18,7 @@ plan:
   - { label: "Power draw", value: "Array 500 W, node or test server 400 W, DC1 200 W, switch 50 W" }
 objectives:
   bridge:
-    title: Make sure that email stays available until power returns
+    title: Keep email running, with enough battery runtime for the whole power failure
     hints:
       - >-
         When the power has failed, check which devices are still running, and read the display on UPS-A.
@@ -40,11 +40,9 @@ twists:
     Three test servers had their second cords in UPS-A, and drew 1,200 W from its battery.
   test-array: TEST1, TEST3, and ARRAY2 had cords in UPS-A, and drew 1,300 W from its battery.
   whole-rack: PDU-C was plugged into UPS-A, so the whole test lab drew 1,700 W from its battery.
-  switch: >-
-    Both cords of LAN-SW1 were in PDU-B, so users were cut off as soon as the power failed.
-  domain-controller: >-
-    Both cords of DC1 were in PDU-B, so the domain controller stopped when the power failed.
-  passive-node: Both cords of NODE2 were in PDU-B, so the passive node stopped when the power failed.
+  switch: Both cords of LAN-SW1 were in PDU-B, so the switch that all users need had no battery backup.
+  domain-controller: Both cords of DC1 were in PDU-B, so the domain controller had no battery backup.
+  passive-node: Both cords of NODE2 were in PDU-B, so the passive node had no battery backup.
   node1-supply: Power supply 2 of NODE1 had failed unnoticed.
   node2-supply: Power supply 2 of NODE2 had failed unnoticed.
   array-supply: Power supply 2 of ARRAY1 had failed unnoticed.

@@ -134,7 +134,6 @@ const measures: { readonly [K in PredicateKind]?: Measure<K> } & {
     isAwaited: isFaultPending(world, fault),
   }),
   faultMended: (world, { fault }) => ({ parts: [], isAwaited: isFaultPending(world, fault) }),
-  outageBridged: (world, { fault }) => ({ parts: [], isAwaited: isFaultPending(world, fault) }),
   redundancyRestored: (world, _condition, before) => ({
     parts: [],
     ...getRedundancyProgress(before(), world),

@@ -123,7 +123,7 @@ function deviceView(
   };
 }
 
-/** A device's status LED also turns amber for a faulty part, whose own LED may be on the other side. */
+/** A device's status LED also turns amber for a faulty or missing part, whose own LED may be on the other side. */
 function getStatusLed(
   world: World,
   device: Device,
@@ -131,7 +131,9 @@ function getStatusLed(
   parts: DeviceView['parts'],
 ): LedState {
   if (isPowerSource(device)) return ledStates[getPowerSourceLed(world, device)];
-  const hasFaultyPart = parts.some(({ led }) => led === 'amber' || led === 'flashingAmber');
+  const hasFaultyPart = parts.some(
+    ({ isPresent, led }) => !isPresent || led === 'amber' || led === 'flashingAmber',
+  );
   return hasFaultyPart && STATUS_LEDS[status] === 'good' ? 'warning' : STATUS_LEDS[status];
 }
 

@@ -23,6 +23,7 @@ import { replaceCable } from '../../../src/app/play/rack-room/part-commands.ts';
 import { listSpareOptions } from '../../../src/app/play/rack-room/spare-choices.ts';
 import { getAmbience } from '../../../src/app/play/room/room-sounds.ts';
 import { deviceModels } from '../../../src/levels/device-models.ts';
+import { buildRackViewModel } from '../../../src/rack/model/build-view-model.ts';
 import { getBuiltInLevel } from '../../levels/support.ts';
 import { loadEnglish } from '../inspector/support.ts';
 
@@ -175,6 +176,7 @@ describe('the coach', () => {
     expect(followCoach(session)).toMatchObject([
       { type: 'installPart', removed: 'ARRAY1/bay4' },
       { type: 'enableArrayDisk', disk: 2 },
+      { type: 'onlineGroup', group: 'EVS1' },
       { type: 'removePart', part: FAILED },
       { type: 'installPart', part: FAILED },
     ]);
@@ -183,6 +185,31 @@ describe('the coach', () => {
       'Ok',
     ]);
   });
+
+  it.each([1, 3, 10, 30])(
+    'leads to the end of the lab %i minutes after the wrong drive was pulled',
+    (count) => {
+      const session = start();
+      submit(session, { type: 'removePart', part: 'ARRAY1/bay3' });
+      wait(session, count);
+      followCoach(session);
+      expect(session.report().outcome).toBe('won');
+    },
+  );
+});
+
+it('keeps the status LED amber until a failed part has been replaced', () => {
+  const session = start();
+  const getLed = () => buildRackViewModel(worldOf(session)).devices.find(({ name }) => name === 'NODE2')?.led;
+  failPart(session, 'NODE2/psu2');
+  expect(getLed()).toBe('warning');
+  submit(session, { type: 'removePart', part: 'NODE2/psu2' });
+  expect(getLed()).toBe('warning');
+  submit(session, { type: 'orderPart', kind: 'supply' });
+  wait(session, 20);
+  submit(session, { type: 'installPart', part: 'NODE2/psu2' });
+  wait(session, 1);
+  expect(getLed()).toBe('good');
 });
 
 it('sounds an alarm for each amber drive that has not been silenced, and never for a dark link', () => {

@@ -38,14 +38,15 @@ function fillReport(session: Session): void {
     type: 'pinEvidence' as const,
     ...(entries[Math.floor((index * entries.length) / MAX_EVIDENCE)] ?? expect.fail()),
   }));
-  const updates = Array.from({ length: MAX_STATUS_UPDATES }, (_, index) => ({
+  const posted = world.goal.incident?.updates.length ?? 0;
+  const updates = Array.from({ length: MAX_STATUS_UPDATES - posted }, (_, index) => ({
     type: 'postStatusUpdate' as const,
     to: ['manager', 'waiting2', 'waiting10'][index % 3] ?? '',
     status: incidentStatuses[index % incidentStatuses.length] ?? 'resolved',
   }));
   for (const [index, command] of [...pins, ...updates, correctReportFor(session)].entries()) {
     session.advanceTo(ms(session.frame().world.now + ((index * index * 7919) % 59_999)));
-    expect(session.submit(command).ok).toBe(true);
+    expect(session.submit(command)).toMatchObject({ ok: true });
   }
 }
 

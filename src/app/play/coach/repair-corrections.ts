@@ -4,14 +4,17 @@ import {
   getPartState,
   getRaidState,
   getSparesCart,
+  groupState,
   listInstallations,
   listRaidDisks,
+  rows,
 } from '#domain/selectors';
 import type { Session } from '#session';
 
 /**
  * Lists the commands that undo a wrong repair, most urgent first: put back a part that should have stayed,
- * re-enable a LUN that failed because of it, and take out a replacement that the device has rejected.
+ * re-enable a LUN that failed because of it, bring the groups that lost the LUN online, and take out a
+ * replacement that the device has rejected.
  */
 export function listRepairCorrections(session: Session, solution: readonly Command[]): readonly Command[] {
   const { world } = session.frame();
@@ -25,10 +28,15 @@ export function listRepairCorrections(session: Session, solution: readonly Comma
     ({ from, condition }) => pulled.includes(from) && !planned.includes(from) && condition !== 'failed',
   );
   const failedDisks = listRaidDisks(world).filter((disk) => getRaidState(world, disk) === 'Failed');
+  const isReenabled = failedDisks.length === 0 && issued.some(({ type }) => type === 'enableArrayDisk');
+  const failedGroups = rows(world, 'group').filter(
+    (one) => isReenabled && groupState(world, one) === 'Failed',
+  );
   const rejected = listParts(issued, 'installPart').filter((part) => getPartState(world, part) === 'Failed');
   return [
     ...misplaced.map(({ from, label }): Command => ({ type: 'installPart', part: from, removed: label })),
     ...failedDisks.map(({ number }): Command => ({ type: 'enableArrayDisk', disk: number })),
+    ...failedGroups.map(({ name }): Command => ({ type: 'onlineGroup', group: name })),
     ...rejected.map(({ name }): Command => ({ type: 'removePart', part: name })),
   ];
 }

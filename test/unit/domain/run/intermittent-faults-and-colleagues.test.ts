@@ -111,7 +111,8 @@ describe('a colleague (O-59)', () => {
     session.advanceTo(seconds(45));
     const opened = openSave(JSON.stringify(session.save()), () => level);
     if (!opened.ok) throw new Error(opened.error.code);
-    expect(opened.value.frame().world.queue.filter(({ to }) => to === 'colleagues')).toHaveLength(1);
+    // The second entry is the shift's drive fault.
+    expect(opened.value.frame().world.queue.filter(({ to }) => to === 'colleagues')).toHaveLength(2);
     for (const one of [session, opened.value]) one.advanceTo(minutes(25));
     expect(opened.value.hash()).toBe(session.hash());
   });
