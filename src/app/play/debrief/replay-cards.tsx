@@ -9,7 +9,7 @@ import type { EventFormatter } from './event-formatter.ts';
 import { createEventFormatter } from './event-formatter.ts';
 import { DebriefEventList } from './event-log.tsx';
 import { ExportRunButton } from './export-run-button.tsx';
-import type { ReferenceTimeline } from './replay-worker.ts';
+import type { ReferenceTimeline } from './run-replays.ts';
 import { WorldSnapshotView } from './snapshot-views.tsx';
 import { DebriefTimeline } from './timeline.tsx';
 

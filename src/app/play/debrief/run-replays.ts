@@ -29,6 +29,10 @@ export interface ReferenceTimeline {
   readonly closestMistake: string | null;
 }
 
+export interface ReplayRequest {
+  readonly save: unknown;
+}
+
 /** A message from the worker: first the reference run, then search progress, then the search result. */
 export type ReplayWorkerMessage =
   | { readonly kind: 'reference'; readonly run: ReferenceTimeline }
@@ -69,9 +73,9 @@ function runSearch<T>(search: Generator<CounterfactualProgress, T>, half: 0 | 1)
   return step.value;
 }
 
-/** Receives a save, plays the reference solution and searches for avoidable downtime, off the main thread. */
-self.addEventListener('message', ({ data }: MessageEvent<unknown>) => {
-  const opened = openSave(data, () => null);
+/** Plays the reference solution and searches a save for avoidable downtime in a worker, and posts the results. */
+export function runReplays({ save }: ReplayRequest): void {
+  const opened = openSave(save, () => null);
   if (!opened.ok) {
     send({ kind: 'failed' });
     return;
@@ -82,4 +86,4 @@ self.addEventListener('message', ({ data }: MessageEvent<unknown>) => {
   const mistakes = runSearch(findMistakesStepwise(opened.value), 0);
   const list = runSearch(computeCounterfactualsStepwise(opened.value), 1);
   send({ kind: 'found', list, mistakes, needlessChanges: findNeedlessChanges(opened.value, mistakes) });
-});
+}
