@@ -68,8 +68,11 @@ export async function locateMarker(page: Page, marker: Marker): Promise<Point> {
 
 async function findMarker(page: Page, [name, id]: Marker): Promise<Locator> {
   const names = page.getByRole('button', { name: 'Port names', pressed: false });
+  const element = page.locator(`.port-name[data-${name}="${id}"]`);
+  // The room may still be loading.
+  await names.or(element).first().waitFor({ state: 'attached' });
   if (await names.isVisible()) await names.click();
-  return page.locator(`.port-name[data-${name}="${id}"]`);
+  return element;
 }
 
 /** Runs in the page, and waits until the camera rests. */
