@@ -129,7 +129,8 @@ it('a graded case warns before it costs points, and the instructor adjusts and e
   await elsewhere.play(course.activities[1], 1, true);
   await anna.goto(`${server.url}/#/class/${course.record.pin}`);
   const instructor = await signInAsInstructor(browser, server);
-  await instructor.getByRole('link', { name: /^Open: / }).click();
+  const card = instructor.getByRole('listitem').filter({ hasText: course.record.pin });
+  await card.getByRole('link', { name: /^Open: / }).click();
   await button(instructor, /^25%/).waitFor();
   await tabAndPress(button(instructor, /^Adjust: Anna, Lab 1/));
   await instructor.getByLabel('Override').fill('60');
