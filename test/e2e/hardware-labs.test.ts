@@ -89,7 +89,7 @@ it('a power failure is bridged by shedding load', async () => {
   await moveCable(page, 'PDU-B/out6', 'UPS-A/out1');
   await saveScreenshot(page, '64');
   for (const server of ['TEST1', 'TEST2', 'TEST3']) await pressPower(page, server);
-  await skipUntil(driver, completedObjective(driver, 'until power returns'));
+  await skipUntil(driver, completedObjective(driver, 'for the whole power failure'));
   await selectSpeed(driver, 'Pause');
   for (const index of [0, 1, 2]) await moveCable(page, `UPS-A/out${6 + index}`, `PDU-C/out${2 + 2 * index}`);
   await swap(driver, 'ARRAY1/psu2');
