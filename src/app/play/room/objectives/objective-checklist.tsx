@@ -39,7 +39,7 @@ function RequiredItems({
     <>
       {wanted > 1 && (
         <p className="steps-note">
-          {t(condition.kind === 'redundancyRestored' ? 'progress.mended' : 'progress.count', {
+          {t(condition.kind === 'redundancyRestored' ? 'progress.redundancy' : 'progress.count', {
             done,
             wanted,
           })}
