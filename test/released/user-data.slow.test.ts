@@ -5,7 +5,7 @@ import { readPlan } from '#classroom';
 import type { ExamEvidence } from '#exam';
 import { replayRun } from '#released';
 import { createSession, type SaveFile, saveToRecordedRun } from '#session';
-import { readSubmittedDesign } from '../../src/app/challenge/workbench/submitted-designs.ts';
+import { listSubmittedDesigns } from '../../src/app/challenge/workbench/submitted-designs.ts';
 import { loadCustomLevel } from '../../src/app/game/custom-levels/load-custom-level.ts';
 import { readStoredScores } from '../../src/app/game/design-scores/stored-design-scores.ts';
 import { INSTRUCTOR_TOKEN_KEY } from '../../src/app/platform/api/instructor-token.ts';
@@ -71,8 +71,8 @@ describe.each(recordedVersions)('a browser profile from rules version %s', (rele
     },
     async 'submitted-design'(value, key) {
       const store = await storeWith(key, value);
-      const offers = listBuiltInLevelIds().map((id) => readSubmittedDesign(store, { id, hash: 'current' }));
-      expect((await Promise.all(offers)).filter(Boolean)).toEqual([value]);
+      const offers = listBuiltInLevelIds().map((id) => listSubmittedDesigns(store, { id, hash: 'current' }));
+      expect((await Promise.all(offers)).flat()).toEqual([value]);
     },
     // The scores are a cache that only the build that computed them uses.
     async 'design-scores'(value, key) {

@@ -4,18 +4,20 @@ import { submitWithFeedback } from '../../play/rack-room/hardware-commands.ts';
 import { ActionButton } from '../../shell/controls/button.tsx';
 import { useResolvedValue } from '../../shell/use-resolved-value.ts';
 import { keepFocusInSection } from './keep-focus-in-section.ts';
-import { readSubmittedDesign } from './submitted-designs.ts';
+import { listSubmittedDesigns } from './submitted-designs.ts';
 import type { Workbench } from './workbench.ts';
 
 /** Offers the previously submitted design until the trainee's first action in a new run. */
 export function PreviousDesignOffer({ bench: { session } }: { readonly bench: Workbench }) {
   const { t } = useTranslation('challenge');
   const { storage } = useServices();
-  const design = useResolvedValue(() => readSubmittedDesign(storage, session.level), session.level.hash);
-  if (!design || session.deeds().length > 0) return null;
-  const command = { type: 'loadDesign', design } as const;
+  const designs = useResolvedValue(() => listSubmittedDesigns(storage, session.level), session.level.hash);
+  if (!designs || session.deeds().length > 0) return null;
   // The rules can have changed since then.
-  if (!session.query(command).ok) return null;
+  const command = designs
+    .map((design) => ({ type: 'loadDesign', design }) as const)
+    .find((one) => session.query(one).ok);
+  if (command === undefined) return null;
   const load = () => {
     keepFocusInSection();
     submitWithFeedback(session, command, () => t('previous.loaded'));

@@ -31,7 +31,7 @@ export function SubmitDialog(props: {
     if (chosen === undefined) return;
     props.onClose();
     if (!submitWithFeedback(session, { type: 'submitDesign', attempt: chosen.number }).ok) return;
-    void storeSubmittedDesign(storage, session.level.hash, chosen.design);
+    void storeSubmittedDesign(storage, session.level, chosen.design);
     navigate(game.exit);
   };
   return (

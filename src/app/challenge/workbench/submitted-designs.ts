@@ -2,10 +2,14 @@ import { type Design, designSchema } from '#domain';
 import type { CompiledLevel } from '#levels';
 import type { KeyValueStore } from '../../platform/store/key-value-store.ts';
 
-/** Two custom levels can have the same ID, so the key is the level's hash. */
-const keyOf = (levelHash: string): string => `submitted-design:${levelHash}`;
+type LevelIdentity = Pick<CompiledLevel, 'id' | 'hash'>;
 
-/** The hashes under which release 802e4b09 stored the designs for the built-in challenges. */
+const PREFIX = 'submitted-design:';
+
+/** Two custom levels can have the same ID, and an upgrade can change a level's hash. */
+const keyOf = ({ id, hash }: LevelIdentity): string => `${PREFIX}${hash}:${id}`;
+
+/** The keys of release 802e4b09 contain only a hash. These are the hashes of its built-in challenges. */
 const releasedHashes: Readonly<Record<string, string>> = {
   '55-design-small-office': 'd8073d6c90074571',
   '56-design-virtual-servers': '1839213a58104ce0',
@@ -18,14 +22,24 @@ const releasedHashes: Readonly<Record<string, string>> = {
 /** The next run overwrites the finished one, so the design is stored separately. */
 export const storeSubmittedDesign = (
   storage: KeyValueStore,
-  levelHash: string,
+  level: LevelIdentity,
   design: Design,
-): Promise<void> => storage.write(keyOf(levelHash), design);
+): Promise<void> => storage.write(keyOf(level), design);
 
-export async function readSubmittedDesign(
+/** Whether a key can belong to an earlier version of a level. */
+function isEarlierKey(key: string, { id }: LevelIdentity): boolean {
+  const [hash, storedId] = key.slice(PREFIX.length).split(':');
+  const builtInId = Object.keys(releasedHashes).find((one) => releasedHashes[one] === hash);
+  const owner = storedId ?? builtInId;
+  return owner === undefined ? !(id in releasedHashes) : owner === id;
+}
+
+/** Lists the design that was submitted for a level, followed by those for its earlier versions. */
+export async function listSubmittedDesigns(
   storage: KeyValueStore,
-  { id, hash }: Pick<CompiledLevel, 'id' | 'hash'>,
-): Promise<Design | undefined> {
-  const stored = (await storage.read(keyOf(hash))) ?? (await storage.read(keyOf(releasedHashes[id] ?? hash)));
-  return designSchema().safeParse(stored).data;
+  level: LevelIdentity,
+): Promise<readonly Design[]> {
+  const earlier = (await storage.keys()).filter((key) => key.startsWith(PREFIX) && isEarlierKey(key, level));
+  const stored = await Promise.all([...new Set([keyOf(level), ...earlier])].map((key) => storage.read(key)));
+  return stored.flatMap((value) => designSchema().safeParse(value).data ?? []);
 }
