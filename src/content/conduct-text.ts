@@ -11,10 +11,14 @@ export function describeConstraint(constraint: Constraint, translate: Translate)
 }
 
 /** Says what the trainee did, as in "You cut the power to NODE1 while it was running." */
-export const describeUnsafeAct = (
-  { rule, subject }: Pick<UnsafeAct, 'rule' | 'subject'>,
+export function describeUnsafeAct(
+  { rule, subject, otherSubjects }: Pick<UnsafeAct, 'rule' | 'subject' | 'otherSubjects'>,
   translate: Translate,
-): string => translate(`debrief:unsafe.${rule}.act`, { subject: formatPortLabel(subject, translate) });
+): string {
+  const act = translate(`debrief:unsafe.${rule}.act`, { subject: formatPortLabel(subject, translate) });
+  if (otherSubjects === undefined) return act;
+  return `${act} ${translate('debrief:unsafe.powerCut.others', { devices: otherSubjects.join(', ') })}`;
+}
 
 /** Says what to do instead of an unsafe act. */
 export const describeSafePractice = (

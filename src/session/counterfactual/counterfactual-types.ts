@@ -50,7 +50,7 @@ export interface TimedCommand {
 export interface Mistake
   extends TimedCommand,
     DowntimeComparison,
-    Partial<Pick<UnsafeAct, 'rule' | 'subject' | 'constraint'>> {
+    Partial<Pick<UnsafeAct, 'rule' | 'subject' | 'otherSubjects' | 'constraint'>> {
   /** The weaknesses that this action caused and that remained at the handover. */
   readonly weaknesses?: readonly Weakness[];
   /** The later actions that the replay also omitted, because they repeated or undid this one. */

@@ -99,6 +99,16 @@ describe('cutting the power', () => {
     expect(listRules(play([hold(device)]))).toEqual(['powerCut']);
   });
 
+  it('names every running device that loses power', () => {
+    const session = createSession({ level: getBuiltInLevel('65-tripped-breaker'), seed: 1 });
+    for (const port of ['PDU-A/psu1', 'PDU-B/psu1']) session.submit({ type: 'disconnectCable', port });
+    const named = listUnsafeActs(session.frame().world).flatMap((act) => [
+      act.subject,
+      ...(act.otherSubjects ?? []),
+    ]);
+    expect(named).toEqual(expect.arrayContaining(['NODE1', 'NODE2', 'DC1', 'ARRAY1']));
+  });
+
   it('is unsafe with the last cord too', () => {
     expect(listRules(play([{ type: 'disconnectCable', port: 'NODE2/psu1' }]))).toEqual(['powerCut']);
   });

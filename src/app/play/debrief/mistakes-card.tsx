@@ -168,7 +168,7 @@ function MistakeItem({ mistake, ...props }: Props & { readonly mistake: Mistake 
     <ActionItem {...props} actions={[mistake, ...together]}>
       {rule !== undefined && (
         <p>
-          {describeUnsafeAct({ rule, subject }, translate)}{' '}
+          {describeUnsafeAct({ ...mistake, rule, subject }, translate)}{' '}
           {describeSafePractice({ ...mistake, rule }, translate)}
         </p>
       )}

@@ -29,8 +29,10 @@ function isInUse(world: World, { id, deviceKind }: Device): boolean {
 /** Returns a violation if this change to the hardware would cut the power to a device that is in use. */
 export function findPowerCut(world: World, change: Partial<Entities>): RuleViolation | null {
   const changed = { ...world, entities: { ...world.entities, ...change } };
-  const device = rows(world, 'device').find(
+  const [device, ...others] = rows(world, 'device').filter(
     (one) => isDeviceOn(world, one.id) && !isDeviceOn(changed, one.id) && isInUse(world, one),
   );
-  return device === undefined ? null : { rule: 'powerCut', subject: device.name };
+  if (device === undefined) return null;
+  const otherSubjects = others.map(({ name }) => name);
+  return { rule: 'powerCut', subject: device.name, ...(others.length > 0 && { otherSubjects }) };
 }

@@ -20,6 +20,8 @@ export type UnsafeRule = (typeof unsafeRules)[number];
 export interface RuleViolation {
   readonly rule: UnsafeRule;
   readonly subject: string;
+  /** The other running devices that lost power. Present only for the `powerCut` rule. */
+  readonly otherSubjects?: readonly string[];
   /** The broken constraint of the briefing. Present only for the `constraint` rule. */
   readonly constraint?: Constraint;
 }
