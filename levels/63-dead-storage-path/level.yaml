@@ -103,8 +103,6 @@ twists:
     from:
       - id: noise-heartbeat
         faults: [{ id: noise, kind: nic, target: { kind: port, port: NODE2/nic2 }, delay: [40s, 80s], flapping: { bad: 4s, good: 1s, times: 1 } }]
-      - id: noise-router
-        faults: [{ id: noise, kind: gateway, target: { kind: network, network: Public }, delay: [40s, 80s], flapping: { bad: 15s, good: 1s, times: 1 } }]
       - id: noise-dns
         faults: [{ id: noise, kind: dns, target: { kind: cluster }, delay: [40s, 80s], flapping: { bad: 4s, good: 1s, times: 1 } }]
       - id: wrong-tag
@@ -167,7 +165,6 @@ causes:
     required: true
     clues: [{ kind: linkLight, name: ARRAY1/a0 }, { kind: linkLight, name: FC-SW1/8 }]
   - { id: noise-heartbeat, for: noise-heartbeat, role: noise, kind: hardwareFailure, components: [NODE2, Private], fault: noise }
-  - { id: noise-router, for: noise-router, role: noise, kind: gatewayFailure, components: [router, Public], fault: noise }
   - { id: noise-dns, for: noise-dns, role: noise, kind: dnsRegistration, components: [dns-service], fault: noise }
   - { id: wrong-tag, for: wrong-tag, role: noise, kind: falseAlarm, components: [NODE1] }
   - { id: firmware, role: test, kind: turnedOff, fault: firmware }

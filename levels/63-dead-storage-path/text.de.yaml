@@ -46,7 +46,6 @@ twists:
     Das Kabel zwischen FC-SW1 und Controller A von ARRAY1 war defekt, sodass jeder Knoten nur noch einen Pfad
     hatte.
   noise-heartbeat: Die private Netzwerkverbindung von NODE2 fiel für wenige Sekunden aus.
-  noise-router: Der Router antwortete 15 Sekunden lang nicht.
   noise-dns: Der DNS-Server lehnte für wenige Sekunden Registrierungen ab.
   wrong-tag: >-
     Ein Kollege hatte HBA2 in NODE1 zum Austausch markiert, obwohl der Adapter funktionierte.

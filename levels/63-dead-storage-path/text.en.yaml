@@ -42,7 +42,6 @@ twists:
   array-cable: >-
     The cable between FC-SW1 and controller A of ARRAY1 had failed, so each node had only one path.
   noise-heartbeat: The private network link of NODE2 dropped for a few seconds.
-  noise-router: The router did not respond for 15 seconds.
   noise-dns: The DNS server rejected registrations for a few seconds.
   wrong-tag: A colleague had tagged HBA2 in NODE1 for replacement, although it was working.
 causes:

@@ -7,6 +7,12 @@ type LitState = Exclude<LedState, 'off'>;
 
 /** The radius of an LED's glow, as a multiple of its own. */
 const GLOW = 3.3;
+/** An LED that needs attention keeps a radius of this many pixels, up to `MAX_ALERT_RADIUS` mm. */
+const ALERT_RADIUS_PX = 2.4;
+const MAX_ALERT_RADIUS = 6;
+
+const isAmber = (state: LitState): boolean => state === 'warning' || state === 'flashingAmber';
+const isAlert = (state: LitState): boolean => state === 'fault' || isAmber(state);
 
 /**
  * Returns an image for each blinking LED, and one for the steady LEDs of each device. With reduced motion, all
@@ -38,12 +44,17 @@ function getLedSprite(id: string, leds: readonly Led[], reducedMotion: boolean):
     for (const { state, r, ...at } of placed) {
       context.save();
       context.translate(at.x, at.y);
+      const alertRadius = isAlert(state) ? Math.min(ALERT_RADIUS_PX / zoom, MAX_ALERT_RADIUS) : 0;
       // The extra pixel keeps an LED visible in the whole-room view.
-      paintLed(context, state, r + 1 / zoom / GLOW, reducedMotion && state.startsWith('flashing'));
+      const radius = Math.max(r + 1 / zoom / GLOW, alertRadius);
+      paintLed(context, state, radius, reducedMotion && state.startsWith('flashing'));
       context.restore();
     }
   };
-  const bounds = inflateRect(getBounds(placed), GLOW * Math.max(...leds.map(({ r }) => r)));
+  const bounds = inflateRect(
+    getBounds(placed),
+    GLOW * Math.max(...leds.map(({ state, r }) => (isAlert(state) ? MAX_ALERT_RADIUS : r))),
+  );
   return { id, x, y, depth: DEPTH.led, art: { key: JSON.stringify([placed, reducedMotion]), bounds, paint } };
 }
 
@@ -58,11 +69,10 @@ function paintLed(context: CanvasRenderingContext2D, state: LitState, r: number,
   halo.addColorStop(1, `${glow}00`);
   context.fillStyle = halo;
   context.fillRect(-reach, -reach, 2 * reach, 2 * reach);
-  const isAmber = state === 'warning' || state === 'flashingAmber';
-  if (isAmber) context.rotate(Math.PI / 4);
+  if (isAmber(state)) context.rotate(Math.PI / 4);
   context.fillStyle = core;
   context.beginPath();
-  if (state === 'fault' || isAmber) context.rect(-r * 1.05, -r * 1.05, r * 2.1, r * 2.1);
+  if (isAlert(state)) context.rect(-r * 1.05, -r * 1.05, r * 2.1, r * 2.1);
   else context.arc(0, 0, r * 0.92, 0, Math.PI * 2);
   context.fill();
   context.fillStyle = 'rgba(255,255,255,0.85)';

@@ -5,6 +5,7 @@ import { announce, clearAnnouncements } from '../../shell/announcements.ts';
 /** A short feedback message about the trainee's last action. */
 export interface Notice {
   readonly id: number;
+  /** `done` has no check mark, because it confirms an action without judging it. */
   readonly kind: 'refused' | 'warning' | 'done';
   readonly text: string;
   /** Hides the notice early when it returns false. If omitted, the notice stays until it times out. */

@@ -1,5 +1,5 @@
-import type { CommandResult } from '#domain';
-import { findPart, getPartLed, getPartState } from '#domain/selectors';
+import type { CommandResult, World } from '#domain';
+import { findCableAtPort, findPart, getPartLed, getPartState } from '#domain/selectors';
 import { formatDuration, t } from '#i18n';
 import type { Session } from '#session';
 import { submitWithFeedback } from './hardware-commands.ts';
@@ -7,10 +7,18 @@ import { showNotice } from './notices.ts';
 import { formatPartName } from './part-text.ts';
 import { getSpareOptionId, listSpareOptions, type SpareChoice } from './spare-choices.ts';
 
+/** Whether a part has cables, which a swap unplugs and reconnects. */
+function isCabled(world: World, name: string): boolean {
+  const { kind, ports = [] } = findPart(world, name) ?? {};
+  return kind !== 'cable' && ports.some((port) => findCableAtPort(world, port) !== undefined);
+}
+
 /** Moves a part from its slot to the spares cart. */
 export const removePart = (session: Session, part: string): CommandResult =>
-  submitWithFeedback(session, { type: 'removePart', part }, () =>
-    t('room:repair.done.removed', { part: formatPartName(part) }),
+  submitWithFeedback(session, { type: 'removePart', part }, (world) =>
+    t(`room:repair.done.${isCabled(world, part) ? 'removedAndUnplugged' : 'removed'}`, {
+      part: formatPartName(part),
+    }),
   );
 
 /** Moves a part from the spares cart to an empty slot. */
@@ -18,8 +26,11 @@ export function installPart(session: Session, part: string, spare: SpareChoice =
   const command = { type: 'installPart', part, ...spare } as const;
   const forecast = session.query(command);
   const duration = formatDuration((forecast.ok ? (forecast.simSeconds ?? 0) : 0) * 1000);
-  const result = submitWithFeedback(session, command, () =>
-    t('room:repair.done.installed', { part: formatPartName(part), duration }),
+  const result = submitWithFeedback(session, command, (after) =>
+    t(`room:repair.done.${isCabled(after, part) ? 'installedAndConnected' : 'installed'}`, {
+      part: formatPartName(part),
+      duration,
+    }),
   );
   const { world } = session.frame();
   const slot = findPart(world, part);
