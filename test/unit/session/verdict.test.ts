@@ -1,10 +1,13 @@
 import { describe, expect, it } from 'vitest';
+import { describeUnsafeAct } from '#content';
+import { translateEnglish } from '#courseware/translate';
 import { type Command, type Constraint, listUnsafeActs } from '#domain';
 import { isWrappingUp, listUndoneObjectiveIds } from '#domain/selectors';
 import { type Actor, minutes, ms } from '#kernel';
 import type { CompiledLevel } from '#levels';
 import { closeOpenIncident, createSession, getOutcome, runScript, type Session } from '#session';
 import { getBuiltInLevel } from '../../levels/support.ts';
+import { startVariant } from '../../support/level-variants.ts';
 
 const base = getBuiltInLevel('02-two-of-everything');
 const step = (command: Command, waitMs = 0) => ({
@@ -100,13 +103,13 @@ describe('cutting the power', () => {
   });
 
   it('names every running device that loses power', () => {
-    const session = createSession({ level: getBuiltInLevel('65-tripped-breaker'), seed: 1 });
-    for (const port of ['PDU-A/psu1', 'PDU-B/psu1']) session.submit({ type: 'disconnectCable', port });
-    const named = listUnsafeActs(session.frame().world).flatMap((act) => [
-      act.subject,
-      ...(act.otherSubjects ?? []),
-    ]);
-    expect(named).toEqual(expect.arrayContaining(['NODE1', 'NODE2', 'DC1', 'ARRAY1']));
+    const session = startVariant('64-power-failure', 'switch', 'array-supply');
+    for (const port of ['NODE1/psu1', 'NODE2/psu1', 'PDU-B/psu1'])
+      session.submit({ type: 'disconnectCable', port });
+    const [act] = listUnsafeActs(session.frame().world);
+    expect(act && describeUnsafeAct(act, translateEnglish)).toBe(
+      'You cut the power to NODE1 while it was running. This also stopped NODE2.',
+    );
   });
 
   it('is unsafe with the last cord too', () => {
