@@ -58,6 +58,8 @@ export interface FaultSpec {
   readonly healed: (world: World, hit: string) => boolean;
   /** Repairs the fault, for example by replacing a part. Absent if the trainee must repair it manually. */
   readonly heal?: (tx: Tx, hit: string) => void;
+  /** Undoes what `heal` would lose. Runs before it when an instructor withdraws the fault. */
+  readonly withdraw?: (tx: Tx, hit: string) => void;
   /**
    * The duration of a technician's visit in ms. Absent if a technician cannot be called for this fault [SIM].
    */

@@ -3,6 +3,7 @@ import type { Tx } from '../core/tx.ts';
 import type { World } from '../core/world.ts';
 import { hardwareFaults } from '../hardware/faults.ts';
 import { getBayOfPart, setDriveCondition } from './kinds/drives.ts';
+import type { PartState } from './kinds/part-behavior.ts';
 import { emitPartEvent, getPartState, isPartWorking, partBehaviors, reportFailure } from './parts.ts';
 import { findPart, type Part } from './slots.ts';
 
@@ -27,6 +28,8 @@ const partFault: FaultSpec = {
     if (part === undefined) deviceFault.heal?.(tx, hit);
     else if (!isPartWorking(tx.world, part)) partBehaviors[part.kind].heal(tx, part);
   },
+  // Unlike a replacement, the original drive can revive a set that failed with it (HW-6, HW-7).
+  withdraw: (tx, hit) => withDrive(tx, hit, 'Failed', (part) => setDriveCondition(tx, part, 'healthy')),
   healed(world, hit) {
     const part = findPart(world, hit);
     if (part === undefined) return deviceFault.healed(world, hit);
@@ -43,7 +46,7 @@ function findDrive(world: World, hit: string): Part | undefined {
   return part?.kind === 'drive' ? part : undefined;
 }
 
-function withDrive(tx: Tx, hit: string, state: 'Ok' | 'Predictive', change: (drive: Part) => void): void {
+function withDrive(tx: Tx, hit: string, state: PartState, change: (drive: Part) => void): void {
   const part = findDrive(tx.world, hit);
   if (part !== undefined && getPartState(tx.world, part) === state) change(part);
 }

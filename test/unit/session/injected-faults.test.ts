@@ -2,11 +2,12 @@ import { describe, expect, it } from 'vitest';
 import { type Command, type FaultKind, type FaultTarget, listOwnOutages } from '#domain';
 import { countUsersDown, listInjectedFaults } from '#domain/selectors';
 import { minutes, ms } from '#kernel';
-import { createSession, instantiateLevel, reportAsItStands, type Session } from '#session';
+import { createSession, instantiateLevel, reportAsItStands, runScript, type Session } from '#session';
 import { sumLoss } from '../../../src/session/scoring/allowances.ts';
 import { sumRepairOutages } from '../../../src/session/scoring/injected-par.ts';
 import { getBuiltInLevel } from '../../levels/support.ts';
 import { correctReportFor, wrappingUpSession } from '../../support/cases.ts';
+import { startVariant } from '../../support/level-variants.ts';
 
 const CASE = '28-the-red-light';
 const level = getBuiltInLevel(CASE);
@@ -117,6 +118,18 @@ describe('a withdrawal', () => {
       return reportAsItStands(session).medal;
     });
     expect(medals).toEqual(['gold', 'bronze']);
+  });
+
+  it('keeps the data of a degraded RAID set that its drive fault has stopped', () => {
+    const session = startVariant('62-degraded-array', 'miscounted', 'first-supply');
+    const target = { kind: 'part', part: 'ARRAY1/bay4' } as const;
+    inject(session, 'part', target, 20);
+    expect(countUsersDown(session.frame().world)).toBe(400);
+    act(session, { type: 'healFault', fault: 'part', target, withdraws: true }, 1);
+    act(session, { type: 'enableArrayDisk', disk: 2 }, 1);
+    act(session, { type: 'onlineGroup', group: 'EVS1' }, 3);
+    runScript(session, session.level.reference, session.level.setup.deadlineMs + 1);
+    expect(session.report()).toMatchObject({ outcome: 'won', medal: 'gold', dataLoss: false });
   });
 
   it('repairs the node that was hit after the group has left it, and nothing that was not injected', () => {

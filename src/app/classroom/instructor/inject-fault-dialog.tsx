@@ -152,6 +152,8 @@ export function InjectFaultDialog(props: {
 const formatNames = (names: readonly string[]): string =>
   (names.length > MAX_NAMES ? [...names.slice(0, MAX_NAMES), '…'] : names).join(', ');
 
+const isDrive = (target: FaultTarget): boolean => target.kind === 'part' && /\/bay\d+$/i.test(target.part);
+
 /** Says whom a fault affects and what it means for their grades. `playing` is null for a scheduled fault. */
 function Consequences(props: {
   readonly fault: InjectableFault;
@@ -159,7 +161,7 @@ function Consequences(props: {
   readonly playing: readonly string[] | null;
 }) {
   const { t } = useTranslation('class');
-  const { fault, seats, needsInstructor } = props.fault;
+  const { fault, target, seats, needsInstructor } = props.fault;
   const { all, playing } = props;
   return (
     <div role="status" className="fault-consequences">
@@ -180,6 +182,7 @@ function Consequences(props: {
         {t(faultSpecs[fault].heal === undefined ? 'inject.isFinal' : 'inject.canWithdraw')}
       </p>
       {canLoseMail(fault) && <p className="app-notice">{t('inject.losesMail')}</p>}
+      {fault === 'part' && isDrive(target) && <p className="app-notice">{t('inject.stopsRaidSet')}</p>}
       {needsInstructor && <p className="app-notice">{t('inject.needsInstructor')}</p>}
     </div>
   );

@@ -2,7 +2,7 @@ import { assertDefined } from '../../core/checks.ts';
 import type { Tx } from '../../core/tx.ts';
 import type { World } from '../../core/world.ts';
 import type { Bay, PartCondition } from '../../hardware/world.ts';
-import { getDriveState, setDrive } from '../raid/drives.ts';
+import { getDriveState, isDriveRejected, setDrive } from '../raid/drives.ts';
 import type { Part } from '../slots.ts';
 import type { PartBehavior } from './part-behavior.ts';
 
@@ -31,6 +31,7 @@ export const driveBehavior: PartBehavior = {
   fail: (tx, part) => setDriveCondition(tx, part, 'failed'),
   heal(tx, part) {
     const bay = getBayOfPart(tx.world, part);
-    setDrive(tx, bay, { sizeGb: bay.sizeGb, condition: 'healthy' });
+    if (bay.drive === null || isDriveRejected(bay))
+      setDrive(tx, bay, { sizeGb: bay.sizeGb, condition: 'healthy' });
   },
 };

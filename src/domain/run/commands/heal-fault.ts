@@ -44,7 +44,10 @@ export const healFault: CommandSpec<HealFault> = {
   execute(tx, command) {
     const { fault, target, withdraws } = command;
     const hit = assertDefined(findHit(tx.world, command) ?? undefined);
-    if (withdraws) markFaultWithdrawn(tx, assertDefined(findOpenInjectedFault(tx.world, fault, target)).id);
+    if (withdraws) {
+      markFaultWithdrawn(tx, assertDefined(findOpenInjectedFault(tx.world, fault, target)).id);
+      faultSpecs[fault].withdraw?.(tx, hit);
+    }
     tx.emit('fault.healed', hit, { fault, hit });
     repairFault(tx, fault, hit);
   },
