@@ -46,7 +46,7 @@ blunders:
         steps:
           - { wait: 2m, do: { type: removePart, part: ARRAY1/bay8 } }
           - { wait: 20s, do: { type: installPart, part: ARRAY1/bay8, sizeGb: 72 } }
-    expect: { outcome: lost, unmet: [parts] }
+    expect: { outcome: lost, unmet: [parts, rebuilt] }
 
   # Drives are hot-pluggable, and the nodes lose the quorum disk with the array.
   - id: turns-off-the-array

@@ -123,6 +123,9 @@ objectives:
   - id: parts
     need: { kind: partsHealthy, name: ARRAY1 }
     after: [redundancy]
+  - id: rebuilt
+    need: { kind: raidSetsHealthy }
+    after: [parts]
 
 causes:
   - id: miscounted

@@ -36,6 +36,12 @@ objectives:
         Prüfen Sie auch die Rückseite. Kein Steckplatz darf leer sein, und keine LED darf gelb leuchten oder
         blinken. Ein Rebuild oder Ladevorgang darf noch laufen.
       - - "{fixes}"
+  rebuilt:
+    title: Alle RAID-Verbünde redundant übergeben
+    hints:
+      - Jeder Festplattentausch startet einen Rebuild, auch wenn die alte Festplatte noch funktioniert hat.
+      - Bis zum Ende des Rebuilds ist der Verbund nicht redundant. Ziehen Sie so lange keine weitere Festplatte.
+      - Wählen Sie „Nächstes Ereignis“, bis kein Rebuild mehr läuft.
 twists:
   miscounted: >-
     Die Festplatte in Schacht 5 war ausgefallen. Tom hatte sich verzählt und die funktionierende in Schacht 4
