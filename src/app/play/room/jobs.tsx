@@ -8,6 +8,7 @@ import {
   findDelivery,
   findRebuild,
   findTechnicianVisit,
+  getRaidState,
   listInstallations,
   listRaidDisks,
   maintenanceEndTime,
@@ -16,7 +17,9 @@ import {
 } from '#domain/selectors';
 import { formatDuration, translate } from '#i18n';
 import type { Game } from '../../game/game.ts';
+import { modes } from '../../game/modes.ts';
 import { usePace } from '../../game/use-frame.ts';
+import { useStore } from '../../platform/store/external-store.ts';
 import { ActionButton } from '../../shell/controls/button.tsx';
 import { Card } from '../../shell/controls/card.tsx';
 import { ConfirmDialog } from '../../shell/controls/dialog.tsx';
@@ -49,25 +52,29 @@ function listRunningJobs(world: World, showsCauses: boolean) {
 }
 
 /**
- * Returns the technician's visit or delivery, and the rebuilds that monitoring reports. Installations are
- * internals, because a failed part that is put back does not start one.
+ * Returns the technician's visit or delivery, and the rebuilds and charging batteries that monitoring reports.
+ * Other installations are internals, because a failed part that is put back does not start one.
  */
 function listRepairJobs(world: World, { disclosure, session }: Game) {
   const job = (name: string, { startedAt, endsAt }: TimeSpan) => ({ id: name, name, startedAt, endsAt });
   const visit = findTechnicianVisit(world);
   const delivery = findDelivery(world);
-  const monitoredDisks = session.level.monitoring === 'none' ? [] : listRaidDisks(world);
+  const isMonitored = session.level.monitoring !== 'none';
   return [
     ...(visit ? [job(translate('room:jobs.visit', {}), visit)] : []),
     ...(delivery
       ? [job(translate('room:jobs.delivery', { part: formatSpare(delivery.spare) }), delivery)]
       : []),
-    ...(disclosure.internals ? listInstallations(world) : []).map((one) =>
-      job(translate('room:jobs.installation', { part: formatPartName(one.part.name) }), one),
-    ),
-    ...monitoredDisks.flatMap((disk) => {
+    ...listInstallations(world).flatMap((one) => {
+      const part = formatPartName(one.part.name);
+      if (one.part.kind === 'battery')
+        return isMonitored ? job(translate('room:jobs.charging', { part }), one) : [];
+      return disclosure.internals ? job(translate('room:jobs.installation', { part }), one) : [];
+    }),
+    ...(isMonitored ? listRaidDisks(world) : []).flatMap((disk) => {
       const rebuild = findRebuild(world, disk);
-      return rebuild ? [job(translate('room:jobs.rebuild', { lun: formatLun(world, disk) }), rebuild)] : [];
+      const kind = getRaidState(world, disk) === 'Ok' ? 'copyBack' : 'rebuild';
+      return rebuild ? [job(translate(`room:jobs.${kind}`, { lun: formatLun(world, disk) }), rebuild)] : [];
     }),
   ];
 }
@@ -127,6 +134,7 @@ function SkipButton(props: { readonly game: Game; readonly world: World; readonl
   const pace = usePace(game.pacer);
   const [isConfirming, setIsConfirming] = useState(false);
   const { deadlineMs } = world.goal;
+  if (useStore(game.isLed) || modes[game.mode].clock === 'desk') return null;
   const skipToLimit = () => {
     setIsConfirming(false);
     game.pacer.setPace('nextEvent', deadlineMs - game.session.frame().world.now);
