@@ -157,7 +157,7 @@ async function listAids(page: Page): Promise<readonly string[]> {
   const aids = {
     hints: page.locator('.hints button'),
     coach: page.locator('.app-menu-list, .coach-offer').getByText(/coach/i),
-    clusterView: page.locator('.room-bar, .cluster-view'),
+    clusterView: page.locator('.room-bar, .stage-cluster, .stage-status, .cluster-view'),
   };
   const found: string[] = [];
   for (const [name, locator] of Object.entries(aids)) if ((await locator.count()) > 0) found.push(name);
@@ -186,7 +186,7 @@ it('a lab’s options apply when they change between visits, offline and on the 
   await anna.getByText('Turned off in this lab: hints, coach, cluster view').waitFor();
   expect(await listAids(anna)).toEqual([]);
   await openDebrief(anna);
-  expect(await anna.locator('.room-bar, .cluster-view').count()).toBe(0);
+  expect(await anna.locator('.room-bar, .stage-cluster, .stage-status, .cluster-view').count()).toBe(0);
 });
 
 it('a real-time lab starts its clock after the briefing, and the server verifies the run', async () => {

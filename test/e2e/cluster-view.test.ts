@@ -11,6 +11,7 @@ import { isInView as isUncovered, layoutProblems } from '../support/layout.ts';
 import { LEARNER_SETUPS, longPress, openLearnerPage } from '../support/learner/learner-page.ts';
 import { createNlbFarmSession } from '../support/nlb-farm.ts';
 import { sample } from '../support/sample.ts';
+import { showClusterView } from '../support/screens/cluster-view.ts';
 import { DesktopDriver } from '../support/screens/desktop-driver.ts';
 import { importRun } from '../support/screens/game-page.ts';
 import { findScreenProblems, switchPageLanguage } from '../support/screens/screen-problems.ts';
@@ -35,6 +36,7 @@ function sceneOf(name: StoryName, scene: number): Session {
 async function openRun(session: Session): Promise<Page> {
   const page = await sharedGamePage();
   await importRun(page, session);
+  if (session.frame().world.goal.outcome === 'running') await showClusterView(page);
   await view(page).waitFor();
   return page;
 }
@@ -50,7 +52,9 @@ it.each(sample(Object.keys(clusterStories) as StoryName[], 2, 1))(
   'shows the story %s at every size',
   async (name) => {
     const page = await openRun(sceneOf(name, 1));
-    await page.getByRole('radio', { name: 'Cluster', exact: true }).click();
+    // Only a view that is in front stays open on a narrow screen.
+    await page.setViewportSize(VIEWPORTS.small);
+    await page.getByRole('button', { name: 'Cluster view', pressed: false }).click();
     expect(await findScreenProblems(page, `cluster view, ${name}`, '.room')).toEqual([]);
     expect(pageProblems(page)).toEqual([]);
   },
@@ -60,7 +64,8 @@ it('shows 32 NLB hosts at once, and names the array of each disk', async () => {
   const page = await openRun(createNlbFarmSession());
   for (const size of [VIEWPORTS.laptop, VIEWPORTS.small]) {
     await page.setViewportSize(size);
-    if (size === VIEWPORTS.small) await page.getByRole('radio', { name: 'Cluster', exact: true }).click();
+    if (size === VIEWPORTS.small)
+      await page.getByRole('button', { name: 'Cluster view', pressed: false }).click();
     await expect.poll(() => isInView(page, 'node:node:WEB32')).toBe(true);
     await expect.poll(() => axeViolations(page, '.room')).toEqual([]);
   }
@@ -72,8 +77,8 @@ it('shows 32 NLB hosts at once, and names the array of each disk', async () => {
 
 it("shows a two-node cluster without scrolling in Moodle's frame", async () => {
   const page = await openRun(sceneOf('power-loss', 2));
-  await page.getByRole('radio', { name: 'Cluster', exact: true }).click();
   await page.setViewportSize(MOODLE_FRAME);
+  await page.getByRole('button', { name: 'Cluster view', pressed: false }).click();
   for (const language of ['de', 'en'] as const) {
     await switchPageLanguage(page, language);
     await expect.poll(() => isInView(page, 'quorum:quorum')).toBe(true);
@@ -85,7 +90,7 @@ it("shows a two-node cluster without scrolling in Moodle's frame", async () => {
 it('gives a keyboard user the same information, and follows a failover step by step', async () => {
   const page = await openRun(sceneOf('power-loss', 1));
   await view(page).getByRole('status').getByText('No heartbeats are arriving from NODE1').waitFor();
-  await page.getByRole('radio', { name: 'Side by side' }).focus();
+  await page.getByRole('button', { name: 'Cluster view' }).focus();
   while (!(await page.evaluate(() => document.activeElement?.matches('[data-selection]'))))
     await page.keyboard.press('Tab');
   await page.keyboard.press('ArrowRight');
@@ -141,7 +146,7 @@ it('shows a group move beside the console that started it, and remembers the lay
   const page = await openRun(sceneOf('power-loss', 0));
   const desktop = new DesktopDriver(page);
   await desktop.openScreen('NODE1');
-  await page.getByRole('button', { name: 'Show cluster view', pressed: true }).waitFor();
+  await page.getByRole('button', { name: 'Cluster view', pressed: true }).waitFor();
   await desktop.start('Administrative Tools', 'Cluster Administrator');
   await desktop.press('OK');
   await page.getByRole('treegrid').getByText('EVS1', { exact: true }).first().click({ button: 'right' });
@@ -152,10 +157,14 @@ it('shows a group move beside the console that started it, and remembers the lay
   const [screen, display] = [await page.locator('.kvm-panel').boundingBox(), await view(page).boundingBox()];
   expect((screen?.x ?? 0) + (screen?.width ?? Number.NaN)).toBeLessThanOrEqual((display?.x ?? 0) + 1);
   expect(await findScreenProblems(page, 'console beside the cluster view', '.room')).toEqual([]);
-  await page.getByRole('button', { name: 'Back to rack room' }).click();
-  await page.getByRole('radio', { name: 'Rack', exact: true }).click();
+  await page.getByRole('button', { name: 'Rack', exact: true }).click();
+  await page.getByRole('separator', { name: /^Divider/ }).press('ArrowRight');
+  await page.getByRole('button', { name: 'Cluster view' }).click();
+  await page.getByRole('list', { name: 'Cluster status' }).getByText('EVS1').waitFor();
   await page.reload();
-  await page.getByRole('radio', { name: 'Rack', exact: true, checked: true }).waitFor();
+  await page.getByRole('button', { name: 'Rack', exact: true }).waitFor();
+  await showClusterView(page);
+  expect(await page.getByRole('separator', { name: /^Divider/ }).getAttribute('aria-valuenow')).toBe('50');
 });
 
 it('opens a menu by touch on a phone, and shows the cluster view when the server dies', async () => {
@@ -171,7 +180,7 @@ it('opens a menu by touch on a phone, and shows the cluster view when the server
   await page.getByRole('menuitem', { name: 'Take Offline' }).waitFor();
   await page.keyboard.press('Escape');
 
-  const toggle = page.getByRole('button', { name: 'Show cluster view' });
+  const toggle = page.getByRole('button', { name: 'Cluster view' });
   await toggle.tap();
   expect(await isUncovered(object(page, /^Node NODE1/))).toBe(true);
   await toggle.tap();

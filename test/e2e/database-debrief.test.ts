@@ -4,6 +4,7 @@ import { hours, ms } from '#kernel';
 import type { Session } from '#session';
 import { pageProblems } from '../support/browser.ts';
 import { playDialToneLevel, repairBadPage } from '../support/database-runs.ts';
+import { showClusterView } from '../support/screens/cluster-view.ts';
 import { importRun } from '../support/screens/game-page.ts';
 import { findScreenProblems } from '../support/screens/screen-problems.ts';
 import { sharedGamePage } from '../support/screens/shared-page.ts';
@@ -71,7 +72,7 @@ it('skips to the time limit if a merge cannot finish, and then restarts from the
   expect(await findScreenProblems(page, 'briefing-finished')).toEqual([]);
   await page.getByLabel('Seed').fill(String(run.session.seed));
   await button(page, 'Restart level').click();
-  await page.getByRole('radio', { name: 'Cluster', exact: true }).click();
+  await showClusterView(page);
   expect(await page.getByRole('link', { name: 'View debrief' }).count()).toBe(0);
   expect(await findScreenProblems(page, 'database-cards')).toEqual([]);
   expect(pageProblems(page)).toEqual([]);

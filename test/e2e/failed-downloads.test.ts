@@ -65,7 +65,7 @@ describe('after a failed download', () => {
       until((command) => command.type === 'createCluster'),
     );
     const blocked = await blockFiles(page, files);
-    await page.getByRole('complementary').getByRole('button', { name: 'NODE1 screen' }).click();
+    await page.getByRole('button', { name: 'NODE1 screen' }).click();
     await page.getByRole('button', { name: 'Reload view' }).waitFor();
     await blocked.restore();
     await reloadView();

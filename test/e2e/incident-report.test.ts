@@ -41,7 +41,7 @@ async function pinFromEachConsole(page: Page, node: string): Promise<void> {
   await driver.start('All Programs', 'Accessories', 'cluster.log - Notepad');
   await page.locator('.k-log').getByRole('option').last().click();
   await button(page, 'Pin as evidence').click();
-  await button(page, 'Back to rack room').click();
+  await page.getByRole('button', { name: 'Rack', exact: true }).click();
 }
 
 it('a trainee pins evidence, wraps up a case and is credited with the diagnosis', {

@@ -10,6 +10,7 @@ import { axeViolations } from '../support/axe.ts';
 import { mailboxStore, startBackupTemplate } from '../support/backup-template.ts';
 import { pageProblems, VIEWPORTS, workerBrowser } from '../support/browser.ts';
 import { isInView, layoutProblems } from '../support/layout.ts';
+import { showClusterView } from '../support/screens/cluster-view.ts';
 import { exportRun, importRun, openGamePage } from '../support/screens/game-page.ts';
 import { findScreenProblems } from '../support/screens/screen-problems.ts';
 import { sharedGamePage } from '../support/screens/shared-page.ts';
@@ -80,6 +81,7 @@ it('explains a starting resource, loads on first use and links to the console an
 
 it("switches between a node's statecharts and fits every screen size", async () => {
   const page = await sharedGamePage('#/sandbox/active-passive');
+  await showClusterView(page);
   await objectIn(page, 'node:').press('Enter');
   const inspector = inspectorOf(page);
   await inspector.getByRole('img', { name: 'Cluster service statechart' }).waitFor();
@@ -96,6 +98,7 @@ it("switches between a node's statecharts and fits every screen size", async () 
 
 it('shows no causes or nested states in a troubleshooting level', async () => {
   const page = await openRun(createSession({ level: getBuiltInLevel('06-somebody-elses-cluster'), seed: 1 }));
+  await showClusterView(page);
   await objectIn(page, 'resource:').press('Enter');
   const inspector = inspectorOf(page);
   await inspector.getByText('available in the debrief').waitFor();
@@ -132,6 +135,7 @@ it('keeps the exam timer in view while the inspector is open', async () => {
     .click();
   await page.getByRole('button', { name: 'Start lab' }).click();
   await page.getByRole('dialog').getByRole('button', { name: 'Close' }).click();
+  await showClusterView(page);
   await objectIn(page, 'node:').press('Enter');
   await inspectorOf(page).getByText('available in the debrief').waitFor();
   expect(await page.locator('.inspector-purpose, .glossary-term').count()).toBe(0);
@@ -172,6 +176,7 @@ it("shows an NLB host's statechart during convergence", async () => {
   session.submit({ type: 'controlNlbHost', node: 'WEB3', action: 'stop' });
   session.advanceTo(ms(session.frame().world.now + 1000));
   const page = await openRun(session);
+  await showClusterView(page);
   await objectIn(page, 'node:').press('Enter');
   await inspectorOf(page)
     .getByRole('img', { name: /Current state: Started › Converging/ })

@@ -9,6 +9,7 @@ import {
   signInAsInstructor,
   tabAndPress,
 } from '../support/class/pages.ts';
+import { showClusterView } from '../support/screens/cluster-view.ts';
 import { findScreenProblems } from '../support/screens/screen-problems.ts';
 
 const fixture = setUpServerAndBrowser();
@@ -21,6 +22,7 @@ it('lets the instructor choose a store for a fault, and repair a full log drive'
   const pin = await readDisplayedPin(instructor);
   const trainee = await joinClass(await newPage(browser), server, pin, 'Ada');
   await closeBriefing(trainee);
+  await showClusterView(trainee);
   const dialog = instructor.getByRole('dialog');
   const choose = async (label: string) => {
     await instructor.getByRole('button', { name: 'Inject fault' }).click();

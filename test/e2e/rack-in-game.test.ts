@@ -3,6 +3,7 @@ import { afterAll, beforeAll, describe, expect, inject, it } from 'vitest';
 import { POWER_BUTTON_HOLD_MS, type Point } from '../../src/rack/model/index.ts';
 import { launchWithGpuCompositing, newPage, pageProblems } from '../support/browser.ts';
 import { PRETEND_GPU_SCRIPT } from '../support/lose-context.ts';
+import { showClusterView } from '../support/screens/cluster-view.ts';
 import { exportRun, importRun } from '../support/screens/game-page.ts';
 import { recoverySessionBeforeCommand } from '../support/screens/session-fixtures.ts';
 
@@ -66,10 +67,11 @@ describe('the rack room in the game', () => {
     };
     const isPortHidden = (): Promise<boolean> =>
       page.locator('[data-port="NODE1/nic1"]').evaluate((label: HTMLElement) => label.hidden === true);
+    await showClusterView(page);
     await press('Port names');
     await waitForLabels(page);
     const { x } = await portAt(page, 'LAN-SW1/1');
-    await page.getByRole('radio', { name: 'Side by side' }).press('ArrowRight');
+    await page.getByRole('button', { name: 'Cluster view' }).press('Enter');
     await page.locator('.cluster-view').waitFor({ state: 'detached' });
     // Measure only after the camera has adapted to the wider canvas.
     await expect.poll(async () => (await portAt(page, 'LAN-SW1/1')).x, SLOW_POLL).toBeGreaterThan(x + 100);

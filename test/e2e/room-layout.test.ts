@@ -187,7 +187,7 @@ it('uses the desktop layout in a Moodle frame, with server screens at full width
   expect((await boxesOf(page, '.kvm-panel'))[0]?.width).toBe(714);
   await page.getByRole('button', { name: 'Names and addresses' }).click();
   expect(await axeViolations(page)).toEqual([]);
-  await desk.press('Back to rack room');
+  await desk.press('Rack');
   await page.getByRole('button', { name: 'Names and addresses' }).click();
   await desk.press('Open wiring list');
   await expectNoProblems();

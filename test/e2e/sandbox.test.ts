@@ -103,7 +103,7 @@ describe('the sandbox', () => {
     await button(page, 'Enlarge statechart').waitFor();
     expect(await isInView(button(page, 'Inject fault'))).toBe(true);
     await page.setViewportSize(VIEWPORTS.small);
-    await page.getByRole('radio', { name: 'Cluster', exact: true }).click();
+    await page.getByRole('button', { name: 'Cluster view', pressed: false }).click();
     await button(page, /^Group EVS1/).press('Enter');
     await page.getByRole('heading', { name: 'EVS1', exact: true }).waitFor();
     await expect.poll(() => isInView(page.locator('.inspector-summary'))).toBe(true);

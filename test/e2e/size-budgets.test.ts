@@ -5,6 +5,7 @@ import { expect, inject, it } from 'vitest';
 import { formatResultsTable, meetsLimit } from '../perf/measure.ts';
 import { measureBundleSize, watchScripts } from '../perf/sections/bundle-size.ts';
 import { newPage, workerBrowser } from '../support/browser.ts';
+import { showClusterView } from '../support/screens/cluster-view.ts';
 
 const INSTRUCTOR_FOLDER = join('app', 'classroom', 'instructor');
 const REACT_DOM = 'node_modules/react-dom/cjs/react-dom-client.production.js';
@@ -24,7 +25,7 @@ it('a level link downloads the room without waiting for the application’s own 
   const shell = await heldBack;
   await expect.poll(() => hasChunk('room') && hasChunk('scene'), { timeout: 60_000 }).toBe(true);
   await shell.continue();
-  await page.locator('.cluster-display canvas').waitFor();
+  await showClusterView(page);
   await page.context().close();
 });
 
@@ -68,7 +69,8 @@ it('a solo player downloads no instructor code', async () => {
   await visit(page, '');
   await visit(page, 'course', 'a[href*="#/brief/"]');
   await visit(page, `brief/${LEVEL}`, '.briefing-start');
-  await visit(page, `play/${LEVEL}?seed=7`, '.cluster-display canvas');
+  await visit(page, `play/${LEVEL}?seed=7`, '.side');
+  await showClusterView(page);
   await page.getByRole('button', { name: 'Next event' }).click();
   await visit(page, `debrief/${LEVEL}`, '.moment-console *');
   await visit(page, 'exams', 'a[href*="#/practice/"]');

@@ -10,13 +10,12 @@ test('the workstation reproduces a complaint and confirms the fix', async () => 
   const page = await sharedDesktopPage();
   await importRun(page, startVariant('32-every-second-click', 'web1-hangs'));
   const driver = new DesktopDriver(page);
-  const sidebar = page.getByRole('complementary');
   const type = async (line: string) => {
     const input = page.getByLabel(/^Command line on/).filter({ visible: true });
     await input.fill(line);
     await input.press('Enter');
   };
-  await sidebar.getByRole('button', { name: 'Workstation' }).click();
+  await page.getByRole('button', { name: 'Workstation' }).click();
   await driver.press('Connect');
   await page.getByText('The mailbox of user1 is open.').waitFor();
   await driver.choose('Client:', 'Outlook Web Access');
@@ -36,10 +35,7 @@ test('the workstation reproduces a complaint and confirms the fix', async () => 
   await page.getByRole('button', { name: 'Command Prompt', exact: true }).first().dblclick();
   await type('nlb stop');
   await page.getByRole('radio', { name: '10×' }).click();
-  await page
-    .getByRole('list', { name: 'Select a server' })
-    .getByRole('button', { name: 'Workstation' })
-    .click();
+  await page.getByRole('button', { name: 'Workstation' }).click();
   await expect
     .poll(
       async () => {

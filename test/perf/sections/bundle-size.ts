@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import type { Browser, Page } from 'playwright-core';
 import { launchWithGpuCompositing, newPage } from '../../support/browser.ts';
+import { showClusterView } from '../../support/screens/cluster-view.ts';
 import type { BenchSection, Measurement } from '../measure.ts';
 import { type Site, serveApp } from '../sites.ts';
 
@@ -37,7 +38,7 @@ export async function measureBundleSize(browser: Browser, site: Build): Promise<
   await page.waitForLoadState('networkidle');
   const course = measureGzipSize(scripts, site);
   await page.goto(`${site.url}#/play/01-first-cluster?seed=7`);
-  await page.locator('.cluster-display canvas').waitFor();
+  await showClusterView(page);
   await page.waitForLoadState('networkidle');
   const room = measureGzipSize(scripts, site);
   await page.context().close();

@@ -79,7 +79,7 @@ async function recoverFromFailure(driver: UiDriver): Promise<void> {
     .waitFor({ timeout: FAST_FORWARD_TIMEOUT_MS });
   await page.getByRole('radio', { name: 'Real time', checked: true }).waitFor();
   await fastForwardUntil(driver, completedObjective(driver, 'Survive a server failure'));
-  await driver.press(button(page, 'Back to rack room'));
+  await driver.press(button(page, 'Rack'));
   const inactiveLink = page.getByRole('list', { name: 'Inactive links' }).getByRole('listitem').first();
   const [failedNode] = ((await inactiveLink.textContent()) ?? '').split(' ');
   await driver.connect(`${failedNode}/psu1`, 'PDU-A/out5');

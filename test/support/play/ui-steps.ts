@@ -27,7 +27,7 @@ export function desktopOf(driver: UiDriver, node: string): Locator {
 
 /** Switches the open screen to another server. */
 export async function switchScreen(driver: UiDriver, node: string): Promise<void> {
-  await driver.press(button(driver.page.getByRole('list', { name: 'Select a server' }), node));
+  await driver.press(button(driver.page, `${node} screen`));
 }
 
 /** Locates a window by title on the visible desktop. */

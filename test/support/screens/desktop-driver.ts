@@ -10,10 +10,7 @@ export class DesktopDriver {
 
   /** Opens a server screen over the rack room. */
   async openScreen(node: string): Promise<void> {
-    await this.page
-      .getByRole('complementary')
-      .getByRole('button', { name: `${node} screen` })
-      .click();
+    await this.page.getByRole('button', { name: `${node} screen`, exact: true }).click();
     await this.page.locator('.kvm').waitFor();
   }
 

@@ -87,14 +87,13 @@ async function findPersistentProblems(page: Page, find: FindProblems): Promise<r
 }
 
 /**
- * Changes the language without a reload, as another tab would. The "Names and addresses" panel and the
- * cluster view stay open, and a coach that was turned off stays off.
+ * Changes the language without a reload, as another tab would. The "Names and addresses" panel stays
+ * open, and a coach that was turned off stays off.
  */
 export async function switchPageLanguage(page: Page, language: LanguageId): Promise<void> {
   const settings = JSON.stringify({ version: 1, language });
   await page.evaluate(`(async () => {
     const planOpen = document.querySelector('.side-plan[data-open=true]') !== null;
-    const roomLayout = document.querySelector('.room[data-layout=cluster]:not([data-dock=beside] *)') ? 'cluster' : 'both';
     const showsAllPanels = document.querySelector('.play[data-gradual=false]') !== null;
     const coach = await new Promise((done) => {
       const open = indexedDB.open('cluster-room');
@@ -104,7 +103,7 @@ export async function switchPageLanguage(page: Page, language: LanguageId): Prom
         open.result.close();
       };
     });
-    new BroadcastChannel('cluster-room:settings').postMessage({ ...${settings}, coach, planOpen, roomLayout, showsAllPanels });
+    new BroadcastChannel('cluster-room:settings').postMessage({ ...${settings}, coach, planOpen, showsAllPanels });
     while (document.documentElement.lang !== '${getLanguageById(language).tag}') await new Promise((done) => setTimeout(done, 5));
     await new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(done)));
   })()`);

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { fullDisclosure, getClusterSnapshot, projectOverview } from '#cluster-view';
 import { createSession, runScript, type Session } from '#session';
-import { isConsoleDocked, parseSettings } from '../../../src/app/platform/store/settings.ts';
+import { parseSettings } from '../../../src/app/platform/store/settings.ts';
 import { listNeededPanels } from '../../../src/app/play/room/gradual/needed-panels.ts';
 import { getBuiltInLevel } from '../../levels/support.ts';
 import { listWorlds } from '../../properties/cluster-view-checks.ts';
@@ -48,7 +48,13 @@ it('shows in the diagram where EVS1 runs and which nodes are cabled', () => {
   expect(describe()).toEqual([[true, 'EVS1'], [true]]);
 });
 
-it('docks the cluster view unless the user has turned that off in this release', () => {
-  expect(isConsoleDocked(parseSettings({ consoleDocked: false }))).toBe(true);
-  expect(isConsoleDocked(parseSettings({ consoleDocked: false, hasChosenDocking: true }))).toBe(false);
+it.each([
+  [{ roomLayout: 'both', consoleDocked: true }, null],
+  [{ consoleDocked: false }, null],
+  [{ consoleDocked: false, hasChosenDocking: true }, false],
+  [{ consoleDocked: true, hasChosenDocking: true }, true],
+  [{ roomLayout: 'rack' }, false],
+  [{ roomLayout: 'cluster' }, true],
+])('carries over only a deliberate choice of the cluster view from %j', (stored, expected) => {
+  expect(parseSettings(stored).showsClusterView).toBe(expected);
 });

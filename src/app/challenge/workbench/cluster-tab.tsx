@@ -5,14 +5,11 @@ import type { Game } from '../../game/game.ts';
 import { useThrottledWorld } from '../../game/use-frame.ts';
 import { ReadOnlyRoom } from '../../play/rack-room/read-only-room.tsx';
 import { KvmPanel } from '../../play/room/kvm-panel.tsx';
-import type { ClusterDock } from '../../play/room/use-cluster-dock.ts';
+import { ScreenButtons } from '../../play/room/screen-buttons.tsx';
 import { ActionButton } from '../../shell/controls/button.tsx';
 import { ProblemList } from '../results/problem-list.tsx';
 import { useBuiltCluster } from './use-built-cluster.ts';
 import type { Workbench } from './workbench.ts';
-
-/** The pane is too narrow for the cluster view beside a server screen. */
-const noDock: ClusterDock = { isAvailable: false, placement: 'none', toggle: () => {}, reset: () => {} };
 
 /** The built cluster with its cluster view and consoles. */
 export function ClusterTab({ bench }: { readonly bench: Workbench }) {
@@ -36,7 +33,7 @@ export function ClusterTab({ bench }: { readonly bench: Workbench }) {
 }
 
 function RunningCluster({ game }: { readonly game: Game }) {
-  const { t } = useTranslation('challenge');
+  const { t } = useTranslation(['challenge', 'room']);
   const world = useThrottledWorld(game.session);
   const [node, setNode] = useState<string | null>(null);
   return (
@@ -54,14 +51,14 @@ function RunningCluster({ game }: { readonly game: Game }) {
           initialLayout="cluster"
           narrowLayout="cluster"
         />
-        <KvmPanel
-          game={game}
-          world={world}
-          node={node}
-          dock={noDock}
-          onNode={setNode}
-          onClose={() => setNode(null)}
-        />
+        <KvmPanel game={game} node={node}>
+          <div className="kvm-switch">
+            <ScreenButtons world={world} shown={node} onOpen={setNode} />
+            <ActionButton size="small" onPress={() => setNode(null)}>
+              {t('room:kvm.close')}
+            </ActionButton>
+          </div>
+        </KvmPanel>
       </div>
     </div>
   );

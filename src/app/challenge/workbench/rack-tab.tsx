@@ -47,7 +47,6 @@ export function RackTab(props: {
               disclosure={game.disclosure}
               hasClusterView={false}
               layout="rack"
-              onLayout={ignore}
               onOpenScreen={onOpenScreen}
               onReady={(handle) => {
                 room.current = handle;

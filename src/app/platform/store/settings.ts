@@ -7,9 +7,6 @@ export type ThemeChoice = 'system' | 'dark' | 'light' | 'contrast';
 /** The animation setting. `system` uses the browser's preference. */
 export type MotionChoice = 'system' | 'reduced';
 
-/** The parts of the rack room that are shown: the racks, the cluster view or both. */
-export type RoomLayoutChoice = (typeof roomLayoutChoices)[number];
-
 /** User preferences that apply to all runs. */
 export interface Settings {
   readonly version: 1;
@@ -29,11 +26,12 @@ export interface Settings {
   readonly coach: 'level' | 'on' | 'off';
   /** Whether the Names and addresses panel is expanded. */
   readonly planOpen: boolean;
-  readonly roomLayout: RoomLayoutChoice;
-  /** Whether a server screen leaves space for the cluster view beside it. Read it with `isConsoleDocked`. */
-  readonly consoleDocked: boolean;
-  /** Whether the user chose `consoleDocked`. Earlier releases stored false there for everyone. */
-  readonly hasChosenDocking: boolean;
+  /** Whether the cluster view is open when a run starts. Null until the user has chosen. */
+  readonly showsClusterView: boolean | null;
+  /** The percentage of the width that the racks keep beside the cluster view. */
+  readonly rackShare: number;
+  /** The percentage of the width that a server screen keeps beside the cluster view. */
+  readonly screenShare: number;
   /** Whether levels that introduce the panels gradually show them all from the start. */
   readonly showsAllPanels: boolean;
   /** Whether the manager's calls are hidden in on-call levels. */
@@ -46,7 +44,7 @@ export interface Settings {
 /** The available text sizes, as percentages. */
 export const textSizes = [90, 100, 115, 130, 150] as const;
 export const themeChoices = ['system', 'dark', 'light', 'contrast'] as const;
-export const roomLayoutChoices = ['both', 'rack', 'cluster'] as const;
+export const shareRanges = { rackShare: [20, 75], screenShare: [40, 75] } as const;
 export const motionChoices = ['system', 'reduced'] as const;
 
 export const defaultSettings: Settings = {
@@ -61,18 +59,22 @@ export const defaultSettings: Settings = {
   slowsDown: true,
   coach: 'level',
   planOpen: false,
-  roomLayout: 'both',
-  consoleDocked: true,
-  hasChosenDocking: false,
+  showsClusterView: null,
+  rackShare: 45,
+  screenShare: 60,
   showsAllPanels: false,
   managerMuted: false,
   shortcutsOn: true,
   shortcuts: defaultShortcuts,
 };
 
-/** The cluster view is docked unless the user has turned that off. */
-export const isConsoleDocked = ({ consoleDocked, hasChosenDocking }: Settings): boolean =>
-  consoleDocked || !hasChosenDocking;
+/** Earlier releases stored a layout and a docking flag for everyone, so only a deliberate choice carries over. */
+function parseClusterViewChoice(stored: Readonly<Record<string, unknown>>): boolean | null {
+  const { showsClusterView, roomLayout, consoleDocked, hasChosenDocking } = stored;
+  if (typeof showsClusterView === 'boolean') return showsClusterView;
+  if (roomLayout === 'cluster' || roomLayout === 'rack') return roomLayout === 'cluster';
+  return hasChosenDocking === true ? consoleDocked === true : null;
+}
 
 /** Parses untrusted settings from any release, using defaults for missing or invalid values. */
 export function parseSettings(value: unknown): Settings {
@@ -81,7 +83,12 @@ export function parseSettings(value: unknown): Settings {
     allowed.includes(value[key] as T) ? (value[key] as T) : fallback;
   const flag = (key: keyof Settings): boolean =>
     pick<boolean>(key, [true, false], defaultSettings[key] as boolean);
-  const volume = value['volume'];
+  const integer = (key: 'volume' | keyof typeof shareRanges, [min, max]: readonly [number, number]) => {
+    const stored = value[key];
+    return typeof stored === 'number' && stored >= min && stored <= max
+      ? Math.round(stored)
+      : defaultSettings[key];
+  };
   return {
     version: 1,
     language: pick<LanguageId | null>(
@@ -91,19 +98,16 @@ export function parseSettings(value: unknown): Settings {
     ),
     theme: pick('theme', themeChoices, defaultSettings.theme),
     motion: pick('motion', motionChoices, defaultSettings.motion),
-    volume:
-      typeof volume === 'number' && volume >= 0 && volume <= 100
-        ? Math.round(volume)
-        : defaultSettings.volume,
+    volume: integer('volume', [0, 100]),
     muted: flag('muted'),
     captions: flag('captions'),
     textSize: pick<number>('textSize', textSizes, defaultSettings.textSize),
     slowsDown: flag('slowsDown'),
     coach: pick<Settings['coach']>('coach', ['level', 'on', 'off'], 'level'),
     planOpen: flag('planOpen'),
-    roomLayout: pick('roomLayout', roomLayoutChoices, defaultSettings.roomLayout),
-    consoleDocked: flag('consoleDocked'),
-    hasChosenDocking: flag('hasChosenDocking'),
+    showsClusterView: parseClusterViewChoice(value),
+    rackShare: integer('rackShare', shareRanges.rackShare),
+    screenShare: integer('screenShare', shareRanges.screenShare),
     showsAllPanels: flag('showsAllPanels'),
     managerMuted: flag('managerMuted'),
     shortcutsOn: flag('shortcutsOn'),

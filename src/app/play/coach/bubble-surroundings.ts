@@ -10,7 +10,7 @@ import {
 const CONTAINERS = 'dialog, .c-dialog, .c-window, .c-popover, .wiring-panel, .cluster-view, .top';
 const MENUS = '.c-popover, [role=menu]';
 const OBSTACLES =
-  '.top, .wrap-up, .tabs, .keeping > *, .inspector, .cluster-diagram, .c-taskbar, .kvm-switch, .play[data-view=room] .room-tools';
+  '.top, .wrap-up, .tabs, .keeping > *, .inspector, .cluster-diagram, .c-taskbar, .stage-bar, .play[data-view=room] .room-tools';
 const WATCHED_AREAS = '.cluster-display, .phase-strip, .side';
 const WORK_AREAS = '.room-canvas, .kvm-panel, .wiring-panel, .c-dialog, .side';
 

@@ -2,7 +2,6 @@ import { countAllAffectedUsers } from '#domain/selectors';
 import { t } from '#i18n';
 import type { Game } from '../../game/game.ts';
 import {
-  findElementByName,
   findUsableElement,
   type Guidance,
   pointAtControl,
@@ -46,12 +45,7 @@ export function pointAtClusterView(): Guidance | null {
   const hasView = findUsableElement('.cluster-hotspots') !== null;
   const control = hasView
     ? null
-    : (findElementByName(document, '.kvm-switch button', t('room:kvm.close')) ??
-      findUsableElement('.play:is([data-view=pager], [data-view=wiring]) .tabs .tab') ??
-      findElementByName(
-        document,
-        '.room[data-layout=rack] .room-bar input',
-        t('cluster-view:layout.cluster'),
-      ));
+    : (findUsableElement('.play[data-view=pager] .tabs .tab') ??
+      findUsableElement('.stage-cluster[aria-pressed=false]'));
   return control === null ? null : pointAtControl(control);
 }

@@ -89,9 +89,8 @@ function inContextMenu(desktop: HTMLElement, menu: HTMLElement, path: ConsolePat
 /** Points at whichever visible control opens the server's screen. */
 function pointAtScreen(node: string): Guidance | null {
   const screen =
-    findElementByName(document, '.kvm-servers button[aria-pressed=false]', node) ??
+    findElementByName(document, '.screen-button[aria-pressed=false]', t('room:kvm.open', { node })) ??
     findUsableElement('.kvm-logon button[data-default]') ??
-    findElementByName(document, '.screens button[aria-pressed=false]', t('room:kvm.open', { node })) ??
     findUsableElement('.tabs .tab:nth-child(3):not([aria-current])') ??
     findElementByName(document, '.wiring-panel button', t('room:wiring.screenNamed', { device: node }));
   return screen === null ? null : pointAtControl(screen);

@@ -94,6 +94,8 @@ function inConnectDialog({ to }: CommandOf<'connectCable'>): Guidance | null {
   };
 }
 
+const RACK_BUTTON = '.play:not([data-view=wiring]) .stage-rack[aria-pressed=false]';
+
 function inWiringList(selector: string): Guidance | null {
   const button = findUsableElement(`.wiring-panel ${selector}`);
   return button === null ? null : pointAtControl(button);
@@ -102,12 +104,10 @@ function inWiringList(selector: string): Guidance | null {
 /** Points at the control that closes whatever covers the racks or, if they cannot be drawn, the wiring list. */
 export function pointAtRoom(hasRacks: boolean): Guidance | null {
   const control = hasRacks
-    ? (findUsableElement('.play[data-view=pager] .tabs .tab') ??
-      findElementByName(document, '.kvm-switch button', t('room:kvm.close')) ??
-      findUsableElement('.room[data-layout=cluster] .room-bar input'))
+    ? (findUsableElement('.play[data-view=pager] .tabs .tab') ?? findUsableElement(RACK_BUTTON))
     : (findUsableElement('.tabs .tab:nth-child(2):not([aria-current])') ??
       findUsableElement('.wiring-summary button') ??
-      findUsableElement('.room[data-layout=cluster] .room-bar input'));
+      findUsableElement(RACK_BUTTON));
   return control === null ? null : pointAtControl(control);
 }
 

@@ -1,7 +1,7 @@
 import { useState } from 'react';
 import type { Disclosure } from '#cluster-view';
 import type { Session } from '#session';
-import type { RoomLayoutChoice } from '../../platform/store/settings.ts';
+import type { RoomLayoutChoice } from './room-layout.tsx';
 import { RoomPane } from './room-pane.tsx';
 
 const ignore = () => {};

@@ -1,6 +1,10 @@
 import { useTranslation } from 'react-i18next';
-import { type RoomLayoutChoice, roomLayoutChoices } from '../../platform/store/settings.ts';
 import { SegmentedControl } from '../../shell/controls/segmented-control.tsx';
+
+const roomLayoutChoices = ['both', 'rack', 'cluster'] as const;
+
+/** The parts of the rack room that are shown: the racks, the cluster view or both. */
+export type RoomLayoutChoice = (typeof roomLayoutChoices)[number];
 
 /** The narrowest room, in CSS pixels, in which the racks and the cluster view are both usable. */
 export const SIDE_BY_SIDE_MIN_WIDTH = 960;

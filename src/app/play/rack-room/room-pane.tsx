@@ -15,7 +15,6 @@ import { rows } from '#domain/selectors';
 import type { RackSide, SelectedCableKind } from '#rack/model';
 import type { RackScene } from '#rack/scene';
 import type { Session } from '#session';
-import type { RoomLayoutChoice } from '../../platform/store/settings.ts';
 import { ActionButton } from '../../shell/controls/button.tsx';
 import { ErrorBoundary } from '../../shell/error-boundary.tsx';
 import { useMinWidth } from '../../shell/use-min-width.ts';
@@ -23,7 +22,7 @@ import { LazyClusterDisplay } from '../cluster-view/lazy-cluster-display.ts';
 import { getCartItemId } from './cart-offers.ts';
 import { PortLabelOverlay } from './port-label-overlay.tsx';
 import type { PortOrPowerButton } from './port-or-power-button.ts';
-import { RoomLayoutSwitch, SIDE_BY_SIDE_MIN_WIDTH } from './room-layout.tsx';
+import { type RoomLayoutChoice, RoomLayoutSwitch, SIDE_BY_SIDE_MIN_WIDTH } from './room-layout.tsx';
 import { RoomToolbar } from './room-toolbar.tsx';
 import { type RoomCallbacks, type RoomSceneError, useRoomScene } from './use-room-scene.ts';
 import './room.css';
@@ -50,7 +49,8 @@ interface RoomPaneProps extends RoomCallbacks {
   readonly aside?: ReactNode;
   /** The part to show if `both` does not fit. Defaults to the racks. */
   readonly narrowLayout?: 'cluster';
-  readonly onLayout: (layout: RoomLayoutChoice) => void;
+  /** If it is set, a bar above the room offers the layouts. */
+  readonly onLayout?: (layout: RoomLayoutChoice) => void;
   /** Called with the handle when the scene is ready, and with null when it is destroyed. */
   readonly onReady: (handle: RoomHandle | null) => void;
   /** Hides the cable selector and the spares cart, as in the debrief. */
@@ -79,7 +79,7 @@ export function RoomPane(props: RoomPaneProps) {
   const layout = hasClusterView ? fitting : 'rack';
   // Choosing the part that replaces `both` in a narrow room keeps `both` as the choice for a wider one.
   const chooseLayout = (next: RoomLayoutChoice) =>
-    props.onLayout(!isWide && next === fallback ? 'both' : next);
+    props.onLayout?.(!isWide && next === fallback ? 'both' : next);
   useEffect(() => scene?.setView(side), [scene, side]);
   useEffect(() => scene?.setCable(cable), [scene, cable]);
   useRoomHandle(scene, setSide, props);
@@ -95,7 +95,9 @@ export function RoomPane(props: RoomPaneProps) {
       data-monitored={disclosure.clusterStates || disclosure.nlbStates}
       ref={room}
     >
-      {hasClusterView && <RoomLayoutSwitch layout={layout} isWide={isWide} onLayout={chooseLayout} />}
+      {hasClusterView && props.onLayout && (
+        <RoomLayoutSwitch layout={layout} isWide={isWide} onLayout={chooseLayout} />
+      )}
       <div className="room-racks">
         {trouble !== null && <RoomUnavailable error={trouble} onWiring={props.onWiring} />}
         {hasCanvas && <div className="room-canvas" ref={box} aria-hidden="true" />}
@@ -145,7 +147,6 @@ function useRoomHandle(
     if (scene === null) return;
     latest.current.onReady({
       showPort: (port) => {
-        if (latest.current.layout === 'cluster') latest.current.onLayout('both');
         setSide('rear');
         scene.setView('rear');
         scene.zoomToPort(port);

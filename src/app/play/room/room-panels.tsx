@@ -35,9 +35,8 @@ import { getSidebarTab } from './mobile-tab-bar.tsx';
 import { ObjectivesPanel } from './objectives.tsx';
 import { PagerPanel } from './pager.tsx';
 import { type ScreenId, WORKSTATION_SCREEN } from './screens.ts';
-import { ServerScreenButtons, WiringSummary } from './sidebar-panels.tsx';
-import type { ClusterDock } from './use-cluster-dock.ts';
 import { useSlowdownNotice, useWrapUpNotice } from './use-run-notices.ts';
+import { WiringSummary } from './wiring-summary.tsx';
 import './sidebar.css';
 
 export { ClusterDiagram } from '../cluster-view/cluster-diagram.tsx';
@@ -138,7 +137,8 @@ export function Overlays(props: {
   readonly game: Game;
   readonly view: PlayScreenPaneId;
   readonly node: ScreenId | null;
-  readonly dock: ClusterDock;
+  /** Whether the cluster view is in front of the server screen. */
+  readonly isCovered: boolean;
   readonly onScreen: (node: string) => void;
   readonly onShowPort: ((port: PortId) => void) | undefined;
   readonly onParts: () => void;
@@ -178,14 +178,7 @@ export function Overlays(props: {
         </OnDemand>
       )}
       <CartDialog session={session} world={world} />
-      <KvmPanel
-        game={props.game}
-        world={world}
-        node={props.view === 'kvm' ? screen : null}
-        dock={props.dock}
-        onNode={props.onScreen}
-        onClose={props.onClose}
-      />
+      <KvmPanel game={props.game} node={props.view === 'kvm' ? screen : null} isCovered={props.isCovered} />
       {props.view === 'kvm' && screen === null && (
         <NoServersPanel
           onParts={world.shelf === undefined ? undefined : props.onParts}
@@ -199,7 +192,6 @@ export function Overlays(props: {
 
 export function Sidebar(props: {
   readonly game: Game;
-  readonly node: ScreenId | null;
   readonly onScreen: (node: string) => void;
   readonly onWiring: () => void;
   readonly onBriefing: () => void;
@@ -234,7 +226,6 @@ export function Sidebar(props: {
           {visible.all && (
             <>
               <ClientAccessPanel world={world} />
-              <ServerScreenButtons world={world} shown={props.node} onOpen={props.onScreen} />
               <WiringSummary
                 world={world}
                 showsInternals={game.disclosure.internals}

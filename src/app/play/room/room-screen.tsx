@@ -18,9 +18,9 @@ import { HandbookProvider } from './handbook-provider.tsx';
 import { MobileTabBar } from './mobile-tab-bar.tsx';
 import type { OpenDialog } from './room-panels.tsx';
 import { usePlayScreenShortcuts } from './room-shortcuts.ts';
-import { RoomStage } from './room-stage.tsx';
+import { RoomStage } from './stage/room-stage.tsx';
+import { usePanes } from './stage/use-panes.ts';
 import { TopBar } from './top-bar.tsx';
-import { usePanes } from './use-panes.ts';
 import { useRoomPanels } from './use-room-panels.ts';
 import './play.css';
 import './notices.css';
@@ -64,18 +64,10 @@ function Room(props: GameLayoutProps) {
       {visible.objectives &&
         (goal ?? (Panels === null ? <div className="goal" /> : <Panels.CurrentObjectiveBar game={game} />))}
       <RoomStage
-        ref={panes.stage}
         game={game}
-        view={view}
-        onView={show}
-        dock={panes.dock.placement}
-        canDrawCluster={panes.canDrawCluster}
-        isListInline={panes.isListInline}
+        panes={panes}
         diagram={Panels && <Panels.ClusterDiagram session={session} disclosure={game.disclosure} />}
-        onOpenScreen={openScreen}
         onParts={() => setDialog('parts')}
-        onReady={panes.onReady}
-        onUnavailable={panes.onUnavailable}
       >
         {/* Stacked, so that no notice covers another. */}
         <div className="keeping">
@@ -90,7 +82,7 @@ function Room(props: GameLayoutProps) {
             game={game}
             view={view}
             node={node}
-            dock={panes.dock}
+            isCovered={panes.dock.placement === 'front'}
             onScreen={openScreen}
             onShowPort={panes.hasRacks ? panes.showPort : undefined}
             onParts={() => setDialog('parts')}
@@ -101,7 +93,6 @@ function Room(props: GameLayoutProps) {
       {Panels !== null && visible.objectives && (
         <Panels.Sidebar
           game={game}
-          node={view === 'kvm' ? node : null}
           onScreen={openScreen}
           onWiring={() => show('wiring')}
           onBriefing={onBriefing}

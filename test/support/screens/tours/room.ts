@@ -40,10 +40,10 @@ const start = pageTour(
     await page.getByRole('button', { name: 'Restart level' }).click();
     await check('restart');
     await page.getByRole('button', { name: 'Cancel' }).click();
-    await sidebarButton(page, 'NODE1 screen').click();
+    await page.getByRole('button', { name: 'NODE1 screen' }).click();
     await page.getByText('No signal').waitFor();
     await check('screen, off');
-    await page.getByRole('button', { name: 'Back to rack room' }).click();
+    await page.getByRole('button', { name: 'Rack', exact: true }).click();
     await sidebarButton(page, 'Open wiring list').click();
     await page.getByRole('button', { name: 'Connect NODE1 · NIC1' }).click();
     await page.getByRole('dialog').waitFor();

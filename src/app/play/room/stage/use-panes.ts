@@ -1,16 +1,18 @@
-import { useRef, useState } from 'react';
+import { useEffect, useEffectEvent, useRef, useState } from 'react';
 import type { PortId } from '#domain';
 import { findNodeByName, rows } from '#domain/selectors';
-import type { Game } from '../../game/game.ts';
-import { useMinWidth } from '../../shell/use-min-width.ts';
-import { SIDE_BY_SIDE_MIN_WIDTH } from '../rack-room/room-layout.tsx';
-import type { RoomHandle } from '../rack-room/room-pane.tsx';
-import type { RoomSceneError } from '../rack-room/use-room-scene.ts';
-import type { PlayScreenPaneId } from '../rack-room/view.ts';
-import { isCompactScreen } from './compact-screen.ts';
-import type { VisiblePanels } from './gradual/visible-panels.ts';
-import { type ScreenId, WORKSTATION_SCREEN } from './screens.ts';
+import type { Game } from '../../../game/game.ts';
+import { useMinWidth } from '../../../shell/use-min-width.ts';
+import { SIDE_BY_SIDE_MIN_WIDTH } from '../../rack-room/room-layout.tsx';
+import type { RoomHandle } from '../../rack-room/room-pane.tsx';
+import type { RoomSceneError } from '../../rack-room/use-room-scene.ts';
+import type { PlayScreenPaneId } from '../../rack-room/view.ts';
+import { isCompactScreen } from '../compact-screen.ts';
+import type { VisiblePanels } from '../gradual/visible-panels.ts';
+import { type ScreenId, WORKSTATION_SCREEN } from '../screens.ts';
 import { useClusterDock } from './use-cluster-dock.ts';
+
+export type Panes = ReturnType<typeof usePanes>;
 
 /** Tracks which pane and server screen are open, and whether the racks can be drawn. */
 export function usePanes(game: Game, panels: VisiblePanels) {
@@ -23,11 +25,24 @@ export function usePanes(game: Game, panels: VisiblePanels) {
   const stage = useRef<HTMLElement>(null);
   // The cluster view is painted by the same code as the racks, but it does not need Phaser to start.
   const canDrawCluster = racks !== 'noCode';
+  const isListInline = racks === 'noGraphics' || racks === 'lostContext';
+  const isWide = useMinWidth(stage, SIDE_BY_SIDE_MIN_WIDTH);
+  const isCovered = view === 'pager' || (view === 'wiring' && !(isListInline && isWide));
   const dock = useClusterDock(game, {
     screen: view === 'kvm' ? node : null,
-    isWide: useMinWidth(stage, SIDE_BY_SIDE_MIN_WIDTH),
+    isWide,
     hasClusterView: game.can.clusterView && panels.clusterView && canDrawCluster,
+    isCovered,
   });
+  const uncover = () => isCovered && setView('room');
+  const introduceClusterView = useEffectEvent(() => {
+    uncover();
+    dock.reveal();
+  });
+  const isIntroduced = dock.isAvailable && !panels.all;
+  useEffect(() => {
+    if (isIntroduced) introduceClusterView();
+  }, [isIntroduced]);
   const show = (next: PlayScreenPaneId) => {
     if (next === 'kvm' && node === null) setNode(rows(session.frame().world, 'node')[0]?.id ?? null);
     dock.reset();
@@ -42,8 +57,11 @@ export function usePanes(game: Game, panels: VisiblePanels) {
     show,
     isRoomUp: racks !== 'loading',
     hasRacks: racks === 'loading' || racks === 'ready',
-    canDrawCluster,
-    isListInline: racks === 'noGraphics' || racks === 'lostContext',
+    isListInline,
+    toggleClusterView: () => {
+      uncover();
+      dock.setShown(dock.placement === 'none');
+    },
     openScreen: (name: string) => {
       show('kvm');
       setNode(name === WORKSTATION_SCREEN ? name : (findNodeByName(session.frame().world, name)?.id ?? null));

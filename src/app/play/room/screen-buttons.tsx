@@ -1,0 +1,64 @@
+import { useTranslation } from 'react-i18next';
+import type { World } from '#domain';
+import { computerState, rows } from '#domain/selectors';
+import { ToggleButton } from '../../shell/controls/button.tsx';
+import { hasWorkstation, WORKSTATION_SCREEN } from './screens.ts';
+import './screen-buttons.css';
+
+/** A server that has stopped responding still displays its last image. */
+const LIT_STATES: readonly string[] = ['running', 'hung', 'noSystem', 'setup'];
+
+/** Shows a button for each server, and for the user's workstation, that opens its screen. */
+export function ScreenButtons(props: {
+  readonly world: World;
+  /** The name or ID of the open screen. */
+  readonly shown: string | null;
+  readonly onOpen: (name: string) => void;
+}) {
+  const { t } = useTranslation('room');
+  const { world, shown, onOpen } = props;
+  return (
+    <>
+      {rows(world, 'node').map(({ id, name }) => (
+        <ToggleButton
+          key={id}
+          className="screen-button"
+          size="small"
+          aria-label={t('kvm.open', { node: name })}
+          isSelected={shown === id || shown === name}
+          onPress={() => onOpen(name)}
+        >
+          <ScreenIcon isLit={LIT_STATES.includes(computerState(world, id))} />
+          {name}
+        </ToggleButton>
+      ))}
+      {rows(world, 'node').length > 0 && hasWorkstation(world) && (
+        <ToggleButton
+          className="screen-button"
+          size="small"
+          isSelected={shown === WORKSTATION_SCREEN}
+          onPress={() => onOpen(WORKSTATION_SCREEN)}
+        >
+          <ScreenIcon isLit />
+          {t('kvm.workstation')}
+        </ToggleButton>
+      )}
+    </>
+  );
+}
+
+function ScreenIcon({ isLit }: { readonly isLit: boolean }) {
+  return (
+    <svg
+      width="18"
+      height="15"
+      viewBox="0 0 18 15"
+      aria-hidden="true"
+      className="screen-sign"
+      data-lit={isLit}
+    >
+      <rect x="1" y="1" width="16" height="10" rx="1.5" />
+      <path d="M6 14h6M9 11v3" />
+    </svg>
+  );
+}

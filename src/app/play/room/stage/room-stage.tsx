@@ -1,0 +1,79 @@
+import { type CSSProperties, type ReactNode, use } from 'react';
+import { useTranslation } from 'react-i18next';
+import type { Game } from '../../../game/game.ts';
+import { useCompiledLevelTitle } from '../../../game/level-text.ts';
+import { useSettings } from '../../../platform/services.ts';
+import { shareRanges } from '../../../platform/store/settings.ts';
+import { ErrorBoundary } from '../../../shell/error-boundary.tsx';
+import { RoomPane } from '../../rack-room/room-pane.tsx';
+import { VisiblePanelsContext } from '../gradual/visible-panels.ts';
+import { SoundCaptions } from '../sound-captions.tsx';
+import { useSoundWithCaptions } from '../use-sound.ts';
+import { StageBar } from './stage-bar.tsx';
+import { StageDivider } from './stage-divider.tsx';
+import type { Panes } from './use-panes.ts';
+import './stage.css';
+
+const layoutsByPlacement = { none: 'rack', beside: 'both', front: 'cluster' } as const;
+
+interface RoomStageProps {
+  readonly game: Game;
+  readonly panes: Panes;
+  /** Shown until the cluster view is introduced. */
+  readonly diagram: ReactNode;
+  readonly onParts: () => void;
+  /** The notices and panels that cover the room. */
+  readonly children: ReactNode;
+}
+
+/** The main area of the play page: the racks or a server screen, and the cluster view if it is open. */
+export function RoomStage({ game, panes, diagram, onParts, children }: RoomStageProps) {
+  const { t } = useTranslation('room');
+  const panels = use(VisiblePanelsContext);
+  const [settings, change] = useSettings();
+  const captions = useSoundWithCaptions(game);
+  const { title } = useCompiledLevelTitle(game.session.level);
+  const { placement, isAvailable } = panes.dock;
+  const share = panes.view === 'kvm' ? 'screenShare' : 'rackShare';
+  const width = placement === 'beside' ? settings[share] : 100;
+  return (
+    <main
+      ref={panes.stage}
+      className="play-room"
+      data-dock={placement}
+      data-inline-list={panes.isListInline}
+      id="main"
+      tabIndex={-1}
+      aria-label={t('play.room')}
+    >
+      <h1 className="u-hidden">{t('play.heading', { level: title })}</h1>
+      {(panels.all || isAvailable) && <StageBar game={game} panes={panes} hasScreens={panels.all} />}
+      <div className="stage" style={{ '--stage-width': `${width}%` } as CSSProperties}>
+        <ErrorBoundary name={t('play.room')}>
+          <RoomPane
+            session={game.session}
+            disclosure={game.disclosure}
+            aside={game.can.clusterView && !panels.clusterView ? diagram : undefined}
+            layout={layoutsByPlacement[placement]}
+            onOpenScreen={panes.openScreen}
+            onReady={panes.onReady}
+            onUnavailable={panes.onUnavailable}
+            onParts={onParts}
+            onWiring={panels.all ? undefined : () => panes.show('wiring')}
+          />
+        </ErrorBoundary>
+        {children}
+        {placement === 'beside' && (
+          <StageDivider
+            value={width}
+            range={shareRanges[share]}
+            onChange={(value) => change({ [share]: value })}
+          />
+        )}
+        <div className="play-captions">
+          <SoundCaptions captions={captions} />
+        </div>
+      </div>
+    </main>
+  );
+}
