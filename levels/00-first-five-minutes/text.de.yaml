@@ -36,7 +36,7 @@ objectives:
         Der Standbyserver erkennt den Ausfall, übernimmt die gemeinsamen Datenträger und startet Exchange.
         Dieser Vorgang dauert etwa zwei Minuten.
       - >-
-        Wählen Sie in der oberen Leiste 1× oder „Nächstes Ereignis“. Warten Sie, bis alle Benutzer wieder auf
+        Wählen Sie in der oberen Leiste 1× oder „Vorspulen“. Warten Sie, bis alle Benutzer wieder auf
         ihre Postfächer zugreifen können.
 lessons:
   - >-

@@ -33,7 +33,7 @@ objectives:
       - >-
         The standby server detects the failure, takes over the shared disks, and starts Exchange. This process
         takes about two minutes.
-      - In the top bar, select 1× or “Next event”. Wait until all users can access their mailboxes again.
+      - In the top bar, select 1× or “Skip ahead”. Wait until all users can access their mailboxes again.
 lessons:
   - >-
     A cluster does not prevent server failures. It limits downtime by restarting the workload on another

@@ -76,7 +76,7 @@ objectives:
         Wenn die Antiaffinität konfiguriert ist und ein passiver Knoten bereitsteht, müssen Sie nicht
         eingreifen.
       - Prüfen Sie, ob der passive Knoten die Gruppe EVS2 übernimmt.
-      - - Wählen Sie „Nächstes Ereignis“, um bis zum Ausfall vorzuspulen.
+      - - Wählen Sie „Vorspulen“, um bis zum Ausfall vorzuspulen.
         - >-
           Falls EVS2 im Fehlerzustand bleibt, schalten Sie die Gruppe offline. Verschieben Sie die Gruppe dann
           auf den passiven Knoten und schalten Sie sie wieder online.

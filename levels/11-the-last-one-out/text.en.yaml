@@ -64,7 +64,7 @@ objectives:
     hints:
       - If you have met the previous objectives, no further action is required.
       - NODE4 is the only passive node that has Exchange installed.
-      - - To skip ahead to the failure, select “Next event”.
+      - - To skip ahead to the failure, select “Skip ahead”.
         - If EVS1 has failed on a node without Exchange, move the group to NODE4 and bring it online.
 lessons:
   - >-

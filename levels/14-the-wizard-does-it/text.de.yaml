@@ -82,7 +82,7 @@ objectives:
       - >-
         Öffnen Sie die Clusterverwaltung auf dem verbleibenden Knoten und beobachten Sie das Failover von
         EVS1.
-      - - Wählen Sie „Nächstes Ereignis“, um bis zum Ausfall vorzuspulen.
+      - - Wählen Sie „Vorspulen“, um bis zum Ausfall vorzuspulen.
         - >-
           Falls EVS1 auf NODE2 nicht startet, prüfen Sie, ob Setup dort abgeschlossen ist. Außerdem müssen
           beide Knoten mögliche Besitzer aller EVS1-Ressourcen sein.

@@ -48,7 +48,7 @@ objectives:
     hints:
       - Planen Sie auch den zweiten Ausfall, bevor NODE1 ausfällt.
       - Prüfen Sie, wohin jede Gruppe wechselt, wenn danach der neue Besitzer von EVS1 ausfällt.
-      - Wählen Sie „Nächstes Ereignis“, um bis zum Ausfall vorzuspulen.
+      - Wählen Sie „Vorspulen“, um bis zum Ausfall vorzuspulen.
   three-ways:
     title: Alle sechs Gruppen betreiben (höchstens zwei pro Knoten)
     hints:

@@ -39,7 +39,7 @@ objectives:
     hints:
       - The first failure tests your configuration. No action is required until it occurs.
       - Note which node takes over each group.
-      - To skip ahead to the failure, select “Next event”.
+      - To skip ahead to the failure, select “Skip ahead”.
   scattered:
     title: Run the six groups across at least two nodes
     hints:

@@ -108,7 +108,7 @@ objectives:
       - - >-
           Wenn der Cluster einen Hauptknotensatz verwendet, legen Sie Disk Q als Quorumressource fest,
           solange beide Knoten in Betrieb sind.
-        - Klicken Sie auf „Nächstes Ereignis“, um bis zum Ausfall vorzuspulen.
+        - Klicken Sie auf „Vorspulen“, um bis zum Ausfall vorzuspulen.
 lessons:
   - >-
     Der Assistent wählt den kleinsten NTFS-Datenträger, der für das Quorum ausreicht. Die Zuverlässigkeit des

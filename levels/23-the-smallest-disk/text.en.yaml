@@ -102,7 +102,7 @@ objectives:
       - - >-
           If the cluster uses a majority node set, change the quorum resource to Disk Q while both nodes are
           up.
-        - To skip ahead to the failure, select “Next event”.
+        - To skip ahead to the failure, select “Skip ahead”.
 lessons:
   - >-
     The wizard selects the smallest NTFS disk that is large enough for the quorum. The wizard does not

@@ -66,7 +66,7 @@ objectives:
     hints:
       - Wenn die obere Leiste keine Risiken anzeigt, sind keine weiteren Maßnahmen nötig.
       - Öffnen Sie die Clusterverwaltung auf dem passiven Knoten, um das Failover von EVS1 zu beobachten.
-      - - Klicken Sie auf „Nächstes Ereignis“, um bis zum Ausfall vorzuspulen.
+      - - Klicken Sie auf „Vorspulen“, um bis zum Ausfall vorzuspulen.
         - Wenn EVS1 auf dem verbleibenden Knoten nicht startet, führen Sie dort Exchange-Setup aus.
 lessons:
   - >-

@@ -59,7 +59,7 @@ objectives:
     hints:
       - If the top bar shows no risks, no further action is required.
       - In Cluster Administrator on the passive node, watch EVS1 fail over.
-      - - To skip ahead to the failure, select “Next event”.
+      - - To skip ahead to the failure, select “Skip ahead”.
         - If EVS1 fails to start on the surviving node, run Exchange Setup on that node.
 lessons:
   - >-

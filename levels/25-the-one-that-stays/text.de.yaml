@@ -76,7 +76,7 @@ objectives:
       - >-
         Der Dienststeuerungs-Manager startet den Clusterdienst nach einer Minute neu. Wenn die
         Quorumressource verfügbar ist, bildet der Knoten den Cluster dann automatisch.
-      - - Klicken Sie auf „Nächstes Ereignis“, um bis zum Ausfall vorzuspulen.
+      - - Klicken Sie auf „Vorspulen“, um bis zum Ausfall vorzuspulen.
         - Warten Sie, bis der Dienst automatisch neu gestartet wird.
   again:
     title: Betrieb nach einem Stromausfall wiederherstellen

@@ -61,7 +61,7 @@ objectives:
       - >-
         The Service Control Manager restarts the Cluster service after one minute. If the quorum resource is
         available, the node then forms the cluster automatically.
-      - - To skip ahead to the failure, select “Next event”.
+      - - To skip ahead to the failure, select “Skip ahead”.
         - Wait for the service to restart automatically.
   again:
     title: Recover from a power failure

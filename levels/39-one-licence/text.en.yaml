@@ -50,7 +50,7 @@ objectives:
       - - >-
           If it was already past 10:00 PM when you created the schedule, select the job, and then select “Run
           Now”.
-        - Select “Next event” repeatedly until the job is complete.
+        - Select “Skip ahead” repeatedly until the job is complete.
   second:
     title: Complete maintenance on the EVS2 stores
     hints:

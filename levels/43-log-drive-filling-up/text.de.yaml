@@ -58,7 +58,7 @@ objectives:
           aller Informationsspeicher. Meldet Ereignis 8012 einen Hardwarefehler, lassen Sie zuvor das
           Bandlaufwerk vom Techniker reparieren.
         - "{fixes:contributing}"
-        - Klicken Sie auf „Nächstes Ereignis“, bis ein Informationsspeicher ausfällt.
+        - Klicken Sie auf „Vorspulen“, bis ein Informationsspeicher ausfällt.
         - "{fixes:failure}"
 twists:
   recovery-group: >-

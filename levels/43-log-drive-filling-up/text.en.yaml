@@ -49,7 +49,7 @@ objectives:
           If you freed the space without a backup, take a normal backup of all stores now. If event 8012
           reports a hardware error, call a technician for the tape drive first.
         - "{fixes:contributing}"
-        - Select “Next event” until a store fails.
+        - Select “Skip ahead” until a store fails.
         - "{fixes:failure}"
 twists:
   recovery-group: >-

@@ -59,7 +59,7 @@ objectives:
         - >-
           Enter S:\Restore as the temporary location. Select “Last Restore Set” and “Mount Database After
           Restore”, and then select “OK”.
-        - Select “Next event” until the restore is complete.
+        - Select “Skip ahead” until the restore is complete.
   mail:
     title: Give users both their old and their new email
     hints:
@@ -116,7 +116,7 @@ objectives:
         - >-
           On the “Backup” tab, under “Microsoft Exchange Server”, select the check box for EVS1. Set the
           backup type to “Normal”, and then select “Start Backup”.
-        - Select “Next event” until the backup is complete.
+        - Select “Skip ahead” until the backup is complete.
 tempting:
   restores-in-place: >-
     Restoring over the damaged database recovers all email, but nobody can send or receive until the restore

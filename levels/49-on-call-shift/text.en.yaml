@@ -12,7 +12,7 @@ briefing:
     because an unnecessary restart or failover also causes downtime. All mailboxes must be available when the
     shift ends at 9:30 AM.
   - >-
-    Advice: Between incidents, you can skip ahead with “Next event”.
+    Advice: Between incidents, you can skip ahead with “Skip ahead”.
 plan:
   - label: Cluster
     value: MAILCLUS, 10.1.0.30, nodes NODE1 and NODE2

@@ -55,7 +55,7 @@ objectives:
       - Der Netzschalter befindet sich an der Vorderseite des Servers.
       - Windows startet nur, während die Simulation läuft.
       - - Wählen Sie unter dem Rack „Vorderseite“ und drücken Sie den Netzschalter von NODE1.
-        - Wählen Sie „Nächstes Ereignis“, bis Windows gestartet ist.
+        - Wählen Sie „Vorspulen“, bis Windows gestartet ist.
   test:
     title: Ein Netzkabel von NODE1 abziehen
     why: >-

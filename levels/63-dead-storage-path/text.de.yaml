@@ -35,7 +35,7 @@ objectives:
     hints:
       - Haben beide Knoten zwei Pfade, müssen Sie nichts weiter tun.
       - Solange FC-SW2 außer Betrieb ist, leitet Multipathing alle Zugriffe über FC-SW1.
-      - Wählen Sie „Nächstes Ereignis“, bis FC-SW2 wieder läuft.
+      - Wählen Sie „Vorspulen“, bis FC-SW2 wieder läuft.
 twists:
   switch-port: Anschluss 1 von FC-SW1 war ausgefallen.
   cable: Das Kabel zwischen HBA1 von NODE1 und FC-SW1 war defekt.

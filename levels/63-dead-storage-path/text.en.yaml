@@ -33,7 +33,7 @@ objectives:
     hints:
       - If both nodes have two paths, no further action is required.
       - While FC-SW2 is down, multipathing sends all I/O through FC-SW1.
-      - Select “Next event” until FC-SW2 is running again.
+      - Select “Skip ahead” until FC-SW2 is running again.
 twists:
   switch-port: Port 1 of FC-SW1 had failed.
   cable: The cable between HBA1 on NODE1 and FC-SW1 had failed.

@@ -11,17 +11,15 @@ import { ms } from '#kernel';
 import { createFailureDetector } from './failures.ts';
 import { isRealTime } from './incident.ts';
 import type { AdvanceableSession, Frame, Pace } from './session-types.ts';
-import { createSkipFilter, interruptsTimeLapse } from './skip-filter.ts';
+import { interruptsTimeLapse, type Skip, startSkip, type VisibleStops } from './skip-filter.ts';
 import { hasStateChanged } from './state-change.ts';
 
 /** The clock, frame scheduler and display that the pacer works with. */
-export interface PacerHost {
+export interface PacerHost extends VisibleStops {
   /** Returns the real time in milliseconds. */
   now(): number;
   /** Schedules a callback for the next animation frame. Returns a function that cancels it. */
   schedule(callback: () => void): () => void;
-  /** Whether a step ends at this change. By default, it ends at any change of a component's state. */
-  readonly endsStep?: ((before: World, after: World) => boolean) | undefined;
 }
 
 /** Advances the simulation at the selected speed. This is the only link between real and simulated time. */
@@ -83,9 +81,8 @@ class SessionPacer implements Pacer {
   private beforeJump: Pace = 'paused';
   /** The latest simulated time that the current skip or step can reach. */
   private jumpTo = 0;
-  private isTimeLapse = false;
-  /** Whether an event ends the current skip. */
-  private endsSkip: (event: DomainEvent) => boolean = interruptsTimeLapse;
+  /** Null during a time-lapse. */
+  private skip: Skip | null = null;
   private hidden = false;
   private isStopped = false;
   private lastMs = 0;
@@ -117,8 +114,7 @@ class SessionPacer implements Pacer {
       this.beforeJump = this.current === 'step' ? 'paused' : this.current;
       const isShort = needsIntervention(world) || isWrappingUp(world) || this.isIdleUntilDeadline();
       this.jumpTo = world.now + (skipMs ?? (isShort ? SHORT_LOOK_AHEAD_MS : LOOK_AHEAD_MS));
-      this.isTimeLapse = skipMs !== undefined;
-      this.endsSkip = this.isTimeLapse ? interruptsTimeLapse : createSkipFilter(world);
+      this.skip = skipMs === undefined ? startSkip(world, this.host) : null;
     }
     if (pace === 'step') this.jumpTo = world.now + STEP_LOOK_AHEAD_MS;
     this.current = pace;
@@ -176,8 +172,8 @@ class SessionPacer implements Pacer {
 
   private tick(): void {
     if (this.session.frame().world.goal.outcome !== 'running') this.setPace('paused');
-    else if (this.current === 'nextEvent' && this.isTimeLapse) this.playTimeLapse();
-    else if (this.current === 'nextEvent') this.jump();
+    else if (this.current === 'nextEvent' && this.skip !== null) this.jump(this.skip);
+    else if (this.current === 'nextEvent') this.playTimeLapse();
     else if (this.current === 'step') this.step();
     else if (this.current !== 'paused') this.advanceAtSpeed(this.current);
     if (this.cancel === null) this.reschedule();
@@ -194,24 +190,38 @@ class SessionPacer implements Pacer {
     this.lastMs = now;
     this.remainderMs = dueMs % 1;
     let failure: DomainEvent | null = null;
-    this.advance(target, (frame) => {
-      const newFailure = this.findNewFailure(frame);
-      failure = factor > 1 ? newFailure : null;
-      return failure !== null;
-    });
+    this.advance(
+      () => target,
+      (frame) => {
+        const newFailure = this.findNewFailure(frame);
+        failure = factor > 1 ? newFailure : null;
+        return failure !== null;
+      },
+    );
     if (failure !== null) this.slowDown(failure);
   }
 
-  private jump(): void {
+  private jump(skip: Skip): void {
     let failure: DomainEvent | null = null;
-    const found = this.advance(this.jumpTo, (frame) => {
-      failure = this.findNewFailure(frame);
-      return failure !== null || frame.events.some(this.endsSkip) || this.isIdleUntilDeadline();
+    const getTarget = () => Math.min(this.jumpTo, skip.getNextMessageTime(this.session.frame().world));
+    const found = this.advance(getTarget, (frame) => {
+      const newFailure = this.findNewFailure(frame);
+      const isOver = skip.isOver(frame, newFailure !== null);
+      failure = isOver ? newFailure : null;
+      if (this.isIdleUntilDeadline()) this.jumpTo = Math.min(this.jumpTo, this.getIdleStop(frame.world));
+      return isOver || frame.world.now >= this.jumpTo;
     });
-    if (this.current !== 'nextEvent' || (!found && this.session.nextEventAt() !== null)) return;
+    if (this.current !== 'nextEvent' || !found) return;
     const { beforeJump } = this;
     this.setPace(beforeJump);
     if (failure !== null && typeof beforeJump === 'number' && beforeJump > 1) this.slowDown(failure);
+  }
+
+  /** Returns where a skip ends once nothing is scheduled. The time of the last event can be a hidden fact. */
+  private getIdleStop({ now, goal }: World): number {
+    if (this.host.endsStep === undefined) return now;
+    const rounded = Math.ceil(now / SHORT_LOOK_AHEAD_MS) * SHORT_LOOK_AHEAD_MS;
+    return rounded < goal.deadlineMs ? rounded : now;
   }
 
   private playTimeLapse(): void {
@@ -219,23 +229,30 @@ class SessionPacer implements Pacer {
     const dueMs = Math.ceil(Math.min(now - this.lastMs, MAX_STEP_MS) * TIME_LAPSE_SPEED);
     this.lastMs = now;
     let isInterrupted = false;
-    this.advance(Math.min(this.jumpTo, this.session.frame().world.now + dueMs), (frame) => {
-      // Record any failure, so that it does not cause a slowdown afterward.
-      this.findNewFailure(frame);
-      isInterrupted = frame.events.some(this.endsSkip);
-      return isInterrupted;
-    });
+    const target = Math.min(this.jumpTo, this.session.frame().world.now + dueMs);
+    this.advance(
+      () => target,
+      (frame) => {
+        // Record any failure, so that it does not cause a slowdown afterward.
+        this.findNewFailure(frame);
+        isInterrupted = frame.events.some(interruptsTimeLapse);
+        return isInterrupted;
+      },
+    );
     if (isInterrupted || this.session.frame().world.now >= this.jumpTo) this.setPace('paused');
   }
 
   private step(): void {
     const before = this.session.frame().world;
     const { endsStep = hasStateChanged } = this.host;
-    const isDone = this.advance(this.jumpTo, (frame) => {
-      // Record any failure, so that it does not cause a slowdown after the trainee resumes.
-      this.findNewFailure(frame);
-      return endsStep(before, frame.world);
-    });
+    const isDone = this.advance(
+      () => this.jumpTo,
+      (frame) => {
+        // Record any failure, so that it does not cause a slowdown after the trainee resumes.
+        this.findNewFailure(frame);
+        return endsStep(before, frame.world);
+      },
+    );
     if (isDone) this.setPace('paused');
   }
 
@@ -259,10 +276,11 @@ class SessionPacer implements Pacer {
    * Advances one event at a time. Returns true if `stop` matched, the target was reached, the wrap-up began
    * or the run ended, and false if the frame budget ran out.
    */
-  private advance(targetMs: number, stop: (frame: Frame) => boolean): boolean {
+  private advance(getTarget: () => number, stop: (frame: Frame) => boolean): boolean {
     const began = this.host.now();
     const wasWrappingUp = isWrappingUp(this.session.frame().world);
     do {
+      const targetMs = getTarget();
       const next = this.session.nextEventAt();
       this.session.advanceTo(ms(next === null ? targetMs : Math.min(next, targetMs)));
       const frame = this.session.frame();

@@ -1,4 +1,21 @@
 import type { DomainEvent, JobId, World } from '#domain';
+import type { Frame } from './session-types.ts';
+
+/** What the trainee's screen shows, which determines where a step or a skip stops. */
+export interface VisibleStops {
+  /** Whether a change is visible. If this is absent, the level hides nothing. */
+  readonly endsStep?: ((before: World, after: World) => boolean) | undefined;
+  /** Returns the time of each pager message, including those that will arrive unless something changes. */
+  readonly listMessageTimes?: (world: World) => readonly number[];
+}
+
+/** Decides where one skip ends. */
+export interface Skip {
+  /** Returns the time of the next message, or infinity. */
+  getNextMessageTime(world: World): number;
+  /** Must be called for every frame of the skip. */
+  isOver(frame: Frame, hasNewFailure: boolean): boolean;
+}
 
 const routineBackupEvents: readonly string[] = [
   'storeBackup.started',
@@ -6,16 +23,38 @@ const routineBackupEvents: readonly string[] = [
   'logs.truncated',
 ];
 
-/**
- * Returns a test for the events that end a skip which begins in `world`. Any visible event does, except those
- * of a successful backup that starts during the skip. A backup that is already running ends the skip when
- * its job finishes.
- */
-export function createSkipFilter({ entities }: World): (event: DomainEvent) => boolean {
-  return (event) => {
-    if (event.severity === 'debug' || routineBackupEvents.includes(event.type)) return false;
-    if (event.type !== 'job.started' && event.type !== 'job.finished') return true;
-    return event.data.jobKind !== 'backUpStores' || entities.job[event.data.job as JobId] !== undefined;
+/** The events that the objectives, the jobs panel or an LED show in every level. */
+const ALWAYS_VISIBLE =
+  /^(objective|incident|technician|goexchange|raid|ups|power|breaker)\.|^part\.(delivered|failed|predictive)/;
+
+/** A `chkdsk` run that the cluster started is not listed as a job. */
+const isAlwaysVisible = (event: DomainEvent): boolean =>
+  event.type === 'job.finished' || event.type === 'job.failed'
+    ? event.data.jobKind !== 'checkVolume'
+    : ALWAYS_VISIBLE.test(event.type);
+
+/** A successful backup is routine unless it was already running when the skip began. */
+function isRoutine(event: DomainEvent, { entities }: World): boolean {
+  if (event.severity === 'debug' || routineBackupEvents.includes(event.type)) return true;
+  if (event.type !== 'job.started' && event.type !== 'job.finished') return false;
+  return event.data.jobKind === 'backUpStores' && entities.job[event.data.job as JobId] === undefined;
+}
+
+/** Starts a skip that ends at the next message or visible event. Stopping at a hidden one would reveal it. */
+export function startSkip(start: World, { endsStep, listMessageTimes = () => [] }: VisibleStops): Skip {
+  const countMessages = (world: World) => listMessageTimes(world).filter((at) => at <= world.now).length;
+  const readMessages = countMessages(start);
+  let previous = start;
+  return {
+    getNextMessageTime: (world) => Math.min(...listMessageTimes(world).filter((at) => at > world.now)),
+    isOver({ world, events }, hasNewFailure) {
+      const before = previous;
+      previous = world;
+      if (countMessages(world) > readMessages) return true;
+      const notable = events.filter((event) => !isRoutine(event, start));
+      if (notable.length === 0 && !hasNewFailure) return false;
+      return endsStep === undefined || notable.some(isAlwaysVisible) || endsStep(before, world);
+    },
   };
 }
 

@@ -85,7 +85,7 @@ it('a message appears above the briefing, a console and the debrief until it is 
   await alert('Ten minutes left.').waitFor();
   expect(await findScreenProblems(anna, 'message over console')).toEqual([]);
 
-  await anna.getByRole('button', { name: 'Next event' }).click();
+  await anna.getByRole('button', { name: 'Skip ahead', exact: true }).click();
   await openDebrief(anna);
   await expect.poll(async () => (await api.desks(id))[0]?.row?.now).toBeGreaterThan(0);
   await anna.reload();

@@ -38,11 +38,11 @@ it('the debrief lists the paused node first and replays the failure with that we
   await first.getByText('your run has 856 user-minutes of downtime instead of 103,247.').waitFor();
   expect(await first.first().textContent()).toContain('NODE2 was paused (from the start).');
   await first.getByRole('button', { name: 'Try it' }).click();
-  await page.getByRole('button', { name: 'Next event' }).waitFor();
+  await page.getByRole('button', { name: 'Skip ahead', exact: true }).waitFor();
   // The failure occurs in one minute. The resulting debrief must show the predicted downtime.
   const close = page.getByRole('button', { name: 'Close incident…' });
   while (!(await close.isVisible())) {
-    await page.getByRole('button', { name: 'Next event' }).click();
+    await page.getByRole('button', { name: 'Skip ahead', exact: true }).click();
     await page.waitForTimeout(50);
   }
   await close.click();

@@ -61,7 +61,7 @@ it('skips to the time limit if a merge cannot finish, and then restarts from the
   await button(page, 'Skip ahead to the time limit').press('Enter');
   await page.getByText('The time limit expires in 2 h').waitFor();
   expect(await findScreenProblems(page, 'skip-to-limit')).toEqual([]);
-  await button(page, 'Skip ahead').press('Enter');
+  await page.getByRole('dialog').getByRole('button', { name: 'Skip ahead' }).press('Enter');
   await page.getByRole('link', { name: 'View debrief' }).waitFor();
 
   await page.getByRole('button', { name: 'Menu' }).click();

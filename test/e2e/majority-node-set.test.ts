@@ -68,7 +68,7 @@ describe('a majority node set', () => {
     await answerMessageBox(driver, window, 'Yes');
 
     const done = completedObjective(driver, 'Survive the failure of the quorum disk');
-    while (!(await done.isVisible())) await driver.press(button(page, 'Next event'));
+    while (!(await done.isVisible())) await driver.press(button(page, 'Skip ahead'));
     const lost = page.locator('.top-value').filter({ has: page.getByText('Downtime', { exact: true }) });
     expect(await lost.textContent()).toMatch(/\D0 user-min$/);
     expect(pageProblems(page)).toEqual([]);

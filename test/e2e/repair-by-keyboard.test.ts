@@ -49,7 +49,7 @@ it('replaces a drive and a cable with only the keyboard', { timeout: 180_000 }, 
 
   const skipUntil = async (text: string) => {
     const found = page.getByText(text).first();
-    while (!(await found.isVisible())) await driver.press(button('Next event'));
+    while (!(await found.isVisible())) await driver.press(button('Skip ahead'));
   };
   await skipUntil('Part delivered');
   await driver.replaceCable('NODE2/hba1');

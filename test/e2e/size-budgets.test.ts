@@ -71,7 +71,7 @@ it('a solo player downloads no instructor code', async () => {
   await visit(page, `brief/${LEVEL}`, '.briefing-start');
   await visit(page, `play/${LEVEL}?seed=7`, '.side');
   await showClusterView(page);
-  await page.getByRole('button', { name: 'Next event' }).click();
+  await page.getByRole('button', { name: 'Skip ahead', exact: true }).click();
   await visit(page, `debrief/${LEVEL}`, '.moment-console *');
   await visit(page, 'exams', 'a[href*="#/practice/"]');
   await page.getByRole('link', { name: 'Open: Cluster fundamentals' }).click();

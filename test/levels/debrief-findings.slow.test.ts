@@ -12,7 +12,7 @@ import {
   runScript,
   type Session,
 } from '#session';
-import { listPagerMessages } from '../../src/app/play/pager/pager-messages.ts';
+import { listPagerMessages } from '../../src/app/game/pager/pager-messages.ts';
 import { startVariant } from '../support/level-variants.ts';
 
 const ROLLOUT = '46-roll-out-service-pack';

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import type { Command } from '#domain';
 import { minutes, ms } from '#kernel';
 import { findClosestMistake, runScript, type Session } from '#session';
-import { listFaultsDueForTicket } from '../../src/app/play/pager/tickets.ts';
+import { listFaultsDueForTicket } from '../../src/app/game/pager/tickets.ts';
 import { startVariant } from '../support/level-variants.ts';
 
 const LEVEL = '50-webmail-tickets';

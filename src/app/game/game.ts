@@ -1,12 +1,11 @@
 import type { DeskView } from '#classroom';
-import { type Disclosure, hasVisibleChange } from '#cluster-view';
+import type { Disclosure } from '#cluster-view';
 import { rejectedResult } from '#domain';
 import {
   createObjectiveTracker,
   createPacer,
   type ObjectiveTracker,
   type Pacer,
-  type PacerHost,
   type Session,
 } from '#session';
 import type { Route } from '../platform/routes/route.ts';
@@ -17,6 +16,7 @@ import { startAutosave } from './autosave.ts';
 import { prepareDesignScores } from './design-scores/prepare-design-scores.ts';
 import type { AnySetup, RunGrading } from './game-setup.ts';
 import { getPermissions, type Permissions } from './modes.ts';
+import { createPacerHost } from './pacer-host.ts';
 import { getPinnedOutputStore } from './pinned-output.ts';
 import { recordResultOnEnd } from './record-result.ts';
 import { getRunDisclosure } from './run-disclosure.ts';
@@ -70,7 +70,7 @@ export function startGame(services: AppServices, { mode, key }: RunId, setup: An
   const director = createObjectiveTracker(session, hints);
   const disclosure = getRunDisclosure(session.level, mode, can.clusterView);
   const undoHistory = createUndoHistory(session, joined, can.faults ? listSandboxActions : undefined);
-  const host = createPacerHost(disclosure);
+  const host = createPacerHost(session.level, disclosure, () => services.settings.get().managerMuted);
   const ownPacer = setup.createPacer?.(host);
   const pacer = ownPacer ?? createPacer(session, host);
   getPinnedOutputStore(session).set(pinnedOutput);
@@ -111,20 +111,6 @@ export function startGame(services: AppServices, { mode, key }: RunId, setup: An
       undoHistory.stop();
       await autosaver.stop();
     },
-  };
-}
-
-function createPacerHost(disclosure: Disclosure): PacerHost {
-  return {
-    now: () => performance.now(),
-    schedule(callback) {
-      const frame = requestAnimationFrame(callback);
-      return () => cancelAnimationFrame(frame);
-    },
-    // Stopping at a hidden state change would reveal when it happened.
-    endsStep: disclosure.internals
-      ? undefined
-      : (before, after) => hasVisibleChange(before, after, disclosure),
   };
 }
 

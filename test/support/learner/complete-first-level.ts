@@ -21,7 +21,7 @@ export interface FirstLevelRun {
 /**
  * Follows the coach from the first screen of level 00 to the debrief, in any language. Pointer input goes to the
  * highlighted position, so a covered control stops the run. The screen is checked whenever a panel appears.
- * With `skipsWaiting`, the Next event shortcut is pressed whenever there is only something to watch.
+ * With `skipsWaiting`, the Skip ahead shortcut is pressed whenever there is only something to watch.
  */
 export async function completeFirstLevel(
   page: Page,

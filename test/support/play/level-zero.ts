@@ -10,7 +10,7 @@ export async function playLevelZero(page: Page): Promise<void> {
   await button(page, 'Plug in').press('Enter');
   await button(page, 'Press the power button on NODE2').press('Enter');
   const debrief = page.getByRole('link', { name: 'View debrief' });
-  const skip = page.getByRole('button', { name: 'Next event', disabled: false });
+  const skip = page.getByRole('button', { name: 'Skip ahead', exact: true, disabled: false });
   while (!(await debrief.isVisible())) await skip.or(debrief).first().press('Space');
   await debrief.press('Enter');
   await page.getByRole('heading', { level: 1, name: 'Level complete' }).waitFor();

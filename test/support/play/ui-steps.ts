@@ -91,13 +91,13 @@ export async function skipAheadUntil(driver: UiDriver, until: Locator): Promise<
 
 const MAX_SKIPS = 100;
 
-/** Selects "Next event" repeatedly until an element appears. The clock stops at each event. */
+/** Selects "Skip ahead" repeatedly until an element appears. The clock stops at each event. */
 export async function skipUntil(driver: UiDriver, until: Locator): Promise<void> {
   const { page } = driver;
   for (let skips = 0; skips < MAX_SKIPS; skips += 1) {
     await page.getByRole('radio', { name: 'Pause', checked: true }).or(until).first().waitFor();
     if (await until.first().isVisible()) return;
-    await driver.press(page.getByRole('button', { name: 'Next event' }));
+    await driver.press(page.getByRole('button', { name: 'Skip ahead', exact: true }));
   }
   throw new Error(`${until} did not appear within ${MAX_SKIPS} events`);
 }

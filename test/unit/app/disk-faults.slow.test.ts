@@ -12,7 +12,7 @@ import {
   rows,
 } from '#domain/selectors';
 import { minutes } from '#kernel';
-import { listPagerMessages, type PagerOptions } from '../../../src/app/play/pager/pager-messages.ts';
+import { listPagerMessages, type PagerOptions } from '../../../src/app/game/pager/pager-messages.ts';
 import { listFaultOffers } from '../../../src/app/sandbox/faults/fault-offers.ts';
 import { createClusterRun } from '../../support/build-cluster.ts';
 

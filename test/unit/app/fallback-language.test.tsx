@@ -5,10 +5,10 @@ import { i18n, initI18n, loadTranslations, translate } from '#i18n';
 import { withFallbackTexts } from '#levels';
 import { createSession, runScript } from '#session';
 import { getLocalizedLevelText } from '../../../src/app/game/level-text.ts';
+import { listPagerMessages } from '../../../src/app/game/pager/pager-messages.ts';
 import { parseCustomLevelIndex } from '../../../src/app/platform/store/custom-level-index.ts';
 import { analyzeCase } from '../../../src/app/play/debrief/case-analysis.ts';
 import { RightFixCard, RootCauseCard } from '../../../src/app/play/debrief/case-cards.tsx';
-import { listPagerMessages } from '../../../src/app/play/pager/pager-messages.ts';
 import { getLevelTitleAndSummary } from '../../../src/app/shell/level-title.ts';
 import { getBuiltInLevel } from '../../levels/support.ts';
 

@@ -15,6 +15,7 @@ import {
   withoutRealTime,
 } from '#session';
 import { startAutosave } from '../../../src/app/game/autosave.ts';
+import { listPagerMessages } from '../../../src/app/game/pager/pager-messages.ts';
 import { getPinnedOutputStore } from '../../../src/app/game/pinned-output.ts';
 import { createUndoHistory } from '../../../src/app/game/undo-history.ts';
 import { mergeProgress } from '../../../src/app/platform/progress/merge-progress.ts';
@@ -29,7 +30,6 @@ import { hrefOf, parseRoute } from '../../../src/app/platform/routes/route.ts';
 import type { AppServices } from '../../../src/app/platform/services.ts';
 import { createInMemoryStore } from '../../../src/app/platform/store/key-value-store.ts';
 import { readCurrentRun, writeCurrentRun } from '../../../src/app/platform/store/runs.ts';
-import { listPagerMessages } from '../../../src/app/play/pager/pager-messages.ts';
 import { replayExamLab } from '../../../src/server/verifier/replay-exam-lab.ts';
 import { getBuiltInLevel } from '../../levels/support.ts';
 import { correctReportFor, sessionBeforeWrapUp, wrappingUpSession } from '../../support/cases.ts';

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { minutes, ms } from '#kernel';
 import { createSession, runScript, type Session } from '#session';
-import { type PagerMessage, sortMessagesForDisplay } from '../../../src/app/play/pager/pager-messages.ts';
+import { type PagerMessage, sortMessagesForDisplay } from '../../../src/app/game/pager/pager-messages.ts';
 import { findMilestone, type Milestone } from '../../../src/app/play/room/milestones/milestones.ts';
 import { loadLevel } from '../../../src/courseware/load-level.ts';
 

@@ -4,8 +4,8 @@ import { describeWindowsEvent } from '#content';
 import { translateEnglish } from '#courseware/translate';
 import { buildClusterLog, type Command, type FaultKind, type FaultTarget, listWindowsEvents } from '#domain';
 import { minutes, ms } from '#kernel';
-import { listComplaintReports } from '../../../src/app/play/pager/complaints.ts';
-import { listPagerMessages } from '../../../src/app/play/pager/pager-messages.ts';
+import { listComplaintReports } from '../../../src/app/game/pager/complaints.ts';
+import { listPagerMessages } from '../../../src/app/game/pager/pager-messages.ts';
 import { createTemplateSession } from '../../../src/app/sandbox/templates/template-level.ts';
 
 type Steps = readonly (Command | number)[];

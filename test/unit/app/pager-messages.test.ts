@@ -9,8 +9,8 @@ import {
   createPagerMessageSelector,
   listPagerMessages,
   type PagerOptions,
-} from '../../../src/app/play/pager/pager-messages.ts';
-import { listFaultsDueForTicket } from '../../../src/app/play/pager/tickets.ts';
+} from '../../../src/app/game/pager/pager-messages.ts';
+import { listFaultsDueForTicket } from '../../../src/app/game/pager/tickets.ts';
 import { getBuiltInLevel } from '../../levels/support.ts';
 import { createClusterRun } from '../../support/build-cluster.ts';
 import type { EngineHarness } from '../../support/engine-harness.ts';
@@ -178,7 +178,7 @@ describe('the ticket for a full log drive', () => {
       session
         .frame()
         .world.events.find(({ type, data }) => type === 'fault.struck' && data.fault === 'fault:second');
-    // "Next event" pauses the clock at the very time of the fault.
+    // "Skip ahead" pauses the clock at the very time of the fault.
     while (findFault() === undefined)
       session.advanceTo(session.nextEventAt() ?? expect.fail('No fault occurred'));
     session.advanceTo(ms(session.frame().world.now + delayMs));

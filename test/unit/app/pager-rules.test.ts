@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { DomainEvent } from '#domain';
 import { minutes, ms } from '#kernel';
-import { listOutageCalls } from '../../../src/app/play/pager/calls.ts';
+import { listOutageCalls } from '../../../src/app/game/pager/calls.ts';
 
 const event = (type: DomainEvent['type'], minute: number) =>
   ({ type, at: minutes(minute), data: { evs: 'evs:one', users: 120 } }) as DomainEvent;

@@ -4,7 +4,7 @@ import { translateEnglish } from '#courseware/translate';
 import type { Command, World } from '#domain';
 import { findNodeByName } from '#domain/selectors';
 import { hours, minutes, seconds } from '#kernel';
-import { listPagerMessages } from '../../../src/app/play/pager/pager-messages.ts';
+import { listPagerMessages } from '../../../src/app/game/pager/pager-messages.ts';
 import { listDiskRows } from '../../../src/consoles/disk-management/disk-rows.ts';
 import { buildDatabaseWorld, DatabaseLab, mailboxStore } from '../../support/database-lab.ts';
 import { buildGivenWorld } from '../../support/given-world.ts';

@@ -1,9 +1,16 @@
 import { describe, expect, it } from 'vitest';
-import { type Disclosure, fullDisclosure, getClusterSnapshot, hasVisibleChange } from '#cluster-view';
-import { minutes } from '#kernel';
+import {
+  type Disclosure,
+  fullDisclosure,
+  getClusterSnapshot,
+  getLevelDisclosure,
+  hasVisibleChange,
+} from '#cluster-view';
+import { minutes, ms } from '#kernel';
 import { createPacer, createSession, type PacerHost, type Session } from '#session';
+import { createPacerHost } from '../../../src/app/game/pacer-host.ts';
 import { loadLevel } from '../../../src/courseware/load-level.ts';
-import { getFirstLevel } from '../../levels/support.ts';
+import { getBuiltInLevel, getFirstLevel } from '../../levels/support.ts';
 import { playStory } from '../../support/cluster-stories.ts';
 import { sessionNearEvent } from '../../support/screens/session-fixtures.ts';
 
@@ -290,4 +297,40 @@ describe('the pacer', () => {
     expect(isWaiting()).toBe(false);
     expect(pacer.pace()).toBe('paused');
   });
+});
+
+describe('skipping ahead in a level that hides its causes', () => {
+  it.each(['37-half-an-hour', '33-all-lamps-green', '63-dead-storage-path'])(
+    'stops at every message of %s, and never at a change that nothing shows',
+    (id) => {
+      const session = createSession({ level: getBuiltInLevel(id), seed: 4711 });
+      const disclosure = getLevelDisclosure(session.level, false);
+      const { host, frame } = fakeHost();
+      const { endsStep, listMessageTimes = () => [] } = createPacerHost(
+        session.level,
+        disclosure,
+        () => false,
+      );
+      const pacer = createPacer(session, { ...host, endsStep, listMessageTimes });
+      const stops: number[] = [];
+      while (stops.length < 40 && session.frame().world.goal.outcome === 'running') {
+        pacer.setPace('nextEvent');
+        while (pacer.pace() === 'nextEvent') frame(16);
+        stops.push(session.frame().world.now);
+      }
+      const { world } = session.frame();
+      const messages = listMessageTimes(world).filter((at) => at > 0 && at <= world.now);
+      expect(messages.length).toBeGreaterThan(0);
+      expect(stops).toEqual(expect.arrayContaining(messages));
+      const colleagues = world.events.filter(({ type, at }) => type === 'colleague.acted' && at > 0);
+      const isUnseen = (at: number) =>
+        !messages.includes(at) &&
+        !hasVisibleChange(
+          session.fork(ms(at - 1)).frame().world,
+          session.fork(ms(at)).frame().world,
+          disclosure,
+        );
+      expect(colleagues.filter(({ at }) => stops.includes(at) && isUnseen(at))).toEqual([]);
+    },
+  );
 });

@@ -7,18 +7,18 @@ import { formatClock, translate } from '#i18n';
 import type { CompiledLevel } from '#levels';
 import type { Game } from '../../game/game.ts';
 import { getLocalizedLevelText } from '../../game/level-text.ts';
+import { isOnCallLevel } from '../../game/pager/calls.ts';
+import {
+  createPagerMessageSelector,
+  type PagerMessage,
+  sortMessagesForDisplay,
+} from '../../game/pager/pager-messages.ts';
 import { useSettings } from '../../platform/services.ts';
 import { announce } from '../../shell/announcements.ts';
 import { PlainButton } from '../../shell/controls/button.tsx';
 import { Card } from '../../shell/controls/card.tsx';
 import { CheckboxField } from '../../shell/controls/choice.tsx';
 import { type StatusTone, ToneIcon } from '../../shell/tone.tsx';
-import { isOnCallLevel } from '../pager/calls.ts';
-import {
-  createPagerMessageSelector,
-  type PagerMessage,
-  sortMessagesForDisplay,
-} from '../pager/pager-messages.ts';
 import { PagerReply } from './incident/status-update.tsx';
 import { useFittingCards } from './use-fitting-cards.ts';
 import './pager.css';

@@ -11,7 +11,7 @@ const speedIds = ['paused', 'quarter', '1', '10', '60'] as const;
 const realTimeSpeedIds = ['1', '10', '60'] as const;
 
 /**
- * The speed selector. Step and Next event are separate buttons so that arrowing through the speeds cannot
+ * The speed selector. Step and Skip ahead are separate buttons so that arrowing through the speeds cannot
  * trigger them.
  */
 export function SpeedControl({ game }: { readonly game: Game }) {
@@ -56,7 +56,7 @@ export function SpeedControl({ game }: { readonly game: Game }) {
         isDisabled={pace === 'nextEvent'}
         onPress={() => game.pacer.setPace('nextEvent')}
       >
-        <span className="top-word">{t('play.paceShort.nextEvent')}</span>
+        <span className="top-word">{t('play.paceLabel.nextEvent')}</span>
         <NextIcon />
       </ActionButton>
     </div>

@@ -3,11 +3,11 @@ import { useTranslation } from 'react-i18next';
 import { incidentStatuses, type StatusUpdate } from '#domain';
 import { formatClock } from '#i18n';
 import type { Session } from '#session';
+import { isPrematureStatus } from '../../../game/pager/status-updates.ts';
 import { useThrottledWorld } from '../../../game/use-frame.ts';
 import { ActionButton } from '../../../shell/controls/button.tsx';
 import { RadioGroupField } from '../../../shell/controls/choice.tsx';
 import { ModalForm } from '../../../shell/controls/dialog.tsx';
-import { isPrematureStatus } from '../../pager/status-updates.ts';
 import { submitWithFeedback } from '../../rack-room/hardware-commands.ts';
 import './incident.css';
 
