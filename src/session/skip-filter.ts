@@ -23,9 +23,8 @@ const routineBackupEvents: readonly string[] = [
   'logs.truncated',
 ];
 
-/** The events that the objectives, the jobs panel or an LED show in every level. */
-const ALWAYS_VISIBLE =
-  /^(objective|incident|technician|goexchange|raid|ups|power|breaker)\.|^part\.(delivered|failed|predictive)/;
+/** The events that the objectives and the jobs panel show in every level. */
+const ALWAYS_VISIBLE = /^(objective|incident|technician|goexchange)\.|^part\.delivered/;
 
 /** A `chkdsk` run that the cluster started is not listed as a job. */
 const isAlwaysVisible = (event: DomainEvent): boolean =>
