@@ -167,19 +167,29 @@ function useInitialFocus(element: HTMLElement | null): void {
   useEffect(() => {
     // A window that opens with a dialog has already focused the dialog's frame, which does not count.
     if (element === null || [...element.children].some((one) => one.contains(document.activeElement))) return;
-    const content = element.querySelector('.c-dialog-content');
-    const first = (selector: string) =>
-      [...(content?.querySelectorAll<HTMLElement>(selector) ?? [])].find(
-        (one) => one.closest('[inert]') === null,
-      );
-    const target =
-      first('[data-autofocus]') ??
-      first(FIRST_FIELD) ??
-      element.querySelector<HTMLElement>(DEFAULT_BUTTON) ??
-      element.querySelector<HTMLElement>(FIRST_BUTTON) ??
-      element;
+    const target = findInitialFocus(element);
     target.focus({ preventScroll: true });
+    // A property sheet selects its first page in a later render.
+    const frame = requestAnimationFrame(() => {
+      if (document.activeElement === target) findInitialFocus(element).focus({ preventScroll: true });
+    });
+    return () => cancelAnimationFrame(frame);
   }, [element]);
+}
+
+function findInitialFocus(dialog: HTMLElement): HTMLElement {
+  const content = dialog.querySelector('.c-dialog-content');
+  const first = (selector: string) =>
+    [...(content?.querySelectorAll<HTMLElement>(selector) ?? [])].find(
+      (one) => one.closest('[inert]') === null,
+    );
+  return (
+    first('[data-autofocus]') ??
+    first(FIRST_FIELD) ??
+    dialog.querySelector<HTMLElement>(DEFAULT_BUTTON) ??
+    dialog.querySelector<HTMLElement>(FIRST_BUTTON) ??
+    dialog
+  );
 }
 
 /**
