@@ -67,6 +67,25 @@ export function LazyCoach(props: {
   );
 }
 
+/** Call this before the focused button is removed. */
+const focusHeading = () => document.querySelector('h1')?.focus();
+
+/** Turns on the coach from beside a hint button. */
+export function GuideButton({ game }: { readonly game: Game }) {
+  const { t } = useTranslation('coach');
+  const coach = useCoachToggle(game);
+  if (coach === null || coach.isOn) return null;
+  const turnOn = () => {
+    coach.toggle();
+    focusHeading();
+  };
+  return (
+    <ActionButton size="small" onPress={turnOn}>
+      {t('guide')}
+    </ActionButton>
+  );
+}
+
 /** Asks whether to turn on the coach, in levels that offer it. */
 export function CoachOffer({ game }: { readonly game: Game }) {
   const { t } = useTranslation('coach');
@@ -74,8 +93,7 @@ export function CoachOffer({ game }: { readonly game: Game }) {
   const [isAsked, setAsked] = useRequest(game);
   const answer = (isOn: boolean) => {
     setAsked(isOn);
-    // The focused button is about to be removed, so move focus to the heading.
-    document.querySelector('h1')?.focus();
+    focusHeading();
   };
   const isOffered = game.can.coach && game.session.level.coach === 'offered';
   if (!isOffered || isCase(game.session.level) || isAsked !== null || settings.coach === 'off') return null;

@@ -8,6 +8,7 @@ import { useThrottledWorld } from '../../game/use-frame.ts';
 import { ActionButton } from '../../shell/controls/button.tsx';
 import { Card } from '../../shell/controls/card.tsx';
 import { GlossaryScope, GlossaryText } from '../../shell/glossary/glossary-text.tsx';
+import { GuideButton } from './coach-switch.tsx';
 import { NextHint } from './next-hint.tsx';
 import { HandoverList } from './objectives/handover-list.tsx';
 import { MissingParts } from './objectives/missing-parts.tsx';
@@ -123,6 +124,7 @@ function Hints(props: {
         )}
       </div>
       {view.hints > 0 && <NextHint game={props.game} view={view} title={props.title} />}
+      {view.id === props.game.director.current()?.id && <GuideButton game={props.game} />}
     </div>
   );
 }
