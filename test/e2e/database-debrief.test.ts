@@ -70,6 +70,7 @@ it('skips to the time limit if a merge cannot finish, and then restarts from the
   await button(page, 'Restart level').waitFor();
   await page.locator(`a[href="#/debrief/${id}"]`).scrollIntoViewIfNeeded();
   expect(await findScreenProblems(page, 'briefing-finished')).toEqual([]);
+  await page.getByText('Repeat a specific run').click();
   await page.getByLabel('Seed').fill(String(run.session.seed));
   await button(page, 'Restart level').click();
   await showClusterView(page);

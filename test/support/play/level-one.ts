@@ -54,6 +54,7 @@ async function enterFromTitle(driver: UiDriver, seed: number): Promise<void> {
   await driver.press(page.getByRole('link', { name: 'New game' }));
   const card = page.getByRole('article', { name: 'Build your first cluster' });
   await driver.press(card.getByRole('link', { name: 'Build your first cluster' }));
+  await driver.press(page.getByText('Repeat a specific run'));
   await driver.fill(page.getByLabel('Seed'), String(seed));
   await driver.press(button(page, 'Enter the rack room'));
   await page.getByRole('heading', { name: 'Level: Build your first cluster' }).waitFor({ state: 'attached' });

@@ -84,7 +84,8 @@ function StartForm({ levelId, seed: linkedSeed, setup }: BriefingProps & Pick<Co
       {!isRunning && (hasSeed || isFinished) && (
         <div className="briefing-seed">
           {hasSeed && (
-            <>
+            <details className="briefing-more" open={linkedSeed !== undefined}>
+              <summary>{t('brief.chooseSeed')}</summary>
               <label htmlFor={id}>{t('brief.seed')}</label>
               <TextInput
                 id={id}
@@ -98,7 +99,7 @@ function StartForm({ levelId, seed: linkedSeed, setup }: BriefingProps & Pick<Co
               <p id={`${id}-hint`} className="briefing-hint" role={isValid ? undefined : 'alert'}>
                 {isValid ? t('brief.seedHint') : t('brief.seedInvalid', { max: MAX_SEED })}
               </p>
-            </>
+            </details>
           )}
           {setup.causes !== undefined && <RealTimeChoice isOn={realTime} onChange={setRealTime} />}
           {isFinished && (

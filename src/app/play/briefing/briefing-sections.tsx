@@ -56,28 +56,29 @@ export function BriefingContent(
         </BriefingCard>
       )}
       {props.isPlanFirst !== true && plan}
-      <BriefingCard area="score" title={t('brief.score')}>
-        {isChallenge(level) ? (
+      {isChallenge(level) ? (
+        <BriefingCard area="score" title={t('brief.score')}>
           <Suspense>
             <challenge.Scoring level={level} />
           </Suspense>
-        ) : (
-          <>
-            <ol className="briefing-rules">
-              <li>{t('brief.question.service')}</li>
-              <li>{t('brief.question.downtime')}</li>
-              <li>{t('brief.question.safety')}</li>
-              <li>{t(level.setup.causes === undefined ? 'brief.question.job' : 'brief.question.caseJob')}</li>
-            </ol>
-            <p>{t('brief.scoreBody')}</p>
-          </>
-        )}
-      </BriefingCard>
+        </BriefingCard>
+      ) : (
+        <details className="briefing-more" data-area="score">
+          <summary>{t('brief.score')}</summary>
+          <ol className="briefing-rules">
+            <li>{t('brief.question.service')}</li>
+            <li>{t('brief.question.downtime')}</li>
+            <li>{t('brief.question.safety')}</li>
+            <li>{t(level.setup.causes === undefined ? 'brief.question.job' : 'brief.question.caseJob')}</li>
+          </ol>
+          <p>{t('brief.scoreBody')}</p>
+        </details>
+      )}
     </div>
   );
 }
 
-/** The target topology and the list of objectives. A challenge has requirements instead, which suggest no design. */
+/** The objectives and the target topology. A challenge has requirements instead, which suggest no design. */
 export function BriefingTopologyAndObjectives({ level, explainsTerms = false }: SectionProps) {
   const { t, i18n } = useTranslation('app');
   const challenge = useChallengeViews();
@@ -94,9 +95,6 @@ export function BriefingTopologyAndObjectives({ level, explainsTerms = false }: 
     );
   return (
     <>
-      <BriefingCard area="picture" title={t('brief.picture')}>
-        <TopologyDiagram level={level} />
-      </BriefingCard>
       <BriefingCard area="objectives" title={t('brief.objectives')}>
         <ol className="briefing-objectives" lang={text?.lang}>
           <GlossaryScope texts={texts} isDisabled={!explainsTerms}>
@@ -107,6 +105,9 @@ export function BriefingTopologyAndObjectives({ level, explainsTerms = false }: 
             ))}
           </GlossaryScope>
         </ol>
+      </BriefingCard>
+      <BriefingCard area="picture" title={t('brief.picture')}>
+        <TopologyDiagram level={level} />
       </BriefingCard>
     </>
   );

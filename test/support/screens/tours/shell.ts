@@ -86,7 +86,7 @@ const savedRuns = pageTour(
 const loadErrors = pageTour(
   'Briefing and run load errors',
   async (page, check, baseUrl) => {
-    await page.getByLabel('Seed').waitFor();
+    await page.getByText('Repeat a specific run').click();
     await page.getByLabel('Seed').fill('x');
     await check('briefing, bad seed');
     await openRoute(page, baseUrl, `#/debrief/${DEFAULT_LEVEL_ID}`);
