@@ -23,7 +23,7 @@ it('keeps the panels in step with reloads and undo, and the cluster view uncover
   await speed.waitFor({ state: 'detached' });
 
   await page.getByRole('button', { name: 'Show all panels' }).press('Enter');
-  await page.getByRole('button', { name: 'NODE1 screen' }).waitFor();
+  await page.getByRole('button', { name: 'NODE1 screen', exact: true }).waitFor();
   expect(await isInView(page.getByRole('button', { name: /^Node NODE1/ }))).toBe(true);
   expect(await page.getByRole('grid').isVisible()).toBe(true);
   await page.getByRole('button', { name: '☰ Menu' }).press('Enter');
