@@ -157,6 +157,7 @@ it('the coach asks guiding questions in a case, and only on request', async () =
   await coach.waitFor();
 
   await page.goto(`${inject('baseUrl')}#/brief/28-the-red-light?seed=90210`);
+  await page.getByText('Scoring', { exact: true }).click();
   await page.getByText('For gold, you must fix the causes').waitFor();
   await page.getByRole('button', { name: 'Enter the rack room' }).click();
   await page.getByRole('button', { name: /^Hint/ }).first().waitFor();

@@ -1,6 +1,7 @@
 import { expect, inject, it } from 'vitest';
 import { newPage, workerBrowser } from '../support/browser.ts';
 import { isInView } from '../support/layout.ts';
+import { showClusterView } from '../support/screens/cluster-view.ts';
 import { waitForPendingWrites } from '../support/screens/game-page.ts';
 
 const ROUTE = '#/play/00-first-five-minutes?seed=1';
@@ -24,6 +25,7 @@ it('keeps the panels in step with reloads and undo, and the cluster view uncover
 
   await page.getByRole('button', { name: 'Show all panels' }).press('Enter');
   await page.getByRole('button', { name: 'NODE1 screen', exact: true }).waitFor();
+  await showClusterView(page);
   expect(await isInView(page.getByRole('button', { name: /^Node NODE1/ }))).toBe(true);
   expect(await page.getByRole('grid').isVisible()).toBe(true);
   await page.getByRole('button', { name: '☰ Menu' }).press('Enter');

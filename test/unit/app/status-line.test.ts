@@ -1,12 +1,15 @@
 import { beforeAll, expect, it } from 'vitest';
 import { type Disclosure, fullDisclosure, getClusterSnapshot } from '#cluster-view';
-import { initI18n } from '#i18n';
+import { initI18n, loadTranslations } from '#i18n';
 import { minutes, ms } from '#kernel';
 import { createSession, type Session } from '#session';
 import { listStatusItems } from '../../../src/app/play/room/stage/status-line.ts';
 import { getBuiltInLevel } from '../../levels/support.ts';
 
-beforeAll(() => initI18n('en'));
+beforeAll(async () => {
+  await initI18n('en');
+  await loadTranslations('game');
+});
 
 const readLine = (session: Session, disclosure: Disclosure = fullDisclosure) =>
   listStatusItems(getClusterSnapshot(session.frame().world, disclosure).model).map(({ text }) => text);
