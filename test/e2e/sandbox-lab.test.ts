@@ -73,7 +73,7 @@ it('turns a sandbox situation into a graded lab in a course', { timeout: 180_000
   await unfinished.waitFor({ state: 'detached', timeout: 3000 });
   // Anna's browser does not have the level, so it cannot store a practice run.
   await anna.getByRole('link', { name: 'View debrief' }).first().click();
-  await anna.getByText('Timeline and replay').click();
+  await anna.getByRole('slider', { name: 'Timeline' }).click();
   await button(anna, 'Export run').waitFor();
   expect(await button(anna, 'Practice from selected time').count()).toBe(0);
   // The blocked rack scene is reported as a failed download.

@@ -94,6 +94,6 @@ async function recoverFromFailure(driver: UiDriver): Promise<void> {
 async function openDebrief(driver: UiDriver): Promise<void> {
   await driver.press(driver.page.getByRole('link', { name: 'View debrief' }));
   await driver.page.getByRole('heading', { level: 1, name: 'Level complete' }).waitFor();
-  for (const section of ['All figures', 'Timeline and replay'])
-    await driver.press(driver.page.locator('summary', { hasText: section }));
+  await driver.press(driver.page.locator('summary', { hasText: 'All figures' }));
+  await driver.press(driver.page.getByRole('button', { name: 'Replay', exact: true }));
 }

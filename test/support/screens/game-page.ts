@@ -20,14 +20,14 @@ export async function reloadAtRoute(page: Page, baseUrl: string, hash: string): 
   await page.goto(`${baseUrl}${hash}`);
 }
 
-/** Opens every section of a finished run's debrief, except the failure test, which starts more simulations. */
+/** Opens the replay and the sections of a debrief, except the failure test, which starts more simulations. */
 export async function expandDebrief(page: Page): Promise<void> {
   await page.locator('.debrief-sections, #design-scores').waitFor();
   // The debrief of a design challenge has no closed sections.
   if (await page.locator('#design-scores').isVisible()) return;
   const closed = page.locator('.debrief-sections > details:not([open], #debrief-failureTest) > summary');
   while ((await closed.count()) > 0) await closed.first().press('Enter');
-  await page.getByRole('slider', { name: 'Timeline' }).waitFor();
+  await page.getByRole('slider', { name: 'Timeline' }).press('Enter');
 }
 
 /** Imports a run and waits for the rack room, or for the debrief with all of its sections open. */

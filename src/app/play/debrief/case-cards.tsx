@@ -19,13 +19,21 @@ interface CaseProps {
   readonly world: World;
 }
 
-/** Names a cause in the terms of the incident report, as in "Clock skew (NODE2)". */
+/**
+ * Names a cause in the terms of the incident report, as in "Clock skew (NODE2)". A failed part is named instead of
+ * its device, because several parts of one device can fail.
+ */
 export function formatCauseName({
   cause,
   components: [component],
 }: Pick<CauseFinding, 'cause' | 'components'>): string {
   const kind = translate(`incident:cause.${cause.kind}`, {});
-  return component === undefined ? kind : `${kind} (${formatComponentName(component)})`;
+  if (component === undefined) return kind;
+  const [part, ...otherParts] = cause.fixed.flatMap((condition) =>
+    condition.kind === 'partsHealthy' && condition.name?.startsWith(`${component}/`) ? condition.name : [],
+  );
+  const isOnePart = part !== undefined && otherParts.length === 0;
+  return `${kind} (${isOnePart ? formatPartName(part) : formatComponentName(component)})`;
 }
 
 /** Explains what went wrong, starting with the root cause, and grades the trainee's diagnosis. */

@@ -16,32 +16,22 @@ import { MedalBadge } from '../../shell/medal-badge.tsx';
 interface Props {
   readonly session: Session;
   readonly report: ScoreReport;
-  /** The names of a case's root causes that have occurred. */
-  readonly rootCauses: readonly string[];
   /** A link to the previous page, when showing another person's run. */
   readonly back: ReactNode;
   /** The controls that replace the retry buttons in a class. */
   readonly classControls: ReactNode;
 }
 
-/** Shows the outcome, the medal, a case's root cause and diagnosis, and what the trainee can do next. */
-export function DebriefHeader({ session, report, rootCauses, back, classControls }: Props) {
+/** Shows the outcome, the medal, and what the trainee can do next. */
+export function DebriefHeader({ session, report, back, classControls }: Props) {
   const { t } = useTranslation('debrief');
-  const { outcome, medal, diagnosis } = report;
+  const { outcome, medal } = report;
   const resumeRoute = useResumeRoute(session);
-  const summary = rootCauses[0] !== undefined && (
-    <p>
-      {t('verdict.rootCause', { cause: rootCauses[0], count: rootCauses.length })}{' '}
-      {diagnosis !== undefined &&
-        t(`verdict.diagnosis.${diagnosis.isInjected ? 'injected' : diagnosis.grade}`)}
-    </p>
-  );
   return (
     <DebriefHeading
       level={session.level}
       title={t(`outcome.${outcome}`)}
       medal={outcome === 'won' ? medal : null}
-      summary={summary}
     >
       {back}
       {outcome === 'running' && back === undefined && (
@@ -60,7 +50,7 @@ export function DebriefHeading(props: {
   readonly level: CompiledLevel;
   readonly title: string;
   readonly medal: Medal | null;
-  readonly summary: ReactNode;
+  readonly summary?: ReactNode;
   readonly children: ReactNode;
 }) {
   const { t } = useTranslation('debrief');

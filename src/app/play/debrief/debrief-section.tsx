@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 
-export const debriefSectionIds = ['lessons', 'actions', 'timeline', 'figures'] as const;
+export const debriefSectionIds = ['lessons', 'actions', 'figures'] as const;
 
 /** The failure test is separate, because it never opens automatically. */
 export type DebriefSectionId = (typeof debriefSectionIds)[number] | 'failureTest';

@@ -23,13 +23,17 @@ import { DowntimeCauseTable } from './downtime-cause-table.tsx';
 import { createEventFormatter } from './event-formatter.ts';
 import { FailureTestCard } from './failure-test-card.tsx';
 import { LazyReadingList } from './lazy-reading-list.tsx';
+import { LessonSummary } from './lesson-summary.tsx';
 import { RecoveryCard } from './recovery-card.tsx';
 import { ReplayCards } from './replay-cards.tsx';
 import { ObjectivesCard, RunFigures } from './run-figures.tsx';
 import { ActionCards, LessonCards } from './run-review.tsx';
 import { ShareResultCard } from './share-result.tsx';
+import { DebriefTimeline } from './timeline.tsx';
+import { listTimelineNotes } from './timeline-notes.ts';
 import { useBackgroundReplays } from './use-replays.ts';
-import { Verdict } from './verdict.tsx';
+import { DowntimeCard, Verdict } from './verdict.tsx';
+import { endedBeforeService } from './verdict-text.ts';
 import './debrief.css';
 
 export function DebriefView(props: DebriefViewProps) {
@@ -42,7 +46,7 @@ export function DebriefView(props: DebriefViewProps) {
   );
 }
 
-/** Shows the verdict on a run. The causes, mistakes, timeline and figures open on request. */
+/** Shows a run's timeline, lesson and verdict. The replay and the details open on request. */
 function LabDebrief(props: DebriefViewProps) {
   const { session, mode, back, classRun } = props;
   const { t, i18n } = useTranslation('debrief');
@@ -51,16 +55,16 @@ function LabDebrief(props: DebriefViewProps) {
   const [{ report, world }] = useState(() => ({ report: session.report(), world: session.frame().world }));
   const [at, setAt] = useState(() => firstFaultAt(world));
   // A run in progress has no verdict yet, so its details are all that there is to see.
-  const [open, setOpen] = useState<readonly DebriefSectionId[]>(
-    report.outcome === 'running' ? debriefSectionIds : [],
-  );
+  const isOver = report.outcome !== 'running';
+  const [open, setOpen] = useState<readonly DebriefSectionId[]>(isOver ? [] : debriefSectionIds);
+  const [isReplayOpen, setReplayOpen] = useState(!isOver);
   const toggle = (id: DebriefSectionId, isOpen: boolean) =>
     setOpen((ids) => [...ids.filter((one) => one !== id), ...(isOpen ? [id] : [])]);
   const section = (id: DebriefSectionId) => ({ id, isOpen: open.includes(id), onToggle: toggle });
   const showOnTimeline = (time: number) => {
     flushSync(() => {
       setAt(time);
-      toggle('timeline', true);
+      setReplayOpen(true);
     });
     document.getElementById('debrief-timeline')?.scrollIntoView({ block: 'start' });
   };
@@ -77,7 +81,7 @@ function LabDebrief(props: DebriefViewProps) {
   const formatEvent = createEventFormatter(session.log(), session.frame().world.events, titleOf);
   const replays = useBackgroundReplays(session);
   const review = { ...replays, session, world, report, text, findings, formatEvent, onSeek: showOnTimeline };
-  const rootCauses = (findings ?? []).filter(({ cause }) => cause.role === 'root').map(formatCauseName);
+  const { reference } = replays;
   const unfixedCauses = (findings ?? [])
     .filter(({ cause }) => report.unfixedCauses?.includes(cause.id))
     .map((finding) => ({ name: formatCauseName(finding), wasFixed: finding.cause.fixedAt !== null }));
@@ -87,19 +91,59 @@ function LabDebrief(props: DebriefViewProps) {
         <DebriefHeader
           session={session}
           report={report}
-          rootCauses={rootCauses}
           back={back}
           classControls={classRun && <>{classRun.retry}</>}
         />
         {classRun?.panel}
-        {report.outcome !== 'running' && (
-          <Verdict
-            run={{ session, world, report, titleOf, unfixedCauses }}
-            search={replays.search}
-            onShow={showOnTimeline}
-            onRetry={isSolo ? resumeFrom : undefined}
-          />
-        )}
+        <div className="debrief-lead">
+          <Card as="section" id="debrief-timeline" className="debrief-card" aria-labelledby="timeline-title">
+            <DebriefTimeline
+              world={world}
+              at={at}
+              onSeek={setAt}
+              isReplayOpen={isReplayOpen}
+              onToggleReplay={setReplayOpen}
+              hasUsers={report.served}
+              notes={listTimelineNotes(findings, replays.search)}
+              formatEvent={formatEvent}
+              reference={reference}
+              formatReferenceEvent={createEventFormatter(
+                reference?.log ?? [],
+                reference?.events ?? [],
+                titleOf,
+              )}
+            />
+          </Card>
+          {isReplayOpen && (
+            <div className="debrief-section">
+              <ReplayCards
+                session={session}
+                world={world}
+                formatEvent={formatEvent}
+                at={at}
+                onSeek={setAt}
+                onResume={canFork ? resumeFrom : null}
+                classRun={classRun}
+              />
+            </div>
+          )}
+          {isOver && (
+            <div className="debrief-summary">
+              <LessonSummary findings={findings} text={text} diagnosis={report.diagnosis} />
+              <Verdict
+                run={{ session, world, report, titleOf, unfixedCauses }}
+                search={replays.search}
+                onShow={showOnTimeline}
+                onRetry={isSolo ? resumeFrom : undefined}
+              />
+            </div>
+          )}
+          {isOver && !endedBeforeService(report) && (
+            <div className="debrief-scores">
+              <DowntimeCard report={report} horizonMs={session.level.horizonMs} />
+            </div>
+          )}
+        </div>
         <div className="debrief-sections">
           <DebriefSection {...section('lessons')}>
             <LessonCards {...review} />
@@ -107,19 +151,6 @@ function LabDebrief(props: DebriefViewProps) {
           </DebriefSection>
           <DebriefSection {...section('actions')}>
             <ActionCards {...review} canFork={canFork === true} />
-          </DebriefSection>
-          <DebriefSection {...section('timeline')}>
-            <ReplayCards
-              session={session}
-              world={world}
-              reference={replays.reference}
-              titleOf={titleOf}
-              formatEvent={formatEvent}
-              at={at}
-              onSeek={setAt}
-              onResume={canFork ? resumeFrom : null}
-              classRun={classRun}
-            />
           </DebriefSection>
           {offersFailureTest(session.level, world, mode) && (
             <DebriefSection {...section('failureTest')}>
@@ -140,7 +171,7 @@ function LabDebrief(props: DebriefViewProps) {
               </Card>
               <ObjectivesCard report={report} titleOf={titleOf} lang={text?.lang} />
             </div>
-            {report.outcome !== 'running' && back === undefined && <ShareResultCard session={session} />}
+            {isOver && back === undefined && <ShareResultCard session={session} />}
           </DebriefSection>
         </div>
       </main>

@@ -2,22 +2,17 @@ import { useTranslation } from 'react-i18next';
 import type { World } from '#domain';
 import type { Session } from '#session';
 import { ActionButton } from '../../shell/controls/button.tsx';
-import { Card, SectionCard } from '../../shell/controls/card.tsx';
+import { SectionCard } from '../../shell/controls/card.tsx';
 import { ErrorBoundary } from '../../shell/error-boundary.tsx';
 import { formatSimulatedClock } from '../room/clock-text.ts';
 import type { EventFormatter } from './event-formatter.ts';
-import { createEventFormatter } from './event-formatter.ts';
 import { DebriefEventList } from './event-log.tsx';
 import { ExportRunButton } from './export-run-button.tsx';
-import type { ReferenceTimeline } from './run-replays.ts';
 import { WorldSnapshotView } from './snapshot-views.tsx';
-import { DebriefTimeline } from './timeline.tsx';
 
 interface Props {
   readonly session: Session;
   readonly world: World;
-  readonly reference: ReferenceTimeline | null;
-  readonly titleOf: (objective: string) => string;
   readonly formatEvent: EventFormatter;
   /** The selected time. */
   readonly at: number;
@@ -28,18 +23,8 @@ interface Props {
   readonly classRun: { readonly hasClusterView: boolean } | undefined;
 }
 
-/** Shows the timeline, the rack room at the selected time, and the event history. */
-export function ReplayCards({
-  session,
-  world,
-  reference,
-  titleOf,
-  formatEvent,
-  at,
-  onSeek,
-  onResume,
-  classRun,
-}: Props) {
+/** Shows the rack room at the time that is selected on the timeline, and the event history. */
+export function ReplayCards({ session, world, formatEvent, at, onSeek, onResume, classRun }: Props) {
   const { t } = useTranslation('debrief');
   // A run that was migrated to newer rules can be inspected only from that point.
   const { base } = session;
@@ -51,16 +36,6 @@ export function ReplayCards({
           {t('earlier.body', { time: formatSimulatedClock(base.world, base.world.now) })}
         </p>
       )}
-      <Card as="section" className="debrief-card" aria-labelledby="timeline-title">
-        <DebriefTimeline
-          world={world}
-          at={at}
-          onSeek={onSeek}
-          formatEvent={formatEvent}
-          reference={reference}
-          formatReferenceEvent={createEventFormatter(reference?.log ?? [], reference?.events ?? [], titleOf)}
-        />
-      </Card>
       <div className="app-row">
         {canInspect && onResume !== null && (
           <ActionButton onPress={() => void onResume(at)}>

@@ -1,188 +1,205 @@
 import { useMemo } from 'react';
+import { useTranslation } from 'react-i18next';
+import { downtimeKindMessageKey } from '#content';
 import type { World } from '#domain';
-import { formatNumber } from '#i18n';
-import { formatSimulatedClock } from '../room/clock-text.ts';
-import { laneSymbols, type Outage, type TimelineMark, timelineLaneIds } from './timeline-model.ts';
-import { axisTicks, laneY, placeLabels, TIMELINE_HEIGHTS, TIMELINE_PLOT_HEIGHT } from './timeline-scale.ts';
+import { formatDuration, formatNumber, translate } from '#i18n';
+import {
+  laneSymbols,
+  listPhases,
+  type Outage,
+  type TimelineLaneId,
+  type TimelineMark,
+  type TimelineNote,
+} from './timeline-model.ts';
+import { axisTicks, placeLabels, TIMELINE_HEIGHTS } from './timeline-scale.ts';
+import { formatRunTime } from './timeline-text.ts';
 
-const TICK_GAP_PX = 110;
+const TICK_GAP_REM = 7.5;
 const MINUTE_MS = 60_000;
+const LABEL_REM = 0.8125;
+
+/** The conversions between the run's time, text and pixels. */
+interface Scale {
+  readonly width: number;
+  readonly remPx: number;
+  readonly timeToX: (time: number) => number;
+  readonly textWidth: (text: string) => number;
+}
 
 /** The chart behind the timeline slider. Hidden from screen readers, which read the slider's text instead. */
 export function TimelineChart(props: {
   readonly world: World;
-  readonly at: number;
+  /** The selected time, or null if the chart has no cursor. */
+  readonly at: number | null;
+  readonly lanes: readonly TimelineLaneId[];
   readonly marks: readonly TimelineMark[];
-  readonly outages: readonly Outage[];
-  /** The reference solution's outages, drawn as outlines. */
-  readonly reference: readonly Outage[];
+  readonly notes: readonly TimelineNote[];
+  /** The affected users over time, in the run and in the reference solution. Null hides that part. */
+  readonly band: { readonly own: readonly Outage[]; readonly reference: readonly Outage[] } | null;
   readonly range: readonly [number, number];
   readonly width: number;
   readonly formatMark: (mark: TimelineMark) => string;
 }) {
-  const { world, at, marks, range, width } = props;
+  const { world, at, lanes, band, range, width } = props;
   const [fromMs, toMs] = range;
+  const { remPx, textWidth } = useTextMetrics();
   const timeToX = (time: number) => ((time - fromMs) / Math.max(1, toMs - fromMs)) * width;
-  const visibleMarks = marks.filter(({ event }) => event.at >= fromMs && event.at <= toMs);
-  const ticks = axisTicks(range, width, TICK_GAP_PX, world.startsAtMs);
-  const labels = placeLabels(visibleMarks, timeToX, width, props.formatMark, useTextWidth());
-  const hasCursor = at >= fromMs && at <= toMs;
-  const cursorX = timeToX(at);
+  const scale = { width, remPx, timeToX, textWidth };
+  const isInRange = (time: number) => time >= fromMs && time <= toMs;
+  const marks = props.marks.filter(({ event, lane }) => lanes.includes(lane) && isInRange(event.at));
+  const notes = props.notes.filter((note) => isInRange(note.at));
+  const labels = placeLabels(marks, timeToX, width, props.formatMark, textWidth, notes);
+  const ticks = axisTicks(range, width, TICK_GAP_REM * remPx, world.startsAtMs);
+  const lanesTop = band === null ? 0 : (TIMELINE_HEIGHTS.band + TIMELINE_HEIGHTS.phases) * remPx;
+  const topOf = (row: number) => lanesTop + row * TIMELINE_HEIGHTS.lane * remPx;
+  const bottom = topOf(lanes.length);
+  const markPx = TIMELINE_HEIGHTS.mark * remPx;
+  const drawMark = (lane: TimelineLaneId, time: number) =>
+    `M${Math.max(2, Math.min(width - 2, timeToX(time)))} ${topOf(lanes.indexOf(lane)) + 2} v${markPx}`;
+  const cursorX = at !== null && isInRange(at) ? timeToX(at) : null;
   return (
     <div className="timeline-picture" aria-hidden="true">
-      <svg width={width} height={TIMELINE_PLOT_HEIGHT + TIMELINE_HEIGHTS.axis} className="timeline-svg">
-        <Lanes width={width} />
-        {ticks.map((tick) => (
-          <path
-            key={tick}
-            d={`M${timeToX(tick)} ${TIMELINE_HEIGHTS.flag} V${TIMELINE_PLOT_HEIGHT}`}
-            className="timeline-tick"
-          />
+      <svg width={width} height={bottom} className="timeline-svg">
+        {lanes.map((lane, row) => (
+          <g key={lane}>
+            {row % 2 === 0 && (
+              <rect y={topOf(row)} width={width} height={topOf(1) - topOf(0)} className="timeline-lane" />
+            )}
+            <text x={8} y={topOf(row) + markPx} className="timeline-symbol">
+              {laneSymbols[lane]}
+            </text>
+          </g>
         ))}
-        <OutageBand outages={props.outages} reference={props.reference} timeToX={timeToX} width={width} />
-        {visibleMarks.map((mark) => (
+        <path d={ticks.map((tick) => `M${timeToX(tick)} 0 V${bottom}`).join(' ')} className="timeline-tick" />
+        <path d={`M0 ${bottom} H${width}`} className="timeline-rule" />
+        {band !== null && <OutageBand {...band} scale={scale} />}
+        {marks.map(({ lane, event, tone }) => (
           <path
-            key={`${mark.lane} ${mark.event.id}`}
-            d={`M${timeToX(mark.event.at)} ${laneY(mark.lane) - TIMELINE_HEIGHTS.mark / 2} v${TIMELINE_HEIGHTS.mark}`}
+            key={`${lane} ${event.id}`}
+            d={drawMark(lane, event.at)}
             className="timeline-mark"
-            data-tone={mark.tone}
-            data-refused={mark.event.type === 'command.refused'}
-            data-past={mark.event.at <= at}
+            data-tone={tone}
+            data-refused={event.type === 'command.refused'}
+            data-past={at === null || event.at <= at}
           />
         ))}
-        {hasCursor && (
-          <path
-            d={`M${cursorX} ${TIMELINE_HEIGHTS.flag - 6} V${TIMELINE_PLOT_HEIGHT}`}
-            className="timeline-cursor"
-          />
-        )}
+        {[...new Map(notes.map((note) => [drawMark(note.lane, note.at), note.tone]))].map(([path, tone]) => (
+          <path key={path} d={path} className="timeline-mark" data-tone={tone} data-past />
+        ))}
+        {cursorX !== null && <path d={`M${cursorX} 0 V${bottom}`} className="timeline-cursor" />}
       </svg>
-      <MarkLabels labels={labels} />
-      <AxisLabels world={world} ticks={ticks} timeToX={timeToX} width={width} />
-      {hasCursor && (
-        <span className="timeline-flag" style={{ left: Math.max(40, Math.min(width - 40, cursorX)) }}>
-          {formatSimulatedClock(world, at)}
+      {band !== null && <Phases periods={band.own} scale={scale} />}
+      {labels.map((label) => (
+        <span
+          key={label.key}
+          className="timeline-label"
+          data-side={label.side}
+          data-tone={label.tone}
+          style={{
+            left: label.xPx,
+            top: topOf(lanes.indexOf(label.lane)) + 2 + markPx + label.row * TIMELINE_HEIGHTS.label * remPx,
+            maxWidth: label.widthPx,
+          }}
+        >
+          {label.text}
         </span>
-      )}
+      ))}
+      <AxisLabels world={world} ticks={ticks} top={bottom} scale={scale} />
     </div>
   );
-}
-
-/** Shades every other lane, so that a label and its mark visibly share a row. */
-function Lanes({ width }: { readonly width: number }) {
-  const { flag, lane: height } = TIMELINE_HEIGHTS;
-  return timelineLaneIds.map((lane, index) => (
-    <g key={lane}>
-      {index % 2 === 0 && (
-        <rect y={flag + index * height} width={width} height={height} className="timeline-lane" />
-      )}
-      <path d={`M0 ${laneY(lane)} H${width}`} className="timeline-rule" />
-      <text x={4} y={laneY(lane) + 4} className="timeline-symbol">
-        {laneSymbols[lane]}
-      </text>
-    </g>
-  ));
-}
-
-function MarkLabels({ labels }: { readonly labels: ReturnType<typeof placeLabels> }) {
-  return labels.map((label) => (
-    <span
-      key={label.key}
-      className="timeline-label"
-      data-side={label.side}
-      style={{
-        left: label.xPx,
-        top: laneY(label.lane) - TIMELINE_HEIGHTS.mark / 2 - 19 - label.row * 17,
-      }}
-    >
-      {label.text}
-    </span>
-  ));
 }
 
 /** Labels the time axis, omitting ticks that are too close to either edge. */
 function AxisLabels(props: {
   readonly world: World;
   readonly ticks: readonly number[];
-  readonly timeToX: (time: number) => number;
-  readonly width: number;
+  readonly top: number;
+  readonly scale: Scale;
 }) {
-  const { world, ticks, timeToX, width } = props;
-  const hasSeconds = (ticks[1] ?? MINUTE_MS) - (ticks[0] ?? 0) < MINUTE_MS;
-  return ticks
-    .filter((tick) => timeToX(tick) > 30 && timeToX(tick) < width - 30)
-    .map((tick) => (
-      <span
-        key={tick}
-        className="timeline-time"
-        style={{ left: timeToX(tick), top: TIMELINE_PLOT_HEIGHT + 4 }}
-      >
-        {hasSeconds ? formatSimulatedClock(world, tick) : formatSimulatedClock(world, tick).slice(0, 5)}
-      </span>
-    ));
+  const { world, ticks, top } = props;
+  const { timeToX, textWidth, width } = props.scale;
+  const hasSeconds = (ticks[1] ?? Number.POSITIVE_INFINITY) - (ticks[0] ?? 0) < MINUTE_MS;
+  return ticks.map((tick) => {
+    const text = formatRunTime(world, tick, hasSeconds);
+    const left = timeToX(tick);
+    return (
+      Math.min(left, width - left) > textWidth(text) / 2 && (
+        <span key={tick} className="timeline-time" style={{ left, top }}>
+          {text}
+        </span>
+      )
+    );
+  });
 }
 
-/** Plots the number of affected users over time. */
+/** Plots the number of affected users over time, with the reference solution as an outline. */
 function OutageBand(props: {
-  readonly outages: readonly Outage[];
+  readonly own: readonly Outage[];
   readonly reference: readonly Outage[];
-  readonly timeToX: (time: number) => number;
-  readonly width: number;
+  readonly scale: Scale;
 }) {
-  const { outages, reference, timeToX, width } = props;
-  const maxUsers = Math.max(0, ...[...outages, ...reference].map((outage) => outage.users));
-  const full = TIMELINE_HEIGHTS.band - 26;
-  const boxOf = ({ fromMs, toMs, users }: Outage) => {
-    const height = (users / maxUsers) * full;
-    const x = timeToX(fromMs);
-    return { x, y: TIMELINE_PLOT_HEIGHT - height, width: Math.max(1.5, timeToX(toMs) - x), height };
-  };
+  const { t } = useTranslation('debrief');
+  const { own, reference } = props;
+  const { timeToX, width, remPx } = props.scale;
+  const maxUsers = Math.max(1, ...[...own, ...reference].map(({ users }) => users));
+  const [top, base] = [1.3 * remPx, TIMELINE_HEIGHTS.band * remPx];
+  const draw = (periods: readonly Outage[]) =>
+    periods
+      .map(({ fromMs, toMs, users }, index) => {
+        const start = periods[index - 1]?.toMs === fromMs ? '' : `M${timeToX(fromMs)} ${base}`;
+        const end = periods[index + 1]?.fromMs === toMs ? '' : `V${base}`;
+        return `${start} V${base - (users / maxUsers) * (base - top)} H${timeToX(toMs)} ${end}`;
+      })
+      .join(' ');
   return (
     <g>
-      <path d={`M0 ${TIMELINE_PLOT_HEIGHT} H${width}`} className="timeline-rule" />
-      {mergeOutages(outages).map((outage) => (
-        <rect key={outage.fromMs} {...boxOf(outage)} className="timeline-outage" />
-      ))}
-      {mergeOutages(reference).map((outage) => (
-        <rect key={outage.fromMs} {...boxOf(outage)} className="timeline-reference" />
-      ))}
-      {maxUsers > 0 && (
-        <>
-          <path d={`M0 ${TIMELINE_PLOT_HEIGHT - full} H${width}`} className="timeline-most" />
-          <text x={width - 6} y={TIMELINE_PLOT_HEIGHT - full - 5} className="timeline-users">
-            {formatNumber(maxUsers)}
-          </text>
-        </>
-      )}
+      <path d={`M0 ${base} H${width}`} className="timeline-rule" />
+      <path d={`M0 ${top} H${width}`} className="timeline-tick" />
+      <path d={draw(own)} className="timeline-outage" />
+      <path d={draw(reference)} className="timeline-reference" />
+      <text x={6} y={top - 5} className="timeline-users">
+        {t('timeline.scale', { users: formatNumber(maxUsers) })}
+      </text>
     </g>
   );
 }
 
-/** Merges consecutive outages with the same user count. The ledger splits them by cause. */
-function mergeOutages(outages: readonly Outage[]): readonly Outage[] {
-  const merged: Outage[] = [];
-  for (const outage of outages) {
-    const last = merged.at(-1);
-    if (last?.toMs === outage.fromMs && last.users === outage.users) {
-      merged[merged.length - 1] = { ...last, toMs: outage.toMs };
-    } else {
-      merged.push(outage);
-    }
-  }
-  return merged;
+/** Divides the outages into their phases, and names each phase if there is room. */
+function Phases({ periods, scale }: { readonly periods: readonly Outage[]; readonly scale: Scale }) {
+  return listPhases(periods).map(({ fromMs, toMs, kind }) => {
+    const left = Math.max(0, scale.timeToX(fromMs));
+    const width = Math.min(scale.width, scale.timeToX(toMs)) - left;
+    const name = translate(downtimeKindMessageKey(kind), {});
+    const text = [`${name} · ${formatDuration(toMs - fromMs)}`, name].find(
+      (one) => scale.textWidth(one) <= width,
+    );
+    return (
+      width > 0 && (
+        <span
+          key={fromMs}
+          className="timeline-phase"
+          data-kind={kind}
+          style={{ left, width, top: `${TIMELINE_HEIGHTS.band}rem` }}
+        >
+          {text}
+        </span>
+      )
+    );
+  });
 }
 
-/** Returns a function that measures a label's width in pixels, so labels that do not fit can be omitted. */
-function useTextWidth(): (text: string) => number {
+/** Returns the size of a rem and a function that measures a label, so that labels that do not fit can be omitted. */
+function useTextMetrics(): Pick<Scale, 'remPx' | 'textWidth'> {
+  const root = getComputedStyle(document.documentElement);
+  const remPx = Number.parseFloat(root.fontSize);
+  const font = root.getPropertyValue('--s-font');
   return useMemo(() => {
     const context = document.createElement('canvas').getContext('2d');
-    const root = getComputedStyle(document.documentElement);
-    const size = Number.parseFloat(root.fontSize) * LABEL_REM;
-    if (context !== null) context.font = `${size}px ${root.getPropertyValue('--s-font')}`;
+    const size = remPx * LABEL_REM;
+    if (context !== null) context.font = `${size}px ${font}`;
     // Add a margin in case the font has not loaded yet.
-    return (text) =>
-      (context === null ? text.length * size * 0.6 : context.measureText(text).width * 1.04) + 10;
-  }, []);
+    const textWidth = (text: string) =>
+      (context === null ? text.length * size * 0.6 : context.measureText(text).width * 1.04) + 14;
+    return { remPx, textWidth };
+  }, [remPx, font]);
 }
-
-const LABEL_REM = 0.8125;

@@ -1,8 +1,8 @@
-import type { DomainEvent, DomainEventType, World } from '#domain';
+import type { DomainEvent, DomainEventType, DowntimeKind, World } from '#domain';
 import { eventsSinceRunStart } from '#domain/selectors';
 
 /** The timeline's rows, from top to bottom. The last row shows the reference solution. */
-export const timelineLaneIds = ['fault', 'cluster', 'action', 'users', 'reference'] as const;
+export const timelineLaneIds = ['fault', 'action', 'users', 'cluster', 'reference'] as const;
 export type TimelineLaneId = (typeof timelineLaneIds)[number];
 
 /** A symbol for each lane, so that lanes are not distinguished by color alone. */
@@ -21,6 +21,14 @@ export interface TimelineMark {
   readonly tone: MarkTone;
 }
 
+/** A finding of the debrief, such as a cause or a mistake. Its label takes precedence over those of events. */
+export interface TimelineNote {
+  readonly at: number;
+  readonly lane: TimelineLaneId;
+  readonly tone: MarkTone;
+  readonly text: string;
+}
+
 /** A mark's color category. `own` is a trainee action, and `work` is routine cluster activity. */
 export type MarkTone = 'harm' | 'risk' | 'good' | 'own' | 'work';
 
@@ -29,6 +37,7 @@ export interface Outage {
   readonly fromMs: number;
   readonly toMs: number;
   readonly users: number;
+  readonly kind: DowntimeKind;
 }
 
 /** Maps event type prefixes to lanes. Other events are omitted from the timeline. */
@@ -85,9 +94,10 @@ function toneOf(event: DomainEvent, lane: TimelineLaneId): MarkTone {
   return toneByLane[lane];
 }
 
-/** An injected fault has a mark of its own, so the command that injected it needs none. */
+/** An injected fault has a mark of its own, and the game starts real-time mode without the trainee's action. */
 const isRoutine = ({ type, subject }: DomainEvent): boolean =>
-  type === 'link.up' || (type === 'command.accepted' && subject === 'injectFault');
+  type === 'link.up' ||
+  (type === 'command.accepted' && (subject === 'injectFault' || subject === 'startRealTime'));
 
 /** Returns the timeline marks in chronological order, omitting duplicates and routine events. */
 export function createTimelineMarks(events: readonly DomainEvent[]): readonly TimelineMark[] {
@@ -132,15 +142,39 @@ export function findLatestMark(marks: readonly TimelineMark[], at: number): Time
 
 /** Returns the ledger's outages, including ongoing ones, sorted by start time. */
 export function listOutages(world: World): readonly Outage[] {
-  const closed = world.ledger.entries.map(({ from, to, users }) => ({ fromMs: from, toMs: to, users }));
-  const open = Object.values(world.ledger.open).map(({ from, users }) => ({
-    fromMs: from,
-    toMs: world.now,
-    users,
-  }));
-  return [...closed, ...open]
+  const open = Object.values(world.ledger.open).map((outage) => ({ ...outage, to: world.now }));
+  return [...world.ledger.entries, ...open]
+    .map(({ from, to, users, kind }) => ({ fromMs: from, toMs: to, users, kind }))
     .filter((outage) => outage.toMs > outage.fromMs)
     .toSorted((a, b) => a.fromMs - b.fromMs);
+}
+
+/**
+ * Adds up the outages of all virtual servers, and returns periods that do not overlap. Each has the category of
+ * its largest outage.
+ */
+export function sumOutages(outages: readonly Outage[]): readonly Outage[] {
+  const times = [...new Set(outages.flatMap(({ fromMs, toMs }) => [fromMs, toMs]))].toSorted((a, b) => a - b);
+  return times.flatMap((fromMs, index) => {
+    const current = outages.filter((outage) => outage.fromMs <= fromMs && fromMs < outage.toMs);
+    const [largest] = current.toSorted((a, b) => b.users - a.users);
+    const users = countAffectedUsersAt(current, fromMs);
+    return largest === undefined
+      ? []
+      : { fromMs, toMs: times[index + 1] ?? fromMs, users, kind: largest.kind };
+  });
+}
+
+/** Joins the consecutive periods from `sumOutages` that have the same category. */
+export function listPhases(periods: readonly Outage[]): readonly Outage[] {
+  const phases: Outage[] = [];
+  for (const period of periods) {
+    const last = phases.at(-1);
+    if (last?.toMs === period.fromMs && last.kind === period.kind)
+      phases[phases.length - 1] = { ...last, toMs: period.toMs, users: Math.max(last.users, period.users) };
+    else phases.push(period);
+  }
+  return phases;
 }
 
 /** Returns the number of users without mailbox access at time `at`. */
@@ -162,18 +196,28 @@ export function getSliderStopStepsAway(stops: readonly number[], at: number, ste
   return stops[index] ?? at;
 }
 
-/**
- * Returns a padded time range around the first fault and all outages, or the whole run if there were none.
- */
+/** Returns a padded time range around the first fault and all outages, or the whole run without an outage. */
 export function getIncidentTimeRange(
   outages: readonly Outage[],
   marks: readonly TimelineMark[],
   endMs: number,
 ): readonly [number, number] {
+  if (outages[0] === undefined) return [0, endMs];
   const fault = marks.find((mark) => mark.event.type === 'fault.struck')?.event.at;
-  const began = Math.min(outages[0]?.fromMs ?? endMs, fault ?? endMs);
-  const ended = Math.max(outages.at(-1)?.toMs ?? 0, fault ?? 0);
-  if (ended <= 0 || began >= endMs) return [0, endMs];
+  const began = Math.min(outages[0].fromMs, fault ?? endMs);
+  const ended = Math.max(...outages.map(({ toMs }) => toMs), fault ?? 0);
   const paddingMs = Math.max(15_000, (ended - began) * 0.2);
   return [Math.max(0, began - paddingMs), Math.min(endMs, ended + paddingMs)];
+}
+
+/**
+ * Returns the lanes that are shown at first: the faults, if there were any, and the trainee's actions. In a run
+ * without an outage, the objectives take the place of the outage chart.
+ */
+export function listMainLanes(
+  entries: readonly { readonly lane: TimelineLaneId }[],
+  hasOutage: boolean,
+): readonly TimelineLaneId[] {
+  const hasFault = entries.some(({ lane }) => lane === 'fault');
+  return [...(hasFault ? (['fault'] as const) : []), 'action', ...(hasOutage ? [] : (['users'] as const))];
 }

@@ -1,27 +1,24 @@
 import type { DomainEventType } from '#domain';
-import { type TimelineLaneId, type TimelineMark, timelineLaneIds } from './timeline-model.ts';
+import type { MarkTone, TimelineLaneId, TimelineMark, TimelineNote } from './timeline-model.ts';
 
-/** Heights of the timeline's parts in CSS pixels. */
-export const TIMELINE_HEIGHTS = { flag: 30, lane: 70, band: 96, axis: 26, mark: 22 } as const;
-
-/** The timeline's height, excluding the time axis. */
-export const TIMELINE_PLOT_HEIGHT =
-  TIMELINE_HEIGHTS.flag + timelineLaneIds.length * TIMELINE_HEIGHTS.lane + TIMELINE_HEIGHTS.band;
-
-/** Returns the y coordinate of a lane's line. Labels are placed above the line. */
-export function laneY(lane: TimelineLaneId): number {
-  return (
-    TIMELINE_HEIGHTS.flag +
-    timelineLaneIds.indexOf(lane) * TIMELINE_HEIGHTS.lane +
-    TIMELINE_HEIGHTS.lane -
-    TIMELINE_HEIGHTS.mark / 2 -
-    6
-  );
-}
+/** Heights of the timeline's parts in rem, so that they grow with the text. */
+export const TIMELINE_HEIGHTS = {
+  band: 5,
+  phases: 1.6,
+  lane: 3.3,
+  axis: 1.4,
+  mark: 0.8,
+  label: 1.1,
+} as const;
 
 const SECOND = 1000;
 const MINUTE = 60 * SECOND;
-const STEPS = [1, 2, 5, 10, 15, 30, 60, 120, 300, 600, 900, 1800, 3600, 7200, 14_400].map((s) => s * SECOND);
+const HOUR = 60 * MINUTE;
+const DAY = 24 * HOUR;
+const STEPS = [
+  ...[SECOND, MINUTE].flatMap((unit) => [1, 2, 5, 10, 15, 30].map((count) => count * unit)),
+  ...[1, 2, 4, 6, 12].map((count) => count * HOUR),
+];
 
 /** Returns round tick times that are at least `gapPx` apart. `originMs` is the time of day at time 0. */
 export function axisTicks(
@@ -31,7 +28,7 @@ export function axisTicks(
   originMs: number,
 ): readonly number[] {
   const minStep = ((toMs - fromMs) * gapPx) / Math.max(1, widthPx);
-  const step = STEPS.find((one) => one >= minStep) ?? Math.ceil(minStep / (60 * MINUTE)) * 60 * MINUTE;
+  const step = STEPS.find((one) => one >= minStep) ?? Math.ceil(minStep / DAY) * DAY;
   const ticks: number[] = [];
   for (let at = Math.ceil((fromMs + originMs) / step) * step - originMs; at <= toMs; at += step)
     ticks.push(at);
@@ -54,40 +51,59 @@ const labelPriorities: readonly (readonly DomainEventType[])[] = [
   ['network.down', 'computer.started', 'node.stateChanged', 'group.bringingOnline'],
 ];
 
+const EDGE_PX = 4;
+
 /** A positioned label for a timeline mark. */
 export interface TimelineLabel {
   readonly key: string;
   readonly lane: TimelineLaneId;
+  readonly tone: MarkTone;
   readonly xPx: number;
   readonly widthPx: number;
   /** Whether the label extends to the right (`after`) or left (`before`) of its mark. */
   readonly side: 'after' | 'before';
-  /** Row 0 is directly above the marks, and row 1 is above row 0. */
+  /** Row 0 is directly below the marks, and row 1 is below row 0. */
   readonly row: 0 | 1;
   readonly text: string;
 }
 
-/** Labels as many marks as fit. Identical, simultaneous marks share one label with a count. */
+/**
+ * Labels the notes, and then as many marks as fit. Identical, simultaneous marks share one label with a count.
+ * A note replaces the labels of simultaneous marks of its lane, unless it reports a good result of theirs.
+ */
 export function placeLabels(
   marks: readonly TimelineMark[],
   xOf: (at: number) => number,
   widthPx: number,
   textOf: (mark: TimelineMark) => string,
   textWidth: (text: string) => number,
+  notes: readonly TimelineNote[] = [],
 ): readonly TimelineLabel[] {
   const placed: TimelineLabel[] = [];
+  const place = (key: string, { at, lane, tone, text }: TimelineNote, isImportant: boolean) => {
+    const xPx = xOf(at);
+    if (xPx < 0 || xPx > widthPx) return;
+    const space = { after: widthPx - xPx - EDGE_PX, before: xPx - EDGE_PX };
+    // An important label is truncated if it fits on neither side, and moves to the second row if necessary.
+    const textPx = Math.min(textWidth(text), isImportant ? Math.max(space.after, space.before) : widthPx);
+    const rows = isImportant || lane === 'action' ? ([0, 1] as const) : ([0] as const);
+    const label = (['after', 'before'] as const)
+      .filter((side) => textPx <= space[side])
+      .slice(0, isImportant ? 2 : 1)
+      .flatMap((side) => rows.map((row) => ({ key, lane, tone, text, xPx, widthPx: textPx, side, row })))
+      .find((one) => placed.every((other) => areApart(other, one)));
+    if (label !== undefined) placed.push(label);
+  };
+  for (const [index, note] of notes.entries()) place(`note ${index}`, note, true);
+  const unexplained = marks.filter(
+    ({ lane, event }) =>
+      !notes.some((note) => note.lane === lane && note.at === event.at && note.tone !== 'good'),
+  );
   for (const [rank, types] of labelPriorities.entries()) {
-    for (const { mark, count } of groupIdenticalMarks(
-      marks.filter(({ event }) => types.includes(event.type)),
-      textOf,
-    )) {
+    const ranked = unexplained.filter(({ event }) => types.includes(event.type));
+    for (const { mark, count } of groupIdenticalMarks(ranked, textOf)) {
       const text = count === 1 ? textOf(mark) : `${textOf(mark)} ×${count}`;
-      const label = positionLabel(mark, text, xOf(mark.event.at), textWidth(text), widthPx);
-      if (label === null) continue;
-      // Top-priority labels move to the upper row if they would overlap a neighbor.
-      const rows = rank === 0 ? ([0, 1] as const) : ([0] as const);
-      const row = rows.find((one) => placed.every((other) => areApart(other, { ...label, row: one })));
-      if (row !== undefined) placed.push({ ...label, row });
+      place(`${mark.lane} ${mark.event.id}`, { ...mark, at: mark.event.at, text }, rank === 0);
     }
   }
   return placed;
@@ -102,28 +118,6 @@ function groupIdenticalMarks(marks: readonly TimelineMark[], textOf: (mark: Time
     else known.count += 1;
   }
   return [...found.values()];
-}
-
-const EDGE_PX = 4;
-
-function positionLabel(
-  mark: TimelineMark,
-  text: string,
-  x: number,
-  textPx: number,
-  widthPx: number,
-): TimelineLabel | null {
-  if (x < 0 || x > widthPx) return null;
-  const label = {
-    key: `${mark.lane} ${mark.event.id}`,
-    lane: mark.lane,
-    xPx: x,
-    widthPx: textPx,
-    text,
-    row: 0,
-  } as const;
-  if (x + textPx + EDGE_PX <= widthPx) return { ...label, side: 'after' };
-  return x - textPx - EDGE_PX >= 0 ? { ...label, side: 'before' } : null;
 }
 
 function areApart(one: TimelineLabel, other: TimelineLabel): boolean {

@@ -17,102 +17,136 @@ import {
   getIncidentTimeRange,
   getSliderStopStepsAway,
   laneSymbols,
+  listMainLanes,
   listOutages,
   listSliderStops,
+  sumOutages,
   type TimelineMark,
+  type TimelineNote,
   timelineLaneIds,
 } from './timeline-model.ts';
+import { TIMELINE_HEIGHTS } from './timeline-scale.ts';
+import { describeOutages, formatRunTime } from './timeline-text.ts';
 import './timeline.css';
 
-/** The run's timeline, with a slider that steps from event to event. */
+/** The timeline opens zoomed if the incident takes up less than this share of the run. */
+const MIN_LEGIBLE_SHARE = 0.25;
+
+/** Shows the outages, faults and actions of a run. It is a slider, and selecting a time opens the replay. */
 export function DebriefTimeline(props: {
   readonly world: World;
   readonly at: number;
   readonly onSeek: (at: number) => void;
+  readonly isReplayOpen: boolean;
+  readonly onToggleReplay: (isOpen: boolean) => void;
+  /** Whether any users connected during the run. */
+  readonly hasUsers: boolean;
+  readonly notes: readonly TimelineNote[];
   readonly formatEvent: EventFormatter;
   /** The reference run. Null until it has been computed, and while the trainee's run is in progress. */
   readonly reference: ReferenceTimeline | null;
   readonly formatReferenceEvent: EventFormatter;
 }) {
   const { t } = useTranslation('debrief');
-  const { world, at, formatEvent, reference } = props;
+  const { world, at, formatEvent, reference, isReplayOpen } = props;
   const endMs = Math.max(1, world.now);
   const marks = useMemo(() => createTimelineMarks(world.events), [world]);
-  const outages = useMemo(() => listOutages(world), [world]);
+  const outages = useMemo(() => sumOutages(listOutages(world)), [world]);
+  const referenceOutages = useMemo(() => sumOutages(reference?.outages ?? []), [reference]);
   const stops = useMemo(() => listSliderStops(marks, endMs), [marks, endMs]);
   const incidentRange = useMemo(() => getIncidentTimeRange(outages, marks, endMs), [outages, marks, endMs]);
-  const canZoom = incidentRange[1] - incidentRange[0] < endMs;
-  const [isZoomed, setIsZoomed] = useState(canZoom);
-  const range = isZoomed ? incidentRange : ([0, endMs] as const);
+  const { range, canZoom, isZoomed, setIsZoomed } = useZoom(incidentRange, endMs, at);
+  const [showsAllLanes, setShowsAllLanes] = useState(false);
+  const hasBand = outages.length > 0;
+  const lanes = showsAllLanes ? timelineLaneIds : listMainLanes([...marks, ...props.notes], hasBand);
+  const { band, phases, lane: laneHeight, axis } = TIMELINE_HEIGHTS;
+  const heights = [...(hasBand ? [band + phases] : []), ...lanes.map(() => laneHeight), axis];
+  const rows = { gridTemplateRows: heights.map((height) => `${height}rem`).join(' ') };
   const track = useRef<HTMLDivElement>(null);
   const { width } = useElementSize(track);
-  const seek = (time: number) => {
-    if (time < range[0] || time > range[1]) setIsZoomed(false);
-    props.onSeek(time);
-  };
   const formatMark = ({ event, lane }: TimelineMark) =>
     (lane === 'reference' ? props.formatReferenceEvent : formatEvent)(event);
   const referenceLaneMarks = useMemo(() => createReferenceMarks(reference?.events ?? []), [reference]);
   const last = findLatestMark(marks, at);
-  const notes = useUndetectedFailureNotes(world, at);
-  const description = [last === undefined ? t('timeline.start') : formatMark(last), ...notes].join(' · ');
+  const description = [
+    last === undefined ? t('timeline.start') : formatMark(last),
+    ...useUndetectedFailureNotes(world, at),
+  ].join(' · ');
   const onKeyDown = (event: KeyboardEvent) => {
     const steps = { ArrowRight: 1, ArrowUp: 1, ArrowLeft: -1, ArrowDown: -1, PageUp: 10, PageDown: -10 }[
       event.key
     ];
-    const ends = { Home: stops[0], End: stops.at(-1) }[event.key];
+    const ends = { Home: stops[0], End: stops.at(-1), Enter: at }[event.key];
     const target = ends ?? (steps && getSliderStopStepsAway(stops, at, steps));
     if (target === undefined) return;
     event.preventDefault();
-    seek(target);
+    props.onSeek(target);
+    props.onToggleReplay(true);
   };
   const seekToPointer = (event: PointerEvent) => {
     const box = track.current?.getBoundingClientRect();
     if (box === undefined || box.width === 0) return;
     const share = Math.max(0, Math.min(1, (event.clientX - box.left) / box.width));
-    seek(Math.round(range[0] + share * (range[1] - range[0])));
+    props.onSeek(Math.round(range[0] + share * (range[1] - range[0])));
   };
   return (
     <div className="timeline">
       <div className="timeline-head">
-        <h2 id="timeline-title">{t('timeline.title')}</h2>
-        {canZoom && (
-          <div className="app-row">
-            {[true, false].map((zooms) => (
-              <ToggleButton
-                key={String(zooms)}
-                size="small"
-                isSelected={isZoomed === zooms}
-                onPress={() => setIsZoomed(zooms)}
-              >
-                {t(zooms ? 'timeline.close' : 'timeline.whole')}
-              </ToggleButton>
-            ))}
-          </div>
-        )}
+        <h2 id="timeline-title">{t(props.hasUsers ? 'timeline.experience' : 'timeline.work')}</h2>
+        <div className="app-row">
+          {canZoom && (
+            <ToggleButton size="small" isSelected={isZoomed} onPress={() => setIsZoomed(!isZoomed)}>
+              {t('timeline.close')}
+            </ToggleButton>
+          )}
+          <ToggleButton
+            size="small"
+            isSelected={showsAllLanes}
+            onPress={() => setShowsAllLanes(!showsAllLanes)}
+          >
+            {t('timeline.allLanes')}
+          </ToggleButton>
+          <ToggleButton
+            size="small"
+            isSelected={isReplayOpen}
+            onPress={() => props.onToggleReplay(!isReplayOpen)}
+          >
+            {t('timeline.replay')}
+          </ToggleButton>
+        </div>
       </div>
       <div className="timeline-body">
-        <ul className="timeline-lanes" aria-hidden="true">
-          {timelineLaneIds.map((lane) => (
+        <ul className="timeline-lanes" aria-hidden="true" style={rows}>
+          {hasBand && (
+            <li className="timeline-band-label">
+              <div>
+                <span>█</span> {t('timeline.band')}
+              </div>
+              <div data-lane="reference" hidden={world.goal.outcome === 'running'}>
+                <span>┅</span> {t('timeline.lane.reference')}
+              </div>
+            </li>
+          )}
+          {lanes.map((lane) => (
             <li key={lane} data-lane={lane}>
               <span>{laneSymbols[lane]}</span> {t(`timeline.lane.${lane}`)}
             </li>
           ))}
-          <li className="timeline-band-label">
-            <span>█</span> {t('timeline.band')}
-          </li>
         </ul>
         <div
           ref={track}
           className="timeline-track"
+          style={rows}
           role="slider"
           tabIndex={0}
-          aria-labelledby="timeline-title"
+          aria-label={t('timeline.title')}
           aria-valuemin={0}
           aria-valuemax={Math.round(world.now / 1000)}
           aria-valuenow={Math.round(at / 1000)}
-          aria-valuetext={`${formatSimulatedClock(world, at)} ${description}`}
+          aria-valuetext={`${formatRunTime(world, at)} ${description}`}
           onKeyDown={onKeyDown}
+          // A swipe that scrolls the page also starts with a pointer event, but it ends without a click.
+          onClick={() => props.onToggleReplay(true)}
           onPointerDown={(event) => {
             event.currentTarget.setPointerCapture(event.pointerId);
             seekToPointer(event);
@@ -124,10 +158,11 @@ export function DebriefTimeline(props: {
           {width > 0 && (
             <TimelineChart
               world={world}
-              at={at}
+              at={isReplayOpen ? at : null}
+              lanes={lanes}
+              notes={props.notes}
               marks={[...marks, ...referenceLaneMarks]}
-              outages={outages}
-              reference={reference?.outages ?? []}
+              band={hasBand ? { own: outages, reference: referenceOutages } : null}
               range={range}
               width={width}
               formatMark={formatMark}
@@ -136,11 +171,33 @@ export function DebriefTimeline(props: {
         </div>
       </div>
       <p className="timeline-now" aria-live="off">
-        <strong>{formatSimulatedClock(world, at)}</strong>{' '}
-        {t('timeline.usersNow', { users: formatNumber(countAffectedUsersAt(outages, at)) })} · {description}
+        {isReplayOpen ? (
+          <>
+            <strong>{formatRunTime(world, at)}</strong>{' '}
+            {t('timeline.usersNow', { users: formatNumber(countAffectedUsersAt(outages, at)) })} ·{' '}
+            {description}
+          </>
+        ) : (
+          <>
+            {describeOutages(outages, props.hasUsers)}{' '}
+            <span className="debrief-when">{t('timeline.select')}</span>
+          </>
+        )}
       </p>
     </div>
   );
+}
+
+/** Returns the visible time range. Selecting a time outside the incident shows the entire run. */
+function useZoom(incident: readonly [number, number], endMs: number, at: number) {
+  const share = (incident[1] - incident[0]) / endMs;
+  const [isZoomed, setIsZoomed] = useState(share < MIN_LEGIBLE_SHARE);
+  const [previousAt, setPreviousAt] = useState(at);
+  if (at !== previousAt) {
+    setPreviousAt(at);
+    if (at < Math.floor(incident[0]) || at > Math.ceil(incident[1])) setIsZoomed(false);
+  }
+  return { range: isZoomed ? incident : ([0, endMs] as const), canZoom: share < 1, isZoomed, setIsZoomed };
 }
 
 /** Describes the node failures that the cluster had not yet detected at the given time. */

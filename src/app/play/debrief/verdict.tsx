@@ -3,11 +3,10 @@ import { useTranslation } from 'react-i18next';
 import type { DowntimeAccount, Medal, ScoreReport } from '#domain';
 import { formatPercent } from '#i18n';
 import { ActionButton } from '../../shell/controls/button.tsx';
-import { Card, SectionCard } from '../../shell/controls/card.tsx';
+import { SectionCard } from '../../shell/controls/card.tsx';
 import type { CounterfactualSearchState } from './use-replays.ts';
 import {
   type Advice,
-  endedBeforeService,
   findAdvice,
   formatUserMinutes,
   type JudgedRun,
@@ -29,27 +28,17 @@ interface VerdictProps {
   readonly onRetry: ((at: number) => Promise<void>) | undefined;
 }
 
-/** Shows the four answers, the downtime against par, and the one thing to do better. */
+/** Shows the four answers and the one thing to do better. */
 export function Verdict({ run, search, onShow, onRetry }: VerdictProps) {
   const { t } = useTranslation('debrief');
-  const { report, session } = run;
-  const downtime = <DowntimeCard report={report} horizonMs={session.level.horizonMs} />;
-  if (report.assessment === undefined)
-    return (
-      <>
-        {downtime}
-        <p className="app-notice">{t('verdict.earlierRules')}</p>
-      </>
-    );
+  const { report } = run;
+  if (report.assessment === undefined) return <p className="app-notice">{t('verdict.earlierRules')}</p>;
   const findings = search.kind === 'failed' ? { mistakes: [], list: [] } : search;
   const advice = findAdvice(run, 'list' in findings ? findings : null);
   const at = advice === 'pending' ? undefined : advice?.at;
   return (
     <>
-      <div className="debrief-pair">
-        <AnswersCard answers={listAnswers(run)} />
-        {!endedBeforeService(report) && downtime}
-      </div>
+      <AnswersCard answers={listAnswers(run)} />
       {advice !== null && (
         <AdviceCard advice={advice} isCompleted={report.outcome === 'won'}>
           {at !== undefined && (
@@ -72,7 +61,7 @@ export function Verdict({ run, search, onShow, onRetry }: VerdictProps) {
 function AnswersCard({ answers }: { readonly answers: readonly VerdictAnswer[] }) {
   const { t } = useTranslation('debrief');
   return (
-    <Card as="section" className="debrief-card" aria-label={t('verdict.title')}>
+    <SectionCard className="debrief-card" title={t('verdict.title')}>
       <ol className="verdict-answers">
         {answers.map(({ question, limit, title, detail }) => (
           <li key={question} data-limit={limit}>
@@ -83,7 +72,7 @@ function AnswersCard({ answers }: { readonly answers: readonly VerdictAnswer[] }
           </li>
         ))}
       </ol>
-    </Card>
+    </SectionCard>
   );
 }
 
@@ -92,7 +81,13 @@ const DOWNTIME_BUDGET = 0.001;
 const DAY_MS = 86_400_000;
 
 /** Draws each downtime account against its par, and states how much of the downtime budget the run used. */
-function DowntimeCard({ report, horizonMs }: { readonly report: ScoreReport; readonly horizonMs: number }) {
+export function DowntimeCard({
+  report,
+  horizonMs,
+}: {
+  readonly report: ScoreReport;
+  readonly horizonMs: number;
+}) {
   const { t } = useTranslation('debrief');
   const { lostUserMs, floorUserMs, availability, assessment } = report;
   const downtime = assessment?.downtime;
