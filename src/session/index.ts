@@ -126,6 +126,7 @@ export { sumLoss } from './scoring/allowances.ts';
 export { isWorkUnfinished, listHandoverWeaknesses } from './scoring/handover.ts';
 export { slowToHumanPace } from './scoring/reference-run.ts';
 export { getOutcome } from './scoring/score-run.ts';
+export { getTimedResult, type TimedResult } from './scoring/timed-result.ts';
 export { hasUnresolvedPlaceholders, resolvePlaceholders } from './script-placeholders.ts';
 export { runScriptOnTarget, type ScriptResult, type ScriptTarget, simulateUntil } from './script-runner.ts';
 export type {

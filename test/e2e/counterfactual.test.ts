@@ -18,6 +18,7 @@ it('the debrief of a case explains the cause, the clues, the fix and the mistake
     .allTextContents();
   expect(headings.slice(0, 3)).toEqual(['Root cause', 'Clues', 'The right fix']);
   const causes = await page.getByRole('region', { name: 'Root cause' }).textContent();
+  await page.locator('.timeline-label', { hasText: 'Mistake: Restart a computer: NODE1' }).waitFor();
   expect(causes).toContain('Clock skew (NODE2)');
   expect(causes).toContain('You named the right cause but the wrong component.');
   expect(causes).toContain('Windows stopped responding (NODE2)');

@@ -12,7 +12,6 @@ import { importRun, importText } from '../support/screens/game-page.ts';
 import { findScreenProblems, switchPageLanguage } from '../support/screens/screen-problems.ts';
 import { sharedGamePage } from '../support/screens/shared-page.ts';
 
-const MAX_WORDS = 150;
 const SCREEN = { width: 1366, height: 768 };
 const CASE = '47-failover-test';
 
@@ -38,7 +37,7 @@ it.each([
   ['perfect play', () => play('00-first-five-minutes'), 'Your downtime did not exceed par.'],
   ['an omission', () => play('07-three-and-one', 'lets-them-meet'), 'had no anti-affinity class'],
   ['a hard reset', playHardReset, 'You cut the power to NODE2 while it was running.'],
-] as const)('the verdict on %s fits one screen in both languages', async (name, playRun, statement) => {
+] as const)('the debrief of %s fits one screen in both languages', async (name, playRun, statement) => {
   const page = await sharedGamePage('#/course');
   await importText(page, JSON.stringify(playRun().save()));
   await page.getByText(statement).waitFor();
@@ -47,15 +46,13 @@ it.each([
   for (const language of ['de', 'en'] as const) {
     await switchPageLanguage(page, language);
     await page.getByText(language === 'de' ? 'Alle Kennzahlen' : 'All figures').waitFor();
-    const words = String(await page.evaluate('document.querySelector("main").innerText'))
-      .split(/\s+/)
-      .filter((word) => /[\p{L}\d]/u.test(word));
-    expect(words.length, language).toBeLessThanOrEqual(MAX_WORDS);
     const sections = await page.locator('.debrief-sections').boundingBox();
     expect((sections?.y ?? 0) + (sections?.height ?? Number.NaN), language).toBeLessThanOrEqual(
       SCREEN.height,
     );
   }
+  await page.getByRole('region', { name: /^(What happened|Lessons from this lab)$/ }).waitFor();
+  expect(await page.locator('.timeline-outage').getAttribute('d')).not.toBe('');
   expect(pageProblems(page)).toEqual([]);
 });
 

@@ -1,4 +1,4 @@
-import type { Session } from '#session';
+import { getTimedResult, type Session } from '#session';
 import { addRunToProgress } from '../platform/progress/progress.ts';
 import type { AppServices } from '../platform/services.ts';
 import type { Autosaver } from './autosave.ts';
@@ -18,9 +18,10 @@ export function recordResultOnEnd(services: AppServices, session: Session, autos
     setTimeout(async () => {
       await prepareDesignScores(services.storage, session);
       const report = session.report();
+      const time = getTimedResult(session, report);
       // Save the finished run first. Otherwise a reload could finish it again and count it twice.
       await autosaver.flush();
-      void services.progress.change((current) => addRunToProgress(current, session.level.id, report));
+      void services.progress.change((current) => addRunToProgress(current, session.level.id, report, time));
       import('../platform/progress/schedule-level-review.ts').then(
         ({ scheduleLevelReview }) => scheduleLevelReview(services, session.level.id, report),
         // The import can fail offline. The review is then scheduled the next time the level is played.

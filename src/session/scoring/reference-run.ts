@@ -29,6 +29,7 @@ import { runScriptOnTarget } from '../script-runner.ts';
 import type { Session } from '../session-types.ts';
 import { DIAGNOSIS_MS, HANDLING_MS, NORMAL_FAILOVER_MS, sumOf } from './allowances.ts';
 import { getFaultCircumstances, sumAutomaticLossByFault } from './fault-losses.ts';
+import { getExpertMs } from './resolution-time.ts';
 
 /** A step of the reference solution that was taken during an outage on one EVS. */
 export interface OutageStep {
@@ -60,6 +61,8 @@ export interface ReferenceRun {
   readonly lostUserMs: number;
   /** The incident downtime that a person may need in addition to the script's. */
   readonly allowanceUserMs: number;
+  /** The resolution time at an expert's pace. It has no effect on the medal. */
+  readonly expertMs: number;
   readonly ownOutages: readonly PlannedOutage[];
   readonly outageSteps: readonly OutageStep[];
   readonly commands: readonly Command[];
@@ -132,6 +135,7 @@ function playSolution(level: CompiledLevel, seed: number, script: Script): Refer
   return {
     lostUserMs: lostUserMs(world),
     allowanceUserMs: sumIncidentAllowance(outageSteps, level),
+    expertMs: getExpertMs(world),
     ownOutages: listOwnOutages(world).map((one) => ({
       ...one,
       repairs: listOpenRootCauseIds(world, one.at),

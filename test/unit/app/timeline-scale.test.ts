@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { DomainEvent } from '#domain';
 import type { TimelineMark } from '../../../src/app/play/debrief/timeline-model.ts';
-import { axisTicks, placeLabels } from '../../../src/app/play/debrief/timeline-scale.ts';
+import { axisTicks, placeLabels, thinMarks } from '../../../src/app/play/debrief/timeline-scale.ts';
 
 const mark = (id: number, at: number, type: DomainEvent['type'], lane: TimelineMark['lane']): TimelineMark =>
   ({ lane, event: { id, at, type, data: {} } }) as unknown as TimelineMark;
@@ -13,6 +13,7 @@ describe('timeline axis', () => {
     const day = axisTicks([0, 24 * 3_600_000], 600, 110, 0);
     expect(day.every((at) => at % 3_600_000 === 0)).toBe(true);
     expect(day.length).toBeLessThan(7);
+    expect(axisTicks([0, 240 * 3_600_000], 800, 120, 0).every((at) => at % 86_400_000 === 0)).toBe(true);
   });
 });
 
@@ -53,6 +54,25 @@ describe('timeline label placement', () => {
       ['fault 1', 0],
       ['fault 2', 1],
     ]);
+  });
+
+  it('replaces the label of an action with a note, which it truncates to fit', () => {
+    const note = { at: 100, lane: 'action', tone: 'harm', text: 'Mistake' } as const;
+    const marks = [mark(1, 100, 'command.accepted', 'action')];
+    const labels = placeLabels(
+      marks,
+      (at) => at,
+      400,
+      () => 'Action',
+      (text) => (text === 'Mistake' ? 900 : 50),
+      [note],
+    );
+    expect(labels).toMatchObject([{ text: 'Mistake', side: 'after', widthPx: 296 }]);
+  });
+
+  it('omits marks that would cover each other, unless they are simultaneous', () => {
+    const marks = [0, 0, 1, 2, 5000].map((at, id) => mark(id, at, 'command.accepted', 'action'));
+    expect(thinMarks(marks, (at) => at / 100).map(({ event }) => event.id)).toEqual([0, 1, 4]);
   });
 
   it('omits labels for low-level events', () => {

@@ -8,7 +8,7 @@ import {
   rows,
 } from '#domain/selectors';
 import { ms } from '#kernel';
-import { openSave, type Session } from '#session';
+import { getTimedResult, openSave, type Session } from '#session';
 import { addRunToProgress, emptyProgress } from '../../../src/app/platform/progress/progress.ts';
 import { readCurrentRun, writeCurrentRun } from '../../../src/app/platform/store/runs.ts';
 import { defaultSettings } from '../../../src/app/platform/store/settings.ts';
@@ -58,7 +58,9 @@ it.each(caseIds)('%s with a full incident report resumes from SCORM 1.2 in anoth
   const first = new MockBrowser();
   const store = await first.open(activity, content);
   await store.write('settings', defaultSettings);
-  await store.write('progress', addRunToProgress(emptyProgress, id, session.report()));
+  const report = session.report();
+  const bestTime = getTimedResult(session, report) ?? expect.fail();
+  await store.write('progress', addRunToProgress(emptyProgress, id, report, bestTime));
   const save = structuredClone(session.save());
   await writeCurrentRun(store, {
     version: 1,
@@ -74,5 +76,7 @@ it.each(caseIds)('%s with a full incident report resumes from SCORM 1.2 in anoth
   const other = await new MockBrowser().open(activity, content);
   const resumed = openSave((await readCurrentRun(other, id))?.save, () => getBuiltInLevel(id));
   expect(resumed.ok && resumed.value.hash()).toBe(session.hash());
-  expect(await other.read('progress')).toMatchObject({ levels: { [id]: { diagnosis: 'correct' } } });
+  expect(await other.read('progress')).toMatchObject({
+    levels: { [id]: { diagnosis: 'correct', bestTime } },
+  });
 });

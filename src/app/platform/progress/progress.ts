@@ -1,4 +1,5 @@
 import type { DesignScores, Medal, ScoreReport } from '#domain';
+import type { TimedResult } from '#session';
 import { isRecord } from '../store/parse.ts';
 
 /** The trainee's best result and run counts for one level. */
@@ -12,12 +13,14 @@ export interface LevelProgress {
   readonly diagnosis?: DiagnosisGrade;
   /** The best medal earned in real-time mode. Absent until a real-time run is completed. */
   readonly realTimeMedal?: Medal;
+  /** The personal record in real-time mode. Absent until a run qualifies. */
+  readonly bestTime?: TimedResult;
   /** The scores of the cheapest design that earned the best medal. Present only for a completed challenge. */
   readonly bestDesign?: DesignScores;
 }
 
 type DiagnosisGrade = NonNullable<ScoreReport['diagnosis']>['grade'];
-type CaseResults = Pick<LevelProgress, 'diagnosis' | 'realTimeMedal'>;
+type CaseResults = Pick<LevelProgress, 'diagnosis' | 'realTimeMedal' | 'bestTime'>;
 type PathProgress = Pick<Progress, 'steps' | 'position'>;
 
 /** The trainee's progress in the levels and on the learning path. */
@@ -42,7 +45,12 @@ export function getLevelProgress(progress: Progress, levelId: string): LevelProg
 }
 
 /** Records a finished run. A worse run never replaces a better medal. */
-export function addRunToProgress(progress: Progress, levelId: string, report: ScoreReport): Progress {
+export function addRunToProgress(
+  progress: Progress,
+  levelId: string,
+  report: ScoreReport,
+  time: TimedResult | null = null,
+): Progress {
   const before = getLevelProgress(progress, levelId);
   const won = report.outcome === 'won';
   const best = before.bestLostUserMs;
@@ -55,6 +63,7 @@ export function addRunToProgress(progress: Progress, levelId: string, report: Sc
     ...bestCaseResults(before, {
       diagnosis: report.diagnosis?.grade,
       realTimeMedal: won && report.realTime ? report.medal : undefined,
+      bestTime: time,
     }),
     ...pickBestDesign(before, { medal: report.medal, bestDesign: won ? report.design : undefined }),
   };
@@ -92,7 +101,21 @@ export function bestCaseResults(
 ): CaseResults {
   const diagnosis = grades.findLast((grade) => results.some((one) => one.diagnosis === grade));
   const realTimeMedal = medals.findLast((medal) => results.some((one) => one.realTimeMedal === medal));
-  return { ...(diagnosis && { diagnosis }), ...(realTimeMedal && { realTimeMedal }) };
+  // Seeds differ in how long their repairs take, so times are compared relative to the expert time.
+  const [bestTime] = results
+    .flatMap((one) => parseTimedResult(one.bestTime) ?? [])
+    .sort((a, b) => a.seconds * b.expertSeconds - b.seconds * a.expertSeconds || a.seconds - b.seconds);
+  return {
+    ...(diagnosis && { diagnosis }),
+    ...(realTimeMedal && { realTimeMedal }),
+    ...(bestTime && { bestTime }),
+  };
+}
+
+function parseTimedResult(value: unknown): TimedResult | null {
+  const { seconds, expertSeconds } = isRecord(value) ? value : {};
+  const isValid = (one: unknown): one is number => Number.isSafeInteger(one) && Number(one) > 0;
+  return isValid(seconds) && isValid(expertSeconds) ? { seconds, expertSeconds } : null;
 }
 
 /** Returns the valid design with the best medal, and among those the lowest cost and then the lowest downtime. */

@@ -24,6 +24,7 @@ import { createEventFormatter } from './event-formatter.ts';
 import { FailureTestCard } from './failure-test-card.tsx';
 import { LazyReadingList } from './lazy-reading-list.tsx';
 import { LessonSummary } from './lesson-summary.tsx';
+import { RecordCard } from './record-card.tsx';
 import { RecoveryCard } from './recovery-card.tsx';
 import { ReplayCards } from './replay-cards.tsx';
 import { ObjectivesCard, RunFigures } from './run-figures.tsx';
@@ -129,7 +130,7 @@ function LabDebrief(props: DebriefViewProps) {
           )}
           {isOver && (
             <div className="debrief-summary">
-              <LessonSummary findings={findings} text={text} diagnosis={report.diagnosis} />
+              <LessonSummary findings={findings} text={text} report={report} />
               <Verdict
                 run={{ session, world, report, titleOf, unfixedCauses }}
                 search={replays.search}
@@ -141,6 +142,13 @@ function LabDebrief(props: DebriefViewProps) {
           {isOver && !endedBeforeService(report) && (
             <div className="debrief-scores">
               <DowntimeCard report={report} horizonMs={session.level.horizonMs} />
+              {report.realTime && report.assessment !== undefined && (
+                <RecordCard
+                  session={session}
+                  report={report}
+                  showsRecord={back === undefined && canFork === true}
+                />
+              )}
             </div>
           )}
         </div>

@@ -6,21 +6,24 @@ import { GlossaryScope, GlossaryText } from '../../shell/glossary/glossary-text.
 import type { CauseFinding } from './case-analysis.ts';
 import { formatCauseName } from './case-cards.tsx';
 
-/** The number of a lab's lessons that the first screen has room for. */
-const MAX_LESSONS = 2;
+/** The number of a lab's lessons that the first screen has room for. Below gold, the advice needs room too. */
+const MAX_LESSONS = { gold: 3, other: 2 } as const;
 
 /** Shows the root cause of a finished case and its takeaway, or the first lessons of any other lab. */
 export function LessonSummary(props: {
   readonly findings: readonly CauseFinding[] | null;
   readonly text: LevelText | null;
-  readonly diagnosis: ScoreReport['diagnosis'];
+  readonly report: ScoreReport;
 }) {
   const { t } = useTranslation('debrief');
-  const { text, diagnosis } = props;
+  const { text } = props;
+  const { diagnosis, medal } = props.report;
   const roots = (props.findings ?? []).filter(({ cause }) => cause.role === 'root');
   // Of several incidents, the trainee has the most to learn from one that they did not fix.
   const main = roots.find(({ isUnfixed }) => isUnfixed) ?? roots[0];
-  const lessons = main?.takeaway ? [main.takeaway] : (text?.lessons ?? []).slice(0, main ? 1 : MAX_LESSONS);
+  const others = roots.filter((root) => root !== main).map(formatCauseName);
+  const maxLessons = MAX_LESSONS[medal === 'gold' ? 'gold' : 'other'];
+  const lessons = main?.takeaway ? [main.takeaway] : (text?.lessons ?? []).slice(0, main ? 1 : maxLessons);
   if (main === undefined && lessons.length === 0) return null;
   return (
     <SectionCard
@@ -29,8 +32,10 @@ export function LessonSummary(props: {
     >
       {main !== undefined && (
         <p>
-          <strong>{t('verdict.rootCause', { cause: formatCauseName(main), count: roots.length })}</strong>{' '}
-          <span lang={main.lang}>{main.summary}</span>
+          <strong>{t('verdict.rootCause', { cause: formatCauseName(main) })}</strong>{' '}
+          <span lang={main.lang}>{main.summary}</span>{' '}
+          {diagnosis !== undefined &&
+            t(`verdict.diagnosis.${diagnosis.isInjected ? 'injected' : diagnosis.grade}`)}
         </p>
       )}
       <GlossaryScope texts={lessons}>
@@ -43,9 +48,9 @@ export function LessonSummary(props: {
           </p>
         ))}
       </GlossaryScope>
-      {diagnosis !== undefined && (
+      {others.length > 0 && (
         <p className="debrief-when">
-          {t(`verdict.diagnosis.${diagnosis.isInjected ? 'injected' : diagnosis.grade}`)}
+          {t('lessons.otherCauses', { count: others.length, causes: others.join(' · ') })}
         </p>
       )}
     </SectionCard>

@@ -11,7 +11,7 @@ import {
   type TimelineMark,
   type TimelineNote,
 } from './timeline-model.ts';
-import { axisTicks, placeLabels, TIMELINE_HEIGHTS } from './timeline-scale.ts';
+import { axisTicks, placeLabels, TIMELINE_HEIGHTS, thinMarks } from './timeline-scale.ts';
 import { formatRunTime } from './timeline-text.ts';
 
 const TICK_GAP_REM = 7.5;
@@ -46,7 +46,10 @@ export function TimelineChart(props: {
   const timeToX = (time: number) => ((time - fromMs) / Math.max(1, toMs - fromMs)) * width;
   const scale = { width, remPx, timeToX, textWidth };
   const isInRange = (time: number) => time >= fromMs && time <= toMs;
-  const marks = props.marks.filter(({ event, lane }) => lanes.includes(lane) && isInRange(event.at));
+  const marks = thinMarks(
+    props.marks.filter(({ event, lane }) => lanes.includes(lane) && isInRange(event.at)),
+    timeToX,
+  );
   const notes = props.notes.filter((note) => isInRange(note.at));
   const labels = placeLabels(marks, timeToX, width, props.formatMark, textWidth, notes);
   const ticks = axisTicks(range, width, TICK_GAP_REM * remPx, world.startsAtMs);
@@ -55,7 +58,7 @@ export function TimelineChart(props: {
   const bottom = topOf(lanes.length);
   const markPx = TIMELINE_HEIGHTS.mark * remPx;
   const drawMark = (lane: TimelineLaneId, time: number) =>
-    `M${Math.max(2, Math.min(width - 2, timeToX(time)))} ${topOf(lanes.indexOf(lane)) + 2} v${markPx}`;
+    `M${timeToX(time)} ${topOf(lanes.indexOf(lane)) + 2} v${markPx}`;
   const cursorX = at !== null && isInRange(at) ? timeToX(at) : null;
   return (
     <div className="timeline-picture" aria-hidden="true">
@@ -65,7 +68,7 @@ export function TimelineChart(props: {
             {row % 2 === 0 && (
               <rect y={topOf(row)} width={width} height={topOf(1) - topOf(0)} className="timeline-lane" />
             )}
-            <text x={8} y={topOf(row) + markPx} className="timeline-symbol">
+            <text x={1} y={topOf(row) + markPx} className="timeline-symbol">
               {laneSymbols[lane]}
             </text>
           </g>

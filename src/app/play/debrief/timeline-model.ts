@@ -155,8 +155,12 @@ export function listOutages(world: World): readonly Outage[] {
  */
 export function sumOutages(outages: readonly Outage[]): readonly Outage[] {
   const times = [...new Set(outages.flatMap(({ fromMs, toMs }) => [fromMs, toMs]))].toSorted((a, b) => a - b);
+  const startingAt = new Map<number, Outage[]>();
+  for (const outage of outages)
+    startingAt.set(outage.fromMs, [...(startingAt.get(outage.fromMs) ?? []), outage]);
+  let current: readonly Outage[] = [];
   return times.flatMap((fromMs, index) => {
-    const current = outages.filter((outage) => outage.fromMs <= fromMs && fromMs < outage.toMs);
+    current = [...current, ...(startingAt.get(fromMs) ?? [])].filter(({ toMs }) => toMs > fromMs);
     const [largest] = current.toSorted((a, b) => b.users - a.users);
     const users = countAffectedUsersAt(current, fromMs);
     return largest === undefined

@@ -3,7 +3,7 @@ import type { MarkTone, TimelineLaneId, TimelineMark, TimelineNote } from './tim
 
 /** Heights of the timeline's parts in rem, so that they grow with the text. */
 export const TIMELINE_HEIGHTS = {
-  band: 5,
+  band: 4.6,
   phases: 1.6,
   lane: 3.3,
   axis: 1.4,
@@ -52,6 +52,7 @@ const labelPriorities: readonly (readonly DomainEventType[])[] = [
 ];
 
 const EDGE_PX = 4;
+const MARK_WIDTH_PX = 2;
 
 /** A positioned label for a timeline mark. */
 export interface TimelineLabel {
@@ -107,6 +108,20 @@ export function placeLabels(
     }
   }
   return placed;
+}
+
+/** Omits each mark that would be drawn on top of an earlier one of its type, so that a long run stays fast. */
+export function thinMarks(
+  marks: readonly TimelineMark[],
+  xOf: (at: number) => number,
+): readonly TimelineMark[] {
+  const firstTimes = new Map<string, number>();
+  return marks.filter(({ lane, event }) => {
+    const key = `${lane} ${event.type} ${Math.round(xOf(event.at) / MARK_WIDTH_PX)}`;
+    if (!firstTimes.has(key)) firstTimes.set(key, event.at);
+    // Simultaneous marks remain, because their label counts them.
+    return firstTimes.get(key) === event.at;
+  });
 }
 
 function groupIdenticalMarks(marks: readonly TimelineMark[], textOf: (mark: TimelineMark) => string) {

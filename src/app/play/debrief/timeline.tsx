@@ -31,6 +31,8 @@ import './timeline.css';
 
 /** The timeline opens zoomed if the incident takes up less than this share of the run. */
 const MIN_LEGIBLE_SHARE = 0.25;
+/** The margin at each end of the axis, which shows that an outage began or ended there. */
+const MARGIN_SHARE = 0.02;
 
 /** Shows the outages, faults and actions of a run. It is a slider, and selecting a time opens the replay. */
 export function DebriefTimeline(props: {
@@ -87,7 +89,8 @@ export function DebriefTimeline(props: {
     const box = track.current?.getBoundingClientRect();
     if (box === undefined || box.width === 0) return;
     const share = Math.max(0, Math.min(1, (event.clientX - box.left) / box.width));
-    props.onSeek(Math.round(range[0] + share * (range[1] - range[0])));
+    const time = Math.round(range[0] + share * (range[1] - range[0]));
+    props.onSeek(Math.max(0, Math.min(world.now, time)));
   };
   return (
     <div className="timeline">
@@ -192,12 +195,15 @@ export function DebriefTimeline(props: {
 function useZoom(incident: readonly [number, number], endMs: number, at: number) {
   const share = (incident[1] - incident[0]) / endMs;
   const [isZoomed, setIsZoomed] = useState(share < MIN_LEGIBLE_SHARE);
+  const [from, to] = isZoomed ? incident : [0, endMs];
+  const margin = Math.ceil((to - from) * MARGIN_SHARE);
+  const range = [Math.floor(from - margin), Math.ceil(to + margin)] as const;
   const [previousAt, setPreviousAt] = useState(at);
   if (at !== previousAt) {
     setPreviousAt(at);
-    if (at < Math.floor(incident[0]) || at > Math.ceil(incident[1])) setIsZoomed(false);
+    if (at < range[0] || at > range[1]) setIsZoomed(false);
   }
-  return { range: isZoomed ? incident : ([0, endMs] as const), canZoom: share < 1, isZoomed, setIsZoomed };
+  return { range, canZoom: share < 1, isZoomed, setIsZoomed };
 }
 
 /** Describes the node failures that the cluster had not yet detected at the given time. */

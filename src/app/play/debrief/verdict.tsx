@@ -67,7 +67,7 @@ function AnswersCard({ answers }: { readonly answers: readonly VerdictAnswer[] }
           <li key={question} data-limit={limit}>
             <span aria-hidden="true">{signs[limit]}</span>
             <p>
-              <strong>{title}</strong> {detail}
+              <strong>{title}.</strong> {detail}
             </p>
           </li>
         ))}

@@ -1,0 +1,89 @@
+import { beforeAll, describe, expect, it } from 'vitest';
+import { initI18n, loadTranslations } from '#i18n';
+import { minutes } from '#kernel';
+import { createSession, runScript, type Session } from '#session';
+import { analyzeCase } from '../../../src/app/play/debrief/case-analysis.ts';
+import { formatCauseName } from '../../../src/app/play/debrief/case-cards.tsx';
+import {
+  getIncidentTimeRange,
+  listMainLanes,
+  listPhases,
+  type Outage,
+  sumOutages,
+} from '../../../src/app/play/debrief/timeline-model.ts';
+import { listTimelineNotes } from '../../../src/app/play/debrief/timeline-notes.ts';
+import { describeOutages, formatRunTime } from '../../../src/app/play/debrief/timeline-text.ts';
+import { getBuiltInLevel } from '../../levels/support.ts';
+import { findSeedWithVariant } from '../../support/cases.ts';
+import { playNeedlessRestart } from '../../support/timed-run.ts';
+
+beforeAll(async () => {
+  await initI18n('en');
+  await loadTranslations('game');
+});
+
+const outage = (from: number, to: number, users: number, kind: Outage['kind']): Outage => ({
+  fromMs: minutes(from),
+  toMs: minutes(to),
+  users,
+  kind,
+});
+
+const analyze = (session: Session) => analyzeCase(session.level, session.frame().world, null);
+
+describe('the outages on the timeline', () => {
+  const outages = [
+    outage(0, 10, 300, 'diagnosis'),
+    outage(2, 4, 100, 'failover'),
+    outage(20, 21, 50, 'ownAction'),
+  ];
+  const periods = sumOutages(outages);
+
+  it('add up the users of all virtual servers', () => {
+    expect(periods.map(({ users }) => users)).toEqual([300, 400, 300, 50]);
+    expect(listPhases(periods)).toEqual([outage(0, 10, 400, 'diagnosis'), outages[2]]);
+    expect(describeOutages(periods, true)).toBe(
+      '2 outages affected up to 400 users for a total of 11 min 00 s.',
+    );
+  });
+
+  it('are inside the zoomed range even if the longest one began first', () => {
+    expect(getIncidentTimeRange(outages.slice(0, 2), [], minutes(600))).toEqual([0, minutes(12)]);
+  });
+
+  it('give way to the objectives in a run without an outage', () => {
+    expect(describeOutages([], true)).toBe('There was no outage.');
+    expect(describeOutages([], false)).toBe('No users connected during this run.');
+    expect(listMainLanes([], false)).toEqual(['action', 'users']);
+    expect(listMainLanes([{ lane: 'fault' }], true)).toEqual(['fault', 'action']);
+  });
+});
+
+describe('the notes on the timeline', () => {
+  const notesOf = (session: Session) => listTimelineNotes(analyze(session), { kind: 'searching', share: 0 });
+
+  it('name the root cause and its fix, but only after the run has ended', () => {
+    const finished = playNeedlessRestart();
+    expect(notesOf(finished).map(({ text }) => text)).toEqual([
+      'Cause: Clock skew (NODE2)',
+      'Fixed: Clock skew (NODE2)',
+    ]);
+    expect(notesOf(finished.fork(minutes(20)))).toEqual([]);
+  });
+});
+
+it('tells the failed parts of one device apart', () => {
+  const level = getBuiltInLevel('62-degraded-array');
+  const session = createSession({ level, seed: findSeedWithVariant(level, 'two-warnings') });
+  runScript(session, session.level.reference, level.setup.deadlineMs);
+  const names = (analyze(session) ?? []).map(formatCauseName);
+  expect(names[0]).toBe('Hardware failure (drive 6 of ARRAY1)');
+  expect(new Set(names).size).toBe(3);
+});
+
+it('numbers the days of a long run', () => {
+  const { world } = createSession({ level: getBuiltInLevel('62-degraded-array'), seed: 1 }).frame();
+  const days = (count: number) => minutes(count * 24 * 60);
+  expect(formatRunTime(world, 0)).toBe('08:15:00');
+  expect(formatRunTime({ ...world, now: days(10) }, days(9), false)).toBe('Day 10, 08:15');
+});
