@@ -40,6 +40,12 @@ it('briefs a challenge, and debriefs and prints an imported design', async () =>
   await plot.waitFor();
   expect(await findScreenProblems(page, 'challenge debrief')).toEqual([]);
 
+  await tabAndPress(button('Open design B'));
+  const reference = page.getByRole('dialog', { name: /^Reference design B: / });
+  await reference.getByRole('heading', { name: 'Parts list' }).waitFor();
+  await page.keyboard.press('Escape');
+  await reference.waitFor({ state: 'detached' });
+
   await tabAndPress(button('Print design report'));
   const preview = page.getByRole('region', { name: 'Print preview' });
   await preview.getByRole('row', { name: /^EVS1 Virtual server 10\./ }).waitFor();

@@ -19,17 +19,21 @@ import { ContinueLink } from '../shell/continue-link.tsx';
 import { ActionButton, LinkButton } from '../shell/controls/button.tsx';
 import { Card } from '../shell/controls/card.tsx';
 import { formatAvailability, formatDollars, formatDowntime } from '../shell/design-scores-text.ts';
+import { useResolvedValue } from '../shell/use-resolved-value.ts';
 import { AttemptsPlot } from './results/attempts-plot.tsx';
 import { MedalLimitTable } from './results/challenge-brief.tsx';
 import { continueChallenge } from './results/continue-challenge.ts';
-import { describeCountedDesign, explainMedal } from './results/design-verdict.ts';
+import { beatsReference, describeCountedDesign, explainMedal } from './results/design-verdict.ts';
 import { findTrialWorld, listStateTrials } from './results/largest-risk.ts';
 import { LargestRiskNote } from './results/largest-risk-note.tsx';
 import { OpenInSandboxButton } from './results/open-in-sandbox.tsx';
 import { PrintReportButton } from './results/print-report-button.tsx';
 import { ProblemList } from './results/problem-list.tsx';
 import { RatedTrials } from './results/rated-trials.tsx';
+import { canOpenReferences } from './results/reference-access.ts';
+import { ReferenceList } from './results/reference-list.tsx';
 import { type ControlledDesignTest, useDesignScores, useDesignTest } from './results/use-design-test.ts';
+import { type Reference, useReferences } from './results/use-references.ts';
 
 /** Shows the result of a design challenge. Nothing asks for the run's report until a worker has the scores. */
 export function ChallengeDebrief({ session, mode, back, classRun }: DebriefViewProps) {
@@ -49,6 +53,14 @@ export function ChallengeDebrief({ session, mode, back, classRun }: DebriefViewP
   const medal = isOver && scores !== undefined ? awardDesignMedal(getChallengeRules(level), scores) : 'none';
   const text = getLocalizedLevelText(level, i18n.language);
   const outcome = !isOver ? 'running' : !isScored ? 'testing' : medal === 'none' ? 'lost' : 'won';
+  const { storage } = useServices();
+  const isSubmitted = isOver && getChallengeState(world).submitted !== null;
+  const canOpen = useResolvedValue(
+    async () => isSubmitted && canOpenReferences(storage, level.id, mode),
+    level.hash,
+  );
+  const isTesting = test !== null && test.status !== 'finished';
+  const references = useReferences(level, medal !== 'none' || canOpen === true, isTesting);
   return (
     <div className="app-screen debrief">
       <main className="debrief-main" id="main" tabIndex={-1}>
@@ -56,7 +68,16 @@ export function ChallengeDebrief({ session, mode, back, classRun }: DebriefViewP
           level={level}
           title={t(`outcome.${outcome}`)}
           medal={medal === 'none' ? null : medal}
-          summary={scores && <Summary session={session} scores={scores} showsPoints={back !== undefined} />}
+          summary={
+            scores && (
+              <Summary
+                session={session}
+                scores={scores}
+                references={references}
+                showsPoints={back !== undefined}
+              />
+            )
+          }
         >
           {back}
           {!isOver && back === undefined && (
@@ -82,16 +103,22 @@ export function ChallengeDebrief({ session, mode, back, classRun }: DebriefViewP
             <MedalLimitTable level={level} />
             <p className="design-note">{t('modelValues')}</p>
           </DesignCard>
-          <DesignCard id="plot" title={t(medal === 'none' ? 'attempts' : 'attemptsAndReferences')}>
+          <DesignCard id="plot" title={t(references.length === 0 ? 'attempts' : 'attemptsAndReferences')}>
             <AttemptsPlot
               level={level}
               attempts={getChallengeState(world).attempts}
               graded={design}
-              showsReferences={medal !== 'none'}
-              isPaused={test !== null && test.status !== 'finished'}
+              references={references}
+              isPaused={isTesting}
             />
           </DesignCard>
         </div>
+        {scores && references.length > 0 && (
+          <DesignCard id="references" title={t('references.title')}>
+            <ReferenceList level={level} references={references} scores={scores} canOpen={canOpen === true} />
+            {isSubmitted && canOpen === false && <p className="design-note">{t('references.withheld')}</p>}
+          </DesignCard>
+        )}
         {isOver && (
           <TextListCard
             id="lessons"
@@ -113,10 +140,13 @@ export function ChallengeDebrief({ session, mode, back, classRun }: DebriefViewP
 function Summary(props: {
   readonly session: Session;
   readonly scores: DesignScores;
+  readonly references: readonly Reference[];
   /** False for the trainee, whose run can go on after its grade is final. */
   readonly showsPoints: boolean;
 }) {
-  const { session, scores, showsPoints } = props;
+  const { t } = useTranslation('design-results');
+  const { session, scores, references, showsPoints } = props;
+  const beaten = references.filter((one) => one.scores && beatsReference(scores, one.scores));
   const { world } = session.frame();
   const rules = getChallengeRules(session.level);
   const counted = world.goal.outcome === 'running' ? findCountedAttempt(world) : undefined;
@@ -127,7 +157,12 @@ function Summary(props: {
           <strong>{describeCountedDesign(rules, { number: counted.number, scores }, showsPoints)}</strong>
         </p>
       )}
-      <p>{explainMedal(rules, scores)}</p>
+      <p>
+        {explainMedal(rules, scores)}{' '}
+        <strong aria-live="polite">
+          {beaten[0] && t('references.beats', { count: beaten.length, label: beaten[0].label })}
+        </strong>
+      </p>
     </>
   );
 }

@@ -2,24 +2,23 @@ import { useTranslation } from 'react-i18next';
 import type { Design, DesignAttempt } from '#domain';
 import { hashOf } from '#kernel';
 import type { CompiledLevel } from '#levels';
-import { getChallengeRules, listReferenceDesigns } from '#session';
-import { getLocalizedLevelText } from '../../game/level-text.ts';
+import { getChallengeRules } from '#session';
 import { DesignPlot } from './design-plot.tsx';
 import type { PlotPoint } from './plot-layout.ts';
 import { useDesignScores } from './use-design-test.ts';
+import type { Reference } from './use-references.ts';
 
 /** Plots a run's attempts, and marks the design that counts. Missing scores are computed in a worker. */
 export function AttemptsPlot(props: {
   readonly level: CompiledLevel;
   readonly attempts: readonly DesignAttempt[];
   readonly graded: Design | null;
-  readonly showsReferences: boolean;
+  readonly references?: readonly Reference[];
   /** Whether a different test has priority. */
   readonly isPaused: boolean;
 }) {
-  const { t, i18n } = useTranslation('design-results');
+  const { t } = useTranslation('design-results');
   const { level, attempts, graded } = props;
-  const labels = getLocalizedLevelText(level, i18n.language)?.designs;
   const gradedHash = hashOf(graded);
   const entries: (Omit<PlotPoint, 'scores'> & { readonly design: Design })[] = attempts
     .toSorted((a, b) => a.number - b.number)
@@ -31,14 +30,8 @@ export function AttemptsPlot(props: {
     }));
   if (graded !== null && !entries.some(({ kind }) => kind === 'current'))
     entries.push({ id: 'submitted', label: t('submitted'), kind: 'current', design: graded });
-  for (const [index, { id, design }] of (props.showsReferences ? listReferenceDesigns(level) : []).entries())
-    entries.push({
-      id: `reference ${id}`,
-      label: labels?.[id] ?? t('plot.kind.reference'),
-      shortLabel: String.fromCharCode('A'.charCodeAt(0) + index),
-      kind: 'reference',
-      design,
-    });
+  for (const { scores: _, ...reference } of props.references ?? [])
+    entries.push({ ...reference, kind: 'reference' });
   const scores = useDesignScores(
     level,
     entries.map(({ design }) => design),

@@ -13,7 +13,7 @@ export function DesignReportDialog({
 }: DesignReportProps & { readonly onClose: () => void }) {
   const { t } = useTranslation(['design-results', 'handout', 'app']);
   return (
-    <ModalDialog title={t('report.title')} onClose={onClose} size="page">
+    <ModalDialog title={report.title ?? t('report.title')} onClose={onClose} size="page">
       {/* biome-ignore lint/a11y/noNoninteractiveTabindex: scrollable regions must be keyboard focusable */}
       <section className="design-report-preview" tabIndex={0} aria-label={t('report.preview')}>
         <DesignReport {...report} />

@@ -24,13 +24,15 @@ export interface DesignReportProps {
   readonly level: CompiledLevel;
   readonly design: Design;
   readonly test: DesignTest;
+  /** Replaces the title “Design report”. */
+  readonly title?: string;
 }
 
 /** The report explains this many accepted risks. The failure table lists them all. */
 const MAX_EXPLAINED_RISKS = 10;
 
 /** The printed report of a design. It is empty unless the design was built and tested to the end. */
-export function DesignReport({ level, design, test }: DesignReportProps) {
+export function DesignReport({ level, design, test, title }: DesignReportProps) {
   const { t, i18n } = useTranslation(['design-results', 'handout']);
   const text = getLocalizedLevelText(level, i18n.language);
   const world = test.states[0]?.fork;
@@ -40,7 +42,7 @@ export function DesignReport({ level, design, test }: DesignReportProps) {
       <header>
         <p className="handout-context">
           <span>Cluster Room</span>
-          <strong>{t('report.title')}</strong>
+          <strong>{title ?? t('report.title')}</strong>
         </p>
         <h2 lang={text?.lang}>{text?.title ?? level.id}</h2>
         <p className="handout-small">{t('modelValues')}</p>

@@ -19,6 +19,14 @@ export function describeCountedDesign(
   });
 }
 
+/** Whether a design is better than a reference design in one score, no worse in the other, and has no weakness. */
+export function beatsReference(own: DesignScores, reference: DesignScores): boolean {
+  if (own.downtimeMinutes === null || reference.downtimeMinutes === null || own.weaknesses?.length)
+    return false;
+  const savings = [reference.cost - own.cost, reference.downtimeMinutes - own.downtimeMinutes];
+  return Math.min(...savings) >= 0 && Math.max(...savings) > 0;
+}
+
 /** Explains a design's medal by what it lacks for the next better one. */
 export function explainMedal(rules: ChallengeRules, scores: DesignScores): string {
   const { cost, downtimeMinutes } = scores;

@@ -11,6 +11,18 @@ const DesignReportDialog = lazyView(async () => {
   return module.DesignReportDialog;
 });
 
+/** Loads and shows the report of a design. */
+export function LazyReportDialog(props: DesignReportProps & { readonly onClose: () => void }) {
+  const { t } = useTranslation('design-results');
+  return (
+    <ErrorBoundary name={t('report.title')}>
+      <Suspense>
+        <DesignReportDialog {...props} />
+      </Suspense>
+    </ErrorBoundary>
+  );
+}
+
 /** Opens the printable report of a design. The button appears once the design has been built and tested. */
 export function PrintReportButton({ size, ...report }: DesignReportProps & { readonly size?: 'small' }) {
   const { t } = useTranslation('design-results');
@@ -21,13 +33,7 @@ export function PrintReportButton({ size, ...report }: DesignReportProps & { rea
       <ActionButton size={size} onPress={() => setOpen(true)}>
         {t('report.print')}
       </ActionButton>
-      {isOpen && (
-        <ErrorBoundary name={t('report.title')}>
-          <Suspense>
-            <DesignReportDialog {...report} onClose={() => setOpen(false)} />
-          </Suspense>
-        </ErrorBoundary>
-      )}
+      {isOpen && <LazyReportDialog {...report} onClose={() => setOpen(false)} />}
     </>
   );
 }

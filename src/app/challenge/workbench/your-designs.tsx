@@ -25,7 +25,6 @@ export function YourDesigns({ bench, attempts }: { readonly bench: Workbench; re
         level={bench.session.level}
         attempts={attempts.all}
         graded={attempts.isOutdated ? null : (attempts.shown?.design ?? null)}
-        showsReferences={false}
         isPaused
       />
       {attempts.all.toReversed().map((attempt) => (
