@@ -40,6 +40,7 @@ it('briefs a challenge, and debriefs and prints an imported design', async () =>
   await plot.waitFor();
   expect(await findScreenProblems(page, 'challenge debrief')).toEqual([]);
 
+  await page.getByText('It beats 2 reference designs.').waitFor();
   await tabAndPress(button('Open design B'));
   const reference = page.getByRole('dialog', { name: /^Reference design B: / });
   await reference.getByRole('heading', { name: 'Parts list' }).waitFor();

@@ -74,6 +74,8 @@ export function DebriefTimeline(props: {
     last === undefined ? t('timeline.start') : formatMark(last),
     ...useUndetectedFailureNotes(world, at),
   ].join(' · ');
+  // An ongoing outage is listed as ending with the run, but its users are still affected then.
+  const countedAt = Object.keys(world.ledger.open).length > 0 ? Math.min(at, world.now - 1) : at;
   const onKeyDown = (event: KeyboardEvent) => {
     const steps = { ArrowRight: 1, ArrowUp: 1, ArrowLeft: -1, ArrowDown: -1, PageUp: 10, PageDown: -10 }[
       event.key
@@ -177,7 +179,7 @@ export function DebriefTimeline(props: {
         {isReplayOpen ? (
           <>
             <strong>{formatRunTime(world, at)}</strong>{' '}
-            {t('timeline.usersNow', { users: formatNumber(countAffectedUsersAt(outages, at)) })} ·{' '}
+            {t('timeline.usersNow', { users: formatNumber(countAffectedUsersAt(outages, countedAt)) })} ·{' '}
             {description}
           </>
         ) : (
