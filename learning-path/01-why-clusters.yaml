@@ -29,6 +29,7 @@ introduction:
         Die Server eines Clusters heißen Knoten. Der Mailserver EVS1 ist an keinen Knoten gebunden: Er besteht
         aus Diensten, die auf dem aktiven Knoten laufen. Der passive Knoten bedient keine Benutzer, ist aber
         eingeschaltet und bereit.
+    picture: { subject: [nodeRoles], context: [users] }
     question:
       cites: [F-7, F-51]
       text:
@@ -73,6 +74,7 @@ introduction:
       de: >-
         Beide Knoten sind an dieselben gemeinsamen Datenträger angeschlossen, auf denen EVS1 die Postfächer
         speichert. Nur der aktive Knoten greift darauf zu.
+    picture: { subject: [disks], context: [users, nodeRoles] }
     question:
       cites: [E-4, E-49]
       text:

@@ -34,7 +34,21 @@ introduction:
         graues Kabel an die PDU an, die Steckdosenleiste des Racks. Das andere gehört an die batteriegestützte
         unterbrechungsfreie Stromversorgung (USV, englisch UPS). Wären beide Kabel am selben Stromkreis, würde
         eine einzige durchgebrannte Sicherung den Knoten lahmlegen.
-    figure: { rack: 04-first-virtual-server }
+    picture:
+      sketch:
+        title: { en: Two power supplies on two feeds, de: Zwei Netzteile an zwei Stromkreisen }
+        connect: lines
+        rows:
+          - - text: { en: NODE1, de: NODE1 }
+              detail: { en: Can run on either power supply, de: Kommt mit einem Netzteil aus }
+          - - text: { en: Power supply 1, de: Netzteil 1 }
+              detail: { en: PSU1, de: PSU1 }
+            - text: { en: Power supply 2, de: Netzteil 2 }
+              detail: { en: PSU2, de: PSU2 }
+          - - text: { en: "Feed 1: PDU", de: "Stromkreis 1: PDU" }
+              detail: { en: Power strip, de: Steckdosenleiste }
+            - text: { en: "Feed 2: UPS", de: "Stromkreis 2: USV" }
+              detail: { en: With a battery, de: Mit Batterie }
 
   - id: networks
     title: { en: Public and private networks, de: Öffentliches und privates Netzwerk }
@@ -48,7 +62,7 @@ introduction:
         Das ist das öffentliche Netzwerk. Das orange Kabel führt von NIC2 direkt zum anderen Knoten: Das ist
         das private Netzwerk. Über beide Netzwerke überwachen sich die Knoten gegenseitig mit kurzen
         Nachrichten, den Taktsignalen.
-    figure: { rack: 04-first-virtual-server }
+    picture: { subject: [networks], context: [users] }
     question:
       cites: [F-3]
       text:
@@ -92,7 +106,7 @@ introduction:
         Ein Knoten erreicht sie über einen Hostbusadapter (HBA) und ein violettes Fibre-Channel-Kabel. Jeder
         Knoten hat zwei HBAs, einen für jeden Controller des Speichersystems. Ohne funktionierenden Pfad kann
         ein Knoten EVS1 nicht hosten.
-    figure: { rack: 04-first-virtual-server }
+    picture: { subject: [paths], context: [users] }
     question:
       cites: [F-15, L-64]
       text:
@@ -116,11 +130,11 @@ introduction:
             de: EVS1 fällt aus, bis das Kabel ersetzt ist.
       explanation:
         en: >-
-          NODE1 uses its other path, so its purple line stays solid and users notice nothing. Having spare
-          components is called redundancy. Unlike a failover, it avoids the outage.
+          NODE1 uses its other path, so users notice nothing. Having spare components is called redundancy.
+          Unlike a failover, it avoids the outage.
         de: >-
-          NODE1 nutzt den anderen Pfad. Seine violette Linie bleibt durchgezogen, und die Benutzer bemerken
-          nichts. Doppelte Komponenten sorgen für Redundanz. Anders als ein Failover verhindert sie den Ausfall.
+          NODE1 nutzt den anderen Pfad, und die Benutzer bemerken nichts. Doppelte Komponenten sorgen für
+          Redundanz. Anders als ein Failover verhindert sie den Ausfall.
 
   - id: single-point
     title: { en: Single points of failure, de: Single Points of Failure }
@@ -131,6 +145,7 @@ introduction:
       de: >-
         Ein Single Point of Failure ist eine Komponente, deren Ausfall den gesamten Dienst lahmlegt. In diesem
         Rack hängen beide Knoten vom selben Speichersystem und vom selben Switch ab.
+    picture: { subject: [singlePoints], context: [users] }
     question:
       cites: [F-18]
       text:

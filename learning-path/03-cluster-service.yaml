@@ -27,6 +27,7 @@ introduction:
         Auf jedem Knoten läuft der Clusterdienst. Er tauscht Taktsignale mit den anderen Knoten aus, hält eine
         Kopie der Clusterkonfiguration und entscheidet, was wo läuft. Dazu benötigt er statische IP-Adressen
         und ein Domänenkonto für die Anmeldung. Dieser Cluster hostet einen Dateiserver namens Files.
+    picture: { subject: [clusterService], context: [heartbeats] }
     question:
       cites: [N-20, N-2]
       text:
@@ -63,6 +64,7 @@ introduction:
         IP-Adresse oder ein Name. Die Ressourcen einer Anwendung bilden eine Gruppe, die immer auf genau einem
         Knoten läuft. Name und Adresse des Clusters selbst gehören zur Gruppe „Cluster Group“. Gruppen
         verwalten Sie in der Clusterverwaltung. Dort bedeutet online gestartet und offline beendet.
+    picture: { subject: [groups], context: [states] }
     question:
       cites: [G-8, G-22]
       stated: [quorumOwner]
@@ -105,6 +107,7 @@ introduction:
         In Files hängt der Name von der IP-Adresse ab, die Freigabe vom Namen und vom Datenträger. Eine
         Ressource kann nur online sein, solange alles online ist, wovon sie abhängt. Der Baum im Bild startet
         deshalb von unten nach oben.
+    picture: { subject: [dependencies] }
     question:
       cites: [R-23, R-20]
       text:
@@ -149,7 +152,8 @@ introduction:
         Quorumdatenträger, speichert die Clusterkonfiguration. Solange es den Cluster nicht gibt, fehlt dieser
         Schutz. Schalten Sie NODE2 daher aus, bevor Sie die Datenträger formatieren, und lassen Sie ihn
         ausgeschaltet, bis Sie den Cluster auf NODE1 erstellt haben.
-    figure: { diagram: quorumDevice }
+    before: [{ move: { group: Files, to: NODE2 } }, { wait: 2m }]
+    picture: { subject: [diskOwners], context: [quorum] }
 
 check:
   - id: disk-offline

@@ -22,7 +22,7 @@ introduction:
         MSDTC-Ressource voraus, einen Windows-Dienst zur Koordination von Transaktionen. Danach erstellen Sie
         einen virtuellen Exchange-Server (EVS): eine Gruppe mit eigener IP-Adresse, eigenem Namen und eigenem
         Datenträger. Die Benutzer verbinden sich mit dem Namen des EVS, nie mit einem Knoten.
-    figure: { diagram: activePassive }
+    picture: { subject: [virtualServer], context: [users] }
 
   - id: components
     title: { en: The components of Exchange, de: Die Komponenten von Exchange }
@@ -38,7 +38,7 @@ introduction:
         Komponenten hängen von ihr ab. Der Informationsspeicher verwaltet die Postfächer und bedient Outlook.
         SMTP tauscht E-Mails mit anderen Servern aus, und HTTP bedient Benutzer, die ihre E-Mails im Browser
         lesen.
-    figure: { diagram: dependencies }
+    picture: { subject: [components], context: [users] }
     question:
       cites: [E-21, E-16]
       text:
@@ -96,6 +96,17 @@ introduction:
       de: >-
         Fällt eine Ressource aus, kann der Cluster sie neu starten oder ihre ganze Gruppe verschieben. Das
         Verschieben unterbricht alle Ressourcen der Gruppe und dauert länger.
+    picture:
+      context: [informationStore, states]
+      sketch:
+        title: { en: Restart or failover after a failure, de: Neustart oder Failover nach einem Fehler }
+        rows:
+          - - text: { en: Restart, de: Neustart }
+              detail: { en: "One resource, on the same node", de: "Eine Ressource, auf demselben Knoten" }
+            - text: { en: Failover, de: Failover }
+              detail:
+                en: "The whole group, to another node"
+                de: "Die ganze Gruppe, auf einen anderen Knoten"
     question:
       cites: [F-9, R-17, R-40]
       text:

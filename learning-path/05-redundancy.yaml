@@ -17,6 +17,7 @@ introduction:
         Ein ausgefallener Knoten kann seinen Ausfall nicht melden. Deshalb sendet jeder Knoten alle 1,2
         Sekunden ein Taktsignal. Bleiben in allen Netzwerken sechs Taktsignale aus, gilt er für die anderen
         Knoten als ausgefallen.
+    picture: { subject: [heartbeats], context: [states] }
     question:
       cites: [F-8, W-6]
       text:
@@ -61,6 +62,7 @@ introduction:
       nodes: [NODE1, NODE2]
       evs: [{ name: EVS1, owner: NODE1 }]
       networks: { public: { role: client }, private: { role: internal } }
+    picture: { subject: [networkRoles], context: [states] }
     question:
       cites: [F-2, W-2]
       stated: [quorumOwner]
@@ -103,6 +105,7 @@ introduction:
         Benutzer. Der Verlust zeigt sich erst, wenn Sie den Ersatz brauchen. Suchen Sie vorher nach solchen
         Schwachstellen, und beheben Sie sie im laufenden Betrieb.
     before: [{ fault: { kind: hba, node: NODE2 } }, { wait: 5m }]
+    picture: { subject: [lostRedundancy], context: [users, paths, states] }
     question:
       cites: [F-14, L-55]
       text:

@@ -28,6 +28,17 @@ introduction:
       nodes: [NODE1, NODE2]
       quorum: { kind: disk, owner: NODE2 }
       evs: [{ name: EVS1, owner: NODE1 }]
+    picture:
+      context: [heartbeats, quorum, states]
+      sketch:
+        title: { en: Loss of contact, de: Kontaktverlust }
+        rows:
+          - - text: { en: Split brain, de: Split-Brain }
+              detail: { en: Both nodes start EVS1, de: Beide Knoten starten EVS1 }
+              tone: alarm
+            - text: { en: Arbitration, de: Arbitrierung }
+              detail: { en: The quorum disk decides, de: Der Quorumdatenträger entscheidet }
+              tone: good
     question:
       cites: [Q-28, F-6]
       stated: [quorumOwner]
@@ -70,6 +81,7 @@ introduction:
       de: >-
         Der Quorumdatenträger enthält keine E-Mails. Er speichert die Clusterkonfiguration und das
         Quorumprotokoll, in dem Änderungen an dieser Konfiguration festgehalten werden.
+    picture: { subject: [quorum], context: [users, disks, states] }
     question:
       cites: [Q-46, F-17]
       text:
@@ -110,6 +122,7 @@ introduction:
         Knoten laufen nur weiter, solange sie zusammen mehr als die Hälfte aller Stimmen haben. Dieses Modell
         eignet sich für Cluster mit zwei Standorten.
     given: { nodes: [NODE1, NODE2, NODE3], quorum: mns, evs: [{ name: EVS1, owner: NODE1 }] }
+    picture: { subject: [quorum], context: [states] }
     question:
       cites: [Q-31, Q-36]
       text:
@@ -149,7 +162,8 @@ introduction:
         Ein Einzelknotencluster kann ein lokales Quorum auf seinem eigenen Datenträger führen. Er startet
         ausgefallene Ressourcen neu, ein Failover ist aber nicht möglich. Wechseln Sie zu einem
         Quorumdatenträger, bevor Sie einen zweiten Knoten hinzufügen.
-    figure: { diagram: singleNode }
+    given: { nodes: [NODE1], quorum: local, evs: [{ name: EVS1, owner: NODE1 }] }
+    picture: { subject: [quorum], context: [users] }
 
 check:
   - id: keep-exchange

@@ -26,6 +26,19 @@ introduction:
         Domäne angehören wie die anderen Knoten. Die gemeinsamen Datenträger müssen Basisdatenträger mit NTFS
         sein. Vor der Installation von Exchange bereiten ForestPrep und DomainPrep einmalig Active Directory
         vor.
+    picture:
+      context: [users, states]
+      sketch:
+        title: { en: Requirements for a node, de: Anforderungen an einen Knoten }
+        rows:
+          - - text: { en: Windows Server 2003, de: Windows Server 2003 }
+              detail: { en: Enterprise or Datacenter Edition, de: Enterprise oder Datacenter Edition }
+            - text: { en: Domain, de: Domäne }
+              detail: { en: The same as the other nodes, de: Dieselbe wie die anderen Knoten }
+          - - text: { en: Shared disks, de: Gemeinsame Datenträger }
+              detail: { en: Basic disks with NTFS, de: Basisdatenträger mit NTFS }
+            - text: { en: Active Directory, de: Active Directory }
+              detail: { en: ForestPrep and DomainPrep, de: ForestPrep und DomainPrep }
     question:
       cites: [N-15, N-26]
       text:
@@ -64,6 +77,17 @@ introduction:
       de: >-
         Während Sie einen Knoten aktualisieren, soll keine Gruppe auf ihn wechseln. Ein angehaltener Knoten
         bleibt Mitglied des Clusters, nimmt aber keine Gruppen an, bis Sie ihn fortsetzen.
+    picture:
+      context: [users, states]
+      sketch:
+        title: { en: Node states, de: Knotenstatus }
+        rows:
+          - - text: { en: Up, de: Bereit }
+              detail: { en: Accepts groups, de: Nimmt Gruppen an }
+              tone: good
+            - text: { en: Paused, de: Angehalten }
+              detail: { en: Accepts no groups, de: Nimmt keine Gruppen an }
+              tone: warning
     question:
       cites: [N-6, N-3]
       text:
@@ -101,7 +125,30 @@ introduction:
         betrifft. Dann verschieben Sie EVS1 auf diesen Knoten und aktualisieren den anderen. Nur rund um das
         Verschieben ist der Betrieb unterbrochen. Bei einer neuen Exchange-Version müssen Sie danach auch EVS1
         aktualisieren. Ein Failover ist erst wieder möglich, wenn beide Knoten denselben Stand haben.
-    figure: { diagram: upgradeMove }
+    picture:
+      sketch:
+        title: { en: A rolling upgrade in three steps, de: Aktualisierung in drei Schritten }
+        rows:
+          - - text: { en: 1. Update the passive node, de: 1. Passiven Knoten aktualisieren }
+            - text: { en: NODE1, de: NODE1 }
+              detail: { en: Hosts EVS1, de: Hostet EVS1 }
+              tone: good
+            - text: { en: NODE2, de: NODE2 }
+              detail: { en: Being updated, de: Wird aktualisiert }
+              tone: warning
+          - - text: { en: 2. Move EVS1, de: 2. EVS1 verschieben }
+            - text: { en: NODE1, de: NODE1 }
+              detail: { en: Old version, de: Alte Version }
+            - text: { en: NODE2, de: NODE2 }
+              detail: { en: Hosts EVS1, de: Hostet EVS1 }
+              tone: good
+          - - text: { en: 3. Update the other node, de: 3. Anderen Knoten aktualisieren }
+            - text: { en: NODE1, de: NODE1 }
+              detail: { en: Being updated, de: Wird aktualisiert }
+              tone: warning
+            - text: { en: NODE2, de: NODE2 }
+              detail: { en: Hosts EVS1, de: Hostet EVS1 }
+              tone: good
 
   - id: evict
     title: { en: Node removal, de: Entfernen eines Knotens }
@@ -114,7 +161,19 @@ introduction:
         Um einen Knoten stillzulegen, verschieben Sie seine Gruppen, deinstallieren Exchange, beenden den
         Clusterdienst und entfernen den Knoten. Erst das Entfernen löscht ihn aus der Clusterkonfiguration.
         Ein lediglich ausgeschalteter Knoten bleibt Mitglied.
-    figure: { diagram: nodeStates }
+    picture:
+      sketch:
+        title: { en: Removing a node, de: Entfernen eines Knotens }
+        connect: arrows
+        rows:
+          - - text: { en: 1. Move its groups away, de: 1. Gruppen verschieben }
+          - - text: { en: 2. Uninstall Exchange, de: 2. Exchange deinstallieren }
+          - - text: { en: 3. Stop the Cluster service, de: 3. Clusterdienst beenden }
+              detail: { en: The node is still a member, de: Der Knoten ist noch Mitglied }
+              tone: warning
+          - - text: { en: 4. Evict the node, de: 4. Aus dem Cluster entfernen }
+              detail: { en: The node is no longer a member, de: Der Knoten ist kein Mitglied mehr }
+              tone: good
 
 check:
   - id: edition

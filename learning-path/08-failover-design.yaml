@@ -32,6 +32,7 @@ introduction:
           owner: NODE3
           preferredOwners: [NODE1, NODE3, NODE4, NODE2]
           resources: [{ name: Share }]
+    picture: { subject: [preferredOwners] }
     question:
       cites: [P-14, P-13]
       text:
@@ -75,6 +76,7 @@ introduction:
           owner: NODE1
           preferredOwners: [NODE1, NODE2, NODE3, NODE4]
           resources: [{ name: Share, possibleOwners: [NODE1, NODE4] }]
+    picture: { subject: [possibleOwners], context: [preferredOwners] }
     question:
       cites: [R-53, P-20]
       text:
@@ -120,6 +122,7 @@ introduction:
       evs:
         - { name: EVS1, owner: NODE1, preferredOwners: [NODE1, NODE2, NODE3], antiAffinity: [Exchange] }
         - { name: EVS2, owner: NODE2, preferredOwners: [NODE1, NODE2, NODE3], antiAffinity: [Exchange] }
+    picture: { subject: [nPlusOne, antiAffinity] }
     question:
       cites: [P-21, E-64]
       text:
@@ -162,6 +165,7 @@ introduction:
       startsAt: "11:55"
       evs: [{ name: EVS1, owner: NODE1, preferredOwners: [NODE1], failback: immediate }]
     before: [{ fault: { kind: power, node: NODE1 } }, { wait: 5m }]
+    picture: { subject: [failback], context: [users] }
     question:
       cites: [F-37, P-26]
       text:

@@ -23,6 +23,7 @@ introduction:
         und benötigt die HTTP-Ressource. Andere E-Mail-Programme benötigen POP3- oder IMAP4-Ressourcen, die
         Sie selbst hinzufügen. E-Mails aus dem Internet treffen über SMTP ein.
     given: { nodes: [NODE1, NODE2], evs: [{ name: EVS1, owner: NODE1 }], clients: { outlook: 3, owa: 1 } }
+    picture: { subject: [protocols] }
     question:
       cites: [E-17]
       text:
@@ -63,6 +64,7 @@ introduction:
         jeder Front-End-Server jeden Benutzer bedienen kann. Beim Netzwerklastenausgleich (NLB) teilen sich
         mehrere dieser Server eine IP-Adresse, und alle sind aktiv. Portregeln legen fest, welcher
         Datenverkehr verteilt wird, und die Affinität bindet jeden Client an einen Host.
+    picture: { subject: [frontEnds], context: [users] }
     question:
       cites: [B-10, B-8]
       text:
@@ -99,6 +101,7 @@ introduction:
       de: >-
         Ein Servercluster prüft jede einzelne Anwendung. NLB-Hosts tauschen dagegen nur Taktsignale
         untereinander aus.
+    picture: { subject: [nlbChecks], context: [users] }
     question:
       cites: [B-21, F-41]
       text:

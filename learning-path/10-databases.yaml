@@ -28,6 +28,7 @@ introduction:
         Postfächer liegen in Datenbanken, den Postfachspeichern. Die Benutzer können einen Speicher nur
         verwenden, solange er bereitgestellt, also von Exchange geöffnet ist. Der Cluster überwacht den
         Informationsspeicherdienst, aber nicht die einzelnen Speicher.
+    picture: { subject: [stores], context: [users, informationStore, states] }
     question:
       cites: [D-114, E-46]
       text:
@@ -75,7 +76,23 @@ introduction:
         Sicherung die gesicherten Protokolle löscht. Kopiesicherungen und differenzielle Sicherungen löschen
         keine. Ist der Protokolldatenträger voll, wird die Bereitstellung der Speicher aufgehoben. Als
         gemeinsamer Datenträger wechselt er mit der Gruppe.
-    figure: { diagram: logSequence }
+    picture:
+      sketch:
+        title: { en: Transaction logs of a storage group, de: Transaktionsprotokolle einer Speichergruppe }
+        connect: arrows
+        rows:
+          - - text: { en: A change, de: Eine Änderung }
+              detail: { en: "For example, a new message", de: Zum Beispiel eine neue Nachricht }
+          - - text: { en: 1. Transaction logs, de: 1. Transaktionsprotokolle }
+              detail:
+                en: Grow until a normal backup deletes them
+                de: "Wachsen, bis eine normale Sicherung sie löscht"
+              tone: warning
+              shape: disk
+          - - text: { en: 2. Mailbox store A, de: 2. Postfachspeicher A }
+              shape: disk
+            - text: { en: 2. Mailbox store B, de: 2. Postfachspeicher B }
+              shape: disk
 
   - id: restore
     title: { en: Restore and log replay, de: Wiederherstellung und Protokollwiedergabe }
@@ -92,6 +109,17 @@ introduction:
       - { wait: 2h }
       - { fault: { kind: storeDamaged, evs: EVS1 } }
       - { wait: 1m }
+    picture:
+      context: [users, stores]
+      sketch:
+        title: { en: Restore and log replay, de: Wiederherstellung und Protokollwiedergabe }
+        rows:
+          - - text: { en: 1. Restore, de: 1. Wiederherstellung }
+              detail: { en: The backup from two hours ago, de: Die Sicherung von vor zwei Stunden }
+              shape: disk
+            - text: { en: 2. Log replay, de: 2. Wiedergabe }
+              detail: { en: The logs since the backup, de: Die Protokolle seit der Sicherung }
+              shape: disk
     question:
       cites: [D-40, D-38]
       text:
@@ -140,7 +168,26 @@ introduction:
         entsteht. Die Benutzer können sofort senden und empfangen. Währenddessen stellen Sie die alten E-Mails
         in einer Speichergruppe für die Wiederherstellung wieder her. Danach tauschen Sie die beiden
         Datenbanken und übernehmen die neuen E-Mails in die wiederhergestellte.
-    figure: { diagram: dialTone }
+    picture:
+      sketch:
+        title: { en: Dial-tone recovery, de: Dial-Tone-Wiederherstellung }
+        connect: arrows
+        rows:
+          - - text: { en: Damaged database, de: Beschädigte Datenbank }
+              detail: { en: Users have no email, de: Kein E-Mail-Zugriff }
+              tone: alarm
+              shape: disk
+          - - text: { en: 1. Empty database, de: 1. Leere Datenbank }
+              detail: { en: Users send and receive immediately, de: Benutzer senden und empfangen sofort }
+              tone: warning
+              shape: disk
+            - text: { en: 2. Recovery storage group, de: 2. Speichergruppe für die Wiederherstellung }
+              detail: { en: You restore the old mail, de: Sie stellen die alten E-Mails wieder her }
+              shape: disk
+          - - text: { en: 3. Swap and merge, de: 3. Tauschen und zusammenführen }
+              detail: { en: Users have old and new mail, de: Benutzer haben alte und neue E-Mails }
+              tone: good
+              shape: disk
 
 check:
   - id: full-disk

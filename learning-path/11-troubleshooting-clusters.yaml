@@ -32,7 +32,26 @@ introduction:
         Sie, wer betroffen ist, und suchen Sie dann in der Ereignisanzeige den ersten Fehler. Ereignis 1069
         bedeutet, dass eine Ressource ausgefallen ist, Ereignis 1135, dass ein Knoten den Cluster verlassen
         hat. Ändern Sie immer nur eine Sache, und prüfen Sie das Ergebnis.
-    before: [{ fault: { kind: power, node: NODE1 } }, { wait: 4m }]
+    picture:
+      sketch:
+        title: { en: "Evidence first, then action", de: "Erst Belege sammeln, dann eingreifen" }
+        connect: arrows
+        rows:
+          - - text: { en: "1. Evidence: users", de: "1. Belege: Benutzer" }
+              detail: { en: "Who is affected?", de: "Wer ist betroffen?" }
+          - - text:
+                en: "2. Evidence: the first error in Event Viewer"
+                de: "2. Belege: der erste Fehler in der Ereignisanzeige"
+          - - text: { en: Event 1069, de: Ereignis 1069 }
+              detail: { en: A resource has failed, de: Eine Ressource ist ausgefallen }
+              tone: alarm
+            - text: { en: Event 1135, de: Ereignis 1135 }
+              detail: { en: A node has left the cluster, de: Ein Knoten hat den Cluster verlassen }
+              tone: warning
+          - - text: { en: 3. Action, de: 3. Eingriff }
+              detail:
+                en: "Change one thing, and verify the result"
+                de: Eine Sache ändern und das Ergebnis prüfen
 
   - id: lowest
     title: { en: The lowest failed resource, de: Die unterste fehlgeschlagene Ressource }
@@ -51,6 +70,7 @@ introduction:
       - { fault: { kind: duplicateAddress, resource: IP (EVS1) } }
       - { online: { group: EVS1 } }
       - { wait: 10m }
+    picture: { subject: [lowestFailure] }
     question:
       cites: [F-21]
       text:
@@ -98,6 +118,7 @@ introduction:
         verbergen. In diesem Cluster hat jemand das Kennwort des Clusterdienstkontos in Active Directory
         geändert, aber nicht auf den Knoten. Noch funktioniert alles.
     before: [{ account: { name: svc-cluster, do: setPassword, password: Qu0rum-Next } }, { wait: 1m }]
+    picture: { subject: [passwords], context: [clusterService, states] }
     question:
       cites: [F-25, O-24]
       text: { en: "You restart NODE2. What happens?", de: "Sie starten NODE2 neu. Was geschieht?" }

@@ -28,6 +28,7 @@ introduction:
         Clientart oder einem Front-End-Server. Dieser EVS hat zwei gleich große Speicher in getrennten
         Speichergruppen.
     given: { nodes: [NODE1, NODE2], evs: [{ name: EVS1, owner: NODE1, storageGroups: 2 }] }
+    picture: { subject: [outageScope], context: [users] }
     question:
       cites: [E-111, E-110]
       text:
@@ -63,6 +64,7 @@ introduction:
         Exchange liest seine Konfiguration und seine Benutzer von einem Domänencontroller. Beide Knoten
         verwenden dieselben Domänencontroller, und diese Domäne hat nur einen.
     before: [{ fault: { kind: domainController } }, { wait: 2m }]
+    picture: { subject: [directory], context: [users, states] }
     question:
       cites: [O-59, F-27]
       text:
@@ -106,6 +108,7 @@ introduction:
         inkonsistent ist. Windows führt dann Chkdsk aus, bevor der Datenträger online geht. Wird die Prüfung
         unterbrochen, beginnt sie von vorn.
     before: [{ fault: { kind: dirty, resource: Disk (EVS1), takes: 12m } }]
+    picture: { subject: [diskChecks], context: [users, states] }
     question:
       cites: [H-4, H-3]
       text:
@@ -149,7 +152,25 @@ introduction:
         Der Befehl eseutil /p macht eine beschädigte Datenbank nutzbar, indem er alles Unlesbare verwirft.
         Dabei gehen E-Mails verloren. Haben Sie eine Sicherung und die seitdem geschriebenen Protokolle,
         bringt eine Wiederherstellung alles zurück.
-    figure: { diagram: logSequence }
+    picture:
+      sketch:
+        title: { en: Restore or repair, de: Wiederherstellung oder Reparatur }
+        connect: arrows
+        rows:
+          - - text: { en: Damaged database, de: Beschädigte Datenbank }
+              shape: disk
+          - - text: { en: "First choice: restore", de: "Erste Wahl: Wiederherstellung" }
+              detail: { en: Backup and logs, de: Sicherung und Protokolle }
+            - text: { en: "Last resort: repair", de: "Letztes Mittel: Reparatur" }
+              detail: { en: eseutil /p, de: eseutil /p }
+          - - text: { en: Usable database, de: Nutzbare Datenbank }
+              detail: { en: All mail is recovered, de: Alle E-Mails sind zurück }
+              tone: good
+              shape: disk
+            - text: { en: Usable database, de: Nutzbare Datenbank }
+              detail: { en: Some mail is lost, de: E-Mails gehen verloren }
+              tone: alarm
+              shape: disk
 
 check:
   - id: directory-down

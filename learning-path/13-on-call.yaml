@@ -21,6 +21,15 @@ introduction:
         wiederherstellen, Ursache dokumentieren. Hier ist NODE1 ausgefallen, und EVS1 läuft auf NODE2. Die
         Benutzer arbeiten, aber der Cluster hat keine Reserve mehr.
     before: [{ fault: { kind: power, node: NODE1 } }, { wait: 5m }]
+    picture:
+      context: [users, nodeRoles]
+      sketch:
+        title: { en: Priorities, de: Prioritäten }
+        connect: arrows
+        rows:
+          - - text: { en: 1. Restore service, de: 1. Betrieb wiederherstellen }
+          - - text: { en: 2. Restore redundancy, de: 2. Redundanz wiederherstellen }
+          - - text: { en: 3. Record the cause, de: 3. Ursache dokumentieren }
     question:
       cites: [P-24, F-50]
       text:
@@ -61,6 +70,21 @@ introduction:
         Windows und der Cluster beheben viele Störungen automatisch. Prüfen Sie bei einem Alarm zuerst, ob
         Benutzer betroffen sind und ob die Wiederherstellung bereits läuft. Um eine Störung, die immer
         wiederkehrt, müssen Sie sich dagegen kümmern.
+    picture:
+      context: [users, clusterService, states]
+      sketch:
+        title: { en: Two kinds of alert, de: Zwei Arten von Alarmen }
+        rows:
+          - - text: { en: No action needed, de: Kein Handlungsbedarf }
+              detail:
+                en: "Users are unaffected, and recovery is in progress"
+                de: "Niemand ist betroffen, und die Behebung läuft"
+              tone: good
+            - text: { en: Action needed, de: Handlungsbedarf }
+              detail:
+                en: "Users are affected, or the fault returns"
+                de: "Benutzer sind betroffen, oder der Fehler kehrt zurück"
+              tone: alarm
     question:
       cites: [W-25, N-21]
       text:
@@ -111,6 +135,7 @@ introduction:
           failover: { threshold: 2 }
           resources: [{ name: Share, threshold: 0 }]
     before: [{ fail: Share }, { wait: 30s }, { fail: Share }, { wait: 30s }]
+    picture: { subject: [failoverThreshold], context: [states] }
     question:
       cites: [P-7, F-36]
       text:

@@ -27,6 +27,7 @@ introduction:
         bleibt ein Single Point of Failure: das Clientnetzwerk, das Speicherarray, die Stromversorgung und
         Active Directory. Der Ausfalltest findet diese Komponenten, indem er sie in einer Kopie Ihres Clusters
         nacheinander ausfallen lässt.
+    picture: { subject: [singlePoints], context: [users, directory] }
     question:
       cites: [W-19, F-5]
       text:
@@ -68,6 +69,17 @@ introduction:
         Ausfalls. Ein Server, der alle zwei Jahre ausfällt und in vier Stunden repariert ist, verursacht 120
         Minuten Ausfallzeit pro Jahr. Die Summe über alle Komponenten ist die erwartete Ausfallzeit eines
         Entwurfs.
+    picture:
+      context: [users, nodeRoles]
+      sketch:
+        title: { en: Expected downtime of a single server, de: Erwartete Ausfallzeit eines einzelnen Servers }
+        connect: arrows
+        rows:
+          - - text: { en: How often, de: Wie oft }
+              detail: { en: 0.5 failures a year, de: "0,5 Ausfälle pro Jahr" }
+            - text: { en: How long, de: Wie lange }
+              detail: { en: 240 minutes each, de: Jeweils 240 Minuten }
+          - - text: { en: 0.5 × 240 = 120 minutes a year, de: "0,5 × 240 = 120 Minuten pro Jahr" }
     question:
       cites: [F-7, E-49]
       text:
@@ -110,6 +122,23 @@ introduction:
         günstigsten Entwurf, der funktioniert, testen Sie ihn, und investieren Sie in das größte Risiko. Lohnt
         sich die Beseitigung eines Risikos nicht, nennen Sie es dem Kunden als akzeptiertes Risiko. Planen Sie
         auch die Wartung ein: Während ein Knoten aktualisiert wird, steht er nicht als Reserve bereit.
+    picture:
+      sketch:
+        title: { en: Budget and risks, de: Budget und Risiken }
+        connect: arrows
+        rows:
+          - - text: { en: The cheapest design that works, de: Der günstigste funktionierende Entwurf }
+              detail: { en: Test it to find its risks, de: Der Test zeigt seine Risiken }
+          - - text: { en: The largest risk, de: Das größte Risiko }
+            - text:
+                en: A risk that costs too much to remove
+                de: "Ein Risiko, dessen Beseitigung zu teuer ist"
+          - - text: { en: Budget, de: Budget }
+              detail: { en: Spend it here, de: Hier investieren }
+              tone: good
+            - text: { en: Accepted risk, de: Akzeptiertes Risiko }
+              detail: { en: Report it to the customer, de: Dem Kunden nennen }
+              tone: warning
 
 check:
   - id: third-node

@@ -149,7 +149,7 @@ describe('a package in an LMS', () => {
     const kinds = new Set<string>();
     await followLinks(game, config, kinds);
     if (kind === 'module')
-      for (const page of [2, 3]) await goTo(game, `#/learn/hardware/introduction/${page}`);
+      for (const page of [1, 3]) await goTo(game, `#/learn/hardware/introduction/${page}`);
     else {
       await goTo(
         game,

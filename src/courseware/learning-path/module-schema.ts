@@ -1,5 +1,6 @@
 import { z } from 'zod';
 import { translationsSchema } from '#levels';
+import { pictureSchema } from './picture-schema.ts';
 
 const name = z.string().min(1);
 const id = z.string().regex(/^[a-z0-9-]+$/);
@@ -45,7 +46,6 @@ const situation = {
   before: steps.optional().describe('The scenario steps that run before the screen appears.'),
 };
 
-/** Replaces the cluster view until the question is answered: a handbook diagram, or a level's rack. */
 const figureSchema = z.union([
   z.strictObject({ diagram: name.describe('The ID of a handbook diagram, such as `takeover`.') }),
   z.strictObject({ rack: name.describe('The ID of the level whose rack is shown.') }),
@@ -55,9 +55,12 @@ const introductionScreenSchema = z.strictObject({
   ...situation,
   title: text.describe('The heading of the screen.'),
   idea: text.describe('The concept that the screen teaches.'),
+  picture: pictureSchema
+    .optional()
+    .describe('The simple diagram that replaces the cluster view, before and after the answer.'),
   figure: figureSchema
     .optional()
-    .describe('The picture that replaces the cluster view until the question is answered.'),
+    .describe('The handbook diagram or rack that is shown until the question is answered.'),
   question: questionSchema.optional().describe('The prediction that the trainee makes.'),
 });
 

@@ -15,8 +15,9 @@ const Diagram = lazyView(async () => {
 });
 const RackFigure = lazyView(async () => (await import('./rack-figure.tsx')).RackFigure);
 const ClusterFigure = lazyView(async () => (await import('./cluster-figure.tsx')).ClusterFigure);
+const PictureFigure = lazyView(async () => (await import('./picture-figure.tsx')).PictureFigure);
 
-/** Shows a screen's diagram or rack until its question is answered, and otherwise the cluster view. */
+/** Shows a screen's diagram or rack until its question is answered, and otherwise its picture or the cluster view. */
 export function ScreenFigure(props: FigureProps) {
   const { t } = useTranslation(['learn', 'app']);
   return (
@@ -31,7 +32,13 @@ export function ScreenFigure(props: FigureProps) {
 function Figure(props: FigureProps) {
   const { screen, phase } = props;
   const figure = phase === 'asking' && 'figure' in screen ? screen.figure : undefined;
-  if (figure === undefined) return <ClusterFigure {...props} />;
+  const picture = 'picture' in screen ? screen.picture : undefined;
+  if (figure === undefined)
+    return picture === undefined ? (
+      <ClusterFigure {...props} />
+    ) : (
+      <PictureFigure {...props} picture={picture} />
+    );
   return 'diagram' in figure ? (
     <Diagram id={figure.diagram as DrawingId} />
   ) : (
