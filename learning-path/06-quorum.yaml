@@ -31,7 +31,7 @@ introduction:
     picture:
       context: [heartbeats, quorum, states]
       sketch:
-        title: { en: Loss of contact, de: Kontaktverlust }
+        title: { en: If the nodes lose contact, de: Wenn die Knoten den Kontakt verlieren }
         rows:
           - - text: { en: Split brain, de: Split-Brain }
               detail: { en: Both nodes start EVS1, de: Beide Knoten starten EVS1 }

@@ -53,7 +53,7 @@ function describeNode(scene: Scene, node: NodeView, isActive: boolean): readonly
     ...(scene.shows('virtualServer') ? [{ text: label('programFiles') }] : []),
     ...lineFor(scene, 'paths', label('paths', { paths, all: PATHS_PER_NODE }), pathTone),
     ...(paths < PATHS_PER_NODE ? lineFor(scene, 'lostRedundancy', label('lostRedundancy')) : []),
-    ...(hasOldPassword ? lineFor(scene, 'passwords', label('oldPassword'), 'warning') : []),
+    ...(hasOldPassword ? lineFor(scene, 'passwords', label('oldPassword')) : []),
   ];
 }
 

@@ -3,7 +3,7 @@ import type { Box, Link, Row } from './picture-model.ts';
 import './picture.css';
 
 /** A link that spans more of the width than this crosses others, so it needs more height. */
-const CROSSING_SPAN = 0.4;
+const CROSSING_SPAN = 0.35;
 
 const toPercent = (fraction: number): string => `${(fraction * 100).toFixed(2)}%`;
 
