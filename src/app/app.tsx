@@ -7,6 +7,7 @@ import { useTranslation } from 'react-i18next';
 import { lazyView } from '#ui';
 import { challengeViews } from './challenge/lazy-views.ts';
 import { CourseScreen } from './home/course/course-screen.tsx';
+import { useRememberModule } from './home/course/last-module.ts';
 import { TitleScreen } from './home/title/title-screen.tsx';
 import { findModule } from './platform/progress/course-order.ts';
 import { hasPackageScreen } from './platform/routes/lms-package.ts';
@@ -112,6 +113,7 @@ export function App() {
   const isLocked = isLockedDuringExams(route, useStore(useServices().examLocks));
   useDocumentTitle(route);
   useFocusOnNavigation(route);
+  useRememberModule(route);
   return (
     <>
       {/* biome-ignore lint/a11y/useValidAnchor: users expect a skip link, but the router owns the fragment */}
@@ -149,7 +151,7 @@ function useValidRoute(): Route {
     );
   };
   const isLevelMissing = 'levelId' in route && isCustomLevelId(route.levelId) && !isAvailable(route.levelId);
-  const isMissing = isLevelMissing || (route.screen === 'learn' && findModule(route.moduleId) === undefined);
+  const isMissing = isLevelMissing || ('moduleId' in route && findModule(route.moduleId) === undefined);
   return useMemo(
     () => (isMissing ? { screen: 'course', unknown: hrefOf(route) } : route),
     [route, isMissing],
@@ -163,7 +165,7 @@ function Screen({ route }: { readonly route: Route }) {
     case 'title':
       return <TitleScreen />;
     case 'course':
-      return <CourseScreen unknown={route.unknown} />;
+      return <CourseScreen unknown={route.unknown} moduleId={route.moduleId} />;
     case 'learn':
       return <LearnScreen route={route} />;
     case 'settings':

@@ -1,38 +1,53 @@
 import { expect, it } from 'vitest';
+import { listBuiltInLevelIds } from '../../src/courseware/load-level.ts';
 import { pageProblems } from '../support/browser.ts';
+import { moduleButton, revealLab } from '../support/screens/course-map.ts';
 import { sharedDesktopPage } from '../support/screens/shared-page.ts';
 
-it('the course map lists levels in teaching order and filters them by text and skill', async () => {
+it('the course map opens the relevant modules, numbers their labs, and filters them by text and skill', async () => {
   const page = await sharedDesktopPage('#/course');
   const tiles = page.getByRole('article');
   const titles = () => tiles.getByRole('heading').allTextContents();
   const count = () => page.getByRole('search').getByRole('status').textContent();
-  const all = await titles();
-  const maintenance = all.indexOf('Schedule database maintenance');
-  expect([all[maintenance - 1], all[maintenance + 1]]).toEqual([
+  const openModules = () => page.getByRole('main').getByRole('button', { expanded: true }).allTextContents();
+  const total = listBuiltInLevelIds().length;
+  const firstModule = 'Module 1: Why clusters exist';
+  await expect.poll(openModules).toEqual([firstModule]);
+  const initial = await titles();
+  const maintenance = await revealLab(page, '39-one-licence', (module) => module.press('Enter'));
+  await maintenance.getByText('Lab 10.2', { exact: true }).waitFor();
+  expect((await titles()).slice(initial.length, initial.length + 3)).toEqual([
     'Add storage and move mailboxes',
+    'Schedule database maintenance',
     'Back up and restore Exchange stores',
   ]);
-  await tiles.nth(maintenance).getByText('Level 39', { exact: true }).waitFor();
+  await moduleButton(page, '39-one-licence').click();
+  expect(await titles()).toEqual(initial);
 
   const skill = page.getByRole('combobox', { name: 'Skill' });
   await skill.selectOption({ label: 'Load balancing' });
   const balancing = await titles();
   expect(balancing).toContain('Load-balance Outlook Web Access');
   expect(await tiles.filter({ hasNotText: 'load balancing' }).count()).toBe(0);
-  expect(await count()).toBe(`Levels shown: ${balancing.length} of ${all.length}`);
+  expect(await count()).toBe(`Levels shown: ${balancing.length} of ${total}`);
 
   const search = page.getByRole('searchbox', { name: 'Search levels' });
   await search.fill('39');
   await page.getByRole('heading', { name: 'No matching levels' }).waitFor();
-  expect(await count()).toBe(`Levels shown: 0 of ${all.length}`);
+  expect(await count()).toBe(`Levels shown: 0 of ${total}`);
   await page.getByRole('button', { name: 'Show all levels' }).press('Enter');
-  expect(await titles()).toEqual(all);
+  expect(await titles()).toEqual(initial);
+  expect(await count()).toBe(`Levels shown: ${total} of ${total}`);
 
   // Clearing the filter moves the focus to the search box.
   await page.keyboard.type('level 31');
   expect(await titles()).toEqual(['Email is down on one floor']);
+  await tiles.getByText('Level 31', { exact: true }).waitFor();
+  await search.fill('lab 12.1');
+  expect(await titles()).toEqual(['Email is down on one floor']);
   await tiles.click();
   await page.getByRole('img', { name: /500 email users/ }).waitFor();
+  await page.goBack();
+  await expect.poll(openModules).toEqual([firstModule, 'Module 12: Troubleshooting Exchange']);
   expect(pageProblems(page)).toEqual([]);
 });

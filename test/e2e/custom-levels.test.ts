@@ -6,6 +6,7 @@ import { beforeAll, expect, inject, test } from 'vitest';
 import { axeViolations } from '../support/axe.ts';
 import { newPage, pageProblems, workerBrowser } from '../support/browser.ts';
 import { playLevelZero } from '../support/play/level-zero.ts';
+import { revealLab } from '../support/screens/course-map.ts';
 
 const baseUrl = inject('baseUrl');
 let browser: Browser;
@@ -61,7 +62,7 @@ test('imports, plays, exports and deletes a level that has the same ID as a buil
   await page.goto(`${baseUrl}#/course`);
   await card.getByText('Gold').waitFor();
   // The built-in level has not been played.
-  await page.getByRole('article', { name: 'Your first failover' }).getByText('Not yet completed').waitFor();
+  await (await revealLab(page, '00-first-five-minutes')).getByText('Not yet completed').waitFor();
 
   const exported = page.waitForEvent('download');
   await card.getByRole('button', { name: 'Export' }).click();

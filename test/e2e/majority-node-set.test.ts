@@ -21,14 +21,10 @@ describe('a majority node set', () => {
     const page = await sharedDesktopPage();
     await page.setViewportSize(VIEWPORTS.phone);
     const driver = createPointerDriver(page);
-    await page.goto(`${inject('baseUrl')}#/course`);
-    await page.getByRole('region', { name: 'Module 6: Quorum' }).waitFor();
-    // On a phone, the modules are far apart, so a list at the top links to them.
-    await driver.press(
-      page.getByRole('navigation', { name: 'Modules' }).getByRole('button', { name: /^6\. Quorum/ }),
-    );
-    const row = page.getByRole('heading', { name: 'Module 6: Quorum' });
-    expect(await row.evaluate((element) => element === element.ownerDocument.activeElement)).toBe(true);
+    // A link to a module opens it and scrolls to it.
+    await page.goto(`${inject('baseUrl')}#/course/quorum`);
+    const row = page.getByRole('button', { name: 'Module 6: Quorum', expanded: true });
+    await row.and(page.locator(':focus')).waitFor();
     expect((await row.boundingBox())?.y).toBeLessThan(100);
     await page.setViewportSize(VIEWPORTS.laptop);
     await driver.press(page.getByRole('link', { name: 'Majority node set across two sites' }));

@@ -2,6 +2,7 @@ import { readFileSync } from 'node:fs';
 import type { Browser } from 'playwright-core';
 import { beforeAll, describe, expect, inject, it } from 'vitest';
 import { pageProblems, workerBrowser } from '../support/browser.ts';
+import { revealLab } from '../support/screens/course-map.ts';
 import {
   expandDebrief,
   importText,
@@ -13,6 +14,8 @@ import {
 /** Reads a fixture from the first release: its browser storage or an exported progress file. */
 const read = (name: string): string =>
   readFileSync(new URL(`../released/9/${name}.json`, import.meta.url), 'utf8');
+
+const GOLD_LEVEL_ID = '20-glass-doors';
 
 describe('a profile from the first release', () => {
   const baseUrl = inject('baseUrl');
@@ -26,7 +29,7 @@ describe('a profile from the first release', () => {
     for (const [key, value] of Object.entries(JSON.parse(read('browser')) as Record<string, unknown>))
       await seedBrowserStore(page, key, value);
     await reloadAtRoute(page, baseUrl, '#/course');
-    await page.getByText('Gold').first().waitFor();
+    await (await revealLab(page, GOLD_LEVEL_ID)).getByText('Gold').waitFor();
     expect(await page.evaluate('document.documentElement.dataset.theme')).toBe('light');
     await reloadAtRoute(page, baseUrl, '#/play/04-first-virtual-server');
     await page.getByText('09:00:02', { exact: true }).waitFor();
@@ -42,7 +45,7 @@ describe('a profile from the first release', () => {
     await importText(page, read('progress'));
     await page.getByText('Your progress and 2 runs were imported.').waitFor();
     await reloadAtRoute(page, baseUrl, '#/course');
-    await page.getByText('Gold').first().waitFor();
+    await (await revealLab(page, GOLD_LEVEL_ID)).getByText('Gold').waitFor();
     await page.context().close();
   });
 });

@@ -2,6 +2,7 @@ import type { Browser, Page } from 'playwright-core';
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, inject, it } from 'vitest';
 import { launchBrowser, newPage, pageProblems } from '../support/browser.ts';
 import { type DeploymentProxy, startDeploymentProxy } from '../support/deployment-proxy.ts';
+import { revealLab } from '../support/screens/course-map.ts';
 import { blockRackScene, DEFAULT_LEVEL_ID, exportRun, importRun } from '../support/screens/game-page.ts';
 import { almostWonSession, sessionBeforeCommand as until } from '../support/screens/session-fixtures.ts';
 
@@ -58,11 +59,10 @@ describe.each([
       await page.getByRole('radio', { name: '10×' }).click();
       await page.getByRole('link', { name: 'View debrief' }).waitFor();
     }
-    const mastered = '.course-card[data-state=mastered]';
     for (const page of [one, other, await openTab('#/course')]) {
       await page.evaluate('location.hash = "#/course"');
       for (const level of levels)
-        await page.locator(mastered, { has: page.locator(`#level-${level}`) }).waitFor();
+        await (await revealLab(page, level)).and(page.locator('[data-state=mastered]')).waitFor();
     }
   });
 

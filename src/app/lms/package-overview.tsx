@@ -10,6 +10,7 @@ import type { PackageAttempt } from './package-attempt.ts';
 export function PackageOverview(props: {
   readonly attempt: PackageAttempt;
   readonly unknown: string | null;
+  readonly moduleId: string | undefined;
 }) {
   const { t, i18n } = useTranslation('lms');
   const { attempt } = props;
@@ -17,7 +18,7 @@ export function PackageOverview(props: {
   const next = useNextStep();
   if (outline === undefined)
     return (
-      <CourseScreen unknown={props.unknown}>
+      <CourseScreen unknown={props.unknown} moduleId={props.moduleId}>
         <Card as="details" className="lms-grade-summary">
           <summary>{t('grades.title')}</summary>
           <GradeTable attempt={attempt} />

@@ -12,5 +12,6 @@ export function PackageScreen({ route }: { readonly route: Route }) {
   if (attempt === null) throw new Error('PackageScreen requires a package with labs');
   if (route.screen === 'play') return <Play attempt={attempt} route={route} />;
   if (route.screen === 'debrief') return <Debrief attempt={attempt} levelId={route.levelId} />;
-  return <PackageOverview attempt={attempt} unknown={route.screen === 'course' ? route.unknown : null} />;
+  const course = route.screen === 'course' ? route : null;
+  return <PackageOverview attempt={attempt} unknown={course?.unknown ?? null} moduleId={course?.moduleId} />;
 }

@@ -44,5 +44,5 @@ export function levelNumber(levelId: string): number {
   return Number.parseInt(stripCustomPrefix(levelId), 10);
 }
 
-/** Formats a level's number with two digits, as it appears on the course map. */
+/** Formats the number in a level's ID with two digits, as the manual and the command line use it. */
 export const formatLevelNumber = (levelId: string): string => String(levelNumber(levelId)).padStart(2, '0');

@@ -1,3 +1,4 @@
+import { revealLab } from '../screens/course-map.ts';
 import {
   addSecondNode,
   buildCluster,
@@ -52,7 +53,7 @@ export async function playLevelOne(driver: UiDriver, seed: number): Promise<void
 async function enterFromTitle(driver: UiDriver, seed: number): Promise<void> {
   const { page } = driver;
   await driver.press(page.getByRole('link', { name: 'New game' }));
-  const card = page.getByRole('article', { name: 'Build your first cluster' });
+  const card = await revealLab(page, '01-first-cluster', (module) => driver.press(module));
   await driver.press(card.getByRole('link', { name: 'Build your first cluster' }));
   await driver.press(page.getByText('Repeat a specific run'));
   await driver.fill(page.getByLabel('Seed'), String(seed));

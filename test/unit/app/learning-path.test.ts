@@ -2,7 +2,11 @@ import { stock } from 'virtual:items';
 import { type ModuleQuestion, moduleIndex } from 'virtual:learning-path';
 import { levelIndex } from 'virtual:levels';
 import { describe, expect, it } from 'vitest';
-import { findModuleOfLevel, levelsInTeachingOrder } from '../../../src/app/platform/progress/course-order.ts';
+import {
+  findModuleOfLevel,
+  formatLabNumber,
+  levelsInTeachingOrder,
+} from '../../../src/app/platform/progress/course-order.ts';
 import {
   completeStep,
   findNextStep,
@@ -69,6 +73,13 @@ describe('the modules', () => {
       if ('diagram' in figure) expect(handbook.drawing).toHaveProperty(figure.diagram);
       else expect(levelIds).toContain(figure.rack);
     }
+  });
+});
+
+describe('a lab number', () => {
+  it('follows from the position on the path', () => {
+    const ids = ['00-first-five-minutes', '39-one-licence', '65-tripped-breaker', 'own.39-one-licence'];
+    expect(ids.map(formatLabNumber)).toEqual(['1.1', '10.2', '11.12', null]);
   });
 });
 

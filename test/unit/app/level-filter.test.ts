@@ -7,6 +7,7 @@ import {
 
 const level: SearchableLevel = {
   skills: ['quorum', 'diagnosis'],
+  labNumber: '6.1',
   searchText: 'Level 05 Quorumdatenträger prüfen A6 Reihe A: Grundlagen',
 };
 
@@ -19,6 +20,11 @@ describe('the level filter', () => {
     [{ query: 'level 5', skill: null }, true],
     [{ query: 'a6', skill: null }, true],
     [{ query: '6', skill: null }, false],
+    [{ query: '6.1', skill: null }, true],
+    [{ query: 'quorum 6.1', skill: null }, true],
+    [{ query: 'exchange 6.1', skill: null }, false],
+    [{ query: '6.10', skill: null }, false],
+    [{ query: '5.5', skill: null }, false],
     [{ query: '0', skill: null }, false],
     [{ query: '(quorum*', skill: null }, true],
     [{ query: '', skill: 'quorum' }, true],

@@ -14,6 +14,7 @@ describe('routes', () => {
   const known: readonly Route[] = [
     { screen: 'title' },
     { screen: 'course', unknown: null },
+    { screen: 'course', unknown: null, moduleId: 'quorum' },
     { screen: 'settings' },
     { screen: 'exams' },
     { screen: 'sandbox', sandboxId: null },

@@ -1,27 +1,28 @@
-import { moduleIndex } from 'virtual:learning-path';
-import { type ReactNode, useRef, useState } from 'react';
+import { type ReactNode, useEffect, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { ImportButton } from '../../game/saves/import-button.tsx';
 import { hrefOf } from '../../platform/routes/route.ts';
 import { LinkButton } from '../../shell/controls/button.tsx';
 import { DailyChallengeCard } from '../daily-challenge/daily-challenge-card.tsx';
 import { CustomLevelsSection } from './custom-levels-section.tsx';
+import { FloorPlan } from './floor-plan.tsx';
 import { matchesFilter, NO_FILTER } from './level-filter.ts';
 import { LevelSearch, NoMatchingLevels } from './level-search.tsx';
-import { ModuleLinks } from './module-links.tsx';
-import { ModuleSection } from './module-section.tsx';
+import { moduleHeadingId } from './module-section.tsx';
 import { NextStepCard } from './next-step-card.tsx';
 import { useArchivedRuns } from './use-archived-runs.ts';
 import { type CourseLevel, useCourseLevels } from './use-course-levels.ts';
 import './course.css';
-import './course-sidebar.css';
 
-/** The course map: the next step, followed by the modules of the learning path and a search for levels. */
+/** The course map: the next step, a search for levels, and the modules of the learning path as a floor plan. */
 export function CourseScreen({
   unknown,
+  moduleId,
   children,
 }: {
   readonly unknown: string | null;
+  /** The module to open and scroll to. */
+  readonly moduleId?: string | undefined;
   /** Extra content, shown below the heading. */
   readonly children?: ReactNode;
 }) {
@@ -49,13 +50,13 @@ export function CourseScreen({
           <NextStepCard />
           <DailyChallengeCard />
         </div>
-        <LevelCatalog />
+        <LevelCatalog key={moduleId} moduleId={moduleId} />
       </main>
     </div>
   );
 }
 
-function LevelCatalog() {
+function LevelCatalog({ moduleId }: { readonly moduleId: string | undefined }) {
   const [archivedRuns, reloadArchive] = useArchivedRuns();
   const { builtIn, custom } = useCourseLevels(archivedRuns);
   const [filter, setFilter] = useState(NO_FILTER);
@@ -63,42 +64,40 @@ function LevelCatalog() {
   const isMatch = (level: CourseLevel) => matchesFilter(level, filter);
   const all = [...builtIn, ...custom];
   const matchCount = all.filter(isMatch).length;
-  const modules = moduleIndex
-    .map((module) => ({
-      module,
-      levels: builtIn.filter((level) => level.module === module && isMatch(level)),
-    }))
-    .filter(({ levels }) => levels.length > 0);
   const clearFilter = () => {
     setFilter(NO_FILTER);
     searchField.current?.focus();
   };
+  useEffect(() => {
+    if (moduleId === undefined) return;
+    // Navigation first scrolls to the top and focuses the page heading.
+    const timer = setTimeout(() => {
+      const heading = document.getElementById(moduleHeadingId(moduleId));
+      heading?.scrollIntoView();
+      heading?.focus({ preventScroll: true });
+    });
+    return () => clearTimeout(timer);
+  }, [moduleId]);
   return (
-    <div className="course-catalog">
-      <div className="course-sidebar">
-        <LevelSearch
-          filter={filter}
-          onChange={setFilter}
-          skills={[...new Set(all.flatMap(({ skills }) => skills))]}
-          matchCount={matchCount}
-          levelCount={all.length}
-          field={searchField}
+    <>
+      <LevelSearch
+        filter={filter}
+        onChange={setFilter}
+        skills={[...new Set(all.flatMap(({ skills }) => skills))]}
+        matchCount={matchCount}
+        levelCount={all.length}
+        field={searchField}
+      />
+      {matchCount === 0 && <NoMatchingLevels onClear={clearFilter} />}
+      {builtIn.some(isMatch) && (
+        <FloorPlan
+          levels={builtIn.filter(isMatch)}
+          isFiltered={matchCount < all.length}
+          linkedId={moduleId}
+          onArchiveChange={reloadArchive}
         />
-        <ModuleLinks modules={modules.map(({ module }) => module)} />
-      </div>
-      <div className="course-modules">
-        {matchCount === 0 && <NoMatchingLevels onClear={clearFilter} />}
-        {modules.map(({ module, levels }) => (
-          <ModuleSection
-            key={module.id}
-            module={module}
-            levels={levels}
-            isFiltered={matchCount < all.length}
-            onArchiveChange={reloadArchive}
-          />
-        ))}
-        <CustomLevelsSection levels={custom.filter(isMatch)} onArchiveChange={reloadArchive} />
-      </div>
-    </div>
+      )}
+      <CustomLevelsSection levels={custom.filter(isMatch)} onArchiveChange={reloadArchive} />
+    </>
   );
 }

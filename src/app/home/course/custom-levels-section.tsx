@@ -7,7 +7,7 @@ import { LevelCard } from './level-card.tsx';
 import type { CourseLevel } from './use-course-levels.ts';
 import './custom-levels.css';
 
-export const CUSTOM_LEVELS_HEADING_ID = 'own-levels';
+const CUSTOM_LEVELS_HEADING_ID = 'own-levels';
 
 /** Lists the custom levels, with controls to import or create more. */
 export function CustomLevelsSection(props: {
@@ -17,11 +17,9 @@ export function CustomLevelsSection(props: {
   const { t } = useTranslation('app');
   return (
     <section className="course-module" aria-labelledby={CUSTOM_LEVELS_HEADING_ID}>
-      <div className="course-module-head">
-        <h2 id={CUSTOM_LEVELS_HEADING_ID} tabIndex={-1}>
-          {t('own.title')}
-        </h2>
-      </div>
+      <h2 id={CUSTOM_LEVELS_HEADING_ID} tabIndex={-1}>
+        {t('own.title')}
+      </h2>
       <LevelImportPanel />
       {canOpenEditor() && <CreateLevelForm />}
       {props.levels.length > 0 && (

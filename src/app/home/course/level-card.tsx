@@ -21,11 +21,13 @@ import './level-card.css';
 export function LevelCard(props: {
   readonly level: CourseLevel;
   readonly onArchiveChange: () => void;
+  /** Also shows the number in the level's ID, which the manual and the command line use. */
+  readonly showsLevelNumber?: boolean;
   /** Extra content, shown below the links. */
   readonly children?: ReactNode;
 }) {
   const { t } = useTranslation('app');
-  const { id, run, state, archivedRuns } = props.level;
+  const { id, labNumber, run, state, archivedRuns } = props.level;
   const { title, summary, lang } = useLevelTitleLookup()(id);
   const titleId = `level-${id}`;
   const custom = useStore(useServices().ownLevels)[id];
@@ -35,9 +37,9 @@ export function LevelCard(props: {
       <div className="course-card-main">
         <span className="course-card-rack">
           <span className="u-hidden">
-            {t(custom === undefined ? 'course.level' : 'own.number', { number: '' })}
+            {t(labNumber === null ? 'own.number' : 'course.lab', { number: '' })}
           </span>
-          {formatLevelNumber(id)}
+          {labNumber ?? formatLevelNumber(id)}
         </span>
         <h3 id={titleId} lang={lang}>
           {isBroken ? title : <a href={hrefOf({ screen: 'briefing', levelId: id })}>{title}</a>}
@@ -48,6 +50,7 @@ export function LevelCard(props: {
         <LevelMetadataLine levelId={id} />
         <div className="course-card-result">
           <BestResult level={props.level} />
+          {props.showsLevelNumber && <p>{t('course.level', { number: formatLevelNumber(id) })}</p>}
         </div>
       </div>
       <div className="course-card-actions">

@@ -1,8 +1,10 @@
 import type { ModuleIndexEntry } from 'virtual:learning-path';
+import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { getModuleStep, isStepCompleted, listCountedSteps } from '../../platform/progress/learning-path.ts';
 import { useServices } from '../../platform/services.ts';
 import { useStore } from '../../platform/store/external-store.ts';
+import { PlainButton } from '../../shell/controls/button.tsx';
 import { formatModuleTitle, localize } from '../../shell/module-title.ts';
 import { LevelCard } from './level-card.tsx';
 import { StepCard } from './step-card.tsx';
@@ -10,50 +12,74 @@ import type { CourseLevel } from './use-course-levels.ts';
 
 export const moduleHeadingId = (moduleId: string): string => `module-${moduleId}`;
 
-/** Returns the steps of a module, and whether the trainee has completed each one. */
-export function useModuleSteps(module: ModuleIndexEntry) {
-  const progress = useStore(useServices().progress);
-  return listCountedSteps(progress, module).map((step) => ({
-    id: step.id,
-    isCompleted: isStepCompleted(progress, step),
-  }));
-}
-
-/** Shows how many of a module's steps the trainee has completed. */
-export function CompletionCount({ module }: { readonly module: ModuleIndexEntry }) {
-  const { t } = useTranslation('app');
-  const steps = useModuleSteps(module);
-  const done = steps.filter(({ isCompleted }) => isCompleted).length;
-  return <span className="course-count">{t('course.mastered', { done, all: steps.length })}</span>;
-}
-
-/** A module with its introduction, labs and check. During a search, it shows only the matching labs. */
-export function ModuleSection(props: {
+interface ModuleSectionProps {
   readonly module: ModuleIndexEntry;
   readonly levels: readonly CourseLevel[];
   readonly isFiltered: boolean;
+  readonly isCurrent: boolean;
+  readonly isOpenByDefault: boolean;
   readonly onArchiveChange: () => void;
-}) {
-  const { module, levels, isFiltered } = props;
+}
+
+/** A module's row of racks, with one rack for each step. Selecting the row opens or folds the module. */
+export function ModuleSection(props: ModuleSectionProps) {
+  const { t } = useTranslation('app');
+  const { module, levels, isFiltered, isCurrent } = props;
+  const [choice, setChoice] = useState<boolean>();
+  const isOpen = choice ?? props.isOpenByDefault;
+  const progress = useStore(useServices().progress);
+  const racks = listCountedSteps(progress, module).map((step) => ({
+    ...step,
+    state: isStepCompleted(progress, step) ? 'mastered' : levels.find(({ id }) => id === step.id)?.state,
+  }));
+  const done = racks.filter(({ state }) => state === 'mastered').length;
+  const isMastered = done === racks.length;
   const titleId = moduleHeadingId(module.id);
   return (
-    <section className="course-module" aria-labelledby={titleId}>
-      <div className="course-module-head">
-        <h2 id={titleId} tabIndex={-1}>
-          {formatModuleTitle(module)}
+    <section
+      className="course-row"
+      aria-labelledby={titleId}
+      data-mastered={isMastered}
+      data-current={isCurrent}
+    >
+      <div className="course-row-head">
+        <h2>
+          <PlainButton id={titleId} aria-expanded={isOpen} onPress={() => setChoice(!isOpen)}>
+            {formatModuleTitle(module)}
+          </PlainButton>
         </h2>
-        <CompletionCount module={module} />
+        <div className="course-racks" aria-hidden="true">
+          {racks.map(({ id, kind, state = 'open' }) => (
+            <span key={id} data-kind={kind} data-state={state}>
+              {kind === 'lab' && module.labs.indexOf(id) + 1}
+            </span>
+          ))}
+        </div>
+        <p className="course-count">
+          {(isMastered || isCurrent) && (
+            <strong>{t(isMastered ? 'course.moduleCompleted' : 'course.currentModule')}</strong>
+          )}{' '}
+          <span>{t('course.mastered', { done, all: racks.length })}</span>
+        </p>
       </div>
-      {!isFiltered && <p className="course-lead">{localize(module.summary)}</p>}
-      {!isFiltered && <StepCard step={getModuleStep(module, 'introduction')} />}
-      <ol className="course-levels">
-        {levels.map((level) => (
-          <li key={level.id}>
-            <LevelCard level={level} onArchiveChange={props.onArchiveChange} />
-          </li>
-        ))}
-      </ol>
-      {!isFiltered && <StepCard step={getModuleStep(module, 'check')} />}
+      {isOpen && (
+        <div className="course-module">
+          {!isFiltered && <p className="course-lead">{localize(module.summary)}</p>}
+          {!isFiltered && <StepCard step={getModuleStep(module, 'introduction')} />}
+          <ol className="course-levels">
+            {levels.map((level) => (
+              <li key={level.id}>
+                <LevelCard
+                  level={level}
+                  showsLevelNumber={isFiltered}
+                  onArchiveChange={props.onArchiveChange}
+                />
+              </li>
+            ))}
+          </ol>
+          {!isFiltered && <StepCard step={getModuleStep(module, 'check')} />}
+        </div>
+      )}
     </section>
   );
 }

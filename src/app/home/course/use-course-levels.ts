@@ -1,7 +1,11 @@
 import type { ModuleIndexEntry } from 'virtual:learning-path';
 import { useTranslation } from 'react-i18next';
 import type { Skill } from '#levels';
-import { findModuleOfLevel, levelsInTeachingOrder } from '../../platform/progress/course-order.ts';
+import {
+  findModuleOfLevel,
+  formatLabNumber,
+  levelsInTeachingOrder,
+} from '../../platform/progress/course-order.ts';
 import { getLevelProgress, type LevelProgress } from '../../platform/progress/progress.ts';
 import { useServices } from '../../platform/services.ts';
 import { useStore } from '../../platform/store/external-store.ts';
@@ -44,12 +48,15 @@ export function useCourseLevels(archivedRuns: readonly ArchivedRun[]): {
     return {
       id,
       module,
+      labNumber: formatLabNumber(id),
       run,
       archivedRuns: archivedRuns.filter((archived) => archived.run.levelId === id),
       progress,
       state: progress.wins > 0 ? 'mastered' : run?.outcome === 'running' ? 'running' : 'open',
       skills,
-      searchText: [number, title, summary, location, ...skillNames].join(' '),
+      searchText: [number, t('course.lab', { number: '' }), title, summary, location, ...skillNames].join(
+        ' ',
+      ),
     };
   };
   return {

@@ -15,3 +15,9 @@ export const findModule = (moduleId: string): ModuleIndexEntry | undefined =>
 /** Returns the module that a level belongs to. Custom levels belong to none. */
 export const findModuleOfLevel = (levelId: string): ModuleIndexEntry | undefined =>
   moduleIndex.find(({ labs }) => labs.includes(levelId));
+
+/** Returns a lab's position on the learning path, such as `2.1`, or null for a custom level. */
+export function formatLabNumber(levelId: string): string | null {
+  const module = findModuleOfLevel(levelId);
+  return module === undefined ? null : `${module.number}.${module.labs.indexOf(levelId) + 1}`;
+}

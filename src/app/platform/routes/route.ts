@@ -4,8 +4,8 @@ import { type SandboxId, sandboxIds } from './sandbox-ids.ts';
 /** A screen and its URL parameters. Every screen has its own URL. */
 export type Route =
   | { readonly screen: 'title' }
-  /** `unknown` is an unrecognized URL fragment for the course map to report. */
-  | { readonly screen: 'course'; readonly unknown: string | null }
+  /** `unknown` is an unrecognized URL fragment for the course map to report. `moduleId` opens a module. */
+  | { readonly screen: 'course'; readonly unknown: string | null; readonly moduleId?: string }
   | ModuleRoute
   /** `seed` presets the seed of the run that the briefing starts. */
   | { readonly screen: 'briefing'; readonly levelId: string; readonly seed?: number }
@@ -79,6 +79,7 @@ export function parseRoute(hash: string, levelIds: readonly string[]): Route {
     const plain = PLAIN_SCREENS.find((one) => one === screen);
     return plain === undefined ? unknown : { screen: plain };
   }
+  if (screen === 'course') return { screen, unknown: null, moduleId: levelId };
   if (screen === 'certificate') return { screen, code: levelId };
   if (!levelIds.includes(levelId) && !CUSTOM_LEVEL_ID.test(levelId)) return unknown;
   if (screen === 'debrief') return { screen: 'debrief', levelId };
@@ -97,6 +98,7 @@ export function hrefOf(route: Route): string {
     case 'title':
       return '#/';
     case 'course':
+      return `#/course${route.moduleId === undefined ? '' : `/${route.moduleId}`}`;
     case 'settings':
     case 'skills':
     case 'exams':

@@ -1,6 +1,7 @@
 import type { Page } from 'playwright-core';
 import { expect, inject } from 'vitest';
 import { VIEWPORTS, workerBrowser } from '../../browser.ts';
+import { revealLab } from '../course-map.ts';
 import {
   DEFAULT_LEVEL_ID,
   importRun,
@@ -69,14 +70,17 @@ const savedRuns = pageTour(
     await page.getByRole('link', { name: 'Continue' }).waitFor();
     await check('title, with a run');
     await openRoute(page, baseUrl, '#/course');
+    await revealLab(page, DEFAULT_LEVEL_ID);
     await page.getByRole('link', { name: 'Continue (seed' }).waitFor();
     await seedBrowserStore(page, 'progress', { version: 1, levels: progressWithMedal });
     await seedBrowserStore(page, `run:${DEFAULT_LEVEL_ID}`, runRecord(saveFileFor(wonSession()), 'won'));
     await page.reload();
+    await revealLab(page, DEFAULT_LEVEL_ID);
     await page.getByRole('link', { name: 'Last debrief' }).waitFor();
     await seedBrowserStore(page, `set-aside:${DEFAULT_LEVEL_ID}:1766400000000`, runRecord(halfwaySave()));
     await seedBrowserStore(page, `set-aside:${DEFAULT_LEVEL_ID}:1766300000000`, '{"cut off');
     await page.reload();
+    await revealLab(page, DEFAULT_LEVEL_ID);
     await page.getByText('2 archived runs').click();
     await check('course, with archived runs');
   },
