@@ -1,8 +1,23 @@
+import { join } from 'node:path';
 import {
   estimateIntroductionMinutes,
   readLearningModules,
 } from '../../src/courseware/learning-path/read-modules.ts';
+import { productRoot } from '../../src/courseware/product-root.ts';
+import { readYamlFile } from '../../src/courseware/yaml-source.ts';
 import { exportJson, lazyModules, type Modules } from './modules.ts';
+
+interface PlanFile {
+  readonly title: Readonly<Record<string, string>>;
+  readonly activities: readonly { readonly lab?: string }[];
+}
+
+/** Reads the title and labs of the course plan that the title page offers to solo learners. */
+function readShortCourse() {
+  const file = readYamlFile(join(productRoot, 'courses/ninety-minutes.yaml'), 'mixed');
+  const { title, activities } = file.value as PlanFile;
+  return { title, labs: activities.flatMap(({ lab }) => lab ?? []) };
+}
 
 /** Compiles the learning path into an index for the course map, and one download for each module's screens. */
 export function compileLearningPath(): Modules {
@@ -17,10 +32,12 @@ export function compileLearningPath(): Modules {
     introductionMinutes: estimateIntroductionMinutes(module),
     checkLength: module.check.length,
   }));
-  return lazyModules(
+  const pages = Object.fromEntries(modules.map(({ id, handbook }) => [id, handbook]));
+  const path = lazyModules(
     'virtual:learning-path',
     'loadModule',
     modules.map((module) => [module.id, module]),
-    [exportJson('moduleIndex', index)],
+    [exportJson('moduleIndex', index), exportJson('shortCourse', readShortCourse())],
   );
+  return { ...path, 'virtual:learning-path/handbook-pages': exportJson('handbookPagesByModule', pages) };
 }

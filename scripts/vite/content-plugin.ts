@@ -19,8 +19,8 @@ const PARTS: Readonly<Record<string, ContentPart>> = {
 const MODULE_ID = new RegExp(`^\\0?virtual:(${Object.keys(PARTS).join('|')})(?:/|$)`);
 
 /** A change in one of these folders reloads the content in the development server. */
-const CONTENT_FOLDERS = ['levels', 'learning-path', 'items', 'exams', 'src/courseware/facts'].map((path) =>
-  join(productRoot, path),
+const CONTENT_FOLDERS = ['levels', 'learning-path', 'courses', 'items', 'exams', 'src/courseware/facts'].map(
+  (path) => join(productRoot, path),
 );
 const STATECHART_LABELS = `${sep}inspector.json`;
 

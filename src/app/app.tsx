@@ -60,6 +60,10 @@ const SkillsScreen = lazyWithTexts(
   async () => (await import('./home/skills/skills-screen.tsx')).SkillsScreen,
   'practice',
 );
+const ShortCourseScreen = lazyWithTexts(
+  async () => (await import('./home/short-course/short-course-screen.tsx')).ShortCourseScreen,
+  'practice',
+);
 const HandbookScreen = lazyWithTexts(
   async () => (await import('./handbook/handbook-screen.tsx')).HandbookScreen,
   'handbook',
@@ -166,6 +170,8 @@ function Screen({ route }: { readonly route: Route }) {
       return <TitleScreen />;
     case 'course':
       return <CourseScreen unknown={route.unknown} moduleId={route.moduleId} />;
+    case 'short-course':
+      return <ShortCourseScreen />;
     case 'learn':
       return <LearnScreen route={route} />;
     case 'settings':

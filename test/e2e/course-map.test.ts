@@ -2,7 +2,9 @@ import { expect, it } from 'vitest';
 import { listBuiltInLevelIds } from '../../src/courseware/load-level.ts';
 import { pageProblems } from '../support/browser.ts';
 import { moduleButton, revealLab } from '../support/screens/course-map.ts';
-import { sharedDesktopPage } from '../support/screens/shared-page.ts';
+import { importRun } from '../support/screens/game-page.ts';
+import { almostWonSession } from '../support/screens/session-fixtures.ts';
+import { sharedDesktopPage, sharedGamePage } from '../support/screens/shared-page.ts';
 
 it('the course map opens the relevant modules, numbers their labs, and filters them by text and skill', async () => {
   const page = await sharedDesktopPage('#/course');
@@ -49,5 +51,25 @@ it('the course map opens the relevant modules, numbers their labs, and filters t
   await page.getByRole('img', { name: /500 email users/ }).waitFor();
   await page.goBack();
   await expect.poll(openModules).toEqual([firstModule, 'Module 12: Troubleshooting Exchange']);
+  expect(pageProblems(page)).toEqual([]);
+});
+
+it('the short course starts on the title page, and a finished lab leads to its next lab', async () => {
+  const page = await sharedGamePage('#/');
+  const entry = page.getByRole('link', { name: /^High availability in 90 minutes/ });
+  await entry.click();
+  await page.getByText(/^0 of \d+ completed$/).waitFor();
+  await page.getByRole('link', { name: 'Start now' }).click();
+  await page.getByRole('link', { name: 'Skip this lab' }).click();
+  await page.waitForURL(/#\/brief\/51-/);
+  await page.getByRole('link', { name: 'Cluster Room' }).click();
+  await importRun(page, almostWonSession('03-one-road-too-few'));
+  await page.getByRole('radio', { name: '10×' }).click();
+  await page.getByRole('link', { name: 'View debrief' }).click();
+  // On the learning path, level 06 would follow.
+  await page.getByRole('link', { name: 'Continue: The array reports a degraded disk' }).click();
+  await page.getByRole('link', { name: 'Cluster Room' }).click();
+  await entry.getByText(/^1 of \d+ completed$/).waitFor();
+  await page.getByRole('link', { name: /^Continue.*The array reports/ }).waitFor();
   expect(pageProblems(page)).toEqual([]);
 });

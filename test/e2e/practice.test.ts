@@ -31,6 +31,9 @@ it('practice questions are answered by keyboard, explained and scheduled for rev
     .getByText(/[01] due, \d+ new, [01] scheduled/)
     .first()
     .waitFor();
+  await page.getByRole('combobox', { name: 'Practice by module' }).selectOption('quorum');
+  await page.getByRole('button', { name: 'Practice: Module 6: Quorum' }).press('Enter');
+  await page.waitForURL(/#\/practice\/question\/.*\/quorum$/);
   expect(pageProblems(page)).toEqual([]);
   await page.context().close();
 });

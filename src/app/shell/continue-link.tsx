@@ -7,6 +7,7 @@ import {
   type PathStep,
   selectSteps,
 } from '../platform/progress/learning-path.ts';
+import { findNextShortCourseStep, followsShortCourse } from '../platform/progress/short-course.ts';
 import { canOpenRoute, readLmsPackage } from '../platform/routes/page-host.ts';
 import { hrefOf } from '../platform/routes/route.ts';
 import { useServices } from '../platform/services.ts';
@@ -15,10 +16,16 @@ import { LinkButton } from './controls/button.tsx';
 import { useLevelTitleLookup } from './level-title.ts';
 import { localize } from './module-title.ts';
 
+/** Whether the short course determines the next step. A SCORM package always follows its own order. */
+const useShortCourse = (afterId?: string): boolean =>
+  followsShortCourse(useStore(useServices().progress), afterId) && readLmsPackage() === null;
+
 /** Returns the trainee's next step, or the one after `afterId`. Null if there is none that they can open. */
 export function useNextStep(afterId?: string): PathStep | null {
+  const progress = useStore(useServices().progress);
+  const inShortCourse = useShortCourse(afterId) ? findNextShortCourseStep(progress, afterId) : null;
   const steps = selectSteps(readLmsPackage()?.outline?.steps);
-  const step = findNextStep(useStore(useServices().progress), afterId, steps);
+  const step = inShortCourse ?? findNextStep(progress, afterId, steps);
   return step !== null && canOpenRoute(getStepRoute(step)) ? step : null;
 }
 
@@ -52,12 +59,19 @@ export function StepLink({ step, kind, className, children }: StepLinkProps) {
   );
 }
 
-/** Links to the step that follows `afterId`, if there is one. */
+/** Links to the step that follows `afterId`, if there is one. The short course ends on its own page. */
 export function ContinueLink({
   afterId,
   ...props
 }: Omit<StepLinkProps, 'step'> & { readonly afterId: string }) {
   const step = useNextStep(afterId);
+  const { t } = useTranslation('app');
+  if (useShortCourse(afterId) && !step?.isShortCourse)
+    return (
+      <LinkButton {...props} href={hrefOf({ screen: 'short-course' })}>
+        {props.children ?? t('next.results')}
+      </LinkButton>
+    );
   return step && <StepLink step={step} {...props} />;
 }
 

@@ -1,5 +1,5 @@
 import { stock } from 'virtual:items';
-import { type ModuleQuestion, moduleIndex } from 'virtual:learning-path';
+import { type ModuleQuestion, moduleIndex, shortCourse } from 'virtual:learning-path';
 import { levelIndex } from 'virtual:levels';
 import { describe, expect, it } from 'vitest';
 import {
@@ -13,11 +13,18 @@ import {
   hasMovedPast,
   isStepCompleted,
   listCountedSteps,
+  moveToStep,
   pathSteps,
 } from '../../../src/app/platform/progress/learning-path.ts';
 import { mergeProgress } from '../../../src/app/platform/progress/merge-progress.ts';
 import { recommendNextLevel } from '../../../src/app/platform/progress/next-level.ts';
 import { emptyProgress, type Progress, parseProgress } from '../../../src/app/platform/progress/progress.ts';
+import {
+  countCompletedShortCourseLabs,
+  findNextShortCourseStep,
+  followsShortCourse,
+  shortCourseSteps,
+} from '../../../src/app/platform/progress/short-course.ts';
 import { suggestStartingModule } from '../../../src/app/platform/progress/starting-module.ts';
 import { findLabForQuestion } from '../../../src/app/platform/progress/topic-labs.ts';
 import { moduleRoute } from '../../../src/app/platform/routes/module-route.ts';
@@ -120,6 +127,48 @@ describe('the next step', () => {
     const progress = mergeProgress(won(levelIds, 'silver'), won(levelIds.slice(0, 2)));
     expect(recommendNextLevel(levelsInTeachingOrder, progress)).toBe(levelIds[2]);
     expect(recommendNextLevel(levelsInTeachingOrder, won(levelIds))).toBeUndefined();
+  });
+});
+
+describe('the short course', () => {
+  const [first = expect.fail(), second = expect.fail(), third = expect.fail()] = shortCourseSteps;
+  const begun = moveToStep(emptyProgress, first);
+
+  it('leads through its labs in order, and then back to the start of the path', () => {
+    let progress = emptyProgress;
+    const visited: string[] = [];
+    for (
+      let step = findNextShortCourseStep(progress);
+      step;
+      step = findNextShortCourseStep(progress, step.id)
+    ) {
+      visited.push(step.id);
+      progress = mergeProgress(moveToStep(progress, step), won([step.id]));
+      expect(followsShortCourse(progress, step.id)).toBe(true);
+    }
+    expect(visited).toEqual(shortCourse.labs);
+    expect(countCompletedShortCourseLabs(progress)).toBe(visited.length);
+    expect(findNextStep(progress)).toBe(pathSteps[0]);
+  });
+
+  it('returns to a skipped lab last', () => {
+    const progress = moveToStep(begun, second);
+    expect(findNextShortCourseStep(progress)).toBe(second);
+    expect(findNextShortCourseStep(progress, second.id)).toBe(third);
+    expect(findNextShortCourseStep(progress, shortCourse.labs.at(-1))).toBe(first);
+  });
+
+  it('applies only to its own labs, and only until the trainee moves to a step of the path', () => {
+    expect(followsShortCourse(emptyProgress, first.id)).toBe(false);
+    expect(followsShortCourse(begun, '39-one-licence')).toBe(false);
+    expect(followsShortCourse(moveToStep(begun, pathSteps[1] ?? expect.fail()))).toBe(false);
+  });
+
+  it('survives storage, keeps the position on the path, and ignores an unknown lab', () => {
+    const progress = moveToStep({ ...emptyProgress, position: 'quorum/check' }, second);
+    expect(parseProgress(progress)).toEqual({ ...progress, position: 'quorum/check' });
+    const outdated = { ...emptyProgress, shortCoursePosition: '99-gone' };
+    expect([followsShortCourse(outdated), findNextShortCourseStep(outdated)]).toEqual([false, first]);
   });
 });
 

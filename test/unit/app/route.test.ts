@@ -13,6 +13,7 @@ const levels = ['01-first-cluster', '02-next'];
 describe('routes', () => {
   const known: readonly Route[] = [
     { screen: 'title' },
+    { screen: 'short-course' },
     { screen: 'course', unknown: null },
     { screen: 'course', unknown: null, moduleId: 'quorum' },
     { screen: 'settings' },
@@ -67,11 +68,11 @@ describe('routes', () => {
   });
 
   it('restores a question and its answer from the URL', () => {
-    const asked = { id: 'pairs', seed: 7, answer: ['a', '', 'c-1'], objective: '70-284.storage' };
+    const asked = { id: 'pairs', seed: 7, answer: ['a', '', 'c-1'], scope: '70-284.storage' };
     const route = parseRoute(hrefOf(questionRoute(asked)), levels);
     expect(route.screen === 'practice' && parseQuestionPath(route.path ?? [])).toEqual(asked);
     expect(parseQuestionPath([])).toBeNull();
-    const fresh = { ...asked, seed: null, answer: [], objective: null };
+    const fresh = { ...asked, seed: null, answer: [], scope: null };
     expect(parseQuestionPath(['question', 'pairs'])).toEqual(fresh);
     const unanswered = parseRoute(hrefOf(questionRoute(fresh)), levels);
     expect(unanswered.screen === 'practice' && parseQuestionPath(unanswered.path ?? [])).toEqual(fresh);

@@ -1,11 +1,16 @@
+import { Suspense } from 'react';
 import { useTranslation } from 'react-i18next';
+import { lazyView } from '#ui';
 import { canOpenEditor } from '../../platform/routes/page-host.ts';
 import { CreateLevelForm } from './create-level-form.tsx';
-import { CustomLevelActions } from './custom-level-actions.tsx';
 import { LevelImportPanel } from './import-levels.tsx';
 import { LevelCard } from './level-card.tsx';
 import type { CourseLevel } from './use-course-levels.ts';
 import './custom-levels.css';
+
+const CustomLevelActions = lazyView(
+  async () => (await import('./custom-level-actions.tsx')).CustomLevelActions,
+);
 
 const CUSTOM_LEVELS_HEADING_ID = 'own-levels';
 
@@ -27,7 +32,9 @@ export function CustomLevelsSection(props: {
           {props.levels.map((level) => (
             <li key={level.id}>
               <LevelCard level={level} onArchiveChange={props.onArchiveChange}>
-                <CustomLevelActions levelId={level.id} />
+                <Suspense fallback={null}>
+                  <CustomLevelActions levelId={level.id} />
+                </Suspense>
               </LevelCard>
             </li>
           ))}

@@ -2,9 +2,11 @@ import type { ModuleIndexEntry } from 'virtual:learning-path';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { getModuleStep, isStepCompleted, listCountedSteps } from '../../platform/progress/learning-path.ts';
+import { hrefOf } from '../../platform/routes/route.ts';
+import { modulePracticeRoute } from '../../platform/routes/study-routes.ts';
 import { useServices } from '../../platform/services.ts';
 import { useStore } from '../../platform/store/external-store.ts';
-import { PlainButton } from '../../shell/controls/button.tsx';
+import { LinkButton, PlainButton } from '../../shell/controls/button.tsx';
 import { formatModuleTitle, localize } from '../../shell/module-title.ts';
 import { LevelCard } from './level-card.tsx';
 import { StepCard } from './step-card.tsx';
@@ -78,6 +80,15 @@ export function ModuleSection(props: ModuleSectionProps) {
             ))}
           </ol>
           {!isFiltered && <StepCard step={getModuleStep(module, 'check')} />}
+          {!isFiltered && (
+            <LinkButton
+              className="course-practice"
+              size="small"
+              href={hrefOf(modulePracticeRoute(module.id))}
+            >
+              {t('course.practice')}
+            </LinkButton>
+          )}
         </div>
       )}
     </section>

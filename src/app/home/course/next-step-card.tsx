@@ -1,5 +1,7 @@
+import { shortCourse } from 'virtual:learning-path';
 import { useTranslation } from 'react-i18next';
 import { levelsInTeachingOrder } from '../../platform/progress/course-order.ts';
+import type { PathStep } from '../../platform/progress/learning-path.ts';
 import { recommendNextLevel } from '../../platform/progress/next-level.ts';
 import { hrefOf } from '../../platform/routes/route.ts';
 import { PLACEMENT_ROUTE } from '../../platform/routes/study-routes.ts';
@@ -25,9 +27,7 @@ export function NextStepCard() {
           {t('next.title')}
         </h2>
         <p className="next-name">{step === null ? t('next.finished') : titleOf(step)}</p>
-        {step !== null && (
-          <p>{step.kind === 'lab' ? formatModuleTitle(step.module) : localize(step.module.summary)}</p>
-        )}
+        {step !== null && <p>{describeStep(step)}</p>}
         {step !== null && <StepMetadataLine step={step} />}
       </div>
       {step === null ? (
@@ -42,6 +42,11 @@ export function NextStepCard() {
       )}
     </Card>
   );
+}
+
+function describeStep({ kind, module, isShortCourse }: PathStep): string {
+  if (isShortCourse) return localize(shortCourse.title);
+  return kind === 'lab' ? formatModuleTitle(module) : localize(module.summary);
 }
 
 function BetterMedalLink() {

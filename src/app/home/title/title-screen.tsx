@@ -1,8 +1,10 @@
+import { shortCourse } from 'virtual:learning-path';
 import { useTranslation } from 'react-i18next';
 import { ImportButton } from '../../game/saves/import-button.tsx';
 import { StorageWarning } from '../../game/saves/storage-warning.tsx';
 import { hasMovedPast } from '../../platform/progress/learning-path.ts';
-import { isFromClassServer } from '../../platform/routes/page-host.ts';
+import { countCompletedShortCourseLabs } from '../../platform/progress/short-course.ts';
+import { canOpenRoute, isFromClassServer } from '../../platform/routes/page-host.ts';
 import { hrefOf } from '../../platform/routes/route.ts';
 import { useServices } from '../../platform/services.ts';
 import { useStore } from '../../platform/store/external-store.ts';
@@ -11,6 +13,7 @@ import { StepLink, useNextStep, useStepTitle } from '../../shell/continue-link.t
 import { LinkButton } from '../../shell/controls/button.tsx';
 import { LanguageSelect } from '../../shell/language-select.tsx';
 import { useLevelTitleLookup } from '../../shell/level-title.ts';
+import { localize } from '../../shell/module-title.ts';
 import { useLatestRuns } from '../../shell/use-latest-runs.ts';
 import { TitleBackground } from './title-background.tsx';
 import './title.css';
@@ -61,6 +64,7 @@ export function TitleScreen() {
                 </StepLink>
               </li>
             )}
+            <ShortCourseChoice />
             <SandboxChoice />
             <li>
               <LinkButton
@@ -88,6 +92,22 @@ export function TitleScreen() {
         <p className="title-legal">{t('title.legal')}</p>
       </main>
     </div>
+  );
+}
+
+function ShortCourseChoice() {
+  const { t } = useTranslation('app');
+  const done = countCompletedShortCourseLabs(useStore(useServices().progress));
+  const all = shortCourse.labs.length;
+  const route = { screen: 'short-course' } as const;
+  if (!canOpenRoute(route)) return null;
+  return (
+    <li>
+      <LinkButton className="title-choice" href={hrefOf(route)}>
+        {localize(shortCourse.title)}
+        <small>{done === 0 ? t('title.labs', { all }) : t('course.mastered', { done, all })}</small>
+      </LinkButton>
+    </li>
   );
 }
 

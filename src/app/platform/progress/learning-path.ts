@@ -10,6 +10,8 @@ export interface PathStep {
   readonly id: string;
   readonly kind: ModulePart | 'lab';
   readonly module: ModuleIndexEntry;
+  /** Whether the lab is offered as a step of the short course. */
+  readonly isShortCourse?: true;
 }
 
 export const getModuleStep = (module: ModuleIndexEntry, kind: ModulePart): PathStep => ({
@@ -47,7 +49,17 @@ export function completeStep(progress: Progress, step: PathStep): Progress {
     : { ...progress, steps: [...(progress.steps ?? []), step.id] };
 }
 
-export const moveToStep = (progress: Progress, { id }: PathStep): Progress => ({ ...progress, position: id });
+/** Makes a step the trainee's position. Moving to a step of the path leaves the short course. */
+export function moveToStep(progress: Progress, { id, isShortCourse }: PathStep): Progress {
+  const { shortCoursePosition: _, ...onPath } = progress;
+  if (!isShortCourse) return { ...onPath, position: id };
+  // Store the position on the path, or it would follow from the advanced labs that the short course includes.
+  return {
+    ...progress,
+    position: progress.position ?? findNextStep(progress)?.id ?? id,
+    shortCoursePosition: id,
+  };
+}
 
 /** Returns the steps with these IDs in the given order, or by default the whole path. */
 export const selectSteps = (ids?: readonly string[]): readonly PathStep[] =>

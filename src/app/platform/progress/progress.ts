@@ -21,7 +21,7 @@ export interface LevelProgress {
 
 type DiagnosisGrade = NonNullable<ScoreReport['diagnosis']>['grade'];
 type CaseResults = Pick<LevelProgress, 'diagnosis' | 'realTimeMedal' | 'bestTime'>;
-type PathProgress = Pick<Progress, 'steps' | 'position'>;
+type PathProgress = Pick<Progress, 'steps' | 'position' | 'shortCoursePosition'>;
 
 /** The trainee's progress in the levels and on the learning path. */
 export interface Progress {
@@ -31,6 +31,8 @@ export interface Progress {
   readonly steps?: readonly string[];
   /** The ID of the step that the trainee last moved to. Absent until they use the path. */
   readonly position?: string;
+  /** The level ID of the short course's lab that the trainee last moved to. Absent while they follow the path. */
+  readonly shortCoursePosition?: string;
 }
 
 export const emptyProgress: Progress = { version: 1, levels: {} };
@@ -88,7 +90,12 @@ export function mergePathProgress(
   const isStepId = (value: unknown) => typeof value === 'string';
   const steps = [...new Set(sources.flatMap((source) => source.steps).filter(isStepId))];
   const position = sources.map((source) => source.position).findLast(isStepId);
-  return { ...(steps.length > 0 && { steps }), ...(position !== undefined && { position }) };
+  const shortCoursePosition = sources.map((source) => source.shortCoursePosition).findLast(isStepId);
+  return {
+    ...(steps.length > 0 && { steps }),
+    ...(position !== undefined && { position }),
+    ...(shortCoursePosition !== undefined && { shortCoursePosition }),
+  };
 }
 
 export function betterMedal(a: Medal, b: Medal): Medal {

@@ -27,6 +27,7 @@ export interface NavigationLink {
 const sectionByScreen = {
   title: null,
   course: 'course',
+  'short-course': 'course',
   learn: 'course',
   skills: 'course',
   briefing: 'course',

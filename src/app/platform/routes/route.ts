@@ -25,6 +25,8 @@ export type Route =
   | { readonly screen: 'settings' }
   /** The player's skills and the reviews that are due. */
   | { readonly screen: 'skills' }
+  /** The labs of the short course. */
+  | { readonly screen: 'short-course' }
   /** Practice questions. `path` selects a subpage, such as an exam. */
   | { readonly screen: 'practice'; readonly path?: readonly string[] }
   /** The list of exams. Each exam's own pages are `practice` routes. */
@@ -56,7 +58,7 @@ export const MAX_SEED = 0xffff_ffff;
 const CUSTOM_LEVEL_ID = /^own\.\d{2}-[a-z0-9-]+(?:\.(?:build|start|solve))?$/;
 
 /** The screens that have no parameters. */
-const PLAIN_SCREENS = ['settings', 'skills', 'exams'] as const;
+const PLAIN_SCREENS = ['settings', 'skills', 'exams', 'short-course'] as const;
 
 /** Parses a URL fragment. An unrecognized fragment yields the course map with `unknown` set. */
 export function parseRoute(hash: string, levelIds: readonly string[]): Route {
@@ -102,6 +104,7 @@ export function hrefOf(route: Route): string {
     case 'settings':
     case 'skills':
     case 'exams':
+    case 'short-course':
       return `#/${route.screen}`;
     case 'learn':
       return moduleHref(route);

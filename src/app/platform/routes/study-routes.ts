@@ -22,6 +22,8 @@ export const PLACEMENT_ROUTE = studyRoute('placement');
 export const QUIZ_SETUP_ROUTE = studyRoute('new-quiz');
 export const QUIZ_ROUTE = studyRoute('quiz');
 
+export const modulePracticeRoute = (moduleId: string): Route => studyRoute('module', moduleId);
+
 export const readinessRoute = (certification: Certification): Route => studyRoute('readiness', certification);
 
 /** Returns the certification exams whose objectives an exam tests. */

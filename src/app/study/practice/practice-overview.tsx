@@ -12,12 +12,11 @@ import {
   QUIZ_SETUP_ROUTE,
   TASKS_ROUTE,
 } from '../../platform/routes/study-routes.ts';
-import { navigate } from '../../platform/routes/use-route.ts';
 import { useStore } from '../../platform/store/external-store.ts';
-import { ActionButton } from '../../shell/controls/button.tsx';
 import { Card } from '../../shell/controls/card.tsx';
 import { ReadinessLinks } from '../exam/readiness-links.tsx';
-import { getNextQuestionRoute, getPracticeQueue } from './practice-queue.ts';
+import { ModuleQueueRow } from './module-practice.tsx';
+import { QueueRow } from './queue-row.tsx';
 import { useObjectiveName, useReadinessInput } from './study-hooks.ts';
 import { RouteButton } from './study-page.tsx';
 import type { StudyStores } from './study-stores.ts';
@@ -52,13 +51,14 @@ export function PracticeOverview({ stores }: { readonly stores: StudyStores }) {
         <section className="study-stack">
           <h2>{t('practice:title')}</h2>
           <p className="app-text">{t('practice:lead')}</p>
-          <ul>
+          <ul className="study-stack">
             <QueueRow
-              objective={null}
+              scope={null}
               name={t('practice:all')}
               schedule={schedule}
               isPrimary={!isPlacementFirst}
             />
+            <ModuleQueueRow schedule={schedule} />
           </ul>
         </section>
         <div className="study-cards">
@@ -89,7 +89,7 @@ function ObjectiveQueues({ schedule }: { readonly schedule: ReviewSchedule }) {
             {stock.objectives
               .filter((objective) => objective.exam === exam)
               .map(({ id }) => (
-                <QueueRow key={id} objective={id} name={nameOf(id)} schedule={schedule} isPrimary={false} />
+                <QueueRow key={id} scope={id} name={nameOf(id)} schedule={schedule} isPrimary={false} />
               ))}
           </ul>
         </div>
@@ -143,35 +143,5 @@ function QuizCard({ stores }: { readonly stores: StudyStores }) {
         </RouteButton>
       )}
     </ActivityCard>
-  );
-}
-
-/** Shows the review queue of one objective, or of all objectives. */
-function QueueRow(props: {
-  readonly objective: string | null;
-  readonly name: string;
-  readonly schedule: ReviewSchedule;
-  readonly isPrimary: boolean;
-}) {
-  const { t } = useTranslation('practice');
-  const { objective, name, schedule } = props;
-  const queue = getPracticeQueue(objective, schedule);
-  const [due, fresh] = [queue.due.length, queue.fresh.length];
-  const label = t(due + fresh > 0 ? 'start' : 'nothing');
-  return (
-    <Card as="li" className="practice-row">
-      <div>
-        <strong>{name}</strong>
-        <p className="study-quiet">{t('standing', { due, fresh, known: queue.known })}</p>
-      </div>
-      <ActionButton
-        kind={props.isPrimary ? 'primary' : undefined}
-        isDisabled={due + fresh === 0}
-        aria-label={`${label}: ${name}`}
-        onPress={() => navigate(getNextQuestionRoute(objective, schedule))}
-      >
-        {label}
-      </ActionButton>
-    </Card>
   );
 }

@@ -1,10 +1,12 @@
 import { stock } from 'virtual:items';
 import { lazyView } from '#ui';
+import { findModule } from '../../platform/progress/course-order.ts';
 import { CERTIFICATIONS, STUDY_PREFIX, TASKS_PREFIX } from '../../platform/routes/study-routes.ts';
 import { useServices } from '../../platform/services.ts';
 import { LoadingScreen } from '../../shell/loading-screen.tsx';
 import { useResolvedValue } from '../../shell/use-resolved-value.ts';
 import { LocalExamScreen } from '../exam/local-exam-screen.tsx';
+import { ModulePracticePage } from './module-practice.tsx';
 import { PlacementPage } from './placement-page.tsx';
 import { PracticeOverview } from './practice-overview.tsx';
 import { QuestionPage } from './question-page.tsx';
@@ -34,12 +36,15 @@ function StudyScreen({ path }: { readonly path: readonly string[] }) {
   if (stores === null) return <LoadingScreen />;
   const question = parseQuestionPath(path);
   if (question !== null) return <QuestionPage stores={stores} route={question} />;
-  const [, page, exam] = path;
+  const [, page, subject = ''] = path;
   if (page === undefined) return <PracticeOverview stores={stores} />;
   if (page === 'placement') return <PlacementPage stores={stores} />;
   if (page === 'new-quiz') return <QuizSetupPage stores={stores} />;
   if (page === 'quiz') return <QuizPage stores={stores} />;
-  const certification = CERTIFICATIONS.find((id) => id === exam);
+  const module = findModule(subject);
+  if (page === 'module' && module !== undefined)
+    return <ModulePracticePage stores={stores} module={module} />;
+  const certification = CERTIFICATIONS.find((id) => id === subject);
   if (page !== 'readiness' || certification === undefined) return <NotFoundPage subject="page" />;
   return <ReadinessPage stores={stores} certification={certification} />;
 }

@@ -22,7 +22,7 @@ import { recordAnswers, type StudyStores } from './study-stores.ts';
 /** Shows the question that a link names, whether it is active, retired or unknown. */
 export function QuestionPage(props: { readonly stores: StudyStores; readonly route: QuestionRouteState }) {
   const { stores, route } = props;
-  const { id, seed, answer, objective } = route;
+  const { id, seed, answer, scope } = route;
   const item = stock.items.find((one) => one.id === id);
   useRevealedKey(stores, id, item !== undefined && answer.length > 0);
   useEffect(() => {
@@ -40,7 +40,7 @@ export function QuestionPage(props: { readonly stores: StudyStores; readonly rou
         void recordAnswers(stores, [{ id, outcome: getAnswerGrade(item, given) }]);
         navigate(questionRoute({ ...route, answer: given }), 'replace');
       }}
-      onNext={() => navigate(getNextQuestionRoute(objective, stores.schedule.get()), 'replace')}
+      onNext={() => navigate(getNextQuestionRoute(scope, stores.schedule.get()), 'replace')}
       onEnd={() => navigate(PRACTICE_ROUTE, 'replace')}
     />
   );
@@ -81,7 +81,7 @@ function RetiredQuestion({ item, route, seed }: InactiveQuestionProps & { readon
             {successor !== undefined && (
               <RouteButton
                 kind="primary"
-                route={questionRoute({ id: successor, seed: null, answer: [], objective: null })}
+                route={questionRoute({ id: successor, seed: null, answer: [], scope: null })}
               >
                 {t('retired.successor')}
               </RouteButton>

@@ -11,8 +11,8 @@ export interface QuestionRouteState {
   readonly seed: number | null;
   /** Empty until the question is answered. */
   readonly answer: Answer;
-  /** The exam objective being practiced, or null for all objectives. */
-  readonly objective: string | null;
+  /** The ID of the exam objective or module being practiced, or null for all questions. */
+  readonly scope: string | null;
 }
 
 /** The first path segment of a practice question URL. It must not be used as an exam ID. */
@@ -20,14 +20,14 @@ const PATH_PREFIX = 'question';
 /** A placeholder for a missing value. It is not a valid option ID. */
 const NONE = '_';
 
-export const questionRoute = ({ id, seed, answer, objective }: QuestionRouteState): Route => ({
+export const questionRoute = ({ id, seed, answer, scope }: QuestionRouteState): Route => ({
   screen: 'practice',
   path: [
     PATH_PREFIX,
     id,
     String(seed ?? NONE),
     answer.length === 0 ? NONE : answer.join('.'),
-    ...(objective === null ? [] : [objective]),
+    ...(scope === null ? [] : [scope]),
   ],
 });
 
@@ -36,12 +36,12 @@ export const isQuestionPath = ([prefix = PATH_PREFIX]: readonly string[]): boole
 
 /** Parses a question's state from a route path. Returns null if the path does not identify a question. */
 export function parseQuestionPath(path: readonly string[]): QuestionRouteState | null {
-  const [prefix, id, seed = NONE, answer = NONE, objective = null] = path as readonly (string | undefined)[];
+  const [prefix, id, seed = NONE, answer = NONE, scope = null] = path as readonly (string | undefined)[];
   if (prefix !== PATH_PREFIX || id === undefined) return null;
   return {
     id,
     seed: /^\d{1,10}$/.test(seed) ? Number(seed) : null,
     answer: answer === NONE ? [] : answer.split('.'),
-    objective,
+    scope,
   };
 }

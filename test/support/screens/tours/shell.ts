@@ -44,6 +44,8 @@ const firstVisit = pageTour('First visit', async (page, check, baseUrl) => {
   await goToRoute(page, baseUrl, '#/course');
   await page.getByRole('searchbox').fill('no such level');
   await check('course, no matches');
+  await goToRoute(page, baseUrl, '#/short-course');
+  await check('short course');
   await goToRoute(page, baseUrl, '#/exams');
   await check('exams');
   await goToRoute(page, baseUrl, '#/class');

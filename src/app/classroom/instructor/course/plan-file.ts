@@ -17,7 +17,7 @@ export const listBuiltInPlans = (language: string): readonly CoursePlan[] =>
       const plan = readPlan(parseYaml(text, name, 'mixed'), language);
       return plan.ok ? [plan.value] : [];
     })
-    .sort((a, b) => countDays(a) - countDays(b));
+    .sort((a, b) => countDays(a) - countDays(b) || a.activities.length - b.activities.length);
 
 /** Formats a plan as YAML, without the options that have their default values. */
 export function formatPlanFile(plan: CoursePlan): string {
