@@ -100,7 +100,10 @@ export function DowntimeCard({
       ] as const)
     : total;
   const scale = Math.max(1, ...accounts.flatMap(([, { userMs, parUserMs }]) => [userMs, parUserMs]));
-  const budget = { share: formatPercent((1 - availability) / DOWNTIME_BUDGET, 0), count: horizonMs / DAY_MS };
+  const budget = {
+    share: formatPercent((1 - availability) / DOWNTIME_BUDGET, 0),
+    count: Number((horizonMs / DAY_MS).toFixed(1)),
+  };
   return (
     <SectionCard
       className="debrief-card verdict-downtime"
