@@ -3,7 +3,7 @@ import type { Namespace } from './resources.ts';
 /**
  * A group of namespaces that load together: `shell` (title screen and course map), `game` (briefing, rack room
  * and debrief), `consoles` (server screens), `practice` (questions and exams), `class` (classes and LMS),
- * `challenge` (design challenges), `editor` (level editor), `glossary`, `handbook`, `inspector` and `sandbox`.
+ * `challenge` (design challenges), `editor` (level editor), `coach`, `glossary`, `handbook`, `inspector` and `sandbox`.
  */
 export type TranslationChunkName =
   | 'practice'
@@ -12,6 +12,7 @@ export type TranslationChunkName =
   | 'consoles'
   | 'challenge'
   | 'class'
+  | 'coach'
   | 'editor'
   | 'glossary'
   | 'handbook'
@@ -25,8 +26,8 @@ export const chunkByNamespace = {
   app: 'shell',
   audio: 'game',
   'cluster-view': 'game',
-  coach: 'game',
-  'case-coach': 'game',
+  coach: 'coach',
+  'case-coach': 'coach',
   commands: 'game',
   debrief: 'game',
   editor: 'editor',
@@ -83,6 +84,7 @@ export const chunkByNamespace = {
 /** The chunks that load along with a chunk. */
 export const requiredChunks: Partial<Record<TranslationChunkName, readonly TranslationChunkName[]>> = {
   challenge: ['game'],
+  coach: ['game'],
   consoles: ['game'],
   handbook: ['glossary'],
   inspector: ['game'],

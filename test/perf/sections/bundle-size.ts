@@ -3,7 +3,6 @@ import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import type { Browser, Page } from 'playwright-core';
 import { launchWithGpuCompositing, newPage } from '../../support/browser.ts';
-import { showClusterView } from '../../support/screens/cluster-view.ts';
 import type { BenchSection, Measurement } from '../measure.ts';
 import { type Site, serveApp } from '../sites.ts';
 
@@ -38,7 +37,9 @@ export async function measureBundleSize(browser: Browser, site: Build): Promise<
   await page.waitForLoadState('networkidle');
   const course = measureGzipSize(scripts, site);
   await page.goto(`${site.url}#/play/01-first-cluster?seed=7`);
-  await showClusterView(page);
+  // A real click would also load the audio code.
+  await page.getByRole('button', { name: 'Cluster view' }).dispatchEvent('click');
+  await page.locator('.cluster-display canvas').waitFor();
   await page.waitForLoadState('networkidle');
   const room = measureGzipSize(scripts, site);
   await page.context().close();

@@ -4,16 +4,15 @@ import { useThrottledWorld } from '../../../src/app/game/use-frame.ts';
 import { OpenHandbookContext } from '../../../src/app/play/room/handbook-provider.tsx';
 import { RunningJobsPanel } from '../../../src/app/play/room/jobs.tsx';
 import { KvmPanel } from '../../../src/app/play/room/kvm-panel.tsx';
+import { ScreenButtons } from '../../../src/app/play/room/screen-buttons.tsx';
 import { SpeedControl } from '../../../src/app/play/room/speed-control.tsx';
-import type { ClusterDock } from '../../../src/app/play/room/use-cluster-dock.ts';
 import '../../../src/app/play/room/play.css';
 import '../../../src/app/play/room/sidebar.css';
+import '../../../src/app/play/room/stage/stage.css';
 import '../../../src/app/play/room/top-bar.css';
 import './server-screen.css';
 
 const doNothing = () => {};
-/** The dock button does nothing here, but it takes space from the screen. */
-const dock: ClusterDock = { isAvailable: true, placement: 'none', toggle: doNothing, reset: doNothing };
 
 /** The game's server screen panel, with the controls that advance time and nothing else. */
 export function ServerScreen({ game, firstNode }: { readonly game: Game; readonly firstNode: string }) {
@@ -25,10 +24,17 @@ export function ServerScreen({ game, firstNode }: { readonly game: Game; readonl
         <SpeedControl game={game} />
       </header>
       <main className="play-room">
-        {/* Without a help handler, the consoles would hide their Help commands. */}
-        <OpenHandbookContext value={doNothing}>
-          <KvmPanel game={game} world={world} node={node} dock={dock} onNode={setNode} onClose={doNothing} />
-        </OpenHandbookContext>
+        <div className="stage-bar">
+          <div className="stage-views">
+            <ScreenButtons world={world} shown={node} onOpen={setNode} />
+          </div>
+        </div>
+        <div className="stage">
+          {/* Without a help handler, the consoles would hide their Help commands. */}
+          <OpenHandbookContext value={doNothing}>
+            <KvmPanel game={game} node={node} />
+          </OpenHandbookContext>
+        </div>
       </main>
       <aside className="side">
         <RunningJobsPanel game={game} world={world} />

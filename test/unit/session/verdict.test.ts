@@ -104,7 +104,7 @@ describe('cutting the power', () => {
 
   it('names every running device that loses power', () => {
     const session = startVariant('64-power-failure', 'switch', 'array-supply');
-    for (const port of ['NODE1/psu1', 'NODE2/psu1', 'PDU-B/psu1'])
+    for (const port of ['NODE1/psu1', 'NODE2/psu1', 'PDU-B/psu1'] as const)
       session.submit({ type: 'disconnectCable', port });
     const [act] = listUnsafeActs(session.frame().world);
     expect(act && describeUnsafeAct(act, translateEnglish)).toBe(

@@ -8,7 +8,7 @@ import './coach.css';
 
 /** Asks one guiding question at a time. It never highlights a control or names a cause. */
 export function CaseCoach({ game, onClose }: { readonly game: Game; readonly onClose: () => void }) {
-  const { t, i18n } = useTranslation(['case-coach', 'coach']);
+  const { t, i18n } = useTranslation(['case-coach', 'coach', 'room']);
   const [index, setIndex] = useState(0);
   // The world is read only on request. Otherwise, a change of question would reveal a hidden fault.
   const [world, setWorld] = useState(() => game.session.frame().world);
@@ -25,7 +25,7 @@ export function CaseCoach({ game, onClose }: { readonly game: Game; readonly onC
   return (
     <section
       className="coach coach-bubble coach-questions"
-      aria-label={t('coach:title')}
+      aria-label={t('room:coach.title')}
       onKeyDown={(event) => {
         if (event.key !== 'Escape') return;
         event.stopPropagation();

@@ -12,7 +12,7 @@ export function CoachBubble(props: {
   readonly onClose: () => void;
   readonly children: ReactNode;
 }) {
-  const { t } = useTranslation('coach');
+  const { t } = useTranslation(['coach', 'room']);
   const { guidance } = props;
   const box = useRef<HTMLElement>(null);
   // The bubble expands again for the next instruction.
@@ -26,14 +26,14 @@ export function CoachBubble(props: {
       ref={box}
       className="coach-bubble"
       data-minimized={isMinimized}
-      aria-label={t('title')}
+      aria-label={t('room:coach.title')}
       style={place === null ? { visibility: 'hidden' } : { left: place.left, top: place.top }}
     >
       <span className="coach-tools">
         <IconButton label={sizeLabel} onClick={() => setMinimizedAt(isMinimized ? null : instruction)}>
-          {isMinimized ? t('title') : '–'}
+          {isMinimized ? t('room:coach.title') : '–'}
         </IconButton>
-        <IconButton label={t('switchOff')} onClick={props.onClose}>
+        <IconButton label={t('room:coach.switchOff')} onClick={props.onClose}>
           ✕
         </IconButton>
       </span>

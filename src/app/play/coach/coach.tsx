@@ -43,7 +43,7 @@ export function Coach(props: CoachProps) {
 }
 
 function StepCoach(props: CoachProps) {
-  const { t, i18n } = useTranslation('coach');
+  const { t, i18n } = useTranslation(['coach', 'room']);
   const { game, room, onView } = props;
   const { language } = i18n;
   const [showsClicks, setShowsClicks] = useState(false);
@@ -101,7 +101,7 @@ function StepCoach(props: CoachProps) {
             size="small"
             onPress={() => setGuidedObjective(soloObjective)}
           >
-            {t('guide')}
+            {t('room:coach.guide')}
           </ActionButton>
         )}
         {guidance.perform !== undefined && (
@@ -126,7 +126,7 @@ function PerformButton(props: {
   readonly isShowing: boolean;
   readonly onShow: () => void;
 }) {
-  const { t } = useTranslation('coach');
+  const { t } = useTranslation(['coach', 'room']);
   const { perform, isContinuation } = props.guidance;
   if (perform === undefined) return null;
   return isContinuation === true ? (
@@ -172,7 +172,7 @@ function useGuidance(read: () => Guidance): Guidance {
  * Announces the first instruction and the shortcut, because screen readers skip a live region's initial text.
  */
 function useInitialAnnouncement({ goal, what, why, boxes }: Guidance): void {
-  const { t } = useTranslation('coach');
+  const { t } = useTranslation(['coach', 'room']);
   const first = useRef([goal, what, why, boxes.length > 0 && t('keyLeads', { key: JUMP_KEY })]);
   useEffect(() => announce(first.current.filter(Boolean).join(' ')), []);
 }

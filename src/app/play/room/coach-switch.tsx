@@ -1,21 +1,17 @@
 import { Suspense } from 'react';
 import { useTranslation } from 'react-i18next';
-import { loadTranslations } from '#i18n';
 import { isCase, isChallenge } from '#session';
-import { lazyView } from '#ui';
 import type { Game } from '../../game/game.ts';
 import { useSettings } from '../../platform/services.ts';
 import { createStore, useStore } from '../../platform/store/external-store.ts';
 import { ActionButton } from '../../shell/controls/button.tsx';
 import { ErrorBoundary } from '../../shell/error-boundary.tsx';
+import { lazyWithTexts } from '../../shell/lazy-with-texts.ts';
 import type { RoomHandle } from '../rack-room/room-pane.tsx';
 import type { PlayScreenPaneId } from '../rack-room/view.ts';
 
-const Coach = lazyView(async () => (await import('../coach/coach.tsx')).Coach);
-const CaseCoach = lazyView(async () => {
-  const [code] = await Promise.all([import('../coach/case-coach.tsx'), loadTranslations('game')]);
-  return code.CaseCoach;
-});
+const Coach = lazyWithTexts(async () => (await import('../coach/coach.tsx')).Coach, 'coach');
+const CaseCoach = lazyWithTexts(async () => (await import('../coach/case-coach.tsx')).CaseCoach, 'coach');
 
 /** The trainee's answer for one game. It does not carry over to other games. */
 const request = createStore<{ readonly game: WeakRef<Game>; readonly isOn: boolean } | null>(null);
@@ -38,11 +34,15 @@ export function useCoachToggle(game: Game) {
   if (!game.can.coach || isChallenge(session.level) || session.level.isTest === true) return null;
   if (isCase(game.session.level) || session.level.coach === 'offered') {
     const isOn = isAsked === true;
-    return { isOn, label: isOn ? 'coach:switchOff' : 'coach:ask', toggle: () => setAsked(!isOn) } as const;
+    return {
+      isOn,
+      label: isOn ? 'room:coach.switchOff' : 'room:coach.ask',
+      toggle: () => setAsked(!isOn),
+    } as const;
   }
   const isOn = coach === 'on' || (coach === 'level' && session.level.coach === 'on');
   const toggle = () => change({ coach: isOn ? 'off' : 'on' });
-  return { isOn, label: isOn ? 'coach:switchOff' : 'coach:switchOn', toggle } as const;
+  return { isOn, label: isOn ? 'room:coach.switchOff' : 'room:coach.switchOn', toggle } as const;
 }
 
 /** Loads and renders the coach when it is turned on. */
@@ -51,11 +51,11 @@ export function LazyCoach(props: {
   readonly room: { readonly current: RoomHandle | null };
   readonly onView: (view: PlayScreenPaneId) => void;
 }) {
-  const { t } = useTranslation('coach');
+  const { t } = useTranslation('room');
   const coach = useCoachToggle(props.game);
   if (coach?.isOn !== true) return null;
   return (
-    <ErrorBoundary name={t('title')}>
+    <ErrorBoundary name={t('coach.title')}>
       <Suspense>
         {isCase(props.game.session.level) ? (
           <CaseCoach game={props.game} onClose={coach.toggle} />
@@ -72,7 +72,7 @@ const focusHeading = () => document.querySelector('h1')?.focus();
 
 /** Turns on the coach from beside a hint button. */
 export function GuideButton({ game }: { readonly game: Game }) {
-  const { t } = useTranslation('coach');
+  const { t } = useTranslation('room');
   const coach = useCoachToggle(game);
   if (coach === null || coach.isOn) return null;
   const turnOn = () => {
@@ -81,14 +81,14 @@ export function GuideButton({ game }: { readonly game: Game }) {
   };
   return (
     <ActionButton size="small" onPress={turnOn}>
-      {t('guide')}
+      {t('coach.guide')}
     </ActionButton>
   );
 }
 
 /** Asks whether to turn on the coach, in levels that offer it. */
 export function CoachOffer({ game }: { readonly game: Game }) {
-  const { t } = useTranslation('coach');
+  const { t } = useTranslation('room');
   const [settings] = useSettings();
   const [isAsked, setAsked] = useRequest(game);
   const answer = (isOn: boolean) => {
@@ -99,12 +99,12 @@ export function CoachOffer({ game }: { readonly game: Game }) {
   if (!isOffered || isCase(game.session.level) || isAsked !== null || settings.coach === 'off') return null;
   return (
     <p className="coach-offer" role="status">
-      {t('offer')}{' '}
+      {t('coach.offer')}{' '}
       <ActionButton size="small" kind="primary" onPress={() => answer(true)}>
-        {t('accept')}
+        {t('coach.accept')}
       </ActionButton>{' '}
       <ActionButton size="small" onPress={() => answer(false)}>
-        {t('decline')}
+        {t('coach.decline')}
       </ActionButton>
     </p>
   );

@@ -24,7 +24,7 @@ const COURSE = { screen: 'course', unknown: null } as const;
 
 /** The in-game menu, with navigation links and actions such as export and restart. */
 export function GameMenu({ game, onHelp, onBriefing, onRestart }: GameMenuProps) {
-  const { t } = useTranslation(['app', 'room', 'coach']);
+  const { t } = useTranslation(['app', 'room']);
   const coach = useCoachToggle(game);
   const { storage } = useServices();
   const [{ showsAllPanels }, change] = useSettings();
