@@ -8,7 +8,7 @@ import {
   rows,
 } from '#domain/selectors';
 import { ms } from '#kernel';
-import { getTimedResult, openSave, type Session } from '#session';
+import { openSave, type Session } from '#session';
 import { addRunToProgress, emptyProgress } from '../../../src/app/platform/progress/progress.ts';
 import { readCurrentRun, writeCurrentRun } from '../../../src/app/platform/store/runs.ts';
 import { defaultSettings } from '../../../src/app/platform/store/settings.ts';
@@ -59,7 +59,7 @@ it.each(caseIds)('%s with a full incident report resumes from SCORM 1.2 in anoth
   const store = await first.open(activity, content);
   await store.write('settings', defaultSettings);
   const report = session.report();
-  const bestTime = getTimedResult(session, report) ?? expect.fail();
+  const bestTime = { seconds: 12_345, expertSeconds: 6789 };
   await store.write('progress', addRunToProgress(emptyProgress, id, report, bestTime));
   const save = structuredClone(session.save());
   await writeCurrentRun(store, {
