@@ -68,7 +68,6 @@ export { useNarrowScreen } from './use-narrow-screen.ts';
 export { useTranslator } from './use-text.ts';
 export { VisuallyHidden } from './visually-hidden.tsx';
 export {
-  COMPACT_WIDTH_PX,
   Desktop,
   type DesktopIcon,
   type DesktopProps,

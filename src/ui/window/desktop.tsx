@@ -7,6 +7,7 @@ import { Taskbar } from './taskbar.tsx';
 import type { WindowHelp } from './title-bar.tsx';
 import type { WindowManager } from './use-window-manager.ts';
 import { Window } from './window.tsx';
+import { COMPACT_WIDTH_PX } from './window-reducer.ts';
 
 /** Describes the window to render when the window manager opens this ID. */
 export interface WindowDefinition {
@@ -39,9 +40,6 @@ export interface DesktopProps {
   /** Shown at the right end of the taskbar. */
   readonly clock?: ReactNode;
 }
-
-/** Below this desktop width, in CSS pixels, windows fill the screen. */
-export const COMPACT_WIDTH_PX = 700;
 
 /**
  * A simulated computer's desktop, with icons, windows and a taskbar. F6 and Shift+F6 cycle through windows.
@@ -169,6 +167,8 @@ function useMeasuredBounds(
     if (element === null) return;
     const measure = () => {
       const { clientWidth, clientHeight } = element;
+      // A hidden desktop has no size.
+      if (clientWidth === 0) return;
       setBounds(clientWidth, clientHeight);
       setCompact(clientWidth < COMPACT_WIDTH_PX);
     };

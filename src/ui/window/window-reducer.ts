@@ -76,6 +76,9 @@ export const INITIAL_WINDOW_MANAGER_STATE: WindowManagerState = {
   bounds: { width: 1024, height: 700 },
 };
 
+/** Below this desktop width, in CSS pixels, windows fill the screen. */
+export const COMPACT_WIDTH_PX = 700;
+
 /** At least this much of a title bar stays on the desktop, so that the user can drag the window back. */
 const MIN_VISIBLE_TITLE_PX = 64;
 const TITLE_HEIGHT_PX = 28;
@@ -135,7 +138,10 @@ const handlers: Handlers = {
   bounds: (state, { width, height }) => {
     if (width === state.bounds.width && height === state.bounds.height) return state;
     const bounds = { width, height };
-    const stack = state.stack.map((entry) => ({ ...entry, rect: keepReachable(entry.rect, bounds) }));
+    // A compact desktop maximizes its windows, which keep their size for later.
+    const place = (entry: WindowState) =>
+      width < COMPACT_WIDTH_PX ? keepReachable(entry.rect, bounds) : fitInside(entry, bounds);
+    const stack = state.stack.map((entry) => ({ ...entry, rect: place(entry) }));
     return { ...state, bounds, stack };
   },
 };
@@ -189,6 +195,14 @@ function updateWindow(
 
 function topmost(stack: readonly WindowState[]): string | null {
   return stack.findLast((entry) => entry.mode !== 'minimised')?.id ?? null;
+}
+
+function fitInside({ rect, minWidth, minHeight }: WindowState, bounds: Bounds): WindowRect {
+  const width = Math.max(minWidth, Math.min(rect.width, bounds.width));
+  const height = Math.max(minHeight, Math.min(rect.height, bounds.height));
+  const x = Math.max(0, Math.min(rect.x, bounds.width - width));
+  const y = Math.max(0, Math.min(rect.y, bounds.height - height));
+  return { x, y, width, height };
 }
 
 function keepReachable(rect: WindowRect, bounds: Bounds): WindowRect {

@@ -103,6 +103,14 @@ describe('window manager', () => {
     );
   });
 
+  it('fits windows into a desktop that shrinks, unless it becomes compact', () => {
+    const wide = run({ type: 'open', id: 'a', options: { width: 900, height: 300 } });
+    const resize = (width: number) =>
+      rectOf(windowReducer(wide, { type: 'bounds', width, height: 700 }), 'a');
+    expect(resize(712)).toMatchObject({ x: 0, width: 712 });
+    expect(resize(390).width).toBe(900);
+  });
+
   it('returns the same state when nothing changes', () => {
     const state = run(open('a'));
     expect(windowReducer(state, { type: 'activate', id: 'a' })).toBe(state);
