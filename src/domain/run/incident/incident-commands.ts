@@ -1,6 +1,7 @@
 import { z } from 'zod/mini';
 import { rejectIf, runChecks } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
+import type { DomainEvent } from '../../core/domain-event.ts';
 import type { World } from '../../core/world.ts';
 import { countAllAffectedUsers } from '../../exchange/availability.ts';
 import { beginClosing, isWrappingUp } from '../closing.ts';
@@ -123,6 +124,10 @@ const postStatusUpdate: CommandSpec<PostStatusUpdate> = {
     })),
 };
 
+/** A level's last setup step can also run at time 0. */
+const isActionAtStart = ({ type, at, cause }: DomainEvent): boolean =>
+  type === 'command.accepted' && at === 0 && cause.kind === 'command' && cause.actor !== 'script';
+
 const startRealTime: CommandSpec<StartRealTime> = {
   type: 'startRealTime',
   schema: () => z.strictObject({}),
@@ -130,11 +135,7 @@ const startRealTime: CommandSpec<StartRealTime> = {
   query: (world) =>
     runChecks([
       () => checkIsCase(world),
-      () =>
-        rejectIf(
-          world.now > 0 || world.events.some(({ type, at }) => type === 'command.accepted' && at === 0),
-          'incident.alreadyStarted',
-        ),
+      () => rejectIf(world.now > 0 || world.events.some(isActionAtStart), 'incident.alreadyStarted'),
     ]),
   execute: (tx) => updateIncident(tx, () => ({ isRealTime: true })),
 };

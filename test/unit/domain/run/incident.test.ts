@@ -168,6 +168,10 @@ describe('evidence and real-time mode', () => {
     expect(session.report().realTime).toBe(true);
   });
 
+  it('accepts real-time mode after a setup step at time 0', () => {
+    expect(start('45-corrupt-database', 2).query({ type: 'startRealTime' }).ok).toBe(true);
+  });
+
   it('rejects real-time mode after the trainee has acted', () => {
     const session = start('28-the-red-light', 1);
     session.submit({ type: 'restartComputer', node: 'NODE1' });
