@@ -15,19 +15,18 @@ export const basicDrawings = {
       box(66, 28, [{ name: '10' }, 'users'], 'plain', 112),
       box(234, 28, [{ name: '3' }, 'minutes'], 'plain', 112),
     ];
-    const total = box(150, 112, [{ name: '30' }, 'userMinutes'], 'busy', 132);
+    const total = box(150, 120, ['downtimeScore', { name: '30' }, 'userMinutes'], 'busy', 220);
     return [users, note(150, 28, { name: '×' }), minutes, total, arrow(users, total), arrow(minutes, total)];
   },
   monitoring: () => {
     const service = box(150, 18, ['clusterService'], 'plain', 180);
-    const monitor = box(150, 84, ['resourceMonitor', { name: 'Exres.dll' }], 'plain', 180);
+    const monitor = box(150, 92, ['resourceMonitor', { name: 'Exres.dll' }, 'healthCheck'], 'busy', 220);
     const services = [box(70, 180, ['attendant'], 'good', 136), box(230, 180, ['replay'], 'good', 136)];
     return [
       service,
       monitor,
       arrow(service, monitor, 2),
       ...services.flatMap((one) => [one, arrow(monitor, one)]),
-      note(150, 140, { name: 'IsAlive' }),
     ];
   },
 } satisfies Record<string, () => Shapes>;

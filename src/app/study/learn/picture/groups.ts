@@ -81,21 +81,22 @@ function drawTree(scene: Scene, group: GroupView): Box {
 }
 
 const protocols = [
-  ['outlook', INFORMATION_STORE],
-  ['owa', HTTP],
-  ['internet', SMTP],
+  ['outlook', INFORMATION_STORE, 'MAPI'],
+  ['owa', HTTP, 'HTTP'],
+  ['internet', SMTP, 'SMTP'],
 ] as const;
 
 function drawProtocols({ world, asSubject }: Scene, group: GroupView): Box {
   const evs = rows(world, 'evs').find((one) => one.group === group.id);
   const counts = evs === undefined ? [] : getClientUserCounts(world, evs.id);
-  const columns = protocols.flatMap(([client, type]) => {
+  const columns = protocols.flatMap(([client, type, protocol]) => {
     const resource = group.resources.find(({ resourceType }) => resourceType === type);
     if (resource === undefined) return [];
     const isWorking =
       resource.state === 'Online' && !counts.some((one) => one.client === client && one.without > 0);
     const state = isWorking ? status('client.working', 'good') : status('client.failing', 'alarm');
-    const box: Box = { title: label(`client.${client}`), tone: state.tone, lines: [state] };
+    const lines = [{ text: label('client.protocol', { protocol }) }, state];
+    const box: Box = { title: label(`client.${client}`), tone: state.tone, lines };
     return { isWorking, client: box, server: drawResource(resource) };
   });
   const [clients, servers] = [columns.map(({ client }) => client), columns.map(({ server }) => server)];
