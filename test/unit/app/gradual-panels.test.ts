@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { fullDisclosure, getClusterSnapshot, projectOverview } from '#cluster-view';
 import { createSession, runScript, type Session } from '#session';
-import { parseSettings } from '../../../src/app/platform/store/settings.ts';
+import { getClusterViewChoice, parseSettings } from '../../../src/app/platform/store/settings.ts';
 import { listNeededPanels } from '../../../src/app/play/room/gradual/needed-panels.ts';
 import { getBuiltInLevel } from '../../levels/support.ts';
 import { listWorlds } from '../../properties/cluster-view-checks.ts';
@@ -56,5 +56,5 @@ it.each([
   [{ roomLayout: 'rack' }, false],
   [{ roomLayout: 'cluster' }, true],
 ])('carries over only a deliberate choice of the cluster view from %j', (stored, expected) => {
-  expect(parseSettings(stored).showsClusterView).toBe(expected);
+  expect(getClusterViewChoice(parseSettings(stored))).toBe(expected);
 });

@@ -26,8 +26,12 @@ export interface Settings {
   readonly coach: 'level' | 'on' | 'off';
   /** Whether the Names and addresses panel is expanded. */
   readonly planOpen: boolean;
-  /** Whether the cluster view is open when a run starts. Null until the user has chosen. */
-  readonly showsClusterView: boolean | null;
+  /** The layout that was chosen in an earlier release. Read it with `getClusterViewChoice`. */
+  readonly roomLayout: (typeof releasedLayouts)[number];
+  /** Whether the cluster view is open when a run starts. Read it with `getClusterViewChoice`. */
+  readonly consoleDocked: boolean;
+  /** Whether the user chose `consoleDocked`. Earlier releases stored a value for everyone. */
+  readonly hasChosenDocking: boolean;
   /** The percentage of the width that the racks keep beside the cluster view. */
   readonly rackShare: number;
   /** The percentage of the width that a server screen keeps beside the cluster view. */
@@ -44,6 +48,7 @@ export interface Settings {
 /** The available text sizes, as percentages. */
 export const textSizes = [90, 100, 115, 130, 150] as const;
 export const themeChoices = ['system', 'dark', 'light', 'contrast'] as const;
+const releasedLayouts = ['both', 'rack', 'cluster'] as const;
 export const shareRanges = { rackShare: [20, 75], screenShare: [40, 75] } as const;
 export const motionChoices = ['system', 'reduced'] as const;
 
@@ -59,7 +64,9 @@ export const defaultSettings: Settings = {
   slowsDown: true,
   coach: 'level',
   planOpen: false,
-  showsClusterView: null,
+  roomLayout: 'both',
+  consoleDocked: false,
+  hasChosenDocking: false,
   rackShare: 45,
   screenShare: 60,
   showsAllPanels: false,
@@ -68,12 +75,14 @@ export const defaultSettings: Settings = {
   shortcuts: defaultShortcuts,
 };
 
-/** Earlier releases stored a layout and a docking flag for everyone, so only a deliberate choice carries over. */
-function parseClusterViewChoice(stored: Readonly<Record<string, unknown>>): boolean | null {
-  const { showsClusterView, roomLayout, consoleDocked, hasChosenDocking } = stored;
-  if (typeof showsClusterView === 'boolean') return showsClusterView;
-  if (roomLayout === 'cluster' || roomLayout === 'rack') return roomLayout === 'cluster';
-  return hasChosenDocking === true ? consoleDocked === true : null;
+/** Returns whether the user wants the cluster view open, or null if they have not chosen. */
+export function getClusterViewChoice({
+  roomLayout,
+  consoleDocked,
+  hasChosenDocking,
+}: Settings): boolean | null {
+  if (hasChosenDocking) return consoleDocked;
+  return roomLayout === 'both' ? null : roomLayout === 'cluster';
 }
 
 /** Parses untrusted settings from any release, using defaults for missing or invalid values. */
@@ -105,7 +114,9 @@ export function parseSettings(value: unknown): Settings {
     slowsDown: flag('slowsDown'),
     coach: pick<Settings['coach']>('coach', ['level', 'on', 'off'], 'level'),
     planOpen: flag('planOpen'),
-    showsClusterView: parseClusterViewChoice(value),
+    roomLayout: pick('roomLayout', releasedLayouts, defaultSettings.roomLayout),
+    consoleDocked: flag('consoleDocked'),
+    hasChosenDocking: flag('hasChosenDocking'),
     rackShare: integer('rackShare', shareRanges.rackShare),
     screenShare: integer('screenShare', shareRanges.screenShare),
     showsAllPanels: flag('showsAllPanels'),

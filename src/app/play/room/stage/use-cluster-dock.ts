@@ -5,6 +5,7 @@ import { computerState } from '#domain/selectors';
 import type { Game } from '../../../game/game.ts';
 import { useSessionValue } from '../../../game/use-frame.ts';
 import { useSettings } from '../../../platform/services.ts';
+import { getClusterViewChoice } from '../../../platform/store/settings.ts';
 import { type ScreenId, WORKSTATION_SCREEN } from '../screens.ts';
 
 /** The place of the cluster view in relation to the racks or the server screen. */
@@ -36,14 +37,14 @@ interface ClusterDockOptions {
 export function useClusterDock(game: Game, options: ClusterDockOptions): ClusterDock {
   const { disclosure, can } = game;
   const { isWide } = options;
-  const [{ showsClusterView }, change] = useSettings();
+  const [settings, change] = useSettings();
   const [choiceInRun, setChoiceInRun] = useState<boolean | null>(null);
   const [isForward, setForward] = useState(false);
   const isFailingOver = useSessionValue(game.session, (world) => explainsFailover(world, game));
   if (isFailingOver && choiceInRun === null) setChoiceInRun(true);
   useServerStops(game, options.screen, setForward);
   const isAvailable = options.hasClusterView && (disclosure.clusterStates || disclosure.nlbStates);
-  const isWanted = isForward || (isWide && (choiceInRun ?? showsClusterView ?? can.faults));
+  const isWanted = isForward || (isWide && (choiceInRun ?? getClusterViewChoice(settings) ?? can.faults));
   return {
     isAvailable,
     placement: !isAvailable || !isWanted || options.isCovered ? 'none' : isWide ? 'beside' : 'front',
@@ -51,7 +52,7 @@ export function useClusterDock(game: Game, options: ClusterDockOptions): Cluster
       setForward(isShown && !isWide);
       if (!isWide) return;
       setChoiceInRun(isShown);
-      change({ showsClusterView: isShown });
+      change({ consoleDocked: isShown, hasChosenDocking: true });
     },
     reveal() {
       setChoiceInRun(true);
