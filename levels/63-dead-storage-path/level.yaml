@@ -107,6 +107,8 @@ twists:
         faults: [{ id: noise, kind: dns, target: { kind: cluster }, delay: [40s, 80s], flapping: { bad: 4s, good: 1s, times: 1 } }]
       - id: wrong-tag
         past: [{ wait: 1h, do: { type: tagPart, part: NODE1/hba2 } }]
+      - id: tagged-controller
+        past: [{ wait: 1h, do: { type: tagPart, part: ARRAY1/controllerB } }]
 
 # The announced firmware update takes the other fabric down.
 faults:
@@ -167,4 +169,5 @@ causes:
   - { id: noise-heartbeat, for: noise-heartbeat, role: noise, kind: hardwareFailure, components: [NODE2, Private], fault: noise }
   - { id: noise-dns, for: noise-dns, role: noise, kind: dnsRegistration, components: [dns-service], fault: noise }
   - { id: wrong-tag, for: wrong-tag, role: noise, kind: falseAlarm, components: [NODE1] }
+  - { id: tagged-controller, for: tagged-controller, role: noise, kind: falseAlarm, components: [ARRAY1] }
   - { id: firmware, role: test, kind: turnedOff, fault: firmware }

@@ -49,6 +49,8 @@ twists:
   noise-dns: Der DNS-Server lehnte für wenige Sekunden Registrierungen ab.
   wrong-tag: >-
     Ein Kollege hatte HBA2 in NODE1 zum Austausch markiert, obwohl der Adapter funktionierte.
+  tagged-controller: >-
+    Ein Kollege hatte Controller B von ARRAY1 zum Austausch markiert, obwohl er funktionierte.
 causes:
   switch-port:
     fix:

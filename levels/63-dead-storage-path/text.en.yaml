@@ -44,6 +44,8 @@ twists:
   noise-heartbeat: The private network link of NODE2 dropped for a few seconds.
   noise-dns: The DNS server rejected registrations for a few seconds.
   wrong-tag: A colleague had tagged HBA2 in NODE1 for replacement, although it was working.
+  tagged-controller: >-
+    A colleague had tagged controller B of ARRAY1 for replacement, although it was working.
 causes:
   switch-port:
     fix:
