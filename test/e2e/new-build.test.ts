@@ -64,7 +64,7 @@ describe('an open page after a new build is deployed', () => {
     await page.getByText('15 cables are connected.').waitFor();
     await settle();
     address.deploy();
-    await page.getByRole('button', { name: 'NODE1 screen' }).click();
+    await page.getByRole('button', { name: 'NODE1 screen', exact: true }).click();
     await waitForNewBuild();
     await page.getByText('15 cables are connected.').waitFor();
     const desk = new DesktopDriver(page);
