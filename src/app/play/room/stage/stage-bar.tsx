@@ -24,7 +24,7 @@ export function StageBar(props: {
   const items = hasStatus ? listStatusItems(getClusterSnapshot(world, game.disclosure).model) : [];
   return (
     <div className="stage-bar">
-      <nav className="stage-views" aria-label={t('stage.label')}>
+      <nav className="stage-views" data-scroll-x="" aria-label={t('stage.label')}>
         <ToggleButton
           className="stage-rack"
           size="small"
