@@ -4,9 +4,8 @@ import { translate } from '#i18n';
 import { ms } from '#kernel';
 import type { CompiledLevel } from '#levels';
 import type { PacerHost } from '#session';
-import { getLocalizedLevelText } from './level-text.ts';
-import { isOnCallLevel } from './pager/calls.ts';
 import { listPagerMessages } from './pager/pager-messages.ts';
+import { getPagerOptions } from './pager/pager-options.ts';
 
 /** Connects a pacer to the browser's clock, and to what the play screen shows. */
 export function createPacerHost(
@@ -15,13 +14,13 @@ export function createPacerHost(
   isManagerMuted: () => boolean,
 ): PacerHost {
   let cached: { readonly events: World['events']; readonly times: readonly number[] } | undefined;
-  const listMessageTimes = (world: World) =>
-    listPagerMessages({ ...world, now: ms(Number.MAX_SAFE_INTEGER) }, translate, {
-      // Every language has the same tickets.
-      tickets: getLocalizedLevelText(level, 'en')?.tickets,
-      hasManager: isOnCallLevel(level) && !isManagerMuted(),
-      monitoring: level.monitoring,
-    }).map(({ at }) => at);
+  const listMessageTimes = (world: World) => {
+    // Every language has the same tickets.
+    const options = getPagerOptions(level, 'en', isManagerMuted());
+    return listPagerMessages({ ...world, now: ms(Number.MAX_SAFE_INTEGER) }, translate, options).map(
+      ({ at }) => at,
+    );
+  };
   return {
     now: () => performance.now(),
     schedule(callback) {

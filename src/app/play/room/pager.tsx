@@ -13,6 +13,7 @@ import {
   type PagerMessage,
   sortMessagesForDisplay,
 } from '../../game/pager/pager-messages.ts';
+import { getPagerOptions } from '../../game/pager/pager-options.ts';
 import { useSettings } from '../../platform/services.ts';
 import { announce } from '../../shell/announcements.ts';
 import { PlainButton } from '../../shell/controls/button.tsx';
@@ -102,12 +103,7 @@ function useMessages(world: World, level: CompiledLevel): readonly PagerMessage[
   const { language } = useTranslation('room').i18n;
   const [{ managerMuted }] = useSettings();
   const pager = useMemo(
-    () =>
-      createPagerMessageSelector(translate, {
-        tickets: getLocalizedLevelText(level, language)?.tickets,
-        hasManager: isOnCallLevel(level) && !managerMuted,
-        monitoring: level.monitoring,
-      }),
+    () => createPagerMessageSelector(translate, getPagerOptions(level, language, managerMuted)),
     [level, language, managerMuted],
   );
   const second = Math.floor(world.now / 1000);
