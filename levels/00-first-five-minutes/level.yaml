@@ -74,7 +74,7 @@ objectives:
   - id: ready
     need: { kind: redundancyRestored }
     steps:
-      - { id: cable, need: { kind: nodeCabled, node: NODE2, cables: network } }
+      - { id: cable, need: { kind: nodeCabled, node: NODE2, cables: network }, solo: true }
       - { id: button, need: { kind: clusterFormed, nodes: 2 } }
   - id: survive
     need: { kind: faultSurvived, fault: server-dies }

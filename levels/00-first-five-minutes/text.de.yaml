@@ -4,19 +4,22 @@ summary: >-
   übernimmt.
 briefing:
   - >-
-    Situation: NODE1 stellt die Postfächer von 120 Benutzern bereit. Als Standbyserver ist NODE2 vorgesehen.
-    Dieser Server ist jedoch ausgeschaltet und nicht mit dem Netzwerk verbunden.
+    Situation: NODE1 stellt die Postfächer von 120 Benutzern bereit. Der Standbyserver NODE2 wurde über das
+    Wochenende ausgeschaltet, und jemand hat sich eines seiner Kabel ausgeliehen.
   - >-
-    Aufgabe: Verbinden Sie NODE2 mit dem Netzwerk und schalten Sie ihn ein. Beobachten Sie dann, wie der
-    Cluster auf einen Serverausfall reagiert.
+    Aufgabe: Finden Sie heraus, welches Kabel fehlt, schließen Sie es an und schalten Sie NODE2 ein.
+    Beobachten Sie dann, wie der Cluster auf einen Serverausfall reagiert.
 plan:
   - { label: Cluster, value: "MAILCLUS, Knoten NODE1 und NODE2" }
   - { label: E-Mail-Server, value: "EVS1, auf NODE1" }
 objectives:
   ready:
     title: NODE2 für das Failover vorbereiten
+    why: >-
+      Vergleichen Sie NODE2 mit NODE1. Ziehen Sie ein Kabel vom leeren Anschluss zu einem freien Anschluss des
+      Geräts, das NODE1 verwendet.
     steps:
-      cable: NODE2 mit dem Switch verbinden
+      cable: Fehlendes Kabel finden und anschließen
       button: Beide Clusterknoten starten
     hints:
       - Prüfen Sie, ob NODE2 mit dem Netzwerk verbunden und eingeschaltet ist.

@@ -2,19 +2,21 @@ title: Your first failover
 summary: Connect and start a standby server, and then watch it take over the mailboxes of 120 users.
 briefing:
   - >-
-    Situation: NODE1 hosts the mailboxes of 120 users. The standby server, NODE2, is turned off and
-    disconnected from the network.
+    Situation: NODE1 hosts the mailboxes of 120 users. The standby server, NODE2, was turned off for the
+    weekend, and someone borrowed one of its cables.
   - >-
-    Task: Connect NODE2 to the network and turn it on. Then watch how the cluster responds to a server
-    failure.
+    Task: Find out which cable is missing, connect it, and turn on NODE2. Then watch how the cluster responds
+    to a server failure.
 plan:
   - { label: Cluster, value: "MAILCLUS, nodes NODE1 and NODE2" }
   - { label: Mail server, value: "EVS1, on NODE1" }
 objectives:
   ready:
     title: Prepare NODE2 for failover
+    why: >-
+      Compare NODE2 with NODE1. Drag a cable from the empty port to a free port on the device that NODE1 uses.
     steps:
-      cable: Connect NODE2 to the switch
+      cable: Find and connect the missing cable
       button: Start both cluster nodes
     hints:
       - Check whether NODE2 is connected to the network and turned on.

@@ -90,6 +90,7 @@ objectives:
   - id: redundancy
     need: { kind: redundancyRestored }
     after: [survive]
+    solo: true
 
 # The active node stops responding and must be forced off with the power button (F-9, N-21).
 faults:

@@ -11,9 +11,10 @@ briefing:
     Gruppe mit eigener IP-Adresse, eigenem Namen und eigenem Datenträger. Wechselt die Gruppe den Knoten,
     findet Outlook dort denselben Server vor.
   - >-
-    Aufgabe: Erstellen Sie eine Gruppe für den virtuellen Server. Fügen Sie nacheinander IP-Adresse,
-    Netzwerkname, Datenträger und Systemaufsicht hinzu. Im weiteren Verlauf reagiert einer der Knoten nicht
-    mehr. Das Failover erfolgt automatisch, den Knoten müssen Sie jedoch selbst neu starten.
+    Aufgabe: Erstellen Sie in der Clusterverwaltung eine Gruppe für den virtuellen Server. Fügen Sie
+    nacheinander IP-Adresse, Netzwerkname, Datenträger und Systemaufsicht hinzu. Später fällt einer der Knoten
+    aus. Das Failover erfolgt automatisch, aber Sie müssen herausfinden, wie Sie den Knoten wieder in Betrieb
+    nehmen.
   - >-
     Hinweise: Sobald der virtuelle Server online ist, zählt jede Unterbrechung als Ausfallzeit.
 plan:
@@ -69,6 +70,9 @@ objectives:
           Besitzer eingetragen sind.
   redundancy:
     title: Redundanz wiederherstellen
+    why: >-
+      Die Benutzer können wieder arbeiten, aber der Cluster hängt von einem Knoten ab. Sehen Sie sich den
+      anderen Knoten im Rack und auf seinem Bildschirm an und entscheiden Sie, wie Sie ihn neu starten.
     hints:
       - Wenn Windows nicht mehr reagiert, lässt es sich nicht regulär herunterfahren.
       - >-

@@ -9,9 +9,9 @@ briefing:
     Concept: Users connect to a virtual server, not to a node. It is a group with its own IP address, name,
     and disk. When the group moves to another node, Outlook finds the same server there.
   - >-
-    Task: Create a group for the virtual server. Add an IP address, a network name, the data disk, and the
-    System Attendant, in that order. Later, one node will stop responding. Failover is automatic, but you must
-    restart the unresponsive node manually.
+    Task: In Cluster Administrator, create a group for the virtual server. Add an IP address, a network name,
+    the data disk, and the System Attendant, in that order. Later, one node will fail. Failover is automatic,
+    but you must work out how to return that node to service.
   - >-
     Advice: Once the virtual server is online, any interruption counts as downtime.
 plan:
@@ -63,6 +63,9 @@ objectives:
           of every resource in the group, including Disk S.
   redundancy:
     title: Restore redundancy
+    why: >-
+      The users have service again, but the cluster depends on one node. Look at the other node in the rack
+      and on its screen, and decide how to restart it.
     hints:
       - When Windows stops responding, you cannot shut it down normally.
       - To force a server to turn off, press and hold its power button for four seconds.

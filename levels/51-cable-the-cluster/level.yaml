@@ -66,6 +66,36 @@ objectives:
       - { id: power, need: { kind: nodeCabled, node: NODE2, cables: power } }
       - { id: networks, need: { kind: nodeCabled, node: NODE2, cables: network } }
       - { id: storage, need: { kind: nodeCabled, node: NODE2, cables: storage } }
+    colleague:
+      steps:
+        - { do: { type: connectCable, cableKind: power, from: NODE2/psu1, to: PDU-A/out2 } }
+        - { name: feed, do: { type: connectCable, cableKind: power, from: NODE2/psu2, to: UPS-A/out4 } }
+        - { name: network, do: { type: connectCable, cableKind: lan, from: NODE2/nic1, to: LAN-SW1/3 } }
+        - { do: { type: connectCable, cableKind: fc, from: NODE2/hba1, to: ARRAY1/a1 } }
+        - { name: path, do: { type: connectCable, cableKind: fc, from: NODE2/hba2, to: ARRAY1/b1 } }
+      mistakes:
+        - id: one-feed
+          leaveOut: [feed]
+          insert:
+            - after: feed
+              steps: [{ do: { type: connectCable, cableKind: power, from: NODE2/psu2, to: PDU-A/out4 } }]
+          fixed: [{ kind: nodeCabled, node: NODE2, cables: power }]
+          fix:
+            - { do: { type: disconnectCable, port: NODE2/psu2 } }
+            - { do: { type: connectCable, cableKind: power, from: NODE2/psu2, to: UPS-A/out4 } }
+        - id: wrong-device
+          leaveOut: [network]
+          insert:
+            - after: network
+              steps: [{ do: { type: connectCable, cableKind: lan, from: NODE2/nic1, to: DC1/nic2 } }]
+          fixed: [{ kind: nodeCabled, node: NODE2, cables: network }]
+          fix:
+            - { do: { type: disconnectCable, port: NODE2/nic1 } }
+            - { do: { type: connectCable, cableKind: lan, from: NODE2/nic1, to: LAN-SW1/3 } }
+        - id: one-path
+          leaveOut: [path]
+          fixed: [{ kind: nodeCabled, node: NODE2, cables: storage }]
+          fix: [{ do: { type: connectCable, cableKind: fc, from: NODE2/hba2, to: ARRAY1/b1 } }]
   - id: start
     need: { kind: nodeRunning, node: NODE1 }
     after: [second-node]

@@ -11,8 +11,8 @@ briefing:
     gemeinsame Datenträger. Die beiden Kabel müssen zu verschiedenen Zielen führen. Zwei Netzkabel an
     derselben Steckdosenleiste fallen gemeinsam aus.
   - >-
-    Aufgabe: Verkabeln Sie NODE1 mit dem Coach und danach NODE2 selbstständig. Ziehen Sie zum Test ein
-    Netzkabel, während NODE1 läuft.
+    Aufgabe: Verkabeln Sie NODE1 mit dem Coach. Verkabeln Sie NODE2 danach selbst, oder bitten Sie eine
+    Kollegin und prüfen Sie das Ergebnis. Ziehen Sie zum Test ein Netzkabel, während NODE1 läuft.
 plan:
   - { label: Strom, value: "PSU1 an PDU-A, PSU2 an UPS-A" }
   - { label: Öffentliches Netzwerk, value: "NIC1 an LAN-SW1" }
@@ -48,6 +48,35 @@ objectives:
       - - Verbinden Sie PSU1 mit PDU-A und PSU2 mit UPS-A.
         - Verbinden Sie NIC1 mit LAN-SW1.
         - Verbinden Sie HBA1 mit Anschluss A1 und HBA2 mit Anschluss B1 von ARRAY1.
+    colleague:
+      offer: Eine Kollegin kann NODE2 für Sie verkabeln.
+      check: >-
+        Verfolgen Sie jedes Kabel von NODE2 bis zum anderen Ende und vergleichen Sie es mit demselben Kabel
+        von NODE1.
+      mistakes:
+        one-feed:
+          clue: NODE2 würde ausgehen, wenn ein einziges Gerät in diesem Rack ausfällt.
+          summary: >-
+            Ihre Kollegin hat beide Netzkabel von NODE2 an PDU-A angeschlossen. Zwei Kabel am selben
+            Stromkreis fallen gemeinsam aus.
+          fix:
+            - Ziehen Sie das Kabel an PSU2 von NODE2 ab.
+            - Verbinden Sie PSU2 mit einer freien Steckdose von UPS-A.
+        wrong-device:
+          clue: Jeder Anschluss von NODE2 hat ein Kabel, aber die Benutzer könnten den Server nicht erreichen.
+          summary: >-
+            Ihre Kollegin hat NIC1 von NODE2 mit dem Domänencontroller verbunden. Die Benutzer erreichen einen
+            Server nur über den Switch.
+          fix:
+            - Ziehen Sie das Kabel an NIC1 von NODE2 ab.
+            - Verbinden Sie NIC1 mit einem freien Anschluss von LAN-SW1.
+        one-path:
+          clue: NODE2 würde die gemeinsamen Datenträger verlieren, wenn ein Speichercontroller ausfällt.
+          summary: >-
+            Ihre Kollegin hat HBA2 von NODE2 nicht angeschlossen. Ein Server mit nur einem Speicherpfad
+            arbeitet normal, bis dieser Pfad ausfällt.
+          fix:
+            - Verbinden Sie HBA2 von NODE2 mit dem freien Anschluss von Controller B an ARRAY1.
   start:
     title: NODE1 starten
     why: Nur an einem laufenden Server zeigt sich, ob er den Ausfall eines Stromkreises übersteht.

@@ -9,8 +9,8 @@ briefing:
     connect each server twice to power, to the other server, and to the shared disks. The two
     cables must lead to different places. Two cords in the same power strip fail together.
   - >-
-    Task: Cable NODE1 with the coach, and then cable NODE2 on your own. Test your work by unplugging a power
-    cord while NODE1 is running.
+    Task: Cable NODE1 with the coach. Then cable NODE2 yourself, or ask a colleague and check the result. As a
+    test, unplug a power cord while NODE1 is running.
 plan:
   - { label: Power, value: "PSU1 to PDU-A, PSU2 to UPS-A" }
   - { label: Public network, value: "NIC1 to LAN-SW1" }
@@ -44,6 +44,32 @@ objectives:
       - - Connect PSU1 to PDU-A and PSU2 to UPS-A.
         - Connect NIC1 to LAN-SW1.
         - Connect HBA1 to port A1 and HBA2 to port B1 on ARRAY1.
+    colleague:
+      offer: A colleague can cable NODE2 for you.
+      check: Follow each cable of NODE2 to its other end, and compare it with the same cable of NODE1.
+      mistakes:
+        one-feed:
+          clue: NODE2 would turn off if one device in this rack failed.
+          summary: >-
+            Your colleague plugged both power cords of NODE2 into PDU-A. Two cords on one feed fail together.
+          fix:
+            - Unplug PSU2 on NODE2.
+            - Connect PSU2 to a free outlet on UPS-A.
+        wrong-device:
+          clue: Every port of NODE2 has a cable, but users could not reach the server.
+          summary: >-
+            Your colleague connected NIC1 on NODE2 to the domain controller. Users reach a server only through
+            the switch.
+          fix:
+            - Unplug NIC1 on NODE2.
+            - Connect NIC1 to a free port on LAN-SW1.
+        one-path:
+          clue: NODE2 would lose the shared disks if one array controller failed.
+          summary: >-
+            Your colleague did not connect HBA2 on NODE2. A server with one storage path works normally until
+            that path fails.
+          fix:
+            - Connect HBA2 on NODE2 to the free port of controller B on ARRAY1.
   start:
     title: Start NODE1
     why: Only a running server can show whether it survives the loss of a power feed.

@@ -79,6 +79,15 @@ objectives:
     plan:
       - { kind: serviceAccount, name: svc-cluster, password: Heart-8eat }
     after: [first-node]
+    colleague:
+      steps:
+        - do:
+            type: createUser
+            name: svc-cluster
+            displayName: Cluster Service
+            password: Heart-8eat
+            passwordNeverExpires: true
+            mustChangePassword: false
   - id: second-node
     need: { kind: nodeNetworked, node: NODE2 }
     plan:
@@ -90,6 +99,101 @@ objectives:
     steps:
       - { id: start, need: { kind: nodeRunning, node: NODE2 } }
       - { id: addresses, need: { kind: nodeNetworked, node: NODE2 } }
+    colleague:
+      steps:
+        - { do: { type: pressPowerButton, device: NODE2 } }
+        - name: public
+          patience: 5m
+          do:
+            type: configureConnection
+            node: NODE2
+            adapter: nic1
+            name: Public
+            address: 10.1.0.22
+            mask: 255.255.0.0
+            gateway: 10.1.0.1
+            dns: [10.1.0.10]
+            registerInDns: true
+            netbios: true
+        - name: private
+          do:
+            type: configureConnection
+            node: NODE2
+            adapter: nic2
+            name: Private
+            address: 192.168.10.2
+            mask: 255.255.255.0
+            gateway: ""
+            dns: []
+            registerInDns: false
+            netbios: false
+      mistakes:
+        - id: wrong-subnet
+          leaveOut: [private]
+          insert:
+            - after: private
+              steps:
+                - do:
+                    type: configureConnection
+                    node: NODE2
+                    adapter: nic2
+                    name: Private
+                    address: 192.168.100.2
+                    mask: 255.255.255.0
+                    gateway: ""
+                    dns: []
+                    registerInDns: false
+                    netbios: false
+          fixed: [{ kind: connection, node: NODE2, address: 192.168.10.2, mask: 255.255.255.0 }]
+          fix:
+            - do:
+                type: configureConnection
+                node: NODE2
+                adapter: nic2
+                name: Private
+                address: 192.168.10.2
+                mask: 255.255.255.0
+                gateway: ""
+                dns: []
+                registerInDns: false
+                netbios: false
+        - id: wrong-dns
+          leaveOut: [public]
+          insert:
+            - after: public
+              steps:
+                - patience: 5m
+                  do:
+                    type: configureConnection
+                    node: NODE2
+                    adapter: nic1
+                    name: Public
+                    address: 10.1.0.22
+                    mask: 255.255.0.0
+                    gateway: 10.1.0.1
+                    dns: [10.1.0.1]
+                    registerInDns: true
+                    netbios: true
+          fixed:
+            - { kind: connection, node: NODE2, address: 10.1.0.22, mask: 255.255.0.0, gateway: 10.1.0.1, dns: 10.1.0.10 }
+          fix:
+            - do:
+                type: configureConnection
+                node: NODE2
+                adapter: nic1
+                name: Public
+                address: 10.1.0.22
+                mask: 255.255.0.0
+                gateway: 10.1.0.1
+                dns: [10.1.0.10]
+                registerInDns: true
+                netbios: true
+        - id: disabled
+          insert:
+            - after: private
+              steps: [{ do: { type: setConnectionEnabled, node: NODE2, adapter: nic2, enabled: false } }]
+          fixed: [{ kind: nodeNetworked, node: NODE2 }]
+          fix: [{ do: { type: setConnectionEnabled, node: NODE2, adapter: nic2, enabled: true } }]
   - id: test
     need: { kind: runsOnOnePath, node: NODE1, cables: network, port: NODE1/nic1 }
     after: [second-node]

@@ -11,8 +11,9 @@ briefing:
     ein Serverausfall aus. Jeder Knoten verwendet daher zwei Netzwerke: ein öffentliches für die Benutzer und
     ein privates nur für die Knoten.
   - >-
-    Aufgabe: Konfigurieren Sie mit dem Coach NODE1 und erstellen Sie das Konto für den Clusterdienst.
-    Konfigurieren Sie NODE2 selbstständig und ziehen Sie dann zum Test ein Netzwerkkabel.
+    Aufgabe: Konfigurieren Sie NODE1 mit dem Coach in den Netzwerkverbindungen. Erstellen Sie dann in „Active
+    Directory-Benutzer und -Computer“ das Clusterdienstkonto und konfigurieren Sie NODE2, oder bitten Sie eine
+    Kollegin und prüfen Sie das Ergebnis. Ziehen Sie zum Test ein Netzwerkkabel.
 plan:
   - { label: NODE1, value: "Public 10.1.0.21, Private 192.168.10.1" }
   - { label: NODE2, value: "Public 10.1.0.22, Private 192.168.10.2" }
@@ -45,6 +46,10 @@ objectives:
         - >-
           Deaktivieren Sie die Kennwortänderung bei der nächsten Anmeldung und aktivieren Sie „Kennwort läuft
           nie ab“. Beide Optionen können Sie auch später in den Kontoeigenschaften ändern.
+    colleague:
+      offer: >-
+        Der Clusterdienst meldet sich mit einem gewöhnlichen Domänenkonto an, dessen Kennwort nie abläuft.
+        Eine Kollegin kann es für Sie erstellen.
   second-node:
     title: NODE2 starten und seine IP-Adressen festlegen
     why: >-
@@ -66,6 +71,40 @@ objectives:
           Geben Sie die Adresse 10.1.0.22, die Maske 255.255.0.0, das Gateway 10.1.0.1 und den DNS-Server
           10.1.0.10 ein.
         - Geben Sie für die zweite Verbindung nur die Adresse 192.168.10.2 und die Maske 255.255.255.0 ein.
+    colleague:
+      offer: Eine Kollegin kann NODE2 für Sie starten und konfigurieren.
+      check: >-
+        Öffnen Sie auf NODE2 die Netzwerkverbindungen, oder führen Sie an einer Eingabeaufforderung `ipconfig
+        /all` aus. Vergleichen Sie die Einstellungen mit „Namen und Adressen“.
+      mistakes:
+        wrong-subnet:
+          clue: Auf NODE2 erhält `ping 10.1.0.21` eine Antwort, `ping 192.168.10.1` jedoch nicht.
+          summary: >-
+            Ihre Kollegin hat 192.168.100.2 als private Adresse von NODE2 eingegeben. Das ist ein anderes
+            Subnetz, sodass die Taktsignale nur einen Pfad gehabt hätten.
+          fix:
+            - >-
+              Öffnen Sie auf NODE2 die Netzwerkverbindungen und dann die TCP/IP-Eigenschaften der Verbindung
+              Private.
+            - Ändern Sie die Adresse in 192.168.10.2.
+        wrong-dns:
+          clue: NODE2 erreicht andere Computer über ihre Adresse, aber nicht über ihren Namen.
+          summary: >-
+            Ihre Kollegin hat das Gateway 10.1.0.1 als DNS-Server von NODE2 eingetragen. Ohne DNS findet ein
+            Knoten keinen Domänencontroller.
+          fix:
+            - >-
+              Öffnen Sie auf NODE2 die Netzwerkverbindungen und dann die TCP/IP-Eigenschaften der Verbindung
+              Public.
+            - Ändern Sie den bevorzugten DNS-Server in 10.1.0.10.
+        disabled:
+          clue: Auf NODE2 zeigt `ipconfig` nur eine Adresse an.
+          summary: >-
+            Ihre Kollegin hat die private Verbindung von NODE2 deaktiviert gelassen. Die Adresse stimmte, aber
+            die Taktsignale hätten nur einen Pfad gehabt.
+          fix:
+            - Öffnen Sie auf NODE2 die Netzwerkverbindungen.
+            - Klicken Sie mit der rechten Maustaste auf die Verbindung Private und wählen Sie „Aktivieren“.
   test:
     title: Öffentliches Netzwerkkabel von NODE1 abziehen
     why: >-

@@ -10,8 +10,9 @@ briefing:
     look like a failed server. Each node therefore uses two networks: a public network for users and a private
     network just for the nodes.
   - >-
-    Task: With the coach, configure NODE1 and create the account that the Cluster service will use. Configure
-    NODE2 on your own, and then unplug a network cable as a test.
+    Task: With the coach, configure NODE1 in Network Connections. Then create the Cluster service account in
+    Active Directory Users and Computers and configure NODE2, or ask a colleague and check the result. As a
+    test, unplug a network cable.
 plan:
   - { label: NODE1, value: "Public 10.1.0.21, Private 192.168.10.1" }
   - { label: NODE2, value: "Public 10.1.0.22, Private 192.168.10.2" }
@@ -40,6 +41,10 @@ objectives:
         - >-
           Clear “User must change password at next logon”, and select “Password never expires”. You can also
           change both options later in the account's properties.
+    colleague:
+      offer: >-
+        The Cluster service logs on with an ordinary domain account whose password never expires. A colleague
+        can create it for you.
   second-node:
     title: Start NODE2 and set its IP addresses
     why: >-
@@ -59,6 +64,36 @@ objectives:
           Enter the address 10.1.0.22, the mask 255.255.0.0, the gateway 10.1.0.1, and the DNS server
           10.1.0.10.
         - For the second connection, enter only the address 192.168.10.2 and the mask 255.255.255.0.
+    colleague:
+      offer: A colleague can start and configure NODE2 for you.
+      check: >-
+        On NODE2, open Network Connections, or run `ipconfig /all` at a command prompt. Compare the settings
+        with “Names and addresses”.
+      mistakes:
+        wrong-subnet:
+          clue: On NODE2, `ping 10.1.0.21` gets a reply, but `ping 192.168.10.1` does not.
+          summary: >-
+            Your colleague typed 192.168.100.2 as the private address of NODE2. That is a different subnet, so
+            heartbeats would have had only one path.
+          fix:
+            - On NODE2, open Network Connections, and then the TCP/IP properties of the Private connection.
+            - Change the address to 192.168.10.2.
+        wrong-dns:
+          clue: NODE2 can reach other computers by address, but not by name.
+          summary: >-
+            Your colleague entered the gateway, 10.1.0.1, as the DNS server of NODE2. Without DNS, a node
+            cannot find a domain controller.
+          fix:
+            - On NODE2, open Network Connections, and then the TCP/IP properties of the Public connection.
+            - Change the preferred DNS server to 10.1.0.10.
+        disabled:
+          clue: On NODE2, `ipconfig` shows only one address.
+          summary: >-
+            Your colleague left the private connection of NODE2 disabled. Its address was correct, but
+            heartbeats would have had only one path.
+          fix:
+            - On NODE2, open Network Connections.
+            - Right-click the Private connection, and select “Enable”.
   test:
     title: Unplug the public network cable from NODE1
     why: >-

@@ -78,14 +78,58 @@ objectives:
       - { kind: serviceAccount, name: svc-cluster }
       - { kind: quorum, resource: Q }
     steps:
+      - { id: one-server, need: { kind: nodeTurnedOff, node: NODE2 } }
       - { id: disks, need: { kind: volumesReady, disks: 2 } }
       - { id: cluster, need: { kind: clusterFormed, nodes: 1 } }
+    colleague:
+      when: { kind: nodeTurnedOff, node: NODE2 }
+      unless:
+        - { kind: volume, disk: 1, letter: Q }
+        - { kind: volume, disk: 2, letter: S }
+        - { kind: clusterFormed, nodes: 1 }
+      steps:
+        - { do: { type: initialiseDisk, node: NODE1, disk: 1 } }
+        - { do: { type: initialiseDisk, node: NODE1, disk: 2 } }
+        - name: quorum
+          do: { type: formatVolume, node: NODE1, disk: 1, fileSystem: NTFS, label: Quorum, letter: Q }
+        - name: data
+          do: { type: formatVolume, node: NODE1, disk: 2, fileSystem: NTFS, label: Exchange, letter: S }
+      mistakes:
+        - id: fat32
+          leaveOut: [quorum]
+          insert:
+            - after: quorum
+              steps:
+                - do: { type: formatVolume, node: NODE1, disk: 1, fileSystem: FAT32, label: Quorum, letter: Q }
+          fixed: [{ kind: volume, disk: 1, letter: Q }]
+          fix: [{ do: { type: formatVolume, node: NODE1, disk: 1, fileSystem: NTFS, label: Quorum, letter: Q } }]
+        - id: wrong-letter
+          leaveOut: [data]
+          insert:
+            - after: data
+              steps:
+                - do: { type: formatVolume, node: NODE1, disk: 2, fileSystem: NTFS, label: Exchange, letter: E }
+          fixed: [{ kind: volume, disk: 2, letter: S }]
+          fix: [{ do: { type: changeDriveLetter, node: NODE1, disk: 2, letter: S } }]
   # A milestone, because the test shuts down a node.
   - id: second-node
     need: { kind: clusterFormed, nodes: 2 }
     after: [first-node]
     standing: false
     solo: true
+    colleague:
+      steps:
+        - { do: { type: pressPowerButton, device: NODE2 } }
+        - { name: add, patience: 10m, do: { type: addNode, node: NODE2, password: Heart-8eat } }
+      mistakes:
+        - id: paused
+          insert: [{ after: add, steps: [{ patience: 5m, do: { type: pauseNode, node: NODE2 } }] }]
+          fixed: [{ kind: nodeReady, node: NODE2 }]
+          fix: [{ do: { type: resumeNode, node: NODE2 } }]
+        - id: service-stopped
+          insert: [{ after: add, steps: [{ wait: 30s, patience: 5m, do: { type: stopClusterService, node: NODE2 } }] }]
+          fixed: [{ kind: nodeReady, node: NODE2 }]
+          fix: [{ patience: 5m, do: { type: startClusterService, node: NODE2 } }]
   - id: test
     need: { kind: groupOnline, group: Cluster Group, on: [NODE2], whileDown: NODE1 }
     after: [second-node]

@@ -13,8 +13,9 @@ briefing:
     Cluster weiter. Solange es keinen Cluster gibt, sind die Datenträger ungeschützt. NODE2 muss daher
     ausgeschaltet sein.
   - >-
-    Aufgabe: Formatieren Sie mit dem Coach die Datenträger und erstellen Sie den Cluster auf NODE1. Fügen Sie
-    NODE2 selbstständig hinzu und fahren Sie dann zum Test NODE1 herunter.
+    Aufgabe: Formatieren Sie die Datenträger in der Datenträgerverwaltung. Erstellen Sie in der
+    Clusterverwaltung den Cluster auf NODE1 und fügen Sie NODE2 hinzu. Die Datenträger und NODE2 kann eine
+    Kollegin übernehmen, wenn Sie die Ergebnisse prüfen. Fahren Sie zum Test NODE1 herunter.
 plan:
   - { label: Quorumdatenträger, value: "Datenträger 1, 1 GB, Laufwerk Q" }
   - { label: Exchange-Datenträger, value: "Datenträger 2, 100 GB, Laufwerk S" }
@@ -24,7 +25,8 @@ objectives:
   first-node:
     title: Cluster auf NODE1 erstellen
     steps:
-      disks: NODE2 herunterfahren und gemeinsame Datenträger formatieren
+      one-server: NODE2 herunterfahren
+      disks: Gemeinsame Datenträger formatieren
       cluster: Assistenten zum Erstellen neuer Servercluster ausführen
     hints:
       - Der Cluster benötigt einen formatierten Datenträger für sein Quorum.
@@ -38,6 +40,34 @@ objectives:
         - >-
           Wählen Sie in der Clusterverwaltung „Neuen Cluster erstellen“ und geben Sie die Werte aus „Namen und
           Adressen“ ein.
+    colleague:
+      offer: >-
+        Ein Cluster benötigt Basisdatenträger mit NTFS und festen Laufwerkbuchstaben. Eine Kollegin kann sie
+        für Sie formatieren.
+      check: >-
+        Öffnen Sie auf NODE1 die Datenträgerverwaltung. Beide Datenträger benötigen NTFS und die
+        Laufwerkbuchstaben aus „Namen und Adressen“.
+      mistakes:
+        fat32:
+          clue: Der Cluster könnte Laufwerk Q nicht als Quorumdatenträger verwenden.
+          summary: >-
+            Ihre Kollegin hat den Quorumdatenträger mit FAT32 formatiert. Ein Cluster kann nur NTFS-Volumes
+            verwenden.
+          fix:
+            - >-
+              Klicken Sie in der Datenträgerverwaltung auf NODE1 mit der rechten Maustaste auf Datenträger 1
+              und wählen Sie „Formatieren“.
+            - Wählen Sie NTFS und bestätigen Sie.
+        wrong-letter:
+          clue: Auf NODE1 gibt es kein Laufwerk S.
+          summary: >-
+            Ihre Kollegin hat dem Exchange-Datenträger den Buchstaben E gegeben. Auf einem anderen Knoten
+            könnte ein CD- oder USB-Laufwerk diesen Buchstaben schon belegen.
+          fix:
+            - >-
+              Klicken Sie in der Datenträgerverwaltung auf NODE1 mit der rechten Maustaste auf Datenträger 2
+              und wählen Sie „Laufwerkbuchstaben und -pfade ändern“.
+            - Wählen Sie den Buchstaben S.
   second-node:
     title: NODE2 starten und dem Cluster hinzufügen
     why: >-
@@ -50,6 +80,31 @@ objectives:
       - - Drücken Sie den Netzschalter von NODE2 und warten Sie, bis Windows gestartet ist.
         - Wählen Sie in der Clusterverwaltung auf NODE1 „Datei“ > „Neu“ > „Knoten“.
         - Fügen Sie NODE2 der Liste hinzu und geben Sie das Kennwort Heart-8eat ein.
+    colleague:
+      offer: Eine Kollegin kann NODE2 für Sie starten und hinzufügen.
+      check: >-
+        Prüfen Sie in der Clusterverwaltung den Status jedes Knotens. Nur ein aktiver Knoten kann eine Gruppe
+        übernehmen.
+      mistakes:
+        paused:
+          clue: NODE2 ist beigetreten und sendet Taktsignale, könnte aber keine Gruppe übernehmen.
+          summary: >-
+            Ihre Kollegin hat NODE2 angehalten und nicht wieder fortgesetzt. Ein angehaltener Knoten bleibt im
+            Cluster, übernimmt aber keine Gruppen.
+          fix:
+            - >-
+              Klicken Sie in der Clusterverwaltung mit der rechten Maustaste auf NODE2 und wählen Sie „Knoten
+              fortsetzen“.
+        service-stopped:
+          clue: Auf NODE2 läuft Windows, aber der Cluster führt den Knoten als inaktiv.
+          summary: >-
+            Ihre Kollegin hat den Clusterdienst auf NODE2 beendet. Ohne diesen Dienst ist ein laufender Server
+            kein aktives Mitglied des Clusters.
+          fix:
+            - >-
+              Klicken Sie in der Clusterverwaltung mit der rechten Maustaste auf NODE2 und wählen Sie
+              „Clusterdienst starten“.
+            - Lassen Sie die Simulation laufen, bis NODE2 beigetreten ist.
   test:
     title: NODE1 herunterfahren, um das Failover zu testen
     why: >-

@@ -10,8 +10,8 @@ briefing:
     lose contact, only the node that holds this disk keeps the cluster running. Until the cluster exists,
     nothing protects the disks, so shut down NODE2 first.
   - >-
-    Task: With the coach, format the disks and create the cluster on NODE1. Add NODE2 on your own, and then
-    shut down NODE1 as a test.
+    Task: Format the disks in Disk Management. In Cluster Administrator, create the cluster on NODE1 and add
+    NODE2. A colleague can take over the disks and NODE2 if you check the results. As a test, shut down NODE1.
 plan:
   - { label: Quorum disk, value: "Disk 1, 1 GB, drive Q" }
   - { label: Exchange disk, value: "Disk 2, 100 GB, drive S" }
@@ -21,7 +21,8 @@ objectives:
   first-node:
     title: Create the cluster on NODE1
     steps:
-      disks: Shut down NODE2 and format the shared disks
+      one-server: Shut down NODE2
+      disks: Format the shared disks
       cluster: Run the New Server Cluster Wizard
     hints:
       - The cluster needs a formatted disk for its quorum.
@@ -33,6 +34,27 @@ objectives:
         - >-
           In Cluster Administrator, select “Create new cluster” and enter the values listed under “Names and
           addresses”.
+    colleague:
+      offer: >-
+        A cluster needs basic disks with NTFS and fixed drive letters. A colleague can format them for you.
+      check: >-
+        Open Disk Management on NODE1. Both disks need NTFS and the drive letters that are listed under “Names
+        and addresses”.
+      mistakes:
+        fat32:
+          clue: The cluster could not use drive Q as its quorum disk.
+          summary: Your colleague formatted the quorum disk with FAT32. A cluster can use only NTFS volumes.
+          fix:
+            - In Disk Management on NODE1, right-click disk 1 and select “Format”.
+            - Choose NTFS, and confirm.
+        wrong-letter:
+          clue: NODE1 has no drive S.
+          summary: >-
+            Your colleague gave the Exchange disk the letter E. On another node, a CD drive or a USB disk
+            could already have that letter.
+          fix:
+            - In Disk Management on NODE1, right-click disk 2 and select “Change Drive Letter and Paths”.
+            - Choose the letter S.
   second-node:
     title: Start NODE2 and add it to the cluster
     why: >-
@@ -45,6 +67,26 @@ objectives:
       - - Press the power button on NODE2, and wait for Windows to start.
         - In Cluster Administrator on NODE1, select “File” > “New” > “Node”.
         - Add NODE2 to the list, and enter the password Heart-8eat.
+    colleague:
+      offer: A colleague can start NODE2 and add it for you.
+      check: >-
+        In Cluster Administrator, check the state of each node. Only a node that is up can take over a group.
+      mistakes:
+        paused:
+          clue: NODE2 has joined and sends heartbeats, but no group could fail over to it.
+          summary: >-
+            Your colleague paused NODE2 and did not resume it. A paused node remains in the cluster, but it
+            accepts no groups.
+          fix:
+            - In Cluster Administrator, right-click NODE2 and select “Resume Node”.
+        service-stopped:
+          clue: Windows is running on NODE2, but the cluster lists the node as down.
+          summary: >-
+            Your colleague stopped the Cluster service on NODE2. Without that service, a running server is not
+            an active member of the cluster.
+          fix:
+            - In Cluster Administrator, right-click NODE2 and select “Start Cluster Service”.
+            - Let the simulation run until NODE2 has joined.
   test:
     title: Shut down NODE1 to test failover
     why: >-

@@ -82,6 +82,24 @@ objectives:
     need: { kind: exchangeInstalled, nodes: 2 }
     after: [first-node]
     solo: true
+    colleague:
+      steps:
+        - name: setup
+          patience: 10m
+          do:
+            type: installExchange
+            node: NODE2
+            components: [messaging, systemManagement]
+            path: C:\Program Files\Exchsrvr
+      mistakes:
+        - id: msdtc-offline
+          insert: [{ after: setup, steps: [{ do: { type: offlineResource, resource: MSDTC } }] }]
+          fixed: [{ kind: resourceTypeOnline, resourceType: Distributed Transaction Coordinator }]
+          fix: [{ do: { type: onlineResource, resource: MSDTC } }]
+        - id: paused
+          insert: [{ after: start, steps: [{ do: { type: pauseNode, node: NODE1 } }] }]
+          fixed: [{ kind: nodeReady, node: NODE1 }]
+          fix: [{ do: { type: resumeNode, node: NODE1 } }]
   - id: test
     need: { kind: groupOnline, group: Cluster Group, on: [NODE1], moved: true }
     after: [second-node]

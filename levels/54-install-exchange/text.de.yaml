@@ -12,8 +12,9 @@ briefing:
     Exchange-Setup setzt außerdem eine Ressource voraus: den Windows-Dienst Distributed Transaction
     Coordinator (MSDTC).
   - >-
-    Aufgabe: Erstellen Sie mit dem Coach die MSDTC-Ressource und installieren Sie Exchange auf NODE1.
-    Installieren Sie Exchange selbstständig auf NODE2 und verschieben Sie dann zum Test die Cluster Group.
+    Aufgabe: Erstellen Sie mit dem Coach in der Clusterverwaltung die MSDTC-Ressource und führen Sie
+    Exchange-Setup auf NODE1 aus. Installieren Sie Exchange dann auf NODE2, oder bitten Sie eine Kollegin und
+    prüfen Sie das Ergebnis. Verschieben Sie zum Test die Cluster Group.
 plan:
   - { label: Cluster, value: "MAILCLUS, 10.1.0.30" }
   - { label: MSDTC, value: "In der Cluster Group, abhängig von Cluster Name und Disk Q:" }
@@ -54,6 +55,30 @@ objectives:
         - >-
           Stimmen Sie dem Lizenzvertrag zu, behalten Sie Komponenten und Pfad bei und warten Sie, bis Setup
           abgeschlossen ist.
+    colleague:
+      offer: Eine Kollegin kann Setup auf NODE2 für Sie ausführen.
+      check: >-
+        Setup war erfolgreich, aber etwas anderes hat sich geändert. Prüfen Sie in der Clusterverwaltung, ob
+        jeder Knoten aktiv und jede Ressource online ist.
+      mistakes:
+        msdtc-offline:
+          clue: Die Cluster Group ist nur teilweise online.
+          summary: >-
+            Ihre Kollegin hat MSDTC nach dem Setup offline geschaltet. Der Cluster startet eine ausgefallene
+            Ressource neu, aber keine, die offline geschaltet wurde.
+          fix:
+            - >-
+              Klicken Sie in der Clusterverwaltung mit der rechten Maustaste auf MSDTC und wählen Sie „Online
+              schalten“.
+        paused:
+          clue: Die Cluster Group ließe sich nicht auf NODE1 verschieben.
+          summary: >-
+            Ihre Kollegin hat NODE1 angehalten, damit während des Setups keine Gruppe wechselt, und ihn nicht
+            wieder fortgesetzt. Ein angehaltener Knoten übernimmt keine Gruppen.
+          fix:
+            - >-
+              Klicken Sie in der Clusterverwaltung mit der rechten Maustaste auf NODE1 und wählen Sie „Knoten
+              fortsetzen“.
   test:
     title: Cluster Group auf NODE1 verschieben
     why: >-

@@ -10,8 +10,9 @@ briefing:
     do not move, so every node needs its own copy of Exchange. Exchange Setup also requires one resource in
     advance: the Distributed Transaction Coordinator (MSDTC), a Windows service.
   - >-
-    Task: With the coach, create the MSDTC resource and install Exchange on NODE1. Install Exchange on NODE2
-    on your own, and then move the Cluster Group as a test.
+    Task: With the coach, create the MSDTC resource in Cluster Administrator and run Exchange Setup on NODE1.
+    Then install Exchange on NODE2, or ask a colleague and check the result. As a test, move the Cluster
+    Group.
 plan:
   - { label: Cluster, value: "MAILCLUS, 10.1.0.30" }
   - { label: MSDTC, value: "In the Cluster Group, depends on Cluster Name and Disk Q:" }
@@ -43,6 +44,26 @@ objectives:
       - Run Setup on one node at a time, with the same options.
       - - On NODE2, select “Start” > “Exchange CD” > “Setup”.
         - Accept the license agreement, keep the default components and path, and wait for Setup to finish.
+    colleague:
+      offer: A colleague can run Setup on NODE2 for you.
+      check: >-
+        Setup succeeded, but something else has changed. In Cluster Administrator, check that every node is up
+        and every resource is online.
+      mistakes:
+        msdtc-offline:
+          clue: The Cluster Group is only partially online.
+          summary: >-
+            Your colleague took MSDTC offline after Setup. The cluster restarts a failed resource, but not one
+            that an administrator took offline.
+          fix:
+            - In Cluster Administrator, right-click MSDTC and select “Bring Online”.
+        paused:
+          clue: The Cluster Group could not move to NODE1.
+          summary: >-
+            Your colleague paused NODE1 so that no group would move during Setup, and did not resume it. A
+            paused node accepts no groups.
+          fix:
+            - In Cluster Administrator, right-click NODE1 and select “Resume Node”.
   test:
     title: Move the Cluster Group to NODE1
     why: >-

@@ -73,9 +73,11 @@ past:
 objectives:
   - id: remove
     need: { kind: partRemoved, part: ARRAY1/bay5 }
+    solo: true
   - id: install
     need: { kind: partsHealthy, name: ARRAY1/bay5 }
     after: [remove]
+    solo: true
   - id: rebuild
     need: { kind: raidSetsHealthy }
     after: [install]

@@ -17,8 +17,8 @@ objectives:
   remove:
     title: Remove the failed drive
     why: >-
-      The failed drive has an amber LED. Check the LED before you pull a drive, because the set cannot lose
-      another one.
+      Select “Front”, and drag the failed drive to the spares cart. Check the LEDs first, because the set
+      cannot lose another drive.
     hints:
       - The drives are on the front of ARRAY1. Each one has an LED.
       - Only one drive has an amber LED. Leave every drive with a green LED in place.
@@ -26,7 +26,9 @@ objectives:
         - Drag the drive in bay 5 of ARRAY1 to the spares cart.
   install:
     title: Install a replacement
-    why: A replacement must be at least as large as the other drives in its set. The array rejects a smaller one.
+    why: >-
+      Choose a drive on the spares cart, and drag it into the empty bay. It must be at least as large as the
+      other drives in its set.
     hints:
       - The spares cart has two new drives of different sizes.
       - The other drives in this set hold 72 GB each. An amber LED on a new drive means that it is too small.

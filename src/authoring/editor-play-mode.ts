@@ -154,7 +154,7 @@ function fillMissingTexts(
   const complete = (written: unknown): unknown => {
     const own = { ...(written as Partial<LevelText> | undefined) };
     const named = (objectives ?? []).map(({ id, steps = [] }) => {
-      const { title, hints, steps: names } = own.objectives?.[id] ?? {};
+      const { title, hints, steps: names, colleague } = own.objectives?.[id] ?? {};
       const stepNames = steps.map((step) => [step.id, names?.[step.id] || step.id]);
       const defaultHints = text.objectives['made']?.hints ?? [];
       return [
@@ -166,6 +166,7 @@ function fillMissingTexts(
               ? hints
               : defaultHints,
           ...(steps.length === 0 ? {} : { steps: Object.fromEntries(stepNames) }),
+          ...(colleague === undefined ? {} : { colleague }),
         },
       ];
     });

@@ -34,6 +34,7 @@ import { findSetupStepProblems } from './find-located-setup-errors.ts';
 import { findStartWarnings } from './find-start-warnings.ts';
 import { findUnknownConstraintName, listUnknownConditionNames } from './unknown-names.ts';
 import { findClueProblems } from './validate-clues.ts';
+import { findDelegationProblems } from './validate-delegations.ts';
 import type {
   LevelValidationOptions,
   LevelValidationResult,
@@ -122,7 +123,7 @@ export function* validateLevelIncrementally(
   for (const { id, for: variant } of level.alternatives ?? [])
     for (const seed of findSeedsForVariant(level, variant, deepSeeds))
       validateAlternative(level, id, seed, state);
-  state.faults.push(...findClueProblems(level));
+  state.faults.push(...findClueProblems(level), ...findDelegationProblems(level));
   state.remarks.push(...findStartWarnings(level));
   // Skip the medal check for levels with variants, where a mistake's cost relative to par depends on the
   // variant, and for challenges, whose medals have fixed limits.

@@ -180,6 +180,7 @@ const subjectFormatters: { readonly [T in CommandType]: SubjectFormatter<Command
   injectFault: formatFaultSubject,
   healFault: formatFaultSubject,
   callTechnician: formatFaultSubject,
+  askColleague: () => '',
   returnPart: ({ device }) => device,
   copyCabling: ({ from, to }) => joinWithArrow(from, to),
   setDesignSheet: () => '',

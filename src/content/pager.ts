@@ -56,6 +56,8 @@ const tones = {
   'goexchange.missed': 'warning',
   'job.failed': 'alarm',
   'job.finished': 'info',
+  'colleague.finished': 'info',
+  'colleague.corrected': 'good',
   'technician.called': 'info',
   'technician.mended': 'good',
   'technician.foundNothing': 'warning',
@@ -75,7 +77,7 @@ const complete: AssertTranslated<
 export function createPagerCard(
   event: DomainEvent,
   translate: Translate,
-  overrides: Readonly<Record<string, string>> = {},
+  overrides: Readonly<Record<string, string | number>> = {},
 ): PagerCard | null {
   if (!isPaged(event.type)) return null;
   const params = { ...localizeEventParams(event, translate), ...overrides };

@@ -218,6 +218,7 @@ export type { Clue, LocatedClue, StateClue } from './records/clue.ts';
 
 export { listUnsafeActs } from './run/conduct/record-unsafe-acts.ts';
 export { type Constraint, isTraineeCause, type UnsafeAct } from './run/conduct/unsafe-act.ts';
+export type { DelegatedStep } from './run/delegation/delegation.ts';
 export { faultKinds, faultSpecs, findAffectedObjectName } from './run/faults/fault-specs.ts';
 export { type FaultOccurrence, pinFaultsToOccurrences, pinFaultTarget } from './run/faults/pin-faults.ts';
 export { type FaultOnTarget, listInjectableFaults } from './run/faults/possible-faults.ts';

@@ -603,6 +603,11 @@ export {
   WRAP_UP_MS,
 } from './run/closing.ts';
 export { findTechnicianVisit } from './run/commands/call-technician.ts';
+export {
+  findDelegation,
+  isDelegationOffered,
+  listColleagueMistakes,
+} from './run/delegation/delegation-state.ts';
 export { listDetectedNodeFailures } from './run/failure-detection.ts';
 export { getFaultTargetAndNewOwner } from './run/fault-outcome.ts';
 export { findFaultSpec } from './run/faults/fault-specs.ts';

@@ -12,7 +12,7 @@ const objectName = z.string().min(1).max(100);
 /** The faults that affect the cluster as a whole, so that a condition needs no target. */
 const clusterFaultKinds = faultKinds.filter((kind) => faultSpecs[kind].targets === 'cluster');
 
-const fixConditionSchema = z.discriminatedUnion('kind', [
+export const fixConditionSchema = z.discriminatedUnion('kind', [
   ...objectiveConditionSchema.options,
   ...plannedSettingSchema.options,
   z

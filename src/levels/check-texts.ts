@@ -29,6 +29,7 @@ export function parseLevelTextsOrReport(
     if (text === null || level === null) continue;
     texts[language] = text;
     checkObjectiveTexts(language, text, level.objectives, errors);
+    checkColleagueTexts(language, text, level.objectives, errors);
     checkVariantTexts(language, text, level, errors);
     checkCauseTexts(language, text, level, errors);
     checkPlaceholders(language, text, level, errors);
@@ -65,6 +66,25 @@ function checkObjectiveTexts(
   const known = objectives.map(({ id }) => id);
   for (const id of Object.keys(text.objectives)) {
     if (!known.includes(id)) errors.add([...base, id], 'text.extra', { id });
+  }
+}
+
+/** Checks that each colleague's offer and each of their mistakes has text. */
+function checkColleagueTexts(
+  language: string,
+  text: LevelText,
+  objectives: LevelFile['objectives'],
+  errors: LevelErrorCollector,
+): void {
+  for (const { id, colleague } of objectives) {
+    if (colleague === undefined || !Object.hasOwn(text.objectives, id)) continue;
+    const path = ['text', language, 'objectives', id];
+    const written = text.objectives[id]?.colleague;
+    if (written === undefined) errors.add(path, 'key.missing', { key: 'colleague' });
+    else
+      for (const { id: key } of colleague.mistakes)
+        if (!Object.hasOwn(written.mistakes, key))
+          errors.add([...path, 'colleague', 'mistakes'], 'key.missing', { key });
   }
 }
 

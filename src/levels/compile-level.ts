@@ -15,6 +15,7 @@ import { compileChallenge, withMeanDurations } from './challenge/compile-challen
 import { checkLevelConsistency } from './check-level-consistency.ts';
 import { checkMistakeTexts, parseLevelTextsOrReport } from './check-texts.ts';
 import { compileCauses, compileClues } from './compile-causes.ts';
+import { compileDelegations } from './compile-delegations.ts';
 import { compileFaultyRuns, compileScriptVariation, compileSteps } from './compile-script.ts';
 import { compileColleagueActions, compileVariantPools, toScheduledFault } from './compile-variant-pools.ts';
 import type { LevelSetupSteps, LevelWithFaultyRuns, UncheckedLevelData } from './compiled-level.ts';
@@ -61,6 +62,7 @@ export function compileLevel(
   const faultyRuns = compileFaultyRuns(blunders, reference, objectives, errors);
   const colleagues = compileColleagueActions(level.colleagues, ['level'], errors);
   const causes = compileCauses(level, errors);
+  const delegations = compileDelegations(level, errors);
   const tempting = faultyRuns
     .filter((_, index) => blunders.blunders[index]?.tempting)
     .map(({ expect: _, ...answer }) => answer);
@@ -68,7 +70,7 @@ export function compileLevel(
   checkScriptReferences(level, solution, blunders, errors);
   if (errors.list.length > 0) return err(errors.list);
   const texts = withFallbackTexts(written);
-  const setup = { ...toSetup(level), ...colleagues, ...causes };
+  const setup = { ...toSetup(level), ...colleagues, ...causes, ...delegations.setup };
   const horizonMs = durationToMs(level.horizon);
   return ok({
     id: level.id,
@@ -91,6 +93,7 @@ export function compileLevel(
     reference,
     ...(alternatives === undefined ? {} : { alternatives }),
     ...(tempting.length === 0 ? {} : { tempting }),
+    ...(delegations.fixes.length === 0 ? {} : { colleagueFixes: delegations.fixes }),
     past,
     ...(twists === null ? {} : { twists }),
     blunders: faultyRuns,

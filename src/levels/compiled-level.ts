@@ -1,5 +1,6 @@
 import type { Clue, Command, DowntimeKind, Medal, WorldSetup } from '#domain';
 import type { RiskReportingMode, StepCondition } from '#domain/selectors';
+import type { ColleagueMistakeRef } from './colleague-text.ts';
 import type { ConsoleId } from './console-ids.ts';
 import type { CourseMetadata } from './course-metadata.ts';
 import type { TaskDefinition } from './tasks/task-types.ts';
@@ -38,6 +39,8 @@ export interface CompiledLevel {
   readonly alternatives?: readonly ScriptVariation[];
   /** Plausible mistakes that the debrief explains. Absent if the level defines none. */
   readonly tempting?: readonly ScriptedMistake[];
+  /** The steps that correct each mistake that a colleague can make. Absent if there are none. */
+  readonly colleagueFixes?: readonly ColleagueFix[];
   /** The setup steps that run before time 0, or null if there are none. */
   readonly past: LevelSetupSteps | null;
   /** The variant pools. Absent if the level has no variants or has already been instantiated for a seed. */
@@ -69,6 +72,12 @@ export interface ObjectiveDisplayData {
 export interface ObjectiveStep {
   readonly id: string;
   readonly need: StepCondition;
+  /** Set if the coach states only the goal until the trainee asks for help. */
+  readonly solo?: true | undefined;
+}
+
+export interface ColleagueFix extends ColleagueMistakeRef {
+  readonly script: readonly CompiledScriptStep[];
 }
 
 /** Commands that run before the level starts, beginning at time `-lengthMs`. */

@@ -244,6 +244,9 @@ export const objectiveConditionSchema = z.discriminatedUnion('kind', [
     .strictObject({ kind: z.literal('nodeRunning'), node: machineNameSchema })
     .describe('Windows is running on the server.'),
   z
+    .strictObject({ kind: z.literal('nodeTurnedOff'), node: machineNameSchema })
+    .describe('The server is turned off.'),
+  z
     .strictObject({
       kind: z.literal('runsOnOnePath'),
       node: machineNameSchema,

@@ -1,5 +1,6 @@
 export { applyCausesToTexts, type CauseText, getCauseText, withoutPendingFixes } from './cause-text.ts';
 export type { ChapterId } from './chapters.ts';
+export { type ColleagueMistakeRef, findMistakeText, withMistakeHints } from './colleague-text.ts';
 export { compileLevel } from './compile-level.ts';
 export { compileSteps } from './compile-script.ts';
 export type {

@@ -8,6 +8,7 @@ import { objectiveConditionSchema, stepConditionSchema } from './condition-schem
 import { consoleIds } from './console-ids.ts';
 import { constraintSchema } from './constraint-schema.ts';
 import { skills } from './course-metadata.ts';
+import { delegationSchema } from './delegation-schema.ts';
 import { type CardModelName, cardModels, type DeviceModelName, deviceModels } from './device-models.ts';
 import { examObjectiveIds, legacyWholeExamIds } from './exam-objectives.ts';
 import {
@@ -146,6 +147,10 @@ const setupSteps = z
     ),
   })
   .describe('The setup steps that create the initial state before the level starts.');
+
+const solo = z
+  .literal(true)
+  .describe('Makes the coach state only the goal, until the trainee asks for help.');
 
 const backupPolicySchema = z.enum(['nightly', 'none']).optional();
 
@@ -446,15 +451,14 @@ export const levelSchema = z.strictObject({
           .describe(
             'Whether the objective must still hold at closing. The default depends on the condition.',
           ),
-        solo: z
-          .literal(true)
-          .optional()
-          .describe('Makes the coach state only the goal, until the trainee asks for help.'),
+        solo: solo.optional(),
+        colleague: delegationSchema.optional(),
         steps: z
           .array(
             z.strictObject({
               id: slugSchema.describe('The ID under which the text files label the step.'),
               need: stepConditionSchema.describe('The step is checked off while this condition is true.'),
+              solo: solo.optional(),
             }),
           )
           .min(1)

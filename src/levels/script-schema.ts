@@ -37,9 +37,9 @@ export const scriptSchema = z.strictObject({
   steps: scriptStepsSchema.min(1).describe('The steps, in order.'),
 });
 
-/** The fields with which a script is derived from the reference solution. */
-const scriptEdits = {
-  leaveOut: z.array(slug).default([]).describe('The names of the solution steps to omit.'),
+/** The fields with which a script is derived from another, such as the reference solution. */
+export const scriptEdits = {
+  leaveOut: z.array(slug).default([]).describe('The names of the steps to omit.'),
   insert: z
     .array(
       z.strictObject({
@@ -50,7 +50,7 @@ const scriptEdits = {
       }),
     )
     .default([])
-    .describe('The steps to add to the reference solution.'),
+    .describe('The steps to add.'),
 };
 
 /** The schema for `solution.yaml`. */

@@ -4,6 +4,24 @@ const lineOf = (maxLength: number) => z.string().min(1).max(maxLength);
 const line = lineOf(200);
 const paragraph = z.string().min(1).max(2_000);
 
+const colleagueText = z
+  .strictObject({
+    offer: paragraph.describe('The work that the colleague offers to do.'),
+    check: paragraph.optional().describe('How the trainee can check the finished work.'),
+    mistakes: z
+      .record(
+        z.string(),
+        z.strictObject({
+          clue: paragraph.describe('The symptom, which is the first hint.'),
+          summary: paragraph.describe('What was wrong and why it matters, which is the second hint.'),
+          fix: z.array(paragraph).min(1).describe('The steps that correct the mistake.'),
+        }),
+      )
+      .default({})
+      .describe("The text for each of the colleague's mistakes, keyed by its ID."),
+  })
+  .describe("The text for the objective's `colleague` key.");
+
 /** The schema for `text.<lang>.yaml`. */
 export const levelTextSchema = z.strictObject({
   title: lineOf(60).describe('The level title.'),
@@ -33,6 +51,7 @@ export const levelTextSchema = z.strictObject({
           .describe(
             'Three hints, ranging from a general clue to exact instructions. A hint can be a list of steps.',
           ),
+        colleague: colleagueText.optional(),
       }),
     )
     .describe('The text for each objective, keyed by objective ID.'),

@@ -128,7 +128,13 @@ export { slowToHumanPace } from './scoring/reference-run.ts';
 export { getOutcome } from './scoring/score-run.ts';
 export { getTimedResult, type TimedResult } from './scoring/timed-result.ts';
 export { hasUnresolvedPlaceholders, resolvePlaceholders } from './script-placeholders.ts';
-export { runScriptOnTarget, type ScriptResult, type ScriptTarget, simulateUntil } from './script-runner.ts';
+export {
+  runScriptOnTarget,
+  runStepwise,
+  type ScriptResult,
+  type ScriptTarget,
+  simulateUntil,
+} from './script-runner.ts';
 export type {
   AdvanceableSession,
   Frame,

@@ -1,7 +1,9 @@
 import type { World } from '#domain';
 import {
   type ConditionProgress,
+  findDelegation,
   getConditionProgress,
+  isDelegationOffered,
   isObjectiveUnlocked,
   isUndone,
   listVisibleMissingParts,
@@ -33,12 +35,23 @@ export interface ObjectiveView {
   readonly isMissingRevealed: boolean;
   /** The objective's steps, in order. Empty if it is not divided into steps. */
   readonly steps: readonly StepView[];
+  /** Whether the coach states only the goal until the trainee asks for help. */
+  readonly isSolo: boolean;
+  /** Null unless a colleague offers to help, is at work, or has left a mistake. */
+  readonly colleague: ColleagueView | null;
+}
+
+interface ColleagueView {
+  readonly state: 'offered' | 'working' | 'flawed';
+  readonly stepsDone: number;
+  readonly steps: number;
 }
 
 /** The status of an objective step. It reverts to incomplete if its condition stops being true. */
 export interface StepView {
   readonly id: string;
   readonly isDone: boolean;
+  readonly solo?: true | undefined;
   readonly need: StepCondition;
   readonly progress: ConditionProgress;
 }
@@ -118,12 +131,12 @@ function objectiveViews(
   const met = new Map(objectives.flatMap(({ id, metAt }) => (metAt === null ? [] : [[id, metAt]])));
   return objectives.map((objective) => {
     const { id, metAt, after, predicate, lapse } = objective;
-    const { hints = 0, steps = [] } = objectivesById.get(id) ?? {};
+    const { hints = 0, steps = [], isSolo = false } = objectivesById.get(id) ?? {};
     const isOpen = metAt === null && isObjectiveUnlocked(world, objective);
     // Repair progress is measured against the state when the objective opened.
     const opened = () => worldBefore(ms(Math.max(0, ...after.map((other) => met.get(other) ?? 0))));
     const before = isOpen ? opened : () => world;
-    return {
+    return withColleague(world, {
       id,
       state: metAt !== null ? 'met' : isOpen ? 'open' : 'later',
       metAtMs: metAt,
@@ -138,6 +151,23 @@ function objectiveViews(
         const progress = getConditionProgress(world, step.need, before);
         return { ...step, progress, isDone: progress.done === progress.wanted };
       }),
-    };
+      isSolo,
+      colleague: null,
+    });
   });
+}
+
+const NO_PROGRESS: ConditionProgress = { done: 0, wanted: 1, parts: [], isAwaited: false };
+
+/** Once a colleague has taken over, the checklist is hidden, because it would point to their mistake. */
+function withColleague(world: World, view: ObjectiveView): ObjectiveView {
+  const delegation = findDelegation(world, view.id);
+  if (delegation === undefined) return view;
+  const { state, stepsDone, script } = delegation;
+  const progress = { stepsDone, steps: script?.steps.length ?? 0 };
+  if (isDelegationOffered(world, delegation))
+    return { ...view, colleague: { state: 'offered', ...progress } };
+  if (state === 'unasked' || state === 'done') return view;
+  const missing = state === 'working' ? [] : view.missing;
+  return { ...view, steps: [], progress: NO_PROGRESS, missing, colleague: { state, ...progress } };
 }

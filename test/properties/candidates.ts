@@ -226,6 +226,7 @@ const generators: { readonly [T in CommandType]: CommandGenerator } = {
   healFault: (world) => listAllFaultTargetPairs(world).map((each) => ({ type: 'healFault', ...each })),
   callTechnician: (world) =>
     listAllFaultTargetPairs(world).map((each) => ({ type: 'callTechnician', ...each })),
+  askColleague: ({ goal }) => goal.objectives.map(({ id }) => ({ type: 'askColleague', objective: id })),
   closeIncident: () => [
     { type: 'closeIncident' },
     { type: 'closeIncident', component: 'NODE1', cause: 'powerLoss' },

@@ -225,6 +225,7 @@ const databases = [
 const failures = ['failResource', 'injectFault', 'healFault', 'callTechnician'] as const;
 
 const incident = [
+  'askColleague',
   'closeIncident',
   'pinEvidence',
   'unpinEvidence',

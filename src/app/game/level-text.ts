@@ -1,13 +1,14 @@
 import { useTranslation } from 'react-i18next';
 import type { World } from '#domain';
+import { listColleagueMistakes } from '#domain/selectors';
 import { selectTranslation } from '#i18n';
-import { type CompiledLevel, type LevelText, withoutPendingFixes } from '#levels';
+import { type CompiledLevel, type LevelText, withMistakeHints, withoutPendingFixes } from '#levels';
 import { fillRunPlaceholders } from '#session';
 
 interface CacheEntry {
   /** The level text as JSON, with its placeholders unresolved. */
   readonly open: string;
-  /** Parsed text, keyed by pending causes and resolved JSON. Views request it on every frame. */
+  /** Parsed text, keyed by pending causes, open mistakes and resolved JSON. Views request it on every frame. */
   readonly filled: Map<string, LevelText>;
 }
 
@@ -32,8 +33,11 @@ export function getLocalizedLevelText(
   const json = fillRunPlaceholders(open, world);
   const pending =
     world?.goal.incident?.causes.flatMap(({ id, occurredAt }) => (occurredAt === null ? id : [])) ?? [];
-  const key = `${pending}${json}`;
-  const text = filled.get(key) ?? withoutPendingFixes(JSON.parse(json) as LevelText, pending);
+  const mistakes = world === null ? [] : listColleagueMistakes(world).filter((one) => !one.isCorrected);
+  const key = `${pending}${JSON.stringify(mistakes)}${json}`;
+  const text =
+    filled.get(key) ??
+    withMistakeHints(withoutPendingFixes(JSON.parse(json) as LevelText, pending), mistakes);
   filled.set(key, text);
   return text;
 }

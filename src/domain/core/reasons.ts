@@ -507,6 +507,7 @@ export const reasonCodes = [
   'fault.mendedByHand',
   'fault.notThere',
   'technician.busy',
+  'colleague.notOffered',
   'technician.ownPart',
   'incident.notACase',
   'incident.objectivesOpen',

@@ -127,6 +127,9 @@ export function beginRun(world: World, setup: WorldSetup): World {
     metAt: null,
     lapse: null,
   }));
+  const delegations = setup.delegations?.map(
+    (one) => ({ ...one, state: 'unasked', script: null, stepsDone: 0 }) as const,
+  );
   const { colleagues, causes, challenge, constraints = [] } = setup;
   // A fault in the last setup step can be injected at time 0.
   const { injectedFaults: _, ...goal } = world.goal;
@@ -137,6 +140,7 @@ export function beginRun(world: World, setup: WorldSetup): World {
     unsafeActs: [],
     handover: openHandover(world, setup.allowedWeaknesses),
     ...(colleagues === undefined ? {} : { colleagues }),
+    ...(delegations === undefined ? {} : { delegations }),
     ...(causes === undefined ? {} : { incident: openIncident(causes) }),
     ...(challenge === undefined
       ? {}

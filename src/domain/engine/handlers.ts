@@ -4,6 +4,7 @@ import type { Tx } from '../core/tx.ts';
 import { advanceMailboxMove } from '../exchange/mailbox-moves.ts';
 import { computerState, isWindowsRunning } from '../windows/computers.ts';
 import { runColleagueAction } from './colleague.ts';
+import { continueDelegatedWork } from './delegated-work.ts';
 import { mergeSubjects } from './subjects.ts';
 
 const finishers: JobFinishers = mergeSubjects('jobs');
@@ -28,4 +29,5 @@ export const queuedEventHandlers: Readonly<Record<string, QueuedEventHandler>> =
   ...mergeSubjects('handlers'),
   jobs: (tx, event) => (event.type === 'MAILBOX' ? advanceMailboxMove : finishJob)(tx, event.job as JobId),
   colleagues: runColleagueAction,
+  delegations: continueDelegatedWork,
 };

@@ -10,6 +10,7 @@ import type { CableKind, Sites } from '../hardware/world.ts';
 import type { RaidSetup } from '../repair/raid/raid-setup.ts';
 import type { SparesCart } from '../repair/world.ts';
 import type { Constraint } from '../run/conduct/unsafe-act.ts';
+import type { DelegationSetup } from '../run/delegation/delegation.ts';
 import type { ColleagueAction, Objective, PlannedFault } from '../run/goal.ts';
 import type { CauseSetup } from '../run/incident/incident.ts';
 import type { WeaknessId } from '../run/weaknesses/weakness-id.ts';
@@ -79,6 +80,8 @@ export interface WorldSetup {
   readonly faults: readonly Omit<PlannedFault, 'state' | 'strikesAt' | 'hit'>[];
   /** Scripted actions that colleagues perform during the run, if any. */
   readonly colleagues?: readonly ColleagueAction[];
+  /** The work that the trainee can hand to a colleague, if any. */
+  readonly delegations?: readonly DelegationSetup[];
   /** The problems that the trainee must diagnose. A level that declares them is a case. */
   readonly causes?: readonly CauseSetup[];
   /** The customer's requirements. A level that has them is a design challenge. */

@@ -17,6 +17,9 @@ export interface RunEvents {
   'fault.passed': { fault: string; hit: string };
   /** A scripted colleague ran a command. `fault` identifies the action as a cause in the ledger. */
   'colleague.acted': { fault: string; command: string };
+  /** A colleague has finished the work that the trainee asked for, with or without a mistake. */
+  'colleague.finished': { objective: string };
+  'colleague.corrected': { objective: string; mistake: string };
   'technician.called': { faultKind: string; hit: string; minutes: number };
   'technician.mended': { faultKind: string; hit: string };
   'technician.foundNothing': { faultKind: string; hit: string };

@@ -4,6 +4,7 @@ import type { FaultKind, FaultTarget } from '../core/faults.ts';
 import type { FaultId } from '../core/ids.ts';
 import type { ChallengeState } from '../design/world.ts';
 import type { Constraint, UnsafeAct } from './conduct/unsafe-act.ts';
+import type { Delegation } from './delegation/delegation.ts';
 import type { Handover } from './handover/handover.ts';
 import type { Incident } from './incident/incident.ts';
 import type { PlannedSetting } from './objectives/planned-setting.ts';
@@ -45,6 +46,8 @@ export interface Goal {
   readonly handover?: Handover;
   /** The colleague actions that have not been triggered yet. Absent if the level has none. */
   readonly colleagues?: readonly ColleagueAction[];
+  /** The work that the trainee can hand to a colleague. Absent if the level offers none. */
+  readonly delegations?: readonly Delegation[];
   /** The faults that were injected during the run, oldest first. Absent if there are none. */
   readonly injectedFaults?: readonly InjectedFault[];
   /** The state of a case. Absent if the level declares no causes. */

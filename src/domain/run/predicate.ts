@@ -7,6 +7,7 @@ export type Predicate =
   /** The server has two independent paths for this purpose or, by default, for every purpose. */
   | { readonly kind: 'nodeCabled'; readonly node: string; readonly cables?: CablePurpose | undefined }
   | { readonly kind: 'nodeRunning'; readonly node: string }
+  | { readonly kind: 'nodeTurnedOff'; readonly node: string }
   /** Windows is running although the server has only one path for this purpose. */
   | {
       readonly kind: 'runsOnOnePath';

@@ -24,7 +24,7 @@ import {
 import { hasExchangeServicePack } from '../exchange/versions.ts';
 import type { ExchangeVirtualServer } from '../exchange/world.ts';
 import { areAllMailboxStoresMaintained, hasWorkingRecurringMaintenance } from '../goexchange/readiness.ts';
-import { isWindowsRunning } from '../windows/computers.ts';
+import { computerState, isWindowsRunning } from '../windows/computers.ts';
 import type { ComputerNode } from '../windows/world.ts';
 import { listComplaints } from './complaints.ts';
 import { listPolicyGaps } from './failover-policies.ts';
@@ -166,6 +166,9 @@ const evaluators: { readonly [K in PredicateKind]: Evaluator<K> } = {
   designSubmitted: ({ goal }) => missingUnless((goal.challenge?.submitted ?? null) !== null, 'awaited'),
   nodeRunning: onNode((world, { id, name }) =>
     missingUnless(isWindowsRunning(world, id), 'notRunning', { node: name }),
+  ),
+  nodeTurnedOff: onNode((world, { id, name }) =>
+    missingUnless(computerState(world, id) === 'off', 'nodeStillUp', { node: name }),
   ),
   runsOnOnePath: onNode((world, node, { cables, port }) => {
     if (!isWindowsRunning(world, node.id)) return missing('notRunning', { node: node.name });

@@ -4,6 +4,7 @@ import { rows } from '../core/tables.ts';
 import type { Tx } from '../core/tx.ts';
 import { failAtDeadline, isEnding, settleEnding } from './closing.ts';
 import { isTraineeCause } from './conduct/unsafe-act.ts';
+import { isHeldUpByColleague, settleDelegations } from './delegation/delegation-state.ts';
 import { faultSpecs, findAffectedObjectName } from './faults/fault-specs.ts';
 import { scheduleFlapRecovery } from './faults/flapping.ts';
 import type { DelayedTrigger, PlannedFault } from './goal.ts';
@@ -93,7 +94,8 @@ function settleObjectives(tx: Tx): void {
   const { goal } = tx.world;
   for (const objective of goal.objectives) {
     const isOpen = objective.metAt === null && isObjectiveUnlocked(tx.world, objective);
-    if (!isOpen || !isObjectiveFulfilled(tx.world, objective)) continue;
+    if (!isOpen || isHeldUpByColleague(tx.world, objective.id) || !isObjectiveFulfilled(tx.world, objective))
+      continue;
     const objectives = tx.world.goal.objectives.map((row) =>
       row.id === objective.id ? { ...row, metAt: tx.world.now } : row,
     );
@@ -110,6 +112,7 @@ export function settleGoal(tx: Tx): void {
   settleCauses(tx);
   scheduleTriggeredFaults(tx);
   settleColleagues(tx);
+  settleDelegations(tx);
   settleStandingObjectives(tx);
   settleObjectives(tx);
 }

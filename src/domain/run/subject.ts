@@ -2,6 +2,7 @@ import { assertDefined } from '../core/checks.ts';
 import type { FaultId } from '../core/ids.ts';
 import type { QueuedEventHandler, Subject } from '../core/subject.ts';
 import { beginClosing, continueClosing } from './closing.ts';
+import { askColleague } from './commands/ask-colleague.ts';
 import { callTechnician, finishTechnicianVisit } from './commands/call-technician.ts';
 import { healFault } from './commands/heal-fault.ts';
 import { applyInjectedFault, injectFault } from './commands/inject-fault.ts';
@@ -38,6 +39,7 @@ export const runSubject = {
   commands: {
     injectFault,
     healFault,
+    askColleague,
     callTechnician,
     orderPart,
     ...incidentCommands,

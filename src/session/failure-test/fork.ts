@@ -1,7 +1,7 @@
 import { advanceWorldTo, type OngoingOutage, type World } from '#domain';
 
 /** The queue recipients that belong to the run: its deadline, planned faults, technicians and colleagues. */
-const runRecipients: ReadonlySet<string> = new Set(['goal', 'faults', 'colleagues']);
+const runRecipients: ReadonlySet<string> = new Set(['goal', 'faults', 'colleagues', 'delegations']);
 
 function restartOutage({ repeating: _repeating, ...outage }: OngoingOutage, { now }: World): OngoingOutage {
   return { ...outage, from: now, began: now };

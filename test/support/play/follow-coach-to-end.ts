@@ -20,6 +20,8 @@ export interface CoachedStep {
 
 export interface FollowOptions {
   readonly input?: 'mouse' | 'touch';
+  /** Accepts each colleague's offer. By default, the trainee does all the work. */
+  readonly asksColleague?: boolean;
   /** Called once for each new step, before it is followed. */
   readonly onStep?: (step: CoachedStep, index: number) => Promise<unknown>;
 }
@@ -38,7 +40,7 @@ export async function followCoachToEnd(
   await page.locator('.coach-bubble').waitFor();
   while (!page.url().includes('#/debrief/')) {
     await waitForCoach(page);
-    const view = await readCoach(page);
+    const view = await readCoach(page, options.asksColleague === true);
     if (view === null) continue;
     const text = JSON.stringify(view.text);
     if (text !== shown) {
@@ -58,14 +60,14 @@ export async function followCoachToEnd(
 
 type CoachView = NonNullable<Awaited<ReturnType<typeof readCoach>>>;
 
-function readCoach(page: Page) {
-  return page.evaluate(() => {
+function readCoach(page: Page, asksColleague: boolean) {
+  return page.evaluate((isAsking) => {
     const all = (selector: string) => [...document.querySelectorAll(selector)];
     const textOf = (selector: string) => document.querySelector(selector)?.textContent ?? '';
     const boxesOf = (selector: string) => all(selector).map((one) => one.getBoundingClientRect());
     const [bubble] = boxesOf('.coach-bubble');
     if (bubble === undefined) return null;
-    const buttons = boxesOf('.coach-continue, .coach-guide');
+    const buttons = boxesOf(`${isAsking ? '.coach-ask, ' : ''}.coach-continue, .coach-guide`).slice(0, 1);
     const points = (buttons.length > 0 ? buttons : boxesOf('.coach-mark')).map((box) => ({
       x: box.x + box.width / 2,
       y: box.y + box.height / 2,
@@ -95,7 +97,7 @@ function readCoach(page: Page) {
         : '',
       isPortList: target?.closest('.wiring-targets') != null,
     };
-  });
+  }, asksColleague);
 }
 
 async function act(page: Page, view: CoachView, input: 'mouse' | 'touch'): Promise<void> {

@@ -4,6 +4,7 @@ import type { RiskReportingMode } from '#domain/selectors';
 import { eventsSinceRunStart } from '#domain/selectors';
 import type { Translate } from '#i18n';
 import type { SimTime } from '#kernel';
+import type { ColleagueMistakeRef } from '#levels';
 import { callerOf, listOutageCalls, type OutageCallTextKey } from './calls.ts';
 import { type ComplaintTextKey, listComplaintReports } from './complaints.ts';
 import { listNetworkStatusChanges, type NetworkStatusChange } from './network-status-changes.ts';
@@ -30,6 +31,8 @@ export interface PagerMessage {
 /** Selects the optional pager messages: help desk tickets, manager calls and redundancy alerts. */
 export interface PagerOptions {
   readonly tickets?: TicketsByFault | undefined;
+  /** Returns the level's explanation of a colleague's mistake. */
+  readonly describeMistake?: (mistake: ColleagueMistakeRef) => string | undefined;
   readonly hasManager?: boolean;
   /** Only `full` monitoring, the default, raises alerts about lost redundancy and storage arrays. */
   readonly monitoring?: RiskReportingMode | undefined;
@@ -133,7 +136,7 @@ const unreportedEvents: Partial<Record<RiskReportingMode, RegExp>> = {
 
 function listAlerts(
   world: PagerWorldState,
-  { hasManager = false, monitoring = 'full' }: PagerOptions,
+  { hasManager = false, monitoring = 'full', describeMistake }: PagerOptions,
 ): readonly Alert[] {
   const { now } = world;
   const events = eventsSinceRunStart(world.events);
@@ -151,7 +154,11 @@ function listAlerts(
     ...listFaultsDueForTicket(events, now).map((alert): Alert => ({ ...alert, turn: 'ticket' })),
     ...listComplaintReports(world.events, now).map((alert): Alert => ({ ...alert, turn: 'complaint' })),
     ...networkAlerts,
-    ...others.map((event): Alert => ({ event, at: event.at, turn: '' })),
+    ...others.map((event): Alert => {
+      const params =
+        event.type === 'colleague.corrected' ? { summary: describeMistake?.(event.data) ?? '' } : {};
+      return { event, at: event.at, turn: '', params };
+    }),
   ];
 }
 
@@ -182,7 +189,7 @@ function createCard(
   if (turn === '' || turn === 'silent') {
     const card =
       createPartialMoveCard(event, world, translate) ??
-      createPagerCard(event, translate, getJobParams(event, world, translate));
+      createPagerCard(event, translate, { ...params, ...getJobParams(event, world, translate) });
     if (card === null || event.type !== 'job.finished' || !restartingJobs.includes(event.data.jobKind))
       return card;
     return { ...card, body: translate('room:pager.restarting', { node: event.data.node }) };

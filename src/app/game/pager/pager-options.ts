@@ -1,4 +1,4 @@
-import type { CompiledLevel } from '#levels';
+import { type CompiledLevel, findMistakeText } from '#levels';
 import { getLocalizedLevelText } from '../level-text.ts';
 import { isOnCallLevel } from './calls.ts';
 import type { PagerOptions } from './pager-messages.ts';
@@ -10,6 +10,7 @@ export const getPagerOptions = (
   isManagerMuted: boolean,
 ): PagerOptions => ({
   tickets: getLocalizedLevelText(level, language)?.tickets,
+  describeMistake: (mistake) => findMistakeText(getLocalizedLevelText(level, language), mistake)?.summary,
   hasManager: isOnCallLevel(level) && !isManagerMuted,
   monitoring: level.monitoring,
 });

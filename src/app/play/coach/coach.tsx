@@ -8,6 +8,7 @@ import { announce } from '../../shell/announcements.ts';
 import { ActionButton } from '../../shell/controls/button.tsx';
 import type { RoomHandle } from '../rack-room/room-pane.tsx';
 import type { PlayScreenPaneId } from '../rack-room/view.ts';
+import { AskColleagueButton } from '../room/objectives/colleague-task.tsx';
 import { CoachBubble } from './coach-bubble.tsx';
 import { hasConsolePath } from './console-paths.ts';
 import { useWalkthroughPauses } from './failover-walkthrough.ts';
@@ -47,16 +48,17 @@ function StepCoach(props: CoachProps) {
   const { game, room, onView } = props;
   const { language } = i18n;
   const [showsClicks, setShowsClicks] = useState(false);
-  const [guidedObjective, setGuidedObjective] = useState<string | null>(null);
+  const [guidedTask, setGuidedTask] = useState<string | null>(null);
   const read = useCallback(
-    () => nextGuidance(game, room.current, { language, showsClicks, guidedObjective }),
-    [game, room, language, showsClicks, guidedObjective],
+    () => nextGuidance(game, room.current, { language, showsClicks, guidedTask }),
+    [game, room, language, showsClicks, guidedTask],
   );
   const guidance = useGuidance(read);
   const [isShowing, setShowing] = useState(false);
   const jump = useCallback(() => {
     const target = read();
-    const control = document.querySelector<HTMLElement>('.coach-continue, .coach-guide') ?? target.element;
+    const control =
+      document.querySelector<HTMLElement>('.coach-continue, .coach-ask, .coach-guide') ?? target.element;
     if (control !== null) return focusOn(control);
     if (target.perform === undefined) return;
     // The wiring list makes every port and button accessible by keyboard.
@@ -77,7 +79,7 @@ function StepCoach(props: CoachProps) {
       read().perform?.();
     }, SHOW_MS);
   };
-  const { soloObjective } = guidance;
+  const { soloTask, offeredObjective } = guidance;
   // Everything behind a modal dialog is inert, so the coach renders inside the dialog.
   const host = document.querySelector('dialog:modal') ?? document.querySelector('.play');
   if (host === null) return null;
@@ -95,12 +97,11 @@ function StepCoach(props: CoachProps) {
       ))}
       <CoachBubble guidance={guidance} onClose={props.onClose}>
         <PerformButton guidance={guidance} isShowing={isShowing} onShow={show} />
-        {soloObjective !== undefined && (
-          <ActionButton
-            className="coach-guide"
-            size="small"
-            onPress={() => setGuidedObjective(soloObjective)}
-          >
+        {offeredObjective !== undefined && (
+          <AskColleagueButton className="coach-ask" game={game} objective={offeredObjective} />
+        )}
+        {soloTask !== undefined && (
+          <ActionButton className="coach-guide" size="small" onPress={() => setGuidedTask(soloTask)}>
             {t('room:coach.guide')}
           </ActionButton>
         )}

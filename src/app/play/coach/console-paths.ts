@@ -66,7 +66,7 @@ export interface ConsolePath {
   readonly question?: string;
 }
 
-type PathBuilder<T extends CommandType> = (command: CommandOf<T>, world: World) => ConsolePath;
+type PathBuilder<T extends CommandType> = (command: CommandOf<T>, world: World) => ConsolePath | null;
 
 /** Builds a path through Cluster Administrator on the first cluster node. */
 function clusterPath(
@@ -108,6 +108,33 @@ const choice = (label: string, value: string, why?: string) =>
 const passwordOf = (world: World, account: string): string =>
   listDomainAccounts(world).find(({ name }) => name === account)?.password ?? '';
 
+function getConnectionName(world: World, node: string, adapter: string): string {
+  const computer = findNodeByName(world, node);
+  return (
+    rows(world, 'nic').find((row) => row.node === computer?.id && row.port.endsWith(`/${adapter}`))?.name ??
+    ''
+  );
+}
+
+/** Builds a path to one of a disk's commands in Disk Management. */
+const diskPath = (node: string, disk: number, command: string, dialog: string) =>
+  ({
+    node,
+    console: 'disk-management',
+    select: [t('consoles-windows:disk.number', { number: disk })],
+    menu: [t('consoles-windows:common.action'), command],
+    dialogs: [dialog],
+  }) as const;
+
+/** Returns the drive as the titles of Disk Management's dialog boxes name it, or null if it has no volume. */
+function findDriveName(world: World, disk: number): string | null {
+  const volume = rows(world, 'disk').find(({ number }) => number === disk)?.volume;
+  return volume ? `${volume.letter}:` : null;
+}
+
+const letterField = (letter: string) =>
+  choice(t('consoles-windows:disk.place.letterLabel'), `${letter}:`, t('coach:field.letter'));
+
 const resourceTypeField = (type: ResourceTypeName): GuidedField =>
   choice(
     t('consoles-cluadmin:field.resourceType'),
@@ -138,11 +165,7 @@ const parameterFields = ({ parameters }: CommandOf<'createResource'>): readonly 
 /** Builds the console path for each command type. Other commands get a text-only instruction. */
 const paths: { readonly [T in CommandType]?: PathBuilder<T> } = {
   configureConnection: ({ node, adapter, ...settings }, world) => {
-    const computer = findNodeByName(world, node);
-    const nic = rows(world, 'nic').find(
-      (row) => row.node === computer?.id && row.port.endsWith(`/${adapter}`),
-    );
-    const name = nic?.name ?? '';
+    const name = getConnectionName(world, node, adapter);
     const of = (key: 'address' | 'mask' | 'gateway' | 'preferred') =>
       t(`consoles-windows:network.tcpip.${key}`);
     const sheet = t('consoles-windows:network.properties.title', { name });
@@ -185,24 +208,64 @@ const paths: { readonly [T in CommandType]?: PathBuilder<T> } = {
       ],
     };
   },
-  initialiseDisk: ({ node, disk }) => ({
+  setConnectionEnabled: ({ node, adapter, enabled }, world) => ({
     node,
-    console: 'disk-management',
-    select: [t('consoles-windows:disk.number', { number: disk })],
-    menu: [t('consoles-windows:common.action'), t('consoles-windows:disk.menu.initialise')],
-    dialogs: [t('consoles-windows:disk.initialise.title')],
-  }),
-  formatVolume: ({ node, disk, letter, label }) => ({
-    node,
-    console: 'disk-management',
-    select: [t('consoles-windows:disk.number', { number: disk })],
-    menu: [t('consoles-windows:common.action'), t('consoles-windows:disk.menu.new.basic')],
-    dialogs: [t('consoles-windows:disk.partitionWizard.title')],
-    valuesReason: t('coach:field.letter'),
-    fields: [
-      choice(t('consoles-windows:disk.place.letterLabel'), `${letter}:`, t('coach:field.letter')),
-      text(t('consoles-windows:disk.partitionWizard.label'), label, t('coach:field.volumeLabel')),
+    console: 'network-connections',
+    select: [getConnectionName(world, node, adapter)],
+    menu: [
+      t('consoles-windows:common.file'),
+      t(`consoles-windows:network.menu.${enabled ? 'enable' : 'disable'}`),
     ],
+    dialogs: [],
+  }),
+  initialiseDisk: ({ node, disk }) =>
+    diskPath(
+      node,
+      disk,
+      t('consoles-windows:disk.menu.initialise'),
+      t('consoles-windows:disk.initialise.title'),
+    ),
+  formatVolume: ({ node, disk, letter, label, fileSystem }, world) => {
+    const volume = findDriveName(world, disk);
+    if (volume === null)
+      return {
+        ...diskPath(
+          node,
+          disk,
+          t('consoles-windows:disk.menu.new.basic'),
+          t('consoles-windows:disk.partitionWizard.title'),
+        ),
+        valuesReason: t('coach:field.letter'),
+        fields: [
+          letterField(letter),
+          text(t('consoles-windows:disk.partitionWizard.label'), label, t('coach:field.volumeLabel')),
+        ],
+      };
+    return {
+      ...diskPath(
+        node,
+        disk,
+        t('consoles-windows:disk.menu.format'),
+        t('consoles-windows:disk.formatDialog.title', { volume }),
+      ),
+      valuesReason: t('coach:field.fileSystem'),
+      fields: [
+        choice(
+          t('consoles-windows:disk.partitionWizard.fileSystem'),
+          fileSystem,
+          t('coach:field.fileSystem'),
+        ),
+      ],
+    };
+  },
+  changeDriveLetter: ({ node, disk, letter }, world) => ({
+    ...diskPath(
+      node,
+      disk,
+      t('consoles-windows:disk.menu.changeLetter'),
+      t('consoles-windows:disk.letterDialog.title', { volume: findDriveName(world, disk) ?? '' }),
+    ),
+    fields: [letterField(letter)],
   }),
   createUser: ({ name, displayName, password }, world) => {
     const of = (key: 'fullName' | 'logonName' | 'password' | 'confirm' | 'mustChange' | 'neverExpires') =>
@@ -265,6 +328,17 @@ const paths: { readonly [T in CommandType]?: PathBuilder<T> } = {
         ),
       ],
     }),
+  resumeNode: ({ node }, world) =>
+    clusterPath(world, { title: '', select: [node], menu: file(t('consoles-cluadmin:menu.resumeNode')) }),
+  // Switches can be given only at a command prompt.
+  startClusterService: ({ node, switches }, world) =>
+    switches === undefined
+      ? clusterPath(world, {
+          title: '',
+          select: [node],
+          menu: file(t('consoles-cluadmin:menu.startService')),
+        })
+      : null,
   createGroup: ({ group }, world) =>
     clusterPath(world, {
       title: t('consoles-cluadmin:newGroup.title'),

@@ -29,8 +29,10 @@ export interface Guidance {
   readonly summary?: Summary;
   /** Set while the trainee only watches the cluster view. */
   readonly isWatching?: true;
-  /** The objective that the trainee is working on without guidance. */
-  readonly soloObjective?: string;
+  /** Identifies the task that the trainee is working on without guidance. */
+  readonly soloTask?: string;
+  /** The objective for which a colleague offers help. */
+  readonly offeredObjective?: string;
   /** The areas to highlight. Empty if there is no control to use. */
   readonly boxes: readonly PageRect[];
   /** The target element. Null for a location on the rack room canvas. */

@@ -25,6 +25,7 @@ import {
 import { pointAtTime } from './point-at-time.ts';
 import { pointInConsole } from './point-in-console.ts';
 import { pointAtCable, pointAtPlug, pointAtPowerButton, type RoomGuidanceContext } from './point-in-room.ts';
+import { getSoloGuidance } from './solo-guidance.ts';
 import { describeTask } from './task-text.ts';
 
 /** How much help the trainee has asked for, and in which language. */
@@ -32,8 +33,8 @@ export interface CoachPreferences {
   readonly language: string;
   /** Whether to name every click instead of summarizing each dialog box. */
   readonly showsClicks: boolean;
-  /** The solo objective for which the trainee has asked for guidance. */
-  readonly guidedObjective: string | null;
+  /** The solo task for which the trainee has asked for guidance. */
+  readonly guidedTask: string | null;
 }
 
 /** Returns the guidance for the trainee's next action. */
@@ -58,20 +59,20 @@ function findGuidance(game: Game, room: RoomHandle | null, preferences: CoachPre
   if (isIdle && isEnding(world)) return describeHandover({ session, room });
   if (isIdle && needsRepair(world)) return textGuidance(t('coach:noRecovery'));
   if (step.kind === 'wait') return pointAtFailover(game) ?? pointAtTime(game, step.pending);
-  const id = director.current()?.id ?? '';
+  const view = director.current();
+  const id = view?.id ?? '';
   const objective = getLocalizedLevelText(session.level, preferences.language, world)?.objectives[id];
-  const goal = objective?.title ?? id;
-  if (step.kind === 'offPath') return { ...textGuidance(t('coach:offPath')), goal };
-  // A correction does not serve the objective, so it keeps its own reason.
-  const reason = objective?.why === undefined || step.isCorrection ? {} : { why: objective.why };
-  const isSolo = session.level.objectives.some((one) => one.id === id && one.isSolo === true);
-  if (isSolo && preferences.guidedObjective !== id)
-    return { ...textGuidance(t('coach:solo')), goal, ...reason, soloObjective: id };
+  if (step.kind === 'offPath') return { ...textGuidance(t('coach:offPath')), goal: objective?.title ?? id };
+  const solo = view && getSoloGuidance(view, objective);
+  if (solo && solo.soloTask !== preferences.guidedTask) return solo;
+  // The reason for a solo task has been given already, and a correction does not serve the objective.
+  const hasOwnReason = view?.isSolo || view?.steps.some((one) => one.solo) || step.isCorrection;
+  const reason = objective?.why === undefined || hasOwnReason ? {} : { why: objective.why };
   const { how, ...task } = describeTask(world, step.clearsPortFor ?? step.command);
   const pointer = pointAtCommand({ session, room }, step.command);
   const fallback: Guidance = how === undefined ? { ...textGuidance(''), isVague: true } : textGuidance(how);
   const correction = step.clearsPortFor && { goal: t('coach:wrongCable', { goal: task.goal }) };
-  return { ...task, ...(isSolo ? {} : reason), ...correction, ...(pointer ?? fallback) };
+  return { ...task, ...reason, ...correction, ...(pointer ?? fallback) };
 }
 
 /** The reference solution has no step for an instructor's fault from which the cluster cannot recover. */

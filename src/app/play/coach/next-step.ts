@@ -4,6 +4,7 @@ import {
   findCableAtPort,
   findNicOnNetwork,
   listClusterNodes,
+  listColleagueMistakes,
   listDevicePorts,
   rows,
 } from '#domain/selectors';
@@ -51,9 +52,9 @@ export function getNextSolutionStep(session: Session): NextSolutionStep {
   const solution = session.level.reference.map(({ command }) => resolvePlaceholders(world, command));
   const correction = listRepairCorrections(session, solution).find((one) => session.query(one).ok);
   if (correction !== undefined) return { kind: 'give', command: correction, isCorrection: true };
-  if (isLunAwaitingDrive(world)) return { kind: 'wait', pending };
+  if (isLunAwaitingDrive(world) || pending?.kind === 'colleague') return { kind: 'wait', pending };
   const isClusterBusy = pending !== null && !hardwareWaits.some((kind) => kind === pending.kind);
-  for (const command of listOpenSteps(world, commands, issued)) {
+  for (const command of [...listOpenFixSteps(session), ...listOpenSteps(world, commands, issued)]) {
     if (isClusterBusy && NEEDS_IDLE_CLUSTER.includes(command.type)) break;
     if (command.type === 'connectCable' && hasMisplacedCable(world, command.from, solution))
       return {
@@ -71,6 +72,18 @@ export function getNextSolutionStep(session: Session): NextSolutionStep {
     countAllAffectedUsers(world) === 0 &&
     rows(world, 'fault').every(({ state }) => state === 'waiting');
   return isIdle ? { kind: 'offPath' } : { kind: 'wait', pending };
+}
+
+/** Returns the remaining steps that correct a colleague's mistake. A later step can undo an earlier one. */
+function listOpenFixSteps(session: Session): readonly Command[] {
+  const { world } = session.frame();
+  const open = listColleagueMistakes(world).find(({ isCorrected }) => !isCorrected);
+  const fix = session.level.colleagueFixes?.find(
+    ({ objective, mistake }) => objective === open?.objective && mistake === open.mistake,
+  );
+  const commands = fix?.script.map(({ command }) => command) ?? [];
+  const issued = session.deeds().map(({ command }) => command);
+  return commands.slice(commands.findLastIndex((one) => isStepComplete(world, one, [one], issued)) + 1);
 }
 
 /**

@@ -22,6 +22,7 @@ export const hardwareWaits = ['installation', 'delivery', 'rebuild'] as const;
 export interface PendingOperation {
   readonly kind:
     | (typeof explainedJobs)[number]
+    | 'colleague'
     | 'job'
     | 'starting'
     | 'shuttingDown'
@@ -34,8 +35,10 @@ export interface PendingOperation {
 /** States of a Cluster service that is about to join or form the cluster. */
 const JOINING_STATES = ['starting', 'joining', 'arbitrating', 'forming'];
 
-/** Returns a job, startup, shutdown, group transition or repair that is in progress. */
+/** Returns a colleague's work, job, startup, shutdown, group transition or repair that is in progress. */
 export function findPendingOperation(world: World): PendingOperation | null {
+  if (world.goal.delegations?.some(({ state }) => state === 'working'))
+    return { kind: 'colleague', name: '' };
   const job = rows(world, 'job').find(({ state }) => state === 'running');
   if (job !== undefined)
     return {

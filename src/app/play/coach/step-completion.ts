@@ -114,8 +114,10 @@ const completionChecks: { readonly [T in CommandType]?: CompletionCheck<T> } = {
   },
   initialiseDisk: (world, { disk }) =>
     rows(world, 'disk').some((row) => row.number === disk && row.initialised),
-  formatVolume: (world, { disk }) =>
-    rows(world, 'disk').some((row) => row.number === disk && row.volume !== null),
+  formatVolume: (world, { disk, fileSystem }) =>
+    rows(world, 'disk').some((row) => row.number === disk && row.volume?.fileSystem === fileSystem),
+  changeDriveLetter: (world, { disk, letter }) =>
+    rows(world, 'disk').some((row) => row.number === disk && row.volume?.letter === letter),
   createUser: (world, { name }) =>
     world.cluster !== null || listDomainAccounts(world).some((one) => one.name === name),
   createCluster: (world) => world.cluster !== null,

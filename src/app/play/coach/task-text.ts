@@ -100,6 +100,10 @@ const selectors: { readonly [T in CommandType]?: TaskSelector<T> } = {
   configureConnection: ({ gateway, dns }) => [
     gateway === '' && dns.length === 0 ? 'privateAddress' : 'publicAddress',
   ],
+  setConnectionEnabled: ({ enabled }) => [enabled ? 'enableConnection' : null],
+  startClusterService: ({ switches }) => [
+    switches === undefined ? 'startNode' : switches === '/forcequorum NODE3' ? 'startClusterService' : null,
+  ],
   formatVolume: ({ letter }) => [letter === 'Q' ? 'formatQuorum' : 'formatData'],
   createResource: ({ resourceType }) => [resourceTasks[resourceType] ?? 'createResource'],
   setResourceProperties: ({ possibleOwners }) => [possibleOwners === undefined ? null : 'possibleOwners'],
@@ -129,7 +133,6 @@ const selectors: { readonly [T in CommandType]?: TaskSelector<T> } = {
 const assumedValues: { readonly [T in CommandType]?: Partial<CommandOf<T>> } = {
   setTermination: { terminated: false },
   convertDisk: { to: 'basic' },
-  startClusterService: { switches: '/forcequorum NODE3' },
   setServiceStartType: { service: 'POP3Svc', startType: 'manual' },
   setMonitoring: { watchMta: false },
   setStoreProperties: { canBeOverwritten: true },

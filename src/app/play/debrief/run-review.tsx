@@ -1,6 +1,7 @@
 import type { ScoreReport, World } from '#domain';
+import { listColleagueMistakes } from '#domain/selectors';
 import { t } from '#i18n';
-import type { LevelText } from '#levels';
+import { findMistakeText, type LevelText } from '#levels';
 import { listEncounteredVariants, type Session } from '#session';
 import { SectionCard } from '../../shell/controls/card.tsx';
 import { GlossaryScope, GlossaryText } from '../../shell/glossary/glossary-text.tsx';
@@ -33,6 +34,14 @@ interface ListLine {
   readonly lang?: string | undefined;
 }
 
+/** While the run continues, an uncorrected mistake is still the trainee's to find. */
+const describeColleagueMistakes = (world: World, text: LevelText | null): readonly ListLine[] =>
+  listColleagueMistakes(world)
+    .filter(({ isCorrected }) => isCorrected || world.goal.outcome !== 'running')
+    .map((one) => ({
+      line: `${t(one.isCorrected ? 'debrief:colleague.corrected' : 'debrief:colleague.missed')} ${findMistakeText(text, one)?.summary ?? ''}`,
+    }));
+
 /** Shows a case's causes, clues and fix, followed by the level's takeaways and the unresolved problems. */
 export function LessonCards(props: Props) {
   const { session, world, report, text, findings } = props;
@@ -55,6 +64,7 @@ export function LessonCards(props: Props) {
           <RightFixCard findings={findings} />
         </>
       )}
+      <TextListCard id="colleague" lines={describeColleagueMistakes(world, text)} />
       <TextListCard id="injected" lines={describeInjectedFaults(props).map((line) => ({ line }))} />
       <div className="debrief-pair">
         {!isOpenCase && (
@@ -91,7 +101,7 @@ export function TextListCard({
   id,
   lines,
 }: {
-  readonly id: 'lessons' | 'broken' | 'injected';
+  readonly id: 'lessons' | 'broken' | 'injected' | 'colleague';
   readonly lines: readonly ListLine[];
 }) {
   if (lines.length === 0) return null;

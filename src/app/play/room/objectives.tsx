@@ -10,6 +10,7 @@ import { Card } from '../../shell/controls/card.tsx';
 import { GlossaryScope, GlossaryText } from '../../shell/glossary/glossary-text.tsx';
 import { GuideButton } from './coach-switch.tsx';
 import { NextHint } from './next-hint.tsx';
+import { ColleagueTask } from './objectives/colleague-task.tsx';
 import { HandoverList } from './objectives/handover-list.tsx';
 import { MissingParts } from './objectives/missing-parts.tsx';
 import { ObjectiveChecklist } from './objectives/objective-checklist.tsx';
@@ -58,6 +59,7 @@ export function ObjectivesPanel({
             {view.state === 'open' && (view.id === director.current()?.id || !view.progress.isAwaited) && (
               <ObjectiveChecklist view={view} names={text?.objectives[view.id]?.steps} />
             )}
+            <ColleagueTask game={game} view={view} text={text} />
             <MissingParts game={game} view={view} title={text?.objectives[view.id]?.title ?? view.id} />
             {view.state === 'open' && game.can.hints && (
               <Hints

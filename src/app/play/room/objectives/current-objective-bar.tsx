@@ -55,9 +55,11 @@ function CurrentObjective(props: {
   const hasSteps = steps.length > 0;
   const done = hasSteps ? steps.filter(({ isDone }) => isDone).length : progress.done;
   const wanted = hasSteps ? steps.length : progress.wanted;
+  const { state = 'offered', stepsDone = 0, steps: stepCount = 0 } = view.colleague ?? {};
+  const status = state === 'offered' ? '' : t(`colleague.${state}`, { done: stepsDone, wanted: stepCount });
   const detail =
     next === undefined
-      ? formatMissingItems(view.need, progress, translate) || (props.missing ?? '')
+      ? status || formatMissingItems(view.need, progress, translate) || (props.missing ?? '')
       : formatProgress(next.need, next.progress, translate);
   return (
     <>

@@ -11,9 +11,11 @@ const MAX_PARTS = 3;
 /** A guided lab names problems without being asked. */
 export const isGuidedLab = ({ can, session }: Game): boolean => can.coach && session.level.coach === 'on';
 
-/** Describes what an objective lacks: immediately in a guided lab, and otherwise after the trainee has asked. */
+/** Describes what an objective lacks. A guided lab does so unasked, unless finding it is the task. */
 export function describeMissingParts(game: Game, view: ObjectiveView): readonly string[] {
-  if (!isGuidedLab(game) && !(game.can.hints && view.isMissingRevealed)) return [];
+  const isPuzzle =
+    view.colleague?.state === 'flawed' || view.steps.some(({ solo, isDone }) => solo && !isDone);
+  if ((isPuzzle || !isGuidedLab(game)) && !(game.can.hints && view.isMissingRevealed)) return [];
   // An unfinished checklist already lists the later work.
   const count = view.steps.every(({ isDone }) => isDone) ? MAX_PARTS : 1;
   return view.missing.slice(0, count).map((part) => describeMissingPart(part, translate));

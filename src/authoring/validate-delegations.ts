@@ -1,0 +1,48 @@
+import { findDelegation } from '#domain/selectors';
+import type { CompiledLevel, CompiledScriptStep } from '#levels';
+import { createSession, runStepwise, type ScriptTarget, type Session, sessionToScriptTarget } from '#session';
+import type { ValidationFinding } from './validation.ts';
+
+/** The number of seeds on which to look for each of a colleague's mistakes. */
+const MAX_SEEDS = 100;
+
+/** Plays a script, but neither submits a step nor advances the clock once `isDone` is true. */
+function playUntil(session: Session, script: readonly CompiledScriptStep[], isDone: () => boolean): void {
+  const target = sessionToScriptTarget(session);
+  const guarded: ScriptTarget = {
+    ...target,
+    submit: (command) => (isDone() ? target.query(command) : target.submit(command)),
+    advanceTo: (at) => target.advanceTo(isDone() ? target.world().now : at),
+  };
+  for (const _ of runStepwise(guarded, script, session.level.setup.deadlineMs)) if (isDone()) return;
+}
+
+/** Follows the reference solution to the offer, accepts it, and corrects the mistake with its `fix` steps. */
+function playDelegation(level: CompiledLevel, objective: string, seed: number) {
+  const session = createSession({ level, seed });
+  const ask = { type: 'askColleague', objective } as const;
+  const read = () => findDelegation(session.frame().world, objective);
+  playUntil(session, session.level.reference, () => session.query(ask).ok);
+  if (!session.submit(ask).ok) return { mistake: '', problem: 'colleagueNotOffered' } as const;
+  const mistake = read()?.script?.mistake?.id ?? '';
+  playUntil(session, [], () => read()?.state !== 'working');
+  if (mistake === '') return { mistake };
+  if (read()?.state !== 'flawed') return { mistake, problem: 'colleagueMistakeMissing' } as const;
+  const fix = level.colleagueFixes?.find((one) => one.objective === objective && one.mistake === mistake);
+  playUntil(session, fix?.script ?? [], () => read()?.state === 'done');
+  return read()?.state === 'done' ? { mistake } : ({ mistake, problem: 'colleagueMistakeStays' } as const);
+}
+
+/** Checks that each colleague is offered, makes each mistake, and can be corrected as the level says. */
+export function findDelegationProblems(level: CompiledLevel): readonly ValidationFinding[] {
+  return (level.setup.delegations ?? []).flatMap(({ objective, scripts }) => {
+    const findings = new Map<string, ValidationFinding | null>();
+    for (let seed = 1; seed <= MAX_SEEDS && findings.size < scripts.length; seed++) {
+      const { mistake, problem } = playDelegation(level, objective, seed);
+      const finding = problem && { code: problem, params: { objective, mistake }, seed, blunder: null };
+      if (!findings.has(mistake)) findings.set(mistake, finding ?? null);
+      if (problem === 'colleagueNotOffered') break;
+    }
+    return [...findings.values()].filter((one) => one !== null);
+  });
+}
