@@ -5,7 +5,7 @@ summary: >-
 briefing:
   - >-
     Situation: NODE1 stellt die Postfächer von 120 Benutzern bereit. Der Standbyserver NODE2 wurde über das
-    Wochenende ausgeschaltet, und jemand hat sich eines seiner Kabel ausgeliehen.
+    Wochenende ausgeschaltet, und jemand hat eines seiner Kabel abgezogen.
   - >-
     Aufgabe: Finden Sie heraus, welches Kabel fehlt, schließen Sie es an und schalten Sie NODE2 ein.
     Beobachten Sie dann, wie der Cluster auf einen Serverausfall reagiert.

@@ -3,7 +3,7 @@ summary: Connect and start a standby server, and then watch it take over the mai
 briefing:
   - >-
     Situation: NODE1 hosts the mailboxes of 120 users. The standby server, NODE2, was turned off for the
-    weekend, and someone borrowed one of its cables.
+    weekend, and someone unplugged one of its cables.
   - >-
     Task: Find out which cable is missing, connect it, and turn on NODE2. Then watch how the cluster responds
     to a server failure.

@@ -50,6 +50,8 @@ export function startSkip(start: World, { endsStep, listMessageTimes = () => [] 
       const before = previous;
       previous = world;
       if (countMessages(world) > readMessages) return true;
+      // A colleague's steps need no response, and their report is a message.
+      if (world.goal.delegations?.some(({ state }) => state === 'working') && !hasNewFailure) return false;
       const notable = events.filter((event) => !isRoutine(event, start));
       if (notable.length === 0 && !hasNewFailure) return false;
       return endsStep === undefined || notable.some(isAlwaysVisible) || endsStep(before, world);

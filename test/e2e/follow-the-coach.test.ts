@@ -27,7 +27,7 @@ it.each(sample(LEVELS, 2))(
   async (id, name) => {
     const setup = setups[name];
     const page = await openLearnerPage(setup, `#/play/${id}?seed=1`);
-    const steps = await followCoachToEnd(page, { input: setup.input });
+    const steps = await followCoachToEnd(page, { input: setup.input, asksColleague: name !== 'noWebgl' });
     await page.getByText('Gold').first().waitFor();
     expect(steps.length).toBeLessThanOrEqual(MAX_STEPS);
     // Only the last step, which opens the debrief, needs no reason.

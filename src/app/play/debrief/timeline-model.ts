@@ -65,10 +65,12 @@ const laneByPrefix: Readonly<Record<string, TimelineLaneId>> = {
   level: 'users',
 };
 
-/** Overrides the lane for normal startups and shutdowns. Other `computer` events go in the fault lane. */
+/** Overrides the lane for the `computer` and `colleague` events that are not faults. */
 const laneByType: Partial<Record<DomainEventType, TimelineLaneId>> = {
   'computer.started': 'cluster',
   'computer.shutDown': 'cluster',
+  'colleague.finished': 'action',
+  'colleague.corrected': 'action',
 };
 
 /** A computer or link that goes down because of a command is not a fault. */

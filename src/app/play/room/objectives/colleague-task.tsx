@@ -25,27 +25,21 @@ export function AskColleagueButton(props: {
   );
 }
 
-/** Shows a colleague's offer, their progress, or how to check their work. */
+/** Shows a colleague's offer, or how to check their work. The objective bar shows their progress. */
 export function ColleagueTask(props: {
   readonly game: Game;
   readonly view: ObjectiveView;
   readonly text: LevelText | null;
 }) {
-  const { t } = useTranslation('room');
   const { game, view, text } = props;
-  if (view.colleague === null) return null;
-  const { state, stepsDone: done, steps: wanted } = view.colleague;
+  const state = view.colleague?.state;
   const written = text?.objectives[view.id]?.colleague;
-  const detail = { offered: written?.offer, working: undefined, flawed: written?.check }[state];
+  const detail = state === 'offered' ? written?.offer : state === 'flawed' ? written?.check : undefined;
+  if (detail === undefined) return null;
   return (
     <div className="colleague-task">
-      <p className="steps-note">
-        {state !== 'offered' && <strong>{t(`colleague.${state}`, { done, wanted })} </strong>}
-        {detail !== undefined && (
-          <span lang={text?.lang}>
-            <GlossaryText text={detail} />
-          </span>
-        )}
+      <p className="steps-note" lang={text?.lang}>
+        <GlossaryText text={detail} />
       </p>
       {state === 'offered' && <AskColleagueButton game={game} objective={view.id} />}
     </div>
