@@ -104,11 +104,11 @@ introduction:
       explanation:
         en: >-
           No node can own the quorum, so the Cluster service stops everywhere. To replace a failed disk, start
-          the service with /fixquorum. If only the quorum log is corrupt, use /resetquorumlog.
+          the service with `/fixquorum`. If only the quorum log is corrupt, use `/resetquorumlog`.
         de: >-
           Kein Knoten kann das Quorum besitzen, also wird der Clusterdienst überall beendet. Um einen defekten
-          Datenträger zu ersetzen, starten Sie den Dienst mit /fixquorum. Ist nur das Quorumprotokoll
-          beschädigt, verwenden Sie /resetquorumlog.
+          Datenträger zu ersetzen, starten Sie den Dienst mit `/fixquorum`. Ist nur das Quorumprotokoll
+          beschädigt, verwenden Sie `/resetquorumlog`.
 
   - id: majority
     title: { en: The majority node set, de: Der Hauptknotensatz }
@@ -146,10 +146,10 @@ introduction:
       explanation:
         en: >-
           NODE2 and NODE3 have two of three votes. NODE1 has only one, so it stops. If the majority is lost
-          permanently, you can start the remaining nodes with the /forcequorum switch.
+          permanently, you can start the remaining nodes with the `/forcequorum` switch.
         de: >-
           NODE2 und NODE3 haben zwei von drei Stimmen. NODE1 hat nur eine und beendet seinen Clusterdienst.
-          Ist die Mehrheit dauerhaft verloren, können Sie die übrigen Knoten mit dem Parameter /forcequorum
+          Ist die Mehrheit dauerhaft verloren, können Sie die übrigen Knoten mit dem Parameter `/forcequorum`
           starten.
 
   - id: local
@@ -261,20 +261,20 @@ check:
         - id: reset
           right: true
           do: [{ startService: { node: NODE1, switches: /resetquorumlog } }]
-          text: { en: /resetquorumlog, de: /resetquorumlog }
+          text: { en: "`/resetquorumlog`", de: "`/resetquorumlog`" }
         - id: fix
           do: [{ startService: { node: NODE1, switches: /fixquorum } }]
-          text: { en: /fixquorum, de: /fixquorum }
+          text: { en: "`/fixquorum`", de: "`/fixquorum`" }
         - id: none
           do: [{ startService: NODE1 }]
           text: { en: No switch is needed., de: Es ist kein Parameter nötig. }
       explanation:
         en: >-
-          The /resetquorumlog switch rebuilds the log from the node's own copy of the configuration. Use
-          /fixquorum when the disk itself has failed.
+          The `/resetquorumlog` switch rebuilds the log from the node's own copy of the configuration. Use
+          `/fixquorum` when the disk itself has failed.
         de: >-
-          Der Parameter /resetquorumlog erstellt das Protokoll aus der lokalen Konfiguration des Knotens neu.
-          /fixquorum ist für einen defekten Datenträger gedacht.
+          Der Parameter `/resetquorumlog` erstellt das Protokoll aus der lokalen Konfiguration des Knotens
+          neu. `/fixquorum` ist für einen defekten Datenträger gedacht.
 
 today:
   same:

@@ -125,12 +125,12 @@ introduction:
           text: { en: It keeps sending users to FE2., de: NLB leitet weiter Benutzer zu FE2. }
       explanation:
         en: >-
-          FE2 still sends heartbeats, so half of the users get errors until you run nlb stop on it. For
-          planned maintenance, use nlb drainstop instead. It lets existing connections finish first.
+          FE2 still sends heartbeats, so half of the users get errors until you run `nlb stop` on it. For
+          planned maintenance, use `nlb drainstop` instead. It lets existing connections finish first.
         de: >-
-          FE2 sendet noch Taktsignale. Die Hälfte der Benutzer erhält deshalb Fehler, bis Sie dort nlb stop
-          ausführen. Verwenden Sie für geplante Wartungen stattdessen nlb drainstop. Dieser Befehl wartet, bis
-          die bestehenden Verbindungen beendet sind.
+          FE2 sendet noch Taktsignale. Die Hälfte der Benutzer erhält deshalb Fehler, bis Sie dort `nlb stop`
+          ausführen. Verwenden Sie für geplante Wartungen stattdessen `nlb drainstop`. Dieser Befehl wartet,
+          bis die bestehenden Verbindungen beendet sind.
 
 check:
   - id: three-hosts
@@ -186,10 +186,10 @@ check:
         - id: drain
           right: true
           do: [{ nlb: { do: control, host: FE1, action: drainstop } }]
-          text: { en: Run nlb drainstop on FE1., de: Auf FE1 nlb drainstop ausführen }
+          text: { en: Run `nlb drainstop` on FE1., de: Auf FE1 `nlb drainstop` ausführen }
         - id: stop
           do: [{ nlb: { do: control, host: FE1, action: stop } }]
-          text: { en: Run nlb stop on FE1., de: Auf FE1 nlb stop ausführen }
+          text: { en: Run `nlb stop` on FE1., de: Auf FE1 `nlb stop` ausführen }
         - id: shutdown
           do: [{ shutdown: FE1 }]
           text: { en: Shut down Windows on FE1., de: Windows auf FE1 herunterfahren }

@@ -146,10 +146,10 @@ introduction:
     title: { en: Database repair as a last resort, de: Datenbankreparatur als letztes Mittel }
     idea:
       en: >-
-        The eseutil /p command makes a damaged database usable by discarding whatever it cannot read, so mail
-        is lost. If you have a backup and the logs since then, a restore recovers everything.
+        The `eseutil /p` command makes a damaged database usable by discarding whatever it cannot read, so
+        mail is lost. If you have a backup and the logs since then, a restore recovers everything.
       de: >-
-        Der Befehl eseutil /p macht eine beschädigte Datenbank nutzbar, indem er alles Unlesbare verwirft.
+        Der Befehl `eseutil /p` macht eine beschädigte Datenbank nutzbar, indem er alles Unlesbare verwirft.
         Dabei gehen E-Mails verloren. Haben Sie eine Sicherung und die seitdem geschriebenen Protokolle,
         bringt eine Wiederherstellung alles zurück.
     picture:
@@ -278,8 +278,9 @@ check:
             - { systemManager: { do: mountStore, server: EVS1 } }
             - { wait: 3m }
           text:
-            en: Run eseutil /p, and mount the store.
-            de: eseutil /p ausführen und den Speicher bereitstellen
+            en: Run `eseutil /p`, and mount the store.
+            de: >-
+              `eseutil /p` ausführen und den Speicher bereitstellen
         - id: move
           do:
             - { move: { group: EVS1, to: NODE2 } }

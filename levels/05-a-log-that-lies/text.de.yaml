@@ -40,7 +40,7 @@ causes:
     fix:
       - Schalten Sie NODE1 ein und warten Sie, bis Windows gestartet ist.
       - >-
-        Führen Sie auf NODE1 an der Eingabeaufforderung net start clussvc /resetquorumlog aus. Verwenden Sie
+        Führen Sie auf NODE1 an der Eingabeaufforderung `net start clussvc /resetquorumlog` aus. Verwenden Sie
         diesen Parameter nicht auf NODE2.
       - Schalten Sie NODE2 ein, sobald der Cluster läuft.
     question: Wie weit kommt der Clusterdienst beim Start, bevor er beendet wird?
@@ -49,8 +49,8 @@ lessons:
     Das Quorumprotokoll enthält die Konfigurationsänderungen seit dem letzten Prüfpunkt. Wenn dieses Protokoll
     nicht lesbar ist, wird der Clusterdienst beendet.
   - >-
-    Mit /resetquorumlog wird das Protokoll aus der lokalen Clusterdatenbank neu erstellt. Verwenden Sie diesen
-    Parameter nur auf dem Knoten, der zuletzt in Betrieb war.
+    Mit `/resetquorumlog` wird das Protokoll aus der lokalen Clusterdatenbank neu erstellt. Verwenden Sie
+    diesen Parameter nur auf dem Knoten, der zuletzt in Betrieb war.
   - >-
     Wenn der Dienststeuerungs-Manager einen Dienst wiederholt neu startet, erzeugt jeder Versuch weitere
     Ereignisse. Beginnen Sie die Analyse beim ältesten Fehlereintrag.

@@ -40,7 +40,7 @@ causes:
     fix:
       - Turn on NODE1 and wait for Windows to start.
       - >-
-        At a command prompt on NODE1, run net start clussvc /resetquorumlog. Do not use this parameter on
+        At a command prompt on NODE1, run `net start clussvc /resetquorumlog`. Do not use this parameter on
         NODE2.
       - When the cluster is running, turn on NODE2.
     question: How far does the Cluster service get before it stops?
@@ -49,8 +49,8 @@ lessons:
     The quorum log records configuration changes made since the last checkpoint. The Cluster service stops if
     it cannot read this log.
   - >-
-    The /resetquorumlog parameter rebuilds the log from the local cluster database. Use this parameter only on
-    the node that was running most recently.
+    The `/resetquorumlog` parameter rebuilds the log from the local cluster database. Use this parameter only
+    on the node that was running most recently.
   - >-
     When the Service Control Manager repeatedly restarts a service, each attempt adds events to the log. Start
     troubleshooting with the earliest error.

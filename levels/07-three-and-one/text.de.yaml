@@ -37,7 +37,7 @@ objectives:
         Eingabeaufforderung festlegen.
       - - >-
           Öffnen Sie auf einem beliebigen Knoten die Eingabeaufforderung und führen Sie den folgenden Befehl
-          aus: cluster group EVS1 /prop AntiAffinityClassNames="Microsoft Exchange Virtual Server"
+          aus: `cluster group EVS1 /prop AntiAffinityClassNames="Microsoft Exchange Virtual Server"`
         - Wiederholen Sie den Befehl für EVS2 und EVS3.
         - >-
           Falls EVS1 im Fehlerzustand bleibt, verschieben Sie die Gruppe auf NODE4 und schalten Sie sie
@@ -66,8 +66,8 @@ objectives:
         Die Liste der bevorzugten Besitzer nennt feste Knoten und muss nach jedem Failover angepasst werden.
         Antiaffinität wählt immer den freien Knoten, lässt sich aber nur an der Eingabeaufforderung festlegen.
       - - >-
-          Führen Sie auf einem beliebigen Knoten an der Eingabeaufforderung folgenden Befehl aus:
-          cluster group EVS1 /prop AntiAffinityClassNames="Microsoft Exchange Virtual Server"
+          Führen Sie auf einem beliebigen Knoten an der Eingabeaufforderung folgenden Befehl aus: `cluster
+          group EVS1 /prop AntiAffinityClassNames="Microsoft Exchange Virtual Server"`
         - Wiederholen Sie den Befehl für die übrigen virtuellen Server.
   second:
     title: Zweiten Knotenausfall überstehen

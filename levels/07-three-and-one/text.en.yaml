@@ -34,8 +34,8 @@ objectives:
         The cluster places groups with the same anti-affinity class on different nodes whenever possible. This
         property is not available in Cluster Administrator, so you must set it at a command prompt.
       - - >-
-          At a command prompt on any node, run the following command: cluster group EVS1 /prop
-          AntiAffinityClassNames="Microsoft Exchange Virtual Server"
+          At a command prompt on any node, run the following command: `cluster group EVS1 /prop
+          AntiAffinityClassNames="Microsoft Exchange Virtual Server"`
         - Repeat the command for EVS2 and EVS3.
         - If EVS1 remains in the Failed state, move it to NODE4 and bring it online.
   redundancy:
@@ -58,8 +58,8 @@ objectives:
         A preferred owners list names fixed nodes, so you must update it after every failover. Anti-affinity
         always selects the node that is free, but you can set it only at a command prompt.
       - - >-
-          At a command prompt on any node, run the following command:
-          cluster group EVS1 /prop AntiAffinityClassNames="Microsoft Exchange Virtual Server"
+          At a command prompt on any node, run the following command: `cluster group EVS1 /prop
+          AntiAffinityClassNames="Microsoft Exchange Virtual Server"`
         - Repeat the command for each of the other virtual servers.
   second:
     title: Survive the second node failure

@@ -71,7 +71,7 @@ objectives:
         - Schalten Sie die Ressource MSDTC online.
         - >-
           Führen Sie Exchange-Setup auf NODE1 zuerst mit der Aktion „ForestPrep“ und dann mit „DomainPrep“
-          aus. Alternativ können Sie an der Eingabeaufforderung setup /forestprep und setup /domainprep
+          aus. Alternativ können Sie an der Eingabeaufforderung `setup /forestprep` und `setup /domainprep`
           verwenden.
         - Installieren Sie Exchange zuerst auf NODE1 und anschließend auf NODE2.
   mail:

@@ -67,7 +67,7 @@ objectives:
         - Bring the MSDTC resource online.
         - >-
           On NODE1, run Exchange Setup with the “ForestPrep” action, and then run it again with “DomainPrep”.
-          Alternatively, run setup /forestprep and setup /domainprep at a command prompt.
+          Alternatively, run `setup /forestprep` and `setup /domainprep` at a command prompt.
         - Install Exchange on NODE1. When Setup finishes, install Exchange on NODE2.
   mail:
     title: Create EVS1 and bring it online

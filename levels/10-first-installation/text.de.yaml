@@ -49,7 +49,7 @@ objectives:
       - - Schalten Sie beide Server ein und installieren Sie jeweils die Enterprise Edition.
         - Konfigurieren Sie auf beiden Servern unter „Netzwerkverbindungen“ die IP-Adressen.
         - >-
-          Synchronisieren Sie auf NODE2 die Uhrzeit mit dem Befehl net time \\DC1 /set. Andernfalls schlägt
+          Synchronisieren Sie auf NODE2 die Uhrzeit mit dem Befehl `net time \\DC1 /set`. Andernfalls schlägt
           der Domänenbeitritt fehl.
         - >-
           Nehmen Sie beide Server über „Systemsteuerung“ > „System“ > „Computername“ > „Ändern“ in die Domäne

@@ -44,8 +44,8 @@ objectives:
       - - Turn on both servers and install Enterprise Edition on each one.
         - On each server, configure the IP addresses in Network Connections.
         - >-
-          On NODE2, run net time \\DC1 /set to synchronize the clock. The server cannot join the domain until
-          its clock is correct.
+          On NODE2, run `net time \\DC1 /set` to synchronize the clock. The server cannot join the domain
+          until its clock is correct.
         - >-
           On each server, select “Control Panel” > “System” > “Computer Name” > “Change” and join the
           corp.example domain.

@@ -85,8 +85,9 @@ objectives:
         Startparameter können Sie den Clusterdienst auch ohne Mehrheit ausführen.
       - - Warten Sie, bis der Clusterdienst auf NODE3 beendet wurde.
         - >-
-          Führen Sie auf NODE3 an der Eingabeaufforderung net start clussvc /forcequorum NODE3 aus. Alternativ
-          können Sie den Clusterdienst unter „Dienste“ mit dem Startparameter /forcequorum NODE3 starten.
+          Führen Sie auf NODE3 an der Eingabeaufforderung `net start clussvc /forcequorum NODE3` aus.
+          Alternativ können Sie den Clusterdienst unter „Dienste“ mit dem Startparameter `/forcequorum NODE3`
+          starten.
         - Warten Sie, bis die Gruppen online sind.
 lessons:
   - >-

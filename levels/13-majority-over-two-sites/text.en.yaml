@@ -79,8 +79,8 @@ objectives:
         start parameter that lets it run without a majority.
       - - Wait until the Cluster service stops on NODE3.
         - >-
-          At a command prompt on NODE3, run net start clussvc /forcequorum NODE3. Alternatively, in Services,
-          start the Cluster service with the /forcequorum NODE3 parameter.
+          At a command prompt on NODE3, run `net start clussvc /forcequorum NODE3`. Alternatively, in
+          Services, start the Cluster service with the `/forcequorum NODE3` parameter.
         - Wait for the groups to come online.
 lessons:
   - >-

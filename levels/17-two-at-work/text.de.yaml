@@ -39,7 +39,7 @@ objectives:
         - Sobald NODE3 dem Cluster beigetreten ist, führen Sie dort Exchange-Setup aus.
         - >-
           Öffnen Sie auf einem beliebigen Knoten die Eingabeaufforderung und führen Sie den folgenden Befehl
-          aus: cluster group EVS1 /prop AntiAffinityClassNames="Microsoft Exchange Virtual Server"
+          aus: `cluster group EVS1 /prop AntiAffinityClassNames="Microsoft Exchange Virtual Server"`
         - >-
           Wiederholen Sie den Befehl für EVS2, damit der Cluster die beiden Gruppen auf getrennten Knoten
           ausführt.
@@ -77,8 +77,8 @@ objectives:
         Die Liste der bevorzugten Besitzer nennt feste Knoten und muss nach jedem Failover angepasst werden.
         Antiaffinität wählt immer den freien Knoten, lässt sich aber nur an der Eingabeaufforderung festlegen.
       - - >-
-          Führen Sie auf einem beliebigen Knoten an der Eingabeaufforderung folgenden Befehl aus:
-          cluster group EVS1 /prop AntiAffinityClassNames="Microsoft Exchange Virtual Server"
+          Führen Sie auf einem beliebigen Knoten an der Eingabeaufforderung folgenden Befehl aus: `cluster
+          group EVS1 /prop AntiAffinityClassNames="Microsoft Exchange Virtual Server"`
         - Wiederholen Sie den Befehl für die übrigen virtuellen Server.
   second:
     title: Knotenausfall überstehen (Besitzer von EVS2)

@@ -36,8 +36,8 @@ objectives:
       - - In Cluster Administrator, select “File” > “Open Connection” > “Add nodes to cluster” and add NODE3.
         - After NODE3 joins the cluster, run Exchange Setup on that node.
         - >-
-          At a command prompt on any node, run the following command: cluster group EVS1 /prop
-          AntiAffinityClassNames="Microsoft Exchange Virtual Server"
+          At a command prompt on any node, run the following command: `cluster group EVS1 /prop
+          AntiAffinityClassNames="Microsoft Exchange Virtual Server"`
         - Repeat the command for EVS2 so that the cluster keeps the two groups on separate nodes.
   first:
     title: Survive the failure of NODE1
@@ -67,8 +67,8 @@ objectives:
         A preferred owners list names fixed nodes, so you must update it after every failover. Anti-affinity
         always selects the node that is free, but you can set it only at a command prompt.
       - - >-
-          At a command prompt on any node, run the following command:
-          cluster group EVS1 /prop AntiAffinityClassNames="Microsoft Exchange Virtual Server"
+          At a command prompt on any node, run the following command: `cluster group EVS1 /prop
+          AntiAffinityClassNames="Microsoft Exchange Virtual Server"`
         - Repeat the command for each of the other virtual servers.
   second:
     title: Survive the failure of the node that hosts EVS2

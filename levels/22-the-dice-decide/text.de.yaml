@@ -37,7 +37,7 @@ objectives:
           Öffnen Sie in der Clusterverwaltung die Eigenschaften jeder Gruppe. Klicken Sie auf der
           Registerkarte „Allgemein“ auf „Ändern“ und entfernen Sie alle bevorzugten Besitzer.
         - >-
-          Alternativ können Sie an der Eingabeaufforderung cluster group STOCK /setowners:"" ausführen.
+          Alternativ können Sie an der Eingabeaufforderung `cluster group STOCK /setowners:""` ausführen.
           Wiederholen Sie den Befehl für die übrigen Gruppen.
         - >-
           Tragen Sie bei jeder Ressource alle vier Knoten als mögliche Besitzer ein. Bei zwei Ressourcen sind

@@ -31,7 +31,7 @@ objectives:
           In Cluster Administrator, open the properties of each group. On the “General” tab, select “Modify”
           and remove all preferred owners.
         - >-
-          Alternatively, at a command prompt, run cluster group STOCK /setowners:"". Repeat the command for
+          Alternatively, at a command prompt, run `cluster group STOCK /setowners:""`. Repeat the command for
           each of the other groups.
         - Make all four nodes possible owners of every resource. Two resources list only NODE1 and NODE2.
   first:

@@ -92,10 +92,10 @@ objectives:
           Registerkarte „Quorum“ die Ressource Disk Q aus. Die übrigen Schritte entfallen dann.
         - >-
           Wenn der Cluster ausgefallen ist, beenden Sie den Clusterdienst auf beiden Knoten. Führen Sie auf
-          NODE1 an der Eingabeaufforderung net start clussvc /fixquorum aus.
+          NODE1 an der Eingabeaufforderung `net start clussvc /fixquorum` aus.
         - Schalten Sie Disk Q online und legen Sie diesen Datenträger als Quorumressource fest.
         - >-
-          Beenden Sie den Clusterdienst auf NODE1 und starten Sie ihn ohne /fixquorum neu. Starten Sie den
+          Beenden Sie den Clusterdienst auf NODE1 und starten Sie ihn ohne `/fixquorum` neu. Starten Sie den
           Dienst anschließend auf NODE2.
         - Schalten Sie EVS1 online.
   node:

@@ -86,11 +86,11 @@ objectives:
           Disk Q. You can then skip the remaining steps.
         - >-
           If the cluster is down, stop the Cluster service on both nodes. At a command prompt on NODE1, run
-          net start clussvc /fixquorum.
+          `net start clussvc /fixquorum`.
         - Bring Disk Q online and select it as the quorum resource.
         - >-
-          On NODE1, stop the Cluster service and start it again without /fixquorum. Then start the service on
-          NODE2.
+          On NODE1, stop the Cluster service and start it again without `/fixquorum`. Then start the service
+          on NODE2.
         - Bring EVS1 online.
   node:
     title: Survive the failure of {hit:node-lost|the active node}

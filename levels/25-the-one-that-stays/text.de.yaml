@@ -55,9 +55,9 @@ objectives:
           Öffnen Sie die Clustereigenschaften und wählen Sie auf der Registerkarte „Quorum“ die neue Ressource
           aus.
         - >-
-          Wenn der Datenträger bereits ausgefallen ist, starten Sie den Clusterdienst auf NODE1 mit /fixquorum
-          und führen Sie die vorherigen Schritte aus. Löschen Sie dann Disk Q und starten Sie den Dienst ohne
-          den Parameter neu.
+          Wenn der Datenträger bereits ausgefallen ist, starten Sie den Clusterdienst auf NODE1 mit
+          `/fixquorum` und führen Sie die vorherigen Schritte aus. Löschen Sie dann Disk Q und starten Sie den
+          Dienst ohne den Parameter neu.
   calm:
     title: Cluster Group online halten
     hints:

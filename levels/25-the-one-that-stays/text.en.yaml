@@ -43,8 +43,8 @@ objectives:
       - - In the Cluster Group, create a “Local Quorum” resource and bring it online.
         - Open the cluster properties. On the “Quorum” tab, select the new resource.
         - >-
-          If the disk has already failed, start the Cluster service on NODE1 with /fixquorum and complete the
-          preceding steps. Then delete Disk Q and restart the service without /fixquorum.
+          If the disk has already failed, start the Cluster service on NODE1 with `/fixquorum` and complete
+          the preceding steps. Then delete Disk Q and restart the service without `/fixquorum`.
   calm:
     title: Keep the Cluster Group online
     hints:

@@ -92,7 +92,7 @@ causes:
     question: Welche Ressource ist zuerst ausgefallen, und was wurde unmittelbar davor protokolliert?
   clock:
     fix:
-      - Führen Sie auf NODE2 an der Eingabeaufforderung w32tm /resync aus.
+      - Führen Sie auf NODE2 an der Eingabeaufforderung `w32tm /resync` aus.
       - >-
         Klicken Sie in der Clusterverwaltung mit der rechten Maustaste auf die Gruppe EVS1 und wählen Sie
         „Online schalten“.
@@ -124,7 +124,7 @@ causes:
         „Online schalten“.
     takeaway: >-
       Ein Knoten findet Domänencontroller über DNS. Wenn der Domänencontroller auf einen Ping an seine Adresse
-      antwortet, die Authentifizierung aber scheitert, prüfen Sie den DNS-Server mit ipconfig /all.
+      antwortet, die Authentifizierung aber scheitert, prüfen Sie den DNS-Server mit `ipconfig /all`.
     question: Worin unterscheidet sich der gestörte Knoten von dem, der zuletzt funktioniert hat?
   hidden-disk:
     fix:
@@ -177,7 +177,7 @@ causes:
   stopped:
     fix:
       - >-
-        Starten Sie den Clusterdienst auf NODE1, zum Beispiel mit dem Befehl net start clussvc auf diesem
+        Starten Sie den Clusterdienst auf NODE1, zum Beispiel mit dem Befehl `net start clussvc` auf diesem
         Knoten.
     takeaway: >-
       Ein laufender Server ist nicht unbedingt ein aktiver Clusterknoten. Hat ein Administrator den

@@ -73,7 +73,7 @@ causes:
     question: Which resource failed first, and what was logged just before it failed?
   clock:
     fix:
-      - At a command prompt on NODE2, run w32tm /resync.
+      - At a command prompt on NODE2, run `w32tm /resync`.
       - In Cluster Administrator, right-click the EVS1 group and select “Bring Online”.
     takeaway: >-
       By default, Kerberos rejects a computer whose clock is more than five minutes off. When authentication
@@ -96,7 +96,7 @@ causes:
       - In Cluster Administrator, right-click the EVS1 group and select “Bring Online”.
     takeaway: >-
       A node locates domain controllers through DNS. If you can ping the domain controller by address but
-      authentication fails, check the DNS server with ipconfig /all.
+      authentication fails, check the DNS server with `ipconfig /all`.
     question: What differs between the node that works and the node that does not?
   hidden-disk:
     fix:
@@ -140,7 +140,7 @@ causes:
     question: What do the LEDs and the screen of the unavailable node tell you?
   stopped:
     fix:
-      - Start the Cluster service on NODE1. For example, run net start clussvc on that node.
+      - Start the Cluster service on NODE1. For example, run `net start clussvc` on that node.
     takeaway: >-
       A running server is not necessarily a running cluster node. Windows does not restart a Cluster service
       that an administrator has stopped.

@@ -66,15 +66,15 @@ causes:
         Öffnen Sie auf NODE2 die Konsole Dienste und dort die Eigenschaften des Clusterdienstes. Geben Sie auf
         der Registerkarte „Anmelden“ das aktuelle Kennwort Heart-8eat ein.
       - >-
-        Starten Sie den Clusterdienst auf NODE2, zum Beispiel mit dem Befehl net start clussvc auf diesem
+        Starten Sie den Clusterdienst auf NODE2, zum Beispiel mit dem Befehl `net start clussvc` auf diesem
         Knoten.
       - >-
         Tragen Sie das Kennwort auch auf NODE1 ein, sonst fällt dieser Knoten beim nächsten Neustart aus. Den
         Dienst müssen Sie dort nicht neu starten.
     takeaway: >-
-      Das Kennwort des Clusterdienstkontos ist in Active Directory und auf jedem Knoten gespeichert. Ändern Sie
-      es mit cluster /changepassword, solange alle Knoten in Betrieb sind. Andernfalls verlangt der Befehl
-      /force, und Sie müssen den ausgefallenen Knoten manuell aktualisieren.
+      Das Kennwort des Clusterdienstkontos ist in Active Directory und auf jedem Knoten gespeichert. Ändern
+      Sie es mit `cluster /changepassword`, solange alle Knoten in Betrieb sind. Andernfalls verlangt der
+      Befehl `/force`, und Sie müssen den ausgefallenen Knoten manuell aktualisieren.
     question: Was braucht ein Dienst, um sich anzumelden, und welche dieser Voraussetzungen haben Sie geprüft?
   service-right:
     fix:
@@ -82,7 +82,7 @@ causes:
         Öffnen Sie auf NODE2 die lokale Sicherheitsrichtlinie und wählen Sie „Zuweisen von Benutzerrechten“.
         Fügen Sie svc-cluster der Richtlinie Anmelden als Dienst hinzu.
       - >-
-        Starten Sie den Clusterdienst auf NODE2, zum Beispiel mit dem Befehl net start clussvc auf diesem
+        Starten Sie den Clusterdienst auf NODE2, zum Beispiel mit dem Befehl `net start clussvc` auf diesem
         Knoten.
     takeaway: >-
       Benutzerrechte werden auf jedem Knoten einzeln zugewiesen und bei der Anmeldung wirksam. Eine geänderte
@@ -94,7 +94,7 @@ causes:
         Öffnen Sie auf NODE2 die Computerverwaltung und wählen Sie „Lokale Benutzer und Gruppen“. Fügen Sie
         svc-cluster der Gruppe Administratoren hinzu.
       - >-
-        Starten Sie den Clusterdienst auf NODE2, zum Beispiel mit dem Befehl net start clussvc auf diesem
+        Starten Sie den Clusterdienst auf NODE2, zum Beispiel mit dem Befehl `net start clussvc` auf diesem
         Knoten.
     takeaway: >-
       Das Clusterdienstkonto muss auf jedem Knoten lokaler Administrator sein. Berücksichtigen Sie es in allen
@@ -102,9 +102,9 @@ causes:
     question: Worin unterscheidet sich der gestörte Knoten von dem, der zuletzt funktioniert hat?
   clock:
     fix:
-      - Führen Sie auf NODE2 an der Eingabeaufforderung w32tm /resync aus.
+      - Führen Sie auf NODE2 an der Eingabeaufforderung `w32tm /resync` aus.
       - >-
-        Starten Sie den Clusterdienst auf NODE2, zum Beispiel mit dem Befehl net start clussvc auf diesem
+        Starten Sie den Clusterdienst auf NODE2, zum Beispiel mit dem Befehl `net start clussvc` auf diesem
         Knoten.
     takeaway: >-
       Kerberos weist einen Computer standardmäßig ab, wenn seine Uhr um mehr als fünf Minuten abweicht.
@@ -117,17 +117,17 @@ causes:
         Öffnen Sie auf NODE2 die TCP/IP-Eigenschaften der Verbindung Public und tragen Sie 10.1.0.10 als
         DNS-Server ein.
       - >-
-        Starten Sie den Clusterdienst auf NODE2, zum Beispiel mit dem Befehl net start clussvc auf diesem
+        Starten Sie den Clusterdienst auf NODE2, zum Beispiel mit dem Befehl `net start clussvc` auf diesem
         Knoten.
     takeaway: >-
       Ein Knoten findet Domänencontroller über DNS. Wenn der Domänencontroller auf einen Ping an seine Adresse
-      antwortet, die Authentifizierung aber scheitert, prüfen Sie den DNS-Server mit ipconfig /all.
+      antwortet, die Authentifizierung aber scheitert, prüfen Sie den DNS-Server mit `ipconfig /all`.
     question: Was braucht ein Dienst, um sich anzumelden, und welche dieser Voraussetzungen haben Sie geprüft?
   plug:
     fix:
       - Verbinden Sie NIC1 von NODE2 mit einem freien Port von LAN-SW1.
       - >-
-        Starten Sie den Clusterdienst auf NODE2, zum Beispiel mit dem Befehl net start clussvc auf diesem
+        Starten Sie den Clusterdienst auf NODE2, zum Beispiel mit dem Befehl `net start clussvc` auf diesem
         Knoten.
     takeaway: >-
       Prüfen Sie zuerst die Verkabelung. Eine erloschene Verbindungs-LED fällt sofort auf und erklärt oft

@@ -61,21 +61,21 @@ causes:
       - >-
         On NODE2, open Services, and then open the properties of Cluster Service. On the “Log On” tab, enter
         the current password, Heart-8eat.
-      - Start the Cluster service on NODE2. For example, run net start clussvc on that node.
+      - Start the Cluster service on NODE2. For example, run `net start clussvc` on that node.
       - >-
         Enter the same password on NODE1, which would otherwise fail at its next restart. You do not need to
         restart the service on that node.
     takeaway: >-
       The Cluster service account password is stored in Active Directory and on every node. Change it with
-      cluster /changepassword while all nodes are up. If a node is down, the command requires /force, and you
-      must update that node manually.
+      `cluster /changepassword` while all nodes are up. If a node is down, the command requires `/force`, and
+      you must update that node manually.
     question: What does a service need in order to log on, and which of these requirements have you verified?
   service-right:
     fix:
       - >-
         On NODE2, open Local Security Policy and select “User Rights Assignment”. Add svc-cluster to the
         policy Log on as a service.
-      - Start the Cluster service on NODE2. For example, run net start clussvc on that node.
+      - Start the Cluster service on NODE2. For example, run `net start clussvc` on that node.
     takeaway: >-
       User rights are assigned on each node and take effect at logon. A policy change can therefore go
       unnoticed until the Cluster service restarts.
@@ -85,15 +85,15 @@ causes:
       - >-
         On NODE2, open Computer Management and select “Local Users and Groups”. Add svc-cluster to the
         Administrators group.
-      - Start the Cluster service on NODE2. For example, run net start clussvc on that node.
+      - Start the Cluster service on NODE2. For example, run `net start clussvc` on that node.
     takeaway: >-
       The Cluster service account must be a local administrator on every node. Account for it in any policy
       that restricts local group membership.
     question: What differs between the node that works and the node that does not?
   clock:
     fix:
-      - At a command prompt on NODE2, run w32tm /resync.
-      - Start the Cluster service on NODE2. For example, run net start clussvc on that node.
+      - At a command prompt on NODE2, run `w32tm /resync`.
+      - Start the Cluster service on NODE2. For example, run `net start clussvc` on that node.
     takeaway: >-
       By default, Kerberos rejects a computer whose clock is more than five minutes off. When authentication
       fails on only one node, compare its clock with the domain controller.
@@ -101,15 +101,15 @@ causes:
   resolver:
     fix:
       - On NODE2, open the TCP/IP properties of the Public connection and change the DNS server to 10.1.0.10.
-      - Start the Cluster service on NODE2. For example, run net start clussvc on that node.
+      - Start the Cluster service on NODE2. For example, run `net start clussvc` on that node.
     takeaway: >-
       A node locates domain controllers through DNS. If you can ping the domain controller by address but
-      authentication fails, check the DNS server with ipconfig /all.
+      authentication fails, check the DNS server with `ipconfig /all`.
     question: What does a service need in order to log on, and which of these requirements have you verified?
   plug:
     fix:
       - Connect NIC1 on NODE2 to a free port on LAN-SW1.
-      - Start the Cluster service on NODE2. For example, run net start clussvc on that node.
+      - Start the Cluster service on NODE2. For example, run `net start clussvc` on that node.
     takeaway: >-
       Check the physical layer first. A dark link light takes seconds to spot and can explain many errors in
       the logs.

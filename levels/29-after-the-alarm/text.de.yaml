@@ -61,30 +61,30 @@ causes:
   log-corrupt:
     fix:
       - >-
-        Führen Sie auf NODE1 an der Eingabeaufforderung net start clussvc /resetquorumlog aus. Verwenden Sie
+        Führen Sie auf NODE1 an der Eingabeaufforderung `net start clussvc /resetquorumlog` aus. Verwenden Sie
         diesen Parameter nicht auf NODE2.
     takeaway: >-
-      Mit /resetquorumlog wird das Quorumprotokoll aus der lokalen Clusterdatenbank neu erstellt. Verwenden
+      Mit `/resetquorumlog` wird das Quorumprotokoll aus der lokalen Clusterdatenbank neu erstellt. Verwenden
       Sie den Parameter nur auf dem Knoten, der zuletzt in Betrieb war.
     question: Wie weit kommt der Clusterdienst beim Start, bevor er beendet wird?
   log-missing:
     fix:
       - >-
-        Führen Sie auf NODE1 an der Eingabeaufforderung net start clussvc /resetquorumlog aus. Verwenden Sie
+        Führen Sie auf NODE1 an der Eingabeaufforderung `net start clussvc /resetquorumlog` aus. Verwenden Sie
         diesen Parameter nicht auf NODE2.
     takeaway: >-
-      Mit /resetquorumlog wird das Quorumprotokoll aus der lokalen Clusterdatenbank neu erstellt. Verwenden
+      Mit `/resetquorumlog` wird das Quorumprotokoll aus der lokalen Clusterdatenbank neu erstellt. Verwenden
       Sie den Parameter nur auf dem Knoten, der zuletzt in Betrieb war.
     question: Wie weit kommt der Clusterdienst beim Start, bevor er beendet wird?
   disk-full:
     fix:
-      - Führen Sie auf NODE1 an der Eingabeaufforderung net start clussvc /fixquorum aus.
+      - Führen Sie auf NODE1 an der Eingabeaufforderung `net start clussvc /fixquorum` aus.
       - >-
         Schalten Sie in der Clusterverwaltung Disk R online. Wählen Sie in den Clustereigenschaften auf der
         Registerkarte „Quorum“ Disk R aus.
       - Beenden Sie den Clusterdienst auf NODE1 und starten Sie ihn ohne Parameter neu.
     takeaway: >-
-      Mit /fixquorum startet der Clusterdienst ohne Quorumdatenträger, sodass Sie einen anderen auswählen
+      Mit `/fixquorum` startet der Clusterdienst ohne Quorumdatenträger, sodass Sie einen anderen auswählen
       können. Weitere Knoten können erst beitreten, wenn Sie den Dienst wieder normal starten.
     question: Wie weit kommt der Clusterdienst beim Start, bevor er beendet wird?
   controller:

@@ -54,30 +54,30 @@ causes:
   log-corrupt:
     fix:
       - >-
-        At a command prompt on NODE1, run net start clussvc /resetquorumlog. Do not use this parameter on
+        At a command prompt on NODE1, run `net start clussvc /resetquorumlog`. Do not use this parameter on
         NODE2.
     takeaway: >-
-      The /resetquorumlog parameter rebuilds the quorum log from the local cluster database. Use it only on
+      The `/resetquorumlog` parameter rebuilds the quorum log from the local cluster database. Use it only on
       the node that was running most recently.
     question: How far does the Cluster service get before it stops?
   log-missing:
     fix:
       - >-
-        At a command prompt on NODE1, run net start clussvc /resetquorumlog. Do not use this parameter on
+        At a command prompt on NODE1, run `net start clussvc /resetquorumlog`. Do not use this parameter on
         NODE2.
     takeaway: >-
-      The /resetquorumlog parameter rebuilds the quorum log from the local cluster database. Use it only on
+      The `/resetquorumlog` parameter rebuilds the quorum log from the local cluster database. Use it only on
       the node that was running most recently.
     question: How far does the Cluster service get before it stops?
   disk-full:
     fix:
-      - At a command prompt on NODE1, run net start clussvc /fixquorum.
+      - At a command prompt on NODE1, run `net start clussvc /fixquorum`.
       - >-
         In Cluster Administrator, bring Disk R online. On the “Quorum” tab of the cluster properties, select
         Disk R.
       - Stop the Cluster service on NODE1, and then start it without parameters.
     takeaway: >-
-      The /fixquorum parameter starts the Cluster service without the quorum disk so that you can select a
+      The `/fixquorum` parameter starts the Cluster service without the quorum disk so that you can select a
       different one. Other nodes cannot join until you restart the service normally.
     question: How far does the Cluster service get before it stops?
   controller:

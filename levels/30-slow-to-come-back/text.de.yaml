@@ -135,7 +135,7 @@ causes:
   stopped:
     fix:
       - >-
-        Starten Sie den Clusterdienst auf NODE2, zum Beispiel mit dem Befehl net start clussvc auf diesem
+        Starten Sie den Clusterdienst auf NODE2, zum Beispiel mit dem Befehl `net start clussvc` auf diesem
         Knoten.
     takeaway: >-
       Ein laufender Server ist nicht unbedingt ein aktiver Clusterknoten. Hat ein Administrator den

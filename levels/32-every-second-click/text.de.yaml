@@ -24,9 +24,9 @@ objectives:
         beide Server angewiesen sind.
       - >-
         Der Netzwerklastenausgleich (NLB) erkennt nicht, ob ein Webdienst reagiert. Testen Sie daher jeden
-        Host einzeln, zum Beispiel mit telnet WEB1 80 und der Eingabe GET /. Kontrollieren Sie außerdem, ob
-        beide Hosts den Status „Zusammengeführt“ haben, und prüfen Sie Status und Einstellungen des virtuellen
-        HTTP-Servers von EVS1.
+        Host einzeln, zum Beispiel mit `telnet WEB1 80` und der Eingabe `GET /`. Kontrollieren Sie außerdem,
+        ob beide Hosts den Status „Zusammengeführt“ haben, und prüfen Sie Status und Einstellungen des
+        virtuellen HTTP-Servers von EVS1.
       - - "{fixes:root}"
   redundancy:
     title: Redundanz wiederherstellen

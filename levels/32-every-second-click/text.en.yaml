@@ -23,7 +23,7 @@ objectives:
         Access users are affected, suspect a component that both servers rely on.
       - >-
         Network Load Balancing (NLB) does not detect an unresponsive web service, so test each host
-        separately. For example, run telnet WEB1 80 and type GET /. Also verify that both hosts have
+        separately. For example, run `telnet WEB1 80` and type `GET /`. Also verify that both hosts have
         converged, and check the state and settings of the HTTP virtual server on EVS1.
       - - "{fixes:root}"
   redundancy:

@@ -91,7 +91,7 @@ causes:
         Öffnen Sie auf NODE2 die Netzwerkverbindungen. Klicken Sie mit der rechten Maustaste auf die
         Verbindung Private und wählen Sie „Aktivieren“.
     takeaway: >-
-      In der Ausgabe von ipconfig fehlen deaktivierte Verbindungen. Vergleichen Sie deshalb die Ausgaben
+      In der Ausgabe von `ipconfig` fehlen deaktivierte Verbindungen. Vergleichen Sie deshalb die Ausgaben
       beider Knoten.
     question: Über welche Netzwerke können die Knoten im Moment Taktsignale austauschen?
   other-subnet:
@@ -121,7 +121,7 @@ tempting:
     zwischen den Knoten wird dadurch nicht wiederhergestellt.
 lessons:
   - >-
-    Eine grüne Verbindungs-LED zeigt nur an, dass eine physische Verbindung besteht. Prüfen Sie mit ping, ob
+    Eine grüne Verbindungs-LED zeigt nur an, dass eine physische Verbindung besteht. Prüfen Sie mit `ping`, ob
     jeder Knoten alle anderen erreicht.
   - >-
     Wenn die Knoten nicht miteinander kommunizieren können, kommt es zur Arbitrierung. Im Cluster bleibt nur

@@ -85,7 +85,7 @@ causes:
     fix:
       - On NODE2, open Network Connections. Right-click the Private connection and select “Enable”.
     takeaway: >-
-      The output of ipconfig omits disabled connections. Compare the output on both nodes to find a missing
+      The output of `ipconfig` omits disabled connections. Compare the output on both nodes to find a missing
       one.
     question: Over which networks can the nodes exchange heartbeats right now?
   other-subnet:

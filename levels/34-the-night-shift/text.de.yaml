@@ -90,7 +90,7 @@ causes:
     fix:
       - >-
         Starten Sie den Clusterdienst zuerst auf NODE1 und dann auf NODE2, zum Beispiel jeweils mit dem Befehl
-        net start clussvc.
+        `net start clussvc`.
     takeaway: >-
       Ein laufender Server ist nicht unbedingt ein aktiver Clusterknoten. Hat ein Administrator den
       Clusterdienst beendet, startet Windows ihn nicht automatisch neu.

@@ -72,7 +72,9 @@ causes:
     question: Does the current configuration match the documented one?
   services-stopped:
     fix:
-      - Start the Cluster service on NODE1 and then on NODE2. For example, run net start clussvc on each node.
+      - >-
+        Start the Cluster service on NODE1 and then on NODE2. For example, run `net start clussvc` on each
+        node.
     takeaway: >-
       A running server is not necessarily a running cluster node. Windows does not restart a Cluster service
       that an administrator has stopped.

@@ -134,7 +134,7 @@ causes:
   stops:
     fix:
       - >-
-        Starten Sie den Clusterdienst auf NODE1, zum Beispiel mit dem Befehl net start clussvc auf diesem
+        Starten Sie den Clusterdienst auf NODE1, zum Beispiel mit dem Befehl `net start clussvc` auf diesem
         Knoten.
     takeaway: >-
       Ein laufender Server ist nicht unbedingt ein aktiver Clusterknoten. Hat ein Administrator den

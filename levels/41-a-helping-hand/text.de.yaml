@@ -24,7 +24,7 @@ objectives:
         Vergleichen Sie die Benutzer, die arbeiten können, mit den übrigen. Was haben die betroffenen Benutzer
         gemeinsam?
       - >-
-        Prüfen Sie das Anwendungsprotokoll auf NODE1 und testen Sie mit ping die Verbindung zu jedem Server,
+        Prüfen Sie das Anwendungsprotokoll auf NODE1 und testen Sie mit `ping` die Verbindung zu jedem Server,
         von dem Exchange abhängt. Verschieben Sie EVS1 nicht und starten Sie die Gruppe nicht neu, bevor Sie
         die Ursache kennen. Sie lässt sich sonst womöglich nicht wieder online schalten.
       - - "{fixes:cause}"
@@ -83,7 +83,7 @@ causes:
   stops:
     fix:
       - >-
-        Starten Sie den Clusterdienst auf NODE2, zum Beispiel mit dem Befehl net start clussvc auf diesem
+        Starten Sie den Clusterdienst auf NODE2, zum Beispiel mit dem Befehl `net start clussvc` auf diesem
         Knoten.
     takeaway: >-
       Ein laufender Server ist nicht unbedingt ein aktiver Clusterknoten. Hat ein Administrator den

@@ -68,7 +68,7 @@ causes:
     question: If the active node failed now, would the other node be able and allowed to take over?
   stops:
     fix:
-      - Start the Cluster service on NODE2. For example, run net start clussvc on that node.
+      - Start the Cluster service on NODE2. For example, run `net start clussvc` on that node.
     takeaway: >-
       A running server is not necessarily a running cluster node. Windows does not restart a Cluster service
       that an administrator has stopped.

@@ -37,7 +37,7 @@ objectives:
       - >-
         Ereignis 224 meldet abgeschnittene Protokolle, 225 nicht abgeschnittene Protokolle und 8012 einen
         nicht gesicherten Informationsspeicher. Prüfen Sie auch die Bereitstellung sowie Art und Auswahl des
-        geplanten Auftrags. Funktionieren die Sicherungen, zeigt dir L:\Exchsrvr\mdbdata auf NODE1, wann die
+        geplanten Auftrags. Funktionieren die Sicherungen, zeigt `dir L:\Exchsrvr\mdbdata` auf NODE1, wann die
         Protokolle entstanden sind. Beheben Sie die Ursache und erstellen Sie dann eine normale Sicherung. Ist
         das Laufwerk bereits voll, müssen Sie zuerst Platz schaffen und die Informationsspeicher
         bereitstellen.
@@ -172,11 +172,11 @@ causes:
   drive-full:
     fix:
       - >-
-        Führen Sie auf NODE1 in der Eingabeaufforderung eseutil /mk L:\Exchsrvr\mdbdata\E00.chk aus. Der
+        Führen Sie auf NODE1 in der Eingabeaufforderung `eseutil /mk L:\Exchsrvr\mdbdata\E00.chk` aus. Der
         Prüfpunkt liegt im aktuellen Protokoll E00.log. Alle nummerierten Protokolle sind also bereits in die
         Datenbanken übernommen.
       - >-
-        Lagern Sie die nummerierten Protokolle mit move L:\Exchsrvr\mdbdata\E000*.log \\DC1\Archive aus.
+        Lagern Sie die nummerierten Protokolle mit `move L:\Exchsrvr\mdbdata\E000*.log \\DC1\Archive` aus.
         E00.log muss im Ordner bleiben.
       - >-
         Wählen Sie im Exchange-System-Manager für jeden der drei Informationsspeicher „Informationsspeicher
@@ -245,9 +245,9 @@ causes:
         „Datenbank nach der Wiederherstellung bereitstellen“ und klicken Sie auf „OK“. Warten Sie, bis die
         Wiederherstellung abgeschlossen ist.
       - >-
-        Falls die Wiederherstellung an gelöschten Protokollen scheitert, führen Sie eseutil /cc S:\Temp /t aus
-        und stellen Sie den Informationsspeicher bereit. Die seit der Sicherung eingegangenen E-Mails gehen
-        dabei verloren.
+        Falls die Wiederherstellung an gelöschten Protokollen scheitert, führen Sie `eseutil /cc S:\Temp /t`
+        aus und stellen Sie den Informationsspeicher bereit. Die seit der Sicherung eingegangenen E-Mails
+        gehen dabei verloren.
     takeaway: >-
       Eine Wiederherstellung ist nur dann verlustfrei, wenn die Protokollfolge seit der Sicherung keine Lücke
       hat.

@@ -31,7 +31,7 @@ objectives:
       - >-
         Event 224 means that logs were truncated, 225 that none could be, and 8012 that a store was not backed
         up. Also check which stores are mounted, and review the type and selection of the scheduled job. If
-        the backups are working, run dir L:\Exchsrvr\mdbdata on NODE1 to see when the logs were written. Fix
+        the backups are working, run `dir L:\Exchsrvr\mdbdata` on NODE1 to see when the logs were written. Fix
         the cause, and then take a normal backup. If the drive is already full, you must make room and mount
         the stores first.
       - - "{fixes:root}"
@@ -150,10 +150,10 @@ causes:
   drive-full:
     fix:
       - >-
-        At a command prompt on NODE1, run eseutil /mk L:\Exchsrvr\mdbdata\E00.chk. The checkpoint is in the
+        At a command prompt on NODE1, run `eseutil /mk L:\Exchsrvr\mdbdata\E00.chk`. The checkpoint is in the
         current log, E00.log, so all numbered logs are committed.
       - >-
-        Run move L:\Exchsrvr\mdbdata\E000*.log \\DC1\Archive to move the numbered logs. Leave E00.log in
+        Run `move L:\Exchsrvr\mdbdata\E000*.log \\DC1\Archive` to move the numbered logs. Leave E00.log in
         place.
       - In Exchange System Manager, right-click each of the three stores and select “Mount Store”.
       - Select “Call a technician”, and then select “The tape drive has failed”. The repair takes 30 minutes.
@@ -210,7 +210,7 @@ causes:
         Enter S:\Temp as the temporary location. Select “Last Restore Set” and “Mount Database After Restore”,
         and then select “OK”. Wait for the restore to finish.
       - >-
-        If deleted logs prevent recovery, run eseutil /cc S:\Temp /t, and then mount the store. Email that
+        If deleted logs prevent recovery, run `eseutil /cc S:\Temp /t`, and then mount the store. Email that
         arrived after the backup is lost.
     takeaway: A restore recovers all email only if the log sequence since the backup has no gaps.
     question: Which backup and which logs do you need to bring this store up to date?

@@ -38,9 +38,9 @@ objectives:
         Verschieben Sie die beschädigte EDB- und STM-Datei in einen anderen Ordner und stellen Sie den
         Postfachspeicher bereit. Bewahren Sie die Dateien auf, falls sich die Sicherung nicht lesen lässt.
       - - >-
-          Erstellen Sie in der Eingabeaufforderung auf NODE1 einen Ordner: md S:\Damaged
+          Erstellen Sie in der Eingabeaufforderung auf NODE1 einen Ordner: `md S:\Damaged`
         - >-
-          Verschieben Sie die beschädigten Dateien: move S:\Exchsrvr\MDBDATA\priv1.* S:\Damaged
+          Verschieben Sie die beschädigten Dateien: `move S:\Exchsrvr\MDBDATA\priv1.* S:\Damaged`
         - >-
           Klicken Sie im Exchange-System-Manager mit der rechten Maustaste auf Mailbox Store (EVS1) und wählen
           Sie „Informationsspeicher bereitstellen“. Bestätigen Sie, dass eine leere Datenbank erstellt werden
@@ -84,7 +84,7 @@ objectives:
         zuerst den produktiven Postfachspeicher bereit, um den Ausfall zu beenden. Übernehmen Sie dann die
         Daten der kleinen Dial-Tone-Datenbank aus der Speichergruppe für die Wiederherstellung.
       - - >-
-          Erstellen Sie in der Eingabeaufforderung auf NODE1 einen Ordner: md S:\Swap
+          Erstellen Sie in der Eingabeaufforderung auf NODE1 einen Ordner: `md S:\Swap`
         - >-
           Öffnen Sie im Exchange-System-Manager nacheinander die Eigenschaften beider Postfachspeicher.
           Aktivieren Sie auf der Registerkarte „Datenbank“ die Option „Diese Datenbank kann bei einer
@@ -93,13 +93,14 @@ objectives:
           Wählen Sie im Exchange-System-Manager „Bereitstellung des Informationsspeichers aufheben“, zuerst
           für den Postfachspeicher unter Recovery Storage Group und dann für den unter First Storage Group.
         - >-
-          Verschieben Sie in derselben Eingabeaufforderung die Dial-Tone-Datenbank: move
-          S:\Exchsrvr\MDBDATA\priv1.* S:\Swap
+          Verschieben Sie in derselben Eingabeaufforderung die Dial-Tone-Datenbank: `move
+          S:\Exchsrvr\MDBDATA\priv1.* S:\Swap`
         - >-
-          Setzen Sie die wiederhergestellte Datenbank an ihre Stelle: move S:\RSG\priv1.* S:\Exchsrvr\MDBDATA
+          Setzen Sie die wiederhergestellte Datenbank an ihre Stelle: `move S:\RSG\priv1.*
+          S:\Exchsrvr\MDBDATA`
         - >-
-          Verschieben Sie die Dial-Tone-Datenbank in die Speichergruppe für die Wiederherstellung: move
-          S:\Swap\priv1.* S:\RSG
+          Verschieben Sie die Dial-Tone-Datenbank in die Speichergruppe für die Wiederherstellung: `move
+          S:\Swap\priv1.* S:\RSG`
         - >-
           Wählen Sie „Informationsspeicher bereitstellen“, zuerst für den Postfachspeicher unter First Storage
           Group und dann für den unter Recovery Storage Group.
@@ -142,7 +143,7 @@ tempting:
     der Wiederherstellung kann aber niemand senden oder empfangen. Mit einer Dial-Tone-Datenbank geht das nach
     wenigen Minuten wieder.
   repairs-database: >-
-    Für 60 GB benötigt eseutil /p etwa 15 Stunden und verwirft dabei unlesbare Seiten. Reparieren Sie eine
+    Für 60 GB benötigt `eseutil /p` etwa 15 Stunden und verwirft dabei unlesbare Seiten. Reparieren Sie eine
     Datenbank nur, wenn keine brauchbare Sicherung vorhanden ist.
   merges-old-mail: >-
     Wenn Sie die alten E-Mails in die Dial-Tone-Datenbank übernehmen, entfällt der Tausch, aber der Vorgang

@@ -32,8 +32,8 @@ objectives:
       - >-
         Move the damaged .edb and .stm files to a different folder, and then mount the store. Keep the files
         in case the backup turns out to be unreadable.
-      - - At a command prompt on NODE1, run md S:\Damaged
-        - Run move S:\Exchsrvr\MDBDATA\priv1.* S:\Damaged
+      - - At a command prompt on NODE1, run `md S:\Damaged`
+        - Run `move S:\Exchsrvr\MDBDATA\priv1.* S:\Damaged`
         - >-
           In Exchange System Manager, right-click Mailbox Store (EVS1) and select “Mount Store”. Confirm that
           you want to create an empty database.
@@ -70,7 +70,7 @@ objectives:
         A store mounts another store's files only if it can be overwritten by a restore, so allow that for
         both stores first. Dismount them, and swap their files. Mount the production store first to end the
         outage. Then merge the small dial-tone database from the recovery storage group.
-      - - At a command prompt on NODE1, run md S:\Swap
+      - - At a command prompt on NODE1, run `md S:\Swap`
         - >-
           In Exchange System Manager, open the properties of each of the two mailbox stores. On the “Database”
           tab, select “This database can be overwritten by a restore”.
@@ -78,12 +78,12 @@ objectives:
           In Exchange System Manager, select “Dismount Store” for the store under Recovery Storage Group, and
           then for the mailbox store under First Storage Group.
         - >-
-          In the same command prompt, set the dial-tone database aside: move S:\Exchsrvr\MDBDATA\priv1.*
-          S:\Swap
+          In the same command prompt, set the dial-tone database aside: `move S:\Exchsrvr\MDBDATA\priv1.*
+          S:\Swap`
         - >-
-          Put the restored database in its place: move S:\RSG\priv1.* S:\Exchsrvr\MDBDATA
+          Put the restored database in its place: `move S:\RSG\priv1.* S:\Exchsrvr\MDBDATA`
         - >-
-          Move the dial-tone database to the recovery storage group: move S:\Swap\priv1.* S:\RSG
+          Move the dial-tone database to the recovery storage group: `move S:\Swap\priv1.* S:\RSG`
         - >-
           Select “Mount Store” for the mailbox store under First Storage Group, and then for the store under
           Recovery Storage Group.
@@ -122,7 +122,7 @@ tempting:
     Restoring over the damaged database recovers all email, but nobody can send or receive until the restore
     is complete. With a dial-tone database, users can work again within minutes.
   repairs-database: >-
-    Running eseutil /p on 60 GB takes about 15 hours and discards the pages that it cannot read. Repair a
+    Running `eseutil /p` on 60 GB takes about 15 hours and discards the pages that it cannot read. Repair a
     database only if you have no usable backup.
   merges-old-mail: >-
     Merging the old email into the dial-tone database avoids the swap, but takes about 10 hours. Users also

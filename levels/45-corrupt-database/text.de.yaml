@@ -6,7 +6,7 @@ briefing:
   - >-
     Situation: Am Donnerstag um 8:30 Uhr leitet der Helpdesk ein Ticket weiter: „Der Vertrieb hat Probleme mit
     Outlook, und die Überwachung zeigt Datenbankfehler auf EVS1. Sonst hat niemand angerufen. Laut einem Forum
-    hilft da eseutil /p.“ Die 250 Postfächer des Vertriebs befinden sich in First Storage Group, die übrigen
+    hilft da `eseutil /p`.“ Die 250 Postfächer des Vertriebs befinden sich in First Storage Group, die übrigen
     250 in Second Storage Group. Jede Nacht um 1:00 Uhr ist eine vollständige Sicherung geplant.
   - >-
     Aufgabe: Ermitteln Sie die Ursache und sorgen Sie dafür, dass alle Informationsspeicher fehlerfrei laufen
@@ -171,8 +171,8 @@ causes:
   quarantine:
     fix:
       - >-
-        Führen Sie in der Eingabeaufforderung auf NODE1 diesen Befehl aus: move C:\Quarantine\E00.log
-        L:\Exchsrvr\mdbdata
+        Führen Sie in der Eingabeaufforderung auf NODE1 diesen Befehl aus: `move C:\Quarantine\E00.log
+        L:\Exchsrvr\mdbdata`
       - >-
         Wählen Sie im Exchange-System-Manager für beide Informationsspeicher in First Storage Group
         „Informationsspeicher bereitstellen“.
@@ -202,9 +202,9 @@ causes:
     question: Wann wurde jeder Informationsspeicher zuletzt erfolgreich gesichert?
   drive-full:
     fix:
-      - Suchen Sie in der Eingabeaufforderung auf NODE1 mit dir S:\Exchsrvr\MDBDATA nach der großen Datei.
+      - Suchen Sie in der Eingabeaufforderung auf NODE1 mit `dir S:\Exchsrvr\MDBDATA` nach der großen Datei.
       - >-
-        Führen Sie diesen Befehl aus: move S:\Exchsrvr\MDBDATA\Backup.bkf \\DC1\Archive
+        Führen Sie diesen Befehl aus: `move S:\Exchsrvr\MDBDATA\Backup.bkf \\DC1\Archive`
       - >-
         Klicken Sie im Exchange-System-Manager mit der rechten Maustaste auf Mailbox Store (EVS1) und wählen
         Sie „Informationsspeicher bereitstellen“.
@@ -248,15 +248,15 @@ tempting:
     Exchange Server 2003 verhindern Sie damit die Wiederherstellung und trennen auch die Benutzer in Second
     Storage Group.
   repairs-damaged-database: >-
-    Eine Reparatur mit eseutil /p dauert um ein Mehrfaches länger als eine Wiederherstellung und verwirft
+    Eine Reparatur mit `eseutil /p` dauert um ein Mehrfaches länger als eine Wiederherstellung und verwirft
     unlesbare Seiten. Reparieren Sie eine Datenbank nur, wenn keine brauchbare Sicherung vorhanden ist.
   restores-into-recovery-group: >-
     Wenn Sie die Speichergruppe für die Wiederherstellung nicht vorher löschen, meldet das Sicherungsprogramm
     zwar Erfolg, aber die produktive Datenbank bleibt beschädigt. Der Vertrieb muss auf eine zweite
     Wiederherstellung warten.
   repairs-without-log: >-
-    Eine Reparatur mit eseutil /p dauert Stunden und verwirft die Transaktionen des fehlenden Protokolls. Aus
-    der Quarantäne holen Sie die Datei in wenigen Minuten und ohne Verlust zurück.
+    Eine Reparatur mit `eseutil /p` dauert Stunden und verwirft die Transaktionen des fehlenden Protokolls.
+    Aus der Quarantäne holen Sie die Datei in wenigen Minuten und ohne Verlust zurück.
   retries-backup: >-
     Eine erneute Sicherung hilft nicht, weil sie jedes Mal an derselben Seite scheitert. Währenddessen sammeln
     sich weitere Transaktionsprotokolle an.
@@ -276,4 +276,4 @@ lessons:
     nur mit Sicherungen und Transaktionsprotokollen.
   - >-
     Wenn sich ein Informationsspeicher nicht bereitstellen lässt, kommen mehrere Ursachen infrage. Lesen Sie
-    zuerst das ESE-Ereignis und verwenden Sie eseutil /p nur als letztes Mittel.
+    zuerst das ESE-Ereignis und verwenden Sie `eseutil /p` nur als letztes Mittel.

@@ -6,8 +6,8 @@ briefing:
   - >-
     Situation: At 8:30 AM on Thursday, the help desk escalates a ticket: “Sales is having trouble with
     Outlook, and monitoring shows database errors on EVS1. Nobody else has called. A forum post says that
-    eseutil /p fixes this kind of thing.” Sales has 250 mailboxes in First Storage Group. The other 250 users
-    are in Second Storage Group. A full backup is scheduled for 1:00 AM every night.
+    `eseutil /p` fixes this kind of thing.” Sales has 250 mailboxes in First Storage Group. The other 250
+    users are in Second Storage Group. A full backup is scheduled for 1:00 AM every night.
   - >-
     Task: Find the cause, and return every store to a healthy state with all of its email. Then run a new full
     backup, and make sure that the cluster is fully redundant. Finish by 4:30 PM. Do not lose any delivered
@@ -158,7 +158,7 @@ causes:
     question: If you started a restore now, where would the database be written?
   quarantine:
     fix:
-      - At a command prompt on NODE1, run move C:\Quarantine\E00.log L:\Exchsrvr\mdbdata
+      - At a command prompt on NODE1, run `move C:\Quarantine\E00.log L:\Exchsrvr\mdbdata`
       - In Exchange System Manager, right-click each store in First Storage Group and select “Mount Store”.
     takeaway: >-
       A database in the Dirty Shutdown state needs its logs, not a repair. Exclude the Exchange database and
@@ -181,8 +181,8 @@ causes:
     question: When did the last successful backup of each store finish?
   drive-full:
     fix:
-      - At a command prompt on NODE1, run dir S:\Exchsrvr\MDBDATA to find the large file.
-      - Run move S:\Exchsrvr\MDBDATA\Backup.bkf \\DC1\Archive
+      - At a command prompt on NODE1, run `dir S:\Exchsrvr\MDBDATA` to find the large file.
+      - Run `move S:\Exchsrvr\MDBDATA\Backup.bkf \\DC1\Archive`
       - In Exchange System Manager, right-click Mailbox Store (EVS1) and select “Mount Store”.
     takeaway: >-
       Error -1808 means that the drive is full and does not indicate corruption. Monitor free space, and never
@@ -223,14 +223,14 @@ tempting:
     Taking the Information Store offline was part of the restore procedure for Exchange 5.5. In Exchange
     Server 2003, it prevents the restore and disconnects the users in Second Storage Group.
   repairs-damaged-database: >-
-    Running eseutil /p takes several times as long as a restore and discards the pages that it cannot read.
+    Running `eseutil /p` takes several times as long as a restore and discards the pages that it cannot read.
     Repair a database only if you have no usable backup.
   restores-into-recovery-group: >-
     If you restore without deleting the recovery storage group, Backup reports success, but the production
     store remains damaged. Sales has to wait for a second restore.
   repairs-without-log: >-
-    Running eseutil /p takes hours and discards the transactions in the missing log. Moving the file back from
-    quarantine takes minutes and loses nothing.
+    Running `eseutil /p` takes hours and discards the transactions in the missing log. Moving the file back
+    from quarantine takes minutes and loses nothing.
   retries-backup: >-
     Running the backup again does not help, because it fails on the same page every time. Meanwhile, the
     transaction logs continue to accumulate.
@@ -249,4 +249,4 @@ lessons:
     transaction logs protect the data.
   - >-
     Several different problems prevent a store from mounting. Read the ESE event before you choose a fix, and
-    use eseutil /p only as a last resort.
+    use `eseutil /p` only as a last resort.

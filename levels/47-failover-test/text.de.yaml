@@ -33,9 +33,9 @@ objectives:
       - >-
         Sind beide Knoten betroffen, liegt die Ursache meist in einem gemeinsam genutzten Dienst wie Active
         Directory. Ist der Netzwerkname ausgefallen, prüfen Sie sein Computerobjekt. Ist die Systemaufsicht
-        ausgefallen, lesen Sie die Ereignisse von MSExchangeDSAccess und führen Sie policytest aus. Ist EVS1
-        online, lassen Sie die Gruppe weiterlaufen und prüfen Sie, ob DC1 antwortet. Falls nicht, sehen
-        Sie im Updateplan nach, bevor Sie annehmen, dass der Server hängt.
+        ausgefallen, lesen Sie die Ereignisse von MSExchangeDSAccess und führen Sie `policytest` aus. Ist EVS1
+        online, lassen Sie die Gruppe weiterlaufen und prüfen Sie, ob DC1 antwortet. Falls nicht, sehen Sie im
+        Updateplan nach, bevor Sie annehmen, dass der Server hängt.
       - - "{fixes:root}"
   resources:
     title: Alle Ressourcen von EVS1 online schalten
@@ -96,7 +96,7 @@ causes:
   deleted:
     fix:
       - >-
-        Führen Sie auf einem der Knoten an der Eingabeaufforderung adrestore -r EVS1 aus und bestätigen Sie
+        Führen Sie auf einem der Knoten an der Eingabeaufforderung `adrestore -r EVS1` aus und bestätigen Sie
         die Wiederherstellung des Objekts.
       - Das Konto ist danach deaktiviert. Aktivieren Sie EVS1 in „Active Directory-Benutzer und -Computer“.
       - >-
@@ -131,20 +131,21 @@ causes:
         Sicherheitsprotokollen hinzu. Alternativ können Sie DomainPrep erneut ausführen.
       - >-
         Warten Sie fünf Minuten, bis DC1 die Richtlinie übernommen hat. Prüfen Sie das Recht an der
-        Eingabeaufforderung mit policytest.
+        Eingabeaufforderung mit `policytest`.
       - >-
         Klicken Sie in der Clusterverwaltung mit der rechten Maustaste auf die Gruppe EVS1 und wählen Sie
         „Online schalten“.
     takeaway: >-
       Exchange verwendet nur Domänencontroller, auf denen es Überwachungs- und Sicherheitsprotokolle verwalten
-      darf. Führen Sie nach jeder Änderung an der Sicherheitsrichtlinie für Domänencontroller policytest aus.
+      darf. Führen Sie nach jeder Änderung an der Sicherheitsrichtlinie für Domänencontroller `policytest`
+      aus.
     question: Welche Ressource ist zuerst ausgefallen, und was hat Exchange kurz davor auf den Knoten gemeldet?
   controller:
     fix:
       - Lassen Sie EVS1 online. Verschieben Sie die Gruppe nicht und starten Sie keinen Knoten neu.
       - Schalten Sie DC1 im Wartungsfenster nicht aus und wieder ein. Der Neustart würde von vorn beginnen.
       - >-
-        Warten Sie, bis DC1 wieder auf ping antwortet. Exchange stellt die Verbindung innerhalb von fünf
+        Warten Sie, bis DC1 wieder auf `ping` antwortet. Exchange stellt die Verbindung innerhalb von fünf
         Minuten automatisch wieder her und protokolliert das Ereignis 2081.
     takeaway: >-
       Ein laufender virtueller Server übersteht einen kurzen Ausfall des Domänencontrollers, kann in dieser

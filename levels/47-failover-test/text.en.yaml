@@ -30,7 +30,7 @@ objectives:
       - >-
         A problem that affects both nodes usually lies in a service that they share, such as Active Directory.
         If the network name failed, check its computer object. If the System Attendant failed, read the
-        MSExchangeDSAccess events and run policytest. If EVS1 is online, leave it running and check whether
+        MSExchangeDSAccess events and run `policytest`. If EVS1 is online, leave it running and check whether
         DC1 responds. If it does not, check its update schedule before you assume that it is hung.
       - - "{fixes:root}"
   resources:
@@ -87,7 +87,7 @@ causes:
   deleted:
     fix:
       - >-
-        At a command prompt on either node, run adrestore -r EVS1 and confirm that you want to restore the
+        At a command prompt on either node, run `adrestore -r EVS1` and confirm that you want to restore the
         object.
       - The restored account is disabled. In Active Directory Users and Computers, enable EVS1.
       - In Cluster Administrator, right-click the EVS1 group and select “Bring Online”.
@@ -115,12 +115,12 @@ causes:
         In Group Policy, open “User Rights Assignment” in the Default Domain Controllers Policy. Add Exchange
         Enterprise Servers to the Manage auditing and security log right. Alternatively, run DomainPrep again.
       - >-
-        Wait five minutes for DC1 to apply the policy. At a command prompt, run policytest to verify the
+        Wait five minutes for DC1 to apply the policy. At a command prompt, run `policytest` to verify the
         right.
       - In Cluster Administrator, right-click the EVS1 group and select “Bring Online”.
     takeaway: >-
       Exchange does not use a domain controller on which it lacks the Manage auditing and security log right.
-      Run policytest after every change to the domain controllers' security policy.
+      Run `policytest` after every change to the domain controllers' security policy.
     question: Which resource failed first, and what did Exchange log just before that on each node?
   controller:
     fix:

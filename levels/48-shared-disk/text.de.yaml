@@ -32,7 +32,7 @@ objectives:
         ausgefallen, oder steht der Vorgang noch aus? Lesen Sie danach das Systemprotokoll auf NODE1 und
         prüfen Sie die LUNs von ARRAY1.
       - >-
-        Steht der Vorgang noch aus und wurde Ereignis 1066 protokolliert, läuft chkdsk. Warten Sie dann ab.
+        Steht der Vorgang noch aus und wurde Ereignis 1066 protokolliert, läuft `chkdsk`. Warten Sie dann ab.
         Ist die Ressource trotz intakter LUN ausgefallen, vergleichen Sie die Datenträgersignatur mit der in
         Ereignis 1034. Ersetzen Sie den Datenträger nur, wenn das Array die LUN als zerstört meldet (Ereignis
         3110).
@@ -132,7 +132,7 @@ twists:
     war. Die Daten waren intakt, aber kein Knoten erkannte den Datenträger.
   dirty: >-
     Auf Laufwerk S war vor der Wartung das Dirty-Bit gesetzt worden. Der Datenträger ging erst online, nachdem
-    der Clusterdienst ihn mit chkdsk geprüft hatte.
+    der Clusterdienst ihn mit `chkdsk` geprüft hatte.
   usb-disk: >-
     Seit Dienstag belegte ein USB-Datenträger auf NODE2 den Laufwerkbuchstaben S. Der Informationsspeicher
     konnte auf diesem Knoten deshalb nicht starten.
@@ -156,7 +156,7 @@ causes:
       - >-
         Ersetzen Sie Disk S mit dem Server Cluster Recovery Utility durch die neue Ressource. Löschen Sie die
         alte Ressource erst danach. Statt eine neue Ressource zu erstellen, können Sie dem neuen Datenträger
-        auch mit dumpcfg die alte Signatur geben.
+        auch mit `dumpcfg` die alte Signatur geben.
       - >-
         Schalten Sie die Gruppe EVS1 online. Stellen Sie die Speicher aus der Sicherung von heute Nacht wieder
         her. Aktivieren Sie dabei „Letzter Wiederherstellungssatz“, damit Exchange die Protokolle von Laufwerk
@@ -170,8 +170,10 @@ causes:
     fix:
       - >-
         Entnehmen Sie die erwartete Signatur dem Ereignis 1034, oder führen Sie an der Eingabeaufforderung
-        cluster res "Disk S:" /priv aus.
-      - Zeigen Sie auf NODE1 mit dumpcfg die aktuellen Signaturen an. Führen Sie dann dumpcfg /s 434B9D3F 2 aus.
+        `cluster res "Disk S:" /priv` aus.
+      - >-
+        Zeigen Sie auf NODE1 mit `dumpcfg` die aktuellen Signaturen an. Führen Sie dann `dumpcfg /s 434B9D3F
+        2` aus.
       - >-
         Klicken Sie in der Clusterverwaltung mit der rechten Maustaste auf die Gruppe EVS1 und wählen Sie
         „Online schalten“.
@@ -188,7 +190,7 @@ causes:
         und starten Sie den Knoten nicht neu. Der Datenträger und die Exchange-Ressourcen gehen danach
         automatisch online.
     takeaway: >-
-      Solange chkdsk läuft, gilt das Zeitlimit für ausstehende Vorgänge nicht. Nach einem Abbruch bleibt das
+      Solange `chkdsk` läuft, gilt das Zeitlimit für ausstehende Vorgänge nicht. Nach einem Abbruch bleibt das
       Dirty-Bit gesetzt, und die Prüfung beginnt von vorn.
     question: Ist die Datenträgerressource ausgefallen, oder arbeitet der Knoten noch daran?
   usb-disk:

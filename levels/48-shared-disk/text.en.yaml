@@ -28,7 +28,7 @@ objectives:
         Before you change anything, check the state of Disk S in Cluster Administrator. Has it failed, or is
         it still pending? Then read the System log on NODE1, and check the LUNs on ARRAY1.
       - >-
-        If the disk is pending and event 1066 was logged, chkdsk is running, so wait. If the disk has failed
+        If the disk is pending and event 1066 was logged, `chkdsk` is running, so wait. If the disk has failed
         but its LUN is healthy, compare its signature with the one in event 1034. Replace the disk only if the
         array reports that the LUN is destroyed (event 3110).
       - - "{fixes:root}"
@@ -112,7 +112,7 @@ twists:
     intact, but neither node recognized the disk.
   dirty: >-
     The file system on drive S had been marked dirty before the maintenance. The disk stayed in the Online
-    Pending state while the Cluster service ran chkdsk.
+    Pending state while the Cluster service ran `chkdsk`.
   usb-disk: >-
     A USB disk on NODE2 had taken drive letter S on Tuesday, so the Information Store could not start on that
     node.
@@ -131,7 +131,7 @@ causes:
       - In Cluster Administrator, create a Physical Disk resource for the new disk in the EVS1 group.
       - >-
         In the Server Cluster Recovery Utility, replace Disk S with the new resource. Only then, delete the
-        old resource. Instead of creating a new resource, you can also use dumpcfg to give the new disk the
+        old resource. Instead of creating a new resource, you can also use `dumpcfg` to give the new disk the
         old signature.
       - >-
         Bring the EVS1 group online. Restore the stores from last night's backup with “Last Restore Set”
@@ -143,8 +143,8 @@ causes:
   signature:
     fix:
       - >-
-        Find the expected signature in event 1034, or run cluster res "Disk S:" /priv at a command prompt.
-      - On NODE1, run dumpcfg to list the current signatures. Then run dumpcfg /s 434B9D3F 2
+        Find the expected signature in event 1034, or run `cluster res "Disk S:" /priv` at a command prompt.
+      - On NODE1, run `dumpcfg` to list the current signatures. Then run `dumpcfg /s 434B9D3F 2`
       - In Cluster Administrator, right-click the EVS1 group and select “Bring Online”.
     takeaway: >-
       The cluster identifies a disk by its signature, not by its drive letter or LUN number. Record the
@@ -157,7 +157,7 @@ causes:
         Wait for the check to finish. Do not end the process, move the group, or restart the node. The disk
         and the Exchange resources then come online automatically.
     takeaway: >-
-      The pending timeout does not apply while chkdsk runs. An interrupted check leaves the volume dirty and
+      The pending timeout does not apply while `chkdsk` runs. An interrupted check leaves the volume dirty and
       starts again from the beginning.
     question: Has the disk resource failed, or is the node still working on it?
   usb-disk:

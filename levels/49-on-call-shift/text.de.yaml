@@ -35,8 +35,9 @@ objectives:
         Die Gruppe ist online. Prüfen Sie deshalb, wie die Clients sie finden. Sinkt die Zahl der betroffenen
         Benutzer?
       - >-
-        Führen Sie nslookup EVS1 aus und vergleichen Sie das Ergebnis mit der Adresse der IP-Adressressource.
-        Weichen beide voneinander ab, prüfen Sie im Systemprotokoll, ob sich der Name registrieren konnte.
+        Führen Sie `nslookup EVS1` aus und vergleichen Sie das Ergebnis mit der Adresse der
+        IP-Adressressource. Weichen beide voneinander ab, prüfen Sie im Systemprotokoll, ob sich der Name
+        registrieren konnte.
       - - "{fixes}"
   shift:
     title: Schicht mit verfügbaren Postfächern beenden
@@ -83,7 +84,7 @@ twists:
 causes:
   cached-address:
     fix:
-      - Prüfen Sie mit nslookup EVS1, dass DNS die Adresse 10.1.0.41 liefert. Ändern Sie nichts.
+      - Prüfen Sie mit `nslookup EVS1`, dass DNS die Adresse 10.1.0.41 liefert. Ändern Sie nichts.
       - Warten Sie bis zu 20 Minuten, bis die zwischengespeicherten Einträge auf den Clients abgelaufen sind.
     takeaway: >-
       Clients speichern einen Eintrag für seine Gültigkeitsdauer (TTL), bei einem Netzwerknamen 20 Minuten.
@@ -128,11 +129,10 @@ causes:
       Gruppe offline war, konnte sie auf keinem Knoten mehr online gehen.
     fix:
       - >-
-        Ermitteln Sie mit ping 10.1.0.41 und nbtstat -A 10.1.0.41, welcher Computer antwortet, solange die
+        Ermitteln Sie mit `ping 10.1.0.41` und `nbtstat -A 10.1.0.41`, welcher Computer antwortet, solange die
         IP-Adressressource nicht online ist.
       - >-
-        Führen Sie shutdown /s /m \\10.1.0.41 aus oder melden Sie einem Techniker die doppelte
-        IP-Adresse.
+        Führen Sie `shutdown /s /m \\10.1.0.41` aus oder melden Sie einem Techniker die doppelte IP-Adresse.
       - >-
         Klicken Sie in der Clusterverwaltung mit der rechten Maustaste auf die Gruppe EVS1 und wählen Sie
         „Online schalten“.
@@ -184,8 +184,8 @@ causes:
       behielten die alte Maske.
     fix:
       - >-
-        Ermitteln Sie mit ipconfig die neue Maske. Geben Sie in der Clusterverwaltung statt des Clusternamens
-        einen Punkt (.) ein.
+        Ermitteln Sie mit `ipconfig` die neue Maske. Geben Sie in der Clusterverwaltung statt des
+        Clusternamens einen Punkt (.) ein.
       - >-
         Tragen Sie in den Eigenschaften von EVS1 IP Address und Cluster IP Address die Subnetzmaske
         255.254.0.0 ein.
@@ -200,7 +200,7 @@ causes:
       von Cluster Group wurde der Clusterdienst auf dem anderen Knoten beendet.
     fix:
       - >-
-        Suchen Sie auf beiden Knoten mit fltmc nach dem Filtertreiber. Hostet der betroffene Knoten EVS1,
+        Suchen Sie auf beiden Knoten mit `fltmc` nach dem Filtertreiber. Hostet der betroffene Knoten EVS1,
         verschieben Sie die Gruppe auf den anderen Knoten.
       - >-
         Entfernen Sie den Virenscanner unter „Programme ändern oder entfernen“. Starten Sie den Knoten danach
@@ -216,7 +216,7 @@ causes:
       Ein Testserver schrieb eine neue Signatur auf den Datenbankdatenträger. Die Daten waren intakt, doch
       sobald der Datenträger offline war, erkannte ihn kein Knoten mehr.
     fix:
-      - Entnehmen Sie die erwartete Signatur dem Ereignis 1034. Führen Sie dann dumpcfg /s 434B9D3F 2 aus.
+      - Entnehmen Sie die erwartete Signatur dem Ereignis 1034. Führen Sie dann `dumpcfg /s 434B9D3F 2` aus.
       - >-
         Klicken Sie in der Clusterverwaltung mit der rechten Maustaste auf die Gruppe EVS1 und wählen Sie
         „Online schalten“.
@@ -231,7 +231,7 @@ causes:
     fix:
       - Verschieben Sie EVS1 auf den Knoten ohne Service Pack 2.
       - >-
-        Führen Sie auf dem aktualisierten Knoten netsh int ip set chimney disabled aus und starten Sie ihn
+        Führen Sie auf dem aktualisierten Knoten `netsh int ip set chimney disabled` aus und starten Sie ihn
         danach neu.
     takeaway: >-
       Tritt ein Problem nur auf dem aktualisierten Knoten auf, halten Sie die Verteilung an. Der andere Knoten
@@ -242,7 +242,7 @@ causes:
       Ein Bereinigungsskript löschte das Computerobjekt EVS1. Sobald der Netzwerkname offline war, konnte er
       auf keinem Knoten mehr online gehen.
     fix:
-      - Führen Sie adrestore -r EVS1 aus und bestätigen Sie die Wiederherstellung des Objekts.
+      - Führen Sie `adrestore -r EVS1` aus und bestätigen Sie die Wiederherstellung des Objekts.
       - Das Konto ist danach deaktiviert. Aktivieren Sie EVS1 in „Active Directory-Benutzer und -Computer“.
       - >-
         Klicken Sie in der Clusterverwaltung mit der rechten Maustaste auf die Gruppe EVS1 und wählen Sie
@@ -268,8 +268,8 @@ causes:
       auf keinem Knoten einen Domänencontroller finden.
     fix:
       - >-
-        Prüfen Sie mit nslookup EVS1, dass DNS nicht antwortet. Rufen Sie dann einen Techniker und melden Sie
-        den DNS-Server.
+        Prüfen Sie mit `nslookup EVS1`, dass DNS nicht antwortet. Rufen Sie dann einen Techniker und melden
+        Sie den DNS-Server.
       - Schalten Sie nach der Reparatur die Gruppe EVS1 online.
     takeaway: >-
       Ein laufender Exchange-Server kann einen DNS-Ausfall bis zum nächsten Start verdecken. Tragen Sie auf
@@ -289,8 +289,8 @@ causes:
       Eine Sicherungsdatei füllte Laufwerk S. Eine Postfachdatenbank konnte nicht mehr wachsen, sodass
       Exchange ihre Bereitstellung aufhob.
     fix:
-      - Suchen Sie auf dem Knoten, der EVS1 hostet, mit dir S:\Exchsrvr\MDBDATA nach der großen Datei.
-      - Führen Sie move S:\Exchsrvr\MDBDATA\Backup.bkf \\DC1\Archive aus.
+      - Suchen Sie auf dem Knoten, der EVS1 hostet, mit `dir S:\Exchsrvr\MDBDATA` nach der großen Datei.
+      - Führen Sie `move S:\Exchsrvr\MDBDATA\Backup.bkf \\DC1\Archive` aus.
       - >-
         Klicken Sie im Exchange-System-Manager mit der rechten Maustaste auf Mailbox Store (EVS1) und wählen
         Sie „Informationsspeicher bereitstellen“.

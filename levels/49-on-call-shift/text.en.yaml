@@ -32,8 +32,8 @@ objectives:
     hints:
       - The group is online, so check how clients find it. Is the number of affected users falling?
       - >-
-        Run nslookup EVS1, and compare the result with the address of the IP Address resource. If they differ,
-        check the System log to see whether the name was able to register.
+        Run `nslookup EVS1`, and compare the result with the address of the IP Address resource. If they
+        differ, check the System log to see whether the name was able to register.
       - - "{fixes}"
   shift:
     title: End the shift with all mailboxes available
@@ -73,7 +73,7 @@ twists:
 causes:
   cached-address:
     fix:
-      - Run nslookup EVS1 to confirm that DNS returns 10.1.0.41. Do not change anything.
+      - Run `nslookup EVS1` to confirm that DNS returns 10.1.0.41. Do not change anything.
       - Wait up to 20 minutes for the cached records on the clients to expire.
     takeaway: >-
       Clients cache a record for its time to live (TTL), which is 20 minutes for a network name. Include that
@@ -118,9 +118,9 @@ causes:
       offline, neither node could bring it back online.
     fix:
       - >-
-        While the IP Address resource is not online, run ping 10.1.0.41 and nbtstat -A 10.1.0.41 to identify
-        the computer that responds.
-      - Run shutdown /s /m \\10.1.0.41, or report the duplicate IP address to a technician.
+        While the IP Address resource is not online, run `ping 10.1.0.41` and `nbtstat -A 10.1.0.41` to
+        identify the computer that responds.
+      - Run `shutdown /s /m \\10.1.0.41`, or report the duplicate IP address to a technician.
       - In Cluster Administrator, right-click the EVS1 group and select “Bring Online”.
     takeaway: >-
       The cluster checks for conflicts only when an address or name comes online. Disconnect a retired server
@@ -164,7 +164,7 @@ causes:
       the old mask.
     fix:
       - >-
-        Run ipconfig to find the new mask. In Cluster Administrator, connect to a period (.) instead of the
+        Run `ipconfig` to find the new mask. In Cluster Administrator, connect to a period (.) instead of the
         cluster name.
       - In the properties of EVS1 IP Address and Cluster IP Address, set the subnet mask to 255.254.0.0.
       - Bring the EVS1 group and the Cluster Group online.
@@ -178,7 +178,7 @@ causes:
       the Cluster service on the other node.
     fix:
       - >-
-        Run fltmc on both nodes to find the filter driver. If that node hosts EVS1, move EVS1 to the other
+        Run `fltmc` on both nodes to find the filter driver. If that node hosts EVS1, move EVS1 to the other
         node.
       - In “Change or Remove Programs”, remove the virus scanner. Then restart the node.
     takeaway: >-
@@ -190,7 +190,7 @@ causes:
       A test server wrote a new signature to the database disk. The data was intact, but once the disk was
       offline, neither node recognized it.
     fix:
-      - Find the expected signature in event 1034. Then run dumpcfg /s 434B9D3F 2
+      - Find the expected signature in event 1034. Then run `dumpcfg /s 434B9D3F 2`
       - In Cluster Administrator, right-click the EVS1 group and select “Bring Online”.
     takeaway: >-
       The cluster identifies a disk by its signature. Use LUN masking to hide cluster disks from all other
@@ -202,7 +202,7 @@ causes:
       offloading. Under the morning load, the outdated network driver dropped Outlook connections.
     fix:
       - Move EVS1 to the node that does not have Service Pack 2.
-      - On the updated node, run netsh int ip set chimney disabled, and then restart that node.
+      - On the updated node, run `netsh int ip set chimney disabled`, and then restart that node.
     takeaway: >-
       If a problem occurs only on the updated node, stop the rollout. The other node is your fallback until
       you have found the cause.
@@ -212,7 +212,7 @@ causes:
       A cleanup script deleted the EVS1 computer object. After the network name next went offline, neither
       node could bring it back online.
     fix:
-      - Run adrestore -r EVS1, and confirm that you want to restore the object.
+      - Run `adrestore -r EVS1`, and confirm that you want to restore the object.
       - The restored account is disabled. In Active Directory Users and Computers, enable EVS1.
       - In Cluster Administrator, right-click the EVS1 group and select “Bring Online”.
     takeaway: >-
@@ -235,7 +235,7 @@ causes:
       domain controller and failed on both nodes.
     fix:
       - >-
-        Run nslookup EVS1 to confirm that DNS does not respond. Then call a technician and report the DNS
+        Run `nslookup EVS1` to confirm that DNS does not respond. Then call a technician and report the DNS
         server.
       - After the repair, bring the EVS1 group online.
     takeaway: >-
@@ -252,8 +252,8 @@ causes:
   drive-full:
     summary: A backup file filled drive S. A mailbox database could not grow, so Exchange dismounted it.
     fix:
-      - On the node that hosts EVS1, run dir S:\Exchsrvr\MDBDATA to find the large file.
-      - Run move S:\Exchsrvr\MDBDATA\Backup.bkf \\DC1\Archive
+      - On the node that hosts EVS1, run `dir S:\Exchsrvr\MDBDATA` to find the large file.
+      - Run `move S:\Exchsrvr\MDBDATA\Backup.bkf \\DC1\Archive`
       - In Exchange System Manager, right-click Mailbox Store (EVS1) and select “Mount Store”.
     takeaway: >-
       A dismounted store does not cause a failover, and the full disk would move with the group. Monitor free

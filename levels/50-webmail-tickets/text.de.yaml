@@ -32,8 +32,8 @@ objectives:
       - >-
         Scheitern alle Browser, prüfen Sie die Hostheader und die SSL-Einstellung des virtuellen HTTP-Servers
         von EVS1. Ist nur die Niederlassung betroffen, prüfen Sie die ARP-Tabelle des Routers. Trifft es an
-        beiden Standorten einen Teil der Benutzer, testen Sie jeden Host mit telnet auf Port 80. Ist alles nur
-        langsam, auch Outlook, prüfen Sie den Switch auf Flooding.
+        beiden Standorten einen Teil der Benutzer, testen Sie jeden Host mit `telnet` auf Port 80. Ist alles
+        nur langsam, auch Outlook, prüfen Sie den Switch auf Flooding.
       - - "{fixes:root}"
   users:
     title: Normalbetrieb für alle Benutzer wiederherstellen

@@ -31,7 +31,7 @@ objectives:
       - >-
         If all browsers fail, check the host headers and the SSL setting of the HTTP virtual server on EVS1.
         If only the branch office is affected, check the router's ARP table. If some users fail in both
-        locations, test each host with telnet on port 80. If everything works but is slow, even in Outlook,
+        locations, test each host with `telnet` on port 80. If everything works but is slow, even in Outlook,
         check the switch for flooding.
       - - "{fixes:root}"
   users:

@@ -46,7 +46,7 @@ text:
         expected: Users lost access to their mailboxes. You can set this property while the groups are online.
     solution:
       - Open a command prompt. Cluster Administrator does not show this property.
-      - Run cluster group EVS1 /prop AntiAffinityClassNames="Exchange".
+      - Run `cluster group EVS1 /prop AntiAffinityClassNames="Exchange"`.
       - >-
         Run the same command for EVS2 and EVS3. You can choose any class name, as long as it is the same for
         all three groups.
@@ -73,7 +73,7 @@ text:
           setzen.
     solution:
       - Öffnen Sie eine Eingabeaufforderung. Die Clusterverwaltung zeigt diese Eigenschaft nicht an.
-      - Führen Sie cluster group EVS1 /prop AntiAffinityClassNames="Exchange" aus.
+      - Führen Sie `cluster group EVS1 /prop AntiAffinityClassNames="Exchange"` aus.
       - >-
         Wiederholen Sie den Befehl für EVS2 und EVS3. Der Klassenname ist frei wählbar, muss aber bei allen
         drei Gruppen gleich sein.

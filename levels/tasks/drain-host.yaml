@@ -49,7 +49,7 @@ text:
     solution:
       - >-
         In Network Load Balancing Manager, right-click WEB2, and then select “Control Host” > “Drainstop”.
-        Alternatively, run nlb drainstop on WEB2.
+        Alternatively, run `nlb drainstop` on WEB2.
       - The host stops automatically after its last connection closes.
   de:
     title: Front-End-Server außer Betrieb nehmen
@@ -76,5 +76,5 @@ text:
     solution:
       - >-
         Wählen Sie im Netzwerklastenausgleich-Manager im Kontextmenü von WEB2 „Host steuern“ > „Ausgleichen
-        und beenden“. Sie können auf WEB2 auch nlb drainstop ausführen.
+        und beenden“. Sie können auf WEB2 auch `nlb drainstop` ausführen.
       - Der Host wird automatisch beendet, sobald die letzte Verbindung geschlossen ist.

@@ -37,7 +37,7 @@ text:
       repaired:
         requirement: Repair the cause, so that the Cluster service will also start normally next time.
         expected: >-
-          The corrupted quorum log must be re-created. The /noquorumlogging and /fixquorum switches only
+          The corrupted quorum log must be re-created. The `/noquorumlogging` and `/fixquorum` switches only
           bypass it.
       service:
         requirement: Both nodes must be up, and users must be able to access their mailboxes.
@@ -47,7 +47,7 @@ text:
         expected: "Disk Q: must remain the quorum resource."
     solution:
       - In Event Viewer, check the System log. The Cluster service reports that the quorum log is corrupted.
-      - On one node only, run net start clussvc /resetquorumlog.
+      - On one node only, run `net start clussvc /resetquorumlog`.
       - The other node joins when Windows retries its Cluster service. You can also start it without any switch.
   de:
     title: Cluster nach einem Stromausfall starten
@@ -59,8 +59,8 @@ text:
       repaired:
         requirement: Beheben Sie die Ursache, sodass der Clusterdienst auch beim nächsten Mal normal startet.
         expected: >-
-          Das beschädigte Quorumprotokoll muss neu erstellt werden. Die Parameter /noquorumlogging und
-          /fixquorum umgehen es nur.
+          Das beschädigte Quorumprotokoll muss neu erstellt werden. Die Parameter `/noquorumlogging` und
+          `/fixquorum` umgehen es nur.
       service:
         requirement: Beide Knoten müssen aktiv und die Postfächer erreichbar sein.
         expected: Der Clusterdienst muss auf NODE1 und NODE2 laufen, und EVS1 muss online sein.
@@ -71,5 +71,5 @@ text:
       - >-
         Prüfen Sie in der Ereignisanzeige das Systemprotokoll. Der Clusterdienst meldet ein beschädigtes
         Quorumprotokoll.
-      - Führen Sie auf genau einem Knoten net start clussvc /resetquorumlog aus.
+      - Führen Sie auf genau einem Knoten `net start clussvc /resetquorumlog` aus.
       - Der andere Knoten tritt beim nächsten Startversuch bei. Sie können ihn auch ohne Parameter starten.

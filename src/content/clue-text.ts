@@ -21,7 +21,8 @@ export function describeClue(
     });
   if (clue.kind === 'command') {
     const { computer, input, shows, lacks } = clue;
-    const line = input === undefined ? clue.line : text('command.withInput', { line: clue.line, input });
+    const command = `\`${clue.line}\``;
+    const line = input === undefined ? command : text('command.withInput', { line: command, input });
     if (shows !== undefined) return text('command.shows', { computer, line, value: shows });
     if (lacks !== undefined) return text('command.lacks', { computer, line, value: lacks });
     return text('command.fails', { computer, line });

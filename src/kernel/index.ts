@@ -1,9 +1,11 @@
 export { invariant } from './assert.ts';
 export { findClosestMatch } from './closest-match.ts';
+export { maskCodeSpans, splitCodeSpans, toPlainText } from './code-spans.ts';
 export * from './deprecated.ts';
 export { exhaust } from './exhaust.ts';
 export { hashOf, IncrementalHasher, serializeCanonical } from './hash.ts';
 export type { Actor, CommandLogEntry } from './log.ts';
+export { mapValues } from './map-values.ts';
 export { cancelTimer, enqueue, type QueuedEvent, type QueueItem, queuePriorities } from './queue.ts';
 export { err, ok, type Result } from './result.ts';
 export { drawRandom, drawRandomBetween, type RngState } from './rng.ts';

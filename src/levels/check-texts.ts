@@ -6,6 +6,7 @@ import type { LevelErrorCollector, LevelValuePath } from './level-error.ts';
 import { selectWrittenTexts } from './level-languages.ts';
 import type { LevelFile } from './level-schema.ts';
 import { parseWithSchema } from './parse-with-schema.ts';
+import { withPlainLabels } from './plain-labels.ts';
 import { type LevelText, levelTextSchema } from './text-schema.ts';
 import { listFaultsAndColleagueActions, listLevelFaults, listVariants } from './variants.ts';
 
@@ -27,7 +28,7 @@ export function parseLevelTextsOrReport(
   for (const [language, source] of written) {
     const text = parseWithSchema(levelTextSchema, source, ['text', language], errors);
     if (text === null || level === null) continue;
-    texts[language] = text;
+    texts[language] = withPlainLabels(text);
     checkObjectiveTexts(language, text, level.objectives, errors);
     checkColleagueTexts(language, text, level.objectives, errors);
     checkVariantTexts(language, text, level, errors);

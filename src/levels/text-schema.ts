@@ -93,7 +93,7 @@ export const levelTextSchema = z.strictObject({
   lessons: z.array(paragraph).default([]).describe('The key lessons shown in the debrief.'),
 });
 
-/** A level's text in one language. It is plain text, so any markup is displayed literally. */
+/** A level's text in one language. Backticks mark commands, and any other markup is displayed literally. */
 export type LevelText = z.output<typeof levelTextSchema> & {
   /** The language in which the text is written. Present only if it stands in for a missing translation. */
   readonly lang?: string;

@@ -1,6 +1,6 @@
 import type { BackupPolicy, World } from '#domain';
 import { faultIdStartedBy, getDefaultBackupPolicy } from '#domain/selectors';
-import { shuffled } from '#kernel';
+import { mapValues, shuffled } from '#kernel';
 import {
   applyCausesToTexts,
   type CompiledLevel,
@@ -121,8 +121,4 @@ export function listEncounteredVariants(
 ): readonly string[] {
   const startedIncidents = new Set(events.map(faultIdStartedBy));
   return drawn.filter((id) => brings[id] === undefined || startedIncidents.has(brings[id]));
-}
-
-function mapValues<T, U>(record: Readonly<Record<string, T>>, change: (value: T) => U): Record<string, U> {
-  return Object.fromEntries(Object.entries(record).map(([key, value]) => [key, change(value)]));
 }

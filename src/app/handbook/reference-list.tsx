@@ -1,4 +1,5 @@
 import { useTranslation } from 'react-i18next';
+import { CodeText } from '../shell/code-text.tsx';
 import type { ReferenceEntry } from './reference-entries.ts';
 
 /** Lists events, commands, error codes or terms with their explanations. */
@@ -11,7 +12,7 @@ export function ReferenceList({ entries }: { readonly entries: readonly Omit<Ref
         <div key={heading}>
           <dt>{heading}</dt>
           <dd>
-            {text}
+            <CodeText text={text} />
             {syntax !== undefined && (
               <details>
                 <summary>{t('syntax', { name: heading })}</summary>

@@ -7,6 +7,7 @@ import { consoleIds } from '../console-ids.ts';
 import { type LevelError, LevelErrorCollector, type SourceLocator } from '../level-error.ts';
 import { levelHashOf } from '../level-hash.ts';
 import { parseWithSchema } from '../parse-with-schema.ts';
+import { withPlainLabels } from '../plain-labels.ts';
 import type { LevelText } from '../text-schema.ts';
 import { durationToMs } from '../units.ts';
 import { environmentSchema, type TaskFile, taskSchema } from './task-schema.ts';
@@ -63,7 +64,7 @@ export function compileTask(id: string, sources: TaskSources): Result<CompiledTa
       certification: file.objectives,
       reference: compile(file.solution, 'solution'),
       texts: Object.fromEntries(
-        Object.entries(file.text).map(([language, text]) => [language, toLevelText(text)]),
+        Object.entries(file.text).map(([language, text]) => [language, withPlainLabels(toLevelText(text))]),
       ),
     },
     cites: file.cites,

@@ -1,5 +1,6 @@
 import { type AttemptMistake, type CourseReview, getLevelStorageKey, isFinishedAttempt } from '#classroom';
 import { isCorrectAnswer } from '#exam';
+import { toPlainText } from '#kernel';
 import type { LevelText } from '#levels';
 import { fillRunPlaceholders } from '#session';
 import type { Course, Lab } from '../class-kinds.ts';
@@ -60,7 +61,7 @@ async function countMistakes(services: ServerServices, lab: Lab): Promise<Course
 
 export function nameSubject({ kind, id }: AttemptMistake, { objectives, causes, twists }: LevelText): string {
   const text = kind === 'unmetObjective' ? objectives[id]?.title : (causes?.[id]?.summary ?? twists?.[id]);
-  return fillRunPlaceholders(text ?? id, null);
+  return toPlainText(fillRunPlaceholders(text ?? id, null));
 }
 
 /** Adds the answers in a quiz or exam to `topics`. Withdrawn questions are skipped. */

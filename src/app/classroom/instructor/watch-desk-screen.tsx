@@ -14,6 +14,7 @@ import { useStore } from '../../platform/store/external-store.ts';
 import { DebriefView } from '../../play/debrief/debrief-view.tsx';
 import { GameScreen } from '../../play/room/game-screen.tsx';
 import { GameLayout } from '../../play/room/room-screen.tsx';
+import { CodeText } from '../../shell/code-text.tsx';
 import { ActionButton, LinkButton } from '../../shell/controls/button.tsx';
 import { LoadingScreen } from '../../shell/loading-screen.tsx';
 import { NoticePage } from '../../shell/notice-page.tsx';
@@ -129,7 +130,9 @@ function RunVariants({ session }: { readonly session: Session }) {
       <summary>{t('follow.variants')}</summary>
       <ul lang={text?.lang}>
         {variants.map((variant) => (
-          <li key={variant}>{variant}</li>
+          <li key={variant}>
+            <CodeText text={variant} />
+          </li>
         ))}
       </ul>
     </details>

@@ -3,6 +3,7 @@ import { recordRepair } from '#authoring';
 import { describeCommand } from '#content';
 import { areObjectivesMet } from '#domain/selectors';
 import { translate } from '#i18n';
+import { toPlainText } from '#kernel';
 import type { Session } from '#session';
 import { type FileEdit, textFileOf } from '../draft.ts';
 import { EditorPlayModeButton } from '../hardware-section.tsx';
@@ -40,7 +41,7 @@ export function RepairStep() {
     ]);
   };
   const text = texts[languages[0] ?? 'en'] ?? {};
-  const summaryOf = (id: string) => text.causes?.[id]?.summary ?? id;
+  const summaryOf = (id: string) => toPlainText(text.causes?.[id]?.summary ?? id);
   const describeRecording = (session: Session) => {
     const id = session.frame().world.goal.objectives.find(({ metAt }) => metAt === null)?.id;
     if (id === undefined) return t('repair.complete');

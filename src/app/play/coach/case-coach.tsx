@@ -2,6 +2,7 @@ import { useEffect, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { Game } from '../../game/game.ts';
 import { getLocalizedLevelText } from '../../game/level-text.ts';
+import { CodeText } from '../../shell/code-text.tsx';
 import { ActionButton } from '../../shell/controls/button.tsx';
 import { listGuidingQuestions } from './guiding-questions.ts';
 import './coach.css';
@@ -33,7 +34,7 @@ export function CaseCoach({ game, onClose }: { readonly game: Game; readonly onC
       }}
     >
       <p className="coach-what" id="coach-question" aria-live="polite">
-        {questions[index % questions.length]}
+        <CodeText text={questions[index % questions.length] ?? ''} />
       </p>
       <div className="coach-row">
         <ActionButton

@@ -1,5 +1,6 @@
 import { type ReactNode, useLayoutEffect, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
+import { CodeText } from '../../shell/code-text.tsx';
 import { ActionButton } from '../../shell/controls/button.tsx';
 import { GlossaryText } from '../../shell/glossary/glossary-text.tsx';
 import { measureSurroundings } from './bubble-surroundings.ts';
@@ -48,7 +49,9 @@ function GuidanceText({ guidance }: { readonly guidance: Guidance }) {
   return (
     <div className="coach-text" aria-live="polite" aria-atomic="true">
       {goal !== undefined && <p className="coach-goal">{goal}</p>}
-      <p className="coach-what">{what}</p>
+      <p className="coach-what">
+        <CodeText text={what} />
+      </p>
       {values.length > 0 && (
         <dl className="coach-values">
           {values.map(({ label, value, isCurrent }) => (

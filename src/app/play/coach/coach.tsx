@@ -2,6 +2,7 @@ import { type CSSProperties, type MouseEvent, useCallback, useEffect, useRef, us
 import { createPortal } from 'react-dom';
 import { useTranslation } from 'react-i18next';
 import { loadTranslations } from '#i18n';
+import { toPlainText } from '#kernel';
 import { lazyView } from '#ui';
 import type { Game } from '../../game/game.ts';
 import { announce } from '../../shell/announcements.ts';
@@ -175,12 +176,12 @@ function useGuidance(read: () => Guidance): Guidance {
 function useInitialAnnouncement({ goal, what, why, boxes }: Guidance): void {
   const { t } = useTranslation(['coach', 'room']);
   const first = useRef([goal, what, why, boxes.length > 0 && t('keyLeads', { key: JUMP_KEY })]);
-  useEffect(() => announce(first.current.filter(Boolean).join(' ')), []);
+  useEffect(() => announce(toPlainText(first.current.filter(Boolean).join(' '))), []);
 }
 
-/** Keeps a click on the bubble from moving the focus out of a field or menu, unless it opens a definition. */
+/** Keeps a click on the bubble from moving the focus out of a field or menu, except on a term or a command. */
 function preserveFocus(event: MouseEvent): void {
-  if (event.target instanceof Element && event.target.closest('.glossary-term') === null)
+  if (event.target instanceof Element && event.target.closest('.glossary-term, code') === null)
     event.preventDefault();
 }
 

@@ -11,6 +11,7 @@ import {
 } from '#session';
 import { continueInSolo } from '../../game/solo-run.ts';
 import { useServices } from '../../platform/services.ts';
+import { CodeText } from '../../shell/code-text.tsx';
 import { ActionButton } from '../../shell/controls/button.tsx';
 import { SectionCard } from '../../shell/controls/card.tsx';
 import { formatSimulatedClock } from '../room/clock-text.ts';
@@ -93,7 +94,9 @@ function SavingItem(
           {part.since <= 0
             ? t('spared.always')
             : t('spared.since', { time: formatSimulatedClock(world, part.since) })}{' '}
-          <span className="debrief-when">{t(`spared.place.${weaknessLocations[part.weakness]}`)}</span>
+          <span className="debrief-when">
+            <CodeText text={t(`spared.place.${weaknessLocations[part.weakness]}`)} />
+          </span>
         </p>
       ))}
       <p>

@@ -4,6 +4,7 @@ import type { LocatedClue, PortId, ScoreReport, World } from '#domain';
 import { isFixUnconfirmed, listFixGaps } from '#domain/selectors';
 import { translate } from '#i18n';
 import type { Session } from '#session';
+import { CodeText } from '../../shell/code-text.tsx';
 import { SectionCard } from '../../shell/controls/card.tsx';
 import { formatPartName } from '../rack-room/part-text.ts';
 import { formatPortName } from '../rack-room/port-text.ts';
@@ -88,7 +89,11 @@ function CauseItem({ finding, world }: { readonly finding: CauseFinding; readonl
           </span>
         )}
       </p>
-      {finding.summary !== null && <p lang={finding.lang}>{finding.summary}</p>}
+      {finding.summary !== null && (
+        <p lang={finding.lang}>
+          <CodeText text={finding.summary} />
+        </p>
+      )}
       {gaps.length > 0 && <p>{[...new Set(gaps)].join(' ')}</p>}
       <p className="debrief-when">{facts.filter((fact) => fact !== null).join(' · ')}</p>
     </li>
@@ -146,7 +151,7 @@ export function CluesCard({ findings, world, session }: CaseProps & { readonly s
           <ul className="case-steps">
             {finding.clues.map(({ clue, isPinned }) => (
               <li key={JSON.stringify(clue)}>
-                {describeClue(withPortName(world, clue), translate, formatTime)}{' '}
+                <CodeText text={describeClue(withPortName(world, clue), translate, formatTime)} />{' '}
                 {isPinned && (
                   <span className="case-tag" data-tone="good">
                     {t('clues.pinned')}
@@ -180,7 +185,9 @@ export function RightFixCard({ findings }: Pick<CaseProps, 'findings'>) {
           {findings.length > 1 && <h3>{formatCauseName(finding)}</h3>}
           <ol className="case-steps" data-numbered={finding.fix.length > 1} lang={finding.lang}>
             {finding.fix.map((step) => (
-              <li key={step}>{step}</li>
+              <li key={step}>
+                <CodeText text={step} />
+              </li>
             ))}
           </ol>
         </div>

@@ -1,6 +1,7 @@
 import { useTranslation } from 'react-i18next';
 import type { ScoreReport } from '#domain';
 import type { LevelText } from '#levels';
+import { CodeText } from '../../shell/code-text.tsx';
 import { SectionCard } from '../../shell/controls/card.tsx';
 import { GlossaryScope, GlossaryText } from '../../shell/glossary/glossary-text.tsx';
 import type { CauseFinding } from './case-analysis.ts';
@@ -33,7 +34,9 @@ export function LessonSummary(props: {
       {main !== undefined && (
         <p>
           <strong>{t('verdict.rootCause', { cause: formatCauseName(main) })}</strong>{' '}
-          <span lang={main.lang}>{main.summary}</span>{' '}
+          <span lang={main.lang}>
+            <CodeText text={main.summary ?? ''} />
+          </span>{' '}
           {diagnosis !== undefined &&
             t(`verdict.diagnosis.${diagnosis.isInjected ? 'injected' : diagnosis.grade}`)}
         </p>

@@ -20,6 +20,7 @@ import {
   sumLoss,
   type TimedCommand,
 } from '#session';
+import { CodeText } from '../../shell/code-text.tsx';
 import { ActionButton } from '../../shell/controls/button.tsx';
 import { SectionCard } from '../../shell/controls/card.tsx';
 import { USER_MS_PER_MINUTE } from '../../shell/user-minutes.ts';
@@ -81,7 +82,9 @@ export function MistakesCard(props: Props) {
         <ol className="spared-list">
           {lossCauses.map((cause) => (
             <ActionItem key={cause.kind} {...props} actions={[cause]}>
-              <p>{t(`mistakes.lossCause.${cause.kind}`)}</p>
+              <p>
+                <CodeText text={t(`mistakes.lossCause.${cause.kind}`)} />
+              </p>
             </ActionItem>
           ))}
           {mistakes.map((mistake) => (
@@ -169,13 +172,13 @@ function MistakeItem({ mistake, ...props }: Props & { readonly mistake: Mistake 
       {rule !== undefined && (
         <p>
           {describeUnsafeAct({ ...mistake, rule, subject }, translate)}{' '}
-          {describeSafePractice({ ...mistake, rule }, translate)}
+          <CodeText text={describeSafePractice({ ...mistake, rule }, translate)} />
         </p>
       )}
       {weaknesses.map((one) => (
         <p key={`${one.weakness} ${one.subject}`}>
           {t('handover.left', { weakness: describeWeakness(one, translate) })}{' '}
-          {describeWeaknessFix(one, translate)}
+          <CodeText text={describeWeaknessFix(one, translate)} />
         </p>
       ))}
       {without < lostUserMinutes && (

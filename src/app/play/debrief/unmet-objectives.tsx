@@ -4,6 +4,7 @@ import type { ScoreReport, World } from '#domain';
 import { getConditionProgress, listVisibleMissingParts } from '#domain/selectors';
 import { translate } from '#i18n';
 import type { LevelText } from '#levels';
+import { CodeText } from '../../shell/code-text.tsx';
 import { SectionCard } from '../../shell/controls/card.tsx';
 import { formatMissingItems } from '../room/objectives/progress-text.ts';
 import './case-cards.css';
@@ -56,11 +57,15 @@ export function UnmetObjectivesCard({ world, report, text, explained }: Props) {
             <span lang={text?.lang}>{title}</span> {remaining !== '' && `(${remaining})`}
           </h3>
           {missing !== '' && <p>{missing}</p>}
-          <p lang={text?.lang}>{approach}</p>
+          <p lang={text?.lang}>
+            <CodeText text={approach} />
+          </p>
           {steps.length > 0 && (
             <ul className="case-steps" lang={text?.lang}>
               {steps.map((step) => (
-                <li key={step}>{step}</li>
+                <li key={step}>
+                  <CodeText text={step} />
+                </li>
               ))}
             </ul>
           )}

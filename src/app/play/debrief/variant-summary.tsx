@@ -3,6 +3,7 @@ import type { ScoreReport } from '#domain';
 import { formatNumber } from '#i18n';
 import type { LevelText } from '#levels';
 import type { ApproachComparison, ApproachOutcome } from '#session';
+import { CodeText } from '../../shell/code-text.tsx';
 import { SectionCard } from '../../shell/controls/card.tsx';
 import { USER_MS_PER_MINUTE } from '../../shell/user-minutes.ts';
 import './variant-summary.css';
@@ -30,7 +31,9 @@ export function VariantSummaryCard({ variants, text, report, approaches, closest
       {describedVariants.length > 0 && (
         <ul className="debrief-lessons" lang={text?.lang}>
           {describedVariants.map((id) => (
-            <li key={id}>{text?.twists?.[id]}</li>
+            <li key={id}>
+              <CodeText text={text?.twists?.[id] ?? id} />
+            </li>
           ))}
         </ul>
       )}
@@ -100,7 +103,7 @@ function DowntimeBar(props: {
       <span className="case-bar" style={{ inlineSize: `${(100 * cost.lostUserMs) / maxMs}%` }} />
       {why !== undefined && (
         <p className="app-text" lang={props.lang}>
-          {why}
+          <CodeText text={why} />
         </p>
       )}
     </li>

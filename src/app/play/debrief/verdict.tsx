@@ -2,6 +2,7 @@ import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { DowntimeAccount, Medal, ScoreReport } from '#domain';
 import { formatPercent } from '#i18n';
+import { CodeText } from '../../shell/code-text.tsx';
 import { ActionButton } from '../../shell/controls/button.tsx';
 import { SectionCard } from '../../shell/controls/card.tsx';
 import type { CounterfactualSearchState } from './use-replays.ts';
@@ -155,7 +156,9 @@ function AdviceCard(props: {
       className="debrief-card verdict-advice"
       title={t(props.isCompleted ? 'verdict.advice.forGold' : 'verdict.advice.toComplete')}
     >
-      <p aria-live="polite">{advice === 'pending' ? t('spared.searching') : advice.text}</p>
+      <p aria-live="polite">
+        {advice === 'pending' ? t('spared.searching') : <CodeText text={advice.text} />}
+      </p>
       {props.children}
     </SectionCard>
   );

@@ -1,4 +1,5 @@
 import type { ReactNode } from 'react';
+import { CodeText } from '../../shell/code-text.tsx';
 
 /** A titled part of a handout. Unless `canSplit` is set, it is printed on a single page. */
 export function SheetSection(props: {
@@ -24,7 +25,7 @@ export function StepList(props: {
     <ol className={props.className ?? 'handout-steps'} lang={props.lang}>
       {props.steps.map((step, index) => (
         // biome-ignore lint/suspicious/noArrayIndexKey: the same step can occur more than once
-        <li key={index}>{step}</li>
+        <li key={index}>{typeof step === 'string' ? <CodeText text={step} /> : step}</li>
       ))}
     </ol>
   );

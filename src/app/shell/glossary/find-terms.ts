@@ -1,3 +1,4 @@
+import { maskCodeSpans } from '#kernel';
 import type { Glossary, GlossaryTerm } from './glossary.ts';
 
 /** An occurrence of a term, from `start` up to but not including `end`. */
@@ -14,9 +15,9 @@ interface Matcher {
   readonly forms: readonly { readonly form: string; readonly term: GlossaryTerm | null }[];
 }
 
-/** Matches code in backticks, and a program name with its switches and any `cluster.exe` object before them. */
+/** Matches an unmarked command: a program name with its switches and any `cluster.exe` object before them. */
 const COMMAND =
-  /`[^`]*`|\b(?:cluster(?: \S+)? (?:res(?:ource)?|group|node|net(?:work)?)(?: "[^"]*"| \S+)?|[\w.]+)(?: \/\S+)+/g;
+  /\b(?:cluster(?: \S+)? (?:res(?:ource)?|group|node|net(?:work)?)(?: "[^"]*"| \S+)?|[\w.]+)(?: \/\S+)+/g;
 
 // A term does not start or end inside a word, a path, a file name or a host name.
 const WORD_START = String.raw`(?<![\p{L}\d\u00ad\\/.@_])`;
@@ -28,7 +29,7 @@ const matchers = new WeakMap<Glossary, Matcher>();
 export function findGlossaryTerms(text: string, glossary: Glossary): readonly TermMatch[] {
   const matcher = matchers.get(glossary) ?? createMatcher(glossary);
   matchers.set(glossary, matcher);
-  const prose = text.replace(COMMAND, (command) => '_'.repeat(command.length));
+  const prose = maskCodeSpans(text).replace(COMMAND, (command) => '_'.repeat(command.length));
   const found = new Map<GlossaryTerm, TermMatch>();
   for (const match of prose.matchAll(matcher.pattern)) {
     const { form = '', term = null } = matcher.forms[match.indexOf(match[0], 1) - 1] ?? {};

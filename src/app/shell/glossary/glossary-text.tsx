@@ -1,6 +1,7 @@
 import { createContext, type ReactNode, use, useEffect, useSyncExternalStore } from 'react';
 import { loadTranslations } from '#i18n';
 import { createStore } from '../../platform/store/external-store.ts';
+import { CodeText } from '../code-text.tsx';
 import type { MarkedText } from './marked-text.tsx';
 
 const ScopeContext = createContext<{ readonly texts: readonly string[]; readonly isDisabled: boolean }>({
@@ -20,7 +21,7 @@ export async function loadGlossary(): Promise<void> {
 export function GlossaryScope(props: {
   /** The `text` of every element, in reading order. */
   readonly texts: readonly string[];
-  /** Leaves all text plain, as exams require. */
+  /** Marks no terms, as exams require. */
   readonly isDisabled?: boolean;
   readonly children: ReactNode;
 }) {
@@ -29,8 +30,8 @@ export function GlossaryScope(props: {
 }
 
 /**
- * Renders text in which the first occurrence of each glossary term opens its definition. The text is plain
- * until the glossary has loaded. Terms are buttons, so do not use this inside a link, button or label.
+ * Renders text like `CodeText`. Once the glossary has loaded, the first occurrence of each term outside a
+ * command opens its definition. Terms are buttons, so do not use this inside a link, button or label.
  */
 export function GlossaryText({ text }: { readonly text: string }) {
   const { texts, isDisabled } = use(ScopeContext);
@@ -40,6 +41,6 @@ export function GlossaryText({ text }: { readonly text: string }) {
     // The text is complete without definitions. After a failed download, the next text to appear retries it.
     if (needsLoading) loadGlossary().catch(() => {});
   }, [needsLoading]);
-  if (loaded === null || isDisabled) return text;
+  if (loaded === null || isDisabled) return <CodeText text={text} />;
   return <loaded.MarkedText text={text} earlierTexts={texts.slice(0, Math.max(0, texts.indexOf(text)))} />;
 }

@@ -1,4 +1,5 @@
 import { Fragment, useMemo } from 'react';
+import { CodeText } from '../code-text.tsx';
 import { findGlossaryTerms } from './find-terms.ts';
 import { TermPopover } from './term-popover.tsx';
 import { useGlossary } from './use-glossary.ts';
@@ -18,11 +19,11 @@ export function MarkedText(props: { readonly text: string; readonly earlierTexts
     <span>
       {matches.map(({ term, start, end }, index) => (
         <Fragment key={term.id}>
-          {text.slice(matches[index - 1]?.end ?? 0, start)}
+          <CodeText text={text.slice(matches[index - 1]?.end ?? 0, start)} />
           <TermPopover term={term}>{text.slice(start, end)}</TermPopover>
         </Fragment>
       ))}
-      {text.slice(matches.at(-1)?.end ?? 0)}
+      <CodeText text={text.slice(matches.at(-1)?.end ?? 0)} />
     </span>
   );
 }

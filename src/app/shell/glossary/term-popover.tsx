@@ -2,6 +2,7 @@ import { useId, useState } from 'react';
 import { DialogTrigger, Popover, Pressable } from 'react-aria-components';
 import { createPortal } from 'react-dom';
 import { AriaLocaleProvider } from '#ui';
+import { CodeText } from '../code-text.tsx';
 import type { GlossaryTerm } from './glossary.ts';
 import './term-popover.css';
 
@@ -51,7 +52,9 @@ function Definition({ term, container }: { readonly term: GlossaryTerm; readonly
       {...(container && { UNSTABLE_portalContainer: container })}
     >
       <strong id={`${id}-name`}>{term.name}</strong>
-      <p id={`${id}-definition`}>{term.definition}</p>
+      <p id={`${id}-definition`}>
+        <CodeText text={term.definition} />
+      </p>
     </Popover>
   );
 }

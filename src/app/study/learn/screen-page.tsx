@@ -3,6 +3,7 @@ import { useEffect, useId, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { isMotionReduced } from '#ui';
 import type { ModuleRoute } from '../../platform/routes/module-route.ts';
+import { CodeText } from '../../shell/code-text.tsx';
 import { ChoiceInput } from '../../shell/controls/input.tsx';
 import { GlossaryScope, GlossaryText } from '../../shell/glossary/glossary-text.tsx';
 import { localize } from '../../shell/module-title.ts';
@@ -128,7 +129,7 @@ function Options(props: {
               disabled={onChoose === undefined}
               onChange={() => onChoose?.(id)}
             />
-            {localize(text)}
+            <CodeText text={localize(text)} />
           </label>
         ))}
       </div>
@@ -143,7 +144,7 @@ function Result({ question, chosen }: { readonly question: ModuleQuestion; reado
   return (
     <>
       <p className="learn-outcome" data-outcome={outcome}>
-        {t(`outcome.${outcome}`, { answer: key && localize(key.text) })}
+        <CodeText text={t(`outcome.${outcome}`, { answer: key && localize(key.text) })} />
       </p>
       <p>
         <GlossaryText text={localize(question.explanation)} />

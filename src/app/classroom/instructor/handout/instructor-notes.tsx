@@ -2,6 +2,7 @@ import { useTranslation } from 'react-i18next';
 import type { LevelText } from '#levels';
 import { isChallenge } from '#session';
 import { SheetSection, StepList } from '../../../play/print/sheet-section.tsx';
+import { CodeText } from '../../../shell/code-text.tsx';
 import { ReferenceDesigns } from './challenge-brief.tsx';
 import { type CommonMistake, describeStep, listCommonMistakes } from './common-mistakes.ts';
 import type { HandoutLevel } from './lab-scripts.ts';
@@ -66,10 +67,14 @@ function Causes({ level, text }: Props) {
             <div key={id} className="handout-cause">
               <p>
                 {role !== null && <strong>{t(`causes.role.${role}`)}: </strong>}
-                <span lang={text.lang}>{summary}</span>
+                <span lang={text.lang}>
+                  <CodeText text={summary} />
+                </span>
               </p>
               {clues.length > 0 && (
-                <p className="handout-small">{t('causes.clues', { clues: clues.join('; ') })}</p>
+                <p className="handout-small">
+                  <CodeText text={t('causes.clues', { clues: clues.join('; ') })} />
+                </p>
               )}
               {fix.length > 0 && <StepList lang={text.lang} steps={fix} />}
             </div>
@@ -89,10 +94,19 @@ function Mistakes({ level, text, mistakes }: Props & { readonly mistakes: readon
       <ul className="handout-list">
         {mistakes.map(({ id, variant, actions, consequence, explanation }) => (
           <li key={id}>
-            {explanation === null ? <p>{actions.join(' ')}</p> : <p lang={text.lang}>{explanation}</p>}
+            {explanation === null ? (
+              <p>{actions.join(' ')}</p>
+            ) : (
+              <p lang={text.lang}>
+                <CodeText text={explanation} />
+              </p>
+            )}
             {variant !== null && (
               <p className="handout-small">
-                {t('mistakes.variant')} <span lang={text.lang}>{variant}</span>
+                {t('mistakes.variant')}{' '}
+                <span lang={text.lang}>
+                  <CodeText text={variant} />
+                </span>
               </p>
             )}
             {consequence !== '' && (
@@ -116,12 +130,15 @@ function Discussion({ level, text, mistakes }: Props & { readonly mistakes: read
     return (
       <div key={subject}>
         <p>
-          <strong>{t(`questions.${prompt}`)}</strong> <em lang={lang}>{subject}</em>
+          <strong>{t(`questions.${prompt}`)}</strong>{' '}
+          <em lang={lang}>
+            <CodeText text={subject} />
+          </em>
         </p>
         <p>
           {t('questions.answer')}{' '}
           <span lang={mistakes.some((one) => one.consequence === answer) ? undefined : text.lang}>
-            {answer}
+            <CodeText text={answer} />
           </span>
         </p>
       </div>
@@ -138,7 +155,9 @@ function Discussion({ level, text, mistakes }: Props & { readonly mistakes: read
         <SheetSection title={t('questions.takeaways')}>
           <ul className="handout-list" lang={text.lang}>
             {takeaways.map((takeaway) => (
-              <li key={takeaway}>{takeaway}</li>
+              <li key={takeaway}>
+                <CodeText text={takeaway} />
+              </li>
             ))}
           </ul>
         </SheetSection>

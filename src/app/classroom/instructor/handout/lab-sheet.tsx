@@ -7,6 +7,7 @@ import { getLocalizedLevelText } from '../../../game/level-text.ts';
 import { AddressPlan } from '../../../play/print/address-plan.tsx';
 import { CablingDiagram } from '../../../play/print/cabling-diagram.tsx';
 import { SheetSection, StepList } from '../../../play/print/sheet-section.tsx';
+import { CodeText } from '../../../shell/code-text.tsx';
 import { getAddressPlan } from './address-plan.ts';
 import { getCabling } from './cabling.ts';
 import { MedalLimitTable } from './challenge-brief.tsx';
@@ -40,7 +41,7 @@ export function LabSheet({ level, context, plannedMinutes, isForInstructor }: Pr
       <SheetSection title={t('sheet.scenario')} canSplit>
         {text.briefing.map((paragraph) => (
           <p key={paragraph} lang={text.lang}>
-            {paragraph}
+            <CodeText text={paragraph} />
           </p>
         ))}
         {level.setup.constraints !== undefined && (

@@ -3,12 +3,17 @@ import { describeWeaknessFix } from '#content';
 import { translate } from '#i18n';
 import { listHandoverWeaknesses } from '#session';
 import type { Game } from '../../../game/game.ts';
+import { CodeText } from '../../../shell/code-text.tsx';
 import { isGuidedLab } from './missing-parts.tsx';
 
 function listFixItems(game: Game) {
   const weaknesses = isGuidedLab(game) ? listHandoverWeaknesses(game.session) : [];
   const fixes = new Set(weaknesses.map((one) => describeWeaknessFix(one, translate)));
-  return [...fixes].map((fix) => <li key={fix}>{fix}</li>);
+  return [...fixes].map((fix) => (
+    <li key={fix}>
+      <CodeText text={fix} />
+    </li>
+  ));
 }
 
 /** In a guided lab, lists each weakness that the trainee's changes have left, as soon as it appears. */

@@ -4,6 +4,7 @@ import { describeReason } from '#content';
 import type { Disk, World } from '#domain';
 import { findRebuild, getRaidState, hasRaidSet, rows, volumeAccessPath } from '#domain/selectors';
 import { formatNumber, translate } from '#i18n';
+import { CodeText } from '../../../shell/code-text.tsx';
 import { ActionButton } from '../../../shell/controls/button.tsx';
 import { ConfirmDialog } from '../../../shell/controls/dialog.tsx';
 import { InputField } from '../../../shell/controls/field.tsx';
@@ -52,7 +53,11 @@ function Lun(props: LunListProps & { readonly disk: Disk }) {
       <div className="parts-checks">
         <LunStatus world={world} disk={disk} />
         {volume !== '' && <span>{t('parts.lun.volume', { volume })}</span>}
-        {unallocatedMb > 0 && <span>{t('parts.lun.unallocated', { size: toGb(unallocatedMb) })}</span>}
+        {unallocatedMb > 0 && (
+          <span>
+            <CodeText text={t('parts.lun.unallocated', { size: toGb(unallocatedMb) })} />
+          </span>
+        )}
       </div>
       <LunMask {...props} />
       <ExpandLun {...props} />

@@ -6,6 +6,7 @@ import type { TaskResult } from '#session';
 import { lazyView } from '#ui';
 import type { PageId } from '../../../handbook/pages.ts';
 import { canOpenRoute } from '../../../platform/routes/page-host.ts';
+import { CodeText } from '../../../shell/code-text.tsx';
 import './performance-tasks.css';
 
 const PageLink = lazyView(async () => {
@@ -25,7 +26,11 @@ export function TaskResultView(props: { readonly level: CompiledLevel; readonly 
         {result.checks.map(({ id, isMet }) => (
           <li key={id} data-met={isMet}>
             <strong>{t(isMet ? 'task.met' : 'task.unmet')}</strong> {text?.objectives[id]?.title}
-            {!isMet && <p>{text?.objectives[id]?.hints[0]}</p>}
+            {!isMet && (
+              <p>
+                <CodeText text={String(text?.objectives[id]?.hints[0] ?? '')} />
+              </p>
+            )}
           </li>
         ))}
       </ul>
@@ -33,7 +38,9 @@ export function TaskResultView(props: { readonly level: CompiledLevel; readonly 
         <summary>{t('task.solution')}</summary>
         <ol>
           {text?.lessons.map((step) => (
-            <li key={step}>{step}</li>
+            <li key={step}>
+              <CodeText text={step} />
+            </li>
           ))}
         </ol>
       </details>
