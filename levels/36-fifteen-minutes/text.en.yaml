@@ -113,7 +113,7 @@ tickets:
     says: Just so you know, the array reported a port error, but it has already cleared.
   noise-heartbeat:
     from: Tom, your colleague
-    says: I saw a warning in the System log. Shouldn't we fail over, just to be safe?
+    says: I saw a warning in the System log. I'm tempted to fail over, just to be safe. What's the status?
   noise-router:
     from: Jan Peters, Sales
     says: I briefly lost access to everything, even the internet. Was that your mail server?

@@ -207,8 +207,8 @@ tickets:
   noise-heartbeat:
     from: Tom, Ihr Kollege
     says: >-
-      Ich habe im Systemprotokoll eine Warnung gesehen. Sollten wir nicht vorsichtshalber ein Failover
-      auslösen?
+      Ich habe im Systemprotokoll eine Warnung gesehen. Am liebsten würde ich vorsichtshalber ein Failover
+      auslösen. Wie ist der Stand?
   noise-router:
     from: Jan Peters, Vertrieb
     says: >-
