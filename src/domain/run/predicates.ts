@@ -18,7 +18,6 @@ import {
   countDismountedMailboxes,
   getDismountReason,
   logsShareDatabaseDisk,
-  type StoreWithStorageGroup,
   storesOf,
 } from '../exchange/stores.ts';
 import { hasExchangeServicePack } from '../exchange/versions.ts';
@@ -130,6 +129,21 @@ const afterFault =
     const row = world.entities.fault[`fault:${fault}`];
     return row?.felt === true ? list(world, row) : missing('awaited');
   };
+
+/** The EVS needs a mounted mailbox store whose logs are on a different disk. A dismounted one is named. */
+function listSeparateStoreGaps(world: World, evs: ExchangeVirtualServer): MissingParts {
+  const gaps = storesOf(evs)
+    .filter(({ group, store }) => store.storeKind === 'mailbox' && !logsShareDatabaseDisk(group))
+    .map((placed) =>
+      missingUnless(getDismountReason(world, evs, placed) === null, 'storeNotMounted', {
+        evs: evs.name,
+        store: placed.store.name,
+      }),
+    );
+  return (
+    gaps.find(({ length }) => length === 0) ?? gaps.at(-1) ?? missing('noSeparateStore', { evs: evs.name })
+  );
+}
 
 const listGroupsGaps: Evaluator<'groupsOnline'> = (world, { groups, atMost = groups.length }) => {
   const owners = groups.map((name) => findOnlineGroup(world, name)?.owner);
@@ -266,11 +280,7 @@ const evaluators: { readonly [K in PredicateKind]: Evaluator<K> } = {
     const actual = countMailboxesOn(world, predicate);
     return missingUnless(actual >= wanted, 'mailboxCount', { evs, actual, wanted });
   },
-  separateStorageGroup: serverNeeds('noSeparateStore', (world, evs) => {
-    const isMounted = (placed: StoreWithStorageGroup): boolean =>
-      placed.store.storeKind === 'mailbox' && getDismountReason(world, evs, placed) === null;
-    return storesOf(evs).some((placed) => !logsShareDatabaseDisk(placed.group) && isMounted(placed));
-  }),
+  separateStorageGroup: onServer(listSeparateStoreGaps),
   storesMaintained: serverNeeds('notMaintained', (_, evs) => areAllMailboxStoresMaintained(evs)),
   maintenancePlanned: serverNeeds('maintenanceNotPlanned', hasWorkingRecurringMaintenance),
   serverAvailable: serverNeeds(

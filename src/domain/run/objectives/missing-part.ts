@@ -74,6 +74,7 @@ export type MissingPartCode =
   | 'mailboxesDismounted'
   | 'mailboxCount'
   | 'noSeparateStore'
+  | 'storeNotMounted'
   | 'notMaintained'
   | 'maintenanceNotPlanned'
   | 'monitoringAlarm'

@@ -116,6 +116,13 @@ describe('an unmet objective', () => {
     expect(listMissing(session, 'first-node')).toEqual([
       'NODE1 needs two power cords that lead to different power feeds.',
     ]);
+    expect(viewOf(session, 'first-node')?.steps.find(({ id }) => id === 'power')?.isDone).toBe(false);
+  });
+
+  it('names a new store that only needs to be mounted', () => {
+    const session = start('12-room-for-everyone');
+    for (const { command } of session.level.reference.slice(0, 2)) session.submit(command);
+    expect(listMissing(session, 'room')).toEqual(['The store Sales on EVS2 is not mounted.']);
   });
 
   it('says that preferred owners no longer lead to the passive node after a failover', () => {
