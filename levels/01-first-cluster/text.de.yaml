@@ -16,6 +16,9 @@ briefing:
     Hinweise: Verwenden Sie die beiden Stromkreise PDU-A und UPS-A. Jeder Knoten hat zwei Hostbusadapter (HBA1
     und HBA2) für die Speichercontroller A und B. Die Ausfallzeit wird erst gewertet, nachdem Sie den EVS zum
     ersten Mal online geschaltet haben. Nehmen Sie sich also Zeit für einen sorgfältigen Aufbau.
+  - >-
+    Tools: Sie benötigen die Netzwerkverbindungen, die Datenträgerverwaltung, Active Directory-Benutzer und
+    -Computer, die Clusterverwaltung, Exchange-Setup sowie „Software“ in der Systemsteuerung.
 plan:
   - { label: Domäne, value: "corp.example, Domänencontroller und DNS-Server 10.1.0.10" }
   - { label: Öffentliches Netzwerk, value: "10.1.0.0, Maske 255.255.0.0, Gateway 10.1.0.1" }

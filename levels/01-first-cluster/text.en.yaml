@@ -15,6 +15,9 @@ briefing:
     Advice: Use the two available power feeds, PDU-A and UPS-A. Each node has two host bus adapters, HBA1 and
     HBA2, for connecting to array controllers A and B. Your score is based on downtime. Downtime is not
     counted until the EVS first comes online, so take your time building the cluster.
+  - >-
+    Tools: You need Network Connections, Disk Management, Active Directory Users and Computers, Cluster
+    Administrator, Exchange Setup, and Add or Remove Programs.
 plan:
   - { label: Domain, value: "corp.example, domain controller and DNS server 10.1.0.10" }
   - { label: Public network, value: "10.1.0.0, mask 255.255.0.0, gateway 10.1.0.1" }

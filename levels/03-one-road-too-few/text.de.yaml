@@ -11,6 +11,9 @@ briefing:
   - >-
     Aufgabe: Richten Sie einen zweiten Netzwerkpfad für die Taktsignale ein, damit der Cluster die heutigen
     Störungen ohne Eingriff übersteht.
+  - >-
+    Tools: Sie benötigen die Clusterverwaltung, mit der Sie den Cluster konfigurieren. Wählen Sie dazu in der
+    Leiste über den Racks „NODE1“ und doppelklicken Sie auf dem Desktop des Servers auf „Clusterverwaltung“.
 plan:
   - { label: Cluster, value: "MAILCLUS, 10.1.0.30, Knoten NODE1 und NODE2" }
   - { label: Öffentliches Netzwerk, value: "10.1.0.0, Maske 255.255.0.0, Switch LAN-SW1" }

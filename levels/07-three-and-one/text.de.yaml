@@ -14,6 +14,9 @@ briefing:
     Hinweise: In einem Cluster mit vier Knoten kann pro Knoten nur ein virtueller Exchange-Server laufen. Der
     Clusterdienst berücksichtigt diese Einschränkung bei der Wahl des Zielknotens nicht. Überschreitet eine
     Gruppe ihren Failoverschwellenwert, bleibt sie im Fehlerzustand.
+  - >-
+    Tools: Antiaffinität lässt sich in keinem Dialogfeld festlegen. Sie benötigen dafür `cluster.exe` an der
+    Eingabeaufforderung.
 plan:
   - { label: Cluster, value: "MAILCLUS, 10.1.0.30, Knoten NODE1 bis NODE4" }
   - { label: EVS1, value: "300 Benutzer, auf NODE1, Datenträger S" }

@@ -13,6 +13,8 @@ briefing:
     Advice: In a four-node cluster, each node can host only one Exchange Virtual Server. The Cluster service
     does not consider this limit when it selects a failover target. A group that exceeds its failover
     threshold remains in the Failed state.
+  - >-
+    Tools: No dialog box offers anti-affinity, so you need `cluster.exe` at a command prompt.
 plan:
   - { label: Cluster, value: "MAILCLUS, 10.1.0.30, nodes NODE1 to NODE4" }
   - { label: EVS1, value: "300 users, on NODE1, disk S" }

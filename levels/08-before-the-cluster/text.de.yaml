@@ -11,6 +11,9 @@ briefing:
   - >-
     Aufgabe: Erstellen Sie den Cluster und stellen Sie noch heute Postfächer für 200 Benutzer bereit. Sie
     sparen Zeit, wenn Sie die Voraussetzungen prüfen, bevor Sie einen Assistenten oder Setup starten.
+  - >-
+    Tools: Sie benötigen die Netzwerkverbindungen, die Datenträgerverwaltung, Active Directory-Benutzer und
+    -Computer, die Clusterverwaltung, „System“ in der Systemsteuerung sowie Exchange-Setup.
 plan:
   - { label: Domäne, value: "corp.example, Domänencontroller und DNS-Server 10.1.0.10" }
   - { label: NODE1, value: "Public 10.1.0.21, Private 192.168.10.1" }

@@ -10,6 +10,9 @@ briefing:
   - >-
     Task: Build the cluster and provide email for 200 users by the end of the day. To save time, check the
     prerequisites before each installation step.
+  - >-
+    Tools: You need Network Connections, Disk Management, Active Directory Users and Computers, Cluster
+    Administrator, System in Control Panel, and Exchange Setup.
 plan:
   - { label: Domain, value: "corp.example, domain controller and DNS server 10.1.0.10" }
   - { label: NODE1, value: "Public 10.1.0.21, Private 192.168.10.1" }

@@ -15,6 +15,9 @@ briefing:
     Hinweise: Verwenden Sie nur Teile, die sich für einen Cluster eignen. Beachten Sie die Windows-Edition und
     die Liste der zertifizierten Clusterhardware. Statten Sie beide Knoten identisch aus. Alle Komponenten
     befinden sich im Auslieferungszustand.
+  - >-
+    Tools: Sie benötigen die Netzwerkverbindungen, die Datenträgerverwaltung, Active Directory-Benutzer und
+    -Computer, die Clusterverwaltung, „System“ in der Systemsteuerung sowie Exchange-Setup.
 plan:
   - { label: Einbauplätze, value: "NODE2 unter NODE1; Speichersystem unter dem Domänencontroller" }
   - { label: Karten pro Server, value: "Netzwerkkarte in Steckplatz 1, SCSI-Controller in Steckplatz 2" }

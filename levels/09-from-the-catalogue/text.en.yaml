@@ -14,6 +14,9 @@ briefing:
   - >-
     Advice: Use only parts that are suitable for a cluster. Check the Windows edition and the list of
     certified cluster hardware. Equip both nodes identically. All parts are set to their factory defaults.
+  - >-
+    Tools: You need Network Connections, Disk Management, Active Directory Users and Computers, Cluster
+    Administrator, System in Control Panel, and Exchange Setup.
 plan:
   - { label: Rack positions, value: "NODE2 below NODE1; storage array below the domain controller" }
   - { label: Cards in each server, value: "Network adapter in slot 1, SCSI controller in slot 2" }

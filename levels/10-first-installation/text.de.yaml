@@ -4,9 +4,9 @@ summary: >-
   die gemeinsamen Datenträger zu beschädigen.
 briefing:
   - >-
-    Situation: Es ist Montag, 8:30 Uhr. Am Wochenende wurden zwei Server ohne Betriebssystem eingebaut und
-    verkabelt. NODE2 war zuvor zwei Jahre eingelagert. Ihnen stehen CDs mit vier Editionen von Windows Server
-    2003 zur Verfügung. Das Speichersystem ist ausgeschaltet.
+    Situation: Es ist Montag, 8:30 Uhr. Zwei Server sind eingebaut und verkabelt, haben aber kein
+    Betriebssystem. NODE2 war zuvor zwei Jahre eingelagert. Ihnen stehen CDs mit vier Editionen von Windows
+    Server 2003 zur Verfügung. Das Speichersystem ist ausgeschaltet.
   - >-
     Aufgabe: Installieren Sie eine geeignete Windows-Edition und erstellen Sie den Cluster. Noch heute müssen
     Postfächer für 150 Benutzer verfügbar sein.
@@ -15,6 +15,10 @@ briefing:
     Andernfalls kann ein Server die Daten des anderen überschreiben. Konfigurieren Sie zuerst die Netzwerke.
     Richten Sie dann die Datenträger ein, während nur ein Server läuft. Erstellen Sie den Cluster, bevor Sie
     den zweiten Server wieder einschalten.
+  - >-
+    Tools: Sie benötigen Windows-Setup, die Netzwerkverbindungen, die Eingabeaufforderung, „System“ in der
+    Systemsteuerung, die Datenträgerverwaltung, Active Directory-Benutzer und -Computer, die
+    Clusterverwaltung, „Software“ in der Systemsteuerung sowie Exchange-Setup.
 plan:
   - { label: Windows, value: "Computernamen NODE1 und NODE2, Arbeitsgruppe WORKGROUP, Edition nach Wahl" }
   - { label: Domäne, value: "corp.example, Domänencontroller und DNS-Server 10.1.0.10" }

@@ -4,16 +4,20 @@ summary: >-
   disks.
 briefing:
   - >-
-    Situation: It is 8:30 AM on Monday. Two servers were racked and cabled over the weekend, but neither has
-    an operating system. NODE2 was stored in a warehouse for the past two years. You have CDs for four
-    editions of Windows Server 2003. The storage array is off.
+    Situation: It is 8:30 AM on Monday. Two servers are racked and cabled but have no operating system. NODE2
+    spent two years in a warehouse. You have CDs for four editions of Windows Server 2003. The storage array
+    is off.
   - >-
     Task: Install a suitable edition of Windows and build the cluster. Mailboxes for 150 users must be
-    available by the end of the day.
+    available by this evening.
   - >-
     Advice: Until you create the cluster, allow only one server to access the shared disks. Otherwise, the
     servers can overwrite each other's data. Configure the networks first, and then prepare the disks with
     only one server running. Create the cluster before you turn the second server back on.
+  - >-
+    Tools: You need Windows Setup, Network Connections, a command prompt, System in Control Panel, Disk
+    Management, Active Directory Users and Computers, Cluster Administrator, Add or Remove Programs, and
+    Exchange Setup.
 plan:
   - { label: Windows, value: "Computer names NODE1 and NODE2, workgroup WORKGROUP, edition of your choice" }
   - { label: Domain, value: "corp.example, domain controller and DNS server 10.1.0.10" }

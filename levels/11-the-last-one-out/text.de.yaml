@@ -14,6 +14,8 @@ briefing:
   - >-
     Hinweise: Die Hardware ist alt und könnte ausfallen. Solange NODE3 zum Cluster gehört, kann er auch ohne
     Exchange als Failoverziel gewählt werden.
+  - >-
+    Tools: Sie benötigen den Exchange-System-Manager, die Clusterverwaltung und Exchange-Setup.
 plan:
   - { label: Cluster, value: "MAILCLUS, 10.1.0.30, Knoten NODE1 bis NODE4" }
   - { label: EVS1 (beibehalten), value: "300 Benutzer, auf NODE1, enthält den MTA des Clusters" }

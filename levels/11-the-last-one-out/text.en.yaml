@@ -13,6 +13,8 @@ briefing:
   - >-
     Advice: The hardware is aging and could fail. Until you evict NODE3, the cluster can select it as a
     failover target even if Exchange is no longer installed there.
+  - >-
+    Tools: You need Exchange System Manager, Cluster Administrator, and Exchange Setup.
 plan:
   - { label: Cluster, value: "MAILCLUS, 10.1.0.30, nodes NODE1 to NODE4" }
   - { label: EVS1 (keep), value: "300 users, on NODE1, hosts the cluster's MTA" }

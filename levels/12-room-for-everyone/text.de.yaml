@@ -17,6 +17,8 @@ briefing:
   - >-
     Hinweise: Der leere Datenträger U ist für die Protokolle vorgesehen. Jedes Postfach darf beim Verschieben
     einige Sekunden gesperrt sein.
+  - >-
+    Tools: Sie benötigen den Exchange-System-Manager. Sie finden ihn auf jedem Knoten im Startmenü.
 plan:
   - { label: Cluster, value: "MAILCLUS, 10.1.0.30, Knoten NODE1 und NODE2" }
   - { label: EVS1, value: "320 Postfächer, auf NODE1, Datenträger S" }

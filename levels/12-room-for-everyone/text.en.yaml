@@ -14,6 +14,8 @@ briefing:
     single disk failure must not destroy both the database and its transaction logs.
   - >-
     Advice: Disk U is empty and reserved for the logs.
+  - >-
+    Tools: You need Exchange System Manager, which is on each node's Start menu.
 plan:
   - { label: Cluster, value: "MAILCLUS, 10.1.0.30, nodes NODE1 and NODE2" }
   - { label: EVS1, value: "320 mailboxes, on NODE1, disk S" }

@@ -15,6 +15,8 @@ briefing:
     Hinweise: Die Umstellung muss vor dem Ausfall des Quorumdatenträgers abgeschlossen sein. Später wird bei
     Bauarbeiten die Leitung zwischen den Gebäuden unterbrochen. Am frühen Nachmittag fallen beide Knoten im
     Hauptgebäude nacheinander dauerhaft aus.
+  - >-
+    Tools: Sie benötigen die Clusterverwaltung und die Eingabeaufforderung.
 plan:
   - { label: Cluster, value: "MAILCLUS, 10.1.0.30, Knoten NODE1, NODE2 und NODE3" }
   - { label: Hauptgebäude, value: "Rack A: NODE1, NODE2 und Domänencontroller" }

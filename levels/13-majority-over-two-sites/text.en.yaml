@@ -15,6 +15,8 @@ briefing:
     Advice: Change the quorum model before the quorum disk fails. Later, construction work will cut the link
     between the buildings. In the early afternoon, both nodes in the main building will fail permanently, one
     after the other.
+  - >-
+    Tools: You need Cluster Administrator and a command prompt.
 plan:
   - { label: Cluster, value: "MAILCLUS, 10.1.0.30, nodes NODE1, NODE2, and NODE3" }
   - { label: Main building, value: "Rack A: NODE1, NODE2, and the domain controller" }

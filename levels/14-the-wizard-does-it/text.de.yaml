@@ -16,6 +16,8 @@ briefing:
     Hinweise: Die Voraussetzungen für Exchange müssen Sie selbst schaffen. Der Assistent berücksichtigt diese
     Voraussetzungen nicht und erstellt auch keine Postfächer. Etwa zwei Stunden nach der ersten
     Benutzeranmeldung fällt der aktive Knoten aus.
+  - >-
+    Tools: Sie benötigen die Clusterverwaltung und Exchange-Setup.
 plan:
   - { label: Cluster, value: "MAILCLUS, 10.1.0.30, Knoten NODE1; Dienstkontokennwort Heart-8eat" }
   - { label: Virtueller Server, value: "EVS1, 10.1.0.31, Maske 255.255.0.0, Netzwerk Public" }

@@ -14,6 +14,8 @@ briefing:
   - >-
     Advice: Configure the Exchange prerequisites manually. The wizard does not handle prerequisites or create
     mailboxes. The active node will fail about two hours after the first user connects.
+  - >-
+    Tools: You need Cluster Administrator and Exchange Setup.
 plan:
   - { label: Cluster, value: "MAILCLUS, 10.1.0.30, node NODE1; service account password Heart-8eat" }
   - { label: Virtual server, value: "EVS1, 10.1.0.31, mask 255.255.0.0, Public network" }

@@ -15,6 +15,8 @@ briefing:
     Hinweise: Bei jedem Knotenausfall muss die betroffene Gruppe automatisch auf den vorgesehenen Knoten
     wechseln. Heute fallen im Abstand von einigen Stunden drei Knoten aus. Reparieren Sie den betroffenen
     Knoten jeweils vor dem nächsten Ausfall.
+  - >-
+    Tools: Sie benötigen die Clusterverwaltung.
 plan:
   - { label: Cluster, value: "MAILCLUS, 10.1.0.30, Knoten NODE1 bis NODE4" }
   - { label: EVS1 (300 Benutzer), value: "Reihenfolge: NODE1, NODE2, NODE3, NODE4" }

@@ -13,6 +13,8 @@ briefing:
   - >-
     Advice: When a node fails, its group must fail over to the designated node automatically. Three nodes will
     fail today, several hours apart. Repair each failed node before the next one fails.
+  - >-
+    Tools: You need Cluster Administrator.
 plan:
   - { label: Cluster, value: "MAILCLUS, 10.1.0.30, nodes NODE1 to NODE4" }
   - { label: EVS1 (300 users), value: "Node order: NODE1, NODE2, NODE3, NODE4" }

@@ -14,6 +14,8 @@ briefing:
   - >-
     Hinweise: Stellen Sie die Redundanz jeweils vor dem nächsten Ausfall wieder her. Zuerst fällt ein Knoten
     des ersten Paars aus, dann einer des zweiten Paars. Zuletzt fällt der andere Knoten des ersten Paars aus.
+  - >-
+    Tools: Sie benötigen die Clusterverwaltung.
 plan:
   - { label: Cluster, value: "MAILCLUS, 10.1.0.30, Hauptknotensatz, Knoten NODE1 bis NODE4" }
   - { label: Erstes Paar, value: "NODE1 und NODE2: EVS1 (300 Benutzer, Disk S), MSDTC (Disk T)" }

@@ -13,6 +13,8 @@ briefing:
   - >-
     Advice: Repair each failed node before the next node fails. One node in the first pair will fail, followed
     by one in the second pair. Finally, the other node in the first pair will fail.
+  - >-
+    Tools: You need Cluster Administrator.
 plan:
   - { label: Cluster, value: "MAILCLUS, 10.1.0.30, majority node set, nodes NODE1 to NODE4" }
   - { label: First pair, value: "NODE1 and NODE2: EVS1 (300 users, Disk S), MSDTC (Disk T)" }

@@ -14,6 +14,8 @@ briefing:
   - >-
     Hinweise: Vor jedem Ausfall muss ein passiver Knoten bereitstehen. Am Vormittag fällt NODE1 aus. Gegen
     Mittag fällt auch der Knoten aus, auf dem EVS2 läuft.
+  - >-
+    Tools: Sie benötigen die Clusterverwaltung, Exchange-Setup und die Eingabeaufforderung.
 plan:
   - { label: Cluster, value: "MAILCLUS, 10.1.0.30, Knoten NODE1 und NODE2; Dienstkontokennwort Heart-8eat" }
   - { label: EVS1, value: "300 Benutzer, drei Speichergruppen, auf NODE1" }

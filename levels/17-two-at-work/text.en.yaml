@@ -14,6 +14,8 @@ briefing:
   - >-
     Advice: A passive node must be available before each failure. NODE1 will fail this morning, and the node
     that hosts EVS2 will fail around lunchtime.
+  - >-
+    Tools: You need Cluster Administrator, Exchange Setup, and a command prompt.
 plan:
   - label: Cluster
     value: MAILCLUS, 10.1.0.30, nodes NODE1 and NODE2; service account password Heart-8eat

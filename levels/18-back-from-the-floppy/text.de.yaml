@@ -12,6 +12,8 @@ briefing:
     Systemwiederherstellung). Ein Satz besteht aus einem Band und der zugehörigen Diskette. Ersetzen Sie nach
     dem Failover von EVS1 den defekten Datenträger und stellen Sie den Knoten wieder her. Nach Abschluss der
     Arbeiten muss das Failback wieder zugelassen sein.
+  - >-
+    Tools: Sie benötigen das Programm „Sicherung“ und die Clusterverwaltung.
 plan:
   - { label: Cluster, value: "MAILCLUS, 10.1.0.30, Knoten NODE1 und NODE2" }
   - label: Virtueller Exchange-Server

@@ -11,6 +11,8 @@ briefing:
     Task: Before the disk fails, create an Automated System Recovery (ASR) backup set for each node. Each set
     consists of a tape and a matching floppy disk. After EVS1 fails over, replace the failed disk and restore
     the node. When the recovery is complete, allow failback again.
+  - >-
+    Tools: You need the Backup utility and Cluster Administrator.
 plan:
   - { label: Cluster, value: "MAILCLUS, 10.1.0.30, nodes NODE1 and NODE2" }
   - { label: Exchange Virtual Server, value: "EVS1, 10.1.0.31, preferred owner NODE1, immediate failback" }

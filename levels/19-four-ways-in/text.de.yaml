@@ -16,6 +16,8 @@ briefing:
     Hinweise: Vermeiden Sie lange Verzögerungen bei der Zustellung. Solange keine externen E-Mails eingehen,
     wird für jeden Benutzer eine geringe Ausfallzeit angerechnet. Bei Benutzern im Cachemodus wird ein Ausfall
     schwächer gewichtet, weil sie die lokale Kopie ihres Postfachs weiterhin lesen können.
+  - >-
+    Tools: Sie benötigen die Clusterverwaltung, die Konsole „Dienste“ und den Exchange-System-Manager.
 plan:
   - { label: Cluster, value: "MAILCLUS, 10.1.0.30, Knoten NODE1 und NODE2" }
   - { label: Virtueller Exchange-Server, value: "EVS1, 10.1.0.31, Datenträger S, auf NODE1" }

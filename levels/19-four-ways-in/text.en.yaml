@@ -16,6 +16,8 @@ briefing:
     Advice: Minimize email delivery delays. While inbound email is delayed, a small amount of downtime is
     counted for every user. Downtime is counted at a reduced rate for users in cached mode, because they can
     still read a local copy of their mailbox.
+  - >-
+    Tools: You need Cluster Administrator, the Services console, and Exchange System Manager.
 plan:
   - { label: Cluster, value: "MAILCLUS, 10.1.0.30, nodes NODE1 and NODE2" }
   - { label: Exchange Virtual Server, value: "EVS1, 10.1.0.31, disk S, on NODE1" }

@@ -14,6 +14,8 @@ briefing:
     Hinweise: Verwenden Sie für WEB1 und WEB2 keinen Servercluster. Die beiden Front-End-Server leiten
     Anforderungen an EVS1 weiter und enthalten selbst keine Postfächer. Verlassen Sie sich nicht allein auf
     WEB1. Auf diesem älteren Server kam es bereits zu einem Systemstillstand.
+  - >-
+    Tools: Sie benötigen die Netzwerkverbindungen und den Netzwerklastenausgleich-Manager.
 plan:
   - { label: NLB-Cluster, value: "mail.corp.example, 10.1.0.50, Maske 255.255.0.0, Unicast" }
   - { label: WEB1, value: "NIC1, 10.1.0.51, Priorität 1" }

@@ -14,6 +14,8 @@ briefing:
     Advice: Do not use a server cluster for WEB1 and WEB2. These front-end servers forward requests to EVS1
     and do not store mailboxes. Do not rely on WEB1 alone. This older server has stopped responding in the
     past.
+  - >-
+    Tools: You need Network Connections and Network Load Balancing Manager.
 plan:
   - { label: NLB cluster, value: "mail.corp.example, 10.1.0.50, mask 255.255.0.0, unicast" }
   - { label: WEB1, value: "NIC1, 10.1.0.51, priority 1" }

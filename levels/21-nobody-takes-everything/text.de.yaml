@@ -16,6 +16,8 @@ briefing:
     Hinweise: Wenn NODE1 ausfällt, muss der Cluster für den Rest des Tages ohne diesen Knoten auskommen.
     Sorgen Sie dafür, dass nach einem zweiten Ausfall pro Knoten höchstens drei Gruppen laufen. In diesem
     Cluster kann jeder Knoten nur einen virtuellen Exchange-Server ausführen.
+  - >-
+    Tools: Sie benötigen die Clusterverwaltung.
 plan:
   - { label: Cluster, value: "MAILCLUS, 10.1.0.30, Knoten NODE1 bis NODE4" }
   - { label: NODE1, value: "EVS1 (300 Benutzer), STOCK (Lager), ORDERS (Bestellungen)" }

@@ -15,6 +15,8 @@ briefing:
     Advice: If NODE1 fails, the cluster must run without it for the rest of the day. Make sure that each
     remaining node hosts at most three groups after a second failure. In this cluster, each node can run only
     one Exchange Virtual Server.
+  - >-
+    Tools: You need Cluster Administrator.
 plan:
   - { label: Cluster, value: "MAILCLUS, 10.1.0.30, nodes NODE1 to NODE4" }
   - { label: NODE1, value: "EVS1 (300 users), STOCK, ORDERS" }

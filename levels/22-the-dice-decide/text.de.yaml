@@ -15,6 +15,8 @@ briefing:
     Hinweise: Jede Gruppe benötigt ein Failoverziel. Nach einem Failover müssen die Gruppen auf mindestens
     zwei Knoten verteilt sein. NODE1 und NODE2 sind ältere Server aus derselben Lieferung. Rechnen Sie damit,
     dass beide bis zum Abend ausfallen und nicht repariert werden.
+  - >-
+    Tools: Sie benötigen die Clusterverwaltung.
 plan:
   - { label: Cluster, value: "MAILCLUS, 10.1.0.30, Knoten NODE1 bis NODE4" }
   - label: Gruppen auf NODE1

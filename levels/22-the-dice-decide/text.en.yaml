@@ -14,6 +14,8 @@ briefing:
     Advice: Every group must have a failover target. After a failover, the groups must be distributed across
     at least two nodes. NODE1 and NODE2 are aging servers from the same batch. Assume that both servers will
     fail by this evening and will not be repaired.
+  - >-
+    Tools: You need Cluster Administrator.
 plan:
   - { label: Cluster, value: "MAILCLUS, 10.1.0.30, nodes NODE1 to NODE4" }
   - { label: Groups on NODE1, value: "EVS1 (240 users), STOCK, ORDERS, PAYROLL, TILLS, ROTA" }

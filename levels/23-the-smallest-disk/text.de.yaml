@@ -16,6 +16,8 @@ briefing:
     Hinweise: Speichern Sie keine wichtigen Daten auf ARRAY2. Dieses System wird nach der Inbetriebnahme von
     EVS1 dauerhaft ausfallen. Später fällt auch der aktive Knoten aus. Keiner der beiden Ausfälle soll den
     Betrieb länger als ein bis zwei Minuten unterbrechen.
+  - >-
+    Tools: Sie benötigen die Clusterverwaltung und Exchange-Setup.
 plan:
   - label: Cluster
     value: >-

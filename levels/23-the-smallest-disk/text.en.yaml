@@ -14,6 +14,8 @@ briefing:
   - >-
     Advice: Do not store critical data on ARRAY2. This array will fail permanently after EVS1 comes online.
     The active node will fail later. Neither failure should interrupt service for more than a minute or two.
+  - >-
+    Tools: You need Cluster Administrator and Exchange Setup.
 plan:
   - label: Cluster
     value: >-

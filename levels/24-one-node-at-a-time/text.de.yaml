@@ -15,6 +15,8 @@ briefing:
     Hinweise: Halten Sie den Mischbetrieb der beiden Exchange-Versionen so kurz wie möglich. In dieser Zeit
     ist kein Failover möglich, weil der virtuelle Server und der Knoten dieselbe Version haben müssen. Schon
     70 Minuten nach der Aktualisierung des ersten Knotens kann der aktive Knoten ausfallen.
+  - >-
+    Tools: Sie benötigen Exchange-Setup und die Clusterverwaltung.
 plan:
   - { label: Cluster, value: "MAILCLUS, 10.1.0.30, Knoten NODE1 und NODE2" }
   - { label: Virtueller Exchange-Server, value: "EVS1, 10.1.0.31, auf NODE1, 300 Benutzer" }

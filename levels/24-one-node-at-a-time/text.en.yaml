@@ -13,6 +13,8 @@ briefing:
     Advice: Minimize the time during which the nodes run different Exchange versions. EVS1 cannot fail over
     during this time, because a virtual server's version must match that of its node. The active node might
     fail as early as 70 minutes after you upgrade the first node.
+  - >-
+    Tools: You need Exchange Setup and Cluster Administrator.
 plan:
   - { label: Cluster, value: "MAILCLUS, 10.1.0.30, nodes NODE1 and NODE2" }
   - { label: Exchange Virtual Server, value: "EVS1, 10.1.0.31, on NODE1, 300 users" }

@@ -15,6 +15,8 @@ briefing:
     Hinweise: Der Cluster muss bestehen bleiben, weil sich ein virtueller Exchange-Server nicht in einen
     eigenständigen Server umwandeln lässt. Ein Failover ist künftig nicht mehr möglich. Wenn eine ausgefallene
     Komponente nicht automatisch neu gestartet wird, müssen Sie manuell eingreifen.
+  - >-
+    Tools: Sie benötigen die Clusterverwaltung.
 plan:
   - { label: Cluster, value: "MAILCLUS, 10.1.0.30 (NODE1 behalten, NODE2 entfernen)" }
   - { label: EVS1, value: "120 Benutzer, auf NODE2, Disk S" }

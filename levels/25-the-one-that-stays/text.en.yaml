@@ -14,6 +14,8 @@ briefing:
     Advice: You must keep the cluster, because an Exchange Virtual Server cannot be converted to a standalone
     server. Failover will no longer be possible. If a failed component does not restart automatically, you
     must restart it manually.
+  - >-
+    Tools: You need Cluster Administrator.
 plan:
   - { label: Cluster, value: "MAILCLUS, 10.1.0.30 (keep NODE1, evict NODE2)" }
   - { label: EVS1, value: "120 users, on NODE2, Disk S" }

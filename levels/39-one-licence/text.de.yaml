@@ -16,6 +16,8 @@ briefing:
     die Wartung hebt GOexchange die Bereitstellung der Datenbanken mehrere Stunden lang auf. Den Benutzern
     wurde ein Wartungslauf pro virtuellem Server angekündigt. Nur zusätzliche Läufe wirken sich auf Ihre
     Medaille aus.
+  - >-
+    Tools: Sie benötigen GOexchange-Setup, die GOexchange-Konsole und die Clusterverwaltung.
 plan:
   - { label: EVS1, value: "200 Benutzer, auf NODE1" }
   - { label: EVS2, value: "120 Benutzer, auf NODE2" }

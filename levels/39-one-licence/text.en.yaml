@@ -15,6 +15,8 @@ briefing:
     Stores are dismounted for several hours during maintenance. Users have been told to expect one maintenance
     run per virtual server. This planned downtime does not affect your medal, but downtime from additional
     runs does.
+  - >-
+    Tools: You need GOexchange Setup, the GOexchange Console, and Cluster Administrator.
 plan:
   - { label: EVS1, value: "200 users, on NODE1" }
   - { label: EVS2, value: "120 users, on NODE2" }

@@ -15,6 +15,8 @@ briefing:
     Sicherung am ursprünglichen Speicherort wieder her. Sie haben zwei Tage Zeit. Der nächtliche Auftrag darf
     sich nicht mit der Onlinewartung von 0:00 bis 5:00 Uhr überschneiden. Zugestellte E-Mails dürfen nicht
     verloren gehen.
+  - >-
+    Tools: Sie benötigen das Programm „Sicherung“ und den Exchange-System-Manager.
 plan:
   - { label: EVS1, value: '300 Benutzer, auf NODE1' }
   - { label: Datenbanken, value: 'S:\Exchsrvr\MDBDATA' }

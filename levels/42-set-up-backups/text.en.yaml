@@ -10,6 +10,8 @@ briefing:
     the mailbox store to a recovery storage group, and then remove that group. If a database fails this week,
     restore it from backup to its original location. Finish within two days. The nightly job must not overlap
     online maintenance, which runs from midnight to 5:00 AM. No delivered email may be lost.
+  - >-
+    Tools: You need the Backup utility and Exchange System Manager.
 plan:
   - { label: EVS1, value: '300 users, on NODE1' }
   - { label: Databases, value: 'S:\Exchsrvr\MDBDATA' }

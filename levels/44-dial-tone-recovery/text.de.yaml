@@ -19,6 +19,8 @@ briefing:
   - >-
     Hinweise: Die Zeit mit leerem Postfach zählt zu 30 % als Ausfallzeit. Der Tausch erfordert eine zweite
     Unterbrechung. Bereiten Sie ihn vor, damit sie kurz bleibt.
+  - >-
+    Tools: Sie benötigen die Eingabeaufforderung, den Exchange-System-Manager und das Programm „Sicherung“.
 plan:
   - { label: EVS1, value: '500 Postfächer in Mailbox Store (EVS1), auf NODE1' }
   - { label: Datenbankdateien, value: 'S:\Exchsrvr\MDBDATA\priv1.edb und priv1.stm' }

@@ -16,6 +16,8 @@ briefing:
   - >-
     Advice: Time with an empty mailbox counts as 30% downtime. The swap requires a second outage, so prepare
     for it and keep it short.
+  - >-
+    Tools: You need a command prompt, Exchange System Manager, and the Backup utility.
 plan:
   - { label: EVS1, value: '500 mailboxes in Mailbox Store (EVS1), on NODE1' }
   - { label: Database files, value: 'S:\Exchsrvr\MDBDATA\priv1.edb and priv1.stm' }

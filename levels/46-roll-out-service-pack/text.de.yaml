@@ -19,6 +19,8 @@ briefing:
     Hinweise: Solange die Knoten unterschiedliche Versionen haben, ist kein Failover möglich. Schon
     zweieinhalb Stunden nach der Aktualisierung des ersten Knotens kann der aktive Knoten ausfallen. Wurde ein
     Knoten schon vor Ihrer Ankunft aktualisiert, müssen Sie ab 10:30 Uhr damit rechnen.
+  - >-
+    Tools: Sie benötigen das Programm „Sicherung“, Exchange Service Pack-Setup und die Clusterverwaltung.
 plan:
   - { label: Cluster, value: "MAILCLUS, 10.1.0.30, Knoten NODE1 und NODE2" }
   - { label: Virtueller Exchange-Server, value: "EVS1, 10.1.0.31, 300 Benutzer" }

@@ -16,6 +16,8 @@ briefing:
     Advice: Keep interruptions as short as possible. EVS1 cannot fail over while the nodes run different
     versions. The active node might fail as early as two and a half hours after the first node is updated, or
     at 10:30 AM if a colleague updated a node before you arrived.
+  - >-
+    Tools: You need the Backup utility, Exchange Service Pack Setup, and Cluster Administrator.
 plan:
   - { label: Cluster, value: "MAILCLUS, 10.1.0.30, nodes NODE1 and NODE2" }
   - { label: Exchange Virtual Server, value: "EVS1, 10.1.0.31, 300 users" }
