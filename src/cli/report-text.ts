@@ -26,6 +26,7 @@ import {
   listUnfixedCauses,
   listVisibleMissingParts,
 } from '#domain/selectors';
+import { toPlainText } from '#kernel';
 import { getCauseText, type LevelText } from '#levels';
 import {
   type CounterfactualList,
@@ -37,6 +38,9 @@ import {
   type Session,
   type TimedCommand,
 } from '#session';
+
+/** Translates a message that can mark commands, which a report prints as ordinary text. */
+const translatePlain: typeof translateEnglish = (key, params) => toPlainText(translateEnglish(key, params));
 
 /** Formats elapsed simulated time as `1:02:03`. */
 export function formatElapsedTime(ms: number): string {
@@ -67,7 +71,7 @@ function formatLimitLines(report: ScoreReport): readonly string[] {
 }
 
 const formatWeakness = (weakness: Weakness): string =>
-  `${describeWeakness(weakness, translateEnglish)}. ${describeWeaknessFix(weakness, translateEnglish)}`;
+  `${describeWeakness(weakness, translateEnglish)}. ${describeWeaknessFix(weakness, translatePlain)}`;
 
 function formatAssessmentLines({ assessment }: ScoreReport): readonly string[] {
   if (assessment === undefined) return [];
@@ -75,7 +79,7 @@ function formatAssessmentLines({ assessment }: ScoreReport): readonly string[] {
   const formatAccount = ({ userMs, parUserMs }: DowntimeAccount) =>
     `${formatUserMinutes(userMs)} user-minutes (par: ${formatUserMinutes(parUserMs)})`;
   const formatAct = (act: UnsafeAct) =>
-    `${describeUnsafeAct(act, translateEnglish)} ${describeSafePractice(act, translateEnglish)}`;
+    `${describeUnsafeAct(act, translateEnglish)} ${describeSafePractice(act, translatePlain)}`;
   return [
     ...(downtime === null
       ? []
@@ -108,7 +112,7 @@ export function formatUnfixedCauseLines(world: World, levelText: LevelText | und
       (part) => `    ${describeMissingPart(part, translateEnglish)}`,
     );
     return [
-      `  ${id}${isRequired ? ' (required for gold)' : ' (not required)'}: ${fillRunPlaceholders(summary, world)}`,
+      `  ${id}${isRequired ? ' (required for gold)' : ' (not required)'}: ${fillRunPlaceholders(toPlainText(summary), world)}`,
       ...(isFixUnconfirmed(world, cause)
         ? [`    ${translateEnglish('debrief:causes.unconfirmed', {})}.`]
         : []),
@@ -151,7 +155,7 @@ function formatLossLines(session: Session): readonly string[] {
     ),
     ...listMailLossCauses(session).map(
       ({ at, kind }) =>
-        `  ${formatElapsedTime(at)}  ${translateEnglish(`debrief:mistakes.lossCause.${kind}`, {})}`,
+        `  ${formatElapsedTime(at)}  ${translatePlain(`debrief:mistakes.lossCause.${kind}`, {})}`,
     ),
   ];
 }

@@ -17,6 +17,7 @@ import {
 import { LabSheet } from '../../../src/app/classroom/instructor/handout/lab-sheet.tsx';
 import { listDiscussionQuestions } from '../../../src/app/classroom/instructor/handout/teaching-notes.ts';
 import { layOutDiagram, SOCKET } from '../../../src/app/play/print/diagram-layout.ts';
+import { CodeText } from '../../../src/app/shell/code-text.tsx';
 import { listBuiltInLevelIds } from '../../../src/courseware/load-level.ts';
 import { getBuiltInLevel } from '../../levels/support.ts';
 
@@ -32,7 +33,8 @@ const render = (level: HandoutLevel, isForInstructor: boolean): string =>
   );
 
 /** Returns level text as it appears in the markup. */
-const toMarkup = (text: string): string => renderToStaticMarkup(fillRunPlaceholders(text, null));
+const toMarkup = (text: string): string =>
+  renderToStaticMarkup(createElement(CodeText, { text: fillRunPlaceholders(text, null) }));
 
 const textOf = (level: HandoutLevel, language: string) => level.texts[language] as LevelText;
 
