@@ -1,4 +1,4 @@
-import { Fragment } from 'react';
+import { Fragment, type ReactNode } from 'react';
 import { splitCodeSpans } from '#kernel';
 import './code-text.css';
 
@@ -17,17 +17,26 @@ export function CodeText({ text }: { readonly text: string }) {
   );
 }
 
-/** Puts each word in its own box, so that a line breaks inside a word only if the word is longer than the line. */
+/** Puts each word in its own box, so that lines break only at spaces, unless a word is longer than the line. */
 function Command({ line }: { readonly line: string }) {
+  const words = line.split(' ').map((word) => <Word key={word} word={word} />);
   return (
     <code className="app-command" translate="no">
-      {line.split(' ').map((word, index) => (
-        // biome-ignore lint/suspicious/noArrayIndexKey: the same word can occur more than once
-        <Fragment key={index}>
-          {index > 0 && ' '}
-          <span>{word}</span>
-        </Fragment>
-      ))}
+      {separate(words, ' ')}
     </code>
   );
 }
+
+/** A word that is too long breaks after an equal sign or a backslash, if it has one. */
+function Word({ word }: { readonly word: string }) {
+  return <span>{separate(word.split(/(?<=[=\\])(?!\\)/), <wbr />)}</span>;
+}
+
+const separate = (parts: readonly ReactNode[], separator: ReactNode): ReactNode =>
+  parts.map((part, index) => (
+    // biome-ignore lint/suspicious/noArrayIndexKey: the same part can occur more than once
+    <Fragment key={index}>
+      {index > 0 && separator}
+      {part}
+    </Fragment>
+  ));
