@@ -30,7 +30,7 @@ async function main(): Promise<void> {
     if (healthy === undefined) throw new Error('The story has no scenes');
     await importRun(page, healthy);
     // Keep captions and notices out of the pictures.
-    await page.locator('.play-captions, .keeping').evaluateAll((layers: HTMLElement[]) => {
+    await page.locator('.sound-captions, .message-layer').evaluateAll((layers: HTMLElement[]) => {
       for (const layer of layers) layer.style.display = 'none';
     });
     const frames: { image: UPNG.Image; text: string }[] = [];

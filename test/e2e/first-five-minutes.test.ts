@@ -1,5 +1,5 @@
 import { beforeAll, expect, inject, it } from 'vitest';
-import { newPage, pageProblems, workerBrowser } from '../support/browser.ts';
+import { newPage, pageProblems, SMALL_LAPTOP, workerBrowser } from '../support/browser.ts';
 import { hasBrowser } from '../support/find-chromium.ts';
 import { activate, completeModulePart } from '../support/learner/complete-module-part.ts';
 import { listScreenContents } from '../support/learner/count-screen.ts';
@@ -19,7 +19,7 @@ it.runIf(hasBrowser())(
     timeout: 240_000,
   },
   async () => {
-    const page = await newPage(await workerBrowser());
+    const page = await newPage(await workerBrowser(), { viewport: SMALL_LAPTOP });
     await page.goto(inject('baseUrl'));
     const setup = LEARNER_SETUPS.keyboard;
     await activate(page.getByRole('link', { name: 'Start now' }), setup);

@@ -1,28 +1,32 @@
 import { expect, it } from 'vitest';
+import { listBuiltInLevelIds } from '../../src/courseware/load-level.ts';
 import { getBuiltInLevel } from '../levels/support.ts';
-import { pageProblems } from '../support/browser.ts';
+import { pageProblems, SMALL_LAPTOP } from '../support/browser.ts';
 import { LEARNER_SETUPS, type LearnerSetup, openLearnerPage } from '../support/learner/learner-page.ts';
 import { followCoachToEnd } from '../support/play/follow-coach-to-end.ts';
-import { sample } from '../support/sample.ts';
+import { isFullSweep } from '../support/sample.ts';
 
 const MAX_STEPS = 40;
-const setups = { ...LEARNER_SETUPS, desktop: { input: 'mouse' } } as const satisfies Record<
-  string,
-  LearnerSetup
->;
+const setups = {
+  ...LEARNER_SETUPS,
+  desktop: { input: 'mouse', viewport: SMALL_LAPTOP },
+} as const satisfies Record<string, LearnerSetup>;
 
-/** The sample has the three setups in which the coach has the least space. */
-const LEVELS = [
+const coachedLevels = listBuiltInLevelIds().filter((id) => getBuiltInLevel(id).coach === 'on');
+
+/** The setups in which the coach has the least space. */
+const TIGHT_RUNS = [
   ['51-cable-the-cluster', 'noWebgl'],
-  ['53-create-the-cluster', 'desktop'],
   ['52-prepare-the-nodes', 'zoom'],
-  ['04-first-virtual-server', 'desktop'],
   ['54-install-exchange', 'touch'],
-  ['61-replace-a-drive', 'desktop'],
+  ['61-replace-a-drive', 'touch'],
 ] as const;
 
-it.each(sample(LEVELS, 2))(
-  'a new trainee earns gold in %s by following only the coach (%s)',
+// `first-five-minutes` and `hardware-labs` check the messages at the desktop size in every run.
+const desktopRuns = isFullSweep() ? coachedLevels.map((id) => [id, 'desktop'] as const) : [];
+
+it.each([...TIGHT_RUNS, ...desktopRuns])(
+  'a new trainee earns gold in %s by following only the coach, which never covers its subject (%s)',
   { timeout: 180_000 },
   async (id, name) => {
     const setup = setups[name];

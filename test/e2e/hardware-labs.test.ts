@@ -2,15 +2,16 @@ import type { Page } from 'playwright-core';
 import { expect, it } from 'vitest';
 import { instantiateLevel } from '#session';
 import { getBuiltInLevel } from '../levels/support.ts';
-import { pageProblems, SCREENSHOT_FOLDER } from '../support/browser.ts';
+import { pageProblems, SCREENSHOT_FOLDER, SMALL_LAPTOP } from '../support/browser.ts';
 import { LEARNER_SETUPS, type LearnerSetup, openLearnerPage } from '../support/learner/learner-page.ts';
 import { createKeyboardDriver } from '../support/play/keyboard-driver.ts';
+import { checkMessages } from '../support/play/message-problems.ts';
 import { createPointerDriver } from '../support/play/pointer-driver.ts';
 import { clickMarker, createRepairDriver, dragBetween } from '../support/play/rack-pointer.ts';
 import type { UiDriver } from '../support/play/ui-driver.ts';
 import { button, completedObjective, selectSpeed, skipUntil } from '../support/play/ui-steps.ts';
 
-const MOUSE = { input: 'mouse' } as const;
+const MOUSE = { input: 'mouse', viewport: SMALL_LAPTOP } as const;
 
 /** Opens a lab, paused, on the first seed that selects these variants. */
 async function openLab(
@@ -31,7 +32,9 @@ async function openLab(
 
 async function swap(driver: UiDriver, part: string, sizeGb?: number): Promise<void> {
   await driver.removePart(part);
+  await checkMessages(driver.page);
   await driver.installPart(part, sizeGb === undefined ? {} : { sizeGb });
+  await checkMessages(driver.page);
 }
 
 const moveCable = (page: Page, from: string, to: string) => dragBetween(page, ['port', from], ['port', to]);
@@ -61,6 +64,8 @@ it.each([
   ['dragging without WebGL', LEARNER_SETUPS.noWebgl],
 ] as const)('a drive is replaced by %s', async (_, setup) => {
   const driver = await openLab('61-replace-a-drive', [], setup);
+  await driver.page.locator('.coach-mark').first().waitFor();
+  await checkMessages(driver.page);
   await driver.press(button(driver.page, 'Turn off coach'));
   await swap(driver, 'ARRAY1/bay5', 72);
   await expectGold(driver);

@@ -29,6 +29,9 @@ export const VIEWPORTS = {
   phone: { width: 390, height: 844 },
 } as const;
 
+/** The smallest common laptop screen. */
+export const SMALL_LAPTOP = { width: 1366, height: 768 } as const;
+
 /** Includes the flags that enable WebGL without a GPU. */
 const CHROMIUM_FLAGS: readonly string[] = [
   '--disable-dev-shm-usage',

@@ -9,7 +9,7 @@ import type { Game } from '../game/game.ts';
 import { getSelectionStore } from '../game/selection.ts';
 import { usePace, useThrottledWorld } from '../game/use-frame.ts';
 import { useStore } from '../platform/store/external-store.ts';
-import { showNotice } from '../play/rack-room/notices.ts';
+import { showNotice } from '../play/messages/notices.ts';
 import { ActionButton } from '../shell/controls/button.tsx';
 import { SelectField } from '../shell/controls/field.tsx';
 import { Form } from '../shell/controls/form.tsx';

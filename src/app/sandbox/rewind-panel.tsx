@@ -7,7 +7,7 @@ import { t as anyText, translate } from '#i18n';
 import { ms } from '#kernel';
 import type { Game } from '../game/game.ts';
 import { listSandboxActions } from '../game/undo-history.ts';
-import { showNotice } from '../play/rack-room/notices.ts';
+import { showNotice } from '../play/messages/notices.ts';
 import { formatSimulatedClock, weekdayKey } from '../play/room/clock-text.ts';
 import { ActionButton } from '../shell/controls/button.tsx';
 import { DialogActions, ModalDialog } from '../shell/controls/dialog.tsx';

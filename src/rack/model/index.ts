@@ -41,6 +41,7 @@ export { createGestureTracker, type GestureTracker } from './gesture-tracker.ts'
 export {
   type ClickableArea,
   findClickableArea,
+  getNamePlateArea,
   type HitTestResult,
   hitTest,
   layoutRoom,

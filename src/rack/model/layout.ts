@@ -2,7 +2,7 @@ import type { DeviceId, PortId } from '#domain';
 import type { PortAnchor, RectMm } from './anchor-types.ts';
 import { DEVICE_WIDTH, getDeviceAnchors, getPortAnchors, UNIT_HEIGHT } from './device-anchors.ts';
 import type { Point } from './geometry.ts';
-import { containsRect, getCenter } from './geometry.ts';
+import { containsRect, getBounds, getCenter } from './geometry.ts';
 import type { DeviceView, RackSide, RackViewModel, SingleRackView } from './view-model.ts';
 
 /** Rack dimensions in mm. They must match `drawings/rack.ts`. */
@@ -170,6 +170,13 @@ export function findClickableArea(
   action: ClickableArea['action'],
 ): ClickableArea | undefined {
   return layout.hits.find((hit) => hit.device === device && hit.action === action);
+}
+
+/** Returns the area of a device's name and status, or undefined if the visible side has no name plate. */
+export function getNamePlateArea(layout: RoomLayout, device: DeviceView): RectMm | undefined {
+  const box = layout.devices.get(device.id);
+  const { name, status } = getDeviceAnchors(device, layout.side).slots;
+  return box && name && within(box, getBounds([name, status ?? name]));
 }
 
 function nearestPort(layout: RoomLayout, x: number, y: number, reach: number): PlacedPort | null {

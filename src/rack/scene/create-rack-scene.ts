@@ -3,9 +3,11 @@ import {
   findClickableArea,
   getBounds,
   getCenter,
+  getNamePlateArea,
   getPlaceArea,
   type HitTestResult,
   inflateRect,
+  intersectRects,
   layoutRoom,
   type Place,
   type Point,
@@ -20,7 +22,7 @@ import {
 import { CameraControls } from './camera-controls.ts';
 import { getClampedPixelRatio } from './cpu-canvas.ts';
 import { HudView } from './hud-view.ts';
-import type { RackScene, RackSceneOptions, SceneTarget } from './rack-scene.ts';
+import type { Landmark, RackScene, RackSceneOptions, SceneTarget } from './rack-scene.ts';
 import type { RackTranslator } from './rack-text.ts';
 import { RenderLoop } from './render-loop.ts';
 import { RoomController } from './room-controller.ts';
@@ -169,6 +171,31 @@ class PhaserRackScene implements RackScene {
     return at === null ? null : { x: left + at.x, y: top + at.y };
   }
 
+  listLandmarks(): readonly Landmark[] {
+    if (this.#lifetime.signal.aborted) return [];
+    const { layout, viewModel } = this.#view.state;
+    const [ratio, zoom] = [getClampedPixelRatio(), this.zoom()];
+    const { width, height } = this.#phaser.room.cameras.main;
+    const view = { x: 0, y: 0, width: width / ratio, height: height / ratio };
+    const inView = (kind: Landmark['kind'], name: string, box: RectMm | undefined): readonly Landmark[] => {
+      if (box === undefined) return [];
+      const { x, y } = this.#camera.toCanvas(box);
+      const area = intersectRects(view, {
+        x: x / ratio,
+        y: y / ratio,
+        width: box.width * zoom,
+        height: box.height * zoom,
+      });
+      return area === null ? [] : [{ kind, name, area }];
+    };
+    const devices = viewModel.devices.flatMap((device) => [
+      ...inView('device', device.name, layout.devices.get(device.id)),
+      ...inView('plate', device.name, getNamePlateArea(layout, device)),
+    ]);
+    const cart = this.#hud.cart?.area;
+    return cart === undefined ? devices : [...devices, { kind: 'cart', name: '', area: cart }];
+  }
+
   zoom(): number {
     return this.#lifetime.signal.aborted ? 1 : this.#camera.view.zoom / getClampedPixelRatio();
   }
@@ -218,8 +245,6 @@ class PhaserRackScene implements RackScene {
     const sizes = [layout.width, layout.height, width, height, ratio].join();
     if (sizes !== this.#sizes) this.#camera.resize(layout, { width, height }, ratio);
     this.#sizes = sizes;
-    // The page keeps its messages clear of a cart that is below the racks.
-    this.#options.parent.toggleAttribute('data-cart-below', (this.#hud.cart?.area.y ?? 0) > 0);
   }
 
   #revealPlaces(places: readonly Place[]): void {

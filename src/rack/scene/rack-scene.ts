@@ -11,6 +11,7 @@ import type {
   RackIntent,
   RackSide,
   RackViewModel,
+  RectMm,
   SelectedCableKind,
 } from '#rack/model';
 import type { RackTranslator } from './rack-text.ts';
@@ -21,6 +22,15 @@ export type SceneTarget =
   | { readonly kind: ClickableArea['action']; readonly device: DeviceId }
   | { readonly kind: 'cartItem'; readonly item: string }
   | { readonly kind: 'cartPager' };
+
+/** Something in the room that an overlay on the page should not cover. */
+export interface Landmark {
+  readonly kind: 'device' | 'plate' | 'cart';
+  /** The device's name. Empty for the cart. */
+  readonly name: string;
+  /** The visible part, in CSS pixels from the corner of the canvas. */
+  readonly area: RectMm;
+}
 
 export interface RackSceneOptions {
   /** The positioned element that the racks fill. Its size must not depend on its content. */
@@ -76,6 +86,7 @@ export interface RackScene {
   fit(): void;
   /** Returns a target's position on the page, in CSS pixels, or null if it is on another side or cart page. */
   screenPositionOf(target: SceneTarget): Point | null;
+  listLandmarks(): readonly Landmark[];
   /** Returns the number of CSS pixels per mm. */
   zoom(): number;
   /** Resolves when the room is fully rendered and the camera has stopped. */

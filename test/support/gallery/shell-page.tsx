@@ -1,6 +1,5 @@
 import { type ReactNode, useState } from 'react';
 import { t } from '#i18n';
-import { SoundCaptions } from '../../../src/app/play/room/sound-captions.tsx';
 import { SectionCard } from '../../../src/app/shell/controls/card.tsx';
 import { SegmentedControl } from '../../../src/app/shell/controls/segmented-control.tsx';
 
@@ -25,7 +24,6 @@ export function ShellPage(_: { variant: string }): ReactNode {
       </div>
 
       <SectionCard title="Reception">“Outlook says it is trying to connect.”</SectionCard>
-      <SoundCaptions captions={[{ id: 'a', text: '[phone rings]' }]} />
     </main>
   );
 }

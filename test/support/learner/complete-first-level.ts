@@ -3,6 +3,7 @@ import type { Page } from 'playwright-core';
 import { axeViolations } from '../axe.ts';
 import { pageProblems, SCREENSHOT_FOLDER } from '../browser.ts';
 import { layoutProblems } from '../layout.ts';
+import { findMessageProblems } from '../play/message-problems.ts';
 import type { LearnerSetup } from './learner-page.ts';
 
 /** Slightly longer than the interval at which the coach updates. */
@@ -14,7 +15,7 @@ export interface FirstLevelRun {
   readonly instructions: readonly string[];
   /** The sentences that introduced panels, in order. */
   readonly introductions: readonly string[];
-  /** Accessibility violations, layout problems and page errors. */
+  /** Accessibility violations, layout problems, misplaced messages and page errors. */
   readonly problems: readonly string[];
 }
 
@@ -36,6 +37,7 @@ export async function completeFirstLevel(
   while (!page.url().includes('#/debrief/')) {
     if (Date.now() > deadline) throw new Error(`The level is stuck after: ${[...instructions].join(' | ')}`);
     const screen = await readSettledScreen(page);
+    problems.push(...(await findMessageProblems(page)));
     if (!instructions.has(screen.instruction)) await saveScreenshot(page, input, instructions.size);
     instructions.add(screen.instruction);
     if (!introductions.has(screen.introduction)) {
@@ -53,10 +55,10 @@ export async function completeFirstLevel(
   };
 }
 
-/** Checks the layout beneath the coach and the feedback message, which float over it by design. */
+/** Checks the layout beneath the messages, which float over it by design. */
 async function findFixedLayoutProblems(page: Page): Promise<readonly string[]> {
   const setOpacity = (value: string) =>
-    page.locator('.coach, .keeping, .play-captions').evaluateAll((elements, opacity) => {
+    page.locator('.message').evaluateAll((elements, opacity) => {
       for (const element of elements) element.style.opacity = opacity;
     }, value);
   await setOpacity('0');
@@ -69,7 +71,9 @@ type Screen = Awaited<ReturnType<typeof readScreen>>;
 
 function readScreen(page: Page) {
   return page.evaluate(() => {
-    const continues = [...document.querySelectorAll('.coach-continue')];
+    const continues = [
+      ...document.querySelectorAll('[data-shown=true]:is(.panel-introduction, .coach) [data-kind=primary]'),
+    ];
     const targets = (continues.length > 0 ? continues : [...document.querySelectorAll('.coach-mark')])
       .map((element) => element.getBoundingClientRect())
       .map(({ x, y, width, height }) => ({ x: Math.round(x + width / 2), y: Math.round(y + height / 2) }))

@@ -1,6 +1,7 @@
 import type { Page } from 'playwright-core';
 import { POWER_BUTTON_HOLD_MS } from '#rack/model';
 import { longPress } from '../learner/learner-page.ts';
+import { checkMessages } from './message-problems.ts';
 import { waitForCoach } from './wait-for-coach.ts';
 
 /** The run counts as stuck if the coach's text stays the same for this long, or after this many steps. */
@@ -28,7 +29,7 @@ export interface FollowOptions {
 
 /**
  * Follows the coach in the open level, in English, until the debrief opens. It only presses highlighted
- * positions and types the values that the coach shows. Throws if the coach covers its target or the pager.
+ * positions and types the values that the coach shows. Throws if a message covers its subject.
  */
 export async function followCoachToEnd(
   page: Page,
@@ -40,8 +41,13 @@ export async function followCoachToEnd(
   await page.locator('.coach-bubble').waitFor();
   while (!page.url().includes('#/debrief/')) {
     await waitForCoach(page);
+    await checkMessages(page);
     const view = await readCoach(page, options.asksColleague === true);
     if (view === null) continue;
+    if (view.isWaiting && Date.now() - changedAt < STUCK_MS) {
+      await closeIntroduction(page);
+      continue;
+    }
     const text = JSON.stringify(view.text);
     if (text !== shown) {
       [changedAt, shown] = [Date.now(), text];
@@ -49,13 +55,17 @@ export async function followCoachToEnd(
       steps.push(step);
       await options.onStep?.(step, steps.length - 1);
     }
-    if (view.covers !== null) throw new Error(`The coach covers ${view.covers}: ${text}`);
     if (Date.now() - changedAt > STUCK_MS || steps.length > STUCK_STEPS)
       throw new Error(`The coach is stuck: ${text}`);
     if (view.isSolo) soloObjective = view.objective;
     await act(page, view, options.input ?? 'mouse');
   }
   return steps;
+}
+
+async function closeIntroduction(page: Page): Promise<void> {
+  const button = page.locator('.panel-introduction[data-shown=true] button');
+  if (await button.isVisible()) await button.click();
 }
 
 type CoachView = NonNullable<Awaited<ReturnType<typeof readCoach>>>;
@@ -65,19 +75,13 @@ function readCoach(page: Page, asksColleague: boolean) {
     const all = (selector: string) => [...document.querySelectorAll(selector)];
     const textOf = (selector: string) => document.querySelector(selector)?.textContent ?? '';
     const boxesOf = (selector: string) => all(selector).map((one) => one.getBoundingClientRect());
-    const [bubble] = boxesOf('.coach-bubble');
-    if (bubble === undefined) return null;
+    if (all('.coach-bubble').length === 0) return null;
     const buttons = boxesOf(`${isAsking ? '.coach-ask, ' : ''}.coach-continue, .coach-guide`).slice(0, 1);
     const points = (buttons.length > 0 ? buttons : boxesOf('.coach-mark')).map((box) => ({
       x: box.x + box.width / 2,
       y: box.y + box.height / 2,
     }));
     const target = points[0] && document.elementFromPoint(points[0].x, points[0].y);
-    const coversPager = boxesOf('.side-pager').some(
-      ({ left, right, top, bottom }) =>
-        bubble.left < right && left < bubble.right && bubble.top < bottom && top < bubble.bottom,
-    );
-    const coversTarget = buttons.length === 0 && target?.closest('.coach-bubble');
     return {
       text: {
         goal: textOf('.coach-goal'),
@@ -89,7 +93,8 @@ function readCoach(page: Page, asksColleague: boolean) {
       },
       objective: textOf('.goal-title'),
       isSolo: all('.coach-guide').length > 0,
-      covers: coversPager ? 'the pager' : coversTarget ? 'its target' : null,
+      // The link to the debrief is highlighted while the medal is still shown.
+      isWaiting: all('.coach-bubble[data-shown=true], .top-ended').length === 0,
       // A highlight in the cluster view only shows where to look.
       points: target?.closest('.cluster-display, [aria-disabled=true]') ? [] : points,
       valueToType: target?.matches('input[type=password], input[type=text], input:not([type])')

@@ -1,11 +1,12 @@
 import type { Page } from 'playwright-core';
+import { checkMessages } from './message-problems.ts';
 
 /** Allows time for the wiring list to open and the coach to update. */
 const COACH_UPDATE_MS = 500;
 
 /**
  * Completes a level by pressing F9 to focus each coach target and activating it. Returns the coach's
- * instructions.
+ * instructions. Throws if a message covers its subject.
  */
 export async function followCoach(page: Page): Promise<string> {
   const won = page.getByRole('heading', { level: 1, name: 'Level complete' });
@@ -13,6 +14,7 @@ export async function followCoach(page: Page): Promise<string> {
   while (!(await won.isVisible())) {
     const instruction = page.locator('.coach-what');
     if (await instruction.isVisible()) instructions.add((await instruction.textContent()) ?? '');
+    await checkMessages(page);
     await followStep(page);
     await page.waitForTimeout(COACH_UPDATE_MS);
   }

@@ -13,7 +13,7 @@ import { CHALLENGE_DESIGN, toSandboxLevelId } from '../../platform/routes/sandbo
 import { navigate } from '../../platform/routes/use-route.ts';
 import { useServices } from '../../platform/services.ts';
 import { storeSandboxOrigin } from '../../platform/store/sandbox-origin.ts';
-import { clearNotices, showNotice } from '../../play/rack-room/notices.ts';
+import { clearNotices, showNotice } from '../../play/messages/notices.ts';
 import { afterPaint } from '../../shell/after-paint.ts';
 import { ActionButton } from '../../shell/controls/button.tsx';
 

@@ -8,11 +8,11 @@ import { getMarkedHardwareStore } from '../../game/selection.ts';
 import type { GameLayoutProps } from '../../play/challenge-views.ts';
 import { FailureWatch } from '../../play/failure-test/failure-watch.tsx';
 import { findPartHardware } from '../../play/failure-test/playback.ts';
+import { MessageLayer } from '../../play/messages/message-layer.tsx';
 import { submitWithFeedback } from '../../play/rack-room/hardware-commands.ts';
 import { BackToEditorLink } from '../../play/room/back-to-editor.tsx';
 import { ObjectivesPanel } from '../../play/room/objectives.tsx';
 import { Dialogs } from '../../play/room/room-panels.tsx';
-import { ActionFeedback } from '../../play/room/room-screen.tsx';
 import { ActionButton } from '../../shell/controls/button.tsx';
 import { DialogCloseActions, ModalDialog } from '../../shell/controls/dialog.tsx';
 import { SegmentedControl } from '../../shell/controls/segmented-control.tsx';
@@ -165,10 +165,8 @@ export function ChallengeLayout(props: GameLayoutProps) {
             <YourDesigns bench={bench} attempts={attempts} />
           </ErrorBoundary>
         </section>
-        <div className="challenge-feedback">
-          <ActionFeedback session={session} />
-        </div>
       </main>
+      <MessageLayer session={session} />
       {dialog === 'submit' && <SubmitDialog game={game} bench={bench} attempts={attempts} onClose={close} />}
       {dialog === 'hints' && <HintsDialog game={game} onClose={close} />}
       <Dialogs

@@ -1,7 +1,7 @@
 import { useTranslation } from 'react-i18next';
 import type { Device } from '#domain';
+import { clearNotices, showNotice } from '../../play/messages/notices.ts';
 import { plugInCable, unplugCable } from '../../play/rack-room/hardware-commands.ts';
-import { clearNotices, showNotice } from '../../play/rack-room/notices.ts';
 import { ActionButton } from '../../shell/controls/button.tsx';
 import { CheckboxField, FieldGroup } from '../../shell/controls/choice.tsx';
 import { type Consumer, planConsumerCable } from './cabling.ts';

@@ -6,8 +6,8 @@ import { findCableAtPort, findSiteOfRack, hasInputPower } from '#domain/selector
 import { translate } from '#i18n';
 import { listPowerLoads, type PowerLoad } from '#session';
 import { getMarkedHardwareStore } from '../../game/selection.ts';
+import { showNotice } from '../../play/messages/notices.ts';
 import { plugInCable, submitWithFeedback, unplugCable } from '../../play/rack-room/hardware-commands.ts';
-import { showNotice } from '../../play/rack-room/notices.ts';
 import { ActionButton } from '../../shell/controls/button.tsx';
 import { Card } from '../../shell/controls/card.tsx';
 import { SelectField } from '../../shell/controls/field.tsx';

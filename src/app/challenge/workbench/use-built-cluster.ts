@@ -16,8 +16,8 @@ import { noLocks } from '../../game/run-locks.ts';
 import type { RunRequest } from '../../game/run-request.ts';
 import { useRun } from '../../game/use-run.ts';
 import { useServices } from '../../platform/services.ts';
+import { showNotice } from '../../play/messages/notices.ts';
 import { submitWithFeedback } from '../../play/rack-room/hardware-commands.ts';
-import { showNotice } from '../../play/rack-room/notices.ts';
 import { afterPaint } from '../../shell/after-paint.ts';
 import type { Workbench } from './workbench.ts';
 

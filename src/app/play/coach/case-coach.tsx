@@ -4,6 +4,7 @@ import type { Game } from '../../game/game.ts';
 import { getLocalizedLevelText } from '../../game/level-text.ts';
 import { CodeText } from '../../shell/code-text.tsx';
 import { ActionButton } from '../../shell/controls/button.tsx';
+import { Message } from '../messages/message.tsx';
 import { listGuidingQuestions } from './guiding-questions.ts';
 import './coach.css';
 
@@ -24,9 +25,10 @@ export function CaseCoach({ game, onClose }: { readonly game: Game; readonly onC
     document.querySelector<HTMLElement>('.game-menu > button')?.focus();
   };
   return (
-    <section
+    <Message
       className="coach coach-bubble coach-questions"
-      aria-label={t('room:coach.title')}
+      kind="standby"
+      label={t('room:coach.title')}
       onKeyDown={(event) => {
         if (event.key !== 'Escape') return;
         event.stopPropagation();
@@ -52,6 +54,6 @@ export function CaseCoach({ game, onClose }: { readonly game: Game; readonly onC
           {t('close')}
         </ActionButton>
       </div>
-    </section>
+    </Message>
   );
 }

@@ -1,13 +1,15 @@
-import { type ReactNode, useLayoutEffect, useRef, useState } from 'react';
+import { type ReactNode, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { CodeText } from '../../shell/code-text.tsx';
 import { ActionButton } from '../../shell/controls/button.tsx';
 import { GlossaryText } from '../../shell/glossary/glossary-text.tsx';
-import { measureSurroundings } from './bubble-surroundings.ts';
-import { elementBounds, type Guidance, isDefinitionOpen, POLL_MS } from './guidance.ts';
-import { isSameRect, type PageRect, placeBubble } from './place-bubble.ts';
+import { Message } from '../messages/message.tsx';
+import type { Guidance } from './guidance.ts';
 
-/** Shows the goal, the instruction, its values and its reason, in the position that covers the least. */
+/** The parts of the cluster view in which a failover can be followed. */
+const WATCHED = '[data-selection^="node:"], .phase-strip';
+
+/** Shows the goal, the instruction, its values and its reason, beside the highlighted control. */
 export function CoachBubble(props: {
   readonly guidance: Guidance;
   readonly onClose: () => void;
@@ -15,20 +17,17 @@ export function CoachBubble(props: {
 }) {
   const { t } = useTranslation(['coach', 'room']);
   const { guidance } = props;
-  const box = useRef<HTMLElement>(null);
   // The bubble expands again for the next instruction.
   const [minimizedAt, setMinimizedAt] = useState<string | null>(null);
   const instruction = `${guidance.goal} ${guidance.what}`;
   const isMinimized = minimizedAt === instruction;
-  const place = usePlacement(box, guidance);
   const sizeLabel = t(isMinimized ? 'expand' : 'minimize');
   return (
-    <section
-      ref={box}
-      className="coach-bubble"
-      data-minimized={isMinimized}
-      aria-label={t('room:coach.title')}
-      style={place === null ? { visibility: 'hidden' } : { left: place.left, top: place.top }}
+    <Message
+      className="coach coach-bubble"
+      kind={isMinimized ? 'standby' : 'coach'}
+      label={t('room:coach.title')}
+      subject={{ target: '.coach-mark', control: guidance.element, related: guidance.isWatching && WATCHED }}
     >
       <span className="coach-tools">
         <IconButton label={sizeLabel} onClick={() => setMinimizedAt(isMinimized ? null : instruction)}>
@@ -40,7 +39,7 @@ export function CoachBubble(props: {
       </span>
       <GuidanceText guidance={guidance} />
       <div className="coach-row">{props.children}</div>
-    </section>
+    </Message>
   );
 }
 
@@ -87,23 +86,4 @@ function IconButton(props: {
       {props.children}
     </ActionButton>
   );
-}
-
-function usePlacement(box: { readonly current: HTMLElement | null }, guidance: Guidance): PageRect | null {
-  const [place, setPlace] = useState<PageRect | null>(null);
-  useLayoutEffect(() => {
-    const update = () => {
-      if (box.current === null || isDefinitionOpen()) return;
-      const { width, height } = elementBounds(box.current);
-      const size = { width, height };
-      const view = { width: innerWidth, height: innerHeight };
-      const next = placeBubble(measureSurroundings(guidance, size), size, view);
-      setPlace((now) => (now !== null && isSameRect(now, next) ? now : next));
-    };
-    update();
-    // Menus and notices can appear while the guidance stays the same.
-    const timer = setInterval(update, POLL_MS);
-    return () => clearInterval(timer);
-  }, [box, guidance]);
-  return place;
 }

@@ -1,4 +1,4 @@
-import { type CSSProperties, type MouseEvent, useCallback, useEffect, useRef, useState } from 'react';
+import { type CSSProperties, useCallback, useEffect, useRef, useState } from 'react';
 import { createPortal } from 'react-dom';
 import { useTranslation } from 'react-i18next';
 import { loadTranslations } from '#i18n';
@@ -7,15 +7,17 @@ import { lazyView } from '#ui';
 import type { Game } from '../../game/game.ts';
 import { announce } from '../../shell/announcements.ts';
 import { ActionButton } from '../../shell/controls/button.tsx';
+import { useMessageHost } from '../messages/message.tsx';
+import { dismissMessagesAbove } from '../messages/message-queue.ts';
+import { isDefinitionOpen, isSameRect, type PageRect } from '../messages/page-geometry.ts';
 import type { RoomHandle } from '../rack-room/room-pane.tsx';
 import type { PlayScreenPaneId } from '../rack-room/view.ts';
 import { AskColleagueButton } from '../room/objectives/colleague-task.tsx';
 import { CoachBubble } from './coach-bubble.tsx';
 import { hasConsolePath } from './console-paths.ts';
 import { useWalkthroughPauses } from './failover-walkthrough.ts';
-import { type Guidance, isDefinitionOpen, POLL_MS } from './guidance.ts';
+import { type Guidance, POLL_MS } from './guidance.ts';
 import { nextGuidance } from './next-guidance.ts';
-import { isSameRect, type PageRect } from './place-bubble.ts';
 import './coach.css';
 
 /** How long to wait for a window to open before showing a text-only instruction. */
@@ -57,6 +59,7 @@ function StepCoach(props: CoachProps) {
   const guidance = useGuidance(read);
   const [isShowing, setShowing] = useState(false);
   const jump = useCallback(() => {
+    dismissMessagesAbove('coach');
     const target = read();
     const control =
       document.querySelector<HTMLElement>('.coach-continue, .coach-ask, .coach-guide') ?? target.element;
@@ -81,21 +84,9 @@ function StepCoach(props: CoachProps) {
     }, SHOW_MS);
   };
   const { soloTask, offeredObjective } = guidance;
-  // Everything behind a modal dialog is inert, so the coach renders inside the dialog.
-  const host = document.querySelector('dialog:modal') ?? document.querySelector('.play');
-  if (host === null) return null;
-  return createPortal(
-    // The attribute stops open menus and lists from treating a click on the coach as an outside click.
-    <div
-      className="coach"
-      data-showing={isShowing}
-      data-react-aria-top-layer="true"
-      onMouseDownCapture={preserveFocus}
-    >
-      {guidance.boxes.map((box, index) => (
-        // biome-ignore lint/suspicious/noArrayIndexKey: the first place stays the first
-        <span key={index} className="coach-mark" style={boxStyle(box)} aria-hidden="true" />
-      ))}
+  return (
+    <>
+      <Highlights boxes={guidance.boxes} isShowing={isShowing} />
       <CoachBubble guidance={guidance} onClose={props.onClose}>
         <PerformButton guidance={guidance} isShowing={isShowing} onShow={show} />
         {offeredObjective !== undefined && (
@@ -117,7 +108,25 @@ function StepCoach(props: CoachProps) {
           </ActionButton>
         )}
       </CoachBubble>
-    </div>,
+    </>
+  );
+}
+
+/** Outlines the places to act on. The outlines stay while the instruction waits for another message. */
+function Highlights({ boxes, isShowing }: Pick<Guidance, 'boxes'> & { readonly isShowing: boolean }) {
+  const host = useMessageHost();
+  if (host === null) return null;
+  return createPortal(
+    boxes.map((box, index) => (
+      <span
+        // biome-ignore lint/suspicious/noArrayIndexKey: the first place stays the first
+        key={index}
+        className="coach-mark"
+        data-showing={isShowing}
+        style={boxStyle(box)}
+        aria-hidden="true"
+      />
+    )),
     host,
   );
 }
@@ -177,12 +186,6 @@ function useInitialAnnouncement({ goal, what, why, boxes }: Guidance): void {
   const { t } = useTranslation(['coach', 'room']);
   const first = useRef([goal, what, why, boxes.length > 0 && t('keyLeads', { key: JUMP_KEY })]);
   useEffect(() => announce(toPlainText(first.current.filter(Boolean).join(' '))), []);
-}
-
-/** Keeps a click on the bubble from moving the focus out of a field or menu, except on a term or a command. */
-function preserveFocus(event: MouseEvent): void {
-  if (event.target instanceof Element && event.target.closest('.glossary-term, code') === null)
-    event.preventDefault();
 }
 
 function useJumpKey(jump: () => void): void {

@@ -3,7 +3,8 @@ import { findCurrentPhase, getClusterSnapshot, type Phase } from '#cluster-view'
 import { t } from '#i18n';
 import type { Game } from '../../game/game.ts';
 import { explainPhase } from '../cluster-view/phase-text.ts';
-import { elementBounds, findUsableElement, type Guidance } from './guidance.ts';
+import { elementBounds } from '../messages/page-geometry.ts';
+import { findUsableElement, type Guidance } from './guidance.ts';
 import { pointAtClusterView } from './point-at-time.ts';
 
 interface WalkthroughStep {

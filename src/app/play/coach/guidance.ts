@@ -1,5 +1,5 @@
 import { t } from '#i18n';
-import type { PageRect } from './place-bubble.ts';
+import { elementBounds, isElementInteractive, type PageRect } from '../messages/page-geometry.ts';
 
 /** How often the highlighted control is located again, because windows move and wizard pages change. */
 export const POLL_MS = 200;
@@ -45,15 +45,6 @@ export interface Guidance {
   readonly isContinuation?: true;
 }
 
-/** Whether an element is visible and interactive. */
-export function isElementInteractive(element: Element): boolean {
-  return (
-    element.getClientRects().length > 0 &&
-    element.closest('[inert], [hidden]') === null &&
-    getComputedStyle(element).visibility === 'visible'
-  );
-}
-
 /** Finds the first element that matches the selector and is visible and interactive. */
 export const findUsableElement = (selector: string): HTMLElement | null =>
   [...document.querySelectorAll<HTMLElement>(selector)].find(isElementInteractive) ?? null;
@@ -64,7 +55,7 @@ export function keepVisibleBoxes(guidance: Guidance): Guidance {
   const target = element?.closest('label') ?? element ?? document.querySelector('.room-canvas');
   const isVisible = ({ left, top, width, height }: PageRect) => {
     const stack = document.elementsFromPoint(left + width / 2, top + height / 2);
-    return target?.contains(stack.find((one) => one.closest('.coach') === null) ?? null) === true;
+    return target?.contains(stack.find((one) => one.closest('.message') === null) ?? null) === true;
   };
   return boxes.every(isVisible) ? guidance : { ...guidance, boxes: [] };
 }
@@ -117,9 +108,6 @@ export function pointAtControl(element: HTMLElement, name = readControlLabel(ele
   };
 }
 
-/** An open definition makes the rest of the page inert. The coach then waits, so that it keeps its target. */
-export const isDefinitionOpen = (): boolean => document.querySelector('.glossary-popover') !== null;
-
 /** Guidance that highlights nothing. */
 export const textGuidance = (what: string): Guidance => ({ what, boxes: [], element: null });
 
@@ -134,9 +122,4 @@ export function simulateRowSelection(line: HTMLElement): void {
   line.dispatchEvent(new PointerEvent('pointerup', pen));
   line.dispatchEvent(new MouseEvent('mouseup', common));
   line.dispatchEvent(new MouseEvent('click', common));
-}
-
-export function elementBounds(element: Element): PageRect {
-  const { left, top, width, height } = element.getBoundingClientRect();
-  return { left, top, width, height };
 }

@@ -1,7 +1,8 @@
 import { t } from '#i18n';
+import { isElementInteractive } from '../messages/page-geometry.ts';
 import type { ConsolePath, GuidedField } from './console-paths.ts';
 import { summarizeDialog, withoutColon } from './console-summary.ts';
-import { elementText, type Guidance, isElementInteractive, pointAtControl } from './guidance.ts';
+import { elementText, type Guidance, pointAtControl } from './guidance.ts';
 
 /** Points at the next field to set, or returns null if every visible field is correct. */
 export function pointAtField(dialog: HTMLElement, path: ConsolePath): Guidance | null {

@@ -1,11 +1,11 @@
 import type { CommandOf } from '#domain';
 import { findPart, getBayOfPart, rows } from '#domain/selectors';
 import { t } from '#i18n';
+import { elementBounds } from '../messages/page-geometry.ts';
 import { installPart, removePart, replaceCable, resetBreaker } from '../rack-room/part-commands.ts';
 import { formatPartName, formatSpare } from '../rack-room/part-text.ts';
 import { getSpareOptionId } from '../rack-room/spare-choices.ts';
 import {
-  elementBounds,
   elementText,
   findElementByName,
   findUsableElement,

@@ -1,5 +1,6 @@
 import type { Command, World } from '#domain';
 import { t } from '#i18n';
+import { elementBounds, isElementInteractive } from '../messages/page-geometry.ts';
 import { type ConsolePath, findConsolePath } from './console-paths.ts';
 import {
   getConsoleTitle,
@@ -9,12 +10,10 @@ import {
   summarizeMenu,
 } from './console-summary.ts';
 import {
-  elementBounds,
   elementText,
   findElementByName,
   findUsableElement,
   type Guidance,
-  isElementInteractive,
   pointAtControl,
   type Summary,
   simulateRowSelection,

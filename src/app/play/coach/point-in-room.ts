@@ -2,6 +2,8 @@ import type { CommandOf, PortId } from '#domain';
 import { rows } from '#domain/selectors';
 import { t } from '#i18n';
 import type { Session } from '#session';
+import type { PageRect } from '../messages/page-geometry.ts';
+import { elementBounds } from '../messages/page-geometry.ts';
 import {
   plugInCable,
   submitPowerButtonHold,
@@ -12,14 +14,12 @@ import type { PortOrPowerButton } from '../rack-room/port-or-power-button.ts';
 import { formatPortName } from '../rack-room/port-text.ts';
 import type { RoomHandle } from '../rack-room/room-pane.tsx';
 import {
-  elementBounds,
   findElementByName,
   findUsableElement,
   type Guidance,
   pointAtControl,
   textGuidance,
 } from './guidance.ts';
-import type { PageRect } from './place-bubble.ts';
 
 /** Half the side length of the highlight around a port or button. */
 const HALF = 12;

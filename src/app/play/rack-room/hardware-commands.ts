@@ -10,7 +10,7 @@ import {
 import { t, translate } from '#i18n';
 import type { SelectedCableKind } from '#rack/model';
 import type { Session } from '#session';
-import { showNotice } from './notices.ts';
+import { showNotice } from '../messages/notices.ts';
 import { formatPortName } from './port-text.ts';
 
 /** Shows a rejection or warning. */
@@ -33,7 +33,7 @@ export function submitWithFeedback(
   }
   const [warning] = result.warnings;
   if (warning !== undefined) showReason('warning', warning);
-  else if (successText !== undefined) showNotice('done', successText(session.frame().world), isStillTrue);
+  else if (successText !== undefined) showNotice('routine', successText(session.frame().world), isStillTrue);
   return result;
 }
 

@@ -2,8 +2,8 @@ import type { CommandResult, World } from '#domain';
 import { findCableAtPort, findPart, getPartLed, getPartState } from '#domain/selectors';
 import { formatDuration, t } from '#i18n';
 import type { Session } from '#session';
+import { showNotice } from '../messages/notices.ts';
 import { submitWithFeedback } from './hardware-commands.ts';
-import { showNotice } from './notices.ts';
 import { formatPartName } from './part-text.ts';
 import { getSpareOptionId, listSpareOptions, type SpareChoice } from './spare-choices.ts';
 

@@ -22,6 +22,7 @@ import { LazyClusterDisplay } from '../cluster-view/lazy-cluster-display.ts';
 import { getCartItemId } from './cart-offers.ts';
 import { PortLabelOverlay } from './port-label-overlay.tsx';
 import type { PortOrPowerButton } from './port-or-power-button.ts';
+import { RackLandmarks } from './rack-landmarks.tsx';
 import { type RoomLayoutChoice, RoomLayoutSwitch, SIDE_BY_SIDE_MIN_WIDTH } from './room-layout.tsx';
 import { RoomToolbar } from './room-toolbar.tsx';
 import { type RoomCallbacks, type RoomSceneError, useRoomScene } from './use-room-scene.ts';
@@ -101,6 +102,7 @@ export function RoomPane(props: RoomPaneProps) {
       <div className="room-racks">
         {trouble !== null && <RoomUnavailable error={trouble} onWiring={props.onWiring} />}
         {hasCanvas && <div className="room-canvas" ref={box} aria-hidden="true" />}
+        {scene !== null && props.isReadOnly !== true && <RackLandmarks scene={scene} />}
         {hasNames && scene !== null && <PortLabelOverlay scene={scene} session={session} />}
         {hasCanvas && layout !== 'cluster' && (
           <RoomToolbar

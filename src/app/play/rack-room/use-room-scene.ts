@@ -23,6 +23,7 @@ import type { Session } from '#session';
 import { isMotionReduced } from '#ui';
 import { getMarkedHardwareStore, getSelectionStore } from '../../game/selection.ts';
 import { getRackAnnotations } from '../cluster-view/rack-annotations.ts';
+import { showNotice } from '../messages/notices.ts';
 import { buildCartView, listPlaces, moveTo } from './cart-offers.ts';
 import { openSparesCart } from './cart-store.ts';
 import {
@@ -32,7 +33,6 @@ import {
   submitSystemDiskReplacement,
   unplugCable,
 } from './hardware-commands.ts';
-import { showNotice } from './notices.ts';
 import { resetBreaker } from './part-commands.ts';
 import { loadSceneModule, type SceneModule } from './scene-module.ts';
 

@@ -1,7 +1,7 @@
 import { useSyncExternalStore } from 'react';
 import { useTranslation } from 'react-i18next';
 import { ActionButton } from '../../shell/controls/button.tsx';
-import { showNotice } from '../rack-room/notices.ts';
+import { showNotice } from '../messages/notices.ts';
 
 const ENTER_ICON = 'M1 5V1h4M9 1h4v4M13 9v4H9M5 13H1V9';
 const EXIT_ICON = 'M5 1v4H1M13 5H9V1M9 13V9h4M1 9h4v4';

@@ -4,26 +4,27 @@ import { simVersion } from '#domain';
 import { isChallenge, isRealTime, type Session } from '#session';
 import type { Game } from '../../game/game.ts';
 import { StorageWarning } from '../../game/saves/storage-warning.tsx';
-import { useThrottledWorld } from '../../game/use-frame.ts';
 import { useStore } from '../../platform/store/external-store.ts';
 import { ActionButton } from '../../shell/controls/button.tsx';
 import { NewBuildNotice } from '../../shell/new-build-notice.tsx';
 import { type GameLayoutProps, useChallengeViews } from '../challenge-views.ts';
-import { currentNoticeStore } from '../rack-room/notices.ts';
+import { MessageLayer } from '../messages/message-layer.tsx';
 import { BackToEditorLink } from './back-to-editor.tsx';
 import { formatSimulatedClock } from './clock-text.ts';
 import { CoachOffer, LazyCoach } from './coach-switch.tsx';
+import { PanelIntroduction } from './gradual/panel-introduction.tsx';
 import { useVisiblePanels, VisiblePanelsContext } from './gradual/visible-panels.ts';
 import { HandbookProvider } from './handbook-provider.tsx';
 import { MobileTabBar } from './mobile-tab-bar.tsx';
 import type { OpenDialog } from './room-panels.tsx';
 import { usePlayScreenShortcuts } from './room-shortcuts.ts';
+import { SoundCaptions } from './sound-captions.tsx';
 import { RoomStage } from './stage/room-stage.tsx';
 import { usePanes } from './stage/use-panes.ts';
 import { TopBar } from './top-bar.tsx';
 import { useRoomPanels } from './use-room-panels.ts';
 import './play.css';
-import './notices.css';
+import './banners.css';
 import './sidebar.css';
 
 /** The main game layout: the score at the top, racks on the left, and pager and objectives on the right. */
@@ -60,7 +61,7 @@ function Room(props: GameLayoutProps) {
       data-sidebar={visible.objectives}
     >
       <TopBar game={game} onHelp={onHelp} onBriefing={onBriefing} onRestart={() => setDialog('restart')} />
-      {view === 'room' && panes.hasRacks && <CoachOffer game={game} />}
+      <Banners game={game} offersCoach={view === 'room' && panes.hasRacks} />
       {visible.objectives &&
         (goal ?? (Panels === null ? <div className="goal" /> : <Panels.CurrentObjectiveBar game={game} />))}
       <RoomStage
@@ -69,14 +70,6 @@ function Room(props: GameLayoutProps) {
         diagram={Panels && <Panels.ClusterDiagram session={session} disclosure={game.disclosure} />}
         onParts={() => setDialog('parts')}
       >
-        {/* Stacked, so that no notice covers another. */}
-        <div className="keeping">
-          <StorageWarning />
-          <NewBuildNotice />
-          <NewerRulesNotice session={session} />
-          <BackToEditorLink game={game} />
-          <ActionFeedback session={session} />
-        </div>
         {Panels !== null && (
           <Panels.Overlays
             game={game}
@@ -101,6 +94,9 @@ function Room(props: GameLayoutProps) {
         />
       )}
       {visible.objectives && <MobileTabBar game={game} view={view} onView={show} />}
+      <SoundCaptions game={game} />
+      <MessageLayer session={session} />
+      {!visible.all && <PanelIntroduction />}
       {Panels !== null && dialog === 'none' && <LazyCoach game={game} room={room} onView={show} />}
       {Panels !== null && (
         <Panels.Dialogs
@@ -115,15 +111,17 @@ function Room(props: GameLayoutProps) {
   );
 }
 
-/** Briefly shows feedback on the last action. `Announcer` delivers the same text to screen readers. */
-export function ActionFeedback({ session }: { readonly session: Session }) {
-  const shown = useStore(currentNoticeStore);
-  const world = useThrottledWorld(session);
-  if (shown === null || shown.holds?.(world) === false) return null;
+/** The row for offers and warnings that are not about anything on the screen. */
+function Banners({ game, offersCoach }: { readonly game: Game; readonly offersCoach: boolean }) {
+  const { t } = useTranslation('room');
   return (
-    <p key={shown.id} className="answer" data-kind={shown.kind}>
-      {shown.text}
-    </p>
+    <section className="banners" aria-label={t('play.banners')}>
+      <StorageWarning />
+      <NewBuildNotice />
+      <NewerRulesNotice session={game.session} />
+      <BackToEditorLink game={game} />
+      {offersCoach && <CoachOffer game={game} />}
+    </section>
   );
 }
 

@@ -5,7 +5,7 @@ import type { Game } from '../../game/game.ts';
 import { useSessionValue } from '../../game/use-frame.ts';
 import { hrefOf } from '../../platform/routes/route.ts';
 import { LinkButton } from '../../shell/controls/button.tsx';
-import { showNotice } from '../rack-room/notices.ts';
+import { showNotice } from '../messages/notices.ts';
 
 /**
  * Announces the end of the run and links to the debrief. A run can end at any moment, so the link appears
@@ -21,7 +21,7 @@ export function RunEndedNotice({ game: { session, exit, can } }: { readonly game
   useEffect(() => {
     if (previousOutcome.current === 'running' && outcome !== 'running') {
       showNotice(
-        outcome === 'won' ? 'done' : 'warning',
+        outcome === 'won' ? 'routine' : 'warning',
         `${t(`play.ended.${outcome}`)}. ${t(`play.endedBody.${outcome === 'lost' && hadWrapUp ? 'usersDown' : outcome}`)}`,
       );
       // Closing an incident removes the report's button, which had the focus.

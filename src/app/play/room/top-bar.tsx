@@ -19,7 +19,7 @@ import { useRiskIndicator } from '../failure-test/use-risk-indicator.ts';
 import { formatSimulatedClock, weekdayKey } from './clock-text.ts';
 import { FullScreenButton } from './full-screen-button.tsx';
 import { GameMenu } from './game-menu.tsx';
-import { PanelIntroduction, ShowAllPanelsButton } from './gradual/panel-introduction.tsx';
+import { ShowAllPanelsButton } from './gradual/panel-introduction.tsx';
 import { VisiblePanelsContext } from './gradual/visible-panels.ts';
 import { RunEndedNotice } from './run-ended-notice.tsx';
 import { SilenceAlarmButton } from './silence-alarm-button.tsx';
@@ -61,7 +61,6 @@ export function TopBar({
         <FullScreenButton />
       </div>
       <GameMenu game={game} onHelp={onHelp} onBriefing={onBriefing} onRestart={onRestart} />
-      {!visible.all && <PanelIntroduction />}
     </header>
   );
 }

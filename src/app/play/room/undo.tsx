@@ -5,7 +5,7 @@ import { translate } from '#i18n';
 import type { Game } from '../../game/game.ts';
 import { useSessionValue } from '../../game/use-frame.ts';
 import { ActionButton } from '../../shell/controls/button.tsx';
-import { showNotice } from '../rack-room/notices.ts';
+import { showNotice } from '../messages/notices.ts';
 import { formatSimulatedClock } from './clock-text.ts';
 
 /** Matches the text fields and dialogs in which Ctrl+Z does not undo game actions. */

@@ -5,7 +5,7 @@ import { isWrappingUp } from '#domain/selectors';
 import { t, translate } from '#i18n';
 import { isWorkUnfinished } from '#session';
 import type { Game } from '../../game/game.ts';
-import { clearNotices, showNotice } from '../rack-room/notices.ts';
+import { clearNotices, showNotice } from '../messages/notices.ts';
 import { describeWrapUp } from './incident/wrap-up-text.ts';
 
 /**

@@ -4,31 +4,18 @@ import { t } from '#i18n';
 import type { Game } from '../../game/game.ts';
 import { useSettings } from '../../platform/services.ts';
 import { getAmbience, getSilencedAlarmStore } from './room-sounds.ts';
-import type { SoundCaption } from './sound-captions.tsx';
 
-const CAPTION_MS = 3500;
-/** The fans' caption reports no event, so it covers the room only briefly. */
-const FANS_CAPTION_MS = 1800;
-
-/** Plays sounds for the session's events and returns their captions. */
-export function useSoundWithCaptions(game: Game): readonly SoundCaption[] {
+/** Plays sounds for the session's events, and passes their captions to the first `onCaption` that it is given. */
+export function useSound(game: Game, onCaption: (text: string) => void): void {
   const { session, disclosure } = game;
   const [settings] = useSettings();
-  const [captions, setCaptions] = useState<readonly SoundCaption[]>([]);
-  const [audio] = useState(() => {
-    let count = 0;
-    return createGameAudio({
+  const [audio] = useState(() =>
+    createGameAudio({
       showsInternals: disclosure.internals,
       settings: { volume: settings.volume / 100, muted: settings.muted },
-      onCaption: (key) => {
-        count += 1;
-        const caption: SoundCaption = { id: String(count), text: t(`audio:${key}`) };
-        setCaptions((current) => [...current.slice(-2), caption]);
-        const hide = () => setCaptions((current) => current.filter((one) => one !== caption));
-        setTimeout(hide, key === 'caption.fans' ? FANS_CAPTION_MS : CAPTION_MS);
-      },
-    });
-  });
+      onCaption: (key) => onCaption(t(`audio:${key}`)),
+    }),
+  );
   useEffect(() => {
     audio.setVolume(settings.volume / 100);
     audio.setMuted(settings.muted);
@@ -51,7 +38,6 @@ export function useSoundWithCaptions(game: Game): readonly SoundCaption[] {
       document.removeEventListener('keydown', unlock, true);
     };
   }, [audio]);
-  return settings.captions ? captions : [];
 }
 
 /** Plays the fans and alarms while the clock is running and the page is visible. Returns a function to stop. */

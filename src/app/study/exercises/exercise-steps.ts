@@ -3,7 +3,7 @@ import { type Command, isCommandAllowedForActor } from '#domain';
 import { translate } from '#i18n';
 import type { ScenarioLab } from '#scenarios';
 import { sessionToScriptTarget } from '#session';
-import { showNotice } from '../../play/rack-room/notices.ts';
+import { showNotice } from '../../play/messages/notices.ts';
 import type { Exercise } from './exercise-request.ts';
 
 /**

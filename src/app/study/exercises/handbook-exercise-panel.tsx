@@ -4,7 +4,7 @@ import type { Session } from '#session';
 import { handbookDemos, runDemoSteps } from '../../handbook/demos/handbook-demos.ts';
 import { HandbookMarkdown } from '../../handbook/handbook-markdown.tsx';
 import type { HandbookPageMetadata } from '../../handbook/pages.ts';
-import { clearNotices, showNotice } from '../../play/rack-room/notices.ts';
+import { clearNotices, showNotice } from '../../play/messages/notices.ts';
 import { Card } from '../../shell/controls/card.tsx';
 import type { Exercise } from './exercise-request.ts';
 import { exerciseToScenarioLab } from './exercise-steps.ts';

@@ -5,7 +5,7 @@ import { getLocalizedLevelText } from '../../../game/level-text.ts';
 import { useSettings } from '../../../platform/services.ts';
 import { PlainButton } from '../../../shell/controls/button.tsx';
 import { formatKeyName } from '../../../shell/key-text.ts';
-import { showNotice } from '../../rack-room/notices.ts';
+import { showNotice } from '../../messages/notices.ts';
 import { splitCopyableSegments } from './copyable-segments.ts';
 import './plan.css';
 

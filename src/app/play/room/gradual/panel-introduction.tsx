@@ -3,9 +3,17 @@ import { useTranslation } from 'react-i18next';
 import { useSettings } from '../../../platform/services.ts';
 import { announce } from '../../../shell/announcements.ts';
 import { ActionButton } from '../../../shell/controls/button.tsx';
+import { Message } from '../../messages/message.tsx';
 import { introducedPanels } from './needed-panels.ts';
 import { type VisiblePanels, VisiblePanelsContext } from './visible-panels.ts';
 import './gradual.css';
+
+const PANEL_SELECTORS: Readonly<Record<(typeof introducedPanels)[number], string>> = {
+  objectives: '.goal, .objectives',
+  speed: '.top-pace',
+  clusterView: '.cluster-hotspots > *',
+  outage: '.side-pager',
+};
 
 const listShown = (panels: VisiblePanels) => introducedPanels.filter((panel) => panels[panel]);
 
@@ -23,17 +31,27 @@ export function PanelIntroduction() {
     if (text !== '') announce(text);
   }, [text]);
   if (text === '') return null;
-  const dismiss = () => {
-    setLast({ panels, added: [] });
-    focusRoom();
-  };
+  const dismiss = () => setLast({ panels, added: [] });
   return (
-    <div className="panel-introduction" data-panels={last.added.join(' ')}>
-      <p>{text}</p>
-      <ActionButton size="small" onPress={dismiss}>
+    <Message
+      className="panel-introduction"
+      kind="introduction"
+      label={t('gradual.newPanel')}
+      subject={{ target: last.added.map((panel) => PANEL_SELECTORS[panel]).join() }}
+      onDismiss={dismiss}
+    >
+      <p data-panels={last.added.join(' ')}>{text}</p>
+      <ActionButton
+        size="small"
+        kind="primary"
+        onPress={() => {
+          dismiss();
+          focusRoom();
+        }}
+      >
         {t('play.understood')}
       </ActionButton>
-    </div>
+    </Message>
   );
 }
 

@@ -1,19 +1,17 @@
 import { useEffect, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { isChallenge, type Session } from '#session';
+import { Message } from '../../messages/message.tsx';
 import { findMilestone, type Milestone } from './milestones.ts';
 import './milestones.css';
 
 const DISPLAY_MS = 4500;
 
-/**
- * Briefly shows an illustrated card when the trainee reaches a milestone. The card ignores the pointer and
- * takes no focus. It is hidden from screen readers because other components announce the same event.
- */
+/** Briefly shows an illustrated card for each milestone. Other components announce the same events. */
 export function MilestoneCard({ session }: { readonly session: Session }) {
   const { t } = useTranslation(['app', 'room']);
-  const moment = useMilestone(session);
-  if (moment === null) return null;
+  const [moment, showNext] = useMilestones(session);
+  if (moment === undefined) return null;
   const text =
     moment.kind === 'medal'
       ? { title: t(`medal.${moment.medal}`), body: t('room:moment.medal') }
@@ -21,42 +19,43 @@ export function MilestoneCard({ session }: { readonly session: Session }) {
         ? { title: t('room:moment.held'), body: t('room:moment.heldBody', moment) }
         : { title: t('room:moment.firstMail'), body: t('room:moment.firstMailBody', moment) };
   return (
-    <div className="moment-card" data-kind={moment.kind} aria-hidden="true">
+    <Message
+      key={moment.kind}
+      className="moment-card"
+      kind="milestone"
+      label={text.title}
+      durationMs={DISPLAY_MS}
+      onDismiss={showNext}
+    >
       <Picture milestone={moment} />
       <p className="moment-title">{text.title}</p>
       <p>{text.body}</p>
-    </div>
+    </Message>
   );
 }
 
-function useMilestone(session: Session): Milestone | null {
-  const [moment, setMilestone] = useState<Milestone | null>(null);
+/** Returns the oldest milestone that has not been dismissed, and a function that dismisses it. */
+function useMilestones(session: Session) {
+  const [milestones, setMilestones] = useState<readonly Milestone[]>([]);
   useEffect(() => {
     let timer: ReturnType<typeof setTimeout> | undefined;
-    const show = (next: Milestone) => {
-      clearTimeout(timer);
-      setMilestone(next);
-      timer = setTimeout(() => setMilestone(null), DISPLAY_MS);
-    };
+    const add = (next: Milestone) =>
+      setMilestones((open) => [...open.filter(({ kind }) => kind !== next.kind), next]);
     const stop = session.subscribe(({ world, events, jump }) => {
       // Submitting a design ends the run even if it earns no medal, and the debrief gives the verdict.
       if (jump || isChallenge(session.level)) return;
       const won = events.some((event) => event.type === 'level.ended' && event.data.outcome === 'won');
       const next = findMilestone(world, events);
-      if (next !== null) show(next);
-      // Computing the report takes a full simulation. Defer it past this frame and any card just shown.
-      if (won) {
-        clearTimeout(timer);
-        const medalAfterMs = next === null ? 50 : DISPLAY_MS;
-        timer = setTimeout(() => show({ kind: 'medal', medal: session.report().medal }), medalAfterMs);
-      }
+      if (next !== null) add(next);
+      // Computing the report takes a full simulation, so defer it past this frame.
+      if (won) timer = setTimeout(() => add({ kind: 'medal', medal: session.report().medal }), 50);
     });
     return () => {
       stop();
       clearTimeout(timer);
     };
   }, [session]);
-  return moment;
+  return [milestones[0], () => setMilestones((open) => open.slice(1))] as const;
 }
 
 function Picture({ milestone }: { readonly milestone: Milestone }) {
@@ -66,6 +65,7 @@ function Picture({ milestone }: { readonly milestone: Milestone }) {
       width="96"
       height="72"
       className="moment-picture"
+      aria-hidden="true"
       data-medal={milestone.kind === 'medal' ? milestone.medal : undefined}
     >
       {milestone.kind === 'firstMail' && <path d="M8 10h48v28H8z M8 10l24 17 24-17" />}

@@ -7,8 +7,6 @@ import { shareRanges } from '../../../platform/store/settings.ts';
 import { ErrorBoundary } from '../../../shell/error-boundary.tsx';
 import { RoomPane } from '../../rack-room/room-pane.tsx';
 import { VisiblePanelsContext } from '../gradual/visible-panels.ts';
-import { SoundCaptions } from '../sound-captions.tsx';
-import { useSoundWithCaptions } from '../use-sound.ts';
 import { StageBar } from './stage-bar.tsx';
 import { StageDivider } from './stage-divider.tsx';
 import type { Panes } from './use-panes.ts';
@@ -22,7 +20,7 @@ interface RoomStageProps {
   /** Shown until the cluster view is introduced. */
   readonly diagram: ReactNode;
   readonly onParts: () => void;
-  /** The notices and panels that cover the room. */
+  /** The panels that cover the room. */
   readonly children: ReactNode;
 }
 
@@ -31,7 +29,6 @@ export function RoomStage({ game, panes, diagram, onParts, children }: RoomStage
   const { t } = useTranslation('room');
   const panels = use(VisiblePanelsContext);
   const [settings, change] = useSettings();
-  const captions = useSoundWithCaptions(game);
   const { title } = useCompiledLevelTitle(game.session.level);
   const { placement, isAvailable } = panes.dock;
   const share = panes.view === 'kvm' ? 'screenShare' : 'rackShare';
@@ -70,9 +67,6 @@ export function RoomStage({ game, panes, diagram, onParts, children }: RoomStage
             onChange={(value) => change({ [share]: value })}
           />
         )}
-        <div className="play-captions">
-          <SoundCaptions captions={captions} />
-        </div>
       </div>
     </main>
   );

@@ -1,0 +1,44 @@
+import { elementBounds, isElementInteractive, type PageRect } from './page-geometry.ts';
+import type { PageAreas } from './place-message.ts';
+
+/** The things that a message is about, in addition to the devices that its text names. */
+export interface MessageSubject {
+  /** Selects the elements that the message appears beside. */
+  readonly target?: string;
+  /** Selects other elements that the trainee needs to see. */
+  readonly related?: string | undefined;
+  /** The control to use. The message stays outside its window or panel if there is space. */
+  readonly control?: Element | null;
+}
+
+/** The coach's highlights stay on the page while another message is shown. */
+const TARGETS = '.coach-mark, .c-popover, [role=menu], .app-menu-list';
+const CONTAINERS = 'dialog, .c-dialog, .c-window, .c-popover, .wiring-panel, .top';
+const IN_USE = '[data-landmark=cart], dialog:modal, :is(a, button, input, select):focus:not(.message *)';
+const CONTROLS = `.top, .goal, .banners, .wrap-up, .tabs, .inspector, .stage-bar, .sound-captions, .c-taskbar, .c-dialog,
+  .cluster-diagram > *, .room-tools > *, .challenge-top, .challenge-tabs, [data-landmark=plate]`;
+const DISPLAYS = `[data-landmark=device], .cluster-hotspots, .cluster-hotspots > *, .phase-strip, .c-window,
+  .wiring-panel, .side > :not(.side-rest), .side-rest > *, .challenge-results`;
+
+/** Returns the bounds of the visible elements that match. */
+export function measureAll(selector: string | undefined): readonly PageRect[] {
+  if (selector === undefined) return [];
+  return [...document.querySelectorAll(selector)].filter(isElementInteractive).map(elementBounds);
+}
+
+/** Measures the areas that a message with this subject and text should leave uncovered. */
+export function measurePage({ target, related, control }: MessageSubject, text: string): PageAreas {
+  const measureNamed = (landmark: 'plate' | 'device') =>
+    [...document.querySelectorAll<HTMLElement>(`[data-landmark=${landmark}]`)]
+      .filter((element) => text.includes(element.dataset['name'] ?? '') && isElementInteractive(element))
+      .map(elementBounds);
+  const container = control?.closest(CONTAINERS);
+  return {
+    target: [...measureAll(target), ...measureAll(TARGETS)],
+    related: [...measureAll(related), ...measureNamed('plate')],
+    pager: measureAll('.side-pager'),
+    container: [...(container ? [elementBounds(container)] : []), ...measureAll(IN_USE)],
+    control: [...measureAll(CONTROLS), ...measureNamed('device')],
+    display: measureAll(DISPLAYS),
+  };
+}
