@@ -22,6 +22,12 @@ const DISTANCE_COST = 40;
 /** The areas that a message should leave uncovered, by kind. */
 export type PageAreas = Readonly<Partial<Record<keyof typeof COSTS, readonly PageRect[]>>>;
 
+/** Whether a position covers any of the areas that a message must leave uncovered. */
+export const coversEssentials = (
+  place: PageRect,
+  { target = [], related = [], pager = [] }: PageAreas,
+): boolean => [...target, ...related, ...pager].some((box) => overlapArea(place, box) > 0);
+
 /** Returns the position in the viewport that covers the least and is closest to `anchor`. */
 export function placeMessage(size: Size, anchor: PageRect, areas: PageAreas, viewport: Size): PageRect {
   const weighted = (Object.keys(COSTS) as (keyof typeof COSTS)[]).flatMap((kind) =>

@@ -1,7 +1,7 @@
 import { useLayoutEffect } from 'react';
 import { type MessageSubject, measureAll, measurePage } from './measure-page.ts';
-import { elementBounds, isDefinitionOpen, type PageRect } from './page-geometry.ts';
-import { placeMessage } from './place-message.ts';
+import { elementBounds, isDefinitionOpen, type PageRect, type Size } from './page-geometry.ts';
+import { coversEssentials, placeMessage } from './place-message.ts';
 
 /** How often the page is measured again, because windows move and menus open. */
 export const MEASURE_MS = 200;
@@ -14,13 +14,19 @@ export function usePlacement(message: HTMLElement | null, subject: MessageSubjec
     let measured = '';
     const update = () => {
       if (isDefinitionOpen()) return;
-      const size = { width: message.offsetWidth, height: message.offsetHeight };
       const viewport = { width: innerWidth, height: innerHeight };
       const areas = measurePage(subject, message.textContent);
       const previous = measured;
-      measured = JSON.stringify([size, viewport, areas]);
+      measured = JSON.stringify([measureSize(message), viewport, areas]);
       if (measured === previous) return;
-      const { left, top } = placeMessage(size, findAnchor(message, subject), areas, viewport);
+      const anchor = findAnchor(message, subject);
+      const placeAs = (shape: 'narrow' | 'wide') => {
+        message.toggleAttribute('data-wide', shape === 'wide');
+        return placeMessage(measureSize(message), anchor, areas, viewport);
+      };
+      // A wide message is lower, so it can fit above or below a subject that leaves no space beside it.
+      const shape = (['narrow', 'wide'] as const).find((one) => !coversEssentials(placeAs(one), areas));
+      const { left, top } = placeAs(shape ?? 'narrow');
       Object.assign(message.style, { left: `${left}px`, top: `${top}px` });
     };
     update();
@@ -28,6 +34,11 @@ export function usePlacement(message: HTMLElement | null, subject: MessageSubjec
     return () => clearInterval(timer);
   });
 }
+
+const measureSize = (message: HTMLElement): Size => ({
+  width: message.offsetWidth,
+  height: message.offsetHeight,
+});
 
 /** A message without a target appears at the bottom of the work area, and then stays where it is if it can. */
 function findAnchor(message: HTMLElement, { target }: MessageSubject): PageRect {
