@@ -153,6 +153,7 @@ it('keeps the coach off the room toolbar while it points at a button there', asy
   const page = await sharedGamePage('#/play/00-first-five-minutes?seed=1');
   await page.setViewportSize(VIEWPORTS.small);
   await page.getByRole('button', { name: 'Show me' }).click();
+  await page.getByRole('button', { name: 'Got it' }).click();
   await page.locator('.coach-what').getByText('Front').waitFor();
   for (const language of ['pseudo', 'de', 'en'] as const) {
     await switchPageLanguage(page, language);

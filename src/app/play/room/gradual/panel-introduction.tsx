@@ -21,7 +21,7 @@ const listShown = (panels: VisiblePanels) => introducedPanels.filter((panel) => 
 const focusRoom = () => document.querySelector<HTMLElement>('main')?.focus();
 
 /** Says what the newest panels are for, until the next panel appears or the trainee dismisses the text. */
-export function PanelIntroduction() {
+export function PanelIntroduction({ isHidden }: { readonly isHidden: boolean }) {
   const { t } = useTranslation('room');
   const panels = use(VisiblePanelsContext);
   const [last, setLast] = useState({ panels, added: listShown(panels).slice(-1) });
@@ -30,7 +30,7 @@ export function PanelIntroduction() {
   useEffect(() => {
     if (text !== '') announce(text);
   }, [text]);
-  if (text === '') return null;
+  if (text === '' || isHidden) return null;
   const dismiss = () => setLast({ panels, added: [] });
   return (
     <Message
