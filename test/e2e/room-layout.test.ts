@@ -152,8 +152,7 @@ it('keeps the coach clear of messages, the racks and open menus', async () => {
 it('keeps the coach off the room toolbar while it points at a button there', async () => {
   const page = await sharedGamePage('#/play/00-first-five-minutes?seed=1');
   await page.setViewportSize(VIEWPORTS.small);
-  await page.getByRole('button', { name: 'Show me' }).click();
-  await page.getByRole('button', { name: 'Got it' }).click();
+  for (const name of ['Guide me', 'Show me', 'Got it']) await page.getByRole('button', { name }).click();
   await page.locator('.coach-what').getByText('Front').waitFor();
   for (const language of ['pseudo', 'de', 'en'] as const) {
     await switchPageLanguage(page, language);

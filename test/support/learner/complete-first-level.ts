@@ -72,7 +72,7 @@ type Screen = Awaited<ReturnType<typeof readScreen>>;
 function readScreen(page: Page) {
   return page.evaluate(() => {
     const continues = [
-      ...document.querySelectorAll('[data-shown=true]:is(.panel-introduction, .coach) [data-kind=primary]'),
+      ...document.querySelectorAll('[data-shown=true] :is([data-kind=primary], .coach-guide)'),
     ];
     const targets = (continues.length > 0 ? continues : [...document.querySelectorAll('.coach-mark')])
       .map((element) => element.getBoundingClientRect())
