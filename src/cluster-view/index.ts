@@ -10,6 +10,7 @@ export {
 } from './hardware.ts';
 export { findCurrentPhase, type Phase, type PhaseId, type Recovery } from './phases.ts';
 export { projectLogDisks } from './project-databases.ts';
+export { type MailView, projectMail } from './project-mail.ts';
 export { type NodeOverview, projectOverview } from './project-overview.ts';
 export { isSameSelection, type Selection } from './selection.ts';
 export { type ClusterSnapshot, getClusterSnapshot } from './snapshot.ts';

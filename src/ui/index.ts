@@ -64,7 +64,9 @@ export {
   isMotionReduced,
   type ThemeChoice,
 } from './theme/apply-theme.ts';
+export { useMinWidth } from './use-min-width.ts';
 export { useNarrowScreen } from './use-narrow-screen.ts';
+export { useResizeObserver } from './use-resize-observer.ts';
 export { useTranslator } from './use-text.ts';
 export { VisuallyHidden } from './visually-hidden.tsx';
 export {

@@ -1,5 +1,5 @@
 import { type RefObject, useCallback, useState } from 'react';
-import { useResizeObserver } from './use-resize-observer.ts';
+import { useResizeObserver } from '#ui';
 
 /** Tracks an element's inner size in CSS pixels. Both values are 0 until the first measurement. */
 export function useElementSize(element: RefObject<HTMLElement | null>): {

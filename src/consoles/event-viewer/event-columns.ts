@@ -59,6 +59,19 @@ export function buildEventColumns(
   ];
 }
 
+/** Returns the columns of a log. A narrow list puts the event ID before the source, so that it stays in view. */
+export function arrangeEventColumns(
+  columns: readonly ListColumn<WindowsEvent>[],
+  log: WindowsEvent['log'],
+  isWide: boolean,
+): readonly ListColumn<WindowsEvent>[] {
+  // Only Security events name a user. The other logs need the space for their longer source names.
+  const shown = columns.filter(({ id }) => id !== 'user' || log === 'Security');
+  if (isWide) return shown;
+  const isLeading = ({ id }: ListColumn<WindowsEvent>) => ['type', 'date', 'time', 'event'].includes(id);
+  return shown.toSorted((a, b) => Number(isLeading(b)) - Number(isLeading(a)));
+}
+
 /**
  * Formats the User column, which only Security events fill in. Local accounts already have a computer prefix.
  */

@@ -1,7 +1,8 @@
-import { type ReactNode, useCallback, useMemo } from 'react';
+import { type ReactNode, useCallback, useMemo, useRef } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { WindowsEvent } from '#domain/selectors';
-import { Button, type ListColumn, ListView } from '#ui';
+import { Button, type ListColumn, ListView, useMinWidth } from '#ui';
+import { arrangeEventColumns } from './event-columns.ts';
 import { emptyEventFilter, isFilterActive } from './event-filter.ts';
 import { EventList } from './event-list.tsx';
 import { type LogName, logNames } from './event-rows.ts';
@@ -16,24 +17,29 @@ export interface LogPaneProps {
   readonly onOpen: (id: string) => void;
 }
 
+/** The width in CSS pixels at which the Event column is in view in its usual place. */
+const WIDE_LIST_MIN_WIDTH = 700;
+
 /** The details pane, which shows either the list of logs or the selected log's events. */
-export function LogPane({ node, log, columns, actions, onOpen }: LogPaneProps): ReactNode {
+export function LogPane(props: LogPaneProps): ReactNode {
+  const { place } = props.log;
+  return place === 'root' ? <LogOverview log={props.log} /> : <LogEvents {...props} place={place} />;
+}
+
+function LogEvents(props: LogPaneProps & { readonly place: LogName }): ReactNode {
+  const { node, log, place, columns, actions, onOpen } = props;
   const { t } = useTranslation('consoles-windows');
   const { open } = actions;
   const contextMenu = useCallback(
     (id: string | null) => (id === null ? [] : [buildPropertiesMenuItem(t, true, () => open('details'))]),
     [t, open],
   );
-  const { place } = log;
-  // Only Security events name a user. The other logs need the space for their longer source names.
-  const shownColumns = useMemo(
-    () => columns.filter(({ id }) => id !== 'user' || place === 'Security'),
-    [columns, place],
-  );
-  if (place === 'root') return <LogOverview log={log} />;
+  const pane = useRef<HTMLDivElement>(null);
+  const isWide = useMinWidth(pane, WIDE_LIST_MIN_WIDTH);
+  const shownColumns = useMemo(() => arrangeEventColumns(columns, place, isWide), [columns, place, isWide]);
   const isFiltered = isFilterActive(log.filter);
   return (
-    <div className="k-log">
+    <div className="k-log" ref={pane}>
       {isFiltered ? (
         <div className="k-strip">
           <span>{t('viewer.filter.on', { shown: log.shown.length, all: log.all.length })}</span>

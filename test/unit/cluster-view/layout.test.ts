@@ -76,6 +76,23 @@ it('heads the nodes of each site, and only in a cluster that spans several', () 
   expect(twoRacks.drawing.figures.filter(({ key }) => key.startsWith('site:'))).toEqual([]);
 });
 
+it('folds a four-node cluster to fit, and shows a selected tree in place of the disks', () => {
+  const { world } = createSession({ level: getBuiltInLevel('15-in-a-ring'), seed: 1 }).frame();
+  const snapshot = getClusterSnapshot(world, fullDisclosure);
+  const group = snapshot.model.groups.find(({ isExchange }) => isExchange) ?? expect.fail('There is no EVS');
+  for (const width of [412, 570]) {
+    const size = { width, height: 531 };
+    const listKinds = (selection: Selection | null) => {
+      const input = { snapshot, selection, size, canFold: true, textScale: 1, now: 0, formatTime: String };
+      const { drawing, hotspots } = layoutWall(input);
+      expect(drawing.height * drawing.scale).toBeLessThanOrEqual(size.height);
+      return [...new Set(hotspots.map((hotspot) => hotspot.selection.kind))];
+    };
+    expect(listKinds(null)).toEqual(['network', 'node', 'group', 'quorum', 'disk']);
+    expect(listKinds({ kind: 'group', id: group.id })).toEqual(['network', 'node', 'group', 'resource']);
+  }
+});
+
 it('summarizes empty groups in one line until one is selected', () => {
   const level = getBuiltInLevel('00-first-five-minutes');
   const session = createSession({ level, seed: 1 });

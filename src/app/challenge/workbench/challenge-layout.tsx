@@ -1,6 +1,7 @@
 import { type ReactNode, useEffect, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { RatedTrial } from '#session';
+import { useMinWidth } from '#ui';
 import type { Game } from '../../game/game.ts';
 import { useCompiledLevelTitle } from '../../game/level-text.ts';
 import { StorageWarning } from '../../game/saves/storage-warning.tsx';
@@ -13,12 +14,11 @@ import { submitWithFeedback } from '../../play/rack-room/hardware-commands.ts';
 import { BackToEditorLink } from '../../play/room/back-to-editor.tsx';
 import { ObjectivesPanel } from '../../play/room/objectives.tsx';
 import { Dialogs } from '../../play/room/room-panels.tsx';
-import { ActionButton } from '../../shell/controls/button.tsx';
+import { ActionButton, ToggleButton } from '../../shell/controls/button.tsx';
 import { DialogCloseActions, ModalDialog } from '../../shell/controls/dialog.tsx';
 import { SegmentedControl } from '../../shell/controls/segmented-control.tsx';
 import { ErrorBoundary } from '../../shell/error-boundary.tsx';
 import { NewBuildNotice } from '../../shell/new-build-notice.tsx';
-import { useMinWidth } from '../../shell/use-min-width.ts';
 import { findTrialWorld, listStateTrials } from '../results/largest-risk.ts';
 import { OpenInSandboxButton } from '../results/open-in-sandbox.tsx';
 import { type ChallengeDialog, ChallengeTopBar } from './challenge-top-bar.tsx';
@@ -73,9 +73,13 @@ export function ChallengeLayout(props: GameLayoutProps) {
   const { tab, setTab, goTo, watch, stopWatching } = useWorkTabs(root, isWide, watched);
   const [dialog, setDialog] = useState<ChallengeDialog>(props.showsBriefing === true ? 'briefing' : 'none');
   const [rack, setRack] = useState('');
+  // The racks keep the whole width until there is something to show beside them.
+  const [hasResultsBesideRacks, setResultsBesideRacks] = useState(props.aside !== undefined);
+  const hasTwoColumns = isWide && (tab !== 'rack' || hasResultsBesideRacks);
   const close = () => setDialog('none');
   const { title } = useCompiledLevelTitle(session.level);
   const test = () => {
+    setResultsBesideRacks(true);
     if (!isWide) setTab('results');
     if (attempts.isOutdated || attempts.shown === undefined)
       submitWithFeedback(session, { type: 'testDesign' });
@@ -93,6 +97,15 @@ export function ChallengeLayout(props: GameLayoutProps) {
           segments={tabs.map((id) => ({ id, label: t(`tabs.${id}`) }))}
         />
         <div className="challenge-tools">
+          {isWide && tab === 'rack' && (
+            <ToggleButton
+              size="small"
+              isSelected={hasResultsBesideRacks}
+              onPress={() => setResultsBesideRacks(!hasResultsBesideRacks)}
+            >
+              {t('top.resultsPane')}
+            </ToggleButton>
+          )}
           <ActionButton size="small" onPress={() => setDialog('briefing')}>
             {t('top.brief')}
           </ActionButton>
@@ -106,7 +119,7 @@ export function ChallengeLayout(props: GameLayoutProps) {
           )}
         </div>
       </nav>
-      <main className="challenge-main" id="main" tabIndex={-1}>
+      <main className="challenge-main" data-two-columns={hasTwoColumns} id="main" tabIndex={-1}>
         <h1 className="u-hidden">{t('heading', { title })}</h1>
         <section className="challenge-work" aria-label={t('tabs.workArea')} tabIndex={-1}>
           <div className="challenge-notices">
@@ -157,7 +170,7 @@ export function ChallengeLayout(props: GameLayoutProps) {
           className="challenge-results"
           aria-label={t('tabs.results')}
           tabIndex={-1}
-          hidden={!isWide && tab !== 'results'}
+          hidden={!hasTwoColumns && tab !== 'results'}
         >
           {props.aside}
           <ErrorBoundary name={t('tabs.results')}>

@@ -15,16 +15,19 @@ interface ClusterDisplayProps {
   readonly disclosure: Disclosure;
   /** Withholds the phase strip, whose explanations could reveal the answer to a question about the cluster. */
   readonly isQuestionOpen?: boolean;
+  /** Whether the display is part of the rack room rather than a figure in a lesson. */
+  readonly isInRoom?: boolean;
 }
 
 /** The wall display with the live cluster view, and the phase strip below it. */
-export function ClusterDisplay({ session, disclosure, isQuestionOpen = false }: ClusterDisplayProps) {
+export function ClusterDisplay(props: ClusterDisplayProps) {
+  const { session, disclosure, isQuestionOpen = false, isInRoom } = props;
   const { t } = useTranslation('cluster-view');
   const store = getSelectionStore(session);
   const selection = useStore(store);
   const viewport = useRef<HTMLDivElement>(null);
   const size = useElementSize(viewport);
-  const { world, snapshot, layout } = useWallLayout(session, disclosure, selection, size);
+  const { world, snapshot, layout } = useWallLayout(session, disclosure, selection, size, isInRoom);
   const related = useMemo(
     () =>
       selection?.kind === 'device'

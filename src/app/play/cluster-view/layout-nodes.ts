@@ -1,11 +1,12 @@
 import type { GroupView, NodeView } from '#cluster-view';
 import { t } from '#i18n';
-import type { WallRect } from '#rack/model';
-import { describeNode } from './cards.ts';
+import type { WallRect, WallText } from '#rack/model';
+import { describeNode, type ObjectCard } from './cards.ts';
 import { drawCollapsedGroup, drawEmptyGroups, drawExpandedGroup, drawGroupRow } from './layout-group.ts';
 import { CARD_HEIGHT, detailLine, GAP, type Sketch, titleLine, wireFigure } from './sketch.ts';
 
 const MIN_NODE_WIDTH = 124;
+const NARROW_NODE_WIDTH = 92;
 /** The width of a node that contains a dependency tree. */
 const TREE_NODE_WIDTH = 384;
 const INSET = 6;
@@ -32,6 +33,7 @@ export function arrangeNodes(
   expanded: GroupView | undefined,
   gutter: number,
 ): NodeArrangement {
+  const minWidth = sketch.hasNarrowCards ? NARROW_NODE_WIDTH : MIN_NODE_WIDTH;
   const { nodes } = sketch.model;
   const available = sketch.width - (nodes.length - 1) * GAP;
   const share = available / nodes.length;
@@ -43,9 +45,9 @@ export function arrangeNodes(
     );
     return { rows: [toColumns(nodes, widths, sketch.left)], hasInlineTree: true };
   }
-  const indent = share >= MIN_NODE_WIDTH ? 0 : gutter;
+  const indent = share >= minWidth ? 0 : gutter;
   const width = sketch.width - indent + GAP;
-  const rowCount = Math.ceil(nodes.length / Math.max(1, Math.floor(width / (MIN_NODE_WIDTH + GAP))));
+  const rowCount = Math.ceil(nodes.length / Math.max(1, Math.floor(width / (minWidth + GAP))));
   const columns = Math.ceil(nodes.length / rowCount);
   const rows = Array.from({ length: rowCount }, (_, index) => {
     const row = nodes.slice(index * columns, (index + 1) * columns);
@@ -91,7 +93,7 @@ export function drawNodeRow(
       bounds,
       boxes: [{ ...bounds, color: card.tone, style: node.state === 'NotMember' ? 'dashed' : 'outline' }],
       wires: [],
-      texts: [titleLine(card, bounds, 'name'), detailLine(card.detail, bounds)],
+      texts: layoutNodeTexts(card, bounds),
     });
     const selection = { kind: 'node', id: node.id } as const;
     sketch.hotspots.push(
@@ -101,6 +103,14 @@ export function drawNodeRow(
     sketch.figures.push(...content.figures);
   }
   return bottom;
+}
+
+/** A narrow node keeps its name whole by moving its status to the second line. */
+function layoutNodeTexts(card: ObjectCard, bounds: WallRect): readonly WallText[] {
+  if (bounds.width >= MIN_NODE_WIDTH)
+    return [titleLine(card, bounds, 'name'), detailLine(card.detail, bounds)];
+  const name = { ...titleLine({ ...card, status: '' }, bounds, 'name'), icon: card.tone };
+  return [name, detailLine(card.detail || card.status, bounds)];
 }
 
 /** Draws a node's groups, followed by a placeholder for each Exchange Virtual Server that has just left. */

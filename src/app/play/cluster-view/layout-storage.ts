@@ -10,6 +10,7 @@ const TITLE_HEIGHT = 28;
 const INSET = 6;
 const QUORUM_WIDTH = 250;
 const DISK_CELL = { minWidth: 140, maxWidth: 220, gap: INSET };
+const NARROW_DISK_CELL = { ...DISK_CELL, minWidth: 124 };
 
 export const hasSharedDisks = ({ model }: Sketch): boolean =>
   model.disks.length > 0 || model.quorum?.kind === 'disk';
@@ -92,7 +93,7 @@ function drawDiskPanel(sketch: Sketch, y: number, array: StorageArrayView | null
   let area = { x: left + INSET, y: y + (array === null ? INSET : TITLE_HEIGHT), width: width - 2 * INSET };
   let bottom = area.y;
   if (model.quorum?.kind === 'disk' && isInPanel(model.quorum.disk)) {
-    const hasOwnRow = area.width < QUORUM_WIDTH + INSET + DISK_CELL.minWidth;
+    const hasOwnRow = sketch.hasNarrowCards || area.width < QUORUM_WIDTH + INSET + DISK_CELL.minWidth;
     const bounds = { ...area, width: hasOwnRow ? area.width : QUORUM_WIDTH, height: CARD_HEIGHT };
     const card = describeQuorum(model, model.quorum, now);
     const { challenge } = model.quorum;
@@ -110,7 +111,7 @@ function drawDiskPanel(sketch: Sketch, y: number, array: StorageArrayView | null
       ? { ...area, y: bottom + INSET }
       : { ...area, x: area.x + QUORUM_WIDTH + INSET, width: area.width - QUORUM_WIDTH - INSET };
   }
-  const { cells } = gridCells(area, disks.length, DISK_CELL);
+  const { cells } = gridCells(area, disks.length, sketch.hasNarrowCards ? NARROW_DISK_CELL : DISK_CELL);
   disks.forEach((disk, index) => {
     const [card, bounds] = [
       describeDiskWithGauge(sketch, disk),

@@ -4,24 +4,27 @@ import {
   findCurrentPhase,
   type GroupView,
   type LogDiskView,
+  type MailView,
   type Selection,
 } from '#cluster-view';
 import { t } from '#i18n';
 import type { Size, WallDrawing } from '#rack/model';
-import { describeUsers } from './cards.ts';
 import { drawControllers } from './layout-controllers.ts';
 import { arrangeDatabaseCards, drawDatabaseCards } from './layout-databases.ts';
 import { drawExpandedGroup } from './layout-group.ts';
+import { drawClientPath, drawHeader } from './layout-header.ts';
 import { drawNetworks, getLanesHeight, LANE_PITCH, type PlacedRow, TRUNK_PITCH } from './layout-networks.ts';
 import { drawNlb } from './layout-nlb.ts';
 import { arrangeNodes, drawMoveArrows, drawNodeRow } from './layout-nodes.ts';
 import { drawSiteHeadings } from './layout-sites.ts';
 import { drawDisklessQuorum, drawDiskPanels, hasSharedDisks } from './layout-storage.ts';
 import { drawStoragePaths, getBusesHeight, getBusesWidth } from './layout-storage-paths.ts';
-import { GAP, type Hotspot, type Sketch, wireFigure } from './sketch.ts';
+import { GAP, type Hotspot, type Sketch } from './sketch.ts';
 
 const MARGIN = 12;
-const USERS = { y: 31, height: 28, width: 270 };
+const HEADING_HEIGHT = 31;
+/** The width that a network's label needs. */
+const NETWORK_LABEL_WIDTH = 136;
 /** The drawing is enlarged on displays that are bigger than this, and reduced on smaller ones. */
 const DESIGN_SIZE = { width: 600, height: 580 };
 /** The height that is set aside for two rows of database cards. */
@@ -35,15 +38,24 @@ const SCALE_RANGE = { min: 0.92, max: 1.6 };
 /** The tightest drawing in which every object is still a 24-pixel target. */
 const TIGHT = { scale: 0.89, layerGap: 9 };
 
-/** The ways to draw the wall. `treeLast` moves the dependency tree below the disks. */
-type Variant = 'normal' | 'tight' | 'treeLast';
+/** A way to draw the wall. Each option saves height, or moves what matters less out of the way. */
+interface Variant {
+  readonly isTight?: true;
+  /** Whether more nodes and disks share a row, at the cost of shortened names. */
+  readonly hasNarrowCards?: true;
+  /** The place of the dependency tree, if it is not between the nodes and the disks. */
+  readonly tree?: 'belowDisks' | 'insteadOfDisks' | 'none';
+}
 
 export interface WallLayoutInput {
   readonly snapshot: ClusterSnapshot;
   readonly logDisks?: readonly LogDiskView[];
+  readonly mail?: MailView | null;
   readonly selection: Selection | null;
   /** The visible size in CSS pixels. A taller drawing scrolls. */
   readonly size: Size;
+  /** Whether the drawing may leave out details to avoid scrolling. */
+  readonly canFold?: boolean;
   /** The user's text size, as a multiple of the default. */
   readonly textScale: number;
   readonly now: number;
@@ -59,20 +71,34 @@ export interface WallLayout {
 
 /** Lays out the cluster view along the path of a mail request: users, networks, nodes, resources and disks. */
 export function layoutWall(input: WallLayoutInput): WallLayout {
-  const layout = fitWall(input, false);
+  const arrange = input.canFold === true ? foldWall : fitWall;
+  const layout = arrange(input, false);
   const { figures, scale } = layout.drawing;
   const hidesCards = figures.some(
     ({ key, bounds }) => key.startsWith(CARD_KEY) && (bounds.y + bounds.height) * scale > input.size.height,
   );
   // Nothing else warns of a filling log drive or an old backup, so those cards must not need scrolling.
-  return hidesCards ? fitWall(input, true) : layout;
+  return hidesCards ? arrange(input, true) : layout;
+}
+
+/**
+ * Returns the most detailed drawing that needs no scrolling, or else the shortest. If height is short, a
+ * dependency tree appears only while its group is selected, and then takes the place of the disks.
+ */
+function foldWall(input: WallLayoutInput, hasOverview: boolean): WallLayout {
+  const tree = findSelectedGroup(input.snapshot.model, input.selection) ? 'insteadOfDisks' : 'none';
+  for (const variant of [{}, { isTight: true }, { tree }, { tree, isTight: true }] as const) {
+    const layout = drawWall(input, variant, hasOverview);
+    if (layout.drawing.height * layout.drawing.scale <= input.size.height) return layout;
+  }
+  return drawWall(input, { tree, isTight: true, hasNarrowCards: true }, hasOverview);
 }
 
 function fitWall(input: WallLayoutInput, hasOverview: boolean): WallLayout {
-  const normal = drawWall(input, 'normal', hasOverview);
+  const normal = drawWall(input, {}, hasOverview);
   if (input.snapshot.model.nodes.length > 2 || isQuorumInView(normal, input.size)) return normal;
   // On a short display, a small cluster gives up space to show quorum arbitration without scrolling.
-  for (const variant of ['tight', 'treeLast'] as const) {
+  for (const variant of [{ isTight: true }, { tree: 'belowDisks' }] as const) {
     const layout = drawWall(input, variant, hasOverview);
     if (isQuorumInView(layout, input.size)) return layout;
   }
@@ -85,8 +111,8 @@ function isQuorumInView({ drawing, hotspots }: WallLayout, { height }: Size): bo
 }
 
 function drawWall(input: WallLayoutInput, variant: Variant, hasOverview: boolean): WallLayout {
-  const { snapshot, logDisks = [], selection, size, textScale, now, formatTime } = input;
-  const isTight = variant === 'tight';
+  const { snapshot, logDisks = [], mail = null, selection, size, textScale, now, formatTime } = input;
+  const { isTight = false, hasNarrowCards = false, tree } = variant;
   const { model } = snapshot;
   const columns = Math.max(model.nodes.length, Math.min(model.nlb?.hosts.length ?? 0, MAX_COLUMNS));
   const extraHeight = model.databases.length + logDisks.length > 0 ? DATABASES_HEIGHT : 0;
@@ -108,32 +134,37 @@ function drawWall(input: WallLayoutInput, variant: Variant, hasOverview: boolean
     width: width - 2 * MARGIN - getBusesWidth(model),
     layerGap: isTight ? TIGHT.layerGap : getLayerGap(model, size.height / scale - extraHeight),
     isTight,
+    hasNarrowCards,
     figures: [],
     hotspots: [],
     pulsePaths: [],
   };
   const { above, below, texts } = arrangeDatabaseCards(sketch, hasOverview);
   const controllersTop =
-    USERS.y + (above.length === 0 ? 0 : drawDatabaseCards(sketch, 'overview', above, USERS.y) + GAP);
+    HEADING_HEIGHT +
+    (above.length === 0 ? 0 : drawDatabaseCards(sketch, 'overview', above, HEADING_HEIGHT) + GAP);
   const usersTop = controllersTop + drawControllers(sketch, controllersTop);
-  const summary = drawHeader(sketch, usersTop);
-  let y = usersTop + USERS.height;
+  const { users, summary } = drawHeader(sketch, usersTop, mail);
+  let y = users.y + users.height;
   if (model.nlb !== null) {
-    drawClientPath(sketch, y, y + GAP + 4);
+    drawClientPath(sketch, users, y, y + GAP + 4);
     y += GAP + 4 + drawNlb(sketch, model.nlb, y + GAP + 4);
   }
   // The first network's label fits beside the users.
-  const overlap = model.nlb === null && model.networks.length > 0 && sketch.width > 440 ? 14 : 0;
-  if (model.networks.length > 0) drawClientPath(sketch, y, y - overlap + LANE_PITCH);
+  const overlap =
+    model.nlb === null && model.networks.length > 0 && users.x - sketch.left > NETWORK_LABEL_WIDTH ? 14 : 0;
+  if (model.networks.length > 0) drawClientPath(sketch, users, y, y - overlap + LANE_PITCH);
   const clusterBottom = drawCluster(
     sketch,
     model.networks.length > 0 ? y - overlap : y + GAP + 4,
-    chooseExpandedGroup(snapshot, selection),
+    tree === 'none' ? undefined : chooseExpandedGroup(snapshot, selection),
     variant,
   );
   const bottom =
     clusterBottom +
-    (below.length === 0 ? 0 : GAP + drawDatabaseCards(sketch, CARD_KEY, below, clusterBottom + GAP));
+    (below.length === 0 || tree === 'insteadOfDisks'
+      ? 0
+      : GAP + drawDatabaseCards(sketch, CARD_KEY, below, clusterBottom + GAP));
   const { figures, pulsePaths, hotspots } = sketch;
   return {
     drawing: { width, height: Math.ceil(bottom + (isTight ? 2 : MARGIN)), scale, figures, pulsePaths },
@@ -150,6 +181,13 @@ function getLayerGap({ nodes, nlb, quorum }: ClusterViewModel, height: number): 
     : Math.max(LAYER_GAP.min, Math.min(LAYER_GAP.max, Math.floor((height - 500) / 4)));
 }
 
+/** Finds the group whose dependency tree the user has asked for, by selecting it or one of its resources. */
+function findSelectedGroup({ groups }: ClusterViewModel, selection: Selection | null): GroupView | undefined {
+  return groups.find(({ id, resources }) =>
+    resources.some((resource) => id === selection?.id || resource.id === selection?.id),
+  );
+}
+
 /** Selects the group whose dependency tree is shown: the selected one, or else the most relevant one. */
 function chooseExpandedGroup(
   { model, recovery }: ClusterSnapshot,
@@ -161,10 +199,7 @@ function chooseExpandedGroup(
   const servers = groups.filter(({ isExchange }) => isExchange);
   const isSilent = ({ owner }: GroupView) => model.nodes.some((node) => node.id === owner && node.isSilent);
   return (
-    groups.find(
-      ({ id, resources }) =>
-        id === selection?.id || resources.some((resource) => resource.id === selection?.id),
-    ) ??
+    findSelectedGroup(model, selection) ??
     (isRecovering ? followed : undefined) ??
     servers.find((group) => group.state !== 'Online' || isSilent(group)) ??
     (followed?.isExchange === true ? followed : servers[0]) ??
@@ -173,84 +208,17 @@ function chooseExpandedGroup(
   );
 }
 
-function describeStatus({ status, nodes }: ClusterViewModel): string {
-  if (status !== 'shown') return t(`cluster-view:status.${status}`);
-  const members = nodes.filter(({ state }) => state !== 'NotMember');
-  const up = members.filter(({ state }) => state === 'Up' || state === 'Paused').length;
-  const silent = members.filter(({ isSilent }) => isSilent).length;
-  const text = t('cluster-view:status.nodesUp', { up, count: members.length });
-  return silent === 0 ? text : t('cluster-view:status.silent', { text, silent });
-}
-
-/** Draws the cluster's name and status and the users. Returns the same information as text. */
-function drawHeader(sketch: Sketch, usersTop: number): string {
-  const { model, left, width } = sketch;
-  const [name, status] = [model.name ?? t('cluster-view:cluster'), describeStatus(model)];
-  const users = describeUsers(model.users);
-  const pillWidth = Math.min(width, USERS.width);
-  const pill = {
-    x: left + Math.round((width - pillWidth) * 0.8),
-    y: usersTop,
-    width: pillWidth,
-    height: USERS.height,
-  };
-  const label = {
-    x: pill.x + 4,
-    y: pill.y + pill.height / 2,
-    width: pill.width - 8,
-    text: users.title,
-    isCentered: true,
-  };
-  sketch.figures.push({
-    key: 'header',
-    bounds: { x: left, y: 0, width, height: usersTop + USERS.height },
-    boxes: [{ ...pill, color: users.tone, style: 'tinted' }],
-    wires: [],
-    texts: [
-      {
-        x: left,
-        y: 17,
-        width,
-        text: name,
-        style: 'name',
-        color: 'plain',
-        trailing: { text: status, color: 'dim' },
-      },
-      { ...label, style: 'title', color: users.tone, icon: users.tone },
-    ],
-  });
-  return `${name}: ${status}. ${users.title}.`;
-}
-
-/** Draws one section of the line from the users to the client network. */
-function drawClientPath(sketch: Sketch, from: number, to: number): void {
-  const pillWidth = Math.min(sketch.width, USERS.width);
-  const x = sketch.left + Math.round((sketch.width - pillWidth) * 0.8 + pillWidth / 2);
-  const { total, affected } = sketch.model.users;
-  const line =
-    affected > 0
-      ? ({ color: 'alarm', style: 'dashed' } as const)
-      : ({ color: 'client', style: 'solid' } as const);
-  if (total > 0)
-    sketch.figures.push(
-      wireFigure(`clients:${from}`, [
-        {
-          ...line,
-          points: [
-            { x, y: from },
-            { x, y: to },
-          ],
-        },
-      ]),
-    );
-}
-
 /** Draws the networks, nodes, quorum and disks. Returns the bottom edge. */
-function drawCluster(sketch: Sketch, top: number, expanded: GroupView | undefined, variant: Variant): number {
-  const { model } = sketch;
-  const hasDisks = hasSharedDisks(sketch);
+function drawCluster(
+  sketch: Sketch,
+  top: number,
+  expanded: GroupView | undefined,
+  { tree }: Variant,
+): number {
+  const { model, isTight } = sketch;
+  const hasDisks = hasSharedDisks(sketch) && tree !== 'insteadOfDisks';
   const nodes: Sketch = { ...sketch, figures: [], hotspots: [] };
-  const candidate = variant === 'treeLast' ? undefined : expanded;
+  const candidate = tree === 'belowDisks' ? undefined : expanded;
   const arrangement =
     model.nodes.length === 0 ? null : arrangeNodes(sketch, candidate, model.networks.length * TRUNK_PITCH);
   const inline = arrangement?.hasInlineTree === true ? candidate : undefined;
@@ -269,14 +237,14 @@ function drawCluster(sketch: Sketch, top: number, expanded: GroupView | undefine
   if (model.quorum !== null && model.quorum.kind !== 'disk')
     y += GAP + drawDisklessQuorum(sketch, model.quorum, y + GAP);
   const separate = inline === undefined ? expanded : undefined;
-  if (variant !== 'treeLast') y = drawSeparateTree(sketch, separate, y);
+  if (tree !== 'belowDisks') y = drawSeparateTree(sketch, separate, y);
   if (hasDisks) {
-    const hasGap = model.networks.length > 0 && (variant !== 'tight' || inline === undefined);
+    const hasGap = model.networks.length > 0 && (!isTight || separate !== undefined);
     const panels = drawDiskPanels(sketch, hasGap ? y + GAP : y);
     drawStoragePaths(sketch, rows, panels);
     y = Math.max(...panels.map((panel) => panel.y + panel.height));
   }
-  return variant === 'treeLast' ? drawSeparateTree(sketch, separate, y) : y;
+  return tree === 'belowDisks' ? drawSeparateTree(sketch, separate, y) : y;
 }
 
 /** Draws a group's dependency tree outside its node, below `top`. Returns the bottom edge. */

@@ -24,8 +24,10 @@ export interface Sketch {
   readonly width: number;
   /** The vertical space for the arrows in a dependency tree. */
   readonly layerGap: number;
-  /** Whether height is so short that the groups above a dependency tree share a row. */
+  /** Whether height is so short that online groups take one line, and share a row above a dependency tree. */
   readonly isTight: boolean;
+  /** Whether nodes and disks are narrower than their text needs, so that more of them share a row. */
+  readonly hasNarrowCards: boolean;
   readonly figures: WallFigure[];
   readonly hotspots: Hotspot[];
   readonly pulsePaths: (readonly Point[])[];

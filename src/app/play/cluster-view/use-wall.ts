@@ -4,7 +4,9 @@ import {
   type ClusterSnapshot,
   type Disclosure,
   getClusterSnapshot,
+  type MailView,
   projectLogDisks,
+  projectMail,
   type Selection,
 } from '#cluster-view';
 import type { World } from '#domain';
@@ -18,12 +20,16 @@ import { useSessionValue } from '../../game/use-frame.ts';
 import { useSettings } from '../../platform/services.ts';
 import { layoutWall } from './layout-wall.ts';
 
-/** Follows a session and lays out its cluster view. The layout is null while the size is unknown. */
+/**
+ * Follows a session and lays out its cluster view. The layout is null while the size is unknown. Only the view
+ * in the rack room shows mail traffic and folds to fit, because a figure must match the text that describes it.
+ */
 export function useWallLayout(
   session: Session,
   disclosure: Disclosure,
   selection: Selection | null,
   size: Size,
+  isInRoom = false,
 ) {
   const { i18n } = useTranslation('cluster-view');
   const [{ textSize }] = useSettings();
@@ -36,15 +42,38 @@ export function useWallLayout(
     () => (snapshot.model.disks.length === 0 ? [] : projectLogDisks(world, disclosure)),
     [world.entities.evs, world.entities.disk, snapshot.model.disks.length, minute, disclosure],
   );
+  const traffic = useMail(session, disclosure);
+  const mail = isInRoom ? traffic : null;
   const now = hasCountdown(snapshot) || minute !== null ? world.now : 0;
   // biome-ignore lint/correctness/useExhaustiveDependencies: the layout contains text in the current language
   const layout = useMemo(() => {
     const formatTime = (at: number) => formatClock(startsAtMs + at);
     return size.width === 0
       ? null
-      : layoutWall({ snapshot, logDisks, selection, size, textScale: textSize / 100, now, formatTime });
-  }, [snapshot, logDisks, selection, size, textSize, now, startsAtMs, i18n.language]);
+      : layoutWall({
+          snapshot,
+          logDisks,
+          mail,
+          selection,
+          size,
+          canFold: isInRoom,
+          textScale: textSize / 100,
+          now,
+          formatTime,
+        });
+  }, [snapshot, logDisks, mail, selection, size, isInRoom, textSize, now, startsAtMs, i18n.language]);
   return { world, snapshot, layout };
+}
+
+/** Returns the mail traffic, and rerenders only when its figure changes. */
+function useMail(session: Session, disclosure: Disclosure): MailView | null {
+  const shown = useRef<MailView | null>(null);
+  return useSessionValue(session, (world) => {
+    const mail = projectMail(world, disclosure);
+    if (mail?.state !== shown.current?.state || mail?.messages !== shown.current?.messages)
+      shown.current = mail;
+    return shown.current;
+  });
 }
 
 /** Returns the simulated minute while logs are growing, which changes no row of the world. Otherwise null. */

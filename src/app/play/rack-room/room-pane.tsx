@@ -15,9 +15,9 @@ import { rows } from '#domain/selectors';
 import type { RackSide, SelectedCableKind } from '#rack/model';
 import type { RackScene } from '#rack/scene';
 import type { Session } from '#session';
+import { useMinWidth } from '#ui';
 import { ActionButton } from '../../shell/controls/button.tsx';
 import { ErrorBoundary } from '../../shell/error-boundary.tsx';
-import { useMinWidth } from '../../shell/use-min-width.ts';
 import { LazyClusterDisplay } from '../cluster-view/lazy-cluster-display.ts';
 import { getCartItemId } from './cart-offers.ts';
 import { PortLabelOverlay } from './port-label-overlay.tsx';
@@ -127,7 +127,7 @@ export function RoomPane(props: RoomPaneProps) {
       <ErrorBoundary name={t('title')}>
         <Suspense>
           {hasDisplay && layout !== 'rack' && (
-            <LazyClusterDisplay session={session} disclosure={disclosure} />
+            <LazyClusterDisplay session={session} disclosure={disclosure} isInRoom />
           )}
         </Suspense>
       </ErrorBoundary>

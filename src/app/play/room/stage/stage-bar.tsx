@@ -1,10 +1,11 @@
 import { useTranslation } from 'react-i18next';
-import { getClusterSnapshot } from '#cluster-view';
+import { getClusterSnapshot, projectMail } from '#cluster-view';
 import type { Game } from '../../../game/game.ts';
 import { useThrottledWorld } from '../../../game/use-frame.ts';
 import { ToggleButton } from '../../../shell/controls/button.tsx';
 import { ToneIcon } from '../../../shell/tone.tsx';
 import { ScreenButtons } from '../screen-buttons.tsx';
+import { MailStatus } from './mail-status.tsx';
 import { listStatusItems } from './status-line.ts';
 import type { Panes } from './use-panes.ts';
 
@@ -22,6 +23,7 @@ export function StageBar(props: {
   const rackView = isListInline ? 'wiring' : 'room';
   const hasStatus = dock.isAvailable && dock.placement === 'none';
   const items = hasStatus ? listStatusItems(getClusterSnapshot(world, game.disclosure).model) : [];
+  const mail = projectMail(world, game.disclosure);
   return (
     <div className="stage-bar">
       <nav className="stage-views" data-scroll-x="" aria-label={t('stage.label')}>
@@ -44,6 +46,7 @@ export function StageBar(props: {
               <ToneIcon tone={tone === 'idle' ? 'neutral' : tone} /> {text}
             </li>
           ))}
+          {mail !== null && <MailStatus mail={mail} now={world.now} />}
         </ul>
       )}
       {dock.isAvailable && (

@@ -1,8 +1,8 @@
 import { useEffect, useEffectEvent, useRef, useState } from 'react';
 import type { PortId } from '#domain';
 import { findNodeByName, rows } from '#domain/selectors';
+import { useMinWidth } from '#ui';
 import type { Game } from '../../../game/game.ts';
-import { useMinWidth } from '../../../shell/use-min-width.ts';
 import { SIDE_BY_SIDE_MIN_WIDTH } from '../../rack-room/room-layout.tsx';
 import type { RoomHandle } from '../../rack-room/room-pane.tsx';
 import type { RoomSceneError } from '../../rack-room/use-room-scene.ts';
