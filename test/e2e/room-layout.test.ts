@@ -1,16 +1,24 @@
 import type { Page } from 'playwright-core';
 import { expect, inject, it } from 'vitest';
+import { getLevelDisclosure } from '#cluster-view';
+import { isWindowsRunning, rows } from '#domain/selectors';
 import { hours, ms } from '#kernel';
+import { createSession, isChallenge } from '#session';
+import { listBuiltInLevelIds } from '../../src/courseware/load-level.ts';
+import { getBuiltInLevel } from '../levels/support.ts';
 import { axeViolations } from '../support/axe.ts';
 import { pageProblems, VIEWPORTS, workerBrowser } from '../support/browser.ts';
-import { layoutProblems } from '../support/layout.ts';
+import { isInView, layoutProblems } from '../support/layout.ts';
+import { sample } from '../support/sample.ts';
+import { showClusterView } from '../support/screens/cluster-view.ts';
 import { DesktopDriver } from '../support/screens/desktop-driver.ts';
 import { DEFAULT_LEVEL_ID, importRun, openGamePage } from '../support/screens/game-page.ts';
 import { switchPageLanguage } from '../support/screens/screen-problems.ts';
 import { outageSession, sessionNearEvent } from '../support/screens/session-fixtures.ts';
 import { sharedGamePage } from '../support/screens/shared-page.ts';
 
-const LAPTOPS = [{ width: 1366, height: 768 }, VIEWPORTS.laptop];
+const SMALL_LAPTOP = { width: 1366, height: 768 };
+const LAPTOPS = [SMALL_LAPTOP, VIEWPORTS.laptop];
 /** Moodle's default frame, on a large screen and on a small laptop. */
 const FRAMES = [
   { width: 768, height: 666 },
@@ -69,6 +77,62 @@ async function countCards(page: Page) {
   const hidden = cards.filter(({ top }) => top >= edge).length;
   return { whole, hidden, cut: cards.length - whole - hidden };
 }
+
+async function expectWholeClusterView(page: Page, view: string): Promise<void> {
+  const measureOverflow = () =>
+    page
+      .locator('.cluster-display')
+      .evaluate((box) => [box.scrollWidth - box.clientWidth, box.scrollHeight - box.clientHeight]);
+  await expect.poll(measureOverflow, { message: `cluster view ${view}` }).toEqual([0, 0]);
+}
+
+/** Opens the System log, which has the longest source names, and checks that its event IDs need no scrolling. */
+async function expectEventIds(page: Page): Promise<void> {
+  await new DesktopDriver(page).start('Administrative Tools', 'Event Viewer');
+  await page.getByRole('treegrid').getByText('System', { exact: true }).first().click();
+  const column = page.getByRole('columnheader', { name: /^Event/ });
+  const measureOverflow = () =>
+    column.evaluate((header) => {
+      const edges = ['.k-log', '.kvm-panel'].map((box) => header.closest(box)?.getBoundingClientRect().right);
+      return header.getBoundingClientRect().right - Math.min(...edges.map(Number));
+    });
+  await expect.poll(measureOverflow, { message: 'Event column' }).toBeLessThanOrEqual(0);
+}
+
+// The sample includes a four-node cluster and a design challenge.
+it.each(sample(listBuiltInLevelIds(), 24, 17))('gives the task its space on a laptop in %s', async (id) => {
+  const level = getBuiltInLevel(id);
+  const page = await sharedGamePage(`#/play/${id}?seed=1`);
+  await page.setViewportSize(SMALL_LAPTOP);
+  await page.locator('.room-canvas canvas').waitFor();
+  const [stage] = await boxesOf(page, '.room-racks');
+  expect((stage?.width ?? 0) / SMALL_LAPTOP.width).toBeGreaterThanOrEqual(0.6);
+  // A level with gradual panels starts with the coach's instruction alone.
+  if (level.hasGradualPanels === true) return;
+  const objective = page.locator(isChallenge(level) ? '.challenge-scores' : '.goal-title');
+  await expect.poll(() => isInView(objective)).toBe(true);
+  if (isChallenge(level)) return;
+
+  const { clusterStates, nlbStates } = getLevelDisclosure(level, false);
+  const hasClusterView = clusterStates || nlbStates;
+  if (hasClusterView) {
+    await showClusterView(page);
+    await expectWholeClusterView(page, 'beside the racks');
+    for (const group of (await page.locator('[data-selection^="group:"]').all()).slice(0, 1)) {
+      await group.click();
+      await page.locator('.inspector').waitFor();
+      expect(await isInView(objective)).toBe(true);
+      await group.press('Escape');
+    }
+  }
+
+  const { world } = createSession({ level, seed: 1 }).frame();
+  const server = rows(world, 'node').find((node) => isWindowsRunning(world, node.id));
+  if (server === undefined) return;
+  await new DesktopDriver(page).openScreen(server.name);
+  if (level.tools.includes('event-viewer')) await expectEventIds(page);
+  if (hasClusterView) await expectWholeClusterView(page, 'beside a server screen');
+});
 
 it('separates the top bar values and shows whole pager cards during an outage', async () => {
   const page = await sharedGamePage();
