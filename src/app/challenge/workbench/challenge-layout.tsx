@@ -74,7 +74,8 @@ export function ChallengeLayout(props: GameLayoutProps) {
   const [dialog, setDialog] = useState<ChallengeDialog>(props.showsBriefing === true ? 'briefing' : 'none');
   const [rack, setRack] = useState('');
   // The racks keep the whole width until there is something to show beside them.
-  const [hasResultsBesideRacks, setResultsBesideRacks] = useState(props.aside !== undefined);
+  const [resultsChoice, setResultsBesideRacks] = useState<boolean | null>(null);
+  const hasResultsBesideRacks = resultsChoice ?? (props.aside !== undefined || attempts.shown !== undefined);
   const hasTwoColumns = isWide && (tab !== 'rack' || hasResultsBesideRacks);
   const close = () => setDialog('none');
   const { title } = useCompiledLevelTitle(session.level);
