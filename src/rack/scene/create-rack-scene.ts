@@ -189,7 +189,7 @@ class PhaserRackScene implements RackScene {
       return area === null ? [] : [{ kind, name, area }];
     };
     const devices = viewModel.devices.flatMap((device) => [
-      ...inView('device', device.name, layout.devices.get(device.id)),
+      ...inView(device.hasConsole ? 'server' : 'device', device.name, layout.devices.get(device.id)),
       ...inView('plate', device.name, getNamePlateArea(layout, device)),
     ]);
     const cart = this.#hud.cart?.area;

@@ -25,7 +25,7 @@ export type SceneTarget =
 
 /** Something in the room that an overlay on the page should not cover. */
 export interface Landmark {
-  readonly kind: 'device' | 'plate' | 'cart';
+  readonly kind: 'server' | 'device' | 'plate' | 'cart';
   /** The device's name. Empty for the cart. */
   readonly name: string;
   /** The visible part, in CSS pixels from the corner of the canvas. */

@@ -23,7 +23,7 @@ export async function followCoach(page: Page): Promise<string> {
 
 async function followStep(page: Page): Promise<void> {
   const coach = page.getByRole('region', { name: 'Coach' });
-  if (!(await coach.getByRole('button', { name: 'Go there' }).isVisible())) return;
+  if (!(await coach.getByRole('button', { name: /Go there|Guide me/ }).isVisible())) return;
   await page.keyboard.press('F9');
   await page.waitForTimeout(COACH_UPDATE_MS);
   const isList = await page.evaluate(() => document.activeElement instanceof HTMLSelectElement);
