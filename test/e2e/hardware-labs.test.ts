@@ -64,7 +64,7 @@ it.each([
   ['dragging without WebGL', LEARNER_SETUPS.noWebgl],
 ] as const)('a drive is replaced by %s', async (_, setup) => {
   const driver = await openLab('61-replace-a-drive', [], setup);
-  await driver.page.locator('.coach-mark').first().waitFor();
+  await driver.page.locator('.coach-bubble').waitFor();
   await checkMessages(driver.page);
   await driver.press(button(driver.page, 'Turn off coach'));
   await swap(driver, 'ARRAY1/bay5', 72);
