@@ -134,6 +134,7 @@ it('a term in the coach’s reason opens its definition by mouse and keyboard, a
   const coach = page.locator('.coach-bubble');
   const term = coach.locator('.glossary-term').first();
   const definition = page.locator('.glossary-popover');
+  await button(coach, 'Guide me').click();
   await page.locator('.coach-mark').first().waitFor();
   for (const open of [() => term.click(), () => term.press('Space')]) {
     await open();
