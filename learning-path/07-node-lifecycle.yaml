@@ -73,10 +73,13 @@ introduction:
     idea:
       en: >-
         You do not want a group to arrive on a node while you are updating it. A paused node remains a cluster
-        member, but it accepts no groups until you resume it.
+        member, but it accepts no groups until you resume it. Here, NODE3 is paused.
       de: >-
         Während Sie einen Knoten aktualisieren, soll keine Gruppe auf ihn wechseln. Ein angehaltener Knoten
-        bleibt Mitglied des Clusters, nimmt aber keine Gruppen an, bis Sie ihn fortsetzen.
+        bleibt Mitglied des Clusters, nimmt aber keine Gruppen an, bis Sie ihn fortsetzen. Hier ist NODE3
+        angehalten.
+    given: { nodes: [NODE1, NODE2, NODE3], evs: [{ name: EVS1, owner: NODE1 }] }
+    before: [{ pause: NODE3 }]
     picture:
       context: [users, states]
       sketch:

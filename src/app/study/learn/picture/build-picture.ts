@@ -21,6 +21,7 @@ import {
   type PicturePart,
   type Row,
   type Scene,
+  spreadArrow,
 } from './picture-model.ts';
 import { listApplicationGroups } from './states.ts';
 import { listStorage } from './storage.ts';
@@ -112,7 +113,8 @@ function linkToNodes({ model }: Scene, attachments: readonly Attachment[], side:
         const atNode = centerOf(nodeIndex, model.nodes.length) + nodeOffset;
         // A box that has the row to itself spans all nodes, so its links can be vertical.
         const isVertical = attachments.length === 1 && boxOffset === undefined;
-        const atBox = isVertical ? atNode : centerOf(boxIndex, attachments.length) + (boxOffset ?? 0);
+        const boxCenter = centerOf(boxIndex, attachments.length) + (boxOffset ?? 0);
+        const atBox = isVertical ? atNode : spreadArrow(style, atNode, boxCenter);
         return side === 'above'
           ? ({
               ...style,

@@ -166,8 +166,10 @@ export function attachDirectory(scene: Scene): Attachment {
     problems.length > 0 && problems.every((problem) => problem !== null && problem !== 'unreachable');
   const hasNewPassword =
     scene.shows('passwords') && rows(world, 'node').some((node) => node.servicePasswordStale);
+  const subject = scene.asSubject('directory');
   const lines = [
     { text: label('domainController') },
+    ...(subject === undefined ? [] : [{ text: label('directoryDependence'), subject }]),
     ...(isDown ? [status('state.broken', 'alarm')] : []),
     ...(hasNewPassword ? [{ text: label('newPassword') }] : []),
     ...(model.controllers.length < 2 ? describeSinglePoint(scene) : []),
@@ -177,7 +179,7 @@ export function attachDirectory(scene: Scene): Attachment {
       title: label('directory'),
       tone: isDown ? 'alarm' : undefined,
       lines,
-      subject: scene.asSubject('directory'),
+      subject,
     },
     linksTo: () => [
       { arrow: 'down', state: isDown || problems.includes('unreachable') ? 'broken' : undefined },

@@ -59,12 +59,9 @@ function describeNode(scene: Scene, node: NodeView, isActive: boolean): readonly
 
 function drawClusterService(scene: Scene, node: NodeView): Box {
   const state = describeClusterService(node);
-  return {
-    title: label('clusterService'),
-    tone: state.tone,
-    lines: [state],
-    subject: scene.asSubject('clusterService'),
-  };
+  const subject = scene.asSubject('clusterService');
+  const role = subject === undefined ? [] : [{ text: label('clusterServiceRole') }];
+  return { title: label('clusterService'), tone: state.tone, lines: [...role, state], subject };
 }
 
 /** Draws the quorum data that a node keeps on its own disk. */
@@ -90,7 +87,6 @@ function drawGroup(scene: Scene, group: GroupView): Box {
   return {
     title: group.name,
     tone: state.tone,
-
     lines: [...(hasKind ? [{ text: label(kind), subject }] : []), state, ...describePolicies(scene, group)],
     rows: content.map((box) => ({ boxes: [box] })),
   };

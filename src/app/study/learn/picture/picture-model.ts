@@ -87,6 +87,10 @@ export const lineFor = (scene: Scene, part: PicturePart, text: string, tone?: To
 /** Returns the center of a box in a row, as a fraction of the row's width. */
 export const centerOf = (index: number, count: number): number => (index + 0.5) / count;
 
+/** Returns where a link ends. Arrows that share a target end side by side, so that their heads do not overlap. */
+export const spreadArrow = ({ arrow }: LinkStyle, from: number, to: number): number =>
+  arrow === undefined ? to : to + (from - to) / 6;
+
 export function describeLink(from: string, to: string, { state, arrow, port }: LinkStyle): string {
   const [first, second] = arrow === 'up' ? [to, from] : [from, to];
   const text = label(`link.${state ?? (arrow === undefined ? 'connected' : 'arrow')}`, { first, second });
@@ -104,12 +108,10 @@ export function linkRows(
       const style = styleOf(upperIndex, lowerIndex);
       if (from === null || to === null || style === null) return [];
       const [top, bottom] = [centerOf(upperIndex, upper.length), centerOf(lowerIndex, lower.length)];
-      // Arrows that share a target end side by side, so that their heads do not overlap.
-      const spread = style.arrow === undefined ? 0 : (top - bottom) / 6;
       return {
         ...style,
         top,
-        bottom: bottom + spread,
+        bottom: spreadArrow(style, top, bottom),
         description: describeLink(from.title, to.title, style),
       };
     }),

@@ -57,6 +57,12 @@ function Links({ links }: { readonly links: readonly Link[] }) {
   );
 }
 
+/** Returns how far along a broken link its mark is, clear of the port's name and of links that cross it. */
+function getBreakPosition({ top, bottom, port, portAt }: Link): number {
+  if (port !== undefined) return portAt === 'top' ? 0.7 : 0.3;
+  return Math.abs(top - bottom) > CROSSING_SPAN ? 0.75 : 0.35;
+}
+
 function LinkView({ link }: { readonly link: Link }) {
   const { top, bottom, state, cable, arrow, port, portAt } = link;
   const id = useId();
@@ -89,7 +95,7 @@ function LinkView({ link }: { readonly link: Link }) {
         </text>
       )}
       {state === 'broken' && (
-        <text className="picture-break" {...pointAt(port === undefined ? 0.35 : isPortAtTop ? 0.7 : 0.3)}>
+        <text className="picture-break" {...pointAt(getBreakPosition(link))}>
           ×
         </text>
       )}

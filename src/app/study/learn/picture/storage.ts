@@ -1,7 +1,7 @@
 import type { NodeView, SharedDiskView, VotingSide } from '#cluster-view';
 import { getMailCompleteness, getStoreState, listAllStores, rows, storagePathCount } from '#domain/selectors';
 import { formatNumber } from '#i18n';
-import { type Attachment, type Line, label, lineFor, type Scene, status } from './picture-model.ts';
+import { type Attachment, type Box, type Line, label, lineFor, type Scene, status } from './picture-model.ts';
 import { describeClusterState, nameNode } from './states.ts';
 
 /** A scenario connects each node to both controllers of the array. */
@@ -43,7 +43,6 @@ function attachArray(scene: Scene): Attachment {
       if (!hasPaths) return [{ cable: 'storage', state: paths === 0 ? 'broken' : undefined }];
       return [-1, 1].map((side, index) => ({
         cable: 'storage',
-
         state: PATHS_PER_NODE - index > paths ? 'broken' : undefined,
         nodeOffset: side / (4 * scene.model.nodes.length),
         boxOffset: side * 0.25,
@@ -69,21 +68,23 @@ function attachDisk(scene: Scene, disk: SharedDiskView): Attachment {
   const lines = [
     ...(model.groups.some(({ isExchange }) => isExchange) ? [{ text: label('mailboxes') }] : []),
     shows('diskOwners', 'quorum') ? describeOwner(scene, owner) : { text: usage },
-    ...(shows('diskChecks') ? describeDiskCheck(scene, disk) : []),
+    ...(shows('diskChecks') ? [describeClusterState(disk.state ?? 'Offline')] : []),
   ];
+  const content = shows('diskChecks') ? [{ boxes: [drawDiskCheck(scene, disk)] }] : [];
   return {
-    box: { title: label('sharedDisk'), shape: 'disk', lines, subject: asSubject('disks') },
+    box: { title: label('sharedDisk'), shape: 'disk', lines, rows: content, subject: asSubject('disks') },
     linksTo: linkOwner(owner),
   };
 }
 
-function describeDiskCheck(scene: Scene, { id, check, state }: SharedDiskView): readonly Line[] {
+function drawDiskCheck(scene: Scene, { id, check }: SharedDiskView): Box {
   const isDirty = scene.world.entities.disk[id]?.volume?.dirtyCheckMs !== undefined;
   const stage = check !== null ? 'running' : isDirty ? 'required' : 'clean';
-  return [
-    describeClusterState(state ?? 'Offline'),
-    ...lineFor(scene, 'diskChecks', label(`diskCheck.${stage}`), stage === 'clean' ? 'good' : 'warning'),
-  ];
+  return {
+    title: label('diskCheck.title'),
+    lines: [{ text: label('diskCheck.purpose') }, status(`diskCheck.${stage}`, stage === 'clean' ? 'good' : 'warning')],
+    subject: scene.asSubject('diskChecks'),
+  };
 }
 
 function attachQuorum(scene: Scene): readonly Attachment[] {
