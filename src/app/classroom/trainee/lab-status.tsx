@@ -82,7 +82,7 @@ export function LabGradingStatus({ activeSeat }: { readonly activeSeat: ActiveSe
   const rule = currentRule ?? seat.settings.grading?.rule ?? 'best';
   return (
     <>
-      {game.grading !== null && isRunning && notice === undefined && (
+      {game.grading !== null && !game.isReview && isRunning && notice === undefined && (
         <p className="class-quiet">{t(`grading:lab.${kind}`)}</p>
       )}
       {game.grading !== null && !isRunning && (
