@@ -82,7 +82,10 @@ function drawDiskCheck(scene: Scene, { id, check }: SharedDiskView): Box {
   const stage = check !== null ? 'running' : isDirty ? 'required' : 'clean';
   return {
     title: label('diskCheck.title'),
-    lines: [{ text: label('diskCheck.purpose') }, status(`diskCheck.${stage}`, stage === 'clean' ? 'good' : 'warning')],
+    lines: [
+      { text: label('diskCheck.purpose') },
+      status(`diskCheck.${stage}`, stage === 'clean' ? 'good' : 'warning'),
+    ],
     subject: scene.asSubject('diskChecks'),
   };
 }
