@@ -61,8 +61,8 @@ objectives:
     hints:
       - Wiederholen Sie die Netzwerkeinstellungen von NODE1 mit den Adressen von NODE2.
       - >-
-        Führen Sie zur Kontrolle an einer Eingabeaufforderung auf NODE2 ping 10.1.0.21 und ping 192.168.10.1
-        aus.
+        Führen Sie zur Kontrolle an einer Eingabeaufforderung auf NODE2 `ping 10.1.0.21` und
+        `ping 192.168.10.1` aus.
       - - Drücken Sie den Netzschalter von NODE2 und warten Sie, bis Windows gestartet ist.
         - >-
           Öffnen Sie auf NODE2 die Netzwerkverbindungen, dann die Eigenschaften der ersten Verbindung und
@@ -118,7 +118,7 @@ objectives:
     title: Netzwerkkabel wieder anschließen
     why: >-
       NODE1 hat ein Netzwerk verloren, Taktsignale würden ihn aber über das andere erreichen. Zur Probe können
-      Sie zuvor von NODE2 aus beide Adressen mit ping testen. Eine davon antwortet noch.
+      Sie zuvor von NODE2 aus beide Adressen mit `ping` testen. Eine davon antwortet noch.
     hints:
       - NODE1 hat jetzt nur noch ein Netzwerk.
       - Benutzer und Domänencontroller erreichen NODE1 über LAN-SW1.

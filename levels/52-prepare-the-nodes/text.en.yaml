@@ -55,7 +55,7 @@ objectives:
       addresses: Put NODE2 in the same two subnets as NODE1, with the same DNS server
     hints:
       - Repeat the network settings of NODE1 with the addresses of NODE2.
-      - To check your work, run ping 10.1.0.21 and ping 192.168.10.1 at a command prompt on NODE2.
+      - To check your work, run `ping 10.1.0.21` and `ping 192.168.10.1` at a command prompt on NODE2.
       - - Press the power button on NODE2, and wait for Windows to start.
         - >-
           On NODE2, open Network Connections. Open the properties of the first connection, and then its TCP/IP

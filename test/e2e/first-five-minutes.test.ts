@@ -30,7 +30,7 @@ it.runIf(hasBrowser())(
     await page
       .getByRole('status')
       .filter({ hasText: 'Drag a cable' })
-      .filter({ hasText: 'Press F9 to move to the highlighted control.' })
+      .filter({ hasText: 'press F9 to move to the coach.' })
       .waitFor();
     await page.getByRole('figure').getByText('EVS1 is the mail server').waitFor();
     const { controls, words } = await listScreenContents(page);

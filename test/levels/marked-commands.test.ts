@@ -46,12 +46,7 @@ function listStrings(value: unknown, path = ''): readonly (readonly [path: strin
 
 describe('built-in text', () => {
   it.each([
-    // The ping commands in level 52 are not marked yet.
-    [
-      'levels',
-      /(?<!52-prepare-the-nodes\/)text\.\w+\.yaml$/,
-      /^\.(?:briefing|twists|causes|tempting|lessons)|\.(?:why|hints)\b/,
-    ],
+    ['levels', /text\.\w+\.yaml$/, /^\.(?:briefing|twists|causes|tempting|lessons)|\.(?:why|hints)\b/],
     ['levels/tasks', /tasks\/[^/]+\.yaml$/, /^\.text\..*\.(?:expected|solution)\b/],
     ['learning-path', /\.yaml$/, /(?:\.idea|\.today\.\w+|\.question\..*(?:text|explanation))\.(?:en|de)$/],
     ['src/i18n/locales', /\/(?:case-coach|coach|debrief|room)\.json$/, /./],

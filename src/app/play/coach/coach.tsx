@@ -182,9 +182,10 @@ function useGuidance(read: () => Guidance): Guidance {
 /**
  * Announces the first instruction and the shortcut, because screen readers skip a live region's initial text.
  */
-function useInitialAnnouncement({ goal, what, why, boxes }: Guidance): void {
+function useInitialAnnouncement({ goal, what, why, boxes, soloTask }: Guidance): void {
   const { t } = useTranslation(['coach', 'room']);
-  const first = useRef([goal, what, why, boxes.length > 0 && t('keyLeads', { key: JUMP_KEY })]);
+  const shortcut = soloTask !== undefined ? 'keyGuide' : boxes.length > 0 ? 'keyLeads' : null;
+  const first = useRef([goal, what, why, shortcut && t(shortcut, { key: JUMP_KEY })]);
   useEffect(() => announce(toPlainText(first.current.filter(Boolean).join(' '))), []);
 }
 

@@ -6,6 +6,7 @@ import { listHandoverWeaknesses } from '#session';
 import type { Game } from '../../game/game.ts';
 import { getLocalizedLevelText } from '../../game/level-text.ts';
 import type { RoomHandle } from '../rack-room/room-pane.tsx';
+import { describeMissingParts } from '../room/objectives/missing-parts.tsx';
 import { pointAtFailover } from './failover-walkthrough.ts';
 import {
   findUsableElement,
@@ -62,9 +63,16 @@ function findGuidance(game: Game, room: RoomHandle | null, preferences: CoachPre
   const view = director.current();
   const id = view?.id ?? '';
   const objective = getLocalizedLevelText(session.level, preferences.language, world)?.objectives[id];
-  if (step.kind === 'offPath') return { ...textGuidance(t('coach:offPath')), goal: objective?.title ?? id };
   const solo = view && getSoloGuidance(view, objective);
   if (solo && solo.soloTask !== preferences.guidedTask) return solo;
+  if (step.kind === 'offPath') {
+    const [missing] = view === null ? [] : describeMissingParts(game, view);
+    return {
+      ...textGuidance(t('coach:offPath')),
+      goal: objective?.title ?? id,
+      ...(missing && { why: missing }),
+    };
+  }
   // The reason for a solo task has been given already, and a correction does not serve the objective.
   const hasOwnReason = view?.isSolo || view?.steps.some((one) => one.solo) || step.isCorrection;
   const reason = objective?.why === undefined || hasOwnReason ? {} : { why: objective.why };
