@@ -14,6 +14,7 @@ briefing:
   - >-
     Tools: Sie benötigen die Clusterverwaltung, mit der Sie den Cluster konfigurieren. Wählen Sie dazu in der
     Leiste über den Racks „NODE1“ und doppelklicken Sie auf dem Desktop des Servers auf „Clusterverwaltung“.
+    Die Netzwerke finden Sie unter „Clusterkonfiguration“.
 plan:
   - { label: Cluster, value: "MAILCLUS, 10.1.0.30, Knoten NODE1 und NODE2" }
   - { label: Öffentliches Netzwerk, value: "10.1.0.0, Maske 255.255.0.0, Switch LAN-SW1" }

@@ -13,7 +13,8 @@ briefing:
     automatically.
   - >-
     Tools: You need Cluster Administrator, the program that manages the cluster. To open it, select “NODE1” in
-    the bar above the racks, and then double-click “Cluster Administrator” on the server's desktop.
+    the bar above the racks, and then double-click “Cluster Administrator” on the server's desktop. The
+    networks are under “Cluster Configuration”.
 plan:
   - { label: Cluster, value: "MAILCLUS, 10.1.0.30, nodes NODE1 and NODE2" }
   - { label: Public network, value: "10.1.0.0, mask 255.255.0.0, switch LAN-SW1" }

@@ -73,7 +73,8 @@ causes:
         automatisch bereitgestellt.
     takeaway: >-
       Eine Gruppe verwendet auf jedem Knoten dieselben Datenträger. Durch Verschieben gewinnen Sie daher
-      keinen Speicherplatz. Überwachen Sie den freien Platz auf den Protokolllaufwerken.
+      keinen Speicherplatz. Überwachen Sie den freien Platz auf den Protokolllaufwerken, und kürzen Sie die
+      Protokolle mit einer vollständigen Sicherung.
     question: Beweist der Status einer Ressource, dass die Benutzer ihre Postfächer erreichen?
   dismounted:
     fix:

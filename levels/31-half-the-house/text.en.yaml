@@ -60,7 +60,7 @@ causes:
         log path and the system path to U:\Exchsrvr\MDBDATA. The stores are then mounted automatically.
     takeaway: >-
       A group uses the same disks on every node, so moving the group does not free disk space. Monitor the
-      free space on transaction log drives.
+      free space on transaction log drives, and run a full backup to truncate the logs.
     question: Does an online resource prove that users can reach their mailboxes?
   dismounted:
     fix:

@@ -3,8 +3,8 @@ summary: >-
   Verkabeln Sie Strom, Netzwerk und Speicher von zwei Servern redundant und ziehen Sie dann ein Netzkabel.
 briefing:
   - >-
-    Situation: In einer Reihe von fünf Übungen bauen Sie aus zwei neuen Servern, NODE1 und NODE2, einen
-    E-Mail-Cluster auf. Die Server sind im Rack montiert, aber noch nicht verkabelt.
+    Situation: Aus zwei neuen Servern, NODE1 und NODE2, soll ein E-Mail-Cluster werden. Die Server sind im
+    Rack montiert, aber noch nicht verkabelt.
   - >-
     Konzept: Ein Single Point of Failure ist eine Komponente, deren Ausfall den gesamten Dienst stilllegt. Um
     das zu vermeiden, verbinden Sie jeden Server doppelt. Das gilt für den Strom, die Verbindung zum anderen Server und

@@ -2,8 +2,8 @@ title: Cable the cluster
 summary: Give two servers redundant power, network, and storage connections, and then pull a power cord.
 briefing:
   - >-
-    Situation: In a series of five labs, you will build a mail cluster from two new servers, NODE1 and NODE2.
-    They are mounted in the rack but have no cables.
+    Situation: Two new servers, NODE1 and NODE2, will become a mail cluster. They are mounted in the rack but
+    have no cables.
   - >-
     Concept: A single point of failure is a component whose failure stops the whole service. To avoid one,
     connect each server twice to power, to the other server, and to the shared disks. The two

@@ -15,6 +15,10 @@ briefing:
     Aufgabe: Entwerfen Sie ein System, das im Budget bleibt und die Zielvorgabe für die Ausfallzeit erfüllt.
     Kaufen und verkabeln Sie die Teile, füllen Sie das Entwurfsblatt aus, und wählen Sie dann „Erstellen und
     testen“. Sie können beliebig oft testen, bevor Sie einen Entwurf einreichen.
+  - >-
+    Hinweise: Beginnen Sie mit zwei Servern, einem Switch und einem Speichersystem. Fügen Sie dann im
+    Entwurfsblatt einen virtuellen Server hinzu, behalten Sie die übrigen Vorgaben bei und testen Sie. Lizenzen
+    zählen zu den Kosten.
 objectives:
   design:
     title: Einen Entwurf einreichen, der die Anforderungen erfüllt

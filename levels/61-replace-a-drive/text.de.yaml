@@ -60,3 +60,4 @@ lessons:
   - >-
     Ein beeinträchtigter Verbund ist bis zum Ende des Rebuilds nicht redundant. Tauschen Sie eine ausgefallene
     Festplatte zügig aus.
+  - Ein Rebuild liest alle übrigen Festplatten des Verbunds. Bis er endet, ist Outlook deshalb langsamer.

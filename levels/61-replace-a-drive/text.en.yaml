@@ -54,3 +54,4 @@ lessons:
     RAID hides a failed drive from Windows and from the cluster. Only the LED and the storage agent’s events
     report it, so someone must watch them.
   - A degraded set has no redundancy until its rebuild has finished. Replace a failed drive promptly.
+  - A rebuild reads every other drive in the set, so users notice that Outlook is slower until it ends.

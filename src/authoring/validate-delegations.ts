@@ -1,10 +1,18 @@
 import { findDelegation } from '#domain/selectors';
 import type { CompiledLevel, CompiledScriptStep } from '#levels';
 import { createSession, runStepwise, type ScriptTarget, type Session, sessionToScriptTarget } from '#session';
-import type { ValidationFinding } from './validation.ts';
+import type { ValidationCode, ValidationFinding } from './validation.ts';
 
 /** The number of seeds on which to look for each of a colleague's mistakes. */
 const MAX_SEEDS = 100;
+
+interface Outcome {
+  /** The ID of the mistake that the seed selected, or an empty string. */
+  readonly mistake: string;
+  readonly problem?: ValidationCode;
+  readonly step?: number;
+  readonly command?: string;
+}
 
 /** Plays a script, but neither submits a step nor advances the clock once `isDone` is true. */
 function playUntil(session: Session, script: readonly CompiledScriptStep[], isDone: () => boolean): void {
@@ -18,19 +26,21 @@ function playUntil(session: Session, script: readonly CompiledScriptStep[], isDo
 }
 
 /** Follows the reference solution to the offer, accepts it, and corrects the mistake with its `fix` steps. */
-function playDelegation(level: CompiledLevel, objective: string, seed: number) {
+function playDelegation(level: CompiledLevel, objective: string, seed: number): Outcome {
   const session = createSession({ level, seed });
   const ask = { type: 'askColleague', objective } as const;
   const read = () => findDelegation(session.frame().world, objective);
   playUntil(session, session.level.reference, () => session.query(ask).ok);
-  if (!session.submit(ask).ok) return { mistake: '', problem: 'colleagueNotOffered' } as const;
+  if (!session.submit(ask).ok) return { mistake: '', problem: 'colleagueNotOffered' };
   const mistake = read()?.script?.mistake?.id ?? '';
   playUntil(session, [], () => read()?.state !== 'working');
+  const skipped = session.frame().world.events.find((event) => event.type === 'colleague.skipped');
+  if (skipped !== undefined) return { mistake, problem: 'colleagueStepRefused', ...skipped.data };
   if (mistake === '') return { mistake };
-  if (read()?.state !== 'flawed') return { mistake, problem: 'colleagueMistakeMissing' } as const;
+  if (read()?.state !== 'flawed') return { mistake, problem: 'colleagueMistakeMissing' };
   const fix = level.colleagueFixes?.find((one) => one.objective === objective && one.mistake === mistake);
   playUntil(session, fix?.script ?? [], () => read()?.state === 'done');
-  return read()?.state === 'done' ? { mistake } : ({ mistake, problem: 'colleagueMistakeStays' } as const);
+  return read()?.state === 'done' ? { mistake } : { mistake, problem: 'colleagueMistakeStays' };
 }
 
 /** Checks that each colleague is offered, makes each mistake, and can be corrected as the level says. */
@@ -38,9 +48,9 @@ export function findDelegationProblems(level: CompiledLevel): readonly Validatio
   return (level.setup.delegations ?? []).flatMap(({ objective, scripts }) => {
     const findings = new Map<string, ValidationFinding | null>();
     for (let seed = 1; seed <= MAX_SEEDS && findings.size < scripts.length; seed++) {
-      const { mistake, problem } = playDelegation(level, objective, seed);
-      const finding = problem && { code: problem, params: { objective, mistake }, seed, blunder: null };
-      if (!findings.has(mistake)) findings.set(mistake, finding ?? null);
+      const { problem, ...params } = playDelegation(level, objective, seed);
+      const finding = problem && { code: problem, params: { objective, ...params }, seed, blunder: null };
+      if (!findings.has(params.mistake)) findings.set(params.mistake, finding ?? null);
       if (problem === 'colleagueNotOffered') break;
     }
     return [...findings.values()].filter((one) => one !== null);

@@ -36,6 +36,7 @@ export const validationCodes = [
   'met',
   'noMedal',
   'colleagueNotOffered',
+  'colleagueStepRefused',
   'colleagueMistakeMissing',
   'colleagueMistakeStays',
   'clueMissing',

@@ -71,6 +71,15 @@ function startsRecovery(event: DomainEvent): boolean {
 
 /** Reconstructs the latest recovery from the event history. Returns null if the run has had none. */
 export function findLatestRecovery(world: World): Recovery | null {
+  const recovery = traceLatest(world);
+  const endedAt = recovery?.phases.at(-1)?.endedAt ?? null;
+  // A finished recovery would be mistaken for that of a later outage.
+  const isOutdated =
+    endedAt !== null && Object.values(world.ledger.open).some(({ began }) => began > endedAt);
+  return isOutdated ? null : recovery;
+}
+
+function traceLatest(world: World): Recovery | null {
   const regroupAt = findDelayEnd(world, 'membership', 'nodeLostMs');
   if (regroupAt !== null) return traceNodeFailure(world, regroupAt, []);
   const convergenceAt = findDelayEnd(world, NLB_CHART_ID, 'nlbHeartbeatMs');

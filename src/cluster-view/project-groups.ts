@@ -19,7 +19,7 @@ export function projectGroups(world: World, disclosure: Disclosure): readonly Gr
     owner: group.owner,
     state: groupState(world, group),
     isExchange: rows(world, 'evs').some((evs) => evs.group === group.id),
-    isEmpty: disclosure.resources && listGroupResources(world, group).length === 0,
+    isEmpty: listGroupResources(world, group).length === 0,
     cameFrom: disclosure.internals ? findPreviousOwner(world, group) : null,
     resources: disclosure.resources
       ? listGroupResources(world, group).map((resource) => projectResource(world, resource, disclosure))

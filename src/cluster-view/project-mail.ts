@@ -5,7 +5,6 @@ import {
   isInboundMailDelayed,
   listScoredEvss,
 } from '#domain/selectors';
-import { hours } from '#kernel';
 import type { Disclosure } from './disclosure.ts';
 
 /** The users' incoming mail. */
@@ -17,6 +16,7 @@ export interface MailView {
 
 /** The queue grows in steps, so that its figure is readable and rarely needs to be repainted. */
 const QUEUE_STEP_MS = 5000;
+const HOUR_MS = 3_600_000;
 
 /**
  * Estimates the mail traffic from facts that the top bar, the pager and the client list already show. Returns
@@ -28,8 +28,8 @@ export function projectMail(world: World, { clusterStates }: Disclosure): MailVi
   const queued = servers.reduce((sum, { id, users }) => sum + countQueuedMessages(world, id, users), 0);
   if (queued > 0) return { state: 'queued', messages: queued };
   if (servers.some(({ id, complaints }) => id in world.ledger.open || complaints !== undefined)) return null;
-  const hour = world.now - ((world.startsAtMs + world.now) % hours(1));
-  const perHour = countScoredUsers(world) * estimateMessagesPerMailbox(world, hour, hour + hours(1));
+  const hour = world.now - ((world.startsAtMs + world.now) % HOUR_MS);
+  const perHour = countScoredUsers(world) * estimateMessagesPerMailbox(world, hour, hour + HOUR_MS);
   return perHour === 0 ? null : { state: 'flowing', messages: Math.max(1, Math.round(perHour)) };
 }
 

@@ -110,7 +110,7 @@ export interface GroupView {
   readonly owner: NodeId;
   readonly state: GroupState;
   readonly isExchange: boolean;
-  /** Whether the group has no resources. False if the level hides resources. */
+  /** Whether the group has no resources. Its state is then no sign of a problem. */
   readonly isEmpty: boolean;
   /** The node that the group last moved from, until the group has finished starting. */
   readonly cameFrom: { readonly node: NodeId; readonly at: number } | null;

@@ -42,7 +42,8 @@ export function localizeEventParams(
   if (
     event.type === 'command.accepted' ||
     event.type === 'command.refused' ||
-    event.type === 'colleague.acted'
+    event.type === 'colleague.acted' ||
+    event.type === 'colleague.skipped'
   ) {
     params.command = translate(commandNameKey(event.data.command as CommandType), {});
   }

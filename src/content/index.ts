@@ -1,3 +1,4 @@
+export { describeStaticAddress } from './address-summary.ts';
 export {
   localizeBuiltInGroupParams,
   localizeBuiltInName,

@@ -57,6 +57,7 @@ const tones = {
   'job.failed': 'alarm',
   'job.finished': 'info',
   'colleague.finished': 'info',
+  'colleague.skipped': 'warning',
   'colleague.corrected': 'good',
   'technician.called': 'info',
   'technician.mended': 'good',

@@ -81,11 +81,9 @@ function checkColleagueTexts(
     if (colleague === undefined || !Object.hasOwn(text.objectives, id)) continue;
     const path = ['text', language, 'objectives', id];
     const written = text.objectives[id]?.colleague;
-    if (written === undefined) errors.add(path, 'key.missing', { key: 'colleague' });
-    else
-      for (const { id: key } of colleague.mistakes)
-        if (!Object.hasOwn(written.mistakes, key))
-          errors.add([...path, 'colleague', 'mistakes'], 'key.missing', { key });
+    const mistakes = colleague.mistakes.map((one) => one.id);
+    if (written === undefined || mistakes.some((one) => !Object.hasOwn(written.mistakes, one)))
+      errors.add(path, 'text.colleague', { language, id });
   }
 }
 

@@ -78,6 +78,7 @@ export const levelErrorCodes = [
   'text.twistExtra',
   'text.ticketExtra',
   'text.tempting',
+  'text.colleague',
   'step.one',
   'expect.one',
 ] as const;

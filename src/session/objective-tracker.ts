@@ -72,6 +72,10 @@ export interface ObjectiveTracker {
 /** The key under which the request for an objective's missing parts is stored with the hints. */
 const getMissingKey = (objective: string): string => `${objective}/missing`;
 
+/** A colleague's mistake has hints of its own, which are counted separately. */
+const getHintKey = (world: World, objective: string): string =>
+  findDelegation(world, objective)?.state === 'flawed' ? `${objective}/mistake` : objective;
+
 /** Creates a tracker for a session. `hintCounts` restores the hints revealed before the run was saved. */
 export function createObjectiveTracker(
   session: Session,
@@ -107,12 +111,13 @@ export function createObjectiveTracker(
     objectives: views,
     current: () => views().find(({ state }) => state === 'open') ?? null,
     revealHint: (objective) => {
-      const next = (revealed.get(objective) ?? 0) + 1;
+      const key = getHintKey(session.frame().world, objective);
+      const next = (revealed.get(key) ?? 0) + 1;
       if (next > (objectivesById.get(objective)?.hints ?? 0)) return false;
-      reveal(objective, next);
+      reveal(key, next);
       return true;
     },
-    revealMissingParts: (objective) => reveal(getMissingKey(objective), 1),
+    revealMissingParts: (objective) => reveal(getMissingKey(getHintKey(session.frame().world, objective)), 1),
     subscribe: (listener) => {
       listeners.add(listener);
       return () => listeners.delete(listener);
@@ -141,12 +146,12 @@ function objectiveViews(
       state: metAt !== null ? 'met' : isOpen ? 'open' : 'later',
       metAtMs: metAt,
       isUndone: isUndone({ lapse }),
-      hintsShown: Math.min(revealed.get(id) ?? 0, hints),
+      hintsShown: Math.min(revealed.get(getHintKey(world, id)) ?? 0, hints),
       hints,
       need: predicate,
       progress: getConditionProgress(world, predicate, before),
       missing: isOpen || isUndone(objective) ? listVisibleMissingParts(world, objective) : [],
-      isMissingRevealed: revealed.has(getMissingKey(id)),
+      isMissingRevealed: revealed.has(getMissingKey(getHintKey(world, id))),
       steps: steps.map((step) => {
         const progress = getConditionProgress(world, step.need, before);
         return { ...step, progress, isDone: progress.done === progress.wanted };

@@ -30,14 +30,15 @@ it.each([...TIGHT_RUNS, ...desktopRuns])(
   { timeout: 180_000 },
   async (id, name) => {
     const setup = setups[name];
-    const page = await openLearnerPage(setup, `#/play/${id}?seed=1`);
+    // With this seed, the colleague in level 52 enters a wrong DNS server.
+    const page = await openLearnerPage(setup, `#/play/${id}?seed=2`);
     const steps = await followCoachToEnd(page, { input: setup.input, asksColleague: name !== 'noWebgl' });
     await page.getByText('Gold').first().waitFor();
     expect(steps.length).toBeLessThanOrEqual(MAX_STEPS);
     // Only the last step, which opens the debrief, needs no reason.
     expect(steps.slice(0, -1).filter(({ explanation }) => explanation === '')).toEqual([]);
     expect(steps.some(({ isOnRequest }) => isOnRequest)).toBe(
-      getBuiltInLevel(id).objectives.some(({ isSolo }) => isSolo),
+      getBuiltInLevel(id).objectives.some((one) => one.isSolo || one.steps?.some(({ solo }) => solo)),
     );
     expect(pageProblems(page)).toEqual([]);
   },

@@ -58,9 +58,7 @@ export function CommandPrompt({ session, node, openConsole }: ConsoleProps): Rea
   }, [isOver, close]);
   useStartedConsoles(terminal.startedConsoles, { session, node, openConsole });
   useInitialFocus(input);
-  useLayoutEffect(() => {
-    if (terminal.nextId > 0 && screen.current) screen.current.scrollTop = screen.current.scrollHeight;
-  }, [terminal.nextId]);
+  useScrolledToEnd(screen, terminal.nextId);
   const keys = useLineKeys({ control, line, setLine, session });
   const isWaiting = waiting !== null;
   const { progress, cancel } = waiting?.run.waitFor ?? {};
@@ -107,6 +105,19 @@ export function CommandPrompt({ session, node, openConsole }: ConsoleProps): Rea
       </VisuallyHidden>
     </div>
   );
+}
+
+/** Scrolls to the input line after each new entry, and when the window is resized. */
+function useScrolledToEnd(screen: RefObject<HTMLElement | null>, entryCount: number): void {
+  useLayoutEffect(() => {
+    const element = screen.current;
+    if (entryCount === 0 || element === null) return;
+    const scroll = () => element.scrollTo({ top: element.scrollHeight });
+    const observer = new ResizeObserver(scroll);
+    scroll();
+    observer.observe(element);
+    return () => observer.disconnect();
+  }, [screen, entryCount]);
 }
 
 /** Renders a scrollback entry. Output is translated at render time so that it follows language changes. */

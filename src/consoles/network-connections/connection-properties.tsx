@@ -1,6 +1,8 @@
 import { type ReactNode, useState } from 'react';
 import { useTranslation } from 'react-i18next';
+import { describeStaticAddress } from '#content';
 import type { ComputerNode } from '#domain';
+import { translate } from '#i18n';
 import { Button, ListBox, TextField } from '#ui';
 import { CommandSheet, type ConsoleDialogProps } from '../shared/command-dialogs.tsx';
 import { AdapterProperties } from './adapter-properties.tsx';
@@ -62,7 +64,7 @@ export function ConnectionProperties(props: ConnectionPropertiesProps): ReactNod
                 <p className="k-note">
                   {form.isAutomatic
                     ? t('network.properties.summaryAutomatic')
-                    : t('network.properties.summaryFixed', { address: form.address, mask: form.mask })}
+                    : describeStaticAddress(form, translate)}
                   {isChanged ? ` ${t('network.properties.pending')}` : ''}
                 </p>
               </div>

@@ -69,6 +69,7 @@ export function continueDelegatedWork(tx: Tx, event: QueuedEvent): void {
   } else if (waitedMs < step.patienceMs)
     scheduleDelegatedWork(tx, objective, undefined, waitedMs + COLLEAGUE_STEP_MS);
   else {
+    tx.emit('colleague.skipped', objective, { objective, step: stepsDone + 1, command: step.command.type });
     // The trainee has changed something, so the level's description of the mistake might not be true.
     updateDelegation(tx, objective, { stepsDone: stepsDone + 1, script: { ...script, mistake: null } });
     scheduleDelegatedWork(tx, objective, script.steps[stepsDone + 1]);

@@ -19,6 +19,8 @@ export interface RunEvents {
   'colleague.acted': { fault: string; command: string };
   /** A colleague has finished the work that the trainee asked for, with or without a mistake. */
   'colleague.finished': { objective: string };
+  /** `step` counts from 1. */
+  'colleague.skipped': { objective: string; step: number; command: string };
   'colleague.corrected': { objective: string; mistake: string };
   'technician.called': { faultKind: string; hit: string; minutes: number };
   'technician.mended': { faultKind: string; hit: string };

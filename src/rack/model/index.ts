@@ -51,6 +51,7 @@ export {
   rackDimensions,
 } from './layout.ts';
 export { BLINK_STEP_MS, isBlinking, isLitAtBlinkStep, type Led, listActiveLeds } from './leds.ts';
+export { hitTestLoosePlugs, LOOSE_PATH, LOOSE_PLUG } from './loose-cables.ts';
 export { findPlaceAt, getPlaceArea, listPlaceAreas } from './places.ts';
 export type {
   BayGroup,

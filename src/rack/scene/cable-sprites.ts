@@ -4,6 +4,8 @@ import {
   type CableRoute,
   getBounds,
   inflateRect,
+  LOOSE_PATH,
+  LOOSE_PLUG,
   type LooseCable,
   type PlacedPort,
   type RoomLayout,
@@ -16,12 +18,6 @@ import type { Art } from './texture-cache.ts';
 
 /** The distance that a cable's shadow or outline can reach from its path, in mm. */
 const REACH = 12;
-/** A loose plug hangs beside its port's column, so that it does not seem to be in the port below. */
-const LOOSE_PATH = Array.from({ length: 13 }, (_, step) => ({
-  x: 12 - 12 * Math.cos((step * Math.PI) / 12),
-  y: step * 3.2,
-}));
-const LOOSE_PLUG = { width: 22, height: 18 };
 
 const runsByRoute = new WeakMap<CableRoute, ReturnType<typeof splitRoute>>();
 
@@ -57,14 +53,13 @@ export function getLooseCableSprites(
 ): readonly Sprite[] {
   const port = layout.ports.get(id);
   if (port === undefined) return [];
-  const end = LOOSE_PATH.at(-1) ?? { x: 0, y: 0 };
   const place = { x: port.cx, y: port.cy, depth: DEPTH.looseCable };
   const art: Art = {
     key: `loose ${jacket}`,
     bounds: inflateRect(getBounds(LOOSE_PATH), 2 * REACH),
     paint: (context) => {
       paintCable(context, jacket, LOOSE_PATH, LOOSE_PATH, false);
-      context.translate(end.x, end.y + 6);
+      context.translate(LOOSE_PLUG.cx, LOOSE_PLUG.cy);
       context.rotate(Math.PI);
       paintPlug(context, { ...LOOSE_PLUG, cx: 0, cy: 0 }, jacket);
     },

@@ -8,6 +8,7 @@ import {
   type HitTestResult,
   hitTest,
   hitTestCart,
+  hitTestLoosePlugs,
   type Movable,
   type Place,
   type PlaceResult,
@@ -150,10 +151,16 @@ export class RoomController {
     const { camera, view, hud } = this.#host;
     const { x, y } = camera.toRoom(at);
     const reachMm = Math.max(2, reach / camera.view.zoom);
-    const canDragParts = hud.cart?.tray != null && !this.#gesture.isHoldingCable();
-    return (
+    const { layout, viewModel } = view.state;
+    const isHoldingCable = this.#gesture.isHoldingCable();
+    const canDragParts = hud.cart?.tray != null && !isHoldingCable;
+    const hit =
       (hud.cart && hitTestCart(hud.cart, toCss(at))) ??
-      hitTest(view.state.layout, x, y, reachMm, canDragParts ? REACH_ON_PARTS : reachMm)
+      hitTest(layout, x, y, reachMm, canDragParts ? REACH_ON_PARTS : reachMm);
+    const canBeLoosePlug = !isHoldingCable && ['background', 'device'].includes(hit.kind);
+    return (
+      (canBeLoosePlug ? hitTestLoosePlugs(layout, viewModel.looseCables ?? [], { x, y }, reachMm) : null) ??
+      hit
     );
   }
 

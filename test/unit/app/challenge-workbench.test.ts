@@ -165,3 +165,9 @@ describe('the owners of virtual servers', () => {
     expect(toggleStandby(toggleStandby(server, 'B'), 'D').standbyNodes).toEqual(['C', 'D']);
   });
 });
+
+it("offers a server's second storage path on the array's other controller", () => {
+  const session = buy('server-2u', 'storage-array');
+  session.submit({ type: 'connectCable', cableKind: 'fc', from: 'NODE1/hba1', to: 'ARRAY1/a0' });
+  expect(targetsOf(session, 'NODE1/hba2')).toEqual(['ARRAY1/b0']);
+});

@@ -85,6 +85,15 @@ describe('a colleague', () => {
     session.submit({ type: 'connectCable', cableKind: 'power', from: 'NODE2/psu1', to: 'UPS-A/out6' });
     expect(play(session).report().medal).toBe('gold');
     expect(listColleagueMistakes(getWorld(session))).toEqual([]);
+    expect(getWorld(session).events).toContainEqual(expect.objectContaining({ type: 'colleague.skipped' }));
+  });
+
+  it('has hints for the mistake that start at the clue, whatever was revealed before', () => {
+    const session = playUntil('51-cable-the-cluster', 1, 'flawed');
+    const tracker = createObjectiveTracker(session, { 'second-node': 3 });
+    expect(tracker.current()?.hintsShown).toBe(0);
+    tracker.revealHint('second-node');
+    expect(tracker.current()?.hintsShown).toBe(1);
   });
 
   it('does not shut down a server that the trainee has started', () => {

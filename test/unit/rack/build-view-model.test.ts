@@ -6,6 +6,8 @@ import {
   type DeviceView,
   getDeviceAnchors,
   getDeviceDrawingKey,
+  hitTestLoosePlugs,
+  LOOSE_PLUG,
   layoutRoom,
   listActiveLeds,
   routeCables,
@@ -99,11 +101,18 @@ describe('rack room view model', () => {
     expect(buildRackViewModel(run.world).racks).toEqual([{ id: 'A', units: 30 }]);
   });
 
-  it('lets a pulled cable hang from its other end', () => {
+  it('lets a pulled cable hang from its other end, where its plug can be picked up', () => {
     const run = new EngineHarness(twoNodeRoom());
     run.do({ type: 'connectCable', cableKind: 'power', from: 'NODE1/psu1', to: 'PDU-A/out2' });
     run.do({ type: 'disconnectCable', port: 'PDU-A/out2' });
-    expect(buildRackViewModel(run.world).looseCables).toEqual([{ port: 'NODE1/psu1', jacket: 'power' }]);
+    const model = buildRackViewModel(run.world);
+    expect(model.looseCables).toEqual([{ port: 'NODE1/psu1', jacket: 'power' }]);
+    const layout = layoutRoom(model, 'rear');
+    const { cx = 0, cy = 0 } = layout.ports.get('NODE1/psu1') ?? {};
+    const findAt = (y: number) =>
+      hitTestLoosePlugs(layout, model.looseCables ?? [], { x: cx + LOOSE_PLUG.cx, y }, 0);
+    expect(findAt(cy + LOOSE_PLUG.cy)).toMatchObject({ kind: 'port', port: 'NODE1/psu1' });
+    expect(findAt(cy)).toBeNull();
   });
 
   it('shows the bays of each RAID set, and the LEDs of a drive that is replaced', () => {

@@ -53,6 +53,9 @@ const isDistributor = (device: Device): boolean => isSwitchOrHub(device) || isPo
 
 const localName = ({ id }: Port): string => id.slice(id.indexOf('/'));
 
+/** The letter in the label of an array's port identifies its controller (L-64). */
+const getController = ({ label }: Port): string => label.slice(0, 1);
+
 /** A switch lists only its links to other switches. Two computers can share only a crossover cable. */
 function isUsefulPair(device: Device, { portKind }: Port, other: Device): boolean {
   if (portKind === 'inlet' || isSwitchOrHub(other)) return true;
@@ -78,7 +81,15 @@ function listTargets(
     const counterpart = isSwitchOrHub(other)
       ? undefined
       : free.find((one) => localName(one) === localName(port));
-    const chosen = counterpart ?? free[0];
+    const controllers = device.ports.flatMap((id) => {
+      const end = peers.get(id);
+      return id !== port.id && end?.device === other.id ? getController(end) : [];
+    });
+    const redundant =
+      other.deviceKind === 'storageArray'
+        ? free.find((one) => !controllers.includes(getController(one)))
+        : undefined;
+    const chosen = counterpart ?? redundant ?? free[0];
     return chosen === undefined ? [] : { device: other, port: chosen.id, isSiteLink };
   });
 }

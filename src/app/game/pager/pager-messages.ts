@@ -3,7 +3,7 @@ import type { DomainEvent, JobId, World } from '#domain';
 import type { RiskReportingMode } from '#domain/selectors';
 import { eventsSinceRunStart } from '#domain/selectors';
 import type { Translate } from '#i18n';
-import type { SimTime } from '#kernel';
+import { type SimTime, toPlainText } from '#kernel';
 import type { ColleagueMistakeRef } from '#levels';
 import { callerOf, listOutageCalls, type OutageCallTextKey } from './calls.ts';
 import { type ComplaintTextKey, listComplaintReports } from './complaints.ts';
@@ -147,7 +147,7 @@ function listAlerts(
   const others = events
     .filter(({ type }) => type !== 'network.down')
     .filter((event) => !isRestoredEmpty(event, events))
-    .filter((event) => !isAutomaticCheck(event))
+    .filter((event) => !isAutomaticCheck(event) && !isColleagueJob(event, events))
     .filter(({ type }) => unreportedEvents[monitoring]?.test(type) !== true);
   return [
     ...listOutageCalls(events, now, hasManager, world.goal?.incident?.updates),
@@ -156,7 +156,9 @@ function listAlerts(
     ...networkAlerts,
     ...others.map((event): Alert => {
       const params =
-        event.type === 'colleague.corrected' ? { summary: describeMistake?.(event.data) ?? '' } : {};
+        event.type === 'colleague.corrected'
+          ? { summary: toPlainText(describeMistake?.(event.data) ?? '') }
+          : {};
       return { event, at: event.at, turn: '', params };
     }),
   ];
@@ -165,6 +167,15 @@ function listAlerts(
 /** Whether the event ends a `chkdsk` run that the cluster started. Only an administrator's jobs are reported. */
 const isAutomaticCheck = ({ type, data }: DomainEvent): boolean =>
   (type === 'job.finished' || type === 'job.failed') && data.jobKind === 'checkVolume';
+
+/** Whether the event ends one of a colleague's jobs. Its details could give away their mistake. */
+const isColleagueJob = ({ type, cause }: DomainEvent, events: readonly DomainEvent[]): boolean =>
+  type === 'job.finished' &&
+  cause.kind === 'command' &&
+  events.some(
+    (one) =>
+      one.type === 'command.accepted' && one.data.seq === cause.seq && one.data.command === 'askColleague',
+  );
 
 /** Whether users got their mailboxes back empty. They report that instead of saying that email works again. */
 const isRestoredEmpty = ({ type, at, subject }: DomainEvent, events: readonly DomainEvent[]): boolean =>
@@ -219,11 +230,12 @@ function createPartialMoveCard(
 ): PagerCard | null {
   const job = event.type === 'job.finished' ? entities.job[event.data.job as JobId] : undefined;
   if (job?.jobKind !== 'moveMailboxes' || job.payload.moved >= job.payload.mailboxes) return null;
-  const { moved, mailboxes, server } = job.payload;
+  const { moved, mailboxes, server, left } = job.payload;
+  const reason = left > 0 ? ` ${translate('room:pager.partialMove.corrupted', { left })}` : '';
   return {
     tone: 'warning',
     title: translate('room:pager.partialMove.title', {}),
-    body: translate('room:pager.partialMove.body', { moved, mailboxes, server }),
+    body: translate('room:pager.partialMove.body', { moved, mailboxes, server }) + reason,
   };
 }
 

@@ -8,6 +8,8 @@ import type { Guidance } from './guidance.ts';
 
 /** The parts of the cluster view in which a failover can be followed. */
 const WATCHED = '[data-selection^="node:"], .phase-strip';
+/** The things that a trainee reads while they work on their own. */
+const EXAMINED = '.c-window [role=row], .colleague-task, .missing-parts';
 
 /** Shows the goal, the instruction, its values and its reason, beside the highlighted control. */
 export function CoachBubble(props: {
@@ -21,13 +23,14 @@ export function CoachBubble(props: {
   const [minimizedAt, setMinimizedAt] = useState<string | null>(null);
   const instruction = `${guidance.goal} ${guidance.what}`;
   const isMinimized = minimizedAt === instruction;
+  const related = guidance.isWatching ? WATCHED : guidance.soloTask && EXAMINED;
   const sizeLabel = t(isMinimized ? 'expand' : 'minimize');
   return (
     <Message
       className="coach coach-bubble"
       kind={isMinimized ? 'standby' : 'coach'}
       label={t('room:coach.title')}
-      subject={{ target: '.coach-mark', control: guidance.element, related: guidance.isWatching && WATCHED }}
+      subject={{ target: '.coach-mark', control: guidance.element, related }}
     >
       <span className="coach-tools">
         <IconButton label={sizeLabel} onClick={() => setMinimizedAt(isMinimized ? null : instruction)}>

@@ -1,4 +1,4 @@
-import { resourceTypeTextKeys } from '#content';
+import { describeStaticAddress, resourceTypeTextKeys } from '#content';
 import type { CommandOf, CommandType, ResourceTypeName, World } from '#domain';
 import {
   findClusterServiceAccount,
@@ -8,7 +8,7 @@ import {
   listGroupResources,
   rows,
 } from '#domain/selectors';
-import { t } from '#i18n';
+import { t, translate } from '#i18n';
 import type { ConsoleId } from '#levels';
 
 /** A control to set in a dialog, identified by its label. It is skipped if it already has the right value. */
@@ -203,7 +203,7 @@ const paths: { readonly [T in CommandType]?: PathBuilder<T> } = {
           kind: 'open',
           button: t('consoles-windows:network.properties.tcpipProperties'),
           line: t('consoles-windows:network.properties.item.tcpip'),
-          value: settings.address,
+          value: describeStaticAddress({ ...settings, preferredDns: settings.dns[0] ?? '' }, translate),
         },
       ],
     };

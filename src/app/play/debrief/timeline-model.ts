@@ -70,6 +70,7 @@ const laneByType: Partial<Record<DomainEventType, TimelineLaneId>> = {
   'computer.started': 'cluster',
   'computer.shutDown': 'cluster',
   'colleague.finished': 'action',
+  'colleague.skipped': 'action',
   'colleague.corrected': 'action',
 };
 

@@ -24,6 +24,7 @@ export function MilestoneCard({ session }: { readonly session: Session }) {
       className="moment-card"
       kind="milestone"
       label={text.title}
+      subject={{ related: '[data-selection^="node:"], .phase-strip' }}
       durationMs={DISPLAY_MS}
       onDismiss={showNext}
     >

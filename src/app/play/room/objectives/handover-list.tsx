@@ -20,7 +20,11 @@ function listFixItems(game: Game) {
 export function HandoverList({ game }: { readonly game: Game }) {
   const { t } = useTranslation('debrief');
   const items = listFixItems(game);
-  if (items.length === 0) return null;
+  // The list would name a colleague's mistake, which is the trainee's to find.
+  const isChecking = game.director
+    .objectives()
+    .some(({ colleague }) => colleague !== null && colleague.state !== 'offered');
+  if (items.length === 0 || isChecking) return null;
   return (
     <div className="missing-parts handover-list">
       <strong>{t('handover.title')}</strong>
