@@ -62,7 +62,7 @@ export interface ConsolePath {
   /** The titles of the dialogs that are expected along this path. */
   readonly dialogs: readonly string[];
   readonly fields?: readonly GuidedField[];
-  /** Text that identifies a confirmation prompt to answer with Yes. */
+  /** Text that identifies a confirmation prompt to answer with Yes or OK. */
   readonly question?: string;
 }
 
@@ -249,6 +249,7 @@ const paths: { readonly [T in CommandType]?: PathBuilder<T> } = {
         t('consoles-windows:disk.formatDialog.title', { volume }),
       ),
       valuesReason: t('coach:field.fileSystem'),
+      question: t('consoles-windows:disk.formatDialog.question'),
       fields: [
         choice(
           t('consoles-windows:disk.partitionWizard.fileSystem'),

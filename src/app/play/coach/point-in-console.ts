@@ -116,7 +116,9 @@ function inDialog(window: HTMLElement, path: ConsolePath): Guidance | null {
       summarizeDialog(path),
     );
   if (path.question !== undefined && elementText(dialog).includes(path.question))
-    return confirm(others.find((one) => elementText(one) === t('ui:button.yes')));
+    return confirm(
+      others.find((one) => [t('ui:button.yes'), t('ui:button.ok')].some((name) => name === elementText(one))),
+    );
   // An unrelated dialog is open. Close it if it is a message, and cancel it otherwise.
   if (!isExpected) {
     const leave = others.find((one) => one !== main && !isDisabled(one)) ?? main;
