@@ -6,6 +6,7 @@ import { afterAll, afterEach, beforeAll, describe, expect, it, vi } from 'vitest
 import { CLOSING_MS, type Command, type ScoreReport, WRAP_UP_MS } from '#domain';
 import { gradeRun, isPerformanceTask } from '#exam';
 import { initI18n } from '#i18n';
+import type { CompiledLevel } from '#levels';
 import { openAnySave } from '#released';
 import { type Database, openDataFolderDatabase } from '#server';
 import {
@@ -33,6 +34,7 @@ import {
   startTestServer,
   type TestServer,
 } from '../support/class/test-server.ts';
+import { playWithColleague } from '../support/coached-run.ts';
 import { findFreePort } from '../support/free-port.ts';
 import { MockBrowser } from '../support/lms/mock-browser.ts';
 import { MoodleActivity } from '../support/lms/moodle-activity.ts';
@@ -154,7 +156,7 @@ const spareCommands: readonly Command[] = [
   { type: 'installPart', part: 'NODE2/psu2', removed: 'NODE2/psu2' },
 ];
 
-/** A level's reference solution, played solo. */
+/** A level's solution, played solo. */
 interface SoloRun {
   readonly id: string;
   readonly halfway: Session;
@@ -163,9 +165,19 @@ interface SoloRun {
   finish(session: Session): Session;
 }
 
-async function playSolo(id: string, extras: readonly Command[]): Promise<SoloRun> {
+type Solver = (level: CompiledLevel) => Solution;
+
+const solveAfter =
+  (extras: readonly Command[]): Solver =>
+  (level) =>
+    diagnosedSolutionOf(level, SEED, extras);
+
+const solveWithColleague: Solver = (level) =>
+  toSolution(playWithColleague(createSession({ level, seed: SEED })));
+
+async function playSolo(id: string, solve: Solver): Promise<SoloRun> {
   const level = await loadLevel(id);
-  const [first, rest] = splitSolution(diagnosedSolutionOf(level, SEED, extras));
+  const [first, rest] = splitSolution(solve(level));
   const finish = (session: Session) => play(session, rest);
   const halfway = play(createSession({ level, seed: SEED }), first);
   return { id, halfway, finished: finish(halfway.fork(halfway.frame().world.now)), finish };
@@ -243,6 +255,7 @@ const MODES: Readonly<Record<string, (run: SoloRun) => Promise<void>>> = {
 
 /** A class and a SCORM package each encode the log, so they must see every type of command. */
 const ENCODING_MODES = ['class', 'SCORM 1.2'];
+const encodingModes = Object.entries(MODES).filter(([mode]) => ENCODING_MODES.includes(mode));
 const idsWithEveryCommand = sampleCovering(levelIds, (id) =>
   getBuiltInLevel(id).reference.map(({ command }) => command.type),
 );
@@ -256,23 +269,24 @@ const listModes = (id: string) =>
   );
 
 describe.each([
-  ...levelIds.map((id) => [id, id, [], listModes(id)] as const),
+  ...levelIds.map((id) => [id, id, solveAfter([]), listModes(id)] as const),
   [
     'a copied database file and a new DNS record',
     '44-dial-tone-recovery',
-    fileAndNameCommands,
+    solveAfter(fileAndNameCommands),
     Object.entries(MODES),
   ] as const,
   [
     'an ordered part and a reseated one',
     '61-replace-a-drive',
-    spareCommands,
-    Object.entries(MODES).filter(([mode]) => ENCODING_MODES.includes(mode)),
+    solveAfter(spareCommands),
+    encodingModes,
   ] as const,
-])('%s', (_name, id, extras, modes) => {
+  ["a colleague's work", '53-create-the-cluster', solveWithColleague, encodingModes] as const,
+])('%s', (_name, id, solve, modes) => {
   let run: SoloRun;
   beforeAll(async () => {
-    run = await playSolo(id, extras);
+    run = await playSolo(id, solve);
   });
 
   it('solo', () => {

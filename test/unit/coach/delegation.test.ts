@@ -3,32 +3,19 @@ import { findDelegation, listColleagueMistakes } from '#domain/selectors';
 import { ms } from '#kernel';
 import { createObjectiveTracker, createSession, type Session } from '#session';
 import { getLocalizedLevelText } from '../../../src/app/game/level-text.ts';
-import { getNextSolutionStep } from '../../../src/app/play/coach/next-step.ts';
 import { listBuiltInLevelIds } from '../../../src/courseware/load-level.ts';
 import { getBuiltInLevel } from '../../levels/support.ts';
+import { playWithColleague } from '../../support/coached-run.ts';
 
 const getWorld = (session: Session) => session.frame().world;
 const getView = (session: Session) => createObjectiveTracker(session).current();
 const wait = (session: Session, delayMs: number) => session.advanceTo(ms(getWorld(session).now + delayMs));
 
-/** Follows the coach and accepts every offer, until the run ends or `shouldStop` is true. */
-function play(session: Session, shouldStop = () => false): Session {
-  while (getWorld(session).goal.outcome === 'running' && !shouldStop()) {
-    const view = getView(session);
-    const step = getNextSolutionStep(session);
-    if (view?.colleague?.state === 'offered') session.submit({ type: 'askColleague', objective: view.id });
-    else if (step.kind === 'give') session.submit(step.command);
-    else if (step.kind === 'wait') wait(session, 15_000);
-    else throw new Error(`The coach is stuck in ${view?.id}.`);
-  }
-  return session;
-}
-
 const start = (id: string, seed: number) => createSession({ level: getBuiltInLevel(id), seed });
 
 function playUntil(id: string, seed: number, state: string): Session {
   const session = start(id, seed);
-  return play(session, () => getView(session)?.colleague?.state === state);
+  return playWithColleague(session, () => getView(session)?.colleague?.state === state);
 }
 
 const levelIds = listBuiltInLevelIds().filter((id) => getBuiltInLevel(id).setup.delegations !== undefined);
@@ -37,7 +24,7 @@ describe.each(levelIds)('the colleague in %s', (id) => {
   it('makes each mistake on some seed, and correcting it earns gold', () => {
     const open = new Set(getBuiltInLevel(id).colleagueFixes?.map(({ mistake }) => mistake));
     for (let seed = 1; open.size > 0 && seed <= 20; seed++) {
-      const session = play(start(id, seed));
+      const session = playWithColleague(start(id, seed));
       expect(session.report(), `seed ${seed}`).toMatchObject({ outcome: 'won', medal: 'gold' });
       for (const { mistake } of listColleagueMistakes(getWorld(session))) open.delete(mistake);
     }
@@ -74,7 +61,7 @@ describe('a colleague', () => {
   it('uses another port on the same controller if the planned one is taken', () => {
     const session = start('51-cable-the-cluster', 1);
     session.submit({ type: 'connectCable', cableKind: 'fc', from: 'NODE1/hba1', to: 'ARRAY1/a1' });
-    play(session, () => getView(session)?.colleague?.state === 'flawed');
+    playWithColleague(session, () => getView(session)?.colleague?.state === 'flawed');
     expect(Object.values(getWorld(session).entities.cable)).toContainEqual(
       expect.objectContaining({ from: 'NODE2/hba1', to: 'ARRAY1/a0' }),
     );
@@ -83,7 +70,7 @@ describe('a colleague', () => {
   it('is not blamed if the trainee has done part of the work', () => {
     const session = playUntil('51-cable-the-cluster', 1, 'offered');
     session.submit({ type: 'connectCable', cableKind: 'power', from: 'NODE2/psu1', to: 'UPS-A/out6' });
-    expect(play(session).report().medal).toBe('gold');
+    expect(playWithColleague(session).report().medal).toBe('gold');
     expect(listColleagueMistakes(getWorld(session))).toEqual([]);
     expect(getWorld(session).events).toContainEqual(expect.objectContaining({ type: 'colleague.skipped' }));
   });
