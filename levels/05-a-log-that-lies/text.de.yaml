@@ -36,7 +36,7 @@ objectives:
       - Schalten Sie NODE2 ein und warten Sie, bis er den Status „Bereit“ hat.
 causes:
   quorum-log:
-    summary: Der Stromausfall hatte das Quorumprotokoll beschädigt.
+    summary: Das Quorumprotokoll war beschädigt. Das fiel erst auf, als ein Knoten den Cluster bilden musste.
     fix:
       - Schalten Sie NODE1 ein und warten Sie, bis Windows gestartet ist.
       - >-

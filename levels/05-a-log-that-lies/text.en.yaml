@@ -36,7 +36,7 @@ objectives:
       - Turn on NODE2 and wait until its state is Up.
 causes:
   quorum-log:
-    summary: The power outage corrupted the quorum log.
+    summary: The quorum log was corrupt, which became apparent only when a node had to form the cluster.
     fix:
       - Turn on NODE1 and wait for Windows to start.
       - >-

@@ -42,7 +42,7 @@ objectives:
           Legen Sie dann die Priorität 1 fest und klicken Sie auf „Fertig stellen“.
         - Wählen Sie „Cluster“ > „Host hinzufügen“ und fügen Sie WEB2 mit der Priorität 2 hinzu.
   survive:
-    title: Ausfall eines Front-End-Servers abwarten
+    title: Ausfall eines Front-End-Servers überstehen
     hints:
       - NLB-Hosts tauschen jede Sekunde Taktsignale aus.
       - >-

@@ -41,7 +41,7 @@ objectives:
           select “Finish”.
         - Select “Cluster” > “Add Host”, and add WEB2 with priority 2.
   survive:
-    title: Wait for a front-end server to fail
+    title: Survive the failure of a front-end server
     hints:
       - NLB hosts exchange heartbeats once per second.
       - If a host misses five heartbeats, the remaining hosts converge without it.

@@ -168,3 +168,6 @@ lessons:
   - >-
     Ein Cluster schützt nicht vor dem Ausfall eines RAID-Verbunds. Beide Knoten verwenden denselben
     Datenträger, ein Failover hilft also nicht.
+  - >-
+    Während ein RAID-5-Verbund wiederhergestellt wird, ist Outlook langsam. Ein Hot-Spare startet die
+    Wiederherstellung automatisch, sofern es mindestens so groß ist wie die Festplatten des Verbunds.

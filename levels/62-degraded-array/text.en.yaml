@@ -150,3 +150,6 @@ lessons:
   - >-
     A cluster does not protect against a failed RAID set. Both nodes use the same disk, so a failover cannot
     restore service.
+  - >-
+    Outlook is slow while a RAID 5 set rebuilds. A hot spare starts the rebuild without you, but only if it is
+    at least as large as the set’s drives.

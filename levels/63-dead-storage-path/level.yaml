@@ -137,7 +137,8 @@ causes:
   - id: cable
     for: cable
     role: root
-    kind: hardwareFailure
+    kind: cableUnplugged
+    otherKinds: [hardwareFailure]
     components: [NODE1, FC-SW1]
     fixed: [{ kind: noWeakness, weakness: singlePath, subject: NODE1 }]
     required: true
@@ -161,7 +162,8 @@ causes:
   - id: array-cable
     for: array-cable
     role: root
-    kind: hardwareFailure
+    kind: cableUnplugged
+    otherKinds: [hardwareFailure]
     components: [ARRAY1, FC-SW1]
     fixed: [{ kind: noWeakness, weakness: singlePath, subject: NODE1 }]
     required: true

@@ -87,8 +87,10 @@ describe.each(coachedLevelIds)('level %s', (id) => {
 
 it('refers to the hints for a command whose values its text does not fit', () => {
   const { world } = createSession({ level: getBuiltInLevel('04-first-virtual-server'), seed: 4 }).frame();
-  expect(describeTask(world, { type: 'startClusterService', node: 'NODE1' })).toEqual({
-    goal: expect.stringContaining('NODE1'),
-    how: 'For detailed steps, see the hints for the current objective.',
-  });
+  expect(describeTask(world, { type: 'startClusterService', node: 'NODE1', switches: '/fixquorum' })).toEqual(
+    {
+      goal: expect.stringContaining('NODE1'),
+      how: 'For detailed steps, see the hints for the current objective.',
+    },
+  );
 });

@@ -175,6 +175,13 @@ describe('an injected part fault in a level without a spares cart', () => {
     });
   });
 
+  it.each(['cableUnplugged', 'hardwareFailure'] as const)('accepts %s for a failed cable', (cause) => {
+    const session = repairedCase();
+    inject(session, 'part', { kind: 'part', part: 'NODE1/nic2/cable' }, 1);
+    act(session, { type: 'closeIncident', component: 'NODE1', cause }, 10);
+    expect(session.report().diagnosis?.grade).toBe('correct');
+  });
+
   it.each([
     [8, 'gold'],
     [20, 'silver'],

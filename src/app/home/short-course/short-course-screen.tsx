@@ -13,6 +13,7 @@ import { hrefOf } from '../../platform/routes/route.ts';
 import { useServices } from '../../platform/services.ts';
 import { useStore } from '../../platform/store/external-store.ts';
 import { StepLink, useStepAction } from '../../shell/continue-link.tsx';
+import { LinkButton } from '../../shell/controls/button.tsx';
 import { Card } from '../../shell/controls/card.tsx';
 import { LevelMetadataLine } from '../../shell/level-metadata-line.tsx';
 import { useLevelTitleLookup } from '../../shell/level-title.ts';
@@ -47,6 +48,9 @@ export function ShortCourseScreen() {
               <StepLink step={next} kind="primary">
                 {done === 0 && !followsShortCourse(progress) ? t('app:title.start') : undefined}
               </StepLink>
+            )}
+            {next === null && (
+              <LinkButton href={hrefOf({ screen: 'skills' })}>{t('app:course.skillsPage')}</LinkButton>
             )}
             {nextOnPath !== null && (
               <StepLink step={nextOnPath} kind={next === null ? 'primary' : undefined}>

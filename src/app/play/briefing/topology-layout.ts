@@ -5,6 +5,7 @@ export const TOPOLOGY_DIMENSIONS = {
   node: { width: 118, height: 66, y: 146 },
   gap: 18,
   switch: { y: 74, height: 30 },
+  storageSwitch: { y: 246, height: 24 },
   array: { y: 284, width: 190, height: 64 },
   height: 356,
 } as const;
@@ -53,6 +54,7 @@ export function layOutTopology(setup: WorldSetup) {
       nodes: nodes.map(({ name }) => name),
       servers: servers.map(({ name }) => name),
       switches: ofKind('lanSwitch', 'hub').map(({ name }) => name),
+      storageSwitches: ofKind('fcSwitch', 'fcHub').map(({ name }) => name),
       arrays: arrays.map(({ name }) => name),
     },
     /** The x coordinate at which each private network link between adjacent nodes starts. */

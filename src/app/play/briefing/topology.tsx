@@ -36,6 +36,14 @@ export function TopologyDiagram({ level }: { readonly level: CompiledLevel }) {
         <Lines plan={plan} />
         <DeviceBox {...SWITCH} x={8} width={width - 16} name={names.switches.join(' · ')} kind="switch" />
         {plan.frame !== null && <ClusterOutline {...plan.frame} name={t('app:brief.cluster')} />}
+        {plan.frame !== null && names.storageSwitches.length > 0 && (
+          <DeviceBox
+            {...TOPOLOGY_DIMENSIONS.storageSwitch}
+            {...plan.frame}
+            name={names.storageSwitches.join(' · ')}
+            kind="switch"
+          />
+        )}
         {plan.computers.map(({ name, x, isNode }) => (
           <DeviceBox key={name} {...NODE} x={x} name={name} kind={isNode ? 'node' : 'server'} />
         ))}

@@ -12,7 +12,7 @@ import { dismissMessagesAbove } from '../messages/message-queue.ts';
 import { isDefinitionOpen, isSameRect, type PageRect } from '../messages/page-geometry.ts';
 import type { RoomHandle } from '../rack-room/room-pane.tsx';
 import type { PlayScreenPaneId } from '../rack-room/view.ts';
-import { AskColleagueButton } from '../room/objectives/colleague-task.tsx';
+import { AskColleagueButton } from './ask-colleague-button.tsx';
 import { CoachBubble } from './coach-bubble.tsx';
 import { hasConsolePath } from './console-paths.ts';
 import { useWalkthroughPauses } from './failover-walkthrough.ts';

@@ -5,8 +5,8 @@ import { t, translate } from '#i18n';
 import { listHandoverWeaknesses } from '#session';
 import type { Game } from '../../game/game.ts';
 import { getLocalizedLevelText } from '../../game/level-text.ts';
+import { describeMissingParts } from '../../game/missing-parts.ts';
 import type { RoomHandle } from '../rack-room/room-pane.tsx';
-import { describeMissingParts } from '../room/objectives/missing-parts.tsx';
 import { pointAtFailover } from './failover-walkthrough.ts';
 import {
   findUsableElement,

@@ -166,7 +166,7 @@ function LabDebrief(props: DebriefViewProps) {
             </DebriefSection>
           )}
           <DebriefSection {...section('figures')}>
-            <RunFigures report={report} />
+            <RunFigures report={report} world={world} />
             <RecoveryCard session={session} world={world} />
             <div className="debrief-columns">
               <Card className="debrief-card">

@@ -135,7 +135,7 @@ function NoMistakes({
   if (report.lostUserMs === 0) return <p>{t('ledger.none')}</p>;
   // The process notes explain these lapses, and an all-clear would contradict them.
   const hasLapse = (findFutileMove(world) ?? findVersionMismatch(world)) !== undefined;
-  const hasAvoidable = (report.assessment?.downtime?.avoidable.length ?? 0) > 0;
+  const hasAvoidable = sumLoss(report.assessment?.downtime?.avoidable ?? []) >= USER_MS_PER_MINUTE;
   // An outage that began as the run ended has cost nothing yet.
   const isOwnOutageOpen = Object.values(world.ledger.open).some(({ kind }) => kind === 'ownAction');
   if (own === 0 && isOwnOutageOpen && required.length === 0) return <p>{t('mistakes.ownAtEnd')}</p>;

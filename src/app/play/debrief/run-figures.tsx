@@ -1,11 +1,16 @@
 import { useTranslation } from 'react-i18next';
-import type { ScoreReport } from '#domain';
+import type { ScoreReport, World } from '#domain';
 import { formatDuration, formatNumber, formatPercent } from '#i18n';
 import { SectionCard } from '../../shell/controls/card.tsx';
 import { USER_MS_PER_MINUTE } from '../../shell/user-minutes.ts';
 
+interface Props {
+  readonly report: ScoreReport;
+  readonly world: World;
+}
+
 /** Shows the run's figures and explains par. */
-export function RunFigures({ report }: { readonly report: ScoreReport }) {
+export function RunFigures({ report, world }: Props) {
   const { t } = useTranslation(['debrief', 'incident']);
   const formatMinutes = (userMs: number) => formatNumber(userMs / USER_MS_PER_MINUTE, 1);
   const isClosedCase = report.outcome === 'won' && report.unfixedCauses !== undefined;
@@ -45,7 +50,7 @@ export function RunFigures({ report }: { readonly report: ScoreReport }) {
           value={formatDuration(report.timeAtRiskMs)}
           note={t('debrief:note.atRisk')}
         />
-        {report.served && <MailboxData report={report} />}
+        {report.served && <MailboxData report={report} world={world} />}
         <Statistic label={t('debrief:figure.duration')} value={formatDuration(report.endedAtMs)} />
         <Statistic label={t('debrief:figure.seed')} value={String(report.seed)} />
         {report.takenBack !== undefined && (
@@ -61,12 +66,19 @@ export function RunFigures({ report }: { readonly report: ScoreReport }) {
 }
 
 /** Mail that is missing, as it is during dial tone, can be recovered until the run ends. */
-function MailboxData({ report: { dataLoss, outcome } }: { readonly report: ScoreReport }) {
+function MailboxData({ report: { dataLoss, outcome }, world }: Props) {
   const { t } = useTranslation('debrief');
   const label = t('figure.data');
   if (dataLoss && outcome === 'running')
     return <Statistic label={label} value={t('data.incomplete')} note={t('note.incomplete')} />;
-  return <Statistic label={label} value={t(dataLoss ? 'data.lost' : 'data.kept')} />;
+  const hasSkippedItems = world.events.some(({ type, data }) => type === 'mailboxes.moved' && data.items > 0);
+  return (
+    <Statistic
+      label={label}
+      value={t(dataLoss ? 'data.lost' : 'data.kept')}
+      {...(hasSkippedItems && { note: t('note.skippedItems') })}
+    />
+  );
 }
 
 /** Lists each objective with the time at which it was met. */

@@ -76,6 +76,7 @@ export function DebriefTimeline(props: {
   ].join(' · ');
   // An ongoing outage is listed as ending with the run, but its users are still affected then.
   const countedAt = Object.keys(world.ledger.open).length > 0 ? Math.min(at, world.now - 1) : at;
+  const affectedUsers = countAffectedUsersAt(outages, countedAt);
   const onKeyDown = (event: KeyboardEvent) => {
     const steps = { ArrowRight: 1, ArrowUp: 1, ArrowLeft: -1, ArrowDown: -1, PageUp: 10, PageDown: -10 }[
       event.key
@@ -179,7 +180,7 @@ export function DebriefTimeline(props: {
         {isReplayOpen ? (
           <>
             <strong>{formatRunTime(world, at)}</strong>{' '}
-            {t('timeline.usersNow', { users: formatNumber(countAffectedUsersAt(outages, countedAt)) })} ·{' '}
+            {t('timeline.usersNow', { count: affectedUsers, users: formatNumber(affectedUsers) })} ·{' '}
             {description}
           </>
         ) : (

@@ -21,13 +21,18 @@ export const removePart = (session: Session, part: string): CommandResult =>
     }),
   );
 
+function getInstalledKey(world: World, name: string) {
+  if (findPart(world, name)?.kind === 'cable') return 'routingCable';
+  return isCabled(world, name) ? 'installedAndConnected' : 'installed';
+}
+
 /** Moves a part from the spares cart to an empty slot. */
 export function installPart(session: Session, part: string, spare: SpareChoice = {}): CommandResult {
   const command = { type: 'installPart', part, ...spare } as const;
   const forecast = session.query(command);
   const duration = formatDuration((forecast.ok ? (forecast.simSeconds ?? 0) : 0) * 1000);
   const result = submitWithFeedback(session, command, (after) =>
-    t(`room:repair.done.${isCabled(after, part) ? 'installedAndConnected' : 'installed'}`, {
+    t(`room:repair.done.${getInstalledKey(after, part)}`, {
       part: formatPartName(part),
       duration,
     }),

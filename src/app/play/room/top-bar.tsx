@@ -109,16 +109,19 @@ function Risks(props: {
   const format = (areas: readonly RiskArea[]) => areas.map((area) => t(`play.risk.${area}`)).join(', ');
   const warning = format(fixable) || (props.degraded === null ? '' : t(`play.${props.degraded}`));
   const acceptedText = t('play.acceptedRisks', { risks: format(accepted) });
+  const help = t('play.acceptedRisksHelp', { risks: format(accepted) });
   return (
     <Metric label={t('play.atRisk')} tone={warning === '' ? 'neutral' : 'warning'} className="top-risk">
       {accepted.length === 0 ? (
         <span>{warning || t(`play.noRisk.${otherwise}`)}</span>
       ) : warning === '' ? (
-        <span className="top-accepted">{acceptedText}</span>
+        <span className="top-accepted" title={help}>
+          {acceptedText}
+        </span>
       ) : (
         <span>
           {warning}{' '}
-          <span className="top-accepted" title={acceptedText} aria-hidden="true">
+          <span className="top-accepted" title={help} aria-hidden="true">
             {t('play.acceptedRiskCount', { number: accepted.length })}
           </span>
           <span className="u-hidden">{acceptedText}</span>

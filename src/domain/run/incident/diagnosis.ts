@@ -2,7 +2,7 @@ import { rows } from '../../core/tables.ts';
 import type { World } from '../../core/world.ts';
 import { listAllStores } from '../../exchange/stores.ts';
 import { listInjectedFaults } from '../faults/injected-faults.ts';
-import { causeKindsByFault, listFaultComponents } from './fault-causes.ts';
+import { listFaultCauseKinds, listFaultComponents } from './fault-causes.ts';
 import {
   type CauseKind,
   type CauseRole,
@@ -103,7 +103,11 @@ export function gradeDiagnosis(world: World): GradedDiagnosis | null {
       ...compare(diagnosis, listCauseComponents(cause), [cause.kind, ...(cause.otherKinds ?? [])]),
     }));
   const injected = listInjectedFaults(world).map(({ faultKind, target, hit }) =>
-    compare(diagnosis, listFaultComponents(world, faultKind, target.kind, hit), causeKindsByFault[faultKind]),
+    compare(
+      diagnosis,
+      listFaultComponents(world, faultKind, target.kind, hit),
+      listFaultCauseKinds(faultKind, hit),
+    ),
   );
   const exact = matches.filter((one) => one.isComponentCorrect && one.isCauseCorrect).map(({ role }) => role);
   const namedRole = causeRoles.find((role) => exact.includes(role));

@@ -180,6 +180,10 @@ const componentsByFault: { readonly [Kind in FaultKind]?: ListNames } = {
   switchFlooding: (world) => devicesOfKind(world, 'lanSwitch'),
 };
 
+/** Lists the entries in the incident report that describe a fault on the object `hit`. */
+export const listFaultCauseKinds = (fault: FaultKind, hit: string): readonly CauseKind[] =>
+  hit.endsWith('/cable') ? ['cableUnplugged', ...causeKindsByFault[fault]] : causeKindsByFault[fault];
+
 /** Lists the names of the components that are at fault after a fault on the object `hit`. */
 export function listFaultComponents(
   world: World,

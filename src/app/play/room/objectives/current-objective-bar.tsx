@@ -7,11 +7,11 @@ import type { LevelText } from '#levels';
 import { isWorkUnfinished, type ObjectiveView } from '#session';
 import type { Game } from '../../../game/game.ts';
 import { getLocalizedLevelText } from '../../../game/level-text.ts';
+import { describeMissingParts } from '../../../game/missing-parts.ts';
 import { useThrottledWorld } from '../../../game/use-frame.ts';
 import { announce } from '../../../shell/announcements.ts';
 import { ClosingWarning } from '../incident/closing-warning.tsx';
 import { WrapUpBar } from '../incident/wrap-up-bar.tsx';
-import { describeMissingParts } from './missing-parts.tsx';
 import { formatMissingItems, formatProgress } from './progress-text.ts';
 import './goal.css';
 

@@ -3,8 +3,8 @@ import { describeWeaknessFix } from '#content';
 import { translate } from '#i18n';
 import { listHandoverWeaknesses } from '#session';
 import type { Game } from '../../../game/game.ts';
+import { isGuidedLab } from '../../../game/missing-parts.ts';
 import { CodeText } from '../../../shell/code-text.tsx';
-import { isGuidedLab } from './missing-parts.tsx';
 
 function listFixItems(game: Game) {
   const weaknesses = isGuidedLab(game) ? listHandoverWeaknesses(game.session) : [];

@@ -1,9 +1,18 @@
 import type { ConditionProgress, StepCondition } from '#domain/selectors';
 import type { Translate } from '#i18n';
 
+/** The requirements whose items need more than their name. */
+const itemKeys: Partial<Record<StepCondition['kind'], 'disk' | 'email'>> = {
+  volumesReady: 'disk',
+  everyoneServed: 'email',
+  faultSurvived: 'email',
+  shiftOver: 'email',
+};
+
 /** Returns the display name of one item that a requirement counts, such as a disk or node. */
 export function formatRequiredItemName(need: StepCondition, name: string, translate: Translate): string {
-  return need.kind === 'volumesReady' ? translate('room:progress.disk', { name }) : name;
+  const key = itemKeys[need.kind];
+  return key === undefined ? name : translate(`room:progress.${key}`, { name });
 }
 
 /**

@@ -1,0 +1,20 @@
+import { describeMissingPart } from '#content';
+import { translate } from '#i18n';
+import type { ObjectiveView } from '#session';
+import type { Game } from './game.ts';
+
+/** More parts would push the other objectives off the screen. The rest follow as these are fixed. */
+const MAX_PARTS = 3;
+
+/** A guided lab names problems without being asked. */
+export const isGuidedLab = ({ can, session }: Game): boolean => can.coach && session.level.coach === 'on';
+
+/** Describes what an objective lacks. A guided lab does so unasked, unless finding it is the task. */
+export function describeMissingParts(game: Game, view: ObjectiveView): readonly string[] {
+  const isPuzzle =
+    view.colleague?.state === 'flawed' || view.steps.some(({ solo, isDone }) => solo && !isDone);
+  if ((isPuzzle || !isGuidedLab(game)) && !(game.can.hints && view.isMissingRevealed)) return [];
+  // An unfinished checklist already lists the later work.
+  const count = view.steps.every(({ isDone }) => isDone) ? MAX_PARTS : 1;
+  return view.missing.slice(0, count).map((part) => describeMissingPart(part, translate));
+}
