@@ -218,6 +218,9 @@ it('pauses at each step of the first failover and explains it', async () => {
   const failedAt = run.frame().world.events.findLast(({ type }) => type === 'fault.struck')?.at ?? Number.NaN;
   const page = await openRun(run.fork(ms(failedAt - 500)));
   const coach = page.getByRole('region', { name: 'Coach' });
+  // The coach waits while a new panel is being introduced.
+  const introduction = page.locator('.panel-introduction[data-shown=true] button');
+  await page.addLocatorHandler(introduction, (button) => button.click(), { noWaitAfter: true });
   await page.getByRole('radio', { name: 'Real time' }).click();
   for (const explanation of [
     /heartbeat every 1\.2 seconds/,
@@ -228,5 +231,6 @@ it('pauses at each step of the first failover and explains it', async () => {
     await page.getByRole('radio', { name: 'Pause', checked: true }).waitFor();
     await coach.getByRole('button', { name: 'Continue' }).click();
   }
+  await page.removeLocatorHandler(introduction);
   expect(pageProblems(page)).toEqual([]);
 });

@@ -61,6 +61,7 @@ describe('job completion messages', () => {
       id: 1,
       at: 0,
       type: 'job.finished',
+      cause: { kind: 'start' },
       data: { job: 'job:1', jobKind: 'formatVolume', node: 'N' },
     };
     const world = {

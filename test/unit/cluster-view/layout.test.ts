@@ -107,7 +107,7 @@ it('summarizes empty groups in one line until one is selected', () => {
   expect(groupTitles(expanded)).toEqual(['Cluster Group', 'EVS1', 'Disk Group 1', 'Spare']);
 
   const withoutResources = getLevelDisclosure({ ...level, monitoring: 'alarms' }, false);
-  expect(groupTitles(draw(session, undefined, withoutResources))).toHaveLength(4);
+  expect(groupTitles(draw(session, undefined, withoutResources))).toEqual(groupTitles(collapsed));
 });
 
 const twoNodeStories = (Object.keys(clusterStories) as StoryName[]).filter((name) =>
