@@ -175,6 +175,7 @@ export const SUBJECTS = [
   'records',
   'goexchange',
   'run',
+  'production',
   'engine',
 ];
 
@@ -191,6 +192,7 @@ export const APP_AREAS = {
   home: ['game'],
   challenge: ['play'],
   sandbox: ['play'],
+  year: ['challenge'],
   study: ['play'],
   classroom: ['study', 'challenge', 'sandbox'],
   editor: ['classroom'],

@@ -15,6 +15,9 @@ ratedPower: true
 challenge:
   budget: 39000
   targetMinutes: 60
+  year:
+    targetMinutes: 45
+    quarterlyBudget: 2000
 
 devices:
   - { name: DC1, model: server-1u, rack: A, unit: 9 }

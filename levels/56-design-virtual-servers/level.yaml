@@ -18,6 +18,9 @@ challenge:
   maxUsersPerVirtualServer: 2000
   catalog:
     storage-array-mirror: { price: 10000 }
+  year:
+    targetMinutes: 90
+    quarterlyBudget: 3000
 
 devices:
   - { name: DC1, model: server-1u, rack: B, unit: 1 }

@@ -20,6 +20,11 @@ challenge:
   catalog:
     building-feed: { failuresPerYear: 0.5 }
     uplink-switch-16: { failuresPerYear: 0.5 }
+  year:
+    targetMinutes: 90
+    quarterlyBudget: 2500
+    faults: [hang, serviceCrash, controllerRestart, memoryFragmented, webHang, dataDriveFull, tapeDrive]
+    proposals: [networkDriver, protectObjects, cleanTapeDrive, resetPassword, blockRpc, usbDisk, requireSsl]
 
 devices:
   - { name: DC1, model: server-1u, rack: B, unit: 1 }

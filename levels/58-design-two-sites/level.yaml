@@ -17,6 +17,9 @@ challenge:
   budget: 70000
   targetMinutes: 15
   siteFailure: { failuresPerYear: 0.2, repair: 72h }
+  year:
+    targetMinutes: 90
+    quarterlyBudget: 3500
 
 devices:
   - { name: DC1, model: server-1u, rack: A, unit: 9 }

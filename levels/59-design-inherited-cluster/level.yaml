@@ -17,6 +17,9 @@ challenge:
   targetMinutes: 130
   ownedLicenses: { windowsEnterprise: 2, exchangeEnterprise: 2 }
   virtualServers: [{ activeNode: NODE1 }]
+  year:
+    targetMinutes: 90
+    quarterlyBudget: 1500
 
 devices:
   - { name: LAN-SW1, model: uplink-switch-16, rack: A, unit: 20 }

@@ -18,6 +18,9 @@ challenge:
   maxUsersPerVirtualServer: 2000
   maintenance:
     - { id: hardware-refresh, hoursPerYear: 2900, eachNode: true }
+  year:
+    targetMinutes: 90
+    quarterlyBudget: 4000
 
 devices:
   - { name: DC1, model: server-1u, rack: B, unit: 1 }

@@ -33,6 +33,7 @@ const LAZY_PATHS: readonly (readonly [path: string, owner: Owner])[] = [
   ['study/exercises/', 'section/try'],
   ['study/learn/', 'section/learn'],
   ['study/practice/practice-screen.tsx', 'section/practice'],
+  ['year/', 'none'],
 ];
 
 /** Returns the part that a lazily imported module belongs to, unless it belongs to its importer. */

@@ -77,6 +77,7 @@ const SandboxScreen = lazyWithTexts(
   async () => (await import('./sandbox/sandbox-screen.tsx')).SandboxScreen,
   'sandbox',
 );
+const YearScreen = lazyWithTexts(async () => (await import('./year/year-screen.tsx')).YearScreen, 'year');
 const ExerciseScreen = lazyWithTexts(
   async () => (await import('./study/exercises/exercise-screen.tsx')).ExerciseScreen,
   'practice',
@@ -133,9 +134,7 @@ export function App() {
         </Suspense>
       </ErrorBoundary>
       {/* The play screen has controls along every edge, so it positions this notice itself. */}
-      {route.screen !== 'play' && (route.screen !== 'sandbox' || route.sandboxId === null) && (
-        <NewBuildNotice />
-      )}
+      {!showsRoom(route) && <NewBuildNotice />}
       <BlockedEditNotice />
       <Announcer />
     </>
@@ -204,10 +203,17 @@ function Screen({ route }: { readonly route: Route }) {
       return <PlayScreen levelId={route.levelId} seed={route.seed} realTime={route.realTime === true} />;
     case 'debrief':
       return <DebriefScreen levelId={route.levelId} />;
+    case 'year':
+      return <YearScreen challengeId={route.levelId} isRun={route.isRun === true} />;
     case 'editor':
       return <EditorScreen levelId={route.levelId} />;
   }
 }
+
+const showsRoom = (route: Route): boolean =>
+  route.screen === 'play' ||
+  (route.screen === 'sandbox' && route.sandboxId !== null) ||
+  (route.screen === 'year' && route.isRun === true);
 
 function getScreenKey(route: Route): string {
   return 'levelId' in route ? `${route.screen}/${route.levelId}` : route.screen;

@@ -8,6 +8,7 @@ import type { CliInvocation } from './run-command.ts';
 import type { ScenarioOptions } from './scenario.ts';
 import type { StressOptions } from './stress.ts';
 import type { LevelsOptions } from './validate-levels.ts';
+import type { YearOptions } from './year.ts';
 
 const json = () => new Option('--json', 'print the result as JSON');
 const data = () => new Option('--data <folder>', 'data folder with custom exams, questions and levels');
@@ -20,6 +21,7 @@ export function createSimCliCommand(invocation: CliInvocation): Command {
     .action(() => sim.help({ error: true }));
   addRunCommands(sim, invocation);
   addStressCommand(sim, invocation);
+  addYearCommand(sim, invocation);
   addValidationCommands(sim, invocation);
   addReferenceCommands(sim, invocation);
   return sim;
@@ -89,6 +91,30 @@ function addStressCommand(sim: Command, invocation: CliInvocation): void {
     .action(async (options: StressOptions) => {
       const { runStressCommand } = await import('./stress.ts');
       invocation.exitCode = await runStressCommand(options, invocation.output);
+    });
+}
+
+function addYearCommand(sim: Command, invocation: CliInvocation): void {
+  sim
+    .command('year')
+    .description("Operate a challenge's reference design for a year, and then print what happened.")
+    .argument('<level>', 'ID or folder of a design challenge')
+    .option('--seed <number>', 'random seed', createIntegerParser(0, 0xffffffff), 1)
+    .addOption(
+      new Option(
+        '--operator <kind>',
+        'scripted applies each stored fix after ten minutes, and idle does nothing',
+      )
+        .choices(['scripted', 'idle'])
+        .default('scripted'),
+    )
+    .option('--design <id>', 'ID of the reference design', 'solution')
+    .option('--save <file>', 'write the run to a save file')
+    .addOption(json())
+    .addHelpText('after', '\nExit codes: 0 = the target was met, 1 = it was missed, 2 = invalid input.')
+    .action(async (level: string, options: YearOptions) => {
+      const { runYearCommand } = await import('./year.ts');
+      invocation.exitCode = runYearCommand(level, options, invocation.output);
     });
 }
 

@@ -265,6 +265,7 @@ export type {
   DowntimeCauseRow,
   Medal,
   ScoreReport,
+  YearScores,
 } from './run/score-report.ts';
 export type { FixableWeaknessId, Weakness, WeaknessId } from './run/weaknesses/weakness-id.ts';
 export {
@@ -280,3 +281,33 @@ export {
 // Names from earlier releases
 
 export * from './deprecated.ts';
+export {
+  findMaintenanceWindow,
+  QUARTER_MS,
+  QUARTERS,
+  WEEK_MS,
+  YEAR_MS,
+  YEAR_STARTS_AT_MS,
+} from './production/calendar.ts';
+export { findOpenChange, POWER_WORK_MS, YEAR_SERVICE_PACK } from './production/changes.ts';
+export {
+  type ChangeKind,
+  changeKinds,
+  type ProposalId,
+  proposalSpecs,
+  type YearFaultKind,
+  yearFaultTargets,
+} from './production/event-pool.ts';
+export { type IncidentStatus, listYearIncidents, needsDiagnosis } from './production/incident-status.ts';
+export { findOutsideFailureEnd } from './production/incidents.ts';
+export { countInStock, EXPRESS_FACTOR, getExpressPrice, serviceFees } from './production/spending.ts';
+export type { AnnouncedChange, Offer, Proposal, YearPlan, YearRules } from './production/world.ts';
+export {
+  awardYearMedal,
+  type BudgetEntry,
+  getYearScores,
+  listBudgetEntries,
+  WINDOW_WEIGHT,
+  yearMedalFactors,
+} from './production/year-scores.ts';
+export { getYear } from './production/year-state.ts';

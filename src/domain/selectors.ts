@@ -619,6 +619,7 @@ export type { InjectedFault } from './run/goal.ts';
 export {
   type GradedDiagnosis,
   gradeDiagnosis,
+  gradeFaultDiagnosis,
   type IncidentComponent,
   listCauseComponents,
   listIncidentComponents,
@@ -654,4 +655,10 @@ export { findFrontEnd } from './balancing/forms-authentication.ts';
 export { isClusterDatabaseLoaded } from './cluster/commands/replace-cluster-database.ts';
 export { beganBeforeHandover } from './core/rules-version.ts';
 export * from './deprecated-selectors.ts';
+export { storageGroupNames } from './exchange/new-stores.ts';
+export { isAnyPartStarting } from './repair/parts.ts';
+export { isCard } from './repair/slots.ts';
+export { findStock } from './repair/spares-cart.ts';
+export { isTechnicianBusy } from './run/commands/call-technician.ts';
+export { isAnyNodeInTransition } from './run/node-transitions.ts';
 export { listPowerSourcesOf } from './run/objectives/hardware-conditions.ts';

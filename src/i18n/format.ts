@@ -65,10 +65,11 @@ function unsignedDuration(spanMs: number): string {
   return t('common:duration.seconds', { seconds });
 }
 
-/** Formats a long date in UTC, so the result does not depend on the time zone. */
-export function formatLongDate(day: Date): string {
-  return new Intl.DateTimeFormat(currentLanguage().tag, { dateStyle: 'long', timeZone: 'UTC' }).format(day);
-}
+/** Formats the selected fields of a date in UTC, so the result does not depend on the time zone. */
+export const formatCalendarDate = (day: Date, fields: Intl.DateTimeFormatOptions): string =>
+  new Intl.DateTimeFormat(currentLanguage().tag, { ...fields, timeZone: 'UTC' }).format(day);
+
+export const formatLongDate = (day: Date): string => formatCalendarDate(day, { dateStyle: 'long' });
 
 /** Returns the name of a language in the current language, such as "German" for `de`. */
 export function formatLanguageName(id: string): string {

@@ -1,4 +1,5 @@
 export {
+  formatCalendarDate,
   formatClock,
   formatDuration,
   formatLanguageName,

@@ -57,6 +57,7 @@ import type timetable from './locales/en/timetable.json';
 import type ui from './locales/en/ui.json';
 import type values from './locales/en/values.json';
 import type windowsEvents from './locales/en/windows-events.json';
+import type year from './locales/en/year.json';
 
 /** The English messages by namespace. They define the valid keys for all languages at compile time. */
 export interface Resources {
@@ -106,6 +107,7 @@ export interface Resources {
   'case-coach': typeof caseCoach;
   coach: typeof coach;
   challenge: typeof challenge;
+  year: typeof year;
   class: typeof classTexts;
   courses: typeof courses;
   grading: typeof grading;

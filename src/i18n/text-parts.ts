@@ -3,7 +3,8 @@ import type { Namespace } from './resources.ts';
 /**
  * A group of namespaces that load together: `shell` (title screen and course map), `game` (briefing, rack room
  * and debrief), `consoles` (server screens), `practice` (questions and exams), `class` (classes and LMS),
- * `challenge` (design challenges), `editor` (level editor), `coach`, `glossary`, `handbook`, `inspector` and `sandbox`.
+ * `challenge` (design challenges), `editor` (level editor), `coach`, `glossary`, `handbook`, `inspector`, `sandbox`
+ * and `year`.
  */
 export type TranslationChunkName =
   | 'practice'
@@ -17,7 +18,8 @@ export type TranslationChunkName =
   | 'glossary'
   | 'handbook'
   | 'inspector'
-  | 'sandbox';
+  | 'sandbox'
+  | 'year';
 
 /** The game does not include `build`, which is the text of the progress page that `npm start` shows. */
 export const chunkByNamespace = {
@@ -62,6 +64,7 @@ export const chunkByNamespace = {
   handbook: 'handbook',
   inspector: 'inspector',
   sandbox: 'sandbox',
+  year: 'year',
   'cluster-log': 'consoles',
   'consoles-backup': 'consoles',
   'consoles-cluadmin': 'consoles',
@@ -88,4 +91,5 @@ export const requiredChunks: Partial<Record<TranslationChunkName, readonly Trans
   consoles: ['game'],
   handbook: ['glossary'],
   inspector: ['game'],
+  year: ['game', 'challenge', 'sandbox'],
 };

@@ -90,6 +90,7 @@ export function compileLevel(
     ...(level.test === undefined ? {} : { isTest: level.test }),
     ...(level.monitoring === undefined ? {} : { monitoring: level.monitoring }),
     ...(testsDiagnosis(level) ? {} : { showsInternals: true }),
+    ...(level.challenge?.year === undefined ? {} : { yearPlan: level.challenge.year }),
     reference,
     ...(alternatives === undefined ? {} : { alternatives }),
     ...(tempting.length === 0 ? {} : { tempting }),

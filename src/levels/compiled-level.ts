@@ -1,4 +1,4 @@
-import type { Clue, Command, DowntimeKind, Medal, WorldSetup } from '#domain';
+import type { Clue, Command, DowntimeKind, Medal, WorldSetup, YearPlan } from '#domain';
 import type { RiskReportingMode, StepCondition } from '#domain/selectors';
 import type { ColleagueMistakeRef } from './colleague-text.ts';
 import type { ConsoleId } from './console-ids.ts';
@@ -34,6 +34,8 @@ export interface CompiledLevel {
   readonly monitoring?: RiskReportingMode;
   /** Allows the cluster view to show facts that no console shows. Absent in troubleshooting levels. */
   readonly showsInternals?: true;
+  /** The year in production that a challenge offers. It does not affect the challenge, so the hash omits it. */
+  readonly yearPlan?: YearPlan;
   readonly reference: readonly CompiledScriptStep[];
   /** Other valid solutions, whose planned outages par also covers. Absent if the level defines none. */
   readonly alternatives?: readonly ScriptVariation[];

@@ -22,6 +22,7 @@ import { isActor } from './save-shape.ts';
 import { scoreRun } from './scoring/score-run.ts';
 import type { Frame, RunStateAtMigration, Session } from './session-types.ts';
 import { advanceWorld, replayFromCheckpoint, Timeline, type TimelineCheckpoint } from './timeline.ts';
+import { isStrictYear } from './year/year-level.ts';
 
 /** Starts a new session at time 0 with an empty log. */
 export function createSession(options: { readonly level: CompiledLevel; readonly seed: number }): Session {
@@ -199,7 +200,7 @@ class LiveSession implements Session {
   /** Returns to the world at `at` that results from the retained log entries. */
   private truncate(retained: CommandLogEntry<Command>[], at: SimTime): void {
     const { outcome, incident } = this.world.goal;
-    if (outcome !== 'running' || incident?.isRealTime === true) return;
+    if (outcome !== 'running' || incident?.isRealTime === true || isStrictYear(this.world)) return;
     const from = this.timeline.before(at, retained.length, this.world.events);
     this.world = replayFromCheckpoint(from, retained, at);
     this.entries = retained;

@@ -1,12 +1,21 @@
 import { findCountedAttempt, type ScoreReport, type World } from '#domain';
-import { isWrappingUp, listUnfixedCauses } from '#domain/selectors';
+import { countAllAffectedUsers, isWrappingUp, listUnfixedCauses } from '#domain/selectors';
 import { hashOf } from '#kernel';
 import { restoreSessionFromLog } from './create-session.ts';
 import { countEarlierCommands } from './recorded-run.ts';
 import type { Session } from './session-types.ts';
+import { isStrictYear } from './year/year-level.ts';
 
 /** Whether the run is played without pause and undo. */
 export const isRealTime = ({ goal }: World): boolean => goal.incident?.isRealTime === true;
+
+/** Whether the clock cannot be paused now: in real-time mode, or during an outage in a year that is not relaxed. */
+export const isClockForced = (world: World): boolean =>
+  world.goal.outcome === 'running' &&
+  (isRealTime(world) || (isStrictYear(world) && countAllAffectedUsers(world) > 0));
+
+export const allowsUndo = (world: World): boolean =>
+  world.goal.outcome === 'running' && !isRealTime(world) && !isStrictYear(world);
 
 /**
  * Closes a run whose objectives are met, without a diagnosis, or submits the best tested design.

@@ -40,6 +40,7 @@ export {
   standardNames,
 } from './cluster-plan/cluster-plan.ts';
 export { createFreePlayLevel, freePlayGoal, unlimitedSpares } from './cluster-plan/free-play-level.ts';
+export { createRaidDisks, LARGE_DRIVE_GB } from './cluster-plan/raid-layout.ts';
 export {
   type ApproachComparison,
   type ApproachOutcome,
@@ -97,7 +98,15 @@ export {
 } from './failure-test/run-trial.ts';
 export { listNlbHostFaults, listScopedFaults } from './fault-scopes.ts';
 export { getExamReport, gradeTask, type TaskResult } from './grade-task.ts';
-export { closeOpenIncident, getStage, isRealTime, reportAsItStands, withoutRealTime } from './incident.ts';
+export {
+  allowsUndo,
+  closeOpenIncident,
+  getStage,
+  isClockForced,
+  isRealTime,
+  reportAsItStands,
+  withoutRealTime,
+} from './incident.ts';
 export { getInitialWorld, runSetupSteps, simulateNextSetupEvent } from './initial-world.ts';
 export {
   filterByVariants,
@@ -148,3 +157,9 @@ export type {
   Session,
 } from './session-types.ts';
 export { type ChartTransition, listTransitions } from './transitions.ts';
+export { buildYear } from './year/build-year.ts';
+export type { IncidentFaultKind } from './year/fixes.ts';
+export { type Operator, playYear, scriptedOperator } from './year/play-year.ts';
+export { forkAtReview } from './year/retry-quarter.ts';
+export { isStrictYear, isYear, toYearLevelId } from './year/year-level.ts';
+export { listYearStory, type StoryItem } from './year/year-story.ts';

@@ -9,9 +9,15 @@ import {
 } from '#domain/selectors';
 import { ms } from '#kernel';
 import { createFailureDetector } from './failures.ts';
-import { isRealTime } from './incident.ts';
+import { isClockForced } from './incident.ts';
 import type { AdvanceableSession, Frame, Pace } from './session-types.ts';
-import { interruptsTimeLapse, type Skip, startSkip, type VisibleStops } from './skip-filter.ts';
+import {
+  interruptsTimeLapse,
+  type Skip,
+  startQuietSkip,
+  startSkip,
+  type VisibleStops,
+} from './skip-filter.ts';
 import { hasStateChanged } from './state-change.ts';
 
 /** The clock, frame scheduler and display that the pacer works with. */
@@ -26,8 +32,9 @@ export interface PacerHost extends VisibleStops {
 export interface Pacer {
   pace(): Pace;
   /**
-   * In real-time mode, a request to pause, step or slow down selects normal speed instead. With `skipMs`,
-   * `nextEvent` plays that much time as a time-lapse, which only an outage or a nearly full disk interrupts.
+   * While the clock is forced, a request to pause, step or slow down selects normal speed instead. With `skipMs`,
+   * `nextEvent` plays that much time as a time-lapse, which only an outage or a nearly full disk interrupts. In
+   * a year in production, it skips that time instead, up to the next alert.
    */
   setPace(pace: Pace, skipMs?: number): void;
   /** Pauses while the page is hidden. The simulation does not catch up afterward. */
@@ -60,7 +67,7 @@ const STEP_LOOK_AHEAD_MS = 60_000;
 /** A time-lapse plays one simulated day per second. */
 const TIME_LAPSE_SPEED = 86_400;
 
-/** The speeds that real-time mode rules out. */
+/** The speeds that a forced clock rules out. */
 const PRACTICE_PACES: readonly Pace[] = ['paused', 0.25, 'step'];
 
 /** Creates a pacer that is initially paused. */
@@ -97,6 +104,8 @@ class SessionPacer implements Pacer {
     this.stopWatching = session.subscribe((frame) => {
       if (frame.jump) this.failures = createFailureDetector();
       else if (beginsWrapUp(frame)) this.stopFastForward();
+      // A command can begin an outage while the clock is paused.
+      if (frame.world.year !== undefined && isClockForced(frame.world)) this.setPace(this.current);
     });
   }
 
@@ -106,15 +115,14 @@ class SessionPacer implements Pacer {
 
   setPace(requested: Pace, skipMs?: number): void {
     const { world } = this.session.frame();
-    const isRuledOut =
-      isRealTime(world) && world.goal.outcome === 'running' && PRACTICE_PACES.includes(requested);
-    const pace = isRuledOut ? 1 : requested;
+    const pace = isClockForced(world) && PRACTICE_PACES.includes(requested) ? 1 : requested;
     if (pace === this.current || this.isStopped) return;
     if (pace === 'nextEvent') {
       this.beforeJump = this.current === 'step' ? 'paused' : this.current;
       const isShort = needsIntervention(world) || isWrappingUp(world) || this.isIdleUntilDeadline();
       this.jumpTo = world.now + (skipMs ?? (isShort ? SHORT_LOOK_AHEAD_MS : LOOK_AHEAD_MS));
-      this.skip = skipMs === undefined ? startSkip(world, this.host) : null;
+      if (skipMs === undefined) this.skip = startSkip(world, this.host);
+      else this.skip = world.year === undefined ? null : startQuietSkip(world, this.host);
     }
     if (pace === 'step') this.jumpTo = world.now + STEP_LOOK_AHEAD_MS;
     this.current = pace;

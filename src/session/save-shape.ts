@@ -1,3 +1,4 @@
+import { YEAR_MS } from '#domain';
 import type { SaveError, SaveFile } from './session-types.ts';
 
 type Check = (value: unknown) => boolean;
@@ -9,9 +10,9 @@ const isCount: Check = (value) => isInteger(value) && (value as number) >= 0;
 export const isActor: Check = (value) =>
   typeof value === 'string' && /^(?:trainee:.{1,64}|script|tutorial|instructor)$/.test(value);
 
-/** Limits a save to 30 simulated days, so a forged file cannot cause an excessively long replay. */
+/** Limits a save to 30 simulated days, or a year in production, so a forged file cannot cause an endless replay. */
 const MAX_RUN_MS = 30 * 24 * 3_600_000;
-const isTimestamp: Check = (value) => isCount(value) && (value as number) <= MAX_RUN_MS;
+const isTimestamp: Check = (value) => isCount(value) && (value as number) <= YEAR_MS;
 
 type Fields = Readonly<Record<string, readonly [Check, string]>>;
 
@@ -61,6 +62,8 @@ export function findSaveShapeError(value: unknown): SaveError | null {
 }
 
 function logError(save: SaveFile): SaveError | null {
+  if (save.at > MAX_RUN_MS && save.level?.setup?.year === undefined)
+    return malformed('at', 'a time in milliseconds');
   let previousAt = 0;
   let previousSeq = 0;
   for (const [index, entry] of (save.log as readonly unknown[]).entries()) {

@@ -7,6 +7,8 @@ export interface VisibleStops {
   readonly endsStep?: ((before: World, after: World) => boolean) | undefined;
   /** Returns the time of each pager message, including those that will arrive unless something changes. */
   readonly listMessageTimes?: (world: World) => readonly number[];
+  /** Like `listMessageTimes`, but only for warnings and alarms. */
+  readonly listAlertTimes?: (world: World) => readonly number[];
 }
 
 /** Decides where one skip ends. */
@@ -39,17 +41,31 @@ function isRoutine(event: DomainEvent, { entities }: World): boolean {
   return event.data.jobKind === 'backUpStores' && entities.job[event.data.job as JobId] === undefined;
 }
 
+const watchMessages = (start: World, listTimes: (world: World) => readonly number[]) => ({
+  getNextTime: (world: World) => Math.min(...listTimes(world).filter((at) => at > world.now)),
+  hasNew: (world: World) => listTimes(world).some((at) => at > start.now && at <= world.now),
+});
+
+/** Starts a skip through the quiet time of a year. It ends at the next alert, or when the year needs attention. */
+export function startQuietSkip(start: World, { listAlertTimes = () => [] }: VisibleStops): Skip {
+  const alerts = watchMessages(start, listAlertTimes);
+  return {
+    getNextMessageTime: alerts.getNextTime,
+    isOver: ({ world, events }) =>
+      alerts.hasNew(world) || events.some(({ type }) => type.startsWith('year.')),
+  };
+}
+
 /** Starts a skip that ends at the next message or visible event. Stopping at a hidden one would reveal it. */
 export function startSkip(start: World, { endsStep, listMessageTimes = () => [] }: VisibleStops): Skip {
-  const countMessages = (world: World) => listMessageTimes(world).filter((at) => at <= world.now).length;
-  const readMessages = countMessages(start);
+  const messages = watchMessages(start, listMessageTimes);
   let previous = start;
   return {
-    getNextMessageTime: (world) => Math.min(...listMessageTimes(world).filter((at) => at > world.now)),
+    getNextMessageTime: messages.getNextTime,
     isOver({ world, events }, hasNewFailure) {
       const before = previous;
       previous = world;
-      if (countMessages(world) > readMessages) return true;
+      if (messages.hasNew(world)) return true;
       // A colleague's steps need no response, and their report is a message.
       if (world.goal.delegations?.some(({ state }) => state === 'working') && !hasNewFailure) return false;
       const notable = events.filter((event) => !isRoutine(event, start));

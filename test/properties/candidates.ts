@@ -227,6 +227,15 @@ const generators: { readonly [T in CommandType]: CommandGenerator } = {
   callTechnician: (world) =>
     listAllFaultTargetPairs(world).map((each) => ({ type: 'callTechnician', ...each })),
   askColleague: ({ goal }) => goal.objectives.map(({ id }) => ({ type: 'askColleague', objective: id })),
+  startQuarter: () => [{ type: 'startQuarter' }],
+  relaxYear: () => [{ type: 'relaxYear' }],
+  buyItem: () => [{ type: 'buyItem', item: 'spare-supply' }],
+  returnItem: () => [{ type: 'returnItem', item: 'spare-supply' }],
+  answerProposal: () => [{ type: 'answerProposal', proposal: 'usbDisk', approve: true }],
+  diagnoseIncident: () => [
+    { type: 'diagnoseIncident', incident: 'incident:1', component: 'NODE1', cause: 'powerLoss' },
+  ],
+  callConsultant: () => [{ type: 'callConsultant' }],
   closeIncident: () => [
     { type: 'closeIncident' },
     { type: 'closeIncident', component: 'NODE1', cause: 'powerLoss' },

@@ -231,6 +231,13 @@ const incident = [
   'unpinEvidence',
   'postStatusUpdate',
   'startRealTime',
+  'startQuarter',
+  'relaxYear',
+  'buyItem',
+  'returnItem',
+  'answerProposal',
+  'diagnoseIncident',
+  'callConsultant',
 ] as const;
 
 const design = [

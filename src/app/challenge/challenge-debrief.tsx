@@ -34,6 +34,7 @@ import { canOpenReferences } from './results/reference-access.ts';
 import { ReferenceList } from './results/reference-list.tsx';
 import { type ControlledDesignTest, useDesignScores, useDesignTest } from './results/use-design-test.ts';
 import { type Reference, useReferences } from './results/use-references.ts';
+import { YearLink } from './results/year-link.tsx';
 
 /** Shows the result of a design challenge. Nothing asks for the run's report until a worker has the scores. */
 export function ChallengeDebrief({ session, mode, back, classRun }: DebriefViewProps) {
@@ -90,7 +91,10 @@ export function ChallengeDebrief({ session, mode, back, classRun }: DebriefViewP
           )}
           {isScored && classRun?.retry}
           {isSoloResult && design !== null && scores?.downtimeMinutes != null && (
-            <OpenInSandboxButton level={level} design={design} />
+            <>
+              <OpenInSandboxButton level={level} design={design} />
+              <YearLink level={level} isSubmitted />
+            </>
           )}
           {isSoloResult && <SoloActions session={session} medal={medal} />}
         </DebriefHeading>

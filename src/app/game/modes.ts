@@ -3,8 +3,10 @@ const features = [
   /** The speed control, undo, and the actions that close an incident or submit a design. */
   'controls',
   'restart',
-  /** The briefing, the objectives, the score and the technician. */
+  /** The briefing, the objectives and the score. */
   'objectives',
+  /** Calling a technician and ordering parts. */
+  'technician',
   /** The debrief, and the milestones that are announced during the run. */
   'debrief',
   'export',
@@ -55,7 +57,7 @@ export interface Mode {
 }
 
 const AIDS = ['hints', 'answerHint', 'handbook', 'clusterView', 'failureTest'] as const;
-const SCORED = ['controls', 'restart', 'objectives', 'debrief', 'export', ...AIDS] as const;
+const SCORED = ['controls', 'restart', 'objectives', 'technician', 'debrief', 'export', ...AIDS] as const;
 const TRAINING = [...SCORED, 'progress', 'coach', 'gradualPanels'] as const;
 const UNSCORED = ['controls', 'restart', 'handbook', 'clusterView', 'failureTest'] as const;
 
@@ -86,6 +88,15 @@ export const modes = {
     disclosure: 'full',
     features: [...UNSCORED, 'export', 'faults'],
   },
+  /** A year in production, which has its own goal and results. */
+  year: {
+    storage: 'level',
+    clock: 'user',
+    lock: 'browser',
+    commands: 'local',
+    disclosure: 'level',
+    features: [...UNSCORED, 'technician', 'export'],
+  },
   /** The situation that a question or a handbook page describes. */
   exercise: {
     storage: 'tab',
@@ -111,7 +122,7 @@ export const modes = {
     lock: 'browser',
     commands: 'local',
     disclosure: 'exam',
-    features: ['controls', 'restart', 'objectives', 'clusterView'],
+    features: ['controls', 'restart', 'objectives', 'technician', 'clusterView'],
   },
   /** A lab or performance task in a self-study or hosted exam. */
   exam: {
@@ -120,7 +131,7 @@ export const modes = {
     lock: 'browser',
     commands: 'local',
     disclosure: 'exam',
-    features: ['controls', 'objectives', 'clusterView'],
+    features: ['controls', 'objectives', 'technician', 'clusterView'],
   },
   class: {
     storage: 'seat',
@@ -146,7 +157,7 @@ export const modes = {
     lock: 'none',
     commands: 'desk',
     disclosure: 'level',
-    features: ['objectives', 'debrief', 'export', 'rehearsal', ...AIDS],
+    features: ['objectives', 'technician', 'debrief', 'export', 'rehearsal', ...AIDS],
   },
 } as const satisfies Readonly<Record<string, Mode>>;
 

@@ -4,7 +4,7 @@ import { translate } from '#i18n';
 import { ms } from '#kernel';
 import type { CompiledLevel } from '#levels';
 import type { PacerHost } from '#session';
-import { listPagerMessages } from './pager/pager-messages.ts';
+import { listPagerMessages, type PagerMessage } from './pager/pager-messages.ts';
 import { getPagerOptions } from './pager/pager-options.ts';
 
 /** Connects a pacer to the browser's clock, and to what the play screen shows. */
@@ -13,13 +13,14 @@ export function createPacerHost(
   disclosure: Disclosure,
   isManagerMuted: () => boolean,
 ): PacerHost {
-  let cached: { readonly events: World['events']; readonly times: readonly number[] } | undefined;
-  const listMessageTimes = (world: World) => {
+  let cached: { readonly events: World['events']; readonly messages: readonly PagerMessage[] } | undefined;
+  const listMessages = (world: World) => {
+    if (cached?.events === world.events) return cached.messages;
     // Every language has the same tickets.
     const options = getPagerOptions(level, 'en', isManagerMuted());
-    return listPagerMessages({ ...world, now: ms(Number.MAX_SAFE_INTEGER) }, translate, options).map(
-      ({ at }) => at,
-    );
+    const messages = listPagerMessages({ ...world, now: ms(Number.MAX_SAFE_INTEGER) }, translate, options);
+    cached = { events: world.events, messages };
+    return messages;
   };
   return {
     now: () => performance.now(),
@@ -30,9 +31,8 @@ export function createPacerHost(
     endsStep: disclosure.internals
       ? undefined
       : (before, after) => hasVisibleChange(before, after, disclosure),
-    listMessageTimes(world) {
-      if (cached?.events !== world.events) cached = { events: world.events, times: listMessageTimes(world) };
-      return cached.times;
-    },
+    listMessageTimes: (world) => listMessages(world).map(({ at }) => at),
+    listAlertTimes: (world) =>
+      listMessages(world).flatMap(({ at, tone }) => (tone === 'alarm' || tone === 'warning' ? at : [])),
   };
 }

@@ -1,7 +1,7 @@
 import type { Command } from '#domain';
 import { isIncidentCommand } from '#domain/selectors';
 import type { CommandLogEntry } from '#kernel';
-import { isRealTime, type Session } from '#session';
+import { allowsUndo, type Session } from '#session';
 
 /** The trainee's undoable actions. Commands that come from one button press count as one action. */
 export interface UndoHistory {
@@ -68,7 +68,7 @@ export function createUndoHistory(
   });
   const lastAction = () => {
     const { world } = session.frame();
-    if (session.level.isTest === true || world.goal.outcome !== 'running' || isRealTime(world)) return null;
+    if (session.level.isTest === true || !allowsUndo(world)) return null;
     return listActions(session).findLast(({ seq }) => !groupedSeqs.has(seq)) ?? null;
   };
   return {

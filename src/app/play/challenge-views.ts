@@ -22,6 +22,7 @@ export interface GameLayoutProps {
 export interface ChallengeViews {
   readonly Requirements: ComponentType<{ readonly level: CompiledLevel }>;
   readonly Scoring: ComponentType<{ readonly level: CompiledLevel }>;
+  readonly YearLink: ComponentType<{ readonly level: CompiledLevel }>;
   readonly Layout: ComponentType<GameLayoutProps>;
   readonly Debrief: ComponentType<DebriefViewProps>;
 }

@@ -1,6 +1,7 @@
 import { levelIndex } from 'virtual:levels';
 import { useTranslation } from 'react-i18next';
 import { selectTranslation } from '#i18n';
+import { findYearChallengeId } from '../platform/routes/year-ids.ts';
 import { useServices } from '../platform/services.ts';
 import {
   type CustomLevelIndex,
@@ -16,8 +17,8 @@ export function getLevelTitleAndSummary(
   language: string,
   customLevels: CustomLevelIndex,
 ): LevelTitleAndSummary {
-  const entry =
-    customLevels[stripEditorPlaySuffix(levelId)] ?? levelIndex.find((level) => level.id === levelId);
+  const id = findYearChallengeId(levelId) ?? levelId;
+  const entry = customLevels[stripEditorPlaySuffix(id)] ?? levelIndex.find((level) => level.id === id);
   const text = entry && selectTranslation<Partial<LevelTitleAndSummary>>(entry.text, language);
   return {
     title: text?.title || stripCustomPrefix(stripEditorPlaySuffix(levelId)),

@@ -5,6 +5,7 @@ import type { DatabaseEvents } from '../exchange/databases/events.ts';
 import type { ExchangeEvents } from '../exchange/events.ts';
 import type { GoExchangeEvents } from '../goexchange/events.ts';
 import type { HardwareEvents } from '../hardware/events.ts';
+import type { ProductionEvents } from '../production/events.ts';
 import type { RepairEvents } from '../repair/events.ts';
 import type { RunEvents } from '../run/events.ts';
 import type { ShelfEvents } from '../shelf/events.ts';
@@ -25,6 +26,7 @@ export interface DomainEventDataByType
     DatabaseEvents,
     DiskEvents,
     GoExchangeEvents,
-    RunEvents {}
+    RunEvents,
+    ProductionEvents {}
 
 export type DomainEventType = keyof DomainEventDataByType;

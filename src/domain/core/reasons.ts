@@ -517,6 +517,12 @@ export const reasonCodes = [
   'incident.tooMuchEvidence',
   'incident.tooManyUpdates',
   'incident.alreadyStarted',
+  'year.notAYear',
+  'year.notInReview',
+  'year.noMoney',
+  'year.notReturnable',
+  'year.proposalClosed',
+  'year.noDiagnosisDue',
   // design challenges
   'design.notAChallenge',
   'design.nothingToCopy',

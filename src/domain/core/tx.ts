@@ -12,6 +12,7 @@ import {
 import type { NlbCluster } from '../balancing/world.ts';
 import type { Cluster } from '../cluster/world.ts';
 import type { IssuedLicense } from '../goexchange/world.ts';
+import type { Year } from '../production/world.ts';
 import type { SparesCart } from '../repair/world.ts';
 import type { Goal } from '../run/goal.ts';
 import type { Ledger } from '../run/ledger.ts';
@@ -243,6 +244,11 @@ export class Tx {
   /** Replaces the outage ledger. */
   setLedger(ledger: Ledger): void {
     this.update({ ledger });
+  }
+
+  /** Replaces the state of the year in production. */
+  setYear(year: Year): void {
+    this.update({ year });
   }
 
   /** Replaces the state of the objectives. */

@@ -34,6 +34,7 @@ export function updateWorld(world: World, fields: Partial<World>): World {
     applicationServices: world.applicationServices,
     boughtLicences: world.boughtLicences,
     issuedLicences: world.issuedLicences,
+    year: world.year,
     goal: world.goal,
     ledger: world.ledger,
     events: world.events,

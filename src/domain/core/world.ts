@@ -6,6 +6,7 @@ import type { BackupPolicy } from '../exchange/databases/world.ts';
 import type { ExchangeVirtualServer, InitialMailboxLayout } from '../exchange/world.ts';
 import type { IssuedLicense, PurchasedLicenses } from '../goexchange/world.ts';
 import type { Cable, Device, Disk, Port, Sites } from '../hardware/world.ts';
+import type { Year } from '../production/world.ts';
 import type { SparesCart } from '../repair/world.ts';
 import type { Goal, PlannedFault } from '../run/goal.ts';
 import type { Ledger } from '../run/ledger.ts';
@@ -104,6 +105,8 @@ export interface World {
   readonly boughtLicences?: PurchasedLicenses | undefined;
   /** The licenses issued to servers. Absent until GOexchange is first installed. */
   readonly issuedLicences?: readonly IssuedLicense[] | undefined;
+  /** The state of a year in production. Absent in any other run. */
+  readonly year?: Year | undefined;
   readonly goal: Goal;
   readonly ledger: Ledger;
   readonly events: readonly DomainEvent[];

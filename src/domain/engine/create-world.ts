@@ -5,6 +5,7 @@ import { emptyNetworkFaultState } from '../core/network-environment.ts';
 import { Tx } from '../core/tx.ts';
 import type { Entities, World } from '../core/world.ts';
 import { addDevice, addDisk } from '../hardware/device-setup.ts';
+import { openYear } from '../production/quarters.ts';
 import { isTraineeCause } from '../run/conduct/unsafe-act.ts';
 import { emptyHandover } from '../run/handover/handover.ts';
 import { openHandover } from '../run/handover/track-weaknesses.ts';
@@ -149,6 +150,7 @@ export function beginRun(world: World, setup: WorldSetup): World {
   tx.setLedger(emptyLedger);
   for (const fault of setup.faults)
     tx.put('fault', fault.id, { ...fault, state: 'waiting', strikesAt: null, hit: null });
+  if (setup.year !== undefined) openYear(tx, setup.year);
   tx.schedule('goal', { type: 'DEADLINE' }, setup.deadlineMs);
   // Force a settle pass, because the new ledger and objectives have not yet been evaluated against this
   // world.

@@ -8,6 +8,7 @@ import { exchangeResourceDll } from '../exchange/resource-dll.ts';
 import { exchangeSubject } from '../exchange/subject.ts';
 import { goExchangeSubject } from '../goexchange/subject.ts';
 import { hardwareSubject } from '../hardware/subject.ts';
+import { productionSubject } from '../production/subject.ts';
 import { repairSubject } from '../repair/subject.ts';
 import { runSubject } from '../run/subject.ts';
 import { shelfSubject } from '../shelf/subject.ts';
@@ -26,6 +27,7 @@ const orderedSubjects = [
   databasesSubject,
   designSubject,
   runSubject,
+  productionSubject,
 ] as const;
 
 /** All subjects, in the order in which they settle. Changing this order changes the simulation rules. */

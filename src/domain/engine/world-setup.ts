@@ -7,6 +7,7 @@ import type { InitialMailboxLayout } from '../exchange/world.ts';
 import type { PurchasedLicenses } from '../goexchange/world.ts';
 import type { DeviceSetup } from '../hardware/device-setup.ts';
 import type { CableKind, Sites } from '../hardware/world.ts';
+import type { YearRules } from '../production/world.ts';
 import type { RaidSetup } from '../repair/raid/raid-setup.ts';
 import type { SparesCart } from '../repair/world.ts';
 import type { Constraint } from '../run/conduct/unsafe-act.ts';
@@ -34,7 +35,7 @@ export interface DiskSetup {
 /** A level's input to the engine. `src/levels` compiles it from YAML. */
 export interface WorldSetup {
   readonly levelId: string;
-  /** The clock time at simulation time 0, in ms since 00:00 on the preceding Monday. */
+  /** The clock time at simulation time 0, in ms since 00:00 on a Monday. */
   readonly startsAtMs: number;
   readonly timing: TimingProfile;
   readonly devices: readonly DeviceSetup[];
@@ -86,4 +87,6 @@ export interface WorldSetup {
   readonly causes?: readonly CauseSetup[];
   /** The customer's requirements. A level that has them is a design challenge. */
   readonly challenge?: ChallengeRules;
+  /** The rules of a year in production. They are derived from a challenge and a design. */
+  readonly year?: YearRules;
 }

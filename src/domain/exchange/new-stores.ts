@@ -11,7 +11,9 @@ import { databaseMb } from './stores.ts';
 import type { ExchangeVirtualServer, InitialMailboxLayout, MessageStore, StorageGroup } from './world.ts';
 
 /** The default names of a server's storage groups. */
-const groupNames = ['First', 'Second', 'Third', 'Fourth'].map((word) => `${word} Storage Group`);
+export const storageGroupNames = ['First', 'Second', 'Third', 'Fourth'].map(
+  (word) => `${word} Storage Group`,
+);
 
 /** Stores that are too large for their disk are scaled down to this share of its free space [SIM]. */
 const FITTED_SHARE = 0.75;
@@ -70,7 +72,7 @@ export function createInitialStorageGroups(
   layout: InitialMailboxLayout,
 ): readonly StorageGroup[] {
   const { users, storageGroups: count, storeMb } = layout;
-  const names = groupNames.slice(0, count);
+  const names = storageGroupNames.slice(0, count);
   const shares = names.map((_, index) => Math.trunc(users / count) + (index < users % count ? 1 : 0));
   const wantedMb = shares.map((mailboxes) => storeMb ?? databaseMb({ mailboxes }));
   const sizesMb = fitStores(world, dataDirectory, wantedMb);

@@ -125,20 +125,26 @@ const listBuildingFeeds = (world: World): readonly Device[] =>
       world.sites === undefined && uplink && (deviceKind === 'powerFeed' || deviceKind === 'powerStrip'),
   );
 
-/** The utility supply fails. Every building feed is dead, and no technician can change that (HW-37). */
+/** Lists the feed that has this name, or all feeds if the fault has no particular target. */
+function listTargetFeeds(world: World, hit: string): readonly Device[] {
+  const device = findDeviceByName(world, hit);
+  return device?.deviceKind === 'powerFeed' ? [device] : listBuildingFeeds(world);
+}
+
+/** The utility supply fails. One building feed or all of them are dead, and no technician can change that (HW-37). */
 const utilityFault: FaultSpec = {
-  hits: ['cluster'],
+  hits: ['cluster', 'device'],
   targets: 'cluster',
   handbookPage: 'hardware-repair',
-  appliesTo: (world) => listBuildingFeeds(world).length > 0,
-  inject(tx) {
-    for (const { id } of listBuildingFeeds(tx.world)) tx.patch('device', id, { siteDown: true });
+  appliesTo: (world, hit) => listTargetFeeds(world, hit).length > 0,
+  inject(tx, hit) {
+    for (const { id } of listTargetFeeds(tx.world, hit)) tx.patch('device', id, { siteDown: true });
   },
-  heal(tx) {
-    for (const feed of listBuildingFeeds(tx.world))
+  heal(tx, hit) {
+    for (const feed of listTargetFeeds(tx.world, hit))
       tx.put('device', feed.id, withoutFields(feed, 'siteDown'));
   },
-  healed: (world) => listBuildingFeeds(world).every(({ siteDown }) => siteDown !== true),
+  healed: (world, hit) => listTargetFeeds(world, hit).every(({ siteDown }) => siteDown !== true),
 };
 
 /** Power, cable, port, device and site faults. */

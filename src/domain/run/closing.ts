@@ -40,7 +40,7 @@ export const hasOpenWork = (world: World): boolean =>
   listUndoneObjectiveIds(world).length > 0 ||
   listIntroducedWeaknesses(world).length > 0;
 
-function endRun(tx: Tx, outcome: 'won' | 'lost'): void {
+export function endRun(tx: Tx, outcome: 'won' | 'lost'): void {
   tx.setGoal({ ...tx.world.goal, outcome, endedAt: tx.world.now, closesBy: null });
   tx.emit('level.ended', 'level', { outcome });
 }

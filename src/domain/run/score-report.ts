@@ -70,6 +70,18 @@ export interface DesignScores {
   readonly weaknesses?: readonly Weakness[] | undefined;
 }
 
+/** The scores of a year in production. */
+export interface YearScores {
+  /** The downtime that counts against the target, in minutes per user. */
+  readonly downtimeMinutes: number;
+  readonly targetMinutes: number;
+  readonly metTarget: boolean;
+  /** The money that is left, in dollars. It can be negative. */
+  readonly money: number;
+  /** Whether the trainee could pause during an outage and undo commands. */
+  readonly isRelaxed: boolean;
+}
+
 /** The score of a run so far: its outcome, downtime, availability, time at risk and medal. */
 export interface ScoreReport {
   readonly outcome: 'running' | 'won' | 'lost';
@@ -103,6 +115,8 @@ export interface ScoreReport {
   readonly diagnosis?: GradedDiagnosis;
   /** The scores of the submitted design. Present only in a design challenge, where they decide the medal. */
   readonly design?: DesignScores;
+  /** Present only in a year in production, where these scores decide the medal. */
+  readonly year?: YearScores;
   /** Present if the run was played without pause and undo. */
   readonly realTime?: true;
   /** The number of times that the trainee used undo. Absent if they never did. */

@@ -2,6 +2,7 @@ import { z } from 'zod';
 import { designLimits } from '#domain';
 import { type DeviceModelName, deviceModels } from '../device-models.ts';
 import { durationSchema, machineNameSchema, slugSchema } from '../field-schemas.ts';
+import { yearSchema } from './year-schema.ts';
 
 const modelNames = Object.keys(deviceModels) as [DeviceModelName, ...DeviceModelName[]];
 const licenseKinds = ['windowsEnterprise', 'exchangeEnterprise', 'frontEnd', 'mirroring'] as const;
@@ -76,6 +77,7 @@ export const challengeSchema = z
       .default({})
       .describe('Overrides for the default prices, failure rates and repair times.'),
     siteFailure: catalogEntry.omit({ price: true }).optional().describe('Overrides for the loss of a site.'),
+    year: yearSchema.optional(),
   })
   .describe("The customer's requirements. A level that declares them is a design challenge.");
 

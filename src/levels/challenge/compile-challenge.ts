@@ -33,7 +33,14 @@ function compileCatalog({ devices, shelf }: LevelFile, { catalog, siteFailure }:
 }
 
 export function compileChallenge(level: LevelFile, challenge: ChallengeFile): ChallengeRules {
-  const { virtualServers, maintenance, catalog: _catalog, siteFailure: _siteFailure, ...limits } = challenge;
+  const {
+    virtualServers,
+    maintenance,
+    catalog: _catalog,
+    siteFailure: _siteFailure,
+    year: _year,
+    ...limits
+  } = challenge;
   return {
     ...limits,
     maintenance: maintenance.map(({ device, eachNode, ...state }) => ({

@@ -10,7 +10,12 @@ import { countScoredUsers, exchangePrerequisiteComponents, MAX_STORAGE_GROUPS } 
 import { err, ms, ok, type Result } from '#kernel';
 import type { CompiledLevel } from '#levels';
 import { listClusterCommands } from '../cluster-plan/cluster-commands.ts';
-import { createDomainSetup, evsName, listDiskSizesMb } from '../cluster-plan/cluster-plan.ts';
+import {
+  type ClusterPlan,
+  createDomainSetup,
+  evsName,
+  listDiskSizesMb,
+} from '../cluster-plan/cluster-plan.ts';
 import { createFreePlayLevel, freePlayGoal } from '../cluster-plan/free-play-level.ts';
 import { getInitialWorld, runSetupSteps } from '../initial-world.ts';
 import { worldToScriptTarget } from '../play-script.ts';
@@ -25,6 +30,16 @@ import { checkCabling, checkLoads, checkPower, planCluster } from './survey-cabl
 export const DESIGN_SEED = 1;
 
 type BuildResult = Result<CompiledLevel, readonly DesignProblem[]>;
+
+/** The ways in which a build differs from the one that a challenge tests. */
+export interface BuildPurpose {
+  adaptSetup(setup: WorldSetup): WorldSetup;
+  adaptPlan(plan: ClusterPlan, setup: WorldSetup): ClusterPlan;
+  /** The number of days that the setup steps have. */
+  readonly setupDays: number;
+}
+
+const forTesting: BuildPurpose = { adaptSetup: (setup) => setup, adaptPlan: (plan) => plan, setupDays: 1 };
 
 /** Divides the users evenly among the virtual servers. Those that are built first get any remainder. */
 function listMailboxes(setup: WorldSetup, { rows }: BuildOrder): NonNullable<WorldSetup['mailboxes']> {
@@ -144,22 +159,30 @@ function checkBuild(built: CompiledLevel, users: number, consoleChanges: number)
  * Turns a design into a level without objectives, whose setup steps build the cluster with ordinary commands.
  * Start it with `DESIGN_SEED`.
  */
-export function buildDesign(challenge: CompiledLevel, design: Design): BuildResult {
+export function buildDesign(
+  challenge: CompiledLevel,
+  design: Design,
+  purpose: BuildPurpose = forTesting,
+): BuildResult {
   const parts = listDesignParts(challenge.setup, design);
   const sheetProblems = checkSheet(challenge.setup, design, parts);
   if (sheetProblems.length > 0) return err(sheetProblems);
   const changes = parseConsoleChanges(design.sheet);
   if (!changes.ok) return err([changes.error]);
   const order = getBuildOrder(challenge.setup, design, parts);
-  const setup = createSetup(challenge.setup, design, parts, order);
+  const setup = purpose.adaptSetup(createSetup(challenge.setup, design, parts, order));
   const assembled = assemble(setup, design, parts);
   if (!assembled.ok) return assembled;
-  const built = createFreePlayLevel(setup, [
-    ...listAssemblyCommands(design),
-    ...listStartCommands(design, parts),
-    ...listClusterCommands(planCluster(assembled.value, design, parts, order)),
-    ...changes.value,
-  ]);
+  const built = createFreePlayLevel(
+    setup,
+    [
+      ...listAssemblyCommands(design),
+      ...listStartCommands(design, parts),
+      ...listClusterCommands(purpose.adaptPlan(planCluster(assembled.value, design, parts, order), setup)),
+      ...changes.value,
+    ],
+    purpose.setupDays,
+  );
   const problems = checkBuild(built, challenge.setup.mailUsers, changes.value.length);
   return problems.length === 0 ? ok(built) : err(problems);
 }

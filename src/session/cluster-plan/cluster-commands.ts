@@ -1,4 +1,5 @@
 import type { Command, CommandOf } from '#domain';
+import { storageGroupNames } from '#domain/selectors';
 import {
   addressOf,
   type ClusterPlan,
@@ -9,6 +10,8 @@ import {
 } from './cluster-plan.ts';
 
 const evsDriveLetter = (index: number): string => String.fromCharCode('S'.charCodeAt(0) + index);
+
+const logDriveLetter = (index: number): string => String.fromCharCode('L'.charCodeAt(0) - index);
 
 /** Returns the commands that build the plan's clusters, in the order that an administrator would use. */
 export function listClusterCommands(plan: ClusterPlan): readonly Command[] {
@@ -28,12 +31,11 @@ export function listClusterCommands(plan: ClusterPlan): readonly Command[] {
         path: 'C:\\Program Files\\Exchsrvr',
       }),
     ),
-    // Recover Mailbox Data requires Service Pack 1 (Y-26).
-    ...(plan.hasLogDrive ? exchangeNodes : []).map(
+    ...(plan.hasServicePack1 ? exchangeNodes : []).map(
       (node): Command => ({ type: 'installExchangeServicePack', node, pack: 1 }),
     ),
     ...(plan.creationOrder ?? [...servers.keys()]).flatMap((index) => servers[index] ?? []),
-    ...(plan.hasLogDrive ? moveLogsAndScheduleBackup(first.name) : []),
+    ...(plan.hasLogDrive ? plan.virtualServers : []).flatMap(moveLogsAndScheduleBackup),
     ...plan.frontEnds.flatMap(({ name, adapter }, index) => addNlbHost(plan, name, adapter, index)),
   ];
 }
@@ -84,7 +86,10 @@ function formatDisks(plan: ClusterPlan, node: string): readonly Command[] {
   const volumes = [
     { letter: firstDriveLetter(plan), label: plan.quorum === 'disk' ? 'Quorum' : 'MSDTC' },
     ...plan.virtualServers.map((_, index) => ({ letter: evsDriveLetter(index), label: evsName(index) })),
-    ...(plan.hasLogDrive ? [{ letter: 'L', label: 'Logs' }] : []),
+    ...(plan.hasLogDrive ? plan.virtualServers : []).map((_, index) => ({
+      letter: logDriveLetter(index),
+      label: 'Logs',
+    })),
   ];
   return volumes.flatMap((volume, index): readonly Command[] => [
     { type: 'initialiseDisk', node, disk: index + 1 },
@@ -142,15 +147,16 @@ function createEvs(plan: ClusterPlan, server: PlannedVirtualServer, index: numbe
   const { mask, administrativeGroup, routingGroup } = standardNames;
   const move: readonly Command[] =
     owner === plan.nodes[0]?.name ? [] : [{ type: 'moveGroup', group, to: owner }];
-  const logDisks = plan.hasLogDrive ? ['Disk L:'] : [];
+  const logDisks = plan.hasLogDrive ? [`Disk ${logDriveLetter(index)}:`] : [];
+  const diskGroup = index + (plan.quorum === 'disk' ? 1 : 2);
   return [
     { type: 'createGroup', group, description: '', preferredOwners: [] },
     { type: 'changeResourceGroup', resource: `Disk ${letter}:`, group },
     // The New Server Cluster Wizard creates one group for each shared disk (E-28).
-    { type: 'deleteGroup', group: `Disk Group ${index + (plan.quorum === 'disk' ? 1 : 2)}` },
+    { type: 'deleteGroup', group: `Disk Group ${diskGroup}` },
     ...logDisks.flatMap((resource): readonly Command[] => [
       { type: 'changeResourceGroup', resource, group },
-      { type: 'deleteGroup', group: 'Disk Group 2' },
+      { type: 'deleteGroup', group: `Disk Group ${diskGroup + plan.virtualServers.length}` },
     ]),
     ...move,
     { type: 'setGroupProperties', group, preferredOwners: [...preferredOwners], ...policy },
@@ -177,18 +183,17 @@ function createEvs(plan: ClusterPlan, server: PlannedVirtualServer, index: numbe
   ];
 }
 
-/** Moves EVS1's logs to their own drive, and schedules a full backup before nightly maintenance (A-37, D-16). */
-function moveLogsAndScheduleBackup(node: string): readonly Command[] {
-  const server = { node, server: evsName(0) };
-  const logPath = 'L:\\Exchsrvr\\mdbdata';
+/** Moves a server's logs to their own drive, and schedules a full backup before nightly maintenance (A-37, D-16). */
+function moveLogsAndScheduleBackup(planned: PlannedVirtualServer, index: number): readonly Command[] {
+  const server = { node: planned.preferredOwners[0], server: evsName(index) };
+  const moves = storageGroupNames
+    .slice(0, planned.storageGroups ?? 1)
+    .map((storageGroup, number): Command => {
+      const logPath = `${logDriveLetter(index)}:\\Exchsrvr\\mdbdata${number === 0 ? '' : number + 1}`;
+      return { type: 'setStorageGroupPaths', ...server, storageGroup, logPath, systemPath: logPath };
+    });
   return [
-    {
-      type: 'setStorageGroupPaths',
-      ...server,
-      storageGroup: 'First Storage Group',
-      logPath,
-      systemPath: logPath,
-    },
+    ...moves,
     {
       type: 'scheduleBackup',
       ...server,

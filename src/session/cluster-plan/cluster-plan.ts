@@ -44,6 +44,8 @@ export interface PlannedVirtualServer {
   readonly preferredOwners: readonly [string, ...string[]];
   /** An empty list means all nodes. */
   readonly possibleOwners: readonly string[];
+  /** Defaults to one. */
+  readonly storageGroups?: number;
   readonly policy?: Pick<CommandOf<'setGroupProperties'>, 'failoverThreshold' | 'failback'>;
 }
 
@@ -58,8 +60,10 @@ export interface ClusterPlan {
   readonly virtualServers: readonly PlannedVirtualServer[];
   /** The indexes of the virtual servers, in the order of their creation. Defaults to ascending order. */
   readonly creationOrder?: readonly number[];
-  /** Whether the last disk holds the logs of EVS1, which then also gets a nightly backup. */
+  /** Whether each virtual server has a log drive, after all data disks, and a nightly backup. */
   readonly hasLogDrive?: boolean;
+  /** Setup restarts each node, which leaves the disk groups in place only with up to two nodes. */
+  readonly hasServicePack1?: boolean;
 }
 
 const QUORUM_DISK_MB = 1_024;

@@ -39,9 +39,17 @@ const toSetupSteps = (commands: readonly Command[]): readonly CompiledScriptStep
     command,
   }));
 
-/** Returns a level with all consoles and no text, whose setup steps run the commands on the previous day. */
-export function createFreePlayLevel(setup: WorldSetup, commands: readonly Command[]): CompiledLevel {
-  const rules = { setup, horizonMs: DAY_MS, past: { steps: toSetupSteps(commands), lengthMs: DAY_MS } };
+/** Returns a level with all consoles and no text, whose setup steps run the commands in the previous days. */
+export function createFreePlayLevel(
+  setup: WorldSetup,
+  commands: readonly Command[],
+  days = 1,
+): CompiledLevel {
+  const rules = {
+    setup,
+    horizonMs: DAY_MS,
+    past: { steps: toSetupSteps(commands), lengthMs: days * DAY_MS },
+  };
   return {
     id: setup.levelId,
     hash: levelHashOf(rules),

@@ -1,7 +1,7 @@
 import { advanceWorldTo, type OngoingOutage, type World } from '#domain';
 
 /** The queue recipients that belong to the run: its deadline, planned faults, technicians and colleagues. */
-const runRecipients: ReadonlySet<string> = new Set(['goal', 'faults', 'colleagues', 'delegations']);
+const runRecipients: ReadonlySet<string> = new Set(['goal', 'faults', 'colleagues', 'delegations', 'year']);
 
 function restartOutage({ repeating: _repeating, ...outage }: OngoingOutage, { now }: World): OngoingOutage {
   return { ...outage, from: now, began: now };
@@ -16,6 +16,7 @@ export function forkForFailureTest(world: World): World {
   const open = Object.entries(ledger.open).map(([evs, outage]) => [evs, restartOutage(outage, world)]);
   const fork: World = {
     ...world,
+    year: undefined,
     entities: { ...world.entities, fault: {} },
     queue: world.queue.filter(({ to }) => !runRecipients.has(to)),
     goal: {

@@ -3,6 +3,7 @@ import { areObjectivesMet } from '#domain/selectors';
 import { isChallenge } from '../challenge/design-parts.ts';
 import { scoreChallenge } from '../challenge/score-design.ts';
 import type { Session } from '../session-types.ts';
+import { scoreYear } from '../year/score-year.ts';
 import { assessRun, getParUnderEarlierRules } from './assess-run.ts';
 import { hasLostData } from './handover.ts';
 
@@ -11,6 +12,7 @@ export function scoreRun(session: Session): ScoreReport {
   const { world } = session.frame();
   const { horizonMs } = session.level;
   if (isChallenge(session.level)) return scoreChallenge(session.level, world);
+  if (world.year !== undefined) return scoreYear(world);
   if (world.goal.outcome === 'running') return buildScoreReport(world, { horizonMs, floorUserMs: null });
   const { margins, floorUserMs: originalPar = null } = session.base?.criteria ?? {};
   if (world.goal.usesEarlierScoring === true)

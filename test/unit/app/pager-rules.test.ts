@@ -6,7 +6,7 @@ import { listOutageCalls } from '../../../src/app/game/pager/calls.ts';
 const event = (type: DomainEvent['type'], minute: number) =>
   ({ type, at: minutes(minute), data: { evs: 'evs:one', users: 120 } }) as DomainEvent;
 const callsAt = (minute: number, events: readonly DomainEvent[], hasManager = false) =>
-  listOutageCalls(events, ms(minutes(minute)), hasManager).map(({ turn }) => turn);
+  listOutageCalls(events, ms(minutes(minute)), { hasManager, hasLateCalls: false }).map(({ turn }) => turn);
 const outage = event('users.lost', 0);
 
 describe('calls about an outage', () => {

@@ -8,6 +8,8 @@ const userCalls = [
   [minutes(10), 'waiting10'],
   [minutes(30), 'waiting30'],
 ] as const;
+/** Under real-time pressure, this call replaces the immediate report of the outage. */
+const lateCall = [minutes(1), 'firstCall'] as const;
 const managerCalls = [
   [minutes(3), 'howLong'],
   [minutes(6), 'restartAll'],
@@ -19,6 +21,7 @@ const FOLLOW_UP_DELAY = seconds(45);
 /** The text key of a phone call about an outage. */
 export type OutageCallTextKey =
   | (typeof userCalls | typeof managerCalls)[number][1]
+  | (typeof lateCall)[1]
   | (typeof followUpCalls)[number];
 
 interface Call {
@@ -32,7 +35,7 @@ const MANAGER = 'manager';
 
 /** Returns the ID under which a status update to the caller is logged. */
 export const callerOf = (turn: OutageCallTextKey): string =>
-  userCalls.some(([, key]) => key === turn) ? turn : MANAGER;
+  [lateCall, ...userCalls].some(([, key]) => key === turn) ? turn : MANAGER;
 
 /**
  * Returns the outage calls received by `now`. Includes the manager's calls if `hasManager` is set. After a
@@ -41,16 +44,17 @@ export const callerOf = (turn: OutageCallTextKey): string =>
 export function listOutageCalls(
   events: readonly DomainEvent[],
   now: SimTime,
-  hasManager: boolean,
+  { hasManager, hasLateCalls }: { readonly hasManager: boolean; readonly hasLateCalls: boolean },
   updates: readonly StatusUpdate[] = [],
 ): readonly Call[] {
+  const calls = [...(hasLateCalls ? [lateCall] : []), ...userCalls, ...(hasManager ? managerCalls : [])];
   const found: Call[] = [];
   const outages = new Map<string, DomainEvent & { readonly type: 'users.lost' }>();
   const addCalls = (evs: string, until: SimTime) => {
     const event = outages.get(evs);
     if (event === undefined) return;
     outages.delete(evs);
-    for (const [afterMs, turn] of hasManager ? [...userCalls, ...managerCalls] : userCalls) {
+    for (const [afterMs, turn] of calls) {
       const at = ms(event.at + afterMs);
       const isInformed =
         callerOf(turn) === MANAGER &&

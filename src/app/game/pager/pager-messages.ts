@@ -8,6 +8,7 @@ import type { ColleagueMistakeRef } from '#levels';
 import { callerOf, listOutageCalls, type OutageCallTextKey } from './calls.ts';
 import { type ComplaintTextKey, listComplaintReports } from './complaints.ts';
 import { listNetworkStatusChanges, type NetworkStatusChange } from './network-status-changes.ts';
+import { listProductionEvents } from './production-events.ts';
 import { createTicketCard, listFaultsDueForTicket, type TicketsByFault, ticketIdOf } from './tickets.ts';
 
 /** A pager message. It reports a symptom or a user complaint, never the cause. */
@@ -34,12 +35,13 @@ export interface PagerOptions {
   /** Returns the level's explanation of a colleague's mistake. */
   readonly describeMistake?: (mistake: ColleagueMistakeRef) => string | undefined;
   readonly hasManager?: boolean;
+  readonly isShift?: boolean;
   /** Only `full` monitoring, the default, raises alerts about lost redundancy and storage arrays. */
   readonly monitoring?: RiskReportingMode | undefined;
 }
 
 /** The part of the world that the pager reads: events, the current time, jobs and status updates. */
-export type PagerWorldState = Pick<World, 'events' | 'now'> & {
+export type PagerWorldState = Pick<World, 'events' | 'now' | 'year'> & {
   readonly entities: Pick<World['entities'], 'job'>;
   readonly goal?: Pick<World['goal'], 'incident'>;
 };
@@ -136,23 +138,26 @@ const unreportedEvents: Partial<Record<RiskReportingMode, RegExp>> = {
 
 function listAlerts(
   world: PagerWorldState,
-  { hasManager = false, monitoring = 'full', describeMistake }: PagerOptions,
+  { hasManager = false, isShift = false, monitoring = 'full', describeMistake }: PagerOptions,
 ): readonly Alert[] {
   const { now } = world;
-  const events = eventsSinceRunStart(world.events);
+  const events = (world.year === undefined ? eventsSinceRunStart : listProductionEvents)(world.events);
+  const hasLateCalls = world.year !== undefined || (isShift && world.goal?.incident?.isRealTime === true);
   const networkAlerts = listNetworkStatusChanges(events).map(
     ({ event, network, turn }): Alert => ({ event, at: event.at, turn, params: { network } }),
   );
   // Every node logs `network.down`, sometimes repeatedly. The status changes above replace those events.
   const others = events
-    .filter(({ type }) => type !== 'network.down')
+    .filter(({ type }) => type !== 'network.down' && (type !== 'users.lost' || !hasLateCalls))
     .filter((event) => !isRestoredEmpty(event, events))
     .filter((event) => !isAutomaticCheck(event) && !isColleagueJob(event, events))
     .filter(({ type }) => unreportedEvents[monitoring]?.test(type) !== true);
   return [
-    ...listOutageCalls(events, now, hasManager, world.goal?.incident?.updates),
+    ...listOutageCalls(events, now, { hasManager, hasLateCalls }, world.goal?.incident?.updates),
     ...listFaultsDueForTicket(events, now).map((alert): Alert => ({ ...alert, turn: 'ticket' })),
-    ...listComplaintReports(world.events, now).map((alert): Alert => ({ ...alert, turn: 'complaint' })),
+    ...listComplaintReports(world.year === undefined ? world.events : events, now).map(
+      (alert): Alert => ({ ...alert, turn: 'complaint' }),
+    ),
     ...networkAlerts,
     ...others.map((event): Alert => {
       const params =

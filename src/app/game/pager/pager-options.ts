@@ -12,5 +12,6 @@ export const getPagerOptions = (
   tickets: getLocalizedLevelText(level, language)?.tickets,
   describeMistake: (mistake) => findMistakeText(getLocalizedLevelText(level, language), mistake)?.summary,
   hasManager: isOnCallLevel(level) && !isManagerMuted,
+  isShift: isOnCallLevel(level),
   monitoring: level.monitoring,
 });

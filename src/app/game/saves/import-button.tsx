@@ -2,6 +2,7 @@ import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { findSandboxId } from '../../platform/routes/sandbox-ids.ts';
 import { navigate } from '../../platform/routes/use-route.ts';
+import { findYearChallengeId } from '../../platform/routes/year-ids.ts';
 import { useServices } from '../../platform/services.ts';
 import { FileButton } from '../../shell/controls/file-button.tsx';
 
@@ -24,7 +25,9 @@ export function ImportButton({ className }: { readonly className?: string }) {
     if (result.kind === 'run') {
       const { levelId } = result;
       const sandboxId = findSandboxId(levelId);
+      const challengeId = findYearChallengeId(levelId);
       if (sandboxId !== null) navigate({ screen: 'sandbox', sandboxId });
+      else if (challengeId !== null) navigate({ screen: 'year', levelId: challengeId, isRun: true });
       else
         navigate(result.hasEnded ? { screen: 'debrief', levelId } : { screen: 'play', levelId, seed: null });
       return;

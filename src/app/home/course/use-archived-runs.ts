@@ -1,5 +1,6 @@
 import { useCallback, useEffect, useState } from 'react';
 import { isSandboxLevelId } from '../../platform/routes/sandbox-ids.ts';
+import { findYearChallengeId } from '../../platform/routes/year-ids.ts';
 import { useServices } from '../../platform/services.ts';
 import { type ArchivedRun, readArchivedRuns } from '../../platform/store/runs.ts';
 
@@ -10,7 +11,11 @@ export function useArchivedRuns(): readonly [readonly ArchivedRun[], () => void]
   const read = useCallback(
     () =>
       void readArchivedRuns(storage).then((all) =>
-        setRuns(all.filter(({ run }) => !isSandboxLevelId(run.levelId))),
+        setRuns(
+          all.filter(
+            ({ run }) => !isSandboxLevelId(run.levelId) && findYearChallengeId(run.levelId) === null,
+          ),
+        ),
       ),
     [storage],
   );

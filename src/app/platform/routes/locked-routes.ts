@@ -15,6 +15,7 @@ const revealsAnswers = {
   debrief: true,
   editor: true,
   sandbox: true,
+  year: true,
   try: true,
   practice: true,
   exams: true,

@@ -34,6 +34,7 @@ const sectionByScreen = {
   play: 'course',
   debrief: 'course',
   editor: 'course',
+  year: 'course',
   sandbox: 'sandbox',
   try: null,
   practice: 'practice',
@@ -73,5 +74,6 @@ export function hasNavigationBar(route: Route): boolean {
   // An instructor often projects the pages of a class or an exam session.
   if (route.screen === 'trainer') return route.classId === null;
   if (route.screen === 'sandbox') return route.sandboxId === null;
+  if (route.screen === 'year') return route.isRun !== true;
   return !['play', 'try', 'learn'].includes(route.screen);
 }

@@ -20,6 +20,8 @@ export type Route =
       readonly realTime?: boolean;
     }
   | { readonly screen: 'debrief'; readonly levelId: string }
+  /** A year in production for a design challenge: its start page or, with `isRun`, its current run. */
+  | { readonly screen: 'year'; readonly levelId: string; readonly isRun?: true }
   /** The custom level editor. */
   | { readonly screen: 'editor'; readonly levelId: string }
   | { readonly screen: 'settings' }
@@ -73,7 +75,8 @@ export function parseRoute(hash: string, levelIds: readonly string[]): Route {
   if (parts[0] === 'try') return parseTryRoute(parts.slice(1), query) ?? unknown;
   if (parts[0] === 'class') return parseClassRoute(parts.slice(1)) ?? unknown;
   const [screen, levelId, ...rest] = parts;
-  if (rest.length > 0) return unknown;
+  const isYearRun = screen === 'year' && rest.join() === 'run';
+  if (rest.length > 0 && !isYearRun) return unknown;
   if (levelId === undefined) {
     if (screen === undefined) return { screen: 'title' };
     if (screen === 'course') return { screen: 'course', unknown: null };
@@ -85,6 +88,7 @@ export function parseRoute(hash: string, levelIds: readonly string[]): Route {
   if (screen === 'certificate') return { screen, code: levelId };
   if (!levelIds.includes(levelId) && !CUSTOM_LEVEL_ID.test(levelId)) return unknown;
   if (screen === 'debrief') return { screen: 'debrief', levelId };
+  if (screen === 'year') return { screen, levelId, ...(isYearRun && { isRun: true }) };
   if (screen === 'editor' && CUSTOM_LEVEL_ID.test(levelId)) return { screen: 'editor', levelId };
   const seed = parseSeed(new URLSearchParams(query).get('seed'));
   if (screen === 'brief')
@@ -127,6 +131,8 @@ export function hrefOf(route: Route): string {
     case 'debrief':
     case 'editor':
       return `#/${route.screen}/${route.levelId}`;
+    case 'year':
+      return `#/year/${route.levelId}${route.isRun ? '/run' : ''}`;
     case 'play':
       return playHref(route);
   }
@@ -193,7 +199,7 @@ export function isSameScreen(a: Route, b: Route): boolean {
     route.screen === 'practice' && (route.path?.[0] ?? 'question') === 'question';
   if (isQuestion(a) && isQuestion(b)) return true;
   const pageKey = (route: Route): string => {
-    if ('levelId' in route) return route.levelId;
+    if ('levelId' in route && route.screen !== 'year') return route.levelId;
     if (route.screen === 'class') return (route.path ?? []).join('/');
     return route.screen === 'certificate' ? '' : hrefOf(route);
   };

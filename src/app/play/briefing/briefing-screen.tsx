@@ -1,4 +1,4 @@
-import { useId, useState } from 'react';
+import { Suspense, useId, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { CompiledLevel } from '#levels';
 import { loadAnyLevel } from '../../game/custom-levels/load-any-level.ts';
@@ -16,6 +16,7 @@ import { LoadingScreen } from '../../shell/loading-screen.tsx';
 import { formatModuleTitle } from '../../shell/module-title.ts';
 import { useLatestRuns } from '../../shell/use-latest-runs.ts';
 import { useResolvedValue } from '../../shell/use-resolved-value.ts';
+import { useChallengeViews } from '../challenge-views.ts';
 import { BriefingContent, BriefingTopologyAndObjectives } from './briefing-sections.tsx';
 import { RealTimeChoice } from './real-time-choice.tsx';
 
@@ -49,7 +50,7 @@ export function BriefingScreen({ levelId, seed }: BriefingProps) {
         </header>
         <BriefingContent level={level} explainsTerms />
         <div className="briefing-column">
-          <StartForm key={seed} levelId={levelId} seed={seed} setup={level.setup} />
+          <StartForm key={seed} levelId={levelId} seed={seed} level={level} />
           <BriefingTopologyAndObjectives level={level} explainsTerms />
         </div>
       </main>
@@ -57,7 +58,8 @@ export function BriefingScreen({ levelId, seed }: BriefingProps) {
   );
 }
 
-function StartForm({ levelId, seed: linkedSeed, setup }: BriefingProps & Pick<CompiledLevel, 'setup'>) {
+function StartForm({ levelId, seed: linkedSeed, level }: BriefingProps & { readonly level: CompiledLevel }) {
+  const { setup } = level;
   const { t } = useTranslation('app');
   const runs = useLatestRuns();
   const [realTime, setRealTime] = useState(false);
@@ -68,6 +70,7 @@ function StartForm({ levelId, seed: linkedSeed, setup }: BriefingProps & Pick<Co
   const isFinished = outcome === 'won' || outcome === 'lost';
   const isRunning = outcome === 'running' && linkedSeed === undefined;
   // A design gets the same scores with every seed.
+  const challenge = useChallengeViews();
   const hasSeed = setup.challenge === undefined;
   const isValid = seed.trim() === '' || (/^\d{1,10}$/.test(seed.trim()) && Number(seed) <= MAX_SEED);
   const start = async () => {
@@ -108,6 +111,11 @@ function StartForm({ levelId, seed: linkedSeed, setup }: BriefingProps & Pick<Co
             </LinkButton>
           )}
         </div>
+      )}
+      {level.yearPlan !== undefined && (
+        <Suspense>
+          <challenge.YearLink level={level} />
+        </Suspense>
       )}
     </Card>
   );

@@ -1,7 +1,7 @@
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { faultTargetName } from '#content';
-import type { FaultKind, PortId, World } from '#domain';
+import { type FaultKind, type PortId, serviceFees, type World } from '#domain';
 import { listTechnicianCallOptions } from '#domain/selectors';
 import type { Resources } from '#i18n';
 import type { Session } from '#session';
@@ -62,6 +62,9 @@ function CallDialog({ session, onClose }: { readonly session: Session; readonly 
       onClose={onClose}
     >
       <p className="app-text">{t('room:call.body')}</p>
+      {world.year !== undefined && (
+        <p className="app-text">{t('room:call.fee', { price: serviceFees.technician })}</p>
+      )}
       <SelectField
         label={t('room:call.what')}
         value={kind}

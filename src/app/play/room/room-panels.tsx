@@ -211,7 +211,7 @@ export function Sidebar(props: {
       <ErrorBoundary name={t('pager.title')}>
         {visible.outage && (
           <PagerPanel game={game} world={world} isCompact={hasSelection}>
-            {visible.all && game.can.objectives && (
+            {visible.all && game.can.technician && (
               <CallTechnicianButton session={game.session} world={world} />
             )}
           </PagerPanel>

@@ -1,7 +1,7 @@
 import { use, useEffect, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { simVersion } from '#domain';
-import { isChallenge, isRealTime, type Session } from '#session';
+import { isChallenge, isClockForced, type Session } from '#session';
 import type { Game } from '../../game/game.ts';
 import { StorageWarning } from '../../game/saves/storage-warning.tsx';
 import { useStore } from '../../platform/store/external-store.ts';
@@ -144,7 +144,7 @@ function NewerRulesNotice({ session }: { readonly session: Session }) {
 function useRealTimeClock({ session, pacer, isLed }: Game, isRoomVisible: boolean): void {
   const canStart = !useStore(isLed) && isRoomVisible;
   useEffect(() => {
-    if (canStart && isRealTime(session.frame().world) && pacer.pace() === 'paused') pacer.setPace(1);
+    if (canStart && isClockForced(session.frame().world) && pacer.pace() === 'paused') pacer.setPace(1);
   }, [session, pacer, canStart]);
 }
 

@@ -1,5 +1,5 @@
 import { useTranslation } from 'react-i18next';
-import { isRealTime } from '#session';
+import { isClockForced } from '#session';
 import type { Game } from '../../game/game.ts';
 import { usePace, useSessionValue } from '../../game/use-frame.ts';
 import { useStore } from '../../platform/store/external-store.ts';
@@ -18,7 +18,7 @@ export function SpeedControl({ game }: { readonly game: Game }) {
   const { t } = useTranslation(['room', 'app']);
   const pace = usePace(game.pacer);
   const selected = speedIds.find((id) => speeds[id] === pace) ?? null;
-  const canPause = !useSessionValue(game.session, isRealTime);
+  const canPause = !useSessionValue(game.session, isClockForced);
   if (useStore(game.isLed))
     return (
       <p className="top-pace top-led" role="status">

@@ -1,4 +1,4 @@
-import type { CableKind, DeviceSetup, RaidSetup, Shelf, WorldSetup } from '#domain';
+import type { CableKind, DeviceSetup, Shelf, WorldSetup } from '#domain';
 import { exchangePrerequisiteComponents } from '#domain/selectors';
 import {
   cardModels,
@@ -7,9 +7,8 @@ import {
   type DeviceModelName,
   deviceModels,
   getRatingField,
-  MAX_BAYS,
 } from '#levels';
-import { listDiskSizesMb } from '#session';
+import { LARGE_DRIVE_GB, listDiskSizesMb } from '#session';
 import { listDevices, listOtherControllers, type SandboxTemplate } from './catalog.ts';
 
 type Cable = WorldSetup['cables'][number];
@@ -35,30 +34,6 @@ const cable = (cableKind: CableKind, from: string, to: string): Cable => ({ cabl
 const NODES_PER_SWITCH_PAIR = 4;
 /** Without backups, the logs of 300 users fill this disk in less than a week. */
 export const LOG_DISK_MB = 3_072;
-
-const DRIVE_GB = 72;
-/** The size of the hot spare, and of the drives that mirror a data disk. */
-const LARGE_DRIVE_GB = 146;
-/** Smaller disks hold the quorum or logs. */
-const MIN_DATA_DISK_MB = 100 * 1_024;
-
-/**
- * Returns the array's disks. Data disks use RAID 5 if the array has enough bays, and all others use RAID 1. Disks
- * for which no bays remain have no RAID set.
- */
-export function createDisks(sizesMb: readonly number[]): WorldSetup['disks'] {
-  const bays = MAX_BAYS - 1; // One bay holds the hot spare.
-  const isData = (sizeMb: number) => sizeMb >= MIN_DATA_DISK_MB;
-  const fitsRaid5 = 2 * sizesMb.length + sizesMb.filter(isData).length <= bays;
-  return sizesMb.map((sizeMb, index) => {
-    const set: RaidSetup =
-      fitsRaid5 && isData(sizeMb)
-        ? { level: '5', drives: 3, driveGb: DRIVE_GB }
-        : { level: '1', drives: 2, driveGb: isData(sizeMb) ? LARGE_DRIVE_GB : DRIVE_GB };
-    const raid = 2 * (index + 1) <= bays && { raid: set };
-    return { array: 'ARRAY1', number: index + 1, sizeMb, ...raid };
-  });
-}
 
 /** Returns the template's devices, installed in their racks and switched on. */
 export function createDevices({ racks }: SandboxTemplate): readonly DeviceSetup[] {

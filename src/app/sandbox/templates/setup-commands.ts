@@ -21,6 +21,8 @@ function toClusterPlan(template: SandboxTemplate): ClusterPlan {
       possibleOwners: [],
     })),
     hasLogDrive: template.hasLogDrive === true,
+    // Recover Mailbox Data requires Service Pack 1 (Y-26).
+    hasServicePack1: template.hasLogDrive === true,
   };
 }
 

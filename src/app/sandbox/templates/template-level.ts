@@ -4,6 +4,7 @@ import type { CompiledLevel } from '#levels';
 import {
   createDomainSetup,
   createFreePlayLevel,
+  createRaidDisks,
   createSession,
   evsName,
   freePlayGoal,
@@ -13,7 +14,7 @@ import {
 } from '#session';
 import { type SandboxTemplateId, toSandboxLevelId } from '../../platform/routes/sandbox-ids.ts';
 import { listDevices, type SandboxTemplate, sandboxTemplates } from './catalog.ts';
-import { createCables, createDevices, createDisks, fullShelf, LOG_DISK_MB } from './hardware.ts';
+import { createCables, createDevices, fullShelf, LOG_DISK_MB } from './hardware.ts';
 import { listSetupCommands } from './setup-commands.ts';
 
 const HOUR_MS = 3_600_000;
@@ -48,7 +49,7 @@ function createSetup(levelId: string, template: SandboxTemplate): WorldSetup {
     ...(template.hasShelf ? { shelf: fullShelf } : {}),
     ...(template.isMultiSite ? { sites: { London: ['A'], Leeds: ['B'] } } : {}),
     cables: createCables(template),
-    disks: createDisks(diskSizes),
+    disks: createRaidDisks('ARRAY1', diskSizes),
     spares: unlimitedSpares,
     computers: [...listDevices(template, 'NODE'), ...frontEnds].map((name) => ({
       name,

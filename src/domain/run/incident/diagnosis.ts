@@ -2,6 +2,7 @@ import { rows } from '../../core/tables.ts';
 import type { World } from '../../core/world.ts';
 import { listAllStores } from '../../exchange/stores.ts';
 import { listInjectedFaults } from '../faults/injected-faults.ts';
+import type { InjectedFault } from '../goal.ts';
 import { listFaultCauseKinds, listFaultComponents } from './fault-causes.ts';
 import {
   type CauseKind,
@@ -88,6 +89,28 @@ const compare = (
   isCauseCorrect: kinds.includes(cause) || (kinds[0] !== undefined && broaderKinds[kinds[0]] === cause),
 });
 
+const compareWithFault = (world: World, diagnosis: Diagnosis, { faultKind, target, hit }: InjectedFault) =>
+  compare(
+    diagnosis,
+    listFaultComponents(world, faultKind, target.kind, hit),
+    listFaultCauseKinds(faultKind, hit),
+  );
+
+/** Grades a report about one injected fault. */
+export function gradeFaultDiagnosis(
+  world: World,
+  diagnosis: Diagnosis,
+  fault: InjectedFault,
+): GradedDiagnosis {
+  const match = compareWithFault(world, diagnosis, fault);
+  const correctParts = Number(match.isComponentCorrect) + Number(match.isCauseCorrect);
+  return {
+    ...diagnosis,
+    ...match,
+    grade: correctParts === 2 ? 'correct' : correctParts === 1 ? 'partial' : 'incorrect',
+  };
+}
+
 /**
  * Grades the incident report against the root cause that it matches best. An injected fault is a root cause. A
  * report that names the trigger instead is partly correct. Null if there is no report.
@@ -102,13 +125,7 @@ export function gradeDiagnosis(world: World): GradedDiagnosis | null {
       role: cause.role,
       ...compare(diagnosis, listCauseComponents(cause), [cause.kind, ...(cause.otherKinds ?? [])]),
     }));
-  const injected = listInjectedFaults(world).map(({ faultKind, target, hit }) =>
-    compare(
-      diagnosis,
-      listFaultComponents(world, faultKind, target.kind, hit),
-      listFaultCauseKinds(faultKind, hit),
-    ),
-  );
+  const injected = listInjectedFaults(world).map((fault) => compareWithFault(world, diagnosis, fault));
   const exact = matches.filter((one) => one.isComponentCorrect && one.isCauseCorrect).map(({ role }) => role);
   const namedRole = causeRoles.find((role) => exact.includes(role));
   const correct = { ...diagnosis, isComponentCorrect: true, isCauseCorrect: true, grade: 'correct' } as const;

@@ -1,9 +1,9 @@
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { describeReason } from '#content';
-import type { PartKind, World } from '#domain';
+import { getExpressPrice, type PartKind, type World } from '#domain';
 import { DELIVERY_MINUTES, findDelivery, getSparesCart, listParts, partKinds } from '#domain/selectors';
-import { formatClock, translate } from '#i18n';
+import { formatClock, formatNumber, translate } from '#i18n';
 import type { Session } from '#session';
 import { ActionButton } from '../../../shell/controls/button.tsx';
 import { DialogBody, DialogCloseActions, ModalDialog, ModalForm } from '../../../shell/controls/dialog.tsx';
@@ -90,6 +90,11 @@ export function OrderPartDialog({ session, world, onClose }: CartDialogProps) {
       onClose={onClose}
     >
       <p className="app-text">{t('repair.order.lead', { minutes: DELIVERY_MINUTES })}</p>
+      {world.year !== undefined && (
+        <p className="app-text">
+          {t('repair.order.price', { price: formatNumber(getExpressPrice(world, kind)) })}
+        </p>
+      )}
       <SelectField
         name="kind"
         label={t('repair.order.kind')}

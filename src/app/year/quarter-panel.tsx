@@ -1,0 +1,200 @@
+import { useState } from 'react';
+import { useTranslation } from 'react-i18next';
+import {
+  findMaintenanceWindow,
+  findOpenChange,
+  getYear,
+  type IncidentStatus,
+  listYearIncidents,
+  needsDiagnosis,
+  type Proposal,
+  serviceFees,
+  type World,
+} from '#domain';
+import type { Session } from '#session';
+import type { Game } from '../game/game.ts';
+import { usePace, useThrottledWorld } from '../game/use-frame.ts';
+import { submitWithFeedback } from '../play/rack-room/hardware-commands.ts';
+import { DiagnosisFields, readDiagnosis } from '../play/room/incident/diagnosis-fields.tsx';
+import { CodeText } from '../shell/code-text.tsx';
+import { ActionButton } from '../shell/controls/button.tsx';
+import { Card } from '../shell/controls/card.tsx';
+import { ConfirmDialog, ModalForm } from '../shell/controls/dialog.tsx';
+import { formatDollars } from '../shell/design-scores-text.ts';
+import { describeDiagnosis } from './story-text.ts';
+import { describeChange, describeFix, formatDay, formatDayAndTime, formatIncident } from './year-text.ts';
+
+/** Lists what the quarter asks of the trainee, and offers help. */
+export function QuarterPanel({ game }: { readonly game: Game }) {
+  const { t } = useTranslation('year');
+  const { session } = game;
+  const world = useThrottledWorld(session);
+  const { proposals, money } = getYear(world);
+  const change = findOpenChange(world);
+  const incidents = listYearIncidents(world);
+  return (
+    <section className="side-part year-stack" aria-labelledby="year-quarter">
+      <h2 className="app-eyebrow" id="year-quarter">
+        {t('quarter.title')}
+      </h2>
+      {proposals
+        .filter(({ state }) => state === 'open')
+        .map((proposal) => (
+          <ProposalCard key={proposal.id} session={session} proposal={proposal} />
+        ))}
+      {incidents
+        .filter(({ isOpen, isExplained }) => isOpen && isExplained)
+        .map((incident) => (
+          <Card key={incident.id} className="year-task">
+            <h3>{t('consultant.finding', { fault: formatIncident(incident) })}</h3>
+            <p>
+              <CodeText text={describeFix(incident)} />
+            </p>
+          </Card>
+        ))}
+      {incidents.filter(needsDiagnosis).map((incident) => (
+        <ReportCard key={incident.id} session={session} world={world} incident={incident} />
+      ))}
+      {change !== undefined && (
+        <Card className="year-task">
+          <h3>{t(`change.${change.kind}.title`)}</h3>
+          <p>{describeChange(change)}</p>
+          {change.pendingNodes.length > 0 && (
+            <p className="side-quiet">{t('quarter.pending', { nodes: change.pendingNodes.join(', ') })}</p>
+          )}
+        </Card>
+      )}
+      <WindowStatus game={game} world={world} />
+      <p className="side-quiet">{t('quarter.money', { money: formatDollars(money) })}</p>
+      <ConsultantButton session={session} />
+    </section>
+  );
+}
+
+function ProposalCard({
+  session,
+  proposal: { id },
+}: {
+  readonly session: Session;
+  readonly proposal: Proposal;
+}) {
+  const { t } = useTranslation('year');
+  const answer = (approve: boolean) => {
+    submitWithFeedback(session, { type: 'answerProposal', proposal: id, approve }, () =>
+      t(approve ? 'quarter.approved' : 'quarter.refused'),
+    );
+    // The buttons are about to be removed.
+    document.querySelector<HTMLElement>('.year-goal button')?.focus();
+  };
+  return (
+    <Card className="year-task" data-urgent>
+      <h3>{t('quarter.proposal')}</h3>
+      <p>{t(`proposal.${id}.request`)}</p>
+      <div className="app-row">
+        <ActionButton size="small" onPress={() => answer(true)}>
+          {t('quarter.approve')}
+        </ActionButton>
+        <ActionButton size="small" onPress={() => answer(false)}>
+          {t('quarter.refuse')}
+        </ActionButton>
+      </div>
+    </Card>
+  );
+}
+
+function ReportCard(props: {
+  readonly session: Session;
+  readonly world: World;
+  readonly incident: IncidentStatus;
+}) {
+  const { t } = useTranslation('year');
+  const { session, world, incident } = props;
+  const [isOpen, setOpen] = useState(false);
+  // A latent fault can be much older than its outage, and its own date would give it away.
+  const day = formatDay(incident.outageAt ?? 0);
+  const submit = (form: FormData) => {
+    const diagnosis = readDiagnosis(form);
+    submitWithFeedback(session, { type: 'diagnoseIncident', incident: incident.id, ...diagnosis }, (after) =>
+      describeDiagnosis(after, { ...incident, diagnosis }),
+    );
+  };
+  return (
+    <Card className="year-task">
+      <h3>{t('report.title', { day })}</h3>
+      <p>{t('report.lead')}</p>
+      <div className="app-row">
+        <ActionButton size="small" onPress={() => setOpen(true)}>
+          {t('report.open')}
+        </ActionButton>
+      </div>
+      {isOpen && (
+        <ModalForm
+          title={t('report.title', { day })}
+          submitLabel={t('report.submit')}
+          onSubmit={submit}
+          onClose={() => setOpen(false)}
+        >
+          <DiagnosisFields world={world} />
+        </ModalForm>
+      )}
+    </Card>
+  );
+}
+
+function WindowStatus({ game: { pacer }, world }: { readonly game: Game; readonly world: World }) {
+  const { t } = useTranslation('year');
+  const isSkipping = usePace(pacer) === 'nextEvent';
+  const { from, to } = findMaintenanceWindow(world.now);
+  const isOpen = from <= world.now;
+  const hasOutage = Object.keys(world.ledger.open).length > 0;
+  return (
+    <>
+      <p className={isOpen ? 'year-window-open' : 'side-quiet'}>
+        {isOpen
+          ? t('window.open', { time: formatDayAndTime(to) })
+          : t('window.next', { time: formatDayAndTime(from) })}
+      </p>
+      <div className="app-row">
+        <ActionButton
+          size="small"
+          isDisabled={isOpen || hasOutage || isSkipping}
+          onPress={() => pacer.setPace('nextEvent', from - world.now)}
+        >
+          {t('window.skip')}
+        </ActionButton>
+      </div>
+    </>
+  );
+}
+
+function ConsultantButton({ session }: { readonly session: Session }) {
+  const { t } = useTranslation('year');
+  const [isAsking, setAsking] = useState(false);
+  const fee = formatDollars(serviceFees.consultant);
+  const call = () => {
+    setAsking(false);
+    submitWithFeedback(session, { type: 'callConsultant' }, (after) =>
+      t(
+        listYearIncidents(after).some(({ isOpen }) => isOpen)
+          ? 'consultant.found'
+          : 'consultant.foundNothing',
+      ),
+    );
+  };
+  return (
+    <div className="app-row">
+      <ActionButton size="small" onPress={() => setAsking(true)}>
+        {t('consultant.call')}
+      </ActionButton>
+      {isAsking && (
+        <ConfirmDialog
+          title={t('consultant.call')}
+          body={t('consultant.offer', { fee })}
+          confirm={t('consultant.confirm', { fee })}
+          onConfirm={call}
+          onCancel={() => setAsking(false)}
+        />
+      )}
+    </div>
+  );
+}

@@ -1,0 +1,124 @@
+import { useEffect, useMemo, useState } from 'react';
+import { useTranslation } from 'react-i18next';
+import { findOpenChange, getYear, QUARTER_MS, type World } from '#domain';
+import type { Game } from '../game/game.ts';
+import { useThrottledWorld } from '../game/use-frame.ts';
+import { DebriefHeading } from '../play/debrief/debrief-header.tsx';
+import { FailureTestDialog } from '../play/failure-test/failure-test-dialog.tsx';
+import { ActionButton } from '../shell/controls/button.tsx';
+import { SectionCard } from '../shell/controls/card.tsx';
+import { ConfirmDialog } from '../shell/controls/dialog.tsx';
+import { CourseMapLink } from '../shell/course-map-link.tsx';
+import { ToneIcon } from '../shell/tone.tsx';
+import { BudgetCard } from './budget-card.tsx';
+import { listOpenRisks } from './open-risks.ts';
+import { Shop } from './shop.tsx';
+import { listStoryLines } from './story-text.ts';
+import { describeChange } from './year-text.ts';
+import { StoryList, YearTimeline } from './year-timeline.tsx';
+
+/** The review before a quarter: the year so far, the downtime budget, the open risks and the purchases. */
+export function ReviewPage({ game, onRoom }: { readonly game: Game; readonly onRoom: () => void }) {
+  const { t } = useTranslation('year');
+  const { session, pacer } = game;
+  const world = useThrottledWorld(session);
+  const { quarter, rules } = getYear(world);
+  const lines = useMemo(() => listStoryLines(world), [world]);
+  const change = findOpenChange(world);
+  const from = (quarter - 2) * QUARTER_MS;
+  useEffect(() => pacer.setPace('paused'), [pacer]);
+  return (
+    <div className="app-screen debrief">
+      <main className="debrief-main year-page" id="main" tabIndex={-1}>
+        <DebriefHeading
+          level={session.level}
+          title={quarter === 1 ? t('review.first') : t('review.title', { quarter: quarter - 1 })}
+          medal={null}
+        >
+          <CourseMapLink />
+          <RelaxButton game={game} world={world} />
+          <ActionButton onPress={onRoom}>{t('review.toRoom')}</ActionButton>
+          <ActionButton kind="primary" onPress={() => session.submit({ type: 'startQuarter' })}>
+            {t('review.start', { quarter })}
+          </ActionButton>
+        </DebriefHeading>
+        <SectionCard
+          className="debrief-card year-stack"
+          title={t(quarter === 1 ? 'review.ahead' : 'review.soFar')}
+        >
+          <YearTimeline lines={lines} now={world.now} targetMinutes={rules.targetMinutes} />
+          {quarter > 1 && <StoryList lines={lines.filter(({ at }) => at >= from && at <= world.now)} />}
+          {change !== undefined && (
+            <p>
+              <strong>{t('review.announced', { change: t(`change.${change.kind}.title`) })}</strong>{' '}
+              {describeChange(change)}
+            </p>
+          )}
+        </SectionCard>
+        <div className="year-cards">
+          <BudgetCard world={world} lines={lines} />
+          <Risks game={game} world={world} />
+          <Shop session={session} world={world} />
+        </div>
+      </main>
+    </div>
+  );
+}
+
+interface PartProps {
+  readonly game: Game;
+  readonly world: World;
+}
+
+function Risks({ game, world }: PartProps) {
+  const { t } = useTranslation('year');
+  const [tested, setTested] = useState<World | null>(null);
+  return (
+    <SectionCard className="debrief-card year-stack" title={t('risks.title')}>
+      <ul className="year-risks">
+        {listOpenRisks(world).map(({ tone, text }) => (
+          <li key={text} data-tone={tone}>
+            <span className="year-story-icon">
+              <ToneIcon tone={tone} />
+            </span>
+            {text}
+          </li>
+        ))}
+      </ul>
+      <div className="app-row">
+        <ActionButton size="small" onPress={() => setTested(world)}>
+          {t('risks.test')}
+        </ActionButton>
+      </div>
+      {tested !== null && (
+        <FailureTestDialog session={game.session} world={tested} onClose={() => setTested(null)} />
+      )}
+    </SectionCard>
+  );
+}
+
+function RelaxButton({ game: { session }, world }: PartProps) {
+  const { t } = useTranslation('year');
+  const [isAsking, setAsking] = useState(false);
+  const { isRelaxed } = getYear(world);
+  const relax = () => {
+    setAsking(false);
+    session.submit({ type: 'relaxYear' });
+  };
+  return (
+    <>
+      <ActionButton isDisabled={isRelaxed} onPress={() => setAsking(true)}>
+        {t(isRelaxed ? 'relaxed.on' : 'relaxed.open')}
+      </ActionButton>
+      {isAsking && (
+        <ConfirmDialog
+          title={t('relaxed.title')}
+          body={t('relaxed.body')}
+          confirm={t('relaxed.confirm')}
+          onConfirm={relax}
+          onCancel={() => setAsking(false)}
+        />
+      )}
+    </>
+  );
+}

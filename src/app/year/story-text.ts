@@ -1,0 +1,95 @@
+import { type IncidentStatus, type Proposal, proposalSpecs, type World } from '#domain';
+import { gradeFaultDiagnosis } from '#domain/selectors';
+import { t } from '#i18n';
+import { listYearStory, type StoryItem } from '#session';
+import type { StatusTone } from '../shell/tone.tsx';
+import { describeFix, formatIncident } from './year-text.ts';
+
+/** A story item as the timeline shows it. */
+export interface StoryLine extends Pick<StoryItem, 'id' | 'at' | 'minutes'> {
+  readonly title: string;
+  readonly notes: readonly string[];
+  readonly tone: StatusTone;
+  /** Failures are drawn above the months, and planned work below them. */
+  readonly isPlanned: boolean;
+}
+
+type Description = Omit<StoryLine, 'id' | 'at' | 'minutes'>;
+
+export function describeDiagnosis(world: World, incident: IncidentStatus): string {
+  const { diagnosis } = incident;
+  return diagnosis === null
+    ? ''
+    : t(`year:story.diagnosis.${gradeFaultDiagnosis(world, diagnosis, incident).grade}`);
+}
+
+function describeIncident(world: World, incident: IncidentStatus, minutes: number): Description {
+  const { isOpen, proposal, source } = incident;
+  const origin =
+    proposal === null
+      ? ''
+      : t(`year:story.${proposalSpecs[proposal].isGood ? 'afterRefusal' : 'afterApproval'}`, {
+          proposal: t(`year:proposal.${proposal}.title`),
+        });
+  return {
+    title: formatIncident(incident),
+    notes: [
+      origin,
+      isOpen ? `${t('year:story.notRepaired')} ${describeFix(incident)}` : '',
+      describeDiagnosis(world, incident),
+    ],
+    tone: isOpen ? 'warning' : minutes > 0 ? 'alarm' : 'good',
+    isPlanned: source === 'change',
+  };
+}
+
+/** Until the year is over, the story does not say whether a decision was right. */
+function describeProposal({ id, state }: Proposal, isOver: boolean): Description {
+  const isRight = proposalSpecs[id].isGood === (state === 'approved');
+  return {
+    title: t(`year:story.proposal.${state}`, { proposal: t(`year:proposal.${id}.title`) }),
+    notes: isOver ? [t(`year:proposal.${id}.lesson`)] : [],
+    tone: !isOver ? 'neutral' : isRight ? 'good' : 'warning',
+    isPlanned: true,
+  };
+}
+
+const changeTones = { open: 'neutral', done: 'good', missed: 'alarm' } as const;
+
+function describe(world: World, item: StoryItem, isOver: boolean): Description {
+  if (item.kind === 'incident') return describeIncident(world, item.incident, item.minutes);
+  if (item.kind === 'proposal') return describeProposal(item.proposal, isOver);
+  if (item.kind !== 'change') {
+    const isPlanned = item.kind === 'ownWork';
+    return {
+      title: t(`year:story.${item.kind}`),
+      notes: [],
+      tone: isPlanned ? 'neutral' : 'alarm',
+      isPlanned,
+    };
+  }
+  const { kind, state } = item.change;
+  const title = t(`year:story.change.${state}`, { change: t(`year:change.${kind}.title`) });
+  return { title, notes: [], tone: changeTones[state], isPlanned: true };
+}
+
+/** Whether the trainee can know of an incident. An inspection of the rack finds every failed part. */
+const isKnown = ({ source, isOpen, outageAt, isExplained }: IncidentStatus): boolean =>
+  source === 'hardware' || !isOpen || outageAt !== null || isExplained;
+
+/** Describes the year so far. A latent fault appears only when it has shown itself, or when the year is over. */
+export function listStoryLines(world: World): readonly StoryLine[] {
+  const isOver = world.goal.outcome !== 'running';
+  return listYearStory(world)
+    .filter((item) => isOver || item.kind !== 'incident' || isKnown(item.incident))
+    .map((item) => {
+      const { notes, ...description } = describe(world, item, isOver);
+      return {
+        id: item.id,
+        at: item.at,
+        minutes: item.minutes,
+        ...description,
+        notes: notes.filter(Boolean),
+      };
+    });
+}

@@ -1,0 +1,50 @@
+import { useTranslation } from 'react-i18next';
+import { findOutsideFailureEnd, getYear, getYearScores, QUARTER_MS, type World } from '#domain';
+import { hours } from '#kernel';
+import type { Game } from '../game/game.ts';
+import { usePace, useThrottledWorld } from '../game/use-frame.ts';
+import { ActionButton } from '../shell/controls/button.tsx';
+import { BudgetMeter } from './budget-meter.tsx';
+import { formatDay } from './year-text.ts';
+
+/** During an outage, a skip is short unless there is nothing to do but wait. One click must not cost the year. */
+function getSkip(world: World) {
+  const { now } = world;
+  if (Object.keys(world.ledger.open).length === 0)
+    return { label: 'quiet', ms: getYear(world).quarter * QUARTER_MS - now } as const;
+  const endsAt = findOutsideFailureEnd(world);
+  return endsAt === undefined
+    ? ({ label: 'hour', ms: hours(1) } as const)
+    : ({ label: 'outside', ms: endsAt - now } as const);
+}
+
+/** Shows the date and the downtime budget, and skips the quiet time. */
+export function YearGoal({ game, onReview }: { readonly game: Game; readonly onReview: () => void }) {
+  const { t } = useTranslation('year');
+  const { pacer, session } = game;
+  const world = useThrottledWorld(session);
+  const isSkipping = usePace(pacer) === 'nextEvent';
+  const { quarter, isInReview } = getYear(world);
+  const skip = getSkip(world);
+  const daysLeft = Math.ceil((quarter * QUARTER_MS - world.now) / hours(24));
+  return (
+    <section className="goal year-goal" aria-label={t('title')}>
+      <p className="goal-title">{t('goal.date', { quarter, day: formatDay(world.now) })}</p>
+      <p className="goal-count">{t('goal.daysLeft', { count: daysLeft })}</p>
+      <BudgetMeter scores={getYearScores(world)} now={world.now} />
+      {isInReview ? (
+        <ActionButton kind="primary" size="small" onPress={onReview}>
+          {t('goal.toReview')}
+        </ActionButton>
+      ) : (
+        <ActionButton
+          kind={skip.label === 'hour' ? undefined : 'primary'}
+          size="small"
+          onPress={() => (isSkipping ? pacer.setPace('paused') : pacer.setPace('nextEvent', skip.ms))}
+        >
+          {t(`goal.skip.${isSkipping ? 'stop' : skip.label}`)}
+        </ActionButton>
+      )}
+    </section>
+  );
+}

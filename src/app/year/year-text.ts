@@ -1,0 +1,28 @@
+import { localizeEnumValue, toCalendarDate } from '#content';
+import { type AnnouncedChange, type IncidentStatus, POWER_WORK_MS, YEAR_STARTS_AT_MS } from '#domain';
+import { formatCalendarDate, formatClock, t, translate } from '#i18n';
+import type { IncidentFaultKind } from '#session';
+import { formatPartName } from '../play/rack-room/part-text.ts';
+
+export const toYearDate = (at: number): Date => toCalendarDate(YEAR_STARTS_AT_MS + at);
+
+/** Formats a time of the year as a day, such as "Mar 7". */
+export const formatDay = (at: number): string =>
+  formatCalendarDate(toYearDate(at), { month: 'short', day: 'numeric' });
+
+/** Formats a time of the year to the minute, such as "Sat, Mar 10, 22:00". */
+export const formatDayAndTime = (at: number): string =>
+  `${formatCalendarDate(toYearDate(at), { weekday: 'short', month: 'short', day: 'numeric' })}, ${formatClock(YEAR_STARTS_AT_MS + at).slice(0, 5)}`;
+
+/** Names an incident's fault and, unless it affects the whole cluster, its target. */
+export function formatIncident({ source, faultKind, target, hit }: IncidentStatus): string {
+  if (source === 'change' && faultKind === 'utility') return t('year:story.powerWork', { feed: hit });
+  const fault = localizeEnumValue('faultKind', faultKind, translate);
+  return target.kind === 'cluster' ? fault : t('year:story.faultOn', { fault, target: formatPartName(hit) });
+}
+
+export const describeFix = ({ faultKind, hit }: IncidentStatus): string =>
+  t(`year:fix.${faultKind as IncidentFaultKind}`, { target: formatPartName(hit) });
+
+export const describeChange = ({ kind, dueAt }: AnnouncedChange): string =>
+  t(`year:change.${kind}.task`, { due: formatDayAndTime(dueAt), minutes: POWER_WORK_MS / 60_000 });

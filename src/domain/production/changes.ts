@@ -1,0 +1,122 @@
+import { minutes, type QueuedEvent } from '#kernel';
+import { findNodeByName, rows } from '../core/tables.ts';
+import type { Tx } from '../core/tx.ts';
+import type { World } from '../core/world.ts';
+import { installExchangeServicePack } from '../exchange/commands/install-exchange-service-pack.ts';
+import { hasExchangeServicePack } from '../exchange/versions.ts';
+import { restartComputer } from '../windows/commands/restart-computer.ts';
+import { listClusterNodes } from '../windows/computers.ts';
+import { getMaintenanceWindow, getYearTime } from './calendar.ts';
+import type { ChangeKind } from './event-pool.ts';
+import { beginIncident, selectFeed } from './incidents.ts';
+import type { AnnouncedChange } from './world.ts';
+import { getYear, updateYear, withItemChanged } from './year-state.ts';
+
+/** The time for which the electrician turns off a power feed [SIM]. */
+export const POWER_WORK_MS = minutes(25);
+/** The Exchange service pack that the trainee must install. */
+export const YEAR_SERVICE_PACK = 2;
+
+interface ChangeSpec {
+  /** The day and hour at which the change is due, counted from the Monday before its last window. */
+  readonly due: readonly [day: number, hour: number];
+  /** Whether a node still needs the trainee's work. Absent if someone else does all the work. */
+  readonly isPending?: (world: World, node: string, hasStarted: boolean) => boolean;
+  /** What happens when the change is due and still open. */
+  readonly enforce: (tx: Tx, change: AnnouncedChange, roll: number) => void;
+}
+
+const lacksServicePack = (world: World, name: string): boolean => {
+  const node = findNodeByName(world, name);
+  return node?.exchange != null && !hasExchangeServicePack(node, YEAR_SERVICE_PACK);
+};
+
+const changeSpecs: Readonly<Record<ChangeKind, ChangeSpec>> = {
+  // Automatic Updates restarts all remaining nodes at the same time.
+  windowsUpdates: {
+    due: [7, 10],
+    isPending: (_world, _node, hasStarted) => !hasStarted,
+    enforce(tx, { pendingNodes }) {
+      for (const node of pendingNodes) {
+        const command = { type: 'restartComputer', node } as const;
+        if (restartComputer.query(tx.world, command).ok) restartComputer.execute(tx, command);
+      }
+    },
+  },
+  // A colleague runs Setup on the first node that allows it, and does not continue (F2-27).
+  servicePack: {
+    due: [7, 10],
+    isPending: lacksServicePack,
+    enforce(tx, { pendingNodes }) {
+      const node = pendingNodes.findLast(
+        (name) =>
+          installExchangeServicePack.query(tx.world, {
+            type: 'installExchangeServicePack',
+            node: name,
+            pack: YEAR_SERVICE_PACK,
+          }).ok,
+      );
+      if (node !== undefined)
+        beginIncident(tx, { fault: 'partialUpdate', target: { kind: 'node', node } }, { source: 'change' });
+    },
+  },
+  powerWork: {
+    due: [5, 23],
+    enforce: (tx, _change, roll) =>
+      beginIncident(tx, selectFeed(tx.world, roll), { source: 'change' }, POWER_WORK_MS),
+  },
+};
+
+const updateChange = (tx: Tx, id: string, fields: Partial<AnnouncedChange>): void =>
+  updateYear(tx, ({ changes }) => ({ changes: withItemChanged(changes, id, fields) }));
+
+export const findOpenChange = (world: World): AnnouncedChange | undefined =>
+  getYear(world).changes.find(({ state }) => state === 'open');
+
+/** Announces a change whose last maintenance window is in this week of the year. */
+export function announceChange(tx: Tx, kind: ChangeKind, week: number, roll: number): void {
+  const { now } = tx.world;
+  const { due, isPending } = changeSpecs[kind];
+  const id = `change:${getYear(tx.world).quarter}`;
+  const dueAt = getYearTime(week, ...due);
+  const pendingNodes = listClusterNodes(tx.world)
+    .map(({ name }) => name)
+    .filter((name) => isPending?.(tx.world, name, false));
+  const change = { id, kind, announcedAt: now, dueAt, pendingNodes, state: 'open' } as const;
+  updateYear(tx, ({ changes }) => ({ changes: [...changes, change] }));
+  tx.schedule('year', { type: 'LAST_WINDOW' }, getMaintenanceWindow(week).from - now);
+  tx.scheduleInjection('year', { type: 'CHANGE_DUE', roll }, dueAt - now, { kind: 'fault', fault: id });
+}
+
+export function remindOfChange(tx: Tx): void {
+  const change = findOpenChange(tx.world);
+  if (change !== undefined) tx.emit('year.lastWindow', change.id, { change: change.kind });
+}
+
+export function enforceChange(tx: Tx, { roll }: QueuedEvent): void {
+  const change = findOpenChange(tx.world);
+  if (change === undefined) return;
+  const { isPending, enforce } = changeSpecs[change.kind];
+  updateChange(tx, change.id, { state: isPending === undefined ? 'done' : 'missed' });
+  if (isPending !== undefined) tx.emit('year.changeMissed', change.id, { change: change.kind }, 'warning');
+  enforce(tx, change, Number(roll));
+}
+
+const areAllServersUpgraded = (world: World): boolean =>
+  rows(world, 'evs').every(({ servicePack = 0 }) => servicePack >= YEAR_SERVICE_PACK);
+
+/** Records the trainee's progress on the open change. */
+export function settleChange(tx: Tx): void {
+  const { world } = tx;
+  const change = findOpenChange(world);
+  const isPending = change && changeSpecs[change.kind].isPending;
+  if (change === undefined || isPending === undefined) return;
+  const started = tx
+    .listEmittedEvents()
+    .flatMap(({ type, data }) => (type === 'computer.started' ? data.node : []));
+  const pendingNodes = change.pendingNodes.filter((node) => isPending(world, node, started.includes(node)));
+  const isDone = pendingNodes.length === 0 && (change.kind !== 'servicePack' || areAllServersUpgraded(world));
+  if (isDone || pendingNodes.length < change.pendingNodes.length)
+    updateChange(tx, change.id, { pendingNodes, state: isDone ? 'done' : 'open' });
+  if (isDone) tx.emit('year.changeDone', change.id, { change: change.kind });
+}

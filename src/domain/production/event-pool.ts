@@ -1,0 +1,68 @@
+import { listGroupResources } from '../cluster/resources/resources.ts';
+import type { FaultKind, FaultTarget } from '../core/faults.ts';
+import { rows } from '../core/tables.ts';
+import type { World } from '../core/world.ts';
+import { faultTargetSets } from '../run/faults/target-sets.ts';
+
+type ListTargets = (world: World) => readonly FaultTarget[];
+
+const listEvsGroups = (world: World) =>
+  rows(world, 'evs').flatMap(({ group }) => world.entities.group[group] ?? []);
+
+const activeNodes: ListTargets = (world) =>
+  listEvsGroups(world).map(({ owner }) => ({ kind: 'node', node: world.entities.node[owner]?.name ?? '' }));
+
+const evsResources =
+  (type: string): ListTargets =>
+  (world) =>
+    listEvsGroups(world)
+      .flatMap((group) => listGroupResources(world, group).find((one) => one.resourceType === type) ?? [])
+      .map(({ name }) => ({ kind: 'resource', resource: name }));
+
+const { cluster, virtualServers, domainControllers } = faultTargetSets;
+
+/** The faults of the troubleshooting cases that a year can bring, each with its possible targets. */
+export const yearFaultTargets = {
+  hang: activeNodes,
+  serviceCrash: activeNodes,
+  filterDriver: activeNodes,
+  offloading: activeNodes,
+  webHang: ({ frontEnds = [] }) => frontEnds.map((node) => ({ kind: 'node', node })),
+  controllerRestart: domainControllers,
+  dnsServer: cluster,
+  firewall: cluster,
+  memoryFragmented: cluster,
+  passwordChanged: cluster,
+  staleRecord: evsResources('Network Name'),
+  staticWins: evsResources('Network Name'),
+  objectDeleted: evsResources('Network Name'),
+  letterTaken: evsResources('Physical Disk'),
+  backEndSsl: virtualServers,
+  dataDriveFull: virtualServers,
+  oldServer: virtualServers,
+  storeLeftDismounted: virtualServers,
+  tapeDrive: virtualServers,
+} as const satisfies Partial<Record<FaultKind, ListTargets>>;
+
+export type YearFaultKind = keyof typeof yearFaultTargets;
+
+/** The changes that a colleague can propose. A good change prevents its fault, and any other causes it. */
+export const proposalSpecs = {
+  networkDriver: { isGood: true, fault: 'offloading' },
+  protectObjects: { isGood: true, fault: 'objectDeleted' },
+  cleanTapeDrive: { isGood: true, fault: 'tapeDrive' },
+  dynamicWins: { isGood: true, fault: 'staticWins' },
+  resetPassword: { isGood: false, fault: 'passwordChanged' },
+  blockRpc: { isGood: false, fault: 'firewall' },
+  desktopScanner: { isGood: false, fault: 'filterDriver' },
+  usbDisk: { isGood: false, fault: 'letterTaken' },
+  dismountPublicStore: { isGood: false, fault: 'storeLeftDismounted' },
+  startOldServer: { isGood: false, fault: 'oldServer' },
+  requireSsl: { isGood: false, fault: 'backEndSsl' },
+} as const satisfies Record<string, { readonly isGood: boolean; readonly fault: YearFaultKind }>;
+
+export type ProposalId = keyof typeof proposalSpecs;
+
+export const changeKinds = ['windowsUpdates', 'servicePack', 'powerWork'] as const;
+
+export type ChangeKind = (typeof changeKinds)[number];

@@ -1,0 +1,14 @@
+/** The payload of each event that this subject logs. */
+export interface ProductionEvents {
+  /** `quarter` is the one that follows the review. */
+  'year.reviewOpened': { quarter: number };
+  /** A power feed or a site is down, and will return without a repair. */
+  'year.outsideFailure': { hit: string };
+  'year.outsideFailureEnded': { hit: string };
+  'year.restartsStopped': { node: string };
+  'year.proposed': { proposal: string };
+  /** The last maintenance window before a change is due has opened. */
+  'year.lastWindow': { change: string };
+  'year.changeDone': { change: string };
+  'year.changeMissed': { change: string };
+}

@@ -1,0 +1,37 @@
+import { assertDefined } from '../core/checks.ts';
+import type { QueuedEventHandler, Subject } from '../core/subject.ts';
+import type { Tx } from '../core/tx.ts';
+import { enforceChange, remindOfChange, settleChange } from './changes.ts';
+import { yearCommands } from './commands.ts';
+import { endOutsideFailure, failWornDrive } from './incidents.ts';
+import { beginProposalFault, closeProposal } from './proposals.ts';
+import { beginEvent, closeReview, turnQuarter } from './quarters.ts';
+import { stopRestartLoop, watchRestartLoops } from './restart-loops.ts';
+import { settleFees } from './spending.ts';
+
+const onYear: Readonly<Record<string, QueuedEventHandler>> = {
+  REVIEW_OVER: closeReview,
+  QUARTER_OVER: turnQuarter,
+  EVENT: beginEvent,
+  FAULT_ENDS: endOutsideFailure,
+  DRIVE_FAILS: failWornDrive,
+  PROPOSAL_DUE: closeProposal,
+  PROPOSAL_FAULT: beginProposalFault,
+  LAST_WINDOW: remindOfChange,
+  CHANGE_DUE: enforceChange,
+  RESTART_LOOP: stopRestartLoop,
+};
+
+function settleYear(tx: Tx): void {
+  if (tx.world.year === undefined) return;
+  settleFees(tx);
+  settleChange(tx);
+  watchRestartLoops(tx);
+}
+
+/** A year in production: its quarters, events and money. */
+export const productionSubject = {
+  commands: yearCommands,
+  handlers: { year: (tx, event) => assertDefined(onYear[event.type])(tx, event) },
+  settle: [settleYear],
+} satisfies Subject;

@@ -1,0 +1,95 @@
+import type { Spare } from '../repair/world.ts';
+import type { Diagnosis } from '../run/incident/incident.ts';
+import type { Shelf } from '../shelf/world.ts';
+import type { ChangeKind, ProposalId, YearFaultKind } from './event-pool.ts';
+
+/** Something that the trainee can buy at a review. Prices are in dollars [SIM]. */
+export type Offer = { readonly id: string; readonly price: number } & (
+  | { readonly kind: 'spare'; readonly spare: Spare }
+  | { readonly kind: 'device' }
+  | { readonly kind: 'card' }
+);
+
+/** What an author decides about a customer's year. */
+export interface YearPlan {
+  /** The downtime budget, in minutes per user. */
+  readonly targetMinutes: number;
+  /** The money that each quarter adds, in dollars. */
+  readonly quarterlyBudget: number;
+  readonly faults: readonly YearFaultKind[];
+  readonly proposals: readonly ProposalId[];
+  /** One change for each quarter. The seed determines their order. */
+  readonly changes: readonly ChangeKind[];
+}
+
+/** A failure that comes from outside and ends without a repair. */
+export interface OutsideFailure {
+  readonly source: 'power' | 'site';
+  readonly failuresPerYear: number;
+  readonly durationMs: number;
+}
+
+/** A plan together with what follows from the challenge and the design. */
+export interface YearRules extends YearPlan {
+  readonly users: number;
+  /** The part of the design budget that was not spent. */
+  readonly savings: number;
+  /** The devices and cards that can be bought. It replaces the shelf from which the cluster was built. */
+  readonly shelf: Shelf;
+  readonly offers: readonly Offer[];
+  /** The failures per year, keyed by device model. */
+  readonly deviceRates: Readonly<Record<string, number>>;
+  /** Keyed by the kind of cable. */
+  readonly cableRates: Readonly<Record<string, number>>;
+  readonly outside: readonly OutsideFailure[];
+}
+
+/** A fault of the year. Its target and its repair are recorded in the injected fault that has the same ID. */
+export interface YearIncident {
+  readonly id: string;
+  readonly source: 'hardware' | 'software' | 'proposal' | 'change' | OutsideFailure['source'];
+  /** The proposal that led to the fault. */
+  readonly proposal: ProposalId | null;
+  readonly diagnosis: Diagnosis | null;
+  /** Whether a consultant has named the cause. */
+  readonly isExplained: boolean;
+}
+
+/** A change that a colleague has proposed. If the trainee does not answer in time, it is not made. */
+export interface Proposal {
+  readonly id: ProposalId;
+  readonly at: number;
+  readonly state: 'open' | 'approved' | 'refused' | 'expired';
+}
+
+/** A change that is announced at the start of a quarter. */
+export interface AnnouncedChange {
+  /** Identifies the change as a cause in the ledger. */
+  readonly id: string;
+  readonly kind: ChangeKind;
+  readonly announcedAt: number;
+  readonly dueAt: number;
+  /** The nodes that have not been restarted or updated yet. */
+  readonly pendingNodes: readonly string[];
+  readonly state: 'open' | 'done' | 'missed';
+}
+
+/** The state of a year in production. */
+export interface Year {
+  readonly rules: YearRules;
+  /** From 1 to 4. */
+  readonly quarter: number;
+  /** Whether the review that precedes this quarter is open. */
+  readonly isInReview: boolean;
+  /** Repairs are never refused, so the balance can be negative. */
+  readonly money: number;
+  /** The offers that were bought at the latest review. */
+  readonly purchases: readonly string[];
+  /** Whether the trainee can pause during an outage and undo commands. */
+  readonly isRelaxed: boolean;
+  /** The number of items that have been drawn from each pool. */
+  readonly taken: Readonly<Record<'software' | 'proposal', number>>;
+  readonly incidents: readonly YearIncident[];
+  readonly proposals: readonly Proposal[];
+  readonly changes: readonly AnnouncedChange[];
+}

@@ -1,0 +1,78 @@
+import { type Design, type WorldSetup, YEAR_MS, YEAR_STARTS_AT_MS } from '#domain';
+import { dailyLogMb, MAILBOX_MB } from '#domain/selectors';
+import { invariant, mapValues, ok, type Result } from '#kernel';
+import { type CompiledLevel, type LevelText, levelHashOf } from '#levels';
+import { type BuildPurpose, buildDesign } from '../challenge/build-design.ts';
+import type { DesignProblem } from '../challenge/design-problem.ts';
+import { evsName } from '../cluster-plan/cluster-plan.ts';
+import { createRaidDisks } from '../cluster-plan/raid-layout.ts';
+import { toYearLevelId } from './year-level.ts';
+import { createYearRules } from './year-rules.ts';
+
+/** A log drive holds the logs of this many working days, so it fills about two weeks after backups stop [SIM]. */
+const LOG_DAYS = 12;
+/** A data disk is at least this multiple of the size of its mailboxes [SIM]. */
+const DATA_HEADROOM = 1.25;
+/** Enough to move the logs of the largest design, and to back it up once. */
+const SETUP_DAYS = 3;
+
+const roundUpToGb = (mb: number): number => Math.ceil(mb / 1_024) * 1_024;
+
+/** Adds a log drive for each virtual server, and puts every disk on a RAID set. */
+function createProductionDisks({ disks: [first, ...data], mailboxes }: WorldSetup): WorldSetup['disks'] {
+  invariant(first !== undefined, 'a design has a disk for the quorum or MSDTC');
+  const getUsers = (index: number) => mailboxes?.[evsName(index)]?.users ?? 0;
+  return createRaidDisks(first.array, [
+    first.sizeMb,
+    ...data.map(({ sizeMb }, index) =>
+      Math.max(sizeMb, roundUpToGb(getUsers(index) * MAILBOX_MB * DATA_HEADROOM)),
+    ),
+    ...data.map((_, index) => roundUpToGb(dailyLogMb(getUsers(index)) * LOG_DAYS)),
+  ]);
+}
+
+const toYearText = ({ title, summary, briefing }: LevelText): LevelText => ({
+  title,
+  summary,
+  briefing: briefing.slice(0, 1),
+  plan: [],
+  objectives: {},
+  lessons: [],
+});
+
+/** Returns the level in which a design runs for a year, or the reasons why the design cannot be operated. */
+export function buildYear(
+  challenge: CompiledLevel,
+  design: Design,
+): Result<CompiledLevel, readonly DesignProblem[]> {
+  const { yearPlan } = challenge;
+  invariant(yearPlan !== undefined, `${challenge.id} offers no year in production`);
+  const forProduction: BuildPurpose = {
+    setupDays: SETUP_DAYS,
+    adaptSetup(tested) {
+      return {
+        ...tested,
+        levelId: toYearLevelId(challenge.id),
+        startsAtMs: YEAR_STARTS_AT_MS,
+        disks: createProductionDisks(tested),
+        spares: { stock: [], isSelfService: true },
+        // The year ends the run before the deadline can fail it.
+        deadlineMs: YEAR_MS + 1,
+      };
+    },
+    adaptPlan: (plan, { mailboxes }) => ({
+      ...plan,
+      hasLogDrive: true,
+      virtualServers: plan.virtualServers.map((server, index) => ({
+        ...server,
+        storageGroups: mailboxes?.[evsName(index)]?.storageGroups ?? 1,
+      })),
+    }),
+  };
+  const built = buildDesign(challenge, design, forProduction);
+  if (!built.ok) return built;
+  const { showsInternals: _showsInternals, ...level } = built.value;
+  const setup = { ...level.setup, year: createYearRules(challenge, yearPlan, design, level.setup) };
+  const rules = { setup, horizonMs: YEAR_MS, past: level.past };
+  return ok({ ...level, ...rules, hash: levelHashOf(rules), texts: mapValues(challenge.texts, toYearText) });
+}

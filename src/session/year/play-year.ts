@@ -1,0 +1,173 @@
+import {
+  type Command,
+  findMaintenanceWindow,
+  findOpenChange,
+  getYear,
+  type IncidentStatus,
+  listYearIncidents,
+  type ProposalId,
+  proposalSpecs,
+  WEEK_MS,
+  type World,
+  YEAR_MS,
+} from '#domain';
+import {
+  findStock,
+  isAnyNodeInTransition,
+  isAnyPartStarting,
+  isGroupBusy,
+  isTechnicianBusy,
+  rows,
+} from '#domain/selectors';
+import { hours, minutes, ms } from '#kernel';
+import type { Session } from '../session-types.ts';
+import { fixes, type IncidentFaultKind } from './fixes.ts';
+import { changeProcedures, type Procedure, restoreService } from './procedures.ts';
+
+/** The decisions of a simulated administrator. */
+export interface Operator {
+  approves(proposal: ProposalId): boolean;
+  /** Whether the operator applies the incident's stored fix. */
+  repairs(incident: IncidentStatus, world: World): boolean;
+}
+
+/** Approves only the good proposals, and repairs everything. */
+export const scriptedOperator: Operator = {
+  approves: (proposal) => proposalSpecs[proposal].isGood,
+  repairs: () => true,
+};
+
+/** The time from an incident until the operator begins to work on it. */
+const RESPONSE_MS = minutes(10);
+/** The longest wait for the system to come to rest between two commands. */
+const REST_TIMEOUT_MS = hours(2);
+/** The time until a second attempt to end an outage. Later attempts are further and further apart. */
+const RETRY_MS = hours(1);
+
+/** The operator keeps one of each spare that costs at most this many dollars. */
+const MAX_SPARE_PRICE = 400;
+
+const isAtRest = (world: World): boolean =>
+  !isAnyNodeInTransition(world) &&
+  !isAnyPartStarting(world) &&
+  !isTechnicianBusy(world) &&
+  rows(world, 'group').every(({ id }) => !isGroupBusy(world, id)) &&
+  rows(world, 'job').every(({ state, jobKind }) => state !== 'running' || jobKind === 'backUpStores');
+
+/** A piece of work, which is done only once. */
+interface Task {
+  readonly key: string;
+  readonly dueAt: number;
+  readonly start: (world: World) => Procedure;
+}
+
+class Shift {
+  private readonly session: Session;
+  private readonly operator: Operator;
+  private readonly done = new Set<string>();
+
+  constructor(session: Session, operator: Operator) {
+    this.session = session;
+    this.operator = operator;
+  }
+
+  private get world(): World {
+    return this.session.frame().world;
+  }
+
+  /** Works until `untilMs`, or until the year ends. */
+  work(untilMs: number): void {
+    while (this.world.goal.outcome === 'running' && this.world.now < untilMs) {
+      this.decide();
+      const [task] = this.listTasks()
+        .filter(({ key }) => !this.done.has(key))
+        .toSorted((a, b) => a.dueAt - b.dueAt);
+      if (task !== undefined && task.dueAt <= this.world.now) {
+        this.done.add(task.key);
+        this.run(task.start(this.world));
+        this.run(restoreService(this.world));
+      } else this.advance(Math.min(untilMs, task?.dueAt ?? untilMs));
+    }
+  }
+
+  /** Advances to `until`, or until something happens that can change the list of tasks. */
+  private advance(until: number): void {
+    const { year, ledger, goal } = this.world;
+    const isUnchanged = ({ year: nowYear, ledger: nowLedger, goal: nowGoal }: World) =>
+      nowYear === year && nowLedger === ledger && nowGoal === goal;
+    do this.session.advanceTo(ms(Math.min(until, this.session.nextEventAt() ?? until)));
+    while (this.world.now < until && isUnchanged(this.world));
+  }
+
+  /** Restocks the spares cart at a review, and answers proposals. */
+  private decide(): void {
+    const { isInReview, rules, proposals } = getYear(this.world);
+    for (const { id, state } of proposals)
+      if (state === 'open')
+        this.submit({ type: 'answerProposal', proposal: id, approve: this.operator.approves(id) });
+    if (!isInReview) return;
+    for (const offer of rules.offers)
+      if (
+        offer.kind === 'spare' &&
+        offer.price <= MAX_SPARE_PRICE &&
+        findStock(this.world, offer.spare) === undefined
+      )
+        this.submit({ type: 'buyItem', item: offer.id });
+    this.submit({ type: 'startQuarter' });
+  }
+
+  /** Applies the stored fix of each incident that the operator repairs and that is still open. */
+  private *repair(world: World, id?: string): Procedure {
+    let latest = world;
+    for (const incident of listYearIncidents(world)) {
+      const isDue = id === undefined ? incident.at + RESPONSE_MS <= world.now : incident.id === id;
+      if (isDue && incident.isOpen && this.operator.repairs(incident, latest))
+        latest = yield* fixes[incident.faultKind as IncidentFaultKind](latest, incident);
+    }
+    return latest;
+  }
+
+  private listTasks(): readonly Task[] {
+    const { world } = this;
+    const incidents = listYearIncidents(world).flatMap(({ id, at, repairedAt }): readonly Task[] => {
+      const dueAt = at + RESPONSE_MS;
+      const start = (now: World) => this.repair(now, id);
+      // A power failure can outlast the response time, and leaves computers to be started.
+      const afterward = { key: `${id} over`, dueAt: Math.max(repairedAt ?? 0, dueAt), start };
+      return [{ key: id, dueAt, start }, ...(repairedAt === null ? [] : [afterward])];
+    });
+    // Some fixes are possible only after their fault has caused an outage.
+    const outages = Object.values(world.ledger.open).map(({ began }): Task => {
+      const attempt = [...this.done].filter((key) => key.startsWith(`${began}#`)).length;
+      const dueAt = began + RESPONSE_MS + attempt * attempt * RETRY_MS;
+      return { key: `${began}#${attempt}`, dueAt, start: (now) => this.repair(now) };
+    });
+    const change = findOpenChange(world);
+    if (change === undefined) return [...incidents, ...outages];
+    const { from } = findMaintenanceWindow(change.dueAt - WEEK_MS);
+    return [...incidents, ...outages, { key: change.id, dueAt: from, start: changeProcedures[change.kind] }];
+  }
+
+  private submit(command: Command): boolean {
+    return this.session.query(command).ok && this.session.submit(command).ok;
+  }
+
+  private waitForRest(): void {
+    const until = this.world.now + REST_TIMEOUT_MS;
+    while (this.world.goal.outcome === 'running' && this.world.now < until && !isAtRest(this.world))
+      this.session.advanceTo(ms(Math.min(until, this.session.nextEventAt() ?? until)));
+  }
+
+  private run(procedure: Procedure): void {
+    this.waitForRest();
+    for (let step = procedure.next(); step.done !== true; step = procedure.next(this.world))
+      if (this.submit(step.value)) this.waitForRest();
+  }
+}
+
+/** Plays a year up to `untilMs`. Without an operator, nobody intervenes. */
+export function playYear(session: Session, operator: Operator | null, untilMs = YEAR_MS): Session {
+  if (operator === null) session.advanceTo(ms(untilMs));
+  else new Shift(session, operator).work(untilMs);
+  return session;
+}
