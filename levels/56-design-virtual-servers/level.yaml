@@ -19,7 +19,7 @@ challenge:
   catalog:
     storage-array-mirror: { price: 10000 }
   year:
-    targetMinutes: 90
+    targetMinutes: 45
     quarterlyBudget: 3000
 
 devices:

@@ -21,7 +21,7 @@ challenge:
     building-feed: { failuresPerYear: 0.5 }
     uplink-switch-16: { failuresPerYear: 0.5 }
   year:
-    targetMinutes: 90
+    targetMinutes: 75
     quarterlyBudget: 2500
     faults: [hang, serviceCrash, controllerRestart, memoryFragmented, webHang, dataDriveFull, tapeDrive]
     proposals: [networkDriver, protectObjects, cleanTapeDrive, resetPassword, blockRpc, usbDisk, requireSsl]

@@ -18,7 +18,7 @@ challenge:
   targetMinutes: 15
   siteFailure: { failuresPerYear: 0.2, repair: 72h }
   year:
-    targetMinutes: 90
+    targetMinutes: 40
     quarterlyBudget: 3500
 
 devices:

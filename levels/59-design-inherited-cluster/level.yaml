@@ -18,7 +18,7 @@ challenge:
   ownedLicenses: { windowsEnterprise: 2, exchangeEnterprise: 2 }
   virtualServers: [{ activeNode: NODE1 }]
   year:
-    targetMinutes: 90
+    targetMinutes: 50
     quarterlyBudget: 1500
 
 devices:

@@ -19,7 +19,7 @@ challenge:
   maintenance:
     - { id: hardware-refresh, hoursPerYear: 2900, eachNode: true }
   year:
-    targetMinutes: 90
+    targetMinutes: 40
     quarterlyBudget: 4000
 
 devices:

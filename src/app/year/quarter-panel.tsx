@@ -60,12 +60,12 @@ export function QuarterPanel({ game }: { readonly game: Game }) {
           <h3>{t(`change.${change.kind}.title`)}</h3>
           <p>{describeChange(change)}</p>
           {change.pendingNodes.length > 0 && (
-            <p className="side-quiet">{t('quarter.pending', { nodes: change.pendingNodes.join(', ') })}</p>
+            <p className="year-note">{t('quarter.pending', { nodes: change.pendingNodes.join(', ') })}</p>
           )}
         </Card>
       )}
       <WindowStatus game={game} world={world} />
-      <p className="side-quiet">{t('quarter.money', { money: formatDollars(money) })}</p>
+      <p className="year-note">{t('quarter.money', { money: formatDollars(money) })}</p>
       <ConsultantButton session={session} />
     </section>
   );
@@ -149,7 +149,7 @@ function WindowStatus({ game: { pacer }, world }: { readonly game: Game; readonl
   const hasOutage = Object.keys(world.ledger.open).length > 0;
   return (
     <>
-      <p className={isOpen ? 'year-window-open' : 'side-quiet'}>
+      <p className={isOpen ? 'year-window-open' : 'year-note'}>
         {isOpen
           ? t('window.open', { time: formatDayAndTime(to) })
           : t('window.next', { time: formatDayAndTime(from) })}

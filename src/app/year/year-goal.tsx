@@ -1,6 +1,6 @@
 import { useTranslation } from 'react-i18next';
 import { findOutsideFailureEnd, getYear, getYearScores, QUARTER_MS, type World } from '#domain';
-import { hours } from '#kernel';
+import { hours, minutes } from '#kernel';
 import type { Game } from '../game/game.ts';
 import { usePace, useThrottledWorld } from '../game/use-frame.ts';
 import { ActionButton } from '../shell/controls/button.tsx';
@@ -14,7 +14,7 @@ function getSkip(world: World) {
     return { label: 'quiet', ms: getYear(world).quarter * QUARTER_MS - now } as const;
   const endsAt = findOutsideFailureEnd(world);
   return endsAt === undefined
-    ? ({ label: 'hour', ms: hours(1) } as const)
+    ? ({ label: 'briefly', ms: minutes(5) } as const)
     : ({ label: 'outside', ms: endsAt - now } as const);
 }
 
@@ -38,7 +38,7 @@ export function YearGoal({ game, onReview }: { readonly game: Game; readonly onR
         </ActionButton>
       ) : (
         <ActionButton
-          kind={skip.label === 'hour' ? undefined : 'primary'}
+          kind={skip.label === 'briefly' ? undefined : 'primary'}
           size="small"
           onPress={() => (isSkipping ? pacer.setPace('paused') : pacer.setPace('nextEvent', skip.ms))}
         >

@@ -76,7 +76,12 @@ export function StoryList({ lines }: { readonly lines: readonly StoryLine[] }) {
           </span>
           <div>
             {title}
-            {minutes > 0 && <strong> · {t('story.minutes', { minutes: formatMinutes(minutes) })}</strong>}
+            {minutes > 0 && (
+              <>
+                {' '}
+                · <strong>{t('story.minutes', { minutes: formatMinutes(minutes) })}</strong>
+              </>
+            )}
             {notes.length > 0 && (
               <p className="year-note">
                 <CodeText text={notes.join(' ')} />

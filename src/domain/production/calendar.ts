@@ -20,10 +20,10 @@ export interface MaintenanceWindow {
   readonly to: number;
 }
 
-/** Returns a week's maintenance window, which lasts from 22:00 on Saturday until 02:00 on Sunday. */
+/** Returns a week's maintenance window, which lasts from 06:00 to 10:00 on Sunday, after the nightly jobs. */
 export const getMaintenanceWindow = (week: number): MaintenanceWindow => ({
-  from: getYearTime(week, 5, 22),
-  to: getYearTime(week, 6, 2),
+  from: getYearTime(week, 6, 6),
+  to: getYearTime(week, 6, 10),
 });
 
 /** Returns the maintenance window that is open at this time, or else the next one. */

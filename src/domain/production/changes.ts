@@ -61,7 +61,7 @@ const changeSpecs: Readonly<Record<ChangeKind, ChangeSpec>> = {
     },
   },
   powerWork: {
-    due: [5, 23],
+    due: [6, 7],
     enforce: (tx, _change, roll) =>
       beginIncident(tx, selectFeed(tx.world, roll), { source: 'change' }, POWER_WORK_MS),
   },

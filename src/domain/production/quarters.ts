@@ -15,8 +15,8 @@ type EventSource = 'hardware' | 'software' | 'proposal' | OutsideFailure['source
 
 /** The time after which a review closes if the trainee lets the clock run. No event occurs this early. */
 const REVIEW_MS = hours(72);
-/** Makes a rare outside failure likely enough to matter in one year [SIM]. */
-const MIN_OUTSIDE_WEIGHT = 1;
+/** Makes the loss of a site likely enough to matter in one year [SIM]. */
+const outsideFactors = { power: 1, site: 5 } as const;
 const STREAM = 'year';
 
 const drawRoll = (tx: Tx): number => tx.draw(STREAM, [0, MAX_ROLL]);
@@ -29,7 +29,7 @@ function drawSources(tx: Tx, { outside }: YearRules): readonly EventSource[] {
     { source: 'proposal', weight: 1 },
     ...outside.map(({ source, failuresPerYear }) => ({
       source,
-      weight: failuresPerYear === 0 ? 0 : Math.max(MIN_OUTSIDE_WEIGHT, failuresPerYear),
+      weight: failuresPerYear * outsideFactors[source],
     })),
   ] as const;
   const drawOther = () => assertDefined(selectByRoll(others, drawRoll(tx))).source;
@@ -102,7 +102,7 @@ export function turnQuarter(tx: Tx): void {
 
 /** Starts a year with the review that precedes its first quarter. */
 export function openYear(tx: Tx, rules: YearRules): void {
-  tx.setShelf(rules.shelf);
+  tx.setShelf({ ...rules.shelf, devices: [], cards: [] });
   tx.setYear({
     rules,
     quarter: 0,

@@ -2,12 +2,7 @@ import type { DomainEvent } from '../core/domain-event.ts';
 import type { Tx } from '../core/tx.ts';
 import type { World } from '../core/world.ts';
 import { addToStock, findStock, takeFromStock } from '../repair/spares-cart.ts';
-import {
-  adjustPartQuantity,
-  findShelfCard,
-  findShelfDevice,
-  getPartsShelf,
-} from '../shelf/commands/shelf-support.ts';
+import { findShelfCard, findShelfDevice } from '../shelf/commands/shelf-support.ts';
 import type { Offer } from './world.ts';
 import { getYear, updateYear } from './year-state.ts';
 
@@ -47,13 +42,22 @@ export function countInStock(world: World, offer: Offer): number {
   return (offer.kind === 'device' ? findShelfDevice : findShelfCard)(world, offer.id)?.left ?? 0;
 }
 
+/** The parts shelf lists only what has been bought, in the order of the offers. */
 export function changeStock(tx: Tx, offer: Offer, change: 1 | -1): void {
-  const shelf = getPartsShelf(tx.world);
-  if (offer.kind === 'spare') (change === 1 ? addToStock : takeFromStock)(tx, offer.spare);
-  else
-    tx.setShelf({
-      ...shelf,
-      devices: adjustPartQuantity(shelf.devices, ({ model }) => model === offer.id, change),
-      cards: adjustPartQuantity(shelf.cards, ({ card }) => card === offer.id, change),
-    });
+  const { world } = tx;
+  if (offer.kind === 'spare') {
+    (change === 1 ? addToStock : takeFromStock)(tx, offer.spare);
+    return;
+  }
+  const withStock = <T extends { readonly left: number | null }>(item: T, id: string, stocked?: T) => {
+    if (id !== offer.id) return stocked ?? [];
+    const left = (stocked?.left ?? 0) + change;
+    return left > 0 ? { ...item, left } : [];
+  };
+  const { units, devices, cards } = getYear(world).rules.shelf;
+  tx.setShelf({
+    units,
+    devices: devices.flatMap((one) => withStock(one, one.model, findShelfDevice(world, one.model))),
+    cards: cards.flatMap((one) => withStock(one, one.card, findShelfCard(world, one.card))),
+  });
 }

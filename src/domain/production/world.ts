@@ -34,7 +34,7 @@ export interface YearRules extends YearPlan {
   readonly users: number;
   /** The part of the design budget that was not spent. */
   readonly savings: number;
-  /** The devices and cards that can be bought. It replaces the shelf from which the cluster was built. */
+  /** The devices and cards that can be bought. */
   readonly shelf: Shelf;
   readonly offers: readonly Offer[];
   /** The failures per year, keyed by device model. */

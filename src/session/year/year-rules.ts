@@ -15,13 +15,10 @@ const sparePrices = {
 } as const;
 const DRIVE_PRICE = 400;
 
-/** Returns the challenge's shelf without stock. Servers and arrays would need licenses and a new build. */
-const createYearShelf = ({ units, devices, cards }: Shelf): Shelf => ({
-  units,
-  devices: devices
-    .filter(({ deviceKind }) => deviceKind !== 'server' && deviceKind !== 'storageArray')
-    .map((device) => ({ ...device, left: 0 })),
-  cards: cards.map((card) => ({ ...card, left: 0 })),
+/** Servers and arrays are not for sale, because they would need licenses and a new build. */
+const createYearShelf = (shelf: Shelf): Shelf => ({
+  ...shelf,
+  devices: shelf.devices.filter(({ deviceKind }) => deviceKind !== 'server' && deviceKind !== 'storageArray'),
 });
 
 function listSpareOffers({ disks }: WorldSetup): readonly Offer[] {
