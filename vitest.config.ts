@@ -32,6 +32,7 @@ const SOAK_SIZES = {
   RANDOM_SEQUENCES: '100000',
   SEARCHED_DESIGNS: '200',
   SWEEP: 'full',
+  YEAR_SEEDS: '50',
 };
 
 /** Groups run sequentially, so that the slow tier's browser tests do not compete with Node.js tests. */

@@ -57,5 +57,5 @@ export function describeSaveFileError(
   error: { readonly code: string; readonly path: string; readonly detail: string },
   translate: Translate,
 ): string {
-  return translate(`levels-schema:save.${error.code}`, { path: error.path, detail: error.detail });
+  return translate(`reasons:save.${error.code}`, { path: error.path, detail: error.detail });
 }

@@ -3,8 +3,8 @@ import type { Namespace } from './resources.ts';
 /**
  * A group of namespaces that load together: `shell` (title screen and course map), `game` (briefing, rack room
  * and debrief), `consoles` (server screens), `practice` (questions and exams), `class` (classes and LMS),
- * `challenge` (design challenges), `editor` (level editor), `coach`, `glossary`, `handbook`, `inspector`, `sandbox`
- * and `year`.
+ * `challenge` (design challenges), `editor` (level editor), `coach`, `glossary`, `handbook`, `inspector`, `sandbox`,
+ * `year` and `errors` (those in levels and other imported files).
  */
 export type TranslationChunkName =
   | 'practice'
@@ -15,6 +15,7 @@ export type TranslationChunkName =
   | 'class'
   | 'coach'
   | 'editor'
+  | 'errors'
   | 'glossary'
   | 'handbook'
   | 'inspector'
@@ -38,7 +39,7 @@ export const chunkByNamespace = {
   events: 'game',
   'failure-test': 'game',
   incident: 'game',
-  'levels-schema': 'game',
+  'levels-schema': 'errors',
   rack: 'game',
   reasons: 'game',
   room: 'game',
@@ -87,8 +88,10 @@ export const chunkByNamespace = {
 /** The chunks that load along with a chunk. */
 export const requiredChunks: Partial<Record<TranslationChunkName, readonly TranslationChunkName[]>> = {
   challenge: ['game'],
+  class: ['errors'],
   coach: ['game'],
   consoles: ['game'],
+  editor: ['errors'],
   handbook: ['glossary'],
   inspector: ['game'],
   year: ['game', 'challenge', 'sandbox'],

@@ -145,7 +145,7 @@ describe('save validation', () => {
       const opened = open(text);
       expect(opened.ok, where).toBe(false);
       if (opened.ok) continue;
-      expect(describeSaveFileError(opened.error, translateEnglish), where).not.toMatch(/\{\{|levels-schema:/);
+      expect(describeSaveFileError(opened.error, translateEnglish), where).not.toMatch(/\{\{|reasons:/);
       if (!['notJson', 'foreign'].includes(opened.error.code)) expect(opened.error.path, where).not.toBe('');
     }
   }, 600_000);

@@ -13,6 +13,7 @@ import { roomRenderingBenchmark } from './sections/room-frames.ts';
 import { roomStartupBenchmark } from './sections/room-start.ts';
 import { debriefAnalysisBenchmark } from './sections/spared.ts';
 import { verificationBenchmark } from './sections/verification.ts';
+import { yearBenchmark } from './sections/year.ts';
 
 const SECTIONS: readonly BenchSection[] = [
   bundleSizeBenchmark,
@@ -23,6 +24,7 @@ const SECTIONS: readonly BenchSection[] = [
   nightlyBackupBenchmark,
   debriefAnalysisBenchmark,
   failureTestBenchmark,
+  yearBenchmark,
   classroomBenchmark,
   largeClassBenchmark,
   verificationBenchmark,

@@ -93,7 +93,7 @@ export function ChallengeDebrief({ session, mode, back, classRun }: DebriefViewP
           {isSoloResult && design !== null && scores?.downtimeMinutes != null && (
             <>
               <OpenInSandboxButton level={level} design={design} />
-              <YearLink level={level} isSubmitted />
+              <YearLink level={level} design={design} />
             </>
           )}
           {isSoloResult && <SoloActions session={session} medal={medal} />}

@@ -1,6 +1,14 @@
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import { getYear, getYearScores, listYearIncidents, needsDiagnosis, QUARTERS, type World } from '#domain';
+import {
+  getYear,
+  getYearScores,
+  listYearIncidents,
+  needsDiagnosis,
+  QUARTERS,
+  type World,
+  YEAR_MS,
+} from '#domain';
 import { gradeFaultDiagnosis } from '#domain/selectors';
 import { formatNumber } from '#i18n';
 import { forkAtReview } from '#session';
@@ -59,7 +67,7 @@ export function ResultPage({
       <main className="debrief-main year-page" id="main" tabIndex={-1}>
         <DebriefHeading
           level={session.level}
-          title={t(metTarget ? 'result.met' : 'result.missed')}
+          title={t(world.now < YEAR_MS ? 'result.canceled' : metTarget ? 'result.met' : 'result.missed')}
           medal={medal === 'none' ? null : medal}
           summary={
             metTarget &&
@@ -89,7 +97,7 @@ export function ResultPage({
           <StoryList lines={lines} />
         </SectionCard>
         <div className="app-row">
-          {quarters.map((quarter) => (
+          {quarters.slice(0, getYear(world).quarter).map((quarter) => (
             <ActionButton
               key={quarter}
               onPress={() => void replaceLevelRun(services, forkAtReview(session, quarter))}

@@ -1,8 +1,9 @@
 import { hours, minutes, type QueuedEvent, shuffled } from '#kernel';
 import { assertDefined } from '../core/checks.ts';
 import type { Tx } from '../core/tx.ts';
+import type { World } from '../core/world.ts';
 import { endRun } from '../run/closing.ts';
-import { getYearTime, QUARTER_MS, QUARTERS, WEEKS_PER_QUARTER } from './calendar.ts';
+import { getYearTime, QUARTER_MS, QUARTERS, WEEK_MS, WEEKS_PER_QUARTER } from './calendar.ts';
 import { announceChange } from './changes.ts';
 import { beginIncident, failHardware, failOutside, listPossibleFaults } from './incidents.ts';
 import { propose } from './proposals.ts';
@@ -17,6 +18,8 @@ type EventSource = 'hardware' | 'software' | 'proposal' | OutsideFailure['source
 const REVIEW_MS = hours(72);
 /** Makes the loss of a site likely enough to matter in one year [SIM]. */
 const outsideFactors = { power: 1, site: 5 } as const;
+/** The customer ends the contract, and with it the run, when an outage has lasted this long. */
+const CANCELLATION_MS = WEEK_MS;
 const STREAM = 'year';
 
 const drawRoll = (tx: Tx): number => tx.draw(STREAM, [0, MAX_ROLL]);
@@ -99,6 +102,16 @@ export function turnQuarter(tx: Tx): void {
   tx.schedule('year', { type: 'QUARTER_OVER' }, QUARTER_MS);
   planQuarter(tx);
 }
+
+/** Schedules the end of the contract when an outage begins, and cancels it when no outage is left. */
+export function watchOutages(tx: Tx): void {
+  const hasOutage = ({ ledger }: World) => Object.keys(ledger.open).length > 0;
+  if (hasOutage(tx.world) === hasOutage(tx.worldBefore)) return;
+  if (hasOutage(tx.world)) tx.schedule('year', { type: 'CONTRACT_ENDS' }, CANCELLATION_MS, 'contract');
+  else tx.cancel('year', 'contract');
+}
+
+export const cancelContract = (tx: Tx): void => endRun(tx, 'lost');
 
 /** Starts a year with the review that precedes its first quarter. */
 export function openYear(tx: Tx, rules: YearRules): void {

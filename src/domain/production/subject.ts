@@ -5,13 +5,14 @@ import { enforceChange, remindOfChange, settleChange } from './changes.ts';
 import { yearCommands } from './commands.ts';
 import { endOutsideFailure, failWornDrive } from './incidents.ts';
 import { beginProposalFault, closeProposal } from './proposals.ts';
-import { beginEvent, closeReview, turnQuarter } from './quarters.ts';
+import { beginEvent, cancelContract, closeReview, turnQuarter, watchOutages } from './quarters.ts';
 import { stopRestartLoop, watchRestartLoops } from './restart-loops.ts';
 import { settleFees } from './spending.ts';
 
 const onYear: Readonly<Record<string, QueuedEventHandler>> = {
   REVIEW_OVER: closeReview,
   QUARTER_OVER: turnQuarter,
+  CONTRACT_ENDS: cancelContract,
   EVENT: beginEvent,
   FAULT_ENDS: endOutsideFailure,
   DRIVE_FAILS: failWornDrive,
@@ -26,6 +27,7 @@ function settleYear(tx: Tx): void {
   if (tx.world.year === undefined) return;
   settleFees(tx);
   settleChange(tx);
+  watchOutages(tx);
   watchRestartLoops(tx);
 }
 

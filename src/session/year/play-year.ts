@@ -39,20 +39,21 @@ export const scriptedOperator: Operator = {
 
 /** The time from an incident until the operator begins to work on it. */
 const RESPONSE_MS = minutes(10);
-/** The longest wait for the system to come to rest between two commands. */
-const REST_TIMEOUT_MS = hours(2);
+/** The longest wait for nodes and groups to come to rest. They may not while the fault is present. */
+const TRANSITION_TIMEOUT_MS = minutes(5);
 /** The time until a second attempt to end an outage. Later attempts are further and further apart. */
 const RETRY_MS = hours(1);
 
 /** The operator keeps one of each spare that costs at most this many dollars. */
 const MAX_SPARE_PRICE = 400;
 
-const isAtRest = (world: World): boolean =>
-  !isAnyNodeInTransition(world) &&
-  !isAnyPartStarting(world) &&
-  !isTechnicianBusy(world) &&
-  rows(world, 'group').every(({ id }) => !isGroupBusy(world, id)) &&
-  rows(world, 'job').every(({ state, jobKind }) => state !== 'running' || jobKind === 'backUpStores');
+const isWorkRunning = (world: World): boolean =>
+  isAnyPartStarting(world) ||
+  isTechnicianBusy(world) ||
+  rows(world, 'job').some(({ state, jobKind }) => state === 'running' && jobKind !== 'backUpStores');
+
+const isInTransition = (world: World): boolean =>
+  isAnyNodeInTransition(world) || rows(world, 'group').some(({ id }) => isGroupBusy(world, id));
 
 /** A piece of work, which is done only once. */
 interface Task {
@@ -152,16 +153,17 @@ class Shift {
     return this.session.query(command).ok && this.session.submit(command).ok;
   }
 
-  private waitForRest(): void {
-    const until = this.world.now + REST_TIMEOUT_MS;
-    while (this.world.goal.outcome === 'running' && this.world.now < until && !isAtRest(this.world))
+  private waitWhile(isBusy: (world: World) => boolean, until = YEAR_MS): void {
+    while (this.world.goal.outcome === 'running' && this.world.now < until && isBusy(this.world))
       this.session.advanceTo(ms(Math.min(until, this.session.nextEventAt() ?? until)));
   }
 
   private run(procedure: Procedure): void {
-    this.waitForRest();
-    for (let step = procedure.next(); step.done !== true; step = procedure.next(this.world))
-      if (this.submit(step.value)) this.waitForRest();
+    for (let step = procedure.next(); step.done !== true; step = procedure.next(this.world)) {
+      if (!this.submit(step.value)) continue;
+      this.waitWhile(isWorkRunning);
+      this.waitWhile(isInTransition, this.world.now + TRANSITION_TIMEOUT_MS);
+    }
   }
 }
 

@@ -117,9 +117,16 @@ export function* restoreService(world: World): Procedure {
   );
   for (const { id, name } of listClusterNodes(latest))
     if (nodeState(latest, id) !== 'Up') latest = yield { type: 'startClusterService', node: name };
-  for (const group of rows(latest, 'group'))
-    if (listGroupResources(latest, group).length > 0 && groupState(latest, group) !== 'Online')
-      latest = yield { type: 'onlineGroup', group: group.name };
+  const stoppedGroups = rows(latest, 'group').filter(
+    (group) => listGroupResources(latest, group).length > 0 && groupState(latest, group) !== 'Online',
+  );
+  // A node can start only one virtual server, so those that failed over to the same node return first.
+  for (const {
+    name,
+    preferredOwners: [home],
+  } of rows(latest, 'evs').length > 1 ? stoppedGroups : [])
+    latest = yield { type: 'moveGroup', group: name, to: latest.entities.node[home ?? 'node:']?.name ?? '' };
+  for (const { name } of stoppedGroups) latest = yield { type: 'onlineGroup', group: name };
   for (const evs of rows(latest, 'evs'))
     for (const { group, store } of storesOf(evs)) {
       const names = { server: evs.name, storageGroup: group.name, store: store.name };

@@ -25,6 +25,7 @@ const simCommands = [
   'replay',
   'scenario',
   'stress',
+  'year',
   'levels',
   'items',
   'evidence',
@@ -87,5 +88,19 @@ describe('argument parsing', () => {
     ],
   ])('rejects "%s" with exit code 2', async (line, message) => {
     expect(await run(line)).toEqual({ code: 2, out: '', errors: expect.stringContaining(message) });
+  });
+});
+
+it('sim year prints the result of a year, and rejects a level that offers none', async () => {
+  const idle = await run('sim year 55-design-small-office --seed 1 --operator idle --json');
+  expect(idle.code).toBe(1);
+  expect(JSON.parse(idle.out)).toMatchObject({
+    lostUserMinutes: expect.any(Number),
+    metTarget: false,
+    incidents: expect.arrayContaining([expect.objectContaining({ source: 'hardware', repairedAtMs: null })]),
+  });
+  expect(await run('sim year 01-first-cluster')).toMatchObject({
+    code: 2,
+    errors: expect.stringContaining('does not offer a year'),
   });
 });

@@ -11,6 +11,12 @@ it('removes descriptions and keeps the rest of a schema', () => {
   );
 });
 
+it("removes a command's place, and no other field of that name", () => {
+  const fields = "{\n  type: 'x',\n  place: 'Start ▸ Run',\n}";
+  expect(stripDescriptions(`const x: CommandSpec<X> = ${fields}`)).not.toContain('place');
+  expect(stripDescriptions(`const x = ${fields}`)).toContain('place');
+});
+
 it.each(['src/levels/level-schema.ts', 'src/classroom/course-plan.ts'])(
   'leaves no description in %s',
   (path) => {

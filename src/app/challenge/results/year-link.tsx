@@ -1,22 +1,22 @@
 import { useTranslation } from 'react-i18next';
+import type { Design } from '#domain';
 import type { CompiledLevel } from '#levels';
 import { readLmsPackage } from '../../platform/routes/page-host.ts';
 import { hrefOf } from '../../platform/routes/route.ts';
+import { useServices } from '../../platform/services.ts';
 import { LinkButton } from '../../shell/controls/button.tsx';
+import { storeSubmittedDesign } from '../workbench/submitted-designs.ts';
 
 /** Links to the start of a year in production, if the challenge offers one. A SCORM package does not include it. */
-export function YearLink({
-  level,
-  isSubmitted,
-}: {
-  readonly level: CompiledLevel;
-  readonly isSubmitted?: boolean;
-}) {
+export function YearLink({ level, design }: { readonly level: CompiledLevel; readonly design?: Design }) {
   const { t } = useTranslation('design-results');
+  const { storage } = useServices();
   if (level.yearPlan === undefined || readLmsPackage() !== null) return null;
+  // The design of an imported run was not submitted in this browser.
+  const remember = () => design && void storeSubmittedDesign(storage, level, design);
   return (
-    <LinkButton href={hrefOf({ screen: 'year', levelId: level.id })}>
-      {t(isSubmitted ? 'intoProduction' : 'yearInProduction')}
+    <LinkButton href={hrefOf({ screen: 'year', levelId: level.id })} onClick={remember}>
+      {t(design === undefined ? 'yearInProduction' : 'intoProduction')}
     </LinkButton>
   );
 }

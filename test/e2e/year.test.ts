@@ -1,0 +1,60 @@
+import { expect, inject, it } from 'vitest';
+import { QUARTER_MS } from '#domain';
+import { playYear, scriptedOperator } from '#session';
+import { pageProblems, workerBrowser } from '../support/browser.ts';
+import { tabAndPress } from '../support/class/pages.ts';
+import { getGoldDesign, SMALL_CHALLENGE, testDesigns } from '../support/designs/challenge-runs.ts';
+import { importText, openGamePage, waitForAutosave } from '../support/screens/game-page.ts';
+import { findScreenProblems } from '../support/screens/screen-problems.ts';
+import { LAW_FIRM, startYear } from '../support/years.ts';
+
+it('puts a submitted design into production, and resumes the year after a reload', async () => {
+  const challenge = testDesigns([getGoldDesign()]);
+  challenge.submit({ type: 'submitDesign' });
+  const page = await openGamePage(await workerBrowser(), inject('baseUrl'));
+  const button = (name: string | RegExp) => page.getByRole('button', { name });
+  await importText(page, JSON.stringify(challenge.save()));
+  await page.getByRole('link', { name: 'Put it into production' }).click();
+  await page.getByRole('radio', { name: /^Your submitted design/, checked: true }).waitFor();
+  expect(await findScreenProblems(page, 'start of a year')).toEqual([]);
+  await page.getByLabel('Seed').fill('1');
+  await tabAndPress(button('Start the year'));
+
+  await tabAndPress(button(/^Buy Power supply/));
+  await page.getByText('1 in stock').waitFor();
+  await button('Start quarter 1').click();
+  while (!(await button('Approve').isVisible())) {
+    await button('Skip to the next event').click();
+    await button('Stop skipping').waitFor({ state: 'hidden' });
+  }
+  expect(await findScreenProblems(page, 'year with a proposal')).toEqual([]);
+  await tabAndPress(button('Approve'));
+  const date = await page.locator('.year-goal .goal-title').textContent();
+  await waitForAutosave(page);
+  await page.reload();
+  await expect.poll(() => page.locator('.year-goal .goal-title').textContent()).toBe(date);
+  expect(page.url()).toContain(`#/year/${SMALL_CHALLENGE}/run`);
+  expect(pageProblems(page)).toEqual([]);
+});
+
+it('tells the story of an imported year, and retries it from a review', async () => {
+  const session = playYear(startYear(1), {
+    ...scriptedOperator,
+    repairs: ({ hit, at }) => at > QUARTER_MS || !hit.includes('psu'),
+  });
+  const page = await openGamePage(await workerBrowser(), inject('baseUrl'));
+  await importText(page, JSON.stringify(session.save()));
+  await page.getByRole('heading', { name: 'Target met' }).waitFor();
+  expect(page.url()).toContain(`#/year/${LAW_FIRM}/run`);
+  await page.getByText(/^Not repaired\./).waitFor();
+  expect(await findScreenProblems(page, 'result of a year')).toEqual([]);
+
+  await page.getByRole('button', { name: 'Retry from quarter 3' }).click();
+  await page.getByRole('heading', { name: 'Review of quarter 2' }).waitFor();
+  await page
+    .getByRole('region', { name: 'Open risks' })
+    .getByText(/^Replace the failed part: power supply/)
+    .waitFor();
+  expect(await findScreenProblems(page, 'quarterly review')).toEqual([]);
+  expect(pageProblems(page)).toEqual([]);
+});
