@@ -208,7 +208,13 @@ export type {
 } from './design/challenge-rules.ts';
 export { designLimits, designSchema } from './design/design-schema.ts';
 export { emptyDesignSheet, findCountedAttempt, getChallengeState, readDesign } from './design/read-design.ts';
-export type { Design, DesignAttempt, DesignSheet, VirtualServerPlan } from './design/world.ts';
+export type {
+  Design,
+  DesignAttempt,
+  DesignRaidLevel,
+  DesignSheet,
+  VirtualServerPlan,
+} from './design/world.ts';
 
 // Logs
 

@@ -30,6 +30,7 @@ export {
   listDesignMedalLimits,
   rememberDesignScores,
 } from './challenge/score-design.ts';
+export { getRaidLevel, storagePrices } from './challenge/storage-options.ts';
 export { listTestStates, type TestState } from './challenge/test-states.ts';
 export { listClusterCommands } from './cluster-plan/cluster-commands.ts';
 export {

@@ -23,9 +23,10 @@ it('puts a submitted design into production, and resumes the year after a reload
   await tabAndPress(button(/^Buy Power supply/));
   await page.getByText('1 in stock').waitFor();
   await button('Start quarter 1').click();
-  while (!(await button('Approve').isVisible())) {
+  // With this seed, a power supply fails, and then the colleague asks.
+  for (const message of ['NODE1 reports a failed component', 'A colleague proposes a change']) {
     await button('Skip to the next event').click();
-    await button('Stop skipping').waitFor({ state: 'hidden' });
+    await page.locator('.pager').getByText(message).waitFor();
   }
   expect(await findScreenProblems(page, 'year with a proposal')).toEqual([]);
   await tabAndPress(button('Approve'));
@@ -53,7 +54,7 @@ it('tells the story of an imported year, and retries it from a review', async ()
   await page.getByRole('heading', { name: 'Review of quarter 2' }).waitFor();
   await page
     .getByRole('region', { name: 'Open risks' })
-    .getByText(/^Replace the failed part: power supply/)
+    .getByText(/Replace the failed part: power supply/)
     .waitFor();
   expect(await findScreenProblems(page, 'quarterly review')).toEqual([]);
   expect(pageProblems(page)).toEqual([]);

@@ -538,6 +538,7 @@ export const reasonCodes = [
   'design.noRepairs',
   'design.unknownDevice',
   'design.mirrorsItself',
+  'design.tooManyDrives',
   'design.noVirtualServer',
   'design.tooManyUsers',
   'design.sharedActiveNode',

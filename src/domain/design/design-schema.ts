@@ -19,6 +19,8 @@ export const designSheetSchema = () =>
     quorum: z.enum(['disk', 'majorityNodeSet']),
     array: z.nullable(name()),
     mirror: z.nullable(name()),
+    raid: z.optional(z.enum(['5', '1+0', '6'])),
+    hasHotSpare: z.optional(z.boolean()),
     virtualServers: listOf(
       z.strictObject({ activeNode: name(), standbyNodes: listOf(name(), designLimits.devices) }),
       designLimits.virtualServers,

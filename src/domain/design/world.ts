@@ -7,6 +7,8 @@ export interface VirtualServerPlan {
   readonly standbyNodes: readonly string[];
 }
 
+export type DesignRaidLevel = '5' | '1+0' | '6';
+
 /** The choices in a design that are not hardware. */
 export interface DesignSheet {
   readonly quorum: 'disk' | 'majorityNodeSet';
@@ -14,6 +16,9 @@ export interface DesignSheet {
   readonly array: string | null;
   /** The array that mirrors it, if any. */
   readonly mirror: string | null;
+  /** The RAID level of the database disks. Defaults to RAID 5. */
+  readonly raid?: DesignRaidLevel | undefined;
+  readonly hasHotSpare?: boolean | undefined;
   /** The users are divided evenly among these servers. */
   readonly virtualServers: readonly VirtualServerPlan[];
   /** The number of failovers that each virtual server is allowed within its failover period (P-2). */

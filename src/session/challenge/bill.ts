@@ -1,12 +1,13 @@
 import type { Design, LicenseKind, WorldSetup } from '#domain';
 import type { CompiledLevel } from '#levels';
 import { getChallengeRules, isSiteLink, listDesignParts, listExchangeNodes } from './design-parts.ts';
+import { countExtraDrives, storagePrices } from './storage-options.ts';
 
 type BillItem =
   | { readonly kind: 'device'; readonly model: string }
   | { readonly kind: 'card'; readonly card: string }
   | { readonly kind: 'license'; readonly license: LicenseKind }
-  | { readonly kind: 'siteLink' };
+  | { readonly kind: 'siteLink' | keyof typeof storagePrices };
 
 export type BillLine = BillItem & { readonly quantity: number; readonly unitPrice: number };
 
@@ -57,6 +58,16 @@ export function getBill(level: Pick<CompiledLevel, 'setup'>, design: Design): Bi
       }),
     ),
     { kind: 'siteLink', quantity: siteLinks.length, unitPrice: catalog.siteLink.price } satisfies BillLine,
+    {
+      kind: 'drive',
+      quantity: countExtraDrives(design.sheet),
+      unitPrice: storagePrices.drive,
+    } satisfies BillLine,
+    {
+      kind: 'raid6License',
+      quantity: Number(design.sheet.raid === '6'),
+      unitPrice: storagePrices.raid6License,
+    } satisfies BillLine,
   ].filter(({ quantity }) => quantity > 0);
   return { lines, total: lines.reduce((sum, { quantity, unitPrice }) => sum + quantity * unitPrice, 0) };
 }

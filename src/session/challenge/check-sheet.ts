@@ -1,7 +1,9 @@
 import { type Design, designLimits, type WorldSetup } from '#domain';
 import { serverLoadParameters } from '#domain/selectors';
+import { MAX_BAYS } from '#levels';
 import { type DesignParts, getChallengeRules, isSiteLink, listExchangeNodes } from './design-parts.ts';
 import { type DesignProblem, problemIf } from './design-problem.ts';
+import { countDrives, countExtraDrives } from './storage-options.ts';
 
 /** Returns the array that holds the shared disks. */
 export const findPrimaryArray = ({ sheet }: Design, { arrays }: DesignParts): string | undefined =>
@@ -56,6 +58,13 @@ function checkCapacity(setup: WorldSetup, { sheet }: Design, nodes: number): rea
   ];
 }
 
+/** The default layout always fits, because it mirrors the database disks of a large design instead. */
+const checkBays = ({ sheet }: Design): readonly DesignProblem[] =>
+  problemIf(countExtraDrives(sheet) > 0 && countDrives(sheet) > MAX_BAYS, 'design.tooManyDrives', {
+    needed: countDrives(sheet),
+    limit: MAX_BAYS,
+  });
+
 /** Finds the problems that show in the design document alone. */
 export const checkSheet = (
   setup: WorldSetup,
@@ -65,4 +74,5 @@ export const checkSheet = (
   ...checkParts(setup, design, parts),
   ...checkNames(design, parts),
   ...checkCapacity(setup, design, parts.nodes.length),
+  ...checkBays(design),
 ];

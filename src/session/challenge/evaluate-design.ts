@@ -1,13 +1,15 @@
 import type { Design, DesignScores, Reliability } from '#domain';
 import { exhaust, invariant } from '#kernel';
 import type { CompiledLevel } from '#levels';
+import { isEvsDriveLetter } from '../cluster-plan/cluster-commands.ts';
 import { type FailedPart, listRatedFailures } from '../failure-test/list-failures.ts';
 import { runTrial, type Trial } from '../failure-test/run-trial.ts';
 import { getBill } from './bill.ts';
 import { buildDesign } from './build-design.ts';
-import { type DesignParts, getChallengeRules, isSiteLink, listDesignParts } from './design-parts.ts';
+import { getChallengeRules, isSiteLink, listDesignParts } from './design-parts.ts';
 import { type DesignProblem, problemIf } from './design-problem.ts';
 import { listDesignWeaknesses } from './design-weaknesses.ts';
+import { getDiskFailureFactor } from './storage-options.ts';
 import { listTestStates, type TestState } from './test-states.ts';
 
 /** A trial together with its contribution to the expected downtime. */
@@ -32,10 +34,16 @@ export interface EvaluationProgress {
   readonly of: number;
 }
 
-function getReliability(level: CompiledLevel, parts: DesignParts, part: FailedPart): Reliability {
+function getReliability(level: CompiledLevel, design: Design, part: FailedPart): Reliability {
   const { catalog } = getChallengeRules(level);
+  if (part.kind === 'disk') {
+    const factor = getDiskFailureFactor(design.sheet, isEvsDriveLetter(part.letter));
+    return { ...catalog.disk, failuresPerYear: catalog.disk.failuresPerYear * factor };
+  }
   if (part.kind === 'cable')
-    return isSiteLink(level.setup, parts, part) ? catalog.siteLink : catalog.cables[part.cableKind];
+    return isSiteLink(level.setup, listDesignParts(level.setup, design), part)
+      ? catalog.siteLink
+      : catalog.cables[part.cableKind];
   invariant(part.kind !== 'part', "a device's failure rate includes its parts");
   if (part.kind !== 'device') return catalog[part.kind];
   const device = catalog.devices[part.model];
@@ -45,7 +53,7 @@ function getReliability(level: CompiledLevel, parts: DesignParts, part: FailedPa
 
 /** Returns how long the failure of a part lasts in a challenge. */
 export const getRepairMs = (level: CompiledLevel, design: Design, part: FailedPart): number =>
-  getReliability(level, listDesignParts(level.setup, design), part).repairMs;
+  getReliability(level, design, part).repairMs;
 
 const checkMaintenance = ({ maintenance, fork }: TestState): readonly DesignProblem[] =>
   problemIf(Object.keys(fork.ledger.open).length > 0, 'design.maintenanceOutage', {
@@ -66,11 +74,10 @@ export function* evaluateDesignStepwise(
   const states = built.ok ? listTestStates(level, design, built.value) : [];
   const problems = built.ok ? states.flatMap(checkMaintenance) : built.error;
   if (problems.length > 0) return { scores: { cost, downtimeMinutes: null }, problems, trials: [] };
-  const parts = listDesignParts(level.setup, design);
   const planned = states.flatMap((state) => listStateFailures(state).map((failure) => ({ state, failure })));
   const trials: RatedTrial[] = [];
   for (const { state, failure } of planned) {
-    const { failuresPerYear, repairMs } = getReliability(level, parts, failure.part);
+    const { failuresPerYear, repairMs } = getReliability(level, design, failure.part);
     const result = runTrial(state.fork, failure, repairMs);
     const minutesPerYear = (failuresPerYear * state.share * result.lostUserMinutes) / level.setup.mailUsers;
     const trial = { ...result, failuresPerYear, repairMs, maintenance: state.maintenance, minutesPerYear };

@@ -11,6 +11,9 @@ import {
 
 const evsDriveLetter = (index: number): string => String.fromCharCode('S'.charCodeAt(0) + index);
 
+/** The letters of the quorum, MSDTC and log disks come before those of the virtual servers. */
+export const isEvsDriveLetter = (letter: string): boolean => letter >= evsDriveLetter(0);
+
 const logDriveLetter = (index: number): string => String.fromCharCode('L'.charCodeAt(0) - index);
 
 /** Returns the commands that build the plan's clusters, in the order that an administrator would use. */

@@ -4,8 +4,9 @@ import { invariant, mapValues, ok, type Result } from '#kernel';
 import { type CompiledLevel, type LevelText, levelHashOf } from '#levels';
 import { type BuildPurpose, buildDesign } from '../challenge/build-design.ts';
 import type { DesignProblem } from '../challenge/design-problem.ts';
+import { getRaidLevel, raidOptions } from '../challenge/storage-options.ts';
 import { evsName } from '../cluster-plan/cluster-plan.ts';
-import { createRaidDisks } from '../cluster-plan/raid-layout.ts';
+import { createRaidDisks, DRIVE_GB } from '../cluster-plan/raid-layout.ts';
 import { toYearLevelId } from './year-level.ts';
 import { createYearRules } from './year-rules.ts';
 
@@ -19,16 +20,24 @@ const SETUP_DAYS = 3;
 const roundUpToGb = (mb: number): number => Math.ceil(mb / 1_024) * 1_024;
 
 /** Adds a log drive for each virtual server, and puts every disk on a RAID set. */
-function createProductionDisks({ disks: [first, ...data], mailboxes }: WorldSetup): WorldSetup['disks'] {
+function createProductionDisks(
+  { disks: [first, ...data], mailboxes }: WorldSetup,
+  { sheet }: Design,
+): WorldSetup['disks'] {
   invariant(first !== undefined, 'a design has a disk for the quorum or MSDTC');
   const getUsers = (index: number) => mailboxes?.[evsName(index)]?.users ?? 0;
-  return createRaidDisks(first.array, [
+  const level = getRaidLevel(sheet);
+  const sizesMb = [
     first.sizeMb,
     ...data.map(({ sizeMb }, index) =>
       Math.max(sizeMb, roundUpToGb(getUsers(index) * MAILBOX_MB * DATA_HEADROOM)),
     ),
     ...data.map((_, index) => roundUpToGb(dailyLogMb(getUsers(index)) * LOG_DAYS)),
-  ]);
+  ];
+  return createRaidDisks(first.array, sizesMb, sheet.hasHotSpare === true, {
+    level,
+    drives: raidOptions[level].drives,
+  });
 }
 
 const toYearText = ({ title, summary, briefing }: LevelText): LevelText => ({
@@ -54,7 +63,12 @@ export function buildYear(
         ...tested,
         levelId: toYearLevelId(challenge.id),
         startsAtMs: YEAR_STARTS_AT_MS,
-        disks: createProductionDisks(tested),
+        devices: tested.devices.map((device) =>
+          design.sheet.hasHotSpare && device.name === tested.disks[0]?.array
+            ? { ...device, hotSparesGb: [DRIVE_GB] }
+            : device,
+        ),
+        disks: createProductionDisks(tested, design),
         spares: { stock: [], isSelfService: true },
         // The year ends the run before the deadline can fail it.
         deadlineMs: YEAR_MS + 1,

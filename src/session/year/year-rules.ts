@@ -3,6 +3,7 @@ import { mapValues } from '#kernel';
 import type { CompiledLevel } from '#levels';
 import { getBill } from '../challenge/bill.ts';
 import { getChallengeRules } from '../challenge/design-parts.ts';
+import { storagePrices } from '../challenge/storage-options.ts';
 
 /** The price of each spare part, in dollars [SIM]. */
 const sparePrices = {
@@ -13,7 +14,6 @@ const sparePrices = {
   battery: 200,
   controller: 1_500,
 } as const;
-const DRIVE_PRICE = 400;
 
 /** Servers and arrays are not for sale, because they would need licenses and a new build. */
 const createYearShelf = (shelf: Shelf): Shelf => ({
@@ -28,7 +28,7 @@ function listSpareOffers({ disks }: WorldSetup): readonly Offer[] {
     ...driveSizes.map(
       (sizeGb): Offer => ({
         id: `drive-${sizeGb}`,
-        price: DRIVE_PRICE,
+        price: storagePrices.drive,
         kind: 'spare',
         spare: { kind: 'drive', sizeGb },
       }),

@@ -18,6 +18,7 @@ import {
   buildYear,
   createPacer,
   createSession,
+  evaluateDesign,
   forkAtReview,
   listReferenceDesigns,
   listYearStory,
@@ -60,6 +61,27 @@ describe('building a year', () => {
     expect(findEvsByName(world, 'EVS1')).toMatchObject({
       storageGroups: [{ logPath: expect.stringMatching(/^L:/) }],
       backupSchedules: [{ name: 'Nightly' }],
+    });
+  });
+
+  it('builds the RAID level and hot spare of the design sheet, which cost money and save downtime', () => {
+    const { design } = listReferenceDesigns(challenge)[0] ?? expect.fail();
+    const protectedDesign = { ...design, sheet: { ...design.sheet, raid: '6', hasHotSpare: true } } as const;
+    const [before, after] = [design, protectedDesign].map((one) => evaluateDesign(challenge, one).scores);
+    expect((after?.cost ?? 0) - (before?.cost ?? 0)).toBe(1_800);
+    expect((before?.downtimeMinutes ?? 0) - (after?.downtimeMinutes ?? 0)).toBeCloseTo(13.9, 0);
+    const world = worldOf(createSession({ level: getYearLevel(challenge, protectedDesign), seed: 1 }));
+    expect(listRaidDisks(world).map(({ raid }) => raid.level)).toEqual(['1', '6', '1']);
+    expect(
+      rows(world, 'device').flatMap(({ bays = [] }) => bays.filter(({ isSpare }) => isSpare)),
+    ).toHaveLength(1);
+  });
+
+  it('rejects storage options for which the array has no bays', () => {
+    const large = getBuiltInLevel('60-design-for-maintenance');
+    const { design } = listReferenceDesigns(large)[0] ?? expect.fail();
+    expect(buildYear(large, { ...design, sheet: { ...design.sheet, raid: '1+0' } })).toMatchObject({
+      error: [{ reason: 'design.tooManyDrives' }],
     });
   });
 

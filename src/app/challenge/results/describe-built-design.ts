@@ -10,7 +10,7 @@ import { type Cabling, toEnd } from '../../play/print/cabling.ts';
 export function describeBillLine(line: BillLine): string {
   if (line.kind === 'device') return localizeEnumValue('model', line.model, translate);
   if (line.kind === 'card') return localizeEnumValue('card', line.card, translate);
-  return t(`design-results:bill.${line.kind === 'license' ? line.license : 'siteLink'}`);
+  return t(`design-results:bill.${line.kind === 'license' ? line.license : line.kind}`);
 }
 
 export const getDesignCabling = (level: CompiledLevel, design: Design): Cabling => ({

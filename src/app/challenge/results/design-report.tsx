@@ -124,6 +124,8 @@ function Configuration({ level, design: { sheet } }: Omit<DesignReportProps, 'te
     ),
     t(`report.quorum.${sheet.quorum}`),
     sheet.mirror === null ? '' : t('report.mirror', { name: sheet.mirror }),
+    sheet.raid === undefined ? '' : t('report.raid', { level: sheet.raid }),
+    sheet.hasHotSpare ? t('report.hotSpare') : '',
     t(sheet.allowsFailback ? 'report.failback' : 'report.noFailback', { threshold: sheet.failoverThreshold }),
     sheet.consoleChanges.length === 0 ? '' : t('report.changes', { count: sheet.consoleChanges.length }),
   ];

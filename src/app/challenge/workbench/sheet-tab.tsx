@@ -2,12 +2,13 @@ import { useTranslation } from 'react-i18next';
 import { describeCommand } from '#content';
 import { type DesignSheet, designLimits, parseCommand, type VirtualServerPlan } from '#domain';
 import { formatNumber, translate } from '#i18n';
-import { evsName, listDesignParts } from '#session';
+import { evsName, getRaidLevel, listDesignParts, storagePrices } from '#session';
 import { submitWithFeedback } from '../../play/rack-room/hardware-commands.ts';
 import { ActionButton } from '../../shell/controls/button.tsx';
 import { Card } from '../../shell/controls/card.tsx';
 import { CheckboxField, FieldGroup } from '../../shell/controls/choice.tsx';
 import { SelectField } from '../../shell/controls/field.tsx';
+import { formatDollars } from '../../shell/design-scores-text.ts';
 import { ChallengeRequirements, MedalLimitTable } from '../results/challenge-brief.tsx';
 import { listChangedValues } from './console-change-text.ts';
 import { keepFocusInSection } from './keep-focus-in-section.ts';
@@ -170,6 +171,10 @@ function Owners(props: {
 
 function Storage({ sheet, onChange, arrays }: SectionProps & { readonly arrays: readonly string[] }) {
   const { t } = useTranslation('challenge');
+  const prices = {
+    drive: formatDollars(storagePrices.drive),
+    license: formatDollars(storagePrices.raid6License),
+  };
   return (
     <section className="challenge-section">
       <h2>{t('sheet.storage')}</h2>
@@ -202,6 +207,20 @@ function Storage({ sheet, onChange, arrays }: SectionProps & { readonly arrays: 
         onChange={(mirror) => onChange({ mirror: mirror || null })}
       />
       <p className="challenge-note">{t('sheet.mirrorNote')}</p>
+      <SelectField
+        className="challenge-field"
+        label={t('sheet.raid')}
+        value={getRaidLevel(sheet)}
+        options={(['5', '1+0', '6'] as const).map((id) => ({ id, label: `RAID ${id}` }))}
+        onChange={(raid) => onChange({ raid })}
+      />
+      <CheckboxField
+        checked={sheet.hasHotSpare === true}
+        onChange={(hasHotSpare) => onChange({ hasHotSpare })}
+      >
+        {t('sheet.hotSpare', prices)}
+      </CheckboxField>
+      <p className="challenge-note">{t('sheet.raidNote', prices)}</p>
     </section>
   );
 }

@@ -49,7 +49,7 @@ function createSetup(levelId: string, template: SandboxTemplate): WorldSetup {
     ...(template.hasShelf ? { shelf: fullShelf } : {}),
     ...(template.isMultiSite ? { sites: { London: ['A'], Leeds: ['B'] } } : {}),
     cables: createCables(template),
-    disks: createRaidDisks('ARRAY1', diskSizes),
+    disks: createRaidDisks('ARRAY1', diskSizes, true),
     spares: unlimitedSpares,
     computers: [...listDevices(template, 'NODE'), ...frontEnds].map((name) => ({
       name,
