@@ -17,7 +17,7 @@ challenge:
   targetMinutes: 60
   year:
     targetMinutes: 45
-    quarterlyBudget: 2000
+    quarterlyBudget: 1500
 
 devices:
   - { name: DC1, model: server-1u, rack: A, unit: 9 }

@@ -1,7 +1,7 @@
 import { describeReason, localizeEnumValue } from '#content';
 import { loadLevel } from '#courseware';
 import { translateEnglish } from '#courseware/translate';
-import { getYearScores } from '#domain';
+import { DAY_MS, getYearScores, listYearLapses } from '#domain';
 import {
   buildYear,
   createSession,
@@ -21,8 +21,6 @@ export interface YearOptions extends JsonOption {
   readonly design: string;
   readonly save?: string;
 }
-
-const DAY_MS = 86_400_000;
 
 function describe(item: StoryItem): string {
   if (item.kind === 'change') return `Change ${item.change.kind}: ${item.change.state}`;
@@ -69,8 +67,9 @@ export function runYearCommand(name: string, options: YearOptions, output: Outpu
   const { lostUserMs, medal, dataLoss } = session.report();
   const { downtimeMinutes, targetMinutes, metTarget, money } = getYearScores(world);
   const story = listYearStory(world);
+  const lapses = [...new Set(listYearLapses(world).map(({ kind }) => kind))];
   if (options.json) {
-    const figures = { downtimeMinutes, targetMinutes, money, dataLoss, medal };
+    const figures = { downtimeMinutes, targetMinutes, money, dataLoss, medal, lapses };
     output.line(
       JSON.stringify({
         lostUserMinutes: lostUserMs / 60_000,
@@ -87,6 +86,7 @@ export function runYearCommand(name: string, options: YearOptions, output: Outpu
     output.line(
       `\nDowntime: ${downtimeMinutes} of ${targetMinutes} minutes. Money left: $${money}. Medal: ${medal}.`,
     );
+    if (lapses.length > 0) output.line(`The medal is limited by: ${lapses.join(', ')}.`);
   }
   return metTarget ? exitCodes.ok : exitCodes.notWon;
 }

@@ -61,6 +61,7 @@ const tones = {
   'colleague.corrected': 'good',
   'year.outsideFailure': 'warning',
   'year.outsideFailureEnded': 'good',
+  'year.ticketOpened': 'warning',
   'year.restartsStopped': 'warning',
   'year.proposed': 'info',
   'year.lastWindow': 'info',

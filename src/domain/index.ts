@@ -284,10 +284,10 @@ export {
   weaknessIds,
 } from './run/weaknesses/weaknesses.ts';
 
-// Names from earlier releases
+// A year in production
 
-export * from './deprecated.ts';
 export {
+  DAY_MS,
   findMaintenanceWindow,
   QUARTER_MS,
   QUARTERS,
@@ -306,6 +306,7 @@ export {
 } from './production/event-pool.ts';
 export { type IncidentStatus, listYearIncidents, needsDiagnosis } from './production/incident-status.ts';
 export { findOutsideFailureEnd } from './production/incidents.ts';
+export { isRepairLate, listRepairTickets, REPAIR_DAYS } from './production/repair-tickets.ts';
 export { countInStock, EXPRESS_FACTOR, getExpressPrice, serviceFees } from './production/spending.ts';
 export type { AnnouncedChange, Offer, Proposal, YearPlan, YearRules } from './production/world.ts';
 export {
@@ -313,7 +314,12 @@ export {
   type BudgetEntry,
   getYearScores,
   listBudgetEntries,
+  listYearLapses,
   WINDOW_WEIGHT,
-  yearMedalFactors,
+  type YearLapse,
 } from './production/year-scores.ts';
 export { getYear } from './production/year-state.ts';
+
+// Names from earlier releases
+
+export * from './deprecated.ts';

@@ -1,4 +1,4 @@
-import type { DomainEvent, JobId, World } from '#domain';
+import { type DomainEvent, findOutsideFailureEnd, type JobId, type World } from '#domain';
 import type { Frame } from './session-types.ts';
 
 /** What the trainee's screen shows, which determines where a step or a skip stops. */
@@ -46,13 +46,18 @@ const watchMessages = (start: World, listTimes: (world: World) => readonly numbe
   hasNew: (world: World) => listTimes(world).some((at) => at > start.now && at <= world.now),
 });
 
-/** Starts a skip through the quiet time of a year. It ends at the next alert, or when the year needs attention. */
+/**
+ * Starts a skip through the quiet time of a year. It ends at the next alert, or when the year needs attention. A
+ * trainee who chooses to wait out a power or site failure is interrupted only by a further outage.
+ */
 export function startQuietSkip(start: World, { listAlertTimes = () => [] }: VisibleStops): Skip {
-  const alerts = watchMessages(start, listAlertTimes);
+  const isWaiting = Object.keys(start.ledger.open).length > 0 && findOutsideFailureEnd(start) !== undefined;
+  const alerts = watchMessages(start, isWaiting ? () => [] : listAlertTimes);
+  const needsAttention = ({ type }: DomainEvent) =>
+    type.startsWith('year.') || (isWaiting && type === 'users.lost');
   return {
     getNextMessageTime: alerts.getNextTime,
-    isOver: ({ world, events }) =>
-      alerts.hasNew(world) || events.some(({ type }) => type.startsWith('year.')),
+    isOver: ({ world, events }) => alerts.hasNew(world) || events.some(needsAttention),
   };
 }
 

@@ -23,8 +23,12 @@ it('puts a submitted design into production, and resumes the year after a reload
   await tabAndPress(button(/^Buy Power supply/));
   await page.getByText('1 in stock').waitFor();
   await button('Start quarter 1').click();
-  // With this seed, a power supply fails, and then the colleague asks.
-  for (const message of ['NODE1 reports a failed component', 'A colleague proposes a change']) {
+  // With this seed, a power supply fails, the inspection finds it, and then the colleague asks.
+  for (const message of [
+    'NODE1 reports a failed component',
+    'NODE1 needs a repair',
+    'A colleague proposes a change',
+  ]) {
     await button('Skip to the next event').click();
     await page.locator('.pager').getByText(message).waitFor();
   }
@@ -47,7 +51,8 @@ it('tells the story of an imported year, and retries it from a review', async ()
   await importText(page, JSON.stringify(session.save()));
   await page.getByRole('heading', { name: 'Target met' }).waitFor();
   expect(page.url()).toContain(`#/year/${LAW_FIRM}/run`);
-  await page.getByText(/^Not repaired\./).waitFor();
+  await page.getByText(/^Not repaired within 30 days/).waitFor();
+  await page.getByText('Silver', { exact: true }).waitFor();
   expect(await findScreenProblems(page, 'result of a year')).toEqual([]);
 
   await page.getByRole('button', { name: 'Retry from quarter 3' }).click();

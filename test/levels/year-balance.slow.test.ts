@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest';
 import {
   getYearScores,
   listYearIncidents,
+  listYearLapses,
   QUARTER_MS,
   YEAR_MS,
   type YearFaultKind,
@@ -43,7 +44,12 @@ function playYears(level: CompiledLevel, operator: Operator | null) {
     const session = playYear(createSession({ level, seed }), operator);
     const { world } = session.frame();
     const storyMinutes = listYearStory(world).reduce((sum, { minutes }) => sum + minutes, 0);
-    return { ...getYearScores(world), storyMinutes, overdue: listOverdueRepairs(session) };
+    return {
+      ...getYearScores(world),
+      storyMinutes,
+      overdue: listOverdueRepairs(session),
+      lapses: listYearLapses(world),
+    };
   });
   const sorted = years.map(({ downtimeMinutes }) => downtimeMinutes).toSorted((a, b) => a - b);
   return {
@@ -73,6 +79,10 @@ it.each(challenges)(
     expect(playYears(level, null).metShare).toBeLessThanOrEqual(0.1);
     expect(cheapest.median).toBeGreaterThan(gold.median);
     expect(playYears(level, neglectfulOperator).median).toBeGreaterThanOrEqual(gold.median);
+    // The scripted operator works safely, but does not watch the money.
+    expect(gold.years.flatMap(({ lapses }) => lapses).filter(({ kind }) => kind !== 'overspending')).toEqual(
+      [],
+    );
     for (const { overdue, storyMinutes, downtimeMinutes } of [...gold.years, ...cheapest.years]) {
       expect(overdue).toEqual([]);
       expect(Math.abs(storyMinutes - downtimeMinutes)).toBeLessThan(0.06);

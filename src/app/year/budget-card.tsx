@@ -1,11 +1,15 @@
 import { useTranslation } from 'react-i18next';
-import { getYearScores, type World } from '#domain';
+import { getYearScores, listBudgetEntries, listYearLapses, WINDOW_WEIGHT, type World } from '#domain';
+import { formatPercent } from '#i18n';
 import { SectionCard } from '../shell/controls/card.tsx';
+import { formatMinutes } from '../shell/design-scores-text.ts';
 import { BudgetMeter } from './budget-meter.tsx';
 import { describeReaction } from './customer-reaction.ts';
+import { RiskList } from './risk-list.tsx';
 import type { StoryLine } from './story-text.ts';
+import { describeLapse } from './year-text.ts';
 
-/** Shows the downtime budget and the customer's reaction. */
+/** Shows the downtime budget, the customer's reaction, and whatever else limits the medal. */
 export function BudgetCard({
   world,
   lines,
@@ -14,13 +18,29 @@ export function BudgetCard({
   readonly lines: readonly StoryLine[];
 }) {
   const { t } = useTranslation('year');
+  const scores = getYearScores(world);
+  const fullMinutes = listBudgetEntries(world).reduce((sum, entry) => sum + entry.fullMinutes, 0);
+  const isOver = world.goal.outcome !== 'running';
+  // Money and weaknesses count only as they are at the end of the year.
+  const lapses = listYearLapses(world).filter(
+    ({ kind }) => isOver || (kind !== 'overspending' && kind !== 'weakness'),
+  );
   return (
     <SectionCard className="debrief-card year-stack" title={t('budget.title')}>
-      <BudgetMeter scores={getYearScores(world)} now={world.now} />
+      <BudgetMeter scores={scores} now={world.now} />
+      {fullMinutes > scores.downtimeMinutes + 0.1 && (
+        <p className="year-note">
+          {t('budget.full', { minutes: formatMinutes(fullMinutes), share: formatPercent(WINDOW_WEIGHT, 0) })}
+        </p>
+      )}
       <p>
         <strong>{t('reaction.speaker')}</strong>{' '}
         {t('reaction.quote', { text: describeReaction(world, lines) })}
       </p>
+      {lapses.length > 0 && <h3>{t('lapse.title')}</h3>}
+      {lapses.length > 0 && (
+        <RiskList lines={lapses.map((lapse) => ({ tone: 'warning', text: describeLapse(lapse) }))} />
+      )}
     </SectionCard>
   );
 }

@@ -1,4 +1,4 @@
-import { getYearScores, QUARTER_MS, type World } from '#domain';
+import { getYearScores, listYearLapses, QUARTER_MS, type World } from '#domain';
 import { t } from '#i18n';
 import { formatMinutes } from '../shell/design-scores-text.ts';
 import { getBudgetTone } from './budget-meter.tsx';
@@ -26,7 +26,9 @@ export function describeReaction(world: World, lines: readonly StoryLine[]): str
   const tone = getBudgetTone(scores, world.now);
   const verdict = isOver
     ? scores.metTarget
-      ? 'met'
+      ? listYearLapses(world).length === 0
+        ? 'met'
+        : 'metWithLapses'
       : 'missed'
     : tone === 'good'
       ? 'onTrack'

@@ -1,4 +1,4 @@
-import { describeWeaknessFix } from '#content';
+import { describeWeakness, describeWeaknessFix } from '#content';
 import { getYear, listWeaknesses, listYearIncidents, type World } from '#domain';
 import { findLastBackupTime, findStock, rows, storesOf } from '#domain/selectors';
 import { t, translate } from '#i18n';
@@ -44,14 +44,15 @@ export function listOpenRisks(world: World): readonly RiskLine[] {
   const weaknesses = listWeaknesses(world).filter(
     ({ subject }) => !failed.some(({ hit }) => hit === subject),
   );
-  const lines: readonly RiskLine[] = [
+  // A weakness can be the symptom of a failed part, and then its usual fix would be wrong advice.
+  const describe = failed.length > 0 ? describeWeakness : describeWeaknessFix;
+  return [
     ...failed.map((incident) => ({ tone: 'alarm' as const, text: describeFix(incident) })),
     ...weaknesses.map((weakness) => ({
       tone: 'warning' as const,
-      text: describeWeaknessFix(weakness, translate),
+      text: describe(weakness, translate),
     })),
     ...listBackupLines(world),
     ...listSpareLines(world),
   ];
-  return [...new Map(lines.map((line) => [line.text, line])).values()];
 }

@@ -5,6 +5,7 @@ import {
   findOpenChange,
   getYear,
   type IncidentStatus,
+  listRepairTickets,
   listYearIncidents,
   needsDiagnosis,
   type Proposal,
@@ -24,6 +25,10 @@ import { formatDollars } from '../shell/design-scores-text.ts';
 import { describeDiagnosis } from './story-text.ts';
 import { describeChange, describeFix, formatDay, formatDayAndTime, formatIncident } from './year-text.ts';
 
+/** A consultant has named the fault, or it is what a missed deadline has left. */
+const isFixKnown = ({ isOpen, isExplained, source, faultKind }: IncidentStatus): boolean =>
+  isOpen && (isExplained || (source === 'change' && faultKind !== 'utility'));
+
 /** Lists what the quarter asks of the trainee, and offers help. */
 export function QuarterPanel({ game }: { readonly game: Game }) {
   const { t } = useTranslation('year');
@@ -42,16 +47,24 @@ export function QuarterPanel({ game }: { readonly game: Game }) {
         .map((proposal) => (
           <ProposalCard key={proposal.id} session={session} proposal={proposal} />
         ))}
-      {incidents
-        .filter(({ isOpen, isExplained }) => isOpen && isExplained)
-        .map((incident) => (
-          <Card key={incident.id} className="year-task">
-            <h3>{t('consultant.finding', { fault: formatIncident(incident) })}</h3>
-            <p>
-              <CodeText text={describeFix(incident)} />
-            </p>
-          </Card>
-        ))}
+      {incidents.filter(isFixKnown).map((incident) => (
+        <Card key={incident.id} className="year-task">
+          <h3>
+            {t(incident.isExplained ? 'consultant.finding' : 'quarter.unfinished', {
+              fault: formatIncident(incident),
+            })}
+          </h3>
+          <p>
+            <CodeText text={describeFix(incident)} />
+          </p>
+        </Card>
+      ))}
+      {listRepairTickets(world).map(({ id, device, dueAt }) => (
+        <Card key={id} className="year-task" data-urgent={dueAt < world.now}>
+          <h3>{t('ticket.title', { device })}</h3>
+          <p>{t(dueAt < world.now ? 'ticket.overdue' : 'ticket.due', { due: formatDayAndTime(dueAt) })}</p>
+        </Card>
+      ))}
       {incidents.filter(needsDiagnosis).map((incident) => (
         <ReportCard key={incident.id} session={session} world={world} incident={incident} />
       ))}

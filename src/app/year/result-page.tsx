@@ -10,7 +10,6 @@ import {
   YEAR_MS,
 } from '#domain';
 import { gradeFaultDiagnosis } from '#domain/selectors';
-import { formatNumber } from '#i18n';
 import { forkAtReview } from '#session';
 import type { Game } from '../game/game.ts';
 import { replaceLevelRun } from '../game/level-runs.ts';
@@ -22,7 +21,6 @@ import { ActionButton, LinkButton } from '../shell/controls/button.tsx';
 import { SectionCard } from '../shell/controls/card.tsx';
 import { CourseMapLink } from '../shell/course-map-link.tsx';
 import { formatDollars } from '../shell/design-scores-text.ts';
-import { USER_MS_PER_MINUTE } from '../shell/user-minutes.ts';
 import { BudgetCard } from './budget-card.tsx';
 import { listStoryLines } from './story-text.ts';
 import { StoryList, YearTimeline } from './year-timeline.tsx';
@@ -51,11 +49,10 @@ export function ResultPage({
     world: session.frame().world,
     lines: listStoryLines(session.frame().world),
   }));
-  const { medal, dataLoss, lostUserMs } = session.report();
+  const { medal, dataLoss } = session.report();
   const { metTarget, money, isRelaxed } = getYearScores(world);
   const diagnoses = countDiagnoses(world);
   const figures = {
-    downtime: formatNumber(lostUserMs / USER_MS_PER_MINUTE),
     mail: t(dataLoss ? 'result.mailLost' : 'result.mailKept'),
     money: formatDollars(money),
     ...(diagnoses.asked > 0 && { diagnoses: t('result.diagnosisCount', diagnoses) }),
@@ -69,10 +66,6 @@ export function ResultPage({
           level={session.level}
           title={t(world.now < YEAR_MS ? 'result.canceled' : metTarget ? 'result.met' : 'result.missed')}
           medal={medal === 'none' ? null : medal}
-          summary={
-            metTarget &&
-            medal !== 'gold' && <p>{t(dataLoss ? 'result.limitedByMail' : 'result.limitedByMoney')}</p>
-          }
         >
           <CourseMapLink />
           <LinkButton kind="primary" href={hrefOf({ screen: 'year', levelId: challengeId })}>

@@ -9,9 +9,9 @@ import { ActionButton } from '../shell/controls/button.tsx';
 import { SectionCard } from '../shell/controls/card.tsx';
 import { ConfirmDialog } from '../shell/controls/dialog.tsx';
 import { CourseMapLink } from '../shell/course-map-link.tsx';
-import { ToneIcon } from '../shell/tone.tsx';
 import { BudgetCard } from './budget-card.tsx';
 import { listOpenRisks } from './open-risks.ts';
+import { RiskList } from './risk-list.tsx';
 import { Shop } from './shop.tsx';
 import { listStoryLines } from './story-text.ts';
 import { describeChange } from './year-text.ts';
@@ -75,16 +75,7 @@ function Risks({ game, world }: PartProps) {
   const [tested, setTested] = useState<World | null>(null);
   return (
     <SectionCard className="debrief-card year-stack" title={t('risks.title')}>
-      <ul className="year-risks">
-        {listOpenRisks(world).map(({ tone, text }) => (
-          <li key={text} data-tone={tone}>
-            <span className="year-story-icon">
-              <ToneIcon tone={tone} />
-            </span>
-            {text}
-          </li>
-        ))}
-      </ul>
+      <RiskList lines={listOpenRisks(world)} />
       <div className="app-row">
         <ActionButton size="small" onPress={() => setTested(world)}>
           {t('risks.test')}

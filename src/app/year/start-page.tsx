@@ -1,6 +1,6 @@
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import { WINDOW_WEIGHT, type YearPlan } from '#domain';
+import { REPAIR_DAYS, WINDOW_WEIGHT, type YearPlan } from '#domain';
 import { formatPercent } from '#i18n';
 import type { CompiledLevel } from '#levels';
 import { type DesignProblem, getBill } from '#session';
@@ -71,6 +71,7 @@ function Rules({ plan }: { readonly plan: YearPlan }) {
   const values = {
     minutes: plan.targetMinutes,
     money: formatDollars(plan.quarterlyBudget),
+    days: REPAIR_DAYS,
     share: formatPercent(WINDOW_WEIGHT, 0),
   };
   return (

@@ -1,4 +1,4 @@
-import { type IncidentStatus, type Proposal, proposalSpecs, type World } from '#domain';
+import { DAY_MS, type IncidentStatus, isRepairLate, type Proposal, proposalSpecs, type World } from '#domain';
 import { gradeFaultDiagnosis } from '#domain/selectors';
 import { t } from '#i18n';
 import { listYearStory, type StoryItem } from '#session';
@@ -24,7 +24,8 @@ export function describeDiagnosis(world: World, incident: IncidentStatus): strin
 }
 
 function describeIncident(world: World, incident: IncidentStatus, minutes: number): Description {
-  const { isOpen, proposal, source } = incident;
+  const { isOpen, isSuperseded, proposal, source, at, repairedAt } = incident;
+  const isLate = isRepairLate(world, incident);
   const origin =
     proposal === null
       ? ''
@@ -36,9 +37,13 @@ function describeIncident(world: World, incident: IncidentStatus, minutes: numbe
     notes: [
       origin,
       isOpen ? `${t('year:story.notRepaired')} ${describeFix(incident)}` : '',
+      isSuperseded ? t('year:story.warningIgnored') : '',
+      isLate && repairedAt !== null
+        ? t('year:story.repairedLate', { days: Math.ceil((repairedAt - at) / DAY_MS) })
+        : '',
       describeDiagnosis(world, incident),
     ],
-    tone: isOpen ? 'warning' : minutes > 0 ? 'alarm' : 'good',
+    tone: minutes > 0 ? 'alarm' : isOpen || isSuperseded || isLate ? 'warning' : 'good',
     isPlanned: source === 'change',
   };
 }
@@ -75,7 +80,7 @@ function describe(world: World, item: StoryItem, isOver: boolean): Description {
 
 /** Whether the trainee can know of an incident. An inspection of the rack finds every failed part. */
 const isKnown = ({ source, isOpen, outageAt, isExplained }: IncidentStatus): boolean =>
-  source === 'hardware' || !isOpen || outageAt !== null || isExplained;
+  source === 'hardware' || source === 'change' || !isOpen || outageAt !== null || isExplained;
 
 /** Describes the year so far. A latent fault appears only when it has shown itself, or when the year is over. */
 export function listStoryLines(world: World): readonly StoryLine[] {

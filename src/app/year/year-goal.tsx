@@ -38,7 +38,7 @@ export function YearGoal({ game, onReview }: { readonly game: Game; readonly onR
         </ActionButton>
       ) : (
         <ActionButton
-          kind={skip.label === 'briefly' ? undefined : 'primary'}
+          kind={skip.label === 'quiet' ? 'primary' : undefined}
           size="small"
           onPress={() => (isSkipping ? pacer.setPace('paused') : pacer.setPace('nextEvent', skip.ms))}
         >

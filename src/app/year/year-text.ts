@@ -1,5 +1,12 @@
-import { localizeEnumValue, toCalendarDate } from '#content';
-import { type AnnouncedChange, type IncidentStatus, POWER_WORK_MS, YEAR_STARTS_AT_MS } from '#domain';
+import { describeUnsafeAct, describeWeakness, localizeEnumValue, toCalendarDate } from '#content';
+import {
+  type AnnouncedChange,
+  type IncidentStatus,
+  POWER_WORK_MS,
+  REPAIR_DAYS,
+  YEAR_STARTS_AT_MS,
+  type YearLapse,
+} from '#domain';
 import { formatCalendarDate, formatClock, t, translate } from '#i18n';
 import type { IncidentFaultKind } from '#session';
 import { formatPartName } from '../play/rack-room/part-text.ts';
@@ -14,15 +21,29 @@ export const formatDay = (at: number): string =>
 export const formatDayAndTime = (at: number): string =>
   `${formatCalendarDate(toYearDate(at), { weekday: 'short', month: 'short', day: 'numeric' })}, ${formatClock(YEAR_STARTS_AT_MS + at).slice(0, 5)}`;
 
-/** Names an incident's fault and, unless it affects the whole cluster, its target. */
+/** Names an incident's fault and, unless it is shared by the whole cluster, its target. */
 export function formatIncident({ source, faultKind, target, hit }: IncidentStatus): string {
   if (source === 'change' && faultKind === 'utility') return t('year:story.powerWork', { feed: hit });
   const fault = localizeEnumValue('faultKind', faultKind, translate);
-  return target.kind === 'cluster' ? fault : t('year:story.faultOn', { fault, target: formatPartName(hit) });
+  return target.kind === 'cluster' || faultKind === 'tapeDrive'
+    ? fault
+    : t('year:story.faultOn', { fault, target: formatPartName(hit) });
 }
 
 export const describeFix = ({ faultKind, hit }: IncidentStatus): string =>
   t(`year:fix.${faultKind as IncidentFaultKind}`, { target: formatPartName(hit) });
 
-export const describeChange = ({ kind, dueAt }: AnnouncedChange): string =>
-  t(`year:change.${kind}.task`, { due: formatDayAndTime(dueAt), minutes: POWER_WORK_MS / 60_000 });
+export const describeChange = ({ kind, dueAt, target }: AnnouncedChange): string =>
+  t(`year:change.${kind}.task`, { due: formatDayAndTime(dueAt), minutes: POWER_WORK_MS / 60_000, target });
+
+export function describeLapse(lapse: YearLapse): string {
+  if (lapse.kind === 'unsafeAct')
+    return `${formatDay(lapse.act.at)}: ${describeUnsafeAct(lapse.act, translate)}`;
+  if (lapse.kind === 'weakness')
+    return t('year:lapse.weakness', { weakness: describeWeakness(lapse.weakness, translate) });
+  if (lapse.kind === 'lateRepair')
+    return t('year:lapse.lateRepair', { fault: formatIncident(lapse.incident), days: REPAIR_DAYS });
+  if (lapse.kind === 'missedChange')
+    return t('year:lapse.missedChange', { change: t(`year:change.${lapse.change.kind}.title`) });
+  return t(`year:lapse.${lapse.kind}`);
+}

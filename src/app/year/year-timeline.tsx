@@ -43,7 +43,7 @@ export function YearTimeline(props: {
               height: `${35 + 65 * Math.min(1, minutes / targetMinutes / TALLEST_SHARE)}%`,
             }}
           >
-            {minutes >= 1 && <span>{formatMinutes(Math.round(minutes))}</span>}
+            {minutes >= 1 && <span>{formatMinutes(minutes < 10 ? minutes : Math.round(minutes))}</span>}
           </span>
         ))}
     </div>

@@ -1,6 +1,6 @@
 import { hours } from '#kernel';
 
-const DAY_MS = hours(24);
+export const DAY_MS = hours(24);
 export const WEEK_MS = 7 * DAY_MS;
 export const WEEKS_PER_QUARTER = 13;
 export const QUARTERS = 4;

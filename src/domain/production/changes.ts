@@ -1,14 +1,15 @@
-import { minutes, type QueuedEvent } from '#kernel';
+import { minutes } from '#kernel';
 import { findNodeByName, rows } from '../core/tables.ts';
 import type { Tx } from '../core/tx.ts';
 import type { World } from '../core/world.ts';
 import { installExchangeServicePack } from '../exchange/commands/install-exchange-service-pack.ts';
 import { hasExchangeServicePack } from '../exchange/versions.ts';
+import { findClusterServiceAccount } from '../windows/accounts.ts';
 import { restartComputer } from '../windows/commands/restart-computer.ts';
 import { listClusterNodes } from '../windows/computers.ts';
 import { getMaintenanceWindow, getYearTime } from './calendar.ts';
 import type { ChangeKind } from './event-pool.ts';
-import { beginIncident, selectFeed } from './incidents.ts';
+import { beginIncident, selectFeed, toFeedFailure } from './incidents.ts';
 import type { AnnouncedChange } from './world.ts';
 import { getYear, updateYear, withItemChanged } from './year-state.ts';
 
@@ -17,13 +18,20 @@ export const POWER_WORK_MS = minutes(25);
 /** The Exchange service pack that the trainee must install. */
 export const YEAR_SERVICE_PACK = 2;
 
+interface Progress {
+  readonly target: string;
+  /** The nodes that have just started. */
+  readonly started: readonly string[];
+}
+
 interface ChangeSpec {
   /** The day and hour at which the change is due, counted from the Monday before its last window. */
   readonly due: readonly [day: number, hour: number];
+  readonly selectTarget?: (world: World, roll: number) => string | undefined;
   /** Whether a node still needs the trainee's work. Absent if someone else does all the work. */
-  readonly isPending?: (world: World, node: string, hasStarted: boolean) => boolean;
+  readonly isPending?: (world: World, node: string, progress: Progress) => boolean;
   /** What happens when the change is due and still open. */
-  readonly enforce: (tx: Tx, change: AnnouncedChange, roll: number) => void;
+  readonly enforce: (tx: Tx, change: AnnouncedChange) => void;
 }
 
 const lacksServicePack = (world: World, name: string): boolean => {
@@ -31,11 +39,13 @@ const lacksServicePack = (world: World, name: string): boolean => {
   return node?.exchange != null && !hasExchangeServicePack(node, YEAR_SERVICE_PACK);
 };
 
+const getServicePassword = (world: World): string => findClusterServiceAccount(world)?.password ?? '';
+
 const changeSpecs: Readonly<Record<ChangeKind, ChangeSpec>> = {
   // Automatic Updates restarts all remaining nodes at the same time.
   windowsUpdates: {
     due: [7, 10],
-    isPending: (_world, _node, hasStarted) => !hasStarted,
+    isPending: (_world, node, { started }) => !started.includes(node),
     enforce(tx, { pendingNodes }) {
       for (const node of pendingNodes) {
         const command = { type: 'restartComputer', node } as const;
@@ -62,8 +72,18 @@ const changeSpecs: Readonly<Record<ChangeKind, ChangeSpec>> = {
   },
   powerWork: {
     due: [6, 7],
-    enforce: (tx, _change, roll) =>
-      beginIncident(tx, selectFeed(tx.world, roll), { source: 'change' }, POWER_WORK_MS),
+    selectTarget: selectFeed,
+    enforce: (tx, { target }) =>
+      beginIncident(tx, toFeedFailure(target), { source: 'change' }, POWER_WORK_MS),
+  },
+  // The auditors reset the password in Active Directory only (F-25).
+  newPassword: {
+    due: [7, 10],
+    selectTarget: getServicePassword,
+    isPending: (world, node, { target }) =>
+      getServicePassword(world) === target || findNodeByName(world, node)?.servicePasswordStale === true,
+    enforce: (tx) =>
+      beginIncident(tx, { fault: 'passwordChanged', target: { kind: 'cluster' } }, { source: 'change' }),
   },
 };
 
@@ -76,16 +96,17 @@ export const findOpenChange = (world: World): AnnouncedChange | undefined =>
 /** Announces a change whose last maintenance window is in this week of the year. */
 export function announceChange(tx: Tx, kind: ChangeKind, week: number, roll: number): void {
   const { now } = tx.world;
-  const { due, isPending } = changeSpecs[kind];
+  const { due, selectTarget, isPending } = changeSpecs[kind];
   const id = `change:${getYear(tx.world).quarter}`;
   const dueAt = getYearTime(week, ...due);
+  const target = selectTarget?.(tx.world, roll) ?? '';
   const pendingNodes = listClusterNodes(tx.world)
     .map(({ name }) => name)
-    .filter((name) => isPending?.(tx.world, name, false));
-  const change = { id, kind, announcedAt: now, dueAt, pendingNodes, state: 'open' } as const;
+    .filter((name) => isPending?.(tx.world, name, { target, started: [] }));
+  const change = { id, kind, announcedAt: now, dueAt, target, pendingNodes, state: 'open' } as const;
   updateYear(tx, ({ changes }) => ({ changes: [...changes, change] }));
   tx.schedule('year', { type: 'LAST_WINDOW' }, getMaintenanceWindow(week).from - now);
-  tx.scheduleInjection('year', { type: 'CHANGE_DUE', roll }, dueAt - now, { kind: 'fault', fault: id });
+  tx.scheduleInjection('year', { type: 'CHANGE_DUE' }, dueAt - now, { kind: 'fault', fault: id });
 }
 
 export function remindOfChange(tx: Tx): void {
@@ -93,13 +114,13 @@ export function remindOfChange(tx: Tx): void {
   if (change !== undefined) tx.emit('year.lastWindow', change.id, { change: change.kind });
 }
 
-export function enforceChange(tx: Tx, { roll }: QueuedEvent): void {
+export function enforceChange(tx: Tx): void {
   const change = findOpenChange(tx.world);
   if (change === undefined) return;
   const { isPending, enforce } = changeSpecs[change.kind];
   updateChange(tx, change.id, { state: isPending === undefined ? 'done' : 'missed' });
   if (isPending !== undefined) tx.emit('year.changeMissed', change.id, { change: change.kind }, 'warning');
-  enforce(tx, change, Number(roll));
+  enforce(tx, change);
 }
 
 const areAllServersUpgraded = (world: World): boolean =>
@@ -114,7 +135,9 @@ export function settleChange(tx: Tx): void {
   const started = tx
     .listEmittedEvents()
     .flatMap(({ type, data }) => (type === 'computer.started' ? data.node : []));
-  const pendingNodes = change.pendingNodes.filter((node) => isPending(world, node, started.includes(node)));
+  const pendingNodes = change.pendingNodes.filter((node) =>
+    isPending(world, node, { target: change.target, started }),
+  );
   const isDone = pendingNodes.length === 0 && (change.kind !== 'servicePack' || areAllServersUpgraded(world));
   if (isDone || pendingNodes.length < change.pendingNodes.length)
     updateChange(tx, change.id, { pendingNodes, state: isDone ? 'done' : 'open' });

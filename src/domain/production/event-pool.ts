@@ -63,6 +63,6 @@ export const proposalSpecs = {
 
 export type ProposalId = keyof typeof proposalSpecs;
 
-export const changeKinds = ['windowsUpdates', 'servicePack', 'powerWork'] as const;
+export const changeKinds = ['windowsUpdates', 'servicePack', 'powerWork', 'newPassword'] as const;
 
 export type ChangeKind = (typeof changeKinds)[number];

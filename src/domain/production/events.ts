@@ -5,6 +5,8 @@ export interface ProductionEvents {
   /** A power feed or a site is down, and will return without a repair. */
   'year.outsideFailure': { hit: string };
   'year.outsideFailureEnded': { hit: string };
+  /** The daily inspection has found a hardware fault in the device. */
+  'year.ticketOpened': { device: string };
   'year.restartsStopped': { node: string };
   'year.proposed': { proposal: string };
   /** The last maintenance window before a change is due has opened. */

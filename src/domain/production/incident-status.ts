@@ -11,23 +11,32 @@ export type IncidentStatus = YearIncident &
     readonly isOpen: boolean;
     /** The start of the first downtime that it caused, or null if it has caused none. */
     readonly outageAt: number | null;
+    /** Whether it was a warning about a drive that then failed. The failure is an incident of its own. */
+    readonly isSuperseded: boolean;
   };
 
 /** Lists the incidents of the year, oldest first. */
 export function listYearIncidents(world: World): readonly IncidentStatus[] {
   const { entries, open } = world.ledger;
   const outages = [...entries, ...Object.values(open)];
-  return getYear(world).incidents.flatMap((incident) =>
-    listInjectedFaults(world)
-      .filter(({ id }) => id === incident.id)
-      .map((fault) => ({
-        ...incident,
-        ...fault,
-        isOpen: fault.repairedAt === null && !faultSpecs[fault.faultKind].healed(world, fault.hit),
-        outageAt:
-          outages.find(({ cause }) => cause.kind === 'fault' && cause.fault === fault.id)?.from ?? null,
-      })),
-  );
+  const faults = listInjectedFaults(world);
+  return getYear(world).incidents.flatMap((incident) => {
+    const fault = faults.find(({ id }) => id === incident.id);
+    if (fault === undefined) return [];
+    const { id, faultKind, hit, at, repairedAt } = fault;
+    const isSuperseded =
+      faultKind === 'predictive' &&
+      faults.some(
+        (one) => one.hit === hit && one.at > at && one.at < (repairedAt ?? Number.POSITIVE_INFINITY),
+      );
+    return {
+      ...incident,
+      ...fault,
+      isOpen: !isSuperseded && repairedAt === null && !faultSpecs[faultKind].healed(world, hit),
+      outageAt: outages.find(({ cause }) => cause.kind === 'fault' && cause.fault === id)?.from ?? null,
+      isSuperseded,
+    };
+  });
 }
 
 /** Whether the trainee owes the customer a diagnosis. The cause of a power or site failure is no secret. */

@@ -9,6 +9,7 @@ import type { FaultOnTarget } from '../run/faults/possible-faults.ts';
 import { faultTargetSets } from '../run/faults/target-sets.ts';
 import { type YearFaultKind, yearFaultTargets } from './event-pool.ts';
 import { listHardwareFailures } from './hardware-failures.ts';
+import { INSPECTION_MS } from './repair-tickets.ts';
 import { selectByRoll, selectEvenly } from './weighted-choice.ts';
 import type { OutsideFailure, YearIncident } from './world.ts';
 import { getYear, updateYear } from './year-state.ts';
@@ -54,6 +55,7 @@ export function beginIncident(
     tx.emit('year.outsideFailure', id, { hit }, 'warning');
     tx.scheduleInjection('year', { type: 'FAULT_ENDS', faultKind, hit }, durationMs, cause);
   }
+  if (origin.source === 'hardware') tx.schedule('year', { type: 'INSPECTION', id }, INSPECTION_MS);
   if (faultKind === 'predictive') tx.schedule('year', { type: 'DRIVE_FAILS', part: hit }, DRIVE_WARNING_MS);
 }
 
@@ -81,18 +83,23 @@ export function failHardware(tx: Tx, roll: number): void {
   beginIncident(tx, failure && { fault: failure.fault, target: failure.target }, { source: 'hardware' });
 }
 
-/** Selects one of the building's power feeds. */
-export const selectFeed = (world: World, roll: number): FaultOnTarget | undefined =>
+/** Returns the name of one of the building's power feeds. */
+export const selectFeed = (world: World, roll: number): string | undefined =>
   selectEvenly(
-    rows(world, 'device')
-      .filter(({ deviceKind }) => deviceKind === 'powerFeed')
-      .map(({ name }) => ({ fault: 'utility', target: { kind: 'device', device: name } }) as const),
+    rows(world, 'device').filter(({ deviceKind }) => deviceKind === 'powerFeed'),
     roll,
-  );
+  )?.name;
+
+export const toFeedFailure = (device = ''): FaultOnTarget => ({
+  fault: 'utility',
+  target: { kind: 'device', device },
+});
 
 export function failOutside(tx: Tx, { source, durationMs }: OutsideFailure, roll: number): void {
   const site = selectEvenly(faultTargetSets.sites(tx.world), roll);
   const failure =
-    source === 'power' ? selectFeed(tx.world, roll) : site && { fault: 'site' as const, target: site };
+    source === 'power'
+      ? toFeedFailure(selectFeed(tx.world, roll))
+      : site && { fault: 'site' as const, target: site };
   beginIncident(tx, failure, { source }, durationMs);
 }

@@ -9,7 +9,7 @@ import { beginIncident, failHardware, failOutside, listPossibleFaults } from './
 import { propose } from './proposals.ts';
 import { MAX_ROLL, selectByRoll, selectEvenly } from './weighted-choice.ts';
 import type { OutsideFailure, YearRules } from './world.ts';
-import { awardYearMedal, getYearScores } from './year-scores.ts';
+import { awardYearMedal } from './year-scores.ts';
 import { getYear, updateYear } from './year-state.ts';
 
 type EventSource = 'hardware' | 'software' | 'proposal' | OutsideFailure['source'];
@@ -37,7 +37,9 @@ function drawSources(tx: Tx, { outside }: YearRules): readonly EventSource[] {
   ] as const;
   const drawOther = () => assertDefined(selectByRoll(others, drawRoll(tx))).source;
   const second = getYear(tx.world).quarter % 2 === 1 ? 'proposal' : 'software';
-  return ['hardware', second, ...Array.from({ length: tx.draw(STREAM, [0, 2]) }, drawOther)];
+  const [third, fourth] = Array.from({ length: tx.draw(STREAM, [0, 2]) }, drawOther);
+  // A second event of the same kind would be dull.
+  return ['hardware', second, ...[third ?? [], fourth === third ? [] : (fourth ?? [])].flat()];
 }
 
 /**
@@ -87,7 +89,7 @@ export const closeReview = (tx: Tx): void => updateYear(tx, () => ({ isInReview:
 export function turnQuarter(tx: Tx): void {
   const { quarter, money, rules } = getYear(tx.world);
   if (quarter === QUARTERS) {
-    endRun(tx, awardYearMedal(tx.world, getYearScores(tx.world)) === 'none' ? 'lost' : 'won');
+    endRun(tx, awardYearMedal(tx.world) === 'none' ? 'lost' : 'won');
     return;
   }
   const next = quarter + 1;

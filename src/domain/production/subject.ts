@@ -6,6 +6,7 @@ import { yearCommands } from './commands.ts';
 import { endOutsideFailure, failWornDrive } from './incidents.ts';
 import { beginProposalFault, closeProposal } from './proposals.ts';
 import { beginEvent, cancelContract, closeReview, turnQuarter, watchOutages } from './quarters.ts';
+import { announceRepairTicket } from './repair-tickets.ts';
 import { stopRestartLoop, watchRestartLoops } from './restart-loops.ts';
 import { settleFees } from './spending.ts';
 
@@ -15,6 +16,7 @@ const onYear: Readonly<Record<string, QueuedEventHandler>> = {
   CONTRACT_ENDS: cancelContract,
   EVENT: beginEvent,
   FAULT_ENDS: endOutsideFailure,
+  INSPECTION: announceRepairTicket,
   DRIVE_FAILS: failWornDrive,
   PROPOSAL_DUE: closeProposal,
   PROPOSAL_FAULT: beginProposalFault,

@@ -69,7 +69,9 @@ export interface AnnouncedChange {
   readonly kind: ChangeKind;
   readonly announcedAt: number;
   readonly dueAt: number;
-  /** The nodes that have not been restarted or updated yet. */
+  /** The power feed that will be turned off, or the password that must be replaced. Otherwise empty. */
+  readonly target: string;
+  /** The nodes that still need the trainee's work. */
   readonly pendingNodes: readonly string[];
   readonly state: 'open' | 'done' | 'missed';
 }

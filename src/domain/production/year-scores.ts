@@ -2,15 +2,22 @@ import type { Cause } from '../core/domain-event.ts';
 import type { World } from '../core/world.ts';
 import { getLossWeightedUserCount } from '../exchange/availability.ts';
 import { hasLostMail } from '../exchange/databases/recovery-status.ts';
+import type { UnsafeAct } from '../run/conduct/unsafe-act.ts';
+import { listIntroducedWeaknesses } from '../run/handover/track-weaknesses.ts';
+import { medalOrder } from '../run/medal.ts';
 import type { Medal, YearScores } from '../run/score-report.ts';
+import type { Weakness } from '../run/weaknesses/weakness-id.ts';
 import { getTimeInWindows } from './calendar.ts';
+import { type IncidentStatus, listYearIncidents } from './incident-status.ts';
+import { isRepairLate } from './repair-tickets.ts';
+import type { AnnouncedChange } from './world.ts';
 import { getYear } from './year-state.ts';
 
 /** The share at which downtime in a maintenance window counts [SIM]. */
 export const WINDOW_WEIGHT = 0.25;
 
 /** The downtime that each medal allows, as a multiple of the target. Best first. */
-export const yearMedalFactors = [
+const yearMedalFactors = [
   ['gold', 1],
   ['silver', 1.5],
   ['bronze', 3],
@@ -23,6 +30,8 @@ export interface BudgetEntry {
   readonly cause: Cause;
   /** In minutes per user. */
   readonly minutes: number;
+  /** The same, without the discount for maintenance windows. */
+  readonly fullMinutes: number;
 }
 
 /** Converts the ledger, including any ongoing outage, to minutes of the downtime budget. */
@@ -31,8 +40,9 @@ export function listBudgetEntries(world: World): readonly BudgetEntry[] {
   const open = Object.values(world.ledger.open).map((outage) => ({ ...outage, to: world.now }));
   return [...world.ledger.entries, ...open].map((entry) => {
     const { from, to, cause } = entry;
-    const countedMs = to - from - getTimeInWindows(from, to) * (1 - WINDOW_WEIGHT);
-    return { from, to, cause, minutes: (getLossWeightedUserCount(entry) * countedMs) / users / 60_000 };
+    const toMinutes = (ms: number) => (getLossWeightedUserCount(entry) * ms) / users / 60_000;
+    const discountMs = getTimeInWindows(from, to) * (1 - WINDOW_WEIGHT);
+    return { from, to, cause, minutes: toMinutes(to - from - discountMs), fullMinutes: toMinutes(to - from) };
   });
 }
 
@@ -45,10 +55,36 @@ export function getYearScores(world: World): YearScores {
   return { downtimeMinutes, targetMinutes, metTarget: downtimeMinutes <= targetMinutes, money, isRelaxed };
 }
 
-/** As in any other run, lost mail limits the medal to bronze. An overspent budget limits it to silver. */
-export function awardYearMedal(world: World, { downtimeMinutes, targetMinutes, money }: YearScores): Medal {
+/** Something that limits the medal, however short the downtime was. */
+export type YearLapse =
+  | { readonly kind: 'lostMail' | 'overspending' }
+  | { readonly kind: 'unsafeAct'; readonly act: UnsafeAct }
+  | { readonly kind: 'weakness'; readonly weakness: Weakness }
+  | { readonly kind: 'missedChange'; readonly change: AnnouncedChange }
+  | { readonly kind: 'lateRepair'; readonly incident: IncidentStatus };
+
+/** Asks what the verdict asks of any other run: whether the work was safe, and whether the job is finished. */
+export function listYearLapses(world: World): readonly YearLapse[] {
+  const { money, changes } = getYear(world);
+  return [
+    ...(hasLostMail(world) ? [{ kind: 'lostMail' } as const] : []),
+    ...world.goal.unsafeActs.map((act) => ({ kind: 'unsafeAct', act }) as const),
+    ...changes
+      .filter(({ state }) => state === 'missed')
+      .map((change) => ({ kind: 'missedChange', change }) as const),
+    ...listYearIncidents(world)
+      .filter((incident) => isRepairLate(world, incident))
+      .map((incident) => ({ kind: 'lateRepair', incident }) as const),
+    ...listIntroducedWeaknesses(world).map((weakness) => ({ kind: 'weakness', weakness }) as const),
+    ...(money < 0 ? [{ kind: 'overspending' } as const] : []),
+  ];
+}
+
+/** Lost mail limits the medal to bronze, and any other lapse limits it to silver. */
+export function awardYearMedal(world: World): Medal {
+  const { downtimeMinutes, targetMinutes } = getYearScores(world);
   const [medal = 'none'] =
     yearMedalFactors.find(([, factor]) => downtimeMinutes <= targetMinutes * factor) ?? [];
-  if (medal !== 'none' && hasLostMail(world)) return 'bronze';
-  return medal === 'gold' && money < 0 ? 'silver' : medal;
+  const limits = listYearLapses(world).map(({ kind }): Medal => (kind === 'lostMail' ? 'bronze' : 'silver'));
+  return medalOrder.find((one) => one === medal || limits.includes(one)) ?? 'none';
 }

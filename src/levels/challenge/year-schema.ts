@@ -45,7 +45,7 @@ export const yearSchema = z
         (kinds) => kinds.filter((kind) => kind === 'servicePack').length < 2,
         'There is only one service pack.',
       )
-      .default(['windowsUpdates', 'windowsUpdates', 'servicePack', 'powerWork'])
+      .default(['windowsUpdates', 'newPassword', 'servicePack', 'powerWork'])
       .describe('The announced change of each quarter. The seed determines their order.'),
   })
   .describe('Offers a year in production with any design that can be built.');

@@ -146,7 +146,8 @@ class Shift {
     const change = findOpenChange(world);
     if (change === undefined) return [...incidents, ...outages];
     const { from } = findMaintenanceWindow(change.dueAt - WEEK_MS);
-    return [...incidents, ...outages, { key: change.id, dueAt: from, start: changeProcedures[change.kind] }];
+    const start = (now: World) => changeProcedures[change.kind](now, change);
+    return [...incidents, ...outages, { key: change.id, dueAt: from, start }];
   }
 
   private submit(command: Command): boolean {

@@ -1,6 +1,14 @@
-import { type ChangeKind, type Command, type ComputerNode, type World, YEAR_SERVICE_PACK } from '#domain';
+import {
+  type AnnouncedChange,
+  type ChangeKind,
+  type Command,
+  type ComputerNode,
+  type World,
+  YEAR_SERVICE_PACK,
+} from '#domain';
 import {
   computerState,
+  findClusterServiceAccount,
   findNodeByName,
   groupState,
   hasExchangeServicePack,
@@ -98,10 +106,18 @@ export function* rollOutServicePack(world: World): Procedure {
 }
 
 /** The administrator's part of each announced change. */
-export const changeProcedures: Readonly<Record<ChangeKind, (world: World) => Procedure>> = {
+export const changeProcedures: Readonly<
+  Record<ChangeKind, (world: World, change: AnnouncedChange) => Procedure>
+> = {
   windowsUpdates: restartEveryNode,
   servicePack: rollOutServicePack,
   powerWork: (world) => issue(world),
+  newPassword: (world, { target }) =>
+    issue(world, {
+      type: 'changeServicePassword',
+      oldPassword: findClusterServiceAccount(world)?.password ?? '',
+      password: `${target}-2007`,
+    }),
 };
 
 /** Starts whatever has stopped: computers, the Cluster service, groups and stores. */

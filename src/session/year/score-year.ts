@@ -11,5 +11,5 @@ import {
 export function scoreYear(world: World): ScoreReport {
   const report = buildScoreReport(world, { horizonMs: YEAR_MS, floorUserMs: null });
   const year = getYearScores(world);
-  return { ...report, year, medal: report.outcome === 'won' ? awardYearMedal(world, year) : 'none' };
+  return { ...report, year, medal: report.outcome === 'won' ? awardYearMedal(world) : 'none' };
 }

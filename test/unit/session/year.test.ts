@@ -2,11 +2,14 @@ import { describe, expect, it } from 'vitest';
 import { translateEnglish } from '#courseware/translate';
 import {
   type Command,
+  DAY_MS,
   findMaintenanceWindow,
   findOpenChange,
   getYear,
   getYearScores,
+  listRepairTickets,
   listYearIncidents,
+  listYearLapses,
   needsDiagnosis,
   QUARTER_MS,
   type World,
@@ -33,7 +36,6 @@ import { getRunDisclosure } from '../../../src/app/game/run-disclosure.ts';
 import { getBuiltInLevel } from '../../levels/support.ts';
 import { getYearLevel, LAW_FIRM, quietRules, startYear } from '../../support/years.ts';
 
-const DAY_MS = hours(24);
 const challenge = getBuiltInLevel(LAW_FIRM);
 const worldOf = (session: Session): World => session.frame().world;
 const wait = (session: Session, delayMs: number) => session.advanceTo(ms(worldOf(session).now + delayMs));
@@ -182,6 +184,46 @@ it('fails a drive whose warning is ignored (HW-19)', () => {
   expect(listYearIncidents(worldOf(session))).toContainEqual(
     expect.objectContaining({ faultKind: 'part', hit, isOpen: true }),
   );
+  expect(listYearIncidents(worldOf(session)).filter((one) => one.hit === hit && one.isOpen)).toHaveLength(1);
+});
+
+describe('a lapse', () => {
+  const listLapses = (session: Session) => listYearLapses(worldOf(session)).map(({ kind }) => kind);
+
+  it('follows 30 days after a hardware fault that the daily inspection has reported', () => {
+    const session = startYear(1, quietRules);
+    advanceUntil(session, (world) => listRepairTickets(world).length > 0);
+    expect(listTitles(session)).toContain('Tom: ARRAY1 needs a repair');
+    session.advanceTo(ms(listRepairTickets(worldOf(session))[0]?.dueAt ?? 0));
+    expect(listLapses(session)).toEqual([]);
+    wait(session, 1);
+    expect(listLapses(session)).toEqual(['lateRepair']);
+  });
+
+  it('includes an unsafe action, and a new weakness until it is fixed', () => {
+    const session = startYear(1, quietRules);
+    act(session, { type: 'holdPowerButton', device: 'NODE2' });
+    wait(session, minutes(5));
+    expect(new Set(listLapses(session))).toEqual(new Set(['unsafeAct', 'weakness']));
+    act(session, { type: 'pressPowerButton', device: 'NODE2' });
+    wait(session, minutes(15));
+    expect(listLapses(session)).toEqual(['unsafeAct']);
+  });
+
+  it.each([
+    [true, [], []],
+    [false, ['missedChange'], ['passwordChanged']],
+  ])('depends on whether the password was changed in time (%s)', (isChanged, lapses, faults) => {
+    const session = startYear(1, { ...quietRules, changes: ['newPassword'] });
+    const { dueAt, target: oldPassword } = findOpenChange(worldOf(session)) ?? expect.fail();
+    expect(oldPassword).not.toBe('');
+    if (isChanged) act(session, { type: 'changeServicePassword', oldPassword, password: 'Another-1' });
+    session.advanceTo(ms(dueAt + 1));
+    expect(listLapses(session).filter((kind) => kind !== 'lateRepair')).toEqual(lapses);
+    expect(
+      listYearIncidents(worldOf(session)).flatMap((one) => (one.source === 'change' ? one.faultKind : [])),
+    ).toEqual(faults);
+  });
 });
 
 it('asks for one diagnosis for each incident that affected users', () => {

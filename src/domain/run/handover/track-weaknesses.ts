@@ -44,8 +44,10 @@ export function openHandover(world: World, allowed: readonly WeaknessId[] = []):
 }
 
 /** Returns the handover of a run that is judged by one. A sandbox or a test scenario has no objectives. */
-const findHandover = ({ goal }: World): Handover | undefined =>
-  goal.objectives.length > 0 && goal.challenge === undefined ? goal.handover : undefined;
+const findHandover = ({ goal, year }: World): Handover | undefined =>
+  (goal.objectives.length > 0 || year !== undefined) && goal.challenge === undefined
+    ? goal.handover
+    : undefined;
 
 const keyOf = (cause: Cause) =>
   cause.kind === 'command' ? cause.seq : cause.kind === 'fault' ? cause.fault : cause.kind;
