@@ -47,6 +47,7 @@ import type practice from './locales/en/practice.json';
 import type promptDatabase from './locales/en/prompt-database.json';
 import type promptNetwork from './locales/en/prompt-network.json';
 import type promptSystem from './locales/en/prompt-system.json';
+import type proposals from './locales/en/proposals.json';
 import type rack from './locales/en/rack.json';
 import type reasons from './locales/en/reasons.json';
 import type room from './locales/en/room.json';
@@ -108,6 +109,7 @@ export interface Resources {
   coach: typeof coach;
   challenge: typeof challenge;
   year: typeof year;
+  proposals: typeof proposals;
   class: typeof classTexts;
   courses: typeof courses;
   grading: typeof grading;

@@ -4,7 +4,7 @@ import type { Namespace } from './resources.ts';
  * A group of namespaces that load together: `shell` (title screen and course map), `game` (briefing, rack room
  * and debrief), `consoles` (server screens), `practice` (questions and exams), `class` (classes and LMS),
  * `challenge` (design challenges), `editor` (level editor), `coach`, `glossary`, `handbook`, `inspector`, `sandbox`,
- * `year` and `errors` (those in levels and other imported files).
+ * `shift` (real-time shifts and proposals), `year` and `errors` (those in levels and other imported files).
  */
 export type TranslationChunkName =
   | 'practice'
@@ -20,6 +20,7 @@ export type TranslationChunkName =
   | 'handbook'
   | 'inspector'
   | 'sandbox'
+  | 'shift'
   | 'year';
 
 /** The game does not include `build`, which is the text of the progress page that `npm start` shows. */
@@ -65,6 +66,7 @@ export const chunkByNamespace = {
   handbook: 'handbook',
   inspector: 'inspector',
   sandbox: 'sandbox',
+  proposals: 'shift',
   year: 'year',
   'cluster-log': 'consoles',
   'consoles-backup': 'consoles',
@@ -94,5 +96,5 @@ export const requiredChunks: Partial<Record<TranslationChunkName, readonly Trans
   editor: ['errors'],
   handbook: ['glossary'],
   inspector: ['game'],
-  year: ['game', 'challenge', 'sandbox'],
+  year: ['game', 'challenge', 'sandbox', 'shift'],
 };

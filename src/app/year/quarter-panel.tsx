@@ -8,7 +8,6 @@ import {
   listRepairTickets,
   listYearIncidents,
   needsDiagnosis,
-  type Proposal,
   serviceFees,
   type World,
 } from '#domain';
@@ -17,6 +16,7 @@ import type { Game } from '../game/game.ts';
 import { usePace, useThrottledWorld } from '../game/use-frame.ts';
 import { submitWithFeedback } from '../play/rack-room/hardware-commands.ts';
 import { DiagnosisFields, readDiagnosis } from '../play/room/incident/diagnosis-fields.tsx';
+import { ProposalCard } from '../play/room/proposal-card.tsx';
 import { CodeText } from '../shell/code-text.tsx';
 import { ActionButton } from '../shell/controls/button.tsx';
 import { Card } from '../shell/controls/card.tsx';
@@ -45,7 +45,13 @@ export function QuarterPanel({ game }: { readonly game: Game }) {
       {proposals
         .filter(({ state }) => state === 'open')
         .map((proposal) => (
-          <ProposalCard key={proposal.id} session={session} proposal={proposal} />
+          <ProposalCard
+            key={proposal.id}
+            session={session}
+            proposal={proposal}
+            approvalText={t('quarter.approved')}
+            onAnswer={() => document.querySelector<HTMLElement>('.year-goal button')?.focus()}
+          />
         ))}
       {incidents.filter(isFixKnown).map((incident) => (
         <Card key={incident.id} className="year-task">
@@ -81,37 +87,6 @@ export function QuarterPanel({ game }: { readonly game: Game }) {
       <p className="year-note">{t('quarter.money', { money: formatDollars(money) })}</p>
       <ConsultantButton session={session} />
     </section>
-  );
-}
-
-function ProposalCard({
-  session,
-  proposal: { id },
-}: {
-  readonly session: Session;
-  readonly proposal: Proposal;
-}) {
-  const { t } = useTranslation('year');
-  const answer = (approve: boolean) => {
-    submitWithFeedback(session, { type: 'answerProposal', proposal: id, approve }, () =>
-      t(approve ? 'quarter.approved' : 'quarter.refused'),
-    );
-    // The buttons are about to be removed.
-    document.querySelector<HTMLElement>('.year-goal button')?.focus();
-  };
-  return (
-    <Card className="year-task" data-urgent>
-      <h3>{t('quarter.proposal')}</h3>
-      <p>{t(`proposal.${id}.request`)}</p>
-      <div className="app-row">
-        <ActionButton size="small" onPress={() => answer(true)}>
-          {t('quarter.approve')}
-        </ActionButton>
-        <ActionButton size="small" onPress={() => answer(false)}>
-          {t('quarter.refuse')}
-        </ActionButton>
-      </div>
-    </Card>
   );
 }
 

@@ -30,7 +30,7 @@ function describeIncident(world: World, incident: IncidentStatus, minutes: numbe
     proposal === null
       ? ''
       : t(`year:story.${proposalSpecs[proposal].isGood ? 'afterRefusal' : 'afterApproval'}`, {
-          proposal: t(`year:proposal.${proposal}.title`),
+          proposal: t(`proposals:change.${proposal}.title`),
         });
   return {
     title: formatIncident(incident),
@@ -52,8 +52,8 @@ function describeIncident(world: World, incident: IncidentStatus, minutes: numbe
 function describeProposal({ id, state }: Proposal, isOver: boolean): Description {
   const isRight = proposalSpecs[id].isGood === (state === 'approved');
   return {
-    title: t(`year:story.proposal.${state}`, { proposal: t(`year:proposal.${id}.title`) }),
-    notes: isOver ? [t(`year:proposal.${id}.lesson`)] : [],
+    title: t(`year:story.proposal.${state}`, { proposal: t(`proposals:change.${id}.title`) }),
+    notes: isOver ? [t(`proposals:change.${id}.lesson`)] : [],
     tone: !isOver ? 'neutral' : isRight ? 'good' : 'warning',
     isPlanned: true,
   };

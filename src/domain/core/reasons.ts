@@ -508,6 +508,7 @@ export const reasonCodes = [
   'fault.notThere',
   'technician.busy',
   'colleague.notOffered',
+  'colleague.proposalClosed',
   'technician.ownPart',
   'incident.notACase',
   'incident.objectivesOpen',
@@ -521,7 +522,6 @@ export const reasonCodes = [
   'year.notInReview',
   'year.noMoney',
   'year.notReturnable',
-  'year.proposalClosed',
   'year.noDiagnosisDue',
   // design challenges
   'design.notAChallenge',

@@ -4,6 +4,7 @@ import type { CommandSpec } from '../core/command-spec.ts';
 import type { World } from '../core/world.ts';
 import { causeKinds, type Diagnosis } from '../run/incident/incident.ts';
 import { listYearIncidents, needsDiagnosis } from './incident-status.ts';
+import { answerProposal } from './proposals.ts';
 import { closeReview } from './quarters.ts';
 import { changeStock, countInStock, findOffer, serviceFees, spend } from './spending.ts';
 import { getYear, updateYear, withItemChanged } from './year-state.ts';
@@ -76,31 +77,6 @@ const returnItem: CommandSpec<{ readonly type: 'returnItem'; readonly item: stri
     changeStock(tx, offer, -1);
     updateYear(tx, ({ purchases }) => ({ purchases: purchases.toSpliced(purchases.indexOf(item), 1) }));
   },
-};
-
-interface AnswerProposal {
-  readonly type: 'answerProposal';
-  readonly proposal: string;
-  readonly approve: boolean;
-}
-
-const answerProposal: CommandSpec<AnswerProposal> = {
-  type: 'answerProposal',
-  schema: () => z.strictObject({ proposal: identifier(), approve: z.boolean() }),
-  place: 'This quarter ▸ Approve or Refuse',
-  query: (world, { proposal }) =>
-    runChecks([
-      () => checkIsYear(world),
-      () =>
-        rejectIf(
-          !getYear(world).proposals.some(({ id, state }) => id === proposal && state === 'open'),
-          'year.proposalClosed',
-        ),
-    ]),
-  execute: (tx, { proposal, approve }) =>
-    updateYear(tx, ({ proposals }) => ({
-      proposals: withItemChanged(proposals, proposal, { state: approve ? 'approved' : 'refused' }),
-    })),
 };
 
 interface DiagnoseIncident extends Diagnosis {

@@ -1,31 +1,71 @@
+import { z } from 'zod/mini';
 import { hours, type QueuedEvent } from '#kernel';
+import { rejectIf, runChecks } from '../core/checks.ts';
+import type { CommandSpec } from '../core/command-spec.ts';
 import type { Tx } from '../core/tx.ts';
+import type { World } from '../core/world.ts';
 import { type ProposalId, proposalSpecs } from './event-pool.ts';
 import { beginIncident, listPossibleFaults } from './incidents.ts';
 import { selectEvenly } from './weighted-choice.ts';
-import { getYear, updateYear, withItemChanged } from './year-state.ts';
+import type { Proposal } from './world.ts';
+import { updateYear, withItemChanged } from './year-state.ts';
 
 /** The time that a colleague waits for an answer, and after which they make an approved change. */
 export const PROPOSAL_MS = hours(24);
 /** The time until the fault occurs that a good change would have prevented [SIM]. */
 const NEGLECT_MS = hours(14 * 24);
 
-/** A colleague proposes a change, unless it does not apply to the system. */
+/** Lists the proposals of the run, oldest first. */
+export const listProposals = ({ year }: World): readonly Proposal[] => year?.proposals ?? [];
+
+function setProposals(tx: Tx, proposals: readonly Proposal[]): void {
+  updateYear(tx, () => ({ proposals }));
+}
+
+const setState = (tx: Tx, id: string, state: Proposal['state']): void =>
+  setProposals(tx, withItemChanged(listProposals(tx.world), id, { state }));
+
+const isOpen = (world: World, id: string): boolean =>
+  listProposals(world).some((one) => one.id === id && one.state === 'open');
+
+export const addProposal = (tx: Tx, id: ProposalId): void =>
+  setProposals(tx, [...listProposals(tx.world), { id, at: tx.world.now, state: 'open' }]);
+
+/** Ends the wait for an answer. Returns whether the proposal's fault follows. */
+export function concludeProposal(tx: Tx, id: ProposalId): boolean {
+  if (isOpen(tx.world, id)) setState(tx, id, 'expired');
+  const isApproved = listProposals(tx.world).some((one) => one.id === id && one.state === 'approved');
+  return proposalSpecs[id].isGood !== isApproved;
+}
+
+interface AnswerProposal {
+  readonly type: 'answerProposal';
+  readonly proposal: string;
+  readonly approve: boolean;
+}
+
+export const answerProposal: CommandSpec<AnswerProposal> = {
+  type: 'answerProposal',
+  schema: () =>
+    z.strictObject({ proposal: z.string().check(z.minLength(1), z.maxLength(100)), approve: z.boolean() }),
+  place: 'Sidebar ▸ Approve or Refuse',
+  query: (world, { proposal }) =>
+    runChecks([() => rejectIf(!isOpen(world, proposal), 'colleague.proposalClosed')]),
+  execute: (tx, { proposal, approve }) => setState(tx, proposal, approve ? 'approved' : 'refused'),
+};
+
+/** A colleague proposes a change during a year, unless it does not apply to the system. */
 export function propose(tx: Tx, id: ProposalId, roll: number): void {
   if (listPossibleFaults(tx.world, proposalSpecs[id].fault).length === 0) return;
-  updateYear(tx, ({ proposals }) => ({ proposals: [...proposals, { id, at: tx.world.now, state: 'open' }] }));
+  addProposal(tx, id);
   tx.emit('year.proposed', id, { proposal: id });
   tx.schedule('year', { type: 'PROPOSAL_DUE', id, roll }, PROPOSAL_MS);
 }
 
 export function closeProposal(tx: Tx, event: QueuedEvent): void {
   const id = event.id as ProposalId;
-  const state = getYear(tx.world).proposals.find((one) => one.id === id)?.state;
-  if (state === 'open')
-    updateYear(tx, ({ proposals }) => ({ proposals: withItemChanged(proposals, id, { state: 'expired' }) }));
-  const { isGood } = proposalSpecs[id];
-  if (isGood !== (state === 'approved'))
-    tx.schedule('year', { ...event, type: 'PROPOSAL_FAULT' }, isGood ? NEGLECT_MS : 0);
+  if (concludeProposal(tx, id))
+    tx.schedule('year', { ...event, type: 'PROPOSAL_FAULT' }, proposalSpecs[id].isGood ? NEGLECT_MS : 0);
 }
 
 export function beginProposalFault(tx: Tx, event: QueuedEvent): void {
