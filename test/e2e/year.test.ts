@@ -23,12 +23,8 @@ it('puts a submitted design into production, and resumes the year after a reload
   await tabAndPress(button(/^Buy Power supply/));
   await page.getByText('1 in stock').waitFor();
   await button('Start quarter 1').click();
-  // With this seed, a power supply fails, the inspection finds it, and then the colleague asks.
-  for (const message of [
-    'NODE1 reports a failed component',
-    'NODE1 needs a repair',
-    'A colleague proposes a change',
-  ]) {
+  // With this seed, a drive fails, the inspection finds it, and then the colleague asks.
+  for (const message of ['Hardware failure', 'ARRAY1 needs a repair', 'A colleague proposes a change']) {
     await button('Skip to the next event').click();
     await page.locator('.pager').getByText(message).waitFor();
   }
@@ -45,21 +41,21 @@ it('puts a submitted design into production, and resumes the year after a reload
 it('tells the story of an imported year, and retries it from a review', async () => {
   const session = playYear(startYear(1), {
     ...scriptedOperator,
-    repairs: ({ hit, at }) => at > QUARTER_MS || !hit.includes('psu'),
+    repairs: ({ source, at }) => at > QUARTER_MS || source !== 'hardware',
   });
   const page = await openGamePage(await workerBrowser(), inject('baseUrl'));
   await importText(page, JSON.stringify(session.save()));
   await page.getByRole('heading', { name: 'Target met' }).waitFor();
   expect(page.url()).toContain(`#/year/${LAW_FIRM}/run`);
-  await page.getByText(/^Not repaired within 30 days/).waitFor();
-  await page.getByText('Silver', { exact: true }).waitFor();
+  await page.getByText('Not repaired within 30 days').waitFor();
+  await page.getByText('Silver').waitFor();
   expect(await findScreenProblems(page, 'result of a year')).toEqual([]);
 
   await page.getByRole('button', { name: 'Retry from quarter 3' }).click();
   await page.getByRole('heading', { name: 'Review of quarter 2' }).waitFor();
   await page
     .getByRole('region', { name: 'Open risks' })
-    .getByText(/Replace the failed part: power supply/)
+    .getByText(/Replace the failed part: drive 5/)
     .waitFor();
   expect(await findScreenProblems(page, 'quarterly review')).toEqual([]);
   expect(pageProblems(page)).toEqual([]);

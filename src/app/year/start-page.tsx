@@ -3,8 +3,9 @@ import { useTranslation } from 'react-i18next';
 import { REPAIR_DAYS, WINDOW_WEIGHT, type YearPlan } from '#domain';
 import { formatPercent } from '#i18n';
 import type { CompiledLevel } from '#levels';
-import { type DesignProblem, getBill } from '#session';
+import { type DesignProblem, getBill, toYearLevelId } from '#session';
 import { ProblemList } from '../challenge/results/problem-list.tsx';
+import { archiveLevelRun } from '../game/level-runs.ts';
 import { getLocalizedLevelText } from '../game/level-text.ts';
 import { createRandomSeed } from '../game/random-seed.ts';
 import { hrefOf, MAX_SEED } from '../platform/routes/route.ts';
@@ -14,6 +15,7 @@ import { afterPaint } from '../shell/after-paint.ts';
 import { ActionButton, LinkButton } from '../shell/controls/button.tsx';
 import { SectionCard } from '../shell/controls/card.tsx';
 import { RadioGroupField } from '../shell/controls/choice.tsx';
+import { ConfirmDialog } from '../shell/controls/dialog.tsx';
 import { InputField } from '../shell/controls/field.tsx';
 import { Form } from '../shell/controls/form.tsx';
 import { formatDollars } from '../shell/design-scores-text.ts';
@@ -26,7 +28,8 @@ import { type DesignChoice, loadYearChoices, startYear } from './start-year.ts';
 export function StartPage({ challengeId }: { readonly challengeId: string }) {
   const { t } = useTranslation('year');
   const services = useServices();
-  const loaded = useResolvedValue(() => loadYearChoices(services, challengeId), challengeId);
+  const [discards, setDiscards] = useState(0);
+  const loaded = useResolvedValue(() => loadYearChoices(services, challengeId), `${challengeId} ${discards}`);
   useHeadingFocus(loaded === null ? 'loading' : challengeId);
   if (loaded === null) return <LoadingScreen />;
   const { challenge, choices, outcome } = loaded;
@@ -38,6 +41,9 @@ export function StartPage({ challengeId }: { readonly challengeId: string }) {
           <LinkButton href={hrefOf({ screen: 'briefing', levelId: challengeId })}>
             {t('start.toChallenge')}
           </LinkButton>
+          {isRunning && (
+            <DiscardButton challengeId={challengeId} onDiscarded={() => setDiscards(discards + 1)} />
+          )}
           {outcome !== null && (
             <LinkButton
               kind={isRunning ? 'primary' : undefined}
@@ -63,6 +69,27 @@ export function StartPage({ challengeId }: { readonly challengeId: string }) {
         )}
       </main>
     </div>
+  );
+}
+
+function DiscardButton(props: { readonly challengeId: string; readonly onDiscarded: () => void }) {
+  const { t } = useTranslation('year');
+  const services = useServices();
+  const [isAsking, setAsking] = useState(false);
+  const discard = () => archiveLevelRun(services, toYearLevelId(props.challengeId)).then(props.onDiscarded);
+  return (
+    <>
+      <ActionButton onPress={() => setAsking(true)}>{t('start.discard')}</ActionButton>
+      {isAsking && (
+        <ConfirmDialog
+          title={t('start.discard')}
+          body={t('start.discardWarning')}
+          confirm={t('start.discard')}
+          onConfirm={() => void discard()}
+          onCancel={() => setAsking(false)}
+        />
+      )}
+    </>
   );
 }
 

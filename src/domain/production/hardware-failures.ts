@@ -1,3 +1,4 @@
+import { serializeCanonical } from '#kernel';
 import { findCableAtPort, rows } from '../core/tables.ts';
 import type { World } from '../core/world.ts';
 import type { Device } from '../hardware/world.ts';
@@ -41,8 +42,15 @@ function listDriveAndCableFailures(world: World, part: Part): readonly Candidate
     : [toPartFailure(part, getYear(world).rules.cableRates[cable.cableKind] ?? 0)];
 }
 
-/** Lists every way in which the installed hardware can fail, weighted by its failures per year. */
-export const listHardwareFailures = (world: World): readonly Candidate[] => [
-  ...rows(world, 'device').flatMap((device) => listDeviceFailures(world, device)),
-  ...listParts(world).flatMap((part) => listDriveAndCableFailures(world, part)),
-];
+const compareCandidates = (a: Candidate, b: Candidate): number =>
+  a.weight - b.weight || (serializeCanonical(a) < serializeCanonical(b) ? -1 : 1);
+
+/**
+ * Lists every way in which the installed hardware can fail, weighted by its failures per year. The order in which a
+ * design was put together does not affect the list.
+ */
+export const listHardwareFailures = (world: World): readonly Candidate[] =>
+  [
+    ...rows(world, 'device').flatMap((device) => listDeviceFailures(world, device)),
+    ...listParts(world).flatMap((part) => listDriveAndCableFailures(world, part)),
+  ].toSorted(compareCandidates);

@@ -108,6 +108,15 @@ describe('building a year', () => {
   });
 });
 
+it('fails the same part however the design was put together', () => {
+  const { design } = listReferenceDesigns(challenge)[0] ?? expect.fail();
+  const [first, second] = [design, { ...design, devices: design.devices.toReversed() }].map((one) => {
+    const session = createSession({ level: getYearLevel(challenge, one), seed: 3 });
+    return listYearIncidents(worldOf(advanceUntil(session, (world) => getYear(world).incidents.length > 0)));
+  });
+  expect(second).toEqual(first);
+});
+
 describe('money', () => {
   it('buys spares and devices only at a review, and refunds what is unused', () => {
     const session = startYear(1, { savings: 0, quarterlyBudget: 1_500 });
@@ -192,7 +201,8 @@ describe('a lapse', () => {
 
   it('follows 30 days after a hardware fault that the daily inspection has reported', () => {
     const session = startYear(1, quietRules);
-    advanceUntil(session, (world) => listRepairTickets(world).length > 0);
+    advanceUntil(session, (world) => listYearIncidents(world).some(({ faultKind }) => faultKind === 'part'));
+    wait(session, DAY_MS);
     expect(listTitles(session)).toContain('Tom: ARRAY1 needs a repair');
     session.advanceTo(ms(listRepairTickets(worldOf(session))[0]?.dueAt ?? 0));
     expect(listLapses(session)).toEqual([]);
