@@ -56,9 +56,11 @@ function formatUserMinutes(userMs: number): string {
 }
 
 function formatDiagnosisLines({ diagnosis }: ScoreReport): readonly string[] {
-  if (diagnosis === undefined) return [];
-  const cause = translateEnglish(`incident:cause.${diagnosis.cause}`, {});
-  return [`Diagnosis       ${diagnosis.grade}: ${cause} (${diagnosis.component})`];
+  return (diagnosis?.incidents ?? [{ diagnosis }]).flatMap(({ diagnosis: one }) => {
+    if (one == null) return [];
+    const cause = translateEnglish(`incident:cause.${one.cause}`, {});
+    return `Diagnosis       ${one.grade}: ${cause} (${one.component})`;
+  });
 }
 
 /** Names the answers that kept a completed run from gold. */

@@ -246,6 +246,7 @@ const subjectFormatters: { readonly [T in CommandType]: SubjectFormatter<Command
     `${localizeEnumValue('databaseTool', tool, translate)}, ${storageGroup}, ${store}`,
   replayLogs: ({ server, storageGroup }) => `${server}, ${storageGroup}`,
   stopDatabaseTool: ({ node }) => node,
+  stopFileCopy: ({ node }) => node,
   mountStore: formatStore,
   dismountStore: formatStore,
   setStorageGroupPaths: ({ server, storageGroup, logPath }) =>

@@ -90,6 +90,7 @@ const jobReasons: Readonly<Record<string, keyof Resources['values']['jobReason']
   mountHostGone: 'mountHostGone',
   diskNotFound: 'diskNotFound',
   diskHeldByCluster: 'diskHeldByCluster',
+  'file.pathUnreachable': 'diskNotFound',
   'backup.mediaMissing': 'mediaMissing',
   'backup.unknown': 'backupUnknown',
   'restore.mediaUnreachable': 'mediaUnreachable',

@@ -64,6 +64,8 @@ const tones = {
   'year.ticketOpened': 'warning',
   'year.restartsStopped': 'warning',
   'year.proposed': 'info',
+  'shift.proposed': 'info',
+  'shift.problemReported': 'warning',
   'year.lastWindow': 'info',
   'year.changeDone': 'good',
   'year.changeMissed': 'warning',

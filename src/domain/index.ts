@@ -323,3 +323,5 @@ export { getYear } from './production/year-state.ts';
 // Names from earlier releases
 
 export * from './deprecated.ts';
+export { listProposals } from './production/proposals.ts';
+export { PROPOSAL_FAULT, type ShiftProposalId, shiftProposalIds } from './production/shift-proposals.ts';

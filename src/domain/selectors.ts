@@ -413,6 +413,7 @@ export { toStreamingPath } from './exchange/databases/database-sizes.ts';
 export { type DatabaseTool, findToolDatabase, getToolProgram } from './exchange/databases/database-tools.ts';
 export { DEFAULT_BACKUP_TIME } from './exchange/databases/default-backup.ts';
 export { predictFreeSpaceTime } from './exchange/databases/disk-space.ts';
+export { listRunningCopies } from './exchange/databases/file-copies.ts';
 export {
   type FileLocation,
   getArchiveShare,
@@ -617,12 +618,14 @@ export { canLoseMail, canTraineeRepair } from './run/faults/repairability.ts';
 export { listTechnicianCallOptions } from './run/faults/technician-calls.ts';
 export type { InjectedFault } from './run/goal.ts';
 export {
+  type DiagnosedIncident,
   type GradedDiagnosis,
   gradeDiagnosis,
   gradeFaultDiagnosis,
   type IncidentComponent,
   listCauseComponents,
   listIncidentComponents,
+  listShiftIncidents,
   serviceComponents,
 } from './run/incident/diagnosis.ts';
 export { causeKindsByFault, listFaultComponents } from './run/incident/fault-causes.ts';
@@ -635,6 +638,7 @@ export {
 } from './run/incident/incident-commands.ts';
 export {
   isFixUnconfirmed,
+  isShift,
   listUnfixedCauses,
   listUnfixedRequiredCauseIds,
 } from './run/incident/incident-state.ts';

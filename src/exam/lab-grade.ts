@@ -8,8 +8,14 @@ const DIAGNOSIS_POINTS = { correct: 30, partial: 15, incorrect: 0 } as const;
 
 type DiagnosisGrade = keyof typeof DIAGNOSIS_POINTS;
 
+interface GradableDiagnosis {
+  readonly grade: DiagnosisGrade;
+  /** In a real-time shift, each incident has an equal share of the points. */
+  readonly incidents?: readonly { readonly diagnosis: GradableDiagnosis | null }[];
+}
+
 export interface GradableLabReport extends GradableRunReport {
-  readonly diagnosis?: { readonly grade: DiagnosisGrade } | null | undefined;
+  readonly diagnosis?: GradableDiagnosis | null | undefined;
 }
 
 export interface LabCircumstances {
@@ -27,7 +33,10 @@ export function getDiagnosisPoints(
   { medal, diagnosis }: Pick<GradableLabReport, 'medal' | 'diagnosis'>,
   hasSeenAnswer: boolean,
 ): number {
-  return medal === 'none' || hasSeenAnswer ? 0 : DIAGNOSIS_POINTS[diagnosis?.grade ?? 'incorrect'];
+  if (medal === 'none' || hasSeenAnswer) return 0;
+  const parts = diagnosis?.incidents ?? [{ diagnosis }];
+  const total = parts.reduce((sum, one) => sum + DIAGNOSIS_POINTS[one.diagnosis?.grade ?? 'incorrect'], 0);
+  return Math.round(total / parts.length);
 }
 
 /** Returns a lab's points from 0 to 100 under grading version 2. */

@@ -53,6 +53,7 @@ import type reasons from './locales/en/reasons.json';
 import type room from './locales/en/room.json';
 import type roster from './locales/en/roster.json';
 import type sandbox from './locales/en/sandbox.json';
+import type shift from './locales/en/shift.json';
 import type study from './locales/en/study.json';
 import type timetable from './locales/en/timetable.json';
 import type ui from './locales/en/ui.json';
@@ -110,6 +111,7 @@ export interface Resources {
   challenge: typeof challenge;
   year: typeof year;
   proposals: typeof proposals;
+  shift: typeof shift;
   class: typeof classTexts;
   courses: typeof courses;
   grading: typeof grading;

@@ -67,6 +67,7 @@ export const chunkByNamespace = {
   inspector: 'inspector',
   sandbox: 'sandbox',
   proposals: 'shift',
+  shift: 'shift',
   year: 'year',
   'cluster-log': 'consoles',
   'consoles-backup': 'consoles',

@@ -53,12 +53,13 @@ export function getStage(world: World): string {
 
 /**
  * Returns the same run without real-time mode, because continuing from an earlier time amounts to an undo.
- * Pinned evidence is dropped too: it refers to event IDs, which change.
+ * Pinned evidence is dropped too: it refers to event IDs, which change. A shift loses its proposal, and its
+ * copies no longer take time.
  */
 export function withoutRealTime(session: Session): Session {
   const { world } = session.frame();
   if (!isRealTime(world)) return session;
-  const dropped = ['startRealTime', 'pinEvidence', 'unpinEvidence'];
+  const dropped = ['startRealTime', 'pinEvidence', 'unpinEvidence', 'answerProposal', 'stopFileCopy'];
   const first = countEarlierCommands(session.base) + 1;
   const log = session
     .log()

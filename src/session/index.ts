@@ -120,6 +120,7 @@ export { createObjectiveTracker, type ObjectiveTracker, type ObjectiveView } fro
 export { openSave } from './open-save.ts';
 export { createPacer, type Pacer, type PacerHost } from './pacer.ts';
 export { runScript, sessionToScriptTarget, worldToScriptTarget } from './play-script.ts';
+export { isRealTimeShift, START_REAL_TIME, startScriptedShift } from './real-time-shift.ts';
 export {
   FIRST_RECORDED_RULES_VERSION,
   findLogEntry,
@@ -135,7 +136,7 @@ export { type RunSnapshot, upgradeVersion1Save } from './save-file.ts';
 export { sumLoss } from './scoring/allowances.ts';
 export { isWorkUnfinished, listHandoverWeaknesses } from './scoring/handover.ts';
 export { slowToHumanPace } from './scoring/reference-run.ts';
-export { getOutcome } from './scoring/score-run.ts';
+export { getOutcome, getParSoFar } from './scoring/score-run.ts';
 export { getTimedResult, type TimedResult } from './scoring/timed-result.ts';
 export { hasUnresolvedPlaceholders, resolvePlaceholders } from './script-placeholders.ts';
 export {

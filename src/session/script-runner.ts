@@ -1,5 +1,10 @@
 import type { Command, CommandResult, World } from '#domain';
-import { faultIdStartedBy, isWrappingUp, listUnfixedRequiredCauseIds } from '#domain/selectors';
+import {
+  faultIdStartedBy,
+  isWrappingUp,
+  listRunningCopies,
+  listUnfixedRequiredCauseIds,
+} from '#domain/selectors';
 import { exhaust, ms, type SimTime } from '#kernel';
 import type { CompiledScriptStep } from '#levels';
 import { hasUnresolvedPlaceholders, resolvePlaceholders } from './script-placeholders.ts';
@@ -53,6 +58,8 @@ export function* runStepwise(
     const result = target.submit(command);
     given = index + 1;
     if (!result.ok) refused.push({ step: index + 1, command, verdict: result });
+    // As at the command prompt, the next step waits for a copy.
+    yield* advanceUntil(target, untilMs, () => listRunningCopies(target.world()).length === 0);
   }
   yield* advanceUntil(target, untilMs, () => isWrappingUp(target.world()) && isRepaired(target.world()));
   yield* close(target);

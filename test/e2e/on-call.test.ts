@@ -3,7 +3,10 @@ import { minutes } from '#kernel';
 import { createSession, runScript } from '#session';
 import { getBuiltInLevel } from '../levels/support.ts';
 import { pageProblems } from '../support/browser.ts';
-import { importRun } from '../support/screens/game-page.ts';
+import { startVariant } from '../support/level-variants.ts';
+import { listCorrectDiagnoses, playShift } from '../support/real-time-shift.ts';
+import { DesktopDriver } from '../support/screens/desktop-driver.ts';
+import { expandDebrief, importRun } from '../support/screens/game-page.ts';
 import { findScreenProblems } from '../support/screens/screen-problems.ts';
 import { sharedDesktopPage } from '../support/screens/shared-page.ts';
 
@@ -28,5 +31,50 @@ it('the on-call pager shows messages, mutes the manager and calls a technician',
   await page.getByRole('button', { name: 'Call', exact: true }).press('Enter');
   await pager.getByText('A technician is on the way').waitFor();
   await page.getByRole('progressbar', { name: 'Technician visit' }).waitFor();
+  expect(pageProblems(page)).toEqual([]);
+});
+
+const startShift = () => startVariant('37-half-an-hour', 'first-hang', 'second-logs', 'third-hang');
+
+it('a real-time shift shows its budget, offers a proposal, and makes the prompt wait for a move', async () => {
+  const session = startShift();
+  const script = session.level.reference.slice(0, 4);
+  const page = await sharedDesktopPage();
+  await importRun(page, playShift(session, { script, answer: 'none', untilMs: minutes(15) }));
+  await page.getByText(/^\d+% left$/).waitFor();
+  await page.getByRole('heading', { name: 'Tom asks for your approval' }).waitFor();
+  expect(await findScreenProblems(page, 'real-time shift', '.goal, .side')).toEqual([]);
+  await page.getByRole('button', { name: 'Approve' }).press('Enter');
+  await page.getByText('Tom will make the change').first().waitFor();
+
+  await new DesktopDriver(page).openScreen('NODE2');
+  await page.getByRole('button', { name: 'Command Prompt', exact: true }).first().dblclick();
+  const input = page.getByLabel(/^Command line on NODE2/);
+  await input.fill('move S:\\Exchsrvr\\MDBDATA\\E000*.log \\\\DC1\\Archive');
+  await input.press('Enter');
+  await page.getByRole('progressbar', { name: 'Program progress' }).waitFor();
+  await page.getByRole('progressbar', { name: 'Copying files on NODE2' }).waitFor();
+  await input.press('Control+c');
+  await page.getByText('The operation ended before all files were transferred.').waitFor();
+  expect(pageProblems(page)).toEqual([]);
+});
+
+it('a real-time shift asks for one diagnosis per incident, and the debrief explains the proposal', async () => {
+  const session = playShift(startShift(), { answer: 'wrong', untilMs: minutes(30) });
+  const page = await sharedDesktopPage();
+  await importRun(page, session);
+  await page.getByRole('heading', { name: 'Tom’s note at the end of the shift' }).waitFor();
+  await page.getByRole('button', { name: 'Close incident…' }).click();
+  for (const [index, { component, cause }] of listCorrectDiagnoses(session).entries()) {
+    const fields = page.getByRole('group', { name: `Incident ${index + 1}, at` });
+    await fields.getByLabel('Faulty component').selectOption(component);
+    await fields.getByLabel('Root cause').selectOption(index === 0 ? 'clockSkew' : cause);
+  }
+  expect(await findScreenProblems(page, 'shift report', 'dialog')).toEqual([]);
+  await page.getByRole('button', { name: 'Submit report' }).click();
+  await page.getByText('Correct diagnoses: 3 of 4.').waitFor();
+  await expandDebrief(page);
+  await page.getByText('Repair required for gold:').waitFor();
+  expect(await page.getByText(/^Your diagnosis: /).count()).toBe(4);
   expect(pageProblems(page)).toEqual([]);
 });

@@ -1,9 +1,21 @@
 import { describe, expect, it } from 'vitest';
-import type { Command } from '#domain';
+import { type Command, listProposals, PROPOSAL_FAULT } from '#domain';
 import { lostUserMs } from '#domain/selectors';
-import { compareSolutionToAlternatives, findClosestMistake, runScript, type Session } from '#session';
+import {
+  compareSolutionToAlternatives,
+  createSession,
+  findClosestMistake,
+  findMistakes,
+  getParSoFar,
+  runScript,
+  type Session,
+  slowToHumanPace,
+} from '#session';
 import { gradeDiagnosis } from '../../src/domain/run/incident/diagnosis.ts';
 import { startVariant } from '../support/level-variants.ts';
+import { closeWithCorrectReport, playShift, shiftIds } from '../support/real-time-shift.ts';
+import { isFullSweep } from '../support/sample.ts';
+import { getBuiltInLevel } from './support.ts';
 
 const LEVEL = '49-on-call-shift';
 
@@ -69,4 +81,47 @@ describe('level 49', () => {
       'restarts-node',
     ]);
   });
+});
+
+const seeds = Array.from({ length: isFullSweep() ? 24 : 1 }, (_, index) => index + 1);
+
+describe.each(shiftIds.flatMap((id) => seeds.map((seed) => [id, seed] as const)))(
+  '%s in real time, seed %i',
+  (id, seed) => {
+    const start = () => createSession({ level: getBuiltInLevel(id), seed });
+
+    it('awards gold for the reference solution, and asks for a diagnosis of each root cause', () => {
+      const session = playShift(start());
+      const budget = getParSoFar(session);
+      const report = closeWithCorrectReport(session);
+      const { world } = session.frame();
+      const roots = world.goal.incident?.causes.filter(
+        ({ role, occurredAt }) => role === 'root' && occurredAt !== null,
+      );
+      expect(report).toMatchObject({ medal: 'gold', floorUserMs: budget, diagnosis: { grade: 'correct' } });
+      expect(report.diagnosis?.incidents).toHaveLength(roots?.length ?? -1);
+      expect(listProposals(world)).toHaveLength(1);
+      expect(findMistakes(session)).toEqual([]);
+    });
+
+    it('awards silver if the problem that follows from a wrong answer is left, and does not raise par', () => {
+      const right = closeWithCorrectReport(playShift(start()));
+      expect(closeWithCorrectReport(playShift(start(), { answer: 'wrong' }))).toMatchObject({
+        medal: 'silver',
+        unfixedCauses: [PROPOSAL_FAULT],
+        lostUserMs: right.lostUserMs,
+        floorUserMs: right.floorUserMs,
+      });
+    });
+  },
+);
+
+it('includes the time of a copy in par, so that a human pace earns gold in real time', () => {
+  const untimed = play('battery-and-drive').report();
+  const start = () => startVariant(LEVEL, 'cached-address', 'battery-and-drive');
+  const script = slowToHumanPace(playShift(start()));
+  const paced = closeWithCorrectReport(playShift(start(), { script }));
+  expect(paced.medal).toBe('gold');
+  // Moving the backup file of 79 GB keeps 500 users waiting for 20 minutes.
+  expect(((paced.floorUserMs ?? 0) - (untimed.floorUserMs ?? 0)) / 500 / 60_000).toBeCloseTo(20, 0);
 });

@@ -39,6 +39,7 @@ import { findFreePort } from '../support/free-port.ts';
 import { MockBrowser } from '../support/lms/mock-browser.ts';
 import { MoodleActivity } from '../support/lms/moodle-activity.ts';
 import { savePackageRun } from '../support/lms/package-run.ts';
+import { closeWithCorrectReport, playShift } from '../support/real-time-shift.ts';
 import { isSampled, sample, sampleCovering } from '../support/sample.ts';
 
 const SEED = 7;
@@ -175,6 +176,12 @@ const solveAfter =
 const solveWithColleague: Solver = (level) =>
   toSolution(playWithColleague(createSession({ level, seed: SEED })));
 
+const solveInRealTime: Solver = (level) => {
+  const session = playShift(createSession({ level, seed: SEED }));
+  closeWithCorrectReport(session);
+  return toSolution(session);
+};
+
 async function playSolo(id: string, solve: Solver): Promise<SoloRun> {
   const level = await loadLevel(id);
   const [first, rest] = splitSolution(solve(level));
@@ -283,6 +290,7 @@ describe.each([
     encodingModes,
   ] as const,
   ["a colleague's work", '53-create-the-cluster', solveWithColleague, encodingModes] as const,
+  ['a shift in real time', '37-half-an-hour', solveInRealTime, encodingModes] as const,
 ])('%s', (_name, id, solve, modes) => {
   let run: SoloRun;
   beforeAll(async () => {

@@ -251,7 +251,7 @@ const generators: { readonly [T in CommandType]: CommandGenerator } = {
   unpinEvidence: (world) =>
     (world.goal.incident?.evidence ?? []).map((one) => ({ type: 'unpinEvidence', ...one })),
   postStatusUpdate: () => [{ type: 'postStatusUpdate', to: 'manager', status: 'investigating' }],
-  startRealTime: () => [{ type: 'startRealTime' }],
+  startRealTime: () => [{ type: 'startRealTime' }, { type: 'startRealTime', shiftRules: true }],
   failResource: (world) => each(resourceNames(world), (resource) => ({ type: 'failResource', resource })),
   setRegistryValue: (world, pick) =>
     each(nodeNames(world), (node) => ({

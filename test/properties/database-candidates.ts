@@ -139,4 +139,5 @@ export const databaseCommandGenerators = {
   })),
   replayLogs: forEachStore(({ onGroup }) => ({ type: 'replayLogs', ...onGroup })),
   stopDatabaseTool: forEachStore(({ onServer: { node } }) => ({ type: 'stopDatabaseTool', node })),
+  stopFileCopy: forEachStore(({ onServer: { node } }) => ({ type: 'stopFileCopy', node })),
 } as const;

@@ -220,6 +220,7 @@ const databases = [
   'runDatabaseTool',
   'replayLogs',
   'stopDatabaseTool',
+  'stopFileCopy',
 ] as const;
 
 const failures = ['failResource', 'injectFault', 'healFault', 'callTechnician'] as const;

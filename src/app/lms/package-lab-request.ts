@@ -2,7 +2,7 @@ import { loadLevel } from 'virtual:levels';
 import { err, ok } from '#kernel';
 import type { CompiledLevel } from '#levels';
 import { getLabGrade, getLabWeight, getRemainingRuns } from '#lms';
-import { createSession, isCase, type Session } from '#session';
+import { createSession, isCase, type Session, START_REAL_TIME } from '#session';
 import type { Game } from '../game/game.ts';
 import { openStoredRun } from '../game/level-runs.ts';
 import { createRandomSeed } from '../game/random-seed.ts';
@@ -21,8 +21,6 @@ export type PlayRoute = Extract<Route, { screen: 'play' }>;
 interface Ended {
   readonly kind: 'ended';
 }
-
-const START_REAL_TIME = { type: 'startRealTime' } as const;
 
 /** Whether the next run that the package starts for a lab is graded. */
 export const canStartGradedRun = ({ config, grades }: PackageAttempt, levelId: string): boolean =>

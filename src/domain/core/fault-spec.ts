@@ -64,6 +64,13 @@ export interface FaultSpec {
    * The duration of a technician's visit in ms. Absent if a technician cannot be called for this fault [SIM].
    */
   readonly visitMs?: number;
+  /** The early symptom that precedes a level's fault in a real-time shift. */
+  readonly warning?: {
+    readonly leadMs: number;
+    readonly begin: (tx: Tx, hit: string, target: FaultTarget) => void;
+    /** Whether the trainee has removed the symptom, which prevents the fault. */
+    readonly isHeeded: (world: World, hit: string) => boolean;
+  };
   /** Whether the fault is in a part that the trainee can also replace from the spares cart. */
   readonly isInPart?: (world: World, hit: string) => boolean;
   /**

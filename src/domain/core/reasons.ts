@@ -431,6 +431,7 @@ export const reasonCodes = [
   'file.inUse',
   'file.pathUnreachable',
   'file.noSpace',
+  'file.noCopyRunning',
   // name resolution, other software on the nodes, and NLB on the network
   'nameServer.unreachable',
   'nameServer.dnsStopped',
@@ -513,6 +514,7 @@ export const reasonCodes = [
   'incident.notACase',
   'incident.objectivesOpen',
   'incident.diagnosisIncomplete',
+  'incident.oneDiagnosis',
   'incident.alreadyPinned',
   'incident.notPinned',
   'incident.tooMuchEvidence',

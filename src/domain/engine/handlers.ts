@@ -1,6 +1,7 @@
 import type { JobId } from '../core/ids.ts';
 import type { JobFinishers, QueuedEventHandler } from '../core/subject.ts';
 import type { Tx } from '../core/tx.ts';
+import { advanceFileCopy } from '../exchange/databases/copy-steps.ts';
 import { advanceMailboxMove } from '../exchange/mailbox-moves.ts';
 import { computerState, isWindowsRunning } from '../windows/computers.ts';
 import { runColleagueAction } from './colleague.ts';
@@ -24,10 +25,16 @@ function finishJob(tx: Tx, id: JobId): void {
   else tx.emit('job.failed', id, { ...data, reason: problem }, 'error');
 }
 
+/** The handlers for the jobs that make their changes incrementally, keyed by event type. */
+const jobSteps: Readonly<Record<string, typeof finishJob>> = {
+  MAILBOX: advanceMailboxMove,
+  COPY: advanceFileCopy,
+};
+
 /** Handlers for queued events that are not addressed to a statechart, keyed by recipient. */
 export const queuedEventHandlers: Readonly<Record<string, QueuedEventHandler>> = {
   ...mergeSubjects('handlers'),
-  jobs: (tx, event) => (event.type === 'MAILBOX' ? advanceMailboxMove : finishJob)(tx, event.job as JobId),
+  jobs: (tx, event) => (jobSteps[event.type] ?? finishJob)(tx, event.job as JobId),
   colleagues: runColleagueAction,
   delegations: continueDelegatedWork,
 };

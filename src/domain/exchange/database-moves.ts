@@ -6,8 +6,11 @@ import type { World } from '../core/world.ts';
 import { startJob } from '../windows/jobs.ts';
 import { findDiskContainingPath } from '../windows/volumes.ts';
 import type { JobOf } from '../windows/world.ts';
+import { getCopyMs } from './databases/file-copies.ts';
 import { addLogFiles, transferLogFiles } from './databases/log-transfers.ts';
 import { findLooseLogs, replaceLooseFile } from './databases/loose-files.ts';
+import { countInRanges } from './databases/ranges.ts';
+import { LOG_FILE_MB, listLogFiles } from './databases/transaction-logs.ts';
 import { freeSpaceAtPathMb } from './free-space.ts';
 import { mailServiceState } from './mail-state.ts';
 import { updateGroup, updateStore } from './store-updates.ts';
@@ -28,6 +31,14 @@ interface NewPaths {
 /** Returns the time in ms to copy a database, based on its size [SIM]. */
 export function databaseMoveMs(world: World, store: MessageStore): number {
   return Math.ceil((databaseMb(store) * world.timing.moveGigabyteMs) / 1024);
+}
+
+/** Returns the time in ms to give a storage group a new log folder, including any time to copy its logs. */
+export function logMoveMs(world: World, group: StorageGroup, logPath: string): number {
+  const sizeMb = countInRanges(listLogFiles(world, group)) * LOG_FILE_MB;
+  return (
+    world.timing.moveLogsMs + getCopyMs(world, sizeMb, { from: group.logPath, to: logPath, isCopy: false })
+  );
 }
 
 /** Warns how many users will lose mailbox access while these stores are being moved. */

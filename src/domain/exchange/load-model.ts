@@ -33,6 +33,7 @@ export const serverLoadParameters = {
     mergeMailboxes: 9,
     moveMailboxes: 9,
     moveDatabase: 8,
+    copyFiles: 8,
     moveReplicas: 6,
     installWindows: 0,
     installWindowsComponents: 20,

@@ -8,6 +8,9 @@ export interface ProductionEvents {
   /** The daily inspection has found a hardware fault in the device. */
   'year.ticketOpened': { device: string };
   'year.restartsStopped': { node: string };
+  'shift.proposed': { proposal: string };
+  /** The fault that follows from a shift's proposal has occurred. */
+  'shift.problemReported': { proposal: string };
   'year.proposed': { proposal: string };
   /** The last maintenance window before a change is due has opened. */
   'year.lastWindow': { change: string };

@@ -4,6 +4,7 @@ import { rejectIf, runChecks } from '../core/checks.ts';
 import type { CommandSpec } from '../core/command-spec.ts';
 import type { Tx } from '../core/tx.ts';
 import type { World } from '../core/world.ts';
+import { updateShift } from '../run/incident/incident-state.ts';
 import { type ProposalId, proposalSpecs } from './event-pool.ts';
 import { beginIncident, listPossibleFaults } from './incidents.ts';
 import { selectEvenly } from './weighted-choice.ts';
@@ -16,10 +17,12 @@ export const PROPOSAL_MS = hours(24);
 const NEGLECT_MS = hours(14 * 24);
 
 /** Lists the proposals of the run, oldest first. */
-export const listProposals = ({ year }: World): readonly Proposal[] => year?.proposals ?? [];
+export const listProposals = ({ year, goal }: World): readonly Proposal[] =>
+  (year ?? goal.incident?.shift)?.proposals ?? [];
 
 function setProposals(tx: Tx, proposals: readonly Proposal[]): void {
-  updateYear(tx, () => ({ proposals }));
+  if (tx.world.year === undefined) updateShift(tx, { proposals });
+  else updateYear(tx, () => ({ proposals }));
 }
 
 const setState = (tx: Tx, id: string, state: Proposal['state']): void =>

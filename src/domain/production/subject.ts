@@ -8,6 +8,7 @@ import { beginProposalFault, closeProposal } from './proposals.ts';
 import { beginEvent, cancelContract, closeReview, turnQuarter, watchOutages } from './quarters.ts';
 import { announceRepairTicket } from './repair-tickets.ts';
 import { stopRestartLoop, watchRestartLoops } from './restart-loops.ts';
+import { handleShiftEvent } from './shift-proposals.ts';
 import { settleFees } from './spending.ts';
 
 const onYear: Readonly<Record<string, QueuedEventHandler>> = {
@@ -36,6 +37,6 @@ function settleYear(tx: Tx): void {
 /** A year in production: its quarters, events and money. */
 export const productionSubject = {
   commands: yearCommands,
-  handlers: { year: (tx, event) => assertDefined(onYear[event.type])(tx, event) },
+  handlers: { year: (tx, event) => assertDefined(onYear[event.type])(tx, event), shift: handleShiftEvent },
   settle: [settleYear],
 } satisfies Subject;

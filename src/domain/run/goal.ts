@@ -92,6 +92,8 @@ export interface PlannedFault extends DelayedTrigger {
   readonly state: 'waiting' | 'scheduled' | 'active' | 'resting' | 'healed';
   /** Whether enough time has passed since the fault occurred for its effects to appear. */
   readonly felt?: boolean;
+  /** Present once the fault's early symptom has appeared. */
+  readonly isAnnounced?: true;
   readonly strikesAt: SimTime | null;
   /** The name of the affected object, such as a node or device. Null until the fault occurs. */
   readonly hit: string | null;

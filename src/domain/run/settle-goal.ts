@@ -8,7 +8,7 @@ import { isHeldUpByColleague, settleDelegations } from './delegation/delegation-
 import { faultSpecs, findAffectedObjectName } from './faults/fault-specs.ts';
 import { scheduleFlapRecovery } from './faults/flapping.ts';
 import type { DelayedTrigger, PlannedFault } from './goal.ts';
-import { FAULT_EFFECT_MS, markCausesOccurred, settleCauses } from './incident/incident-state.ts';
+import { FAULT_EFFECT_MS, isShift, markCausesOccurred, settleCauses } from './incident/incident-state.ts';
 import { isObjectiveFulfilled, isObjectiveUnlocked } from './objectives/objective-status.ts';
 import { evaluatePredicate } from './predicates.ts';
 import { settleStandingObjectives } from './standing-objectives.ts';
@@ -66,7 +66,9 @@ export function triggerPlannedFault(tx: Tx, faultId: FaultId): void {
   if (isEnding(tx.world)) return;
   const fault: PlannedFault = tx.get('fault', faultId);
   const spec = faultSpecs[fault.faultKind];
-  const hit = findAffectedObjectName(tx.world, fault.faultKind, fault.target);
+  const found = findAffectedObjectName(tx.world, fault.faultKind, fault.target);
+  const isPrevented = found !== null && fault.isAnnounced && spec.warning?.isHeeded(tx.world, found);
+  const hit = isPrevented ? null : found;
   tx.patch('fault', faultId, { state: hit === null ? 'healed' : 'active', hit });
   if (hit === null) return;
   tx.emit('fault.struck', faultId, { fault: faultId, faultKind: fault.faultKind, hit }, 'debug');
@@ -86,7 +88,7 @@ export function markFaultTakenEffect(tx: Tx, fault: FaultId): void {
  * evaluated first.
  */
 export function handleDeadline(tx: Tx): void {
-  if (tx.world.goal.objectives.some(({ predicate }) => predicate.kind === 'shiftOver')) settleObjectives(tx);
+  if (isShift(tx.world.goal)) settleObjectives(tx);
   failAtDeadline(tx);
 }
 

@@ -9,6 +9,7 @@ import { applyInjectedFault, injectFault } from './commands/inject-fault.ts';
 import { deliverPart, orderPart } from './commands/order-part.ts';
 import { settleComplaints } from './complaints.ts';
 import { settleConduct } from './conduct/record-unsafe-acts.ts';
+import { announceFault } from './faults/fault-warnings.ts';
 import { toggleFlappingFault } from './faults/flapping.ts';
 import { settleInjectedFaults } from './faults/injected-faults.ts';
 import { settleHandover } from './handover/track-weaknesses.ts';
@@ -20,6 +21,7 @@ import { settleLedger } from './settle-ledger.ts';
 
 const onFault: Readonly<Record<string, QueuedEventHandler>> = {
   STRIKE: (tx, event) => triggerPlannedFault(tx, event.fault as FaultId),
+  WARN: (tx, event) => announceFault(tx, event.fault as FaultId),
   FELT: (tx, event) => markFaultTakenEffect(tx, event.fault as FaultId),
   TURN: toggleFlappingFault,
   INJECT: applyInjectedFault,

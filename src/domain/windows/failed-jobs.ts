@@ -1,3 +1,4 @@
+import type { ReasonCode } from '../core/reasons.ts';
 import type { Tx } from '../core/tx.ts';
 import { runningJobs } from './computers.ts';
 import type { ComputerNode, Job } from './world.ts';
@@ -11,7 +12,7 @@ export function failRunningJobs(tx: Tx, node: ComputerNode): void {
 export function failJob(
   tx: Tx,
   job: Job,
-  reason: 'computerStopped' | 'cancelled' | 'diskNotFound' | 'storeStopped',
+  reason: 'computerStopped' | 'cancelled' | 'diskNotFound' | 'storeStopped' | ReasonCode,
 ): void {
   tx.patch('job', job.id, { state: 'failed' });
   const queue = tx.world.queue.filter((item) => item.to !== 'jobs' || item.event.job !== job.id);

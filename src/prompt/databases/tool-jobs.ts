@@ -1,12 +1,7 @@
 import { type Command, type JobOf, validateCommand, type World } from '#domain';
 import { getToolProgram, listJobsByKind } from '#domain/selectors';
-import { progressDots, progressScale } from '../progress.ts';
-import type {
-  ProgramResponse,
-  PromptJobProgress,
-  PromptOutputAndExitCode,
-  PromptOutputItem,
-} from '../prompt-types.ts';
+import { measureProgress, progressDots, progressScale } from '../progress.ts';
+import type { ProgramResponse, PromptOutputAndExitCode, PromptOutputItem } from '../prompt-types.ts';
 import { blankLine } from '../responses.ts';
 import { jetFailure, jetRejection } from './jet-errors.ts';
 import { databaseLine } from './messages.ts';
@@ -27,11 +22,6 @@ const interruptions: Readonly<Record<string, () => PromptOutputAndExitCode>> = {
   diskNotFound: () => jetFailure('DiskIO', databaseLine('tool.diskLost')),
   storeStopped: () => jetFailure('TermInProgress', databaseLine('tool.storeStopped')),
 };
-
-function measureProgress({ startedAt, endsAt }: ToolJob, at: number): PromptJobProgress {
-  const percent = Math.min(100, Math.floor(((at - startedAt) * 100) / (endsAt - startedAt)));
-  return { percent, remainingMinutes: Math.max(0, Math.ceil((endsAt - at) / 60_000)) };
-}
 
 function reportJob(world: World, job: ToolJob, report: ToolReport): PromptOutputAndExitCode {
   if (job.state === 'running') return { output: [], exitCode: IO_PENDING };

@@ -17,6 +17,7 @@ import { applyMask, hasWildcard, parentOf, resolveWindowsPath } from '../files/p
 import { asksForHelp } from '../programs/switches.ts';
 import type { Program, ProgramCall, ProgramResponse, PromptOutputItem, ShellState } from '../prompt-types.ts';
 import { messageLine, outputResponse, preformatted } from '../responses.ts';
+import { withCopyWait } from './copy-wait.ts';
 import { badSyntax, failure, fileResponse, parseFileArguments } from './file-response.ts';
 import type { SelectedLogs } from './file-selection.ts';
 import { type FileSelection, selectFiles } from './file-selection.ts';
@@ -142,12 +143,13 @@ function transferPlainFiles(
   return { files: context.at.files };
 }
 
+const describeTotal = (verb: Verb, files: number): PromptOutputItem =>
+  databaseLine(verb === 'move' ? 'file.moved' : 'file.copied', { files: String(files).padStart(9) });
+
 function describeResult(selection: FileSelection, verb: Verb): readonly PromptOutputItem[] {
   if (verb === 'ren') return [];
   const paths = selection.names.map((name) => `${selection.folder.path}\\${name}`);
-  const total = databaseLine(verb === 'move' ? 'file.moved' : 'file.copied', {
-    files: String(paths.length).padStart(9),
-  });
+  const total = describeTotal(verb, paths.length);
   return paths.length > 1 ? [preformatted(paths), total] : [total];
 }
 
@@ -180,12 +182,16 @@ function transfer(
     const question = databaseLine('file.overwrite', { names: replaced.join(', '), path: target.folder.path });
     return askToProceed(call, [question], (answer) => transfer(answer, verb, [source, typedTarget], true));
   }
-  return fileResponse({
+  const response = fileResponse({
     selections: [selection],
     commands: toCommands(selection, target, verb, overwrite),
     files: texts.files,
     output: describeResult(selection, verb),
   });
+  return withCopyWait(call.world, response, (missing) => [
+    databaseLine('file.interrupted'),
+    describeTotal(verb, selection.names.length - missing),
+  ]);
 }
 
 const allowedSwitches = { move: ['y'], copy: ['y', 'v', 'b', 'z'], ren: [] } as const;

@@ -25,12 +25,13 @@ export function directLoss(rows: readonly DowntimeCauseRow[], { seq, at }: LogEn
   );
 }
 
-/** Returns the accepted commands of the trainee or a script. Faults and report entries are excluded. */
+/** Returns the accepted commands of the trainee or a script. Faults, answers and report entries are excluded. */
 export function listOwnActions(session: Session): readonly LogEntry[] {
   return listAcceptedEntries(session).filter(
     ({ actor, command }) =>
       actor !== 'instructor' &&
       isCommandAllowedForActor('trainee:local', command.type) &&
+      command.type !== 'answerProposal' &&
       !isIncidentCommand(command.type),
   );
 }

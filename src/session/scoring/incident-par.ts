@@ -3,6 +3,7 @@ import {
   hasWeakness,
   isTraineeCause,
   listDowntimeRows,
+  PROPOSAL_FAULT,
   type WeaknessId,
   type World,
 } from '#domain';
@@ -36,6 +37,7 @@ function listChangedFaults(world: World, reference: ReferenceRun, until: number)
   return [...new Set(faults)].filter(
     (fault) =>
       fault.startsWith('fault:') &&
+      fault !== PROPOSAL_FAULT &&
       !repeated.has(fault) &&
       circumstances.get(fault) !== reference.circumstances.get(fault),
   );

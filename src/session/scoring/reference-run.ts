@@ -25,6 +25,7 @@ import { serializeCanonical } from '#kernel';
 import type { CompiledLevel, CompiledScriptStep, ScriptVariation } from '#levels';
 import { canStartLevel, getInitialWorld } from '../initial-world.ts';
 import { worldToScriptTarget } from '../play-script.ts';
+import { isRealTimeShift, startScriptedShift } from '../real-time-shift.ts';
 import { runScriptOnTarget } from '../script-runner.ts';
 import type { Session } from '../session-types.ts';
 import { DIAGNOSIS_MS, HANDLING_MS, NORMAL_FAILOVER_MS, sumOf } from './allowances.ts';
@@ -97,8 +98,9 @@ function getAllowedMs(steps: readonly OutageStep[], diagnosisMs: number): Readon
 
 type Script = readonly CompiledScriptStep[];
 
-function play(level: CompiledLevel, seed: number, script: Script) {
-  const target = worldToScriptTarget(getInitialWorld(level, seed));
+function play(level: CompiledLevel, seed: number, script: Script, isTimed: boolean) {
+  const untimed = worldToScriptTarget(getInitialWorld(level, seed));
+  const target = isTimed ? startScriptedShift(untimed) : untimed;
   const commands: Command[] = [];
   const outageSteps: OutageStep[] = [];
   const submit = (command: Command) => {
@@ -129,9 +131,15 @@ function sumIncidentAllowance(steps: readonly OutageStep[], { setup }: CompiledL
 
 const isCompleted = (world: World): boolean => world.goal.outcome !== 'running' && areObjectivesMet(world);
 
-function playSolution(level: CompiledLevel, seed: number, script: Script): ReferenceRun | null {
-  const { world, commands, outageSteps } = play(level, seed, script);
-  if (!isCompleted(world)) return null;
+function playSolution(
+  level: CompiledLevel,
+  seed: number,
+  script: Script,
+  isTimed: boolean,
+): ReferenceRun | null {
+  const { world, commands, outageSteps } = play(level, seed, script, isTimed);
+  // A custom level's solution can include a copy that is too long for its shift.
+  if (!isCompleted(world)) return isTimed ? playSolution(level, seed, script, false) : null;
   return {
     lostUserMs: lostUserMs(world),
     allowanceUserMs: sumIncidentAllowance(outageSteps, level),
@@ -154,23 +162,29 @@ function playSolution(level: CompiledLevel, seed: number, script: Script): Refer
 
 const cache = new WeakMap<CompiledLevel, Map<string, ReferenceRun | null>>();
 
+/** A level and seed. In a session that is a real-time shift, the solution is played under the same rules. */
+type RunConditions = Pick<Session, 'level' | 'seed'> & Partial<Pick<Session, 'frame'>>;
+
 /**
  * Plays the reference solution, or another valid solution, and caches the result. Returns null if it does not
  * meet the objectives.
  */
 export function getReferenceRun(
-  { level, seed }: Pick<Session, 'level' | 'seed'>,
-  { id, script }: ScriptVariation = { id: '', script: level.reference },
+  run: RunConditions,
+  { id, script }: ScriptVariation = { id: '', script: run.level.reference },
 ): ReferenceRun | null {
+  const { level, seed } = run;
+  const isTimed = run.frame !== undefined && isRealTimeShift(run.frame().world);
   const runs = cache.get(level) ?? new Map<string, ReferenceRun | null>();
   cache.set(level, runs);
-  const key = `${seed} ${id}`;
-  if (!runs.has(key)) runs.set(key, canStartLevel(level, seed) ? playSolution(level, seed, script) : null);
+  const key = `${seed} ${isTimed} ${id}`;
+  if (!runs.has(key))
+    runs.set(key, canStartLevel(level, seed) ? playSolution(level, seed, script, isTimed) : null);
   return runs.get(key) ?? null;
 }
 
 /** Returns the reference solution with each step during an outage delayed by as much as par allows. */
-export function slowToHumanPace(run: Pick<Session, 'level' | 'seed'>): readonly CompiledScriptStep[] {
+export function slowToHumanPace(run: RunConditions): readonly CompiledScriptStep[] {
   const { reference, setup } = run.level;
   const allowed = [
     ...getAllowedMs(getReferenceRun(run)?.outageSteps ?? [], setup.diagnosisMs ?? DIAGNOSIS_MS),

@@ -36,7 +36,8 @@ export const getResolutionMs = (world: World): number =>
 /** Returns the resolution time of a script's run, plus the time for any steps that it took faster than a person can. */
 export function getExpertMs(world: World): number {
   const steps = eventsSinceRunStart(world.events).filter(
-    ({ type, subject }) => type === 'command.accepted' && !isIncidentCommand(String(subject)),
+    ({ type, subject }) =>
+      type === 'command.accepted' && subject !== 'answerProposal' && !isIncidentCommand(String(subject)),
   );
   const delays = listIncidentPeriods(world).map(({ from, to }) => {
     const times = steps.flatMap(({ at }) => (at >= from && at <= to ? at - from : []));

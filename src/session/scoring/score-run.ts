@@ -1,4 +1,4 @@
-import { buildScoreReport, type ScoreReport } from '#domain';
+import { type Assessment, buildScoreReport, type ScoreReport } from '#domain';
 import { areObjectivesMet } from '#domain/selectors';
 import { isChallenge } from '../challenge/design-parts.ts';
 import { scoreChallenge } from '../challenge/score-design.ts';
@@ -6,6 +6,12 @@ import type { Session } from '../session-types.ts';
 import { scoreYear } from '../year/score-year.ts';
 import { assessRun, getParUnderEarlierRules } from './assess-run.ts';
 import { hasLostData } from './handover.ts';
+
+const sumPar = ({ downtime }: Assessment): number | null =>
+  downtime && downtime.incident.parUserMs + downtime.own.parUserMs;
+
+/** Returns par for the whole run, including the tests and injected faults so far, or null if it is unknown. */
+export const getParSoFar = (session: Session): number | null => sumPar(assessRun(session));
 
 /** Builds a run's report. Par requires further simulation, so it is computed only after the run has ended. */
 export function scoreRun(session: Session): ScoreReport {
@@ -18,8 +24,7 @@ export function scoreRun(session: Session): ScoreReport {
   if (world.goal.usesEarlierScoring === true)
     return buildScoreReport(world, { horizonMs, floorUserMs: getParUnderEarlierRules(session), margins });
   const assessment = assessRun(session);
-  const { downtime } = assessment;
-  const par = downtime && downtime.incident.parUserMs + downtime.own.parUserMs;
+  const par = sumPar(assessment);
   // A migrated run gets the higher par, because its outage could have occurred under either rules version.
   const floorUserMs = originalPar === null ? par : Math.max(originalPar, par ?? 0);
   return buildScoreReport(world, {

@@ -8,7 +8,7 @@ import {
   rows,
 } from '#domain/selectors';
 import { ms } from '#kernel';
-import { openSave, type Session } from '#session';
+import { createSession, isRealTimeShift, openSave, type Session, START_REAL_TIME } from '#session';
 import { addRunToProgress, emptyProgress } from '../../../src/app/platform/progress/progress.ts';
 import { readCurrentRun, writeCurrentRun } from '../../../src/app/platform/store/runs.ts';
 import { defaultSettings } from '../../../src/app/platform/store/settings.ts';
@@ -16,6 +16,7 @@ import { getBuiltInLevel } from '../../levels/support.ts';
 import { caseIds, correctReportFor, wrappingUpSession } from '../../support/cases.ts';
 import { MockBrowser } from '../../support/lms/mock-browser.ts';
 import { MoodleActivity } from '../../support/lms/moodle-activity.ts';
+import { listCorrectDiagnoses, playShift, shiftIds } from '../../support/real-time-shift.ts';
 
 afterEach(() => {
   vi.restoreAllMocks();
@@ -44,14 +45,19 @@ function fillReport(session: Session): void {
     to: ['manager', 'waiting2', 'waiting10'][index % 3] ?? '',
     status: incidentStatuses[index % incidentStatuses.length] ?? 'resolved',
   }));
-  for (const [index, command] of [...pins, ...updates, correctReportFor(session)].entries()) {
+  const report = isRealTimeShift(world)
+    ? { type: 'closeIncident' as const, diagnoses: listCorrectDiagnoses(session) }
+    : correctReportFor(session);
+  for (const [index, command] of [...pins, ...updates, report].entries()) {
     session.advanceTo(ms(session.frame().world.now + ((index * index * 7919) % 59_999)));
     expect(session.submit(command)).toMatchObject({ ok: true });
   }
 }
 
 it.each(caseIds)('%s with a full incident report resumes from SCORM 1.2 in another browser', async (id) => {
-  const session = wrappingUpSession(id, 7, [{ type: 'startRealTime' }]);
+  const session = shiftIds.includes(id)
+    ? playShift(createSession({ level: getBuiltInLevel(id), seed: 7 }))
+    : wrappingUpSession(id, 7, [START_REAL_TIME]);
   fillReport(session);
   const activity = new MoodleActivity('1.2');
   const content = { levels: [id], exam: null };

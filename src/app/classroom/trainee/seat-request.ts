@@ -2,7 +2,7 @@ import type { SavedDeskState } from '#classroom';
 import { type DeskSyncState, getAttemptNumber, getGradingOutlook, type Seat } from '#classroom';
 import type { Result } from '#kernel';
 import { err, ok } from '#kernel';
-import { fullLog, isRealTime, type Session } from '#session';
+import { fullLog, isRealTime, type Session, START_REAL_TIME } from '#session';
 import { isLocalLevel } from '../../game/custom-levels/level-identity.ts';
 import type { Game } from '../../game/game.ts';
 import type { GameSetup } from '../../game/game-setup.ts';
@@ -24,8 +24,6 @@ import type { InstructorChannel } from './instructor-channel.ts';
 import { InstructorControlledPacer } from './instructor-controlled-pacer.ts';
 import { createMessageInbox, type MessageInbox } from './message-inbox.ts';
 import { type RestoredRun, restoreLatestRun, type SeatResponse, startRun } from './restore-seat-run.ts';
-
-const START_REAL_TIME = { type: 'startRealTime' } as const;
 
 /** The subroute of a class that shows the trainee's debrief. */
 export const DEBRIEF_PAGE = 'debrief';

@@ -3,6 +3,7 @@ import { useTranslation } from 'react-i18next';
 import type { CompiledLevel } from '#levels';
 import { loadAnyLevel } from '../../game/custom-levels/load-any-level.ts';
 import { getLocalizedLevelText } from '../../game/level-text.ts';
+import { isOnCallLevel } from '../../game/pager/calls.ts';
 import { findModuleOfLevel } from '../../platform/progress/course-order.ts';
 import { hrefOf, MAX_SEED } from '../../platform/routes/route.ts';
 import { navigate } from '../../platform/routes/use-route.ts';
@@ -104,7 +105,9 @@ function StartForm({ levelId, seed: linkedSeed, level }: BriefingProps & { reado
               </p>
             </details>
           )}
-          {setup.causes !== undefined && <RealTimeChoice isOn={realTime} onChange={setRealTime} />}
+          {setup.causes !== undefined && (
+            <RealTimeChoice isOn={realTime} isShift={isOnCallLevel(level)} onChange={setRealTime} />
+          )}
           {isFinished && (
             <LinkButton className="briefing-debrief" href={hrefOf({ screen: 'debrief', levelId })}>
               {t('course.lastDebrief')}

@@ -5,6 +5,7 @@ import { CheckboxField } from '../../shell/controls/choice.tsx';
 /** The check box that starts a case in real-time mode. */
 export function RealTimeChoice(props: {
   readonly isOn: boolean;
+  readonly isShift: boolean;
   readonly onChange: (isOn: boolean) => void;
 }) {
   const { t } = useTranslation('incident');
@@ -20,7 +21,7 @@ export function RealTimeChoice(props: {
         {t('realTime.label')}
       </CheckboxField>
       <p id={hintId} className="briefing-hint">
-        {t('realTime.hint')}
+        {t('realTime.hint')} {props.isShift && t('realTime.shiftHint')}
       </p>
     </>
   );

@@ -1,7 +1,7 @@
 import { useTranslation } from 'react-i18next';
 import { describeClue, describeMissingPart } from '#content';
-import type { LocatedClue, PortId, ScoreReport, World } from '#domain';
-import { isFixUnconfirmed, listFixGaps } from '#domain/selectors';
+import { type LocatedClue, type PortId, PROPOSAL_FAULT, type ScoreReport, type World } from '#domain';
+import { type DiagnosedIncident, isFixUnconfirmed, listFixGaps } from '#domain/selectors';
 import { translate } from '#i18n';
 import type { Session } from '#session';
 import { CodeText } from '../../shell/code-text.tsx';
@@ -42,10 +42,17 @@ export function RootCauseCard({ findings, world, report }: CaseProps & { readonl
   const { t } = useTranslation('debrief');
   const roots = findings.filter(({ cause }) => cause.role === 'root');
   const others = findings.filter(({ cause }) => cause.role !== 'root');
+  const incidents = report.diagnosis?.incidents;
+  const injected = incidents?.filter(({ id }) => roots.every(({ cause }) => cause.id !== id)) ?? [];
   const list = (causes: readonly CauseFinding[]) => (
     <ul className="case-list">
       {causes.map((finding) => (
-        <CauseItem key={finding.cause.id} finding={finding} world={world} />
+        <CauseItem
+          key={finding.cause.id}
+          finding={finding}
+          world={world}
+          incident={incidents?.find(({ id }) => id === finding.cause.id)}
+        />
       ))}
     </ul>
   );
@@ -55,7 +62,15 @@ export function RootCauseCard({ findings, world, report }: CaseProps & { readonl
       title={t('causes.title', { count: Math.max(1, roots.length) })}
     >
       {roots.length === 0 ? <p>{t('causes.none')}</p> : list(roots)}
-      {report.outcome === 'won' && <DiagnosisResult diagnosis={report.diagnosis} />}
+      {injected.map(({ id, at, diagnosis }) => (
+        <div key={id}>
+          <strong>{t('diagnosis.injected', { time: formatSimulatedClock(world, at) })}</strong>
+          <DiagnosisResult diagnosis={diagnosis ?? undefined} />
+        </div>
+      ))}
+      {report.outcome === 'won' && incidents === undefined && (
+        <DiagnosisResult diagnosis={report.diagnosis} />
+      )}
       {others.length > 0 && (
         <>
           <h3>{t('causes.others')}</h3>
@@ -66,16 +81,22 @@ export function RootCauseCard({ findings, world, report }: CaseProps & { readonl
   );
 }
 
-function CauseItem({ finding, world }: { readonly finding: CauseFinding; readonly world: World }) {
+function CauseItem(props: {
+  readonly finding: CauseFinding;
+  readonly world: World;
+  /** Present if the report asked for a diagnosis of this cause. */
+  readonly incident: DiagnosedIncident | undefined;
+}) {
+  const { finding, world, incident } = props;
   const { t } = useTranslation('debrief');
-  const { role, fault, occurredAt } = finding.cause;
+  const { id, role, fault, occurredAt } = finding.cause;
   const gaps = finding.isUnfixed
     ? listFixGaps(world, finding.cause).map((part) => describeMissingPart(part, translate))
     : [];
   const openState = isFixUnconfirmed(world, finding.cause) ? 'unconfirmed' : 'unfixed';
   const facts = [
     role === 'root' ? null : t(`causes.role.${role}`),
-    fault === undefined || occurredAt === null
+    occurredAt === null || (fault === undefined && occurredAt === 0)
       ? t('causes.fromStart')
       : t('causes.occurred', { time: formatSimulatedClock(world, occurredAt) }),
   ];
@@ -94,8 +115,10 @@ function CauseItem({ finding, world }: { readonly finding: CauseFinding; readonl
           <CodeText text={finding.summary} />
         </p>
       )}
+      {id === PROPOSAL_FAULT && <p>{t('causes.fromProposal')}</p>}
       {gaps.length > 0 && <p>{[...new Set(gaps)].join(' ')}</p>}
       <p className="debrief-when">{facts.filter((fact) => fact !== null).join(' · ')}</p>
+      {incident !== undefined && <DiagnosisResult diagnosis={incident.diagnosis ?? undefined} />}
     </li>
   );
 }

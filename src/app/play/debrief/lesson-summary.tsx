@@ -37,8 +37,12 @@ export function LessonSummary(props: {
           <span lang={main.lang}>
             <CodeText text={main.summary ?? ''} />
           </span>{' '}
-          {diagnosis !== undefined &&
-            t(`verdict.diagnosis.${diagnosis.isInjected ? 'injected' : diagnosis.grade}`)}
+          {diagnosis?.incidents === undefined
+            ? diagnosis && t(`verdict.diagnosis.${diagnosis.isInjected ? 'injected' : diagnosis.grade}`)
+            : t('verdict.diagnosis.count', {
+                correct: diagnosis.incidents.filter((one) => one.diagnosis?.grade === 'correct').length,
+                all: diagnosis.incidents.length,
+              })}
         </p>
       )}
       <GlossaryScope texts={lessons}>

@@ -1,5 +1,6 @@
 import { useTranslation } from 'react-i18next';
 import type { ScoreReport, World } from '#domain';
+import { isShift } from '#domain/selectors';
 import { formatDuration, formatNumber, formatPercent } from '#i18n';
 import { SectionCard } from '../../shell/controls/card.tsx';
 import { USER_MS_PER_MINUTE } from '../../shell/user-minutes.ts';
@@ -37,8 +38,11 @@ export function RunFigures({ report, world }: Props) {
             value={t(`incident:grade.${report.diagnosis?.grade ?? 'none'}`)}
           />
         )}
-        {report.realTime === true && (
-          <Statistic label={t('debrief:figure.mode')} value={t('debrief:figure.realTime')} />
+        {(report.realTime === true || isShift(world.goal)) && (
+          <Statistic
+            label={t('debrief:figure.mode')}
+            value={t(report.realTime ? 'debrief:figure.realTime' : 'debrief:figure.relaxed')}
+          />
         )}
         <Statistic
           label={t('debrief:figure.availability')}

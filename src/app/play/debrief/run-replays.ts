@@ -10,10 +10,13 @@ import {
   findClosestMistake,
   findMistakesStepwise,
   findNeedlessChanges,
+  isRealTimeShift,
   type Mistake,
   openSave,
-  runScript,
+  runScriptOnTarget,
   type Session,
+  sessionToScriptTarget,
+  startScriptedShift,
   type TimedCommand,
 } from '#session';
 import { listOutages, type Outage } from './timeline-model.ts';
@@ -54,7 +57,12 @@ const referenceEventTypes: readonly DomainEventType[] = ['command.accepted', 'ob
 function playReferenceRun(own: Session): ReferenceTimeline {
   const { level, seed } = own;
   const session = createSession({ level, seed });
-  runScript(session, level.reference, level.setup.deadlineMs);
+  const target = sessionToScriptTarget(session);
+  runScriptOnTarget(
+    isRealTimeShift(own.frame().world) ? startScriptedShift(target) : target,
+    level.reference,
+    level.setup.deadlineMs,
+  );
   const { world } = session.frame();
   return {
     events: world.events.filter(({ type, at }) => at >= 0 && referenceEventTypes.includes(type)),

@@ -1,10 +1,12 @@
+import { Suspense } from 'react';
 import type { ScoreReport, World } from '#domain';
 import { listColleagueMistakes } from '#domain/selectors';
 import { t } from '#i18n';
 import { findMistakeText, type LevelText } from '#levels';
-import { listEncounteredVariants, type Session } from '#session';
+import { isRealTimeShift, listEncounteredVariants, type Session } from '#session';
 import { SectionCard } from '../../shell/controls/card.tsx';
 import { GlossaryScope, GlossaryText } from '../../shell/glossary/glossary-text.tsx';
+import { lazyWithTexts } from '../../shell/lazy-with-texts.ts';
 import { AvoidableDowntimeCard } from './avoidable-downtime.tsx';
 import type { CauseFinding } from './case-analysis.ts';
 import { CluesCard, RightFixCard, RootCauseCard } from './case-cards.tsx';
@@ -15,6 +17,11 @@ import { UnmetObjectivesCard } from './unmet-objectives.tsx';
 import { listUnresolvedProblems } from './unresolved-problems.ts';
 import type { ReplayResults } from './use-replays.ts';
 import { VariantSummaryCard } from './variant-summary.tsx';
+
+const ProposalReview = lazyWithTexts(
+  async () => (await import('./proposal-review.tsx')).ProposalReview,
+  'shift',
+);
 
 interface Props extends ReplayResults {
   readonly session: Session;
@@ -62,6 +69,7 @@ export function LessonCards(props: Props) {
             <CluesCard findings={findings} world={world} session={session} />
           </div>
           <RightFixCard findings={findings} />
+          <Suspense>{isRealTimeShift(world) && <ProposalReview world={world} />}</Suspense>
         </>
       )}
       <TextListCard id="colleague" lines={describeColleagueMistakes(world, text)} />

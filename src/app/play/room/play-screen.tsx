@@ -1,4 +1,5 @@
 import { useEffect, useMemo } from 'react';
+import { START_REAL_TIME } from '#session';
 import type { Game } from '../../game/game.ts';
 import { findRestrictedAttempt } from '../../game/restricted-attempt.ts';
 import { createSoloRequest, type SoloRefusal } from '../../game/solo-run.ts';
@@ -52,8 +53,7 @@ function SoloGame(
     if (seed === null) navigate({ screen: 'play', levelId, seed: session.seed, realTime }, 'replace');
   }, [seed, session, levelId, realTime]);
   useEffect(() => {
-    const start = { type: 'startRealTime' } as const;
-    if (realTime && session.query(start).ok) session.submit(start);
+    if (realTime && session.query(START_REAL_TIME).ok) session.submit(START_REAL_TIME);
   }, [session, realTime]);
   // The game may have stayed open while a graded attempt was started in another tab.
   const pin = useResolvedValue(() => findRestrictedAttempt(storage, levelId), levelId);

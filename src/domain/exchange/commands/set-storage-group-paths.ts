@@ -1,7 +1,7 @@
 import { z } from 'zod/mini';
 import { rejectIf, runChecks } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
-import { beginMoveDatabase, databaseMoveWarnings } from '../database-moves.ts';
+import { beginMoveDatabase, databaseMoveWarnings, logMoveMs } from '../database-moves.ts';
 import { isStorageGroupBeingMoved } from '../stores.ts';
 import type { StorageGroupRefFields } from './exchange-support.ts';
 import {
@@ -50,7 +50,7 @@ export const setStorageGroupPaths: CommandSpec<SetStorageGroupPaths> = {
     ]);
     if (!result.ok) return result;
     const group = getStorageGroupByName(world, server, storageGroup);
-    const simSeconds = world.timing.moveLogsMs / 1000;
+    const simSeconds = logMoveMs(world, group, logPath) / 1000;
     const warnings = [
       ...databaseMoveWarnings(storageGroup, group.stores),
       ...logsOnDatabaseDiskWarnings(group, { logPath }),
@@ -58,6 +58,7 @@ export const setStorageGroupPaths: CommandSpec<SetStorageGroupPaths> = {
     return { ...result, warnings, simSeconds };
   },
   execute(tx, { type: _type, ...fields }) {
-    beginMoveDatabase(tx, fields, tx.world.timing.moveLogsMs);
+    const group = getStorageGroupByName(tx.world, fields.server, fields.storageGroup);
+    beginMoveDatabase(tx, fields, logMoveMs(tx.world, group, fields.logPath));
   },
 };

@@ -30,6 +30,14 @@ export function withFullLogDrive(world: World, group: StorageGroup): StorageGrou
   return { ...withLogsWritten(world, linear, Math.ceil(freeMb / LOG_FILE_MB) * LOG_FILE_MB), halted: true };
 }
 
+/** Fills a group's log drive until a little less space is free than Windows warns about. */
+export function withNearlyFullLogDrive(world: World, group: StorageGroup): StorageGroup {
+  const disk = findDiskContainingPath(world, group.logPath);
+  const addedMb = disk === undefined ? 0 : freeDiskSpaceMb(world, disk) - 0.9 * lowSpaceMb(disk);
+  const { circularLogging: _circular, ...linear } = group;
+  return withLogsWritten(world, linear, Math.max(0, Math.ceil(addedMb / LOG_FILE_MB)) * LOG_FILE_MB);
+}
+
 /** Returns the time at which logs reduce a disk's free space to `freeMb`, or null if that is far away. */
 export function predictFreeSpaceTime(
   world: World,

@@ -13,7 +13,7 @@ import { folderOfPath, getStoreDismountReason, storesOf } from '../stores.ts';
 import { listTargetStores } from '../target-stores.ts';
 import type { ExchangeVirtualServer, MessageStore } from '../world.ts';
 import { isDatabaseOpen, listMissingLogs } from './database-files.ts';
-import { withFullLogDrive } from './disk-space.ts';
+import { withFullLogDrive, withNearlyFullLogDrive } from './disk-space.ts';
 import { startLogHistory } from './log-history.ts';
 import { transferLogFiles } from './log-transfers.ts';
 import {
@@ -73,6 +73,17 @@ const logDriveFull: FaultSpec = {
   visitMs: minutes(10),
   handbookPage: 'log-drive',
   scope: 'storageGroup',
+  warning: {
+    leadMs: minutes(3), // [SIM]
+    begin(tx, hit, target) {
+      const evs = findEvsByName(tx.world, hit);
+      const group = evs && listTargetStores(evs, target)[0]?.group;
+      if (evs === undefined || group === undefined) return;
+      startLogHistory(tx, evs.id);
+      updateGroup(tx, evs.id, group.name, (one) => withNearlyFullLogDrive(tx.world, one));
+    },
+    isHeeded: (world, hit) => findEvsByName(world, hit)?.lowSpaceDisks.length === 0,
+  },
   inject(tx, hit, target) {
     const evs = findEvsByName(tx.world, hit);
     if (evs === undefined) return;

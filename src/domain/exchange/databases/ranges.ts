@@ -34,3 +34,13 @@ export function subtractRanges(from: readonly Range[], removed: readonly Range[]
 
 export const countInRanges = (ranges: readonly Range[]): number =>
   ranges.reduce((sum, [first, last]) => sum + last - first + 1, 0);
+
+/** Returns the lowest `count` numbers of sorted ranges. */
+export function takeFromRanges(ranges: readonly Range[], count: number): readonly Range[] {
+  let left = count;
+  return ranges.flatMap(([first, last]): readonly Range[] => {
+    const taken = Math.min(left, last - first + 1);
+    left -= taken;
+    return taken > 0 ? [[first, first + taken - 1]] : [];
+  });
+}

@@ -14,6 +14,8 @@ import { scheduleBackup } from './commands/schedule-backup.ts';
 import { setStorageGroupProperties } from './commands/set-storage-group-properties.ts';
 import { setStoreProperties } from './commands/set-store-properties.ts';
 import { stopDatabaseTool } from './commands/stop-database-tool.ts';
+import { stopFileCopy } from './commands/stop-file-copy.ts';
+import { deliverCopiedFiles } from './copy-steps.ts';
 import { finishDatabaseTool } from './database-tools.ts';
 import { finishMergeMailboxes } from './mailbox-merges.ts';
 import { finishRestoreStore } from './restores.ts';
@@ -39,11 +41,13 @@ export const databasesSubject = {
     runDatabaseTool,
     replayLogs,
     stopDatabaseTool,
+    stopFileCopy,
   },
   jobs: {
     backUpStores: finishBackUpStores,
     restoreStore: finishRestoreStore,
     databaseTool: finishDatabaseTool,
+    copyFiles: deliverCopiedFiles,
     mergeMailboxes: finishMergeMailboxes,
   },
   machines: { store: storeMachineSpec },

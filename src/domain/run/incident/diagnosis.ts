@@ -10,6 +10,7 @@ import {
   causeRoles,
   type Diagnosis,
   type IncidentCause,
+  MAX_DIAGNOSES,
 } from './incident.ts';
 
 /** The components that are neither devices nor cluster objects. */
@@ -40,6 +41,23 @@ export interface GradedDiagnosis extends Diagnosis {
   readonly namedRole?: Exclude<CauseRole, 'root'>;
   /** Present if the report is correct because it describes an injected fault. */
   readonly isInjected?: true;
+  /**
+   * In a real-time shift, the result for each incident. `grade` is then `partial` unless all of them are correct or
+   * all are incorrect, and the other fields describe the first diagnosis.
+   */
+  readonly incidents?: readonly DiagnosedIncident[];
+}
+
+/** An incident of a real-time shift: a root cause that occurred, or an injected fault that interrupted users. */
+export interface ShiftIncident {
+  /** The ID of the cause or fault. */
+  readonly id: string;
+  readonly at: number;
+}
+
+export interface DiagnosedIncident extends ShiftIncident {
+  /** Null if the report did not cover the incident. */
+  readonly diagnosis: Omit<GradedDiagnosis, 'incidents'> | null;
 }
 
 /** Lists the groups, resources and stores that were deleted during the run, because that can be the fix. */
@@ -96,19 +114,80 @@ const compareWithFault = (world: World, diagnosis: Diagnosis, { faultKind, targe
     listFaultCauseKinds(faultKind, hit),
   );
 
+const compareWithCause = (diagnosis: Diagnosis, cause: IncidentCause) =>
+  compare(diagnosis, listCauseComponents(cause), [cause.kind, ...(cause.otherKinds ?? [])]);
+
 /** Grades a report about one injected fault. */
 export function gradeFaultDiagnosis(
   world: World,
   diagnosis: Diagnosis,
   fault: InjectedFault,
 ): GradedDiagnosis {
-  const match = compareWithFault(world, diagnosis, fault);
+  return gradeMatch(diagnosis, compareWithFault(world, diagnosis, fault));
+}
+
+function gradeMatch(diagnosis: Diagnosis, match: ReturnType<typeof compare>): GradedDiagnosis {
   const correctParts = Number(match.isComponentCorrect) + Number(match.isCauseCorrect);
   return {
     ...diagnosis,
     ...match,
     grade: correctParts === 2 ? 'correct' : correctParts === 1 ? 'partial' : 'incorrect',
   };
+}
+
+/** Lists the incidents of a shift, oldest first, each with a function that grades a diagnosis of it. */
+function listGradableIncidents(world: World) {
+  const outages = [...world.ledger.entries, ...Object.values(world.ledger.open)];
+  const roots = (world.goal.incident?.causes ?? []).flatMap((cause) =>
+    cause.role === 'root' && cause.occurredAt !== null
+      ? {
+          id: cause.id,
+          at: cause.occurredAt,
+          grade: (one: Diagnosis) => gradeMatch(one, compareWithCause(one, cause)),
+        }
+      : [],
+  );
+  const injected = listInjectedFaults(world)
+    .filter(
+      ({ id, isWithdrawn }) =>
+        !isWithdrawn && outages.some(({ cause }) => cause.kind === 'fault' && cause.fault === id),
+    )
+    .map((fault) => ({
+      id: fault.id,
+      at: fault.at,
+      grade: (one: Diagnosis) => gradeFaultDiagnosis(world, one, fault),
+    }));
+  return [...roots, ...injected].toSorted((a, b) => a.at - b.at).slice(0, MAX_DIAGNOSES);
+}
+
+/** Lists the incidents for which the report of a real-time shift asks. Empty in any other run. */
+export const listShiftIncidents = (world: World): readonly ShiftIncident[] =>
+  world.goal.incident?.shift === undefined
+    ? []
+    : listGradableIncidents(world).map(({ id, at }) => ({ id, at }));
+
+/**
+ * Grades one diagnosis for each incident. A latent fault can show its symptoms after a later one, so a correct
+ * diagnosis counts in any position, but only once.
+ */
+function gradeShiftReport(world: World, diagnoses: readonly Diagnosis[]): GradedDiagnosis | null {
+  const asked = listGradableIncidents(world);
+  const answers = asked.map((_, index) => diagnoses[index]);
+  const fits = (answer: Diagnosis | undefined, index: number) =>
+    answer !== undefined && asked[index]?.grade(answer).grade === 'correct';
+  for (const index of asked.keys()) {
+    if (fits(answers[index], index)) continue;
+    const other = answers.findIndex((answer, position) => fits(answer, index) && !fits(answer, position));
+    if (other >= 0) [answers[index], answers[other]] = [answers[other], answers[index]];
+  }
+  const incidents = asked.map(({ id, at, grade }, index) => {
+    const answer = answers[index];
+    return { id, at, diagnosis: answer === undefined ? null : grade(answer) };
+  });
+  const first = incidents.find(({ diagnosis }) => diagnosis !== null)?.diagnosis;
+  if (first == null) return null;
+  const grades = new Set(incidents.map(({ diagnosis }) => diagnosis?.grade ?? 'incorrect'));
+  return { ...first, grade: grades.size === 1 ? first.grade : 'partial', incidents };
 }
 
 /**
@@ -118,12 +197,14 @@ export function gradeFaultDiagnosis(
 export function gradeDiagnosis(world: World): GradedDiagnosis | null {
   const { incident } = world.goal;
   if (incident?.diagnosis == null) return null;
-  const { diagnosis } = incident;
+  const { diagnosis, shift } = incident;
+  if (shift !== undefined && listShiftIncidents(world).length > 0)
+    return gradeShiftReport(world, shift.diagnoses);
   const matches = incident.causes
     .filter(({ occurredAt }) => occurredAt !== null)
     .map((cause) => ({
       role: cause.role,
-      ...compare(diagnosis, listCauseComponents(cause), [cause.kind, ...(cause.otherKinds ?? [])]),
+      ...compareWithCause(diagnosis, cause),
     }));
   const injected = listInjectedFaults(world).map((fault) => compareWithFault(world, diagnosis, fault));
   const exact = matches.filter((one) => one.isComponentCorrect && one.isCauseCorrect).map(({ role }) => role);

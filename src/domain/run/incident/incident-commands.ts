@@ -5,15 +5,18 @@ import type { DomainEvent } from '../../core/domain-event.ts';
 import type { World } from '../../core/world.ts';
 import { countAllAffectedUsers } from '../../exchange/availability.ts';
 import { beginClosing, isWrappingUp } from '../closing.ts';
+import { scheduleFaultWarnings } from '../faults/fault-warnings.ts';
 import {
   type CauseKind,
   causeKinds,
+  type Diagnosis,
   type Evidence,
   evidenceSources,
   incidentStatuses,
+  MAX_DIAGNOSES,
   type StatusUpdate,
 } from './incident.ts';
-import { updateIncident } from './incident-state.ts';
+import { isShift, updateIncident, updateShift } from './incident-state.ts';
 
 /** These limits keep a case within the suspend data of SCORM 1.2. */
 export const MAX_EVIDENCE = 8;
@@ -24,6 +27,8 @@ export interface CloseIncident {
   readonly type: 'closeIncident';
   readonly component?: string;
   readonly cause?: CauseKind;
+  /** In a real-time shift, one diagnosis for each incident. */
+  readonly diagnoses?: readonly Diagnosis[];
 }
 
 export interface PinEvidence extends Evidence {
@@ -41,6 +46,8 @@ export interface PostStatusUpdate extends Pick<StatusUpdate, 'to' | 'status'> {
 /** Gives up pause and undo for the rest of the run. It is accepted only before the clock starts. */
 export interface StartRealTime {
   readonly type: 'startRealTime';
+  /** Applies the rules of a real-time shift, if the level is a shift. Runs from earlier releases lack it. */
+  readonly shiftRules?: boolean;
 }
 
 const identifier = () => z.string().check(z.minLength(1), z.maxLength(100));
@@ -59,17 +66,35 @@ export const isPinned = ({ goal }: World, evidence: Evidence): boolean =>
 const closeIncident: CommandSpec<CloseIncident> = {
   type: 'closeIncident',
   schema: () =>
-    z.strictObject({ component: z.optional(identifier()), cause: z.optional(z.enum(causeKinds)) }),
+    z.strictObject({
+      component: z.optional(identifier()),
+      cause: z.optional(z.enum(causeKinds)),
+      diagnoses: z.optional(
+        z
+          .array(z.strictObject({ component: identifier(), cause: z.enum(causeKinds) }))
+          .check(z.maxLength(MAX_DIAGNOSES)),
+      ),
+    }),
   place: 'Incident report ▸ Close incident',
-  query: (world, { component, cause }) =>
+  query: (world, { component, cause, diagnoses }) =>
     runChecks([
       () => (isWrappingUp(world) && component === undefined ? null : checkIsCase(world)),
       () => rejectIf(!isWrappingUp(world), 'incident.objectivesOpen'),
       () => rejectIf((component === undefined) !== (cause === undefined), 'incident.diagnosisIncomplete'),
+      () =>
+        rejectIf(
+          diagnoses !== undefined && world.goal.incident?.shift === undefined,
+          'incident.oneDiagnosis',
+        ),
     ]),
-  execute(tx, { component, cause }) {
-    if (component !== undefined && cause !== undefined)
-      updateIncident(tx, () => ({ diagnosis: { component, cause } }));
+  execute(tx, { component, cause, diagnoses = [] }) {
+    const given =
+      component === undefined || cause === undefined ? diagnoses : [{ component, cause }, ...diagnoses];
+    const [diagnosis] = given;
+    if (diagnosis !== undefined) {
+      updateIncident(tx, () => ({ diagnosis }));
+      updateShift(tx, { diagnoses: given });
+    }
     beginClosing(tx);
   },
 };
@@ -130,17 +155,23 @@ const isActionAtStart = ({ type, at, cause }: DomainEvent): boolean =>
 
 const startRealTime: CommandSpec<StartRealTime> = {
   type: 'startRealTime',
-  schema: () => z.strictObject({}),
+  schema: () => z.strictObject({ shiftRules: z.optional(z.boolean()) }),
   place: 'Briefing ▸ Real-time mode',
   query: (world) =>
     runChecks([
       () => checkIsCase(world),
       () => rejectIf(world.now > 0 || world.events.some(isActionAtStart), 'incident.alreadyStarted'),
     ]),
-  execute: (tx) => updateIncident(tx, () => ({ isRealTime: true })),
+  execute(tx, { shiftRules }) {
+    updateIncident(tx, () => ({ isRealTime: true }));
+    if (shiftRules !== true || !isShift(tx.world.goal) || tx.world.goal.incident?.shift !== undefined) return;
+    updateIncident(tx, () => ({ shift: { proposals: [], diagnoses: [] } }));
+    scheduleFaultWarnings(tx);
+    tx.scheduleInjection('shift', { type: 'BEGIN' }, 0, { kind: 'start' });
+  },
 };
 
-/** The commands that document a case. None of them affects the simulated systems. */
+/** The commands that document a case or select its mode. None of them acts on the simulated systems. */
 export const incidentCommands = {
   closeIncident,
   pinEvidence,

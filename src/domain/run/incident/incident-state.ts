@@ -2,10 +2,11 @@ import { ms } from '#kernel';
 import type { FaultId } from '../../core/ids.ts';
 import type { Tx } from '../../core/tx.ts';
 import type { World } from '../../core/world.ts';
+import type { Objective } from '../goal.ts';
 import { listIntroducedWeaknesses } from '../handover/track-weaknesses.ts';
 import { getLapse, isUndone } from '../standing-objectives.ts';
 import { isFixConditionMet } from './fix-conditions.ts';
-import type { CauseSetup, FixCondition, Incident, IncidentCause } from './incident.ts';
+import type { CauseSetup, FixCondition, Incident, IncidentCause, RealTimeShift } from './incident.ts';
 
 /** The delay before a fault's effects are certain to have appeared (W-6). */
 export const FAULT_EFFECT_MS = 60_000;
@@ -33,6 +34,17 @@ export function updateIncident(tx: Tx, change: (incident: Incident) => Partial<I
   if (goal.incident !== undefined)
     tx.setGoal({ ...goal, incident: { ...goal.incident, ...change(goal.incident) } });
 }
+
+/** Updates a real-time shift. Has no effect in any other run. */
+export const updateShift = (tx: Tx, fields: Partial<RealTimeShift>): void =>
+  updateIncident(tx, ({ shift }) => (shift === undefined ? {} : { shift: { ...shift, ...fields } }));
+
+/** Whether these are the objectives of an on-call shift. */
+export const isShift = ({
+  objectives,
+}: {
+  readonly objectives: readonly Pick<Objective, 'predicate'>[];
+}): boolean => objectives.some(({ predicate }) => predicate.kind === 'shiftOver');
 
 /** Records that a fault or colleague action has created its causes. */
 export function markCausesOccurred(tx: Tx, fault: FaultId, hit: string | null): void {

@@ -2,6 +2,7 @@ import type { SimTime } from '#kernel';
 import type { Cause } from '../../core/domain-event.ts';
 import type { FaultKind } from '../../core/faults.ts';
 import type { FaultId } from '../../core/ids.ts';
+import type { Proposal } from '../../production/world.ts';
 import type { PlannedSetting } from '../objectives/planned-setting.ts';
 import type { Predicate } from '../predicate.ts';
 import type { WeaknessId } from '../weaknesses/weakness-id.ts';
@@ -160,6 +161,16 @@ export interface Diagnosis {
   readonly cause: CauseKind;
 }
 
+/** The most incidents that a shift's report covers. */
+export const MAX_DIAGNOSES = 12;
+
+/** The state of an on-call shift in which copies take time, a colleague proposes a change, and each incident needs a diagnosis. */
+export interface RealTimeShift {
+  readonly proposals: readonly Proposal[];
+  /** The trainee's report, in the order of the incidents. */
+  readonly diagnoses: readonly Diagnosis[];
+}
+
 /** The state of a case: its causes, and what the trainee has recorded about them. */
 export interface Incident {
   readonly causes: readonly IncidentCause[];
@@ -168,4 +179,6 @@ export interface Incident {
   readonly diagnosis: Diagnosis | null;
   /** Whether the run is played without pause and undo. */
   readonly isRealTime: boolean;
+  /** Present only in a shift that was started with `shiftRules`. */
+  readonly shift?: RealTimeShift;
 }

@@ -17,11 +17,12 @@ export function checkNodeRunning(world: World, name: string): CheckResult {
   );
 }
 
-/** Checks that no job, such as a wizard or Setup, is running on the computer. A backup of the stores is no obstacle. */
+/** Checks that no job, such as a wizard or Setup, is running on the computer. Store backups and copies can be. */
 export function checkNoRunningJob(world: World, name: string): CheckResult {
   const node = findNodeByName(world, name);
   const isBusy =
-    node !== undefined && runningJobs(world, node).some(({ jobKind }) => jobKind !== 'backUpStores');
+    node !== undefined &&
+    runningJobs(world, node).some(({ jobKind }) => jobKind !== 'backUpStores' && jobKind !== 'copyFiles');
   return rejectIf(isBusy, 'job.running', { node: name });
 }
 

@@ -11,6 +11,13 @@ export const readDiagnosis = (form: FormData): Diagnosis => ({
   cause: form.get('cause') as CauseKind,
 });
 
+/** Reads a form that has one set of fields for each incident. */
+export const readDiagnoses = (form: FormData): readonly Diagnosis[] =>
+  form.getAll('component').map((component, index) => ({
+    component: String(component),
+    cause: form.getAll('cause')[index] as CauseKind,
+  }));
+
 /** Asks for a component and a cause. The lists are complete, so they give nothing away. */
 export function DiagnosisFields({ world }: { readonly world: World }) {
   const { t } = useTranslation('incident');

@@ -1,20 +1,25 @@
+import { Suspense } from 'react';
 import { useTranslation } from 'react-i18next';
-import type { Diagnosis, World } from '#domain';
+import type { CommandOf, World } from '#domain';
+import { listShiftIncidents } from '#domain/selectors';
 import type { Game } from '../../../game/game.ts';
 import { isOnCallLevel } from '../../../game/pager/calls.ts';
 import { ActionButton } from '../../../shell/controls/button.tsx';
 import { DialogActions, ModalDialog } from '../../../shell/controls/dialog.tsx';
 import { Form } from '../../../shell/controls/form.tsx';
+import { LazyShiftDiagnoses } from '../shift/lazy-shift-views.ts';
 import { usePauseWhileMounted } from '../use-pause-while-mounted.ts';
 import { ClosingWarning } from './closing-warning.tsx';
-import { DiagnosisFields, readDiagnosis } from './diagnosis-fields.tsx';
+import { DiagnosisFields, readDiagnoses, readDiagnosis } from './diagnosis-fields.tsx';
 import { EvidenceList } from './evidence-list.tsx';
 import { WrapUpCountdown } from './wrap-up-countdown.tsx';
+
+export type IncidentReport = Omit<CommandOf<'closeIncident'>, 'type'>;
 
 interface ReportDialogProps {
   readonly game: Game;
   readonly world: World;
-  readonly onSubmit: (diagnosis?: Diagnosis) => void;
+  readonly onSubmit: (report?: IncidentReport) => void;
   readonly onClose: () => void;
 }
 
@@ -22,14 +27,30 @@ interface ReportDialogProps {
 export function IncidentReportDialog({ game, world, onSubmit, onClose }: ReportDialogProps) {
   const { t } = useTranslation('incident');
   usePauseWhileMounted(game);
+  const isPerIncident = listShiftIncidents(world).length > 0;
   return (
     <ModalDialog title={t('report.title')} onClose={onClose} size="wide">
-      <Form className="incident-form" onSubmit={(form) => onSubmit(readDiagnosis(form))}>
+      <Form
+        className="incident-form"
+        onSubmit={(form) =>
+          onSubmit(isPerIncident ? { diagnoses: readDiagnoses(form) } : readDiagnosis(form))
+        }
+      >
         <p className="app-text">{t('report.lead')}</p>
-        <p className="app-text">
-          <strong>{t(isOnCallLevel(game.session.level) ? 'report.scope.shift' : 'report.scope.case')}</strong>
-        </p>
-        <DiagnosisFields world={world} />
+        {isPerIncident ? (
+          <Suspense>
+            <LazyShiftDiagnoses world={world} />
+          </Suspense>
+        ) : (
+          <>
+            <p className="app-text">
+              <strong>
+                {t(isOnCallLevel(game.session.level) ? 'report.scope.shift' : 'report.scope.case')}
+              </strong>
+            </p>
+            <DiagnosisFields world={world} />
+          </>
+        )}
         <h3 className="app-eyebrow">{t('evidence.title')}</h3>
         <EvidenceList session={game.session} world={world} canRemove={false} />
         <ClosingWarning game={game} world={world} />

@@ -1,6 +1,6 @@
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import type { CommandOf, Diagnosis, World } from '#domain';
+import type { CommandOf, World } from '#domain';
 import { countUsersDown } from '#domain/selectors';
 import { isWorkUnfinished } from '#session';
 import type { Game } from '../../../game/game.ts';
@@ -9,7 +9,7 @@ import { submitWithFeedback } from '../../rack-room/hardware-commands.ts';
 import { HandoverDisclosure } from '../objectives/handover-list.tsx';
 import { CloseRunDialog } from './close-run-dialog.tsx';
 import { ClosingWarning } from './closing-warning.tsx';
-import { IncidentReportDialog } from './report-dialog.tsx';
+import { type IncidentReport, IncidentReportDialog } from './report-dialog.tsx';
 import { WrapUpCountdown } from './wrap-up-countdown.tsx';
 import { describeWrapUp } from './wrap-up-text.ts';
 import './incident.css';
@@ -26,12 +26,12 @@ export function WrapUpBar({ game, world }: { readonly game: Game; readonly world
     setPending(null);
     submitWithFeedback(game.session, command);
   };
-  const close = (diagnosis?: Diagnosis) => {
+  const close = (report?: IncidentReport) => {
     setOpen(false);
     const isComplete = isCase
       ? countUsersDown(game.session.frame().world) === 0
       : !isWorkUnfinished(game.session);
-    (isComplete ? submit : setPending)({ type: 'closeIncident', ...diagnosis });
+    (isComplete ? submit : setPending)({ type: 'closeIncident', ...report });
   };
   return (
     <div className="wrap-up">

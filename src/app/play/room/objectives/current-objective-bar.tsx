@@ -1,10 +1,10 @@
-import { useEffect, useRef } from 'react';
+import { Suspense, useEffect, useRef } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { World } from '#domain';
 import { isWrappingUp } from '#domain/selectors';
 import { translate } from '#i18n';
 import type { LevelText } from '#levels';
-import { isWorkUnfinished, type ObjectiveView } from '#session';
+import { isRealTimeShift, isWorkUnfinished, type ObjectiveView } from '#session';
 import type { Game } from '../../../game/game.ts';
 import { getLocalizedLevelText } from '../../../game/level-text.ts';
 import { describeMissingParts } from '../../../game/missing-parts.ts';
@@ -12,6 +12,7 @@ import { useThrottledWorld } from '../../../game/use-frame.ts';
 import { announce } from '../../../shell/announcements.ts';
 import { ClosingWarning } from '../incident/closing-warning.tsx';
 import { WrapUpBar } from '../incident/wrap-up-bar.tsx';
+import { LazyShiftStatus } from '../shift/lazy-shift-views.ts';
 import { formatMissingItems, formatProgress } from './progress-text.ts';
 import './goal.css';
 
@@ -37,6 +38,7 @@ export function CurrentObjectiveBar({ game }: { readonly game: Game }) {
           lang={text?.lang}
         />
       )}
+      <Suspense>{isRealTimeShift(world) && <LazyShiftStatus session={session} world={world} />}</Suspense>
     </section>
   );
 }

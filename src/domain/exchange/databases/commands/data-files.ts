@@ -22,6 +22,7 @@ import {
   toStreamingLocation,
   withoutFilesAt,
 } from '../data-files.ts';
+import { beginFileCopy, getCopyMs } from '../file-copies.ts';
 import { type FileLocation, isAtLocation, isDatabaseOf, locateFile, looseFileMb } from '../loose-files.ts';
 import { signalStore } from '../store-actions.ts';
 import { checkComputerAndServer, checkDestination, checkPathReachable } from './file-support.ts';
@@ -128,10 +129,11 @@ function checkArrival(world: World, command: MoveDataFile, file: DataFile): Chec
   );
 }
 
+const sumMb = (files: readonly DataFile[]) => files.reduce((sum, file) => sum + looseFileMb(file), 0);
+
 function checkTransfer(world: World, command: MoveDataFile): CheckResult {
   const { node, path, destination, copy, overwrite } = command;
   const arriving = listArrivingFiles(world, command);
-  const sumMb = (files: readonly DataFile[]) => files.reduce((sum, file) => sum + looseFileMb(file), 0);
   const neededMb = sumMb(arriving) - sumMb(arriving.flatMap((file) => findDataFile(world, file) ?? []));
   const isSameFile = isAtLocation(locate(world, command, path), locate(world, command, destination));
   return (
@@ -141,8 +143,25 @@ function checkTransfer(world: World, command: MoveDataFile): CheckResult {
   );
 }
 
+const getDurationMs = (world: World, command: MoveDataFile): number =>
+  getCopyMs(world, sumMb(selectFiles(world, command)), {
+    from: command.path,
+    to: command.destination,
+    isCopy: command.copy === true,
+  });
+
+export function applyDataFileMove(tx: Tx, command: MoveDataFile): void {
+  const { server, path, destination, copy } = command;
+  const removed = copy === true ? [] : selectFiles(tx.world, command);
+  replaceFiles(tx, command, removed, listArrivingFiles(tx.world, command));
+  tx.emit(copy === true ? 'file.copied' : 'file.moved', getEvsByName(tx.world, server).id, {
+    path,
+    destination,
+  });
+}
+
 /**
- * Moves, renames or copies a file, which takes no time [SIM]. Moving a store's database away prepares dial-tone
+ * Moves, renames or copies a file. Moving a store's database away prepares dial-tone
  * recovery (D-60), and moving another one into its place swaps them (D-62).
  */
 export const moveDataFile: CommandSpec<MoveDataFile> = {
@@ -156,15 +175,14 @@ export const moveDataFile: CommandSpec<MoveDataFile> = {
     }),
   place: 'Command Prompt',
   prompt: 'move <path> <path>',
-  query: (world, command) =>
-    runChecks([() => checkSource(world, command), () => checkTransfer(world, command)]),
+  query(world, command) {
+    const result = runChecks([() => checkSource(world, command), () => checkTransfer(world, command)]);
+    const durationMs = result.ok ? getDurationMs(world, command) : 0;
+    return durationMs === 0 ? result : { ...result, simSeconds: durationMs / 1000 };
+  },
   execute(tx, command) {
-    const { server, path, destination, copy } = command;
-    const removed = copy === true ? [] : selectFiles(tx.world, command);
-    replaceFiles(tx, command, removed, listArrivingFiles(tx.world, command));
-    tx.emit(copy === true ? 'file.copied' : 'file.moved', getEvsByName(tx.world, server).id, {
-      path,
-      destination,
-    });
+    const durationMs = getDurationMs(tx.world, command);
+    if (durationMs === 0) applyDataFileMove(tx, command);
+    else beginFileCopy(tx, command, 1, durationMs);
   },
 };

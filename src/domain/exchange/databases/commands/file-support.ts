@@ -3,9 +3,9 @@ import { findEvsByName, rows } from '../../../core/tables.ts';
 import type { World } from '../../../core/world.ts';
 import { checkNodeRunning, getNodeByName } from '../../../windows/commands/computer-checks.ts';
 import { canReachDomainController } from '../../../windows/network.ts';
-import { findDiskContainingPath } from '../../../windows/volumes.ts';
 import type { ServerRefFields } from '../../commands/exchange-support.ts';
 import { freeSpaceAtPathMb, systemDiskSize } from '../../free-space.ts';
+import { isSameVolume } from '../file-copies.ts';
 import { getArchiveShare, isInFolder, isOnSystemDrive, looseFileMb } from '../loose-files.ts';
 import { isPathMountedOn } from '../store-host.ts';
 
@@ -49,8 +49,7 @@ export function checkDestination(
   neededMb: number,
   movedFrom?: string,
 ): CheckResult {
-  const volumeOf = (one: string) => findDiskContainingPath(world, one)?.id ?? one.slice(0, 2).toUpperCase();
-  const isRename = movedFrom !== undefined && volumeOf(movedFrom) === volumeOf(path);
+  const isRename = movedFrom !== undefined && isSameVolume(world, movedFrom, path);
   return (
     checkPathReachable(world, node, path) ??
     rejectIf(

@@ -1,6 +1,7 @@
 import { z } from 'zod/mini';
 import { type CheckResult, rejectIf, runChecks } from '../../../core/checks.ts';
 import type { CommandSpec } from '../../../core/command-spec.ts';
+import type { Tx } from '../../../core/tx.ts';
 import type { World } from '../../../core/world.ts';
 import { getNodeByName } from '../../../windows/commands/computer-checks.ts';
 import {
@@ -13,6 +14,7 @@ import {
 import { isStorageGroupBeingMoved } from '../../stores.ts';
 import type { StorageGroup } from '../../world.ts';
 import { isDatabaseOpen } from '../database-files.ts';
+import { beginFileCopy, getCopyMs } from '../file-copies.ts';
 import {
   addLogFiles,
   isLogFolder,
@@ -124,7 +126,23 @@ export const deleteLogFiles: CommandSpec<DeleteLogFiles> = {
   },
 };
 
-/** Moves, renames or copies transaction logs, into or out of the log folder (D-67, K-7). It takes no time [SIM]. */
+function getDurationMs(world: World, command: MoveLogFiles): number {
+  const { source, data } = resolve(world, command);
+  const route = { from: source.path, to: command.destination, isCopy: command.copy === true };
+  return getCopyMs(world, data.logs * LOG_FILE_MB, route);
+}
+
+/** Transfers the selected logs immediately, and returns their number. */
+export function applyLogMove(tx: Tx, command: MoveLogFiles, severity?: 'debug'): number {
+  const { evs, group, locate, source, files, data } = resolve(tx.world, command);
+  if (command.copy !== true) removeLogFiles(tx, evs, group, source, files);
+  addLogFiles(tx, evs, group, locate(command.destination, command.newMask), files);
+  const removal = command.copy === true ? {} : describeRemoval(group, source);
+  tx.emit('logs.transferred', evs.id, { ...data, path: command.destination, ...removal }, severity);
+  return data.logs;
+}
+
+/** Moves, renames or copies transaction logs, into or out of the log folder (D-67, K-7). */
 export const moveLogFiles: CommandSpec<MoveLogFiles> = {
   type: 'moveLogFiles',
   schema: () =>
@@ -142,7 +160,7 @@ export const moveLogFiles: CommandSpec<MoveLogFiles> = {
     const { node, destination, copy, newMask } = command;
     const { group, locate, source, files, data } = resolve(world, command);
     const isOtherSequence = files.signature !== group.logs.signature;
-    return runChecks([
+    const result = runChecks([
       () => rejectIf(isAtLocation(source, locate(destination, newMask)), 'path.unchanged'),
       () =>
         checkDestination(
@@ -155,15 +173,13 @@ export const moveLogFiles: CommandSpec<MoveLogFiles> = {
       () =>
         rejectIf(isOtherSequence && isLogFolder(group, locate(destination, newMask)), 'logs.otherSequence'),
     ]);
+    const durationMs = result.ok ? getDurationMs(world, command) : 0;
+    return durationMs === 0 ? result : { ...result, simSeconds: durationMs / 1000 };
   },
   execute(tx, command) {
-    const { evs, group, locate, source, files, data } = resolve(tx.world, command);
-    if (command.copy !== true) removeLogFiles(tx, evs, group, source, files);
-    addLogFiles(tx, evs, group, locate(command.destination, command.newMask), files);
-    tx.emit('logs.transferred', evs.id, {
-      ...data,
-      path: command.destination,
-      ...(command.copy === true ? {} : describeRemoval(group, source)),
-    });
+    const { source, files, data } = resolve(tx.world, command);
+    const durationMs = getDurationMs(tx.world, command);
+    if (durationMs === 0) applyLogMove(tx, command);
+    else beginFileCopy(tx, { ...command, folder: source.path, logs: files.logs }, data.logs, durationMs);
   },
 };
