@@ -201,6 +201,8 @@ class LiveSession implements Session {
   private truncate(retained: CommandLogEntry<Command>[], at: SimTime): void {
     const { outcome, incident } = this.world.goal;
     if (outcome !== 'running' || incident?.isRealTime === true || isStrictYear(this.world)) return;
+    // Undoing the switch to relaxed mode would remove it from the result, after the trainee has seen what comes.
+    if (this.entries.slice(retained.length).some(({ command }) => command.type === 'relaxYear')) return;
     const from = this.timeline.before(at, retained.length, this.world.events);
     this.world = replayFromCheckpoint(from, retained, at);
     this.entries = retained;

@@ -69,7 +69,8 @@ export function createUndoHistory(
   const lastAction = () => {
     const { world } = session.frame();
     if (session.level.isTest === true || !allowsUndo(world)) return null;
-    return listActions(session).findLast(({ seq }) => !groupedSeqs.has(seq)) ?? null;
+    const action = listActions(session).findLast(({ seq }) => !groupedSeqs.has(seq)) ?? null;
+    return action?.command.type === 'relaxYear' ? null : action;
   };
   return {
     lastAction,

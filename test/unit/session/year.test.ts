@@ -295,6 +295,13 @@ describe('the clock and the pager', () => {
     expect(session.takenBack()).toBe(Number(isRelaxed));
   });
 
+  it('cannot undo the switch to relaxed mode', () => {
+    const session = startYear(1, quietRules);
+    act(session, { type: 'relaxYear' });
+    session.takeBack(session.log().length);
+    expect(getYear(worldOf(session)).isRelaxed).toBe(true);
+  });
+
   it('skips past the nightly backups to the next alert', () => {
     const session = startYear(1, quietRules);
     pace(session).skip(QUARTER_MS);
