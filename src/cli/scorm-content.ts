@@ -16,6 +16,7 @@ import { translatedLanguageIds } from '#i18n/languages';
 import { err, findClosestMatch, ok, type Result } from '#kernel';
 import { type LevelError, LevelErrorCollector, type LevelValuePath } from '#levels';
 import type { LmsPackageConfig, PackageLabSettings } from '#lms';
+import { toChallengeId } from '#session';
 
 const PLANS_FOLDER = join(productRoot, 'courses');
 
@@ -34,10 +35,19 @@ type ContentResult = Result<PackageContent, UsageError | readonly LevelError[]>;
 const titlesOf = (texts: Readonly<Record<string, { readonly title: string }>>): PackageContent['titles'] =>
   Object.fromEntries(Object.entries(texts).map(([language, { title }]) => [language, title]));
 
+const isYearId = (id: string): boolean => listBuiltInLevelIds().includes(toChallengeId(id) ?? '');
+
+const describeYearRefusal = (id: string, alternative: string): UsageError => ({
+  message: `${id} is a year in production, which a SCORM package cannot include. A year's level is built from a design, and a package can store runs only of the levels that it contains.`,
+  remedy: `Assign the year on a class server, which can send grades to your LMS through LTI. ${alternative}`,
+});
+
 /** Finds the whole course, or a level, exam, module, built-in plan or plan file. */
 export function findPackageContent(id: string): ContentResult {
   const levels = listBuiltInLevelIds();
   if (id === 'course') return ok({ id, levels, exam: null, titles: { en: 'Cluster Room' } });
+  if (isYearId(id))
+    return err(describeYearRefusal(id, `To package its design challenge, specify ${toChallengeId(id)}.`));
   const level = levels.includes(id) ? loadLevel(id) : null;
   if (level?.ok) return ok({ id, levels: [id], exam: null, titles: titlesOf(level.value.texts) });
   const { exams } = readQuestionBank();
@@ -85,6 +95,9 @@ function readPlanContent(path: string, moduleIds: readonly string[]): ContentRes
   const plan = readTranslatedPlan(file);
   if (!plan.ok) return plan;
   const { titles, rule, activities } = plan.value;
+  const year = activities.flatMap((one) => ('lab' in one ? one.lab : [])).find(isYearId);
+  if (year !== undefined)
+    return err(describeYearRefusal(year, 'To package the other labs, remove the year from the plan.'));
   const errors = new LevelErrorCollector(([, ...rest]: LevelValuePath) => file.locate(rest));
   const notes = rule === 'latest' ? ['The rule "latest" is not supported, so the best run counts.'] : [];
   const steps = new Set<string>();

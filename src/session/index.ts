@@ -163,5 +163,6 @@ export { buildYear } from './year/build-year.ts';
 export type { IncidentFaultKind } from './year/fixes.ts';
 export { type Operator, playYear, scriptedOperator } from './year/play-year.ts';
 export { forkAtReview } from './year/retry-quarter.ts';
+export { toChallengeId } from './year/year-ids.ts';
 export { isStrictYear, isYear, toYearLevelId } from './year/year-level.ts';
 export { listYearStory, type StoryItem } from './year/year-story.ts';
