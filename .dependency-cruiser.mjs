@@ -194,7 +194,7 @@ export const APP_AREAS = {
   sandbox: ['play'],
   year: ['challenge'],
   study: ['play'],
-  classroom: ['study', 'challenge', 'sandbox'],
+  classroom: ['study', 'year', 'sandbox'],
   editor: ['classroom'],
   lms: ['study', 'home'],
 };

@@ -1,3 +1,5 @@
+import type { YearSettings } from './year-activity.ts';
+
 /** The rules for selecting the attempt that is graded. */
 export const gradingRules = ['best', 'first', 'latest'] as const;
 export type GradingRule = (typeof gradingRules)[number];
@@ -109,6 +111,8 @@ export interface ClassSettings {
   readonly isCase?: true;
   /** Present if the level is a design challenge. */
   readonly isChallenge?: true;
+  /** Present if the level is a year in production. */
+  readonly year?: YearSettings;
   /** The level's title, by language. */
   readonly levelTitles: Readonly<Record<string, string>>;
   /** Whether all trainees share one seed or each has a different one. */

@@ -86,13 +86,22 @@ export const lessonStepSchema = z.strictObject({
 /** The schema for each kind of activity in a plan. The key that is named after the kind identifies it. */
 export const plannedActivitySchemas = {
   lab: z.strictObject({
-    lab: name.check(z.describe('A level ID.')),
+    lab: name.check(
+      z.describe("A level ID. For a year in production, add `.year` to its design challenge's ID."),
+    ),
+    design: z
+      .optional(name)
+      .check(
+        z.describe(
+          'The design that is operated in a year: the ID of a reference design, or `own` for the one that each trainee submitted in this course. The default is `solution`.',
+        ),
+      ),
     level: z
       .optional(z.looseObject({ id: z.string(), hash }))
       .check(z.describe('The compiled level. The dashboard adds it if the server does not have the level.')),
     lesson: z
       .optional(z.array(lessonStepSchema).check(z.maxLength(MAX_LESSON_STEPS)))
-      .check(z.describe('The scheduled faults and messages. A design challenge cannot have any.')),
+      .check(z.describe('The scheduled faults and messages. A design challenge or a year cannot have any.')),
     ...labFields,
     ...scheduleFields,
     ...weightField,

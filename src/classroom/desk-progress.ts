@@ -8,6 +8,7 @@ import {
   lostUserMs,
 } from '#domain/selectors';
 import { fullLog, getOutcome, isCase, isChallenge, listHandoverWeaknesses, type Session } from '#session';
+import { getYearProgress, type YearProgress } from './year-progress.ts';
 
 /** The summary of a trainee's run that the instructor dashboard shows. */
 export interface DeskProgress {
@@ -37,10 +38,14 @@ export interface DeskProgress {
    * or else of the best tested one, and is null if no design has been evaluated.
    */
   readonly design?: DesignScores | null;
+  /** Present in a year in production, which has no objectives. */
+  readonly year?: YearProgress;
 }
 
 export function getDeskProgress(session: Session): DeskProgress {
   const progress = getLabProgress(session);
+  const { world } = session.frame();
+  if (world.year !== undefined) return { ...progress, year: getYearProgress(world) };
   if (!isChallenge(session.level)) return progress;
   const isWon = progress.outcome === 'won';
   return {
@@ -49,7 +54,7 @@ export function getDeskProgress(session: Session): DeskProgress {
     served: 0,
     users: 0,
     lostUserMs: 0,
-    objective: isWon ? null : (session.frame().world.goal.objectives[0]?.id ?? null),
+    objective: isWon ? null : (world.goal.objectives[0]?.id ?? null),
     met: Number(isWon),
     design: session.report().design ?? null,
   };

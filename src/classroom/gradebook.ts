@@ -3,6 +3,7 @@ import type { AttemptMistake, AttemptResult } from './attempt-result.ts';
 import type { ClassRecord, GradingPolicy, GradingRule } from './class-record.ts';
 import type { ActivityKind, ActivitySettings, ActivityState } from './course-plan.ts';
 import type { HistoryEntry } from './history.ts';
+import type { YearSettings } from './year-activity.ts';
 
 type Titles = Readonly<Record<string, string>>;
 
@@ -21,6 +22,8 @@ export interface CourseActivity {
   readonly isCase?: true;
   /** Present if the activity is a design challenge. */
   readonly isChallenge?: true;
+  /** Present if the activity is a year in production. */
+  readonly year?: Pick<YearSettings, 'design'>;
   readonly state: ActivityState;
   readonly grading: GradingPolicy & { readonly rule: GradingRule };
   readonly settings: ActivitySettings;

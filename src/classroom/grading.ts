@@ -1,6 +1,7 @@
 import { type Adjustment, adjustOptions, adjustPolicy } from './adjustment.ts';
 import type { AttemptResult, UngradedReason } from './attempt-result.ts';
 import type { GradingPolicy, GradingRule } from './class-record.ts';
+import type { DeskProgress } from './desk-progress.ts';
 import type { CourseActivity, Grade, GradebookCell } from './gradebook.ts';
 
 /** Whether an attempt was played to the end and verified, as opposed to restarted or undone. */
@@ -50,6 +51,13 @@ export function getGradingOutlook(
   return policy.attemptLimit === undefined ? {} : { attemptsLeft: policy.attemptLimit - used };
 }
 
+/** Sorts runs by downtime. A year that got further comes first, because a shorter one has had fewer failures. */
+export function compareDowntime(a: DeskProgress | null, b: DeskProgress | null): number {
+  if (a?.year === undefined || b?.year === undefined) return (a?.lostUserMs ?? 0) - (b?.lostUserMs ?? 0);
+  const unfinishedLast = Number(a.outcome === 'running') - Number(b.outcome === 'running');
+  return unfinishedLast || b.now - a.now || a.year.downtimeMinutes - b.year.downtimeMinutes;
+}
+
 /**
  * Selects the attempt that is graded among those that the policy admits. Among attempts with
  * equal points, the best is the one with the least downtime.
@@ -63,8 +71,7 @@ export function selectCountedAttempt(
   const eligible = attempts.filter((one) => isGradableAttempt(one) && !ungraded.has(one.attempt));
   if (rule !== 'best') return eligible.at(rule === 'first' ? 0 : -1) ?? null;
   const [best = null] = eligible.toSorted(
-    (a, b) =>
-      (b.score?.points ?? 0) - (a.score?.points ?? 0) || (a.row?.lostUserMs ?? 0) - (b.row?.lostUserMs ?? 0),
+    (a, b) => (b.score?.points ?? 0) - (a.score?.points ?? 0) || compareDowntime(a.row, b.row),
   );
   return best;
 }

@@ -91,6 +91,7 @@ export {
 export {
   adjustActivity,
   canLoseByClosing,
+  compareDowntime,
   findUngradedAttempts,
   getCountedAttempt,
   getGradingOutlook,
@@ -172,7 +173,7 @@ export {
   retentionRequestSchema,
 } from './retention.ts';
 export { locksAdmissionOnImport } from './roster.ts';
-export { getRoundSeed, type Round } from './round.ts';
+export { getRoundSeed, getRunSeed, type Round } from './round.ts';
 export { getCanceledCommandNumbers } from './scheduled-commands.ts';
 export { findSimilarNames, toPlainLetters, toSimilarityKeys } from './similar-names.ts';
 export {
@@ -189,3 +190,5 @@ export {
   type UndeliveredGrades,
   undeliveredGradesSchema,
 } from './undelivered-grades.ts';
+export { DEFAULT_DESIGN, hasOwnDesigns, OWN_DESIGN, type YearSettings } from './year-activity.ts';
+export type { YearEvent, YearProgress } from './year-progress.ts';

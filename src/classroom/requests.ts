@@ -10,6 +10,8 @@ export const newClassSchema = z.strictObject({
   levelId: z.string().check(z.minLength(1), z.maxLength(80)),
   /** A compiled level uploaded by the instructor. If it is omitted, the server loads `levelId`. */
   level: z.optional(z.looseObject({ id: z.string(), hash })),
+  /** The reference design that is operated, if `levelId` is that of a year in production. */
+  design: z.optional(z.string().check(z.minLength(1), z.maxLength(80))),
   seeds: z.enum(['same', 'own']),
   clock: z.enum(['own', 'class']),
   requestId: requestIdSchema,

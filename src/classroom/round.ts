@@ -1,4 +1,5 @@
 import { hashOf } from '#kernel';
+import type { YearSettings } from './year-activity.ts';
 
 /**
  * Identifies a start of the level. A restart begins a new round, whereas an undo begins only a new log. An absent
@@ -19,3 +20,10 @@ export function getRoundSeed(seatSeed: number, { seedRound = 1 }: Round = {}): n
     ? seatSeed
     : Number.parseInt(hashOf([seatSeed, seedRound]).slice(0, 8), 16) % SEED_COUNT;
 }
+
+/** Returns the seed of a seat's run. A year's shared seed takes the place of the seat's. */
+export const getRunSeed = (
+  seatSeed: number,
+  { year }: { readonly year?: YearSettings },
+  round?: Round,
+): number => getRoundSeed(year?.seed ?? seatSeed, round);

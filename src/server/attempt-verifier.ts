@@ -1,10 +1,11 @@
 import type { FastifyBaseLogger } from 'fastify';
-import { type AttemptResult, getLevelStorageKey, getRoundSeed } from '#classroom';
+import { type AttemptResult, getRunSeed } from '#classroom';
 import { type Design, type DesignScores, simVersion } from '#domain';
 import { serializeCanonical } from '#kernel';
 import { FIRST_RECORDED_RULES_VERSION } from '#session';
 import type { Lab, SeatIn } from './class-kinds.ts';
 import type { ClassStore } from './store/class-store.ts';
+import { getSeatLevelKey, readSeatLevel } from './store/seat-levels.ts';
 import type { ReportedDeskState } from './store/tables.ts';
 import { DesignScorer } from './verifier/design-scorer.ts';
 import type { LogUpdate, VerificationSummary } from './verifier/run-verifier.ts';
@@ -16,6 +17,7 @@ const IDLE_MS = 15 * 60_000;
 
 interface SeatCache {
   readonly levelKey: string;
+  readonly process: VerifierProcess;
   /** A removed seat can be created again with the same ID, but it then has a new seed. */
   readonly seed: number;
   /** The results of attempts that have ended, by attempt number. */
@@ -38,23 +40,29 @@ interface SeatCache {
 
 /** Verifies class attempts by replaying them. A verified attempt that has ended is never replayed again. */
 export class AttemptVerifier {
+  /** Replaying a year takes seconds, so years have a low-priority process and never delay other labs. */
+  readonly yearProcess: VerifierProcess;
   private readonly store: ClassStore;
   private readonly verifier: VerifierProcess;
   private readonly designs: DesignScorer;
   private readonly log: Pick<FastifyBaseLogger, 'error'>;
   private readonly seats = new Map<string, SeatCache>();
-  private readonly levels = new Map<string, Promise<unknown>>();
+  private readonly levels = new Map<
+    string,
+    { readonly process: VerifierProcess; readonly loading: Promise<unknown> }
+  >();
   private generation = 0;
 
   constructor(store: ClassStore, verifier: VerifierProcess, log: Pick<FastifyBaseLogger, 'error'>) {
     this.store = store;
     this.verifier = verifier;
     this.designs = new DesignScorer(verifier.createBackgroundProcess(), (key) => store.level(key));
+    this.yearProcess = verifier.createBackgroundProcess();
     this.log = log;
   }
 
-  close(): Promise<void> {
-    return this.designs.close();
+  async close(): Promise<void> {
+    await Promise.all([this.designs.close(), this.yearProcess.close()]);
   }
 
   /** Verifies a seat's attempts, up to and including the one in `state`, and returns their results. */
@@ -103,26 +111,36 @@ export class AttemptVerifier {
 
   /** Frees the memory of idle and deleted seats, and of levels that no remaining seat uses. */
   evictIdle(): void {
-    const evict = (cache: Map<string, unknown>, key: string) => {
-      cache.delete(key);
+    const evict = (cache: Map<string, { readonly process: VerifierProcess }>, key: string) => {
       // A process that has exited has nothing left to free.
-      this.verifier.request({ t: 'forget', key }).catch(() => {});
+      cache
+        .get(key)
+        ?.process.request({ t: 'forget', key })
+        .catch(() => {});
+      cache.delete(key);
     };
     for (const [id, { usedAt }] of this.seats) if (Date.now() - usedAt > IDLE_MS) evict(this.seats, id);
     const used = new Set([...this.seats.values()].map(({ levelKey }) => levelKey));
     for (const key of this.levels.keys()) if (!used.has(key)) evict(this.levels, key);
   }
 
-  private cacheOf({ id, seed, class: lab }: SeatIn<Lab>): SeatCache {
-    if (this.generation !== this.verifier.generation) {
-      this.generation = this.verifier.generation;
+  private processOf({ year }: Lab): VerifierProcess {
+    return year === undefined ? this.verifier : this.yearProcess;
+  }
+
+  private cacheOf(seat: SeatIn<Lab>): SeatCache {
+    const { id, seed } = seat;
+    const generation = this.verifier.generation + this.yearProcess.generation;
+    if (this.generation !== generation) {
+      this.generation = generation;
       this.levels.clear();
       this.seats.clear();
     }
     if (this.seats.get(id)?.seed !== seed) this.seats.delete(id);
     const cache = this.seats.get(id) ?? {
       seed,
-      levelKey: getLevelStorageKey(lab),
+      levelKey: getSeatLevelKey(seat),
+      process: this.processOf(seat.class),
       ended: new Map(),
       latest: null,
       queue: Promise.resolve(),
@@ -205,14 +223,14 @@ export class AttemptVerifier {
     after: number | null,
     scored?: LogUpdate['scored'],
   ): Promise<VerificationSummary> {
-    const levelKey = getLevelStorageKey(seat.class);
-    await this.loadLevel(levelKey);
+    const levelKey = getSeatLevelKey(seat);
+    await this.loadLevel(seat);
     const run = await this.store.run(seat.id, state, after ?? 0);
     const needsOrders = run.entries.some(({ actor }) => actor === 'instructor');
     const orders = needsOrders ? await this.store.commandsAfter(seat.classId, 0) : [];
     const update = {
       seat: seat.id,
-      seed: getRoundSeed(seat.seed, state),
+      seed: getRunSeed(seat.seed, seat.class, state),
       levelKey,
       oldestRules: seat.class.simVersion ?? FIRST_RECORDED_RULES_VERSION,
       orders: orders.filter(({ to }) => to === 'all' || to.includes(seat.id)),
@@ -221,7 +239,7 @@ export class AttemptVerifier {
       scored,
     };
     try {
-      const summary = await this.verifier.request<VerificationSummary>({ t, update });
+      const summary = await this.processOf(seat.class).request<VerificationSummary>({ t, update });
       const { unscored: design } = summary;
       if (design === undefined) return summary;
       const purpose = t === 'verify' ? 'submission' : 'unfinishedRun';
@@ -234,13 +252,15 @@ export class AttemptVerifier {
     }
   }
 
-  private loadLevel(key: string): Promise<unknown> {
+  private loadLevel(seat: SeatIn<Lab>): Promise<unknown> {
+    const key = getSeatLevelKey(seat);
     const known = this.levels.get(key);
-    if (known !== undefined) return known;
-    const loading = this.store
-      .level(key)
-      .then((level) => level && this.verifier.request({ t: 'loadLevel', key, level }));
-    this.levels.set(key, loading);
+    if (known !== undefined) return known.loading;
+    const process = this.processOf(seat.class);
+    const loading = readSeatLevel(this.store, seat).then(
+      (level) => level && process.request({ t: 'loadLevel', key, level }),
+    );
+    this.levels.set(key, { process, loading });
     loading.catch(() => this.levels.delete(key));
     return loading;
   }

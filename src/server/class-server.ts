@@ -125,7 +125,7 @@ async function createServices(options: ClassServerOptions, log: FastifyBaseLogge
     accounts: new InstructorAccounts(store.database),
     overview: new ClassOverviewService(store, verifier, attempts),
     grader: new ExamGrader(exams, verifier, signingKey, log),
-    courses: await CourseService.open({ store, exams, examSource, levels }),
+    courses: await CourseService.open({ store, exams, examSource, levels }, attempts.yearProcess),
   };
 }
 

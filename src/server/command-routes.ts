@@ -14,6 +14,9 @@ import type { ClassStore } from './store/class-store.ts';
 
 type UnnumberedCommand = Omit<InstructorCommand, 'n' | 'given'>;
 
+const isFaultCommand = ({ do: action }: InstructorCommandBody): boolean =>
+  action?.type === 'injectFault' || action?.type === 'healFault';
+
 /** Records whom an immediate command reaches and how far they have played, which cannot be reconstructed later. */
 async function withCircumstances(
   store: ClassStore,
@@ -80,6 +83,8 @@ export function addCommandRoutes(app: FastifyInstance, store: ClassStore): void 
     if (found === null) throw new HttpError(404, 'noClass');
     if (found.kind === 'lab' && found.isChallenge && (command.do?.type === 'injectFault' || command.at))
       throw new HttpError(400, 'notInChallenge', found.levelId);
+    if (found.kind === 'lab' && found.year && (isFaultCommand(command) || command.at))
+      throw new HttpError(400, 'notInYear');
     const { withdraw } = command;
     const completed =
       withdraw === undefined

@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 
-/** How long a request waits for designs to be evaluated. The queue of a large class can take minutes. */
+/** How long a request waits for designs or years to be verified. The queue of a large class can take minutes. */
 export const DESIGN_WAIT_MS = 3000;
 
 /** Returns null if the work takes longer than `DESIGN_WAIT_MS`. The work then continues in the background. */

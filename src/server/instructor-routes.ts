@@ -2,24 +2,27 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import type { FastifyInstance } from 'fastify';
 import {
   classLockRequestSchema,
-  getRoundSeed,
+  getRunSeed,
   newClassSchema,
+  OWN_DESIGN,
   type Round,
   seatSelectionSchema,
 } from '#classroom';
+import { toChallengeId } from '#session';
 import { canAccess, ownedBy } from './accounts/access-control.ts';
 import { ADMINISTRATOR } from './accounts/instructor-accounts.ts';
 import { toClassRecord, toSeatRecord } from './class-format.ts';
-import { hasParentCourse, listClassIds, type SeatIn } from './class-kinds.ts';
+import { hasParentCourse, isLabSeat, listClassIds, type SeatIn } from './class-kinds.ts';
 import { disconnectClass } from './course/activity-seats.ts';
+import { draftRequestedLab } from './draft-level.ts';
 import { getAuthorship } from './history/authorship.ts';
 import { findCourseOf } from './history/history-store.ts';
 import { removeActivity } from './history/remove.ts';
-import { loadLevelOrThrow } from './level-provider.ts';
-import { deriveClassId, draftLab, getOrCreateClass } from './new-class.ts';
+import { deriveClassId, getOrCreateClass } from './new-class.ts';
 import { type ById, HttpError, parseRequest } from './requests.ts';
 import type { ServerServices } from './services.ts';
 import type { ClassStore } from './store/class-store.ts';
+import { readSeatLevel } from './store/seat-levels.ts';
 
 /** How long the live overview waits for verification, so that one slow run does not freeze the table. */
 const LIVE_WAIT_MS = 400;
@@ -44,10 +47,11 @@ export function addClassRoutes(app: FastifyInstance, services: ServerServices): 
   }));
 
   app.post('/classes', { bodyLimit: MAX_LEVEL_BYTES }, async (request) => {
-    const { level: uploaded, requestId, ...options } = parseRequest(newClassSchema, request.body);
-    const level = loadLevelOrThrow(levels, options.levelId, uploaded);
+    const { requestId, ...options } = parseRequest(newClassSchema, request.body);
+    if (options.design === OWN_DESIGN)
+      throw new HttpError(400, 'needsChallenge', toChallengeId(options.levelId) ?? options.levelId);
     const ownership = ownedBy(request.instructor);
-    const draft = draftLab(deriveClassId('lab', ownership.owner, requestId), level, {
+    const draft = draftRequestedLab(deriveClassId('lab', ownership.owner, requestId), levels, {
       ...options,
       ...ownership,
     });
@@ -102,7 +106,7 @@ export function addClassRoutes(app: FastifyInstance, services: ServerServices): 
 
 /** Returns a seat with the seed that replays one of its runs. */
 const withRunSeed = (seat: SeatIn, round: Round) =>
-  toSeatRecord({ ...seat, seed: getRoundSeed(seat.seed, round) });
+  toSeatRecord(isLabSeat(seat) ? { ...seat, seed: getRunSeed(seat.seed, seat.class, round) } : seat);
 
 /** Adds the instructor's routes for managing individual seats. */
 export function addSeatManagementRoutes(app: FastifyInstance, store: ClassStore): void {
@@ -114,6 +118,12 @@ export function addSeatManagementRoutes(app: FastifyInstance, store: ClassStore)
   app.post<ById>('/seats/:id/give', async ({ params }) => {
     if (await store.grantSeatRequest(params.id)) await store.database.publish(`line ${params.id} given`);
     return {};
+  });
+
+  app.get<ById>('/seats/:id/level', async ({ params }) => {
+    const seat = await store.seatBy('id', params.id);
+    if (!isLabSeat(seat)) throw new HttpError(404, 'noSeat');
+    return readSeatLevel(store, seat);
   });
 
   app.get<ById & { readonly Querystring: { readonly attempt?: string; readonly seq?: string } }>(

@@ -1,13 +1,14 @@
-import { adjustOptions, adjustPolicy, getGradingOutlook, getLevelStorageKey } from '#classroom';
+import { adjustOptions, adjustPolicy, getGradingOutlook } from '#classroom';
 import { simVersion } from '#domain';
 import { mergeAnswerKeys } from '#session';
 import { toSeatRecord } from './class-format.ts';
-import type { Lab, SeatIn } from './class-kinds.ts';
+import { isSlowToVerify, type Lab, type SeatIn } from './class-kinds.ts';
 import { listActivitySeats } from './course/activity-seats.ts';
 import { readLabRecords } from './course/lab-records.ts';
 import { waitForDesigns } from './design-wait.ts';
 import { listRemovedAnswers } from './history/removed-answers.ts';
 import type { ServerServices } from './services.ts';
+import { readSeatLevel } from './store/seat-levels.ts';
 
 /** Returns a lab with the rule of its course and the adjustments for the trainee who has the seat. */
 async function personalize(
@@ -26,10 +27,10 @@ async function personalize(
 }
 
 async function getOutlook(services: ServerServices, seat: string, lab: Lab) {
-  const { parent, isChallenge, grading = {} } = lab;
+  const { parent, grading = {} } = lab;
   const reading = parent && readLabRecords(services, 'seat', seat);
-  const records = await (reading && isChallenge ? waitForDesigns(reading) : reading);
-  // The number of attempts that are left is unknown while a design is being evaluated.
+  const records = await (reading && isSlowToVerify(lab) ? waitForDesigns(reading) : reading);
+  // The number of attempts that are left is unknown while a design or a year is being verified.
   const policy = records === null ? { ...grading, attemptLimit: undefined } : grading;
   return getGradingOutlook(records?.get(seat)?.attempts ?? [], policy, services.exams.now());
 }
@@ -50,7 +51,7 @@ export async function openLabSeat(services: ServerServices, seat: SeatIn<Lab>) {
   const { attempt = 1, round, seedRound, hasSeenAnswer, seenAnswers } = state ?? {};
   return {
     seat: toSeatRecord({ ...seat, class: lab }),
-    level: await store.level(getLevelStorageKey(lab)),
+    level: await readSeatLevel(store, seat),
     kept: { attempt, seq: run.entries.length },
     round,
     seedRound,

@@ -13,7 +13,7 @@ export interface LevelProvider {
 function validateUploadedLevel(uploaded: unknown): CompiledLevel {
   const level = uploaded as CompiledLevel;
   try {
-    if (levelHashOf(level) === level.hash && level.objectives.length > 0) {
+    if (levelHashOf(level) === level.hash && level.objectives.length > 0 && level.setup.year === undefined) {
       createWorld(level.setup, 1);
       return level;
     }

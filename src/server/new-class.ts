@@ -33,11 +33,16 @@ export interface ClassDraft<Definition extends ClassDefinition = ClassDefinition
   readonly commands?: readonly InstructorCommandBody[];
 }
 
+export type LabDraftOptions = Pick<
+  ClassLabDefinition,
+  'title' | 'owner' | 'levelId' | 'seeds' | 'clock' | 'keptUntil'
+>;
+
 /** Drafts a class in which trainees play a level. */
 export function draftLab(
   id: string,
   level: CompiledLevel,
-  options: Pick<ClassLabDefinition, 'title' | 'owner' | 'levelId' | 'seeds' | 'clock' | 'keptUntil'>,
+  options: LabDraftOptions,
 ): ClassDraft<ClassLabDefinition> {
   // Levels compiled on the server also contain their validation runs, which players do not need.
   const body = toJson({ ...level, blunders: undefined });

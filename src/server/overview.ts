@@ -3,11 +3,11 @@ import {
   type AttemptResult,
   type DeskOverview,
   getLevelStorageKey,
-  getRoundSeed,
+  getRunSeed,
   type InjectableFault,
 } from '#classroom';
 import type { AttemptVerifier } from './attempt-verifier.ts';
-import { isLabSeat, type Lab, type SeatIn } from './class-kinds.ts';
+import { isLabSeat, isSlowToVerify, type Lab, type SeatIn } from './class-kinds.ts';
 import { isRunInProgress } from './command-recipients.ts';
 import { DESIGN_WAIT_MS } from './design-wait.ts';
 import { scoreAttempt } from './lab-grades.ts';
@@ -37,8 +37,8 @@ export class ClassOverviewService {
       this.store.states(classId),
       this.store.requestedSeats(classId),
     ]);
-    const hasDesigns = seats.some((seat) => isLabSeat(seat) && seat.class.isChallenge);
-    const waitMs = maxWaitMs ?? (hasDesigns ? DESIGN_WAIT_MS : undefined);
+    const isSlow = seats.some((seat) => isLabSeat(seat) && isSlowToVerify(seat.class));
+    const waitMs = maxWaitMs ?? (isSlow ? DESIGN_WAIT_MS : undefined);
     const deadline = waitMs === undefined ? [] : [sleep(waitMs, null, { ref: false })];
     const desks = seats.map(async (seat) => {
       const state = states.get(seat.id);
@@ -50,17 +50,16 @@ export class ClassOverviewService {
       );
       const desk = { ...deskOf(seat, state, attempts), isAskedFor };
       const current = verified === null ? { ...desk, isVerifying: true as const } : desk;
-      return seat.class.isChallenge ? this.withDesign(current, seat, state) : current;
+      if (!isSlowToVerify(seat.class)) return current;
+      if (verified === null && isOutdated(desk, state)) return { ...current, row: null };
+      return seat.class.isChallenge ? this.withDesign(current, seat) : current;
     });
     return Promise.all(desks);
   }
 
-  /** Adds the scores of the best tested design. A submission has no figures until it is verified. */
-  private withDesign(desk: DeskOverview, seat: SeatIn<Lab>, state: ReportedDeskState): DeskOverview {
-    const { row, isVerifying } = desk;
-    const isStale =
-      row?.outcome === 'running' ? state.isFinished : desk.attempts.at(-1)?.attempt !== state.attempt;
-    if (isVerifying && isStale) return { ...desk, row: null };
+  /** Adds the scores of the best tested design. */
+  private withDesign(desk: DeskOverview, seat: SeatIn<Lab>): DeskOverview {
+    const { row } = desk;
     if (row?.outcome !== 'running') return desk;
     return { ...desk, row: { ...row, design: this.attempts.previewDesign(seat) ?? null } };
   }
@@ -85,13 +84,17 @@ export class ClassOverviewService {
     const selected = desks.map(({ id }) => id).filter((id) => requested.size === 0 || requested.has(id));
     const faults = await this.verifier.request<readonly InjectableFault[]>({ t: 'faults', seats: selected });
     const lab = faults.length === 0 ? await this.store.activityById(classId) : null;
-    if (lab?.kind !== 'lab' || lab.isChallenge) return faults;
+    if (lab?.kind !== 'lab' || lab.isChallenge || lab.year) return faults;
     const level = await this.store.level(getLevelStorageKey(lab));
     return level === null
       ? []
       : this.verifier.request({ t: 'initialFaults', level, seed: desks[0]?.seed ?? 1 });
   }
 }
+
+/** Whether a run has ended or restarted since these results. It then has no figures until it is verified. */
+const isOutdated = ({ row, attempts }: DeskOverview, state: ReportedDeskState): boolean =>
+  row?.outcome === 'running' ? state.isFinished === true : attempts.at(-1)?.attempt !== state.attempt;
 
 function deskOf(
   seat: SeatIn,
@@ -101,7 +104,7 @@ function deskOf(
   return {
     id: seat.id,
     name: seat.name,
-    seed: getRoundSeed(seat.seed, state),
+    seed: isLabSeat(seat) ? getRunSeed(seat.seed, seat.class, state) : seat.seed,
     heard: state?.heard ?? null,
     acted: state?.acted ?? null,
     hints: state?.hints ?? 0,

@@ -14,12 +14,16 @@ import {
   filterByVariants,
   getOutcome,
   instantiateLevel,
+  playYear,
   runScript,
   type Session,
+  scriptedOperator,
+  toYearLevelId,
 } from '#session';
 import { openServices } from '../../src/app/platform/services.ts';
 import { createInMemoryStore, type KeyValueStore } from '../../src/app/platform/store/key-value-store.ts';
 import { readCurrentRun, writeCurrentRun } from '../../src/app/platform/store/runs.ts';
+import { findPackageContent } from '../../src/cli/scorm-content.ts';
 import { getBuiltInLevel } from '../levels/support.ts';
 import { mailboxStore } from '../support/backup-template.ts';
 import { diagnosedSolutionOf, unclosedSolutionOf } from '../support/cases.ts';
@@ -41,6 +45,7 @@ import { MoodleActivity } from '../support/lms/moodle-activity.ts';
 import { savePackageRun } from '../support/lms/package-run.ts';
 import { closeWithCorrectReport, playShift } from '../support/real-time-shift.ts';
 import { isSampled, sample, sampleCovering } from '../support/sample.ts';
+import { getYearLevel, LAW_FIRM } from '../support/years.ts';
 
 const SEED = 7;
 const POLL = { timeout: 60_000 };
@@ -87,7 +92,8 @@ function saveRun(storage: KeyValueStore, session: Session): Promise<unknown> {
 }
 
 async function resume(storage: KeyValueStore, id: string): Promise<Session> {
-  const level = await loadLevel(id);
+  // A year's level exists only in its save.
+  const level = levelIds.includes(id) ? await loadLevel(id) : null;
   const opened = await openAnySave((await readCurrentRun(storage, id))?.save, () => level);
   return opened.ok ? opened.value : expect.fail(JSON.stringify(opened.error));
 }
@@ -96,6 +102,12 @@ async function resume(storage: KeyValueStore, id: string): Promise<Session> {
 async function playAsTrainee(token: string, solution: Solution): Promise<ScoreReport> {
   // The server picks seeds at random. A fixed one keeps the test reproducible.
   await database.all('update seats set seed = $1', SEED);
+  for (const { id, settings } of await database.all(
+    `select * from classes where settings like '%"seed":%'`,
+  )) {
+    const seeded = String(settings).replace(/"seed":\d+/, `"seed":${SEED}`);
+    await database.all('update classes set settings = $1 where id = $2', seeded, id ?? '');
+  }
   const client = await DeskClient.open(server.url, token);
   client.play(solution);
   const report = client.desk.session.report();
@@ -184,10 +196,14 @@ const solveInRealTime: Solver = (level) => {
 
 async function playSolo(id: string, solve: Solver): Promise<SoloRun> {
   const level = await loadLevel(id);
-  const [first, rest] = splitSolution(solve(level));
+  return playLevel(level, solve(level));
+}
+
+function playLevel(level: CompiledLevel, solution: Solution): SoloRun {
+  const [first, rest] = splitSolution(solution);
   const finish = (session: Session) => play(session, rest);
   const halfway = play(createSession({ level, seed: SEED }), first);
-  return { id, halfway, finished: finish(halfway.fork(halfway.frame().world.now)), finish };
+  return { id: level.id, halfway, finished: finish(halfway.fork(halfway.frame().world.now)), finish };
 }
 
 async function checkScorm(
@@ -205,6 +221,17 @@ async function checkScorm(
   await savePackageRun(storage, session, 'resumed');
   await second.dispatch('pagehide');
   expect(activity.result).toEqual({ score: '100', status: 'passed' });
+}
+
+/** Launches a level from the LMS, and returns the token of the learner's seat. */
+async function launch(id: string): Promise<string> {
+  const claims = {
+    'https://purl.imsglobal.org/spec/lti/claim/custom': { level: id },
+    'https://purl.imsglobal.org/spec/lti-ags/claim/endpoint': {
+      lineitem: `${platform.url}/items/${id}?type=3`,
+    },
+  };
+  return (await platform.launch({ claims })).headers.get('location')?.split('?seat=')[1] ?? '';
 }
 
 const launchedIds = new Set<string>();
@@ -245,13 +272,7 @@ const MODES: Readonly<Record<string, (run: SoloRun) => Promise<void>>> = {
   },
 
   async LTI({ id, finished }) {
-    const claims = {
-      'https://purl.imsglobal.org/spec/lti/claim/custom': { level: id },
-      'https://purl.imsglobal.org/spec/lti-ags/claim/endpoint': {
-        lineitem: `${platform.url}/items/${id}?type=3`,
-      },
-    };
-    const [, token = ''] = (await platform.launch({ claims })).headers.get('location')?.split('?seat=') ?? [];
+    const token = await launch(id);
     launchedIds.add(id);
     expect((await playAsTrainee(token, toSolution(finished))).medal).toBe('gold');
   },
@@ -309,6 +330,49 @@ it('LTI returns a grade for every level that was launched', async () => {
   const grades = () => Object.fromEntries(platform.scores.map(({ link, scoreGiven }) => [link, scoreGiven]));
   expect(launchedIds.size).toBeGreaterThan(0);
   await expect.poll(grades, POLL).toEqual(Object.fromEntries([...launchedIds].map((id) => [id, 100])));
+});
+
+describe('a year in production', () => {
+  const id = toYearLevelId(LAW_FIRM);
+  let run: SoloRun;
+  beforeAll(async () => {
+    const level = getYearLevel(await loadLevel(LAW_FIRM));
+    run = playLevel(level, toSolution(playYear(createSession({ level, seed: SEED }), scriptedOperator)));
+  });
+
+  it('solo', () => {
+    expect(run.finished.report().medal).not.toBe('none');
+  });
+
+  const localModes = Object.entries(MODES).filter(([mode]) =>
+    ['save and resume', 'export and import'].includes(mode),
+  );
+  it.each(localModes)('%s', (_mode, check) => check(run));
+
+  it('class', async () => {
+    const { pin } = await instructor.createClass({ levelId: id, level: undefined });
+    const { token } = await instructor.request<{ token: string }>('POST', 'join', { pin, name: 'Anna' });
+    expect(await playAsTrainee(token, toSolution(run.finished))).toEqual(run.finished.report());
+  });
+
+  it('LTI', async () => {
+    await playAsTrainee(await launch(id), toSolution(run.finished));
+    await expect
+      .poll(() => platform.scores.filter(({ link }) => link === id), POLL)
+      .toMatchObject([{ scoreGiven: gradeRun(run.finished.report()) }]);
+  });
+
+  it('SCORM rejects it, alone or in a plan, with a reason and a remedy', () => {
+    const plan = join(folder, 'plan.yaml');
+    writeFileSync(plan, `title: Clustering\nactivities:\n  - lab: ${LAW_FIRM}\n  - lab: ${id}\n`);
+    for (const name of [id, plan])
+      expect(findPackageContent(name)).toMatchObject({
+        error: {
+          message: expect.stringContaining(`${id} is a year`),
+          remedy: expect.stringContaining('LTI'),
+        },
+      });
+  });
 });
 
 describe('exam lab', () => {

@@ -6,7 +6,6 @@ import type { Game } from './game.ts';
  * graded or has no hints gets them only when it has ended or can no longer earn a grade.
  */
 export const isSealed = ({ grading, can, isReview }: Game, { goal }: World): boolean =>
-  can.objectives &&
   goal.outcome === 'running' &&
   !isReview &&
-  (grading !== null || !can.hints || !can.answerHint);
+  (grading !== null || (can.objectives && (!can.hints || !can.answerHint)));

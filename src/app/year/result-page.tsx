@@ -1,31 +1,18 @@
-import { useState } from 'react';
+import { type ReactNode, useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import {
-  getYear,
-  getYearScores,
-  listYearIncidents,
-  needsDiagnosis,
-  QUARTERS,
-  type World,
-  YEAR_MS,
-} from '#domain';
+import { getYear, getYearScores, listYearIncidents, needsDiagnosis, type World, YEAR_MS } from '#domain';
 import { gradeFaultDiagnosis } from '#domain/selectors';
-import { forkAtReview } from '#session';
-import type { Game } from '../game/game.ts';
-import { replaceLevelRun } from '../game/level-runs.ts';
-import { hrefOf } from '../platform/routes/route.ts';
-import { useServices } from '../platform/services.ts';
+import { t as translate } from '#i18n';
+import type { Session } from '#session';
 import { DebriefHeading } from '../play/debrief/debrief-header.tsx';
 import { ExportRunButton } from '../play/debrief/export-run-button.tsx';
-import { ActionButton, LinkButton } from '../shell/controls/button.tsx';
 import { SectionCard } from '../shell/controls/card.tsx';
-import { CourseMapLink } from '../shell/course-map-link.tsx';
 import { formatDollars } from '../shell/design-scores-text.ts';
 import { BudgetCard } from './budget-card.tsx';
 import { listStoryLines } from './story-text.ts';
 import { StoryList, YearTimeline } from './year-timeline.tsx';
-
-const quarters = Array.from({ length: QUARTERS }, (_, index) => index + 1);
+import '../play/debrief/debrief.css';
+import './year.css';
 
 function countDiagnoses(world: World) {
   const asked = listYearIncidents(world).filter((one) => one.diagnosis !== null || needsDiagnosis(one));
@@ -35,22 +22,26 @@ function countDiagnoses(world: World) {
   return { correct: correct.length, asked: asked.length };
 }
 
-/** Tells the story of a finished year, and offers to retry it from any quarter. */
-export function ResultPage({
-  game: { session },
-  challengeId,
-}: {
-  readonly game: Game;
-  readonly challengeId: string;
-}) {
+interface ResultPageProps {
+  readonly session: Session;
+  /** The buttons in the heading. */
+  readonly actions: ReactNode;
+  /** An additional panel below the heading. */
+  readonly panel?: ReactNode;
+  readonly retry?: ReactNode;
+}
+
+/** Tells the story of a year. Only an instructor sees it for a year that has not ended. */
+export function ResultPage({ session, actions, panel, retry }: ResultPageProps) {
   const { t } = useTranslation('year');
-  const services = useServices();
   const [{ world, lines }] = useState(() => ({
     world: session.frame().world,
     lines: listStoryLines(session.frame().world),
   }));
   const { medal, dataLoss } = session.report();
   const { metTarget, money, isRelaxed } = getYearScores(world);
+  const isOver = world.goal.outcome !== 'running';
+  const verdict = world.now < YEAR_MS ? 'canceled' : metTarget ? 'met' : 'missed';
   const diagnoses = countDiagnoses(world);
   const figures = {
     mail: t(dataLoss ? 'result.mailLost' : 'result.mailKept'),
@@ -64,14 +55,12 @@ export function ResultPage({
       <main className="debrief-main year-page" id="main" tabIndex={-1}>
         <DebriefHeading
           level={session.level}
-          title={t(world.now < YEAR_MS ? 'result.canceled' : metTarget ? 'result.met' : 'result.missed')}
+          title={isOver ? t(`result.${verdict}`) : translate('class:years.unfinished')}
           medal={medal === 'none' ? null : medal}
         >
-          <CourseMapLink />
-          <LinkButton kind="primary" href={hrefOf({ screen: 'year', levelId: challengeId })}>
-            {t('result.again')}
-          </LinkButton>
+          {actions}
         </DebriefHeading>
+        {panel}
         <div className="year-cards">
           <BudgetCard world={world} lines={lines} />
           <SectionCard className="debrief-card" title={t('result.figures')}>
@@ -90,14 +79,7 @@ export function ResultPage({
           <StoryList lines={lines} />
         </SectionCard>
         <div className="app-row">
-          {quarters.slice(0, getYear(world).quarter).map((quarter) => (
-            <ActionButton
-              key={quarter}
-              onPress={() => void replaceLevelRun(services, forkAtReview(session, quarter))}
-            >
-              {t('result.retry', { quarter })}
-            </ActionButton>
-          ))}
+          {retry}
           <ExportRunButton session={session} />
         </div>
       </main>

@@ -1,4 +1,4 @@
-import { useEffect, useMemo, useState } from 'react';
+import { type ReactNode, useEffect, useMemo, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { findOpenChange, getYear, QUARTER_MS, type World } from '#domain';
 import type { Game } from '../game/game.ts';
@@ -8,7 +8,6 @@ import { FailureTestDialog } from '../play/failure-test/failure-test-dialog.tsx'
 import { ActionButton } from '../shell/controls/button.tsx';
 import { SectionCard } from '../shell/controls/card.tsx';
 import { ConfirmDialog } from '../shell/controls/dialog.tsx';
-import { CourseMapLink } from '../shell/course-map-link.tsx';
 import { BudgetCard } from './budget-card.tsx';
 import { listOpenRisks } from './open-risks.ts';
 import { RiskList } from './risk-list.tsx';
@@ -17,8 +16,15 @@ import { listStoryLines } from './story-text.ts';
 import { describeChange } from './year-text.ts';
 import { StoryList, YearTimeline } from './year-timeline.tsx';
 
+interface ReviewPageProps {
+  readonly game: Game;
+  readonly exit: ReactNode;
+  readonly panel: ReactNode;
+  readonly onRoom: () => void;
+}
+
 /** The review before a quarter: the year so far, the downtime budget, the open risks and the purchases. */
-export function ReviewPage({ game, onRoom }: { readonly game: Game; readonly onRoom: () => void }) {
+export function ReviewPage({ game, exit, panel, onRoom }: ReviewPageProps) {
   const { t } = useTranslation('year');
   const { session, pacer } = game;
   const world = useThrottledWorld(session);
@@ -35,13 +41,14 @@ export function ReviewPage({ game, onRoom }: { readonly game: Game; readonly onR
           title={quarter === 1 ? t('review.first') : t('review.title', { quarter: quarter - 1 })}
           medal={null}
         >
-          <CourseMapLink />
+          {exit}
           <RelaxButton game={game} world={world} />
           <ActionButton onPress={onRoom}>{t('review.toRoom')}</ActionButton>
           <ActionButton kind="primary" onPress={() => session.submit({ type: 'startQuarter' })}>
             {t('review.start', { quarter })}
           </ActionButton>
         </DebriefHeading>
+        {panel}
         <SectionCard
           className="debrief-card year-stack"
           title={t(quarter === 1 ? 'review.ahead' : 'review.soFar')}

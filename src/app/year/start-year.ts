@@ -1,16 +1,14 @@
 import type { Design } from '#domain';
-import { i18n } from '#i18n';
-import { mapValues } from '#kernel';
 import type { CompiledLevel } from '#levels';
 import { buildYear, createSession, type DesignProblem, listReferenceDesigns, toYearLevelId } from '#session';
 import { canOpenReferences } from '../challenge/results/reference-access.ts';
 import { listSubmittedDesigns } from '../challenge/workbench/submitted-designs.ts';
 import { loadAnyLevel } from '../game/custom-levels/load-any-level.ts';
-import { createAddressPlan } from '../game/generated-address-plan.ts';
 import { replaceLevelRun } from '../game/level-runs.ts';
 import { navigate } from '../platform/routes/use-route.ts';
 import type { AppServices } from '../platform/services.ts';
 import { readCurrentRun } from '../platform/store/runs.ts';
+import { withAddressPlan } from './address-plan.ts';
 
 /** A design with which a year can start. Its ID is that of a reference design, or null for the trainee's own. */
 export interface DesignChoice {
@@ -42,10 +40,7 @@ export async function startYear(
 ): Promise<readonly DesignProblem[]> {
   const built = buildYear(challenge, design);
   if (!built.ok) return built.error;
-  const commands = built.value.past?.steps.map(({ command }) => command) ?? [];
-  const plan = createAddressPlan(commands, i18n.getFixedT(null, 'sandbox'));
-  const texts = mapValues(built.value.texts, (text) => ({ ...text, plan }));
-  await replaceLevelRun(services, createSession({ level: { ...built.value, texts }, seed }));
+  await replaceLevelRun(services, createSession({ level: await withAddressPlan(built.value), seed }));
   navigate({ screen: 'year', levelId: challenge.id, isRun: true });
   return [];
 }

@@ -5,10 +5,8 @@ import { openStoredRun } from '../game/level-runs.ts';
 import type { RunRequest } from '../game/run-request.ts';
 import { GameScreen } from '../play/room/game-screen.tsx';
 import { Redirect } from '../shell/redirect.tsx';
+import { SoloYear } from './solo-year.tsx';
 import { StartPage } from './start-page.tsx';
-import { YearGame } from './year-game.tsx';
-import '../play/debrief/debrief.css';
-import './year.css';
 
 /** Resumes a challenge's year. Its level is built from a design, so it exists only in the saved run. */
 const createYearRequest = (challengeId: string): RunRequest<{ readonly kind: 'notStarted' }> => ({
@@ -36,7 +34,7 @@ export function YearScreen({
       request={request}
       renderRefusal={() => <Redirect to={{ screen: 'year', levelId: challengeId }} />}
     >
-      {(game) => <YearGame game={game} challengeId={challengeId} />}
+      {(game) => <SoloYear game={game} challengeId={challengeId} />}
     </GameScreen>
   );
 }

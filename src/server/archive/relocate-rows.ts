@@ -44,6 +44,7 @@ const classSettingsSchema = z.object({
   clock: z.enum(['own', 'class']),
   keptUntil: z.optional(time),
   exam: z.optional(z.object({ keptUntil: time })),
+  year: z.optional(z.object({ challengeId: text, design: text, seed: z.optional(z.int32()) })),
   grading: z.optional(z.object({})),
   course: z.optional(
     z.object({
@@ -75,6 +76,7 @@ export async function relocateRows(
   const classes = await mapInSlices(await relocate(archived.classes), parseClassRow);
   const tables: ArchiveRows = {};
   for (const table of CLASS_TABLES) tables[table] = await relocate(archived[table]);
+  await mapInSlices(tables.seat_levels ?? [], ({ body }) => levelSchema.parse(JSON.parse(String(body))));
   const root = await checkMembership(
     classes.map(({ definition }) => definition),
     tables,

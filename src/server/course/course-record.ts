@@ -25,6 +25,7 @@ export function describeActivity(activity: Activity, course: Course | null): Cou
     titles,
     ...(kind === 'lab' && grading.version === 2 && activity.isCase && { isCase: true }),
     ...(kind === 'lab' && activity.isChallenge && { isChallenge: true }),
+    ...(kind === 'lab' && activity.year && { year: { design: activity.year.design } }),
     state: isClosed(activity) ? 'closed' : openState,
     grading: { ...grading, rule: grading.rule ?? course?.rule ?? 'best' },
     settings: {

@@ -1,6 +1,7 @@
 import { randomInt } from 'node:crypto';
 import {
   adjustActivity,
+  hasOwnDesigns,
   isPlaceholderName,
   MAX_DISPLAY_NAME_LENGTH,
   placeholderName,
@@ -15,9 +16,11 @@ import { derivePassword, hashToken, newId, SEED_UPPER_BOUND } from '../secrets.t
 import { type ClassStore, type SeatLinks, toNameColumns } from '../store/class-store.ts';
 import { inBatches } from '../store/database.ts';
 import { insertForSeat } from '../store/insert-for-seat.ts';
+import type { VerifierProcess } from '../verifier/verifier-process.ts';
 import { listActivitySeats } from './activity-seats.ts';
 import type { AdjustmentStore } from './adjustment-store.ts';
 import { describeActivity } from './course-record.ts';
+import { buildTraineeYear } from './own-year.ts';
 
 /** The join time of a trainee who is on the roster but has not joined yet. */
 const NOT_JOINED = 0;
@@ -34,17 +37,26 @@ export function numberName(name: string, number: number): string {
   return name.slice(0, MAX_DISPLAY_NAME_LENGTH - suffix.length) + suffix;
 }
 
+interface RosterServices {
+  readonly store: ClassStore;
+  readonly exams: HostedExamService;
+  readonly adjustments: AdjustmentStore;
+  readonly yearProcess: VerifierProcess;
+}
+
 /** Manages the trainees of courses, their credentials and their seats in activities. */
 export class CourseRoster {
   private readonly store: ClassStore;
   private readonly exams: HostedExamService;
   private readonly adjustments: AdjustmentStore;
+  private readonly yearProcess: VerifierProcess;
   private readonly secret: string;
 
-  constructor(store: ClassStore, exams: HostedExamService, adjustments: AdjustmentStore, secret: string) {
+  constructor({ store, exams, adjustments, yearProcess }: RosterServices, secret: string) {
     this.store = store;
     this.exams = exams;
     this.adjustments = adjustments;
+    this.yearProcess = yearProcess;
     this.secret = secret;
   }
 
@@ -181,8 +193,12 @@ export class CourseRoster {
     const isInvited = isRetake || (adjustment?.extendedUntil ?? now) > now;
     if (state === 'closed' || (activity.isLocked && !isInvited)) throw new HttpError(403, 'labClosed');
     const enrollment = isExamSession(activity) ? createEnrollment() : undefined;
+    const level =
+      activity.kind === 'lab' && hasOwnDesigns(activity)
+        ? await buildTraineeYear(this.store, this.yearProcess, trainee, activity)
+        : undefined;
     const seat = { id, classId: activity.id, name: trainee.name };
-    if (!(await this.addSeat(seat, { trainee: trainee.id, enrollment, isRetake })))
+    if (!(await this.addSeat(seat, { trainee: trainee.id, enrollment, level, isRetake })))
       throw new HttpError(409, 'nameTaken');
     return id;
   }

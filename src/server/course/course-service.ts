@@ -14,11 +14,17 @@ import { HttpError } from '../requests.ts';
 import { newId } from '../secrets.ts';
 import { updateActivity, updateClass, updateCourse } from '../store/class-rows.ts';
 import type { ClassStore } from '../store/class-store.ts';
+import type { VerifierProcess } from '../verifier/verifier-process.ts';
 import { isUnused } from './activity-seats.ts';
 import { AdjustmentStore } from './adjustment-store.ts';
-import { isClosed } from './course-record.ts';
+import { isClosed, loadActivities } from './course-record.ts';
 import { CourseRoster } from './course-roster.ts';
-import { type ActivitySources, draftActivity, withActivitySettings } from './create-activity.ts';
+import {
+  type ActivitySources,
+  draftActivity,
+  requireChallenge,
+  withActivitySettings,
+} from './create-activity.ts';
 
 const LMS_RETENTION_MS = 365 * DAY_MS;
 const LMS_RETENTION_AFTER_LAUNCH_MS = 30 * DAY_MS;
@@ -30,15 +36,19 @@ export class CourseService {
   private readonly sources: ActivitySources;
   private readonly store: ClassStore;
 
-  private constructor(sources: ActivitySources, secret: string) {
+  private constructor(sources: ActivitySources, yearProcess: VerifierProcess, secret: string) {
     this.sources = sources;
     this.store = sources.store;
     this.adjustments = new AdjustmentStore(sources.store.db);
-    this.roster = new CourseRoster(sources.store, sources.exams, this.adjustments, secret);
+    this.roster = new CourseRoster({ ...sources, yearProcess, adjustments: this.adjustments }, secret);
   }
 
-  static async open(sources: ActivitySources): Promise<CourseService> {
-    return new CourseService(sources, await sources.store.getOrCreateSetting('courseSecret', newId));
+  static async open(sources: ActivitySources, yearProcess: VerifierProcess): Promise<CourseService> {
+    return new CourseService(
+      sources,
+      yearProcess,
+      await sources.store.getOrCreateSetting('courseSecret', newId),
+    );
   }
 
   /**
@@ -60,6 +70,8 @@ export class CourseService {
       gradingVersion: 2,
     } as const;
     const drafts = activities.map((planned) => draftActivity(this.sources, course, planned));
+    const definitions = drafts.map((draft) => draft.definition);
+    for (const activity of definitions) requireChallenge(activity, definitions);
     const ids = drafts.map((draft) => draft.id);
     const definition = { kind: 'course', ...course, activities: ids, current: null, rule } as const;
     return getOrCreateClass(this.store, { id, created, definition }, drafts);
@@ -85,6 +97,7 @@ export class CourseService {
     if (course.activities.length >= MAX_COURSE_ACTIVITIES)
       throw new HttpError(400, 'tooManyActivities', MAX_COURSE_ACTIVITIES);
     const draft = draftActivity(this.sources, course, planned);
+    requireChallenge(draft.definition, await loadActivities(this.store, course));
     await getOrCreateClass(this.store, withParent(draft, course));
     await this.append(course.id, draft.id);
   }

@@ -2,18 +2,19 @@ import {
   type ActivitySettings,
   DEFAULT_LAB_OPTIONS,
   getLatestDeletionTime,
+  hasOwnDesigns,
   type InstructorCommandBody,
   type PlannedActivity,
   type PlannedLab,
 } from '#classroom';
 import { commandSpecs, type FaultOnTarget } from '#domain';
 import { QUIZ_EXAM_ID } from '#exam';
-import { isChallenge } from '#session';
 import type { ActivityDefinition, Course } from '../class-kinds.ts';
+import { draftRequestedLab } from '../draft-level.ts';
 import { draftExamSession } from '../exam/exam-session.ts';
 import type { HostedExamService } from '../exam/hosted-exam-service.ts';
-import { type LevelProvider, loadLevelOrThrow } from '../level-provider.ts';
-import { type ClassDraft, draftLab } from '../new-class.ts';
+import type { LevelProvider } from '../level-provider.ts';
+import type { ClassDraft } from '../new-class.ts';
 import { HttpError } from '../requests.ts';
 import { newId } from '../secrets.ts';
 import type { ClassStore } from '../store/class-store.ts';
@@ -71,6 +72,14 @@ export function draftActivity(
   return { ...draft, definition: withActivitySettings({ ...draft.definition, grading }, planned) };
 }
 
+/** Rejects a year in which trainees operate their own designs, unless its challenge is among the activities. */
+export function requireChallenge(activity: ActivityDefinition, others: readonly ActivityDefinition[]): void {
+  if (activity.kind !== 'lab' || !hasOwnDesigns(activity)) return;
+  const challengeId = activity.year?.challengeId;
+  if (!others.some((one) => one.kind === 'lab' && one.levelId === challengeId))
+    throw new HttpError(400, 'needsChallenge', challengeId);
+}
+
 function draftContent(
   { exams, examSource, levels }: ActivitySources,
   { title, owner, keptUntil }: CourseFields,
@@ -78,10 +87,12 @@ function draftContent(
 ): ClassDraft<ActivityDefinition> {
   const common = { keptUntil, ...(owner === undefined ? {} : { owner }) };
   if ('lab' in planned) {
-    const level = loadLevelOrThrow(levels, planned.lab, planned.level);
-    if (isChallenge(level) && planned.lesson?.length) throw new HttpError(400, 'notInChallenge', planned.lab);
-    const options = { ...common, title, levelId: planned.lab, seeds: 'own', clock: 'own' } as const;
-    return { ...draftLab(newId(), level, options), commands: toCommands(planned) };
+    const { lab: levelId, level, design, lesson } = planned;
+    const options = { ...common, title, levelId, seeds: 'own', yearSeeds: 'same', clock: 'own' } as const;
+    const draft = draftRequestedLab(newId(), levels, { ...options, level, design });
+    if (draft.definition.isChallenge && lesson?.length) throw new HttpError(400, 'notInChallenge', levelId);
+    if (draft.definition.year && lesson?.length) throw new HttpError(400, 'notInYear');
+    return { ...draft, commands: toCommands(planned) };
   }
   const window = { from: exams.now(), until: getLatestDeletionTime(keptUntil), keptDays: 0 };
   const request = { title, password: '', draw: 'own', ...window } as const;

@@ -21,6 +21,7 @@ async function toPlannedActivity(store: ClassStore, activity: Activity): Promise
       const lesson = await readLesson(store, activity.id);
       return {
         lab: activity.levelId,
+        ...(activity.year && { design: activity.year.design }),
         ...schedule,
         ...activity.options,
         attempts: activity.grading?.attemptLimit,

@@ -19,6 +19,7 @@ import {
 } from '#classroom';
 import { toClassRecord } from '../class-format.ts';
 import type { Activity, AnyClass, Course, Lab, SeatIn } from '../class-kinds.ts';
+import { isSlowToVerify } from '../class-kinds.ts';
 import { waitForDesigns } from '../design-wait.ts';
 import { mapInSlices } from '../event-loop.ts';
 import { readHistory, readNamedHistory } from '../history/history-store.ts';
@@ -206,14 +207,14 @@ async function readColumn(
   const activity = describeActivity(stored, context.course);
   if (stored.kind === 'lab') {
     const read = (some: readonly ActivitySeat[]) => readLabCells(context, stored, activity, some);
-    return { activity, cells: await (stored.isChallenge ? readChallengeCells(seats, read) : read(seats)) };
+    return { activity, cells: await (isSlowToVerify(stored) ? readSlowCells(seats, read) : read(seats)) };
   }
   const adjustmentOf = (trainee: string) => context.historyOf(trainee, activity.id).at(-1);
   return { activity, cells: await readExamCells(context.services, activity, seats, adjustmentOf) };
 }
 
-/** Marks the cells whose designs are still waiting to be evaluated, so that they do not hold up the gradebook. */
-async function readChallengeCells(
+/** Marks the cells whose designs or years are still being verified, so that they do not hold up the gradebook. */
+async function readSlowCells(
   seats: readonly ActivitySeat[],
   read: (seats: readonly ActivitySeat[]) => Promise<Column['cells']>,
 ): Promise<Column['cells']> {

@@ -1,5 +1,5 @@
 import type { DeliveryProblem } from '#classroom';
-import { isLabSeat } from '../class-kinds.ts';
+import { isLabSeat, isSlowToVerify } from '../class-kinds.ts';
 import { describeError } from './call-platform.ts';
 import { type LtiClient, ScoreRequestError } from './lti-client.ts';
 import type { LtiContext } from './lti-context.ts';
@@ -84,8 +84,8 @@ export class GradePassback {
   }
 
   /**
-   * Returns the seat with its current score. A challenge's score is computed in the background and sent after a
-   * later poll, so that an evaluation does not hold up other learners' grades.
+   * Returns the seat with its current score. The score of a challenge or a year is computed in the background
+   * and sent after a later poll, so that it does not hold up other learners' grades.
    */
   private async update(stored: LtiSeat): Promise<LtiSeat | null> {
     if (this.evaluating.has(stored.seat)) return null;
@@ -93,7 +93,7 @@ export class GradePassback {
     const seat = await this.context.services.store.seatBy('id', stored.seat);
     if (seat === null) return stored;
     const updating = updateScore(this.context, seat, stored);
-    if (!isLabSeat(seat) || !seat.class.isChallenge) return updating;
+    if (!isLabSeat(seat) || !isSlowToVerify(seat.class)) return updating;
     this.evaluating.add(seat.id);
     // After a failure, the score is still out of date, so the next poll tries again.
     void updating.catch(() => {}).finally(() => this.evaluating.delete(seat.id));

@@ -1,7 +1,9 @@
 import { DAY_MS, type GradingRule, gradingRules } from '#classroom';
+import { toChallengeId } from '#session';
 import type { Activity, ClassLabDefinition, ExamDefinition } from '../class-kinds.ts';
+import { draftRequestedLab } from '../draft-level.ts';
 import { draftExamSession } from '../exam/exam-session.ts';
-import { type ClassDraft, draftLab, getOrCreateClass } from '../new-class.ts';
+import { type ClassDraft, getOrCreateClass } from '../new-class.ts';
 import { HttpError } from '../requests.ts';
 import { hashToken, newPassword } from '../secrets.ts';
 import { deriveLtiSeatId, sanitizeName } from './assign-seat.ts';
@@ -55,19 +57,21 @@ export async function getOrCreateLinkClass(context: LtiContext, launch: LinkLaun
 }
 
 function draftLinkLab(
-  { loadLevel }: LtiContext,
+  { loadLevel, services }: LtiContext,
   id: string,
   levelId: string,
   { client, link }: LinkLaunch,
 ): ClassDraft<ClassLabDefinition> {
-  const level = loadLevel(levelId);
+  const challenge = loadLevel(toChallengeId(levelId) ?? levelId);
+  const level = loadLevel(levelId) ?? (challenge?.yearPlan === undefined ? null : challenge);
   if (level === null)
     throw new LaunchError(
       'noLevel',
       `A link in ${client.platform.issuer} specifies the unknown level ${quote(levelId)}. Set its custom parameter to a valid level ID, such as level=01-first-cluster.`,
     );
   const title = sanitizeName(link.title ?? '') || sanitizeName(level.texts['en']?.title ?? '') || levelId;
-  return draftLab(id, level, { title, levelId, seeds: 'own', clock: 'own' });
+  const options = { title, levelId, seeds: 'own', yearSeeds: 'same', clock: 'own' } as const;
+  return draftRequestedLab(id, { ids: () => services.levels.ids(), load: loadLevel }, options);
 }
 
 function draftLinkExam(

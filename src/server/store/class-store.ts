@@ -39,6 +39,8 @@ export interface SeatLinks {
   /** The ID of the trainee's seat in the course that the class belongs to. */
   readonly trainee?: string;
   readonly enrollment?: Enrollment | undefined;
+  /** The level that the seat plays instead of its lab's. */
+  readonly level?: CompiledLevel | undefined;
   /** Marks a further seat of the same trainee. Its ID takes the place of its name as the unique key. */
   readonly isRetake?: boolean;
 }
@@ -158,7 +160,7 @@ export class ClassStore {
     { id, classId, name, seed }: Omit<SeatIn, 'class'>,
     tokenHash: string,
     joined: number,
-    { trainee, enrollment, isRetake }: SeatLinks = {},
+    { trainee, enrollment, level, isRetake }: SeatLinks = {},
   ): Promise<boolean> {
     const names = { ...toNameColumns(name), ...(isRetake && { called: id }) };
     await this.db.transaction().execute(async (db) => {
@@ -169,6 +171,7 @@ export class ClassStore {
         .onConflict((conflict) => conflict.doNothing())
         .execute();
       if (trainee !== undefined) await insertForSeat(db, 'activity_seats', id, { trainee });
+      if (level !== undefined) await insertForSeat(db, 'seat_levels', id, { body: toJson(level) });
       if (enrollment !== undefined)
         await insertForSeat(db, 'exam_seats', id, { ...enrollment, extra: 0, late: 0 });
     });

@@ -8,6 +8,7 @@ import { coursesMigration } from './migrations/005-courses.ts';
 import { gradingMigration } from './migrations/006-grading.ts';
 import { historyMigration } from './migrations/007-history.ts';
 import { ltiDeliveryMigration } from './migrations/008-lti-delivery.ts';
+import { seatLevelsMigration } from './migrations/009-seat-levels.ts';
 import { StorageError } from './storage-error.ts';
 
 /** SQL statements by migration name. They must work in both SQLite and PostgreSQL. */
@@ -26,6 +27,7 @@ export const MIGRATIONS: Migrations = {
   '006-grading': gradingMigration,
   '007-history': historyMigration,
   '008-lti-delivery': ltiDeliveryMigration,
+  '009-seat-levels': seatLevelsMigration,
 };
 
 const toMigration = (statements: readonly string[]): Migration => ({

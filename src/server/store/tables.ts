@@ -57,6 +57,7 @@ export interface Tables {
   };
   activity_seats: OfSeat & { trainee: string };
   levels: { hash: string; body: Json<CompiledLevel> };
+  seat_levels: OfSeat & { body: Json<CompiledLevel> };
   orders: { class: string; n: number; id: string; given: number; body: Json<InstructorCommandBody> };
   pieces: OfSeat & { attempt: number; first: number; last: number; entries: Json<readonly LogEntry[]> };
   states: OfSeat & { body: Json<ReportedDeskState> };
@@ -112,6 +113,7 @@ export interface Tables {
 /** Tables that have both a `seat` and a `class` column. */
 export const SEAT_TABLES = [
   'activity_seats',
+  'seat_levels',
   'pieces',
   'states',
   'past_states',

@@ -2,6 +2,7 @@ import type { Design } from '#domain';
 import type { LabRun } from '#exam';
 import type { CompiledLevel } from '#levels';
 import { evaluateDesign } from '#session';
+import { buildOwnYear, type OwnYearRequest } from './build-own-year.ts';
 import { replayExamLab } from './replay-exam-lab.ts';
 import type { LogUpdate, RunVerifier } from './run-verifier.ts';
 
@@ -11,6 +12,7 @@ export type VerifierRequest =
   | { readonly t: 'faults'; readonly seats: readonly string[] }
   | { readonly t: 'initialFaults'; readonly level: CompiledLevel; readonly seed: number }
   | { readonly t: 'design'; readonly level: CompiledLevel; readonly design: Design }
+  | ({ readonly t: 'ownYear' } & OwnYearRequest)
   | { readonly t: 'forget'; readonly key: string }
   | {
       readonly t: 'room';
@@ -34,6 +36,8 @@ export function handleVerifierRequest(verifier: RunVerifier, request: VerifierRe
       return verifier.initialFaults(request.level, request.seed);
     case 'design':
       return evaluateDesign(request.level, request.design).scores;
+    case 'ownYear':
+      return buildOwnYear(request);
     case 'forget':
       return verifier.forget(request.key);
     case 'room':

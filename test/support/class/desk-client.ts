@@ -3,6 +3,7 @@ import {
   Desk,
   DeskConnection,
   type DisconnectReason,
+  getRunSeed,
   type SavedDeskState,
   type Seat,
   type ServerMessage,
@@ -76,7 +77,8 @@ export class DeskClient {
   ): Promise<DeskClient> {
     const stored = await new InstructorClient(url).setToken(token).request<StoredSeat>('GET', 'seat');
     const session =
-      (await resume?.(stored)) ?? createSession({ level: stored.level, seed: stored.seat.seed });
+      (await resume?.(stored)) ??
+      createSession({ level: stored.level, seed: getRunSeed(stored.seat.seed, stored.seat.settings) });
     return new DeskClient(url, token, stored.seat, session, memory);
   }
 

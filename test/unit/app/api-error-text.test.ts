@@ -9,6 +9,8 @@ it.each([
   ['notRestorable', 'already been restored'],
   ['noKeptGrade', 'no longer keeps a grade'],
   ['notInChallenge', 'is a design challenge'],
+  ['notInYear', 'gets its events from its seed'],
+  ['noOwnDesign', 'Submit a design'],
   ['designsPending', 'still evaluating designs'],
 ])('explains the error %s', async (code, text) => {
   await initI18n('en');

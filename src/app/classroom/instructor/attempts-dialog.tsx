@@ -12,6 +12,7 @@ import { formatDateTime } from '../trainee/activity-text.ts';
 import { describePoints, formatPoints } from '../trainee/grade-text.ts';
 import { formatDiagnosis } from './diagnosis-text.ts';
 import { formatWeaknesses } from './weakness-text.ts';
+import { describeYear } from './year-results.ts';
 
 /** Every attempt by one trainee, each with a link to its debrief. */
 export function AttemptsDialog(props: {
@@ -55,7 +56,8 @@ export function AttemptsDialog(props: {
                     })}
                   </p>
                 )}
-                {score !== null && row !== null && row.design === undefined && (
+                {score !== null && row?.year && <p className="class-quiet">{describeYear(row)}</p>}
+                {score !== null && row !== null && row.design === undefined && !row.year && (
                   <p className="class-quiet">
                     {t('attempts.details', {
                       lost: formatNumber(row.lostUserMs / USER_MS_PER_MINUTE),

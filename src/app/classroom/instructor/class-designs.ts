@@ -12,7 +12,7 @@ export const ClassDesigns = lazyView(async () => {
   return ClassDesignPlot;
 });
 
-/** Returns the score of the design that a desk has submitted, or null if there is no verified one. */
+/** Returns the score of a desk's submitted design or finished year, or null if there is no verified one. */
 export const findSubmittedScore = ({ row, doubt, attempts }: DeskOverview): AttemptResult['score'] =>
   doubt === null && row !== null && row.outcome !== 'running' ? (attempts.at(-1)?.score ?? null) : null;
 

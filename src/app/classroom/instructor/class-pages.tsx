@@ -10,9 +10,10 @@ import { CourseDashboard } from './course/course-dashboard.tsx';
 import { NewCoursePage } from './course/new-course-page.tsx';
 import { NEW_COURSE_ID } from './course/plan-draft.ts';
 import { ExamSessionDashboard } from './exam/exam-session-dashboard.tsx';
-import { ProjectorView } from './projector.tsx';
+import { ProjectorView, YearProjectorView } from './projector.tsx';
 import { useClassSnapshot } from './use-class.ts';
 import { SeatDebrief, WatchDeskScreen } from './watch-desk-screen.tsx';
+import { YearClassDebrief } from './year-class-debrief.tsx';
 
 const HandoutPage = lazyView(async () => (await import('./handout/handout-page.tsx')).HandoutPage);
 
@@ -39,14 +40,17 @@ export function ClassViewRouter({
 
 function WholeClass(props: { readonly classId: string; readonly view: 'desks' | 'debrief' | 'projector' }) {
   const { classId, view } = props;
-  // The debrief of a challenge replays nothing, so it can follow the designs as they are evaluated.
-  const [isChallenge, setChallenge] = useState(false);
-  const { now, problem } = useClassSnapshot(classId, view !== 'debrief' || isChallenge);
-  if (now !== null && isChallenge !== (now.class.settings.isChallenge === true)) setChallenge(!isChallenge);
+  // The debrief of a challenge or a year replays nothing, so it can follow the results as they are verified.
+  const [isLive, setLive] = useState(false);
+  const { now, problem } = useClassSnapshot(classId, view !== 'debrief' || isLive);
+  const { isChallenge = false, year } = now?.class.settings ?? {};
+  if (now !== null && isLive !== (isChallenge || year !== undefined)) setLive(!isLive);
   if (now === null && problem === null) return <LoadingScreen />;
   if (now === null || problem?.code === 'noClass') return <ClassUnavailablePage problem={problem} />;
+  if (view === 'debrief' && year !== undefined) return <YearClassDebrief snapshot={now} />;
   if (view === 'debrief')
     return isChallenge ? <ChallengeClassDebrief snapshot={now} /> : <ClassDebrief snapshot={now} />;
+  if (view === 'projector' && year !== undefined) return <YearProjectorView snapshot={now} />;
   if (view === 'projector') return <ProjectorView snapshot={now} />;
   return <ClassDashboard snapshot={now} problem={problem} />;
 }

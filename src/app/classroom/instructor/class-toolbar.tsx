@@ -28,7 +28,8 @@ const speeds = ['paused', '1', '10', '60'] as const;
 
 /**
  * The instructor's toolbar. Faults and messages go to the selected desks, or to all if none is selected.
- * Speed changes always apply to the whole class. A design challenge has neither faults nor a clock.
+ * Speed changes always apply to the whole class. A design challenge has neither faults nor a clock, and
+ * a year gets its faults from its seed.
  */
 export function ClassToolbar({
   snapshot,
@@ -43,6 +44,7 @@ export function ClassToolbar({
   const to = seats.length === 0 ? ('all' as const) : seats;
   const recipients = to === 'all' ? t('desk.toAll') : t('desk.toChosen', { count: seats.length });
   const hasSimulation = snapshot.class.settings.isChallenge !== true;
+  const allowsFaults = hasSimulation && snapshot.class.settings.year === undefined;
   const close = () => setOpen('none');
   const sendAndClose = async (bodies: readonly Omit<InstructorCommandBody, 'id'>[]) => {
     if ((await send(bodies)) === null) close();
@@ -67,9 +69,9 @@ export function ClassToolbar({
           onSpeedChange={(pace) => void sendAndClose([{ to: 'all', at: null, pace }])}
         />
       )}
-      {hasSimulation && dialogButton('inject', 'primary')}
+      {allowsFaults && dialogButton('inject', 'primary')}
       {dialogButton('say')}
-      {hasSimulation && dialogButton('plan')}
+      {allowsFaults && dialogButton('plan')}
       <span className="class-quiet">{recipients}</span>
       <ViewLinks snapshot={snapshot} />
       {open === 'none' && <ApiErrorNotice problem={sendError} />}

@@ -17,6 +17,7 @@ import { formatDiagnosisGrade } from './diagnosis-text.ts';
 import type { ClassSnapshot } from './use-class.ts';
 import { useClassLevel } from './use-class-level.ts';
 import { formatWeaknesses } from './weakness-text.ts';
+import { formatYearDowntime, formatYearStage } from './year-results.ts';
 
 const toneOf: Readonly<Record<DeskStatus, StatusTone>> = {
   hand: 'warning',
@@ -45,6 +46,8 @@ export function DeskTableRow(props: DeskTableRowProps) {
   const { t } = useTranslation('class');
   const { desk, snapshot } = props;
   const { acted, attempts } = desk;
+  const { isChallenge, year } = snapshot.class.settings;
+  const Cells = isChallenge ? DesignCells : year ? YearCells : LabCells;
   return (
     <tr data-need={getDeskStatus(desk, snapshot.clock)}>
       <td>
@@ -57,7 +60,7 @@ export function DeskTableRow(props: DeskTableRowProps) {
       </td>
       <th scope="row">{desk.name}</th>
       <StatusCell desk={desk} clock={snapshot.clock} />
-      {snapshot.class.settings.isChallenge ? <DesignCells {...props} /> : <LabCells {...props} />}
+      <Cells {...props} />
       <td>
         {acted === null
           ? t('desk.never')
@@ -94,6 +97,24 @@ function LabCells({ desk, titles }: Pick<DeskTableRowProps, 'desk' | 'titles'>) 
         <Objective desk={desk} titles={titles} />
       </td>
       <td className="desk-number">{row === null ? '' : formatClock(row.now)}</td>
+    </>
+  );
+}
+
+function YearCells({ desk }: Pick<DeskTableRowProps, 'desk'>) {
+  const { t } = useTranslation('class');
+  const row = desk.doubt === null ? desk.row : null;
+  const medal = findSubmittedScore(desk)?.medal ?? 'none';
+  return (
+    <>
+      <td className="desk-number" data-alarm={row !== null && row.withoutMail > 0}>
+        {row && formatNumber(row.withoutMail)}
+      </td>
+      <td className="desk-number">{row && formatYearDowntime(row)}</td>
+      <td>
+        {medal === 'none' ? row && formatYearStage(row) : <MedalBadge medal={medal} />}
+        {row?.year?.isRelaxed && <small>{t('years.relaxed')}</small>}
+      </td>
     </>
   );
 }

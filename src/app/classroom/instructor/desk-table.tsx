@@ -11,6 +11,7 @@ import type { ClassSnapshot } from './use-class.ts';
 
 const LAB_COLUMNS = ['withoutMail', 'downtime', 'objective', 'time'] as const;
 const CHALLENGE_COLUMNS = ['cost', 'expectedDowntime', 'result'] as const;
+const YEAR_COLUMNS = ['withoutMail', 'downtime', 'result'] as const;
 
 /** Lists the desks, with those that most need help at the top. */
 export function DeskTable(props: {
@@ -33,7 +34,8 @@ export function DeskTable(props: {
     if (!next.delete(id)) next.add(id);
     props.onChoose(next);
   };
-  const figures = snapshot.class.settings.isChallenge ? CHALLENGE_COLUMNS : LAB_COLUMNS;
+  const { isChallenge, year } = snapshot.class.settings;
+  const figures = isChallenge ? CHALLENGE_COLUMNS : year ? YEAR_COLUMNS : LAB_COLUMNS;
   const columns = ['name', 'needs', ...figures, 'idle', 'hints', 'attempts', 'actions'] as const;
   const isAll = desks.every(({ id }) => chosen.has(id));
   return (

@@ -1,6 +1,7 @@
 import type { CourseCatalog } from '#classroom';
 import { i18n, selectTranslation, t } from '#i18n';
 import type { CourseMetadata } from '#levels';
+import { toYearLevelId } from '#session';
 import { levelsInTeachingOrder } from '../../platform/progress/course-order.ts';
 import { useServices } from '../../platform/services.ts';
 import { useStore } from '../../platform/store/external-store.ts';
@@ -75,6 +76,26 @@ export function useLevelChoices(serverLevels: CourseCatalog['levels']): readonly
       ),
     ),
   ];
+}
+
+/** A typical year takes ten minutes for each quarter, and a few more for the result. */
+const YEAR_MINUTES = 45;
+
+/** Lists the years of the built-in design challenges. */
+export function listYearChoices(
+  levels: readonly LevelChoice[],
+): readonly (LevelChoice & { readonly challengeId: string })[] {
+  return levels
+    .filter(({ id }) => levelsInTeachingOrder.some((level) => level.id === id && level.isChallenge))
+    .map((challenge) => ({
+      ...challenge,
+      id: toYearLevelId(challenge.id),
+      challengeId: challenge.id,
+      label: t('class:years.label', { title: challenge.label }),
+      group: t('class:years.group'),
+      facts: [t('app:course.minutes', { minutes: YEAR_MINUTES })],
+      minutes: YEAR_MINUTES,
+    }));
 }
 
 /** Groups levels under their headings, in the order in which the headings first appear. */

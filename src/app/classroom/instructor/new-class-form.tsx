@@ -16,7 +16,8 @@ import { Form } from '../../shell/controls/form.tsx';
 import { catalogSchema } from './course/instructor-schemas.ts';
 import { NameField } from './form-controls.tsx';
 import { useInstructorApi, useInstructorQuery } from './instructor-api.ts';
-import { useLevelChoices } from './level-choices.ts';
+import { listYearChoices, useLevelChoices } from './level-choices.ts';
+import { YearDesignField } from './year-design-field.tsx';
 
 /** Creates a class that plays one level. */
 export function NewClassForm() {
@@ -24,18 +25,21 @@ export function NewClassForm() {
   const api = useInstructorApi();
   const { storage } = useServices();
   const catalog = useInstructorQuery('catalog', catalogSchema);
-  const levels = useLevelChoices(catalog.data?.levels ?? []);
+  const labs = useLevelChoices(catalog.data?.levels ?? []);
+  const years = listYearChoices(labs);
+  const levels = [...labs, ...years];
   const [levelId, setLevelId] = useState(levelIndex[1]?.id ?? '');
   const [problem, setProblem] = useState<ApiError | null>(null);
   // The ID changes with the settings, but not on a retry.
   const [requestId, setRequestId] = useState(createRequestId);
   const chosen = levels.find((level) => level.id === levelId);
+  const year = years.find(({ id }) => id === levelId);
   const isChallenge = levelIndex.some((level) => level.id === levelId && level.isChallenge);
   const today = new Intl.DateTimeFormat(i18n.language, { dateStyle: 'medium' }).format(Date.now());
   const submit = async (form: FormData) => {
-    const { title, seeds = 'same', clock = 'own' } = Object.fromEntries(form);
+    const { title, design, seeds = 'same', clock = 'own' } = Object.fromEntries(form);
     const upload = chosen?.isLocal ? { level: await loadAnyLevel(storage, levelId) } : {};
-    const request = { title, levelId, seeds, clock, requestId, ...upload };
+    const request = { title, levelId, design, seeds, clock, requestId, ...upload };
     const response = await api<ClassRecord>('POST', 'classes', request);
     if (response.ok) navigate({ screen: 'trainer', classId: response.value.id, view: 'desks' });
     else setProblem(response.error);
@@ -52,6 +56,7 @@ export function NewClassForm() {
           options={levels}
           onChange={setLevelId}
         />
+        {year && <YearDesignField challengeId={year.challengeId} offersOwn={false} />}
         {isChallenge ? (
           <p className="class-quiet">{t('designs.selfPaced')}</p>
         ) : (
@@ -64,14 +69,18 @@ export function NewClassForm() {
                 { id: 'own', label: t('trainer.seedsOwn') },
               ]}
             />
-            <RadioGroupField
-              name="clock"
-              label={t('trainer.clock')}
-              options={[
-                { id: 'own', label: t('trainer.clockOwn') },
-                { id: 'class', label: t('trainer.clockClass') },
-              ]}
-            />
+            {year ? (
+              <p className="class-quiet">{t('years.selfPaced')}</p>
+            ) : (
+              <RadioGroupField
+                name="clock"
+                label={t('trainer.clock')}
+                options={[
+                  { id: 'own', label: t('trainer.clockOwn') },
+                  { id: 'class', label: t('trainer.clockClass') },
+                ]}
+              />
+            )}
           </>
         )}
         <ApiErrorNotice problem={problem ?? catalog.problem} />

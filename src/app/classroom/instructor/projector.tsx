@@ -7,6 +7,7 @@ import { ClassDesigns, findSubmittedScore } from './class-designs.ts';
 import { ClassHeader } from './class-header.tsx';
 import { ProjectedCluster } from './projected-cluster.tsx';
 import type { ClassSnapshot } from './use-class.ts';
+import { ClassYears } from './year-views.ts';
 
 /** Shows anonymous class totals and one desk's cluster, or the class's designs, for display on a projector. */
 export function ProjectorView({ snapshot }: { readonly snapshot: ClassSnapshot }) {
@@ -74,6 +75,19 @@ export function ProjectorView({ snapshot }: { readonly snapshot: ClassSnapshot }
           />
         )}
         {!isChallenge && shown !== '' && <ProjectedCluster key={shown} seatId={shown} />}
+      </main>
+    </div>
+  );
+}
+
+/** Compares the years of a class anonymously, for display on a projector. */
+export function YearProjectorView({ snapshot }: { readonly snapshot: ClassSnapshot }) {
+  const { t } = useTranslation('class');
+  return (
+    <div className="app-screen">
+      <main className="app-page trainer trainer-wide projector" id="main" tabIndex={-1}>
+        <ClassHeader snapshot={snapshot} />
+        <ClassYears snapshot={snapshot} nameOf={(_, index) => t('projector.desk', { number: index + 1 })} />
       </main>
     </div>
   );

@@ -10,6 +10,7 @@ import { formatElapsedTime } from './elapsed-time.ts';
 import { formatCsv } from './spreadsheet/csv.ts';
 import type { CellValue, Table } from './spreadsheet/table.ts';
 import type { ClassSnapshot } from './use-class.ts';
+import { describeYear, toYearCells, YEAR_COLUMNS } from './year-results.ts';
 
 /** Rounds downtime as the dashboard does. */
 const minutesOf = (ms: number): number => Math.round(ms / 60_000);
@@ -37,6 +38,7 @@ function summarizeEarlierAttempts(desk: DeskOverview, t: TFunction<'class'>): st
   const summaries = desk.attempts.slice(0, -1).map((result) => {
     const { attempt, score, row, faults } = result;
     const status = t(`attempts.status.${attemptStatus(result, desk)}`);
+    if (score && row?.year) return t('years.summary', { attempt, status, year: describeYear(row) });
     return row?.design === undefined
       ? t('attempts.summary', {
           attempt,
@@ -55,8 +57,9 @@ function summarizeEarlierAttempts(desk: DeskOverview, t: TFunction<'class'>): st
 
 /** Lists a class's results: one row per trainee, with the current attempt and earlier ones. */
 export function buildClassResultsTable(snapshot: ClassSnapshot, t: TFunction<'class'>): Table {
-  const { levelTitles, levelId, isChallenge } = snapshot.class.settings;
+  const { levelTitles, levelId, isChallenge, year } = snapshot.class.settings;
   const added = isChallenge ? DESIGN_COLUMNS : [];
+  const yearColumns = year ? YEAR_COLUMNS : [];
   const rows = snapshot.desks.map((desk) => {
     // An unverified run has no figures. A 0 would read as a perfect score.
     const row = desk.doubt === null ? desk.row : null;
@@ -67,7 +70,7 @@ export function buildClassResultsTable(snapshot: ClassSnapshot, t: TFunction<'cl
       name: desk.name,
       needs: formatDeskStatus(desk, snapshot.clock),
       lost: run && minutesOf(run.lostUserMs),
-      objective: row && `${row.met} / ${row.objectives}`,
+      objective: year ? null : row && `${row.met} / ${row.objectives}`,
       time: run && formatElapsedTime(run.now),
       hints: desk.hints,
       helped: row?.helped ?? 0,
@@ -83,11 +86,13 @@ export function buildClassResultsTable(snapshot: ClassSnapshot, t: TFunction<'cl
     return [
       ...COLUMNS.map((column) => cells[column] ?? ''),
       ...added.map((column) => toDesignCells(row)[column]),
+      ...yearColumns.map((column) => toYearCells(row)[column] ?? ''),
     ];
   });
   const headings = [
     ...COLUMNS.map((column) => t(`desk.col.${column}`)),
     ...added.map((column) => t(`designs.column.${column}`)),
+    ...yearColumns.map((column) => t(`years.column.${column}`)),
   ];
   return [headings, ...rows];
 }

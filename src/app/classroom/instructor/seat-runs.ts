@@ -4,6 +4,7 @@ import {
   type DeskView,
   deskViewSchema,
   getLevelStorageKey,
+  hasOwnDesigns,
   type LogEntry,
   logEntrySchema,
   type Seat,
@@ -84,7 +85,9 @@ export async function replaySeatAttempt(
   const response = await fetchSeatLog(api, seatId, attempt === undefined ? 'log' : `attempts/${attempt}`);
   if (!response.ok) return response;
   const { seat, state, entries } = response.value;
-  const fetched = await fetchClassLevel(api, getLevelStorageKey(seat.settings));
+  const fetched = hasOwnDesigns(seat.settings)
+    ? validateResponse(await api('GET', `seats/${seatId}/level`), levelSchema)
+    : await fetchClassLevel(api, getLevelStorageKey(seat.settings));
   if (!fetched.ok) return fetched;
   const level = fetched.value;
   const { seed } = seat;

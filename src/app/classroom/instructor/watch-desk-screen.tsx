@@ -2,7 +2,7 @@ import { useEffect, useMemo } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { DeskView } from '#classroom';
 import { type CompiledLevel, consoleIds } from '#levels';
-import { isChallenge, type Session } from '#session';
+import { isChallenge, isYear, type Session } from '#session';
 import type { Game } from '../../game/game.ts';
 import { getLocalizedLevelText } from '../../game/level-text.ts';
 import { useSessionValue } from '../../game/use-frame.ts';
@@ -22,6 +22,7 @@ import { useResolvedValue } from '../../shell/use-resolved-value.ts';
 import { useInstructorApi } from './instructor-api.ts';
 import { replaySeatAttempt } from './seat-runs.ts';
 import { createWatchRequest, type WatchedDesk } from './watch-desk.ts';
+import { WatchedYear, YearResult } from './year-views.ts';
 
 const RETRY_MS = 2000;
 
@@ -55,9 +56,11 @@ interface DeskProps {
 function LiveDesk(props: DeskProps) {
   const problem = useStore(props.desk.problem);
   if (problem?.code === 'noSeat') return <NoSeat problem={problem} classId={props.classId} />;
-  return (
-    <GameLayout game={props.game} onRestart={() => {}} aside={<WatchPanel {...props} problem={problem} />} />
-  );
+  const { game, classId } = props;
+  const aside = <WatchPanel {...props} problem={problem} />;
+  if (isYear(game.session.level))
+    return <WatchedYear game={game} aside={aside} back={<DashboardLink classId={classId} />} />;
+  return <GameLayout game={game} onRestart={() => {}} aside={aside} />;
 }
 
 /** Explains why the desk cannot be shown, and links back to the dashboard. */
@@ -189,5 +192,6 @@ export function SeatDebrief({
       {t(attempt === undefined ? 'follow.toAll' : 'attempts.back', { name: log.seat.name, attempt })}
     </LinkButton>
   );
+  if (isYear(session.level)) return <YearResult session={session} actions={back} />;
   return <DebriefView mode="watch" session={session} back={back} />;
 }

@@ -4,6 +4,7 @@ import { loadTranslations } from '#i18n';
 import { err, ok } from '#kernel';
 import type { Pacer } from '#session';
 import type { Game } from '../../game/game.ts';
+import { getPermissions } from '../../game/modes.ts';
 import type { RunControls, RunRequest } from '../../game/run-request.ts';
 import { rejectObserver } from '../../game/wrap-session.ts';
 import type { ApiError } from '../../platform/api/api-request.ts';
@@ -72,6 +73,7 @@ export function createWatchRequest(
         view,
         problem,
         exit: { screen: 'trainer', classId, view: { seat: seatId, isPast: true } } as const,
+        ...(log.seat.settings.year && { limits: getPermissions('year') }),
         createPacer: () => pausedPacer,
         submit(command: Command) {
           if (control.status.get() !== 'have') return rejectObserver(command);

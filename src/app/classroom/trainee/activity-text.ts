@@ -3,7 +3,7 @@ import { i18n, selectTranslation, t } from '#i18n';
 import { findModule } from '../../platform/progress/course-order.ts';
 import { localize } from '../../shell/module-title.ts';
 
-type Nameable = Pick<CourseActivity, 'kind' | 'levelId' | 'titles'>;
+type Nameable = Pick<CourseActivity, 'kind' | 'levelId' | 'titles' | 'year'>;
 
 /** Returns each activity with a name that shows its kind. Labs are numbered. */
 export function withNames<T extends Nameable>(
@@ -11,10 +11,10 @@ export function withNames<T extends Nameable>(
 ): readonly (T & { readonly name: string })[] {
   let labs = 0;
   return activities.map((activity) => {
-    const { kind, levelId, titles } = activity;
+    const { kind, levelId, titles, year } = activity;
     labs += Number(kind === 'lab');
     const title = selectTranslation(titles, i18n.language) ?? levelId;
-    return { ...activity, name: t(`courses:name.${kind}`, { number: labs, title }) };
+    return { ...activity, name: t(`courses:name.${year ? 'year' : kind}`, { number: labs, title }) };
   });
 }
 

@@ -96,9 +96,12 @@ function MessageHistory({ activeSeat }: { readonly activeSeat: ActiveSeat }) {
 }
 
 /** Names the aids that the instructor turned off, so that the trainee does not look for them. */
-function DisabledAids({ activeSeat: { game } }: { readonly activeSeat: ActiveSeat }) {
+function DisabledAids({ activeSeat: { game, seat } }: { readonly activeSeat: ActiveSeat }) {
   const { t } = useTranslation('class');
-  const aids = (['hints', 'coach', 'clusterView'] as const).filter((aid) => !game.can[aid]);
+  const offered = seat.settings.year
+    ? (['clusterView'] as const)
+    : (['hints', 'coach', 'clusterView'] as const);
+  const aids = offered.filter((aid) => !game.can[aid]);
   if (aids.length === 0) return null;
   const list = aids.map((aid) => t(`strip.aid.${aid}`)).join(', ');
   return <p className="class-quiet">{t('strip.aidsOff', { list })}</p>;

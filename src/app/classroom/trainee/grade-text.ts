@@ -65,6 +65,7 @@ export function listGradeNotes(
   return [
     counted && t(hasPassed(cell) ? 'courses:status.passed' : 'courses:status.failed'),
     counted && counted.ending !== undefined && t(`grading:ending.${counted.ending}`),
+    counted && counted.row?.year?.isRelaxed === true && t('class:years.relaxed'),
     counted &&
       counted.faults > 0 &&
       counted.score?.medal !== 'gold' &&

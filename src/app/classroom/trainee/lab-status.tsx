@@ -3,7 +3,7 @@ import { z } from 'zod/mini';
 import { gradingRules } from '#classroom';
 import { getDiagnosisPoints, gradeLab } from '#exam';
 import { ok } from '#kernel';
-import { isCase, isChallenge, type Session } from '#session';
+import { isCase, isChallenge, isYear, type Session } from '#session';
 import { prepareDesignScores } from '../../game/design-scores/prepare-design-scores.ts';
 import { getRestartKind } from '../../game/lab-rules.ts';
 import { useSessionValue } from '../../game/use-frame.ts';
@@ -65,7 +65,10 @@ export function useRestartWarning(activeSeat: ActiveSeat): string | undefined {
     const limit = left === undefined ? '' : t('restart.left', { count: left });
     return `${limit} ${t(`rule.${rule ?? settings.grading?.rule ?? 'best'}`)}`.trim();
   };
-  const current = isRunning && notice !== 'attemptLimit' ? [t('restart.usesAttempt')] : [];
+  const current =
+    isRunning && notice !== 'attemptLimit'
+      ? [t(settings.year ? 'restart.endsYear' : 'restart.usesAttempt')]
+      : [];
   return [...current, describeNext(), t(`restart.${settings.isChallenge ? 'challenge' : kind}`)].join(' ');
 }
 
@@ -77,7 +80,7 @@ export function LabGradingStatus({ activeSeat }: { readonly activeSeat: ActiveSe
   const isRunning = useSessionValue(game.session, ({ goal }) => goal.outcome === 'running');
   const hasSeenAnswer = useHasSeenAnswer(game);
   const { level } = game.session;
-  const labKind = isChallenge(level) ? 'challenge' : 'graded';
+  const labKind = isChallenge(level) ? 'challenge' : isYear(level) ? 'year' : 'graded';
   const kind = hasSeenAnswer ? 'forfeited' : isCase(level) ? 'case' : labKind;
   const rule = currentRule ?? seat.settings.grading?.rule ?? 'best';
   return (

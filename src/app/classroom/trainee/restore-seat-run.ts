@@ -1,6 +1,6 @@
 import {
   getAttemptNumber,
-  getRoundSeed,
+  getRunSeed,
   type Round,
   type SavedDeskState,
   type Seat,
@@ -31,7 +31,7 @@ export interface RestoredRun {
 
 /** Begins an attempt with an empty log. */
 export const startRun = ({ seat, level }: SeatResponse, memory: SavedDeskState): RestoredRun => ({
-  session: createSession({ level, seed: getRoundSeed(seat.seed, memory) }),
+  session: createSession({ level, seed: getRunSeed(seat.seed, seat.settings, memory) }),
   memory,
   run: null,
 });
@@ -76,7 +76,7 @@ export async function restoreLatestRun(
     hasSeenAnswer,
     seenAnswers,
   };
-  const seed = getRoundSeed(response.seat.seed, response);
+  const seed = getRunSeed(response.seat.seed, response.seat.settings, response);
   const replayed = await replayRun(response.level, seed, { ...response, hash: null });
   // A run that cannot be replayed stays on the server, flagged, and the trainee starts the next attempt.
   return replayed.ok

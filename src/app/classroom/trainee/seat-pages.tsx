@@ -11,6 +11,7 @@ import { GameLayout } from '../../play/room/room-screen.tsx';
 import { ActionButton, LinkButton } from '../../shell/controls/button.tsx';
 import { Card } from '../../shell/controls/card.tsx';
 import { ConfirmDialog } from '../../shell/controls/dialog.tsx';
+import { lazyWithTexts } from '../../shell/lazy-with-texts.ts';
 import { LoadingScreen } from '../../shell/loading-screen.tsx';
 import { TraineeClassPanel } from './class-panel.tsx';
 import type { FoundSeat, LabSeat } from './find-seat.ts';
@@ -19,6 +20,7 @@ import { useIsGradedAgain, useRestartWarning } from './lab-status.tsx';
 import { type ActiveSeat, createSeatRequest } from './seat-request.ts';
 
 const DebriefView = lazyView(async () => (await import('../../play/debrief/debrief-view.tsx')).DebriefView);
+const SeatYear = lazyWithTexts(async () => (await import('./seat-year.tsx')).SeatYear, 'year');
 
 /** Opens a seat's lab. `onRefused` is called if the seat turns out to be in another state, or is lost. */
 export function SeatScreen(props: {
@@ -79,7 +81,9 @@ function SeatPages(props: {
   return (
     <>
       <Suspense fallback={<LoadingScreen />}>
-        {showsDebrief ? (
+        {activeSeat.seat.settings.year !== undefined ? (
+          <SeatYear activeSeat={activeSeat} restartWarning={restartWarning} onRestart={restart} />
+        ) : showsDebrief ? (
           <SeatDebriefPage activeSeat={activeSeat} onRestart={restart} />
         ) : (
           <GameLayout

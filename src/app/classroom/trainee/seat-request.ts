@@ -7,6 +7,7 @@ import { isLocalLevel } from '../../game/custom-levels/level-identity.ts';
 import type { Game } from '../../game/game.ts';
 import type { GameSetup } from '../../game/game-setup.ts';
 import { getLabOptions, getRestartKind, isGradedLab } from '../../game/lab-rules.ts';
+import { getPermissions } from '../../game/modes.ts';
 import type { Connectable, RunRequest } from '../../game/run-request.ts';
 import { type ApiError, apiRequest } from '../../platform/api/api-request.ts';
 import type { AppServices } from '../../platform/services.ts';
@@ -58,7 +59,7 @@ export function createSeatRequest(
       const { storage } = services;
       const lab = cause === 'open' ? found : await findSeat(storage, pin);
       if (lab.kind !== 'lab') return err(lab);
-      const { response } = lab;
+      const response = lab.response && (await withYearText(lab.response));
       const stored = await readSeat(storage, pin);
       if (stored === null) return err({ kind: 'join' } as const);
       const latest = await restoreLatestRun(stored, response);
@@ -74,6 +75,13 @@ export function createSeatRequest(
       return ok({ ...setup, isReview: notice !== undefined });
     },
   };
+}
+
+/** The server builds a year's level but has no translations, so the browser completes its text. */
+async function withYearText(response: SeatResponse): Promise<SeatResponse> {
+  if (response.seat.settings.year === undefined) return response;
+  const { withAddressPlan } = await import('../../year/address-plan.ts');
+  return { ...response, level: await withAddressPlan(response.level) };
 }
 
 /** Whether the trainee has done nothing yet. On a shared clock, time can pass before their first visit. */
@@ -103,8 +111,9 @@ async function createSetup(
   const receipts = await readMessageReceipts(storage, pin);
   const saveReceipts = (next: readonly string[]) => void writeMessageReceipts(storage, pin, next);
   const { realTime, fixedSeed: _, ...aids } = getLabOptions(seat.settings);
+  const isYear = seat.settings.year !== undefined;
   // Real-time mode must be the first command of a run, so it precedes the desk's scheduled faults.
-  if (realTime && session.query(START_REAL_TIME).ok) session.submit(START_REAL_TIME);
+  if (realTime && !isYear && session.query(START_REAL_TIME).ok) session.submit(START_REAL_TIME);
   const { desk, channel, syncState, connect } = createDeskLink(session, memory, token);
   const store = (state: SavedDeskState, record: RunRecord | null) =>
     writeSeat(storage, pin, { version: 1, token, seat, ...state, run: record });
@@ -113,9 +122,9 @@ async function createSetup(
     session,
     extras: run,
     home: { screen: 'class', pin },
-    exit: { screen: 'class', pin, path: [DEBRIEF_PAGE] },
+    exit: { screen: 'class', pin, ...(!isYear && { path: [DEBRIEF_PAGE] }) },
     // A level that this browser lacks, or has in a different version, must not change its medals.
-    limits: { ...aids, progress: isLocal },
+    limits: isYear ? getPermissions('year', aids) : { ...aids, progress: isLocal },
     grading: isGradedLab(seat.settings)
       ? { hasSeenAnswer: desk.getSavedState().hasSeenAnswer === true }
       : null,

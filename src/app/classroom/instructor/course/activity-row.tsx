@@ -8,6 +8,7 @@ import { ActivityItem, RowButton } from '../../trainee/activity-item.tsx';
 import { describeOrderProblem, listSettingTexts, type NamedActivity } from '../../trainee/activity-text.ts';
 import { IntroductionLink } from '../../trainee/introduction-link.tsx';
 import type { SendChange } from '../instructor-api.ts';
+import { formatYearDesign } from '../year-results.ts';
 import { ActivitySettingsDialog } from './activity-settings-dialog.tsx';
 import { ArrangeButtons } from './plan-editor.tsx';
 
@@ -32,6 +33,7 @@ export function ActivityRow({ isArranging, ...props }: RowProps & { readonly isA
   const facts = [
     isLms ? t(`ruleNote.lms.${kind === 'lab' ? grading.rule : 'exam'}`) : t(`state.${state}`),
     ...listSettingTexts(settings),
+    ...(activity.year ? [formatYearDesign(activity.year)] : []),
     t('facts.graded', { done, all: gradebook.rows.length }),
   ];
   const warning = describeOrderProblem(gradebook.activities[index - 1]?.settings, settings);
@@ -69,10 +71,8 @@ function RunControls(props: RowProps) {
   const [dialog, setDialog] = useState<'settings' | 'close' | null>(null);
   const update = (change: ActivityUpdate) => send('POST', pathOf(props), change);
   const working = gradebook.rows.filter(({ cells }) => isUnfinished(cells[index])).length;
-  const gradedWarning = activity.isChallenge
-    ? 'activities.closeChallengeBody'
-    : 'activities.closeUnfinishedBody';
-  const labWarning = activity.grading.version === 2 ? gradedWarning : 'activities.closeLabBody';
+  const labKind = activity.isChallenge ? 'Challenge' : activity.year ? 'Year' : 'Unfinished';
+  const labWarning = `activities.close${activity.grading.version === 2 ? labKind : 'Lab'}Body` as const;
   const atRisk = gradebook.rows.filter(({ cells, grades }) =>
     canLoseByClosing(activity, cells[index], grades[index], Date.now()),
   );

@@ -4,6 +4,7 @@ import {
   ACTIVITY_MINUTES,
   type ActivityKind,
   type ActivitySettings,
+  type CourseActivity,
   DEFAULT_LAB_OPTIONS,
   DEFAULT_WEIGHT,
   MAX_ATTEMPT_LIMIT,
@@ -22,8 +23,10 @@ import { QuizReviewField, readQuizReview } from './quiz-review-field.tsx';
 
 const INTERLUDE_FIELDS = ['breakBefore', 'teaching'] as const;
 const LAB_OPTIONS = ['hints', 'answerHint', 'coach', 'clusterView', 'realTime', 'fixedSeed'] as const;
+const YEAR_OPTIONS = ['clusterView', 'fixedSeed'] as const;
+type LabOption = (typeof LAB_OPTIONS)[number];
 
-function readSettings(form: FormData, kind: ActivityKind): ActivitySettings {
+function readSettings(form: FormData, kind: ActivityKind, options: readonly LabOption[]): ActivitySettings {
   const due = readText(form, 'due');
   return {
     day: readNumber(form, 'day'),
@@ -38,7 +41,7 @@ function readSettings(form: FormData, kind: ActivityKind): ActivitySettings {
       ? {
           attempts: readNumber(form, 'attempts'),
           optional: form.has('optional'),
-          ...Object.fromEntries(LAB_OPTIONS.map((name) => [name, form.has(name)])),
+          ...Object.fromEntries(options.map((name) => [name, form.has(name)])),
         }
       : {}),
   };
@@ -46,7 +49,7 @@ function readSettings(form: FormData, kind: ActivityKind): ActivitySettings {
 
 /** Edits an activity's place in the timetable, its weight, its homework limits and, for a lab, its options. */
 export function ActivitySettingsDialog(props: {
-  readonly activity: {
+  readonly activity: Pick<CourseActivity, 'year'> & {
     readonly name: string;
     readonly kind: ActivityKind;
     readonly settings: ActivitySettings;
@@ -57,7 +60,8 @@ export function ActivitySettingsDialog(props: {
   readonly onClose: () => void;
 }) {
   const { t } = useTranslation('courses');
-  const { name, kind, settings } = props.activity;
+  const { name, kind, settings, year } = props.activity;
+  const options = year ? YEAR_OPTIONS : LAB_OPTIONS;
   const { day, start, minutes, dueAt } = settings;
   const due = dueAt === undefined ? '' : formatDateTimeInput(dueAt);
   const isQuiz = kind === 'quiz';
@@ -65,7 +69,7 @@ export function ActivitySettingsDialog(props: {
     <ApiFormDialog
       title={name}
       submitLabel={t('save')}
-      onSubmit={(form) => props.onSave(readSettings(form, kind))}
+      onSubmit={(form) => props.onSave(readSettings(form, kind, options))}
       onClose={props.onClose}
     >
       <div className="form-columns">
@@ -112,7 +116,7 @@ export function ActivitySettingsDialog(props: {
         />
       )}
       {isQuiz && <QuizReviewField review={settings.review} />}
-      {kind === 'lab' && <LabFields settings={settings} />}
+      {kind === 'lab' && <LabFields settings={settings} options={options} />}
     </ApiFormDialog>
   );
 }
@@ -150,7 +154,13 @@ function IntroductionField({ moduleId }: { readonly moduleId: string | undefined
   );
 }
 
-function LabFields({ settings }: { readonly settings: ActivitySettings }) {
+function LabFields({
+  settings,
+  options,
+}: {
+  readonly settings: ActivitySettings;
+  readonly options: readonly LabOption[];
+}) {
   const { t } = useTranslation(['courses', 'timetable']);
   return (
     <>
@@ -164,7 +174,7 @@ function LabFields({ settings }: { readonly settings: ActivitySettings }) {
         defaultValue={settings.attempts}
       />
       <FieldGroup label={t('settings.options')}>
-        {LAB_OPTIONS.map((option) => (
+        {options.map((option) => (
           <CheckboxField
             key={option}
             name={option}

@@ -1,26 +1,27 @@
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import type { ActivityKind } from '#classroom';
 import { selectTranslation } from '#i18n';
 import { ActionButton } from '../../../shell/controls/button.tsx';
 import { CheckboxField, FieldGroup, RadioGroupField } from '../../../shell/controls/choice.tsx';
-import { InputField } from '../../../shell/controls/field.tsx';
+import { InputField, SelectField } from '../../../shell/controls/field.tsx';
+import { readText } from '../../../shell/controls/form.tsx';
 import { ApiFormDialog } from '../form-controls.tsx';
-import { groupLevelChoices, useLevelChoices } from '../level-choices.ts';
+import { groupLevelChoices, listYearChoices, useLevelChoices } from '../level-choices.ts';
+import { YearDesignField } from '../year-design-field.tsx';
 import { type AddDialogProps, useSelection } from './add-dialog.ts';
 import { QuizDialog } from './quiz-dialog.tsx';
 import { planExam, planLab } from './suggested-settings.ts';
 
-const DIALOGS = { lab: LabDialog, quiz: QuizDialog, exam: ExamDialog };
+const DIALOGS = { lab: LabDialog, year: YearDialog, quiz: QuizDialog, exam: ExamDialog };
 
-/** The buttons and dialogs that add labs, quizzes and exams to a plan or a course. */
+/** The buttons and dialogs that add labs, years, quizzes and exams to a plan or a course. */
 export function AddActivityButtons(props: Omit<AddDialogProps, 'onClose'>) {
   const { t } = useTranslation('courses');
-  const [adding, setAdding] = useState<ActivityKind | null>(null);
+  const [adding, setAdding] = useState<keyof typeof DIALOGS | null>(null);
   const Dialog = adding && DIALOGS[adding];
   return (
     <>
-      {(['lab', 'quiz', 'exam'] as const).map((kind) => (
+      {(['lab', 'year', 'quiz', 'exam'] as const).map((kind) => (
         <ActionButton size="small" key={kind} onPress={() => setAdding(kind)}>
           {t(`add.${kind}`)}
         </ActionButton>
@@ -63,6 +64,27 @@ function LabDialog({ catalog, onAdd, onClose }: AddDialogProps) {
           </FieldGroup>
         ))}
       </div>
+    </ApiFormDialog>
+  );
+}
+
+function YearDialog({ catalog, onAdd, onClose }: AddDialogProps) {
+  const { t } = useTranslation('courses');
+  const years = listYearChoices(useLevelChoices(catalog.levels));
+  const [levelId, setLevelId] = useState(years[0]?.id ?? '');
+  const year = years.find(({ id }) => id === levelId);
+  const add = (form: FormData) =>
+    onAdd([{ lab: levelId, design: readText(form, 'design'), minutes: year?.minutes }]);
+  return (
+    <ApiFormDialog title={t('add.year')} submitLabel={t('add.year')} onSubmit={add} onClose={onClose}>
+      <SelectField
+        label={t('add.whichYear')}
+        hint={t('add.yearHint')}
+        value={levelId}
+        options={years.map(({ id, title }) => ({ id, label: title }))}
+        onChange={setLevelId}
+      />
+      {year && <YearDesignField challengeId={year.challengeId} offersOwn />}
     </ApiFormDialog>
   );
 }

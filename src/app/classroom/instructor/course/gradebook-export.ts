@@ -17,6 +17,7 @@ import { formatYesNo } from '../../trainee/grade-text.ts';
 import { DESIGN_COLUMNS, toDesignCells } from '../class-designs.ts';
 import { formatDiagnosisGrade } from '../diagnosis-text.ts';
 import type { CellValue, Table } from '../spreadsheet/table.ts';
+import { toYearCells, YEAR_COLUMNS } from '../year-results.ts';
 import { buildCalculationTable, buildHistoryTable } from './calculation-export.ts';
 
 type Results = Pick<Gradebook, 'activities' | 'rows' | 'history'>;
@@ -40,7 +41,15 @@ const ATTEMPT_COLUMNS = [
 ] as const;
 const ADDED_ATTEMPT_COLUMNS = ['passed', 'diagnosisPoints', 'sawAnswer'] as const;
 type AttemptRow = Partial<
-  Record<(typeof ATTEMPT_COLUMNS | typeof ADDED_ATTEMPT_COLUMNS | typeof DESIGN_COLUMNS)[number], CellValue>
+  Record<
+    (
+      | typeof ATTEMPT_COLUMNS
+      | typeof ADDED_ATTEMPT_COLUMNS
+      | typeof DESIGN_COLUMNS
+      | typeof YEAR_COLUMNS
+    )[number],
+    CellValue
+  >
 >;
 
 /** A course with grading version 1 exports exactly the columns that it always has. */
@@ -84,6 +93,7 @@ export function buildAttemptTable(results: Results): Table {
   const { activities, rows } = results;
   const added = hasAddedColumns(results) ? ADDED_ATTEMPT_COLUMNS : [];
   const designs = activities.some(({ isChallenge }) => isChallenge) ? DESIGN_COLUMNS : [];
+  const years = activities.some(({ year }) => year !== undefined) ? YEAR_COLUMNS : [];
   const named = withNames(activities);
   const attempts = sortByName(rows).flatMap(({ name, cells, grades }) =>
     named.flatMap((activity, index) =>
@@ -97,8 +107,11 @@ export function buildAttemptTable(results: Results): Table {
       ...ATTEMPT_COLUMNS.map((column) => t(`courses:column.${column}`)),
       ...added.map((column) => t(`grading:column.${column}`)),
       ...designs.map((column) => t(`class:designs.column.${column}`)),
+      ...years.map((column) => t(`class:years.column.${column}`)),
     ],
-    ...attempts.map((row) => [...ATTEMPT_COLUMNS, ...added, ...designs].map((column) => row[column] ?? '')),
+    ...attempts.map((row) =>
+      [...ATTEMPT_COLUMNS, ...added, ...designs, ...years].map((column) => row[column] ?? ''),
+    ),
   ];
 }
 
@@ -164,6 +177,7 @@ function describeScore(result: AttemptResult): AttemptRow {
     ...(row.design === undefined
       ? { lost: toMinutes(row.lostUserMs), time: toMinutes(row.now) }
       : toDesignCells(row)),
+    ...toYearCells(row),
     diagnosis: formatDiagnosisGrade(result),
     helped: row.helped,
     passed: isGradableAttempt(result) ? formatYesNo(score.medal !== 'none') : '',

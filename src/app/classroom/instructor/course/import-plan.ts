@@ -9,6 +9,7 @@ import {
   type LevelValuePath,
   parseWithSchema,
 } from '#levels';
+import { toChallengeId } from '#session';
 import { FaultTargetChecker, type LessonErrorCollectors } from '../lesson-targets.ts';
 import { parseYamlUpload } from '../yaml-upload.ts';
 
@@ -48,6 +49,8 @@ export async function importPlan(
     else if ('quiz' in activity)
       for (const [at, topic] of activity.topics.entries())
         requireKnown(topic, idsOf(topics), [...path, 'topics', at]);
+    // The server checks a year's design, and whether its challenge offers one.
+    else if (context.levelIds.includes(toChallengeId(activity.lab) ?? '')) continue;
     else if (requireKnown(activity.lab, context.levelIds, [...path, 'lab']) && activity.lesson !== undefined)
       activity.lesson = checkLesson(
         activity.lesson,

@@ -3,14 +3,17 @@ import { useTranslation } from 'react-i18next';
 import {
   type ActivitySettings,
   type CourseCatalog,
+  DEFAULT_DESIGN,
   MAX_COURSE_ACTIVITIES,
   type PlannedActivity,
 } from '#classroom';
 import { err, ok } from '#kernel';
+import { toYearLevelId } from '#session';
 import { Card } from '../../../shell/controls/card.tsx';
 import { ActivityItem, RowButton } from '../../trainee/activity-item.tsx';
 import { describeOrderProblem, listSettingTexts, withNames } from '../../trainee/activity-text.ts';
 import { useLevelChoices } from '../level-choices.ts';
+import { formatYearDesign } from '../year-results.ts';
 import { ActivitySettingsDialog } from './activity-settings-dialog.tsx';
 import { AddActivityButtons } from './add-activity.tsx';
 
@@ -51,6 +54,17 @@ function useRows({ catalog, activities }: PlanEditorProps) {
           titles,
           settings: { ...planned, minutes },
           facts: [],
+        } as const;
+      }
+      const challenge = levels.find(({ id }) => toYearLevelId(id) === planned.lab);
+      if (challenge !== undefined) {
+        const year = { design: planned.design ?? DEFAULT_DESIGN };
+        return {
+          ...row,
+          kind: 'lab',
+          levelId: challenge.title,
+          year,
+          facts: [formatYearDesign(year)],
         } as const;
       }
       const faults = planned.lesson?.filter(({ fault }) => fault !== undefined).length ?? 0;

@@ -1,5 +1,6 @@
 import { useTranslation } from 'react-i18next';
 import { describeConstraint } from '#content';
+import type { YearPlan } from '#domain';
 import { translate } from '#i18n';
 import type { LevelText } from '#levels';
 import { isChallenge } from '#session';
@@ -8,6 +9,7 @@ import { AddressPlan } from '../../../play/print/address-plan.tsx';
 import { CablingDiagram } from '../../../play/print/cabling-diagram.tsx';
 import { SheetSection, StepList } from '../../../play/print/sheet-section.tsx';
 import { CodeText } from '../../../shell/code-text.tsx';
+import { formatDollars } from '../../../shell/design-scores-text.ts';
 import { getAddressPlan } from './address-plan.ts';
 import { getCabling } from './cabling.ts';
 import { MedalLimitTable } from './challenge-brief.tsx';
@@ -28,6 +30,7 @@ export function LabSheet({ level, context, plannedMinutes, isForInstructor }: Pr
   const { t, i18n } = useTranslation('handout');
   const text = getLocalizedLevelText(level, i18n.language);
   if (text === null) return null;
+  const { year } = level.setup;
   return (
     <article className="handout-sheet">
       <header>
@@ -51,6 +54,34 @@ export function LabSheet({ level, context, plannedMinutes, isForInstructor }: Pr
           </p>
         )}
       </SheetSection>
+      {year ? (
+        <YearTask plan={year} />
+      ) : (
+        <LabTask level={level} text={text} isForInstructor={isForInstructor} />
+      )}
+      <LabDetails text={text} />
+      <SheetSection title={t('sheet.ownNotes')}>
+        <div className="handout-lines">
+          {[1, 2, 3, 4, 5, 6, 7].slice(0, isForInstructor ? 3 : undefined).map((line) => (
+            <div key={line} />
+          ))}
+        </div>
+      </SheetSection>
+      {isForInstructor && !year && <InstructorNotes level={level} text={text} />}
+    </article>
+  );
+}
+
+function LabTask({
+  level,
+  text,
+  isForInstructor,
+}: Pick<Props, 'level' | 'isForInstructor'> & {
+  readonly text: LevelText;
+}) {
+  const { t } = useTranslation('handout');
+  return (
+    <>
       <SheetSection title={t('sheet.objectives')}>
         <StepList
           lang={text.lang}
@@ -61,16 +92,19 @@ export function LabSheet({ level, context, plannedMinutes, isForInstructor }: Pr
         <CablingDiagram cabling={getCabling(level, isForInstructor)} />
       </SheetSection>
       {isChallenge(level) ? <MedalLimitTable level={level} /> : <AddressPlan rows={getAddressPlan(level)} />}
-      <LabDetails text={text} />
-      <SheetSection title={t('sheet.ownNotes')}>
-        <div className="handout-lines">
-          {[1, 2, 3, 4, 5, 6, 7].slice(0, isForInstructor ? 3 : undefined).map((line) => (
-            <div key={line} />
-          ))}
-        </div>
-      </SheetSection>
-      {isForInstructor && <InstructorNotes level={level} text={text} />}
-    </article>
+    </>
+  );
+}
+
+/** A year's sheet has no diagram, because its cabling is a solution to the design challenge. */
+function YearTask({ plan }: { readonly plan: YearPlan }) {
+  const { t } = useTranslation(['handout', 'class']);
+  return (
+    <SheetSection title={t('class:years.group')}>
+      <p>
+        {t('sheet.yearTask', { minutes: plan.targetMinutes, money: formatDollars(plan.quarterlyBudget) })}
+      </p>
+    </SheetSection>
   );
 }
 

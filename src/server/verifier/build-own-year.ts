@@ -1,0 +1,25 @@
+import type { YearPlan } from '#domain';
+import { err, ok, type Result } from '#kernel';
+import type { CompiledLevel } from '#levels';
+import { buildYear, getBill, getChallengeRules, type RecordedRun } from '#session';
+import { type ExpectedRunParameters, verifyFromStart } from './verify-run.ts';
+
+/** A finished run of a challenge, and the plan of the year in which its design is to be operated. */
+export interface OwnYearRequest extends ExpectedRunParameters {
+  readonly run: RecordedRun;
+  readonly yearPlan: YearPlan;
+}
+
+export type OwnYearResult = Result<CompiledLevel, 'noOwnDesign' | 'designOverBudget' | 'designNotOperable'>;
+
+/** Builds a year from the design that a verified run has submitted. */
+export async function buildOwnYear({ run, yearPlan, ...expected }: OwnYearRequest): Promise<OwnYearResult> {
+  const { follower, doubt } = await verifyFromStart(expected, run);
+  const design = doubt === null ? follower.session.frame().world.goal.challenge?.submitted : null;
+  if (design == null) return err('noOwnDesign');
+  const challenge = { ...expected.level, yearPlan };
+  // The year does not charge for the design, so overspending would buy a better grade.
+  if (getBill(challenge, design).total > getChallengeRules(challenge).budget) return err('designOverBudget');
+  const built = buildYear(challenge, design);
+  return built.ok ? ok(built.value) : err('designNotOperable');
+}
