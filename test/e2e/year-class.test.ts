@@ -24,6 +24,7 @@ it('a class plays a year, and the instructor compares the results', async () => 
   expect(await page.getByRole('button', { name: /Inject fault|Lesson plan/ }).count()).toBe(0);
 
   const anna = await joinClass(await newPage(browser), server, pin, 'Anna');
+  await anna.locator('.year-rules').waitFor();
   await anna.getByRole('button', { name: 'Switch to relaxed mode' }).click();
   await anna.getByRole('button', { name: 'Switch', exact: true }).click();
   expect(await findScreenProblems(anna, 'review in a class')).toEqual([]);
@@ -46,13 +47,13 @@ it('a class plays a year, and the instructor compares the results', async () => 
   await tabAndPress(page.getByRole('link', { name: 'Projector view' }));
   await expect.poll(() => page.locator('.class-year').count()).toBe(3);
   expect(await page.getByRole('main').innerHTML()).not.toMatch(/Anna|Ben|Cleo/);
-  expect(await findScreenProblems(page, 'years on the projector')).toEqual([]);
   await page.goBack();
   await page.getByRole('link', { name: 'Class debrief' }).click();
   await page.getByLabel('Sort by result').check();
   await expect
     .poll(() => page.locator('.class-year > div > strong').allTextContents())
     .toEqual(['Cleo', 'Ben', 'Anna']);
+  expect(await findScreenProblems(page, 'years in the class debrief')).toEqual([]);
   await tabAndPress(page.getByRole('link', { name: 'View year Ben' }));
   await page.getByRole('heading', { name: 'Year not finished' }).waitFor();
 

@@ -1,4 +1,4 @@
-import { type ReactNode, useState } from 'react';
+import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import { getYear, getYearScores, listYearIncidents, needsDiagnosis, type World, YEAR_MS } from '#domain';
 import { gradeFaultDiagnosis } from '#domain/selectors';
@@ -34,10 +34,8 @@ interface ResultPageProps {
 /** Tells the story of a year. Only an instructor sees it for a year that has not ended. */
 export function ResultPage({ session, actions, panel, retry }: ResultPageProps) {
   const { t } = useTranslation('year');
-  const [{ world, lines }] = useState(() => ({
-    world: session.frame().world,
-    lines: listStoryLines(session.frame().world),
-  }));
+  const { world } = session.frame();
+  const lines = listStoryLines(world);
   const { medal, dataLoss } = session.report();
   const { metTarget, money, isRelaxed } = getYearScores(world);
   const isOver = world.goal.outcome !== 'running';

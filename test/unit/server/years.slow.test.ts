@@ -132,12 +132,16 @@ it('rejects faults, scheduled messages and designs that do not exist', async () 
 });
 
 it('grades a finished year by its medal, and an unfinished one with no points', async () => {
-  const { course, join, enter } = await openCourse([YEAR]);
+  const { course, join, enter } = await openCourse([{ lab: YEAR, attempts: 1 }]);
   const [anna, ben] = [await enter(await join('Anna'), 0), await enter(await join('Ben'), 0)];
   expect(anna.desk.session.seed).toBe(ben.desk.session.seed);
   // A removed seat is told from its replacement by the seat's own seed, so that is not shared.
   expect(anna.seat.seed).not.toBe(ben.seat.seed);
   anna.desk.session.submit({ type: 'relaxYear' });
+  // An undo starts a new log, but does not use the only attempt.
+  anna.desk.session.submit({ type: 'callConsultant' });
+  await sync(anna);
+  anna.desk.session.takeBack(2);
   const report = await operate(anna);
   await operate(ben, QUARTER_MS / 2);
   await course.setState(0, 'closed');
@@ -150,6 +154,7 @@ it('grades a finished year by its medal, and an unfinished one with no points', 
   };
   const unfinished = { 'Year completed': 'no', 'Relaxed mode': 'no' };
   expect(toRecords(buildAttemptTable(await course.gradebook()))).toMatchObject([
+    { ...unfinished, 'Relaxed mode': 'yes', Points: 0 },
     finished,
     { ...unfinished, Points: 0, Medal: i18n.t('app:medal.none') },
   ]);

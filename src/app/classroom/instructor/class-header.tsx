@@ -45,11 +45,12 @@ export function JoinDetailsHeader(props: {
 export function ClassHeader({ snapshot }: { readonly snapshot: ClassSnapshot }) {
   const { t, i18n } = useTranslation('class');
   const { settings, pin } = snapshot.class;
+  const title = selectTranslation(settings.levelTitles, i18n.language) ?? settings.levelId;
   return (
     <JoinDetailsHeader
       title={settings.title}
       pin={settings.parent?.coursePin ?? pin}
-      subject={selectTranslation(settings.levelTitles, i18n.language) ?? settings.levelId}
+      subject={settings.year ? t('years.label', { title }) : title}
       attendance={t('desk.seats', { count: snapshot.desks.length })}
     />
   );

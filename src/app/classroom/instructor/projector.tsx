@@ -80,12 +80,12 @@ export function ProjectorView({ snapshot }: { readonly snapshot: ClassSnapshot }
   );
 }
 
-/** Compares the years of a class anonymously, for display on a projector. */
+/** Compares the years of a class anonymously, for display on a projector. A small header leaves room for the rows. */
 export function YearProjectorView({ snapshot }: { readonly snapshot: ClassSnapshot }) {
   const { t } = useTranslation('class');
   return (
     <div className="app-screen">
-      <main className="app-page trainer trainer-wide projector" id="main" tabIndex={-1}>
+      <main className="app-page trainer trainer-wide" id="main" tabIndex={-1}>
         <ClassHeader snapshot={snapshot} />
         <ClassYears snapshot={snapshot} nameOf={(_, index) => t('projector.desk', { number: index + 1 })} />
       </main>

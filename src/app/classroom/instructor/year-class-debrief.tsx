@@ -1,6 +1,7 @@
 import { useTranslation } from 'react-i18next';
 import type { DeskOverview } from '#classroom';
 import { hrefOf } from '../../platform/routes/route.ts';
+import { LinkButton } from '../../shell/controls/button.tsx';
 import { ClassDebriefHeader } from './class-debrief.tsx';
 import type { ClassSnapshot } from './use-class.ts';
 import { useDebriefOptions } from './use-debrief-options.tsx';
@@ -13,10 +14,10 @@ export function YearClassDebrief({ snapshot }: { readonly snapshot: ClassSnapsho
   const unverified = snapshot.desks.filter(({ doubt }) => doubt !== null).length;
   const classId = snapshot.class.id;
   const renderLink = ({ id }: DeskOverview, name: string) => (
-    <a href={hrefOf({ screen: 'trainer', classId, view: { seat: id, isPast: true } })}>
+    <LinkButton size="small" href={hrefOf({ screen: 'trainer', classId, view: { seat: id, isPast: true } })}>
       {t('years.open')}
       <span className="u-hidden"> {name}</span>
-    </a>
+    </LinkButton>
   );
   return (
     <div className="app-screen">
