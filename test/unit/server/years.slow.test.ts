@@ -86,6 +86,13 @@ async function operate(client: DeskClient, untilMs = YEAR_MS) {
   return report;
 }
 
+/** Ends a year quickly, with an outage that lasts until the customer ends the contract. */
+async function loseContract(client: DeskClient): Promise<void> {
+  for (const device of ['NODE1', 'NODE2']) client.desk.session.submit({ type: 'pressPowerButton', device });
+  playYear(client.desk.session, null);
+  await sync(client);
+}
+
 const toRecords = ([headings = [], ...rows]: Table) =>
   rows.map((row) => Object.fromEntries(headings.map((heading, index) => [heading, row[index]])));
 
@@ -172,9 +179,7 @@ it('counts a restart as an attempt, which never outranks a year that was played 
   await operate(first, 1000);
   first.close();
   const second = await enter(anna, 0, first.desk.getRestartState('newSeed'));
-  for (const device of ['NODE1', 'NODE2']) second.desk.session.submit({ type: 'pressPowerButton', device });
-  playYear(second.desk.session, null);
-  await sync(second);
+  await loseContract(second);
   await expect
     .poll(async () => (await course.gradebook()).rows[0]?.cells[0], POLL)
     .toMatchObject({
@@ -196,7 +201,7 @@ it('verifies other labs while a year is waiting, and shows no stale figures for 
   const { promise, resolve: release } = createGate();
   background.gate = promise;
   onTestFinished(release);
-  const { medal } = await operate(anna);
+  await loseContract(anna);
   expect(await desks('?live')).toMatchObject([{ row: null, isVerifying: true }]);
   const lab = await server.trainer.createClass();
   const ben = await DeskClient.join(server.trainer, server.url, lab.pin, 'Ben');
@@ -204,7 +209,7 @@ it('verifies other labs while a year is waiting, and shows no stale figures for 
   ben.playSolution();
   await expect.poll(async () => (await server.trainer.desks(lab.id))[0]?.row?.outcome, POLL).toBe('won');
   release();
-  await expect.poll(desks, POLL).toMatchObject([{ attempts: [{ doubt: null, score: { medal } }] }]);
+  await expect.poll(desks, POLL).toMatchObject([{ doubt: null, row: { outcome: 'lost' } }]);
 });
 
 function createGate() {
