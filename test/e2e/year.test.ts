@@ -39,9 +39,9 @@ it('puts a submitted design into production, and resumes the year after a reload
 });
 
 it('tells the story of an imported year, and retries it from a review', async () => {
-  const session = playYear(startYear(1), {
+  const session = playYear(startYear(4), {
     ...scriptedOperator,
-    repairs: ({ source, at }) => at > QUARTER_MS || source !== 'hardware',
+    repairs: ({ hit, at }) => at > QUARTER_MS || !hit.includes('psu'),
   });
   const page = await openGamePage(await workerBrowser(), inject('baseUrl'));
   await importText(page, JSON.stringify(session.save()));
@@ -55,7 +55,7 @@ it('tells the story of an imported year, and retries it from a review', async ()
   await page.getByRole('heading', { name: 'Review of quarter 2' }).waitFor();
   await page
     .getByRole('region', { name: 'Open risks' })
-    .getByText(/Replace the failed part: drive 5/)
+    .getByText(/Replace the failed part: power supply/)
     .waitFor();
   expect(await findScreenProblems(page, 'quarterly review')).toEqual([]);
   expect(pageProblems(page)).toEqual([]);
