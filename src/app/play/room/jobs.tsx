@@ -1,7 +1,7 @@
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { formatJobName } from '#content';
-import type { World } from '#domain';
+import { type World, WRAP_UP_MS } from '#domain';
 import {
   computerState,
   findActiveMaintenanceRun,
@@ -26,6 +26,10 @@ import { ConfirmDialog } from '../../shell/controls/dialog.tsx';
 import { formatLun, formatPartName, formatSpare } from '../rack-room/part-text.ts';
 
 const formatRemaining = (spanMs: number): string => formatDuration(Math.ceil(spanMs / 1000) * 1000);
+
+/** A wrap-up has its own time limit, which can be later than the level's deadline. */
+const getTimeLimit = ({ goal: { wrapUpFrom, deadlineMs } }: World): number =>
+  wrapUpFrom === null ? deadlineMs : wrapUpFrom + WRAP_UP_MS;
 
 /** Returns the running Windows jobs and GOexchange runs. A `chkdsk` that the cluster started can be a hidden cause. */
 function listRunningJobs(world: World, showsCauses: boolean) {
@@ -86,8 +90,8 @@ export function RunningJobsPanel({ game, world }: { readonly game: Game; readonl
     ...listRunningJobs(world, game.session.level.showsInternals === true),
     ...listRepairJobs(world, game),
   ];
-  const { outcome, deadlineMs } = world.goal;
-  const isLate = ({ endsAt }: { readonly endsAt: number }) => outcome === 'running' && endsAt >= deadlineMs;
+  const isLate = ({ endsAt }: { readonly endsAt: number }) =>
+    world.goal.outcome === 'running' && endsAt >= getTimeLimit(world);
   const transitions = rows(world, 'node').flatMap((node) => {
     const state = computerState(world, node.id);
     return state === 'starting' || state === 'shuttingDown' ? [{ node, state }] : [];
@@ -133,7 +137,7 @@ function SkipButton(props: { readonly game: Game; readonly world: World; readonl
   const { game, world, isToLimit } = props;
   const pace = usePace(game.pacer);
   const [isConfirming, setIsConfirming] = useState(false);
-  const { deadlineMs } = world.goal;
+  const deadlineMs = getTimeLimit(world);
   if (useStore(game.isLed) || modes[game.mode].clock === 'desk') return null;
   const skipToLimit = () => {
     setIsConfirming(false);

@@ -3,7 +3,6 @@ import { useTranslation } from 'react-i18next';
 import type { PortId, World } from '#domain';
 import { rows } from '#domain/selectors';
 import type { Session } from '#session';
-import { isRealTimeShift } from '#session';
 import { useNarrowScreen } from '#ui';
 import type { Game } from '../../game/game.ts';
 import { getSelectionStore } from '../../game/selection.ts';
@@ -36,7 +35,6 @@ import { getSidebarTab } from './mobile-tab-bar.tsx';
 import { ObjectivesPanel } from './objectives.tsx';
 import { PagerPanel } from './pager.tsx';
 import { type ScreenId, WORKSTATION_SCREEN } from './screens.ts';
-import { LazyShiftProposal } from './shift/lazy-shift-views.ts';
 import { useSlowdownNotice, useWrapUpNotice } from './use-run-notices.ts';
 import { WiringSummary } from './wiring-summary.tsx';
 import './sidebar.css';
@@ -221,7 +219,6 @@ export function Sidebar(props: {
         {visible.all && <RunningJobsPanel game={game} world={world} />}
         <div className="side-rest">
           {props.aside}
-          <Suspense>{isRealTimeShift(world) && <LazyShiftProposal game={game} world={world} />}</Suspense>
           {!isNarrow && <GameInspector game={game} onScreen={props.onScreen} />}
           {props.afterInspector}
           {game.can.objectives && <ObjectivesPanel game={game} onBriefing={props.onBriefing} />}
