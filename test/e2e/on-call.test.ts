@@ -42,8 +42,8 @@ it('a real-time shift shows its budget, offers a proposal, and makes the prompt 
   const page = await sharedDesktopPage();
   await importRun(page, playShift(session, { script, answer: 'none', untilMs: minutes(15) }));
   await page.getByText(/^\d+% left$/).waitFor();
-  await page.getByRole('heading', { name: 'Tom asks for your approval' }).waitFor();
-  expect(await findScreenProblems(page, 'real-time shift', '.goal, .side')).toEqual([]);
+  await page.getByRole('button', { name: 'Answer Tom’s proposal…' }).click();
+  expect(await findScreenProblems(page, 'shift proposal', '.goal')).toEqual([]);
   await page.getByRole('button', { name: 'Approve' }).press('Enter');
   await page.getByText('Tom will make the change').first().waitFor();
 
@@ -63,15 +63,20 @@ it('a real-time shift asks for one diagnosis per incident, and the debrief expla
   const session = playShift(startShift(), { answer: 'wrong', untilMs: minutes(30) });
   const page = await sharedDesktopPage();
   await importRun(page, session);
-  await page.getByRole('heading', { name: 'Tom’s note at the end of the shift' }).waitFor();
+  await page.getByRole('button', { name: 'Read Tom’s note…' }).click();
+  await page.getByRole('dialog').getByRole('button', { name: 'Close' }).click();
+  // The backup that has just begun will finish during the wrap-up.
+  expect(await page.getByText('Will not finish').count()).toBe(0);
   await page.getByRole('button', { name: 'Close incident…' }).click();
+  await page.getByRole('group', { name: 'Incident 1' }).waitFor();
+  expect(await findScreenProblems(page, 'shift report', 'dialog')).toEqual([]);
   for (const [index, { component, cause }] of listCorrectDiagnoses(session).entries()) {
     const fields = page.getByRole('group', { name: `Incident ${index + 1}, at` });
     await fields.getByLabel('Faulty component').selectOption(component);
     await fields.getByLabel('Root cause').selectOption(index === 0 ? 'clockSkew' : cause);
   }
-  expect(await findScreenProblems(page, 'shift report', 'dialog')).toEqual([]);
   await page.getByRole('button', { name: 'Submit report' }).click();
+  await page.getByRole('link', { name: 'View debrief' }).click();
   await page.getByText('Correct diagnoses: 3 of 4.').waitFor();
   await expandDebrief(page);
   await page.getByText('Repair required for gold:').waitFor();

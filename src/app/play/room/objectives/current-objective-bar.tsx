@@ -38,7 +38,7 @@ export function CurrentObjectiveBar({ game }: { readonly game: Game }) {
           lang={text?.lang}
         />
       )}
-      <Suspense>{isRealTimeShift(world) && <LazyShiftStatus session={session} world={world} />}</Suspense>
+      <Suspense>{isRealTimeShift(world) && <LazyShiftStatus game={game} world={world} />}</Suspense>
     </section>
   );
 }

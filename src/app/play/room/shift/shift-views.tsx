@@ -1,11 +1,13 @@
-import { useMemo } from 'react';
+import { useEffect, useMemo, useRef, useState } from 'react';
+import { flushSync } from 'react-dom';
 import { useTranslation } from 'react-i18next';
 import { listProposals, PROPOSAL_FAULT, type ShiftProposalId, type World } from '#domain';
 import { listShiftIncidents, lostUserMs } from '#domain/selectors';
 import { formatClock, formatPercent } from '#i18n';
 import { getParSoFar, type Session } from '#session';
 import type { Game } from '../../../game/game.ts';
-import { Card } from '../../../shell/controls/card.tsx';
+import { ActionButton } from '../../../shell/controls/button.tsx';
+import { DialogActions, ModalDialog } from '../../../shell/controls/dialog.tsx';
 import { formatSimulatedClock } from '../clock-text.ts';
 import { DiagnosisFields } from '../incident/diagnosis-fields.tsx';
 import { ProposalCard } from '../proposal-card.tsx';
@@ -26,16 +28,31 @@ function useBudgetLeft(session: Session, world: World): number | null {
   return lost === 0 ? 1 : Math.max(0, 1 - lost / par);
 }
 
-/** Shows the time left and the downtime budget. Par is shown as a share, because its size would reveal what lies ahead. */
-export function ShiftStatus({ session, world }: { readonly session: Session; readonly world: World }) {
+interface ShiftProps {
+  readonly game: Game;
+  readonly world: World;
+}
+
+/** Extends the objective bar, which is visible in every view. */
+export function ShiftStatus({ game, world }: ShiftProps) {
+  return (
+    <>
+      {world.now < world.goal.deadlineMs && <TimeAndBudget session={game.session} world={world} />}
+      <ColleagueButton game={game} world={world} />
+    </>
+  );
+}
+
+/** Par is shown as a share, because its size would reveal what lies ahead. */
+function TimeAndBudget({ session, world }: { readonly session: Session; readonly world: World }) {
   const { t } = useTranslation('shift');
   const left = useBudgetLeft(session, world);
   const leftMs = Math.ceil((world.goal.deadlineMs - world.now) / 1000) * 1000;
   return (
-    <dl className="shift-status">
+    <dl className="shift-status" tabIndex={-1}>
       <div>
         <dt>{t('status.time')}</dt>
-        <dd>{leftMs > 0 ? formatClock(leftMs).replace(/^00:|^0/, '') : t('status.over')}</dd>
+        <dd>{formatClock(leftMs).replace(/^00:|^0/, '')}</dd>
       </div>
       {left !== null && (
         <div data-tone={left === 0 ? 'alarm' : left < LOW_BUDGET ? 'warning' : 'good'}>
@@ -52,32 +69,52 @@ export function ShiftStatus({ session, world }: { readonly session: Session; rea
   );
 }
 
-/** Shows the colleague's proposal until it is answered, and their note if a problem follows from the answer. */
-export function ShiftProposal({ game, world }: { readonly game: Game; readonly world: World }) {
-  const { t } = useTranslation(['shift', 'proposals']);
+/** Opens the colleague's proposal until it is answered, or their note if a problem has followed from it. */
+function ColleagueButton({ game, world }: ShiftProps) {
+  const { t } = useTranslation('shift');
+  const [isOpen, setOpen] = useState(false);
+  const closeButton = useRef<HTMLButtonElement>(null);
+  // A second press of Enter must not approve the change.
+  useEffect(() => {
+    if (isOpen) closeButton.current?.focus();
+  }, [isOpen]);
   const [proposal] = listProposals(world);
-  if (proposal === undefined) return null;
   const hasProblem = world.goal.incident?.causes.some(({ id }) => id === PROPOSAL_FAULT) === true;
-  if (!hasProblem && (proposal.state !== 'open' || !game.can.controls)) return null;
+  if (proposal === undefined || !game.can.controls || (!hasProblem && proposal.state !== 'open')) return null;
+  const kind = hasProblem ? 'note' : 'proposal';
+  const close = () => setOpen(false);
+  const afterAnswer = () => {
+    flushSync(close);
+    document.querySelector<HTMLElement>('.shift-status')?.focus();
+  };
   return (
-    <section className="side-part" aria-labelledby="shift-colleague">
-      <h2 className="app-eyebrow" id="shift-colleague">
-        {t('shift:colleague.title')}
-      </h2>
-      {hasProblem ? (
-        <Card className="proposal">
-          <h3>{t('shift:colleague.note')}</h3>
-          <p>{t(`shift:problem.${proposal.id as ShiftProposalId}.note`)}</p>
-        </Card>
-      ) : (
-        <ProposalCard
-          session={game.session}
-          proposal={proposal}
-          approvalText={t('shift:colleague.approved')}
-          onAnswer={() => document.querySelector<HTMLElement>('.side-pager button')?.focus()}
-        />
+    <div className="shift-colleague">
+      <ActionButton size="small" onPress={() => setOpen(true)}>
+        {t(`colleague.${kind}.open`)}
+      </ActionButton>
+      {isOpen && (
+        <ModalDialog title={t(`colleague.${kind}.title`)} onClose={close}>
+          {hasProblem ? (
+            <p className="app-text">{t(`problem.${proposal.id as ShiftProposalId}.note`)}</p>
+          ) : (
+            <>
+              <ProposalCard
+                session={game.session}
+                proposal={proposal}
+                approvalText={t('colleague.approved')}
+                onAnswer={afterAnswer}
+              />
+              <p className="app-text">{t('colleague.due')}</p>
+            </>
+          )}
+          <DialogActions>
+            <ActionButton ref={closeButton} onPress={close}>
+              {t(`colleague.${kind}.close`)}
+            </ActionButton>
+          </DialogActions>
+        </ModalDialog>
       )}
-    </section>
+    </div>
   );
 }
 
@@ -86,9 +123,7 @@ export function ShiftDiagnoses({ world }: { readonly world: World }) {
   const { t } = useTranslation('shift');
   return (
     <>
-      <p className="app-text">
-        <strong>{t('report.scope')}</strong>
-      </p>
+      <p className="app-text">{t('report.scope')}</p>
       {listShiftIncidents(world).map(({ id, at }, index) => (
         <fieldset key={id} className="shift-incident">
           <legend>
