@@ -1,6 +1,6 @@
 import { expect, inject, it } from 'vitest';
 import { QUARTER_MS } from '#domain';
-import { playYear, scriptedOperator } from '#session';
+import { playYear, scriptedOperator, toYearLevelId } from '#session';
 import { pageProblems, workerBrowser } from '../support/browser.ts';
 import { tabAndPress } from '../support/class/pages.ts';
 import { getGoldDesign, SMALL_CHALLENGE, testDesigns } from '../support/designs/challenge-runs.ts';
@@ -31,7 +31,7 @@ it('puts a submitted design into production, and resumes the year after a reload
   expect(await findScreenProblems(page, 'year with a proposal')).toEqual([]);
   await tabAndPress(button('Approve'));
   const date = await page.locator('.year-goal .goal-title').textContent();
-  await waitForAutosave(page);
+  await waitForAutosave(page, toYearLevelId(SMALL_CHALLENGE), 3);
   await page.reload();
   await expect.poll(() => page.locator('.year-goal .goal-title').textContent()).toBe(date);
   expect(page.url()).toContain(`#/year/${SMALL_CHALLENGE}/run`);

@@ -95,13 +95,13 @@ export async function waitForPendingWrites(page: Page): Promise<void> {
   while (before !== after) [before, after] = [after, await read()];
 }
 
-/** Waits until the stored run contains a command. Leaving the page sooner could lose the last write. */
-export async function waitForAutosave(page: Page): Promise<void> {
+/** Waits until the stored run contains the commands. Leaving the page sooner could lose the last write. */
+export async function waitForAutosave(page: Page, levelId = DEFAULT_LEVEL_ID, commands = 1): Promise<void> {
   const hasCommand = `new Promise((done) => {
     const open = indexedDB.open('cluster-room');
     open.onsuccess = () => {
-      const read = open.result.transaction('kept').objectStore('kept').get('run:${DEFAULT_LEVEL_ID}');
-      read.onsuccess = () => { open.result.close(); done((read.result?.save.log.length ?? 0) > 0); };
+      const read = open.result.transaction('kept').objectStore('kept').get('run:${levelId}');
+      read.onsuccess = () => { open.result.close(); done((read.result?.save.log.length ?? 0) >= ${commands}); };
     };
   })`;
   while (!(await page.evaluate(hasCommand))) await page.waitForTimeout(50);
