@@ -28,6 +28,7 @@ import { getPagerOptions } from '../../../src/app/game/pager/pager-options.ts';
 import { getBuiltInLevel } from '../../levels/support.ts';
 import { startVariant } from '../../support/level-variants.ts';
 import { closeWithCorrectReport, listCorrectDiagnoses, playShift } from '../../support/real-time-shift.ts';
+import { quietRules, startYear } from '../../support/years.ts';
 
 const LEVEL = '37-half-an-hour';
 const FOLDER = 'S:\\Exchsrvr\\MDBDATA';
@@ -150,6 +151,23 @@ describe('a copy', () => {
     expect(output.at(-1)).toMatchObject({
       params: { files: String(countArchivedLogs(session)).padStart(9) },
     });
+  });
+
+  it('is part of moving the log folder in System Manager, and takes time in a year too', () => {
+    const session = startYear(1, quietRules);
+    const getSeconds = (command: Command) => {
+      const result = session.query(command);
+      return result.ok ? result.simSeconds : expect.fail(result.reason);
+    };
+    session.submit(
+      { type: 'injectFault', fault: 'logDriveFull', target: { kind: 'evs', evs: 'EVS1' } },
+      'instructor',
+    );
+    const copySeconds = getSeconds({ ...moveLogs, logs: 'all' }) ?? 0;
+    expect(copySeconds).toBeGreaterThan(60);
+    expect(getSeconds({ type: 'setStorageGroupPaths', ...group, logPath: FOLDER, systemPath: FOLDER })).toBe(
+      copySeconds + 30,
+    );
   });
 
   it('continues after a save is reopened', () => {
