@@ -299,7 +299,6 @@ export { findOpenChange, POWER_WORK_MS, YEAR_SERVICE_PACK } from './production/c
 export {
   type ChangeKind,
   changeKinds,
-  type ProposalId,
   proposalSpecs,
   type YearFaultKind,
   yearFaultTargets,
@@ -308,7 +307,7 @@ export { type IncidentStatus, listYearIncidents, needsDiagnosis } from './produc
 export { findOutsideFailureEnd } from './production/incidents.ts';
 export { isRepairLate, listRepairTickets, REPAIR_DAYS } from './production/repair-tickets.ts';
 export { countInStock, EXPRESS_FACTOR, getExpressPrice, serviceFees } from './production/spending.ts';
-export type { AnnouncedChange, Offer, Proposal, YearPlan, YearRules } from './production/world.ts';
+export type { AnnouncedChange, Offer, YearPlan, YearRules } from './production/world.ts';
 export {
   awardYearMedal,
   type BudgetEntry,
@@ -325,3 +324,4 @@ export { getYear } from './production/year-state.ts';
 export * from './deprecated.ts';
 export { listProposals } from './production/proposals.ts';
 export { PROPOSAL_FAULT, type ShiftProposalId, shiftProposalIds } from './production/shift-proposals.ts';
+export type { Proposal, ProposalId } from './run/incident/proposal.ts';

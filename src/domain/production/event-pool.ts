@@ -3,6 +3,7 @@ import type { FaultKind, FaultTarget } from '../core/faults.ts';
 import { rows } from '../core/tables.ts';
 import type { World } from '../core/world.ts';
 import { faultTargetSets } from '../run/faults/target-sets.ts';
+import type { ProposalId } from '../run/incident/proposal.ts';
 
 type ListTargets = (world: World) => readonly FaultTarget[];
 
@@ -59,9 +60,7 @@ export const proposalSpecs = {
   dismountPublicStore: { isGood: false, fault: 'storeLeftDismounted' },
   startOldServer: { isGood: false, fault: 'oldServer' },
   requireSsl: { isGood: false, fault: 'backEndSsl' },
-} as const satisfies Record<string, { readonly isGood: boolean; readonly fault: YearFaultKind }>;
-
-export type ProposalId = keyof typeof proposalSpecs;
+} as const satisfies Record<ProposalId, { readonly isGood: boolean; readonly fault: YearFaultKind }>;
 
 export const changeKinds = ['windowsUpdates', 'servicePack', 'powerWork', 'newPassword'] as const;
 

@@ -5,10 +5,10 @@ import type { CommandSpec } from '../core/command-spec.ts';
 import type { Tx } from '../core/tx.ts';
 import type { World } from '../core/world.ts';
 import { updateShift } from '../run/incident/incident-state.ts';
-import { type ProposalId, proposalSpecs } from './event-pool.ts';
+import type { Proposal, ProposalId } from '../run/incident/proposal.ts';
+import { proposalSpecs } from './event-pool.ts';
 import { beginIncident, listPossibleFaults } from './incidents.ts';
 import { selectEvenly } from './weighted-choice.ts';
-import type { Proposal } from './world.ts';
 import { updateYear, withItemChanged } from './year-state.ts';
 
 /** The time that a colleague waits for an answer, and after which they make an approved change. */

@@ -1,7 +1,8 @@
 import type { Spare } from '../repair/world.ts';
 import type { Diagnosis } from '../run/incident/incident.ts';
+import type { Proposal, ProposalId } from '../run/incident/proposal.ts';
 import type { Shelf } from '../shelf/world.ts';
-import type { ChangeKind, ProposalId, YearFaultKind } from './event-pool.ts';
+import type { ChangeKind, YearFaultKind } from './event-pool.ts';
 
 /** Something that the trainee can buy at a review. Prices are in dollars [SIM]. */
 export type Offer = { readonly id: string; readonly price: number } & (
@@ -53,13 +54,6 @@ export interface YearIncident {
   readonly diagnosis: Diagnosis | null;
   /** Whether a consultant has named the cause. */
   readonly isExplained: boolean;
-}
-
-/** A change that a colleague has proposed. If the trainee does not answer in time, it is not made. */
-export interface Proposal {
-  readonly id: ProposalId;
-  readonly at: number;
-  readonly state: 'open' | 'approved' | 'refused' | 'expired';
 }
 
 /** A change that is announced at the start of a quarter. */

@@ -7,8 +7,7 @@ import { listJobsByKind } from '../../windows/computers.ts';
 import { startJob } from '../../windows/jobs.ts';
 import { findDiskContainingPath } from '../../windows/volumes.ts';
 import type { JobOf } from '../../windows/world.ts';
-import type { MoveDataFile } from './commands/data-files.ts';
-import type { MoveLogFiles } from './commands/log-files.ts';
+import type { MoveDataFile, MoveLogFiles } from './commands/file-fields.ts';
 import type { Range } from './world.ts';
 
 /** A copy, or a move to another volume. A file stays at its source until all of it has arrived. */

@@ -2,10 +2,10 @@ import type { SimTime } from '#kernel';
 import type { Cause } from '../../core/domain-event.ts';
 import type { FaultKind } from '../../core/faults.ts';
 import type { FaultId } from '../../core/ids.ts';
-import type { Proposal } from '../../production/world.ts';
 import type { PlannedSetting } from '../objectives/planned-setting.ts';
 import type { Predicate } from '../predicate.ts';
 import type { WeaknessId } from '../weaknesses/weakness-id.ts';
+import type { Proposal } from './proposal.ts';
 
 /** The root causes that an incident report can name. Every case offers the whole list. */
 export const causeKinds = [

@@ -25,26 +25,11 @@ import {
 import { beginFileCopy, getCopyMs } from '../file-copies.ts';
 import { type FileLocation, isAtLocation, isDatabaseOf, locateFile, looseFileMb } from '../loose-files.ts';
 import { signalStore } from '../store-actions.ts';
+import type { DataFileFields, MoveDataFile } from './file-fields.ts';
 import { checkComputerAndServer, checkDestination, checkPathReachable } from './file-support.ts';
-
-/** Identifies a file on a server's disks. */
-interface DataFileFields extends ServerRefFields {
-  readonly path: string;
-  /** Affects only the named file. By default, an `.edb` file also stands for its `.stm` file (D-1). */
-  readonly singleFile?: boolean;
-}
 
 export interface DeleteDataFile extends DataFileFields {
   readonly type: 'deleteDataFile';
-}
-
-export interface MoveDataFile extends DataFileFields {
-  readonly type: 'moveDataFile';
-  /** The full path that the file receives. */
-  readonly destination: string;
-  readonly copy?: boolean;
-  /** Replaces a file that is already at the destination. */
-  readonly overwrite?: boolean;
 }
 
 const dataFileSchemaFields = () => ({

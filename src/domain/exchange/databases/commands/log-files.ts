@@ -8,46 +8,22 @@ import {
   checkStorageGroupExists,
   getEvsByName,
   getStorageGroupByName,
-  type StorageGroupRefFields,
   storageGroupRefSchemaFields,
 } from '../../commands/exchange-support.ts';
 import { isStorageGroupBeingMoved } from '../../stores.ts';
 import type { StorageGroup } from '../../world.ts';
 import { isDatabaseOpen } from '../database-files.ts';
 import { beginFileCopy, getCopyMs } from '../file-copies.ts';
-import {
-  addLogFiles,
-  isLogFolder,
-  type LogSelection,
-  removeLogFiles,
-  selectLogFiles,
-} from '../log-transfers.ts';
+import { addLogFiles, isLogFolder, removeLogFiles, selectLogFiles } from '../log-transfers.ts';
 import { type FileLocation, isAtLocation, locateFile } from '../loose-files.ts';
 import { countInRanges, intersectRanges } from '../ranges.ts';
 import { getCheckpointLog, getCurrentLog, LOG_FILE_MB } from '../transaction-logs.ts';
 import type { Range } from '../world.ts';
+import type { LogFileFields, MoveLogFiles } from './file-fields.ts';
 import { checkComputerAndServer, checkDestination, checkPathReachable } from './file-support.ts';
-
-/** Selects log files of a storage group. `node` is the computer on which the command is typed. */
-interface LogFileFields extends StorageGroupRefFields {
-  /** The folder that contains the files. Defaults to the storage group's log folder. */
-  readonly folder?: string;
-  readonly logs: LogSelection;
-  /** The name or wildcard pattern to which the files were renamed earlier, if any. */
-  readonly mask?: string;
-}
 
 export interface DeleteLogFiles extends LogFileFields {
   readonly type: 'deleteLogFiles';
-}
-
-export interface MoveLogFiles extends LogFileFields {
-  readonly type: 'moveLogFiles';
-  /** The folder that receives the files. */
-  readonly destination: string;
-  readonly copy?: boolean;
-  /** The name or wildcard pattern that the files receive, such as `*.old`. Defaults to their original names. */
-  readonly newMask?: string;
 }
 
 const maskSchema = () => z.optional(z.string().check(z.regex(/^[^\\/:"<>|]{1,100}$/)));
