@@ -30,7 +30,6 @@ export {
   truncatesLogs,
 } from './exchange/databases/backup-history.ts';
 export { toDatabaseImage } from './exchange/databases/database-files.ts';
-export { dailyLogMb } from './exchange/databases/log-growth.ts';
 export { getPartialCopyPath, locateFile } from './exchange/databases/loose-files.ts';
 export { findRestoreTarget } from './exchange/databases/restores.ts';
 export { getStoreContext, isInMaintenance } from './exchange/databases/store-state.ts';
@@ -60,7 +59,6 @@ export {
   isOnSharedDisk,
   isStorageGroupBeingMoved,
   type LocatedStore,
-  MAILBOX_MB,
   MAX_STORES_PER_SERVER,
   MAX_STORES_PER_STORAGE_GROUP,
 } from './exchange/stores.ts';

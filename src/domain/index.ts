@@ -296,13 +296,8 @@ export {
   YEAR_STARTS_AT_MS,
 } from './production/calendar.ts';
 export { findOpenChange, POWER_WORK_MS, YEAR_SERVICE_PACK } from './production/changes.ts';
-export {
-  type ChangeKind,
-  changeKinds,
-  proposalSpecs,
-  type YearFaultKind,
-  yearFaultTargets,
-} from './production/event-pool.ts';
+export { type ChangeKind, changeKinds, type YearFaultKind } from './production/event-kinds.ts';
+export { proposalSpecs, yearFaultTargets } from './production/event-pool.ts';
 export { type IncidentStatus, listYearIncidents, needsDiagnosis } from './production/incident-status.ts';
 export { findOutsideFailureEnd } from './production/incidents.ts';
 export { isRepairLate, listRepairTickets, REPAIR_DAYS } from './production/repair-tickets.ts';

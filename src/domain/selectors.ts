@@ -472,7 +472,7 @@ export {
 } from './exchange/clients.ts';
 export { listBlockedUpgrades } from './exchange/commands/upgrade-virtual-server.ts';
 export { type EvsUserCounts, listEvsUserCountsOnNode } from './exchange/connected-users.ts';
-export { estimateMessagesPerMailbox } from './exchange/databases/log-growth.ts';
+export { dailyLogMb, estimateMessagesPerMailbox } from './exchange/databases/log-growth.ts';
 export { hasExchangeAuditingRight, listRespondingControllers } from './exchange/directory-access.ts';
 export { countUsersUnableToLogOn, isMailAwaitingDirectoryLookup } from './exchange/directory-outage.ts';
 export { isDiskIoStalled } from './exchange/disk-stalls.ts';
@@ -534,6 +534,7 @@ export {
   listAllStorageGroups,
   listAllStores,
   logsShareDatabaseDisk,
+  MAILBOX_MB,
   MAX_STORAGE_GROUPS,
   RECOVERY_GROUP_NAME,
   type StoreWithStorageGroup,

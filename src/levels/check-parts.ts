@@ -1,6 +1,6 @@
 import { isPowerSource, listSlots, raidLevelRules } from '#domain/selectors';
-import { deviceModels } from './device-models.ts';
-import { MAX_BAYS, toRaidSetup } from './hardware-schema.ts';
+import { deviceModels, MAX_BAYS } from './device-models.ts';
+import { toRaidSetup } from './hardware-schema.ts';
 import type { LevelErrorCollector } from './level-error.ts';
 import type { LevelFile } from './level-schema.ts';
 

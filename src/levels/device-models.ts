@@ -1,6 +1,9 @@
 import type { DeviceKind, DeviceSetup, HardwareCertification, PartPort, ShelfCard } from '#domain';
 import { minutes } from '#kernel';
 
+/** The number of drives that fit in a storage array. */
+export const MAX_BAYS = 14;
+
 /** The properties shared by all devices of a model. The model's drawing uses the same port names. */
 export interface DeviceModel {
   readonly deviceKind: DeviceKind;

@@ -1,9 +1,7 @@
 import { z } from 'zod';
 import type { RaidLevel, RaidSetup, WorldSetup } from '#domain';
 import { partKinds, raidLevels } from '#domain/selectors';
-
-/** The number of drives that fit in a storage array. */
-export const MAX_BAYS = 14;
+import { MAX_BAYS } from './device-models.ts';
 
 const DEFAULT_DRIVE_SIZE = '72GB';
 

@@ -27,6 +27,7 @@ export {
   deviceModels,
   findDeviceModel,
   getRatingField,
+  MAX_BAYS,
 } from './device-models.ts';
 export { examObjectiveIds } from './exam-objectives.ts';
 export {
@@ -42,7 +43,6 @@ export {
 export {
   driveSizeSchema,
   driveSizeToGb,
-  MAX_BAYS,
   raidFields,
   ratingSchema,
   toRaidSetup,

@@ -9,7 +9,13 @@ import { consoleIds } from './console-ids.ts';
 import { constraintSchema } from './constraint-schema.ts';
 import { skills } from './course-metadata.ts';
 import { delegationSchema } from './delegation-schema.ts';
-import { type CardModelName, cardModels, type DeviceModelName, deviceModels } from './device-models.ts';
+import {
+  type CardModelName,
+  cardModels,
+  type DeviceModelName,
+  deviceModels,
+  MAX_BAYS,
+} from './device-models.ts';
 import { examObjectiveIds, legacyWholeExamIds } from './exam-objectives.ts';
 import {
   addressSchema,
@@ -21,7 +27,7 @@ import {
   slugSchema,
   timeOfDaySchema,
 } from './field-schemas.ts';
-import { driveSizeSchema, MAX_BAYS, raidSchema, ratingSchema, sparesSchema } from './hardware-schema.ts';
+import { driveSizeSchema, raidSchema, ratingSchema, sparesSchema } from './hardware-schema.ts';
 import { colleagueActionsSchema, scheduledFaultSchema, variantPoolSchema } from './incident-schema.ts';
 import { plannedSettingSchema } from './plan-schema.ts';
 import { scriptStepsSchema } from './script-schema.ts';

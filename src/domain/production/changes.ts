@@ -8,7 +8,7 @@ import { findClusterServiceAccount } from '../windows/accounts.ts';
 import { restartComputer } from '../windows/commands/restart-computer.ts';
 import { listClusterNodes } from '../windows/computers.ts';
 import { getMaintenanceWindow, getYearTime } from './calendar.ts';
-import type { ChangeKind } from './event-pool.ts';
+import type { ChangeKind } from './event-kinds.ts';
 import { beginIncident, selectFeed, toFeedFailure } from './incidents.ts';
 import type { AnnouncedChange } from './world.ts';
 import { getYear, updateYear, withItemChanged } from './year-state.ts';

@@ -1,9 +1,10 @@
 import { listGroupResources } from '../cluster/resources/resources.ts';
-import type { FaultKind, FaultTarget } from '../core/faults.ts';
+import type { FaultTarget } from '../core/faults.ts';
 import { rows } from '../core/tables.ts';
 import type { World } from '../core/world.ts';
 import { faultTargetSets } from '../run/faults/target-sets.ts';
 import type { ProposalId } from '../run/incident/proposal.ts';
+import type { YearFaultKind } from './event-kinds.ts';
 
 type ListTargets = (world: World) => readonly FaultTarget[];
 
@@ -22,7 +23,7 @@ const evsResources =
 
 const { cluster, virtualServers, domainControllers } = faultTargetSets;
 
-/** The faults of the troubleshooting cases that a year can bring, each with its possible targets. */
+/** The possible targets of each software fault. */
 export const yearFaultTargets = {
   hang: activeNodes,
   serviceCrash: activeNodes,
@@ -43,9 +44,7 @@ export const yearFaultTargets = {
   oldServer: virtualServers,
   storeLeftDismounted: virtualServers,
   tapeDrive: virtualServers,
-} as const satisfies Partial<Record<FaultKind, ListTargets>>;
-
-export type YearFaultKind = keyof typeof yearFaultTargets;
+} as const satisfies Record<YearFaultKind, ListTargets>;
 
 /** The changes that a colleague can propose. A good change prevents its fault, and any other causes it. */
 export const proposalSpecs = {
@@ -61,7 +60,3 @@ export const proposalSpecs = {
   startOldServer: { isGood: false, fault: 'oldServer' },
   requireSsl: { isGood: false, fault: 'backEndSsl' },
 } as const satisfies Record<ProposalId, { readonly isGood: boolean; readonly fault: YearFaultKind }>;
-
-export const changeKinds = ['windowsUpdates', 'servicePack', 'powerWork', 'newPassword'] as const;
-
-export type ChangeKind = (typeof changeKinds)[number];

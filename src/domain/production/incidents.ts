@@ -7,7 +7,8 @@ import { faultSpecs, findAffectedObjectName } from '../run/faults/fault-specs.ts
 import { recordInjectedFault } from '../run/faults/injected-faults.ts';
 import type { FaultOnTarget } from '../run/faults/possible-faults.ts';
 import { faultTargetSets } from '../run/faults/target-sets.ts';
-import { type YearFaultKind, yearFaultTargets } from './event-pool.ts';
+import type { YearFaultKind } from './event-kinds.ts';
+import { yearFaultTargets } from './event-pool.ts';
 import { listHardwareFailures } from './hardware-failures.ts';
 import { INSPECTION_MS } from './repair-tickets.ts';
 import { selectByRoll, selectEvenly } from './weighted-choice.ts';

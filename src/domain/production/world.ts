@@ -2,7 +2,7 @@ import type { Spare } from '../repair/world.ts';
 import type { Diagnosis } from '../run/incident/incident.ts';
 import type { Proposal, ProposalId } from '../run/incident/proposal.ts';
 import type { Shelf } from '../shelf/world.ts';
-import type { ChangeKind, YearFaultKind } from './event-pool.ts';
+import type { ChangeKind, YearFaultKind } from './event-kinds.ts';
 
 /** Something that the trainee can buy at a review. Prices are in dollars [SIM]. */
 export type Offer = { readonly id: string; readonly price: number } & (
