@@ -5,7 +5,7 @@ import { readPlan } from '#classroom';
 import type { ExamEvidence } from '#exam';
 import { replayRun } from '#released';
 import { createSession, type SaveFile, saveToRecordedRun } from '#session';
-import { listSubmittedDesigns } from '../../src/app/challenge/workbench/submitted-designs.ts';
+import { listSubmittedDesigns } from '../../src/app/challenge/results/submitted-designs.ts';
 import { loadCustomLevel } from '../../src/app/game/custom-levels/load-custom-level.ts';
 import { readStoredScores } from '../../src/app/game/design-scores/stored-design-scores.ts';
 import { INSTRUCTOR_TOKEN_KEY } from '../../src/app/platform/api/instructor-token.ts';

@@ -2,7 +2,7 @@ import type { Design } from '#domain';
 import type { CompiledLevel } from '#levels';
 import { buildYear, createSession, type DesignProblem, listReferenceDesigns, toYearLevelId } from '#session';
 import { canOpenReferences } from '../challenge/results/reference-access.ts';
-import { listSubmittedDesigns } from '../challenge/workbench/submitted-designs.ts';
+import { listSubmittedDesigns } from '../challenge/results/submitted-designs.ts';
 import { loadAnyLevel } from '../game/custom-levels/load-any-level.ts';
 import { replaceLevelRun } from '../game/level-runs.ts';
 import { navigate } from '../platform/routes/use-route.ts';

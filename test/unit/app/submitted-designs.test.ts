@@ -3,7 +3,7 @@ import { type Design, emptyDesignSheet } from '#domain';
 import {
   listSubmittedDesigns,
   storeSubmittedDesign,
-} from '../../../src/app/challenge/workbench/submitted-designs.ts';
+} from '../../../src/app/challenge/results/submitted-designs.ts';
 import { createInMemoryStore } from '../../../src/app/platform/store/key-value-store.ts';
 
 const designWith = (name: string): Design => ({

@@ -5,7 +5,7 @@ import { readLmsPackage } from '../../platform/routes/page-host.ts';
 import { hrefOf } from '../../platform/routes/route.ts';
 import { useServices } from '../../platform/services.ts';
 import { LinkButton } from '../../shell/controls/button.tsx';
-import { storeSubmittedDesign } from '../workbench/submitted-designs.ts';
+import { storeSubmittedDesign } from './submitted-designs.ts';
 
 /** Links to the start of a year in production, if the challenge offers one. A SCORM package does not include it. */
 export function YearLink({ level, design }: { readonly level: CompiledLevel; readonly design?: Design }) {

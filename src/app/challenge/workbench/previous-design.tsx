@@ -3,8 +3,8 @@ import { useServices } from '../../platform/services.ts';
 import { submitWithFeedback } from '../../play/rack-room/hardware-commands.ts';
 import { ActionButton } from '../../shell/controls/button.tsx';
 import { useResolvedValue } from '../../shell/use-resolved-value.ts';
+import { listSubmittedDesigns } from '../results/submitted-designs.ts';
 import { keepFocusInSection } from './keep-focus-in-section.ts';
-import { listSubmittedDesigns } from './submitted-designs.ts';
 import type { Workbench } from './workbench.ts';
 
 /** Offers the previously submitted design until the trainee's first action in a new run. */

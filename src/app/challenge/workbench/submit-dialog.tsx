@@ -8,7 +8,7 @@ import { submitWithFeedback } from '../../play/rack-room/hardware-commands.ts';
 import { RadioGroupField } from '../../shell/controls/choice.tsx';
 import { ModalForm } from '../../shell/controls/dialog.tsx';
 import { explainMedal } from '../results/design-verdict.ts';
-import { storeSubmittedDesign } from './submitted-designs.ts';
+import { storeSubmittedDesign } from '../results/submitted-designs.ts';
 import type { Attempts } from './use-attempts.ts';
 import type { Workbench } from './workbench.ts';
 import { AttemptSummary } from './your-designs.tsx';

@@ -1,7 +1,7 @@
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { formatJobName } from '#content';
-import { type World, WRAP_UP_MS } from '#domain';
+import type { World } from '#domain';
 import {
   computerState,
   findActiveMaintenanceRun,
@@ -14,6 +14,7 @@ import {
   maintenanceEndTime,
   rows,
   type TimeSpan,
+  WRAP_UP_MS,
 } from '#domain/selectors';
 import { formatDuration, translate } from '#i18n';
 import type { Game } from '../../game/game.ts';
