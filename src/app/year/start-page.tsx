@@ -1,7 +1,5 @@
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import { REPAIR_DAYS, WINDOW_WEIGHT, type YearPlan } from '#domain';
-import { formatPercent } from '#i18n';
 import type { CompiledLevel } from '#levels';
 import { type DesignProblem, getBill, toYearLevelId } from '#session';
 import { ProblemList } from '../challenge/results/problem-list.tsx';
@@ -22,6 +20,7 @@ import { formatDollars } from '../shell/design-scores-text.ts';
 import { useHeadingFocus } from '../shell/heading-focus.ts';
 import { LoadingScreen } from '../shell/loading-screen.tsx';
 import { useResolvedValue } from '../shell/use-resolved-value.ts';
+import { RulesCard } from './rules-card.tsx';
 import { type DesignChoice, loadYearChoices, startYear } from './start-year.ts';
 
 /** Explains a year in production, and starts one with the trainee's design or a reference design. */
@@ -57,7 +56,7 @@ export function StartPage({ challengeId }: { readonly challengeId: string }) {
           <p className="app-notice">{t('start.notOffered')}</p>
         ) : (
           <div className="year-cards">
-            <Rules plan={challenge.yearPlan} />
+            <RulesCard plan={challenge.yearPlan} />
             <SectionCard className="debrief-card" title={t('start.newYear')}>
               {choices.length === 0 ? (
                 <p>{t('start.noDesign')}</p>
@@ -90,25 +89,6 @@ function DiscardButton(props: { readonly challengeId: string; readonly onDiscard
         />
       )}
     </>
-  );
-}
-
-function Rules({ plan }: { readonly plan: YearPlan }) {
-  const { t } = useTranslation('year');
-  const values = {
-    minutes: plan.targetMinutes,
-    money: formatDollars(plan.quarterlyBudget),
-    days: REPAIR_DAYS,
-    share: formatPercent(WINDOW_WEIGHT, 0),
-  };
-  return (
-    <SectionCard className="debrief-card" title={t('rules.title')}>
-      <ul className="year-rules">
-        {(['goal', 'events', 'carryOver', 'money', 'window', 'clock', 'medals'] as const).map((key) => (
-          <li key={key}>{t(`rules.${key}`, values)}</li>
-        ))}
-      </ul>
-    </SectionCard>
   );
 }
 

@@ -12,6 +12,14 @@ const toPercent = (at: number): string => `${(100 * at) / YEAR_MS}%`;
 /** A stem has its full height if its outage used this share of the budget. */
 const TALLEST_SHARE = 0.5;
 
+/** Two labels that are closer than this would overlap, so only the longer outage has one. */
+const LABEL_GAP_MS = YEAR_MS / 30;
+
+const hasLabel = (line: Pick<StoryLine, 'id' | 'at' | 'minutes'>, row: readonly StoryLine[]): boolean =>
+  line.minutes >= 1 &&
+  row.filter(({ at }) => Math.abs(at - line.at) < LABEL_GAP_MS).toSorted((a, b) => b.minutes - a.minutes)[0]
+    ?.id === line.id;
+
 function listMonths(): readonly { readonly name: string; readonly at: number }[] {
   const start = toYearDate(0);
   return Array.from({ length: 12 }, (_, month) => {
@@ -32,7 +40,7 @@ export function YearTimeline(props: {
     <div className="year-marks" data-planned={isPlanned}>
       {lines
         .filter((line) => line.isPlanned === isPlanned)
-        .map(({ id, at, tone, title, minutes }) => (
+        .map(({ id, at, tone, title, minutes }, _index, row) => (
           <span
             key={id}
             className="year-mark"
@@ -43,7 +51,9 @@ export function YearTimeline(props: {
               height: `${35 + 65 * Math.min(1, minutes / targetMinutes / TALLEST_SHARE)}%`,
             }}
           >
-            {minutes >= 1 && <span>{formatMinutes(minutes < 10 ? minutes : Math.round(minutes))}</span>}
+            {hasLabel({ id, at, minutes }, row) && (
+              <span>{formatMinutes(minutes < 10 ? minutes : Math.round(minutes))}</span>
+            )}
           </span>
         ))}
     </div>
