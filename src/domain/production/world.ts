@@ -33,7 +33,7 @@ export interface OutsideFailure {
 /** A plan together with what follows from the challenge and the design. */
 export interface YearRules extends YearPlan {
   readonly users: number;
-  /** The part of the design budget that was not spent. */
+  /** The part of the design budget that was not spent. It is negative if the design cost more. */
   readonly savings: number;
   /** The devices and cards that can be bought. */
   readonly shelf: Shelf;

@@ -18,7 +18,7 @@ export async function buildOwnYear({ run, yearPlan, ...expected }: OwnYearReques
   const design = doubt === null ? follower.session.frame().world.goal.challenge?.submitted : null;
   if (design == null) return err('noOwnDesign');
   const challenge = { ...expected.level, yearPlan };
-  // The year does not charge for the design, so overspending would buy a better grade.
+  // A debt only limits the medal to silver, so an oversized design could buy a passing grade.
   if (getBill(challenge, design).total > getChallengeRules(challenge).budget) return err('designOverBudget');
   const built = buildYear(challenge, design);
   return built.ok ? ok(built.value) : err('designNotOperable');

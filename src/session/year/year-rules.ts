@@ -57,7 +57,7 @@ export function createYearRules(
   return {
     ...plan,
     users: challenge.setup.mailUsers,
-    savings: Math.max(0, budget - getBill(challenge, design).total),
+    savings: budget - getBill(challenge, design).total,
     shelf,
     offers: [
       ...listSpareOffers(setup),

@@ -23,6 +23,8 @@ import {
   createSession,
   evaluateDesign,
   forkAtReview,
+  getBill,
+  getChallengeRules,
   listReferenceDesigns,
   listYearStory,
   openSave,
@@ -133,6 +135,14 @@ describe('money', () => {
     expect(session.query({ type: 'buyItem', item: 'spare-cable' })).toMatchObject({
       reason: 'year.notInReview',
     });
+  });
+
+  it('charges the year for a design that is over budget', () => {
+    const { design } = listReferenceDesigns(challenge)[0] ?? expect.fail();
+    const { total } = getBill(challenge, design);
+    const rules = { ...getChallengeRules(challenge), budget: total - 5_000 };
+    const level = getYearLevel({ ...challenge, setup: { ...challenge.setup, challenge: rules } }, design);
+    expect(level.setup.year?.savings).toBe(-5_000);
   });
 
   it('never refuses a repair, but overspending rules out gold', () => {
