@@ -30,8 +30,12 @@ it('puts a submitted design into production, and resumes the year after a reload
   }
   expect(await findScreenProblems(page, 'year with a proposal')).toEqual([]);
   await tabAndPress(button('Approve'));
+  await button('Call a consultant').click();
+  await button(/^Pay/).click();
+  await page.getByRole('dialog').getByText('Replace the failed part: drive 5').waitFor();
+  await page.keyboard.press('Escape');
   const date = await page.locator('.year-goal .goal-title').textContent();
-  await waitForAutosave(page, toYearLevelId(SMALL_CHALLENGE), 3);
+  await waitForAutosave(page, toYearLevelId(SMALL_CHALLENGE), 4);
   await page.reload();
   await expect.poll(() => page.locator('.year-goal .goal-title').textContent()).toBe(date);
   expect(page.url()).toContain(`#/year/${SMALL_CHALLENGE}/run`);

@@ -4,7 +4,7 @@ import { formatNumber, formatPercent, t } from '#i18n';
 const MINUTES_PER_YEAR = 525_600;
 
 export const formatDollars = (dollars: number): string =>
-  t('app:design.dollars', { amount: formatNumber(dollars) });
+  (dollars < 0 ? '−' : '') + t('app:design.dollars', { amount: formatNumber(Math.abs(dollars)) });
 
 /** Formats minutes to the precision that decides the medal, without a trailing zero or a unit. */
 export function formatMinutes(minutes: number): string {

@@ -2,11 +2,8 @@ import { getYearScores, listYearLapses, QUARTER_MS, type World } from '#domain';
 import { t } from '#i18n';
 import { formatMinutes } from '../shell/design-scores-text.ts';
 import { getBudgetTone } from './budget-meter.tsx';
-import type { StoryLine } from './story-text.ts';
+import { NOTICED_MINUTES, type StoryLine } from './story-text.ts';
 import { formatDay } from './year-text.ts';
-
-/** The customer takes a shorter outage for an ordinary failover. */
-const NOTICED_MINUTES = 5;
 
 /** Returns the customer's comment on the last quarter, or on the whole year once it is over. */
 export function describeReaction(world: World, lines: readonly StoryLine[]): string {

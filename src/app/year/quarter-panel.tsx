@@ -8,7 +8,6 @@ import {
   listRepairTickets,
   listYearIncidents,
   needsDiagnosis,
-  serviceFees,
   type World,
 } from '#domain';
 import type { Session } from '#session';
@@ -20,8 +19,9 @@ import { ProposalCard } from '../play/room/proposal-card.tsx';
 import { CodeText } from '../shell/code-text.tsx';
 import { ActionButton } from '../shell/controls/button.tsx';
 import { Card } from '../shell/controls/card.tsx';
-import { ConfirmDialog, ModalForm } from '../shell/controls/dialog.tsx';
+import { ModalForm } from '../shell/controls/dialog.tsx';
 import { formatDollars } from '../shell/design-scores-text.ts';
+import { ConsultantButton } from './consultant-button.tsx';
 import { describeDiagnosis } from './story-text.ts';
 import { describeChange, describeFix, formatDay, formatDayAndTime, formatIncident } from './year-text.ts';
 
@@ -53,18 +53,21 @@ export function QuarterPanel({ game }: { readonly game: Game }) {
             onAnswer={() => document.querySelector<HTMLElement>('.year-goal button')?.focus()}
           />
         ))}
-      {incidents.filter(isFixKnown).map((incident) => (
-        <Card key={incident.id} className="year-task">
-          <h3>
-            {t(incident.isExplained ? 'consultant.finding' : 'quarter.unfinished', {
-              fault: formatIncident(incident),
-            })}
-          </h3>
-          <p>
-            <CodeText text={describeFix(incident)} />
-          </p>
-        </Card>
-      ))}
+      {incidents
+        .filter(isFixKnown)
+        .toReversed()
+        .map((incident) => (
+          <Card key={incident.id} className="year-task">
+            <h3>
+              {t(incident.isExplained ? 'consultant.finding' : 'quarter.unfinished', {
+                fault: formatIncident(incident),
+              })}
+            </h3>
+            <p>
+              <CodeText text={describeFix(incident)} />
+            </p>
+          </Card>
+        ))}
       {listRepairTickets(world).map(({ id, device, dueAt }) => (
         <Card key={id} className="year-task" data-urgent={dueAt < world.now}>
           <h3>{t('ticket.title', { device })}</h3>
@@ -84,7 +87,11 @@ export function QuarterPanel({ game }: { readonly game: Game }) {
         </Card>
       )}
       <WindowStatus game={game} world={world} />
-      <p className="year-note">{t('quarter.money', { money: formatDollars(money) })}</p>
+      <p className="year-note">
+        {money < 0
+          ? t('quarter.debt', { money: formatDollars(-money) })
+          : t('quarter.money', { money: formatDollars(money) })}
+      </p>
       <ConsultantButton session={session} />
     </section>
   );
@@ -152,37 +159,5 @@ function WindowStatus({ game: { pacer }, world }: { readonly game: Game; readonl
         </ActionButton>
       </div>
     </>
-  );
-}
-
-function ConsultantButton({ session }: { readonly session: Session }) {
-  const { t } = useTranslation('year');
-  const [isAsking, setAsking] = useState(false);
-  const fee = formatDollars(serviceFees.consultant);
-  const call = () => {
-    setAsking(false);
-    submitWithFeedback(session, { type: 'callConsultant' }, (after) =>
-      t(
-        listYearIncidents(after).some(({ isOpen }) => isOpen)
-          ? 'consultant.found'
-          : 'consultant.foundNothing',
-      ),
-    );
-  };
-  return (
-    <div className="app-row">
-      <ActionButton size="small" onPress={() => setAsking(true)}>
-        {t('consultant.call')}
-      </ActionButton>
-      {isAsking && (
-        <ConfirmDialog
-          title={t('consultant.call')}
-          body={t('consultant.offer', { fee })}
-          confirm={t('consultant.confirm', { fee })}
-          onConfirm={call}
-          onCancel={() => setAsking(false)}
-        />
-      )}
-    </div>
   );
 }

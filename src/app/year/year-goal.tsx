@@ -1,5 +1,6 @@
 import { useTranslation } from 'react-i18next';
 import { findOutsideFailureEnd, getYear, getYearScores, QUARTER_MS, type World } from '#domain';
+import { formatDuration } from '#i18n';
 import { hours, minutes } from '#kernel';
 import type { Game } from '../game/game.ts';
 import { usePace, useThrottledWorld } from '../game/use-frame.ts';
@@ -7,14 +8,23 @@ import { ActionButton } from '../shell/controls/button.tsx';
 import { BudgetMeter } from './budget-meter.tsx';
 import { formatDay } from './year-text.ts';
 
-/** During an outage, a skip is short unless there is nothing to do but wait. One click must not cost the year. */
+const WAITS_MS = [minutes(30), hours(4), hours(24)];
+const SHORTEST_WAIT_MS = minutes(5);
+
+/** One click must not cost the year, so a wait is no longer than the outage has already lasted. */
+function getWaitMs({ now, ledger }: World): number {
+  const lastedMs = now - Math.min(...Object.values(ledger.open).map(({ began }) => began));
+  return WAITS_MS.findLast((waitMs) => waitMs <= lastedMs) ?? SHORTEST_WAIT_MS;
+}
+
+/** During an outage, a skip is short unless there is nothing to do but wait. */
 function getSkip(world: World) {
   const { now } = world;
   if (Object.keys(world.ledger.open).length === 0)
     return { label: 'quiet', ms: getYear(world).quarter * QUARTER_MS - now } as const;
   const endsAt = findOutsideFailureEnd(world);
   return endsAt === undefined
-    ? ({ label: 'briefly', ms: minutes(5) } as const)
+    ? ({ label: 'briefly', ms: getWaitMs(world) } as const)
     : ({ label: 'outside', ms: endsAt - now } as const);
 }
 
@@ -42,7 +52,7 @@ export function YearGoal({ game, onReview }: { readonly game: Game; readonly onR
           size="small"
           onPress={() => (isSkipping ? pacer.setPace('paused') : pacer.setPace('nextEvent', skip.ms))}
         >
-          {t(`goal.skip.${isSkipping ? 'stop' : skip.label}`)}
+          {t(`goal.skip.${isSkipping ? 'stop' : skip.label}`, { duration: formatDuration(skip.ms) })}
         </ActionButton>
       )}
     </section>

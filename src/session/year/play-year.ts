@@ -147,7 +147,9 @@ class Shift {
     if (change === undefined) return [...incidents, ...outages];
     const { from } = findMaintenanceWindow(change.dueAt - WEEK_MS);
     const start = (now: World) => changeProcedures[change.kind](now, change);
-    return [...incidents, ...outages, { key: change.id, dueAt: from, start }];
+    // A node can be down during the window, so the operator tries again whenever a fault has ended.
+    const dueAt = Math.max(from, ...incidents.map((task) => task.dueAt + RESPONSE_MS));
+    return [...incidents, ...outages, { key: `${change.id} ${dueAt}`, dueAt, start }];
   }
 
   private submit(command: Command): boolean {
