@@ -3,7 +3,7 @@ import { listYearStory, type StoryItem } from '#session';
 
 /** Something that happened in a year, with the minutes of the downtime budget that it used. */
 export interface YearEvent extends Pick<StoryItem, 'at' | 'minutes'> {
-  readonly kind: 'incident' | 'change' | 'ownWork' | 'other';
+  readonly kind: Exclude<StoryItem['kind'], 'proposal'>;
 }
 
 /** The summary from which the instructor's pages draw a year without replaying it. */

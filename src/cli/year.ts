@@ -22,10 +22,12 @@ export interface YearOptions extends JsonOption {
   readonly save?: string;
 }
 
+const causeNames = { ownWork: "The operator's work", fullLogDrive: 'Full log drive', other: 'Other outage' };
+
 function describe(item: StoryItem): string {
   if (item.kind === 'change') return `Change ${item.change.kind}: ${item.change.state}`;
   if (item.kind === 'proposal') return `Proposal ${item.proposal.id}: ${item.proposal.state}`;
-  if (item.kind !== 'incident') return item.kind === 'ownWork' ? "The operator's work" : 'Other outage';
+  if (item.kind !== 'incident') return causeNames[item.kind];
   const { faultKind, hit, isOpen } = item.incident;
   return `${localizeEnumValue('faultKind', faultKind, translateEnglish)}: ${hit}${isOpen ? ' (not repaired)' : ''}`;
 }

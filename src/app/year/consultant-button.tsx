@@ -1,7 +1,7 @@
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { listYearIncidents, serviceFees, type World } from '#domain';
-import { computerState, rows } from '#domain/selectors';
+import { computerState, getRaidState, listRaidDisks, rows } from '#domain/selectors';
 import { t as translateKey } from '#i18n';
 import type { Session } from '#session';
 import { CodeText } from '../shell/code-text.tsx';
@@ -10,12 +10,25 @@ import { ConfirmDialog, DialogBody, DialogCloseActions, ModalDialog } from '../s
 import { formatDollars } from '../shell/design-scores-text.ts';
 import { describeFix, formatIncident } from './year-text.ts';
 
-/** Lists the servers that are off, and then the faults with their fixes, newest first. */
-function listFindings(world: World): readonly string[] {
+/** Lists the damage that faults have done, which remains after they are repaired. */
+function listDamage(world: World): readonly string[] {
   const stopped = rows(world, 'node').filter(({ id }) => computerState(world, id) === 'off');
   const servers = stopped.map(({ name }) => name).join(', ');
-  const findings = [
+  return [
     ...(servers === '' ? [] : [translateKey('year:consultant.serversOff', { servers })]),
+    ...listRaidDisks(world)
+      .filter((disk) => getRaidState(world, disk) === 'Failed')
+      .map(({ number }) => translateKey('year:consultant.raidFailed', { lun: number })),
+    ...rows(world, 'evs')
+      .filter(({ storageGroups }) => storageGroups.some(({ halted }) => halted === true))
+      .map(({ name }) => translateKey('year:consultant.logDriveFull', { server: name })),
+  ];
+}
+
+/** Lists the damage, and then the faults with their fixes, newest first. */
+function listFindings(world: World): readonly string[] {
+  const findings = [
+    ...listDamage(world),
     ...listYearIncidents(world)
       .filter(({ isOpen, isExplained }) => isOpen && isExplained)
       .map((incident) => `${formatIncident(incident)}. ${describeFix(incident)}`)

@@ -71,7 +71,7 @@ function describe(world: World, item: StoryItem, isOver: boolean): Description {
     const isPlanned = item.kind === 'ownWork';
     return {
       title: t(`year:story.${item.kind}`),
-      notes: [],
+      notes: item.kind === 'fullLogDrive' ? [t('year:story.fullLogDriveCause')] : [],
       tone: isPlanned ? 'neutral' : 'alarm',
       isPlanned,
     };

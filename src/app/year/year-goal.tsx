@@ -4,6 +4,7 @@ import { formatDuration } from '#i18n';
 import { hours, minutes } from '#kernel';
 import type { Game } from '../game/game.ts';
 import { usePace, useThrottledWorld } from '../game/use-frame.ts';
+import { usePagerMessages } from '../play/room/use-pager-messages.ts';
 import { ActionButton } from '../shell/controls/button.tsx';
 import { BudgetMeter } from './budget-meter.tsx';
 import { formatDay } from './year-text.ts';
@@ -36,6 +37,7 @@ export function YearGoal({ game, onReview }: { readonly game: Game; readonly onR
   const isSkipping = usePace(pacer) === 'nextEvent';
   const { quarter, isInReview } = getYear(world);
   const skip = getSkip(world);
+  const latest = usePagerMessages(world, session.level).at(-1);
   const daysLeft = Math.ceil((quarter * QUARTER_MS - world.now) / hours(24));
   return (
     <section className="goal year-goal" aria-label={t('title')}>
@@ -55,6 +57,7 @@ export function YearGoal({ game, onReview }: { readonly game: Game; readonly onR
           {t(`goal.skip.${isSkipping ? 'stop' : skip.label}`, { duration: formatDuration(skip.ms) })}
         </ActionButton>
       )}
+      <p className="year-latest">{latest && t('goal.latest', { title: latest.title })}</p>
     </section>
   );
 }

@@ -11,13 +11,15 @@ import {
 import { hours } from '#kernel';
 import { sumOf } from '../scoring/allowances.ts';
 
+/** The cause of an outage that no incident or change accounts for. */
+type UnlistedCause = 'ownWork' | 'fullLogDrive' | 'other';
+
 /** One thing that happened in a year, with the minutes of the downtime budget that it used. */
 export type StoryItem = { readonly id: string; readonly at: number; readonly minutes: number } & (
   | { readonly kind: 'incident'; readonly incident: IncidentStatus }
   | { readonly kind: 'change'; readonly change: AnnouncedChange }
   | { readonly kind: 'proposal'; readonly proposal: Proposal }
-  /** An outage that the trainee's commands caused, or one that has no single cause, such as a full log drive. */
-  | { readonly kind: 'ownWork' | 'other' }
+  | { readonly kind: UnlistedCause }
 );
 
 /** Outages that are at most this far apart belong to the same piece of work. */
@@ -25,7 +27,7 @@ const SAME_WORK_MS = hours(6);
 
 const sumMinutes = (entries: readonly BudgetEntry[]): number => sumOf(entries.map(({ minutes }) => minutes));
 
-function groupByTime(entries: readonly BudgetEntry[], kind: 'ownWork' | 'other'): readonly StoryItem[] {
+function groupByTime(entries: readonly BudgetEntry[], kind: UnlistedCause): readonly StoryItem[] {
   const groups: BudgetEntry[][] = [];
   for (const entry of entries.toSorted((a, b) => a.from - b.from)) {
     const group = groups.at(-1);
@@ -60,15 +62,16 @@ export function listYearStory(world: World): readonly StoryItem[] {
       }),
   ];
   const rest = entries.filter((entry) => !events.some(({ id }) => id === getFault(entry)));
-  return [
-    ...events,
-    ...groupByTime(
-      rest.filter(({ cause }) => cause.kind === 'command'),
-      'ownWork',
+  const filledAt = world.events.flatMap(({ type, at }) => (type === 'exchange.logDriveFull' ? at : []));
+  const getCause = ({ cause, from }: BudgetEntry): UnlistedCause => {
+    if (cause.kind === 'command') return 'ownWork';
+    return filledAt.some((at) => at <= from && from <= at + SAME_WORK_MS) ? 'fullLogDrive' : 'other';
+  };
+  const unlisted = [...new Set(rest.map(getCause))].flatMap((kind) =>
+    groupByTime(
+      rest.filter((entry) => getCause(entry) === kind),
+      kind,
     ),
-    ...groupByTime(
-      rest.filter(({ cause }) => cause.kind !== 'command'),
-      'other',
-    ),
-  ].toSorted((a, b) => a.at - b.at);
+  );
+  return [...events, ...unlisted].toSorted((a, b) => a.at - b.at);
 }

@@ -156,7 +156,7 @@ it('grades a finished year by its medal, and an unfinished one with no points', 
   await expect.poll(totals, POLL).toEqual([gradeRun(report), 0]);
   const finished = {
     Points: gradeRun(report),
-    'Downtime in the year (minutes per user)': report.year?.downtimeMinutes,
+    'Downtime counted against the target (minutes per user)': report.year?.downtimeMinutes,
     'Relaxed mode': 'yes',
   };
   const unfinished = { 'Year completed': 'no', 'Relaxed mode': 'no' };

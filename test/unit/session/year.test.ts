@@ -329,6 +329,8 @@ describe('the clock and the pager', () => {
       )?.type;
     });
     expect(stops).toEqual(['job.failed', 'volume.nearlyFull']);
+    wait(session, 3 * DAY_MS);
+    expect(listYearStory(worldOf(session)).map(({ kind }) => kind)).toContain('fullLogDrive');
   });
 
   it('has users call a minute after an outage begins', () => {

@@ -1,4 +1,10 @@
-import { type ActivitySettings, type CourseActivity, DEFAULT_WEIGHT, type GradebookCell } from '#classroom';
+import {
+  type ActivitySettings,
+  type CourseActivity,
+  DEFAULT_WEIGHT,
+  type GradebookCell,
+  OWN_DESIGN,
+} from '#classroom';
 import { i18n, selectTranslation, t } from '#i18n';
 import { findModule } from '../../platform/progress/course-order.ts';
 import { localize } from '../../shell/module-title.ts';
@@ -14,7 +20,8 @@ export function withNames<T extends Nameable>(
     const { kind, levelId, titles, year } = activity;
     labs += Number(kind === 'lab');
     const title = selectTranslation(titles, i18n.language) ?? levelId;
-    return { ...activity, name: t(`courses:name.${year ? 'year' : kind}`, { number: labs, title }) };
+    const yearKey = year?.design === OWN_DESIGN ? 'ownYear' : 'year';
+    return { ...activity, name: t(`courses:name.${year ? yearKey : kind}`, { number: labs, title }) };
   });
 }
 

@@ -84,7 +84,7 @@ function SoloActions({ session, report }: Pick<Props, 'session' | 'report'>) {
   const levelId = session.level.id;
   const retry = async (seed: number) => {
     await archiveLevelRun(services, levelId);
-    navigate({ screen: 'play', levelId, seed });
+    navigate({ screen: 'play', levelId, seed, realTime: report.realTime === true });
   };
   return (
     <>

@@ -1,19 +1,13 @@
-import { memo, type ReactNode, useEffect, useMemo, useRef, useState } from 'react';
+import { memo, type ReactNode, useEffect, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { PagerSeverity } from '#content';
 import type { World } from '#domain';
 import { countAllAffectedUsers } from '#domain/selectors';
-import { formatClock, translate } from '#i18n';
-import type { CompiledLevel } from '#levels';
+import { formatClock } from '#i18n';
 import type { Game } from '../../game/game.ts';
 import { getLocalizedLevelText } from '../../game/level-text.ts';
 import { isOnCallLevel } from '../../game/pager/calls.ts';
-import {
-  createPagerMessageSelector,
-  type PagerMessage,
-  sortMessagesForDisplay,
-} from '../../game/pager/pager-messages.ts';
-import { getPagerOptions } from '../../game/pager/pager-options.ts';
+import { type PagerMessage, sortMessagesForDisplay } from '../../game/pager/pager-messages.ts';
 import { useSettings } from '../../platform/services.ts';
 import { announce } from '../../shell/announcements.ts';
 import { PlainButton } from '../../shell/controls/button.tsx';
@@ -22,6 +16,7 @@ import { CheckboxField } from '../../shell/controls/choice.tsx';
 import { type StatusTone, ToneIcon } from '../../shell/tone.tsx';
 import { PagerReply } from './incident/status-update.tsx';
 import { useFittingCards } from './use-fitting-cards.ts';
+import { usePagerMessages } from './use-pager-messages.ts';
 import './pager.css';
 
 /** The share of the sidebar's height that the messages can use until the list is expanded. */
@@ -45,7 +40,7 @@ export function PagerPanel(props: {
   const { game, world } = props;
   const { level } = game.session;
   const { t } = useTranslation('room');
-  const messages = useMessages(world, level);
+  const messages = usePagerMessages(world, level);
   useAnnounceMessages(messages);
   const newest = sortMessagesForDisplay(messages, countAllAffectedUsers(world) > 0);
   const [{ planOpen }] = useSettings();
@@ -97,18 +92,6 @@ export function PagerPanel(props: {
       )}
     </section>
   );
-}
-
-function useMessages(world: World, level: CompiledLevel): readonly PagerMessage[] {
-  const { language } = useTranslation('room').i18n;
-  const [{ managerMuted }] = useSettings();
-  const pager = useMemo(
-    () => createPagerMessageSelector(translate, getPagerOptions(level, language, managerMuted)),
-    [level, language, managerMuted],
-  );
-  const second = Math.floor(world.now / 1000);
-  // biome-ignore lint/correctness/useExhaustiveDependencies: calls need updating only once per second
-  return useMemo(() => pager(world), [pager, world.events, second]);
 }
 
 function MuteManager() {

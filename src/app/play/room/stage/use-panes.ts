@@ -43,6 +43,13 @@ export function usePanes(game: Game, panels: VisiblePanels) {
   useEffect(() => {
     if (isIntroduced) introduceClusterView();
   }, [isIntroduced]);
+  // A wide window has no pager tab, because it shows the sidebar beside the racks.
+  useEffect(() => {
+    if (view !== 'pager') return;
+    const leave = () => !isCompactScreen() && setView('room');
+    addEventListener('resize', leave);
+    return () => removeEventListener('resize', leave);
+  }, [view]);
   const show = (next: PlayScreenPaneId) => {
     if (next === 'kvm' && node === null) setNode(rows(session.frame().world, 'node')[0]?.id ?? null);
     dock.reset();
