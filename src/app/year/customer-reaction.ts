@@ -9,7 +9,7 @@ import { formatDay } from './year-text.ts';
 export function describeReaction(world: World, lines: readonly StoryLine[]): string {
   const scores = getYearScores(world);
   const isOver = world.goal.outcome !== 'running';
-  if (world.now < QUARTER_MS) return t('year:reaction.welcome', { target: scores.targetMinutes });
+  if (!isOver && world.now < QUARTER_MS) return t('year:reaction.welcome', { target: scores.targetMinutes });
   const [worst] = lines
     .filter(({ at, minutes }) => minutes >= NOTICED_MINUTES && (isOver || at >= world.now - QUARTER_MS))
     .toSorted((a, b) => b.minutes - a.minutes);

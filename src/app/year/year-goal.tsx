@@ -1,6 +1,5 @@
 import { useTranslation } from 'react-i18next';
 import { findOutsideFailureEnd, getYear, getYearScores, QUARTER_MS, type World } from '#domain';
-import { formatDuration } from '#i18n';
 import { hours, minutes } from '#kernel';
 import type { Game } from '../game/game.ts';
 import { usePace, useThrottledWorld } from '../game/use-frame.ts';
@@ -9,13 +8,17 @@ import { ActionButton } from '../shell/controls/button.tsx';
 import { BudgetMeter } from './budget-meter.tsx';
 import { formatDay } from './year-text.ts';
 
-const WAITS_MS = [minutes(30), hours(4), hours(24)];
-const SHORTEST_WAIT_MS = minutes(5);
+const shortestWait = { label: 'fiveMinutes', ms: minutes(5) } as const;
+const longerWaits = [
+  { label: 'halfHour', ms: minutes(30) },
+  { label: 'fourHours', ms: hours(4) },
+  { label: 'day', ms: hours(24) },
+] as const;
 
 /** One click must not cost the year, so a wait is no longer than the outage has already lasted. */
-function getWaitMs({ now, ledger }: World): number {
+function getWait({ now, ledger }: World) {
   const lastedMs = now - Math.min(...Object.values(ledger.open).map(({ began }) => began));
-  return WAITS_MS.findLast((waitMs) => waitMs <= lastedMs) ?? SHORTEST_WAIT_MS;
+  return longerWaits.findLast(({ ms }) => ms <= lastedMs) ?? shortestWait;
 }
 
 /** During an outage, a skip is short unless there is nothing to do but wait. */
@@ -24,9 +27,7 @@ function getSkip(world: World) {
   if (Object.keys(world.ledger.open).length === 0)
     return { label: 'quiet', ms: getYear(world).quarter * QUARTER_MS - now } as const;
   const endsAt = findOutsideFailureEnd(world);
-  return endsAt === undefined
-    ? ({ label: 'briefly', ms: getWaitMs(world) } as const)
-    : ({ label: 'outside', ms: endsAt - now } as const);
+  return endsAt === undefined ? getWait(world) : ({ label: 'outside', ms: endsAt - now } as const);
 }
 
 /** Shows the date and the downtime budget, and skips the quiet time. */
@@ -54,7 +55,7 @@ export function YearGoal({ game, onReview }: { readonly game: Game; readonly onR
           size="small"
           onPress={() => (isSkipping ? pacer.setPace('paused') : pacer.setPace('nextEvent', skip.ms))}
         >
-          {t(`goal.skip.${isSkipping ? 'stop' : skip.label}`, { duration: formatDuration(skip.ms) })}
+          {t(`goal.skip.${isSkipping ? 'stop' : skip.label}`)}
         </ActionButton>
       )}
       <p className="year-latest">{latest && t('goal.latest', { title: latest.title })}</p>
