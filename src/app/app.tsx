@@ -42,6 +42,7 @@ const BriefingScreen = lazyWithTexts(
 const PlayScreen = lazyWithTexts(async () => (await import('./play/room/play-screen.tsx')).PlayScreen);
 const DebriefScreen = lazyWithTexts(
   async () => (await import('./play/debrief/debrief-screen.tsx')).DebriefScreen,
+  'timeline',
 );
 
 const PracticeScreen = lazyWithTexts(

@@ -56,6 +56,11 @@ export interface GradingPolicy {
   readonly review?: QuizReviewTime | undefined;
 }
 
+export const DEFAULT_WEIGHT = 1;
+
+/** Returns an activity's weight in the total. An activity with a weight of 0 is ungraded. */
+export const getWeight = ({ weight = DEFAULT_WEIGHT }: GradingPolicy = {}): number => weight;
+
 /** An activity's place in the timetable. Nothing happens automatically at these times. */
 export interface ActivitySchedule {
   readonly day?: number | undefined;

@@ -23,9 +23,11 @@ export {
   type ClassSettings,
   type CourseSettings,
   DEFAULT_LAB_OPTIONS,
+  DEFAULT_WEIGHT,
   type GradingPolicy,
   type GradingRule,
   getLevelStorageKey,
+  getWeight,
   gradingRules,
   type LabOptions,
   type QuizReviewTime,
@@ -178,10 +180,8 @@ export { getCanceledCommandNumbers } from './scheduled-commands.ts';
 export { findSimilarNames, toPlainLetters, toSimilarityKeys } from './similar-names.ts';
 export {
   computeTotal,
-  DEFAULT_WEIGHT,
   determineGrade,
   getCountedWeight,
-  getWeight,
   isCounted,
   sumGrades,
 } from './total.ts';

@@ -1,5 +1,4 @@
-import type { GradingPolicy, QuizReviewTime } from './class-record.ts';
-import { getWeight } from './total.ts';
+import { type GradingPolicy, getWeight, type QuizReviewTime } from './class-record.ts';
 
 /** Returns when a quiz shows its review. By default, only a graded quiz under version 2 withholds it. */
 export function getQuizReviewTime(policy: GradingPolicy = {}): QuizReviewTime {

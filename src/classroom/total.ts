@@ -1,13 +1,8 @@
 import { type AdjustmentRecord, getCutoff } from './adjustment.ts';
-import type { GradingPolicy } from './class-record.ts';
+import { type GradingPolicy, getWeight } from './class-record.ts';
 import type { CourseActivity, Grade, GradebookCell, GradeStatus } from './gradebook.ts';
 import { isAssigned } from './grading.ts';
 import type { KeptGrade } from './history.ts';
-
-export const DEFAULT_WEIGHT = 1;
-
-/** Returns an activity's weight in the total. An activity with a weight of 0 is ungraded. */
-export const getWeight = ({ weight = DEFAULT_WEIGHT }: GradingPolicy = {}): number => weight;
 
 /** Whether a grade is part of the total. */
 export const isCounted = ({ status }: Pick<Grade, 'status'>): boolean =>

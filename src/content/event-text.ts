@@ -5,11 +5,11 @@ import type { AssertTranslated, TranslationKeyOf } from './message-key.ts';
 import { reasonMessageKey } from './reason-text.ts';
 import { localizeEnumValue, localizeParams } from './values.ts';
 
-const complete: AssertTranslated<DomainEventType, TranslationKeyOf<'events', 'line'>> = true;
+const complete: AssertTranslated<DomainEventType, TranslationKeyOf<'timeline', 'line'>> = true;
 
 /** Returns the translation key for an event's timeline entry. */
-export function timelineMessageKey(type: DomainEventType): `events:line.${DomainEventType}` {
-  return complete && `events:line.${type}`;
+export function timelineMessageKey(type: DomainEventType): `timeline:line.${DomainEventType}` {
+  return complete && `timeline:line.${type}`;
 }
 
 /**

@@ -26,6 +26,7 @@ export const PROGRAM_NAMESPACES: readonly Namespace[] = [
   'prompt-system',
   'reasons',
   'room',
+  'timeline',
   'values',
   'windows-events',
 ];

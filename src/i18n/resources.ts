@@ -55,6 +55,7 @@ import type roster from './locales/en/roster.json';
 import type sandbox from './locales/en/sandbox.json';
 import type shift from './locales/en/shift.json';
 import type study from './locales/en/study.json';
+import type timeline from './locales/en/timeline.json';
 import type timetable from './locales/en/timetable.json';
 import type ui from './locales/en/ui.json';
 import type values from './locales/en/values.json';
@@ -101,6 +102,7 @@ export interface Resources {
   'consoles-nlb': typeof consolesNlb;
   'consoles-esm': typeof consolesEsm;
   events: typeof events;
+  timeline: typeof timeline;
   values: typeof values;
   'cluster-log': typeof clusterLog;
   'event-reference': typeof eventReference;

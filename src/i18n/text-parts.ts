@@ -3,8 +3,9 @@ import type { Namespace } from './resources.ts';
 /**
  * A group of namespaces that load together: `shell` (title screen and course map), `game` (briefing, rack room
  * and debrief), `consoles` (server screens), `practice` (questions and exams), `class` (classes and LMS),
- * `challenge` (design challenges), `editor` (level editor), `coach`, `glossary`, `handbook`, `inspector`, `sandbox`,
- * `shift` (real-time shifts and proposals), `year` and `errors` (those in levels and other imported files).
+ * `challenge` (design challenges), `editor` (level editor), `coach`, `glossary`, `handbook`, `inspector`,
+ * `sandbox`, `shift` (real-time shifts and proposals), `timeline` (a line for each event), `year` and `errors`
+ * (those in levels and other imported files).
  */
 export type TranslationChunkName =
   | 'practice'
@@ -21,6 +22,7 @@ export type TranslationChunkName =
   | 'inspector'
   | 'sandbox'
   | 'shift'
+  | 'timeline'
   | 'year';
 
 /** The game does not include `build`, which is the text of the progress page that `npm start` shows. */
@@ -68,6 +70,7 @@ export const chunkByNamespace = {
   sandbox: 'sandbox',
   proposals: 'shift',
   shift: 'shift',
+  timeline: 'timeline',
   year: 'year',
   'cluster-log': 'consoles',
   'consoles-backup': 'consoles',
@@ -90,12 +93,14 @@ export const chunkByNamespace = {
 
 /** The chunks that load along with a chunk. */
 export const requiredChunks: Partial<Record<TranslationChunkName, readonly TranslationChunkName[]>> = {
-  challenge: ['game'],
-  class: ['errors'],
+  challenge: ['game', 'timeline'],
+  class: ['errors', 'timeline'],
   coach: ['game'],
-  consoles: ['game'],
-  editor: ['errors'],
+  consoles: ['game', 'timeline'],
+  editor: ['errors', 'timeline'],
   handbook: ['glossary'],
-  inspector: ['game'],
-  year: ['game', 'challenge', 'sandbox', 'shift'],
+  inspector: ['game', 'timeline'],
+  practice: ['timeline'],
+  sandbox: ['timeline'],
+  year: ['game', 'challenge', 'sandbox', 'shift', 'timeline'],
 };

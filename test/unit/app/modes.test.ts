@@ -12,7 +12,7 @@ it('lets a run turn features off, but never on', () => {
 
 it('gives an exam candidate nothing that reveals an answer or starts over', () => {
   const features = Object.entries(getPermissions('exam')).filter(([, isOn]) => isOn);
-  expect(features.map(([name]) => name)).toEqual(['controls', 'objectives', 'clusterView']);
+  expect(features.map(([name]) => name)).toEqual(['controls', 'objectives', 'technician', 'clusterView']);
 });
 
 it('records progress only for runs that the user plays, that have objectives and that are stored', () => {

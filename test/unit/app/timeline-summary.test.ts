@@ -19,7 +19,7 @@ import { playNeedlessRestart } from '../../support/timed-run.ts';
 
 beforeAll(async () => {
   await initI18n('en');
-  await loadTranslations('game');
+  await loadTranslations('game', 'timeline');
 });
 
 const outage = (from: number, to: number, users: number, kind: Outage['kind']): Outage => ({
@@ -62,11 +62,12 @@ describe('the outages on the timeline', () => {
 describe('the notes on the timeline', () => {
   const notesOf = (session: Session) => listTimelineNotes(analyze(session), { kind: 'searching', share: 0 });
 
-  it('name the root cause and its fix, but only after the run has ended', () => {
+  it('name the root cause, its fix and the test of the repair, but only after the run has ended', () => {
     const finished = playNeedlessRestart();
     expect(notesOf(finished).map(({ text }) => text)).toEqual([
       'Cause: Clock skew (NODE2)',
       'Fixed: Clock skew (NODE2)',
+      'Test of your repair: Windows stopped responding (NODE2)',
     ]);
     expect(notesOf(finished.fork(minutes(20)))).toEqual([]);
   });

@@ -27,7 +27,7 @@ describe.each([
 ] as const)('message parameters (%s)', (language, manual, drive) => {
   beforeAll(async () => {
     await initI18n(language);
-    await loadTranslations('game');
+    await loadTranslations('game', 'timeline', 'errors');
   });
 
   it('translates the startup type', () => {

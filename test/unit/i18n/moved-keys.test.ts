@@ -3,6 +3,7 @@ import { translateEnglish } from '#courseware/translate';
 import { resolveMovedKey } from '../../../src/app/study/questions/hot-area/moved-keys.ts';
 
 it.each([
+  'events:line.node.joined',
   'events:value.port.outlet',
   'events:ownName.Administrators',
   'events:programFiles',
@@ -14,5 +15,5 @@ it.each([
 });
 
 it('leaves a current key unchanged', () => {
-  expect(resolveMovedKey('events:line.node.down')).toBe('events:line.node.down');
+  expect(resolveMovedKey('values:programFiles')).toBe('values:programFiles');
 });

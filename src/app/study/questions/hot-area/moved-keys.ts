@@ -1,5 +1,6 @@
 /** Maps the key prefixes of earlier releases to the current ones. Question files identify controls by key. */
 const movedPrefixes = {
+  'events:line.': 'timeline:line.',
   'events:value.': 'values:',
   'events:ownName.': 'values:ownName.',
   'events:programFiles': 'values:programFiles',
