@@ -8,6 +8,7 @@ import {
   type World,
 } from '#domain';
 import {
+  findDeviceByName,
   findNodeByName,
   findPart,
   getBayOfPart,
@@ -31,7 +32,8 @@ export function isFaultPresent(world: World, fault: FaultKind, hit: string): boo
 /** Builds a target from the name in a `fault.struck` event. */
 function toTarget(world: World, fault: FaultKind, hit: string): FaultTarget {
   const { hits } = faultSpecs[fault];
-  const kind = hits.includes('device') && findNodeByName(world, hit) === undefined ? 'device' : hits[0];
+  const isDevice = findNodeByName(world, hit) === undefined && findDeviceByName(world, hit) !== undefined;
+  const kind = hits.includes('device') && isDevice ? 'device' : hits[0];
   if (kind === 'cluster') return { kind };
   return (kind === 'disk' ? { kind, letter: hit } : { kind, [kind]: hit }) as FaultTarget;
 }

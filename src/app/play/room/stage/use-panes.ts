@@ -14,10 +14,22 @@ import { useClusterDock } from './use-cluster-dock.ts';
 
 export type Panes = ReturnType<typeof usePanes>;
 
+/** A wide window shows the sidebar beside the racks, so widening the window closes the pager's tab. */
+function useView() {
+  const [view, setView] = useState<PlayScreenPaneId>('room');
+  useEffect(() => {
+    if (view !== 'pager') return;
+    const leave = () => !isCompactScreen() && setView('room');
+    addEventListener('resize', leave);
+    return () => removeEventListener('resize', leave);
+  }, [view]);
+  return [view, setView] as const;
+}
+
 /** Tracks which pane and server screen are open, and whether the racks can be drawn. */
 export function usePanes(game: Game, panels: VisiblePanels) {
   const { session } = game;
-  const [view, setView] = useState<PlayScreenPaneId>('room');
+  const [view, setView] = useView();
   // Store the ID because Windows Setup can rename the server while its screen is open.
   const [node, setNode] = useState<ScreenId | null>(null);
   const [racks, setRacks] = useState<'loading' | 'ready' | RoomSceneError>('loading');
@@ -43,13 +55,6 @@ export function usePanes(game: Game, panels: VisiblePanels) {
   useEffect(() => {
     if (isIntroduced) introduceClusterView();
   }, [isIntroduced]);
-  // A wide window has no pager tab, because it shows the sidebar beside the racks.
-  useEffect(() => {
-    if (view !== 'pager') return;
-    const leave = () => !isCompactScreen() && setView('room');
-    addEventListener('resize', leave);
-    return () => removeEventListener('resize', leave);
-  }, [view]);
   const show = (next: PlayScreenPaneId) => {
     if (next === 'kvm' && node === null) setNode(rows(session.frame().world, 'node')[0]?.id ?? null);
     dock.reset();
