@@ -196,7 +196,7 @@ activities:
     answerHint: false
   - { lab: 34-the-night-shift, day: 4, minutes: 25, optional: true, weight: 0 }
   - { lab: 35-one-after-the-other, day: 4, minutes: 25, optional: true, weight: 0 }
-  - { lab: 62-degraded-array, day: 4, minutes: 15, optional: true, weight: 0 }
+  - { lab: 62-degraded-array, day: 4, minutes: 25, optional: true, weight: 0 }
   - { lab: 63-dead-storage-path, day: 4, minutes: 25, optional: true, weight: 0 }
   - { lab: 64-power-failure, day: 4, minutes: 30, optional: true, weight: 0 }
   - { lab: 65-tripped-breaker, day: 4, minutes: 30, optional: true, weight: 0 }

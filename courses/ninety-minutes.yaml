@@ -9,6 +9,6 @@ activities:
   - { lab: 61-replace-a-drive, minutes: 5, weight: 0 }
   - { lab: 02-two-of-everything, minutes: 10 }
   - { lab: 03-one-road-too-few, minutes: 10 }
-  - { lab: 62-degraded-array, minutes: 10, weight: 0 }
+  - { lab: 62-degraded-array, minutes: 15, weight: 0 }
   - { lab: 63-dead-storage-path, minutes: 15, realTime: true, answerHint: false }
   - { lab: 55-design-small-office, minutes: 30 }

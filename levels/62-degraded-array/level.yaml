@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../../public/level.schema.json
 id: 62-degraded-array
 chapter: cases
-course: { minutes: 10, difficulty: 2, skills: [diagnosis, storage], buildsOn: [61-replace-a-drive] }
+course: { minutes: 15, difficulty: 2, skills: [diagnosis, storage], buildsOn: [61-replace-a-drive] }
 weekday: thursday
 starts: "08:15"
 deadline: 10h
