@@ -100,7 +100,11 @@ introduction:
       context: [informationStore, states]
       sketch:
         title: { en: Restart or failover after a failure, de: Neustart oder Failover nach einem Fehler }
+        connect: arrows
         rows:
+          - - text: { en: A resource, de: Eine Ressource }
+              detail: { en: Failed, de: Fehlgeschlagen }
+              tone: alarm
           - - text: { en: Restart, de: Neustart }
               detail: { en: "One resource, on the same node", de: "Eine Ressource, auf demselben Knoten" }
             - text: { en: Failover, de: Failover }

@@ -17,7 +17,18 @@ introduction:
         Ein ausgefallener Knoten kann seinen Ausfall nicht melden. Deshalb sendet jeder Knoten alle 1,2
         Sekunden ein Taktsignal. Bleiben in allen Netzwerken sechs Taktsignale aus, gilt er für die anderen
         Knoten als ausgefallen.
-    picture: { subject: [heartbeats], context: [states] }
+    picture:
+      context: [heartbeats, states]
+      sketch:
+        title: { en: Failure detection, de: Ausfallerkennung }
+        connect: arrows
+        rows:
+          - - text: { en: Heartbeats from a node, de: Taktsignale eines Knotens }
+              detail: { en: Six missed in a row, de: Sechs in Folge ausgeblieben }
+              tone: warning
+          - - text: { en: Failure detected, de: Ausfall erkannt }
+              detail: { en: The node is marked as down, de: Der Knoten gilt als ausgefallen }
+              tone: alarm
     question:
       cites: [F-8, W-6]
       text:

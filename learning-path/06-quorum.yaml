@@ -32,13 +32,16 @@ introduction:
       context: [heartbeats, quorum, states]
       sketch:
         title: { en: If the nodes lose contact, de: Wenn die Knoten den Kontakt verlieren }
+        connect: arrows
         rows:
           - - text: { en: Split brain, de: Split-Brain }
               detail: { en: Both nodes start EVS1, de: Beide Knoten starten EVS1 }
               tone: alarm
             - text: { en: Arbitration, de: Arbitrierung }
-              detail: { en: The quorum disk decides, de: Der Quorumdatenträger entscheidet }
+              detail: { en: One node wins the quorum disk, de: Ein Knoten erhält das Quorum }
               tone: good
+          - - { text: { en: Corrupted disks, de: Beschädigte Datenträger }, tone: alarm }
+            - { text: { en: Only that node runs EVS1, de: Nur er führt EVS1 aus }, tone: good }
     question:
       cites: [Q-28, F-6]
       stated: [quorumOwner]

@@ -122,7 +122,18 @@ introduction:
       evs:
         - { name: EVS1, owner: NODE1, preferredOwners: [NODE1, NODE2, NODE3], antiAffinity: [Exchange] }
         - { name: EVS2, owner: NODE2, preferredOwners: [NODE1, NODE2, NODE3], antiAffinity: [Exchange] }
-    picture: { subject: [nPlusOne, antiAffinity] }
+    picture:
+      subject: [nPlusOne]
+      context: [antiAffinity]
+      sketch:
+        title: { en: Anti-affinity, de: Antiaffinität }
+        connect: arrows
+        rows:
+          - - text: { en: Two groups of the same class, de: Zwei Gruppen derselben Klasse }
+          - - text: { en: One node, de: Ein Knoten }
+              detail: { en: First group, de: Erste Gruppe }
+            - text: { en: A different node, de: Ein anderer Knoten }
+              detail: { en: Second group, de: Zweite Gruppe }
     question:
       cites: [P-21, E-64]
       text:

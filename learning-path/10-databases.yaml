@@ -113,6 +113,7 @@ introduction:
       context: [users, stores]
       sketch:
         title: { en: Restore and log replay, de: Wiederherstellung und Protokollwiedergabe }
+        connect: arrows
         rows:
           - - text: { en: 1. Restore, de: 1. Wiederherstellung }
               detail: { en: The backup from two hours ago, de: Die Sicherung von vor zwei Stunden }
@@ -120,6 +121,7 @@ introduction:
             - text: { en: 2. Log replay, de: 2. Wiedergabe }
               detail: { en: The logs since the backup, de: Die Protokolle seit der Sicherung }
               shape: disk
+          - - { text: { en: Recovered database, de: Wiederhergestellte Datenbank }, tone: good }
     question:
       cites: [D-40, D-38]
       text:

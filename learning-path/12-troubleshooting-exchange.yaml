@@ -158,6 +158,7 @@ introduction:
         connect: arrows
         rows:
           - - text: { en: Damaged database, de: Beschädigte Datenbank }
+              tone: alarm
               shape: disk
           - - text: { en: "First choice: restore", de: "Erste Wahl: Wiederherstellung" }
               detail: { en: Backup and logs, de: Sicherung und Protokolle }
@@ -169,7 +170,7 @@ introduction:
               shape: disk
             - text: { en: Usable database, de: Nutzbare Datenbank }
               detail: { en: Some mail is lost, de: E-Mails gehen verloren }
-              tone: alarm
+              tone: warning
               shape: disk
 
 check:

@@ -124,7 +124,7 @@ export function attachFrontEnds(scene: Scene): Attachment {
   const hosts = scene.model.nlb?.hosts ?? [];
   return {
     box: { title: label('nlb.title'), rows: [{ boxes: hosts.map((host) => drawFrontEnd(scene, host)) }] },
-    linksTo: (node) => (isActive(scene, node) ? [{ cable: 'lan', arrow: 'down' }] : []),
+    linksTo: (node) => (isActive(scene, node) ? [{ cable: 'lan', arrow: 'down', boxOffset: 0 }] : []),
   };
 }
 
