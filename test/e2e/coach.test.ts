@@ -42,11 +42,17 @@ async function followInstruction(page: Page): Promise<string> {
   return what;
 }
 
-/** Moving the focus can scroll the list, and scrolling closes a menu, so the key press is repeated. */
+/**
+ * Moving the focus can scroll the list, and scrolling closes a menu, so the key press is repeated. A menu that is
+ * already open can belong to another item.
+ */
 async function openContextMenu(item: Locator, instruction: string): Promise<void> {
   const page = item.page();
+  const menu = page.getByRole('menu');
   const tryToOpen = async () => {
-    if (!(await page.getByRole('menu').isVisible())) await item.press('Shift+F10');
+    if (await menu.isVisible()) await page.keyboard.press('Escape');
+    await menu.waitFor({ state: 'detached' });
+    await item.press('Shift+F10');
     await waitForCoach(page);
     return readInstruction(page);
   };
@@ -70,8 +76,6 @@ it('the coach continues in the correct context menu and tells you to close any o
   const system = page.getByRole('option', { name: /Disk 0/ });
   while (!(await system.isVisible())) await followInstruction(page);
   await openContextMenu(system, 'Press Esc.');
-  await page.keyboard.press('Escape');
-  await page.getByRole('menu').waitFor({ state: 'detached' });
   await openContextMenu(page.getByRole('option', { name: /Disk 1/ }), 'Select “New Partition...”.');
   await followInstruction(page);
   await page.getByRole('dialog', { name: 'New Partition Wizard' }).waitFor();

@@ -43,6 +43,7 @@ it('a class plays a year, and the instructor compares the results', async () => 
   };
   await operate('Ben', 1.5 * QUARTER_MS);
   const token = await operate('Cleo', YEAR_MS);
+  await page.getByRole('row', { name: /Ben.*Quarter 2 of 4/ }).waitFor();
   await page.getByRole('row', { name: /Cleo finished/ }).waitFor();
   await tabAndPress(page.getByRole('link', { name: 'Projector view' }));
   await expect.poll(() => page.locator('.class-year').count()).toBe(3);
