@@ -48,8 +48,8 @@ lessons:
     Schließen Sie redundante Netzteile an getrennte Stromkreise an. Eine gemeinsame Steckdosenleiste ist ein
     Single Point of Failure.
   - >-
-    Auch das Speichersystem benötigt eine redundante Stromversorgung, da Exchange ohne die gemeinsamen
-    Datenträger nicht läuft.
-  - >-
     Ein zweites Stromkabel oder einen zweiten Speicherpfad können Sie ohne Ausfallzeit ergänzen. Wenn Sie
     dagegen das einzige Strom- oder Speicherkabel eines Geräts abziehen, droht ein Ausfall.
+  - >-
+    Auch das Speichersystem benötigt eine redundante Stromversorgung, da Exchange ohne die gemeinsamen
+    Datenträger nicht läuft.

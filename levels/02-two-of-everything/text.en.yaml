@@ -44,7 +44,7 @@ lessons:
   - >-
     Connect redundant power supplies to separate feeds. A power strip that feeds both supplies is a single
     point of failure.
-  - The storage array also needs redundant power, because Exchange cannot run without its shared disks.
   - >-
     You can add a second power cable or storage path without downtime. Unplugging a device's only power or
     storage cable can cause an outage.
+  - The storage array also needs redundant power, because Exchange cannot run without its shared disks.

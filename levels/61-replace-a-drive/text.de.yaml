@@ -20,8 +20,8 @@ objectives:
   remove:
     title: Ausgefallene Festplatte ausbauen
     why: >-
-      Wählen Sie „Vorderseite“ und ziehen Sie das defekte Laufwerk auf den Ersatzteilwagen. Prüfen Sie zuvor
-      die LEDs, denn der Verbund verkraftet keinen weiteren Ausfall.
+      Wählen Sie „Vorderseite“ und ziehen Sie das defekte Laufwerk aus ARRAY1 auf den Ersatzteilwagen. Prüfen
+      Sie zuvor die LEDs, denn der Verbund verkraftet keinen weiteren Ausfall.
     hints:
       - Die Festplatten befinden sich an der Vorderseite von ARRAY1. Jede hat eine LED.
       - Nur eine LED leuchtet gelb. Lassen Sie alle Festplatten mit grüner LED eingebaut.
@@ -30,8 +30,8 @@ objectives:
   install:
     title: Ersatzfestplatte einsetzen
     why: >-
-      Wählen Sie ein Laufwerk auf dem Ersatzteilwagen und ziehen Sie es in den leeren Schacht. Es muss
-      mindestens so groß sein wie die übrigen Laufwerke des Verbunds.
+      Wählen Sie ein Laufwerk auf dem Ersatzteilwagen und ziehen Sie es in den leeren Schacht von ARRAY1. Es
+      muss mindestens so groß sein wie die übrigen Laufwerke des Verbunds.
     hints:
       - Auf dem Ersatzteilwagen liegen zwei neue Festplatten unterschiedlicher Größe.
       - >-

@@ -17,8 +17,8 @@ objectives:
   remove:
     title: Remove the failed drive
     why: >-
-      Select “Front”, and drag the failed drive to the spares cart. Check the LEDs first, because the set
-      cannot lose another drive.
+      Select “Front”, and drag the failed drive from ARRAY1 to the spares cart. Check the LEDs first, because
+      the set cannot lose another drive.
     hints:
       - The drives are on the front of ARRAY1. Each one has an LED.
       - Only one drive has an amber LED. Leave every drive with a green LED in place.
@@ -27,8 +27,8 @@ objectives:
   install:
     title: Install a replacement
     why: >-
-      Choose a drive on the spares cart, and drag it into the empty bay. It must be at least as large as the
-      other drives in its set.
+      Choose a drive on the spares cart, and drag it into the empty bay of ARRAY1. It must be at least as
+      large as the other drives in its set.
     hints:
       - The spares cart has two new drives of different sizes.
       - The other drives in this set hold 72 GB each. An amber LED on a new drive means that it is too small.

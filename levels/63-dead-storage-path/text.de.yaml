@@ -76,8 +76,8 @@ causes:
         Verschieben Sie EVS1 in der Clusterverwaltung auf NODE2 und fahren Sie NODE1 dann herunter.
       - Tauschen Sie HBA1 in NODE1 aus und schalten Sie den Server ein.
       - >-
-        Stellen Sie in den Zonen von FC-SW1 sicher, dass die Zone NODE1 den Anschluss enthält, mit dem HBA1
-        verbunden ist. Wählen Sie dann „Aktivieren“.
+        Wählen Sie FC-SW1 im Rack aus und öffnen Sie die Einstellungen. Die Zone NODE1 muss den Anschluss
+        enthalten, mit dem HBA1 verbunden ist. Wählen Sie dann „Aktivieren“.
     takeaway: >-
       Ein neuer Hostbusadapter hat einen neuen World Wide Name. Seine Verbindung steht, doch das
       Speichersystem erreicht er erst, wenn Sie seine Zone aktualisieren.

@@ -70,8 +70,8 @@ causes:
       - In Cluster Administrator, move EVS1 to NODE2. Then shut down NODE1.
       - Replace HBA1 in NODE1, and turn the server on.
       - >-
-        In the zones of FC-SW1, make sure that the NODE1 zone contains the port to which HBA1 is connected.
-        Then select “Activate”.
+        Select FC-SW1 in the rack, and open its settings. Make sure that the NODE1 zone contains the port to
+        which HBA1 is connected. Then select “Activate”.
     takeaway: >-
       A new host bus adapter has a new World Wide Name. Its link comes up, but it cannot reach the array until
       you update its zone.

@@ -43,3 +43,11 @@ it.each([...TIGHT_RUNS, ...desktopRuns])(
     expect(pageProblems(page)).toEqual([]);
   },
 );
+
+it('the coach leads through the first console of the short course on request', async () => {
+  const page = await openLearnerPage(setups.desktop, '#/play/03-one-road-too-few?seed=2');
+  await page.getByRole('button', { name: 'Guide me' }).click();
+  const steps = await followCoachToEnd(page);
+  expect(steps.map(({ instruction }) => instruction).join()).toContain('Expand “Cluster Configuration”');
+  await page.locator('.verdict-disc[data-medal=gold]').waitFor();
+});

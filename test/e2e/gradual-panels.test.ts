@@ -20,6 +20,8 @@ it('keeps the panels in step with reloads and undo, and the cluster view uncover
   await waitForPendingWrites(page);
   await page.reload();
   await page.locator('.panel-introduction').getByText('speed controls').waitFor();
+  await page.getByRole('button', { name: 'Skip ahead', exact: true }).press('Enter');
+  await page.locator('.panel-introduction').getByText('speed controls').waitFor({ state: 'detached' });
   await page.getByRole('button', { name: /^Undo/ }).press('Enter');
   await speed.waitFor({ state: 'detached' });
 

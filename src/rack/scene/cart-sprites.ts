@@ -10,8 +10,8 @@ type Context = CanvasRenderingContext2D;
 
 const TEXT = '#e8f0f5';
 const MUTED = '#a8bac7';
-/** The height of the two lines of text below an item's picture, in CSS pixels. */
-const CAPTION_HEIGHT = 28;
+/** The height of a line of text below an item's picture, in CSS pixels. */
+const LINE_HEIGHT = 13;
 
 /** Lists the cart and the items on its current page. Positions are in CSS pixels. */
 export function listCartSprites(cart: CartLayout, text: RackTranslator): readonly Sprite[] {
@@ -81,22 +81,31 @@ function paintCart(
     );
 }
 
+/** Breaks a caption that is too wide into two lines, after a space or a hyphen. */
+function wrapCaption(context: Context, caption: string, available: number): readonly string[] {
+  const words = caption.split(/(?<=[ -])/);
+  const getStart = (count: number) => words.slice(0, count).join('').trimEnd();
+  const count = words.findIndex((_, index) => context.measureText(getStart(index + 1)).width > available);
+  return count > 0 ? [getStart(count), words.slice(count).join('')] : [caption];
+}
+
 function paintItem(context: Context, item: CartItem, { width, height }: Size, zoom: number): void {
   context.fillStyle = item.isUsed ? '#2a2210' : '#222d36';
   context.roundRect(0, 0, width, height, 5);
   context.fill();
   context.textAlign = 'center';
-  for (const [line, weight, color, y] of [
-    [item.caption, 600, TEXT, height - 17],
-    [item.detail, 400, item.isUsed ? '#ffc866' : MUTED, height - 4],
-  ] as const) {
-    context.font = `${weight} 11px ${SANS_FONT}`;
-    context.fillStyle = color;
-    context.fillText(shortenText(context, line, width - 4), width / 2, y);
-  }
+  const paintLine = (line: string, linesBelow: number) =>
+    context.fillText(shortenText(context, line, width - 4), width / 2, height - 4 - linesBelow * LINE_HEIGHT);
+  context.font = `400 11px ${SANS_FONT}`;
+  context.fillStyle = item.isUsed ? '#ffc866' : MUTED;
+  paintLine(item.detail, 0);
+  context.font = `600 11px ${SANS_FONT}`;
+  context.fillStyle = TEXT;
+  const lines = wrapCaption(context, item.caption, width - 4);
+  for (const [index, line] of lines.entries()) paintLine(line, lines.length - index);
   if (!item.isAvailable) return;
   const art = getCartItemArt(item);
-  const space = { width: width - 8, height: height - CAPTION_HEIGHT - 2 };
+  const space = { width: width - 8, height: height - (lines.length + 1) * LINE_HEIGHT - 4 };
   context.translate(width / 2, 2 + space.height / 2);
   context.beginPath();
   scaleArt(art, Math.min(space.width / art.bounds.width, space.height / art.bounds.height)).paint(

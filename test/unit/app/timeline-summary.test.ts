@@ -11,7 +11,7 @@ import {
   type Outage,
   sumOutages,
 } from '../../../src/app/play/debrief/timeline-model.ts';
-import { listTimelineNotes } from '../../../src/app/play/debrief/timeline-notes.ts';
+import { listInterruptions, listTimelineNotes } from '../../../src/app/play/debrief/timeline-notes.ts';
 import { describeOutages, formatRunTime } from '../../../src/app/play/debrief/timeline-text.ts';
 import { getBuiltInLevel } from '../../levels/support.ts';
 import { findSeedWithVariant } from '../../support/cases.ts';
@@ -60,7 +60,12 @@ describe('the outages on the timeline', () => {
 });
 
 describe('the notes on the timeline', () => {
-  const notesOf = (session: Session) => listTimelineNotes(analyze(session), { kind: 'searching', share: 0 });
+  const notesOf = (session: Session) =>
+    listTimelineNotes(
+      analyze(session),
+      { kind: 'searching', share: 0 },
+      listInterruptions(session.frame().world, session.log()),
+    );
 
   it('name the root cause, its fix and the test of the repair, but only after the run has ended', () => {
     const finished = playNeedlessRestart();
@@ -70,6 +75,16 @@ describe('the notes on the timeline', () => {
       'Test of your repair: Windows stopped responding (NODE2)',
     ]);
     expect(notesOf(finished.fork(minutes(20)))).toEqual([]);
+  });
+
+  it('name the action that interrupted users, and not a harmless one at the same time', () => {
+    const session = createSession({ level: getBuiltInLevel('63-dead-storage-path'), seed: 527_562 });
+    session.submit({ type: 'disconnectCable', port: 'NODE1/hba1' });
+    session.submit({ type: 'pressPowerButton', device: 'NODE1' });
+    session.advanceTo(minutes(5));
+    expect(notesOf(session).map(({ text }) => text)).toEqual([
+      'Interrupted users: Press the power button: NODE1',
+    ]);
   });
 });
 

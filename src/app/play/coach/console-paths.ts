@@ -53,6 +53,8 @@ export interface ConsolePath {
   readonly valuesReason?: string | undefined;
   /** The title of a dialog that precedes the path and only needs to be confirmed. */
   readonly connectDialog?: string;
+  /** Tree items to expand first, in order. */
+  readonly expand?: readonly string[];
   /** Tree and list items to select, in order. */
   readonly select?: readonly string[];
   /** A folder to select first if a selected list item would receive the command instead of the tree item. */
@@ -329,6 +331,21 @@ const paths: { readonly [T in CommandType]?: PathBuilder<T> } = {
         ),
       ],
     }),
+  setNetworkProperties: ({ network, role }, world) =>
+    role === 'all' || role === 'internal'
+      ? {
+          ...clusterPath(world, {
+            title: t('consoles-cluadmin:properties.title', { name: network }),
+            select: [t('consoles-cluadmin:folder.networks'), network],
+            menu: file(t('consoles-cluadmin:menu.properties')),
+            fields: [
+              { kind: 'box', label: t('consoles-cluadmin:properties.enableNetwork'), isOn: true },
+              { kind: 'radio', label: t(`consoles-cluadmin:role.${role}`) },
+            ],
+          }),
+          expand: [t('consoles-cluadmin:folder.configuration')],
+        }
+      : null,
   resumeNode: ({ node }, world) =>
     clusterPath(world, { title: '', select: [node], menu: file(t('consoles-cluadmin:menu.resumeNode')) }),
   // Switches can be given only at a command prompt.

@@ -143,12 +143,20 @@ function pointAtRow(line: HTMLElement): Guidance {
   return { ...guidance, what, summary: { what } };
 }
 
+function pointAtToggle(line: HTMLElement): Guidance {
+  const what = t('coach:expand', { name: firstText(line) });
+  const toggle = line.querySelector<HTMLElement>('.c-tree-toggle') ?? line;
+  return { ...pointAtControl(toggle), element: line, what, summary: { what } };
+}
+
 /** Points at the item to select, and then at the menu command. */
 function inWindow(window: HTMLElement, path: ConsolePath): Guidance | null {
-  const { select = [], menu = [] } = path;
+  const { expand = [], select = [], menu = [] } = path;
   const lines = [...window.querySelectorAll<HTMLElement>('[role=row], [role=option]')].filter(
     isElementInteractive,
   );
+  const collapsed = lines.find((line) => line.ariaExpanded === 'false' && expand.includes(firstText(line)));
+  if (collapsed !== undefined) return pointAtToggle(collapsed);
   // Prefer the tree, because the details pane can list the same folder.
   const isInTree = (line: HTMLElement) => line.closest('.c-tree') !== null;
   const found = select.map((name, index) => {

@@ -31,7 +31,7 @@ import { ObjectivesCard, RunFigures } from './run-figures.tsx';
 import { ActionCards, LessonCards } from './run-review.tsx';
 import { ShareResultCard } from './share-result.tsx';
 import { DebriefTimeline } from './timeline.tsx';
-import { listTimelineNotes } from './timeline-notes.ts';
+import { listInterruptions, listTimelineNotes } from './timeline-notes.ts';
 import { useBackgroundReplays } from './use-replays.ts';
 import { DowntimeCard, Verdict } from './verdict.tsx';
 import { endedBeforeService } from './verdict-text.ts';
@@ -62,13 +62,15 @@ function LabDebrief(props: DebriefViewProps) {
   const toggle = (id: DebriefSectionId, isOpen: boolean) =>
     setOpen((ids) => [...ids.filter((one) => one !== id), ...(isOpen ? [id] : [])]);
   const section = (id: DebriefSectionId) => ({ id, isOpen: open.includes(id), onToggle: toggle });
-  const showOnTimeline = (time: number) => {
-    flushSync(() => {
-      setAt(time);
-      setReplayOpen(true);
-    });
+  const showReplay = () => {
+    flushSync(() => setReplayOpen(true));
     document.getElementById('debrief-timeline')?.scrollIntoView({ block: 'start' });
   };
+  const showOnTimeline = (time: number) => {
+    setAt(time);
+    showReplay();
+  };
+  const toggleReplay = (isOpen: boolean) => (isOpen && !isReplayOpen ? showReplay() : setReplayOpen(isOpen));
   const isSolo = mode === 'solo';
   // A fork is stored as a solo run, so this browser must have its level.
   const canFork = useResolvedValue(async () => isSolo || isLocalLevel(services, session), session.level.hash);
@@ -103,9 +105,9 @@ function LabDebrief(props: DebriefViewProps) {
               at={at}
               onSeek={setAt}
               isReplayOpen={isReplayOpen}
-              onToggleReplay={setReplayOpen}
+              onToggleReplay={toggleReplay}
               hasUsers={report.served}
-              notes={listTimelineNotes(findings, replays.search)}
+              notes={listTimelineNotes(findings, replays.search, listInterruptions(world, session.log()))}
               formatEvent={formatEvent}
               reference={reference}
               formatReferenceEvent={createEventFormatter(
@@ -130,7 +132,7 @@ function LabDebrief(props: DebriefViewProps) {
           )}
           {isOver && (
             <div className="debrief-summary">
-              <LessonSummary findings={findings} text={text} report={report} />
+              <LessonSummary world={world} findings={findings} text={text} report={report} />
               <Verdict
                 run={{ session, world, report, titleOf, unfixedCauses }}
                 search={replays.search}

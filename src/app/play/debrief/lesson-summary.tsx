@@ -1,17 +1,19 @@
 import { useTranslation } from 'react-i18next';
-import type { ScoreReport } from '#domain';
+import type { ScoreReport, World } from '#domain';
 import type { LevelText } from '#levels';
 import { CodeText } from '../../shell/code-text.tsx';
 import { SectionCard } from '../../shell/controls/card.tsx';
 import { GlossaryScope, GlossaryText } from '../../shell/glossary/glossary-text.tsx';
 import type { CauseFinding } from './case-analysis.ts';
 import { formatCauseName } from './case-cards.tsx';
+import { describeColleagueMistakes } from './colleague-mistakes.ts';
 
 /** The number of a lab's lessons that the first screen has room for. Below gold, the advice needs room too. */
 const MAX_LESSONS = { gold: 3, other: 2 } as const;
 
-/** Shows the root cause of a finished case and its takeaway, or the first lessons of any other lab. */
+/** Shows the root cause of a finished case and its takeaway, or else a colleague's mistakes and the first lessons. */
 export function LessonSummary(props: {
+  readonly world: World;
   readonly findings: readonly CauseFinding[] | null;
   readonly text: LevelText | null;
   readonly report: ScoreReport;
@@ -24,7 +26,8 @@ export function LessonSummary(props: {
   const main = roots.find(({ isUnfixed }) => isUnfixed) ?? roots[0];
   const others = roots.filter((root) => root !== main).map(formatCauseName);
   const maxLessons = MAX_LESSONS[medal === 'gold' ? 'gold' : 'other'];
-  const lessons = main?.takeaway ? [main.takeaway] : (text?.lessons ?? []).slice(0, main ? 1 : maxLessons);
+  const labLessons = [...describeColleagueMistakes(props.world, text), ...(text?.lessons ?? [])];
+  const lessons = main?.takeaway ? [main.takeaway] : labLessons.slice(0, main ? 1 : maxLessons);
   if (main === undefined && lessons.length === 0) return null;
   return (
     <SectionCard

@@ -1,8 +1,7 @@
 import { Suspense } from 'react';
 import type { ScoreReport, World } from '#domain';
-import { listColleagueMistakes } from '#domain/selectors';
 import { t } from '#i18n';
-import { findMistakeText, type LevelText } from '#levels';
+import type { LevelText } from '#levels';
 import { isRealTimeShift, listEncounteredVariants, type Session } from '#session';
 import { SectionCard } from '../../shell/controls/card.tsx';
 import { GlossaryScope, GlossaryText } from '../../shell/glossary/glossary-text.tsx';
@@ -10,6 +9,7 @@ import { lazyWithTexts } from '../../shell/lazy-with-texts.ts';
 import { AvoidableDowntimeCard } from './avoidable-downtime.tsx';
 import type { CauseFinding } from './case-analysis.ts';
 import { CluesCard, RightFixCard, RootCauseCard } from './case-cards.tsx';
+import { describeColleagueMistakes } from './colleague-mistakes.ts';
 import type { EventFormatter } from './event-formatter.ts';
 import { describeInjectedFaults } from './injected-faults.ts';
 import { MistakesCard } from './mistakes-card.tsx';
@@ -41,14 +41,6 @@ interface ListLine {
   readonly lang?: string | undefined;
 }
 
-/** While the run continues, an uncorrected mistake is still the trainee's to find. */
-const describeColleagueMistakes = (world: World, text: LevelText | null): readonly ListLine[] =>
-  listColleagueMistakes(world)
-    .filter(({ isCorrected }) => isCorrected || world.goal.outcome !== 'running')
-    .map((one) => ({
-      line: `${t(one.isCorrected ? 'debrief:colleague.corrected' : 'debrief:colleague.missed')} ${findMistakeText(text, one)?.summary ?? ''}`,
-    }));
-
 /** Shows a case's causes, clues and fix, followed by the level's takeaways and the unresolved problems. */
 export function LessonCards(props: Props) {
   const { session, world, report, text, findings } = props;
@@ -72,7 +64,7 @@ export function LessonCards(props: Props) {
           <Suspense>{isRealTimeShift(world) && <ProposalReview world={world} />}</Suspense>
         </>
       )}
-      <TextListCard id="colleague" lines={describeColleagueMistakes(world, text)} />
+      <TextListCard id="colleague" lines={describeColleagueMistakes(world, text).map((line) => ({ line }))} />
       <TextListCard id="injected" lines={describeInjectedFaults(props).map((line) => ({ line }))} />
       <div className="debrief-pair">
         {!isOpenCase && (

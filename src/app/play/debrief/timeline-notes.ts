@@ -1,18 +1,37 @@
 import { describeCommand } from '#content';
+import type { World } from '#domain';
 import { t, translate } from '#i18n';
-import type { TimedCommand } from '#session';
+import type { Session, TimedCommand } from '#session';
 import type { CauseFinding } from './case-analysis.ts';
 import { formatCauseName } from './case-cards.tsx';
 import type { TimelineNote } from './timeline-model.ts';
 import type { CounterfactualSearchState } from './use-replays.ts';
 
+const actionTones = { mistake: 'harm', outage: 'risk', needless: 'work' } as const;
+
+/** Lists the commands that interrupted users who were being served. */
+export function listInterruptions(
+  { ledger }: World,
+  log: ReturnType<Session['log']>,
+): readonly TimedCommand[] {
+  const keyOf = ({ actor, seq }: { readonly actor: string; readonly seq: number }) => `${actor} ${seq}`;
+  const keys = new Set(
+    [...ledger.entries, ...Object.values(ledger.open)].flatMap(({ kind, cause }) =>
+      kind === 'ownAction' && cause.kind === 'command' ? keyOf(cause) : [],
+    ),
+  );
+  return log.filter((entry) => keys.has(keyOf(entry)));
+}
+
 /**
- * Lists the findings that the timeline points out, with the most important first: root causes, mistakes, fixes,
- * tests of the repair and changes that had no effect. `findings` is null while the causes are withheld.
+ * Lists the findings that the timeline points out, with the most important first: root causes, mistakes, other
+ * actions that interrupted users, fixes, tests of the repair and changes that had no effect.
+ * `findings` is null while the causes are withheld.
  */
 export function listTimelineNotes(
   findings: readonly CauseFinding[] | null,
   search: CounterfactualSearchState,
+  interruptions: readonly TimedCommand[],
 ): readonly TimelineNote[] {
   const causes = (findings ?? []).flatMap((finding): TimelineNote[] => {
     const { role, occurredAt } = finding.cause;
@@ -32,16 +51,19 @@ export function listTimelineNotes(
       ? [{ at: occurredAt, lane: 'fault', tone: 'harm', text }]
       : [];
   });
-  const aboutAction = (kind: 'mistake' | 'needless', { at, command }: TimedCommand): TimelineNote => ({
+  const aboutAction = (kind: keyof typeof actionTones, { at, command }: TimedCommand): TimelineNote => ({
     at,
     lane: 'action',
-    tone: kind === 'mistake' ? 'harm' : 'work',
+    tone: actionTones[kind],
     text: t(`debrief:timeline.note.${kind}`, { action: describeCommand(command, translate) }),
   });
   const { mistakes = [], needlessChanges = [] } = search.kind === 'found' ? search : {};
   return [
     ...causes,
     ...mistakes.map((one) => aboutAction('mistake', one)),
+    ...interruptions
+      .filter(({ at }) => !mistakes.some((one) => one.at === at))
+      .map((one) => aboutAction('outage', one)),
     ...fixes,
     ...tests,
     ...needlessChanges.map((one) => aboutAction('needless', one)),

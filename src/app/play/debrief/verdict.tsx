@@ -102,7 +102,7 @@ export function DowntimeCard({
     : total;
   const scale = Math.max(1, ...accounts.flatMap(([, { userMs, parUserMs }]) => [userMs, parUserMs]));
   const budget = {
-    share: formatPercent((1 - availability) / DOWNTIME_BUDGET, 0),
+    share: formatPercent((1 - availability) / DOWNTIME_BUDGET, 1),
     count: Number((horizonMs / DAY_MS).toFixed(1)),
   };
   return (

@@ -1,7 +1,7 @@
-import { useEffect, useId, useRef } from 'react';
+import { type ReactNode, useEffect, useId, useRef } from 'react';
 import { useTranslation } from 'react-i18next';
 import { type Disclosure, findConnectableNode, type Selection } from '#cluster-view';
-import type { World } from '#domain';
+import type { DeviceId, World } from '#domain';
 import type { Session } from '#session';
 import { getSelectionStore } from '../../game/selection.ts';
 import { useWorld } from '../../game/use-frame.ts';
@@ -28,6 +28,8 @@ export interface InspectorPanelProps {
   readonly showsPurpose?: boolean;
   /** Offers to remove or install the selected part. */
   readonly canRepair?: boolean;
+  /** Returns the control that opens the selected device's settings. */
+  readonly renderSettings?: (device: DeviceId) => ReactNode;
 }
 
 /** Shows the purpose, the statechart and the properties of the selected object. */
@@ -61,6 +63,7 @@ export function Inspector(props: InspectorPanelProps & { readonly selection: Sel
         <>
           <Summary inspection={inspection} kind={selection.kind} />
           {props.canRepair && <RepairButton session={session} world={world} selection={selection} />}
+          {selection.kind === 'device' && props.renderSettings?.(selection.id)}
           {selection.kind === 'part' && <FactList facts={inspection.facts} />}
           {showsPurpose && (
             <p className="inspector-purpose">

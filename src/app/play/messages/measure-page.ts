@@ -38,7 +38,8 @@ export function measurePage({ target, related, control }: MessageSubject, text: 
     related: [...measureAll(related), ...measureNamed('plate')],
     pager: measureAll('.side-pager'),
     container: [...(container ? [elementBounds(container)] : []), ...measureAll(IN_USE)],
-    control: [...measureAll(CONTROLS), ...measureNamed('device')],
+    device: measureNamed('device'),
+    control: measureAll(CONTROLS),
     display: measureAll(DISPLAYS),
   };
 }

@@ -12,6 +12,8 @@ const COSTS = {
   pager: 1e8,
   /** The window or panel in use. */
   container: 1e5,
+  /** A device that the message names. */
+  device: 1e4,
   control: 1e2,
   display: 1,
 } as const;

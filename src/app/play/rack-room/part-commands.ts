@@ -31,16 +31,14 @@ export function installPart(session: Session, part: string, spare: SpareChoice =
   const command = { type: 'installPart', part, ...spare } as const;
   const forecast = session.query(command);
   const duration = formatDuration((forecast.ok ? (forecast.simSeconds ?? 0) : 0) * 1000);
-  const result = submitWithFeedback(session, command, (after) =>
-    t(`room:repair.done.${getInstalledKey(after, part)}`, {
-      part: formatPartName(part),
-      duration,
-    }),
-  );
+  const result = submitWithFeedback(session, command);
   const { world } = session.frame();
   const slot = findPart(world, part);
-  if (result.ok && slot !== undefined && getPartLed(world, slot) === 'amber')
-    showNotice('warning', t('room:repair.done.amber', { part: formatPartName(part) }));
+  if (!result.ok || slot === undefined) return result;
+  const values = { part: formatPartName(part), duration };
+  if (getPartLed(world, slot) === 'amber') showNotice('warning', t('room:repair.done.amber', values));
+  else if (result.warnings.length === 0)
+    showNotice('routine', t(`room:repair.done.${getInstalledKey(world, part)}`, values));
   return result;
 }
 

@@ -24,6 +24,7 @@ import { RunningJobsPanel } from './jobs.tsx';
 import { KvmPanel, NoServersPanel } from './kvm-panel.tsx';
 import {
   BriefingDialog,
+  DeviceSettingsButton,
   HelpDialog,
   OrderPartDialog,
   PartsShelfDialog,
@@ -128,6 +129,7 @@ function GameInspector({
       onOpenScreen={onScreen}
       onHandbook={onHandbook}
       canRepair
+      renderSettings={(id) => <DeviceSettingsButton session={game.session} id={id} />}
     />
   );
 }

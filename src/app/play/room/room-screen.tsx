@@ -96,7 +96,7 @@ function Room(props: GameLayoutProps) {
       {visible.objectives && <MobileTabBar game={game} view={view} onView={show} />}
       <SoundCaptions game={game} />
       <MessageLayer session={session} />
-      {!visible.all && <PanelIntroduction isHidden={dialog !== 'none'} />}
+      {!visible.all && <PanelIntroduction pacer={game.pacer} isHidden={dialog !== 'none'} />}
       {Panels !== null && dialog === 'none' && <LazyCoach game={game} room={room} onView={show} />}
       {Panels !== null && (
         <Panels.Dialogs

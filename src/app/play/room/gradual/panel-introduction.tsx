@@ -1,5 +1,6 @@
-import { use, useEffect, useState } from 'react';
+import { use, useCallback, useEffect, useState } from 'react';
 import { useTranslation } from 'react-i18next';
+import type { Pacer } from '#session';
 import { useSettings } from '../../../platform/services.ts';
 import { announce } from '../../../shell/announcements.ts';
 import { ActionButton } from '../../../shell/controls/button.tsx';
@@ -20,8 +21,14 @@ const listShown = (panels: VisiblePanels) => introducedPanels.filter((panel) => 
 /** Moves the focus out of a button that is about to be removed. */
 const focusRoom = () => document.querySelector<HTMLElement>('main')?.focus();
 
-/** Says what the newest panels are for, until the next panel appears or the trainee dismisses the text. */
-export function PanelIntroduction({ isHidden }: { readonly isHidden: boolean }) {
+/** Says what the newest panels are for, until the next panel appears, or the trainee dismisses it or skips ahead. */
+export function PanelIntroduction({
+  pacer,
+  isHidden,
+}: {
+  readonly pacer: Pacer;
+  readonly isHidden: boolean;
+}) {
   const { t } = useTranslation('room');
   const panels = use(VisiblePanelsContext);
   const [last, setLast] = useState({ panels, added: listShown(panels).slice(-1) });
@@ -30,8 +37,9 @@ export function PanelIntroduction({ isHidden }: { readonly isHidden: boolean }) 
   useEffect(() => {
     if (text !== '') announce(text);
   }, [text]);
+  const dismiss = useCallback(() => setLast((shown) => ({ ...shown, added: [] })), []);
+  useEffect(() => pacer.subscribe((pace) => pace === 'nextEvent' && dismiss()), [pacer, dismiss]);
   if (text === '' || isHidden) return null;
-  const dismiss = () => setLast({ panels, added: [] });
   return (
     <Message
       className="panel-introduction"
