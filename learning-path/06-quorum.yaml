@@ -38,7 +38,7 @@ introduction:
               detail: { en: Both nodes start EVS1, de: Beide Knoten starten EVS1 }
               tone: alarm
             - text: { en: Arbitration, de: Arbitrierung }
-              detail: { en: One node wins the quorum disk, de: Ein Knoten erhält das Quorum }
+              detail: { en: One node wins the quorum disk, de: Ein Knoten gewinnt den Datenträger }
               tone: good
           - - { text: { en: Corrupted disks, de: Beschädigte Datenträger }, tone: alarm }
             - { text: { en: Only that node runs EVS1, de: Nur er führt EVS1 aus }, tone: good }

@@ -1,5 +1,5 @@
 import { expect, inject, it } from 'vitest';
-import { QUARTER_MS } from '#domain';
+import { DAY_MS, QUARTER_MS, YEAR_MS } from '#domain';
 import { playYear, scriptedOperator, toYearLevelId } from '#session';
 import { pageProblems, workerBrowser } from '../support/browser.ts';
 import { tabAndPress } from '../support/class/pages.ts';
@@ -42,13 +42,18 @@ it('puts a submitted design into production, and resumes the year after a reload
   expect(pageProblems(page)).toEqual([]);
 });
 
-it('tells the story of an imported year, and retries it from a review', async () => {
-  const session = playYear(startYear(4), {
-    ...scriptedOperator,
-    repairs: ({ hit, at }) => at > QUARTER_MS || !hit.includes('psu'),
-  });
+it('tells the story of a year, and keeps its medal after a retry from a review', async () => {
+  const session = playYear(
+    startYear(4),
+    {
+      ...scriptedOperator,
+      repairs: ({ hit, at }) => at > QUARTER_MS || !hit.includes('psu'),
+    },
+    YEAR_MS - DAY_MS,
+  );
   const page = await openGamePage(await workerBrowser(), inject('baseUrl'));
   await importText(page, JSON.stringify(session.save()));
+  await page.getByRole('button', { name: 'Skip to the next event' }).click();
   await page.getByRole('heading', { name: 'Target met' }).waitFor();
   expect(page.url()).toContain(`#/year/${LAW_FIRM}/run`);
   await page.getByText('Not repaired within 30 days').waitFor();
@@ -62,5 +67,7 @@ it('tells the story of an imported year, and retries it from a review', async ()
     .getByText(/Replace the failed part: power supply/)
     .waitFor();
   expect(await findScreenProblems(page, 'quarterly review')).toEqual([]);
+  await page.goto(page.url().replace('/run', ''));
+  await page.getByText(/Your best year:.*Silver/).waitFor();
   expect(pageProblems(page)).toEqual([]);
 });

@@ -95,7 +95,7 @@ export const modes = {
     lock: 'browser',
     commands: 'local',
     disclosure: 'level',
-    features: [...UNSCORED, 'technician', 'export'],
+    features: [...UNSCORED, 'technician', 'export', 'progress'],
   },
   /** The situation that a question or a handbook page describes. */
   exercise: {

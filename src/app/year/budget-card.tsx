@@ -1,5 +1,12 @@
 import { useTranslation } from 'react-i18next';
-import { getYearScores, listBudgetEntries, listYearLapses, WINDOW_WEIGHT, type World } from '#domain';
+import {
+  getYearScores,
+  listBudgetEntries,
+  listYearLapses,
+  WINDOW_WEIGHT,
+  type World,
+  YEAR_MS,
+} from '#domain';
 import { formatPercent } from '#i18n';
 import { SectionCard } from '../shell/controls/card.tsx';
 import { formatMinutes } from '../shell/design-scores-text.ts';
@@ -20,10 +27,10 @@ export function BudgetCard({
   const { t } = useTranslation('year');
   const scores = getYearScores(world);
   const fullMinutes = listBudgetEntries(world).reduce((sum, entry) => sum + entry.fullMinutes, 0);
-  const isOver = world.goal.outcome !== 'running';
+  const isYearEnd = world.now >= YEAR_MS;
   // Money and weaknesses count only as they are at the end of the year.
   const lapses = listYearLapses(world).filter(
-    ({ kind }) => isOver || (kind !== 'overspending' && kind !== 'weakness'),
+    ({ kind }) => isYearEnd || (kind !== 'overspending' && kind !== 'weakness'),
   );
   return (
     <SectionCard className="debrief-card year-stack" title={t('budget.title')}>

@@ -45,12 +45,15 @@ export function listOpenRisks(world: World): readonly RiskLine[] {
     ({ subject }) => !failed.some(({ hit }) => hit === subject),
   );
   // A weakness can be the symptom of a failed part, and then its usual fix would be wrong advice.
-  const describe = failed.length > 0 ? describeWeakness : describeWeaknessFix;
+  const describe = (weakness: (typeof weaknesses)[number]) =>
+    failed.length > 0
+      ? t('year:risks.found', { weakness: describeWeakness(weakness, translate) })
+      : describeWeaknessFix(weakness, translate);
   return [
     ...failed.map((incident) => ({ tone: 'alarm' as const, text: describeFix(incident) })),
     ...weaknesses.map((weakness) => ({
       tone: 'warning' as const,
-      text: describe(weakness, translate),
+      text: describe(weakness),
     })),
     ...listBackupLines(world),
     ...listSpareLines(world),

@@ -22,6 +22,7 @@ import { Card } from '../shell/controls/card.tsx';
 import { ModalForm } from '../shell/controls/dialog.tsx';
 import { formatDollars } from '../shell/design-scores-text.ts';
 import { ConsultantButton } from './consultant-button.tsx';
+import { listRecoverySteps } from './findings.ts';
 import { describeDiagnosis } from './story-text.ts';
 import { describeChange, describeFix, formatDay, formatDayAndTime, formatIncident } from './year-text.ts';
 
@@ -37,11 +38,20 @@ export function QuarterPanel({ game }: { readonly game: Game }) {
   const { proposals, money } = getYear(world);
   const change = findOpenChange(world);
   const incidents = listYearIncidents(world);
+  const [recoveryStep] = listRecoverySteps(world);
   return (
     <section className="side-part year-stack" aria-labelledby="year-quarter">
       <h2 className="app-eyebrow" id="year-quarter">
         {t('quarter.title')}
       </h2>
+      {recoveryStep !== undefined && (
+        <Card className="year-task" data-urgent>
+          <h3>{t('recovery.title')}</h3>
+          <p>
+            <CodeText text={recoveryStep} />
+          </p>
+        </Card>
+      )}
       {proposals
         .filter(({ state }) => state === 'open')
         .map((proposal) => (
@@ -68,10 +78,14 @@ export function QuarterPanel({ game }: { readonly game: Game }) {
             </p>
           </Card>
         ))}
-      {listRepairTickets(world).map(({ id, device, dueAt }) => (
-        <Card key={id} className="year-task" data-urgent={dueAt < world.now}>
+      {listRepairTickets(world).map(({ id, device, dueAt, isPredicted }) => (
+        <Card key={id} className="year-task" data-urgent={isPredicted || dueAt < world.now}>
           <h3>{t('ticket.title', { device })}</h3>
-          <p>{t(dueAt < world.now ? 'ticket.overdue' : 'ticket.due', { due: formatDayAndTime(dueAt) })}</p>
+          <p>
+            {isPredicted
+              ? t('ticket.predicted')
+              : t(dueAt < world.now ? 'ticket.overdue' : 'ticket.due', { due: formatDayAndTime(dueAt) })}
+          </p>
         </Card>
       ))}
       {incidents.filter(needsDiagnosis).map((incident) => (

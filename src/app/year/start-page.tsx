@@ -6,8 +6,10 @@ import { ProblemList } from '../challenge/results/problem-list.tsx';
 import { archiveLevelRun } from '../game/level-runs.ts';
 import { getLocalizedLevelText } from '../game/level-text.ts';
 import { createRandomSeed } from '../game/random-seed.ts';
+import { getLevelProgress } from '../platform/progress/progress.ts';
 import { hrefOf, MAX_SEED } from '../platform/routes/route.ts';
 import { useServices } from '../platform/services.ts';
+import { useStore } from '../platform/store/external-store.ts';
 import { DebriefHeading } from '../play/debrief/debrief-header.tsx';
 import { afterPaint } from '../shell/after-paint.ts';
 import { ActionButton, LinkButton } from '../shell/controls/button.tsx';
@@ -19,6 +21,7 @@ import { Form } from '../shell/controls/form.tsx';
 import { formatDollars } from '../shell/design-scores-text.ts';
 import { useHeadingFocus } from '../shell/heading-focus.ts';
 import { LoadingScreen } from '../shell/loading-screen.tsx';
+import { MedalBadge } from '../shell/medal-badge.tsx';
 import { useResolvedValue } from '../shell/use-resolved-value.ts';
 import { RulesCard } from './rules-card.tsx';
 import { type DesignChoice, loadYearChoices, startYear } from './start-year.ts';
@@ -30,6 +33,7 @@ export function StartPage({ challengeId }: { readonly challengeId: string }) {
   const [discards, setDiscards] = useState(0);
   const loaded = useResolvedValue(() => loadYearChoices(services, challengeId), `${challengeId} ${discards}`);
   useHeadingFocus(loaded === null ? 'loading' : challengeId);
+  const { medal } = getLevelProgress(useStore(services.progress), toYearLevelId(challengeId));
   if (loaded === null) return <LoadingScreen />;
   const { challenge, choices, outcome } = loaded;
   const isRunning = outcome === 'running';
@@ -58,6 +62,11 @@ export function StartPage({ challengeId }: { readonly challengeId: string }) {
           <div className="year-cards">
             <RulesCard plan={challenge.yearPlan} />
             <SectionCard className="debrief-card" title={t('start.newYear')}>
+              {medal !== 'none' && (
+                <p>
+                  {t('start.best')} <MedalBadge medal={medal} />
+                </p>
+              )}
               {choices.length === 0 ? (
                 <p>{t('start.noDesign')}</p>
               ) : (

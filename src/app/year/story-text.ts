@@ -3,7 +3,8 @@ import { gradeFaultDiagnosis } from '#domain/selectors';
 import { t } from '#i18n';
 import { listYearStory, type StoryItem } from '#session';
 import type { StatusTone } from '../shell/tone.tsx';
-import { describeFix, formatDay, formatIncident } from './year-text.ts';
+import { findConsequence } from './consequences.ts';
+import { describeFix, formatIncident } from './year-text.ts';
 
 /** A story item as the timeline shows it. */
 export interface StoryLine extends Pick<StoryItem, 'id' | 'at' | 'minutes'> {
@@ -13,9 +14,6 @@ export interface StoryLine extends Pick<StoryItem, 'id' | 'at' | 'minutes'> {
   /** Failures are drawn above the months, and planned work below them. */
   readonly isPlanned: boolean;
 }
-
-/** The customer takes a shorter outage for an ordinary failover. */
-export const NOTICED_MINUTES = 5;
 
 type Description = Omit<StoryLine, 'id' | 'at' | 'minutes'>;
 
@@ -85,14 +83,6 @@ function describe(world: World, item: StoryItem, isOver: boolean): Description {
 const isKnown = ({ source, isOpen, outageAt, isExplained }: IncidentStatus): boolean =>
   source === 'hardware' || source === 'change' || !isOpen || outageAt !== null || isExplained;
 
-/** Returns the first outage with a different cause that began while a fault was still present. */
-function findLaterOutage(item: StoryItem, story: readonly StoryItem[]): StoryItem | undefined {
-  if (item.kind !== 'incident' || item.incident.isSuperseded) return undefined;
-  const { at, isOpen, repairedAt } = item.incident;
-  const until = isOpen ? Number.POSITIVE_INFINITY : (repairedAt ?? at);
-  return story.find((other) => other.minutes >= NOTICED_MINUTES && other.at > at && other.at < until);
-}
-
 /** Describes the year so far. A latent fault appears only when it has shown itself, or when the year is over. */
 export function listStoryLines(world: World): readonly StoryLine[] {
   const isOver = world.goal.outcome !== 'running';
@@ -101,15 +91,14 @@ export function listStoryLines(world: World): readonly StoryLine[] {
     .filter((item) => isOver || item.kind !== 'incident' || isKnown(item.incident))
     .map((item) => {
       const { notes, ...description } = describe(world, item, isOver);
-      const later = findLaterOutage(item, story);
-      const overlap = later === undefined ? '' : t('year:story.stillPresent', { day: formatDay(later.at) });
+      const consequence = item.kind === 'incident' ? findConsequence(world, item.incident, story) : undefined;
       return {
         id: item.id,
         at: item.at,
         minutes: item.minutes,
         ...description,
-        ...(later !== undefined && description.tone === 'good' && { tone: 'warning' as const }),
-        notes: [...notes, overlap].filter(Boolean),
+        ...(consequence?.isHarmful && description.tone === 'good' && { tone: 'warning' as const }),
+        notes: [...notes, consequence?.text ?? ''].filter(Boolean),
       };
     });
 }

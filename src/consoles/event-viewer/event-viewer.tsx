@@ -22,6 +22,7 @@ import { getEventTitle, getSearchableText } from './event-text.ts';
 import { FilterDialog } from './filter-dialog.tsx';
 import { LogPane } from './log-pane.tsx';
 import { type EventViewerState, type LogTreeSelection, useEventViewerState } from './use-event-log.ts';
+import { useSettledWorld } from './use-settled-world.ts';
 import {
   buildViewerMenus,
   buildViewerShortcuts,
@@ -41,7 +42,7 @@ export function EventViewer({ session, node, world }: ConsoleProps): ReactNode {
     () => buildEventColumns(t, startsAtMs, node, domain),
     [t, startsAtMs, node, domain],
   );
-  const log = useEventViewerState(world, node, columns);
+  const log = useEventViewerState(useSettledWorld(world), node, columns);
   const [dialog, setDialog] = useState<ViewerDialogId | null>(null);
   const [search, setSearch] = useState<SearchQuery>({ wanted: '', direction: 'next' });
   const openEvent = useCallback(

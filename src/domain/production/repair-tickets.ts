@@ -15,11 +15,13 @@ export interface RepairTicket {
   readonly id: string;
   readonly device: string;
   readonly dueAt: number;
+  /** Whether a drive has only warned of its failure, which comes before `dueAt`. */
+  readonly isPredicted: boolean;
 }
 
-function toTicket(world: World, { id, hit, at }: IncidentStatus): RepairTicket {
+function toTicket(world: World, { id, faultKind, hit, at }: IncidentStatus): RepairTicket {
   const device = world.entities.device[findPart(world, hit)?.device ?? 'dev:']?.name ?? hit;
-  return { id, device, dueAt: at + REPAIR_DAYS * DAY_MS };
+  return { id, device, dueAt: at + REPAIR_DAYS * DAY_MS, isPredicted: faultKind === 'predictive' };
 }
 
 export const listRepairTickets = (world: World): readonly RepairTicket[] =>

@@ -71,10 +71,11 @@ describe('the notes on the timeline', () => {
     const finished = playNeedlessRestart();
     expect(notesOf(finished).map(({ text }) => text)).toEqual([
       'Cause: Clock skew (NODE2)',
+      'Interrupted users: Restart a computer: NODE1',
       'Fixed: Clock skew (NODE2)',
       'Test of your repair: Windows stopped responding (NODE2)',
     ]);
-    expect(notesOf(finished.fork(minutes(20)))).toEqual([]);
+    expect(notesOf(finished.fork(minutes(20))).filter(({ lane }) => lane === 'fault')).toEqual([]);
   });
 
   it('name the action that interrupted users, and not a harmless one at the same time', () => {

@@ -1,9 +1,9 @@
 import { memo, type ReactNode, useEffect, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import type { PagerSeverity } from '#content';
+import { type PagerSeverity, toCalendarDate } from '#content';
 import type { World } from '#domain';
 import { countAllAffectedUsers } from '#domain/selectors';
-import { formatClock } from '#i18n';
+import { formatCalendarDate, formatClock } from '#i18n';
 import type { Game } from '../../game/game.ts';
 import { getLocalizedLevelText } from '../../game/level-text.ts';
 import { isOnCallLevel } from '../../game/pager/calls.ts';
@@ -109,6 +109,9 @@ function MuteManager() {
   );
 }
 
+const formatDayAndTime = (clockMs: number): string =>
+  `${formatCalendarDate(toCalendarDate(clockMs), { month: 'short', day: 'numeric' })} ${formatClock(clockMs).slice(0, 5)}`;
+
 interface MessageProps {
   readonly game: Game;
   readonly message: PagerMessage;
@@ -118,6 +121,7 @@ interface MessageProps {
 /** One pager message card. It is memoized because the world changes often, but messages never do. */
 const Message = memo(function Message({ game, message, startsAtMs }: MessageProps) {
   const { t, i18n } = useTranslation('room');
+  const formatTime = game.session.level.setup.year === undefined ? formatClock : formatDayAndTime;
   const lang = message.isTicket ? getLocalizedLevelText(game.session.level, i18n.language)?.lang : undefined;
   return (
     <Card as="li" className="pager-message" data-tone={message.tone}>
@@ -126,7 +130,7 @@ const Message = memo(function Message({ game, message, startsAtMs }: MessageProp
           <ToneIcon tone={tones[message.tone]} />
           <span lang={lang}>{message.title}</span>
         </h3>
-        <span className="pager-time">{formatClock(startsAtMs + message.at)}</span>
+        <span className="pager-time">{formatTime(startsAtMs + message.at)}</span>
       </header>
       <p>
         <span className="u-hidden">{t(`pager.kind.${message.tone}`)}: </span>
