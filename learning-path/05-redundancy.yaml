@@ -20,7 +20,7 @@ introduction:
     picture:
       context: [heartbeats, states]
       sketch:
-        title: { en: Failure detection, de: Ausfallerkennung }
+        title: { en: "If a node fails: failure detection", de: "Wenn ein Knoten ausfällt: Ausfallerkennung" }
         connect: arrows
         rows:
           - - text: { en: Heartbeats from a node, de: Taktsignale eines Knotens }

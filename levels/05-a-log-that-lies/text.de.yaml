@@ -38,7 +38,7 @@ causes:
   quorum-log:
     summary: Das Quorumprotokoll war beschädigt. Das fiel erst auf, als ein Knoten den Cluster bilden musste.
     fix:
-      - Schalten Sie NODE1 ein und warten Sie, bis Windows gestartet ist.
+      - Schalten Sie NODE1 ein und warten Sie, bis Windows läuft und der Clusterdienst wieder beendet ist.
       - >-
         Führen Sie auf NODE1 an der Eingabeaufforderung `net start clussvc /resetquorumlog` aus. Verwenden Sie
         diesen Parameter nicht auf NODE2.

@@ -38,7 +38,7 @@ causes:
   quorum-log:
     summary: The quorum log was corrupt, which became apparent only when a node had to form the cluster.
     fix:
-      - Turn on NODE1 and wait for Windows to start.
+      - Turn on NODE1, and wait until Windows has started and the Cluster service has stopped again.
       - >-
         At a command prompt on NODE1, run `net start clussvc /resetquorumlog`. Do not use this parameter on
         NODE2.

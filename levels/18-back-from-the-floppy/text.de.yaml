@@ -46,6 +46,7 @@ objectives:
         - >-
           Ist der Knoten bereits ausgefallen, wählen Sie auf dem anderen Knoten „Extras“ > „ASR-Diskette neu
           erstellen“.
+        - Ist er vor seiner Sicherung ausgefallen, starten Sie das Level über das Menü neu.
   survive:
     title: Ausfall eines Systemdatenträgers überstehen
     hints:

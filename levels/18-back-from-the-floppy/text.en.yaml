@@ -37,6 +37,7 @@ objectives:
         - Wait for the backup to finish. When you are prompted for a floppy disk, select “OK”.
         - If you missed the prompt, select “Tools” > “Write the ASR Floppy”.
         - If the node has already failed, select “Tools” > “Re-create an ASR Floppy” on the other node.
+        - If it failed before you backed it up, restart the level from the menu.
   survive:
     title: Survive a system disk failure
     hints:

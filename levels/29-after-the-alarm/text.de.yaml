@@ -35,7 +35,7 @@ objectives:
   redundancy:
     title: Redundanz wiederherstellen
     hints:
-      - Die obere Leiste zeigt, wo Redundanz fehlt.
+      - Fehlende Redundanz bleibt oft ohne Alarm. Prüfen Sie jeden Knoten.
       - >-
         Prüfen Sie die Verkabelung von NODE1, NODE2 und ARRAY1. Kontrollieren Sie dann in der
         Clusterverwaltung den Status beider Knoten.

@@ -31,7 +31,7 @@ objectives:
   redundancy:
     title: Restore redundancy
     hints:
-      - The top bar shows where redundancy is missing.
+      - Missing redundancy may not raise an alert. Check each node.
       - >-
         Check the cables on NODE1, NODE2, and ARRAY1. Then, in Cluster Administrator, check the state of both
         nodes.

@@ -135,7 +135,7 @@ causes:
     for: store-replays
     role: root
     kind: logReplay
-    components: [Exchange Information Store Instance - (EVS1), EVS1]
+    components: [Exchange Information Store Instance - (EVS1), EVS1, First Storage Group, Mailbox Store (EVS1)]
     fault: first
     clues:
       - { kind: event, id: 7031 }

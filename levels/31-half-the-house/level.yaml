@@ -118,7 +118,7 @@ causes:
     for: log-drive
     role: root
     kind: diskFull
-    components: ["Disk T:", EVS2, Exchange Information Store Instance - (EVS2)]
+    components: ["Disk T:", EVS2, Exchange Information Store Instance - (EVS2), First Storage Group, Mailbox Store (EVS2)]
     fixed: [{ kind: everyoneServed }]
     required: true
     clues: [{ kind: event, id: 428 }, { kind: store, name: EVS2 }]
@@ -126,7 +126,7 @@ causes:
     for: dismounted
     role: root
     kind: storeDismounted
-    components: [EVS2, Exchange Information Store Instance - (EVS2)]
+    components: [EVS2, Exchange Information Store Instance - (EVS2), First Storage Group, Mailbox Store (EVS2)]
     fixed: [{ kind: everyoneServed }]
     required: true
     clues: [{ kind: store, name: EVS2 }, { kind: event, id: 9539, computer: NODE2 }]

@@ -35,7 +35,7 @@ objectives:
     title: Redundanz wiederherstellen
     hints:
       - >-
-        Die obere Leiste zeigt, wo Redundanz fehlt. Könnte jeder Knoten beide virtuellen Server ausführen?
+        Fehlende Redundanz bleibt oft ohne Alarm. Könnte jeder Knoten beide virtuellen Server ausführen?
       - >-
         Prüfen Sie die Verkabelung, den Status der Netzwerke und die möglichen Besitzer aller Ressourcen von
         EVS1 und EVS2.

@@ -30,7 +30,7 @@ objectives:
   redundancy:
     title: Restore redundancy
     hints:
-      - The top bar shows where redundancy is missing. Could either node host both virtual servers?
+      - Missing redundancy may not raise an alert. Could either node host both virtual servers?
       - >-
         Check the cabling, the network states, and the possible owners of every resource in EVS1 and EVS2.
       - - "{fixes:contributing}"

@@ -33,7 +33,7 @@ objectives:
     hints:
       - Prüfen Sie beide Front-End-Server, beide Knoten und alle redundanten Kabelverbindungen.
       - >-
-        Die obere Leiste zeigt, wo Redundanz fehlt. Im Netzwerklastenausgleich-Manager sehen Sie, ob beide
+        Fehlende Redundanz bleibt oft ohne Alarm. Im Netzwerklastenausgleich-Manager sehen Sie, ob beide
         Hosts wieder den Status „Zusammengeführt“ haben.
       - - "{fixes:contributing}"
 twists:

@@ -31,7 +31,7 @@ objectives:
     hints:
       - Check both front-end servers, both nodes, and all redundant cable connections.
       - >-
-        The top bar shows where redundancy is missing. Network Load Balancing Manager shows whether both
+        Missing redundancy may not raise an alert. Network Load Balancing Manager shows whether both
         hosts have converged.
       - - "{fixes:contributing}"
 twists:

@@ -43,7 +43,7 @@ objectives:
         In der Notiz ist von mehreren Änderungen die Rede. Bisher haben Sie nur eine davon rückgängig
         gemacht.
       - >-
-        Die obere Leiste zeigt, wo Redundanz fehlt. Prüfen Sie die Verkabelung und die möglichen Besitzer der
+        Fehlende Redundanz bleibt oft ohne Alarm. Prüfen Sie die Verkabelung und die möglichen Besitzer der
         Ressourcen. Vergleichen Sie dann die Netzwerkrollen mit den Angaben unter „Namen und Adressen“.
       - - "{fixes:contributing}"
 twists:

@@ -36,7 +36,7 @@ objectives:
     hints:
       - The note mentions several changes. So far, you have undone only one change.
       - >-
-        The top bar shows where redundancy is missing. Check the cabling and the possible owners of each
+        Missing redundancy may not raise an alert. Check the cabling and the possible owners of each
         resource. Then compare the network roles with those under “Names and addresses”.
       - - "{fixes:contributing}"
 twists:

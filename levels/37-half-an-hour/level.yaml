@@ -167,7 +167,7 @@ causes:
     for: second-logs
     role: root
     kind: diskFull
-    components: ["Disk S:", EVS1, Exchange Information Store Instance - (EVS1)]
+    components: ["Disk S:", EVS1, Exchange Information Store Instance - (EVS1), First Storage Group, Mailbox Store (EVS1)]
     fault: second
     fixed: [{ kind: faultMended, fault: second }]
     required: true

@@ -223,7 +223,7 @@ causes:
     for: third-logs
     role: root
     kind: diskFull
-    components: ["Disk S:", EVS1, Exchange Information Store Instance - (EVS1)]
+    components: ["Disk S:", EVS1, Exchange Information Store Instance - (EVS1), First Storage Group, Mailbox Store (EVS1)]
     fault: third
     fixed: [{ kind: faultMended, fault: third }]
     required: true
@@ -258,7 +258,7 @@ causes:
     for: asleep-replay
     role: contributing
     kind: logReplay
-    components: [Exchange Information Store Instance - (EVS1), EVS1]
+    components: [Exchange Information Store Instance - (EVS1), EVS1, First Storage Group, Mailbox Store (EVS1)]
     fault: asleep
     clues: [{ kind: resource, name: Exchange Information Store Instance - (EVS1), state: Online Pending }]
   - id: fourth-power

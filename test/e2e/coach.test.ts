@@ -99,6 +99,20 @@ it('the coach tells you to close the connection status dialog after you set the 
   await page.locator('.coach-what', { hasText: 'Local Area Connection 2' }).waitFor();
 });
 
+it('the coach asks for a pause before work that would prolong an outage in fast-forward', async () => {
+  const session = createSession({ level: getBuiltInLevel('03-one-road-too-few'), seed: 1 });
+  session.submit({ type: 'offlineGroup', group: 'EVS1' });
+  session.advanceTo(minutes(2));
+  const page = await sharedGamePage();
+  await importRun(page, session);
+  await button(page, 'Guide me').click();
+  await page.locator('.top-pace input[value="10"]').press('Space');
+  await page.locator('.coach-goal', { hasText: 'Pause the clock' }).waitFor();
+  await button(page, 'Show me').click();
+  await page.locator('.coach-goal', { hasText: 'Allow heartbeats' }).waitFor();
+  expect(await page.locator('.top-pace input[value=paused]').isChecked()).toBe(true);
+});
+
 it('the coach demonstrates the upgrade of EVS1 and Setup on the second node in level 46', async () => {
   const level = getBuiltInLevel('46-roll-out-service-pack');
   const session = createSession({ level, seed: findSeedWithVariant(level, 'node1-updated') });

@@ -52,7 +52,7 @@ describe('the outages on the timeline', () => {
   });
 
   it('give way to the objectives in a run without an outage', () => {
-    expect(describeOutages([], true)).toBe('There was no outage.');
+    expect(describeOutages([], true)).toBe('The users lost no time while the clock was running.');
     expect(describeOutages([], false)).toBe('No users connected during this run.');
     expect(listMainLanes([], false)).toEqual(['action', 'users']);
     expect(listMainLanes([{ lane: 'fault' }], true)).toEqual(['fault', 'action']);

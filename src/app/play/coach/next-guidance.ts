@@ -23,7 +23,7 @@ import {
   pointAtOrder,
   pointAtRemoval,
 } from './point-at-repair.ts';
-import { pointAtTime } from './point-at-time.ts';
+import { pointAtPause, pointAtTime } from './point-at-time.ts';
 import { pointInConsole } from './point-in-console.ts';
 import { pointAtCable, pointAtPlug, pointAtPowerButton, type RoomGuidanceContext } from './point-in-room.ts';
 import { getSoloGuidance } from './solo-guidance.ts';
@@ -60,6 +60,8 @@ function findGuidance(game: Game, room: RoomHandle | null, preferences: CoachPre
   if (isIdle && isEnding(world)) return describeHandover({ session, room });
   if (isIdle && needsRepair(world)) return textGuidance(t('coach:noRecovery'));
   if (step.kind === 'wait') return pointAtFailover(game) ?? pointAtTime(game, step.pending);
+  const pause = pointAtPause(game);
+  if (pause !== null) return pause;
   const view = director.current();
   const id = view?.id ?? '';
   const objective = getLocalizedLevelText(session.level, preferences.language, world)?.objectives[id];

@@ -18,7 +18,10 @@ export function pointAtTime({ pacer, session }: Game, pending: PendingOperation 
   const pace = pacer.pace();
   // Skip installations and idle time, but let the trainee watch a recovery.
   const isOutage = countAllAffectedUsers(session.frame().world) > 0;
-  const kind = isOutage && pending?.kind !== 'job' ? 'outage' : (pending?.kind ?? 'fault');
+  const isPlanned =
+    pending?.kind === 'job' ||
+    (pending?.kind === 'group' && session.deeds().at(-1)?.command.type === 'offlineGroup');
+  const kind = isOutage && !isPlanned ? 'outage' : (pending?.kind ?? 'fault');
   const name = pending?.name ?? '';
   const text = { goal: t(`coach:wait.${kind}.goal`, { name }), why: t(`coach:wait.${kind}.why`, { name }) };
   if (kind !== 'outage') return { ...text, ...pointAtSelector('.top-next') };
@@ -28,6 +31,14 @@ export function pointAtTime({ pacer, session }: Game, pending: PendingOperation 
     isWatching: true,
     ...(pointAtClusterView() ?? (isSlow ? pointAtSelector(FASTER) : watch())),
   };
+}
+
+/** Asks for a pause if the trainee would otherwise work through an outage in fast-forward. */
+export function pointAtPause({ pacer, session }: Game): Guidance | null {
+  const pace = pacer.pace();
+  if ((pace !== 10 && pace !== 60) || countAllAffectedUsers(session.frame().world) === 0) return null;
+  const control = findUsableElement('.top-pace input[value=paused]:enabled');
+  return control && { ...pointAtControl(control), goal: t('coach:pause.goal'), why: t('coach:pause.why') };
 }
 
 const watch = (): Guidance => textGuidance(t('coach:watch'));

@@ -66,6 +66,8 @@ const hasNodes = (world: World, ids: readonly NodeId[], wanted: readonly string[
   wanted === undefined || ids.map((id) => world.entities.node[id]?.name).join() === wanted.join();
 
 const completionChecks: { readonly [T in CommandType]?: CompletionCheck<T> } = {
+  setNetworkPriority: ({ cluster, entities }, { networks }) =>
+    cluster?.networkPriority.map((id) => entities.network[id]?.name).join() === networks.join(),
   connectCable: (world, command, before) => {
     const pair = pairOf(command);
     const wanted = listWantedPorts(before, pair);
