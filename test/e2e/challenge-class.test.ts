@@ -8,7 +8,12 @@ import { setUpServerAndBrowser } from '../support/class/browser-fixture.ts';
 import { CourseClient, CourseTrainee } from '../support/class/course.ts';
 import { DeskClient } from '../support/class/desk-client.ts';
 import { InstructorClient } from '../support/class/instructor-client.ts';
-import { readDisplayedPin, signInAsInstructor, tabAndPress } from '../support/class/pages.ts';
+import {
+  openStandaloneForm,
+  readDisplayedPin,
+  signInAsInstructor,
+  tabAndPress,
+} from '../support/class/pages.ts';
 import {
   getFaultyDesign,
   getGoldDesign,
@@ -27,6 +32,7 @@ const waitForPlot = (page: Page) =>
 it('an instructor sees the designs of a class on one plot', async () => {
   const { server, browser } = fixture;
   const page = await signInAsInstructor(browser, server);
+  await openStandaloneForm(page, 'class');
   await page.getByLabel('Level').selectOption(SMALL_CHALLENGE);
   await page.getByRole('button', { name: 'Create class' }).click();
   await page.getByText('No design has been tested yet.').waitFor();

@@ -8,7 +8,7 @@ import { closePages, launchBrowser, newPage, pageProblems } from '../support/bro
 import { pollUntil } from '../support/class/crash-test.ts';
 import { DeskClient } from '../support/class/desk-client.ts';
 import { InstructorClient } from '../support/class/instructor-client.ts';
-import { closeBriefing } from '../support/class/pages.ts';
+import { closeBriefing, openStandaloneForm } from '../support/class/pages.ts';
 import { ServerProcess } from '../support/class/server-process.ts';
 import { findFreePort } from '../support/free-port.ts';
 import { findScreenProblems } from '../support/screens/screen-problems.ts';
@@ -62,6 +62,7 @@ async function createClassAsInstructor(address: string): Promise<Page> {
   await page.getByRole('alert').getByText('password is incorrect. Try again.').waitFor();
   await page.getByLabel('Password').fill(server.password);
   await page.keyboard.press('Enter');
+  await openStandaloneForm(page, 'class');
   await page.getByLabel('Level').selectOption('06-somebody-elses-cluster');
   await button(page, 'Create class').click();
   await page.getByText('No one has joined yet').waitFor();

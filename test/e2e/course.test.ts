@@ -8,7 +8,15 @@ import { newPage, pageProblems } from '../support/browser.ts';
 import { setUpServerAndBrowser } from '../support/class/browser-fixture.ts';
 import { CourseClient, CourseTrainee } from '../support/class/course.ts';
 import { InstructorClient } from '../support/class/instructor-client.ts';
-import { downloadWith, readDisplayedPin, signInAsInstructor, tabAndPress } from '../support/class/pages.ts';
+import {
+  downloadWith,
+  findInMenu,
+  joinClass,
+  openCoursePage,
+  readDisplayedPin,
+  signInAsInstructor,
+  tabAndPress,
+} from '../support/class/pages.ts';
 import { findScreenProblems } from '../support/screens/screen-problems.ts';
 
 const NAME = '=Anna <b>';
@@ -34,6 +42,7 @@ function isInView(element: Element): boolean {
 async function importRoster(page: Page): Promise<void> {
   const selectFile = (buffer: Buffer) =>
     page.getByLabel('CSV or Excel file').setInputFiles({ name: 'roster', mimeType: 'text/csv', buffer });
+  await openCoursePage(page, 'People');
   await press(page, 'Import roster');
   // A sheet of this size would be unpacked in a worker, which the Content Security Policy blocks.
   const cells = ['Name', 'Zoë Berg', ...Array.from({ length: 30 }, () => '')];
@@ -58,6 +67,15 @@ async function importRoster(page: Page): Promise<void> {
   await expectClean(page, 'roster', 'dialog');
   await press(page, 'Add 2 trainees');
   await button(page, 'Unlock admission').waitFor();
+  await expectClean(page, 'people');
+  await openCoursePage(page, 'Teach');
+}
+
+async function expectPreview(page: Page, selector: string): Promise<void> {
+  const link = page.getByRole('link', { name: /^Preview/ }).first();
+  const [tab] = await Promise.all([page.context().waitForEvent('page'), link.click()]);
+  await tab.locator(selector).waitFor();
+  await tab.close();
 }
 
 async function createCourse(): Promise<Page> {
@@ -73,19 +91,24 @@ async function createCourse(): Promise<Page> {
   await press(page, 'Add labs');
   for (const name of [/^28 ·/, /^00 ·/]) await tabAndPress(page.getByRole('checkbox', { name }), 'Space');
   await expectClean(page, 'level picker', 'dialog');
+  await expectPreview(page, '.briefing-enter');
   await press(page, 'Add 2 labs');
   await page.getByText(/Real time.*No answer hint|No answer hint.*Real time/).waitFor();
   await press(page, /^Move up: Lab 2/);
   await press(page, 'Add quiz');
   await type(page, 'Title', 'Storage');
+  await page.getByLabel('Questions from a module').check();
+  await page.getByLabel('Module', { exact: true }).selectOption('quorum');
+  await press(page, 'Select all');
   await tabAndPress(page.getByRole('dialog').getByRole('checkbox').first(), 'Space');
+  await expectPreview(page, '.question');
   await expectClean(page, 'new quiz', 'dialog');
   await pressInDialog(page, 'Add quiz');
   await type(page, 'Course name', 'Clustering');
   await page.reload();
   await press(page, 'Create course');
   await importRoster(page);
-  await press(page, /^Settings: Lab 2/);
+  await tabAndPress(await findInMenu(page, 'Lab 2', 'Settings'));
   await type(page, 'Attempt limit', '2');
   await type(page, 'Teaching time before (min)', '20');
   // The headless client that finishes this lab cannot continue a run that the browser started in real time.
@@ -94,7 +117,7 @@ async function createCourse(): Promise<Page> {
   await page.getByLabel('Introduction before this activity').selectOption('quorum');
   await expectClean(page, 'lab settings', 'dialog');
   await press(page, 'Save');
-  await tabAndPress(page.getByRole('link', { name: /^Present introduction: / }));
+  await tabAndPress(await findInMenu(page, 'Lab 2', 'Present introduction'));
   await page.locator('.learn[data-presented=true] h1').waitFor();
   await expectClean(page, 'presented introduction');
   await tabAndPress(page.getByRole('link', { name: 'Close' }));
@@ -110,13 +133,17 @@ async function enterName(pin: string, name = NAME): Promise<Page> {
 }
 
 async function exportAndLoadArchive(instructor: Page, pin: string): Promise<void> {
-  const grades = String(await downloadWith(button(instructor, 'Export grades as CSV')));
+  const grades = String(
+    await downloadWith(await findInMenu(instructor, 'Gradebook', 'Export grades as CSV')),
+  );
   expect(grades).toContain(`"'${NAME}",50,100,0,"","","Quiz: Storage"\r\n"Jörg","","","","","","Lab 1: `);
-  const attempts = String(await downloadWith(button(instructor, 'Export attempts as CSV')));
+  const attempts = String(
+    await downloadWith(await findInMenu(instructor, 'Gradebook', 'Export attempts as CSV')),
+  );
   expect(attempts).toMatch(
     /"Lab 1: [^"]+","00-first-five-minutes",1,[\d-]{10} [\d:]{5},"completed","yes",100,100,"Gold"/,
   );
-  const buffer = await downloadWith(button(instructor, /^Download archive/));
+  const buffer = await downloadWith(await findInMenu(instructor, 'Clustering', 'Download archive'));
   const archive = unzipSync(buffer);
   expect(Object.keys(archive)).toEqual([
     'results.xlsx',
@@ -139,9 +166,12 @@ async function exportAndLoadArchive(instructor: Page, pin: string): Promise<void
   await instructor.getByText('“Clustering” has been loaded.').waitFor();
   await expectClean(instructor, 'loaded archive', 'dialog');
   await tabAndPress(instructor.getByRole('dialog').getByRole('link', { name: 'Open' }));
-  expect(String(await downloadWith(button(instructor, 'Export grades as CSV')))).toBe(grades);
   expect(await readDisplayedPin(instructor)).not.toBe(pin);
-  await press(instructor, /^100 points/);
+  await openCoursePage(instructor, 'Grades');
+  expect(String(await downloadWith(await findInMenu(instructor, 'Gradebook', 'Export grades as CSV')))).toBe(
+    grades,
+  );
+  await press(instructor, /^100%/);
   await tabAndPress(instructor.getByRole('link', { name: /Open debrief/ }));
   await instructor.getByRole('heading', { name: 'Level complete' }).waitFor();
 }
@@ -184,7 +214,7 @@ it('an instructor runs a course by keyboard, and a trainee follows it on two com
   const home = await enterName(pin);
   await home.getByLabel('Personal code').fill(code);
   await home.keyboard.press('Enter');
-  await home.getByText('100 points').waitFor();
+  await home.locator('.course-result', { hasText: '100%' }).waitFor();
   await home.getByText(/Due Mar 1, 2099.*1 graded attempt left/).waitFor();
   await home.getByText('Teaching time: Quorum · 20 min').waitFor();
   await expectClean(home, 'course of a trainee');
@@ -195,10 +225,42 @@ it('an instructor runs a course by keyboard, and a trainee follows it on two com
   await pressInDialog(home, 'Sign out');
   await home.getByLabel('Your name').waitFor();
 
+  await openCoursePage(instructor, 'Grades');
   await instructor.getByText(/^Objective not met/).waitFor();
   await expectClean(instructor, 'gradebook');
   await exportAndLoadArchive(instructor, pin);
   expect(pageProblems(home).filter((problem) => !problem.includes('401'))).toEqual([]);
+});
+
+it('five clicks start the one-day plan for a trainee, and Teach has at most 25 controls', async () => {
+  const { browser, server } = fixture;
+  // Signing in is the first click.
+  const page = await signInAsInstructor(browser, server);
+  await page.getByRole('link', { name: 'New course' }).click();
+  await button(page, 'Exchange clusters in one day').click();
+  await button(page, 'Create course').click();
+  const trainee = await joinClass(await newPage(browser), server, await readDisplayedPin(page), 'Ada');
+  await button(page, /^Start next: Lab 1/).click();
+  await trainee.getByRole('dialog').getByRole('button', { name: 'Close' }).click();
+  await button(trainee, /hand/i).click();
+  await page
+    .getByRole('region', { name: /^Progress in Lab 1/ })
+    .getByText(/^Ada .*Prepare NODE2/)
+    .waitFor();
+  await trainee.context().close();
+  expect(await page.locator('a, button, input, select, summary').count()).toBeLessThanOrEqual(25);
+  await expectClean(page, 'teach');
+  await button(page, /^Close: Lab 1/).click();
+  await pressInDialog(page, 'Close');
+  await page
+    .getByRole('listitem')
+    .filter({ hasText: /^Lab 1.*Finished/ })
+    .waitFor();
+  await page
+    .getByRole('listitem')
+    .filter({ hasText: /^Lab 2.*Not started/ })
+    .waitFor();
+  expect(pageProblems(page)).toEqual([]);
 });
 
 it('a new instructor sees only their own course, is warned before it expires, and exports a large workbook', {

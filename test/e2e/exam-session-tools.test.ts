@@ -10,7 +10,7 @@ import { launchBrowser, newPage, pageProblems } from '../support/browser.ts';
 import { Candidate } from '../support/class/candidate.ts';
 import { CourseClient } from '../support/class/course.ts';
 import { InstructorClient } from '../support/class/instructor-client.ts';
-import { signInAsInstructor } from '../support/class/pages.ts';
+import { openCoursePage, signInAsInstructor } from '../support/class/pages.ts';
 import { ServerProcess } from '../support/class/server-process.ts';
 import { solvedLab } from '../support/class/solution.ts';
 import { findFreePort } from '../support/free-port.ts';
@@ -211,6 +211,7 @@ it('runs a custom quiz in a course, with an extra attempt and a withheld review'
   await anna.getByText(/Attempt 1: .*\(graded\) · Attempt 2: /).waitFor();
   expect(await findScreenProblems(anna, 'two attempts')).toEqual([]);
 
+  await openCoursePage(desk, 'Grades');
   await desk.getByRole('link', { name: /^Attempt 2: / }).waitFor();
   expect(await findScreenProblems(desk, 'gradebook with two attempts')).toEqual([]);
   await desk.goto(`${server.url}/#/trainer/${quiz}/exam`);

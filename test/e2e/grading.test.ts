@@ -10,7 +10,9 @@ import { InstructorClient } from '../support/class/instructor-client.ts';
 import {
   closeBriefing,
   downloadWith,
+  findInMenu,
   joinClass,
+  openCoursePage,
   signInAsInstructor,
   tabAndPress,
 } from '../support/class/pages.ts';
@@ -40,11 +42,27 @@ async function expectSealedWhileOpen(anna: Page, course: CourseClient): Promise<
   await anna.waitForURL(lab);
 }
 
+/** Excuses Anna from both labs at once. Her override must still count afterward. */
+async function excuseAndRevert(instructor: Page, anna: Page): Promise<void> {
+  await openCoursePage(instructor, 'People');
+  for (const isExcused of [true, false]) {
+    await tabAndPress(await findInMenu(instructor, 'Anna', 'Excuse from activities'));
+    for (const name of ['Lab 1', 'Lab 2'])
+      await instructor.getByRole('checkbox', { name }).setChecked(isExcused);
+    if (isExcused) await expectClean(instructor, 'excuse a trainee', 'dialog');
+    await button(instructor, 'Save').click();
+    await instructor.getByRole('dialog').waitFor({ state: 'detached' });
+    const total = anna.getByText(isExcused ? 'Your total so far' : 'Your total so far is 70%');
+    await total.waitFor({ state: isExcused ? 'detached' : 'visible' });
+  }
+}
+
 /** Voids Anna's grade in the second lab, and restores it from the course's history. */
 async function removeAndRestore(instructor: Page, anna: Page): Promise<void> {
   const dialog = instructor.getByRole('dialog');
   await anna.getByRole('button', { name: /: Lab 2/ }).click();
   await anna.getByText('Progress synced').waitFor({ state: 'attached' });
+  await openCoursePage(instructor, 'Teach');
   await instructor.getByRole('link', { name: /^Dashboard: Lab 2/ }).click();
   await tabAndPress(button(instructor, 'Remove Anna'));
   await dialog.getByText('Remove all attempts by Anna?').waitFor();
@@ -58,7 +76,8 @@ async function removeAndRestore(instructor: Page, anna: Page): Promise<void> {
   await tabAndPress(anna.getByRole('link', { name: 'Return to your course' }));
   await anna.locator('.course-total').waitFor();
   await instructor.getByRole('link', { name: 'Course overview' }).click();
-  await button(instructor, /^60%/).waitFor();
+  await openCoursePage(instructor, 'Grades');
+  await button(instructor, /^60%:/).waitFor();
   await tabAndPress(button(instructor, 'Change history'));
   await dialog.getByText('Work removed, grade voided: 100 points').waitFor();
   await expectClean(instructor, 'change history', 'dialog');
@@ -73,7 +92,9 @@ async function removeAndKeep(instructor: Page, api: InstructorClient, labId: str
   const [desk] = await api.desks(labId);
   await api.request('DELETE', `trainer/seats/${desk?.id}`);
   await instructor.getByText('kept from removed work').first().waitFor();
-  expect(await instructor.getByText('0 of 1 graded').count()).toBe(0);
+  await openCoursePage(instructor, 'Teach');
+  expect(await instructor.getByText('1 of 1 graded').count()).toBe(2);
+  await openCoursePage(instructor, 'Grades');
   await tabAndPress(button(instructor, 'Change history'));
   await tabAndPress(button(instructor, /^Void grade/));
   await tabAndPress(
@@ -131,6 +152,7 @@ it('a graded case warns before it costs points, and the instructor adjusts and e
   const instructor = await signInAsInstructor(browser, server);
   const card = instructor.getByRole('listitem').filter({ hasText: course.record.pin });
   await card.getByRole('link', { name: /^Open: / }).click();
+  await openCoursePage(instructor, 'Grades');
   await button(instructor, /^25%/).waitFor();
   await tabAndPress(button(instructor, /^Adjust: Anna, Lab 1/));
   await instructor.getByLabel('Override').fill('60');
@@ -141,7 +163,9 @@ it('a graded case warns before it costs points, and the instructor adjusts and e
   await instructor.getByRole('dialog').getByText('Grade set to 60 (Oral check)').waitFor();
   await expectClean(instructor, 'grade adjustment', 'dialog');
   await instructor.keyboard.press('Escape');
-  const calculation = String(await downloadWith(button(instructor, 'Export calculation as CSV')));
+  const calculation = String(
+    await downloadWith(await findInMenu(instructor, 'Gradebook', 'Export calculation as CSV')),
+  );
   expect(calculation).toContain(
     '"Counts, set by the instructor",60,3,3,180,0,"no","Grade set to 60","Oral check"',
   );
@@ -149,6 +173,7 @@ it('a graded case warns before it costs points, and the instructor adjusts and e
   await tabAndPress(anna.locator('.course-total summary'));
   await anna.getByText('Total: 280 ÷ 4 = 70%').waitFor();
   await expectClean(anna, 'total of a trainee');
+  await excuseAndRevert(instructor, anna);
   await removeAndRestore(instructor, anna);
   await removeAndKeep(instructor, api, course.activities[1] ?? '');
   expect([...pageProblems(anna), ...pageProblems(instructor)]).toEqual([]);
@@ -209,11 +234,12 @@ it('closing asks before it can lower a grade, and a restored quiz replaces the r
   onTestFinished(() => desk.close());
   await expect.poll(async () => (await di.progress()).trainee.cells[0]?.attempt, { timeout: 20_000 }).toBe(2);
   const instructor = await signInAsInstructor(browser, server);
-  await instructor.goto(`${server.url}/#/trainer/${course.record.id}/course`);
+  await instructor.goto(`${server.url}/#/trainer/${course.record.id}/grades`);
   const keptCell = instructor.getByRole('cell').filter({ hasText: 'kept from removed work' });
   await keptCell.waitFor();
   expect(await keptCell.getByRole('link').allTextContents()).toEqual([expect.stringMatching(/^Attempt 1/)]);
-  await tabAndPress(button(instructor, /^Close: Lab 1/));
+  await openCoursePage(instructor, 'Teach');
+  await tabAndPress(await findInMenu(instructor, 'Lab 1', 'Close'));
   await instructor.getByRole('dialog').getByText('which can lower their grades').waitFor();
   expect(pageProblems(instructor)).toEqual([]);
 });

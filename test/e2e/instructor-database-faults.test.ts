@@ -5,6 +5,7 @@ import { setUpServerAndBrowser } from '../support/class/browser-fixture.ts';
 import {
   closeBriefing,
   joinClass,
+  openStandaloneForm,
   readDisplayedPin,
   signInAsInstructor,
   tabAndPress,
@@ -17,6 +18,7 @@ const fixture = setUpServerAndBrowser();
 it('lets the instructor choose a store for a fault, and repair a full log drive', async () => {
   const { browser, server } = fixture;
   const instructor = await signInAsInstructor(browser, server);
+  await openStandaloneForm(instructor, 'class');
   await instructor.getByLabel('Level').selectOption('42-set-up-backups');
   await instructor.getByRole('button', { name: 'Create class' }).click();
   const pin = await readDisplayedPin(instructor);

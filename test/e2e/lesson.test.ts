@@ -1,6 +1,7 @@
 import { expect, it, onTestFinished } from 'vitest';
 import texts from '../../src/i18n/locales/en/class.json' with { type: 'json' };
 import { newPage, pageProblems, workerBrowser } from '../support/browser.ts';
+import { openStandaloneForm } from '../support/class/pages.ts';
 import { ServerProcess } from '../support/class/server-process.ts';
 import { findFreePort } from '../support/free-port.ts';
 import { findScreenProblems } from '../support/screens/screen-problems.ts';
@@ -15,6 +16,7 @@ it('shows the errors in a lesson, and loads one with warnings only after confirm
   await page.goto(`${server.url}/#/trainer`);
   await page.getByLabel('Password').fill(server.password);
   await page.keyboard.press('Enter');
+  await openStandaloneForm(page, 'class');
   await page.getByLabel('Level').selectOption('06-somebody-elses-cluster');
   await page.getByRole('button', { name: 'Create class' }).click();
   await page.getByRole('button', { name: texts.desk.plan }).click();

@@ -20,7 +20,7 @@ it('the navigation bar opens each section by keyboard and marks the current page
   for (const area of [bar, page.getByRole('main')])
     expect(await area.getByRole('link', { name: 'Sandbox' }).getAttribute('href')).toBe('#/sandbox');
   for (const [link, heading] of [
-    ['Course', 'Course map'],
+    ['Learn', 'Course map'],
     ['Practice', 'Practice'],
     ['Exams', 'Exams'],
     ['Handbook', 'Handbook'],

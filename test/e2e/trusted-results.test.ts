@@ -8,7 +8,13 @@ import { getBuiltInLevel } from '../levels/support.ts';
 import { newPage, workerBrowser } from '../support/browser.ts';
 import { Candidate } from '../support/class/candidate.ts';
 import { InstructorClient } from '../support/class/instructor-client.ts';
-import { closeBriefing, joinClass, readDisplayedPin, signInAsInstructor } from '../support/class/pages.ts';
+import {
+  closeBriefing,
+  joinClass,
+  openStandaloneForm,
+  readDisplayedPin,
+  signInAsInstructor,
+} from '../support/class/pages.ts';
 import { ServerProcess } from '../support/class/server-process.ts';
 import { solvedLab } from '../support/class/solution.ts';
 import { questionBank } from '../support/class/test-server.ts';
@@ -110,6 +116,7 @@ it('both trainees keep their seats when a request for a name in use is denied', 
 });
 
 it('a new exam session withholds the review, waits for a decision on unverifiable labs and issues a certificate', async () => {
+  await openStandaloneForm(instructor, 'exam session');
   await instructor.getByLabel('Exam', { exact: true }).selectOption('availability');
   await press(instructor, 'Create session');
   const carla = await finishedCandidate(await readDisplayedPin(instructor));
@@ -164,6 +171,7 @@ it('the instructor changes the password and stays signed in', async () => {
   await instructor.getByText('Password changed.').waitFor();
   server.password = 'Quorum disk';
   await api.signIn(server.password);
+  await openStandaloneForm(instructor, 'class');
   await press(instructor, 'Create class');
   expect(await readDisplayedPin(instructor)).toMatch(/^\d{6}$/);
 });

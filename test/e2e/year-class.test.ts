@@ -5,7 +5,13 @@ import { newPage, pageProblems } from '../support/browser.ts';
 import { setUpServerAndBrowser } from '../support/class/browser-fixture.ts';
 import { DeskClient } from '../support/class/desk-client.ts';
 import { InstructorClient } from '../support/class/instructor-client.ts';
-import { joinClass, readDisplayedPin, signInAsInstructor, tabAndPress } from '../support/class/pages.ts';
+import {
+  joinClass,
+  openStandaloneForm,
+  readDisplayedPin,
+  signInAsInstructor,
+  tabAndPress,
+} from '../support/class/pages.ts';
 import { findScreenProblems } from '../support/screens/screen-problems.ts';
 import { LAW_FIRM } from '../support/years.ts';
 
@@ -14,6 +20,7 @@ const fixture = setUpServerAndBrowser();
 it('a class plays a year, and the instructor compares the results', async () => {
   const { server, browser } = fixture;
   const page = await signInAsInstructor(browser, server);
+  await openStandaloneForm(page, 'class');
   await page.getByLabel('Level').selectOption(toYearLevelId(LAW_FIRM));
   await page
     .getByRole('radio', { name: /^Reference:/ })

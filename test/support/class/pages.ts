@@ -10,8 +10,28 @@ export async function signInAsInstructor(browser: Browser, { url, password }: Se
   await page.goto(`${url}/#/trainer`);
   await page.getByLabel('Password').fill(password);
   await page.keyboard.press('Enter');
-  await page.getByRole('button', { name: 'Create class' }).waitFor();
+  await page.getByRole('link', { name: 'New course' }).waitFor();
   return page;
+}
+
+/** Goes from the instructor's home page to the form for a class or an exam session without a course. */
+export async function openStandaloneForm(page: Page, kind: 'class' | 'exam session'): Promise<void> {
+  await page.getByRole('link', { name: 'New course' }).click();
+  await page.getByText('Without a course').click();
+  await page.getByRole('link', { name: `Standalone ${kind}` }).click();
+  await page.getByRole('heading', { name: `Standalone ${kind}` }).waitFor();
+}
+
+export async function openCoursePage(page: Page, name: 'Teach' | 'People' | 'Grades'): Promise<void> {
+  const tabs = page.getByRole('navigation', { name: 'Course pages' });
+  await tabAndPress(tabs.getByRole('link', { name }));
+  await tabs.locator('[aria-current]', { hasText: name }).waitFor();
+}
+
+/** Opens the More menu whose subject begins with this text, and returns one of its commands. */
+export async function findInMenu(page: Page, subject: string, command: string): Promise<Locator> {
+  await tabAndPress(page.getByRole('button', { name: `More: ${subject}` }));
+  return page.locator('.app-menu-list').getByText(command, { exact: true });
 }
 
 export const readDisplayedPin = async (page: Page): Promise<string> =>

@@ -10,6 +10,7 @@ import { CourseDashboard } from './course/course-dashboard.tsx';
 import { NewCoursePage } from './course/new-course-page.tsx';
 import { NEW_COURSE_ID } from './course/plan-draft.ts';
 import { ExamSessionDashboard } from './exam/exam-session-dashboard.tsx';
+import { NewStandalonePage } from './new-standalone-page.tsx';
 import { ProjectorView, YearProjectorView } from './projector.tsx';
 import { useClassSnapshot } from './use-class.ts';
 import { SeatDebrief, WatchDeskScreen } from './watch-desk-screen.tsx';
@@ -25,9 +26,16 @@ export function ClassViewRouter({
   readonly classId: string;
   readonly view: InstructorSubroute;
 }) {
+  if (classId === NEW_COURSE_ID)
+    return view === 'course' ? (
+      <NewCoursePage />
+    ) : (
+      <NewStandalonePage kind={view === 'exam' ? 'exam' : 'class'} />
+    );
   if (view === 'exam') return <ExamSessionDashboard classId={classId} />;
-  if (view === 'course')
-    return classId === NEW_COURSE_ID ? <NewCoursePage /> : <CourseDashboard courseId={classId} />;
+  if (view === 'course') return <CourseDashboard courseId={classId} />;
+  if (view === 'teach' || view === 'people' || view === 'grades')
+    return <CourseDashboard courseId={classId} page={view} />;
   if (view === 'handout' || view === 'notes') return <HandoutPage classId={classId} view={view} />;
   if (typeof view === 'string') return <WholeClass classId={classId} view={view} />;
   const seatProps = { classId, seatId: view.seat };

@@ -8,22 +8,19 @@ import { hrefOf } from '../../platform/routes/route.ts';
 import { ActionButton, LinkButton } from '../../shell/controls/button.tsx';
 import { Card } from '../../shell/controls/card.tsx';
 import { DialogActions, ModalDialog } from '../../shell/controls/dialog.tsx';
-import { RowButton } from '../trainee/activity-item.tsx';
 import { AccountButtons } from './account-buttons.tsx';
 import { classListSchema } from './course/instructor-schemas.ts';
 import { NEW_COURSE_ROUTE } from './course/plan-draft.ts';
 import { getDashboardRoute } from './dashboard-route.ts';
-import { NewExamSessionForm } from './exam/new-exam-session-form.tsx';
 import { type SendChange, useChanges, useInstructorQuery } from './instructor-api.ts';
 import { InstructorList } from './instructor-list.tsx';
-import { NewClassForm } from './new-class-form.tsx';
 import { ArchiveButton } from './retention/archive-button.tsx';
 import { LoadArchiveButton } from './retention/load-archive-button.tsx';
-import { ExpiryWarning, formatExpiry, RetentionButtons } from './retention/retention-controls.tsx';
+import { ExpiryWarning, formatExpiry, RecordMenu } from './retention/retention-controls.tsx';
 
 const accountSchema = z.object({ role: z.enum(['administrator', 'instructor', 'lms']), name: z.string() });
 
-/** Lists the instructor's courses, classes and exam sessions, with forms for creating new ones. */
+/** Lists the instructor's courses, classes and exam sessions. */
 export function InstructorHomePage({ onToken }: { readonly onToken: (token: string) => void }) {
   const { t } = useTranslation(['class', 'courses']);
   const { data: account } = useInstructorQuery('account', accountSchema);
@@ -56,6 +53,14 @@ export function InstructorHomePage({ onToken }: { readonly onToken: (token: stri
         ))}
         <section aria-labelledby="classes">
           <h2 id="classes">{t('trainer.classes')}</h2>
+          {canCreate && (
+            <div className="class-tools course-offer">
+              <LinkButton kind="primary" href={hrefOf(NEW_COURSE_ROUTE)}>
+                {t('courses:new')}
+              </LinkButton>
+              <LoadArchiveButton onLoaded={refresh} />
+            </div>
+          )}
           {data === undefined && problem === null && <p role="status">{t('courses:loading')}</p>}
           {data?.classes.length === 0 && <p className="class-quiet">{t('trainer.none')}</p>}
           <ul className="class-list">
@@ -70,7 +75,6 @@ export function InstructorHomePage({ onToken }: { readonly onToken: (token: stri
             ))}
           </ul>
         </section>
-        {canCreate && <CreationForms onLoaded={refresh} />}
         {account?.role === 'administrator' && <InstructorList />}
         {deleting !== null && (
           <DeleteDialog
@@ -81,25 +85,6 @@ export function InstructorHomePage({ onToken }: { readonly onToken: (token: stri
         )}
       </main>
     </div>
-  );
-}
-
-function CreationForms({ onLoaded }: { readonly onLoaded: () => unknown }) {
-  const { t } = useTranslation('courses');
-  return (
-    <>
-      <div className="class-tools course-offer">
-        <LinkButton kind="primary" href={hrefOf(NEW_COURSE_ROUTE)}>
-          {t('new')}
-        </LinkButton>
-        <span className="class-quiet">{t('about')}</span>
-        <LoadArchiveButton onLoaded={onLoaded} />
-      </div>
-      <div className="class-columns">
-        <NewClassForm />
-        <NewExamSessionForm />
-      </div>
-    </>
   );
 }
 
@@ -131,15 +116,17 @@ function ClassItem(props: {
       </div>
       <div className="app-row">
         <LinkButton
-          kind="primary"
           size="small"
           href={hrefOf(getDashboardRoute(record))}
           aria-label={`${t('trainer.open')}: ${title}`}
         >
           {t('trainer.open')}
         </LinkButton>
-        <RetentionButtons record={record} send={props.send} />
-        <RowButton label={t('trainer.delete')} subject={title} kind="quiet" onClick={props.onDelete} />
+        <RecordMenu
+          record={record}
+          send={props.send}
+          actions={[{ label: t('trainer.delete'), onAction: props.onDelete }]}
+        />
       </div>
     </Card>
   );

@@ -1,25 +1,18 @@
-import { useTranslation } from 'react-i18next';
 import { type CourseActivity, type Grade, type GradebookCell, getCountedAttempt } from '#classroom';
 import { MedalBadge } from '../../shell/medal-badge.tsx';
-import { formatMissingGrade } from './activity-text.ts';
-import { formatPoints } from './grade-text.ts';
+import { formatMissingGrade, formatPercentage } from './activity-text.ts';
 
-/** Shows a trainee's grade in an activity, or why there is none. */
+/** Shows a trainee's grade in an activity as a percentage, or why there is none. */
 export function ActivityResult(props: {
   readonly activity: CourseActivity;
   readonly cell: GradebookCell | null;
   readonly grade: Grade | undefined;
 }) {
-  const { t } = useTranslation('courses');
   const { activity, cell } = props;
   const given = props.grade?.isKept ? props.grade.percent : props.grade?.history?.at(-1)?.override;
-  if (given != null) return <span className="course-result">{formatPoints(given)}</span>;
-  if (typeof cell?.exam === 'object')
-    return (
-      <span className="course-result">
-        {t(cell.exam.isPassed ? 'result.passed' : 'result.failed', { points: cell.exam.points })}
-      </span>
-    );
+  if (given != null) return <span className="course-result">{formatPercentage(given)}</span>;
+  if (typeof cell?.exam === 'object' && cell.percent !== null)
+    return <span className="course-result">{formatPercentage(cell.percent)}</span>;
   const score = cell && getCountedAttempt(cell)?.score;
   // Once a grade is due, any run that was started has one. Without it, the trainee has only read the briefing.
   const isUnstarted =
@@ -28,7 +21,7 @@ export function ActivityResult(props: {
     return <span className="class-quiet">{formatMissingGrade(activity, isUnstarted ? null : cell)}</span>;
   return (
     <span className="course-result">
-      {formatPoints(score.points)}
+      {formatPercentage(score.points)}
       {score.medal !== 'none' && <MedalBadge medal={score.medal} />}
     </span>
   );

@@ -11,6 +11,7 @@ import { ConfirmDialog } from '../../shell/controls/dialog.tsx';
 import { LoadingScreen } from '../../shell/loading-screen.tsx';
 import { ActivityItem, RowButton } from './activity-item.tsx';
 import { ActivityResult } from './activity-result.tsx';
+import { getActivityStage } from './activity-stage.ts';
 import {
   formatPercentage,
   formatPersonalCode,
@@ -112,7 +113,7 @@ function TraineeActivity(props: {
   const { notice, attemptsLeft } = getGradingOutlook(cell?.attempts ?? [], grading, clock);
   const isOver = state === 'closed' || (kind !== 'lab' && notice !== undefined);
   const facts = [
-    t(`state.${state}`),
+    t(`traineeState.${getActivityStage(activity, clock)}`),
     ...listSettingTexts({ ...settings, attempts: undefined }),
     ...(attemptsLeft === undefined ? [] : [t('facts.attemptsLeft', { count: attemptsLeft })]),
     ...(notice === undefined || notice === 'closed' ? [] : [t(`facts.${notice}`)]),

@@ -2,10 +2,13 @@ import { useTranslation } from 'react-i18next';
 import type { ExamSitting, Grade, GradebookCell } from '#classroom';
 import { t } from '#i18n';
 import { RowButton } from './activity-item.tsx';
+import { formatPercentage } from './activity-text.ts';
 
 function formatOutcome({ exam }: ExamSitting): string {
   if (typeof exam === 'string') return t(`class:attempts.status.${exam}`);
-  return t(exam.isPassed ? 'courses:result.passed' : 'courses:result.failed', { points: exam.points });
+  return t(exam.isPassed ? 'courses:result.passed' : 'courses:result.failed', {
+    percent: formatPercentage(exam.points / 10),
+  });
 }
 
 /** Describes each attempt if there are several or a kept grade counts, and marks the graded one. */

@@ -53,7 +53,7 @@ export function describeGradeWithoutOverride(cell: GradebookCell | null, grade: 
     : t('grading:adjust.calculated', { points: formatPoints(cell.percent) });
 }
 
-/** Lists what a grade's number does not show: whether a lab was passed or finished, and any exceptions. */
+/** Lists what a grade's number does not show: whether the work was passed or finished, and any exceptions. */
 export function listGradeNotes(
   { kind }: CourseActivity,
   cell: GradebookCell | null,
@@ -62,8 +62,9 @@ export function listGradeNotes(
   const adjustment: Adjustment = grade?.history?.at(-1) ?? {};
   const isCalculated = adjustment.override === undefined && !grade?.isKept;
   const counted = kind === 'lab' && cell !== null && isCalculated && getCountedAttempt(cell);
+  const hasResult = cell !== null && isCalculated && (counted || typeof cell.exam === 'object');
   return [
-    counted && t(hasPassed(cell) ? 'courses:status.passed' : 'courses:status.failed'),
+    hasResult && t(hasPassed(cell) ? 'courses:status.passed' : 'courses:status.failed'),
     counted && counted.ending !== undefined && t(`grading:ending.${counted.ending}`),
     counted && counted.row?.year?.isRelaxed === true && t('class:years.relaxed'),
     counted &&

@@ -5,6 +5,9 @@ import { hrefOf } from '../../platform/routes/route.ts';
 import { LinkButton } from '../../shell/controls/button.tsx';
 import { localize } from '../../shell/module-title.ts';
 
+export const hrefOfIntroduction = (moduleId: string, isPresented: boolean): string =>
+  hrefOf(moduleRoute(moduleId, 'introduction', { back: location.hash, isPresented }));
+
 /** Opens a module's introduction, which ends by returning to this page. Renders nothing for an unknown module. */
 export function IntroductionLink(props: {
   readonly moduleId: string | undefined;
@@ -22,7 +25,7 @@ export function IntroductionLink(props: {
       kind={isInToolbar ? 'quiet' : undefined}
       size={isInToolbar ? undefined : 'small'}
       aria-label={`${label}: ${localize(module.title)}`}
-      href={hrefOf(moduleRoute(module.id, 'introduction', { back: location.hash, isPresented }))}
+      href={hrefOfIntroduction(module.id, isPresented)}
     >
       {label}
     </LinkButton>

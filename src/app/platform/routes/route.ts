@@ -46,7 +46,18 @@ export type Route =
   /** The instructor dashboard, with an optional selected class. */
   | { readonly screen: 'trainer'; readonly classId: string | null; readonly view: InstructorSubroute };
 
-const INSTRUCTOR_PAGES = ['desks', 'debrief', 'projector', 'exam', 'course', 'handout', 'notes'] as const;
+const INSTRUCTOR_PAGES = [
+  'desks',
+  'debrief',
+  'projector',
+  'exam',
+  'course',
+  'teach',
+  'people',
+  'grades',
+  'handout',
+  'notes',
+] as const;
 
 /** A page of the instructor dashboard. The object form selects a seat, and `isPast` opens its debrief. */
 export type InstructorSubroute =

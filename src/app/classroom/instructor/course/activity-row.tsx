@@ -1,40 +1,65 @@
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import { type ActivityUpdate, canLoseByClosing, type Gradebook, isUnfinished } from '#classroom';
+import { type ActivityUpdate, canLoseByClosing, isAssigned, isUnfinished } from '#classroom';
+import { t as translate } from '#i18n';
+import { findModule } from '../../../platform/progress/course-order.ts';
 import { hrefOf } from '../../../platform/routes/route.ts';
 import { LinkButton } from '../../../shell/controls/button.tsx';
 import { ConfirmDialog } from '../../../shell/controls/dialog.tsx';
+import type { MenuAction } from '../../../shell/controls/menu.tsx';
 import { ActivityItem, RowButton } from '../../trainee/activity-item.tsx';
+import { getActivityStage } from '../../trainee/activity-stage.ts';
 import { describeOrderProblem, listSettingTexts, type NamedActivity } from '../../trainee/activity-text.ts';
-import { IntroductionLink } from '../../trainee/introduction-link.tsx';
-import type { SendChange } from '../instructor-api.ts';
+import { hrefOfIntroduction } from '../../trainee/introduction-link.tsx';
+import { MoreMenu } from '../more-menu.tsx';
 import { formatYearDesign } from '../year-results.ts';
 import { ActivitySettingsDialog } from './activity-settings-dialog.tsx';
+import type { CoursePageProps } from './course-page-props.ts';
 import { ArrangeButtons } from './plan-editor.tsx';
 
-interface RowProps {
-  readonly gradebook: Gradebook;
-  readonly send: SendChange;
+interface RowProps extends CoursePageProps {
   readonly activity: NamedActivity;
   readonly index: number;
+  /** Whether the class has reached this activity. Its most common actions are then outside the menu. */
+  readonly isReached: boolean;
 }
 
 const pathOf = ({ gradebook, activity }: RowProps): string =>
   `courses/${gradebook.course.id}/activities/${activity.id}`;
 
-/** An activity on the course dashboard, with its status and its controls. */
+const hrefOfDashboard = ({ id, kind }: NamedActivity): string =>
+  hrefOf({ screen: 'trainer', classId: id, view: kind === 'lab' ? 'desks' : 'exam' });
+
+function listLinks(activity: NamedActivity): readonly MenuAction[] {
+  const module = findModule(activity.settings.introduction ?? '');
+  const views = activity.kind === 'lab' ? (['projector', 'debrief'] as const) : [];
+  return [
+    ...(module
+      ? [{ label: translate('courses:introduction.present'), href: hrefOfIntroduction(module.id, true) }]
+      : []),
+    { label: translate('courses:activities.dashboard'), href: hrefOfDashboard(activity) },
+    ...views.map((view) => ({
+      label: translate(`class:desk.${view}`),
+      href: hrefOf({ screen: 'trainer', classId: activity.id, view }),
+    })),
+  ];
+}
+
+/** An activity on the Teach page, with its status and its controls. */
 export function ActivityRow({ isArranging, ...props }: RowProps & { readonly isArranging: boolean }) {
   const { t } = useTranslation('courses');
   const { gradebook, activity, index } = props;
-  const { id, name, kind, state, settings, grading } = activity;
+  const { name, kind, state, settings, grading } = activity;
   const isLms = gradebook.course.settings.course?.isLms === true;
   const done = gradebook.rows.filter(({ grades }) => grades[index]?.percent != null).length;
   const asking = gradebook.rows.filter(({ cells }) => cells[index]?.isHandRaised).map((row) => row.name);
   const facts = [
-    isLms ? t(`ruleNote.lms.${kind === 'lab' ? grading.rule : 'exam'}`) : t(`state.${state}`),
+    isLms
+      ? t(`ruleNote.lms.${kind === 'lab' ? grading.rule : 'exam'}`)
+      : t(`state.${getActivityStage(activity, Date.now())}`),
     ...listSettingTexts(settings),
     ...(activity.year ? [formatYearDesign(activity.year)] : []),
-    t('facts.graded', { done, all: gradebook.rows.length }),
+    ...(isAssigned(activity) ? [t('facts.graded', { done, all: gradebook.rows.length })] : []),
   ];
   const warning = describeOrderProblem(gradebook.activities[index - 1]?.settings, settings);
   return (
@@ -49,15 +74,16 @@ export function ActivityRow({ isArranging, ...props }: RowProps & { readonly isA
         <ArrangeControls {...props} />
       ) : (
         <>
-          <IntroductionLink moduleId={settings.introduction} isPresented />
+          {(isLms || props.isReached || asking.length > 0) && (
+            <LinkButton
+              size="small"
+              aria-label={`${t('activities.dashboard')}: ${name}`}
+              href={hrefOfDashboard(activity)}
+            >
+              {t('activities.dashboard')}
+            </LinkButton>
+          )}
           {!isLms && <RunControls {...props} />}
-          <LinkButton
-            size="small"
-            aria-label={`${t('activities.dashboard')}: ${name}`}
-            href={hrefOf({ screen: 'trainer', classId: id, view: kind === 'lab' ? 'desks' : 'exam' })}
-          >
-            {t('activities.dashboard')}
-          </LinkButton>
         </>
       )}
     </ActivityItem>
@@ -85,13 +111,16 @@ function RunControls(props: RowProps) {
     toggled === 'closed' && warnings.length > 0 ? setDialog('close') : void update({ state: toggled });
   return (
     <>
-      <RowButton
-        label={t('action.current')}
+      {props.isReached && <RowButton label={t(`action.${toggled}`)} subject={name} onClick={toggle} />}
+      <MoreMenu
         subject={name}
-        onClick={() => void update({ state: 'current' })}
+        actions={[
+          { label: t('action.current'), onAction: () => void update({ state: 'current' }) },
+          { label: t(`action.${toggled}`), onAction: toggle },
+          { label: t('activities.settings'), onAction: () => setDialog('settings') },
+          ...listLinks(activity),
+        ]}
       />
-      <RowButton label={t(`action.${toggled}`)} subject={name} onClick={toggle} />
-      <RowButton label={t('activities.settings')} subject={name} onClick={() => setDialog('settings')} />
       {dialog === 'settings' && (
         <ActivitySettingsDialog
           activity={activity}

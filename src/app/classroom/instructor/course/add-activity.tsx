@@ -9,6 +9,7 @@ import { ApiFormDialog } from '../form-controls.tsx';
 import { groupLevelChoices, listYearChoices, useLevelChoices } from '../level-choices.ts';
 import { YearDesignField } from '../year-design-field.tsx';
 import { type AddDialogProps, useSelection } from './add-dialog.ts';
+import { ChoiceRow } from './choice-row.tsx';
 import { QuizDialog } from './quiz-dialog.tsx';
 import { planExam, planLab } from './suggested-settings.ts';
 
@@ -41,6 +42,9 @@ function LabDialog({ catalog, onAdd, onClose }: AddDialogProps) {
     const text = [label, group, ...facts].join(' ').toLowerCase();
     return words.every((word) => text.includes(word));
   });
+  // A level in the server's data folder cannot be played outside a class.
+  const getPreview = (levelId: string) =>
+    catalog.levels.some(({ id }) => id === levelId) ? undefined : ({ screen: 'briefing', levelId } as const);
   const add = () => onAdd(ids.flatMap((lab) => levels.filter(({ id }) => id === lab)).map(planLab));
   return (
     <ApiFormDialog
@@ -57,9 +61,11 @@ function LabDialog({ catalog, onAdd, onClose }: AddDialogProps) {
         {groupLevelChoices(shown).map(([heading, choices]) => (
           <FieldGroup key={heading} label={heading}>
             {choices.map(({ id, label, facts }) => (
-              <CheckboxField key={id} {...bind(id)}>
-                {label} <small className="class-quiet">{facts.join(' · ')}</small>
-              </CheckboxField>
+              <ChoiceRow key={id} name={label} preview={getPreview(id)}>
+                <CheckboxField {...bind(id)}>
+                  {label} <small className="class-quiet">{facts.join(' · ')}</small>
+                </CheckboxField>
+              </ChoiceRow>
             ))}
           </FieldGroup>
         ))}

@@ -17,5 +17,5 @@ export function useSelection() {
     checked: ids.includes(id),
     onChange: () => setIds(ids.includes(id) ? ids.filter((one) => one !== id) : [...ids, id]),
   });
-  return { ids, bind };
+  return { ids, setIds, bind };
 }

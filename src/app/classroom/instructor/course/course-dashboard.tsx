@@ -1,39 +1,26 @@
-import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import {
-  type ClassRecord,
-  type CoursePlan,
-  coursePlanSchema,
-  type Gradebook,
-  MAX_DISPLAY_NAME_LENGTH,
-} from '#classroom';
 import { ApiErrorNotice } from '../../../platform/api/api-error-notice.tsx';
-import { validateResponse } from '../../../platform/api/use-api-query.ts';
 import { hrefOf } from '../../../platform/routes/route.ts';
-import { navigate } from '../../../platform/routes/use-route.ts';
-import { ActionButton, LinkButton } from '../../../shell/controls/button.tsx';
-import { downloadText } from '../../../shell/download.ts';
+import { LinkButton } from '../../../shell/controls/button.tsx';
 import { LoadingScreen } from '../../../shell/loading-screen.tsx';
-import { AdmissionControls } from '../admission.tsx';
-import { JoinDetailsHeader } from '../class-header.tsx';
 import { ClassUnavailablePage } from '../class-unavailable-page.tsx';
-import { ApiFormDialog, NameField } from '../form-controls.tsx';
-import { type SendChange, useChanges, useInstructorQuery } from '../instructor-api.ts';
-import { UndeliveredGradesNotice } from '../lms/undelivered-grades.tsx';
-import { ExpiryWarning, formatExpiry, RetentionButtons } from '../retention/retention-controls.tsx';
-import { RosterDialog } from '../roster/roster-dialog.tsx';
-import { ActivitySection } from './activity-section.tsx';
-import { GradebookSection } from './gradebook-section.tsx';
+import { useChanges, useInstructorQuery } from '../instructor-api.ts';
+import { ExpiryWarning } from '../retention/retention-controls.tsx';
+import { CourseMenu } from './course-menu.tsx';
+import { GradesPage } from './grades-page.tsx';
 import { gradebookSchema } from './instructor-schemas.ts';
-import { NEW_COURSE_ROUTE, storeDraft } from './plan-draft.ts';
-import { formatPlanFile } from './plan-file.ts';
-import { ReviewSection } from './review-section.tsx';
+import { PeoplePage } from './people-page.tsx';
+import { TeachPage } from './teach-page.tsx';
+import './course-pages.css';
 
 const POLL_MS = 4000;
 
-/** Shows a course's PIN, the controls for its activities, its gradebook and what to revisit. */
-export function CourseDashboard({ courseId }: { readonly courseId: string }) {
-  const { t } = useTranslation(['class', 'courses']);
+const pages = { teach: TeachPage, people: PeoplePage, grades: GradesPage };
+type PageId = keyof typeof pages;
+
+/** Shows one of a course's three pages. An LMS runs its own activities, so its course opens with the grades. */
+export function CourseDashboard({ courseId, page }: { readonly courseId: string; readonly page?: PageId }) {
+  const { t } = useTranslation(['courses', 'class']);
   const { data, problem, refresh } = useInstructorQuery(
     `classes/${courseId}/gradebook`,
     gradebookSchema,
@@ -42,128 +29,40 @@ export function CourseDashboard({ courseId }: { readonly courseId: string }) {
   const [send, failure] = useChanges(refresh);
   if (data === undefined && problem === null) return <LoadingScreen />;
   if (data === undefined || problem?.code === 'noClass') return <ClassUnavailablePage problem={problem} />;
-  const { course, rows } = data;
-  const { title, course: settings } = course.settings;
-  const attendance = t('courses:attendance', {
-    joined: rows.filter(({ hasJoined }) => hasJoined).length,
-    count: rows.length,
-  });
-  const activities = <ActivitySection gradebook={data} send={send} />;
+  const { course } = data;
+  const isLms = course.settings.course?.isLms === true;
+  const shown = page ?? (isLms ? 'grades' : 'teach');
+  const Page = pages[shown];
   return (
     <div className="app-screen">
       <main className="app-page trainer trainer-wide course-page" id="main" tabIndex={-1}>
-        {settings?.isLms ? (
-          <header>
-            <h1>{title}</h1>
-            <p className="class-quiet">{formatExpiry(course)}</p>
-          </header>
-        ) : (
-          <JoinDetailsHeader
-            title={title}
-            pin={course.pin}
-            subject={formatExpiry(course)}
-            attendance={attendance}
-          />
-        )}
+        <div className="course-navigation">
+          <nav className="course-tabs" aria-label={t('pages.label')}>
+            {(Object.keys(pages) as PageId[]).map((view) => (
+              <a
+                key={view}
+                href={hrefOf({ screen: 'trainer', classId: courseId, view })}
+                aria-current={view === shown ? 'page' : undefined}
+              >
+                {t(`pages.${view}`)}
+              </a>
+            ))}
+          </nav>
+          <LinkButton
+            size="small"
+            kind="quiet"
+            href={hrefOf({ screen: 'trainer', classId: null, view: 'desks' })}
+          >
+            {t('class:desk.back')}
+          </LinkButton>
+          <CourseMenu course={course} send={send} />
+        </div>
         <div className="course-errors">
           <ApiErrorNotice problem={problem ?? failure} />
         </div>
         <ExpiryWarning record={course} send={send} />
-        {settings?.isLms && <UndeliveredGradesNotice classId={course.id} />}
-        <CourseTools course={course} send={send} />
-        {!settings?.isLms && (
-          <>
-            <RosterTools gradebook={data} send={send} />
-            <AdmissionControls
-              classId={course.id}
-              isLocked={course.isLocked === true}
-              lockedText={t('courses:locked')}
-              seats={[]}
-            />
-            {activities}
-          </>
-        )}
-        <GradebookSection gradebook={data} send={send} />
-        <ReviewSection gradebook={data} />
-        {settings?.isLms && activities}
+        <Page gradebook={data} send={send} />
       </main>
-    </div>
-  );
-}
-
-function RosterTools({ gradebook, send }: { readonly gradebook: Gradebook; readonly send: SendChange }) {
-  const { t } = useTranslation(['courses', 'roster']);
-  const [isImporting, setImporting] = useState(false);
-  const showGradebook = () => {
-    const heading = document.getElementById('gradebook');
-    heading?.scrollIntoView();
-    heading?.focus();
-  };
-  return (
-    <div className="class-tools">
-      <ActionButton size="small" onPress={() => setImporting(true)}>
-        {t('roster:title')}
-      </ActionButton>
-      <ActionButton size="small" onPress={showGradebook}>
-        {t('gradebook.show')}
-      </ActionButton>
-      {isImporting && <RosterDialog gradebook={gradebook} send={send} onClose={() => setImporting(false)} />}
-    </div>
-  );
-}
-
-function CourseTools({ course, send }: { readonly course: ClassRecord; readonly send: SendChange }) {
-  const { t } = useTranslation(['courses', 'class']);
-  const [isRenaming, setRenaming] = useState(false);
-  const { id, settings } = course;
-  const withPlan = (action: (plan: CoursePlan) => void) => async () => {
-    const response = validateResponse(await send('GET', `courses/${id}/plan`), coursePlanSchema);
-    if (response.ok) action(response.value);
-  };
-  const copy = (plan: CoursePlan) => {
-    storeDraft({
-      ...plan,
-      title: t('tools.copyName', { title: plan.title }).slice(0, MAX_DISPLAY_NAME_LENGTH),
-    });
-    navigate(NEW_COURSE_ROUTE);
-  };
-  const link = (label: string, classId: string | null, view: 'desks' | 'handout' | 'notes') => (
-    <LinkButton size="small" href={hrefOf({ screen: 'trainer', classId, view })}>
-      {label}
-    </LinkButton>
-  );
-  return (
-    <div className="class-tools">
-      {link(t('class:desk.back'), null, 'desks')}
-      {link(t('tools.handouts'), id, 'handout')}
-      {link(t('tools.notes'), id, 'notes')}
-      {!settings.course?.isLms && (
-        <>
-          <ActionButton size="small" onPress={() => setRenaming(true)}>
-            {t('tools.rename')}
-          </ActionButton>
-          <ActionButton size="small" onPress={withPlan(copy)}>
-            {t('tools.copy')}
-          </ActionButton>
-          <ActionButton
-            size="small"
-            onPress={withPlan((plan) => downloadText(`${plan.title}.yaml`, formatPlanFile(plan)))}
-          >
-            {t('plan.export')}
-          </ActionButton>
-        </>
-      )}
-      <RetentionButtons record={course} send={send} />
-      {isRenaming && (
-        <ApiFormDialog
-          title={t('tools.rename')}
-          submitLabel={t('save')}
-          onSubmit={(form) => send('POST', `courses/${id}`, { title: form.get('title') })}
-          onClose={() => setRenaming(false)}
-        >
-          <NameField label={t('plan.name')} name="title" defaultValue={settings.title} />
-        </ApiFormDialog>
-      )}
     </div>
   );
 }

@@ -1,34 +1,30 @@
-import { useMemo, useState } from 'react';
+import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import { type ClassRecord, type CourseCatalog, type CoursePlan, MAX_RETENTION_DAYS } from '#classroom';
-import type { LevelError } from '#levels';
-import { loadAnyLevel } from '../../../game/custom-levels/load-any-level.ts';
+import { type ClassRecord, type CoursePlan, MAX_RETENTION_DAYS } from '#classroom';
 import { ApiErrorNotice } from '../../../platform/api/api-error-notice.tsx';
 import type { ApiError } from '../../../platform/api/api-request.ts';
 import { hrefOf } from '../../../platform/routes/route.ts';
 import { navigate } from '../../../platform/routes/use-route.ts';
 import { useServices } from '../../../platform/services.ts';
 import { ActionButton, LinkButton } from '../../../shell/controls/button.tsx';
-import { Card, SectionCard } from '../../../shell/controls/card.tsx';
+import { Card } from '../../../shell/controls/card.tsx';
 import { InputField } from '../../../shell/controls/field.tsx';
 import { Form } from '../../../shell/controls/form.tsx';
 import { downloadText } from '../../../shell/download.ts';
 import { LoadingScreen } from '../../../shell/loading-screen.tsx';
 import { ClassUnavailablePage } from '../class-unavailable-page.tsx';
-import { FileProblemList } from '../file-problem-list.tsx';
 import { NameField } from '../form-controls.tsx';
 import { useInstructorApi, useInstructorQuery } from '../instructor-api.ts';
-import { useLevelChoices } from '../level-choices.ts';
-import { importPlan } from './import-plan.ts';
 import { catalogSchema } from './instructor-schemas.ts';
-import { EMPTY_PLAN, storeDraft, usePlanDraft } from './plan-draft.ts';
+import { EMPTY_PLAN, NEW_COURSE_ID, storeDraft, usePlanDraft } from './plan-draft.ts';
 import { PlanEditor } from './plan-editor.tsx';
-import { formatPlanFile, listBuiltInPlans } from './plan-file.ts';
+import { formatPlanFile } from './plan-file.ts';
+import { PlanTemplates } from './plan-templates.tsx';
 import { withLocalLevel } from './upload-levels.ts';
 
 const DEFAULT_KEPT_DAYS = 180;
 
-/** Creates a course from a built-in plan, a plan file, a copy of another course or an empty list. */
+/** Creates a course from a template, a plan file, a copy of another course or an empty list. */
 export function NewCoursePage() {
   const { t } = useTranslation('courses');
   const { data: catalog, problem } = useInstructorQuery('catalog', catalogSchema);
@@ -39,7 +35,8 @@ export function NewCoursePage() {
     <div className="app-screen">
       <main className="app-page trainer course-page" id="main" tabIndex={-1}>
         <h1>{t('new')}</h1>
-        <PlanSources catalog={catalog} onPlan={change} />
+        <PlanTemplates catalog={catalog} plan={plan} onPlan={change} />
+        <CreateForm plan={plan} revision={revision} onTitle={(title) => change({ title })} />
         <div className="class-tools">
           <h2>{t('activities.title')}</h2>
           {undo !== null && (
@@ -53,60 +50,20 @@ export function NewCoursePage() {
           activities={plan.activities}
           onChange={(activities) => change({ activities: [...activities] })}
         />
-        <CreateForm plan={plan} revision={revision} onTitle={(title) => change({ title })} />
+        <details className="course-standalone">
+          <summary>{t('standalone.title')}</summary>
+          <p className="class-quiet">{t('standalone.about')}</p>
+          <div className="app-row">
+            <LinkButton href={hrefOf({ screen: 'trainer', classId: NEW_COURSE_ID, view: 'desks' })}>
+              {t('standalone.class')}
+            </LinkButton>
+            <LinkButton href={hrefOf({ screen: 'trainer', classId: NEW_COURSE_ID, view: 'exam' })}>
+              {t('standalone.exam')}
+            </LinkButton>
+          </div>
+        </details>
       </main>
     </div>
-  );
-}
-
-function PlanSources({
-  catalog,
-  onPlan,
-}: {
-  readonly catalog: CourseCatalog;
-  readonly onPlan: (plan: CoursePlan) => void;
-}) {
-  const {
-    t,
-    i18n: { language },
-  } = useTranslation('courses');
-  const { storage } = useServices();
-  const levelIds = useLevelChoices(catalog.levels).map((level) => level.id);
-  const builtIn = useMemo(() => listBuiltInPlans(language), [language]);
-  const [errors, setErrors] = useState<readonly LevelError[]>([]);
-  const read = async (input: HTMLInputElement) => {
-    const [file] = input.files ?? [];
-    if (file === undefined) return;
-    const loadLevel = async (level: string) =>
-      catalog.levels.some((one) => one.id === level) ? null : loadAnyLevel(storage, level);
-    const plan = await importPlan(file, { language, catalog, levelIds, loadLevel });
-    // Allow the same file to be selected again after it has been corrected.
-    input.value = '';
-    setErrors(plan.ok ? [] : plan.error);
-    if (plan.ok) onPlan(plan.value);
-  };
-  return (
-    <SectionCard className="class-form course-panel" title={t('plan.title')}>
-      <p className="class-quiet">{t('plan.hint')}</p>
-      <div className="app-row">
-        {builtIn.map((plan) => (
-          <ActionButton key={plan.title} onPress={() => onPlan(plan)}>
-            {plan.title}
-          </ActionButton>
-        ))}
-      </div>
-      <InputField
-        label={t('plan.import')}
-        type="file"
-        accept=".yaml,.yml,.txt"
-        onInput={({ currentTarget }) => void read(currentTarget)}
-      />
-      {errors.length > 0 && (
-        <div className="app-notice lesson-problems" data-kind="error">
-          <FileProblemList title={t('plan.errors')} problems={errors} />
-        </div>
-      )}
-    </SectionCard>
   );
 }
 

@@ -1,21 +1,46 @@
+import { moduleIndex } from 'virtual:learning-path';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { ACTIVITY_MINUTES, type CourseCatalog, MAX_QUIZ_QUESTIONS, questionSources } from '#classroom';
 import { selectTranslation } from '#i18n';
+import type { Route } from '../../../platform/routes/route.ts';
+import { ActionButton } from '../../../shell/controls/button.tsx';
 import { CheckboxField, FieldGroup, RadioGroupField } from '../../../shell/controls/choice.tsx';
-import { InputField } from '../../../shell/controls/field.tsx';
+import { InputField, SelectField } from '../../../shell/controls/field.tsx';
+import { formatModuleTitle } from '../../../shell/module-title.ts';
+import { useResolvedValue } from '../../../shell/use-resolved-value.ts';
 import { ApiFormDialog, NameField } from '../form-controls.tsx';
 import { type AddDialogProps, useSelection } from './add-dialog.ts';
+import { ChoiceRow } from './choice-row.tsx';
 
-/** A quiz draws from the topics of one question source, or from individual custom questions. */
-const MODES = [...questionSources, 'individual'] as const;
+/** A quiz draws from the topics of one question source, from a module, or from individual custom questions. */
+const MODES = [...questionSources, 'module', 'individual'] as const;
 type Mode = (typeof MODES)[number];
+const BUILT_IN_MODES: readonly Mode[] = ['builtIn', 'module'];
+
+interface Choice {
+  readonly id: string;
+  readonly titles: Readonly<Record<string, string>>;
+  /** The number of questions in a topic. Absent for a question. */
+  readonly count?: number;
+  readonly preview?: Route;
+}
 
 const DEFAULT_QUESTIONS = 10;
 
-/** Returns the topics or questions that a mode offers, each with the number of questions that it adds. */
-function listChoices({ topics, customQuestions }: CourseCatalog, mode: Mode) {
-  if (mode === 'individual') return customQuestions.map(({ id, titles }) => ({ id, titles, count: 1 }));
+/** Returns the topics or questions that a mode offers, or null while the question bank is loading. */
+function useChoices(
+  { topics, customQuestions }: CourseCatalog,
+  mode: Mode,
+  moduleId: string,
+): readonly Choice[] | null {
+  const moduleQuestions = useResolvedValue(
+    async () =>
+      mode === 'module' ? (await import('./module-questions.ts')).listModuleQuestions(moduleId) : [],
+    `${mode} ${moduleId}`,
+  );
+  if (mode === 'module') return moduleQuestions;
+  if (mode === 'individual') return customQuestions;
   return topics
     .map(({ id, titles, questions: builtIn }) => {
       const custom = customQuestions.filter(({ topic }) => topic === id).length;
@@ -28,13 +53,18 @@ export function QuizDialog({ catalog, onAdd, onClose }: AddDialogProps) {
   const { t, i18n } = useTranslation(['courses', 'exam-session']);
   const [mode, setMode] = useState<Mode>('builtIn');
   const [typed, setTyped] = useState<string | null>(null);
-  const { ids, bind } = useSelection();
-  const choices = listChoices(catalog, mode);
+  const [moduleId, setModuleId] = useState(moduleIndex[0]?.id ?? '');
+  const { ids, setIds, bind } = useSelection();
+  const loaded = useChoices(catalog, mode, moduleId);
+  const choices = loaded ?? [];
+  const modes = catalog.customQuestions.length > 0 ? MODES : BUILT_IN_MODES;
   const selected = ids.flatMap((id) => choices.find((one) => one.id === id) ?? []);
-  const available = selected.reduce((sum, { count }) => sum + count, 0);
+  const available = selected.reduce((sum, { count = 1 }) => sum + count, 0);
   const max = Math.min(available || MAX_QUIZ_QUESTIONS, MAX_QUIZ_QUESTIONS);
-  const isIndividual = mode === 'individual';
-  const questions = typed ?? (isIndividual && available > 0 ? max : Math.min(max, DEFAULT_QUESTIONS));
+  const isIndividual = mode === 'individual' || mode === 'module';
+  const hasAll = available > 0 && selected.length === choices.length;
+  const questions =
+    typed ?? (mode === 'individual' && available > 0 ? max : Math.min(max, DEFAULT_QUESTIONS));
   const add = (form: FormData) => {
     const chosen = selected.map(({ id }) => id);
     const selection = isIndividual
@@ -72,23 +102,43 @@ export function QuizDialog({ catalog, onAdd, onClose }: AddDialogProps) {
           defaultValue={15}
         />
       </div>
-      {catalog.customQuestions.length > 0 && (
-        <RadioGroupField
-          label={t('exam-session:source.label')}
-          options={MODES.map((id) => ({ id, label: t(`exam-session:source.${id}`) }))}
-          value={mode}
-          onChange={setMode}
-        />
+      <RadioGroupField
+        label={t('exam-session:source.label')}
+        options={modes.map((id) => ({ id, label: t(`exam-session:source.${id}`) }))}
+        value={mode}
+        onChange={setMode}
+      />
+      {mode === 'module' && (
+        <div className="class-tools">
+          <SelectField
+            label={t('add.module')}
+            isInline
+            value={moduleId}
+            options={moduleIndex.map((one) => ({ id: one.id, label: formatModuleTitle(one) }))}
+            onChange={setModuleId}
+          />
+          <ActionButton
+            size="small"
+            isDisabled={loaded === null}
+            onPress={() => setIds(hasAll ? [] : choices.map(({ id }) => id))}
+          >
+            {t(hasAll ? 'add.clearAll' : 'add.selectAll')}
+          </ActionButton>
+          <span role="status">
+            {loaded === null ? t('loading') : t('add.selected', { selected: available, all: choices.length })}
+          </span>
+        </div>
       )}
-      <FieldGroup
-        className="choice-list"
-        label={t(isIndividual ? 'exam-session:source.questions' : 'add.topics')}
-      >
-        {choices.map(({ id, titles, count }) => (
-          <CheckboxField key={id} {...bind(id)}>
-            {selectTranslation(titles, i18n.language)}{' '}
-            <small className="class-quiet">{isIndividual ? id : t('facts.questions', { count })}</small>
-          </CheckboxField>
+      <FieldGroup className="choice-list" label={t(isIndividual ? 'add.pool' : 'add.topics')}>
+        {choices.map(({ id, titles, count, preview }) => (
+          <ChoiceRow key={id} name={id} preview={preview}>
+            <CheckboxField {...bind(id)}>
+              {selectTranslation(titles, i18n.language)}{' '}
+              <small className="class-quiet">
+                {count === undefined ? id : t('facts.questions', { count })}
+              </small>
+            </CheckboxField>
+          </ChoiceRow>
         ))}
       </FieldGroup>
     </ApiFormDialog>

@@ -29,7 +29,7 @@ export function ArchiveButton({
   );
 }
 
-function ArchiveDialog(props: {
+export function ArchiveDialog(props: {
   readonly id: string;
   readonly title: string;
   readonly setOpen: (isOpen: boolean) => void;

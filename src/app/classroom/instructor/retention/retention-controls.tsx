@@ -10,10 +10,12 @@ import {
 } from '#classroom';
 import { i18n, t } from '#i18n';
 import { InputField } from '../../../shell/controls/field.tsx';
+import type { MenuAction } from '../../../shell/controls/menu.tsx';
 import { RowButton } from '../../trainee/activity-item.tsx';
 import { ApiFormDialog } from '../form-controls.tsx';
 import type { SendChange } from '../instructor-api.ts';
-import { ArchiveButton } from './archive-button.tsx';
+import { MoreMenu } from '../more-menu.tsx';
+import { ArchiveButton, ArchiveDialog } from './archive-button.tsx';
 
 const MIN_SUGGESTED_DAYS = 30;
 
@@ -34,12 +36,9 @@ export const formatExpiry = (record: ClassRecord): string =>
   });
 
 /** The buttons that download a class's archive and change how long the class is kept. */
-export function RetentionButtons({ record, send }: RetentionProps) {
+function RetentionButtons({ record, send }: RetentionProps) {
   const { t } = useTranslation('courses');
   const [isEditing, setEditing] = useState(false);
-  const daysLeft = Math.round((getExpiryTime(record) - Date.now()) / DAY_MS);
-  const save = (form: FormData) =>
-    send('POST', `classes/${record.id}/retention`, { keptDays: Number(form.get('days')) });
   return (
     <>
       <ArchiveButton record={record} />
@@ -48,26 +47,55 @@ export function RetentionButtons({ record, send }: RetentionProps) {
         subject={record.settings.title}
         onClick={() => setEditing(true)}
       />
-      {isEditing && (
-        <ApiFormDialog
-          title={t('retention.change')}
-          submitLabel={t('save')}
-          onSubmit={save}
-          onClose={() => setEditing(false)}
-        >
-          <InputField
-            label={t('retention.days')}
-            hint={t('retention.hint')}
-            name="days"
-            type="number"
-            required
-            min={1}
-            max={MAX_RETENTION_DAYS}
-            defaultValue={Math.max(daysLeft, MIN_SUGGESTED_DAYS)}
-          />
-        </ApiFormDialog>
-      )}
+      {isEditing && <RetentionDialog record={record} send={send} onClose={() => setEditing(false)} />}
     </>
+  );
+}
+
+/** The menu of a course, class or exam session. Its archive and retention commands precede `actions`. */
+export function RecordMenu({
+  record,
+  send,
+  actions,
+}: RetentionProps & { readonly actions: readonly MenuAction[] }) {
+  const { t } = useTranslation(['courses', 'archive']);
+  const [isArchiving, setArchiving] = useState(false);
+  const [isEditing, setEditing] = useState(false);
+  const { title } = record.settings;
+  return (
+    <>
+      <MoreMenu
+        subject={title}
+        actions={[
+          { label: t('archive:download'), onAction: () => setArchiving(true) },
+          { label: t('retention.change'), onAction: () => setEditing(true) },
+          ...actions,
+        ]}
+      />
+      {isArchiving && <ArchiveDialog id={record.id} title={title} setOpen={setArchiving} />}
+      {isEditing && <RetentionDialog record={record} send={send} onClose={() => setEditing(false)} />}
+    </>
+  );
+}
+
+function RetentionDialog({ record, send, onClose }: RetentionProps & { readonly onClose: () => void }) {
+  const { t } = useTranslation('courses');
+  const daysLeft = Math.round((getExpiryTime(record) - Date.now()) / DAY_MS);
+  const save = (form: FormData) =>
+    send('POST', `classes/${record.id}/retention`, { keptDays: Number(form.get('days')) });
+  return (
+    <ApiFormDialog title={t('retention.change')} submitLabel={t('save')} onSubmit={save} onClose={onClose}>
+      <InputField
+        label={t('retention.days')}
+        hint={t('retention.hint')}
+        name="days"
+        type="number"
+        required
+        min={1}
+        max={MAX_RETENTION_DAYS}
+        defaultValue={Math.max(daysLeft, MIN_SUGGESTED_DAYS)}
+      />
+    </ApiFormDialog>
   );
 }
 

@@ -1,0 +1,7 @@
+import type { Gradebook } from '#classroom';
+import type { SendChange } from '../instructor-api.ts';
+
+export interface CoursePageProps {
+  readonly gradebook: Gradebook;
+  readonly send: SendChange;
+}

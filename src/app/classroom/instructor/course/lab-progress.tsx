@@ -1,0 +1,78 @@
+import { useTranslation } from 'react-i18next';
+import {
+  type DeskOverview,
+  type DeskStatus,
+  getDeskStatus,
+  getLevelStorageKey,
+  sortDesksByUrgency,
+} from '#classroom';
+import { ApiErrorNotice } from '../../../platform/api/api-error-notice.tsx';
+import { SectionCard } from '../../../shell/controls/card.tsx';
+import type { NamedActivity } from '../../trainee/activity-text.ts';
+import { formatDeskStatus } from '../desk-status-text.ts';
+import { useObjectiveTitles } from '../objective-titles.ts';
+import { type ClassSnapshot, useClassSnapshot } from '../use-class.ts';
+
+/** Shows how many trainees are at each objective of a lab, and who is stuck where. */
+export function LabProgress({ activity: { id, name } }: { readonly activity: NamedActivity }) {
+  const { t } = useTranslation(['courses', 'class']);
+  const { now, problem } = useClassSnapshot(id, true);
+  return (
+    <SectionCard className="course-panel course-live" title={t('live.title', { name })}>
+      <ApiErrorNotice problem={problem} />
+      {now?.desks.length ? (
+        <Desks snapshot={now} />
+      ) : (
+        <p className="class-quiet">{t(now ? 'class:desk.empty' : 'loading')}</p>
+      )}
+    </SectionCard>
+  );
+}
+
+const NEEDS_ATTENTION: readonly DeskStatus[] = ['hand', 'doubt', 'offline', 'idle'];
+
+/** An outage is part of most labs, and must not hide that a trainee is idle or offline. */
+const withoutOutage = (desk: DeskOverview): DeskOverview => ({
+  ...desk,
+  row: desk.row && { ...desk.row, withoutMail: 0 },
+});
+
+function Desks({ snapshot }: { readonly snapshot: ClassSnapshot }) {
+  const { t } = useTranslation('courses');
+  const { desks, clock } = snapshot;
+  const titles = useObjectiveTitles(getLevelStorageKey(snapshot.class.settings));
+  const getPlace = ({ row }: DeskOverview) =>
+    row?.isWrappingUp || row?.isHandingOver ? t('live.wrapUp') : titles[row?.objective ?? ''];
+  const working = desks.filter(({ row }) => row?.outcome === 'running').map(getPlace);
+  const places = [...new Set([...Object.values(titles), t('live.wrapUp')])].filter((place) =>
+    working.includes(place),
+  );
+  const done = desks.filter(({ row }) => row !== null && row.outcome !== 'running').length;
+  const stuck = sortDesksByUrgency(desks.map(withoutOutage), clock).filter((desk) =>
+    NEEDS_ATTENTION.includes(getDeskStatus(desk, clock)),
+  );
+  return (
+    <>
+      <label>
+        {t('live.finished', { done, all: desks.length })}
+        <progress value={done} max={desks.length} />
+      </label>
+      {places.map((place) => (
+        <p key={place}>
+          {place}
+          <small className="class-quiet">
+            {t('live.working', { number: working.filter((one) => one === place).length })}
+          </small>
+        </p>
+      ))}
+      <h3>{t('live.attention')}</h3>
+      {stuck.length === 0 && <p className="class-quiet">{t('live.fine')}</p>}
+      {stuck.map((desk) => (
+        <p key={desk.id}>
+          <strong>{desk.name}</strong> <span className="course-alert">{formatDeskStatus(desk, clock)}</span>
+          <small className="class-quiet">{getPlace(desk)}</small>
+        </p>
+      ))}
+    </>
+  );
+}

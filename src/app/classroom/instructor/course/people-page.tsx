@@ -1,0 +1,82 @@
+import { useState } from 'react';
+import { useTranslation } from 'react-i18next';
+import type { GradebookRow } from '#classroom';
+import { ActionButton } from '../../../shell/controls/button.tsx';
+import { Card } from '../../../shell/controls/card.tsx';
+import { AdmissionControls } from '../admission.tsx';
+import { HistoryButton } from '../history/history-dialog.tsx';
+import { MoreMenu } from '../more-menu.tsx';
+import { RosterDialog } from '../roster/roster-dialog.tsx';
+import { formatAttendance } from './attendance.ts';
+import type { CoursePageProps } from './course-page-props.ts';
+import { sortByName } from './gradebook-export.ts';
+import { CodeDialog, ExcuseDialog, RemoveDialog, RenameDialog } from './trainee-dialogs.tsx';
+
+const removal = { label: 'remove', Dialog: RemoveDialog } as const;
+const actions = [
+  { label: 'people.showCode', Dialog: CodeDialog },
+  { label: 'people.excuse', Dialog: ExcuseDialog },
+  { label: 'gradebook.rename', Dialog: RenameDialog },
+  removal,
+] as const;
+
+/** Lists a course's trainees without their grades, and controls who can join. */
+export function PeoplePage({ gradebook, send }: CoursePageProps) {
+  const { t } = useTranslation(['courses', 'roster']);
+  const [isImporting, setImporting] = useState(false);
+  const { course, rows } = gradebook;
+  const isLms = course.settings.course?.isLms === true;
+  return (
+    <>
+      <h1>{course.settings.title}</h1>
+      <h2>{formatAttendance(rows)}</h2>
+      <div className="class-tools">
+        {!isLms && (
+          <ActionButton kind="primary" onPress={() => setImporting(true)}>
+            {t('roster:title')}
+          </ActionButton>
+        )}
+        <HistoryButton classId={course.id} />
+      </div>
+      {!isLms && (
+        <AdmissionControls
+          classId={course.id}
+          isLocked={course.isLocked === true}
+          lockedText={t('locked')}
+          seats={[]}
+        />
+      )}
+      {rows.length === 0 && (
+        <Card as="p" className="class-empty">
+          {t('gradebook.empty')}
+        </Card>
+      )}
+      <ul className="class-list course-people">
+        {sortByName(rows).map((row) => (
+          <TraineeItem key={row.id} gradebook={gradebook} send={send} row={row} />
+        ))}
+      </ul>
+      {isImporting && <RosterDialog gradebook={gradebook} send={send} onClose={() => setImporting(false)} />}
+    </>
+  );
+}
+
+function TraineeItem(props: CoursePageProps & { readonly row: GradebookRow }) {
+  const { t } = useTranslation('courses');
+  const [open, setOpen] = useState<(typeof actions)[number] | null>(null);
+  const { name, hasJoined } = props.row;
+  const offered = props.gradebook.course.settings.course?.isLms ? [removal] : actions;
+  return (
+    <Card as="li">
+      <span>
+        <strong>{name}</strong>
+        {!hasJoined && <small className="class-quiet"> {t('gradebook.notJoined')}</small>}
+      </span>
+      <MoreMenu
+        subject={name}
+        actions={offered.map((one) => ({ label: t(one.label), onAction: () => setOpen(one) }))}
+      />
+      {open !== null && <open.Dialog {...props} onClose={() => setOpen(null)} />}
+    </Card>
+  );
+}

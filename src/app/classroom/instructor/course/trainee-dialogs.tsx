@@ -1,0 +1,108 @@
+import { useTranslation } from 'react-i18next';
+import { type GradebookRow, getWeight, MAX_TEXT_LENGTH } from '#classroom';
+import { ok } from '#kernel';
+import { CheckboxField, FieldGroup } from '../../../shell/controls/choice.tsx';
+import { ConfirmDialog, DialogCloseActions, ModalDialog } from '../../../shell/controls/dialog.tsx';
+import { InputField } from '../../../shell/controls/field.tsx';
+import { readText } from '../../../shell/controls/form.tsx';
+import { formatPersonalCode, withNames } from '../../trainee/activity-text.ts';
+import { ApiFormDialog, NameField } from '../form-controls.tsx';
+import type { CoursePageProps } from './course-page-props.ts';
+import { isExcused, withExcusal } from './excusals.ts';
+
+interface TraineeDialogProps extends CoursePageProps {
+  readonly row: GradebookRow;
+  readonly onClose: () => void;
+}
+
+export function CodeDialog({ row: { name, code }, onClose }: TraineeDialogProps) {
+  const { t } = useTranslation('courses');
+  return (
+    <ModalDialog title={t('people.code', { name })} onClose={onClose}>
+      <p className="course-code">
+        <code>{formatPersonalCode(code)}</code>
+      </p>
+      <DialogCloseActions onClose={onClose} />
+    </ModalDialog>
+  );
+}
+
+export function ExcuseDialog({ gradebook, row, send, onClose }: TraineeDialogProps) {
+  const { t } = useTranslation(['courses', 'grading']);
+  const graded = withNames(gradebook.activities)
+    .map((activity, index) => ({ ...activity, grade: row.grades[index] }))
+    .filter(({ grading }) => getWeight(grading) > 0);
+  // Only changes are sent, so saving again after an error continues where it stopped.
+  const save = async (form: FormData) => {
+    const reason = readText(form, 'reason')?.trim() || undefined;
+    for (const { id, grade } of graded.filter((one) => form.has(one.id) !== isExcused(one.grade))) {
+      const response = await send(
+        'POST',
+        `seats/${row.id}/adjustments/${id}`,
+        withExcusal(grade, form.has(id), reason),
+      );
+      if (!response.ok) return response;
+    }
+    return ok(null);
+  };
+  return (
+    <ApiFormDialog
+      title={t('people.excuseTitle', { name: row.name })}
+      submitLabel={t('save')}
+      size="wide"
+      onSubmit={save}
+      onClose={onClose}
+    >
+      <FieldGroup
+        className="choice-list"
+        label={t(graded.length > 0 ? 'people.excuseHint' : 'people.noneGraded')}
+      >
+        {graded.map(({ id, name, grade, settings: { day } }) => (
+          <CheckboxField key={id} name={id} defaultChecked={isExcused(grade)}>
+            {name} {day !== undefined && <small className="class-quiet">{t('facts.day', { day })}</small>}
+          </CheckboxField>
+        ))}
+      </FieldGroup>
+      <InputField
+        label={t('grading:adjust.reason')}
+        hint={t('people.reasonHint')}
+        name="reason"
+        maxLength={MAX_TEXT_LENGTH}
+        autoComplete="off"
+      />
+    </ApiFormDialog>
+  );
+}
+
+export function RenameDialog({ row: { id, name }, send, onClose }: TraineeDialogProps) {
+  const { t } = useTranslation('courses');
+  return (
+    <ApiFormDialog
+      title={t('gradebook.rename')}
+      submitLabel={t('save')}
+      onSubmit={(form) => send('POST', `seats/${id}/name`, { name: form.get('name') })}
+      onClose={onClose}
+    >
+      <NameField label={t('column.name')} hint={t('gradebook.renameHint')} name="name" defaultValue={name} />
+    </ApiFormDialog>
+  );
+}
+
+export function RemoveDialog({ gradebook, row: { id, name }, send, onClose }: TraineeDialogProps) {
+  const { t } = useTranslation(['courses', 'class']);
+  const remove = async () => {
+    onClose();
+    await send('DELETE', `seats/${id}`);
+    // The focused menu is removed along with its trainee.
+    document.getElementById('main')?.focus();
+  };
+  return (
+    <ConfirmDialog
+      title={t('class:desk.removeTitle', { name })}
+      body={t(gradebook.course.settings.course?.isLms ? 'gradebook.removeLmsBody' : 'gradebook.removeBody')}
+      confirm={t('remove')}
+      onConfirm={() => void remove()}
+      onCancel={onClose}
+    />
+  );
+}

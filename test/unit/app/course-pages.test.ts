@@ -1,0 +1,62 @@
+import { describe, expect, it } from 'vitest';
+import { adjustmentSchema, type CourseActivity, type GradingPolicy } from '#classroom';
+import { getAgenda } from '../../../src/app/classroom/instructor/course/agenda.ts';
+import { withExcusal } from '../../../src/app/classroom/instructor/course/excusals.ts';
+import { getActivityStage } from '../../../src/app/classroom/trainee/activity-stage.ts';
+
+const lab = (
+  state: CourseActivity['state'],
+  grading: GradingPolicy = {},
+  optional = false,
+): CourseActivity => ({
+  id: '',
+  kind: 'lab',
+  pin: '',
+  levelId: '',
+  titles: {},
+  state,
+  grading: { ...grading, rule: 'best' },
+  settings: { optional },
+});
+const finished = () => lab('closed', { openedAt: 1, closedAt: 2 });
+
+it.each([
+  ['notStarted', lab('closed', { dueAt: 5 })],
+  ['open', lab('open', { openedAt: 1, dueAt: 11 })],
+  ['current', lab('current', { openedAt: 1 })],
+  ['finished', finished()],
+  ['finished', lab('open', { openedAt: 1, dueAt: 10 })],
+])('an activity is %s', (stage, activity) => {
+  expect(getActivityStage(activity, 10)).toBe(stage);
+});
+
+describe('the agenda', () => {
+  const positionsOf = (...activities: CourseActivity[]) => {
+    const { reached, next, listed } = getAgenda(activities.map((one, position) => ({ ...one, position })));
+    return [reached?.position, next?.position, listed.map(({ position }) => position)];
+  };
+  const later = Array.from({ length: 5 }, () => lab('closed'));
+
+  it('begins with the first activity', () => {
+    expect(positionsOf(...later)).toEqual([undefined, 0, [0, 1, 2, 3]]);
+  });
+
+  it('follows the current activity, and skips optional labs', () => {
+    expect(positionsOf(finished(), lab('current'), lab('open', {}, true), ...later)).toEqual([
+      1,
+      3,
+      [1, 2, 3, 4],
+    ]);
+  });
+
+  it('keeps its place after the last activity has been closed', () => {
+    expect(positionsOf(...later.map(finished))).toEqual([4, undefined, [1, 2, 3, 4]]);
+  });
+});
+
+it('excusing a trainee keeps their other exceptions, and the reason for an override', () => {
+  const kept = { override: 60, extraAttempts: 1, reason: 'Oral check' };
+  const grade = { status: 'overridden', percent: 60, history: [{ ...kept, at: 1, by: 'admin' }] } as const;
+  expect(adjustmentSchema.parse(withExcusal(grade, true, 'Ill'))).toEqual({ ...kept, isExcused: true });
+  expect(withExcusal(undefined, true, 'Ill')).toEqual({ isExcused: true, reason: 'Ill' });
+});
