@@ -3,6 +3,7 @@ import { gradingRules, questionSources, quizReviewTimes } from './class-record.t
 import { count, createTextLineSchema, hash, MAX_DISPLAY_NAME_LENGTH, MAX_TEXT_LENGTH } from './fields.ts';
 import { requestIdSchema } from './requests.ts';
 import { retentionDaysSchema } from './retention.ts';
+import { traineeDetailsSchema } from './roster.ts';
 
 export const MAX_COURSE_ACTIVITIES = 80;
 export const MAX_QUIZ_QUESTIONS = 60;
@@ -165,6 +166,10 @@ export const gradingUpgradeSchema = z.strictObject({ version: z.literal(2) });
 
 export const rosterRequestSchema = z.strictObject({
   names: z.array(title).check(z.maxLength(MAX_ROSTER_SIZE)),
+  /** Changes the details of trainees who are in the course or among the `names`. */
+  details: z.optional(
+    z.array(z.extend(traineeDetailsSchema, { name: title })).check(z.maxLength(MAX_ROSTER_SIZE)),
+  ),
   /** Overrides `locksAdmissionOnImport`. False leaves admission as it is. */
   lockAdmission: z.optional(z.boolean()),
 });

@@ -3,6 +3,7 @@ import type { AttemptMistake, AttemptResult } from './attempt-result.ts';
 import type { ClassRecord, GradingPolicy, GradingRule } from './class-record.ts';
 import type { ActivityKind, ActivitySettings, ActivityState } from './course-plan.ts';
 import type { HistoryEntry } from './history.ts';
+import type { TraineeDetails } from './roster.ts';
 import type { YearSettings } from './year-activity.ts';
 
 type Titles = Readonly<Record<string, string>>;
@@ -98,7 +99,7 @@ export interface Grade {
 }
 
 /** A trainee and their results, in activity order. A cell is null if the trainee has not started. */
-export interface GradebookRow {
+export interface GradebookRow extends Readonly<TraineeDetails> {
   readonly id: string;
   readonly name: string;
   /** The personal code for continuing on another computer. Empty unless the course is joined by PIN. */

@@ -174,7 +174,14 @@ export {
   omitActivities,
   retentionRequestSchema,
 } from './retention.ts';
-export { locksAdmissionOnImport } from './roster.ts';
+export {
+  locksAdmissionOnImport,
+  MAX_DETAIL_LENGTH,
+  type TraineeDetails,
+  traineeDetailFields,
+  traineeDetailsSchema,
+  withNameNumber,
+} from './roster.ts';
 export { getRoundSeed, getRunSeed, type Round } from './round.ts';
 export { getCanceledCommandNumbers } from './scheduled-commands.ts';
 export { findSimilarNames, toPlainLetters, toSimilarityKeys } from './similar-names.ts';

@@ -51,7 +51,10 @@ async function importRoster(page: Page): Promise<void> {
   await page.getByRole('rowheader', { name: 'Zoë Berg' }).waitFor();
 
   await selectFile(
-    Buffer.from(`Spring term;\r\nName;Room\r\nAnna;1\r\nAnna;2\r\nJörg;3\r\nKovaè;4`, 'latin1'),
+    Buffer.from(
+      `Spring term;\r\nName;Room;Email\r\nAnna;1\r\nAnna;2\r\nJörg;3;j@example.org\r\nKovaè;4`,
+      'latin1',
+    ),
   );
   await page.getByRole('group', { name: 'Which spelling is correct?' }).waitFor();
   expect(await button(page, /^Add \d trainees/).isDisabled()).toBe(true);
@@ -67,6 +70,10 @@ async function importRoster(page: Page): Promise<void> {
   await expectClean(page, 'roster', 'dialog');
   await press(page, 'Add 2 trainees');
   await button(page, 'Unlock admission').waitFor();
+  await tabAndPress(await findInMenu(page, 'Jörg', 'Edit ID and email address'));
+  await type(page, 'Student ID', '=007');
+  await page.keyboard.press('Enter');
+  await page.getByText('=007 · j@example.org').waitFor();
   await expectClean(page, 'people');
   await openCoursePage(page, 'Teach');
 }
@@ -136,7 +143,10 @@ async function exportAndLoadArchive(instructor: Page, pin: string): Promise<void
   const grades = String(
     await downloadWith(await findInMenu(instructor, 'Gradebook', 'Export grades as CSV')),
   );
-  expect(grades).toContain(`"'${NAME}",50,100,0,"","","Quiz: Storage"\r\n"Jörg","","","","","","Lab 1: `);
+  expect(grades).toContain(
+    `"'${NAME}",50,100,0,"","","Quiz: Storage","",""\r\n"Jörg","","","","","","Lab 1: `,
+  );
+  expect(grades).toContain(`"'=007","j@example.org"`);
   const attempts = String(
     await downloadWith(await findInMenu(instructor, 'Gradebook', 'Export attempts as CSV')),
   );
@@ -239,7 +249,8 @@ it('five clicks start the one-day plan for a trainee, and Teach has at most 25 c
   await page.getByRole('link', { name: 'New course' }).click();
   await button(page, 'Exchange clusters in one day').click();
   await button(page, 'Create course').click();
-  const trainee = await joinClass(await newPage(browser), server, await readDisplayedPin(page), 'Ada');
+  const [trainee, pin] = [await newPage(browser), await readDisplayedPin(page)];
+  await Promise.all([trainee.waitForResponse(/course\/current$/), joinClass(trainee, server, pin, 'Ada')]);
   await button(page, /^Start next: Lab 1/).click();
   await trainee.getByRole('dialog').getByRole('button', { name: 'Close' }).click();
   await button(trainee, /hand/i).click();

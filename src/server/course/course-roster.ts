@@ -5,7 +5,9 @@ import {
   isPlaceholderName,
   MAX_DISPLAY_NAME_LENGTH,
   placeholderName,
+  type TraineeDetails,
   toNameKey,
+  withNameNumber,
 } from '#classroom';
 import { isWorking } from '#exam';
 import { type Activity, type Course, isExamSession, type SeatIn } from '../class-kinds.ts';
@@ -21,6 +23,7 @@ import { listActivitySeats } from './activity-seats.ts';
 import type { AdjustmentStore } from './adjustment-store.ts';
 import { describeActivity } from './course-record.ts';
 import { buildTraineeYear } from './own-year.ts';
+import { changeTraineeDetails, readTraineeDetails } from './trainee-details.ts';
 
 /** The join time of a trainee who is on the roster but has not joined yet. */
 const NOT_JOINED = 0;
@@ -31,11 +34,9 @@ export interface Trainee {
   readonly hasJoined: boolean;
 }
 
-/** Tells the second and later trainees with the same name apart. */
-export function numberName(name: string, number: number): string {
-  const suffix = number === 1 ? '' : ` ${number}`;
-  return name.slice(0, MAX_DISPLAY_NAME_LENGTH - suffix.length) + suffix;
-}
+/** Numbers the second and later trainees with the same name. */
+export const numberName = (name: string, number: number): string =>
+  number === 1 ? name.slice(0, MAX_DISPLAY_NAME_LENGTH) : withNameNumber(name, number);
 
 interface RosterServices {
   readonly store: ClassStore;
@@ -106,6 +107,19 @@ export class CourseRoster {
     });
   }
 
+  /** Changes student IDs and email addresses. Unknown names are ignored. */
+  async changeDetails(
+    courseId: string,
+    entries: readonly (TraineeDetails & { readonly name: string })[],
+  ): Promise<void> {
+    const byName = new Map(entries.map((entry) => [toNameKey(entry.name), entry]));
+    const changes = (await this.list(courseId)).flatMap(({ id, name }) => {
+      const change = byName.get(toNameKey(name));
+      return change === undefined ? [] : [[id, change] as const];
+    });
+    await changeTraineeDetails(this.store.db, courseId, new Map(changes));
+  }
+
   /** Marks a trainee from the roster as joined. Returns false if someone has already joined as them. */
   async claim(traineeId: string): Promise<boolean> {
     const { numUpdatedRows } = await this.store.db
@@ -130,8 +144,10 @@ export class CourseRoster {
     const key = toNameKey(name);
     const other = (await this.list(classId)).find((one) => one.id !== id && toNameKey(one.name) === key);
     if (other !== undefined && (other.hasJoined || (await this.adjustments.exist(other.id)))) return false;
-    if (other !== undefined) await this.store.removeSeat(other.id);
     const { db } = this.store;
+    const inherited = other && (await readTraineeDetails(db, classId)).get(other.id);
+    if (inherited !== undefined) await changeTraineeDetails(db, classId, new Map([[id, inherited]]));
+    if (other !== undefined) await this.store.removeSeat(other.id);
     const linked = db.selectFrom('activity_seats').select('seat').where('trainee', '=', id);
     const { called } = toNameColumns(name);
     await db

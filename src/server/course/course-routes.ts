@@ -26,7 +26,7 @@ import { buildCourseProgress, buildGradebook } from './gradebook.ts';
 import { describeQuizContent } from './quiz.ts';
 import { sendGradebook } from './send-gradebook.ts';
 
-const MAX_ROSTER_BYTES = 256_000;
+const MAX_ROSTER_BYTES = 1_000_000;
 /** The maximum size of a plan, which can include custom levels. */
 const MAX_PLAN_BYTES = 8_000_000;
 
@@ -72,8 +72,13 @@ export function addCourseRoutes(app: FastifyInstance, services: ServerServices):
 
   app.post<ById>('/courses/:id/roster', { bodyLimit: MAX_ROSTER_BYTES }, async ({ params, body }) => {
     const course = await getEditable(courses, params.id);
-    const { names, lockAdmission = locksAdmissionOnImport(course) } = parseRequest(rosterRequestSchema, body);
+    const {
+      names,
+      details,
+      lockAdmission = locksAdmissionOnImport(course),
+    } = parseRequest(rosterRequestSchema, body);
     await courses.roster.add(course.id, names);
+    if (details !== undefined) await courses.roster.changeDetails(course.id, details);
     if (lockAdmission && names.length > 0) await store.setLocked(course.id, true);
     return {};
   });

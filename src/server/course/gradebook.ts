@@ -31,6 +31,7 @@ import { describeActivity, loadActivities } from './course-record.ts';
 import type { Trainee } from './course-roster.ts';
 import { readExamCells } from './exam-cell.ts';
 import { readLabRecords } from './lab-records.ts';
+import { readTraineeDetails } from './trainee-details.ts';
 
 /** An activity and its cells, by trainee ID. */
 interface Column {
@@ -62,6 +63,7 @@ export async function buildGradebook(
   const changes = await readNamedHistory(store.db, record.id);
   const context = { services, course, historyOf, changes, now: exams.now() };
   const trainees = await courses.roster.list(record.id);
+  const details = await readTraineeDetails(store.db, record.id);
   const columns: Column[] = [];
   for (const activity of changed ?? (await loadActivities(store, record))) {
     const seats =
@@ -73,7 +75,10 @@ export async function buildGradebook(
   return {
     course: toClassRecord(record),
     activities: columns.map(({ activity }) => activity),
-    rows: await mapInSlices(trainees, (trainee) => buildRow(context, trainee, columns)),
+    rows: await mapInSlices(trainees, (trainee) => ({
+      ...buildRow(context, trainee, columns),
+      ...details.get(trainee.id),
+    })),
     ...(changes.length > 0 && { history: changes }),
   };
 }

@@ -9,6 +9,7 @@ import { gradingMigration } from './migrations/006-grading.ts';
 import { historyMigration } from './migrations/007-history.ts';
 import { ltiDeliveryMigration } from './migrations/008-lti-delivery.ts';
 import { seatLevelsMigration } from './migrations/009-seat-levels.ts';
+import { traineeDetailsMigration } from './migrations/010-trainee-details.ts';
 import { StorageError } from './storage-error.ts';
 
 /** SQL statements by migration name. They must work in both SQLite and PostgreSQL. */
@@ -28,6 +29,7 @@ export const MIGRATIONS: Migrations = {
   '007-history': historyMigration,
   '008-lti-delivery': ltiDeliveryMigration,
   '009-seat-levels': seatLevelsMigration,
+  '010-trainee-details': traineeDetailsMigration,
 };
 
 const toMigration = (statements: readonly string[]): Migration => ({

@@ -56,6 +56,7 @@ export interface Tables {
     asks: string | null;
   };
   activity_seats: OfSeat & { trainee: string };
+  trainee_details: OfSeat & { student_id: string; email: string };
   levels: { hash: string; body: Json<CompiledLevel> };
   seat_levels: OfSeat & { body: Json<CompiledLevel> };
   orders: { class: string; n: number; id: string; given: number; body: Json<InstructorCommandBody> };
@@ -113,6 +114,7 @@ export interface Tables {
 /** Tables that have both a `seat` and a `class` column. */
 export const SEAT_TABLES = [
   'activity_seats',
+  'trainee_details',
   'seat_levels',
   'pieces',
   'states',

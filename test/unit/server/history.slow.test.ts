@@ -65,6 +65,28 @@ describe.each(['SQLite', ...(hasPostgres() ? ['PostgreSQL'] : [])])('the history
       )
     ).flat().length;
 
+  it('keeps a student ID and email address through a rename, a removal and an archive, and from the trainee', async () => {
+    const post = (path: string, body: object) => server.trainer.request('POST', path, body);
+    const entry = { name: 'Anna Berg', studentId: 'S-007', email: 'anna@example.org' };
+    await post(`${course.path}/roster`, { names: [entry.name], details: [entry] });
+    await post(`trainer/seats/${trainee}/name`, { name: entry.name });
+    expect(JSON.stringify(await anna.progress())).not.toMatch(/S-007|example\.org/);
+    await remove(`seats/${trainee}`);
+    expect(await act(1, 'restore')).toBe('ok');
+    const instructor = new Instructor(server.url, await server.trainer.signIn(server.password));
+    const { class: loaded } = await instructor.load(await instructor.download(course.record));
+    expect((await instructor.gradebook(loaded)).rows).toMatchObject([{ ...entry, total: 100 }]);
+
+    await post(`${course.path}/roster`, { names: [], details: [{ name: 'anna berg', email: '' }] });
+    const gradebook = await course.gradebook();
+    await initI18n('en');
+    await loadTranslations('class');
+    for (const sheet of ['grades', 'attempts', 'calculation'] as const) {
+      const [header, first] = gradebookTables[sheet](gradebook);
+      expect([header?.at(-1), first?.at(-1)]).toEqual(['Student ID', 'S-007']);
+    }
+  });
+
   it('keeps the grade of a removed run, and restores the run without losing a newer one', async () => {
     const before = await rowOf();
     await removeWork(LAB);

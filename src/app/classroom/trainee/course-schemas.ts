@@ -41,6 +41,8 @@ export const gradebookRowSchema: ResponseSchema<GradebookRow> = z.object({
   id: z.string(),
   name: z.string(),
   code: z.string(),
+  studentId: z.optional(z.string()),
+  email: z.optional(z.string()),
   hasJoined: z.boolean(),
   cells: z.array(z.nullable(cellSchema)),
   grades: z.array(z.object({ status: z.enum(gradeStatuses), percent: z.nullable(z.number()) })),

@@ -19,6 +19,7 @@ import { formatDiagnosisGrade } from '../diagnosis-text.ts';
 import type { CellValue, Table } from '../spreadsheet/table.ts';
 import { toYearCells, YEAR_COLUMNS } from '../year-results.ts';
 import { buildCalculationTable, buildHistoryTable } from './calculation-export.ts';
+import { withDetailColumns } from './detail-columns.ts';
 
 type Results = Pick<Gradebook, 'activities' | 'rows' | 'history'>;
 
@@ -188,10 +189,10 @@ function describeScore(result: AttemptResult): AttemptRow {
 
 /** The tables of a gradebook, in the order of the workbook's sheets. They omit the personal codes. */
 export const gradebookTables = {
-  grades: buildGradeTable,
-  attempts: buildAttemptTable,
+  grades: (results: Results) => withDetailColumns(buildGradeTable(results), results.rows),
+  attempts: (results: Results) => withDetailColumns(buildAttemptTable(results), results.rows),
   calculation: ({ activities, rows }: Results) =>
-    buildCalculationTable(withNames(activities), sortByName(rows)),
+    withDetailColumns(buildCalculationTable(withNames(activities), sortByName(rows)), rows),
   history: ({ activities, rows, history }: Results) =>
     buildHistoryTable(withNames(activities), sortByName(rows), history),
 } as const;

@@ -56,11 +56,12 @@ function TraineeRow(props: {
   readonly send: SendChange;
 }) {
   const { t } = useTranslation('courses');
-  const { name, code, hasJoined } = props.row;
+  const { name, code, hasJoined, studentId } = props.row;
   return (
     <tr>
       <th scope="row">
         {name}
+        {studentId && <small className="class-quiet"> {studentId}</small>}
         {!hasJoined && <small className="class-quiet"> {t('gradebook.notJoined')}</small>}
       </th>
       <td className="desk-number">

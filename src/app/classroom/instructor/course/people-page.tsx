@@ -10,13 +10,14 @@ import { RosterDialog } from '../roster/roster-dialog.tsx';
 import { formatAttendance } from './attendance.ts';
 import type { CoursePageProps } from './course-page-props.ts';
 import { sortByName } from './gradebook-export.ts';
-import { CodeDialog, ExcuseDialog, RemoveDialog, RenameDialog } from './trainee-dialogs.tsx';
+import { CodeDialog, DetailsDialog, ExcuseDialog, RemoveDialog, RenameDialog } from './trainee-dialogs.tsx';
 
 const removal = { label: 'remove', Dialog: RemoveDialog } as const;
 const actions = [
   { label: 'people.showCode', Dialog: CodeDialog },
   { label: 'people.excuse', Dialog: ExcuseDialog },
   { label: 'gradebook.rename', Dialog: RenameDialog },
+  { label: 'people.details', Dialog: DetailsDialog },
   removal,
 ] as const;
 
@@ -64,13 +65,14 @@ export function PeoplePage({ gradebook, send }: CoursePageProps) {
 function TraineeItem(props: CoursePageProps & { readonly row: GradebookRow }) {
   const { t } = useTranslation('courses');
   const [open, setOpen] = useState<(typeof actions)[number] | null>(null);
-  const { name, hasJoined } = props.row;
+  const { name, hasJoined, studentId, email } = props.row;
   const offered = props.gradebook.course.settings.course?.isLms ? [removal] : actions;
   return (
     <Card as="li">
       <span>
         <strong>{name}</strong>
         {!hasJoined && <small className="class-quiet"> {t('gradebook.notJoined')}</small>}
+        <small className="class-quiet">{[studentId, email].filter(Boolean).join(' · ')}</small>
       </span>
       <MoreMenu
         subject={name}

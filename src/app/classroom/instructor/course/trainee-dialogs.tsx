@@ -1,5 +1,11 @@
 import { useTranslation } from 'react-i18next';
-import { type GradebookRow, getWeight, MAX_TEXT_LENGTH } from '#classroom';
+import {
+  type GradebookRow,
+  getWeight,
+  MAX_DETAIL_LENGTH,
+  MAX_TEXT_LENGTH,
+  traineeDetailFields,
+} from '#classroom';
 import { ok } from '#kernel';
 import { CheckboxField, FieldGroup } from '../../../shell/controls/choice.tsx';
 import { ConfirmDialog, DialogCloseActions, ModalDialog } from '../../../shell/controls/dialog.tsx';
@@ -84,6 +90,32 @@ export function RenameDialog({ row: { id, name }, send, onClose }: TraineeDialog
       onClose={onClose}
     >
       <NameField label={t('column.name')} hint={t('gradebook.renameHint')} name="name" defaultValue={name} />
+    </ApiFormDialog>
+  );
+}
+
+export function DetailsDialog({ gradebook, row, send, onClose }: TraineeDialogProps) {
+  const { t } = useTranslation('courses');
+  const save = (form: FormData) => {
+    const [studentId, email] = traineeDetailFields.map((field) => String(form.get(field)).trim());
+    return send('POST', `courses/${gradebook.course.id}/roster`, {
+      names: [],
+      details: [{ name: row.name, studentId, email }],
+    });
+  };
+  return (
+    <ApiFormDialog title={row.name} submitLabel={t('save')} onSubmit={save} onClose={onClose}>
+      <p className="class-quiet">{t('people.detailsHint')}</p>
+      {traineeDetailFields.map((field) => (
+        <InputField
+          key={field}
+          label={t(`column.${field}`)}
+          name={field}
+          maxLength={MAX_DETAIL_LENGTH}
+          autoComplete="off"
+          defaultValue={row[field]}
+        />
+      ))}
     </ApiFormDialog>
   );
 }

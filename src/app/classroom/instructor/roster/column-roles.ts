@@ -52,6 +52,17 @@ export function getColumnRole(header: string): ColumnRole | null {
   return findRole(key) ?? findRole(key.replace(SUBJECT, '')) ?? null;
 }
 
+/** The headers of a student ID, with the most specific first. "No." and "#" usually number the rows. */
+const ID_HEADERS =
+  `studentid studentnumber studentno matrikelnummer matrikelnr teilnehmernummer personalnummer
+  employeeid idnumber idnummer sisuserid userid id`.split(/\s+/);
+
+/** Lists the columns whose header names a student ID, with the likeliest first. */
+export function listIdColumns(header: readonly string[]): readonly number[] {
+  const keys = header.map(toKey);
+  return ID_HEADERS.map((key) => keys.indexOf(key)).filter((column) => column >= 0);
+}
+
 export const isNameRole = (role: ColumnRole | null): boolean =>
   role !== null && role !== 'role' && role !== 'other';
 

@@ -1,6 +1,7 @@
 import { err, ok, type Result } from '#kernel';
 import { hasSeveralWords, hasText, looksLikeName } from './name-text.ts';
 import { findKnownHeaderRow, proposeColumns, proposeHeaderRows, scoreHeader } from './propose-layout.ts';
+import type { DetailColumns } from './roster-details.ts';
 import { decodeRoster, type Encoding, proposeEncodings } from './roster-encoding.ts';
 import { type Layout, listNames, type RosterRow, readRows } from './roster-rows.ts';
 import {
@@ -24,7 +25,7 @@ export interface RosterSettings extends Layout {
 }
 
 /** The settings that the instructor has chosen. The others are proposed. */
-export type RosterChoices = Partial<RosterSettings>;
+export type RosterChoices = Partial<RosterSettings> & { readonly detailColumns?: DetailColumns };
 
 /** This many uniform rows after the last name come from a formula that was filled down. */
 const MIN_FILLER_ROWS = 20;
@@ -76,7 +77,7 @@ export function interpretRoster(source: RosterSource, choices: RosterChoices = {
 
 /** Applies a change, and discards the earlier choices that depend on it. */
 export function changeChoices(choices: RosterChoices, change: RosterChoices): RosterChoices {
-  const { columns: _, ...withoutColumns } = choices;
+  const { columns: _, detailColumns: _details, ...withoutColumns } = choices;
   const { headerRow: __, ...withoutLayout } = withoutColumns;
   if ('sheet' in change || 'separator' in change) return { ...withoutLayout, ...change };
   return { ...('headerRow' in change ? withoutColumns : choices), ...change };

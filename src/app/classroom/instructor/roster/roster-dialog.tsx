@@ -7,7 +7,9 @@ import { InputField, TextAreaField } from '../../../shell/controls/field.tsx';
 import { ApiFormDialog } from '../form-controls.tsx';
 import type { SendChange } from '../instructor-api.ts';
 import { changeChoices, interpretRoster, type RosterChoices } from './interpret-roster.ts';
+import { separateNamesakes } from './namesakes.ts';
 import { readRosterFile } from './read-roster-file.ts';
+import { listNewDetails, proposeDetailColumns, readDetails } from './roster-details.ts';
 import { QuestionField } from './roster-question.tsx';
 import { isDoubtful, listNames, type RosterRow, type RowEdits, selectRows } from './roster-rows.ts';
 import { SettingsFields } from './roster-settings.tsx';
@@ -34,8 +36,12 @@ export function RosterDialog(props: {
   const [lockAdmission, setLockAdmission] = useState(locksAdmissionOnImport(course.settings.course ?? {}));
   const reading = useMemo(() => (input?.ok ? interpretRoster(input.value, choices) : null), [input, choices]);
   const knownNames = trainees.map(({ name }) => name);
-  const rows = reading?.rows.ok ? selectRows(reading.rows.value, knownNames, edits) : [];
+  const read = reading?.rows.ok ? reading.rows.value : [];
+  const detailColumns = choices.detailColumns ?? proposeDetailColumns(read, reading?.settings.headerRow ?? 0);
+  const rows = selectRows(separateNamesakes(readDetails(read, detailColumns), trainees), knownNames, edits);
   const names = listNames(rows);
+  const details = listNewDetails(rows, trainees);
+  const changes = Math.max(names.length, details.length);
   const error = input?.ok === false ? input.error : reading?.rows.ok === false ? reading.rows.error : null;
   const isWaitingForAnswer = reading?.questions.some(({ isAnswered }) => !isAnswered) === true;
   const load = (next: Input) => {
@@ -50,15 +56,16 @@ export function RosterDialog(props: {
   return (
     <ApiFormDialog
       title={t('title')}
-      submitLabel={t('add', { count: names.length })}
+      submitLabel={names.length === 0 && changes > 0 ? t('addDetails') : t('add', { count: names.length })}
       size="wide"
-      isSubmitDisabled={names.length === 0 || names.length > MAX_ROSTER_SIZE || isWaitingForAnswer}
-      onSubmit={() => props.send('POST', `courses/${course.id}/roster`, { names, lockAdmission })}
+      isSubmitDisabled={changes === 0 || changes > MAX_ROSTER_SIZE || isWaitingForAnswer}
+      onSubmit={() => props.send('POST', `courses/${course.id}/roster`, { names, details, lockAdmission })}
       onClose={props.onClose}
       footer={
         <div className="roster-footer">
           <p role="status" className="roster-summary">
-            {reading?.rows.ok && (isWaitingForAnswer ? t('summary.question') : <Summary rows={rows} />)}
+            {reading?.rows.ok &&
+              (isWaitingForAnswer ? t('summary.question') : <Summary rows={rows} changes={changes} />)}
           </p>
           {!course.isLocked && (
             <CheckboxField checked={lockAdmission} onChange={setLockAdmission}>
@@ -87,7 +94,13 @@ export function RosterDialog(props: {
               onAnswer={choose}
             />
           ))}
-          <SettingsFields source={input.value} settings={reading.settings} rows={rows} onChange={choose} />
+          <SettingsFields
+            source={input.value}
+            settings={reading.settings}
+            detailColumns={detailColumns}
+            rows={rows}
+            onChange={choose}
+          />
         </>
       )}
       {reading?.rows.ok && (
@@ -132,15 +145,18 @@ function SourceFields({ onChange }: { readonly onChange: (input: Input) => void 
   );
 }
 
-function Summary({ rows }: { readonly rows: readonly RosterRow[] }) {
+function Summary({ rows, changes }: { readonly rows: readonly RosterRow[]; readonly changes: number }) {
   const { t } = useTranslation('roster');
   const added = listNames(rows).length;
   const doubtful = rows.filter(isDoubtful).length;
-  if (added > MAX_ROSTER_SIZE) return t('summary.tooMany', { limit: MAX_ROSTER_SIZE });
-  if (added === 0) return t('summary.none');
+  if (changes > MAX_ROSTER_SIZE) return t('summary.tooMany', { limit: MAX_ROSTER_SIZE });
+  if (added === 0) return t(changes > 0 ? 'summary.onlyDetails' : 'summary.none');
   return [
     t('summary.added', { count: added }),
     t('summary.skipped', { count: rows.length - added }),
     ...(doubtful > 0 ? [t('summary.doubtful', { count: doubtful })] : []),
+    ...(rows.some(({ isNumbered, skipped }) => isNumbered && skipped === null)
+      ? [t('summary.namesakes')]
+      : []),
   ].join(' ');
 }

@@ -1,4 +1,10 @@
-import { createTextLineSchema, MAX_DISPLAY_NAME_LENGTH, toNameKey, toSimilarityKeys } from '#classroom';
+import {
+  createTextLineSchema,
+  MAX_DISPLAY_NAME_LENGTH,
+  type TraineeDetails,
+  toNameKey,
+  toSimilarityKeys,
+} from '#classroom';
 import { getColumnRole, isNameRole, isStaffRole } from './column-roles.ts';
 import { cleanCell, composeName, isFormulaError, looksLikeName } from './name-text.ts';
 import { getHeaderRoles } from './propose-layout.ts';
@@ -21,6 +27,7 @@ export type SkipReason =
   | 'duplicate'
   | 'known'
   | 'similar'
+  | 'sameId'
   | 'excluded';
 
 export interface Layout {
@@ -37,6 +44,9 @@ export interface RosterRow {
   readonly number: number;
   readonly cells: SourceRow;
   readonly name: string;
+  readonly details?: TraineeDetails;
+  /** Present if the name was numbered to tell it from a namesake's. */
+  readonly isNumbered?: true;
   /** Null if the name will be added. */
   readonly skipped: SkipReason | null;
 }
@@ -133,6 +143,7 @@ const DOUBTFUL_REASONS: readonly SkipReason[] = [
   'invalid',
   'duplicate',
   'similar',
+  'sameId',
 ];
 
 /** Whether a skipped row might be a trainee who would be missing from the course. */

@@ -1,16 +1,17 @@
 import { useTranslation } from 'react-i18next';
+import { traineeDetailFields } from '#classroom';
 import { CheckboxField } from '../../../shell/controls/choice.tsx';
 import { SelectField } from '../../../shell/controls/field.tsx';
 import type { RosterChoices, RosterSettings } from './interpret-roster.ts';
 import { cleanCell } from './name-text.ts';
 import { getTableWidth, MAX_HEADER_ROW } from './propose-layout.ts';
+import { type DetailColumns, NO_COLUMN } from './roster-details.ts';
 import { encodings } from './roster-encoding.ts';
 import type { RosterRow } from './roster-rows.ts';
 import type { RosterSource } from './roster-source.ts';
 import { separators } from './split-rows.ts';
 
 const MAX_NAME_COLUMNS = 3;
-const NO_COLUMN = -1;
 const MAX_OPTION_LENGTH = 40;
 
 /** Returns a column's letters, as in a spreadsheet. */
@@ -24,11 +25,12 @@ const withExample = (label: string | number, example: string) =>
 export function SettingsFields(props: {
   readonly source: RosterSource;
   readonly settings: RosterSettings;
+  readonly detailColumns: DetailColumns;
   readonly rows: readonly RosterRow[];
   readonly onChange: (change: RosterChoices) => void;
 }) {
   const { t } = useTranslation('roster');
-  const { source, settings, rows, onChange } = props;
+  const { source, settings, detailColumns, rows, onChange } = props;
   const { columns, headerRow } = settings;
   const labels = rows[Math.max(0, headerRow - 1)]?.cells ?? [];
   const columnOptions = Array.from(
@@ -81,6 +83,15 @@ export function SettingsFields(props: {
           options={[{ id: 0, label: t('setting.none') }, ...rowOptions]}
           onChange={(row) => onChange({ headerRow: row })}
         />
+        {traineeDetailFields.map((field) => (
+          <SelectField
+            key={field}
+            label={t(`setting.${field}`)}
+            value={detailColumns[field]}
+            options={[{ id: NO_COLUMN, label: t('setting.notKept') }, ...columnOptions]}
+            onChange={(column) => onChange({ detailColumns: { ...detailColumns, [field]: column } })}
+          />
+        ))}
       </div>
       <div className="roster-settings">
         {slots.map((column, slot) => (
