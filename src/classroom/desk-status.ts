@@ -44,13 +44,19 @@ export function sortDesksByUrgency(desks: readonly DeskOverview[], clock: number
   );
 }
 
-/** Ranks desks by the objectives that they have met, and then by downtime, so that idling does not rank first. */
+const diagnosisRanks = { incorrect: 0, partial: 1, correct: 2 } as const;
+
+/** Ranks desks by completion, objectives, diagnosis and downtime, so that neither idling nor guessing ranks first. */
 export function rankDesks<Ranked extends Pick<DeskOverview, 'row'>>(
   desks: readonly Ranked[],
 ): readonly Ranked[] {
+  const diagnosisOf = (row: DeskOverview['row']) => diagnosisRanks[row?.diagnosis?.grade ?? 'incorrect'];
   return desks.toSorted(
     ({ row: one }, { row: other }) =>
-      (other?.met ?? -1) - (one?.met ?? -1) || (one?.lostUserMs ?? 0) - (other?.lostUserMs ?? 0),
+      Number(other?.outcome === 'won') - Number(one?.outcome === 'won') ||
+      (other?.met ?? -1) - (one?.met ?? -1) ||
+      diagnosisOf(other) - diagnosisOf(one) ||
+      (one?.lostUserMs ?? 0) - (other?.lostUserMs ?? 0),
   );
 }
 

@@ -28,6 +28,7 @@ export function ClassDebrief({ snapshot }: { readonly snapshot: ClassSnapshot })
   const desks = snapshot.desks.filter(({ row, doubt }) => row !== null && doubt === null);
   const unverified = snapshot.desks.filter(({ doubt }) => doubt !== null).length;
   const { runs, done, problem } = useSeatRuns(desks.map(({ id }) => id));
+  const completed = new Set(desks.flatMap(({ id, row }) => (row?.outcome === 'won' ? id : [])));
   const endMs = Math.max(1, ...runs.map(({ endMs }) => endMs));
   const shown = isRanked ? rankDesks(desks).flatMap(({ id }) => runs.filter((run) => run.id === id)) : runs;
   const nameOf = (run: SeatRunSummary) =>
@@ -48,6 +49,7 @@ export function ClassDebrief({ snapshot }: { readonly snapshot: ClassSnapshot })
               run={run}
               endMs={endMs}
               name={nameOf(run)}
+              isCompleted={completed.has(run.id)}
               classId={snapshot.class.id}
               isCompared={compared.includes(run.id)}
               // Selecting a third run deselects the first.
@@ -116,6 +118,7 @@ function RunRow(props: {
   readonly endMs: number;
   readonly name: string;
   readonly classId: string;
+  readonly isCompleted: boolean;
   readonly isCompared: boolean;
   readonly onCompareChange: (isOn: boolean) => void;
 }) {
@@ -127,6 +130,7 @@ function RunRow(props: {
       <Bar run={run} endMs={props.endMs} name={name} />
       <span className="desk-number">
         {t('debrief.lost', { value: formatNumber(run.lostUserMs / USER_MS_PER_MINUTE) })}
+        {!props.isCompleted && <small className="class-incomplete"> {t('debrief.incomplete')}</small>}
       </span>
       <CheckboxField
         aria-label={t('debrief.compareOne', { name })}
