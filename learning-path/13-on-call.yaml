@@ -76,8 +76,10 @@ introduction:
         title: { en: Two kinds of alert, de: Zwei Arten von Alarmen }
         connect: arrows
         rows:
-          - - { text: { en: "Alert: a resource has restarted", de: "Alarm: Ressource neu gestartet" }, tone: warning }
-            - { text: { en: "Alert: users have no email", de: "Alarm: Benutzer ohne E-Mail" }, tone: warning }
+          - - text: { en: "Alert: a resource has restarted", de: "Alarm: Ressource neu gestartet" }
+              tone: warning
+            - text: { en: "Alert: users have no email", de: "Alarm: Benutzer ohne E-Mail" }
+              tone: warning
           - - text: { en: No action needed, de: Kein Handlungsbedarf }
               detail:
                 en: "Users are unaffected, and recovery is in progress"

@@ -261,6 +261,9 @@ it('five clicks start the one-day plan for a trainee, and Teach has at most 25 c
   await trainee.context().close();
   expect(await page.locator('a, button, input, select, summary').count()).toBeLessThanOrEqual(25);
   await expectClean(page, 'teach');
+  await page.setViewportSize({ width: 1024, height: 600 });
+  expect(await (await findInMenu(page, 'Lab 4', 'Class debrief')).evaluate(isInView)).toBe(true);
+  await page.keyboard.press('Escape');
   await button(page, /^Close: Lab 1/).click();
   await pressInDialog(page, 'Close');
   await page

@@ -42,6 +42,24 @@ async function expectSealedWhileOpen(anna: Page, course: CourseClient): Promise<
   await anna.waitForURL(lab);
 }
 
+async function overrideGrade(instructor: Page): Promise<void> {
+  await tabAndPress(button(instructor, /^Adjust: Anna, Lab 1/));
+  await instructor.getByLabel('Override').fill('60');
+  await instructor.getByLabel('Reason').fill('Oral check');
+  await instructor.keyboard.press('Enter');
+  await button(instructor, /^70%/).waitFor();
+  await button(instructor, /^Adjust: Anna, Lab 1/).click();
+  await instructor.getByRole('dialog').getByText('Grade set to 60 (Oral check)').waitFor();
+  await expectClean(instructor, 'grade adjustment', 'dialog');
+  await instructor.keyboard.press('Escape');
+  const calculation = String(
+    await downloadWith(await findInMenu(instructor, 'Gradebook', 'Export calculation as CSV')),
+  );
+  expect(calculation).toContain(
+    '"Counts, set by the instructor",60,3,3,180,0,"no","Grade set to 60","Oral check"',
+  );
+}
+
 /** Excuses Anna from both labs at once. Her override must still count afterward. */
 async function excuseAndRevert(instructor: Page, anna: Page): Promise<void> {
   await openCoursePage(instructor, 'People');
@@ -154,21 +172,7 @@ it('a graded case warns before it costs points, and the instructor adjusts and e
   await card.getByRole('link', { name: /^Open: / }).click();
   await openCoursePage(instructor, 'Grades');
   await button(instructor, /^25%/).waitFor();
-  await tabAndPress(button(instructor, /^Adjust: Anna, Lab 1/));
-  await instructor.getByLabel('Override').fill('60');
-  await instructor.getByLabel('Reason').fill('Oral check');
-  await instructor.keyboard.press('Enter');
-  await button(instructor, /^70%/).waitFor();
-  await button(instructor, /^Adjust: Anna, Lab 1/).click();
-  await instructor.getByRole('dialog').getByText('Grade set to 60 (Oral check)').waitFor();
-  await expectClean(instructor, 'grade adjustment', 'dialog');
-  await instructor.keyboard.press('Escape');
-  const calculation = String(
-    await downloadWith(await findInMenu(instructor, 'Gradebook', 'Export calculation as CSV')),
-  );
-  expect(calculation).toContain(
-    '"Counts, set by the instructor",60,3,3,180,0,"no","Grade set to 60","Oral check"',
-  );
+  await overrideGrade(instructor);
 
   await tabAndPress(anna.locator('.course-total summary'));
   await anna.getByText('Total: 280 ÷ 4 = 70%').waitFor();

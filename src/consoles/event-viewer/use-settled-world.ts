@@ -1,13 +1,13 @@
 import { useEffect, useRef, useState } from 'react';
 import type { World } from '#domain';
-import { hours } from '#kernel';
 
+const HOUR_MS = 3_600_000;
 /** A skip has ended if the simulated hour stays the same for this much real time. */
 const SETTLE_MS = 300;
 
 /** Holds the world still during a long skip. Rendering a year's log on each frame would block the page. */
 export function useSettledWorld(world: World): World {
-  const hour = Math.floor(world.now / hours(1));
+  const hour = Math.floor(world.now / HOUR_MS);
   const [settledHour, setSettledHour] = useState(hour);
   const shown = useRef(world);
   useEffect(() => {

@@ -70,27 +70,7 @@ export function addCourseRoutes(app: FastifyInstance, services: ServerServices):
     return {};
   });
 
-  app.post<ById>('/courses/:id/roster', { bodyLimit: MAX_ROSTER_BYTES }, async ({ params, body }) => {
-    const course = await getEditable(courses, params.id);
-    const {
-      names,
-      details,
-      lockAdmission = locksAdmissionOnImport(course),
-    } = parseRequest(rosterRequestSchema, body);
-    await courses.roster.add(course.id, names);
-    if (details !== undefined) await courses.roster.changeDetails(course.id, details);
-    if (lockAdmission && names.length > 0) await store.setLocked(course.id, true);
-    return {};
-  });
-
-  app.post<ById>('/seats/:id/name', async ({ params, body }) => {
-    const trainee = await store.seatBy('id', params.id);
-    if (!isCourseSeat(trainee)) throw new HttpError(404, 'noSeat');
-    await getEditable(courses, trainee.classId);
-    if (!(await courses.roster.rename(trainee, parseRequest(seatNameRequestSchema, body).name)))
-      throw new HttpError(409, 'nameTaken');
-    return {};
-  });
+  addRosterRoutes(app, services);
 
   app.post<ById>('/courses/:id/activities', { bodyLimit: MAX_PLAN_BYTES }, async ({ params, body }) => {
     await courses.addActivity(
@@ -112,6 +92,30 @@ export function addCourseRoutes(app: FastifyInstance, services: ServerServices):
     const course = await courses.get(params.id);
     const activity = await courses.getActivity(course, params.activity);
     await removeActivity(store, course, activity, await getAuthorship(services, instructor));
+    return {};
+  });
+}
+
+function addRosterRoutes(app: FastifyInstance, { store, courses }: ServerServices): void {
+  app.post<ById>('/courses/:id/roster', { bodyLimit: MAX_ROSTER_BYTES }, async ({ params, body }) => {
+    const course = await getEditable(courses, params.id);
+    const {
+      names,
+      details,
+      lockAdmission = locksAdmissionOnImport(course),
+    } = parseRequest(rosterRequestSchema, body);
+    await courses.roster.add(course.id, names);
+    if (details !== undefined) await courses.roster.changeDetails(course.id, details);
+    if (lockAdmission && names.length > 0) await store.setLocked(course.id, true);
+    return {};
+  });
+
+  app.post<ById>('/seats/:id/name', async ({ params, body }) => {
+    const trainee = await store.seatBy('id', params.id);
+    if (!isCourseSeat(trainee)) throw new HttpError(404, 'noSeat');
+    await getEditable(courses, trainee.classId);
+    if (!(await courses.roster.rename(trainee, parseRequest(seatNameRequestSchema, body).name)))
+      throw new HttpError(409, 'nameTaken');
     return {};
   });
 }

@@ -31,12 +31,10 @@ export async function changeTraineeDetails(
       .insertInto('trainee_details')
       .values(batch)
       .onConflict((conflict) =>
-        conflict
-          .column('seat')
-          .doUpdateSet(({ ref }) => ({
-            student_id: ref('excluded.student_id'),
-            email: ref('excluded.email'),
-          })),
+        conflict.column('seat').doUpdateSet(({ ref }) => ({
+          student_id: ref('excluded.student_id'),
+          email: ref('excluded.email'),
+        })),
       )
       .execute();
 }

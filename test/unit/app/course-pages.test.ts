@@ -49,6 +49,15 @@ describe('the agenda', () => {
     ]);
   });
 
+  it('returns to the plan after an activity that was run out of order, and does not repeat it', () => {
+    expect(positionsOf(finished(), ...later, lab('current'))).toEqual([6, 1, [1, 3, 4, 5, 6]]);
+    expect(positionsOf(lab('closed', { openedAt: 3, closedAt: 4 }), finished())).toEqual([
+      0,
+      undefined,
+      [0, 1],
+    ]);
+  });
+
   it('keeps its place after the last activity has been closed', () => {
     expect(positionsOf(...later.map(finished))).toEqual([4, undefined, [1, 2, 3, 4]]);
   });

@@ -15,9 +15,11 @@ it('gives an exam candidate nothing that reveals an answer or starts over', () =
   expect(features.map(([name]) => name)).toEqual(['controls', 'objectives', 'technician', 'clusterView']);
 });
 
-it('records progress only for runs that the user plays, that have objectives and that are stored', () => {
+it('records progress only for runs that the user plays, that are scored and that are stored', () => {
   for (const mode of listModesWith('progress')) {
-    expect(getPermissions(mode), mode).toMatchObject({ controls: true, objectives: true, recording: false });
+    // A year is scored against its customer's target instead.
+    const objectives = mode !== 'year';
+    expect(getPermissions(mode), mode).toMatchObject({ controls: true, objectives, recording: false });
     expect(['tab', 'none'], mode).not.toContain(modes[mode].storage);
   }
 });

@@ -33,6 +33,8 @@ describe.each(['SQLite', ...(hasPostgres() ? ['PostgreSQL'] : [])])('the history
   let trainee: string;
 
   beforeAll(async () => {
+    await initI18n('en');
+    await loadTranslations('class');
     if (database === 'PostgreSQL') postgres = new TemporaryPostgres(await findFreePort());
     const store = postgres && (await ClassStore.open(await openPostgres(postgres.address)));
     server = store ? { ...(await startTestServer({ store })), store } : await startTestServer();
@@ -79,8 +81,6 @@ describe.each(['SQLite', ...(hasPostgres() ? ['PostgreSQL'] : [])])('the history
 
     await post(`${course.path}/roster`, { names: [], details: [{ name: 'anna berg', email: '' }] });
     const gradebook = await course.gradebook();
-    await initI18n('en');
-    await loadTranslations('class');
     for (const sheet of ['grades', 'attempts', 'calculation'] as const) {
       const [header, first] = gradebookTables[sheet](gradebook);
       expect([header?.at(-1), first?.at(-1)]).toEqual(['Student ID', 'S-007']);
@@ -118,8 +118,6 @@ describe.each(['SQLite', ...(hasPostgres() ? ['PostgreSQL'] : [])])('the history
     expect([(await rowOf()).total, latest === 100]).toEqual([latest, false]);
     await course.setRule('best');
     expect((await rowOf()).total).toBe(100);
-    await initI18n('en');
-    await loadTranslations('class');
     expect((await historyOf()).map(describeChange)[1]).toContain('100 points if the best attempt counts');
   });
 
@@ -150,8 +148,6 @@ describe.each(['SQLite', ...(hasPostgres() ? ['PostgreSQL'] : [])])('the history
       true,
     );
     await act(2, 'restore');
-    await initI18n('en');
-    await loadTranslations('class');
     const listNames = async () =>
       new Set(
         gradebookTables
@@ -171,8 +167,6 @@ describe.each(['SQLite', ...(hasPostgres() ? ['PostgreSQL'] : [])])('the history
     expect((await rowOf()).total).toBe(0);
     await act(1, 'restore');
     expect((await rowOf()).total).toBe(100);
-    await initI18n('en');
-    await loadTranslations('class');
     const lines = gradebookTables.history(await course.gradebook()).slice(1);
     expect(lines.map((line) => [line[0], ...line.slice(3)])).toEqual([
       ['Anna', 'admin', 'Work removed, grade voided: 100 points', 'Copied'],
@@ -186,8 +180,6 @@ describe.each(['SQLite', ...(hasPostgres() ? ['PostgreSQL'] : [])])('the history
     await course.setState(LAB, 'closed');
     const gradebook = await course.gradebook();
     expect(gradebook.rows.map(({ total }) => total)).toEqual([100, 0]);
-    await initI18n('en');
-    await loadTranslations('class');
     expect(gradebookTables.calculation(gradebook)[1]?.slice(3, 9)).toEqual([100, 1, 1, 100, '', 'yes']);
   });
 

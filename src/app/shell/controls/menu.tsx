@@ -17,6 +17,10 @@ interface MenuButtonProps extends Omit<ActionButtonProps, 'ref' | 'onPress'> {
   readonly footer?: ReactNode;
 }
 
+function reveal(list: HTMLElement | null): void {
+  list?.scrollIntoView({ block: 'nearest' });
+}
+
 /**
  * A button that discloses a list of buttons and links. React Aria's `Menu` would add 40 kB to the rack room,
  * and loading it on demand would fail just when a trainee who is offline needs to export their run.
@@ -40,7 +44,7 @@ export function MenuButton({ actions, footer, className, ...props }: MenuButtonP
     <div {...keyboardProps} ref={root} className={classNames('app-menu', className)}>
       <ActionButton {...props} ref={button} aria-expanded={isOpen} onPress={() => setOpen(!isOpen)} />
       {isOpen && (
-        <Card as="ul" className="app-menu-list">
+        <Card as="ul" className="app-menu-list" ref={reveal}>
           {actions.map((action) => (
             <li key={action.label}>
               {'href' in action ? (

@@ -1,6 +1,6 @@
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import { type ActivityUpdate, canLoseByClosing, isAssigned, isUnfinished } from '#classroom';
+import { type ActivityUpdate, canLoseByClosing, getWeight, isAssigned, isUnfinished } from '#classroom';
 import { t as translate } from '#i18n';
 import { findModule } from '../../../platform/progress/course-order.ts';
 import { hrefOf } from '../../../platform/routes/route.ts';
@@ -59,7 +59,9 @@ export function ActivityRow({ isArranging, ...props }: RowProps & { readonly isA
       : t(`state.${getActivityStage(activity, Date.now())}`),
     ...listSettingTexts(settings),
     ...(activity.year ? [formatYearDesign(activity.year)] : []),
-    ...(isAssigned(activity) ? [t('facts.graded', { done, all: gradebook.rows.length })] : []),
+    ...(isAssigned(activity) && getWeight(grading) > 0
+      ? [t('facts.graded', { done, all: gradebook.rows.length })]
+      : []),
   ];
   const warning = describeOrderProblem(gradebook.activities[index - 1]?.settings, settings);
   return (

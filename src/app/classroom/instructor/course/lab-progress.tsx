@@ -15,7 +15,7 @@ import { type ClassSnapshot, useClassSnapshot } from '../use-class.ts';
 
 /** Shows how many trainees are at each objective of a lab, and who is stuck where. */
 export function LabProgress({ activity: { id, name } }: { readonly activity: NamedActivity }) {
-  const { t } = useTranslation(['courses', 'class']);
+  const { t } = useTranslation('courses');
   const { now, problem } = useClassSnapshot(id, true);
   return (
     <SectionCard className="course-panel course-live" title={t('live.title', { name })}>
@@ -23,7 +23,7 @@ export function LabProgress({ activity: { id, name } }: { readonly activity: Nam
       {now?.desks.length ? (
         <Desks snapshot={now} />
       ) : (
-        <p className="class-quiet">{t(now ? 'class:desk.empty' : 'loading')}</p>
+        <p className="class-quiet">{t(now ? 'live.empty' : 'loading')}</p>
       )}
     </SectionCard>
   );

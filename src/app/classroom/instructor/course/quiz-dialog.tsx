@@ -125,7 +125,13 @@ export function QuizDialog({ catalog, onAdd, onClose }: AddDialogProps) {
             {t(hasAll ? 'add.clearAll' : 'add.selectAll')}
           </ActionButton>
           <span role="status">
-            {loaded === null ? t('loading') : t('add.selected', { selected: available, all: choices.length })}
+            {loaded === null
+              ? t('loading')
+              : t('add.selected', {
+                  selected: available,
+                  all: choices.length,
+                  asked: Math.min(available, Number(questions)),
+                })}
           </span>
         </div>
       )}
