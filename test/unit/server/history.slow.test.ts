@@ -69,10 +69,10 @@ describe.each(['SQLite', ...(hasPostgres() ? ['PostgreSQL'] : [])])('the history
 
   it('keeps a student ID and email address through a rename, a removal and an archive, and from the trainee', async () => {
     const post = (path: string, body: object) => server.trainer.request('POST', path, body);
-    const entry = { name: 'Anna Berg', studentId: 'S-007', email: 'anna@example.org' };
+    const entry = { name: 'Anna Berg', studentId: 'st007', email: 'anna@example.org' };
     await post(`${course.path}/roster`, { names: [entry.name], details: [entry] });
     await post(`trainer/seats/${trainee}/name`, { name: entry.name });
-    expect(JSON.stringify(await anna.progress())).not.toMatch(/S-007|example\.org/);
+    expect(JSON.stringify(await anna.progress())).not.toMatch(/st007|example\.org/);
     await remove(`seats/${trainee}`);
     expect(await act(1, 'restore')).toBe('ok');
     const instructor = new Instructor(server.url, await server.trainer.signIn(server.password));
@@ -83,7 +83,7 @@ describe.each(['SQLite', ...(hasPostgres() ? ['PostgreSQL'] : [])])('the history
     const gradebook = await course.gradebook();
     for (const sheet of ['grades', 'attempts', 'calculation'] as const) {
       const [header, first] = gradebookTables[sheet](gradebook);
-      expect([header?.at(-1), first?.at(-1)]).toEqual(['Student ID', 'S-007']);
+      expect([header?.at(-1), first?.at(-1)]).toEqual(['Student ID', 'st007']);
     }
   });
 
