@@ -106,7 +106,7 @@ it('a trainee who practices after a challenge has closed is not promised its poi
   client.close();
   const page = await newPage(browser);
   await page.goto(`${server.url}/#/class/${course.record.pin}?seat=${anna.token}`);
-  await page.getByText('70 points').first().waitFor();
+  await page.locator('.course-result', { hasText: '70%' }).waitFor();
   await page.getByRole('button', { name: /: Lab 1/ }).click();
   await page.getByRole('button', { name: 'Menu' }).click();
   await page.getByRole('link', { name: /debrief/i }).click();

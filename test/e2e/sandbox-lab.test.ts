@@ -4,7 +4,7 @@ import { newPage, pageProblems } from '../support/browser.ts';
 import { setUpServerAndBrowser } from '../support/class/browser-fixture.ts';
 import { CourseClient } from '../support/class/course.ts';
 import { InstructorClient } from '../support/class/instructor-client.ts';
-import { closeBriefing, joinClass, tabAndPress } from '../support/class/pages.ts';
+import { closeBriefing, findInMenu, joinClass, openCoursePage, tabAndPress } from '../support/class/pages.ts';
 import { blockRackScene } from '../support/screens/game-page.ts';
 import { findScreenProblems } from '../support/screens/screen-problems.ts';
 
@@ -53,9 +53,11 @@ it('turns a sandbox situation into a graded lab in a course', { timeout: 180_000
   await button(page, 'Add to course…').and(page.locator(':not([aria-disabled])')).press('Enter');
   await page.getByLabel('Password').fill(server.password);
   await page.keyboard.press('Enter');
-  await page.getByRole('radio', { name: /^Clustering/ }).press('Enter');
+  await page.getByRole('radio', { name: `Clustering (${course.record.pin})` }).press('Enter');
   await page.getByRole('link', { name: 'Open course' }).click();
-  await button(page, /^Start for everyone: Lab 2/).click();
+  await (await findInMenu(page, 'Lab 2', 'Start for everyone')).click();
+  await page.getByText('Open, current activity').waitFor();
+  await openCoursePage(page, 'Grades');
 
   const anna = await joinClass(await openPage(), server, course.record.pin, 'Anna');
   await button(anna, /^Enter lab: Lab 2/).click();
@@ -69,7 +71,7 @@ it('turns a sandbox situation into a graded lab in a course', { timeout: 180_000
   await unfinished.waitFor();
   await button(anna, 'Submit report').click();
   // Gold is worth 70 points, and the diagnosis the other 30.
-  await button(page, /^100%/).waitFor();
+  await button(page, /^100%:/).waitFor();
   await unfinished.waitFor({ state: 'detached', timeout: 3000 });
   // Anna's browser does not have the level, so it cannot store a practice run.
   await anna.getByRole('link', { name: 'View debrief' }).first().click();
