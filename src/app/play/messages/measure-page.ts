@@ -16,8 +16,8 @@ const TARGETS = '.coach-mark, .c-popover, [role=menu], .app-menu-list';
 const CONTAINERS = 'dialog, .c-dialog, .c-window, .c-popover, .wiring-panel, .room-tools, .top';
 const IN_USE = '[data-landmark=cart], dialog:modal, :is(a, button, input, select):focus:not(.message *)';
 const CONTROLS = `.top, .goal, .banners, .wrap-up, .tabs, .inspector, .stage-bar, .sound-captions, .c-taskbar, .c-dialog,
-  .c-menubar, .c-toolbar, .cluster-diagram > *, .room-tools > *, .challenge-top, .challenge-tabs,
-  [data-landmark=plate], [data-landmark=server]`;
+  .c-menubar, .c-toolbar, .c-tree [role=row], .cluster-diagram > *, .room-tools > *, .challenge-top,
+  .challenge-tabs, [data-landmark=plate], [data-landmark=server]`;
 const DISPLAYS = `[data-landmark=device], .cluster-hotspots, .cluster-hotspots > *, .phase-strip, .c-window,
   .wiring-panel, .side > :not(.side-rest), .side-rest > *, .challenge-results`;
 
