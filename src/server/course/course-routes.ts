@@ -101,12 +101,12 @@ function addRosterRoutes(app: FastifyInstance, { store, courses }: ServerService
     const course = await getEditable(courses, params.id);
     const {
       names,
-      details,
-      lockAdmission = locksAdmissionOnImport(course),
+      details = [],
+      lockAdmission = names.length > 0 && locksAdmissionOnImport(course),
     } = parseRequest(rosterRequestSchema, body);
     await courses.roster.add(course.id, names);
-    if (details !== undefined) await courses.roster.changeDetails(course.id, details);
-    if (lockAdmission && names.length > 0) await store.setLocked(course.id, true);
+    if (details.length > 0) await courses.roster.changeDetails(course.id, details);
+    if (lockAdmission && names.length + details.length > 0) await store.setLocked(course.id, true);
     return {};
   });
 

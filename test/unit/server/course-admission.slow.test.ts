@@ -21,6 +21,18 @@ it('admits only the roster after an import, unless the instructor keeps admissio
   expect([await outcomeOf(join('Spare')), await outcomeOf(join('Bert'))]).toEqual(['403 notOnRoster', 'ok']);
 });
 
+it('locks admission on request if an import only adds details, but not if it is empty', async () => {
+  const add = (body: object) =>
+    server.trainer.request('POST', `${course.path}/roster`, { names: [], ...body });
+  const details = [{ name: 'Anna', studentId: '007' }];
+  await add({ lockAdmission: true });
+  expect(await outcomeOf(join('Anna'))).toBe('ok');
+  await add({ details });
+  expect(await outcomeOf(join('Bert'))).toBe('ok');
+  await add({ details, lockAdmission: true });
+  expect(await outcomeOf(join('Spare'))).toBe('403 notOnRoster');
+});
+
 it('keeps the admission state of a course from an earlier release', async () => {
   await server.store.database.all(
     "update classes set settings = json_remove(settings, '$.course.gradingVersion')",
