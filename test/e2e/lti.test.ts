@@ -186,6 +186,8 @@ it("an instructor's launch opens the course's gradebook, after any problem with 
   platform.rejectionStatus = 0;
   await page.keyboard.press('Enter');
   await page.getByText('No undelivered grades remain').waitFor();
+  await page.getByRole('link', { name: 'Teach', exact: true }).press('Enter');
+  await page.getByText(/^Expires on /).waitFor();
   expect(pageProblems(page)).toEqual([]);
   await page.goto(address);
   await page.getByText('You could not be signed in.').waitFor();

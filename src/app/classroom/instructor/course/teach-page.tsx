@@ -31,6 +31,7 @@ export function TeachPage({ gradebook, send }: CoursePageProps) {
     return (
       <>
         <h1>{title}</h1>
+        <p className="class-quiet">{formatExpiry(course)}</p>
         <ActivityList gradebook={gradebook} send={send} />
       </>
     );
