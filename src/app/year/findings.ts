@@ -13,9 +13,8 @@ import {
 import { t } from '#i18n';
 import { describeFix, formatIncident } from './year-text.ts';
 
-/** Lists the remaining steps of the recovery from a failed RAID set (H-31 to H-33). */
-export function listRecoverySteps(world: World): readonly string[] {
-  const disks = listRaidDisks(world).flatMap((disk) => {
+function listDiskSteps(world: World): readonly string[] {
+  return listRaidDisks(world).flatMap((disk) => {
     const lun = disk.number;
     if (getRaidState(world, disk) === 'Failed') return t('year:recovery.raidFailed', { lun });
     const resources = rows(world, 'resource').filter(({ parameters }) => parameters.disk === disk.id);
@@ -26,7 +25,9 @@ export function listRecoverySteps(world: World): readonly string[] {
     const isRecognized = resources.some(({ parameters }) => isSignatureRecognized(world, parameters));
     return isRecognized ? [] : t('year:recovery.newSignature', values);
   });
-  if (disks.length > 0 || !world.events.some(({ type }) => type === 'raid.failed')) return disks;
+}
+
+function listRestoreSteps(world: World): readonly string[] {
   if (world.cluster?.quorumLog.state === 'missing') return [t('year:recovery.noQuorumLog')];
   return rows(world, 'evs')
     .flatMap((evs) =>
@@ -36,6 +37,15 @@ export function listRecoverySteps(world: World): readonly string[] {
       ),
     )
     .map(({ store }) => t('year:recovery.noDatabase', { store: store.name }));
+}
+
+/** Lists the remaining steps of the recovery from a failed RAID set (H-31 to H-33). */
+export function listRecoverySteps(world: World): readonly string[] {
+  const disks = listDiskSteps(world);
+  if (disks.length > 0) return disks;
+  const restores = listRestoreSteps(world);
+  // A year's event list is long, so it is searched only if data is missing.
+  return restores.length > 0 && world.events.some(({ type }) => type === 'raid.failed') ? restores : [];
 }
 
 /** Lists the damage that faults have done, which remains after they are repaired. */

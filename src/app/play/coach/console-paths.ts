@@ -9,71 +9,16 @@ import {
   rows,
 } from '#domain/selectors';
 import { t, translate } from '#i18n';
-import type { ConsoleId } from '#levels';
-
-/** A control to set in a dialog, identified by its label. It is skipped if it already has the right value. */
-type Control =
-  | {
-      readonly kind: 'text';
-      readonly label: string;
-      readonly value: string;
-      /** The wizard page title, for labels that appear on several pages. */
-      readonly page?: string;
-    }
-  | { readonly kind: 'address'; readonly label: string; readonly value: string }
-  | { readonly kind: 'choice'; readonly label: string; readonly value: string }
-  | { readonly kind: 'radio'; readonly label: string }
-  | { readonly kind: 'box'; readonly label: string; readonly isOn: boolean }
-  /** An item to move from the left list to the right list. */
-  | { readonly kind: 'take'; readonly value: string }
-  /** Text to type and then add to a list with a button. */
-  | { readonly kind: 'add'; readonly label: string; readonly value: string; readonly button: string }
-  /** A list item whose button opens a child dialog. It is skipped once the parent dialog shows the value. */
-  | { readonly kind: 'open'; readonly line: string; readonly button: string; readonly value: string };
-
-/** A dialog control that the coach asks the trainee to set, and the reason for its value, if it has its own. */
-export type GuidedField = Control & { readonly why?: string | undefined };
-
-/** The Start menu folder of each console. */
-export const startMenuFolderByConsole = {
-  'cluster-administrator': 'administrativeTools',
-  'disk-management': 'administrativeTools',
-  'users-and-computers': 'administrativeTools',
-  'network-connections': 'controlPanel',
-  'windows-components': 'controlPanel',
-  'exchange-setup': 'exchangeCd',
-  'exchange-service-pack': 'exchangeCd',
-} as const satisfies { readonly [C in ConsoleId]?: string };
-
-/** The navigation steps that issue a command from a server's desktop. */
-export interface ConsolePath {
-  readonly node: string;
-  readonly console: keyof typeof startMenuFolderByConsole;
-  /** The reason for the values in `fields`, if the command's own reason does not cover them. */
-  readonly valuesReason?: string | undefined;
-  /** The title of a dialog that precedes the path and only needs to be confirmed. */
-  readonly connectDialog?: string;
-  /** Tree items to expand first, in order. */
-  readonly expand?: readonly string[];
-  /** Tree and list items to select, in order. */
-  readonly select?: readonly string[];
-  /** A folder to select first if a selected list item would receive the command instead of the tree item. */
-  readonly parentFolder?: string;
-  /** The menu bar item, followed by the commands to choose. */
-  readonly menu?: readonly string[];
-  /** The titles of the dialogs that are expected along this path. */
-  readonly dialogs: readonly string[];
-  readonly fields?: readonly GuidedField[];
-  /** Text that identifies a confirmation prompt to answer with Yes or OK. */
-  readonly question?: string;
-}
+import type { ConsolePath, GuidedField } from './console-path-model.ts';
 
 type PathBuilder<T extends CommandType> = (command: CommandOf<T>, world: World) => ConsolePath | null;
 
 /** Builds a path through Cluster Administrator on the first cluster node. */
 function clusterPath(
   world: World,
-  path: Pick<ConsolePath, 'valuesReason' | 'select' | 'menu' | 'fields' | 'question'> & { title: string },
+  path: Pick<ConsolePath, 'valuesReason' | 'expand' | 'select' | 'menu' | 'fields' | 'question'> & {
+    title: string;
+  },
 ) {
   const { title, ...rest } = path;
   const node = rows(world, 'node').find(({ clusterMember }) => clusterMember)?.name ?? '';
@@ -333,18 +278,16 @@ const paths: { readonly [T in CommandType]?: PathBuilder<T> } = {
     }),
   setNetworkProperties: ({ network, role }, world) =>
     role === 'all' || role === 'internal'
-      ? {
-          ...clusterPath(world, {
-            title: t('consoles-cluadmin:properties.title', { name: network }),
-            select: [t('consoles-cluadmin:folder.networks'), network],
-            menu: file(t('consoles-cluadmin:menu.properties')),
-            fields: [
-              { kind: 'box', label: t('consoles-cluadmin:properties.enableNetwork'), isOn: true },
-              { kind: 'radio', label: t(`consoles-cluadmin:role.${role}`) },
-            ],
-          }),
+      ? clusterPath(world, {
+          title: t('consoles-cluadmin:properties.title', { name: network }),
           expand: [t('consoles-cluadmin:folder.configuration')],
-        }
+          select: [t('consoles-cluadmin:folder.networks'), network],
+          menu: file(t('consoles-cluadmin:menu.properties')),
+          fields: [
+            { kind: 'box', label: t('consoles-cluadmin:properties.enableNetwork'), isOn: true },
+            { kind: 'radio', label: t(`consoles-cluadmin:role.${role}`) },
+          ],
+        })
       : null,
   resumeNode: ({ node }, world) =>
     clusterPath(world, { title: '', select: [node], menu: file(t('consoles-cluadmin:menu.resumeNode')) }),

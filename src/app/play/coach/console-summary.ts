@@ -1,5 +1,5 @@
 import { t } from '#i18n';
-import { type ConsolePath, type GuidedField, startMenuFolderByConsole } from './console-paths.ts';
+import { type ConsolePath, type GuidedField, startMenuFolderByConsole } from './console-path-model.ts';
 import type { GuidedValue, Summary } from './guidance.ts';
 
 export const getConsoleTitle = ({ console }: ConsolePath): string =>

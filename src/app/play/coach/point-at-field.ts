@@ -1,6 +1,6 @@
 import { t } from '#i18n';
 import { isElementInteractive } from '../messages/page-geometry.ts';
-import type { ConsolePath, GuidedField } from './console-paths.ts';
+import type { ConsolePath, GuidedField } from './console-path-model.ts';
 import { summarizeDialog, withoutColon } from './console-summary.ts';
 import { elementText, type Guidance, pointAtControl } from './guidance.ts';
 

@@ -1,7 +1,8 @@
 import type { Command, World } from '#domain';
 import { t } from '#i18n';
 import { elementBounds, isElementInteractive } from '../messages/page-geometry.ts';
-import { type ConsolePath, findConsolePath } from './console-paths.ts';
+import type { ConsolePath } from './console-path-model.ts';
+import { findConsolePath } from './console-paths.ts';
 import {
   getConsoleTitle,
   listStartMenuEntries,

@@ -1,6 +1,6 @@
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import { type ClassRecord, type CoursePlan, MAX_RETENTION_DAYS } from '#classroom';
+import type { ClassRecord, CoursePlan } from '#classroom';
 import { ApiErrorNotice } from '../../../platform/api/api-error-notice.tsx';
 import type { ApiError } from '../../../platform/api/api-request.ts';
 import { hrefOf } from '../../../platform/routes/route.ts';
@@ -8,13 +8,13 @@ import { navigate } from '../../../platform/routes/use-route.ts';
 import { useServices } from '../../../platform/services.ts';
 import { ActionButton, LinkButton } from '../../../shell/controls/button.tsx';
 import { Card } from '../../../shell/controls/card.tsx';
-import { InputField } from '../../../shell/controls/field.tsx';
 import { Form } from '../../../shell/controls/form.tsx';
 import { downloadText } from '../../../shell/download.ts';
 import { LoadingScreen } from '../../../shell/loading-screen.tsx';
 import { ClassUnavailablePage } from '../class-unavailable-page.tsx';
 import { NameField } from '../form-controls.tsx';
 import { useInstructorApi, useInstructorQuery } from '../instructor-api.ts';
+import { RetentionDaysField } from '../retention/retention-controls.tsx';
 import { catalogSchema } from './instructor-schemas.ts';
 import { EMPTY_PLAN, NEW_COURSE_ID, storeDraft, usePlanDraft } from './plan-draft.ts';
 import { PlanEditor } from './plan-editor.tsx';
@@ -99,15 +99,7 @@ function CreateForm({
     <Card as={Form} className="course-panel" onSubmit={submit}>
       <div className="form-columns">
         <NameField label={t('plan.name')} value={plan.title} onChange={onTitle} />
-        <InputField
-          label={t('retention.days')}
-          name="days"
-          type="number"
-          required
-          min={1}
-          max={MAX_RETENTION_DAYS}
-          defaultValue={DEFAULT_KEPT_DAYS}
-        />
+        <RetentionDaysField defaultValue={DEFAULT_KEPT_DAYS} />
       </div>
       <ApiErrorNotice problem={problem} />
       <div className="app-row">

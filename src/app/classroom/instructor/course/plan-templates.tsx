@@ -78,18 +78,21 @@ export function PlanTemplates({ catalog, plan, onPlan }: TemplateProps & { reado
           onChange={(id) => select(options.find((one) => one.id === id))}
         />
       )}
-      <PlanFileField catalog={catalog} onPlan={onPlan} />
+      <PlanFileField catalog={catalog} levelIds={choices.lab.map(({ id }) => id)} onPlan={onPlan} />
     </SectionCard>
   );
 }
 
-function PlanFileField({ catalog, onPlan }: TemplateProps) {
+function PlanFileField({
+  catalog,
+  levelIds,
+  onPlan,
+}: TemplateProps & { readonly levelIds: readonly string[] }) {
   const {
     t,
     i18n: { language },
   } = useTranslation('courses');
   const { storage } = useServices();
-  const levelIds = useLevelChoices(catalog.levels).map((level) => level.id);
   const [errors, setErrors] = useState<readonly LevelError[]>([]);
   const read = async (input: HTMLInputElement) => {
     const [file] = input.files ?? [];

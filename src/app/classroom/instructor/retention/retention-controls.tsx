@@ -78,6 +78,22 @@ export function RecordMenu({
   );
 }
 
+/** The form field `days`, which sets how long a course or class is kept. */
+export function RetentionDaysField(props: { readonly defaultValue: number; readonly hint?: string }) {
+  const { t } = useTranslation('courses');
+  return (
+    <InputField
+      label={t('retention.days')}
+      name="days"
+      type="number"
+      required
+      min={1}
+      max={MAX_RETENTION_DAYS}
+      {...props}
+    />
+  );
+}
+
 function RetentionDialog({ record, send, onClose }: RetentionProps & { readonly onClose: () => void }) {
   const { t } = useTranslation('courses');
   const daysLeft = Math.round((getExpiryTime(record) - Date.now()) / DAY_MS);
@@ -85,16 +101,7 @@ function RetentionDialog({ record, send, onClose }: RetentionProps & { readonly 
     send('POST', `classes/${record.id}/retention`, { keptDays: Number(form.get('days')) });
   return (
     <ApiFormDialog title={t('retention.change')} submitLabel={t('save')} onSubmit={save} onClose={onClose}>
-      <InputField
-        label={t('retention.days')}
-        hint={t('retention.hint')}
-        name="days"
-        type="number"
-        required
-        min={1}
-        max={MAX_RETENTION_DAYS}
-        defaultValue={Math.max(daysLeft, MIN_SUGGESTED_DAYS)}
-      />
+      <RetentionDaysField hint={t('retention.hint')} defaultValue={Math.max(daysLeft, MIN_SUGGESTED_DAYS)} />
     </ApiFormDialog>
   );
 }

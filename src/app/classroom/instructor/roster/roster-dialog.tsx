@@ -22,6 +22,14 @@ type Input = Result<RosterSource, RosterError> | null;
 
 const NO_EDITS: RowEdits = new Map();
 
+/** Reads the names and their details, which do not depend on the instructor's edits to single rows. */
+function readInput(input: Input, choices: RosterChoices) {
+  const reading = input?.ok ? interpretRoster(input.value, choices) : null;
+  const rows = reading?.rows.ok ? reading.rows.value : [];
+  const detailColumns = choices.detailColumns ?? proposeDetailColumns(rows, reading?.settings.headerRow ?? 0);
+  return { reading, detailColumns, detailedRows: readDetails(rows, detailColumns) };
+}
+
 /** Adds pasted or imported names to a course, after the instructor has checked how they are read. */
 export function RosterDialog(props: {
   readonly gradebook: Gradebook;
@@ -34,11 +42,9 @@ export function RosterDialog(props: {
   const [choices, setChoices] = useState<RosterChoices>({});
   const [edits, setEdits] = useState(NO_EDITS);
   const [lockAdmission, setLockAdmission] = useState(locksAdmissionOnImport(course.settings.course ?? {}));
-  const reading = useMemo(() => (input?.ok ? interpretRoster(input.value, choices) : null), [input, choices]);
+  const { reading, detailColumns, detailedRows } = useMemo(() => readInput(input, choices), [input, choices]);
   const knownNames = trainees.map(({ name }) => name);
-  const read = reading?.rows.ok ? reading.rows.value : [];
-  const detailColumns = choices.detailColumns ?? proposeDetailColumns(read, reading?.settings.headerRow ?? 0);
-  const rows = selectRows(separateNamesakes(readDetails(read, detailColumns), trainees), knownNames, edits);
+  const rows = selectRows(separateNamesakes(detailedRows, trainees), knownNames, edits);
   const names = listNames(rows);
   const details = listNewDetails(rows, trainees);
   const changes = Math.max(names.length, details.length);
