@@ -1,5 +1,7 @@
+import { join } from 'node:path';
 import type { Locator, Page } from 'playwright-core';
 import { expect, it, onTestFinished } from 'vitest';
+import { openSqlite } from '#server';
 import { getBuiltInLevel } from '../levels/support.ts';
 import { newPage, pageProblems } from '../support/browser.ts';
 import { setUpServerAndBrowser } from '../support/class/browser-fixture.ts';
@@ -19,11 +21,21 @@ import {
 import { findScreenProblems } from '../support/screens/screen-problems.ts';
 
 const CASE = '28-the-red-light';
+/** A restart with this seed draws a different cause. With the same cause, the diagnosis would stay forfeited. */
+const SEED = 1;
 const fixture = setUpServerAndBrowser();
 
 const button = (within: Page | Locator, name: string | RegExp) => within.getByRole('button', { name });
 const expectClean = async (page: Page, screen: string, part?: string) =>
   expect(await findScreenProblems(page, screen, part)).toEqual([]);
+
+/** Creates a trainee's seat in a lab, and replaces the server's random seed. */
+async function createSeededSeat(trainee: CourseTrainee, labId = ''): Promise<void> {
+  await trainee.enter(labId);
+  const database = openSqlite(join(fixture.folder, 'classes.db'));
+  await database.queries.updateTable('seats').set({ seed: SEED }).where('class', '=', labId).execute();
+  await database.close();
+}
 
 /** Checks that the debrief and solo play are blocked, except while the lab is closed. */
 async function expectSealedWhileOpen(anna: Page, course: CourseClient): Promise<void> {
@@ -136,7 +148,9 @@ it('a graded case warns before it costs points, and the instructor adjusts and e
   await course.setState(1, 'open');
   const anna = await joinClass(await newPage(browser), server, course.record.pin, 'Anna');
   const code = (await anna.locator('.course-code code').textContent()) ?? '';
-  await tabAndPress(button(anna, /^Enter lab: Lab 1/));
+  const elsewhere = await CourseTrainee.join(server.url, course.record.pin, 'Anna', code);
+  await createSeededSeat(elsewhere, course.activities[0]);
+  await tabAndPress(button(anna, /: Lab 1/));
   await closeBriefing(anna);
   const dialog = anna.getByRole('dialog');
 
@@ -164,7 +178,6 @@ it('a graded case warns before it costs points, and the instructor adjusts and e
     .toMatchObject([{ ending: 'restarted', hasSeenAnswer: true }, { doubt: null }]);
   await expectSealedWhileOpen(anna, course);
 
-  const elsewhere = await CourseTrainee.join(server.url, course.record.pin, 'Anna', code);
   await elsewhere.play(course.activities[1], 1, true);
   await anna.goto(`${server.url}/#/class/${course.record.pin}`);
   const instructor = await signInAsInstructor(browser, server);
