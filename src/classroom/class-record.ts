@@ -1,3 +1,4 @@
+import type { TeamSize } from './team/roles.ts';
 import type { YearSettings } from './year-activity.ts';
 
 /** The rules for selecting the attempt that is graded. */
@@ -118,6 +119,8 @@ export interface ClassSettings {
   readonly isChallenge?: true;
   /** Present if the level is a year in production. */
   readonly year?: YearSettings;
+  /** Present if the lab is played in teams. */
+  readonly teamSize?: TeamSize | undefined;
   /** The level's title, by language. */
   readonly levelTitles: Readonly<Record<string, string>>;
   /** Whether all trainees share one seed or each has a different one. */

@@ -4,6 +4,7 @@ import { count, createTextLineSchema, hash, MAX_DISPLAY_NAME_LENGTH, MAX_TEXT_LE
 import { requestIdSchema } from './requests.ts';
 import { retentionDaysSchema } from './retention.ts';
 import { traineeDetailsSchema } from './roster.ts';
+import { teamSizes } from './team/roles.ts';
 
 export const MAX_COURSE_ACTIVITIES = 80;
 export const MAX_QUIZ_QUESTIONS = 60;
@@ -61,6 +62,9 @@ const labFields = {
   fixedSeed: z
     .optional(z.boolean())
     .check(z.describe('`true` keeps the seed on a restart, which otherwise draws a new one.')),
+  teams: z
+    .optional(z.literal(teamSizes))
+    .check(z.describe('The team size for a case or shift. It changes the default weight to 0.')),
   attempts: z.optional(upTo(MAX_ATTEMPT_LIMIT)).check(z.describe('The attempt limit.')),
 };
 

@@ -186,6 +186,34 @@ export { getRoundSeed, getRunSeed, type Round } from './round.ts';
 export { getCanceledCommandNumbers } from './scheduled-commands.ts';
 export { findSimilarNames, toPlainLetters, toSimilarityKeys } from './similar-names.ts';
 export {
+  divideIntoTeams,
+  getCommandRole,
+  isCommandInRoles,
+  listPerformedRoles,
+  parseTeamActor,
+  type Teammate,
+  type TeamRole,
+  type TeamSize,
+  teamRoles,
+  teamSizes,
+} from './team/roles.ts';
+export { getTeamDisconnectReason, TeamConnection, type TeamTransport } from './team/team-connection.ts';
+export {
+  MAX_SHARED_OUTPUT_LENGTH,
+  MAX_TEAM_MESSAGE_LENGTH,
+  TEAM_POLL_MS,
+  type TeamAction,
+  type TeamCursor,
+  type TeamEvent,
+  type TeammateStatus,
+  type TeamUpdate,
+  type TeamVisit,
+  teamEventRequestSchema,
+  teamUpdateRequestSchema,
+  teamVisitRequestSchema,
+} from './team/team-messages.ts';
+export { type DeferredResult, TeamRun } from './team/team-run.ts';
+export {
   computeTotal,
   determineGrade,
   getCountedWeight,

@@ -4,6 +4,7 @@ import type { CommandLogEntry } from '#kernel';
 import type { AttemptResult, VerificationFailure } from './attempt-result.ts';
 import type { DeskProgress } from './desk-progress.ts';
 import { count, createTextLineSchema, hash, id, MAX_TEXT_LENGTH } from './fields.ts';
+import type { Teammate } from './team/roles.ts';
 
 /** The default size limit for a client's WebSocket message or HTTP body. Longer logs are sent in chunks. */
 export const MAX_CLIENT_MESSAGE_LENGTH = 64_000;
@@ -193,6 +194,8 @@ export interface DeskOverview {
   readonly id: string;
   readonly name: string;
   readonly seed: number;
+  /** Present if the desk belongs to a team. */
+  readonly members?: readonly Teammate[];
   /** Whether another browser has requested this seat. */
   readonly isAskedFor: boolean;
   /**

@@ -26,7 +26,15 @@ export interface ClassLabDefinition
   extends ActivityFields,
     Pick<
       ClassSettings,
-      'levelId' | 'levelHash' | 'levelDigest' | 'simVersion' | 'isCase' | 'isChallenge' | 'year' | 'clock'
+      | 'levelId'
+      | 'levelHash'
+      | 'levelDigest'
+      | 'simVersion'
+      | 'isCase'
+      | 'isChallenge'
+      | 'year'
+      | 'clock'
+      | 'teamSize'
     > {
   readonly kind: 'lab';
   readonly options?: LabOptions;

@@ -36,6 +36,7 @@ import { addTraineeSeatRoutes } from './seat-routes.ts';
 import type { ServerServices } from './services.ts';
 import type { StallMonitor } from './stall-monitor.ts';
 import type { ClassStore } from './store/class-store.ts';
+import { addTeamRoutes } from './team/team-routes.ts';
 import type { VerifierProcess } from './verifier/verifier-process.ts';
 
 export interface ClassServerOptions extends HttpOptions {
@@ -136,6 +137,7 @@ async function addApiRoutes(app: FastifyInstance, services: ServerServices): Pro
   addHealthRoute(app, store.database);
   addSignInRoutes(app, accounts, passwordGuesses);
   addTraineeSeatRoutes(app, services);
+  addTeamRoutes(app, services);
   addTraineeCourseRoutes(app, services);
   addCandidateRoutes(app, services);
   addCertificateRoutes(app, store, { exams, marks: grader, key });

@@ -19,6 +19,9 @@ import { getStanding } from './store/checkpoints.ts';
 import type { ClassStore } from './store/class-store.ts';
 import type { LogChunk } from './store/log-chunks.ts';
 import type { ReportedDeskState } from './store/tables.ts';
+import { findRejectedChunks } from './team/admit-chunks.ts';
+import { isTeamLab } from './team/team-seats.ts';
+import { announceTeamChange } from './team/team-service.ts';
 
 /** Log chunks that arrive within this interval are written in one transaction. */
 const BATCH_MS = 15;
@@ -30,6 +33,8 @@ interface Client {
   /** The connection ID. It is published so that other servers drop older connections to the same seat. */
   readonly id: string;
   seat: SeatIn<Lab> | null;
+  /** The hash of the token with which a team's host connected. Null for any other desk. */
+  hostToken: string | null;
   /** The number of the last instructor command that was sent. */
   sent: number;
   kept: LogAck;
@@ -79,6 +84,7 @@ export class DeskSocketServer {
       socket,
       id: newId(),
       seat: null,
+      hostToken: null,
       sent: 0,
       kept: { attempt: 1, seq: 0 },
       heard: Date.now(),
@@ -141,6 +147,7 @@ export class DeskSocketServer {
     if (!isLabSeat(seat)) return send(client, { t: 'over', why: 'unknown' });
     if (hello.simVersion !== simVersion) return send(client, { t: 'over', why: 'reload' });
     client.seat = seat;
+    client.hostToken = isTeamLab(seat.class) ? token : null;
     client.sent = hello.have;
     const { attempt = 1, seq = 0 } = state ?? {};
     client.kept = { attempt, seq };
@@ -187,12 +194,14 @@ export class DeskSocketServer {
     const batch = this.waiting;
     this.waiting = [];
     try {
-      await this.store.addChunks(batch.map(({ piece }) => piece));
-      for (const { line: client, piece } of batch) {
-        send(client, { t: 'kept', attempt: piece.attempt, seq: piece.seq });
-        if (client.seat !== null && (piece.isFinished || piece.isNewAttempt))
-          this.onAttemptEnded(client.seat, piece);
-      }
+      const chunks = batch.map(({ piece }) => piece);
+      const fromTeams = batch.flatMap(({ line: { hostToken: token }, piece }) =>
+        token === null ? [] : { piece, token },
+      );
+      const rejected = await this.store.addChunks(chunks, (db) => findRejectedChunks(db, fromTeams));
+      for (const { line: client, piece } of batch)
+        if (rejected.has(piece)) send(client, { t: 'over', why: 'unknown' });
+        else this.acknowledge(client, piece);
     } catch (error) {
       const failed = new Set(batch.map(({ line: client }) => client));
       this.log.error(
@@ -204,6 +213,13 @@ export class DeskSocketServer {
       for (const { socket } of failed) socket.close(1013, 'not kept');
     }
     this.writing = this.waiting.length > 0 ? this.write() : null;
+  }
+
+  private acknowledge(client: Client, piece: LogChunk): void {
+    send(client, { t: 'kept', attempt: piece.attempt, seq: piece.seq });
+    if (client.hostToken !== null) void announceTeamChange(this.store, piece.seat);
+    if (client.seat !== null && (piece.isFinished || piece.isNewAttempt))
+      this.onAttemptEnded(client.seat, piece);
   }
 
   private deliverCommands(classId: string): void {

@@ -23,6 +23,7 @@ import { type ById, HttpError, parseRequest } from './requests.ts';
 import type { ServerServices } from './services.ts';
 import type { ClassStore } from './store/class-store.ts';
 import { readSeatLevel } from './store/seat-levels.ts';
+import { findTeammates } from './team/team-seats.ts';
 
 /** How long the live overview waits for verification, so that one slow run does not freeze the table. */
 const LIVE_WAIT_MS = 400;
@@ -134,7 +135,12 @@ export function addSeatManagementRoutes(app: FastifyInstance, store: ClassStore)
       const state = await store.state(seat.id);
       const after = Number(query.attempt) === state?.attempt ? Number(query.seq) || 0 : 0;
       const entries = state === null ? [] : (await store.run(seat.id, state, after)).entries;
-      return { seat: withRunSeed(seat, state ?? {}), state, entries };
+      return {
+        seat: withRunSeed(seat, state ?? {}),
+        state,
+        entries,
+        members: await findTeammates(store.db, seat),
+      };
     },
   );
 
@@ -146,7 +152,8 @@ export function addSeatManagementRoutes(app: FastifyInstance, store: ClassStore)
       const states = [...(await store.pastStates(seat.id, 1, current.attempt)), current];
       const state = states.find(({ attempt }) => attempt === Number(params.attempt));
       if (state === undefined) throw new HttpError(404, 'noSeat');
-      return { seat: withRunSeed(seat, state), state, entries: (await store.run(seat.id, state)).entries };
+      const { entries } = await store.run(seat.id, state);
+      return { seat: withRunSeed(seat, state), state, entries, members: await findTeammates(store.db, seat) };
     },
   );
 }

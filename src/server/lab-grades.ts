@@ -48,13 +48,13 @@ export function scoreAttempt({ grading, isCase }: Lab, result: AttemptResult): A
   return { ...result, score: { ...score, points: getMedalPoints(score.points) + diagnosis, diagnosis } };
 }
 
-/** Grades the work of a lab's seats at the wall-clock time `now`. */
+/** Grades the work of a lab's seats at the wall-clock time `now`. The grades are in the order of `work`. */
 export async function gradeLabWork(
   services: Services,
   lab: Lab,
   work: readonly LabWork[],
   now: number,
-): Promise<ReadonlyMap<string, LabGrade>> {
+): Promise<readonly LabGrade[]> {
   const listTimes = ({ policy, gradedAt }: LabWork): readonly number[] => {
     const cutoff = getCutoff(policy) ?? Number.POSITIVE_INFINITY;
     return lab.grading?.version === 2
@@ -63,14 +63,12 @@ export async function gradeLabWork(
   };
   const runs = await gradeUnfinishedRuns(services, work, listTimes);
   const pointsOf = ({ counted }: LabGrade) => counted?.score?.points ?? -1;
-  return new Map(
-    work.map((one) => {
-      const best = [...new Set([getCutoff(one.policy), ...listTimes(one)])]
-        .map((time) => gradeUntil(lab, one, time, runs))
-        .reduce((kept, other) => (pointsOf(other) > pointsOf(kept) ? other : kept));
-      return [one.seat, { ...best, attempts: withUngradedReasons(best.attempts, one.policy) }];
-    }),
-  );
+  return work.map((one) => {
+    const best = [...new Set([getCutoff(one.policy), ...listTimes(one)])]
+      .map((time) => gradeUntil(lab, one, time, runs))
+      .reduce((kept, other) => (pointsOf(other) > pointsOf(kept) ? other : kept));
+    return { ...best, attempts: withUngradedReasons(best.attempts, one.policy) };
+  });
 }
 
 /** Grades the work that had arrived by a time, or all of it. */

@@ -9,6 +9,8 @@ import { waitForDesigns } from './design-wait.ts';
 import { listRemovedAnswers } from './history/removed-answers.ts';
 import type { ServerServices } from './services.ts';
 import { readSeatLevel } from './store/seat-levels.ts';
+import { isTeamLab } from './team/team-seats.ts';
+import { findMember, listMembers } from './team/team-store.ts';
 
 /** Returns a lab with the rule of its course and the adjustments for the trainee who has the seat. */
 async function personalize(
@@ -26,6 +28,23 @@ async function personalize(
   };
 }
 
+/** Returns a trainee's lab, and the seat that holds their run. A team has no real-time mode if any member is exempt. */
+async function findDesk(
+  services: ServerServices,
+  seat: SeatIn<Lab>,
+): Promise<{ readonly lab: Lab; readonly desk: SeatIn }> {
+  const { store } = services;
+  const lab = await personalize(services, seat);
+  const member = isTeamLab(lab) ? await findMember(store.db, 'id', seat.id) : undefined;
+  const desk = member && (await store.seatBy('id', member.team));
+  if (!desk) return { lab, desk: seat };
+  if (!lab.options?.realTime) return { lab, desk };
+  const members = await listMembers(store.db, member);
+  const labs = await Promise.all(members.map((one) => personalize(services, { ...seat, id: one.seat })));
+  const realTime = labs.every(({ options }) => options?.realTime);
+  return { lab: { ...lab, options: { ...lab.options, realTime } }, desk };
+}
+
 async function getOutlook(services: ServerServices, seat: string, lab: Lab) {
   const { parent, grading = {} } = lab;
   const reading = parent && readLabRecords(services, 'seat', seat);
@@ -37,27 +56,28 @@ async function getOutlook(services: ServerServices, seat: string, lab: Lab) {
 
 /** Returns whether the current attempt can be graded, how many attempts are left, and the rule. */
 export async function getSeatOutlook(services: ServerServices, seat: SeatIn<Lab>) {
-  const lab = await personalize(services, seat);
-  return { ...(await getOutlook(services, seat.id, lab)), rule: lab.grading?.rule };
+  const { lab, desk } = await findDesk(services, seat);
+  return { ...(await getOutlook(services, desk.id, lab)), rule: lab.grading?.rule };
 }
 
 /** Returns everything that a browser needs to continue a trainee's lab, and whether the attempt can be graded. */
 export async function openLabSeat(services: ServerServices, seat: SeatIn<Lab>) {
   const { store } = services;
-  const lab = await personalize(services, seat);
-  const state = await store.state(seat.id);
+  const { lab, desk } = await findDesk(services, seat);
+  const state = await store.state(desk.id);
   const run =
-    state === null ? { simVersion, entries: [], now: 0, hash: null } : await store.run(seat.id, state);
+    state === null ? { simVersion, entries: [], now: 0, hash: null } : await store.run(desk.id, state);
   const { attempt = 1, round, seedRound, hasSeenAnswer, seenAnswers } = state ?? {};
   return {
-    seat: toSeatRecord({ ...seat, class: lab }),
+    seat: toSeatRecord({ ...seat, seed: desk.seed, class: lab }),
     level: await readSeatLevel(store, seat),
     kept: { attempt, seq: run.entries.length },
     round,
     seedRound,
     hasSeenAnswer,
     seenAnswers: mergeAnswerKeys(seenAnswers, await listRemovedAnswers(store, seat)),
+    isFinished: state?.isFinished,
     ...run,
-    ...(await getOutlook(services, seat.id, lab)),
+    ...(await getOutlook(services, desk.id, lab)),
   };
 }

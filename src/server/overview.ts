@@ -13,6 +13,7 @@ import { DESIGN_WAIT_MS } from './design-wait.ts';
 import { scoreAttempt } from './lab-grades.ts';
 import type { ClassStore } from './store/class-store.ts';
 import type { ReportedDeskState } from './store/tables.ts';
+import { listDeskSeats } from './team/team-seats.ts';
 import type { VerifierProcess } from './verifier/verifier-process.ts';
 
 /** Provides a class's desk overviews and injectable faults, which are computed by replaying the logs. */
@@ -33,7 +34,7 @@ export class ClassOverviewService {
    */
   async desks(classId: string, maxWaitMs?: number): Promise<readonly DeskOverview[]> {
     const [seats, states, requested] = await Promise.all([
-      this.store.seatsOf(classId),
+      listDeskSeats(this.store, classId),
       this.store.states(classId),
       this.store.requestedSeats(classId),
     ]);
@@ -66,7 +67,7 @@ export class ClassOverviewService {
 
   /** Returns the names of the trainees, among these seats or all, whom an immediate fault would affect. */
   async playing(classId: string, seats: readonly string[]): Promise<readonly string[]> {
-    const [all, states] = await Promise.all([this.store.seatsOf(classId), this.store.states(classId)]);
+    const [all, states] = await Promise.all([listDeskSeats(this.store, classId), this.store.states(classId)]);
     return all
       .filter(
         ({ id }) => (seats.length === 0 || seats.includes(id)) && isRunInProgress(states.get(id), Date.now()),
@@ -97,13 +98,14 @@ const isOutdated = ({ row, attempts }: DeskOverview, state: ReportedDeskState): 
   row?.outcome === 'running' ? state.isFinished === true : attempts.at(-1)?.attempt !== state.attempt;
 
 function deskOf(
-  seat: SeatIn,
+  seat: SeatIn & Pick<DeskOverview, 'members'>,
   state: ReportedDeskState | undefined,
   attempts: readonly AttemptResult[],
 ): Omit<DeskOverview, 'isAskedFor'> {
   return {
     id: seat.id,
     name: seat.name,
+    ...(seat.members && { members: seat.members }),
     seed: isLabSeat(seat) ? getRunSeed(seat.seed, seat.class, state) : seat.seed,
     heard: state?.heard ?? null,
     acted: state?.acted ?? null,

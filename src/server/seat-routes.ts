@@ -9,6 +9,7 @@ import { getSeatOutlook, openLabSeat } from './lab-seat.ts';
 import { getBearerToken, HttpError, parseRequest } from './requests.ts';
 import { constantTimeEquals, hashToken, newId, SEED_UPPER_BOUND } from './secrets.ts';
 import type { ServerServices } from './services.ts';
+import { isTeamLab } from './team/team-seats.ts';
 
 /**
  * Adds the route for joining by PIN. A taken name only requests that seat, which the instructor can grant.
@@ -38,7 +39,7 @@ function addJoinRoute(app: FastifyInstance, { store, exams, courses }: ServerSer
       const match = await store.classBy('pin', pin);
       if (match === null) return null;
       // Trainees enter an activity only through its course, and an LMS course only through the LMS.
-      return (match.kind === 'course' ? match.isLms : match.parent) ? null : match;
+      return (match.kind === 'course' ? match.isLms : match.parent || isTeamLab(match)) ? null : match;
     });
     if (found.kind === 'course') return { token: await joinCourse(request, found, join), isTaken: false };
     const { id: classId, seeds, isLocked } = found;

@@ -64,6 +64,8 @@ export interface ObjectiveTracker {
   /** Reveals the objective's next hint. Returns false if there are no more. */
   revealHint(objective: string): boolean;
   revealMissingParts(objective: string): void;
+  /** Reveals the hints that a teammate has seen. The arguments are an entry of their `shown`. */
+  revealUpTo(key: string, count: number): void;
   subscribe(listener: () => void): () => void;
   /** Returns the number of revealed hints per objective, for storing with the run. */
   shown(): Readonly<Record<string, number>>;
@@ -118,6 +120,9 @@ export function createObjectiveTracker(
       return true;
     },
     revealMissingParts: (objective) => reveal(getMissingKey(getHintKey(session.frame().world, objective)), 1),
+    revealUpTo: (key, count) => {
+      if (count > (revealed.get(key) ?? 0)) reveal(key, count);
+    },
     subscribe: (listener) => {
       listeners.add(listener);
       return () => listeners.delete(listener);

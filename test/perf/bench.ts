@@ -12,6 +12,7 @@ import { gradebookBenchmark } from './sections/gradebook.ts';
 import { roomRenderingBenchmark } from './sections/room-frames.ts';
 import { roomStartupBenchmark } from './sections/room-start.ts';
 import { debriefAnalysisBenchmark } from './sections/spared.ts';
+import { teamsBenchmark } from './sections/teams.ts';
 import { verificationBenchmark } from './sections/verification.ts';
 import { yearBenchmark } from './sections/year.ts';
 
@@ -28,6 +29,7 @@ const SECTIONS: readonly BenchSection[] = [
   classroomBenchmark,
   largeClassBenchmark,
   verificationBenchmark,
+  teamsBenchmark,
   gradebookBenchmark,
   roomStartupBenchmark,
   roomRenderingBenchmark,

@@ -31,6 +31,7 @@ export function describeActivity(activity: Activity, course: Course | null): Cou
     settings: {
       ...schedule,
       ...options,
+      ...(kind === 'lab' && { teams: activity.teamSize }),
       weight: grading.weight,
       attempts: grading.attemptLimit,
       dueAt: grading.dueAt,

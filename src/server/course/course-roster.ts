@@ -18,6 +18,8 @@ import { derivePassword, hashToken, newId, SEED_UPPER_BOUND } from '../secrets.t
 import { type ClassStore, type SeatLinks, toNameColumns } from '../store/class-store.ts';
 import { inBatches } from '../store/database.ts';
 import { insertForSeat } from '../store/insert-for-seat.ts';
+import { placeInTeams } from '../team/form-teams.ts';
+import { findMember, listTeams } from '../team/team-store.ts';
 import type { VerifierProcess } from '../verifier/verifier-process.ts';
 import { listActivitySeats } from './activity-seats.ts';
 import type { AdjustmentStore } from './adjustment-store.ts';
@@ -37,6 +39,9 @@ export interface Trainee {
 /** Numbers the second and later trainees with the same name. */
 export const numberName = (name: string, number: number): string =>
   number === 1 ? name.slice(0, MAX_DISPLAY_NAME_LENGTH) : withNameNumber(name, number);
+
+const deriveSeatId = (activityId: string, traineeId: string): string =>
+  hashToken(`${activityId} ${traineeId}`);
 
 interface RosterServices {
   readonly store: ClassStore;
@@ -183,7 +188,23 @@ export class CourseRoster {
       if (isWorking({ now })) throw new HttpError(409, 'examInProgress');
     }
     const id = sittings[number - 1]?.seat ?? (await this.getOrAddSeat(trainee, activity, sittings, number));
+    const size = activity.kind === 'lab' ? activity.teamSize : undefined;
+    if (size !== undefined && (await findMember(this.store.db, 'id', id)) === undefined)
+      await placeInTeams(this.store.db, trainee.class, activityId, size, [id]);
     return { pin: activity.pin, token: this.tokenOf(id) };
+  }
+
+  /** Divides the trainees who have joined a course into teams, if the activity is a team lab that has none yet. */
+  async formTeams(course: Course, activity: Activity): Promise<void> {
+    if (activity.kind !== 'lab' || activity.teamSize === undefined) return;
+    if ((await listTeams(this.store.db, activity.id)).size > 0) return;
+    const seats: string[] = [];
+    for (const { id: trainee, name, hasJoined } of await this.list(course.id)) {
+      if (!hasJoined || (await this.adjustments.current(trainee, activity.id))?.isExcused) continue;
+      const id = deriveSeatId(activity.id, trainee);
+      if (await this.addSeat({ id, classId: activity.id, name }, { trainee })) seats.push(id);
+    }
+    await placeInTeams(this.store.db, course, activity.id, activity.teamSize, seats);
   }
 
   private async getOrAddSeat(
@@ -195,7 +216,7 @@ export class CourseRoster {
     // A seat that was loaded from an archive does not have the derived ID.
     const links = await listActivitySeats(this.store.db, 'trainee', trainee.id);
     const linkedId = links.find(({ classId }) => classId === activity.id)?.seat;
-    const firstId = linkedId ?? hashToken(`${activity.id} ${trainee.id}`);
+    const firstId = linkedId ?? deriveSeatId(activity.id, trainee.id);
     const previous = sittings.at(-1);
     const id = previous === undefined ? firstId : hashToken(`retake ${previous.seat}`);
     if (attempt !== sittings.length + 1 || previous?.begunAt === null) throw new HttpError(409, 'noAttempt');

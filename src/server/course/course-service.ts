@@ -1,4 +1,5 @@
 import {
+  type ActivitySettings,
   type ActivityUpdate,
   DAY_MS,
   type GradingRule,
@@ -14,6 +15,7 @@ import { HttpError } from '../requests.ts';
 import { newId } from '../secrets.ts';
 import { updateActivity, updateClass, updateCourse } from '../store/class-rows.ts';
 import type { ClassStore } from '../store/class-store.ts';
+import { selectKeyCopies } from '../store/removed-rows.ts';
 import type { VerifierProcess } from '../verifier/verifier-process.ts';
 import { isUnused } from './activity-seats.ts';
 import { AdjustmentStore } from './adjustment-store.ts';
@@ -109,6 +111,7 @@ export class CourseService {
   ): Promise<void> {
     const { store, sources } = this;
     const activity = await this.getActivity(course, id);
+    if (settings !== undefined) await this.checkTeamChange(activity, settings);
     const wasClosed = isClosed(activity);
     const closesUnused = state === 'closed' && (await isUnused(store, activity));
     const now = sources.exams.now();
@@ -126,12 +129,21 @@ export class CourseService {
     if (state !== undefined || settings !== undefined) await this.syncExamWindow(course, id);
     // Releasing an exam's review locks admission until the exam is closed and opened again.
     if (wasClosed && state !== undefined && state !== 'closed') await store.setLocked(id, false);
+    if (state !== undefined && state !== 'closed')
+      await this.roster.formTeams(course, await this.getActivity(course, id));
     await updateCourse(store.db, course.id, ({ activities, current }) => ({
       ...(state !== undefined && current?.id === id ? { current: null } : {}),
       ...(state === 'current' ? { current: { id, since: now } } : {}),
       ...(position === undefined ? {} : { activities: without(activities, id).toSpliced(position, 0, id) }),
     }));
     if (state === 'current') await this.openOptionalLabs(course, id);
+  }
+
+  /** Work cannot move between a trainee and a team, so the choice is fixed once the lab has seats. */
+  private async checkTeamChange(activity: Activity, { teams }: ActivitySettings): Promise<void> {
+    if (activity.kind !== 'lab' || activity.teamSize === teams) return;
+    const seats = this.store.db.selectFrom('seats').select('id').where(selectKeyCopies('class', activity.id));
+    if ((await seats.limit(1).executeTakeFirst()) !== undefined) throw new HttpError(409, 'teamsFixed');
   }
 
   /** Opens the optional labs that directly follow an activity. */

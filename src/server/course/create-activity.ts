@@ -36,6 +36,9 @@ export function withActivitySettings<Definition extends ActivityDefinition>(
 ): Definition {
   const { kind, grading, schedule } = activity;
   const { breakBefore, teaching } = chosen;
+  const teamSize = kind === 'lab' ? chosen.teams : undefined;
+  if (kind === 'lab' && teamSize && !activity.isCase)
+    throw new HttpError(400, 'teamsNeedCase', activity.levelId);
   const optional = (kind === 'lab' && chosen.optional) || undefined;
   const {
     hints = DEFAULT_LAB_OPTIONS.hints,
@@ -52,12 +55,15 @@ export function withActivitySettings<Definition extends ActivityDefinition>(
     schedule: { day, start, minutes: fixedMinutes ?? minutes, introduction, breakBefore, teaching, optional },
     grading: {
       ...grading,
-      weight,
+      weight: weight ?? (teamSize === undefined ? undefined : 0),
       dueAt,
       attemptLimit: kind === 'lab' ? attempts : undefined,
       review: kind === 'quiz' ? review : undefined,
     },
-    ...(kind === 'lab' && { options: { hints, coach, clusterView, realTime, answerHint, fixedSeed } }),
+    ...(kind === 'lab' && {
+      teamSize,
+      options: { hints, coach, clusterView, realTime, answerHint, fixedSeed },
+    }),
   };
 }
 

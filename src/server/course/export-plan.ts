@@ -24,6 +24,7 @@ async function toPlannedActivity(store: ClassStore, activity: Activity): Promise
         ...(activity.year && { design: activity.year.design }),
         ...schedule,
         ...activity.options,
+        teams: activity.teamSize,
         attempts: activity.grading?.attemptLimit,
         ...(lesson.length > 0 ? { lesson } : {}),
       };

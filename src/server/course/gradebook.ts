@@ -25,6 +25,7 @@ import { mapInSlices } from '../event-loop.ts';
 import { readHistory, readNamedHistory } from '../history/history-store.ts';
 import { gradeLabWork } from '../lab-grades.ts';
 import type { ServerServices } from '../services.ts';
+import { withRunSeats } from '../team/team-seats.ts';
 import { type ActivitySeat, listActivitySeats, listAttemptSeats } from './activity-seats.ts';
 import type { AdjustmentHistories } from './adjustment-store.ts';
 import { describeActivity, loadActivities } from './course-record.ts';
@@ -243,10 +244,11 @@ async function readLabCells(
   { services, historyOf, now }: GradebookContext,
   lab: Lab,
   { grading }: CourseActivity,
-  seats: readonly ActivitySeat[],
+  links: readonly ActivitySeat[],
   // Only a course can close a lab. Elsewhere, a trainee can leave a run for good at any time.
   gradesUnfinished = lab.parent === undefined,
 ): Promise<Column['cells']> {
+  const seats = await withRunSeats(services.store.db, lab, links);
   const [first, second] = seats;
   if (first === undefined) return new Map();
   const records = await (second === undefined
@@ -267,8 +269,8 @@ async function readLabCells(
   });
   const graded = await gradeLabWork(services, lab, work, now);
   return new Map(
-    work.map(({ trainee, policy: _, gradedAt: __, ...cell }) => {
-      const { attempts = [], counted } = graded.get(cell.seat) ?? {};
+    work.map(({ trainee, policy: _, gradedAt: __, ...cell }, index) => {
+      const { attempts = [], counted } = graded[index] ?? {};
       const percent = counted?.score?.points ?? null;
       return [trainee, { ...cell, attempts, counted: counted?.attempt ?? null, percent }];
     }),

@@ -2,6 +2,7 @@ import type { FastifyInstance } from 'fastify';
 import { removalOptionsSchema } from '#classroom';
 import { type ById, HttpError, parseRequest } from '../requests.ts';
 import type { ServerServices } from '../services.ts';
+import { listTraineeSeats } from '../team/team-seats.ts';
 import { getAuthorship } from './authorship.ts';
 import { findHistoryId, readNamedHistory } from './history-store.ts';
 import { voidKeptGrade } from './kept-grades.ts';
@@ -21,16 +22,21 @@ export function addHistoryRoutes(app: FastifyInstance, services: ServerServices)
     return findHistoryId(store, found);
   };
 
+  const listSeats = async (id: string) => {
+    const seat = await store.seatBy('id', id);
+    return seat === null ? [] : listTraineeSeats(store.db, seat);
+  };
+
   app.get<ById>('/seats/:id/removal', async ({ params }) => {
-    const seat = await store.seatBy('id', params.id);
-    if (seat === null || seat.class.kind === 'course') throw new HttpError(404, 'noSeat');
+    const [seat] = await listSeats(params.id);
+    if (seat === undefined || seat.class.kind === 'course') throw new HttpError(404, 'noSeat');
     return previewRemoval(services, { ...seat, class: seat.class });
   });
 
   app.delete<ById>('/seats/:id', async ({ params, query, instructor }) => {
     const options = parseRequest(removalOptionsSchema, query);
-    const seat = await store.seatBy('id', params.id);
-    if (seat !== null) await removeSeat(services, seat, options, await getAuthorship(services, instructor));
+    for (const seat of await listSeats(params.id))
+      await removeSeat(services, seat, options, await getAuthorship(services, instructor));
     return {};
   });
 

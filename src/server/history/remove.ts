@@ -15,6 +15,7 @@ import { exists, lockClass, updateCourse } from '../store/class-rows.ts';
 import type { ClassStore } from '../store/class-store.ts';
 import { DetachedRows } from '../store/detached-rows.ts';
 import { getRemovalPrefix, hideActivity, hideSeats } from '../store/removed-rows.ts';
+import { findRunSeat } from '../team/team-seats.ts';
 import {
   appendHistory,
   findCourseOf,
@@ -93,7 +94,7 @@ async function describeWorkRemoval(
     percent: asItStands[rule]?.percent ?? null,
     grades: asItStands,
     isStarted: started.includes(true) || undefined,
-    seenAnswers: (await store.state(id))?.seenAnswers,
+    seenAnswers: (await store.state(await findRunSeat(store.db, id)))?.seenAnswers,
     ...(hasGrade && { grade: choice === 'keep' ? ('kept' as const) : ('voided' as const) }),
   } as const;
 }

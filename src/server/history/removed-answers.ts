@@ -3,13 +3,14 @@ import { mergeAnswerKeys } from '#session';
 import type { Lab, SeatIn } from '../class-kinds.ts';
 import { listActivitySeats } from '../course/activity-seats.ts';
 import type { ClassStore } from '../store/class-store.ts';
+import { findRunSeat } from '../team/team-seats.ts';
 import { findHistoryId, readHistory } from './history-store.ts';
 
 /** Returns the answers that a trainee has opened in a course's labs, by level ID. Undefined if there are none. */
 export async function readSeenAnswersByLevel(store: ClassStore, trainee: string) {
   const byLevel = new Map<string, readonly string[]>();
   for (const { seat, classId } of await listActivitySeats(store.db, 'trainee', trainee)) {
-    const seen = (await store.state(seat))?.seenAnswers;
+    const seen = (await store.state(await findRunSeat(store.db, seat)))?.seenAnswers;
     const lab = seen === undefined ? null : await store.classBy('id', classId);
     if (lab?.kind === 'lab') byLevel.set(lab.levelId, mergeAnswerKeys(byLevel.get(lab.levelId), seen) ?? []);
   }

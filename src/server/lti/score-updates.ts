@@ -44,8 +44,8 @@ async function scoreLab({ services }: LtiContext, seat: SeatIn<Lab>, stored: Lti
   const policy = { ...seat.class.grading, rule: getRule(seat) };
   // An LMS reports no deadline, so the trainee can leave the run for good at any time.
   const work = { seat: seat.id, attempt: newest.attempt, attempts, policy, gradedAt: [newest.heard] };
-  const graded = await gradeLabWork(services, seat.class, [work], newest.heard);
-  const score = computeLabScore(stored.result, graded.get(seat.id)?.attempts ?? [], policy);
+  const [graded] = await gradeLabWork(services, seat.class, [work], newest.heard);
+  const score = computeLabScore(stored.result, graded?.attempts ?? [], policy);
   if (score === null) return { result: stored.result, submittedAt: stored.submittedAt || newest.heard };
   return { result: score.result, submittedAt: score.endedAt ?? newest.heard };
 }

@@ -18,7 +18,7 @@ import type { Database, Queries } from './database.ts';
 import { DetachedRows } from './detached-rows.ts';
 import { insertForSeat } from './insert-for-seat.ts';
 import { fromJson, toJson } from './json.ts';
-import { archiveState, type LogChunk, saveCheckpoints, saveEntries, saveStates } from './log-chunks.ts';
+import { type ChunkFilter, type LogChunk, saveChunks } from './log-chunks.ts';
 import { migrate } from './migrate.ts';
 import {
   deleteRemovedActivities,
@@ -306,13 +306,13 @@ export class ClassStore {
     return rows.map(({ body, n, given }) => ({ ...fromJson(body), n, given }));
   }
 
-  /** Stores log chunks from many desks in one transaction. */
-  async addChunks(batch: readonly LogChunk[]): Promise<void> {
-    await this.db.transaction().execute(async (db) => {
-      for (const chunk of batch) if (chunk.isNewAttempt) await archiveState(db, chunk);
-      await saveEntries(db, batch);
-      await saveStates(db, batch);
-      await saveCheckpoints(db, batch);
+  /** Stores log chunks from many desks in one transaction. Returns those that it has omitted as rejected. */
+  addChunks(batch: readonly LogChunk[], findRejected?: ChunkFilter): Promise<ReadonlySet<LogChunk>> {
+    return this.db.transaction().execute(async (db) => {
+      const rejected = (await findRejected?.(db)) ?? new Set();
+      const accepted = batch.filter((chunk) => !rejected.has(chunk));
+      await saveChunks(db, accepted);
+      return rejected;
     });
   }
 

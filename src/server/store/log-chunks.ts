@@ -14,13 +14,23 @@ export interface LogChunk extends ReportedDeskState {
   readonly isCheckpoint?: boolean;
 }
 
+/** Returns the chunks of a batch that must not be stored. It runs in the transaction that stores the others. */
+export type ChunkFilter = (db: Queries) => Promise<ReadonlySet<LogChunk>>;
+
+export async function saveChunks(db: Queries, chunks: readonly LogChunk[]): Promise<void> {
+  for (const chunk of chunks) if (chunk.isNewAttempt) await archiveState(db, chunk);
+  await saveEntries(db, chunks);
+  await saveStates(db, chunks);
+  await saveCheckpoints(db, chunks);
+}
+
 function toStateRow(chunk: LogChunk) {
   const { seat, classId, entries: _, isNewAttempt: __, isCheckpoint: ___, ...state } = chunk;
   return { seat, class: classId, body: toJson(state) };
 }
 
 /** Keeps the final state of the attempt that precedes a chunk's attempt. */
-export async function archiveState(db: Queries, { seat, attempt }: LogChunk): Promise<void> {
+async function archiveState(db: Queries, { seat, attempt }: LogChunk): Promise<void> {
   const state = await db.selectFrom('states').selectAll().where('seat', '=', seat).executeTakeFirst();
   if (state === undefined) return;
   await db
@@ -30,7 +40,7 @@ export async function archiveState(db: Queries, { seat, attempt }: LogChunk): Pr
     .execute();
 }
 
-export async function saveEntries(db: Queries, chunks: readonly LogChunk[]): Promise<void> {
+async function saveEntries(db: Queries, chunks: readonly LogChunk[]): Promise<void> {
   const rows = chunks.flatMap(({ seat, attempt, classId, entries }) => {
     const first = entries[0]?.seq;
     if (first === undefined) return [];
@@ -59,7 +69,7 @@ export async function saveEntries(db: Queries, chunks: readonly LogChunk[]): Pro
 }
 
 /** Stores the newest state of each desk. */
-export async function saveStates(db: Queries, chunks: readonly LogChunk[]): Promise<void> {
+async function saveStates(db: Queries, chunks: readonly LogChunk[]): Promise<void> {
   const newest = new Map(chunks.map((chunk) => [chunk.seat, chunk]));
   const rows = [...newest.values()].map(toStateRow);
   for (const batch of inBatches(rows))
@@ -72,7 +82,7 @@ export async function saveStates(db: Queries, chunks: readonly LogChunk[]): Prom
       .execute();
 }
 
-export async function saveCheckpoints(db: Queries, chunks: readonly LogChunk[]): Promise<void> {
+async function saveCheckpoints(db: Queries, chunks: readonly LogChunk[]): Promise<void> {
   const changed = chunks.filter(({ isCheckpoint }) => isCheckpoint);
   const newest = new Map(changed.map((chunk) => [`${chunk.seat} ${chunk.heard}`, chunk]));
   for (const batch of inBatches([...newest.values()]))

@@ -8,6 +8,8 @@ import type {
   InstructorCommandBody,
   LogEntry,
   LogUploadMessage,
+  TeamEvent,
+  TeamRole,
 } from '#classroom';
 import type { ExamEvidence, LabRun, StoredExamSettings, TimedExamAction, UnverifiedLabDecision } from '#exam';
 import type { CompiledLevel } from '#levels';
@@ -68,6 +70,15 @@ export interface Tables {
   adjustments: OfSeat & { activity: string; n: number; body: Json<AdjustmentRecord> };
   history: { class: string; n: number; body: Json<HistoryRecord> };
 
+  teams: OfSeat & { size: number; host: TeamRole; version: number; events: number };
+  team_members: OfSeat & { team: string; role: TeamRole; visit: string; seen: number; attended: Flag };
+  team_events: OfSeat & {
+    n: number;
+    id: string;
+    body: Json<Omit<TeamEvent, 'n' | 'id'>>;
+    seq: number | null;
+  };
+
   exams: { class: string; settings: Json<StoredExamSettings>; paper: Json<ExamSessionContent> };
   exam_seats: OfSeat & {
     seed: number;
@@ -122,6 +133,9 @@ export const SEAT_TABLES = [
   'attempt_results',
   'checkpoints',
   'adjustments',
+  'teams',
+  'team_members',
+  'team_events',
   'exam_seats',
   'exam_acts',
   'exam_runs',

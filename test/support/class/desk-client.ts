@@ -109,6 +109,10 @@ export class DeskClient {
     this.connection.sync();
   }
 
+  sync(): void {
+    this.connection.sync();
+  }
+
   /** Whether the server has acknowledged every log entry. */
   isFullyAcknowledged(): boolean {
     return this.acknowledged.seq === fullLog(this.desk.session).length;

@@ -2,6 +2,7 @@ import { subscribe, unsubscribe } from 'node:diagnostics_channel';
 import type { FastifyInstance } from 'fastify';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { type ClassRecord, getLevelStorageKey } from '#classroom';
+import { simVersion } from '#domain';
 import { InstructorAccounts } from '#server';
 import type { Lab } from '../../../src/server/class-kinds.ts';
 import { DATA_TABLES } from '../../../src/server/store/tables.ts';
@@ -17,7 +18,9 @@ interface Route {
 
 /** One instructor's course, class and exam session, and the credentials of everyone in them. */
 interface Tenant {
-  readonly tokens: Readonly<Record<'instructor' | 'trainee' | 'desk' | 'candidate' | 'classMember', string>>;
+  readonly tokens: Readonly<
+    Record<'instructor' | 'trainee' | 'desk' | 'candidate' | 'classMember' | 'teammate', string>
+  >;
   /** Every ID that a route could be asked about. */
   readonly ids: readonly string[];
   readonly classes: readonly string[];
@@ -38,6 +41,11 @@ const PUBLIC_ROUTES = [
 /** The bodies that a route's owner could send. Other routes accept an empty object or reject it after the access check. */
 const BODIES = [{}, { state: 'closed' }, { seats: [] }, { name: 'Mallory' }];
 
+const TEAM_BODIES = [{ simVersion }, { id: 'one', attempt: 1, action: { kind: 'message', text: 'Hello' } }];
+
+const listBodies = ({ method, url }: Route) =>
+  method !== 'POST' ? [{}] : url.startsWith('/class/team/') ? TEAM_BODIES : BODIES;
+
 const routes: Route[] = [];
 let server: TestServer;
 let victim: Tenant;
@@ -45,19 +53,20 @@ let other: Tenant;
 let administrator: string;
 let lmsTeacher: string;
 
-async function createTenant(name: string, levelId: string): Promise<Tenant> {
+async function createTenant(name: string, levelId: string, teamLevelId: string): Promise<Tenant> {
   const account = await server.trainer.addInstructor(name);
   const api = new InstructorClient(server.url);
   const instructor = await api.signIn(account.password, name.toUpperCase());
   const quiz = { quiz: name, topics: ['70-284.storage'], questions: 2, minutes: 10 };
-  const course = await CourseClient.create(api, [levelId, quiz]);
-  await Promise.all([course.setState(0, 'open'), course.setState(1, 'open')]);
+  const course = await CourseClient.create(api, [levelId, quiz, { lab: teamLevelId, teams: 2 }]);
+  await Promise.all(course.activities.map((_, index) => course.setState(index, 'open')));
   const trainee = await CourseTrainee.join(server.url, course.record.pin, name);
   await trainee.play(course.activities[0], 1, true);
   const [desk, candidate] = [
     await trainee.enter(course.activities[0]),
     await trainee.enter(course.activities[1]),
   ];
+  const teammate = await trainee.enter(course.activities[2]);
   const paper = new Candidate(server.url, name).setToken(candidate.token);
   await paper.begin();
   await paper.act(1000, { act: 'finish' });
@@ -75,6 +84,7 @@ async function createTenant(name: string, levelId: string): Promise<Tenant> {
       desk: desk.token,
       candidate: candidate.token,
       classMember: member.token,
+      teammate: teammate.token,
     },
     ids: [
       account.id,
@@ -96,8 +106,8 @@ beforeAll(async () => {
   subscribe('fastify.initialization', collect);
   server = await startTestServer();
   unsubscribe('fastify.initialization', collect);
-  victim = await createTenant(VICTIM, '00-first-five-minutes');
-  other = await createTenant('Oscar', '02-two-of-everything');
+  victim = await createTenant(VICTIM, '00-first-five-minutes', '62-degraded-array');
+  other = await createTenant('Oscar', '02-two-of-everything', '63-dead-storage-path');
   administrator = await server.trainer.signIn(server.password);
   lmsTeacher = await new InstructorAccounts(server.store.database).startSession('an-lms-course');
 });
@@ -149,7 +159,7 @@ describe('every route', () => {
     expect(open).toEqual(['DELETE /class/seat/request']);
   });
 
-  it.each(['trainee', 'desk', 'candidate', 'classMember'] as const)(
+  it.each(['trainee', 'desk', 'candidate', 'classMember', 'teammate'] as const)(
     'for instructors rejects their own %s',
     async (role) => {
       for (const route of privateRoutes().filter(isInstructorRoute))
@@ -160,27 +170,33 @@ describe('every route', () => {
     },
   );
 
-  it.each(['nobody', 'lmsTeacher', 'instructor', 'trainee', 'desk', 'candidate', 'classMember'] as const)(
-    'hides and protects a course from an outside %s',
-    async (role) => {
-      const token = { ...other.tokens, nobody: '', lmsTeacher }[role];
-      const before = await readVictimRows();
-      const secrets = [VICTIM, ...victim.ids];
-      for (const route of privateRoutes())
-        for (const url of listUrls(route))
-          for (const body of route.method === 'POST' ? BODIES : [{}]) {
-            const { status, text } = await send(route, url, token, body);
-            const request = `${route.method} ${url}`;
-            expect(
-              secrets.filter((secret) => text.includes(secret)),
-              request,
-            ).toEqual([]);
-            expect(status, request).toBeLessThan(500);
-            if (namesVictim(route, url)) expect(text, request).toMatch(DENIED);
-          }
-      expect(await readVictimRows()).toEqual(before);
-    },
-  );
+  it.each([
+    'nobody',
+    'lmsTeacher',
+    'instructor',
+    'trainee',
+    'desk',
+    'candidate',
+    'classMember',
+    'teammate',
+  ] as const)('hides and protects a course from an outside %s', async (role) => {
+    const token = { ...other.tokens, nobody: '', lmsTeacher }[role];
+    const before = await readVictimRows();
+    const secrets = [VICTIM, ...victim.ids];
+    for (const route of privateRoutes())
+      for (const url of listUrls(route))
+        for (const body of listBodies(route)) {
+          const { status, text } = await send(route, url, token, body);
+          const request = `${route.method} ${url}`;
+          expect(
+            secrets.filter((secret) => text.includes(secret)),
+            request,
+          ).toEqual([]);
+          expect(status, request).toBeLessThan(500);
+          if (namesVictim(route, url)) expect(text, request).toMatch(DENIED);
+        }
+    expect(await readVictimRows()).toEqual(before);
+  });
 
   it.each(['instructor', 'administrator'] as const)('that reads a course admits its %s', async (role) => {
     const token = role === 'instructor' ? victim.tokens.instructor : administrator;

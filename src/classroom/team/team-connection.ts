@@ -1,0 +1,87 @@
+import { simVersion } from '#domain';
+import type { Result } from '#kernel';
+import type { DisconnectReason } from '../messages.ts';
+import type { TeamAction, TeamCursor, TeamUpdate, TeamVisit } from './team-messages.ts';
+
+const RETRY_MS = 500;
+
+/** The errors after which a request is repeated. */
+const TEMPORARY_ERRORS = ['noServer', 'failed'];
+
+const REASONS_BY_ERROR: Readonly<Record<string, DisconnectReason>> = {
+  noSeat: 'removed',
+  elsewhere: 'elsewhere',
+  reload: 'reload',
+};
+
+/** Returns why a member has lost their place, or undefined if the error does not mean that they have. */
+export const getTeamDisconnectReason = (code: string): DisconnectReason | undefined => REASONS_BY_ERROR[code];
+
+/** The network, timer and random IDs that a team connection depends on. */
+export interface TeamTransport {
+  /** Posts to the class server with the member's token. */
+  post<T>(path: string, body: object): Promise<Result<T, { readonly code: string }>>;
+  wait(delayMs: number): Promise<void>;
+  newId(): string;
+}
+
+interface TeamListener {
+  onUpdate(update: TeamUpdate): void;
+  onOffline(): void;
+  onEnded(why: DisconnectReason): void;
+}
+
+/** A member's connection to their team. It long-polls for updates, which also shows that the member is present. */
+export class TeamConnection {
+  private readonly transport: TeamTransport;
+  private readonly visit: string;
+  private readonly attempt: number;
+  private cursor: TeamCursor;
+  private outbox: Promise<unknown> = Promise.resolve();
+  private isClosed = false;
+
+  constructor(transport: TeamTransport, { id, update }: TeamVisit, attempt: number) {
+    this.transport = transport;
+    this.visit = id;
+    this.cursor = update.cursor;
+    this.attempt = attempt;
+  }
+
+  /** Reports updates until the connection is closed. */
+  async listen(listener: TeamListener): Promise<void> {
+    while (!this.isClosed) {
+      const { visit, cursor } = this;
+      const response = await this.transport.post<TeamUpdate>('team/updates', { simVersion, visit, cursor });
+      if (this.isClosed) return;
+      if (response.ok) {
+        this.cursor = response.value.cursor;
+        listener.onUpdate(response.value);
+        continue;
+      }
+      const why = getTeamDisconnectReason(response.error.code);
+      if (why !== undefined) return listener.onEnded(why);
+      listener.onOffline();
+      await this.transport.wait(RETRY_MS);
+    }
+  }
+
+  /** Sends actions in order, and retries while the server is unreachable. Resolves to whether it stored this one. */
+  send(action: TeamAction): Promise<boolean> {
+    const request = { id: this.transport.newId(), attempt: this.attempt, action };
+    const sending = this.outbox.then(() => this.deliver(request));
+    this.outbox = sending;
+    return sending;
+  }
+
+  close(): void {
+    this.isClosed = true;
+  }
+
+  private async deliver(request: object): Promise<boolean> {
+    for (;;) {
+      const response = await this.transport.post('team/events', request);
+      if (response.ok || this.isClosed || !TEMPORARY_ERRORS.includes(response.error.code)) return response.ok;
+      await this.transport.wait(RETRY_MS);
+    }
+  }
+}

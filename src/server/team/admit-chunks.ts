@@ -1,0 +1,87 @@
+import { isCommandInRoles, type LogEntry, parseTeamActor, type TeamRole } from '#classroom';
+import { serializeCanonical } from '#kernel';
+import { hashToken, newId } from '../secrets.ts';
+import type { Queries } from '../store/database.ts';
+import { fromJson } from '../store/json.ts';
+import type { LogChunk } from '../store/log-chunks.ts';
+import { listRolesOf } from './presence.ts';
+import { listMembers, lockTeam, setDeskToken } from './team-store.ts';
+
+/** A chunk of a team's log, and the hash of the token with which its host connected. */
+export interface TeamUpload {
+  readonly piece: LogChunk;
+  readonly token: string;
+}
+
+/** Returns the chunks that must not be stored. Call it in the transaction that stores the others. */
+export async function findRejectedChunks(
+  db: Queries,
+  uploads: readonly TeamUpload[],
+): Promise<ReadonlySet<LogChunk>> {
+  const rejected = new Set<LogChunk>();
+  // A fixed order keeps two servers from waiting for each other's locks.
+  for (const upload of uploads.toSorted((a, b) => a.piece.seat.localeCompare(b.piece.seat)))
+    if (!(await admit(db, upload))) rejected.add(upload.piece);
+  return rejected;
+}
+
+/** Accepts a chunk if it comes from the current host and every command comes from the member that it names. */
+async function admit(db: Queries, { piece, token }: TeamUpload): Promise<boolean> {
+  const team = await lockTeam(db, piece.seat);
+  const seat = await db.selectFrom('seats').select('token').where('id', '=', piece.seat).executeTakeFirst();
+  if (team === undefined || seat?.token !== token) return false;
+  // The verifier checks the instructor's commands, as it does in any lab.
+  const entries = piece.entries.filter(({ actor }) => actor !== 'instructor');
+  const forwarded = new Map<number, number>();
+  for (const entry of entries) {
+    const { member, event } = parseTeamActor(entry.actor) ?? {};
+    const isAuthentic =
+      event === undefined
+        ? member === team.host && (await isInHostRoles(db, piece, member, entry))
+        : !forwarded.has(event) && (await matchesEvent(db, piece, event, entry));
+    if (!isAuthentic) {
+      // The host must continue from the stored log.
+      await setDeskToken(db, piece.seat, hashToken(newId()));
+      return false;
+    }
+    if (event !== undefined) forwarded.set(event, entry.seq);
+  }
+  for (const [n, seq] of forwarded)
+    await db
+      .updateTable('team_events')
+      .set({ seq })
+      .where('seat', '=', piece.seat)
+      .where('n', '=', n)
+      .execute();
+  return true;
+}
+
+/** The host remains the operator until another member has taken over, or until it is removed from the team. */
+async function isInHostRoles(
+  db: Queries,
+  { seat, classId }: LogChunk,
+  host: TeamRole,
+  { command }: LogEntry,
+) {
+  const members = await listMembers(db, { class: classId, team: seat });
+  return (
+    members.some(({ role }) => role === host) &&
+    isCommandInRoles(command.type, ['operator', ...listRolesOf(host, members)])
+  );
+}
+
+async function matchesEvent(db: Queries, piece: LogChunk, n: number, { seq, actor, command }: LogEntry) {
+  const row = await db
+    .selectFrom('team_events')
+    .select(['body', 'seq'])
+    .where('seat', '=', piece.seat)
+    .where('n', '=', n)
+    .executeTakeFirst();
+  if (row === undefined || (row.seq ?? seq) !== seq) return false;
+  const claimed = {
+    member: parseTeamActor(actor)?.member,
+    attempt: piece.attempt,
+    action: { kind: 'command', command },
+  };
+  return serializeCanonical(fromJson(row.body)) === serializeCanonical(claimed);
+}

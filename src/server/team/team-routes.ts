@@ -1,0 +1,80 @@
+import type { FastifyInstance, FastifyRequest } from 'fastify';
+import {
+  type TeamAction,
+  type TeamVisit,
+  teamEventRequestSchema,
+  teamUpdateRequestSchema,
+  teamVisitRequestSchema,
+} from '#classroom';
+import { isCommandAllowedForActor, parseCommand, simVersion } from '#domain';
+import { isLabSeat } from '../class-kinds.ts';
+import { getSeatOutlook, openLabSeat } from '../lab-seat.ts';
+import { getBearerToken, HttpError, parseRequest } from '../requests.ts';
+import { hashToken } from '../secrets.ts';
+import type { ServerServices } from '../services.ts';
+import { TeamService } from './team-service.ts';
+import { findMember } from './team-store.ts';
+
+/** Adds the routes that a member uses with the token of their own seat, which alone determines their team. */
+export function addTeamRoutes(app: FastifyInstance, services: ServerServices): void {
+  const { store } = services;
+  const teams = new TeamService(store);
+  const memberOf = async (request: FastifyRequest) => {
+    const member = await findMember(store.db, 'token', hashToken(getBearerToken(request)));
+    if (member === undefined) throw new HttpError(404, 'noSeat');
+    return member;
+  };
+
+  app.post('/class/team/visits', async (request) => {
+    const member = await memberOf(request);
+    requireSameRules(parseRequest(teamVisitRequestSchema, request.body));
+    const [seat, desk] = await Promise.all([
+      store.seatBy('id', member.seat),
+      store.seatBy('id', member.team),
+    ]);
+    if (!isLabSeat(seat) || desk === null) throw new HttpError(404, 'noSeat');
+    const isGradable = (await getSeatOutlook(services, seat)).notice === undefined;
+    const begun = await teams.beginVisit(member, isGradable && !(await store.state(desk.id))?.isFinished);
+    // The run is read after the previous host has lost its token, so it includes everything that was acknowledged.
+    const lab = await openLabSeat(services, seat);
+    const update = await teams.readUpdate(member, begun.id, {
+      version: 0,
+      events: 0,
+      orders: 0,
+      ...lab.kept,
+    });
+    const visit: TeamVisit = { ...begun, teamName: desk.name, member: member.role, update };
+    return { ...lab, visit };
+  });
+
+  app.post('/class/team/updates', async (request) => {
+    const member = await memberOf(request);
+    const { visit, cursor, ...client } = parseRequest(teamUpdateRequestSchema, request.body);
+    requireSameRules(client);
+    await teams.waitForChange(member, cursor.version);
+    return teams.readUpdate(member, visit, cursor);
+  });
+
+  app.post('/class/team/events', async (request) => {
+    const member = await memberOf(request);
+    const { action, ...event } = parseRequest(teamEventRequestSchema, request.body);
+    await teams.addEvent(member, {
+      ...event,
+      action: action.kind === 'command' ? toCommandAction(action.command) : action,
+    });
+    return {};
+  });
+}
+
+function requireSameRules(client: { readonly simVersion: number }): void {
+  if (client.simVersion !== simVersion) throw new HttpError(409, 'reload');
+}
+
+function toCommandAction(input: unknown): TeamAction {
+  const parsed = parseCommand(input);
+  if (!parsed.ok) throw new HttpError(400, 'malformed', 'command');
+  const command = parsed.value;
+  if (!isCommandAllowedForActor('trainee:1', command.type))
+    throw new HttpError(403, 'notInRole', command.type);
+  return { kind: 'command', command };
+}

@@ -1,0 +1,137 @@
+import { EventEmitter } from 'node:events';
+import { isCommandInRoles, TEAM_POLL_MS, type TeamCursor, type TeamEvent, type TeamUpdate } from '#classroom';
+import { toOwnCommand } from '../command-recipients.ts';
+import { HttpError } from '../requests.ts';
+import { hashToken, newId } from '../secrets.ts';
+import { batchCalls } from '../store/batch-calls.ts';
+import type { ClassStore } from '../store/class-store.ts';
+import { toJson } from '../store/json.ts';
+import { describeMembers, listRolesOf, listSeenSeats, SEEN_INTERVAL_MS } from './presence.ts';
+import { listEventsAfter, listMembers, lockTeam, type Member, setDeskToken } from './team-store.ts';
+
+/** Limits the storage that one team can use. Commands have a higher limit, so that messages cannot block a run. */
+const MAX_EVENTS = { command: 10_000, other: 5000 };
+
+/** Connects the members of teams. All state is in the database, so any server can answer any request. */
+export class TeamService {
+  private readonly store: ClassStore;
+  /** Emits a team's ID when the team changes. */
+  private readonly changes = new EventEmitter().setMaxListeners(0);
+  private readonly markSeen = batchCalls((seats: readonly string[]) =>
+    this.store.db.updateTable('team_members').set({ seen: Date.now() }).where('seat', 'in', seats).execute(),
+  );
+
+  constructor(store: ClassStore) {
+    this.store = store;
+    store.database.subscribe((notification) => {
+      const [topic, team = ''] = notification.split(' ');
+      if (topic === 'team') this.changes.emit(team);
+    });
+  }
+
+  /** Begins a visit. If the member performs the operator's role, their browser becomes the host. */
+  async beginVisit(member: Member, isAttending: boolean) {
+    const { team, seat, role } = member;
+    await this.notePresence(member, await listMembers(this.store.db, member));
+    const id = newId();
+    const deskToken = await this.store.db.transaction().execute(async (db) => {
+      await lockTeam(db, team);
+      await db
+        .updateTable('team_members')
+        .set({ visit: id, ...(isAttending && { attended: 1 }) })
+        .where('seat', '=', seat)
+        .execute();
+      if (!listRolesOf(role, await listMembers(db, member)).includes('operator')) return null;
+      const token = newId();
+      await db.updateTable('teams').set({ host: role }).where('seat', '=', team).execute();
+      await setDeskToken(db, team, hashToken(token));
+      return token;
+    });
+    await announceTeamChange(this.store, team);
+    return { id, deskToken };
+  }
+
+  /** Stores a member's action under the team's next number. A duplicate is ignored. */
+  async addEvent(member: Member, { id, attempt, action }: Omit<TeamEvent, 'n' | 'member'>): Promise<void> {
+    const { team, role } = member;
+    await this.store.db.transaction().execute(async (db) => {
+      const n = ((await lockTeam(db, team))?.events ?? 0) + 1;
+      const duplicate = db
+        .selectFrom('team_events')
+        .select('n')
+        .where('seat', '=', team)
+        .where('id', '=', id);
+      if ((await duplicate.executeTakeFirst()) !== undefined) return;
+      const limit = MAX_EVENTS[action.kind === 'command' ? 'command' : 'other'];
+      if (n > limit) throw new HttpError(409, 'tooManyEvents', limit);
+      // A member who has just reconnected can send before they count as present.
+      const roles = [role, ...listRolesOf(role, await listMembers(db, member))];
+      if (action.kind === 'command' && !isCommandInRoles(action.command.type, roles))
+        throw new HttpError(403, 'notInRole', action.command.type);
+      const body = toJson({ member: role, attempt, action });
+      await db.insertInto('team_events').values({ seat: team, class: member.class, n, id, body }).execute();
+      await db.updateTable('teams').set({ events: n }).where('seat', '=', team).execute();
+    });
+    await announceTeamChange(this.store, team);
+  }
+
+  /** Records that a member is present, and waits until their team has changed or the poll has timed out. */
+  async waitForChange(member: Member, version: number): Promise<void> {
+    let wake = () => {};
+    const woken = new Promise<void>((resolve) => {
+      wake = resolve;
+    });
+    const timer = setTimeout(wake, TEAM_POLL_MS).unref();
+    // Subscribe before reading the version, so that no change is missed.
+    this.changes.on(member.team, wake);
+    try {
+      const members = await listMembers(this.store.db, member);
+      if (Date.now() - member.seen > SEEN_INTERVAL_MS) await this.notePresence(member, members);
+      if (members[0]?.version === version) await woken;
+    } finally {
+      clearTimeout(timer);
+      this.changes.off(member.team, wake);
+    }
+  }
+
+  /** Returns what has happened since a cursor. Throws if the member has been removed or has begun another visit. */
+  async readUpdate(member: Member, visit: string, cursor: TeamCursor): Promise<TeamUpdate> {
+    const { store } = this;
+    const { team } = member;
+    const members = await listMembers(store.db, member);
+    const own = members.find(({ seat }) => seat === member.seat);
+    if (own === undefined) throw new HttpError(404, 'noSeat');
+    if (own.visit !== visit) throw new HttpError(409, 'elsewhere');
+    const state = await store.state(team);
+    const { attempt = 1, seq = 0, now = 0, have = 0 } = state ?? {};
+    const events = own.events > cursor.events ? await listEventsAfter(store.db, team, cursor.events) : [];
+    // The members receive the instructor's commands when the host does.
+    const orders = have > cursor.orders ? await store.commandsAfter(member.class, cursor.orders) : [];
+    const desk = orders.length === 0 ? null : await store.seatBy('id', team);
+    return {
+      cursor: {
+        version: own.version,
+        attempt,
+        seq,
+        events: events.at(-1)?.n ?? cursor.events,
+        orders: orders.at(-1)?.n ?? cursor.orders,
+      },
+      members: describeMembers(members),
+      events,
+      orders: orders.flatMap((order) => (desk && toOwnCommand(order, desk)) ?? []),
+      entries:
+        state === null
+          ? []
+          : (await store.run(team, state, attempt === cursor.attempt ? cursor.seq : 0)).entries,
+      now,
+    };
+  }
+
+  private async notePresence({ seat }: Member, members: readonly Member[]): Promise<void> {
+    await Promise.all(listSeenSeats(seat, members, Date.now()).map(this.markSeen));
+  }
+}
+
+/** Wakes a team's members on all servers. If that fails, they receive the change when their polls time out. */
+export const announceTeamChange = ({ database }: ClassStore, team: string): Promise<void> =>
+  database.publish(`team ${team}`).catch(() => {});

@@ -1,0 +1,141 @@
+import { readdirSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { describe, expect, it } from 'vitest';
+import {
+  divideIntoTeams,
+  getCommandRole,
+  isCommandInRoles,
+  listPerformedRoles,
+  type TeamAction,
+  type TeamEvent,
+  type TeamRole,
+  TeamRun,
+  type TeamUpdate,
+  teamRoles,
+  teamSizes,
+} from '#classroom';
+import { type Command, commandSpecs } from '#domain';
+import { createSession, isCase } from '#session';
+import { listBuiltInLevelIds } from '../../../src/courseware/load-level.ts';
+import { ABSENT_AFTER_MS, listRolesOf, listSeenSeats } from '../../../src/server/team/presence.ts';
+import type { Member } from '../../../src/server/team/team-store.ts';
+import { getBuiltInLevel } from '../../levels/support.ts';
+import { play, solutionOf } from '../../support/class/solution.ts';
+import { sample } from '../../support/sample.ts';
+
+it.each(teamSizes)(
+  'divides a class into teams of %i that leave nobody alone, and rotates every role',
+  (size) => {
+    for (let length = 2; length <= 40; length++) {
+      const trainees = Array.from({ length }, (_, index) => index);
+      const [first, second] = [divideIntoTeams(trainees, size, 0), divideIntoTeams(trainees, size, 1)];
+      expect(first.flat()).toEqual(trainees);
+      expect(first.filter((team) => team.length < 2 || team.length > 3)).toEqual([]);
+      expect(first.filter((team) => team.length !== size).length).toBeLessThan(size);
+      expect(second.map((team) => team.toSorted((a, b) => a - b))).toEqual(first);
+      expect(second.flat().filter((trainee, index) => trainee === index)).toEqual([]);
+    }
+  },
+);
+
+it('gives every role to exactly one of the members who are present', () => {
+  for (let bits = 1; bits < 8; bits++) {
+    const present = teamRoles.filter((_, index) => bits & (1 << index));
+    expect(present.flatMap((member) => listPerformedRoles(member, present)).sort()).toEqual(
+      [...teamRoles].sort(),
+    );
+    for (const member of present) expect(listPerformedRoles(member, present)).toContain(member);
+  }
+});
+
+it.each([
+  ['operator', ['consoles', 'prompt']],
+  [
+    'technician',
+    ['app/play/rack-room', 'app/play/room/parts', 'app/play/room/repair', 'app/play/room/wiring'],
+  ],
+  ['lead', ['app/play/room/incident']],
+] as const)('allows the %s every command that their screens submit', (role, folders) => {
+  const code = folders
+    .flatMap((folder) => readdirSync(join('src', folder), { recursive: true, withFileTypes: true }))
+    .filter((file) => file.isFile())
+    .map(({ parentPath, name }) => readFileSync(join(parentPath, name), 'utf8'))
+    .join();
+  const types = (Object.keys(commandSpecs) as Command['type'][]).filter((type) =>
+    code.includes(`type: '${type}'`),
+  );
+  expect(types).not.toEqual([]);
+  expect(types.filter((type) => !isCommandInRoles(type, [role]))).toEqual([]);
+});
+
+describe('presence', () => {
+  const seenAt = (...times: readonly number[]) =>
+    teamRoles.map((role, index) => ({ seat: role, role, seen: times[index] }) as Member);
+
+  it('passes a role on only after its member has been silent for longer than a reload', () => {
+    expect(listRolesOf('technician', seenAt(0, ABSENT_AFTER_MS, 0))).toEqual(['technician']);
+    expect(listRolesOf('technician', seenAt(0, ABSENT_AFTER_MS + 1, 1))).toEqual(['operator', 'technician']);
+  });
+
+  it('waits after a server outage for the members who were present before it', () => {
+    const members = seenAt(60_000, 0, 61_000);
+    expect(listSeenSeats('lead', members, 64_000)).toEqual(['lead']);
+    expect(new Set(listSeenSeats('lead', members, 600_000))).toEqual(new Set(['operator', 'lead']));
+  });
+});
+
+/** Connects a team's three runs without a server. `exchange` delivers everything that has been sent. */
+function createTeam(levelId: string) {
+  const events: TeamEvent[] = [];
+  const members = teamRoles.map((role) => ({ name: role, role, performs: [role] }));
+  const cursor = { version: 0, attempt: 1, seq: 0, events: 0, orders: 0 };
+  const update: TeamUpdate = { cursor, members, events, orders: [], entries: [], now: 0 };
+  const join = (member: TeamRole) => {
+    const session = createSession({ level: getBuiltInLevel(levelId), seed: 1 });
+    const visit = { id: '', teamName: '', member, deskToken: member === 'operator' ? '' : null, update };
+    const send = async (action: TeamAction) =>
+      events.push({ n: events.length + 1, id: '', member, attempt: 1, action }) > 0;
+    return { session, run: new TeamRun(session, 1, visit, send) };
+  };
+  const team = { operator: join('operator'), technician: join('technician'), lead: join('lead') };
+  const { session } = team.operator;
+  const exchange = () => {
+    for (const role of teamRoles)
+      team[role].run.receive({ ...update, entries: session.log(), now: session.frame().world.now });
+  };
+  return { ...team, session, exchange };
+}
+
+it('executes a repeated press once, and holds the team responsible for an unsafe act', () => {
+  const { technician, lead, session, exchange } = createTeam('63-dead-storage-path');
+  const command = { type: 'holdPowerButton', device: 'NODE1' } as const;
+  expect(lead.run.submit(command).ok).toBe(false);
+  expect(technician.run.submit(command)).toBe(technician.run.submit(command));
+  exchange();
+  exchange();
+  expect(session.log()).toMatchObject([{ actor: 'trainee:technician/1', command }]);
+  expect(technician.run.countPending()).toBe(0);
+  play(session, { entries: [], endMs: session.level.setup.deadlineMs });
+  expect(session.report().assessment?.unsafeActs).toHaveLength(1);
+});
+
+const caseIds = listBuiltInLevelIds().filter((id) => isCase(getBuiltInLevel(id)));
+
+it.each(sample(caseIds, 6))('a team gets the same report in %s as a trainee who plays alone', (id) => {
+  const level = getBuiltInLevel(id);
+  const solution = solutionOf(level, 1);
+  const { session, exchange, ...team } = createTeam(id);
+  for (const { at, command } of solution.entries) {
+    session.advanceTo(at);
+    exchange();
+    team[getCommandRole(command.type)].run.submit(command);
+    exchange();
+  }
+  play(session, { ...solution, entries: [] });
+  exchange();
+  const solo = play(createSession({ level, seed: 1 }), solution).report();
+  const report = JSON.stringify(team.lead.session.report()).replace(/trainee:[\w/]+/g, 'trainee:1');
+  expect(JSON.parse(report)).toEqual(solo);
+  expect(solo.medal).toBe('gold');
+  expect(team.lead.session.hash()).toBe(session.hash());
+});
