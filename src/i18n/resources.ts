@@ -55,6 +55,7 @@ import type roster from './locales/en/roster.json';
 import type sandbox from './locales/en/sandbox.json';
 import type shift from './locales/en/shift.json';
 import type study from './locales/en/study.json';
+import type teams from './locales/en/teams.json';
 import type timeline from './locales/en/timeline.json';
 import type timetable from './locales/en/timetable.json';
 import type ui from './locales/en/ui.json';
@@ -119,6 +120,7 @@ export interface Resources {
   grading: typeof grading;
   'exam-session': typeof examSession;
   handout: typeof handout;
+  teams: typeof teams;
   timetable: typeof timetable;
   roster: typeof roster;
   lti: typeof lti;

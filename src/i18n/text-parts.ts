@@ -53,6 +53,7 @@ export const chunkByNamespace = {
   'exam-session': 'class',
   grading: 'class',
   handout: 'class',
+  teams: 'class',
   timetable: 'class',
   roster: 'class',
   lti: 'class',

@@ -46,11 +46,12 @@ interface RequiredParts {
     package: 'save';
     lab: 'onSaved';
     seat: 'save' | 'discard';
+    server: 'discard';
     tab: 'save' | 'discard';
     none: never;
   };
   readonly clock: { user: never; exam: never; class: 'createPacer'; desk: 'createPacer' };
-  readonly commands: { local: never; desk: 'submit' };
+  readonly commands: { local: never; desk: 'submit'; team: 'submit' };
 }
 
 type PartName<Id extends ModeId> =

@@ -1,4 +1,4 @@
-import type { DeskView } from '#classroom';
+import type { DeskView, TeamRole } from '#classroom';
 import type { Disclosure } from '#cluster-view';
 import { rejectedResult } from '#domain';
 import {
@@ -34,6 +34,8 @@ export interface Game extends RunId {
   readonly isLed: ReadableStore<boolean>;
   /** The features of the mode that are turned on for this run. */
   readonly can: Permissions;
+  /** The roles whose parts of the room the user has. Outside a team, these are all of them. */
+  readonly roles: Readonly<Record<TeamRole, boolean>>;
   /** The information that the cluster view and the inspector can show. */
   readonly disclosure: Disclosure;
   /** The route at which the game is played, or null for the level's regular play screen. */
@@ -94,6 +96,7 @@ export function startGame(services: AppServices, { mode, key }: RunId, setup: An
     pacer,
     isLed: ownPacer?.isLed ?? alwaysFalse,
     can,
+    roles: { operator: true, technician: true, lead: true },
     disclosure,
     home: setup.home ?? null,
     exit: setup.exit ?? { screen: 'debrief', levelId: session.level.id },

@@ -39,9 +39,10 @@ export interface Mode {
    * - `package`: in the same place, together with its SCORM grade.
    * - `lab`: under a key of its own, which a restart deletes.
    * - `seat`: with the state of a class seat.
+   * - `server`: only on the class server.
    * - `tab`: in this tab's session storage.
    */
-  readonly storage: 'level' | 'package' | 'lab' | 'seat' | 'tab' | 'none';
+  readonly storage: 'level' | 'package' | 'lab' | 'seat' | 'server' | 'tab' | 'none';
   /**
    * What advances time: the user, the user while an exam's timer runs, the user unless the instructor pauses
    * or leads the class, or the log of a watched desk.
@@ -49,8 +50,8 @@ export interface Mode {
   readonly clock: 'user' | 'exam' | 'class' | 'desk';
   /** What keeps the run from being played in two places: a lock among the tabs, or the class server. */
   readonly lock: 'browser' | 'server' | 'none';
-  /** Where commands are executed: in this session, or on the watched desk. */
-  readonly commands: 'local' | 'desk';
+  /** Where commands are executed: in this session, on the watched desk, or by the team's host. */
+  readonly commands: 'local' | 'desk' | 'team';
   /** How much the cluster view and the inspector reveal. */
   readonly disclosure: 'full' | 'level' | 'exam';
   readonly features: readonly Feature[];
@@ -140,6 +141,15 @@ export const modes = {
     commands: 'local',
     disclosure: 'level',
     features: TRAINING,
+  },
+  /** Two or three trainees share a case. The coach would lead each of them through the others' work. */
+  team: {
+    storage: 'server',
+    clock: 'class',
+    lock: 'server',
+    commands: 'team',
+    disclosure: 'level',
+    features: SCORED,
   },
   /** A lab in a SCORM package. */
   lms: {

@@ -20,8 +20,14 @@ export async function findRestrictedAttempt(storage: KeyValueStore, levelId: str
   for (const [pin, { token, seat, run }] of await listSeats(storage)) {
     if (seat?.settings.levelId !== levelId || !restrictsHints(seat)) continue;
     if (run !== null && run.outcome !== 'running') continue;
-    const response = await apiRequest<{ seat: Seat; notice?: UngradedReason }>('GET', 'seat', { token });
-    if (response.ok && response.value.notice === undefined && restrictsHints(response.value.seat)) return pin;
+    const response = await apiRequest<{ seat: Seat; notice?: UngradedReason; isFinished?: boolean }>(
+      'GET',
+      'seat',
+      { token },
+    );
+    // A team's run is stored only on the server.
+    if (!response.ok || (seat.settings.teamSize !== undefined && response.value.isFinished)) continue;
+    if (response.value.notice === undefined && restrictsHints(response.value.seat)) return pin;
   }
   return null;
 }

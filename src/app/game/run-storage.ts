@@ -50,7 +50,7 @@ const none: OpenStorage = () => ({
 });
 
 /** Seats and exercises have formats of their own, which their openers read and write. */
-const storages = { level, package: level, lab, seat: none, tab: none, none } satisfies Record<
+const storages = { level, package: level, lab, seat: none, server: none, tab: none, none } satisfies Record<
   Mode['storage'],
   OpenStorage
 >;

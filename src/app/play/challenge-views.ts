@@ -14,6 +14,10 @@ export interface GameLayoutProps {
   readonly afterInspector?: ReactNode;
   /** Content that replaces the current objective bar. */
   readonly goal?: ReactNode;
+  /** Content that replaces the racks for a team's incident lead. */
+  readonly withoutRacks?: ReactNode;
+  /** Content that replaces the note about the clock at the top of the briefing. */
+  readonly briefingNote?: ReactNode;
   /** Opens the briefing on mount, for users who did not come through the briefing screen. */
   readonly showsBriefing?: boolean;
 }

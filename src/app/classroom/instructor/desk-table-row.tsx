@@ -11,6 +11,7 @@ import { formatDollars, formatDowntime } from '../../shell/design-scores-text.ts
 import { MedalBadge } from '../../shell/medal-badge.tsx';
 import { type StatusTone, ToneIcon } from '../../shell/tone.tsx';
 import { USER_MS_PER_MINUTE } from '../../shell/user-minutes.ts';
+import { formatTeammates } from '../trainee/team/role-text.ts';
 import { findSubmittedScore } from './class-designs.ts';
 import { formatDeskStatus } from './desk-status-text.ts';
 import { formatDiagnosisGrade } from './diagnosis-text.ts';
@@ -58,7 +59,10 @@ export function DeskTableRow(props: DeskTableRowProps) {
           onChange={props.onToggle}
         />
       </td>
-      <th scope="row">{desk.name}</th>
+      <th scope="row">
+        {desk.name}
+        {desk.members && <div className="class-quiet">{formatTeammates(desk.members)}</div>}
+      </th>
       <StatusCell desk={desk} clock={snapshot.clock} />
       <Cells {...props} />
       <td>

@@ -3,6 +3,7 @@ import { attemptStatus, type DeskOverview } from '#classroom';
 import { i18n, selectTranslation } from '#i18n';
 import { formatDesignScores } from '../../shell/design-scores-text.ts';
 import { downloadText } from '../../shell/download.ts';
+import { formatTeammates } from '../trainee/team/role-text.ts';
 import { DESIGN_COLUMNS, toDesignCells } from './class-designs.ts';
 import { formatDeskStatus } from './desk-status-text.ts';
 import { formatDiagnosisGrade } from './diagnosis-text.ts';
@@ -67,7 +68,7 @@ export function buildClassResultsTable(snapshot: ClassSnapshot, t: TFunction<'cl
     // A challenge has no outages and no simulated time.
     const run = isChallenge ? null : row;
     const cells: Record<(typeof COLUMNS)[number], CellValue | null | undefined> = {
-      name: desk.name,
+      name: desk.members ? `${desk.name}: ${formatTeammates(desk.members)}` : desk.name,
       needs: formatDeskStatus(desk, snapshot.clock),
       lost: run && minutesOf(run.lostUserMs),
       objective: year ? null : row && `${row.met} / ${row.objectives}`,

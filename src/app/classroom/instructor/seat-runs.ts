@@ -21,7 +21,7 @@ import type { ReportedRemoteControlState } from './desk-remote-control.ts';
 import type { InstructorApi } from './instructor-api.ts';
 
 /** The server's copy of a desk's log. */
-export interface SeatLog {
+export interface SeatLog extends Pick<DeskOverview, 'members'> {
   readonly seat: Seat;
   readonly state:
     | (ReportedRemoteControlState &

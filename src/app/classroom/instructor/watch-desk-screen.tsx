@@ -19,6 +19,7 @@ import { ActionButton, LinkButton } from '../../shell/controls/button.tsx';
 import { LoadingScreen } from '../../shell/loading-screen.tsx';
 import { NoticePage } from '../../shell/notice-page.tsx';
 import { useResolvedValue } from '../../shell/use-resolved-value.ts';
+import { ContributionsCard } from '../trainee/team/contributions-card.tsx';
 import { useInstructorApi } from './instructor-api.ts';
 import { replaySeatAttempt } from './seat-runs.ts';
 import { createWatchRequest, type WatchedDesk } from './watch-desk.ts';
@@ -193,5 +194,9 @@ export function SeatDebrief({
     </LinkButton>
   );
   if (isYear(session.level)) return <YearResult session={session} actions={back} />;
-  return <DebriefView mode="watch" session={session} back={back} />;
+  return (
+    <DebriefView mode="watch" session={session} back={back}>
+      {log.members && <ContributionsCard session={session} members={log.members} />}
+    </DebriefView>
+  );
 }

@@ -2,9 +2,9 @@ import type { DeskView, Seat } from '#classroom';
 import type { Command } from '#domain';
 import { loadTranslations } from '#i18n';
 import { err, ok } from '#kernel';
-import type { Pacer } from '#session';
 import type { Game } from '../../game/game.ts';
 import { getPermissions } from '../../game/modes.ts';
+import { pausedPacer } from '../../game/paused-pacer.ts';
 import type { RunControls, RunRequest } from '../../game/run-request.ts';
 import { rejectObserver } from '../../game/wrap-session.ts';
 import type { ApiError } from '../../platform/api/api-request.ts';
@@ -29,17 +29,6 @@ interface Unavailable {
   readonly kind: 'unavailable';
   readonly problem: ApiError;
 }
-
-/** A pacer that never advances, because time is controlled by the watched desk. */
-const pausedPacer: Pacer = {
-  pace: () => 'paused',
-  setPace: () => {},
-  setHidden: () => {},
-  subscribe: () => () => {},
-  setSlowsDown: () => {},
-  onSlowedDown: () => () => {},
-  stop: () => {},
-};
 
 /**
  * Replays a desk's log as it grows. If the instructor has control, their actions are sent to the desk as

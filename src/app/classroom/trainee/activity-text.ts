@@ -55,6 +55,7 @@ export function listSettingTexts(settings: ActivitySettings): readonly string[] 
     module !== undefined && t('app:next.step.introduction', { title: localize(module.title) }),
     dueAt !== undefined && t('courses:facts.due', { date: formatDateTime(dueAt) }),
     attempts !== undefined && t('courses:facts.attempts', { count: attempts }),
+    settings.teams !== undefined && t('teams:size', { size: settings.teams }),
     hints === false && t('courses:facts.noHints'),
     hints !== false && answerHint === false && t('courses:facts.noAnswerHint'),
     coach === false && t('courses:facts.noCoach'),

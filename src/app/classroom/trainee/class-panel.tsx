@@ -1,5 +1,6 @@
 import { useEffect, useState } from 'react';
 import { useTranslation } from 'react-i18next';
+import { getPermissions } from '../../game/modes.ts';
 import { hrefOf } from '../../platform/routes/route.ts';
 import { useServices } from '../../platform/services.ts';
 import { useStore } from '../../platform/store/external-store.ts';
@@ -101,7 +102,7 @@ function DisabledAids({ activeSeat: { game, seat } }: { readonly activeSeat: Act
   const offered = seat.settings.year
     ? (['clusterView'] as const)
     : (['hints', 'coach', 'clusterView'] as const);
-  const aids = offered.filter((aid) => !game.can[aid]);
+  const aids = offered.filter((aid) => getPermissions(game.mode)[aid] && !game.can[aid]);
   if (aids.length === 0) return null;
   const list = aids.map((aid) => t(`strip.aid.${aid}`)).join(', ');
   return <p className="class-quiet">{t('strip.aidsOff', { list })}</p>;

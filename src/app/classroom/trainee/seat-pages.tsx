@@ -17,7 +17,10 @@ import { TraineeClassPanel } from './class-panel.tsx';
 import type { FoundSeat, LabSeat } from './find-seat.ts';
 import { InstructorBanner } from './instructor-banner.tsx';
 import { useIsGradedAgain, useRestartWarning } from './lab-status.tsx';
-import { type ActiveSeat, createSeatRequest } from './seat-request.ts';
+import { type ActiveSeat, createSeatRequest, isUnstarted } from './seat-request.ts';
+import { TeamDebrief } from './team/team-debrief.tsx';
+import { createTeamRequest } from './team/team-request.ts';
+import { TeamRoom } from './team/team-room.tsx';
 
 const DebriefView = lazyView(async () => (await import('../../play/debrief/debrief-view.tsx')).DebriefView);
 const SeatYear = lazyWithTexts(async () => (await import('./seat-year.tsx')).SeatYear, 'year');
@@ -30,7 +33,10 @@ export function SeatScreen(props: {
   readonly onRefused: (found: FoundSeat) => void;
 }) {
   const { pin, lab, showsDebrief, onRefused } = props;
-  const request = useMemo(() => createSeatRequest(pin, lab), [pin, lab]);
+  const request = useMemo(
+    () => (lab.response?.seat.settings.teamSize ? createTeamRequest(pin) : createSeatRequest(pin, lab)),
+    [pin, lab],
+  );
   return (
     <GameScreen request={request} renderRefusal={(found) => <Refused found={found} onRefused={onRefused} />}>
       {(game, actions, { details }) => (
@@ -58,9 +64,13 @@ function SeatPages(props: {
   readonly actions: RunActions<FoundSeat>;
 }) {
   const { activeSeat, actions } = props;
-  const { game } = activeSeat;
+  const { game, team } = activeSeat;
   const showRoom = useCallback(() => navigate({ screen: 'class', pin: game.key }, 'replace'), [game]);
-  const isWithheld = useSessionValue(game.session, (world) => isSealed(game, world));
+  // When the operator begins the next attempt, the other members leave the debrief too.
+  const isWithheld = useSessionValue(
+    game.session,
+    (world) => isSealed(game, world) || (team !== undefined && isUnstarted(game.session, false)),
+  );
   const showsDebrief = props.showsDebrief && !isWithheld;
   useEffect(() => {
     if (props.showsDebrief && isWithheld) showRoom();
@@ -78,6 +88,8 @@ function SeatPages(props: {
     actions.restart();
     showRoom();
   };
+  const aside = <TraineeClassPanel activeSeat={activeSeat} />;
+  const room = { game, restartWarning, onRestart: restart, aside, showsBriefing: needsBriefing };
   return (
     <>
       <Suspense fallback={<LoadingScreen />}>
@@ -85,14 +97,10 @@ function SeatPages(props: {
           <SeatYear activeSeat={activeSeat} restartWarning={restartWarning} onRestart={restart} />
         ) : showsDebrief ? (
           <SeatDebriefPage activeSeat={activeSeat} onRestart={restart} />
+        ) : team ? (
+          <TeamRoom {...room} team={team} />
         ) : (
-          <GameLayout
-            game={game}
-            restartWarning={restartWarning}
-            onRestart={restart}
-            aside={<TraineeClassPanel activeSeat={activeSeat} />}
-            showsBriefing={needsBriefing}
-          />
+          <GameLayout {...room} />
         )}
       </Suspense>
       <InstructorBanner activeSeat={activeSeat} />
@@ -102,7 +110,8 @@ function SeatPages(props: {
 
 function SeatDebriefPage(props: { readonly activeSeat: ActiveSeat; readonly onRestart: () => void }) {
   const { t } = useTranslation(['class', 'room']);
-  const { key, session, view, can } = props.activeSeat.game;
+  const { game, team } = props.activeSeat;
+  const { mode, key, session, view, can } = game;
   const [isConfirming, setConfirming] = useState(false);
   useEffect(() => {
     view.set({ kind: 'debrief' });
@@ -111,9 +120,11 @@ function SeatDebriefPage(props: { readonly activeSeat: ActiveSeat; readonly onRe
   const isRunning = session.frame().world.goal.outcome === 'running';
   const retry = (
     <>
-      <ActionButton onPress={isRunning ? () => setConfirming(true) : props.onRestart}>
-        {t('class:strip.nextAttempt')}
-      </ActionButton>
+      {can.restart && (
+        <ActionButton onPress={isRunning ? () => setConfirming(true) : props.onRestart}>
+          {t('class:strip.nextAttempt')}
+        </ActionButton>
+      )}
       {!isRunning && (
         <LinkButton href={hrefOf({ screen: 'class', pin: key })}>{t('class:strip.backToLab')}</LinkButton>
       )}
@@ -134,10 +145,8 @@ function SeatDebriefPage(props: { readonly activeSeat: ActiveSeat; readonly onRe
     </Card>
   );
   return (
-    <DebriefView
-      mode="class"
-      session={session}
-      classRun={{ panel, retry, hasClusterView: can.clusterView }}
-    />
+    <DebriefView mode={mode} session={session} classRun={{ panel, retry, hasClusterView: can.clusterView }}>
+      {team && <TeamDebrief session={session} team={team} />}
+    </DebriefView>
   );
 }

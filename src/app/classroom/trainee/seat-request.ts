@@ -12,6 +12,7 @@ import type { Connectable, RunRequest } from '../../game/run-request.ts';
 import { type ApiError, apiRequest } from '../../platform/api/api-request.ts';
 import type { AppServices } from '../../platform/services.ts';
 import type { ReadableStore } from '../../platform/store/external-store.ts';
+import type { KeyValueStore } from '../../platform/store/key-value-store.ts';
 import { archiveRun, type RunRecord, writeCurrentRun } from '../../platform/store/runs.ts';
 import {
   readMessageReceipts,
@@ -25,6 +26,7 @@ import type { InstructorChannel } from './instructor-channel.ts';
 import { InstructorControlledPacer } from './instructor-controlled-pacer.ts';
 import { createMessageInbox, type MessageInbox } from './message-inbox.ts';
 import { type RestoredRun, restoreLatestRun, type SeatResponse, startRun } from './restore-seat-run.ts';
+import type { TeamLink } from './team/team-link.ts';
 
 /** The subroute of a class that shows the trainee's debrief. */
 export const DEBRIEF_PAGE = 'debrief';
@@ -41,11 +43,13 @@ export interface ActiveSeat {
   readonly syncState: ReadableStore<DeskSyncState>;
   readonly instructorChannel: InstructorChannel;
   readonly inbox: MessageInbox;
+  /** Present in a team lab. */
+  readonly team?: TeamLink;
   /** Replaces a placeholder name with the trainee's chosen name. */
   rename(name: string): Promise<Result<unknown, ApiError>>;
 }
 
-type SeatDetails = Omit<ActiveSeat, 'game'>;
+export type SeatDetails = Omit<ActiveSeat, 'game'>;
 
 /** Resumes a lab from the local run or the server's copy. `found` saves the first request to the server. */
 export function createSeatRequest(
@@ -85,7 +89,7 @@ async function withYearText(response: SeatResponse): Promise<SeatResponse> {
 }
 
 /** Whether the trainee has done nothing yet. On a shared clock, time can pass before their first visit. */
-function isUnstarted(session: Session, isFirstVisit: boolean): boolean {
+export function isUnstarted(session: Session, isFirstVisit: boolean): boolean {
   const { now, goal } = session.frame().world;
   const hasActed = fullLog(session).some(
     ({ actor, command }) => actor !== 'instructor' && command.type !== START_REAL_TIME.type,
@@ -108,8 +112,6 @@ async function createSetup(
 ): Promise<GameSetup<'class'> & Connectable<FoundSeat> & { readonly details: SeatDetails }> {
   const { storage } = services;
   const isLocal = await isLocalLevel(services, session);
-  const receipts = await readMessageReceipts(storage, pin);
-  const saveReceipts = (next: readonly string[]) => void writeMessageReceipts(storage, pin, next);
   const { realTime, fixedSeed: _, ...aids } = getLabOptions(seat.settings);
   const isYear = seat.settings.year !== undefined;
   // Real-time mode must be the first command of a run, so it precedes the desk's scheduled faults.
@@ -132,16 +134,29 @@ async function createSetup(
     save: isLocal ? withPersonalCopy(services, save) : save,
     discard: () => store(desk.getRestartState(getRestartKind(seat.settings)), null),
     connect: (game, { end }) => connect(game, (why) => end({ kind: 'over', why })),
-    details: {
+    details: await createSeatDetails(storage, pin, memory, {
       seat,
       token,
       needsBriefing,
-      openedAt: Date.now(),
       syncState,
       instructorChannel: channel,
-      inbox: createMessageInbox(channel.messages, memory.restarts, receipts, saveReceipts),
-      rename: (name) => apiRequest('POST', 'seat/name', { token, body: { name } }),
-    },
+    }),
+  };
+}
+
+export async function createSeatDetails(
+  storage: KeyValueStore,
+  pin: string,
+  { restarts }: SavedDeskState,
+  details: Omit<SeatDetails, 'openedAt' | 'inbox' | 'rename'>,
+): Promise<SeatDetails> {
+  const receipts = await readMessageReceipts(storage, pin);
+  const saveReceipts = (next: readonly string[]) => void writeMessageReceipts(storage, pin, next);
+  return {
+    ...details,
+    openedAt: Date.now(),
+    inbox: createMessageInbox(details.instructorChannel.messages, restarts, receipts, saveReceipts),
+    rename: (name) => apiRequest('POST', 'seat/name', { token: details.token, body: { name } }),
   };
 }
 

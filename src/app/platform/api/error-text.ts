@@ -59,6 +59,8 @@ const codes = [
   'restoreTraineeFirst',
   'restoreLaterVoidFirst',
   'noKeptGrade',
+  'teamsNeedCase',
+  'teamsFixed',
 ] as const;
 
 /** Returns the localized message for an API error. */

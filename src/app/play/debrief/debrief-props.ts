@@ -8,6 +8,8 @@ export interface DebriefViewProps {
   readonly mode: ModeId;
   /** A link to the previous page, when showing another person's run. */
   readonly back?: ReactNode;
+  /** Further cards, shown below the timeline. */
+  readonly children?: ReactNode;
   /** Present for the trainee's own run in a class. */
   readonly classRun?: {
     /** The class status, shown below the heading. */

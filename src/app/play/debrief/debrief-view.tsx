@@ -154,6 +154,7 @@ function LabDebrief(props: DebriefViewProps) {
             </div>
           )}
         </div>
+        {props.children}
         <div className="debrief-sections">
           <DebriefSection {...section('lessons')}>
             <LessonCards {...review} />

@@ -10,6 +10,7 @@ import {
 import { t, translate } from '#i18n';
 import type { SelectedCableKind } from '#rack/model';
 import type { Session } from '#session';
+import { whenApplied } from '../../game/when-applied.ts';
 import { showNotice } from '../messages/notices.ts';
 import { formatPortName } from './port-text.ts';
 
@@ -26,15 +27,15 @@ export function submitWithFeedback(
   successText?: (world: World) => string,
   isStillTrue?: (world: World) => boolean,
 ): CommandResult {
-  const result = session.submit(command);
-  if (!result.ok) {
-    showReason('refused', result);
-    return result;
-  }
-  const [warning] = result.warnings;
-  if (warning !== undefined) showReason('warning', warning);
-  else if (successText !== undefined) showNotice('routine', successText(session.frame().world), isStillTrue);
-  return result;
+  const submitted = session.submit(command);
+  whenApplied(submitted, (result) => {
+    if (!result.ok) return showReason('refused', result);
+    const [warning] = result.warnings;
+    if (warning !== undefined) showReason('warning', warning);
+    else if (successText !== undefined)
+      showNotice('routine', successText(session.frame().world), isStillTrue);
+  });
+  return submitted;
 }
 
 /** Connects two ports. `auto` selects the appropriate cable type. */

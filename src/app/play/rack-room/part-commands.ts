@@ -2,6 +2,7 @@ import type { CommandResult, World } from '#domain';
 import { findCableAtPort, findPart, getPartLed, getPartState } from '#domain/selectors';
 import { formatDuration, t } from '#i18n';
 import type { Session } from '#session';
+import { whenApplied } from '../../game/when-applied.ts';
 import { showNotice } from '../messages/notices.ts';
 import { submitWithFeedback } from './hardware-commands.ts';
 import { formatPartName } from './part-text.ts';
@@ -31,29 +32,27 @@ export function installPart(session: Session, part: string, spare: SpareChoice =
   const command = { type: 'installPart', part, ...spare } as const;
   const forecast = session.query(command);
   const duration = formatDuration((forecast.ok ? (forecast.simSeconds ?? 0) : 0) * 1000);
-  const result = submitWithFeedback(session, command);
-  const { world } = session.frame();
-  const slot = findPart(world, part);
-  if (!result.ok || slot === undefined) return result;
-  const values = { part: formatPartName(part), duration };
-  if (getPartLed(world, slot) === 'amber') showNotice('warning', t('room:repair.done.amber', values));
-  else if (result.warnings.length === 0)
-    showNotice('routine', t(`room:repair.done.${getInstalledKey(world, part)}`, values));
-  return result;
+  const submitted = submitWithFeedback(session, command);
+  whenApplied(submitted, (result) => {
+    const { world } = session.frame();
+    const slot = findPart(world, part);
+    if (!result.ok || slot === undefined) return;
+    const values = { part: formatPartName(part), duration };
+    if (getPartLed(world, slot) === 'amber') showNotice('warning', t('room:repair.done.amber', values));
+    else if (result.warnings.length === 0)
+      showNotice('routine', t(`room:repair.done.${getInstalledKey(world, part)}`, values));
+  });
+  return submitted;
 }
 
 /** Removes any cable at a port and installs another. The old cable stays if the cart has no replacement. */
 export function replaceCable(session: Session, name: string, spare: SpareChoice = {}): void {
   const { world } = session.frame();
   const part = findPart(world, name);
-  if (part !== undefined && getPartState(world, part) !== 'Absent') {
-    if (!listSpareOptions(world, part).some(({ id }) => id === getSpareOptionId(spare))) {
-      showNotice('refused', t('room:repair.noSpare'));
-      return;
-    }
-    if (!removePart(session, name).ok) return;
-  }
-  installPart(session, name, spare);
+  if (part === undefined || getPartState(world, part) === 'Absent') installPart(session, name, spare);
+  else if (listSpareOptions(world, part).some(({ id }) => id === getSpareOptionId(spare)))
+    whenApplied(removePart(session, name), ({ ok }) => ok && installPart(session, name, spare));
+  else showNotice('refused', t('room:repair.noSpare'));
 }
 
 export const resetBreaker = (session: Session, device: string): CommandResult =>

@@ -1,3 +1,4 @@
+import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import { isChallenge, isRealTime } from '#session';
 import type { Game } from '../../game/game.ts';
@@ -9,7 +10,11 @@ import { BriefingContent, BriefingTopologyAndObjectives } from '../briefing/brie
 import { usePauseWhileMounted } from './use-pause-while-mounted.ts';
 
 /** Shows the briefing during a run and pauses the simulation while it is open. */
-export function BriefingDialog(props: { readonly game: Game; readonly onClose: () => void }) {
+export function BriefingDialog(props: {
+  readonly game: Game;
+  readonly note?: ReactNode;
+  readonly onClose: () => void;
+}) {
   const { t } = useTranslation(['app', 'room', 'incident']);
   const { game, onClose } = props;
   const { level } = game.session;
@@ -20,7 +25,7 @@ export function BriefingDialog(props: { readonly game: Game; readonly onClose: (
     <ModalDialog title={<span lang={lang}>{title}</span>} onClose={onClose} size="page">
       {!isChallenge(level) && (
         <p className="app-notice briefing-clock">
-          {modes[game.mode].clock === 'exam' ? <ExamClockNote /> : clockNote}
+          {props.note ?? (modes[game.mode].clock === 'exam' ? <ExamClockNote /> : clockNote)}
         </p>
       )}
       {/* biome-ignore lint/a11y/noNoninteractiveTabindex: scrollable regions must be keyboard focusable */}

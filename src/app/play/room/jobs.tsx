@@ -139,7 +139,7 @@ function SkipButton(props: { readonly game: Game; readonly world: World; readonl
   const pace = usePace(game.pacer);
   const [isConfirming, setIsConfirming] = useState(false);
   const deadlineMs = getTimeLimit(world);
-  if (useStore(game.isLed) || modes[game.mode].clock === 'desk') return null;
+  if (useStore(game.isLed) || modes[game.mode].clock === 'desk' || !game.roles.operator) return null;
   const skipToLimit = () => {
     setIsConfirming(false);
     game.pacer.setPace('nextEvent', deadlineMs - game.session.frame().world.now);

@@ -4,6 +4,7 @@ import type { Game } from '../../game/game.ts';
 import { PlainButton } from '../../shell/controls/button.tsx';
 import type { PlayScreenPaneId } from '../rack-room/view.ts';
 import { type VisiblePanels, VisiblePanelsContext } from './gradual/visible-panels.ts';
+import { hasView } from './stage/role-views.ts';
 
 const views = [
   { id: 'room', key: 'play.viewRoom', sign: '▤' },
@@ -12,8 +13,8 @@ const views = [
 ] as const;
 
 /** Returns the tab that opens the sidebar. In the sandbox, the sidebar's main purpose is to inject faults. */
-export function getSidebarTab({ can }: Game, { outage: hasPager }: VisiblePanels) {
-  if (!hasPager) return { id: 'pager', key: 'objectives.title', sign: '✓' } as const;
+export function getSidebarTab({ can, roles }: Game, { outage: hasPager }: VisiblePanels) {
+  if (!hasPager || !roles.lead) return { id: 'pager', key: 'objectives.title', sign: '✓' } as const;
   return can.faults
     ? ({ id: 'pager', key: 'play.viewFaults', sign: '△' } as const)
     : ({ id: 'pager', key: 'play.viewPager', sign: '☎' } as const);
@@ -29,9 +30,12 @@ export function MobileTabBar({
   readonly view: PlayScreenPaneId;
   readonly onView: (view: PlayScreenPaneId) => void;
 }) {
-  const { t } = useTranslation('room');
+  const { t } = useTranslation(['room', 'cluster-view']);
   const visible = use(VisiblePanelsContext);
-  const tabs = [...views.filter(({ id }) => visible.all || id !== 'kvm'), getSidebarTab(game, visible)];
+  const tabs = [
+    ...views.filter(({ id }) => hasView(game, id) && (visible.all || id !== 'kvm')),
+    getSidebarTab(game, visible),
+  ];
   return (
     <nav className="tabs" aria-label={t('play.views')}>
       {tabs.map((tab) => (
@@ -42,7 +46,7 @@ export function MobileTabBar({
           onPress={() => onView(tab.id)}
         >
           <span aria-hidden="true">{tab.sign}</span>
-          {t(tab.key)}
+          {t(tab.id === 'room' && !game.roles.technician ? 'cluster-view:title' : tab.key)}
         </PlainButton>
       ))}
     </nav>

@@ -51,6 +51,7 @@ interface DialogsProps {
   readonly onClose: () => void;
   readonly onRestart: () => void;
   readonly restartWarning: string | undefined;
+  readonly briefingNote?: ReactNode;
 }
 
 /** Renders the open modal dialog, if any. */
@@ -83,7 +84,8 @@ function Dialog(props: DialogsProps) {
         onClose={onClose}
       />
     );
-  if (open === 'briefing') return <BriefingDialog game={props.game} onClose={onClose} />;
+  if (open === 'briefing')
+    return <BriefingDialog game={props.game} note={props.briefingNote} onClose={onClose} />;
   if (open === 'none') return null;
   const isSandbox = props.game.can.faults;
   return (
@@ -126,10 +128,12 @@ function GameInspector({
     <InspectorPanel
       session={game.session}
       disclosure={game.disclosure}
-      onOpenScreen={onScreen}
+      onOpenScreen={game.roles.operator ? onScreen : undefined}
       onHandbook={onHandbook}
-      canRepair
-      renderSettings={(id) => <DeviceSettingsButton session={game.session} id={id} />}
+      canRepair={game.roles.technician}
+      renderSettings={(id) =>
+        game.roles.technician && <DeviceSettingsButton session={game.session} id={id} />
+      }
     />
   );
 }
@@ -167,7 +171,7 @@ export function Overlays(props: {
             session={session}
             world={world}
             showsInternals={props.game.disclosure.internals}
-            onOpenScreen={props.onScreen}
+            onOpenScreen={props.game.roles.operator ? props.onScreen : undefined}
             onShowPort={props.onShowPort}
             onInspectPart={({ name }) => {
               getSelectionStore(session).set({ kind: 'part', id: name });
@@ -208,32 +212,29 @@ export function Sidebar(props: {
   const isNarrow = useNarrowScreen();
   const visible = use(VisiblePanelsContext);
   const hasSelection = useStore(getSelectionStore(game.session)) !== null;
+  const { operator, technician, lead } = game.roles;
+  const service = visible.all && game.can.technician && technician && (
+    <CallTechnicianButton session={game.session} world={world} />
+  );
   return (
     <aside className="side" aria-label={t(getSidebarTab(game, visible).key)}>
       <ErrorBoundary name={t('pager.title')}>
-        {visible.outage && (
+        {visible.outage && lead && (
           <PagerPanel game={game} world={world} isCompact={hasSelection}>
-            {visible.all && game.can.technician && (
-              <CallTechnicianButton session={game.session} world={world} />
-            )}
+            {service}
           </PagerPanel>
         )}
+        {!lead && service && <div className="side-part app-row">{service}</div>}
         {visible.all && <RunningJobsPanel game={game} world={world} />}
         <div className="side-rest">
           {props.aside}
           {!isNarrow && <GameInspector game={game} onScreen={props.onScreen} />}
           {props.afterInspector}
           {game.can.objectives && <ObjectivesPanel game={game} onBriefing={props.onBriefing} />}
-          <EvidencePanel game={game} world={world} />
-          {visible.all && (
-            <>
-              <ClientAccessPanel world={world} />
-              <WiringSummary
-                world={world}
-                showsInternals={game.disclosure.internals}
-                onOpen={props.onWiring}
-              />
-            </>
+          {(operator || lead) && <EvidencePanel game={game} world={world} />}
+          {visible.all && lead && <ClientAccessPanel world={world} />}
+          {visible.all && technician && (
+            <WiringSummary world={world} showsInternals={game.disclosure.internals} onOpen={props.onWiring} />
           )}
         </div>
         {visible.all && <AddressPlanPanel level={game.session.level} />}

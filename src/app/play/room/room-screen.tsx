@@ -68,6 +68,7 @@ function Room(props: GameLayoutProps) {
         game={game}
         panes={panes}
         diagram={Panels && <Panels.ClusterDiagram session={session} disclosure={game.disclosure} />}
+        withoutRacks={props.withoutRacks}
         onParts={() => setDialog('parts')}
       >
         {Panels !== null && (
@@ -105,6 +106,7 @@ function Room(props: GameLayoutProps) {
           onClose={() => setDialog('none')}
           onRestart={onRestart}
           restartWarning={restartWarning}
+          briefingNote={props.briefingNote}
         />
       )}
     </div>
@@ -149,6 +151,6 @@ function useRealTimeClock({ session, pacer, isLed }: Game, isRoomVisible: boolea
 }
 
 /** Pauses the simulation when the user leaves the screen. A real-time run continues at normal speed. */
-function usePauseOnUnmount(game: Game): void {
-  useEffect(() => () => game.pacer.setPace('paused'), [game]);
+function usePauseOnUnmount({ pacer }: Game): void {
+  useEffect(() => () => pacer.setPace('paused'), [pacer]);
 }

@@ -19,7 +19,9 @@ export function SpeedControl({ game }: { readonly game: Game }) {
   const pace = usePace(game.pacer);
   const selected = speedIds.find((id) => speeds[id] === pace) ?? null;
   const canPause = !useSessionValue(game.session, isClockForced);
-  if (useStore(game.isLed))
+  const isLed = useStore(game.isLed);
+  if (!game.roles.operator) return <p className="top-pace top-led">{t('play.ledByOperator')}</p>;
+  if (isLed)
     return (
       <p className="top-pace top-led" role="status">
         {selected === null || selected === 'paused'

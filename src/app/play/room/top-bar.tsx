@@ -12,6 +12,7 @@ import { formatNumber, formatPercent } from '#i18n';
 import type { RiskArea, Session } from '#session';
 import type { Game } from '../../game/game.ts';
 import { useCompiledLevelTitle } from '../../game/level-text.ts';
+import { modes } from '../../game/modes.ts';
 import { useThrottledWorld, useWorld } from '../../game/use-frame.ts';
 import { type StatusTone, ToneIcon } from '../../shell/tone.tsx';
 import { USER_MS_PER_MINUTE } from '../../shell/user-minutes.ts';
@@ -56,7 +57,7 @@ export function TopBar({
       <div className="top-actions">
         {!visible.speed && <ShowAllPanelsButton />}
         <SilenceAlarmButton session={session} />
-        {game.can.controls && <UndoButton game={game} />}
+        {game.can.controls && modes[game.mode].commands === 'local' && <UndoButton game={game} />}
         <RunEndedNotice game={game} />
         <FullScreenButton />
       </div>
@@ -94,7 +95,7 @@ function Readings({ game, isBrief }: { readonly game: Game; readonly isBrief: bo
         {formatNumber(affected || empty)}
       </Metric>
       {can.objectives && <Score session={session} isBrief={isBrief} />}
-      {!isBrief && <Risks game={game} degraded={degraded} />}
+      {!isBrief && game.roles.lead && <Risks game={game} degraded={degraded} />}
     </div>
   );
 }

@@ -16,6 +16,7 @@ import { formatYearDesign } from '../year-results.ts';
 import { ActivitySettingsDialog } from './activity-settings-dialog.tsx';
 import type { CoursePageProps } from './course-page-props.ts';
 import { ArrangeButtons } from './plan-editor.tsx';
+import { TeamDialog } from './team-dialog.tsx';
 
 interface RowProps extends CoursePageProps {
   readonly activity: NamedActivity;
@@ -96,7 +97,7 @@ function RunControls(props: RowProps) {
   const { t } = useTranslation('courses');
   const { gradebook, activity, index, send } = props;
   const { name, state } = activity;
-  const [dialog, setDialog] = useState<'settings' | 'close' | null>(null);
+  const [dialog, setDialog] = useState<'settings' | 'teams' | 'close' | null>(null);
   const update = (change: ActivityUpdate) => send('POST', pathOf(props), change);
   const working = gradebook.rows.filter(({ cells }) => isUnfinished(cells[index])).length;
   const labKind = activity.isChallenge ? 'Challenge' : activity.year ? 'Year' : 'Unfinished';
@@ -108,6 +109,7 @@ function RunControls(props: RowProps) {
     working > 0 && t(activity.kind === 'lab' ? labWarning : 'activities.closeBody', { working }),
     atRisk.length > 0 && t('activities.closeLatestBody', { working: atRisk.length }),
   ].filter((text) => text !== false);
+  const canFormTeams = activity.isCase && activity.grading.openedAt === undefined;
   const toggled = state === 'closed' ? 'open' : 'closed';
   const toggle = () =>
     toggled === 'closed' && warnings.length > 0 ? setDialog('close') : void update({ state: toggled });
@@ -118,6 +120,9 @@ function RunControls(props: RowProps) {
         subject={name}
         actions={[
           { label: t('action.current'), onAction: () => void update({ state: 'current' }) },
+          ...(canFormTeams
+            ? [{ label: translate('teams:form.start'), onAction: () => setDialog('teams') }]
+            : []),
           { label: t(`action.${toggled}`), onAction: toggle },
           { label: t('activities.settings'), onAction: () => setDialog('settings') },
           ...listLinks(activity),
@@ -130,6 +135,9 @@ function RunControls(props: RowProps) {
           onSave={(settings) => update({ settings })}
           onClose={() => setDialog(null)}
         />
+      )}
+      {dialog === 'teams' && (
+        <TeamDialog activity={activity} onStart={update} onClose={() => setDialog(null)} />
       )}
       {dialog === 'close' && (
         <ConfirmDialog

@@ -20,6 +20,7 @@ import { formatModuleTitle } from '../../../shell/module-title.ts';
 import { formatDateTimeInput } from '../exam/date-time-input.ts';
 import { ApiFormDialog } from '../form-controls.tsx';
 import { QuizReviewField, readQuizReview } from './quiz-review-field.tsx';
+import { readTeamSize, TeamSizeField } from './team-dialog.tsx';
 
 const INTERLUDE_FIELDS = ['breakBefore', 'teaching'] as const;
 const LAB_OPTIONS = ['hints', 'answerHint', 'coach', 'clusterView', 'realTime', 'fixedSeed'] as const;
@@ -40,6 +41,7 @@ function readSettings(form: FormData, kind: ActivityKind, options: readonly LabO
     ...(kind === 'lab'
       ? {
           attempts: readNumber(form, 'attempts'),
+          teams: readTeamSize(form),
           optional: form.has('optional'),
           ...Object.fromEntries(options.map((name) => [name, form.has(name)])),
         }
@@ -104,7 +106,7 @@ export function ActivitySettingsDialog(props: {
         min={0}
         max={MAX_WEIGHT}
         step="any"
-        defaultValue={settings.weight ?? DEFAULT_WEIGHT}
+        defaultValue={settings.weight ?? (settings.teams ? 0 : DEFAULT_WEIGHT)}
       />
       {props.isInCourse && (
         <InputField
@@ -173,6 +175,7 @@ function LabFields({
         max={MAX_ATTEMPT_LIMIT}
         defaultValue={settings.attempts}
       />
+      {settings.teams !== undefined && <TeamSizeField size={settings.teams} isOptional />}
       <FieldGroup label={t('settings.options')}>
         {options.map((option) => (
           <CheckboxField

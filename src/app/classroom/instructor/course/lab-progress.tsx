@@ -9,6 +9,7 @@ import {
 import { ApiErrorNotice } from '../../../platform/api/api-error-notice.tsx';
 import { SectionCard } from '../../../shell/controls/card.tsx';
 import type { NamedActivity } from '../../trainee/activity-text.ts';
+import { formatTeammates } from '../../trainee/team/role-text.ts';
 import { formatDeskStatus } from '../desk-status-text.ts';
 import { useObjectiveTitles } from '../objective-titles.ts';
 import { type ClassSnapshot, useClassSnapshot } from '../use-class.ts';
@@ -71,6 +72,23 @@ function Desks({ snapshot }: { readonly snapshot: ClassSnapshot }) {
         <p key={desk.id}>
           <strong>{desk.name}</strong> <span className="course-alert">{formatDeskStatus(desk, clock)}</span>
           <small className="class-quiet">{getPlace(desk)}</small>
+        </p>
+      ))}
+      <TeamList desks={desks} />
+    </>
+  );
+}
+
+function TeamList({ desks }: { readonly desks: readonly DeskOverview[] }) {
+  const { t } = useTranslation('teams');
+  if (desks[0]?.members === undefined) return null;
+  return (
+    <>
+      <h3>{t('title')}</h3>
+      {desks.map(({ id, name, members = [] }) => (
+        <p key={id}>
+          <strong>{name}</strong>
+          <small className="class-quiet">{formatTeammates(members)}</small>
         </p>
       ))}
     </>

@@ -43,7 +43,7 @@ export function WrapUpBar({ game, world }: { readonly game: Game; readonly world
       </p>
       <ClosingWarning game={game} world={world} />
       <HandoverDisclosure game={game} />
-      {game.can.controls && (
+      {game.can.controls && game.roles.lead && (
         <ActionButton kind="primary" size="small" onPress={() => (isCase ? setOpen(true) : close())}>
           {t(isCase ? 'wrapUp.open' : 'wrapUp.end')}
         </ActionButton>

@@ -5,6 +5,7 @@ import type { Command, CommandResult, Device, World } from '#domain';
 import { getScsiPortStatus, listStorageArrayPortals, rows } from '#domain/selectors';
 import { translate } from '#i18n';
 import type { Session } from '#session';
+import { whenApplied } from '../../../game/when-applied.ts';
 import { ActionButton } from '../../../shell/controls/button.tsx';
 import { DialogCloseActions, ModalDialog } from '../../../shell/controls/dialog.tsx';
 import { IscsiPortEditor } from './iscsi-ports.tsx';
@@ -42,11 +43,11 @@ export function DeviceSettingsDialog(props: {
   const [lastResult, setLastResult] = useState<CommandResult | null>(null);
   const [recreating, setRecreating] = useState<number | null>(null);
   const has = sectionsOf(world, device);
-  const onSet = (command: Command) => {
-    const result = session.submit(command);
-    setLastResult(result);
-    if (result.ok && command.type === 'removeDevice') onClose();
-  };
+  const onSet = (command: Command) =>
+    whenApplied(session.submit(command), (result) => {
+      setLastResult(result);
+      if (result.ok && command.type === 'removeDevice') onClose();
+    });
   const section = { session, world, device, onSet };
   return (
     <>

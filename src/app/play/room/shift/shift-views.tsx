@@ -80,7 +80,13 @@ function ColleagueButton({ game, world }: ShiftProps) {
   }, [isOpen]);
   const [proposal] = listProposals(world);
   const hasProblem = world.goal.incident?.causes.some(({ id }) => id === PROPOSAL_FAULT) === true;
-  if (proposal === undefined || !game.can.controls || (!hasProblem && proposal.state !== 'open')) return null;
+  if (
+    proposal === undefined ||
+    !game.can.controls ||
+    !game.roles.lead ||
+    (!hasProblem && proposal.state !== 'open')
+  )
+    return null;
   const kind = hasProblem ? 'note' : 'proposal';
   const close = () => setOpen(false);
   const afterAnswer = () => {

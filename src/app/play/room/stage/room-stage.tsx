@@ -19,18 +19,23 @@ interface RoomStageProps {
   readonly panes: Panes;
   /** Shown until the cluster view is introduced. */
   readonly diagram: ReactNode;
+  /** Replaces the room for an incident lead. */
+  readonly withoutRacks: ReactNode;
   readonly onParts: () => void;
   /** The panels that cover the room. */
   readonly children: ReactNode;
 }
 
 /** The main area of the play page: the racks or a server screen, and the cluster view if it is open. */
-export function RoomStage({ game, panes, diagram, onParts, children }: RoomStageProps) {
+export function RoomStage({ game, panes, diagram, withoutRacks, onParts, children }: RoomStageProps) {
   const { t } = useTranslation('room');
   const panels = use(VisiblePanelsContext);
   const [settings, change] = useSettings();
   const { title } = useCompiledLevelTitle(game.session.level);
-  const { placement, isAvailable } = panes.dock;
+  const { operator, technician } = game.roles;
+  const { isAvailable } = panes.dock;
+  const placement = operator || technician ? panes.dock.placement : 'front';
+  const hasBar = operator ? panels.all || isAvailable : technician && isAvailable;
   const share = panes.view === 'kvm' ? 'screenShare' : 'rackShare';
   const width = placement === 'beside' ? settings[share] : 100;
   return (
@@ -44,20 +49,24 @@ export function RoomStage({ game, panes, diagram, onParts, children }: RoomStage
       aria-label={t('play.room')}
     >
       <h1 className="u-hidden">{t('play.heading', { level: title })}</h1>
-      {(panels.all || isAvailable) && <StageBar game={game} panes={panes} hasScreens={panels.all} />}
+      {hasBar && <StageBar game={game} panes={panes} hasScreens={panels.all} />}
       <div className="stage" style={{ '--stage-width': `${width}%` } as CSSProperties}>
         <ErrorBoundary name={t('play.room')}>
-          <RoomPane
-            session={game.session}
-            disclosure={game.disclosure}
-            aside={game.can.clusterView && !panels.clusterView ? diagram : undefined}
-            layout={layoutsByPlacement[placement]}
-            onOpenScreen={panes.openScreen}
-            onReady={panes.onReady}
-            onUnavailable={panes.onUnavailable}
-            onParts={onParts}
-            onWiring={panels.all ? undefined : () => panes.show('wiring')}
-          />
+          {technician ? (
+            <RoomPane
+              session={game.session}
+              disclosure={game.disclosure}
+              aside={game.can.clusterView && !panels.clusterView ? diagram : undefined}
+              layout={layoutsByPlacement[placement]}
+              onOpenScreen={panes.openScreen}
+              onReady={panes.onReady}
+              onUnavailable={panes.onUnavailable}
+              onParts={onParts}
+              onWiring={panels.all ? undefined : () => panes.show('wiring')}
+            />
+          ) : (
+            placement !== 'none' && withoutRacks
+          )}
         </ErrorBoundary>
         {children}
         {placement === 'beside' && (

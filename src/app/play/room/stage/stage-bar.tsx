@@ -27,15 +27,17 @@ export function StageBar(props: {
   return (
     <div className="stage-bar">
       <nav className="stage-views" data-scroll-x="" aria-label={t('stage.label')}>
-        <ToggleButton
-          className="stage-rack"
-          size="small"
-          isSelected={view === rackView}
-          onPress={() => panes.show(rackView)}
-        >
-          {t('cluster-view:layout.rack')}
-        </ToggleButton>
-        {props.hasScreens && (
+        {game.roles.technician && (
+          <ToggleButton
+            className="stage-rack"
+            size="small"
+            isSelected={view === rackView}
+            onPress={() => panes.show(rackView)}
+          >
+            {t('cluster-view:layout.rack')}
+          </ToggleButton>
+        )}
+        {props.hasScreens && game.roles.operator && (
           <ScreenButtons world={world} shown={view === 'kvm' ? panes.node : null} onOpen={panes.openScreen} />
         )}
       </nav>

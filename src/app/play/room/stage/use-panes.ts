@@ -10,13 +10,19 @@ import type { PlayScreenPaneId } from '../../rack-room/view.ts';
 import { isCompactScreen } from '../compact-screen.ts';
 import type { VisiblePanels } from '../gradual/visible-panels.ts';
 import { type ScreenId, WORKSTATION_SCREEN } from '../screens.ts';
+import { hasView } from './role-views.ts';
 import { useClusterDock } from './use-cluster-dock.ts';
 
 export type Panes = ReturnType<typeof usePanes>;
 
 /** A wide window shows the sidebar beside the racks, so widening the window closes the pager's tab. */
-function useView() {
-  const [view, setView] = useState<PlayScreenPaneId>('room');
+function useView(game: Game) {
+  const { operator, technician } = game.roles;
+  const [chosen, setView] = useState<PlayScreenPaneId>(() =>
+    operator || technician || !isCompactScreen() ? 'room' : 'pager',
+  );
+  const fallback = hasView(game, 'room') ? 'room' : 'kvm';
+  const view = hasView(game, chosen) ? chosen : fallback;
   useEffect(() => {
     if (view !== 'pager') return;
     const leave = () => !isCompactScreen() && setView('room');
@@ -26,13 +32,17 @@ function useView() {
   return [view, setView] as const;
 }
 
+const findFirstNode = ({ session }: Game) => rows(session.frame().world, 'node')[0]?.id ?? null;
+
 /** Tracks which pane and server screen are open, and whether the racks can be drawn. */
 export function usePanes(game: Game, panels: VisiblePanels) {
-  const { session } = game;
-  const [view, setView] = useView();
+  const { session, roles } = game;
+  const [view, setView] = useView(game);
   // Store the ID because Windows Setup can rename the server while its screen is open.
-  const [node, setNode] = useState<ScreenId | null>(null);
-  const [racks, setRacks] = useState<'loading' | 'ready' | RoomSceneError>('loading');
+  const [node, setNode] = useState<ScreenId | null>(() => (view === 'kvm' ? findFirstNode(game) : null));
+  const [racks, setRacks] = useState<'loading' | 'ready' | RoomSceneError>(
+    roles.technician ? 'loading' : 'ready',
+  );
   const room = useRef<RoomHandle | null>(null);
   const stage = useRef<HTMLElement>(null);
   // The cluster view is painted by the same code as the racks, but it does not need Phaser to start.
@@ -56,7 +66,7 @@ export function usePanes(game: Game, panels: VisiblePanels) {
     if (isIntroduced) introduceClusterView();
   }, [isIntroduced]);
   const show = (next: PlayScreenPaneId) => {
-    if (next === 'kvm' && node === null) setNode(rows(session.frame().world, 'node')[0]?.id ?? null);
+    if (next === 'kvm' && node === null) setNode(findFirstNode(game));
     dock.reset();
     setView(next);
   };
@@ -67,7 +77,7 @@ export function usePanes(game: Game, panels: VisiblePanels) {
     stage,
     dock,
     show,
-    isRoomUp: racks !== 'loading',
+    isRoomUp: racks !== 'loading' || !roles.technician,
     hasRacks: racks === 'loading' || racks === 'ready',
     isListInline,
     toggleClusterView: () => {

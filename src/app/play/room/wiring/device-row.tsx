@@ -30,7 +30,7 @@ export function DeviceRow(props: {
   /** Null if the device's parts cannot be listed. */
   readonly showsParts: boolean | null;
   readonly onToggleParts: () => void;
-  readonly onOpenScreen: (node: string) => void;
+  readonly onOpenScreen: ((node: string) => void) | undefined;
   readonly onSettings: (device: DeviceId) => void;
 }) {
   const { t } = useTranslation('room');
@@ -89,11 +89,13 @@ export function DeviceRow(props: {
                   text={t('wiring.replaceDisk')}
                 />
               )}
-              <CellButton
-                label={t('wiring.screenNamed', { device: name })}
-                onPress={() => props.onOpenScreen(computer.name)}
-                text={t('wiring.screen')}
-              />
+              {props.onOpenScreen && (
+                <CellButton
+                  label={t('wiring.screenNamed', { device: name })}
+                  onPress={() => props.onOpenScreen?.(computer.name)}
+                  text={t('wiring.screen')}
+                />
+              )}
             </>
           )}
           {props.showsParts !== null && (

@@ -18,7 +18,7 @@ export interface WiringListProps {
   readonly session: Session;
   readonly world: World;
   readonly showsInternals: boolean;
-  readonly onOpenScreen: (node: string) => void;
+  readonly onOpenScreen: ((node: string) => void) | undefined;
   /** Undefined when the rack room cannot be rendered. */
   readonly onShowPort?: ((port: PortId) => void) | undefined;
   /** Shows a part in the inspector. Without it, as in a design challenge, the list offers no repairs. */

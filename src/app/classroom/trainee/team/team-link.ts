@@ -1,0 +1,138 @@
+import {
+  type DeskSyncState,
+  type DisconnectReason,
+  MAX_SHARED_OUTPUT_LENGTH,
+  type TeamAction,
+  TeamConnection,
+  type TeamEvent,
+  type TeammateStatus,
+  type TeamRole,
+  TeamRun,
+  type TeamTransport,
+  type TeamUpdate,
+  type TeamVisit,
+} from '#classroom';
+import type { Command, CommandResult } from '#domain';
+import { serializeCanonical } from '#kernel';
+import type { Session } from '#session';
+import type { Game } from '../../../game/game.ts';
+import { getPinnedOutputStore } from '../../../game/pinned-output.ts';
+import { whenApplied } from '../../../game/when-applied.ts';
+import { apiRequest } from '../../../platform/api/api-request.ts';
+import { createRequestId } from '../../../platform/api/request-id.ts';
+import { createStore } from '../../../platform/store/external-store.ts';
+
+/** A request that takes longer is repeated, before the server would consider the member absent. */
+const TIMEOUT_MS = 7000;
+
+const createTransport = (token: string): TeamTransport => ({
+  post: (path, body) => apiRequest('POST', path, { token, body, timeoutMs: TIMEOUT_MS }),
+  wait: (delayMs) => new Promise((done) => setTimeout(done, delayMs)),
+  newId: createRequestId,
+});
+
+interface TeamMessage extends Pick<TeamEvent, 'n' | 'member'> {
+  readonly text: string;
+}
+
+interface TeamCallbacks {
+  onUpdate(update: TeamUpdate): void;
+  onHand(isRaised: boolean): void;
+  /** Called if the host or the attempt has changed. */
+  onOutdated(): void;
+  onEnded(why: DisconnectReason): void;
+}
+
+/** Connects a member's game to their team, and holds what the team panel shows. */
+export class TeamLink {
+  readonly name: string;
+  readonly member: TeamRole;
+  readonly members = createStore<readonly TeammateStatus[]>([]);
+  readonly messages = createStore<readonly TeamMessage[]>([]);
+  /** Changes are waiting while the host has not executed this member's commands. */
+  readonly syncState = createStore<DeskSyncState>({ isUp: true, waitsSince: null });
+  private readonly firstUpdate: TeamUpdate;
+  private readonly connection: TeamConnection;
+  private readonly run: TeamRun;
+  /** The hints and the pinned output that the team already has. */
+  private readonly shared = new Set<string>();
+
+  constructor(session: Session, attempt: number, visit: TeamVisit, token: string) {
+    this.name = visit.teamName;
+    this.member = visit.member;
+    this.firstUpdate = visit.update;
+    this.members.set(visit.update.members);
+    this.connection = new TeamConnection(createTransport(token), visit, attempt);
+    this.run = new TeamRun(session, attempt, visit, (action) => this.send(action));
+  }
+
+  send(action: TeamAction): Promise<boolean> {
+    return this.connection.send(action);
+  }
+
+  submit(command: Command): CommandResult {
+    const result = this.run.submit(command);
+    this.updateSyncState();
+    whenApplied(result, () => this.updateSyncState());
+    return result;
+  }
+
+  /** Starts following the team. Returns a function that stops. */
+  connect(game: Game, callbacks: TeamCallbacks): () => void {
+    const onUpdate = (update: TeamUpdate) => {
+      // An answer hint must be on record before a later command can end the run.
+      for (const event of update.events) this.receive(game, event, callbacks);
+      if (!this.run.receive(update)) return callbacks.onOutdated();
+      if (JSON.stringify(update.members) !== JSON.stringify(this.members.get()))
+        this.members.set(update.members);
+      this.updateSyncState(true);
+      callbacks.onUpdate(update);
+    };
+    onUpdate(this.firstUpdate);
+    void this.connection.listen({
+      onUpdate,
+      onOffline: () => this.updateSyncState(false),
+      onEnded: callbacks.onEnded,
+    });
+    const stops = [game.director, getPinnedOutputStore(game.session)].map((source) =>
+      source.subscribe(() => this.share(game)),
+    );
+    return () => {
+      for (const stop of stops) stop();
+      this.connection.close();
+    };
+  }
+
+  private receive(game: Game, { n, member, attempt, action }: TeamEvent, { onHand }: TeamCallbacks): void {
+    if (action.kind === 'message')
+      this.messages.set([...this.messages.get(), { n, member, text: action.text }]);
+    if (attempt !== this.run.attempt) return;
+    this.shared.add(serializeCanonical(action));
+    if (action.kind === 'hand') onHand(action.isRaised);
+    if (action.kind === 'hint') game.director.revealUpTo(action.key, action.count);
+    if (action.kind === 'output') {
+      const output = getPinnedOutputStore(game.session);
+      output.set({ [action.key]: action.text, ...output.get() });
+    }
+  }
+
+  private share({ director, session }: Game): void {
+    const hints = Object.entries(director.shown()).map(
+      ([key, count]) => ({ kind: 'hint', key, count }) as const,
+    );
+    const output = Object.entries(getPinnedOutputStore(session).get()).map(
+      ([key, text]) => ({ kind: 'output', key, text: text.slice(0, MAX_SHARED_OUTPUT_LENGTH) }) as const,
+    );
+    for (const action of [...hints, ...output]) {
+      const key = serializeCanonical(action);
+      if (!this.shared.has(key)) void this.send(action);
+      this.shared.add(key);
+    }
+  }
+
+  private updateSyncState(isUp = this.syncState.get().isUp): void {
+    const before = this.syncState.get();
+    const waitsSince = this.run.countPending() > 0 ? (before.waitsSince ?? Date.now()) : null;
+    if (isUp !== before.isUp || waitsSince !== before.waitsSince) this.syncState.set({ isUp, waitsSince });
+  }
+}

@@ -1,0 +1,91 @@
+import { useEffect, useRef, useState } from 'react';
+import { useTranslation } from 'react-i18next';
+import { MAX_TEAM_MESSAGE_LENGTH } from '#classroom';
+import { useStore } from '../../../platform/store/external-store.ts';
+import { showNotice } from '../../../play/messages/notices.ts';
+import { ActionButton } from '../../../shell/controls/button.tsx';
+import { FieldErrors, InputField } from '../../../shell/controls/field.tsx';
+import { Form } from '../../../shell/controls/form.tsx';
+import { getMemberName } from './role-text.ts';
+import type { TeamLink } from './team-link.ts';
+import './team.css';
+
+/** The share of the log that must be on the screen for its last message to be noticed. */
+const VISIBLE_SHARE = 0.9;
+
+export function TeamMessages({ team }: { readonly team: TeamLink }) {
+  const { t } = useTranslation('teams');
+  const members = useStore(team.members);
+  const messages = useStore(team.messages);
+  const log = useRef<HTMLDivElement>(null);
+  useEffect(() => notifyWhileHidden(team, log.current), [team]);
+  return (
+    <>
+      <div
+        ref={log}
+        className="team-messages"
+        role="log"
+        aria-label={t('messages.title')}
+        tabIndex={messages.length > 0 ? 0 : undefined}
+      >
+        <div>
+          {messages.map(({ n, member, text }) => (
+            <p key={n}>
+              <strong>{getMemberName(members, member)}:</strong> {text}
+            </p>
+          ))}
+        </div>
+      </div>
+      <MessageForm team={team} />
+    </>
+  );
+}
+
+/** Shows a teammate's new message as a notice while the log is out of view. Returns a function that stops. */
+function notifyWhileHidden(team: TeamLink, log: Element | null): () => void {
+  let isVisible = true;
+  const observer = new IntersectionObserver(
+    (entries) => {
+      isVisible = (entries.at(-1)?.intersectionRatio ?? 0) >= VISIBLE_SHARE;
+    },
+    { threshold: VISIBLE_SHARE },
+  );
+  if (log !== null) observer.observe(log);
+  const unsubscribe = team.messages.subscribe(() => {
+    const message = team.messages.get().at(-1);
+    if (!isVisible && message !== undefined && message.member !== team.member)
+      showNotice('done', `${getMemberName(team.members.get(), message.member)}: ${message.text}`);
+  });
+  return () => {
+    observer.disconnect();
+    unsubscribe();
+  };
+}
+
+function MessageForm({ team }: { readonly team: TeamLink }) {
+  const { t } = useTranslation('teams');
+  const [draft, setDraft] = useState('');
+  const [hasFailed, setFailed] = useState(false);
+  const send = async () => {
+    // Text that is pasted from a console can contain tabs.
+    const text = draft.replace(/\s+/g, ' ').trim();
+    if (text === '') return;
+    setDraft('');
+    const isSent = await team.send({ kind: 'message', text });
+    setFailed(!isSent);
+    if (!isSent) setDraft((newer) => newer || text);
+  };
+  return (
+    <Form className="team-message-form" onSubmit={() => void send()}>
+      <InputField
+        label={t('messages.field')}
+        value={draft}
+        maxLength={MAX_TEAM_MESSAGE_LENGTH}
+        autoComplete="off"
+        onChange={setDraft}
+      />
+      <ActionButton type="submit">{t('messages.send')}</ActionButton>
+      <FieldErrors messages={hasFailed ? [t('messages.failed')] : []} />
+    </Form>
+  );
+}

@@ -1,0 +1,44 @@
+import { useEffect, useRef } from 'react';
+import { useTranslation } from 'react-i18next';
+import type { TeamRole } from '#classroom';
+import { useStore } from '../../../platform/store/external-store.ts';
+import { showNotice } from '../../../play/messages/notices.ts';
+import { formatRoles } from './role-text.ts';
+import type { TeamLink } from './team-link.ts';
+import { TeamMessages } from './team-messages.tsx';
+import './team.css';
+
+/** Shows who performs which roles, and the team's messages. */
+export function TeamPanel({ team, roles }: { readonly team: TeamLink; readonly roles: readonly TeamRole[] }) {
+  const { t } = useTranslation('teams');
+  const members = useStore(team.members);
+  useRoleChangeNotice(team.member, roles);
+  return (
+    <section className="side-part team-panel" aria-labelledby="team-name">
+      <h2 className="app-eyebrow" id="team-name">
+        {team.name}
+      </h2>
+      <dl className="team-members">
+        {members.map(({ name, role, performs }) => (
+          <div key={role} data-own={role === team.member}>
+            <dt>{role === team.member ? t('you', { name }) : name}</dt>
+            <dd>{formatRoles(performs) || t('absent')}</dd>
+          </div>
+        ))}
+      </dl>
+      {members.length > 1 && <TeamMessages team={team} />}
+    </section>
+  );
+}
+
+/** Explains a change of roles. A member who takes over as the host reopens the room, so it also runs on mount. */
+function useRoleChangeNotice(member: TeamRole, roles: readonly TeamRole[]): void {
+  const { t } = useTranslation('teams');
+  const hasTakenOver = member !== 'operator' && roles.includes('operator');
+  const known = useRef(hasTakenOver ? '' : roles.join());
+  useEffect(() => {
+    if (known.current !== roles.join())
+      showNotice('warning', t('rolesChanged', { roles: formatRoles(roles) }));
+    known.current = roles.join();
+  }, [roles, t]);
+}

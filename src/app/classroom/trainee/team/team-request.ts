@@ -1,0 +1,116 @@
+import { getAttemptNumber, getTeamDisconnectReason, type SavedDeskState, type TeamVisit } from '#classroom';
+import { simVersion } from '#domain';
+import { err, ok } from '#kernel';
+import { isAnswerKnown, START_REAL_TIME } from '#session';
+import type { GameSetup } from '../../../game/game-setup.ts';
+import { getLabOptions, getRestartKind, isGradedLab } from '../../../game/lab-rules.ts';
+import { pausedPacer } from '../../../game/paused-pacer.ts';
+import type { Connectable, RunRequest } from '../../../game/run-request.ts';
+import { apiRequest } from '../../../platform/api/api-request.ts';
+import type { KeyValueStore } from '../../../platform/store/key-value-store.ts';
+import { readSeat, writeSeat } from '../../../platform/store/stored-seat.ts';
+import { createDeskLink } from '../desk-link.ts';
+import type { FoundSeat } from '../find-seat.ts';
+import { createInstructorChannel } from '../instructor-channel.ts';
+import { InstructorControlledPacer } from '../instructor-controlled-pacer.ts';
+import { type RestoredRun, restoreLatestRun, type SeatResponse } from '../restore-seat-run.ts';
+import { createSeatDetails, DEBRIEF_PAGE, isUnstarted, type SeatDetails } from '../seat-request.ts';
+import { TeamLink } from './team-link.ts';
+
+type VisitResponse = SeatResponse & { readonly visit: TeamVisit };
+
+/** Opens a team's lab from the server's copy of the run, which is the only one that all members share. */
+export function createTeamRequest(pin: string): RunRequest<FoundSeat, { readonly details: SeatDetails }> {
+  /** The state with which the host begins the next attempt. */
+  let restarted: SavedDeskState | undefined;
+  const onRestart = (state: SavedDeskState | undefined) => {
+    restarted = state;
+  };
+  return {
+    mode: 'team',
+    key: pin,
+    async restore({ services: { storage }, signal }) {
+      const stored = await readSeat(storage, pin);
+      if (stored === null) return err({ kind: 'join' } as const);
+      const { token } = stored;
+      signal.throwIfAborted();
+      const reply = await apiRequest<VisitResponse>('POST', 'team/visits', { token, body: { simVersion } });
+      if (!reply.ok) return err(toRefusal(reply.error.code));
+      const { seat, visit } = reply.value;
+      const run = await restoreLatestRun(
+        { ...stored, ...(visit.deskToken !== null && restarted) },
+        reply.value,
+      );
+      if (run === null) return err({ kind: 'noServer' } as const);
+      signal.throwIfAborted();
+      restarted = undefined;
+      await writeSeat(storage, pin, { ...stored, seat });
+      const isRunning = run.session.frame().world.goal.outcome === 'running';
+      const needsBriefing = isRunning && (stored.seat === null || isUnstarted(run.session, false));
+      return ok(await createSetup({ storage, pin, token, needsBriefing, onRestart }, reply.value, run));
+    },
+  };
+}
+
+function toRefusal(code: string): FoundSeat {
+  const why = getTeamDisconnectReason(code);
+  return why === undefined ? { kind: 'noServer' } : { kind: 'over', why };
+}
+
+interface SetupContext extends Pick<SeatDetails, 'token' | 'needsBriefing'> {
+  readonly storage: KeyValueStore;
+  readonly pin: string;
+  onRestart(state: SavedDeskState | undefined): void;
+}
+
+async function createSetup(
+  { storage, pin, token, needsBriefing, onRestart }: SetupContext,
+  { seat, visit, notice }: VisitResponse,
+  { session, memory }: RestoredRun,
+): Promise<GameSetup<'team'> & Connectable<FoundSeat> & { readonly details: SeatDetails }> {
+  const { realTime, fixedSeed: _, ...aids } = getLabOptions(seat.settings);
+  const { deskToken } = visit;
+  const team = new TeamLink(session, getAttemptNumber(memory, session), visit, token);
+  if (deskToken !== null && realTime && session.query(START_REAL_TIME).ok) team.submit(START_REAL_TIME);
+  const host = deskToken === null ? null : createDeskLink(session, memory, deskToken);
+  const relayed = createInstructorChannel(session, [], () => {});
+  const channel = host?.channel ?? relayed;
+  const isGraded = isGradedLab(seat.settings);
+  const hasSeenAnswer = memory.hasSeenAnswer === true || isAnswerKnown(session.level, memory.seenAnswers);
+  return {
+    session,
+    home: { screen: 'class', pin },
+    exit: { screen: 'class', pin, path: [DEBRIEF_PAGE] },
+    limits: { ...aids, restart: host !== null },
+    grading: isGraded ? { hasSeenAnswer } : null,
+    // A teammate can still have time, so a graded run keeps its cause secret until it ends.
+    isReview: !isGraded && notice !== undefined,
+    createPacer: (pacerHost) =>
+      host ? new InstructorControlledPacer(host.desk, pacerHost, false) : pausedPacer,
+    submit: (command) => team.submit(command),
+    discard: async () => onRestart(host?.desk.getRestartState(getRestartKind(seat.settings))),
+    connect(game, { reopen, end }) {
+      // The desk is disconnected when another member takes over.
+      const stopHosting = host?.connect(game, reopen);
+      const stopFollowing = team.connect(game, {
+        // Only the host can give the instructor control.
+        onUpdate: ({ orders }) => relayed.take(orders.filter(({ lend }) => lend === undefined)),
+        onHand: channel.raiseHand,
+        onOutdated: reopen,
+        onEnded: (why) => end({ kind: 'over', why }),
+      });
+      return () => {
+        stopFollowing();
+        stopHosting?.();
+      };
+    },
+    details: await createSeatDetails(storage, pin, memory, {
+      seat,
+      token,
+      needsBriefing,
+      team,
+      syncState: (host ?? team).syncState,
+      instructorChannel: { ...channel, raiseHand: (isRaised) => void team.send({ kind: 'hand', isRaised }) },
+    }),
+  };
+}

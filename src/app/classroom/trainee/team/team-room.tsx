@@ -1,0 +1,61 @@
+import { Suspense, useMemo } from 'react';
+import { useTranslation } from 'react-i18next';
+import type { Game } from '../../../game/game.ts';
+import { getRunDisclosure } from '../../../game/run-disclosure.ts';
+import { useStore } from '../../../platform/store/external-store.ts';
+import type { GameLayoutProps } from '../../../play/challenge-views.ts';
+import { LazyClusterDisplay } from '../../../play/cluster-view/lazy-cluster-display.ts';
+import { GameLayout } from '../../../play/room/room-screen.tsx';
+import { describeOwnRoles } from './role-text.ts';
+import type { TeamLink } from './team-link.ts';
+import { TeamPanel } from './team-panel.tsx';
+
+/** Shows a member the parts of the room that belong to their roles, which change as teammates leave and return. */
+export function TeamRoom({
+  team,
+  game: whole,
+  aside,
+  ...props
+}: GameLayoutProps & { readonly team: TeamLink }) {
+  const { t } = useTranslation('teams');
+  const { performs = [] } = useStore(team.members).find(({ role }) => role === team.member) ?? {};
+  const operator = performs.includes('operator');
+  const technician = performs.includes('technician');
+  const lead = performs.includes('lead');
+  const game = useMemo<Game>(
+    () => ({
+      ...whole,
+      roles: { operator, technician, lead },
+      disclosure: lead ? whole.disclosure : getRunDisclosure(whole.session.level, whole.mode, false),
+    }),
+    [whole, operator, technician, lead],
+  );
+  return (
+    <GameLayout
+      {...props}
+      game={game}
+      briefingNote={`${t('briefing', { team: team.name })} ${describeOwnRoles(performs)}`}
+      withoutRacks={<ClusterStage game={game} />}
+      aside={
+        <>
+          <TeamPanel team={team} roles={performs} />
+          {aside}
+        </>
+      }
+    />
+  );
+}
+
+function ClusterStage({ game: { session, disclosure } }: { readonly game: Game }) {
+  const { t } = useTranslation('teams');
+  if (!disclosure.clusterStates && !disclosure.nlbStates)
+    return <p className="app-notice team-unmonitored">{t('unmonitored')}</p>;
+  return (
+    <div className="room team-stage">
+      <div />
+      <Suspense>
+        <LazyClusterDisplay session={session} disclosure={disclosure} isInRoom />
+      </Suspense>
+    </div>
+  );
+}

@@ -1,0 +1,127 @@
+import { join } from 'node:path';
+import type { Page } from 'playwright-core';
+import { expect, it } from 'vitest';
+import { getDeskProgress, type LogEntry } from '#classroom';
+import { openSqlite } from '#server';
+import { createSession, instantiateLevel } from '#session';
+import { getBuiltInLevel } from '../levels/support.ts';
+import { clearPageProblems, newPage, pageProblems, VIEWPORTS } from '../support/browser.ts';
+import { setUpServerAndBrowser } from '../support/class/browser-fixture.ts';
+import { CourseClient } from '../support/class/course.ts';
+import { InstructorClient } from '../support/class/instructor-client.ts';
+import {
+  closeBriefing,
+  findInMenu,
+  joinClass,
+  signInAsInstructor,
+  tabAndPress,
+} from '../support/class/pages.ts';
+import { play } from '../support/class/solution.ts';
+import { createKeyboardDriver } from '../support/play/keyboard-driver.ts';
+import { button, skipUntil } from '../support/play/ui-steps.ts';
+import { findScreenProblems } from '../support/screens/screen-problems.ts';
+
+const level = getBuiltInLevel('63-dead-storage-path');
+const PART = 'ARRAY1/controllerA';
+const MARKUP = '<img src=x> is amber';
+const fixture = setUpServerAndBrowser();
+
+const expectClean = async (page: Page, screen: string, part?: string) =>
+  expect(await findScreenProblems(page, screen, part)).toEqual([]);
+const waitForRoles = (page: Page, roles: string) =>
+  page
+    .locator('.team-members [data-own=true]')
+    .getByText(roles, { exact: true })
+    .waitFor({ state: 'attached' });
+const listParts = (page: Page) =>
+  Promise.all(['.kvm-panel', '.room-racks', '.side-pager'].map((part) => page.locator(part).count()));
+
+/** Replaces the server's random seed with one on which a controller has failed. */
+async function fixSeed(labId: string): Promise<number> {
+  let seed = 1;
+  while (!instantiateLevel(level, seed).drawn?.includes('controller')) seed += 1;
+  const database = openSqlite(join(fixture.folder, 'classes.db'));
+  await database.queries.updateTable('seats').set({ seed }).where('class', '=', labId).execute();
+  await database.close();
+  return seed;
+}
+
+async function startInTeams() {
+  const { browser, server } = fixture;
+  const api = new InstructorClient(server.url);
+  await api.signIn(server.password);
+  const course = await CourseClient.create(api, [level.id]);
+  const { id, pin } = course.record;
+  const [labId = ''] = course.activities;
+  const enroll = async (name: string) => {
+    const page = await joinClass(await newPage(browser), server, pin, name);
+    await page.locator('.course-code').waitFor();
+    // The page must not follow the instructor before the seed is fixed.
+    await page.goto('about:blank');
+    return page;
+  };
+  const team = [await enroll('Anna'), await enroll('<b>Ben</b>'), await enroll('Cy')] as const;
+  const instructor = await signInAsInstructor(browser, server);
+  await instructor.goto(`${server.url}/#/trainer/${id}/teach`);
+  await tabAndPress(await findInMenu(instructor, 'Lab 1', 'Start in teams'));
+  await instructor.getByLabel(/^Grade this lab/).check();
+  await expectClean(instructor, 'start in teams', 'dialog');
+  await tabAndPress(button(instructor, 'Start in teams'));
+  await instructor.getByText('Anna (Operator), <b>Ben</b> (Technician), Cy (Incident lead)').waitFor();
+  await instructor.close();
+  const seed = await fixSeed(labId);
+  await Promise.all(team.map((page) => page.goto(`${server.url}/#/class/${pin}`)));
+  await Promise.all(team.map((page) => page.getByRole('button', { name: /: Lab 1/ }).click()));
+  for (const [index, page] of team.entries())
+    await waitForRoles(page, ['Operator', 'Technician', 'Incident lead'][index] ?? '');
+  for (const page of team) await closeBriefing(page);
+  return { api, course, labId, seed, team };
+}
+
+it('a team resolves an incident although the server, the operator and the incident lead drop out', async () => {
+  const { api, course, labId, seed, team } = await startInTeams();
+  const [anna, ben, cy] = team;
+  const lab = cy.url();
+  expect(await Promise.all(team.map(listParts))).toEqual([
+    [1, 0, 0],
+    [0, 1, 0],
+    [0, 0, 1],
+  ]);
+  await ben.getByLabel('Message to your team').fill(MARKUP);
+  await ben.keyboard.press('Enter');
+  await cy.getByRole('log').getByText(`<b>Ben</b>: ${MARKUP}`).waitFor();
+  await expectClean(cy, 'incident lead');
+  await cy.getByRole('button', { name: /^Hint for/ }).click();
+  await anna.getByRole('button', { name: /^Next hint/ }).waitFor();
+  expect(team.flatMap(pageProblems)).toEqual([]);
+
+  const technician = createKeyboardDriver(ben);
+  await fixture.server.kill();
+  await cy.locator('.class-line[data-state=down]').waitFor();
+  await Promise.all([technician.removePart(PART), fixture.server.start()]);
+  const [{ id: deskId } = expect.fail()] = await api.desks(labId);
+  const readLog = () =>
+    api.request<{ entries: LogEntry[]; state: { now: number } }>('GET', `trainer/seats/${deskId}/log`);
+  await expect.poll(async () => (await readLog()).entries, { timeout: 60_000 }).toHaveLength(1);
+
+  await Promise.all([anna.close(), cy.goto('about:blank')]);
+  await waitForRoles(ben, 'Operator, Technician, Incident lead');
+  for (const page of [ben, cy]) clearPageProblems(page);
+  await cy.setViewportSize(VIEWPORTS.phone);
+  await cy.goto(lab);
+  await waitForRoles(ben, 'Operator, Technician');
+  await technician.installPart(PART, {});
+  await skipUntil(technician, ben.locator('.wrap-up'));
+  for (const name of ['Close incident…', 'Close without a diagnosis']) await button(cy, name).click();
+  await cy.getByRole('link', { name: 'View debrief' }).click();
+  await cy.getByRole('heading', { name: 'Actions by team member' }).waitFor();
+  const columns = await cy.locator('.team-contributions > div').all();
+  expect(await Promise.all(columns.map((column) => column.locator('li').count()))).toEqual([0, 2, 1]);
+  await expectClean(cy, 'team debrief');
+
+  const { entries, state } = await readLog();
+  const solo = play(createSession({ level, seed }), { entries, endMs: state.now });
+  expect(await api.desks(labId)).toMatchObject([{ doubt: null, hints: 1, row: getDeskProgress(solo) }]);
+  expect((await course.gradebook()).rows.map(({ total }) => total)).toEqual([70, 70, 70]);
+  expect([ben, cy].flatMap(pageProblems)).toEqual([]);
+});
