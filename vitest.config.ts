@@ -19,19 +19,32 @@ const SERVE_SERVER_SCREEN = 'test/support/server-screen/serve.ts';
 
 /** The sizes for `npm run test:soak`. A variable that is already set takes precedence. */
 const SOAK_SIZES = {
+  /** Megabytes of records in `archive-during-exam`. */
   ARCHIVE_MB: '200',
+  /** Browsers, headless clients and server kills in `classroom`. */
   CLUSTER_ROOM_CLASS: '2,28,20',
+  /** Random runs of each sandbox template in `cluster-view`. */
   CLUSTER_VIEW_RUNS: '8',
+  /** Runs of each case with random extra actions in `debrief`. */
   DEBRIEF_RUNS: '16',
+  /** Solutions with extra steps, new names or a new order in `harmless-extras`. */
   EXTRA_WAYS: '40',
+  /** Server kills during a course in `gradebook-kills`. */
   GRADEBOOK_KILLS: '20',
+  /** Seeds for each level in `validate-levels`. */
   LEVEL_SEEDS: '50',
+  /** Two-hour recovery checks after repairs in `liveness`. */
   LIVENESS_SEEDS: '10000',
+  /** Learners for each SCORM version in `learners`. */
   LMS_LEARNERS: '100',
+  /** Database restarts during a class in `postgres-restarts`. */
   POSTGRES_RESTARTS: '20',
+  /** Runs in `random-commands-*`. `random-databases` has 10%, and `random-maintenance` and `run-actor` 5%. */
   RANDOM_SEQUENCES: '100000',
+  /** Generated designs for each challenge in `design-search`. */
   SEARCHED_DESIGNS: '200',
   SWEEP: 'full',
+  /** Years for each customer and operator in `year-balance`. */
   YEAR_SEEDS: '50',
 };
 
