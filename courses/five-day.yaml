@@ -200,6 +200,8 @@ activities:
   - { lab: 63-dead-storage-path, day: 4, minutes: 25, optional: true, weight: 0 }
   - { lab: 64-power-failure, day: 4, minutes: 30, optional: true, weight: 0 }
   - { lab: 65-tripped-breaker, day: 4, minutes: 30, optional: true, weight: 0 }
+  - { lab: 66-overnight-work, day: 4, minutes: 25, optional: true, weight: 0 }
+  - { lab: 67-unfinished-changes, day: 4, minutes: 25, optional: true, weight: 0 }
   - lab: 31-half-the-house
     day: 4
     teaching: 15

@@ -15,7 +15,15 @@ labs:
   - 63-dead-storage-path
   - 64-power-failure
   - 65-tripped-breaker
-optionalLabs: [62-degraded-array, 63-dead-storage-path, 64-power-failure, 65-tripped-breaker]
+  - 66-overnight-work
+  - 67-unfinished-changes
+optionalLabs:
+  - 62-degraded-array
+  - 63-dead-storage-path
+  - 64-power-failure
+  - 65-tripped-breaker
+  - 66-overnight-work
+  - 67-unfinished-changes
 handbook: [troubleshooting, events, cluster-log]
 given: { nodes: [NODE1, NODE2], evs: [{ name: EVS1, owner: NODE1 }] }
 
