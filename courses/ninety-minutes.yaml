@@ -1,14 +1,14 @@
-# A first failover, cabling, a hardware repair, diagnosis and a small design, for trainees without prior knowledge.
+# A first failover, cabling, a hardware repair, diagnosis, a team incident and a small design, for beginners.
 # The title page offers the same labs, in this order, to solo learners.
 # Each lab's minutes are the level's estimated duration. The plan has no teaching time or breaks.
 title: { en: "High availability in 90 minutes", de: "Hochverfügbarkeit in 90 Minuten" }
 rule: best
 activities:
-  - { lab: 00-first-five-minutes, minutes: 5, weight: 0 }
+  - { lab: 00-first-five-minutes, introduction: why-clusters, minutes: 5, weight: 0 }
   - { lab: 51-cable-the-cluster, minutes: 7, weight: 0 }
   - { lab: 61-replace-a-drive, minutes: 5, weight: 0 }
   - { lab: 02-two-of-everything, minutes: 10 }
   - { lab: 03-one-road-too-few, minutes: 10 }
-  - { lab: 62-degraded-array, minutes: 15, weight: 0 }
+  - { lab: 66-overnight-work, minutes: 15, teams: 3, weight: 0 }
   - { lab: 63-dead-storage-path, minutes: 15, realTime: true, answerHint: false }
   - { lab: 55-design-small-office, minutes: 30 }

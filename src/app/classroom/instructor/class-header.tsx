@@ -51,7 +51,9 @@ export function ClassHeader({ snapshot }: { readonly snapshot: ClassSnapshot }) 
       title={settings.title}
       pin={settings.parent?.coursePin ?? pin}
       subject={settings.year ? t('years.label', { title }) : title}
-      attendance={t('desk.seats', { count: snapshot.desks.length })}
+      attendance={t(snapshot.class.settings.teamSize ? 'desk.teams' : 'desk.seats', {
+        count: snapshot.desks.length,
+      })}
     />
   );
 }
