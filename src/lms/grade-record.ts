@@ -37,8 +37,6 @@ export interface GradeRecord {
   readonly knowsChallenges?: true;
   /** Present once the attempt has been opened in a package that contains a module's optional labs. */
   readonly knowsOptionalLabs?: true;
-  /** Present once the attempt has been opened in a package that contains the team cases. */
-  readonly knowsTeamCases?: true;
   /** Grades by level ID. */
   readonly labs: Readonly<Record<string, LabGrade>>;
 }

@@ -49,20 +49,17 @@ export async function createGradeRecord(
   const stored = await store.read(GRADES_KEY);
   const record =
     stored === undefined ? await startGradeRecord(store, config, recorded) : parseGradeRecord(stored);
-  const updated = (['knowsChallenges', 'knowsOptionalLabs', 'knowsTeamCases'] as const).reduce(
+  const updated = (['knowsChallenges', 'knowsOptionalLabs'] as const).reduce(
     (one, flag) => exemptAddedLevels(one, flag, config.levels),
     record,
   );
   if (stored === undefined || updated !== record) await store.write(GRADES_KEY, updated);
 }
 
-const TEAM_CASES = ['66-overnight-work', '67-unfinished-changes'];
-
 /** The levels that later releases added, by the flag with which a grade record notes that it has met them. */
 const addedLevels = {
   knowsChallenges: levelIndex.flatMap(({ id, isChallenge }) => (isChallenge ? id : [])),
-  knowsOptionalLabs: optionalLabIds.filter((id) => !TEAM_CASES.includes(id)),
-  knowsTeamCases: TEAM_CASES,
+  knowsOptionalLabs: optionalLabIds,
 };
 
 /** Keeps the new levels of a replacement package from lowering a grade that was earned without them. */

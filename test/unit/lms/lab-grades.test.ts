@@ -2,7 +2,7 @@ import { afterEach, describe, expect, it, vi } from 'vitest';
 import { ms } from '#kernel';
 import { computePackageResult, getRemainingRuns, packValue } from '#lms';
 import { findAnswerHints, instantiateLevel, listAnswerKeys, type Session } from '#session';
-import { GRADES_KEY, packageAttempt } from '../../../src/app/lms/package-attempt.ts';
+import { packageAttempt } from '../../../src/app/lms/package-attempt.ts';
 import { addRunToProgress, emptyProgress } from '../../../src/app/platform/progress/progress.ts';
 import {
   archiveRun,
@@ -152,18 +152,6 @@ describe.each(['1.2', '2004'] as const)('SCORM %s lab grades', (version) => {
     expect(activity.result).toEqual({ score: '70', status: 'passed' });
     await savePackageRun(await visit(activity, replacement), closed, 'new', findAnswerHints(closed.level));
     expect(activity.result).toEqual({ score: '100', status: 'passed' });
-  });
-
-  it('keeps the grade when the team cases are added to a package that already had optional labs', async () => {
-    const activity = new MoodleActivity(version);
-    const original = { ...content, levels: [CASE, '62-degraded-array'] };
-    await savePackageRun(await visit(activity, original), closed);
-    const { result } = activity;
-    const replacement = { ...content, levels: [...original.levels, '66-overnight-work'] };
-    await (await visit(activity, replacement)).write('settings', {});
-    const store = await visit(activity, replacement);
-    expect(await store.read(GRADES_KEY)).toMatchObject({ exempt: ['66-overnight-work'] });
-    expect(activity.result).toEqual(result);
   });
 });
 
