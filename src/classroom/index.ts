@@ -147,6 +147,16 @@ export {
   type ServerMessage,
 } from './messages.ts';
 export { isPlaceholderName, placeholderName } from './placeholder-name.ts';
+export {
+  type Ballot,
+  POLL_LEASE_MS,
+  type Poll,
+  pollSchema,
+  type Vote,
+  type VoteCounts,
+  voteCountsSchema,
+  voteSchema,
+} from './poll.ts';
 export { getQuizReviewTime } from './quiz-review.ts';
 export { readPlan } from './read-plan.ts';
 export {

@@ -38,6 +38,7 @@ import type { StallMonitor } from './stall-monitor.ts';
 import type { ClassStore } from './store/class-store.ts';
 import { addTeamRoutes } from './team/team-routes.ts';
 import type { VerifierProcess } from './verifier/verifier-process.ts';
+import { addPollRoutes } from './votes/poll-routes.ts';
 
 export interface ClassServerOptions extends HttpOptions {
   readonly store: ClassStore;
@@ -152,6 +153,7 @@ async function addApiRoutes(app: FastifyInstance, services: ServerServices): Pro
       addHistoryRoutes(instructor, services);
       addCourseRoutes(instructor, services);
       addGradingRoutes(instructor, services);
+      addPollRoutes(instructor, services);
       addGradeDeliveryRoutes(instructor, store);
       addRetentionRoutes(instructor, services);
       addArchiveRoutes(instructor, services);

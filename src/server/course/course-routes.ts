@@ -9,6 +9,7 @@ import {
   plannedActivitySchema,
   rosterRequestSchema,
   seatNameRequestSchema,
+  voteSchema,
 } from '#classroom';
 import { ownedBy } from '../accounts/access-control.ts';
 import { toClassRecord } from '../class-format.ts';
@@ -20,6 +21,7 @@ import { getTitlesByLanguage } from '../new-class.ts';
 import { type ById, getBearerToken, HttpError, parseRequest } from '../requests.ts';
 import { hashToken } from '../secrets.ts';
 import type { ServerServices } from '../services.ts';
+import { castVote, findBallot } from '../votes/ballots.ts';
 import { buildCourseReview } from './course-review.ts';
 import { exportPlan } from './export-plan.ts';
 import { buildCourseProgress, buildGradebook } from './gradebook.ts';
@@ -141,10 +143,16 @@ export function addTraineeCourseRoutes(app: FastifyInstance, services: ServerSer
 
   app.get('/class/course', async (request) => buildCourseProgress(services, await traineeOf(request)));
 
-  // Browsers poll this route during a lab, so it reads only the trainee's seat.
-  app.get('/class/course/current', async (request) => ({
-    current: (await traineeOf(request)).class.current,
-  }));
+  // Browsers request this route repeatedly during a lab, so it must not build the gradebook.
+  app.get('/class/course/current', async (request) => {
+    const trainee = await traineeOf(request);
+    return { current: trainee.class.current, ballot: await findBallot(services, trainee) };
+  });
+
+  app.post('/class/course/vote', async (request) => {
+    await castVote(services, await traineeOf(request), parseRequest(voteSchema, request.body));
+    return {};
+  });
 
   app.post<ById>('/class/course/activities/:id', async (request) => {
     const trainee = await traineeOf(request);

@@ -10,6 +10,7 @@ import { historyMigration } from './migrations/007-history.ts';
 import { ltiDeliveryMigration } from './migrations/008-lti-delivery.ts';
 import { seatLevelsMigration } from './migrations/009-seat-levels.ts';
 import { traineeDetailsMigration } from './migrations/010-trainee-details.ts';
+import { votesMigration } from './migrations/011-votes.ts';
 import { teamsMigration } from './migrations/012-teams.ts';
 import { StorageError } from './storage-error.ts';
 
@@ -31,6 +32,7 @@ export const MIGRATIONS: Migrations = {
   '008-lti-delivery': ltiDeliveryMigration,
   '009-seat-levels': seatLevelsMigration,
   '010-trainee-details': traineeDetailsMigration,
+  '011-votes': votesMigration,
   '012-teams': teamsMigration,
 };
 

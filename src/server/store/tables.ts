@@ -8,6 +8,7 @@ import type {
   InstructorCommandBody,
   LogEntry,
   LogUploadMessage,
+  Poll,
   TeamEvent,
   TeamRole,
 } from '#classroom';
@@ -69,6 +70,8 @@ export interface Tables {
   checkpoints: OfSeat & { heard: number; body: Json<ReportedDeskState>; result: Json<AttemptResult> | null };
   adjustments: OfSeat & { activity: string; n: number; body: Json<AdjustmentRecord> };
   history: { class: string; n: number; body: Json<HistoryRecord> };
+  polls: { class: string; body: Json<Poll>; expires: number };
+  votes: OfSeat & { module: string; screen: string; choice: string };
 
   teams: OfSeat & { size: number; host: TeamRole; version: number; events: number };
   team_members: OfSeat & { team: string; role: TeamRole; visit: string; seen: number; attended: Flag };
@@ -136,6 +139,7 @@ export const SEAT_TABLES = [
   'teams',
   'team_members',
   'team_events',
+  'votes',
   'exam_seats',
   'exam_acts',
   'exam_runs',
@@ -149,6 +153,7 @@ export const CLASS_TABLES = [
   ...SEAT_TABLES,
   'orders',
   'history',
+  'polls',
   'exam_withdrawn',
   'exams',
   'seats',

@@ -38,8 +38,10 @@ const PUBLIC_ROUTES = [
   'POST /class/trainer',
   'DELETE /class/trainer/session',
 ];
+const POLL = { module: 'quorum', screen: 'first', options: ['a', 'b'] };
+const VOTE = { module: 'quorum', screen: 'first', choice: 'a' };
 /** The bodies that a route's owner could send. Other routes accept an empty object or reject it after the access check. */
-const BODIES = [{}, { state: 'closed' }, { seats: [] }, { name: 'Mallory' }];
+const BODIES = [{}, { state: 'closed' }, { seats: [] }, { name: 'Mallory' }, POLL, VOTE];
 
 const TEAM_BODIES = [{ simVersion }, { id: 'one', attempt: 1, action: { kind: 'message', text: 'Hello' } }];
 
@@ -61,6 +63,7 @@ async function createTenant(name: string, levelId: string, teamLevelId: string):
   const course = await CourseClient.create(api, [levelId, quiz, { lab: teamLevelId, teams: 2 }]);
   await Promise.all(course.activities.map((_, index) => course.setState(index, 'open')));
   const trainee = await CourseTrainee.join(server.url, course.record.pin, name);
+  await api.request('POST', `${course.path}/poll`, POLL);
   await trainee.play(course.activities[0], 1, true);
   const [desk, candidate] = [
     await trainee.enter(course.activities[0]),
