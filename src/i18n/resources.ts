@@ -44,6 +44,7 @@ import type levelsSchema from './locales/en/levels-schema.json';
 import type lms from './locales/en/lms.json';
 import type lti from './locales/en/lti.json';
 import type practice from './locales/en/practice.json';
+import type presenter from './locales/en/presenter.json';
 import type promptDatabase from './locales/en/prompt-database.json';
 import type promptNetwork from './locales/en/prompt-network.json';
 import type promptSystem from './locales/en/prompt-system.json';
@@ -119,6 +120,7 @@ export interface Resources {
   courses: typeof courses;
   grading: typeof grading;
   'exam-session': typeof examSession;
+  presenter: typeof presenter;
   handout: typeof handout;
   teams: typeof teams;
   timetable: typeof timetable;

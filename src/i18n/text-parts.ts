@@ -52,6 +52,7 @@ export const chunkByNamespace = {
   courses: 'class',
   'exam-session': 'class',
   grading: 'class',
+  presenter: 'class',
   handout: 'class',
   teams: 'class',
   timetable: 'class',

@@ -124,7 +124,9 @@ async function createCourse(): Promise<Page> {
   await page.getByLabel('Introduction before this activity').selectOption('quorum');
   await expectClean(page, 'lab settings', 'dialog');
   await press(page, 'Save');
-  await tabAndPress(await findInMenu(page, 'Lab 2', 'Present introduction'));
+  await page.getByRole('dialog').waitFor({ state: 'detached' });
+  const back = encodeURIComponent(new URL(page.url()).hash);
+  await page.goto(`${fixture.server.url}/#/learn/quorum/introduction?present&back=${back}`);
   await page.locator('.learn[data-presented=true] h1').waitFor();
   await expectClean(page, 'presented introduction');
   await tabAndPress(page.getByRole('link', { name: 'Close' }));

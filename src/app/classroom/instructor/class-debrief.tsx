@@ -11,9 +11,9 @@ import { USER_MS_PER_MINUTE } from '../../shell/user-minutes.ts';
 import { ClassTimeAxis } from './class-time-axis.tsx';
 import { describeInstructorCommand, formatCommandTime } from './command-labels.ts';
 import { formatDiagnosis } from './diagnosis-text.ts';
-import { formatElapsedTime } from './elapsed-time.ts';
+import { OutageBar } from './outage-bar.tsx';
 import { RunComparison } from './run-comparison.tsx';
-import type { SeatRunSummary } from './seat-runs.ts';
+import { hasVerifiedRun, type SeatRunSummary, sumDowntimeCauses } from './seat-runs.ts';
 import type { ClassSnapshot } from './use-class.ts';
 import { useDebriefOptions } from './use-debrief-options.tsx';
 import { useInstructorCommandList } from './use-instructor-commands.ts';
@@ -25,7 +25,7 @@ export function ClassDebrief({ snapshot }: { readonly snapshot: ClassSnapshot })
   const { t } = useTranslation('class');
   const { isRanked, isNamed, optionFields } = useDebriefOptions();
   const [compared, setCompared] = useState<readonly string[]>([]);
-  const desks = snapshot.desks.filter(({ row, doubt }) => row !== null && doubt === null);
+  const desks = snapshot.desks.filter(hasVerifiedRun);
   const unverified = snapshot.desks.filter(({ doubt }) => doubt !== null).length;
   const { runs, done, problem } = useSeatRuns(desks.map(({ id }) => id));
   const completed = new Set(desks.flatMap(({ id, row }) => (row?.outcome === 'won' ? id : [])));
@@ -127,7 +127,7 @@ function RunRow(props: {
   return (
     <li>
       <strong>{name}</strong>
-      <Bar run={run} endMs={props.endMs} name={name} />
+      <OutageBar run={run} endMs={props.endMs} name={name} />
       <span className="desk-number">
         {t('debrief.lost', { value: formatNumber(run.lostUserMs / USER_MS_PER_MINUTE) })}
         {!props.isCompleted && <small className="class-incomplete"> {t('debrief.incomplete')}</small>}
@@ -147,43 +147,6 @@ function RunRow(props: {
         <span className="u-hidden"> {name}</span>
       </LinkButton>
     </li>
-  );
-}
-
-/** Draws a run's outages on the shared time axis. */
-function Bar({
-  run,
-  endMs,
-  name,
-}: {
-  readonly run: SeatRunSummary;
-  readonly endMs: number;
-  readonly name: string;
-}) {
-  const { t } = useTranslation('class');
-  const part = (value: number) => `${(100 * value) / endMs}%`;
-  const list = run.outages.map(({ fromMs, toMs, users }) =>
-    t('debrief.outage', {
-      from: formatElapsedTime(fromMs),
-      to: formatElapsedTime(toMs),
-      users: formatNumber(users),
-    }),
-  );
-  return (
-    <div
-      className="class-bar"
-      role="img"
-      aria-label={t('debrief.outages', { name, list: list.join('; ') || t('debrief.noOutage') })}
-    >
-      <span className="class-bar-run" style={{ inlineSize: part(run.endMs) }} />
-      {run.outages.map(({ fromMs, toMs }) => (
-        <span
-          key={`${fromMs}-${toMs}`}
-          className="class-bar-outage"
-          style={{ insetInlineStart: part(fromMs), inlineSize: `max(3px, ${part(toMs - fromMs)})` }}
-        />
-      ))}
-    </div>
   );
 }
 
@@ -213,19 +176,14 @@ function Diagnoses(props: {
 /** Lists the causes of downtime across the class, largest first. */
 function Causes({ runs }: { readonly runs: readonly SeatRunSummary[] }) {
   const { t } = useTranslation(['class', 'values']);
-  const sums = new Map<string, number>();
-  for (const { causes } of runs)
-    for (const { kind, userMs } of causes) sums.set(kind, (sums.get(kind) ?? 0) + userMs);
-  const found = [...sums]
-    .filter(([, userMs]) => userMs >= USER_MS_PER_MINUTE)
-    .toSorted(([, a], [, b]) => b - a);
+  const found = sumDowntimeCauses(runs);
   if (found.length === 0) return null;
   return (
     <SectionCard className="class-card" title={t('class:debrief.causes')}>
       <ol>
         {found.map(([kind, userMs]) => (
           <li key={kind}>
-            {t(`values:loss.${kind as SeatRunSummary['causes'][number]['kind']}`)}:{' '}
+            {t(`values:loss.${kind}`)}:{' '}
             {t('class:debrief.lost', { value: formatNumber(userMs / USER_MS_PER_MINUTE) })}
           </li>
         ))}

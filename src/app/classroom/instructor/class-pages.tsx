@@ -1,6 +1,7 @@
 import { useState } from 'react';
 import { lazyView } from '#ui';
 import type { InstructorSubroute } from '../../platform/routes/route.ts';
+import { lazyWithTexts } from '../../shell/lazy-with-texts.ts';
 import { LoadingScreen } from '../../shell/loading-screen.tsx';
 import { ChallengeClassDebrief } from './challenge-class-debrief.tsx';
 import { ClassDashboard } from './class-dashboard.tsx';
@@ -17,6 +18,10 @@ import { SeatDebrief, WatchDeskScreen } from './watch-desk-screen.tsx';
 import { YearClassDebrief } from './year-class-debrief.tsx';
 
 const HandoutPage = lazyView(async () => (await import('./handout/handout-page.tsx')).HandoutPage);
+const PresenterPage = lazyWithTexts(
+  async () => (await import('./presenter/presenter-page.tsx')).PresenterPage,
+  'practice',
+);
 
 /** Shows the page that `view` selects for a class, course or exam session. */
 export function ClassViewRouter({
@@ -36,6 +41,7 @@ export function ClassViewRouter({
   if (view === 'course') return <CourseDashboard courseId={classId} />;
   if (view === 'teach' || view === 'people' || view === 'grades')
     return <CourseDashboard courseId={classId} page={view} />;
+  if (view === 'presenter') return <PresenterPage courseId={classId} />;
   if (view === 'handout' || view === 'notes') return <HandoutPage classId={classId} view={view} />;
   if (typeof view === 'string') return <WholeClass classId={classId} view={view} />;
   const seatProps = { classId, seatId: view.seat };

@@ -19,6 +19,7 @@ import { InjectFaultDialog } from './inject-fault-dialog.tsx';
 import { useInstructorApi } from './instructor-api.ts';
 import { withRandomCommandId } from './instructor-commands.ts';
 import { LessonPlanDialog } from './lesson-plan-dialog.tsx';
+import { PresenterButton } from './presenter/presenter-button.tsx';
 import { downloadClassResults } from './results.ts';
 import { SendMessageDialog } from './send-message-dialog.tsx';
 import { type ClassSnapshot, classSnapshotSchema } from './use-class.ts';
@@ -159,7 +160,7 @@ function SpeedControls(props: {
 
 function ViewLinks({ snapshot }: { readonly snapshot: ClassSnapshot }) {
   const { t } = useTranslation('class');
-  const { schedule, levelId } = snapshot.class.settings;
+  const { schedule, levelId, parent } = snapshot.class.settings;
   const link = (view: 'debrief' | 'projector' | 'handout' | 'notes') => (
     <LinkButton kind="quiet" href={hrefOf({ screen: 'trainer', classId: snapshot.class.id, view })}>
       {t(`desk.${view}`)}
@@ -174,13 +175,15 @@ function ViewLinks({ snapshot }: { readonly snapshot: ClassSnapshot }) {
   };
   return (
     <span className="class-tools-end">
-      <IntroductionLink
-        moduleId={schedule?.introduction ?? findModuleOfLevel(levelId)?.id}
-        isPresented
-        isInToolbar
-      />
+      {parent === undefined && (
+        <IntroductionLink
+          moduleId={schedule?.introduction ?? findModuleOfLevel(levelId)?.id}
+          isPresented
+          isInToolbar
+        />
+      )}
       {link('debrief')}
-      {link('projector')}
+      {parent === undefined ? link('projector') : <PresenterButton courseId={parent.courseId} kind="quiet" />}
       {link('handout')}
       {link('notes')}
       <ActionButton kind="quiet" onPress={() => void exportResults()}>

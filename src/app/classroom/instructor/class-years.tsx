@@ -24,6 +24,7 @@ import './class-years.css';
 interface ClassYearsProps {
   readonly snapshot: ClassSnapshot;
   readonly isRanked?: boolean;
+  readonly showsMedals?: boolean;
   readonly nameOf: (desk: DeskOverview, index: number) => string;
   /** Returns a link that follows a trainee's figures. */
   readonly renderLink?: (desk: DeskOverview, name: string) => ReactNode;
@@ -47,7 +48,13 @@ const compareDesks = (a: DeskOverview, b: DeskOverview): number =>
   pointsOf(b) - pointsOf(a) || compareDowntime(a.row, b.row);
 
 /** Draws the current year of each trainee on a shared axis of months, with its downtime against the target. */
-export function ClassYears({ snapshot, isRanked = false, nameOf, renderLink }: ClassYearsProps) {
+export function ClassYears({
+  snapshot,
+  isRanked = false,
+  showsMedals = true,
+  nameOf,
+  renderLink,
+}: ClassYearsProps) {
   const { t } = useTranslation('class');
   const { desks } = snapshot;
   const rows = (isRanked ? desks.toSorted(compareDesks) : desks).flatMap((desk) => {
@@ -73,7 +80,7 @@ export function ClassYears({ snapshot, isRanked = false, nameOf, renderLink }: C
       </div>
       <ul>
         {rows.map(({ desk, row, year, name }) => {
-          const medal = findSubmittedScore(desk)?.medal ?? 'none';
+          const medal = showsMedals ? (findSubmittedScore(desk)?.medal ?? 'none') : 'none';
           return (
             <li key={desk.id} className="class-year" data-running={row.outcome === 'running'}>
               <div>

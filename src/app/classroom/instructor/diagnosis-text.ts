@@ -1,4 +1,5 @@
 import type { AttemptResult } from '#classroom';
+import type { Diagnosis } from '#domain';
 import { t } from '#i18n';
 import { formatComponentName } from '../../play/room/incident/component-name.ts';
 
@@ -11,10 +12,13 @@ export function formatDiagnosisGrade({ row, doubt, ending }: VerifiedResult): st
   return row.diagnosis === undefined ? '' : t(`incident:grade.${row.diagnosis?.grade ?? 'none'}`);
 }
 
+export const formatNamedCause = ({ component, cause }: Diagnosis): string =>
+  `${formatComponentName(component)}: ${t(`incident:cause.${cause}`)}`;
+
 /** Returns the grade, followed by the component and the root cause that the trainee named. */
 export function formatDiagnosis(result: VerifiedResult): string {
   const grade = formatDiagnosisGrade(result);
   const diagnosis = result.row?.diagnosis;
   if (grade === '' || diagnosis == null) return grade;
-  return `${grade} (${formatComponentName(diagnosis.component)}: ${t(`incident:cause.${diagnosis.cause}`)})`;
+  return `${grade} (${formatNamedCause(diagnosis)})`;
 }

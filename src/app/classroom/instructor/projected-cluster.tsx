@@ -8,12 +8,35 @@ import { ApiErrorNotice } from '../../platform/api/api-error-notice.tsx';
 import type { ApiError } from '../../platform/api/api-request.ts';
 import { ReadOnlyRoom } from '../../play/rack-room/read-only-room.tsx';
 import { Card } from '../../shell/controls/card.tsx';
+import { SelectField } from '../../shell/controls/field.tsx';
 import { ErrorBoundary } from '../../shell/error-boundary.tsx';
 import { followDesk } from './follow-desk.ts';
 import { useInstructorApi } from './instructor-api.ts';
 import { replaySeatAttempt } from './seat-runs.ts';
 
 const RETRY_MS = 2000;
+
+/** Selects a desk by its number. An empty value selects none. */
+export function ProjectedDeskField(props: {
+  readonly seats: readonly string[];
+  readonly value: string;
+  readonly onChange: (seatId: string) => void;
+}) {
+  const { t } = useTranslation('class');
+  const { seats, value, onChange } = props;
+  return (
+    <SelectField
+      label={t('projector.cluster')}
+      isInline
+      value={value}
+      options={[
+        { id: '', label: t('projector.noCluster') },
+        ...seats.map((id, index) => ({ id, label: t('projector.desk', { number: index + 1 }) })),
+      ]}
+      onChange={onChange}
+    />
+  );
+}
 
 /** Shows one desk's cluster live and without its name. It reveals no more than the trainee can see. */
 export function ProjectedCluster({ seatId }: { readonly seatId: string }) {

@@ -2,10 +2,9 @@ import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { formatNumber } from '#i18n';
 import { Card } from '../../shell/controls/card.tsx';
-import { SelectField } from '../../shell/controls/field.tsx';
 import { ClassDesigns, findSubmittedScore } from './class-designs.ts';
 import { ClassHeader } from './class-header.tsx';
-import { ProjectedCluster } from './projected-cluster.tsx';
+import { ProjectedCluster, ProjectedDeskField } from './projected-cluster.tsx';
 import type { ClassSnapshot } from './use-class.ts';
 import { ClassYears } from './year-views.ts';
 
@@ -63,16 +62,7 @@ export function ProjectorView({ snapshot }: { readonly snapshot: ClassSnapshot }
           </dl>
         </div>
         {!isChallenge && seats.length > 0 && (
-          <SelectField
-            label={t('projector.cluster')}
-            isInline
-            value={shown}
-            options={[
-              { id: '', label: t('projector.noCluster') },
-              ...seats.map((id, index) => ({ id, label: t('projector.desk', { number: index + 1 }) })),
-            ]}
-            onChange={setChosen}
-          />
+          <ProjectedDeskField seats={seats} value={shown} onChange={setChosen} />
         )}
         {!isChallenge && shown !== '' && <ProjectedCluster key={shown} seatId={shown} />}
       </main>

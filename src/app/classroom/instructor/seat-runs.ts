@@ -17,8 +17,10 @@ import { createSession, type RecordedRun, type Session } from '#session';
 import type { ApiError } from '../../platform/api/api-request.ts';
 import { validateResponse } from '../../platform/api/use-api-query.ts';
 import { listOutages, type Outage } from '../../play/debrief/timeline-model.ts';
+import { USER_MS_PER_MINUTE } from '../../shell/user-minutes.ts';
 import type { ReportedRemoteControlState } from './desk-remote-control.ts';
 import type { InstructorApi } from './instructor-api.ts';
+import { getRunHighlights, type RunHighlights } from './run-highlights.ts';
 
 /** The server's copy of a desk's log. */
 export interface SeatLog extends Pick<DeskOverview, 'members'> {
@@ -32,7 +34,7 @@ export interface SeatLog extends Pick<DeskOverview, 'members'> {
 }
 
 /** The summary of a run that the class debrief shows. */
-export interface SeatRunSummary {
+export interface SeatRunSummary extends RunHighlights {
   readonly id: string;
   readonly name: string;
   readonly endMs: number;
@@ -118,5 +120,16 @@ export async function loadSeatRunSummary(
     lostUserMs,
     causes,
     outages: listOutages(world),
+    ...getRunHighlights(session),
   });
+}
+
+export const hasVerifiedRun = ({ row, doubt }: DeskOverview): boolean => row !== null && doubt === null;
+
+/** Adds up the downtime by cause, largest first, and omits the causes of less than a user-minute. */
+export function sumDowntimeCauses(runs: readonly SeatRunSummary[]) {
+  const sums = new Map<DowntimeCauseRow['kind'], number>();
+  for (const { causes } of runs)
+    for (const { kind, userMs } of causes) sums.set(kind, (sums.get(kind) ?? 0) + userMs);
+  return [...sums].filter(([, userMs]) => userMs >= USER_MS_PER_MINUTE).toSorted(([, a], [, b]) => b - a);
 }

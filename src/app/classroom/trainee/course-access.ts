@@ -1,8 +1,10 @@
-import type { CourseProgress, CourseSettings } from '#classroom';
+import type { Ballot, CourseProgress, CourseSettings } from '#classroom';
 import { type ApiError, apiRequest } from '../../platform/api/api-request.ts';
+import { parseRoute, type Route } from '../../platform/routes/route.ts';
 import { currentRoute, navigate } from '../../platform/routes/use-route.ts';
 import type { KeyValueStore } from '../../platform/store/key-value-store.ts';
 import { deleteStoredSeat, readSeat, storeSeatToken } from '../../platform/store/stored-seat.ts';
+import { hideBallot, showBallot } from './vote/ballot-layer.tsx';
 
 const LAST_COURSE_KEY = 'last-course';
 const FOLLOW_POLL_MS = 3000;
@@ -59,8 +61,8 @@ export async function enterActivity(
 }
 
 /**
- * Moves this tab to each activity that the instructor starts. It outlives the page that calls it, so that it
- * covers all pages of the course and its activities. Other pages and running exams are never interrupted.
+ * Moves this tab to each activity that the instructor starts, and shows each ballot. It outlives the page that
+ * calls it, so that it covers all of the course's pages. Other pages and running exams are never interrupted.
  */
 export function followCourse(storage: KeyValueStore, coursePin: string, shownPin: string): void {
   if (followed?.pin !== coursePin) {
@@ -72,6 +74,8 @@ export function followCourse(storage: KeyValueStore, coursePin: string, shownPin
   followed.pins.add(shownPin);
 }
 
+type CourseStatus = Pick<CourseSettings, 'current'> & { readonly ballot?: Ballot };
+
 function pollCurrentActivity(
   storage: KeyValueStore,
   coursePin: string,
@@ -79,13 +83,17 @@ function pollCurrentActivity(
 ): () => void {
   /** When the activity that this tab last reacted to was started, or 0 if there was none. */
   let handled: number | undefined;
+  const isCoursePage = (route: Route) => route.screen === 'class' && pins.has(route.pin ?? '');
   const poll = async () => {
     const token = (await readSeat(storage, coursePin))?.token ?? '';
-    const response = await apiRequest<Pick<CourseSettings, 'current'>>('GET', 'course/current', { token });
+    const response = await apiRequest<CourseStatus>('GET', 'course/current', { token });
     if (!response.ok) return response.error.code === 'noSeat' ? forgetCourse(storage) : undefined;
-    const { current } = response.value;
+    const { current, ballot } = response.value;
     const route = currentRoute();
-    const isInCourse = route.screen === 'class' && pins.has(route.pin ?? '');
+    const isInCourse = isCoursePage(route);
+    const isOpenedFromCourse = 'back' in route && isCoursePage(parseRoute(route.back ?? '', []));
+    if (ballot !== undefined && (isInCourse || isOpenedFromCourse)) void showBallot(ballot, token);
+    else hideBallot();
     const shouldMove = handled !== undefined && current !== null && current.since !== handled && isInCourse;
     const failure = shouldMove
       ? await enterActivity(storage, token, current.id, { isFollowing: true })
@@ -94,7 +102,10 @@ function pollCurrentActivity(
   };
   void poll();
   const timer = setInterval(() => void poll(), FOLLOW_POLL_MS);
-  return () => clearInterval(timer);
+  return () => {
+    clearInterval(timer);
+    hideBallot();
+  };
 }
 
 async function forgetCourse(storage: KeyValueStore): Promise<void> {

@@ -5,7 +5,7 @@ import { hrefOf } from '../../platform/routes/route.ts';
 import { LinkButton } from '../../shell/controls/button.tsx';
 import { localize } from '../../shell/module-title.ts';
 
-export const hrefOfIntroduction = (moduleId: string, isPresented: boolean): string =>
+const hrefOfIntroduction = (moduleId: string, isPresented: boolean): string =>
   hrefOf(moduleRoute(moduleId, 'introduction', { back: location.hash, isPresented }));
 
 /** Opens a module's introduction, which ends by returning to this page. Renders nothing for an unknown module. */

@@ -50,6 +50,7 @@ const INSTRUCTOR_PAGES = [
   'desks',
   'debrief',
   'projector',
+  'presenter',
   'exam',
   'course',
   'teach',

@@ -2,7 +2,6 @@ import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { type ActivityUpdate, canLoseByClosing, getWeight, isAssigned, isUnfinished } from '#classroom';
 import { t as translate } from '#i18n';
-import { findModule } from '../../../platform/progress/course-order.ts';
 import { hrefOf } from '../../../platform/routes/route.ts';
 import { LinkButton } from '../../../shell/controls/button.tsx';
 import { ConfirmDialog } from '../../../shell/controls/dialog.tsx';
@@ -10,7 +9,6 @@ import type { MenuAction } from '../../../shell/controls/menu.tsx';
 import { ActivityItem, RowButton } from '../../trainee/activity-item.tsx';
 import { getActivityStage } from '../../trainee/activity-stage.ts';
 import { describeOrderProblem, listSettingTexts, type NamedActivity } from '../../trainee/activity-text.ts';
-import { hrefOfIntroduction } from '../../trainee/introduction-link.tsx';
 import { MoreMenu } from '../more-menu.tsx';
 import { formatYearDesign } from '../year-results.ts';
 import { ActivitySettingsDialog } from './activity-settings-dialog.tsx';
@@ -32,18 +30,12 @@ const hrefOfDashboard = ({ id, kind }: NamedActivity): string =>
   hrefOf({ screen: 'trainer', classId: id, view: kind === 'lab' ? 'desks' : 'exam' });
 
 function listLinks(activity: NamedActivity): readonly MenuAction[] {
-  const module = findModule(activity.settings.introduction ?? '');
-  const views = activity.kind === 'lab' ? (['projector', 'debrief'] as const) : [];
-  return [
-    ...(module
-      ? [{ label: translate('courses:introduction.present'), href: hrefOfIntroduction(module.id, true) }]
-      : []),
-    { label: translate('courses:activities.dashboard'), href: hrefOfDashboard(activity) },
-    ...views.map((view) => ({
-      label: translate(`class:desk.${view}`),
-      href: hrefOf({ screen: 'trainer', classId: activity.id, view }),
-    })),
-  ];
+  const dashboard = { label: translate('courses:activities.dashboard'), href: hrefOfDashboard(activity) };
+  const debrief = {
+    label: translate('class:desk.debrief'),
+    href: hrefOf({ screen: 'trainer', classId: activity.id, view: 'debrief' }),
+  };
+  return activity.kind === 'lab' ? [dashboard, debrief] : [dashboard];
 }
 
 /** An activity on the Teach page, with its status and its controls. */

@@ -8,9 +8,9 @@ import { useServices } from '../../../platform/services.ts';
 import { ActionButton } from '../../../shell/controls/button.tsx';
 import { getActivityStage } from '../../trainee/activity-stage.ts';
 import { type NamedActivity, withNames } from '../../trainee/activity-text.ts';
-import { IntroductionLink } from '../../trainee/introduction-link.tsx';
 import { JoinDetailsHeader } from '../class-header.tsx';
 import { type SendChange, useInstructorQuery } from '../instructor-api.ts';
+import { PresenterButton } from '../presenter/presenter-button.tsx';
 import { formatExpiry } from '../retention/retention-controls.tsx';
 import { ActivityRow } from './activity-row.tsx';
 import { AddActivityButtons } from './add-activity.tsx';
@@ -23,7 +23,7 @@ import { withLocalLevel } from './upload-levels.ts';
 
 /** Shows how to join a course, and runs its activities. It shows no grades. */
 export function TeachPage({ gradebook, send }: CoursePageProps) {
-  const { t } = useTranslation('courses');
+  const { t } = useTranslation(['courses', 'presenter']);
   const { course, rows } = gradebook;
   const { title } = course.settings;
   const { reached, next } = getAgenda(withNames(gradebook.activities));
@@ -48,10 +48,13 @@ export function TeachPage({ gradebook, send }: CoursePageProps) {
         attendance={formatAttendance(rows)}
       />
       <div className="class-tools">
-        <IntroductionLink moduleId={next?.settings.introduction} isPresented />
+        <PresenterButton courseId={course.id} />
         <ActionButton kind="primary" onPress={proceed}>
           {next === undefined ? t('activities.toGrades') : t('activities.next', { name: next.name })}
         </ActionButton>
+        {next?.settings.introduction !== undefined && (
+          <span className="class-quiet">{t('presenter:introductionFirst')}</span>
+        )}
         {course.isLocked && <span className="class-quiet">{t('locked')}</span>}
       </div>
       <div className="course-teach">

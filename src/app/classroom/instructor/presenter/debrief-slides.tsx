@@ -1,0 +1,101 @@
+import { useTranslation } from 'react-i18next';
+import { formatNumber } from '#i18n';
+import type { LevelText } from '#levels';
+import { createEventFormatter } from '../../../play/debrief/event-formatter.ts';
+import { CodeText } from '../../../shell/code-text.tsx';
+import { USER_MS_PER_MINUTE } from '../../../shell/user-minutes.ts';
+import { getOptionLetter } from '../../trainee/vote/option-letter.ts';
+import { ClassTimeAxis } from '../class-time-axis.tsx';
+import { formatElapsedTime } from '../elapsed-time.ts';
+import { OutageBar } from '../outage-bar.tsx';
+import { BarChart } from './bar-chart.tsx';
+import type { ChartContent, ContrastedRun, DiscussionContent, TimelinesContent } from './debrief-content.ts';
+import { FittedBox } from './fitted-box.tsx';
+
+const MAX_EVENTS = 8;
+
+export function ChartSlide({ content: { kind, tallies, total } }: { readonly content: ChartContent }) {
+  const { t } = useTranslation('presenter');
+  return (
+    <FittedBox>
+      <h1>{t(`debrief.${kind}.title`)}</h1>
+      <p className="class-quiet">{t(`debrief.${kind}.caption`)}</p>
+      <BarChart tallies={tallies} total={total} />
+    </FittedBox>
+  );
+}
+
+export function TimelinesSlide({ content: { runs, text } }: { readonly content: TimelinesContent }) {
+  const { t } = useTranslation(['presenter', 'class']);
+  const endMs = Math.max(1, ...runs.map((run) => run.endMs));
+  const named = runs.map((run, index) => ({
+    run,
+    name: t('debrief.run', { letter: getOptionLetter(index) }),
+  }));
+  return (
+    <FittedBox>
+      <h1>{t('debrief.timelines')}</h1>
+      <ul className="class-timeline">
+        {named.map(({ run, name }) => (
+          <li key={run.id}>
+            <strong>{name}</strong>
+            <OutageBar run={run} endMs={endMs} name={name} />
+            <span>
+              {t('class:debrief.lost', { value: formatNumber(run.lostUserMs / USER_MS_PER_MINUTE) })}
+            </span>
+          </li>
+        ))}
+        <ClassTimeAxis endMs={endMs} />
+      </ul>
+      <div className="presenter-runs">
+        {named.map(({ run, name }) => (
+          <KeyEvents key={run.id} run={run} name={name} text={text} />
+        ))}
+      </div>
+    </FittedBox>
+  );
+}
+
+function KeyEvents(props: { readonly run: ContrastedRun; readonly name: string; readonly text: LevelText }) {
+  const { t } = useTranslation(['presenter', 'class']);
+  const { keyEvents, log, isCompleted } = props.run;
+  const format = createEventFormatter(log, keyEvents, (id) => props.text.objectives[id]?.title ?? id);
+  const omitted = keyEvents.length - MAX_EVENTS;
+  return (
+    <section>
+      <h2>
+        {props.name} · {t(isCompleted ? 'debrief.completed' : 'class:debrief.incomplete')}
+      </h2>
+      <ol>
+        {keyEvents.slice(0, MAX_EVENTS).map((event) => (
+          <li key={event.id}>
+            <span className="class-quiet">{formatElapsedTime(event.at)}</span> {format(event)}
+          </li>
+        ))}
+      </ol>
+      {omitted > 0 && <p className="class-quiet">{t('debrief.more', { count: omitted })}</p>}
+    </section>
+  );
+}
+
+export function DiscussionSlide({
+  content: { question, showsAnswer },
+}: {
+  readonly content: DiscussionContent;
+}) {
+  const { t } = useTranslation(['presenter', 'handout']);
+  return (
+    <FittedBox className="presenter-statement">
+      <p className="class-quiet">{t('debrief.discussion')}</p>
+      <h1>{t(`handout:questions.${question.prompt}`)}</h1>
+      <blockquote>
+        <CodeText text={question.subject} />
+      </blockquote>
+      {showsAnswer && (
+        <p>
+          <strong>{t('handout:questions.answer')}</strong> <CodeText text={question.answer} />
+        </p>
+      )}
+    </FittedBox>
+  );
+}

@@ -1,0 +1,36 @@
+import { useTranslation } from 'react-i18next';
+import { type CourseActivity, getLevelStorageKey } from '#classroom';
+import { getLocalizedLevelText } from '../../../game/level-text.ts';
+import type { ApiError } from '../../../platform/api/api-request.ts';
+import { useResolvedValue } from '../../../shell/use-resolved-value.ts';
+import { useInstructorApi } from '../instructor-api.ts';
+import { fetchClassLevel, hasVerifiedRun } from '../seat-runs.ts';
+import { useClassSnapshot } from '../use-class.ts';
+import { useSeatRuns } from '../use-seat-runs.ts';
+import { listDebriefContents } from './debrief-content.ts';
+import { listLabContents, type SlideContent } from './slides.ts';
+
+/** Loads a lab's progress slides and, only if the lab has finished, its class debrief. */
+export function useLabContents(
+  lab: CourseActivity,
+  isFinished: boolean,
+): { readonly contents: readonly SlideContent[]; readonly problem: ApiError | null } {
+  const { i18n } = useTranslation();
+  const api = useInstructorApi();
+  // The debrief of a challenge or a year replays nothing, so it can follow the results as they are verified.
+  const isReplayed = isFinished && !lab.isChallenge && lab.year === undefined;
+  const { now: snapshot, problem } = useClassSnapshot(lab.id, !isReplayed);
+  const desks = isReplayed ? (snapshot?.desks.filter(hasVerifiedRun) ?? []) : [];
+  const replays = useSeatRuns(desks.map(({ id }) => id));
+  const levelKey = snapshot === null ? '' : getLevelStorageKey(snapshot.class.settings);
+  const level = useResolvedValue(async () => (levelKey ? fetchClassLevel(api, levelKey) : null), levelKey);
+  if (snapshot === null) return { contents: [{ kind: 'loading' }], problem };
+  const progress = listLabContents(snapshot);
+  if (!isFinished) return { contents: progress, problem };
+  if (level === null || replays.done < desks.length)
+    return { contents: [...progress, { kind: 'loading' }], problem: replays.problem };
+  if (!level.ok) return { contents: progress, problem: level.error };
+  const text = getLocalizedLevelText(level.value, i18n.language);
+  const debrief = text === null ? [] : listDebriefContents(level.value, text, desks, replays.runs);
+  return { contents: [...progress, ...debrief], problem: problem ?? replays.problem };
+}

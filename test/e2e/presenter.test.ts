@@ -1,0 +1,59 @@
+import { expect, it } from 'vitest';
+import { newPage, pageProblems } from '../support/browser.ts';
+import { setUpServerAndBrowser } from '../support/class/browser-fixture.ts';
+import { CourseClient, CourseTrainee } from '../support/class/course.ts';
+import { InstructorClient } from '../support/class/instructor-client.ts';
+import { joinClass, readDisplayedPin, signInAsInstructor, tabAndPress } from '../support/class/pages.ts';
+import { findScreenProblems } from '../support/screens/screen-problems.ts';
+
+const fixture = setUpServerAndBrowser();
+
+it('the presenter leads from the join code through a vote and a lab to the debrief', async () => {
+  const { server, browser } = fixture;
+  const api = new InstructorClient(server.url);
+  await api.signIn(server.password);
+  const course = await CourseClient.create(api, [{ lab: '00-first-five-minutes', introduction: 'quorum' }]);
+  const teach = await signInAsInstructor(browser, server);
+  await teach.goto(`${server.url}/#/trainer/${course.record.id}/teach`);
+  const [page] = await Promise.all([
+    teach.waitForEvent('popup'),
+    teach.getByRole('button', { name: 'Open presenter' }).click(),
+  ]);
+  const pressUntil = async (key: string, text: string) => {
+    await page.keyboard.press(key);
+    await page.getByText(text).waitFor();
+  };
+  const pin = await readDisplayedPin(page);
+  const anna = await joinClass(await newPage(browser), server, pin, 'Anna');
+  await pressUntil('PageDown', 'Vote on your device');
+  await tabAndPress(anna.getByRole('radio', { name: /^A\./ }), 'ArrowDown');
+  await anna.getByText('Your vote was counted').waitFor();
+  expect(await findScreenProblems(anna, 'ballot', 'dialog')).toEqual([]);
+  const counts = page.locator('.presenter-bars strong');
+  expect(await counts.count()).toBe(0);
+  await pressUntil('Space', 'Voting has closed. Votes: 1 of 1');
+  expect((await counts.allTextContents()).slice(0, 3)).toEqual(['0', '1', '0']);
+  await pressUntil('ArrowRight', 'Slide 4 of');
+  await page.reload();
+  await page.getByText('The answer is').waitFor();
+  await page.locator('.playback-controls').waitFor();
+  expect(await findScreenProblems(page, 'presenter')).toEqual([]);
+  const boxes = page.locator('html, .presenter-box');
+  expect(await boxes.evaluateAll((all) => all.some((one) => one.scrollHeight > one.clientHeight))).toBe(
+    false,
+  );
+  await anna.getByRole('dialog').waitFor({ state: 'detached' });
+  expect(pageProblems(anna)).toEqual([]);
+  await anna.context().close();
+
+  await course.setState(0, 'current');
+  await (await CourseTrainee.join(server.url, pin, 'Benedikt')).play(course.activities[0], 1, true);
+  await page.locator('li', { hasText: /^Finished1$/ }).waitFor();
+  await pressUntil('PageDown', 'To show the class debrief, close the lab');
+  await course.setState(0, 'closed');
+  await page.getByText('The class debrief starts on the next slide').waitFor();
+  await pressUntil('PageDown', 'Causes of downtime');
+  await pressUntil('PageDown', 'Run A · Completed');
+  expect(await page.locator('.presenter').innerHTML()).not.toMatch(/Anna|Benedikt|Gold/);
+  await pressUntil('PageUp', 'Causes of downtime');
+});

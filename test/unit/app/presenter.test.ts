@@ -1,0 +1,150 @@
+import { beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest';
+import { type CourseActivity, type Gradebook, getDeskProgress, pollSchema } from '#classroom';
+import { initI18n, loadTranslations } from '#i18n';
+import { err, ok } from '#kernel';
+import { createSession, type Session } from '#session';
+import type { InstructorApi } from '../../../src/app/classroom/instructor/instructor-api.ts';
+import {
+  listDebriefContents,
+  selectContrastingRuns,
+} from '../../../src/app/classroom/instructor/presenter/debrief-content.ts';
+import { holdPoll } from '../../../src/app/classroom/instructor/presenter/hold-poll.ts';
+import {
+  findAdjacentSlide,
+  followLesson,
+  getPresentedStage,
+  type PresentedStage,
+} from '../../../src/app/classroom/instructor/presenter/position.ts';
+import { findSlide, getPoll, listSlides } from '../../../src/app/classroom/instructor/presenter/slides.ts';
+import { tallyObjectives } from '../../../src/app/classroom/instructor/presenter/tallies.ts';
+import { getRunHighlights } from '../../../src/app/classroom/instructor/run-highlights.ts';
+import { readLearningModules } from '../../../src/courseware/learning-path/read-modules.ts';
+import { getBuiltInLevel } from '../../levels/support.ts';
+import { play, solutionOf } from '../../support/class/solution.ts';
+
+const lab = (id: string, fields: Partial<CourseActivity> = {}): CourseActivity => ({
+  id,
+  kind: 'lab',
+  pin: '',
+  levelId: '',
+  titles: {},
+  state: 'closed',
+  grading: { rule: 'best' },
+  settings: {},
+  ...fields,
+});
+const finished = lab('a', { grading: { rule: 'best', openedAt: 1, closedAt: 5 } });
+const gradebookOf = (activities: readonly CourseActivity[], since?: number, rows: readonly object[] = []) =>
+  ({
+    activities,
+    rows,
+    course: { settings: { course: { current: since ? { since } : null } } },
+  }) as Gradebook;
+
+beforeAll(async () => {
+  await initI18n('en');
+  await loadTranslations('game', 'class');
+});
+
+describe('the position in the lesson', () => {
+  it('begins with the join code, and follows each start once', () => {
+    const first = followLesson(gradebookOf([lab('a'), lab('b')]), null);
+    expect(first).toMatchObject({ activityId: 'a', slideId: 'join' });
+    const running = gradebookOf([lab('a', { state: 'current' }), lab('b')], 1);
+    expect(followLesson(running, first)).toEqual({ activityId: 'a', slideId: 'progress', followed: 1 });
+    const ahead = { activityId: 'b', slideId: 'join', followed: 1 };
+    expect(followLesson(running, ahead)).toBe(ahead);
+    expect(followLesson(gradebookOf([finished, lab('b')]), ahead)).toBe(ahead);
+    expect(followLesson(gradebookOf([finished]), ahead)?.activityId).toBe('a');
+    expect(followLesson(gradebookOf([]), ahead)).toBeNull();
+  });
+
+  it('waits for an activity to finish, and skips optional labs', () => {
+    const activities = [lab('a'), lab('extra', { settings: { optional: true } }), lab('b')];
+    const slides = listSlides(undefined, [{ kind: 'ready' }]);
+    const nextAt = (stage: PresentedStage) =>
+      findAdjacentSlide({ activities, activityId: 'a', stage, slides, slide: findSlide(slides, 'gone') }, 1);
+    expect([nextAt('notStarted'), nextAt('current')]).toEqual([null, null]);
+    expect(nextAt('finished')).toEqual({ activityId: 'b', slideId: 'join' });
+  });
+
+  it('withholds the debrief during an extension, unless the instructor releases it', () => {
+    const gradebook = gradebookOf([finished], 0, [{ grades: [{ history: [{ extendedUntil: 20 }] }] }]);
+    expect(getPresentedStage(gradebook, finished, undefined, 10)).toBe('extended');
+    expect(getPresentedStage(gradebook, finished, 'a', 10)).toBe('finished');
+    expect(getPresentedStage(gradebook, finished, undefined, 20)).toBe('finished');
+  });
+});
+
+describe('polls', () => {
+  it('exist for every built-in prediction', () => {
+    for (const module of readLearningModules()) {
+      const polls = listSlides(module, []).flatMap((slide) => getPoll(slide) ?? []);
+      expect(polls.map((poll) => pollSchema.parse(poll).screen)).toEqual(
+        module.introduction.flatMap(({ id, question }) => (question ? id : [])),
+      );
+    }
+  });
+
+  it('are renewed while they are shown, and closed as soon as the server is reachable', async () => {
+    vi.useFakeTimers();
+    onTestFinished(() => void vi.useRealTimers());
+    const received: string[] = [];
+    let isOnline = true;
+    const api = (async (method) =>
+      isOnline ? ok(received.push(method)) : err({ code: 'noServer', detail: '' })) as InstructorApi;
+    const release = holdPoll(api, 'course', { module: 'm', screen: 's', options: ['a', 'b'] });
+    await vi.advanceTimersByTimeAsync(6000);
+    isOnline = false;
+    release();
+    holdPoll(api, 'course', null);
+    await vi.advanceTimersByTimeAsync(6000);
+    isOnline = true;
+    await vi.advanceTimersByTimeAsync(60_000);
+    expect(received).toEqual(['POST', 'POST', 'DELETE']);
+  });
+});
+
+describe('the slides of a case', () => {
+  const level = getBuiltInLevel('28-the-red-light');
+  const toRun = (id: string, session: Session) => ({
+    ...getRunHighlights(session),
+    id,
+    name: id,
+    row: getDeskProgress(session),
+    endMs: 1,
+    lostUserMs: 0,
+    outages: [],
+    causes: [],
+  });
+  const solved = toRun('solved', play(createSession({ level, seed: 1 }), solutionOf(level, 1)));
+  const idle = toRun('idle', createSession({ level, seed: 1 }));
+
+  it('count the desks at each objective', () => {
+    const tallies = tallyObjectives([solved, idle, idle, { row: null }], { [idle.row.objective ?? '']: '' });
+    expect(tallies.map(({ count }) => count)).toEqual([2, 0, 1]);
+  });
+
+  it('show only the cause that occurred, followed by the diagnoses, timelines and questions', () => {
+    const runs = [idle, solved];
+    const contents = listDebriefContents(level, level.texts['en'] ?? expect.fail(), runs, runs);
+    expect(contents.slice(0, 5)).toMatchObject([
+      { kind: 'causes', tallies: [{ id: solved.causeIds[0] }] },
+      { kind: 'diagnoses', total: 2 },
+      { kind: 'timelines', runs: [{ id: 'solved' }, { id: 'idle' }] },
+      { kind: 'discussion', showsAnswer: false },
+      { kind: 'discussion', showsAnswer: true },
+    ]);
+  });
+
+  it('contrast the best run with an active one that had the same cause', () => {
+    const slower = (id: string, lostUserMs: number) => ({
+      ...solved,
+      id,
+      lostUserMs,
+      row: { ...solved.row, lostUserMs },
+    });
+    const runs = [idle, { ...slower('other', 2e12), causeIds: ['other'] }, slower('slow', 1e12), solved];
+    expect(selectContrastingRuns(runs, runs).map(({ id }) => id)).toEqual(['solved', 'slow']);
+  });
+});
