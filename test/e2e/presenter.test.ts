@@ -38,10 +38,11 @@ it('the presenter leads from the join code through a vote and a lab to the debri
   await page.getByText('The answer is').waitFor();
   await page.locator('.playback-controls').waitFor();
   expect(await findScreenProblems(page, 'presenter')).toEqual([]);
-  const boxes = page.locator('html, .presenter-box');
-  expect(await boxes.evaluateAll((all) => all.some((one) => one.scrollHeight > one.clientHeight))).toBe(
-    false,
-  );
+  await page.setViewportSize({ width: 1366, height: 768 });
+  const isScrolling = (boxes: readonly Element[]) => boxes.some((box) => box.scrollHeight > box.clientHeight);
+  await expect
+    .poll(() => page.locator('html, .presenter-box').evaluateAll(isScrolling), { timeout: 30_000 })
+    .toBe(false);
   await anna.getByRole('dialog').waitFor({ state: 'detached' });
   expect(pageProblems(anna)).toEqual([]);
   await anna.context().close();

@@ -7,6 +7,7 @@ import type { InstructorApi } from '../../../src/app/classroom/instructor/instru
 import {
   listDebriefContents,
   selectContrastingRuns,
+  tallyDiagnoses,
 } from '../../../src/app/classroom/instructor/presenter/debrief-content.ts';
 import { holdPoll } from '../../../src/app/classroom/instructor/presenter/hold-poll.ts';
 import {
@@ -137,11 +138,26 @@ describe('the slides of a case', () => {
     ]);
   });
 
-  it('contrast the best run with an active one that had the same cause', () => {
+  it('group equal diagnoses, and mark the correct ones', () => {
+    const diagnosed = (component: string, grade: 'correct' | 'partial') => {
+      const checks = { isCauseCorrect: true, isComponentCorrect: grade === 'correct' };
+      const diagnosis = { component, cause: 'hardwareFailure', grade, ...checks } as const;
+      return { id: component, row: { ...solved.row, diagnosis } };
+    };
+    const right = diagnosed('NODE2', 'correct');
+    expect(tallyDiagnoses([diagnosed('NODE1', 'partial'), right, right, idle])).toMatchObject([
+      { label: expect.stringMatching(/^NODE2: .+ · Correct$/), count: 2, isHighlighted: true },
+      { count: 1, isHighlighted: false },
+      { label: 'No diagnosis', count: 1 },
+    ]);
+  });
+
+  it('contrast the best run with a different approach to the same cause', () => {
     const slower = (id: string, lostUserMs: number) => ({
       ...solved,
       id,
       lostUserMs,
+      keyEvents: [...solved.keyEvents, ...solved.keyEvents],
       row: { ...solved.row, lostUserMs },
     });
     const runs = [idle, { ...slower('other', 2e12), causeIds: ['other'] }, slower('slow', 1e12), solved];

@@ -9,7 +9,7 @@ import { type SeatRunSummary, sumDowntimeCauses } from '../seat-runs.ts';
 import { paginate } from './paginate.ts';
 import { countById, sumCounts, type Tally } from './tallies.ts';
 
-const CAUSES_PER_SLIDE = 4;
+const CAUSES_PER_SLIDE = 5;
 const ROWS_PER_SLIDE = 7;
 const MAX_QUESTIONS = 3;
 
@@ -40,9 +40,13 @@ export interface DiscussionContent {
 
 export type DebriefContent = ChartContent | TimelinesContent | DiscussionContent;
 
+/** Identifies a run's sequence of commands. Empty if the trainee did nothing. */
+const getApproach = ({ keyEvents }: SeatRunSummary): string =>
+  keyEvents.flatMap(({ type, subject }) => (type === 'command.accepted' ? subject : [])).join();
+
 /**
- * Selects the best run and the worst one that is comparable. It prefers a run in which the trainee acted, and
- * then one that had the same causes.
+ * Selects the best run and the worst one that is comparable. It prefers a run with different commands, and among
+ * those, one that had the same causes.
  */
 export function selectContrastingRuns(
   desks: readonly Desk[],
@@ -52,10 +56,7 @@ export function selectContrastingRuns(
     runs.filter((run) => run.id === id).map((run) => ({ ...run, isCompleted: row?.outcome === 'won' })),
   );
   if (best === undefined) return [];
-  const different = others.filter(
-    (run) => run.isCompleted !== best.isCompleted || run.lostUserMs !== best.lostUserMs,
-  );
-  const active = different.filter((run) => run.keyEvents.some(({ type }) => type === 'command.accepted'));
+  const active = others.filter((run) => !['', getApproach(best)].includes(getApproach(run)));
   const comparable = active.filter((run) => run.causeIds.join() === best.causeIds.join());
   const worst = comparable.at(-1) ?? active.at(-1) ?? others.at(-1);
   return worst === undefined ? [best] : [best, worst];

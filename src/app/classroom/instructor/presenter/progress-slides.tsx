@@ -68,7 +68,7 @@ export function ObjectivesSlide({ title, content: { snapshot } }: LabSlideProps)
     <FittedBox className="presenter-objectives">
       <h1>{title}</h1>
       <div className="presenter-caption">
-        <p className="class-quiet">{t('progress.objectives')}</p>
+        <p className="class-quiet">{shown === '' && t('progress.objectives')}</p>
         <ProjectedDeskField seats={seats} value={shown} onChange={setChosen} />
       </div>
       {shown === '' ? (
