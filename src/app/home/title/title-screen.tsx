@@ -30,6 +30,8 @@ export function TitleScreen() {
   // Assume a new player while the runs are loading, so that menu items do not shift under the pointer.
   const isNew = (runs ?? []).length === 0 && Object.keys(progress.levels).length === 0 && !progress.position;
   const mayBeEvicted = runs !== null && runs.length > 0 && evictsStorageAfterAWeek();
+  // Most visitors to a class server have come for a class.
+  const nextKind = isFromClassServer() ? undefined : 'primary';
   return (
     <div className="app-screen title-screen">
       <TitleBackground />
@@ -44,11 +46,23 @@ export function TitleScreen() {
         <StorageWarning />
         <nav aria-label={t('title.menu')}>
           <ul className="title-menu">
-            {running !== undefined && (
+            {isFromClassServer() && (
               <li>
                 <LinkButton
                   className="title-choice"
                   kind="primary"
+                  href={hrefOf({ screen: 'class', pin: null })}
+                >
+                  {t('title.class')}
+                  <small>{t('title.classHint')}</small>
+                </LinkButton>
+              </li>
+            )}
+            {running !== undefined && (
+              <li>
+                <LinkButton
+                  className="title-choice"
+                  kind={nextKind}
                   href={hrefOf({ screen: 'play', levelId: running.levelId, seed: null })}
                 >
                   {t('title.continue')}
@@ -58,7 +72,7 @@ export function TitleScreen() {
             )}
             {running === undefined && step !== null && (
               <li>
-                <StepLink step={step} kind="primary" className="title-choice">
+                <StepLink step={step} kind={nextKind} className="title-choice">
                   {t(isNew ? 'title.start' : 'title.continue')}
                   <small>{titleOf(step)}</small>
                 </StepLink>
@@ -69,19 +83,12 @@ export function TitleScreen() {
             <li>
               <LinkButton
                 className="title-choice"
-                kind={running === undefined && step === null ? 'primary' : undefined}
+                kind={running === undefined && step === null ? nextKind : undefined}
                 href={hrefOf({ screen: 'course', unknown: null })}
               >
                 {t('title.newGame')}
               </LinkButton>
             </li>
-            {isFromClassServer() && (
-              <li>
-                <LinkButton className="title-choice" href={hrefOf({ screen: 'class', pin: null })}>
-                  {t('title.class')}
-                </LinkButton>
-              </li>
-            )}
             <li>
               <ImportButton className="title-choice" />
             </li>
