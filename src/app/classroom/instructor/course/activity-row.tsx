@@ -98,7 +98,15 @@ function RunControls(props: RowProps) {
     canLoseByClosing(activity, cells[index], grades[index], Date.now()),
   );
   const warnings = [
-    working > 0 && t(activity.kind === 'lab' ? labWarning : 'activities.closeBody', { working }),
+    working > 0 &&
+      t(
+        activity.kind === 'lab'
+          ? getWeight(activity.grading) > 0
+            ? labWarning
+            : 'activities.closeUngradedBody'
+          : 'activities.closeBody',
+        { working },
+      ),
     atRisk.length > 0 && t('activities.closeLatestBody', { working: atRisk.length }),
   ].filter((text) => text !== false);
   const canFormTeams = activity.isCase && activity.grading.openedAt === undefined;

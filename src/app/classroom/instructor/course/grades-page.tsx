@@ -11,6 +11,7 @@ import type { CoursePageProps } from './course-page-props.ts';
 import { createGradebookWorkbook, gradebookTableNames, gradebookTables } from './gradebook-export.ts';
 import { GradebookTable } from './gradebook-table.tsx';
 import { GradingUpgradeNotice } from './grading-upgrade.tsx';
+import { OpenLabsNotice } from './open-labs-notice.tsx';
 import { ReviewSection } from './review-section.tsx';
 
 /** The gradebook, with the grading rule, the exports and the topics to revisit. */
@@ -53,6 +54,7 @@ export function GradesPage({ gradebook, send }: CoursePageProps) {
         <HistoryButton classId={id} />
         <MoreMenu subject={t('gradebook.title')} actions={csvExports} />
       </div>
+      {!course?.isLms && <OpenLabsNotice gradebook={gradebook} send={send} />}
       <GradebookTable activities={gradebook.activities} rows={gradebook.rows} send={send} />
       <p className="class-quiet">{t(course?.gradingVersion === 2 ? about : 'gradebook.totalHint')}</p>
       <ReviewSection gradebook={gradebook} />
