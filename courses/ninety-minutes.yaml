@@ -1,6 +1,6 @@
 # A first failover, cabling, a hardware repair, diagnosis, a team incident and a small design, for beginners.
 # The title page offers the same labs, in this order, to solo learners.
-# Each lab's minutes are the level's estimated duration. The plan has no teaching time or breaks.
+# Each lab's minutes are the level's estimated duration. The required labs leave time for the introduction.
 title: { en: "High availability in 90 minutes", de: "Hochverfügbarkeit in 90 Minuten" }
 rule: best
 activities:
@@ -10,5 +10,5 @@ activities:
   - { lab: 02-two-of-everything, minutes: 10 }
   - { lab: 03-one-road-too-few, minutes: 10 }
   - { lab: 66-overnight-work, minutes: 15, teams: 3, weight: 0 }
-  - { lab: 63-dead-storage-path, minutes: 15, realTime: true, answerHint: false }
+  - { lab: 63-dead-storage-path, minutes: 15, optional: true, weight: 0 }
   - { lab: 55-design-small-office, minutes: 30 }
