@@ -66,3 +66,11 @@ export function attemptStatus(result: AttemptResult, desk: Pick<DeskOverview, 'a
   if (ending !== undefined) return ending;
   return row.outcome === 'running' && attempt < desk.attempt ? 'abandoned' : row.outcome;
 }
+
+/** Returns a desk as of its latest completed attempt, if it has one, so that starting again does not hide a result. */
+export function withCompletedAttempt(desk: DeskOverview): DeskOverview {
+  const completed = desk.attempts.findLast(({ row, doubt }) => doubt === null && row?.outcome === 'won');
+  return completed === undefined
+    ? desk
+    : { ...desk, attempt: completed.attempt, row: completed.row, doubt: null };
+}

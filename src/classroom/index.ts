@@ -75,6 +75,7 @@ export {
   OFFLINE_AFTER_MS,
   rankDesks,
   sortDesksByUrgency,
+  withCompletedAttempt,
 } from './desk-status.ts';
 export { createTextLineSchema, MAX_DISPLAY_NAME_LENGTH, MAX_TEXT_LENGTH, toNameKey } from './fields.ts';
 export {
@@ -215,7 +216,6 @@ export {
   type TeamAction,
   type TeamCursor,
   type TeamEvent,
-  type TeammateStatus,
   type TeamUpdate,
   type TeamVisit,
   teamEventRequestSchema,

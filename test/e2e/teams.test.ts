@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import type { Page } from 'playwright-core';
 import { expect, it } from 'vitest';
-import { getDeskProgress, type LogEntry } from '#classroom';
+import { getDeskProgress, type LogEntry, withCompletedAttempt } from '#classroom';
 import { openSqlite } from '#server';
 import { createSession, instantiateLevel } from '#session';
 import { getBuiltInLevel } from '../levels/support.ts';
@@ -74,7 +74,10 @@ async function startInTeams() {
   await Promise.all(team.map((page) => page.getByRole('button', { name: /: Lab 1/ }).click()));
   for (const [index, page] of team.entries())
     await waitForRoles(page, ['Operator', 'Technician', 'Incident lead'][index] ?? '');
-  for (const page of team) await closeBriefing(page);
+  for (const page of team.slice(0, 2)) await closeBriefing(page);
+  await team[0].getByText('Still reading: Cy').waitFor();
+  await closeBriefing(team[2]);
+  await team[0].getByText('Still reading').waitFor({ state: 'detached' });
   return { api, course, labId, seed, team };
 }
 
@@ -123,5 +126,15 @@ it('a team resolves an incident although the server, the operator and the incide
   const solo = play(createSession({ level, seed }), { entries, endMs: state.now });
   expect(await api.desks(labId)).toMatchObject([{ doubt: null, hints: 1, row: getDeskProgress(solo) }]);
   expect((await course.gradebook()).rows.map(({ total }) => total)).toEqual([70, 70, 70]);
+  await ben.getByRole('link', { name: 'View debrief' }).click();
+  for (const name of ['Start next attempt', 'Restart']) await button(ben, name).click();
+  await closeBriefing(cy);
+  expect((await api.desks(labId)).map(withCompletedAttempt)).toMatchObject([
+    { attempt: 1, row: { outcome: 'won' } },
+  ]);
+  const instructor = await signInAsInstructor(fixture.browser, fixture.server);
+  await instructor.goto(`${fixture.server.url}/#/trainer/${course.record.id}/grades`);
+  for (const name of ['Finish graded labs', 'Close']) await button(instructor, name).click();
+  await button(instructor, 'Finish graded labs').waitFor({ state: 'detached' });
   expect([ben, cy].flatMap(pageProblems)).toEqual([]);
 });

@@ -18,6 +18,10 @@ export interface GameLayoutProps {
   readonly withoutRacks?: ReactNode;
   /** Content that replaces the note about the clock at the top of the briefing. */
   readonly briefingNote?: ReactNode;
+  /** Keeps a real-time run from starting automatically. */
+  readonly holdsClock?: boolean;
+  /** Called whenever the room becomes visible without the briefing. */
+  readonly onReady?: () => void;
   /** Opens the briefing on mount, for users who did not come through the briefing screen. */
   readonly showsBriefing?: boolean;
 }

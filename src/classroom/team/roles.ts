@@ -8,6 +8,8 @@ export type TeamRole = (typeof teamRoles)[number];
 export interface Teammate {
   readonly name: string;
   readonly role: TeamRole;
+  /** The roles that the member performs now. Empty while they are absent. */
+  readonly performs: readonly TeamRole[];
 }
 
 export const teamSizes = [2, 3] as const;

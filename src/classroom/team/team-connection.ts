@@ -10,7 +10,6 @@ const TEMPORARY_ERRORS = ['noServer', 'failed'];
 
 const REASONS_BY_ERROR: Readonly<Record<string, DisconnectReason>> = {
   noSeat: 'removed',
-  elsewhere: 'elsewhere',
   reload: 'reload',
 };
 
@@ -50,10 +49,11 @@ export class TeamConnection {
   /** Reports updates until the connection is closed. */
   async listen(listener: TeamListener): Promise<void> {
     while (!this.isClosed) {
-      const { visit, cursor } = this;
-      const response = await this.transport.post<TeamUpdate>('team/updates', { simVersion, visit, cursor });
+      const { cursor } = this;
+      const response = await this.transport.post<TeamUpdate>('team/updates', { simVersion, cursor });
       if (this.isClosed) return;
       if (response.ok) {
+        if (response.value.visit !== this.visit) return listener.onEnded('elsewhere');
         this.cursor = response.value.cursor;
         listener.onUpdate(response.value);
         continue;

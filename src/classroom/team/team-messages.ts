@@ -15,6 +15,8 @@ const key = z.string().check(z.maxLength(400));
 const teamActionSchema = z.discriminatedUnion('kind', [
   z.strictObject({ kind: z.literal('command'), command: z.looseObject({ type: key }) }),
   z.strictObject({ kind: z.literal('message'), text: createTextLineSchema(MAX_TEAM_MESSAGE_LENGTH) }),
+  /** The member has read the briefing. */
+  z.strictObject({ kind: z.literal('ready') }),
   z.strictObject({ kind: z.literal('hand'), isRaised: z.boolean() }),
   /** One entry of `ObjectiveTracker.shown`. */
   z.strictObject({ kind: z.literal('hint'), key, count: count.check(z.maximum(100)) }),
@@ -57,19 +59,15 @@ export type TeamCursor = z.infer<typeof teamCursorSchema>;
 export const teamVisitRequestSchema = z.strictObject({ simVersion: count });
 export const teamUpdateRequestSchema = z.strictObject({
   simVersion: count,
-  visit: id,
   cursor: teamCursorSchema,
 });
 
-export interface TeammateStatus extends Teammate {
-  /** The roles that the member performs now. Empty while they are absent. */
-  readonly performs: readonly TeamRole[];
-}
-
 /** Everything that has happened in a team since a cursor. */
 export interface TeamUpdate {
+  /** The ID of the member's latest visit. A tab with another one must stop. */
+  readonly visit: string;
   readonly cursor: TeamCursor;
-  readonly members: readonly TeammateStatus[];
+  readonly members: readonly Teammate[];
   readonly events: readonly TeamEvent[];
   readonly orders: readonly InstructorCommand[];
   readonly entries: readonly LogEntry[];

@@ -1,8 +1,8 @@
 import { type Command, type CommandResult, rejectedResult } from '#domain';
 import { ms, serializeCanonical } from '#kernel';
 import { fullLog, type Session } from '#session';
-import { isCommandInRoles, parseTeamActor, type TeamRole, toTeamActor } from './roles.ts';
-import type { TeamAction, TeamEvent, TeammateStatus, TeamUpdate, TeamVisit } from './team-messages.ts';
+import { isCommandInRoles, parseTeamActor, type Teammate, type TeamRole, toTeamActor } from './roles.ts';
+import type { TeamAction, TeamEvent, TeamUpdate, TeamVisit } from './team-messages.ts';
 
 /** The forecast for a command that another browser executes. `applied` has the actual result. */
 export type DeferredResult = CommandResult & { readonly applied: Promise<CommandResult> };
@@ -25,7 +25,7 @@ export class TeamRun {
   private readonly session: Session;
   private readonly member: TeamRole;
   private readonly send: SendAction;
-  private members: readonly TeammateStatus[];
+  private members: readonly Teammate[];
   /** The commands that have been sent and are not yet in the log, by their canonical form. */
   private readonly pending = new Map<string, PendingCommand>();
 

@@ -1,4 +1,4 @@
-import { listPerformedRoles, TEAM_POLL_MS, type TeammateStatus, type TeamRole } from '#classroom';
+import { listPerformedRoles, TEAM_POLL_MS, type Teammate, type TeamRole } from '#classroom';
 import type { Member } from './team-store.ts';
 
 /** A member's `seen` time is stored at most this often. */
@@ -21,7 +21,7 @@ export const listRolesOf = (member: TeamRole, members: readonly Member[]): reado
     listPresent(members).map(({ role }) => role),
   );
 
-export const describeMembers = (members: readonly Member[]): readonly TeammateStatus[] =>
+export const describeMembers = (members: readonly Member[]): readonly Teammate[] =>
   members.map(({ name, role }) => ({ name, role, performs: listRolesOf(role, members) }));
 
 /**

@@ -37,7 +37,7 @@ export function addTeamRoutes(app: FastifyInstance, services: ServerServices): v
     const begun = await teams.beginVisit(member, isGradable && !(await store.state(desk.id))?.isFinished);
     // The run is read after the previous host has lost its token, so it includes everything that was acknowledged.
     const lab = await openLabSeat(services, seat);
-    const update = await teams.readUpdate(member, begun.id, {
+    const update = await teams.readUpdate(member, {
       version: 0,
       events: 0,
       orders: 0,
@@ -49,10 +49,10 @@ export function addTeamRoutes(app: FastifyInstance, services: ServerServices): v
 
   app.post('/class/team/updates', async (request) => {
     const member = await memberOf(request);
-    const { visit, cursor, ...client } = parseRequest(teamUpdateRequestSchema, request.body);
+    const { cursor, ...client } = parseRequest(teamUpdateRequestSchema, request.body);
     requireSameRules(client);
     await teams.waitForChange(member, cursor.version);
-    return teams.readUpdate(member, visit, cursor);
+    return teams.readUpdate(member, cursor);
   });
 
   app.post('/class/team/events', async (request) => {

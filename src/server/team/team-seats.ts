@@ -3,12 +3,11 @@ import type { Lab, SeatIn } from '../class-kinds.ts';
 import type { ActivitySeat } from '../course/activity-seats.ts';
 import type { ClassStore } from '../store/class-store.ts';
 import type { Queries } from '../store/database.ts';
-import { findMember, listMembers, listTeams, type Member } from './team-store.ts';
+import { describeMembers } from './presence.ts';
+import { findMember, listMembers, listTeams } from './team-store.ts';
 
 export const isTeamLab = (one: SeatIn['class'] | undefined): boolean =>
   one?.kind === 'lab' && one.teamSize !== undefined;
-
-const toTeammate = ({ name, role }: Member): Teammate => ({ name, role });
 
 /** Returns the ID of the seat that holds a trainee's runs. A member who did not attend has no share in the team's. */
 export async function findRunSeat(db: Queries, seat: string): Promise<string> {
@@ -36,14 +35,14 @@ export async function listDeskSeats(
   const teams = await listTeams(store.db, classId);
   return seats.flatMap((seat) => {
     const members = teams.get(seat.id) ?? [];
-    return members.length === 0 ? [] : { ...seat, members: members.map(toTeammate) };
+    return members.length === 0 ? [] : { ...seat, members: describeMembers(members) };
   });
 }
 
 /** Returns the members of the team that has this seat, or undefined for any other seat. */
 export async function findTeammates(db: Queries, seat: SeatIn): Promise<readonly Teammate[] | undefined> {
   if (!isTeamLab(seat.class)) return undefined;
-  return (await listMembers(db, { class: seat.classId, team: seat.id })).map(toTeammate);
+  return describeMembers(await listMembers(db, { class: seat.classId, team: seat.id }));
 }
 
 /**

@@ -94,14 +94,13 @@ export class TeamService {
     }
   }
 
-  /** Returns what has happened since a cursor. Throws if the member has been removed or has begun another visit. */
-  async readUpdate(member: Member, visit: string, cursor: TeamCursor): Promise<TeamUpdate> {
+  /** Returns what has happened since a cursor. Throws if the member has been removed. */
+  async readUpdate(member: Member, cursor: TeamCursor): Promise<TeamUpdate> {
     const { store } = this;
     const { team } = member;
     const members = await listMembers(store.db, member);
     const own = members.find(({ seat }) => seat === member.seat);
     if (own === undefined) throw new HttpError(404, 'noSeat');
-    if (own.visit !== visit) throw new HttpError(409, 'elsewhere');
     const state = await store.state(team);
     const { attempt = 1, seq = 0, now = 0, have = 0 } = state ?? {};
     const events = own.events > cursor.events ? await listEventsAfter(store.db, team, cursor.events) : [];
@@ -109,6 +108,7 @@ export class TeamService {
     const orders = have > cursor.orders ? await store.commandsAfter(member.class, cursor.orders) : [];
     const desk = orders.length === 0 ? null : await store.seatBy('id', team);
     return {
+      visit: own.visit,
       cursor: {
         version: own.version,
         attempt,

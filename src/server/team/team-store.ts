@@ -1,5 +1,4 @@
-import type { TeamEvent, Teammate } from '#classroom';
-import { teamRoles } from '#classroom';
+import { type TeamEvent, teamRoles } from '#classroom';
 import type { Queries } from '../store/database.ts';
 import { fromJson } from '../store/json.ts';
 import type { Tables } from '../store/tables.ts';
@@ -23,7 +22,7 @@ const selectMembers = (db: Queries) =>
 export const findMember = (db: Queries, column: 'id' | 'token', value: string) =>
   selectMembers(db).where(`seats.${column}`, '=', value).executeTakeFirst();
 
-const byRole = (a: Teammate, b: Teammate): number => teamRoles.indexOf(a.role) - teamRoles.indexOf(b.role);
+const byRole = (a: Member, b: Member): number => teamRoles.indexOf(a.role) - teamRoles.indexOf(b.role);
 
 export async function listMembers(db: Queries, key: TeamKey) {
   const query = selectMembers(db).where('member.class', '=', key.class).where('member.team', '=', key.team);

@@ -113,6 +113,7 @@ describe('the slides of a case', () => {
     id,
     name: id,
     row: getDeskProgress(session),
+    attempt: 1,
     endMs: 1,
     lostUserMs: 0,
     outages: [],

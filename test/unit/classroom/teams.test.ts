@@ -89,7 +89,7 @@ function createTeam(levelId: string) {
   const events: TeamEvent[] = [];
   const members = teamRoles.map((role) => ({ name: role, role, performs: [role] }));
   const cursor = { version: 0, attempt: 1, seq: 0, events: 0, orders: 0 };
-  const update: TeamUpdate = { cursor, members, events, orders: [], entries: [], now: 0 };
+  const update: TeamUpdate = { visit: '', cursor, members, events, orders: [], entries: [], now: 0 };
   const join = (member: TeamRole) => {
     const session = createSession({ level: getBuiltInLevel(levelId), seed: 1 });
     const visit = { id: '', teamName: '', member, deskToken: member === 'operator' ? '' : null, update };

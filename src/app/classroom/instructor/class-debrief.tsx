@@ -1,6 +1,6 @@
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import { type DeskOverview, getCanceledCommandNumbers, rankDesks } from '#classroom';
+import { type DeskOverview, getCanceledCommandNumbers, rankDesks, withCompletedAttempt } from '#classroom';
 import { formatNumber } from '#i18n';
 import { ApiErrorNotice } from '../../platform/api/api-error-notice.tsx';
 import { hrefOf } from '../../platform/routes/route.ts';
@@ -13,7 +13,7 @@ import { describeInstructorCommand, formatCommandTime } from './command-labels.t
 import { formatDiagnosis } from './diagnosis-text.ts';
 import { OutageBar } from './outage-bar.tsx';
 import { RunComparison } from './run-comparison.tsx';
-import { hasVerifiedRun, type SeatRunSummary, sumDowntimeCauses } from './seat-runs.ts';
+import { listDebriefedDesks, type SeatRunSummary, sumDowntimeCauses } from './seat-runs.ts';
 import type { ClassSnapshot } from './use-class.ts';
 import { useDebriefOptions } from './use-debrief-options.tsx';
 import { useInstructorCommandList } from './use-instructor-commands.ts';
@@ -25,9 +25,9 @@ export function ClassDebrief({ snapshot }: { readonly snapshot: ClassSnapshot })
   const { t } = useTranslation('class');
   const { isRanked, isNamed, optionFields } = useDebriefOptions();
   const [compared, setCompared] = useState<readonly string[]>([]);
-  const desks = snapshot.desks.filter(hasVerifiedRun);
-  const unverified = snapshot.desks.filter(({ doubt }) => doubt !== null).length;
-  const { runs, done, problem } = useSeatRuns(desks.map(({ id }) => id));
+  const desks = listDebriefedDesks(snapshot.desks);
+  const unverified = snapshot.desks.filter((desk) => withCompletedAttempt(desk).doubt !== null).length;
+  const { runs, done, problem } = useSeatRuns(desks);
   const completed = new Set(desks.flatMap(({ id, row }) => (row?.outcome === 'won' ? id : [])));
   const endMs = Math.max(1, ...runs.map(({ endMs }) => endMs));
   const shown = isRanked ? rankDesks(desks).flatMap(({ id }) => runs.filter((run) => run.id === id)) : runs;
@@ -50,6 +50,7 @@ export function ClassDebrief({ snapshot }: { readonly snapshot: ClassSnapshot })
               endMs={endMs}
               name={nameOf(run)}
               isCompleted={completed.has(run.id)}
+              isLatest={snapshot.desks.some(({ id, attempt }) => id === run.id && attempt === run.attempt)}
               classId={snapshot.class.id}
               isCompared={compared.includes(run.id)}
               // Selecting a third run deselects the first.
@@ -119,6 +120,8 @@ function RunRow(props: {
   readonly name: string;
   readonly classId: string;
   readonly isCompleted: boolean;
+  /** Whether the run is its desk's current attempt. */
+  readonly isLatest: boolean;
   readonly isCompared: boolean;
   readonly onCompareChange: (isOn: boolean) => void;
 }) {
@@ -141,7 +144,11 @@ function RunRow(props: {
       </CheckboxField>
       <LinkButton
         size="small"
-        href={hrefOf({ screen: 'trainer', classId, view: { seat: run.id, isPast: true } })}
+        href={hrefOf({
+          screen: 'trainer',
+          classId,
+          view: { seat: run.id, isPast: true, ...(!props.isLatest && { attempt: run.attempt }) },
+        })}
       >
         {t('debrief.whole')}
         <span className="u-hidden"> {name}</span>

@@ -31,7 +31,7 @@ export function RunComparison(props: {
   const id = useId();
   const { runs } = props;
   const replays = useResolvedValue(
-    () => Promise.all(runs.map((run) => replaySeatAttempt(api, run.id))),
+    () => Promise.all(runs.map((run) => replaySeatAttempt(api, run.id, run.attempt))),
     runs.map((run) => run.id).join(),
   );
   const endMs = Math.max(1, ...runs.map((run) => run.endMs));

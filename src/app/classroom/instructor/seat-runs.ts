@@ -8,6 +8,7 @@ import {
   type LogEntry,
   logEntrySchema,
   type Seat,
+  withCompletedAttempt,
 } from '#classroom';
 import type { DowntimeCauseRow } from '#domain';
 import { err, ok, type Result } from '#kernel';
@@ -36,6 +37,7 @@ export interface SeatLog extends Pick<DeskOverview, 'members'> {
 /** The summary of a run that the class debrief shows. */
 export interface SeatRunSummary extends RunHighlights {
   readonly id: string;
+  readonly attempt: number;
   readonly name: string;
   readonly endMs: number;
   readonly lostUserMs: number;
@@ -103,18 +105,20 @@ export async function replaySeatAttempt(
     : err({ code: 'notReplayable', detail: '' });
 }
 
-/** Replays a trainee's current attempt and summarizes it. */
+/** Replays one of a trainee's attempts and summarizes it. */
 export async function loadSeatRunSummary(
   api: InstructorApi,
   seatId: string,
+  attempt: number,
 ): Promise<Result<SeatRunSummary, ApiError>> {
-  const replayed = await replaySeatAttempt(api, seatId);
+  const replayed = await replaySeatAttempt(api, seatId, attempt);
   if (!replayed.ok) return replayed;
   const { session, log } = replayed.value;
   const { world } = session.frame();
   const { lostUserMs, causes } = session.report();
   return ok({
     id: seatId,
+    attempt,
     name: log.seat.name,
     endMs: world.now,
     lostUserMs,
@@ -124,7 +128,9 @@ export async function loadSeatRunSummary(
   });
 }
 
-export const hasVerifiedRun = ({ row, doubt }: DeskOverview): boolean => row !== null && doubt === null;
+/** Lists the desks that have a verified run, each as of the attempt that the class debrief shows. */
+export const listDebriefedDesks = (desks: readonly DeskOverview[]): readonly DeskOverview[] =>
+  desks.map(withCompletedAttempt).filter(({ row, doubt }) => row !== null && doubt === null);
 
 /** Adds up the downtime by cause, largest first, and omits the causes of less than a user-minute. */
 export function sumDowntimeCauses(runs: readonly SeatRunSummary[]) {

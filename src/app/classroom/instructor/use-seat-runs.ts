@@ -1,4 +1,5 @@
 import { useEffect, useState } from 'react';
+import type { DeskOverview } from '#classroom';
 import type { ApiError } from '../../platform/api/api-request.ts';
 import { useInstructorApi } from './instructor-api.ts';
 import { loadSeatRunSummary, type SeatRunSummary } from './seat-runs.ts';
@@ -16,17 +17,17 @@ interface SeatRuns {
  * Returns the seats' run summaries as they load. Runs are replayed one by one to keep the page responsive, and
  * loading waits while the server cannot be reached.
  */
-export function useSeatRuns(seats: readonly string[]): SeatRuns {
+export function useSeatRuns(desks: readonly DeskOverview[]): SeatRuns {
   const api = useInstructorApi();
   const [shown, setShown] = useState<SeatRuns>({ runs: [], done: 0, problem: null });
-  const key = seats.join();
+  const key = JSON.stringify(desks.map(({ id, attempt }) => ({ id, attempt })));
   useEffect(() => {
     let isActive = true;
-    const ids = key === '' ? [] : key.split(',');
+    const wanted: readonly Pick<DeskOverview, 'id' | 'attempt'>[] = JSON.parse(key);
     const loadNext = async (loaded: SeatRuns): Promise<void> => {
-      const id = ids[loaded.done];
-      if (id === undefined || !isActive) return;
-      const run = await loadSeatRunSummary(api, id);
+      const desk = wanted[loaded.done];
+      if (desk === undefined || !isActive) return;
+      const run = await loadSeatRunSummary(api, desk.id, desk.attempt);
       if (!isActive) return;
       if (!run.ok && run.error.code === 'noServer') {
         setShown({ ...loaded, problem: run.error });

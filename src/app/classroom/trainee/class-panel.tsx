@@ -1,4 +1,4 @@
-import { useEffect, useState } from 'react';
+import { useEffect } from 'react';
 import { useTranslation } from 'react-i18next';
 import { getPermissions } from '../../game/modes.ts';
 import { hrefOf } from '../../platform/routes/route.ts';
@@ -9,16 +9,14 @@ import { followCourse } from './course-access.ts';
 import { LabGradingStatus } from './lab-status.tsx';
 import type { ActiveSeat } from './seat-request.ts';
 import { TraineeName } from './trainee-name.tsx';
-
-/** How long changes can wait to be synced before the panel reports a delay. */
-const LATE_MS = 3000;
+import { useIsLate } from './use-is-late.ts';
 
 /**
  * The class side panel, with the sync status, the raise-hand button and instructor messages. It never blocks
  * the game.
  */
 export function TraineeClassPanel({ activeSeat }: { readonly activeSeat: ActiveSeat }) {
-  const { t } = useTranslation('class');
+  const { t } = useTranslation(['class', 'teams']);
   const connection = useStore(activeSeat.syncState);
   const isRaised = useStore(activeSeat.instructorChannel.isHandRaised);
   const isLate = useIsLate(connection.waitsSince);
@@ -30,7 +28,7 @@ export function TraineeClassPanel({ activeSeat }: { readonly activeSeat: ActiveS
       </h2>
       <TraineeName activeSeat={activeSeat} />
       <p className="class-line" data-state={state} role="status">
-        {t(`strip.${state}`)}
+        {t(activeSeat.team && state !== 'up' ? `teams:sync.${state}` : `strip.${state}`)}
       </p>
       <LabGradingStatus activeSeat={activeSeat} />
       <DisabledAids activeSeat={activeSeat} />
@@ -106,15 +104,4 @@ function DisabledAids({ activeSeat: { game, seat } }: { readonly activeSeat: Act
   if (aids.length === 0) return null;
   const list = aids.map((aid) => t(`strip.aid.${aid}`)).join(', ');
   return <p className="class-quiet">{t('strip.aidsOff', { list })}</p>;
-}
-
-function useIsLate(since: number | null): boolean {
-  const [isLate, setLate] = useState(false);
-  useEffect(() => {
-    setLate(false);
-    if (since === null) return;
-    const timer = setTimeout(() => setLate(true), Math.max(0, since + LATE_MS - Date.now()));
-    return () => clearTimeout(timer);
-  }, [since]);
-  return isLate;
 }

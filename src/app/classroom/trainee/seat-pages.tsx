@@ -109,7 +109,7 @@ function SeatPages(props: {
 }
 
 function SeatDebriefPage(props: { readonly activeSeat: ActiveSeat; readonly onRestart: () => void }) {
-  const { t } = useTranslation(['class', 'room']);
+  const { t } = useTranslation(['class', 'room', 'teams']);
   const { game, team } = props.activeSeat;
   const { mode, key, session, view, can } = game;
   const [isConfirming, setConfirming] = useState(false);
@@ -121,7 +121,7 @@ function SeatDebriefPage(props: { readonly activeSeat: ActiveSeat; readonly onRe
   const retry = (
     <>
       {can.restart && (
-        <ActionButton onPress={isRunning ? () => setConfirming(true) : props.onRestart}>
+        <ActionButton onPress={isRunning || team ? () => setConfirming(true) : props.onRestart}>
           {t('class:strip.nextAttempt')}
         </ActionButton>
       )}
@@ -131,7 +131,7 @@ function SeatDebriefPage(props: { readonly activeSeat: ActiveSeat; readonly onRe
       {isConfirming && (
         <ConfirmDialog
           title={t('room:play.restartTitle')}
-          body={t('room:play.restartBody')}
+          body={t(team ? 'teams:restart' : 'room:play.restartBody')}
           confirm={t('room:play.restartConfirm')}
           onCancel={() => setConfirming(false)}
           onConfirm={props.onRestart}

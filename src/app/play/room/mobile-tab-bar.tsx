@@ -14,7 +14,8 @@ const views = [
 
 /** Returns the tab that opens the sidebar. In the sandbox, the sidebar's main purpose is to inject faults. */
 export function getSidebarTab({ can, roles }: Game, { outage: hasPager }: VisiblePanels) {
-  if (!hasPager || !roles.lead) return { id: 'pager', key: 'objectives.title', sign: '✓' } as const;
+  if (!roles.lead) return { id: 'pager', key: 'play.viewTeam', sign: '☎' } as const;
+  if (!hasPager) return { id: 'pager', key: 'objectives.title', sign: '✓' } as const;
   return can.faults
     ? ({ id: 'pager', key: 'play.viewFaults', sign: '△' } as const)
     : ({ id: 'pager', key: 'play.viewPager', sign: '☎' } as const);

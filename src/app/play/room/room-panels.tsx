@@ -224,7 +224,7 @@ export function Sidebar(props: {
             {service}
           </PagerPanel>
         )}
-        {!lead && service && <div className="side-part app-row">{service}</div>}
+        {!lead && service && <div className="side-service app-row">{service}</div>}
         {visible.all && <RunningJobsPanel game={game} world={world} />}
         <div className="side-rest">
           {props.aside}

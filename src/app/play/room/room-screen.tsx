@@ -1,4 +1,4 @@
-import { use, useEffect, useState } from 'react';
+import { use, useEffect, useEffectEvent, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { simVersion } from '#domain';
 import { isChallenge, isClockForced, type Session } from '#session';
@@ -49,7 +49,12 @@ function Room(props: GameLayoutProps) {
   const [dialog, setDialog] = useState<OpenDialog>(showsBriefing ? 'briefing' : 'none');
   const Panels = useRoomPanels(panes.isRoomUp);
   usePauseOnUnmount(game);
-  useRealTimeClock(game, panes.isRoomUp && dialog !== 'briefing');
+  const isReady = panes.isRoomUp && dialog !== 'briefing';
+  useRealTimeClock(game, isReady && !props.holdsClock);
+  const onReady = useEffectEvent(() => props.onReady?.());
+  useEffect(() => {
+    if (isReady) onReady();
+  }, [isReady]);
   const onHelp = () => setDialog('help');
   const onBriefing = () => setDialog('briefing');
   usePlayScreenShortcuts({ game, room, view, show, onHelp, isOff: dialog !== 'none' });

@@ -5,6 +5,7 @@ import {
   getDeskStatus,
   getLevelStorageKey,
   sortDesksByUrgency,
+  withCompletedAttempt,
 } from '#classroom';
 import { ApiErrorNotice } from '../../../platform/api/api-error-notice.tsx';
 import { SectionCard } from '../../../shell/controls/card.tsx';
@@ -39,18 +40,24 @@ const withoutOutage = (desk: DeskOverview): DeskOverview => ({
 });
 
 function Desks({ snapshot }: { readonly snapshot: ClassSnapshot }) {
-  const { t } = useTranslation('courses');
+  const { t } = useTranslation(['courses', 'teams']);
   const { desks, clock } = snapshot;
   const titles = useObjectiveTitles(getLevelStorageKey(snapshot.class.settings));
   const getPlace = ({ row }: DeskOverview) =>
     row?.isWrappingUp || row?.isHandingOver ? t('live.wrapUp') : titles[row?.objective ?? ''];
-  const working = desks.filter(({ row }) => row?.outcome === 'running').map(getPlace);
+  const results = desks.map(withCompletedAttempt);
+  const working = results.filter(({ row }) => row?.outcome === 'running').map(getPlace);
   const places = [...new Set([...Object.values(titles), t('live.wrapUp')])].filter((place) =>
     working.includes(place),
   );
-  const done = desks.filter(({ row }) => row !== null && row.outcome !== 'running').length;
+  const done = results.filter(({ row }) => row !== null && row.outcome !== 'running').length;
   const stuck = sortDesksByUrgency(desks.map(withoutOutage), clock).filter((desk) =>
     NEEDS_ATTENTION.includes(getDeskStatus(desk, clock)),
+  );
+  const absent = results.flatMap(({ name: team, row, members = [] }) =>
+    row?.outcome === 'running'
+      ? members.filter(({ performs }) => performs.length === 0).map(({ name }) => ({ name, team }))
+      : [],
   );
   return (
     <>
@@ -67,11 +74,17 @@ function Desks({ snapshot }: { readonly snapshot: ClassSnapshot }) {
         </p>
       ))}
       <h3>{t('live.attention')}</h3>
-      {stuck.length === 0 && <p className="class-quiet">{t('live.fine')}</p>}
+      {stuck.length + absent.length === 0 && <p className="class-quiet">{t('live.fine')}</p>}
       {stuck.map((desk) => (
         <p key={desk.id}>
           <strong>{desk.name}</strong> <span className="course-alert">{formatDeskStatus(desk, clock)}</span>
           <small className="class-quiet">{getPlace(desk)}</small>
+        </p>
+      ))}
+      {absent.map(({ name, team }) => (
+        <p key={name}>
+          <strong>{name}</strong> <span className="course-alert">{t('teams:absent')}</span>
+          <small className="class-quiet">{team}</small>
         </p>
       ))}
       <TeamList desks={desks} />

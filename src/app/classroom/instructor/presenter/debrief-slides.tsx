@@ -41,7 +41,9 @@ export function TimelinesSlide({ content: { runs, text } }: { readonly content: 
             <strong>{name}</strong>
             <OutageBar run={run} endMs={endMs} name={name} />
             <span>
-              {t('class:debrief.lost', { value: formatNumber(run.lostUserMs / USER_MS_PER_MINUTE) })}
+              {run.isCompleted
+                ? t('class:debrief.lost', { value: formatNumber(run.lostUserMs / USER_MS_PER_MINUTE) })
+                : t('class:debrief.incomplete')}
             </span>
           </li>
         ))}

@@ -1,6 +1,12 @@
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import { type DeskOverview, type Gradebook, getLevelStorageKey } from '#classroom';
+import {
+  type DeskOverview,
+  type Gradebook,
+  getLevelStorageKey,
+  teamRoles,
+  withCompletedAttempt,
+} from '#classroom';
 import { ActionButton } from '../../../shell/controls/button.tsx';
 import { ClassDesigns } from '../class-designs.ts';
 import { JoinDetailsHeader } from '../class-header.tsx';
@@ -35,10 +41,25 @@ export function ReadySlide({ lesson }: { readonly lesson: Lesson }) {
     <FittedBox className="presenter-statement">
       <p className="class-quiet">{t('upNext')}</p>
       <h1>{lesson.activity.name}</h1>
+      {lesson.activity.settings.teams !== undefined && <RoleLegend />}
       <ActionButton kind="primary" onPress={lesson.startActivity}>
         {t('start')}
       </ActionButton>
     </FittedBox>
+  );
+}
+
+function RoleLegend() {
+  const { t } = useTranslation('teams');
+  return (
+    <dl className="presenter-roles">
+      {teamRoles.map((role) => (
+        <div key={role}>
+          <dt>{t(`role.${role}`)}</dt>
+          <dd>{t(`sees.${role}`)}</dd>
+        </div>
+      ))}
+    </dl>
   );
 }
 
@@ -63,19 +84,26 @@ export function ObjectivesSlide({ title, content: { snapshot } }: LabSlideProps)
   const [chosen, setChosen] = useState('');
   const titles = useObjectiveTitles(getLevelStorageKey(snapshot.class.settings));
   const seats = snapshot.desks.flatMap(({ id, row }) => (row === null ? [] : id));
+  const isTeamLab = snapshot.class.settings.teamSize !== undefined;
   const shown = seats.includes(chosen) ? chosen : '';
   return (
     <FittedBox className="presenter-objectives">
       <h1>{title}</h1>
       <div className="presenter-caption">
-        <p className="class-quiet">{shown === '' && t('progress.objectives')}</p>
+        <p className="class-quiet">
+          {shown === '' && t(isTeamLab ? 'progress.teams' : 'progress.objectives')}
+        </p>
         <ProjectedDeskField seats={seats} value={shown} onChange={setChosen} />
       </div>
       {shown === '' ? (
-        <BarChart tallies={tallyObjectives(snapshot.desks, titles)} total={seats.length} />
+        <BarChart
+          tallies={tallyObjectives(snapshot.desks.map(withCompletedAttempt), titles)}
+          total={seats.length}
+        />
       ) : (
         <ProjectedCluster key={shown} seatId={shown} />
       )}
+      {isTeamLab && shown === '' && <RoleLegend />}
     </FittedBox>
   );
 }

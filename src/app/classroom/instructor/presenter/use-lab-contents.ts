@@ -4,7 +4,7 @@ import { getLocalizedLevelText } from '../../../game/level-text.ts';
 import type { ApiError } from '../../../platform/api/api-request.ts';
 import { useResolvedValue } from '../../../shell/use-resolved-value.ts';
 import { useInstructorApi } from '../instructor-api.ts';
-import { fetchClassLevel, hasVerifiedRun } from '../seat-runs.ts';
+import { fetchClassLevel, listDebriefedDesks } from '../seat-runs.ts';
 import { useClassSnapshot } from '../use-class.ts';
 import { useSeatRuns } from '../use-seat-runs.ts';
 import { listDebriefContents } from './debrief-content.ts';
@@ -20,8 +20,8 @@ export function useLabContents(
   // The debrief of a challenge or a year replays nothing, so it can follow the results as they are verified.
   const isReplayed = isFinished && !lab.isChallenge && lab.year === undefined;
   const { now: snapshot, problem } = useClassSnapshot(lab.id, !isReplayed);
-  const desks = isReplayed ? (snapshot?.desks.filter(hasVerifiedRun) ?? []) : [];
-  const replays = useSeatRuns(desks.map(({ id }) => id));
+  const desks = isReplayed ? listDebriefedDesks(snapshot?.desks ?? []) : [];
+  const replays = useSeatRuns(desks);
   const levelKey = snapshot === null ? '' : getLevelStorageKey(snapshot.class.settings);
   const level = useResolvedValue(async () => (levelKey ? fetchClassLevel(api, levelKey) : null), levelKey);
   if (snapshot === null) return { contents: [{ kind: 'loading' }], problem };

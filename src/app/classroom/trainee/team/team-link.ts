@@ -5,7 +5,7 @@ import {
   type TeamAction,
   TeamConnection,
   type TeamEvent,
-  type TeammateStatus,
+  type Teammate,
   type TeamRole,
   TeamRun,
   type TeamTransport,
@@ -47,8 +47,10 @@ interface TeamCallbacks {
 export class TeamLink {
   readonly name: string;
   readonly member: TeamRole;
-  readonly members = createStore<readonly TeammateStatus[]>([]);
+  readonly members = createStore<readonly Teammate[]>([]);
   readonly messages = createStore<readonly TeamMessage[]>([]);
+  /** The members who have read the briefing of this attempt. */
+  readonly ready = createStore<readonly TeamRole[]>([]);
   /** Changes are waiting while the host has not executed this member's commands. */
   readonly syncState = createStore<DeskSyncState>({ isUp: true, waitsSince: null });
   private readonly firstUpdate: TeamUpdate;
@@ -68,6 +70,10 @@ export class TeamLink {
 
   send(action: TeamAction): Promise<boolean> {
     return this.connection.send(action);
+  }
+
+  reportReady(): void {
+    if (!this.ready.get().includes(this.member)) void this.send({ kind: 'ready' });
   }
 
   submit(command: Command): CommandResult {
@@ -108,6 +114,7 @@ export class TeamLink {
       this.messages.set([...this.messages.get(), { n, member, text: action.text }]);
     if (attempt !== this.run.attempt) return;
     this.shared.add(serializeCanonical(action));
+    if (action.kind === 'ready') this.ready.set([...this.ready.get(), member]);
     if (action.kind === 'hand') onHand(action.isRaised);
     if (action.kind === 'hint') game.director.revealUpTo(action.key, action.count);
     if (action.kind === 'output') {

@@ -18,12 +18,14 @@ export function TeamMessages({ team }: { readonly team: TeamLink }) {
   const members = useStore(team.members);
   const messages = useStore(team.messages);
   const log = useRef<HTMLDivElement>(null);
-  useEffect(() => notifyWhileHidden(team, log.current), [team]);
+  const [hasUnread, setUnread] = useState(false);
+  useEffect(() => notifyWhileHidden(team, log.current, setUnread), [team]);
   return (
     <>
       <div
         ref={log}
         className="team-messages"
+        data-unread={hasUnread}
         role="log"
         aria-label={t('messages.title')}
         tabIndex={messages.length > 0 ? 0 : undefined}
@@ -42,19 +44,25 @@ export function TeamMessages({ team }: { readonly team: TeamLink }) {
 }
 
 /** Shows a teammate's new message as a notice while the log is out of view. Returns a function that stops. */
-function notifyWhileHidden(team: TeamLink, log: Element | null): () => void {
+function notifyWhileHidden(
+  team: TeamLink,
+  log: Element | null,
+  setUnread: (hasUnread: boolean) => void,
+): () => void {
   let isVisible = true;
   const observer = new IntersectionObserver(
     (entries) => {
       isVisible = (entries.at(-1)?.intersectionRatio ?? 0) >= VISIBLE_SHARE;
+      if (isVisible) setUnread(false);
     },
     { threshold: VISIBLE_SHARE },
   );
   if (log !== null) observer.observe(log);
   const unsubscribe = team.messages.subscribe(() => {
     const message = team.messages.get().at(-1);
-    if (!isVisible && message !== undefined && message.member !== team.member)
-      showNotice('done', `${getMemberName(team.members.get(), message.member)}: ${message.text}`);
+    if (isVisible || message === undefined || message.member === team.member) return;
+    setUnread(true);
+    showNotice('done', `${getMemberName(team.members.get(), message.member)}: ${message.text}`);
   });
   return () => {
     observer.disconnect();

@@ -1,18 +1,28 @@
-import { useEffect, useRef } from 'react';
+import { type ReactNode, useEffect, useRef } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { TeamRole } from '#classroom';
 import { useStore } from '../../../platform/store/external-store.ts';
 import { showNotice } from '../../../play/messages/notices.ts';
+import { useIsLate } from '../use-is-late.ts';
 import { formatRoles } from './role-text.ts';
 import type { TeamLink } from './team-link.ts';
 import { TeamMessages } from './team-messages.tsx';
 import './team.css';
 
 /** Shows who performs which roles, and the team's messages. */
-export function TeamPanel({ team, roles }: { readonly team: TeamLink; readonly roles: readonly TeamRole[] }) {
+export function TeamPanel(props: {
+  readonly team: TeamLink;
+  readonly roles: readonly TeamRole[];
+  readonly children: ReactNode;
+}) {
+  const { team, roles } = props;
   const { t } = useTranslation('teams');
   const members = useStore(team.members);
   useRoleChangeNotice(team.member, roles);
+  const isLate = useIsLate(useStore(team.syncState).waitsSince);
+  useEffect(() => {
+    if (isLate) showNotice('warning', t('sync.pending'), () => team.syncState.get().waitsSince !== null);
+  }, [isLate, team, t]);
   return (
     <section className="side-part team-panel" aria-labelledby="team-name">
       <h2 className="app-eyebrow" id="team-name">
@@ -26,6 +36,7 @@ export function TeamPanel({ team, roles }: { readonly team: TeamLink; readonly r
           </div>
         ))}
       </dl>
+      {props.children}
       {members.length > 1 && <TeamMessages team={team} />}
     </section>
   );

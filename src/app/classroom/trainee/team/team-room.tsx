@@ -7,6 +7,7 @@ import type { GameLayoutProps } from '../../../play/challenge-views.ts';
 import { LazyClusterDisplay } from '../../../play/cluster-view/lazy-cluster-display.ts';
 import { GameLayout } from '../../../play/room/room-screen.tsx';
 import { describeOwnRoles } from './role-text.ts';
+import { ClockStatus, useTeamStart } from './team-clock.tsx';
 import type { TeamLink } from './team-link.ts';
 import { TeamPanel } from './team-panel.tsx';
 
@@ -30,15 +31,21 @@ export function TeamRoom({
     }),
     [whole, operator, technician, lead],
   );
+  const reading = useTeamStart(game, team);
   return (
     <GameLayout
       {...props}
       game={game}
+      holdsClock={reading.length > 0}
+      onReady={() => team.reportReady()}
+      restartWarning={`${t('restart')} ${props.restartWarning ?? ''}`}
       briefingNote={`${t('briefing', { team: team.name })} ${describeOwnRoles(performs)}`}
       withoutRacks={<ClusterStage game={game} />}
       aside={
         <>
-          <TeamPanel team={team} roles={performs} />
+          <TeamPanel team={team} roles={performs}>
+            <ClockStatus game={game} reading={reading} />
+          </TeamPanel>
           {aside}
         </>
       }
