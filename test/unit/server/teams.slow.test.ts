@@ -1,6 +1,7 @@
 import { randomUUID } from 'node:crypto';
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import { getDeskProgress, type PlannedLab } from '#classroom';
+import { simVersion } from '#domain';
 import { initI18n, loadTranslations } from '#i18n';
 import { ClassStore, openPostgres } from '#server';
 import { createSession } from '#session';
@@ -139,6 +140,20 @@ describe('the server', () => {
     operator.host?.sync();
     await pollUntil(() => operator.host?.over === 'unknown', 'the rejection');
     expect((await open('C')).session.log()).toHaveLength(1);
+  });
+
+  it('stores nothing from a host after the next one has read the log', async () => {
+    const { open, enter } = await startLab(['A', 'B']);
+    const earlier = await open('A');
+    earlier.connection.close();
+    await earlier.submit(PAUSE);
+    await pollUntil(() => earlier.host?.isFullyAcknowledged() === true, 'the acknowledgment');
+    await new InstructorClient(server.url)
+      .setToken(await enter('A'))
+      .request('POST', 'team/visits', { simVersion });
+    await earlier.submit({ ...PAUSE, type: 'resumeNode' });
+    await pollUntil(() => earlier.host?.over === 'unknown', 'the rejection');
+    expect((await open('B')).session.log()).toMatchObject([{ command: PAUSE }]);
   });
 
   it('ends a member’s earlier visit', async () => {
