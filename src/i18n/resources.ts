@@ -1,6 +1,7 @@
 import type app from './locales/en/app.json';
 import type archive from './locales/en/archive.json';
 import type audio from './locales/en/audio.json';
+import type briefing from './locales/en/briefing.json';
 import type build from './locales/en/build.json';
 import type caseCoach from './locales/en/case-coach.json';
 import type challenge from './locales/en/challenge.json';
@@ -71,6 +72,7 @@ export interface Resources {
   app: typeof app;
   archive: typeof archive;
   audio: typeof audio;
+  briefing: typeof briefing;
   build: typeof build;
   debrief: typeof debrief;
   'design-results': typeof designResults;

@@ -31,6 +31,7 @@ export const chunkByNamespace = {
   ui: 'shell',
   app: 'shell',
   audio: 'game',
+  briefing: 'game',
   'cluster-view': 'game',
   coach: 'coach',
   'case-coach': 'coach',

@@ -61,7 +61,7 @@ export function BriefingScreen({ levelId, seed }: BriefingProps) {
 
 function StartForm({ levelId, seed: linkedSeed, level }: BriefingProps & { readonly level: CompiledLevel }) {
   const { setup } = level;
-  const { t } = useTranslation('app');
+  const { t } = useTranslation(['app', 'briefing']);
   const runs = useLatestRuns();
   const [realTime, setRealTime] = useState(false);
   const id = useId();
@@ -83,14 +83,14 @@ function StartForm({ levelId, seed: linkedSeed, level }: BriefingProps & { reado
   return (
     <Card as={Form} className="briefing-start" onSubmit={start}>
       <ActionButton type="submit" className="briefing-enter" kind="primary">
-        {isRunning ? t('brief.goOn') : t(isFinished ? 'brief.again' : 'brief.start')}
+        {isRunning ? t('briefing:goOn') : t(isFinished ? 'briefing:again' : 'briefing:start')}
       </ActionButton>
       {!isRunning && (hasSeed || isFinished) && (
         <div className="briefing-seed">
           {hasSeed && (
             <details className="briefing-more" open={linkedSeed !== undefined}>
-              <summary>{t('brief.chooseSeed')}</summary>
-              <label htmlFor={id}>{t('brief.seed')}</label>
+              <summary>{t('briefing:chooseSeed')}</summary>
+              <label htmlFor={id}>{t('briefing:seed')}</label>
               <TextInput
                 id={id}
                 inputMode="numeric"
@@ -101,7 +101,7 @@ function StartForm({ levelId, seed: linkedSeed, level }: BriefingProps & { reado
                 onChange={setSeed}
               />
               <p id={`${id}-hint`} className="briefing-hint" role={isValid ? undefined : 'alert'}>
-                {isValid ? t('brief.seedHint') : t('brief.seedInvalid', { max: MAX_SEED })}
+                {isValid ? t('briefing:seedHint') : t('briefing:seedInvalid', { max: MAX_SEED })}
               </p>
             </details>
           )}

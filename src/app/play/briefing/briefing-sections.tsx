@@ -25,12 +25,12 @@ export function BriefingContent(
   },
 ) {
   const { level } = props;
-  const { t, i18n } = useTranslation('app');
+  const { t, i18n } = useTranslation('briefing');
   const challenge = useChallengeViews();
   const text = getLocalizedLevelText(level, i18n.language);
   const constraints = (level.setup.constraints ?? []).map((one) => describeConstraint(one, translate));
   const plan = text !== null && text.plan.length > 0 && (
-    <BriefingCard area="plan" title={t('brief.plan')}>
+    <BriefingCard area="plan" title={t('plan')}>
       <AddressPlanTable plan={text.plan} lang={text.lang} />
     </BriefingCard>
   );
@@ -47,7 +47,7 @@ export function BriefingContent(
         </GlossaryScope>
       </section>
       {constraints.length > 0 && (
-        <BriefingCard area="constraints" title={t('brief.constraints')}>
+        <BriefingCard area="constraints" title={t('constraints')}>
           <ul className="briefing-rules">
             {constraints.map((line) => (
               <li key={line}>{line}</li>
@@ -57,21 +57,21 @@ export function BriefingContent(
       )}
       {props.isPlanFirst !== true && plan}
       {isChallenge(level) ? (
-        <BriefingCard area="score" title={t('brief.score')}>
+        <BriefingCard area="score" title={t('score')}>
           <Suspense>
             <challenge.Scoring level={level} />
           </Suspense>
         </BriefingCard>
       ) : (
         <details className="briefing-more" data-area="score">
-          <summary>{t('brief.score')}</summary>
+          <summary>{t('score')}</summary>
           <ol className="briefing-rules">
-            <li>{t('brief.question.service')}</li>
-            <li>{t('brief.question.downtime')}</li>
-            <li>{t('brief.question.safety')}</li>
-            <li>{t(level.setup.causes === undefined ? 'brief.question.job' : 'brief.question.caseJob')}</li>
+            <li>{t('question.service')}</li>
+            <li>{t('question.downtime')}</li>
+            <li>{t('question.safety')}</li>
+            <li>{t(level.setup.causes === undefined ? 'question.job' : 'question.caseJob')}</li>
           </ol>
-          <p>{t('brief.scoreBody')}</p>
+          <p>{t('scoreBody')}</p>
         </details>
       )}
     </div>
@@ -80,14 +80,14 @@ export function BriefingContent(
 
 /** The objectives and the target topology. A challenge has requirements instead, which suggest no design. */
 export function BriefingTopologyAndObjectives({ level, explainsTerms = false }: SectionProps) {
-  const { t, i18n } = useTranslation('app');
+  const { t, i18n } = useTranslation('briefing');
   const challenge = useChallengeViews();
   const text = getLocalizedLevelText(level, i18n.language);
   const objectives = level.objectives.map(({ id }) => ({ id, title: text?.objectives[id]?.title ?? id }));
   const texts = [...(text?.briefing ?? []), ...objectives.map(({ title }) => title)];
   if (isChallenge(level))
     return (
-      <BriefingCard area="objectives" title={t('brief.requirements')}>
+      <BriefingCard area="objectives" title={t('requirements')}>
         <Suspense>
           <challenge.Requirements level={level} />
         </Suspense>
@@ -95,7 +95,7 @@ export function BriefingTopologyAndObjectives({ level, explainsTerms = false }: 
     );
   return (
     <>
-      <BriefingCard area="objectives" title={t('brief.objectives')}>
+      <BriefingCard area="objectives" title={t('objectives')}>
         <ol className="briefing-objectives" lang={text?.lang}>
           <GlossaryScope texts={texts} isDisabled={!explainsTerms}>
             {objectives.map(({ id, title }) => (
@@ -106,7 +106,7 @@ export function BriefingTopologyAndObjectives({ level, explainsTerms = false }: 
           </GlossaryScope>
         </ol>
       </BriefingCard>
-      <BriefingCard area="picture" title={t('brief.picture')}>
+      <BriefingCard area="picture" title={t('picture')}>
         <TopologyDiagram level={level} />
       </BriefingCard>
     </>
@@ -133,13 +133,13 @@ function AddressPlanTable({
   readonly lang: string | undefined;
   readonly plan: readonly { readonly label: string; readonly value: string }[];
 }) {
-  const { t } = useTranslation('app');
+  const { t } = useTranslation('briefing');
   return (
     <table className="briefing-plan">
       <thead>
         <tr>
-          <th scope="col">{t('brief.planLabel')}</th>
-          <th scope="col">{t('brief.planValue')}</th>
+          <th scope="col">{t('planLabel')}</th>
+          <th scope="col">{t('planValue')}</th>
         </tr>
       </thead>
       <tbody lang={lang}>

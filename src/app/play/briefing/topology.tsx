@@ -13,12 +13,12 @@ const MB_PER_GB = 1024;
 
 /** A diagram of the topology that the trainee must build, generated from the level's setup. */
 export function TopologyDiagram({ level }: { readonly level: CompiledLevel }) {
-  const { t } = useTranslation(['app', 'common']);
+  const { t } = useTranslation(['briefing', 'common']);
   const plan = layOutTopology(getSetupWithSolutionHardware(level));
   const { width, names } = plan;
   const userCount = useMemo(() => countLevelUsers(level), [level]);
-  const users = t('app:brief.users', { users: formatNumber(userCount) });
-  const description = t('app:brief.pictureLabel', {
+  const users = t('briefing:users', { users: formatNumber(userCount) });
+  const description = t('briefing:pictureLabel', {
     users,
     switches: names.switches.join(', '),
     nodes: names.nodes.join(', '),
@@ -35,7 +35,7 @@ export function TopologyDiagram({ level }: { readonly level: CompiledLevel }) {
         <Users x={width / 2} text={users} />
         <Lines plan={plan} />
         <DeviceBox {...SWITCH} x={8} width={width - 16} name={names.switches.join(' · ')} kind="switch" />
-        {plan.frame !== null && <ClusterOutline {...plan.frame} name={t('app:brief.cluster')} />}
+        {plan.frame !== null && <ClusterOutline {...plan.frame} name={t('briefing:cluster')} />}
         {plan.frame !== null && names.storageSwitches.length > 0 && (
           <DeviceBox
             {...TOPOLOGY_DIMENSIONS.storageSwitch}
@@ -59,9 +59,9 @@ export function TopologyDiagram({ level }: { readonly level: CompiledLevel }) {
         ))}
       </svg>
       <ul className="topology-legend">
-        <li data-kind="lan">{t('app:brief.legend.public')}</li>
-        <li data-kind="heartbeat">{t('app:brief.legend.private')}</li>
-        {plan.arrays.length > 0 && <li data-kind="storage">{t('app:brief.legend.storage')}</li>}
+        <li data-kind="lan">{t('briefing:legend.public')}</li>
+        <li data-kind="heartbeat">{t('briefing:legend.private')}</li>
+        {plan.arrays.length > 0 && <li data-kind="storage">{t('briefing:legend.storage')}</li>}
       </ul>
     </figure>
   );

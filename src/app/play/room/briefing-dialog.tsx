@@ -15,7 +15,7 @@ export function BriefingDialog(props: {
   readonly note?: ReactNode;
   readonly onClose: () => void;
 }) {
-  const { t } = useTranslation(['app', 'room', 'incident']);
+  const { t } = useTranslation(['briefing', 'room', 'incident']);
   const { game, onClose } = props;
   const { level } = game.session;
   const { title, lang } = useCompiledLevelTitle(level);
@@ -41,9 +41,9 @@ export function BriefingDialog(props: {
 }
 
 function getClockNoteKey({ session, pacer }: Game, isLed: boolean) {
-  if (isLed) return 'app:brief.clockLed';
-  if (!isRealTime(session.frame().world)) return 'app:brief.clockStands';
-  return pacer.pace() === 'paused' ? 'app:brief.clockStarts' : 'incident:realTime.clockRuns';
+  if (isLed) return 'briefing:clockLed';
+  if (!isRealTime(session.frame().world)) return 'briefing:clockStands';
+  return pacer.pace() === 'paused' ? 'briefing:clockStarts' : 'incident:realTime.clockRuns';
 }
 
 /**

@@ -49,7 +49,7 @@ export function LabSheet({ level, context, plannedMinutes, isForInstructor }: Pr
         ))}
         {level.setup.constraints !== undefined && (
           <p>
-            {translate('app:brief.constraints', {})}:{' '}
+            {translate('briefing:constraints', {})}:{' '}
             {level.setup.constraints.map((one) => describeConstraint(one, translate)).join(' ')}
           </p>
         )}

@@ -11,7 +11,7 @@ import './plan.css';
 
 /** Shows the level's names and addresses beside the consoles. Remembers whether it is expanded. */
 export function AddressPlanPanel({ level }: { readonly level: CompiledLevel }) {
-  const { t, i18n } = useTranslation(['app', 'room']);
+  const { t, i18n } = useTranslation(['app', 'briefing', 'room']);
   const [settings, change] = useSettings();
   const id = useId();
   const { plan = [], lang } = getLocalizedLevelText(level, i18n.language) ?? {};
@@ -28,7 +28,7 @@ export function AddressPlanPanel({ level }: { readonly level: CompiledLevel }) {
           aria-keyshortcuts={settings.shortcutsOn ? settings.shortcuts.plan : undefined}
           onPress={() => change({ planOpen: !isOpen })}
         >
-          {t('brief.plan')}
+          {t('briefing:plan')}
           {settings.shortcutsOn && (
             <span aria-hidden="true" className="plan-key">
               {formatKeyName(settings.shortcuts.plan, t)}
