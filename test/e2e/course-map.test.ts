@@ -67,9 +67,9 @@ it('the short course starts on the title page, and a finished lab leads to its n
   await page.getByRole('radio', { name: '10×' }).click();
   await page.getByRole('link', { name: 'View debrief' }).click();
   // On the learning path, level 06 would follow.
-  await page.getByRole('link', { name: 'Continue: The array reports a degraded disk' }).click();
+  await page.getByRole('link', { name: 'Continue: A link is down after overnight work' }).click();
   await page.getByRole('link', { name: 'Cluster Room' }).click();
   await entry.getByText(/^1 of \d+ completed$/).waitFor();
-  await page.getByRole('link', { name: /^Continue.*The array reports/ }).waitFor();
+  await page.getByRole('link', { name: /^Continue.*A link is down/ }).waitFor();
   expect(pageProblems(page)).toEqual([]);
 });
