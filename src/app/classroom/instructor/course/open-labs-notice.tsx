@@ -34,7 +34,7 @@ export function OpenLabsNotice({ gradebook: { course, activities }, send }: Cour
         <ConfirmDialog
           title={t('openLabs.finish')}
           body={t('openLabs.body', { names: open.map(({ name }) => name).join('; ') })}
-          confirm={t('action.closed')}
+          confirm={t('openLabs.confirm')}
           onConfirm={() => void closeAll()}
           onCancel={() => setConfirming(false)}
         />

@@ -12,7 +12,7 @@ import { BarChart } from './bar-chart.tsx';
 import type { ChartContent, ContrastedRun, DiscussionContent, TimelinesContent } from './debrief-content.ts';
 import { FittedBox } from './fitted-box.tsx';
 
-const MAX_EVENTS = 8;
+const MAX_EVENTS = 10;
 
 export function ChartSlide({ content: { kind, tallies, total } }: { readonly content: ChartContent }) {
   const { t } = useTranslation('presenter');
