@@ -11,6 +11,7 @@ import type { AttemptVerifier } from './attempt-verifier.ts';
 import { isLabSeat, type Lab } from './class-kinds.ts';
 import { type Checkpoint, findCheckpoints, isStarted, saveCheckpointResult } from './store/checkpoints.ts';
 import type { ClassStore } from './store/class-store.ts';
+import type { Attendance } from './store/tables.ts';
 
 /** A seat's verified attempts, and the policy that applies to its trainee. */
 export interface LabWork {
@@ -19,6 +20,8 @@ export interface LabWork {
   readonly attempt: number;
   readonly attempts: readonly AttemptResult[];
   readonly policy: GradingPolicy;
+  /** Present for a team member, who is graded only on the attempts in which they took part. */
+  readonly attendance?: Attendance | undefined;
   /**
    * Wall-clock times at which the trainee was given a grade, such as a deadline that was later extended. Under
    * grading version 2, work after such a time can raise the grade but cannot lower it.
@@ -71,12 +74,27 @@ export async function gradeLabWork(
   });
 }
 
+/** Whether a trainee had taken part in an attempt by a wall-clock time. Outside a team, they always have. */
+export function hasAttended(
+  attendance: Attendance | undefined,
+  attempt: number,
+  by = Number.POSITIVE_INFINITY,
+): boolean {
+  const since = attendance === undefined ? 0 : attendance[attempt];
+  return since !== undefined && since <= by;
+}
+
 /** Grades the work that had arrived by a time, or all of it. */
 function gradeUntil(lab: Lab, work: LabWork, time: number | undefined, runs: UnfinishedRuns): LabGrade {
-  const { seat, policy } = work;
+  const { seat, policy, attendance } = work;
   const run = runs(seat, time);
-  const ended = work.attempts.map((one) => scoreAttempt(lab, one));
-  const attempts = run === undefined ? ended : withUnfinishedRun(ended, scoreAttempt(lab, run));
+  const ended = work.attempts
+    .filter(({ attempt }) => hasAttended(attendance, attempt))
+    .map((one) => scoreAttempt(lab, one));
+  const attempts =
+    run === undefined || !hasAttended(attendance, run.attempt, time)
+      ? ended
+      : withUnfinishedRun(ended, scoreAttempt(lab, run));
   return {
     attempts,
     counted: selectCountedAttempt(attempts, policy.rule ?? 'best', { ...policy, dueAt: time }),

@@ -7,8 +7,11 @@ import { listActivitySeats } from './course/activity-seats.ts';
 import { readLabRecords } from './course/lab-records.ts';
 import { waitForDesigns } from './design-wait.ts';
 import { listRemovedAnswers } from './history/removed-answers.ts';
+import { hasAttended } from './lab-grades.ts';
 import type { ServerServices } from './services.ts';
+import { fromJson } from './store/json.ts';
 import { readSeatLevel } from './store/seat-levels.ts';
+import type { Attendance } from './store/tables.ts';
 import { isTeamLab } from './team/team-seats.ts';
 import { findMember, listMembers } from './team/team-store.ts';
 
@@ -28,42 +31,52 @@ async function personalize(
   };
 }
 
+interface Workplace {
+  readonly lab: Lab;
+  readonly desk: SeatIn;
+  readonly attendance?: Attendance;
+}
+
 /** Returns a trainee's lab, and the seat that holds their run. A team has no real-time mode if any member is exempt. */
-async function findDesk(
-  services: ServerServices,
-  seat: SeatIn<Lab>,
-): Promise<{ readonly lab: Lab; readonly desk: SeatIn }> {
+async function findDesk(services: ServerServices, seat: SeatIn<Lab>): Promise<Workplace> {
   const { store } = services;
   const lab = await personalize(services, seat);
   const member = isTeamLab(lab) ? await findMember(store.db, 'id', seat.id) : undefined;
   const desk = member && (await store.seatBy('id', member.team));
   if (!desk) return { lab, desk: seat };
-  if (!lab.options?.realTime) return { lab, desk };
+  const attendance = fromJson(member.attendance);
+  if (!lab.options?.realTime) return { lab, desk, attendance };
   const members = await listMembers(store.db, member);
   const labs = await Promise.all(members.map((one) => personalize(services, { ...seat, id: one.seat })));
   const realTime = labs.every(({ options }) => options?.realTime);
-  return { lab: { ...lab, options: { ...lab.options, realTime } }, desk };
+  return { lab: { ...lab, options: { ...lab.options, realTime } }, desk, attendance };
 }
 
-async function getOutlook(services: ServerServices, seat: string, lab: Lab) {
+async function getOutlook(services: ServerServices, { lab, desk, attendance }: Workplace) {
   const { parent, grading = {} } = lab;
-  const reading = parent && readLabRecords(services, 'seat', seat);
+  const reading = parent && readLabRecords(services, 'seat', desk.id);
   const records = await (reading && isSlowToVerify(lab) ? waitForDesigns(reading) : reading);
   // The number of attempts that are left is unknown while a design or a year is being verified.
   const policy = records === null ? { ...grading, attemptLimit: undefined } : grading;
-  return getGradingOutlook(records?.get(seat)?.attempts ?? [], policy, services.exams.now());
+  const { attempt = 1, attempts = [] } = records?.get(desk.id) ?? {};
+  const own = attempts.filter((one) => hasAttended(attendance, one.attempt));
+  return {
+    ...getGradingOutlook(own, policy, services.exams.now()),
+    ...(!hasAttended(attendance, attempt) && { wasAbsent: true }),
+  };
 }
 
 /** Returns whether the current attempt can be graded, how many attempts are left, and the rule. */
 export async function getSeatOutlook(services: ServerServices, seat: SeatIn<Lab>) {
-  const { lab, desk } = await findDesk(services, seat);
-  return { ...(await getOutlook(services, desk.id, lab)), rule: lab.grading?.rule };
+  const workplace = await findDesk(services, seat);
+  return { ...(await getOutlook(services, workplace)), rule: workplace.lab.grading?.rule };
 }
 
 /** Returns everything that a browser needs to continue a trainee's lab, and whether the attempt can be graded. */
 export async function openLabSeat(services: ServerServices, seat: SeatIn<Lab>) {
   const { store } = services;
-  const { lab, desk } = await findDesk(services, seat);
+  const workplace = await findDesk(services, seat);
+  const { lab, desk } = workplace;
   const state = await store.state(desk.id);
   const run =
     state === null ? { simVersion, entries: [], now: 0, hash: null } : await store.run(desk.id, state);
@@ -78,6 +91,6 @@ export async function openLabSeat(services: ServerServices, seat: SeatIn<Lab>) {
     seenAnswers: mergeAnswerKeys(seenAnswers, await listRemovedAnswers(store, seat)),
     isFinished: state?.isFinished,
     ...run,
-    ...(await getOutlook(services, desk.id, lab)),
+    ...(await getOutlook(services, workplace)),
   };
 }

@@ -60,24 +60,33 @@ async function startInTeams() {
     await page.goto('about:blank');
     return page;
   };
-  const team = [await enroll('Anna'), await enroll('<b>Ben</b>'), await enroll('Cy')] as const;
+  const [cy, ben, anna] = [await enroll('Cy'), await enroll('<b>Ben</b>'), await enroll('Anna')];
+  const team = [anna, ben, cy] as const;
   const instructor = await signInAsInstructor(browser, server);
   await instructor.goto(`${server.url}/#/trainer/${id}/teach`);
   await tabAndPress(await findInMenu(instructor, 'Lab 1', 'Start in teams'));
   await instructor.getByLabel(/^Grade this lab/).check();
   await expectClean(instructor, 'start in teams', 'dialog');
   await tabAndPress(button(instructor, 'Start in teams'));
-  await instructor.getByText('Anna (Operator), <b>Ben</b> (Technician), Cy (Incident lead)').waitFor();
+  await instructor.getByText('Cy (Operator), <b>Ben</b> (Technician), Anna (Incident lead)').waitFor();
   await instructor.close();
   const seed = await fixSeed(labId);
   await Promise.all(team.map((page) => page.goto(`${server.url}/#/class/${pin}`)));
   await Promise.all(team.map((page) => page.getByRole('button', { name: /: Lab 1/ }).click()));
+  await Promise.all([
+    waitForRoles(cy, 'Operator'),
+    waitForRoles(ben, 'Technician'),
+    waitForRoles(anna, 'Incident lead'),
+  ]);
+  await expectClean(cy, 'role briefing', 'dialog');
+  await tabAndPress(button(cy, 'Become incident lead'));
+  await ben.getByText('you can swap roles with Cy').waitFor();
   for (const [index, page] of team.entries())
     await waitForRoles(page, ['Operator', 'Technician', 'Incident lead'][index] ?? '');
   for (const page of team.slice(0, 2)) await closeBriefing(page);
-  await team[0].getByText('Still reading: Cy').waitFor();
+  await team[0].getByText('Waiting for: Cy').waitFor();
   await closeBriefing(team[2]);
-  await team[0].getByText('Still reading').waitFor({ state: 'detached' });
+  await team[0].getByText('Waiting for:').waitFor({ state: 'detached' });
   return { api, course, labId, seed, team };
 }
 
@@ -134,7 +143,7 @@ it('a team resolves an incident although the server, the operator and the incide
   ]);
   const instructor = await signInAsInstructor(fixture.browser, fixture.server);
   await instructor.goto(`${fixture.server.url}/#/trainer/${course.record.id}/grades`);
-  for (const name of ['Finish graded labs', 'Close']) await button(instructor, name).click();
+  for (const name of ['Finish graded labs', 'Close and grade']) await button(instructor, name).click();
   await button(instructor, 'Finish graded labs').waitFor({ state: 'detached' });
   expect([ben, cy].flatMap(pageProblems)).toEqual([]);
 });

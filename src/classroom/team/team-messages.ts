@@ -4,7 +4,7 @@ import { count, createTextLineSchema, id } from '../fields.ts';
 import type { InstructorCommand, LogEntry } from '../messages.ts';
 import type { Teammate, TeamRole } from './roles.ts';
 
-export const MAX_TEAM_MESSAGE_LENGTH = 200;
+export const MAX_TEAM_MESSAGE_LENGTH = 500;
 export const MAX_SHARED_OUTPUT_LENGTH = 8000;
 
 /** The longest time for which the server holds a request for updates. */

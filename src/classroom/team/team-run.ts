@@ -20,8 +20,8 @@ interface PendingCommand {
  * server's order. The others send their commands to the server, and replay the log that the host uploads.
  */
 export class TeamRun {
-  readonly attempt: number;
-  readonly isHost: boolean;
+  private readonly attempt: number;
+  private readonly isHost: boolean;
   private readonly session: Session;
   private readonly member: TeamRole;
   private readonly send: SendAction;
@@ -68,8 +68,12 @@ export class TeamRun {
     return result;
   }
 
-  /** Applies an update. Returns false if the run must be opened again, because the host or the attempt has changed. */
+  /** Applies an update. Returns false if the run must be opened again, because of a new host, attempt or lineup. */
   receive(update: TeamUpdate): boolean {
+    const hasSwapped = update.members.some(({ name, role }) =>
+      this.members.some((one) => one.name === name && one.role !== role),
+    );
+    if (hasSwapped) return false;
     this.members = update.members;
     const { attempt } = update.cursor;
     if (attempt > this.attempt || this.roles().includes('operator') !== this.isHost) return false;

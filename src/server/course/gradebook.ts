@@ -254,7 +254,7 @@ async function readLabCells(
   const records = await (second === undefined
     ? readLabRecords(services, 'seat', first.seat)
     : readLabRecords(services, 'class', lab.id));
-  const work = seats.flatMap(({ seat, trainee }) => {
+  const work = seats.flatMap(({ seat, trainee, attendance }) => {
     const record = records.get(seat);
     const history = historyOf(trainee, lab.id);
     const policy = adjustPolicy(grading, history.at(-1));
@@ -265,11 +265,11 @@ async function readLabCells(
     ];
     const passed = lab.parent === undefined ? [] : deadlines.filter((time) => time !== undefined);
     const gradedAt = gradesUnfinished ? [...passed, now] : passed;
-    return record === undefined ? [] : [{ seat, trainee, policy, gradedAt, ...record }];
+    return record === undefined ? [] : [{ seat, trainee, policy, gradedAt, attendance, ...record }];
   });
   const graded = await gradeLabWork(services, lab, work, now);
   return new Map(
-    work.map(({ trainee, policy: _, gradedAt: __, ...cell }, index) => {
+    work.map(({ trainee, policy: _, gradedAt: __, attendance: ___, ...cell }, index) => {
       const { attempts = [], counted } = graded[index] ?? {};
       const percent = counted?.score?.points ?? null;
       return [trainee, { ...cell, attempts, counted: counted?.attempt ?? null, percent }];

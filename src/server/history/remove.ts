@@ -85,6 +85,7 @@ async function describeWorkRemoval(
   const { id, name } = seat;
   const { rule, asItStands, kept, attempts, trainee, canKeepGrade } = await readStakes(services, seat);
   const hasGrade = canKeepGrade && (hasAnyGrade(asItStands) || (choice === 'void' && hasAnyGrade(kept)));
+  const run = await findRunSeat(store.db, id);
   const started = await Promise.all(attempts.map((one) => hasStarted(store, one.seat)));
   return {
     kind: 'workRemoved',
@@ -94,7 +95,7 @@ async function describeWorkRemoval(
     percent: asItStands[rule]?.percent ?? null,
     grades: asItStands,
     isStarted: started.includes(true) || undefined,
-    seenAnswers: (await store.state(await findRunSeat(store.db, id)))?.seenAnswers,
+    seenAnswers: (await store.state(run.seat))?.seenAnswers,
     ...(hasGrade && { grade: choice === 'keep' ? ('kept' as const) : ('voided' as const) }),
   } as const;
 }

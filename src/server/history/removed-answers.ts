@@ -10,7 +10,8 @@ import { findHistoryId, readHistory } from './history-store.ts';
 export async function readSeenAnswersByLevel(store: ClassStore, trainee: string) {
   const byLevel = new Map<string, readonly string[]>();
   for (const { seat, classId } of await listActivitySeats(store.db, 'trainee', trainee)) {
-    const seen = (await store.state(await findRunSeat(store.db, seat)))?.seenAnswers;
+    const run = await findRunSeat(store.db, seat);
+    const seen = (await store.state(run.seat))?.seenAnswers;
     const lab = seen === undefined ? null : await store.classBy('id', classId);
     if (lab?.kind === 'lab') byLevel.set(lab.levelId, mergeAnswerKeys(byLevel.get(lab.levelId), seen) ?? []);
   }

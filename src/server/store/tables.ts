@@ -30,6 +30,9 @@ export type ReportedDeskState = Omit<LogUploadMessage, 't' | 'from' | 'entries'>
   readonly isStarted?: boolean;
 };
 
+/** When a team member was first present in an unfinished attempt, in wall-clock ms, by attempt number. */
+export type Attendance = Readonly<Record<number, number>>;
+
 /** A Boolean that is stored as 0 or 1. */
 type Flag = number;
 
@@ -74,7 +77,13 @@ export interface Tables {
   votes: OfSeat & { module: string; screen: string; choice: string };
 
   teams: OfSeat & { size: number; host: TeamRole; version: number; events: number };
-  team_members: OfSeat & { team: string; role: TeamRole; visit: string; seen: number; attended: Flag };
+  team_members: OfSeat & {
+    team: string;
+    role: TeamRole;
+    visit: string;
+    seen: number;
+    attendance: Json<Attendance>;
+  };
   team_events: OfSeat & {
     n: number;
     id: string;

@@ -5,8 +5,8 @@ import { hashToken, newId, SEED_UPPER_BOUND } from '../secrets.ts';
 import { lockClass } from '../store/class-rows.ts';
 import type { Queries } from '../store/database.ts';
 import { insertForSeat } from '../store/insert-for-seat.ts';
-import { fromJson } from '../store/json.ts';
-import type { ReportedDeskState } from '../store/tables.ts';
+import { fromJson, toJson } from '../store/json.ts';
+import type { Attendance } from '../store/tables.ts';
 import { listTeams, lockTeam } from './team-store.ts';
 
 /**
@@ -65,9 +65,7 @@ async function findVacancy(db: Queries, labId: string, size: TeamSize): Promise<
     )
     .orderBy('size')
     .execute();
-  // A newcomer must not inherit the points of an attempt that has ended.
-  const isOnFirstRun = ({ attempt, isFinished }: ReportedDeskState) => attempt === 1 && !isFinished;
-  return teams.find(({ body }) => body === null || isOnFirstRun(fromJson(body)))?.seat;
+  return teams.find(({ body }) => body === null || !fromJson(body).isFinished)?.seat;
 }
 
 async function addTeam(db: Queries, labId: string, number: number): Promise<string> {
@@ -92,7 +90,13 @@ async function addTeam(db: Queries, labId: string, number: number): Promise<stri
 async function addMember(db: Queries, team: string, seat: string): Promise<void> {
   const { size = 0 } = (await lockTeam(db, team)) ?? {};
   const role = teamRoles[size] as TeamRole;
-  await insertForSeat(db, 'team_members', seat, { team, role, visit: '', seen: 0, attended: 0 });
+  await insertForSeat(db, 'team_members', seat, {
+    team,
+    role,
+    visit: '',
+    seen: 0,
+    attendance: toJson<Attendance>({}),
+  });
   await db
     .updateTable('teams')
     .set({ size: size + 1 })

@@ -8,11 +8,12 @@ import {
 } from '#classroom';
 import { isCommandAllowedForActor, parseCommand, simVersion } from '#domain';
 import { isLabSeat } from '../class-kinds.ts';
-import { getSeatOutlook, openLabSeat } from '../lab-seat.ts';
+import { openLabSeat } from '../lab-seat.ts';
 import { getBearerToken, HttpError, parseRequest } from '../requests.ts';
 import { hashToken } from '../secrets.ts';
 import type { ServerServices } from '../services.ts';
-import { TeamService } from './team-service.ts';
+import { swapWithLead } from './swap-roles.ts';
+import { announceTeamChange, TeamService } from './team-service.ts';
 import { findMember } from './team-store.ts';
 
 /** Adds the routes that a member uses with the token of their own seat, which alone determines their team. */
@@ -33,8 +34,7 @@ export function addTeamRoutes(app: FastifyInstance, services: ServerServices): v
       store.seatBy('id', member.team),
     ]);
     if (!isLabSeat(seat) || desk === null) throw new HttpError(404, 'noSeat');
-    const isGradable = (await getSeatOutlook(services, seat)).notice === undefined;
-    const begun = await teams.beginVisit(member, isGradable && !(await store.state(desk.id))?.isFinished);
+    const begun = await teams.beginVisit(member);
     // The run is read after the previous host has lost its token, so it includes everything that was acknowledged.
     const lab = await openLabSeat(services, seat);
     const update = await teams.readUpdate(member, {
@@ -53,6 +53,13 @@ export function addTeamRoutes(app: FastifyInstance, services: ServerServices): v
     requireSameRules(client);
     await teams.waitForChange(member, cursor.version);
     return teams.readUpdate(member, cursor);
+  });
+
+  app.post('/class/team/lead', async (request) => {
+    const member = await memberOf(request);
+    await store.db.transaction().execute((db) => swapWithLead(db, member));
+    await announceTeamChange(store, member.team);
+    return {};
   });
 
   app.post('/class/team/events', async (request) => {

@@ -3,16 +3,28 @@ import type { Lab, SeatIn } from '../class-kinds.ts';
 import type { ActivitySeat } from '../course/activity-seats.ts';
 import type { ClassStore } from '../store/class-store.ts';
 import type { Queries } from '../store/database.ts';
+import { fromJson } from '../store/json.ts';
+import type { Attendance } from '../store/tables.ts';
 import { describeMembers } from './presence.ts';
-import { findMember, listMembers, listTeams } from './team-store.ts';
+import { findMember, listMembers, listTeams, type Member } from './team-store.ts';
 
 export const isTeamLab = (one: SeatIn['class'] | undefined): boolean =>
   one?.kind === 'lab' && one.teamSize !== undefined;
 
-/** Returns the ID of the seat that holds a trainee's runs. A member who did not attend has no share in the team's. */
-export async function findRunSeat(db: Queries, seat: string): Promise<string> {
+/** The seat that holds a trainee's runs and, in a team, the attempts that count for them. */
+interface RunSeat {
+  readonly seat: string;
+  readonly attendance?: Attendance;
+}
+
+const countAttended = ({ attendance }: Member): number => Object.keys(fromJson(attendance)).length;
+
+/** A member who has never attended keeps their own, empty seat. */
+export async function findRunSeat(db: Queries, seat: string): Promise<RunSeat> {
   const member = await findMember(db, 'id', seat);
-  return member?.attended ? member.team : seat;
+  return member && countAttended(member) > 0
+    ? { seat: member.team, attendance: fromJson(member.attendance) }
+    : { seat };
 }
 
 /** Makes the links of a lab's trainees point to the seats that hold their runs. */
@@ -20,9 +32,9 @@ export async function withRunSeats(
   db: Queries,
   lab: Lab,
   links: readonly ActivitySeat[],
-): Promise<readonly ActivitySeat[]> {
+): Promise<readonly (ActivitySeat & RunSeat)[]> {
   if (!isTeamLab(lab)) return links;
-  return Promise.all(links.map(async (link) => ({ ...link, seat: await findRunSeat(db, link.seat) })));
+  return Promise.all(links.map(async (link) => ({ ...link, ...(await findRunSeat(db, link.seat)) })));
 }
 
 /** Lists the seats that have a desk. In a team lab, these are the teams that still have members. */
@@ -53,5 +65,7 @@ export async function listTraineeSeats(db: Queries, seat: SeatIn): Promise<reado
   const team = await db.selectFrom('teams').select('seat').where('seat', '=', seat.id).executeTakeFirst();
   if (team === undefined) return [seat];
   const members = await listMembers(db, { class: seat.classId, team: seat.id });
-  return members.sort((a, b) => b.attended - a.attended).map(({ seat: id, name }) => ({ ...seat, id, name }));
+  return members
+    .sort((a, b) => countAttended(b) - countAttended(a))
+    .map(({ seat: id, name }) => ({ ...seat, id, name }));
 }

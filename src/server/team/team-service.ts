@@ -5,7 +5,7 @@ import { HttpError } from '../requests.ts';
 import { hashToken, newId } from '../secrets.ts';
 import { batchCalls } from '../store/batch-calls.ts';
 import type { ClassStore } from '../store/class-store.ts';
-import { toJson } from '../store/json.ts';
+import { fromJson, toJson } from '../store/json.ts';
 import { describeMembers, listRolesOf, listSeenSeats, SEEN_INTERVAL_MS } from './presence.ts';
 import { listEventsAfter, listMembers, lockTeam, type Member, setDeskToken } from './team-store.ts';
 
@@ -30,17 +30,13 @@ export class TeamService {
   }
 
   /** Begins a visit. If the member performs the operator's role, their browser becomes the host. */
-  async beginVisit(member: Member, isAttending: boolean) {
+  async beginVisit(member: Member) {
     const { team, seat, role } = member;
     await this.notePresence(member, await listMembers(this.store.db, member));
     const id = newId();
     const deskToken = await this.store.db.transaction().execute(async (db) => {
       await lockTeam(db, team);
-      await db
-        .updateTable('team_members')
-        .set({ visit: id, ...(isAttending && { attended: 1 }) })
-        .where('seat', '=', seat)
-        .execute();
+      await db.updateTable('team_members').set({ visit: id }).where('seat', '=', seat).execute();
       if (!listRolesOf(role, await listMembers(db, member)).includes('operator')) return null;
       const token = newId();
       await db.updateTable('teams').set({ host: role }).where('seat', '=', team).execute();
@@ -103,6 +99,7 @@ export class TeamService {
     if (own === undefined) throw new HttpError(404, 'noSeat');
     const state = await store.state(team);
     const { attempt = 1, seq = 0, now = 0, have = 0 } = state ?? {};
+    if (!state?.isFinished) await this.noteAttendance(own, attempt);
     const events = own.events > cursor.events ? await listEventsAfter(store.db, team, cursor.events) : [];
     // The members receive the instructor's commands when the host does.
     const orders = have > cursor.orders ? await store.commandsAfter(member.class, cursor.orders) : [];
@@ -125,6 +122,17 @@ export class TeamService {
           : (await store.run(team, state, attempt === cursor.attempt ? cursor.seq : 0)).entries,
       now,
     };
+  }
+
+  private async noteAttendance(member: Member, attempt: number): Promise<void> {
+    const known = fromJson(member.attendance);
+    if (attempt in known) return;
+    const attendance = toJson({ ...known, [attempt]: Date.now() });
+    await this.store.db
+      .updateTable('team_members')
+      .set({ attendance })
+      .where('seat', '=', member.seat)
+      .execute();
   }
 
   private async notePresence({ seat }: Member, members: readonly Member[]): Promise<void> {

@@ -15,7 +15,9 @@ import {
   teamSizes,
 } from '#classroom';
 import { type Command, commandSpecs } from '#domain';
-import { createSession, isCase } from '#session';
+import { WRAP_UP_MS } from '#domain/selectors';
+import { createPacer, createSession, isCase } from '#session';
+import { reserveTimeForReport } from '../../../src/app/classroom/trainee/team/report-time.ts';
 import { listBuiltInLevelIds } from '../../../src/courseware/load-level.ts';
 import { ABSENT_AFTER_MS, listRolesOf, listSeenSeats } from '../../../src/server/team/presence.ts';
 import type { Member } from '../../../src/server/team/team-store.ts';
@@ -117,6 +119,27 @@ it('executes a repeated press once, and holds the team responsible for an unsafe
   expect(technician.run.countPending()).toBe(0);
   play(session, { entries: [], endMs: session.level.setup.deadlineMs });
   expect(session.report().assessment?.unsafeActs).toHaveLength(1);
+});
+
+it('leaves the incident lead ten minutes for the report, however often the operator skips ahead', () => {
+  const level = getBuiltInLevel('63-dead-storage-path');
+  const { entries, endMs } = solutionOf(level, 1);
+  const repairs = entries.filter(({ command }) => command.type !== 'closeIncident');
+  const session = play(createSession({ level, seed: 1 }), { entries: repairs, endMs });
+  let tick = () => {};
+  const schedule = (callback: () => void) => {
+    tick = callback;
+    return () => {};
+  };
+  const pacer = createPacer(session, { now: () => 0, schedule });
+  reserveTimeForReport({ session, pacer }, () => {});
+  for (let presses = 0; presses < 100; presses++) {
+    pacer.setPace('nextEvent');
+    tick();
+  }
+  const { now, goal } = session.frame().world;
+  expect([goal.outcome, pacer.pace()]).toEqual(['running', 1]);
+  expect((goal.wrapUpFrom ?? 0) + WRAP_UP_MS - now).toBeGreaterThanOrEqual(10 * 60_000);
 });
 
 const caseIds = listBuiltInLevelIds().filter((id) => isCase(getBuiltInLevel(id)));

@@ -9,6 +9,7 @@ import { getBuiltInLevel } from '../../levels/support.ts';
 import { Instructor, listGrades } from '../../support/class/archive-client.ts';
 import { CourseClient, CourseTrainee } from '../../support/class/course.ts';
 import { pollUntil } from '../../support/class/crash-test.ts';
+import { DeskClient } from '../../support/class/desk-client.ts';
 import { InstructorClient } from '../../support/class/instructor-client.ts';
 import { play, solutionOf, splitSolution } from '../../support/class/solution.ts';
 import { playAsTeam, TeamClient } from '../../support/class/team-client.ts';
@@ -97,6 +98,19 @@ describe('forming teams', () => {
     expect((await course.gradebook()).rows[0]?.grades[0]?.status).toBe('ungraded');
   });
 
+  it('lets a member swap with the incident lead, together with their messages, until the run begins', async () => {
+    const { enter, open, post, listTeams } = await startLab(['A', 'B', 'C']);
+    const swap = async (name: string) =>
+      outcomeOf(
+        new InstructorClient(server.url).setToken(await enter(name)).request('POST', 'team/lead', {}),
+      );
+    await post('A', { kind: 'message', text: 'I have only a phone' });
+    expect([await swap('A'), await listTeams()]).toEqual(['ok', ['C B A']]);
+    expect((await open('C')).events).toMatchObject([{ member: 'lead' }]);
+    await post('B', { kind: 'command', command: UNPLUG });
+    expect(await swap('B')).toBe('409 rolesFixed');
+  });
+
   it('is offered only for a case that has no trainees yet', async () => {
     const { course } = await startLab(['A']);
     expect(await outcomeOf(course.update(0, { settings: {} }))).toBe('409 teamsFixed');
@@ -117,7 +131,7 @@ describe('the server', () => {
     expect(await post('A', { kind: 'command', command: fault })).toBe('403 notInRole');
     expect(await post('B', { kind: 'command', command: { type: 'disconnectCable' } })).toBe('400 malformed');
     expect(await post('E', unplug, { team: other?.id })).toBe('400 malformed');
-    expect(await post('E', { kind: 'message', text: 'x'.repeat(201) })).toBe('400 malformed');
+    expect(await post('E', { kind: 'message', text: 'x'.repeat(501) })).toBe('400 malformed');
     for (const _ of [1, 2]) expect(await post('E', unplug, { id: 'same' })).toBe('ok');
     expect((await open('A')).events).toEqual([]);
     expect((await open('D')).session.log()).toMatchObject([{ command: UNPLUG }]);
@@ -241,6 +255,23 @@ describe('a graded team lab', () => {
     expect(await listPercents()).toEqual([null, 70, null]);
   });
 
+  it('does not credit a member with an attempt that they missed, even if they attend the next one', async () => {
+    const lab = await startLab(['A', 'B', 'C'], { weight: 1 });
+    const [operator] = await playWithoutLead(lab);
+    const lead = await lab.open('C');
+    const api = new InstructorClient(server.url).setToken(await lab.enter('C'));
+    expect(await api.request('GET', 'seat/grading')).toMatchObject({ wasAbsent: true });
+    const restarted = await DeskClient.open(server.url, operator?.visit.deskToken ?? '', {
+      orders: [],
+      have: 0,
+      restarts: 1,
+    });
+    onTestFinished(() => restarted.close());
+    await pollUntil(() => lead.ended === 'outdated', 'the second attempt');
+    expect(await api.request('GET', 'seat/grading')).not.toHaveProperty('wasAbsent');
+    expect(await lab.listPercents()).toEqual([70, 70, null]);
+  });
+
   it('counts late work only for a member who has an extension', async () => {
     const lab = await startLab(['A', 'B', 'C'], { weight: 1 });
     const [before, after] = splitSolution(solution);
@@ -249,7 +280,7 @@ describe('a graded team lab', () => {
     const [first] = (await lab.course.gradebook()).rows;
     const path = `trainer/seats/${first?.id}/adjustments/${lab.labId}`;
     await server.trainer.request('POST', path, { extendedUntil: Date.now() + 3_600_000 });
-    await playAsTeam(team, after);
+    await playAsTeam([...team, await lab.open('C')].reverse(), after);
     expect(await lab.listPercents()).toEqual([70, 0, null]);
   });
 });

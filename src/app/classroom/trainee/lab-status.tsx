@@ -22,6 +22,8 @@ const outlookSchema = z.object({
   notice: z.optional(z.enum(['closed', 'overdue', 'attemptLimit'])),
   /** The number of attempts that can still be graded, including one that is in progress. */
   attemptsLeft: z.optional(z.number()),
+  /** Present if the trainee has not taken part in their team's current attempt. */
+  wasAbsent: z.optional(z.boolean()),
   /** The course's rule, which can change while the lab is open. */
   rule: z.optional(z.enum(gradingRules)),
 });
@@ -74,8 +76,8 @@ export function useRestartWarning(activeSeat: ActiveSeat): string | undefined {
 
 /** In a lab, shows how the attempt is graded, how many attempts remain, or why further ones are not graded. */
 export function LabGradingStatus({ activeSeat }: { readonly activeSeat: ActiveSeat }) {
-  const { t } = useTranslation(['class', 'grading']);
-  const { notice, attemptsLeft, rule: currentRule } = useGradingOutlook(activeSeat) ?? {};
+  const { t } = useTranslation(['class', 'grading', 'teams']);
+  const { notice, attemptsLeft, wasAbsent, rule: currentRule } = useGradingOutlook(activeSeat) ?? {};
   const { game, seat } = activeSeat;
   const isRunning = useSessionValue(game.session, ({ goal }) => goal.outcome === 'running');
   const hasSeenAnswer = useHasSeenAnswer(game);
@@ -83,6 +85,8 @@ export function LabGradingStatus({ activeSeat }: { readonly activeSeat: ActiveSe
   const labKind = isChallenge(level) ? 'challenge' : isYear(level) ? 'year' : 'graded';
   const kind = hasSeenAnswer ? 'forfeited' : isCase(level) ? 'case' : labKind;
   const rule = currentRule ?? seat.settings.grading?.rule ?? 'best';
+  if (wasAbsent && !isRunning && game.grading !== null)
+    return <p className="app-notice">{t('teams:missed')}</p>;
   return (
     <>
       {game.grading !== null && !game.isReview && isRunning && notice === undefined && (

@@ -23,13 +23,14 @@ export function BriefingDialog(props: {
   const clockNote = t(getClockNoteKey(game, useStore(game.isLed)));
   return (
     <ModalDialog title={<span lang={lang}>{title}</span>} onClose={onClose} size="page">
-      {!isChallenge(level) && (
+      {!isChallenge(level) && props.note === undefined && (
         <p className="app-notice briefing-clock">
-          {props.note ?? (modes[game.mode].clock === 'exam' ? <ExamClockNote /> : clockNote)}
+          {modes[game.mode].clock === 'exam' ? <ExamClockNote /> : clockNote}
         </p>
       )}
       {/* biome-ignore lint/a11y/noNoninteractiveTabindex: scrollable regions must be keyboard focusable */}
       <section className="briefing-sheet" tabIndex={0} aria-label={t('room:play.menuBriefing')}>
+        {props.note}
         <BriefingContent level={level} explainsTerms={game.can.handbook} isPlanFirst />
         <div className="briefing-column">
           <BriefingTopologyAndObjectives level={level} explainsTerms={game.can.handbook} />

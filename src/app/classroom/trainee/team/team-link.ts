@@ -38,7 +38,7 @@ interface TeamMessage extends Pick<TeamEvent, 'n' | 'member'> {
 interface TeamCallbacks {
   onUpdate(update: TeamUpdate): void;
   onHand(isRaised: boolean): void;
-  /** Called if the host or the attempt has changed. */
+  /** Called if the run must be opened again. */
   onOutdated(): void;
   onEnded(why: DisconnectReason): void;
 }
@@ -47,6 +47,7 @@ interface TeamCallbacks {
 export class TeamLink {
   readonly name: string;
   readonly member: TeamRole;
+  readonly attempt: number;
   readonly members = createStore<readonly Teammate[]>([]);
   readonly messages = createStore<readonly TeamMessage[]>([]);
   /** The members who have read the briefing of this attempt. */
@@ -54,6 +55,7 @@ export class TeamLink {
   /** Changes are waiting while the host has not executed this member's commands. */
   readonly syncState = createStore<DeskSyncState>({ isUp: true, waitsSince: null });
   private readonly firstUpdate: TeamUpdate;
+  private readonly transport: TeamTransport;
   private readonly connection: TeamConnection;
   private readonly run: TeamRun;
   /** The hints and the pinned output that the team already has. */
@@ -62,14 +64,21 @@ export class TeamLink {
   constructor(session: Session, attempt: number, visit: TeamVisit, token: string) {
     this.name = visit.teamName;
     this.member = visit.member;
+    this.attempt = attempt;
     this.firstUpdate = visit.update;
     this.members.set(visit.update.members);
-    this.connection = new TeamConnection(createTransport(token), visit, attempt);
+    this.transport = createTransport(token);
+    this.connection = new TeamConnection(this.transport, visit, attempt);
     this.run = new TeamRun(session, attempt, visit, (action) => this.send(action));
   }
 
   send(action: TeamAction): Promise<boolean> {
     return this.connection.send(action);
+  }
+
+  /** Resolves to whether the server has made this member the incident lead. */
+  async swapWithLead(): Promise<boolean> {
+    return (await this.transport.post('team/lead', {})).ok;
   }
 
   reportReady(): void {
@@ -112,7 +121,7 @@ export class TeamLink {
   private receive(game: Game, { n, member, attempt, action }: TeamEvent, { onHand }: TeamCallbacks): void {
     if (action.kind === 'message')
       this.messages.set([...this.messages.get(), { n, member, text: action.text }]);
-    if (attempt !== this.run.attempt) return;
+    if (attempt !== this.attempt) return;
     this.shared.add(serializeCanonical(action));
     if (action.kind === 'ready') this.ready.set([...this.ready.get(), member]);
     if (action.kind === 'hand') onHand(action.isRaised);

@@ -85,15 +85,9 @@ function MessageForm({ team }: { readonly team: TeamLink }) {
   };
   return (
     <Form className="team-message-form" onSubmit={() => void send()}>
-      <InputField
-        label={t('messages.field')}
-        value={draft}
-        maxLength={MAX_TEAM_MESSAGE_LENGTH}
-        autoComplete="off"
-        onChange={setDraft}
-      />
+      <InputField label={t('messages.field')} value={draft} autoComplete="off" onChange={setDraft} />
       <ActionButton type="submit">{t('messages.send')}</ActionButton>
-      <FieldErrors messages={hasFailed ? [t('messages.failed')] : []} />
+      <FieldErrors messages={hasFailed ? [t('messages.failed', { limit: MAX_TEAM_MESSAGE_LENGTH })] : []} />
     </Form>
   );
 }

@@ -1,12 +1,14 @@
-import { Suspense, useMemo } from 'react';
+import { Suspense, useEffect, useMemo } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { Game } from '../../../game/game.ts';
 import { getRunDisclosure } from '../../../game/run-disclosure.ts';
 import { useStore } from '../../../platform/store/external-store.ts';
 import type { GameLayoutProps } from '../../../play/challenge-views.ts';
 import { LazyClusterDisplay } from '../../../play/cluster-view/lazy-cluster-display.ts';
+import { showNotice } from '../../../play/messages/notices.ts';
 import { GameLayout } from '../../../play/room/room-screen.tsx';
-import { describeOwnRoles } from './role-text.ts';
+import { reserveTimeForReport } from './report-time.ts';
+import { RoleBriefing } from './role-briefing.tsx';
 import { ClockStatus, useTeamStart } from './team-clock.tsx';
 import type { TeamLink } from './team-link.ts';
 import { TeamPanel } from './team-panel.tsx';
@@ -31,6 +33,10 @@ export function TeamRoom({
     }),
     [whole, operator, technician, lead],
   );
+  useEffect(
+    () => (lead ? undefined : reserveTimeForReport(whole, () => showNotice('warning', t('clock.reserved')))),
+    [whole, lead, t],
+  );
   const reading = useTeamStart(game, team);
   return (
     <GameLayout
@@ -39,7 +45,7 @@ export function TeamRoom({
       holdsClock={reading.length > 0}
       onReady={() => team.reportReady()}
       restartWarning={`${t('restart')} ${props.restartWarning ?? ''}`}
-      briefingNote={`${t('briefing', { team: team.name })} ${describeOwnRoles(performs)}`}
+      briefingNote={<RoleBriefing team={team} session={game.session} roles={performs} />}
       withoutRacks={<ClusterStage game={game} />}
       aside={
         <>
