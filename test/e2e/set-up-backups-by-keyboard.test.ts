@@ -25,6 +25,8 @@ const dialog = ({ page }: UiDriver, name: string | RegExp) => page.getByRole('di
 
 /** Switches to the other of the two open windows with F6. */
 async function switchTo(driver: UiDriver, title: string): Promise<void> {
+  // A dialog that has just closed returns the focus to its window a frame later.
+  await driver.page.locator('.c-window:focus-within').waitFor();
   await driver.page.keyboard.press('F6');
   await windowByTitle(driver, title).and(driver.page.locator(':focus-within')).waitFor();
 }
@@ -32,6 +34,7 @@ async function switchTo(driver: UiDriver, title: string): Promise<void> {
 async function awaitReport(driver: UiDriver, title: string): Promise<void> {
   await skipUntil(driver, dialog(driver, title));
   await driver.press(button(dialog(driver, title), 'Close').last());
+  await dialog(driver, title).waitFor({ state: 'detached' });
 }
 
 async function backUpAndSchedule(driver: UiDriver): Promise<void> {
