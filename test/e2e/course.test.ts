@@ -260,6 +260,8 @@ it('five clicks start the one-day plan for a trainee, and Teach has at most 25 c
     .getByRole('region', { name: /^Progress in Lab 1/ })
     .getByText(/^Ada .*Prepare NODE2/)
     .waitFor();
+  // The lab's row refreshes less often, and closing asks for confirmation only once it knows about Ada.
+  await page.locator('.course-activities').getByText(/Ada/).waitFor();
   await trainee.context().close();
   expect(await page.locator('a, button, input, select, summary').count()).toBeLessThanOrEqual(25);
   await expectClean(page, 'teach');
