@@ -1,7 +1,5 @@
-import { join } from 'node:path';
 import type { Locator, Page } from 'playwright-core';
 import { expect, it, onTestFinished } from 'vitest';
-import { openSqlite } from '#server';
 import { getBuiltInLevel } from '../levels/support.ts';
 import { newPage, pageProblems } from '../support/browser.ts';
 import { setUpServerAndBrowser } from '../support/class/browser-fixture.ts';
@@ -18,6 +16,7 @@ import {
   signInAsInstructor,
   tabAndPress,
 } from '../support/class/pages.ts';
+import { setSeed } from '../support/class/set-seed.ts';
 import { findScreenProblems } from '../support/screens/screen-problems.ts';
 
 const CASE = '28-the-red-light';
@@ -32,9 +31,7 @@ const expectClean = async (page: Page, screen: string, part?: string) =>
 /** Creates a trainee's seat in a lab, and replaces the server's random seed. */
 async function createSeededSeat(trainee: CourseTrainee, labId = ''): Promise<void> {
   await trainee.enter(labId);
-  const database = openSqlite(join(fixture.folder, 'classes.db'));
-  await database.queries.updateTable('seats').set({ seed: SEED }).where('class', '=', labId).execute();
-  await database.close();
+  await setSeed(fixture.folder, labId, SEED);
 }
 
 /** Checks that the debrief and solo play are blocked, except while the lab is closed. */

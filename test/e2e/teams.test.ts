@@ -1,8 +1,6 @@
-import { join } from 'node:path';
 import type { Page } from 'playwright-core';
 import { expect, it } from 'vitest';
 import { getDeskProgress, type LogEntry, withCompletedAttempt } from '#classroom';
-import { openSqlite } from '#server';
 import { createSession, instantiateLevel } from '#session';
 import { getBuiltInLevel } from '../levels/support.ts';
 import { clearPageProblems, newPage, pageProblems, VIEWPORTS } from '../support/browser.ts';
@@ -16,6 +14,7 @@ import {
   signInAsInstructor,
   tabAndPress,
 } from '../support/class/pages.ts';
+import { setSeed } from '../support/class/set-seed.ts';
 import { play } from '../support/class/solution.ts';
 import { createKeyboardDriver } from '../support/play/keyboard-driver.ts';
 import { button, skipUntil } from '../support/play/ui-steps.ts';
@@ -40,9 +39,7 @@ const listParts = (page: Page) =>
 async function fixSeed(labId: string): Promise<number> {
   let seed = 1;
   while (!instantiateLevel(level, seed).drawn?.includes('controller')) seed += 1;
-  const database = openSqlite(join(fixture.folder, 'classes.db'));
-  await database.queries.updateTable('seats').set({ seed }).where('class', '=', labId).execute();
-  await database.close();
+  await setSeed(fixture.folder, labId, seed);
   return seed;
 }
 

@@ -1,11 +1,10 @@
 import { isCommandInRoles, type LogEntry, parseTeamActor, type TeamRole } from '#classroom';
 import { serializeCanonical } from '#kernel';
-import { hashToken, newId } from '../secrets.ts';
 import type { Queries } from '../store/database.ts';
 import { fromJson } from '../store/json.ts';
 import type { LogChunk } from '../store/log-chunks.ts';
 import { listRolesOf } from './presence.ts';
-import { listMembers, lockTeam, setDeskToken } from './team-store.ts';
+import { listMembers, lockTeam, replaceDeskToken } from './team-store.ts';
 
 /** A chunk of a team's log, and the hash of the token with which its host connected. */
 export interface TeamUpload {
@@ -41,7 +40,7 @@ async function admit(db: Queries, { piece, token }: TeamUpload): Promise<boolean
         : !forwarded.has(event) && (await matchesEvent(db, piece, event, entry));
     if (!isAuthentic) {
       // The host must continue from the stored log.
-      await setDeskToken(db, piece.seat, hashToken(newId()));
+      await replaceDeskToken(db, piece.seat);
       return false;
     }
     if (event !== undefined) forwarded.set(event, entry.seq);

@@ -1,9 +1,8 @@
 import { hasStartedLab } from '../course/activity-seats.ts';
 import { HttpError } from '../requests.ts';
-import { hashToken, newId } from '../secrets.ts';
 import type { Queries } from '../store/database.ts';
 import { fromJson, toJson } from '../store/json.ts';
-import { listEventsAfter, listMembers, lockTeam, type Member, setDeskToken } from './team-store.ts';
+import { listEventsAfter, listMembers, lockTeam, type Member, replaceDeskToken } from './team-store.ts';
 
 /**
  * Makes a member the incident lead, who takes their role in turn. The log identifies members by role, so this is
@@ -25,7 +24,7 @@ export async function swapWithLead(db: Queries, member: Member): Promise<void> {
     [lead, own],
   ] as const) {
     await db.updateTable('team_members').set({ role }).where('seat', '=', from.seat).execute();
-    if (host === from.role) await setDeskToken(db, team, hashToken(newId()));
+    if (host === from.role) await replaceDeskToken(db, team);
     for (const { n, attempt, action } of events.filter((event) => event.member === from.role))
       await db
         .updateTable('team_events')

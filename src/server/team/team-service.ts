@@ -2,12 +2,12 @@ import { EventEmitter } from 'node:events';
 import { isCommandInRoles, TEAM_POLL_MS, type TeamCursor, type TeamEvent, type TeamUpdate } from '#classroom';
 import { toOwnCommand } from '../command-recipients.ts';
 import { HttpError } from '../requests.ts';
-import { hashToken, newId } from '../secrets.ts';
+import { newId } from '../secrets.ts';
 import { batchCalls } from '../store/batch-calls.ts';
 import type { ClassStore } from '../store/class-store.ts';
 import { fromJson, toJson } from '../store/json.ts';
 import { describeMembers, listRolesOf, listSeenSeats, SEEN_INTERVAL_MS } from './presence.ts';
-import { listEventsAfter, listMembers, lockTeam, type Member, setDeskToken } from './team-store.ts';
+import { listEventsAfter, listMembers, lockTeam, type Member, replaceDeskToken } from './team-store.ts';
 
 /** Limits the storage that one team can use. Commands have a higher limit, so that messages cannot block a run. */
 const MAX_EVENTS = { command: 10_000, other: 5000 };
@@ -38,10 +38,8 @@ export class TeamService {
       await lockTeam(db, team);
       await db.updateTable('team_members').set({ visit: id }).where('seat', '=', seat).execute();
       if (!listRolesOf(role, await listMembers(db, member)).includes('operator')) return null;
-      const token = newId();
       await db.updateTable('teams').set({ host: role }).where('seat', '=', team).execute();
-      await setDeskToken(db, team, hashToken(token));
-      return token;
+      return replaceDeskToken(db, team);
     });
     await announceTeamChange(this.store, team);
     return { id, deskToken };

@@ -1,4 +1,5 @@
 import { type TeamEvent, teamRoles } from '#classroom';
+import { hashToken, newId } from '../secrets.ts';
 import type { Queries } from '../store/database.ts';
 import { fromJson } from '../store/json.ts';
 import type { Tables } from '../store/tables.ts';
@@ -47,8 +48,15 @@ export const lockTeam = (db: Queries, team: string) =>
     .returningAll()
     .executeTakeFirst();
 
-export async function setDeskToken(db: Queries, team: string, tokenHash: string): Promise<void> {
-  await db.updateTable('seats').set({ token: tokenHash }).where('id', '=', team).execute();
+/** Revokes the host's token for the team's desk, and returns a new one. */
+export async function replaceDeskToken(db: Queries, team: string): Promise<string> {
+  const token = newId();
+  await db
+    .updateTable('seats')
+    .set({ token: hashToken(token) })
+    .where('id', '=', team)
+    .execute();
+  return token;
 }
 
 export async function listEventsAfter(

@@ -91,10 +91,10 @@ async function withYearText(response: SeatResponse): Promise<SeatResponse> {
 /** Whether the trainee has done nothing yet. On a shared clock, time can pass before their first visit. */
 export function isUnstarted(session: Session, isFirstVisit: boolean): boolean {
   const { now, goal } = session.frame().world;
-  const hasActed = fullLog(session).some(
+  if (goal.outcome !== 'running' || (now > 0 && !isFirstVisit)) return false;
+  return !fullLog(session).some(
     ({ actor, command }) => actor !== 'instructor' && command.type !== START_REAL_TIME.type,
   );
-  return goal.outcome === 'running' && !hasActed && (now === 0 || isFirstVisit);
 }
 
 /** Replaces an unstarted real-time run if the trainee has since been exempted from that mode. */
