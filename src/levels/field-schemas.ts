@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { durationPattern, timeOfDayPattern } from './units.ts';
+import { durationPattern, sizePattern, timeOfDayPattern } from './units.ts';
 
 /** A duration string, such as `1h30m`. The second argument of `regex` names the format in error messages. */
 export const durationSchema = z
@@ -47,3 +47,5 @@ export const addressSchema = z
   .string()
   .regex(/^(?:(?:25[0-5]|2[0-4]\d|1?\d?\d)(?:\.(?!$)|$)){4}$/, 'address')
   .describe('An IPv4 address.');
+
+export const sizeSchema = z.string().regex(sizePattern, 'size').describe('A size, such as 512MB or 100GB.');

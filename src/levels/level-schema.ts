@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import { clientKinds } from '#domain';
-import { exchangePrerequisiteComponents, riskReportingModes, windowsEditions } from '#domain/selectors';
+import { riskReportingModes } from '#domain/selectors';
 import { causeSchema, weaknessIdSchema } from './cause-schema.ts';
 import { challengeSchema } from './challenge/challenge-schema.ts';
 import { chapters, defaultChapter } from './chapters.ts';
@@ -9,113 +9,21 @@ import { consoleIds } from './console-ids.ts';
 import { constraintSchema } from './constraint-schema.ts';
 import { skills } from './course-metadata.ts';
 import { delegationSchema } from './delegation-schema.ts';
-import {
-  type CardModelName,
-  cardModels,
-  type DeviceModelName,
-  deviceModels,
-  MAX_BAYS,
-} from './device-models.ts';
 import { examObjectiveIds, legacyWholeExamIds } from './exam-objectives.ts';
 import {
-  addressSchema,
-  dnsNameSchema,
   durationSchema,
   machineNameSchema,
-  portNameSchema,
-  siteNameSchema,
+  sizeSchema,
   slugSchema,
   timeOfDaySchema,
 } from './field-schemas.ts';
-import { driveSizeSchema, raidSchema, ratingSchema, sparesSchema } from './hardware-schema.ts';
 import { colleagueActionsSchema, scheduledFaultSchema, variantPoolSchema } from './incident-schema.ts';
 import { plannedSettingSchema } from './plan-schema.ts';
+import { roomFields } from './room-schema.ts';
 import { scriptStepsSchema } from './script-schema.ts';
-import { levelSizeLimits } from './size-limits.ts';
-import { sizePattern, weekdays } from './units.ts';
+import { softwareFields } from './software-schema.ts';
+import { weekdays } from './units.ts';
 import { webAccessSchema } from './web-access-schema.ts';
-
-const size = z.string().regex(sizePattern, 'size').describe('A size, such as 512MB or 100GB.');
-
-const cardNames = Object.keys(cardModels) as [CardModelName, ...CardModelName[]];
-const modelNames = Object.keys(deviceModels) as [DeviceModelName, ...DeviceModelName[]];
-
-const rackLetter = z.string().regex(/^[A-Z]$/, 'rackLetter');
-
-const device = z.strictObject({
-  name: machineNameSchema,
-  model: z.enum(modelNames).describe('The device model.'),
-  rack: rackLetter.describe('The letter of the rack that holds the device.'),
-  unit: z
-    .int()
-    .min(1)
-    .max(42)
-    .describe('The lowest rack unit that the device occupies, counted from the bottom.'),
-  on: z.boolean().default(false).describe('Whether the device is turned on when the level starts.'),
-  uplink: z.boolean().optional().describe('Whether a LAN switch has an uplink to the client network.'),
-  hotSpares: z
-    .array(driveSizeSchema)
-    .max(MAX_BAYS)
-    .optional()
-    .describe("The sizes of a storage array's hot spares, which follow its RAID sets."),
-  zoning: z
-    .enum(['port', 'wwn'])
-    .optional()
-    .describe('Whether the zones of a Fibre Channel switch list ports (the default) or World Wide Names.'),
-  rating: ratingSchema
-    .optional()
-    .describe(
-      "The watts that a PDU or UPS can deliver. It overrides the model's rating, and applies even without `ratedPower`.",
-    ),
-});
-
-const shelfCount = z
-  .int()
-  .min(1)
-  .max(20)
-  .optional()
-  .describe('The quantity available. If omitted, the supply is unlimited.');
-
-const shelf = z
-  .strictObject({
-    units: z.int().min(1).max(42).describe('The rack height, in rack units.'),
-    devices: z
-      .array(
-        z.strictObject({
-          model: z
-            .enum(modelNames)
-            .describe(
-              'The device model. A domain controller is already promoted, and receives the first unused address after that of the first controller. A `web-server-1u` is added to `frontEnds`.',
-            ),
-          count: shelfCount,
-          rating: ratingSchema.optional().describe('The rating of a PDU or UPS, in watts.'),
-          edition: z
-            .enum(['enterprise', 'datacenter', 'standard'])
-            .optional()
-            .describe(
-              'The preinstalled Windows edition (default: enterprise). The server is not joined to a domain.',
-            ),
-          exchangePrerequisites: z
-            .boolean()
-            .default(false)
-            .describe(
-              'Whether all Windows components that Exchange Setup requires are installed on the server.',
-            ),
-          disks: z.array(size).max(14).default([]).describe('The sizes of the disks in a storage array.'),
-        }),
-      )
-      .max(40)
-      .default([])
-      .describe('The devices on the shelf.'),
-    cards: z
-      .array(z.strictObject({ card: z.enum(cardNames).describe('The card model.'), count: shelfCount }))
-      .max(20)
-      .default([])
-      .describe(
-        "The expansion cards on the shelf. A card's port receives the next available number, as in `nic2`.",
-      ),
-  })
-  .describe('The devices and expansion cards that the trainee can install from the parts shelf.');
 
 const timing = z.strictObject({
   bootMs: durationSchema.optional().describe('The time that a computer takes to start.'),
@@ -234,7 +142,7 @@ export const levelSchema = z.strictObject({
           .max(4)
           .default(1)
           .describe('The number of storage groups on this server.'),
-        storeSize: size
+        storeSize: sizeSchema
           .optional()
           .describe('The size of each mailbox store. By default, each mailbox takes 40 MB.'),
         backups: backupPolicySchema.describe("Overrides the level's backups key for this server."),
@@ -291,165 +199,8 @@ export const levelSchema = z.strictObject({
   challenge: challengeSchema.optional(),
   past: setupSteps.optional(),
   timing: timing.optional().describe('Overrides for the default operation durations.'),
-  sites: z
-    .record(siteNameSchema, z.array(rackLetter).min(1))
-    .optional()
-    .describe(
-      'The racks at each site, keyed by site name. A site fault takes down all devices in those racks.',
-    ),
-  devices: z.array(device).min(1).max(levelSizeLimits.devices).describe('The devices in the racks.'),
-  shelf: shelf.optional(),
-  spares: sparesSchema.optional(),
-  ratedPower: z
-    .boolean()
-    .optional()
-    .describe(
-      "Whether each PDU and UPS that has an inlet has its model's rating, so that breakers trip and the runtime depends on the load.",
-    ),
-  cables: z
-    .array(
-      z.strictObject({
-        kind: z.enum(['lan', 'crossover', 'fc', 'scsi', 'power']).describe('The type of cable.'),
-        from: portNameSchema,
-        to: portNameSchema,
-      }),
-    )
-    .default([])
-    .describe('The cables that are connected when the level starts.'),
-  disks: z
-    .array(
-      z.strictObject({
-        array: machineNameSchema.describe('The name of the storage array that holds the disk.'),
-        number: z.int().min(1).max(64).describe('The disk number in Disk Management.'),
-        size,
-        dynamic: z
-          .boolean()
-          .optional()
-          .describe(
-            'Whether the disk is dynamic rather than basic (the default). Clusters cannot use dynamic disks.',
-          ),
-        gpt: z
-          .boolean()
-          .optional()
-          .describe(
-            'Whether the disk uses GPT rather than MBR (the default). Simulated clusters cannot use GPT disks.',
-          ),
-        raid: raidSchema.optional(),
-      }),
-    )
-    .default([])
-    .describe('The shared disks.'),
-  computers: z
-    .array(
-      z.strictObject({
-        name: machineNameSchema.describe('The Windows computer name.'),
-        device: machineNameSchema.describe('The name of the server in `devices`.'),
-        edition: z
-          .enum(['enterprise', 'datacenter', 'standard', 'web', 'none'])
-          .default('enterprise')
-          .describe(
-            'The installed Windows edition. Use "none" to require installation from a CD listed in windowsCds.',
-          ),
-        exchangePrerequisites: z
-          .boolean()
-          .default(false)
-          .describe('Whether all Windows components that Exchange Setup requires are installed.'),
-        components: z
-          .array(z.enum(exchangePrerequisiteComponents))
-          .default([])
-          .describe('The installed Windows components. Applies only if exchangePrerequisites is false.'),
-        domain: z
-          .enum(['none'])
-          .optional()
-          .describe(
-            'Use "none" for a computer that has not joined the domain. By default, it is a domain member.',
-          ),
-        clock: z
-          .union([
-            z.strictObject({ ahead: durationSchema.describe('The time by which the clock is fast.') }),
-            z.strictObject({ behind: durationSchema.describe('The time by which the clock is slow.') }),
-          ])
-          .optional()
-          .describe('The offset of the system clock. By default, the clock is correct.'),
-      }),
-    )
-    .max(levelSizeLimits.computers)
-    .describe('The servers. The list can be empty only if the level has a parts shelf.'),
-  windowsCds: z
-    .array(z.enum(windowsEditions))
-    .min(1)
-    .optional()
-    .describe('The available Windows Server 2003 CDs. If omitted, Windows cannot be installed.'),
-  goexchange: z
-    .strictObject({
-      licences: z.int().min(0).max(8).describe('The number of server licenses.'),
-      mailboxes: z.int().min(1).describe('The maximum number of mailboxes per license.'),
-      runs: z
-        .int()
-        .min(1)
-        .exactOptional()
-        .describe('The maximum number of runs per license. By default, there is no limit.'),
-    })
-    .optional()
-    .describe('The purchased GOexchange licenses. If omitted, licenses are unlimited.'),
-  servicePacks: z
-    .array(z.union([z.literal(1), z.literal(2)]))
-    .min(1)
-    .optional()
-    .describe(
-      'The Windows service packs that the `service-pack` tool offers. The configuration analysis warns if nodes have different ones (F-30).',
-    ),
-  directory: z
-    .strictObject({
-      domain: dnsNameSchema.describe('The DNS domain name, such as corp.example.'),
-      netbiosName: z
-        .string()
-        .regex(/^[A-Z0-9-]{1,15}$/, 'netbiosName')
-        .describe('The NetBIOS domain name, such as CORP.'),
-      controller: machineNameSchema.describe('The device name of the first domain controller.'),
-      controllerAddress: addressSchema,
-      otherControllers: z
-        .array(z.strictObject({ device: machineNameSchema, address: addressSchema }))
-        .max(7)
-        .optional()
-        .describe('Further domain controllers. Each is also a global catalog and a DNS server.'),
-      gateway: addressSchema.describe('The IPv4 address of the gateway to the client network.'),
-      exchangePrepared: z
-        .boolean()
-        .default(false)
-        .describe('Whether ForestPrep and DomainPrep have been run.'),
-      smtpDomains: z
-        .array(z.string().min(1).max(64))
-        .optional()
-        .describe('The SMTP domains in recipient policies. A node name must not match any of them.'),
-      administrativeGroups: z
-        .array(z.string().min(1).max(64))
-        .min(1)
-        .default(['First Administrative Group'])
-        .describe('The names of the Exchange administrative groups.'),
-      routingGroups: z
-        .array(z.string().min(1).max(64))
-        .min(1)
-        .default(['First Routing Group'])
-        .describe('The names of the Exchange routing groups.'),
-    })
-    .describe('The Active Directory domain.'),
-  accounts: z
-    .array(
-      z.strictObject({
-        name: z.string().min(1).max(20).describe('The logon name.'),
-        displayName: z.string().max(64).describe('The full name.'),
-        password: z.string().max(64).describe('The current password.'),
-        passwordNeverExpires: z.boolean().describe('Whether "Password never expires" is selected.'),
-        mustChangePassword: z
-          .boolean()
-          .describe('Whether the user must change the password at the next logon.'),
-      }),
-    )
-    .default([])
-    .describe(
-      'The existing domain accounts. Administrator always exists, and its default password is Passw0rd!',
-    ),
+  ...roomFields,
+  ...softwareFields,
   objectives: z
     .array(
       z.strictObject({
