@@ -111,7 +111,15 @@ export function requiredFaultFields(faultKind: ScenarioFaultKind): readonly Fiel
 
 function validateFault(fault: ScenarioFault, required: readonly Field[], validator: Validator): void {
   for (const key of required) if (fault[key] === undefined) validator.report('key.missing', { key });
-  if (!isAvailableIn({}, findSpec(fault.kind) ?? {})) validator.requireDynamicQuorum(fault, 'kind');
+  if (!isAvailableIn({}, findSpec(fault.kind) ?? {})) {
+    validator.requireDynamicQuorum(fault, 'kind');
+    // The other kinds ignore unused fields, because released scenarios may contain them.
+    const used: readonly string[] = ['kind', ...required];
+    for (const key of Object.keys(fault).filter((one) => one in faultSchema.shape && !used.includes(one)))
+      validator
+        .at(key)
+        .report('value.rule', { rule: `A \`${fault.kind}\` fault does not use this key. Remove it.` });
+  }
   validator.requireNames(fault, 'network', 'resource', 'evs');
   if (isControllerFault(fault.kind))
     validator.at('node').requireOneOf('domain controller', fault.node, validator.known.domainControllers);

@@ -52,4 +52,11 @@ describe('test scenario', () => {
     expect(failure).toBeNull();
     expect(trace.find(({ type }) => type === 'fault.struck')?.data).toMatchObject({ faultKind: kind });
   });
+
+  it('rejects a target for a witness fault, which affects every node', () => {
+    expect(parseScenarioWithFault(currentCluster, { kind: 'witness', in: '1m' }).ok).toBe(true);
+    expect(parseScenarioWithFault(currentCluster, { kind: 'witness', node: 'A' })).toMatchObject({
+      error: [{ params: { rule: 'A `witness` fault does not use this key. Remove it.' } }],
+    });
+  });
 });
