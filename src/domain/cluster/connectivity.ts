@@ -146,30 +146,30 @@ function passesEchoTest(world: World, nic: Nic): boolean {
   return !blocksExternalPing(world.surroundings, nic.node) && isNicReachableByUsers(world, nic);
 }
 
+/** Whether a failed member's interfaces keep their states until a regroup removes it. */
+export const isDiagnosisDeferred = (world: World, node: NodeId): boolean =>
+  !getGenerationRules(world).diagnosesFailedNodes &&
+  listAgreedMemberIds(world).includes(node) &&
+  !isNodeOperational(world, node);
+
 /** Computes the state that the cluster's checks would assign to an interface now (W-12 to W-19). */
 export function diagnoseInterface(
   world: World,
   node: NodeId,
   network: ClusterNetwork,
 ): { verdict: InterfaceDiagnosis; mediaLost: boolean } {
-  const members = getGenerationRules(world).diagnosesFailedNodes
-    ? listAgreedMemberIds(world)
-    : listOperationalMemberIds(world);
   if (!listAgreedMemberIds(world).includes(node) || network.role === 'disabled')
     return { verdict: 'unavailable', mediaLost: false }; // W-4
   const nic = findNicOnNetwork(world, node, network);
   if (nic === undefined) return { verdict: 'unavailable', mediaLost: false }; // I-5: no adapter there
-  // An undiagnosed interface keeps its state until the regroup removes its node.
-  if (!members.includes(node))
-    return {
-      verdict: interfaceState(world, node, network.id).toLowerCase() as InterfaceDiagnosis,
-      mediaLost: false,
-    };
   const serving = isNodeOperational(world, node);
   const linked = serving && nicHasLink(world, nic);
   const mediaLost = serving && !linked;
-  const peers = members.filter(
-    (other) => other !== node && findNicOnNetwork(world, other, network) !== undefined,
+  const peers = listAgreedMemberIds(world).filter(
+    (other) =>
+      other !== node &&
+      !isDiagnosisDeferred(world, other) &&
+      findNicOnNetwork(world, other, network) !== undefined,
   );
   const reached = peers.filter(
     (other) => serving && isNodeOperational(world, other) && canReachOverNetwork(world, node, other, network),

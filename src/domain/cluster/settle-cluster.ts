@@ -6,6 +6,7 @@ import type { Tx } from '../core/tx.ts';
 import {
   diagnoseInterface,
   hasUnreachableMembers,
+  isDiagnosisDeferred,
   listAgreedMemberIds,
   quorumOwner,
 } from './connectivity.ts';
@@ -30,6 +31,7 @@ function settleInterfaces(tx: Tx): void {
   // No diagnosis depends on the state of an interface, so a step of one interface cannot affect the others.
   const stepped = tx.changedOnlyCharts('interface') ? new Set(tx.chartsThatRan('interface')) : null;
   for (const node of listClusterNodes(tx.world)) {
+    if (isDiagnosisDeferred(tx.world, node.id)) continue;
     for (const network of rows(tx.world, 'network')) {
       const chart = interfaceChartId(node.id, network.id);
       if (stepped?.has(chart) === false) continue;
