@@ -26,6 +26,10 @@ export interface GenerationRules {
   readonly cachesNameCredentials: boolean;
   /** Whether a failed node's interfaces are reported as network faults until a regroup removes it (W-5, W-6). */
   readonly diagnosesFailedNodes: boolean;
+  /** Whether a restarted Cluster service can rejoin only after the other nodes have detected its failure (WS-71). */
+  readonly rejoinsAfterDetection: boolean;
+  /** Whether the Cluster service has the start switches that repair a quorum resource, such as `/resetquorumlog`. */
+  readonly hasQuorumRepairSwitches: boolean;
   readonly resourceDefaults: { readonly restartThreshold: number; readonly retryPeriodMs: number | null };
   /** Whether a failed resource is retried after every retry period, instead of only once. */
   readonly repeatsRetries: boolean;
@@ -49,6 +53,8 @@ const rulesByGeneration: Readonly<Record<Generation, GenerationRules>> = {
     hasServiceAccount: true,
     cachesNameCredentials: false,
     diagnosesFailedNodes: true,
+    rejoinsAfterDetection: false,
+    hasQuorumRepairSwitches: true,
     resourceDefaults: { restartThreshold: 3, retryPeriodMs: null }, // R-40, R-42
     repeatsRetries: false, // R-19
     defaultFailoverThreshold: { stored: 10, limit: () => 10 }, // P-1
@@ -68,6 +74,8 @@ const rulesByGeneration: Readonly<Record<Generation, GenerationRules>> = {
     hasServiceAccount: false,
     cachesNameCredentials: true,
     diagnosesFailedNodes: false, // [SIM]
+    rejoinsAfterDetection: true,
+    hasQuorumRepairSwitches: false,
     resourceDefaults: { restartThreshold: 1, retryPeriodMs: hours(1) }, // WS-63
     repeatsRetries: true,
     defaultFailoverThreshold: { stored: 0xffffffff, limit: (nodes) => nodes - 1 }, // WS-64

@@ -1,10 +1,10 @@
 import { getNlbPhase } from '../balancing/hosts.ts';
 import { hasUnreachableMembers, isNodeOperational } from '../cluster/connectivity.ts';
 import { shouldBeOnline } from '../cluster/groups/persistent-state.ts';
-import { quorumKind } from '../cluster/membership/quorum-kind.ts';
 import { listGroupResources } from '../cluster/resources/resources.ts';
 import { groupState, isRunningAsClusterMember, resourceState } from '../cluster/states.ts';
 import { groupChartId } from '../core/charts.ts';
+import { getGenerationRules } from '../core/generation.ts';
 import type { ServiceId } from '../core/ids.ts';
 import { rows } from '../core/tables.ts';
 import type { World } from '../core/world.ts';
@@ -32,8 +32,7 @@ export function isClusterRecovering(world: World, service: ServiceId): boolean {
   if (getNlbPhase(world) === 'converging' || ((regroup || quorumBusy) && canDetectFailure(world)))
     return true;
   if (!isRunningAsClusterMember(world, group.owner)) {
-    // With dynamic votes, a restarted service cannot rejoin before the others have detected its failure.
-    const awaitsDetection = quorumKind(world) === 'dynamic' && hasUnreachableMembers(world);
+    const awaitsDetection = getGenerationRules(world).rejoinsAfterDetection && hasUnreachableMembers(world);
     return !awaitsDetection && isServiceRestarting(world, group.owner);
   }
   if (activity === 'goingOffline') return false;

@@ -2,6 +2,7 @@ import { z } from 'zod/mini';
 import { chartStatePath, clusterServiceChartId } from '../../core/charts.ts';
 import { type CheckResult, rejectIf, runChecks } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
+import { getGenerationRules } from '../../core/generation.ts';
 import { findNodeByName } from '../../core/tables.ts';
 import type { World } from '../../core/world.ts';
 import { checkNodeRunning, getNodeByName } from '../../windows/commands/computer-checks.ts';
@@ -30,7 +31,7 @@ function isClusterRunningElsewhere(world: World, node: string): boolean {
 
 function checkSwitches(world: World, node: string, text: string): CheckResult {
   const switches = parseStartSwitches(text);
-  if (switches === null || (switches.mode !== 'normal' && quorumKind(world) === 'dynamic'))
+  if (switches === null || (switches.mode !== 'normal' && !getGenerationRules(world).hasQuorumRepairSwitches))
     return rejectIf(true, 'switch.unknown', { switches: text });
   const nonMember = switches.forcedNodes.find((name) => findNodeByName(world, name)?.clusterMember !== true);
   const forced = switches.mode === 'forceQuorum';
