@@ -1,6 +1,7 @@
 import { chartStatePath, clusterServiceChartId, groupChartId } from '../core/charts.ts';
 import type { GroupId, NodeId, ResourceId } from '../core/ids.ts';
 import { resourceState } from '../core/resource-state.ts';
+import { memoizeByText } from '../core/tables.ts';
 import type { Tx } from '../core/tx.ts';
 import type { World } from '../core/world.ts';
 import { isWaitingForQuorum } from './dynamic-quorum/state.ts';
@@ -45,9 +46,7 @@ export function isRunningAsClusterMember(world: World, node: NodeId): boolean {
 export const isClusterServiceHung = (world: World, node: NodeId): boolean =>
   chartStatePath(world, clusterServiceChartId(node)) === 'hung';
 
-export function resourceIdFromChartId(chart: string): ResourceId {
-  return chart.slice('resource:'.length) as ResourceId;
-}
+export const resourceIdFromChartId = memoizeByText((chart) => chart.slice('resource:'.length) as ResourceId);
 
 /** Lists the resources whose statechart the transaction has changed. */
 export function listSteppedResources(tx: Tx): readonly Resource[] {

@@ -1,5 +1,5 @@
 import { toStatePath } from '#kernel';
-import type { DeviceId, DiskId, GroupId, NetworkId, NodeId, ResourceId } from './ids.ts';
+import type { DeviceId, DiskId, GroupId, NetworkId, NodeId, PortId, ResourceId } from './ids.ts';
 import { memoizeByText } from './tables.ts';
 import type { World } from './world.ts';
 
@@ -20,11 +20,17 @@ function createChartIdLookup<Id extends string>(prefix: string): (id: Id) => str
   return memoizeByText((id) => `${prefix}:${id}`);
 }
 
+export const deviceChartId = createChartIdLookup<DeviceId>('device');
+export const portChartId = createChartIdLookup<PortId>('port');
 export const computerChartId = createChartIdLookup<NodeId>('computer');
 export const clusterServiceChartId = createChartIdLookup<NodeId>('clussvc');
 export const groupChartId = createChartIdLookup<GroupId>('group');
 export const resourceChartId = createChartIdLookup<ResourceId>('resource');
-export const interfaceChartId = (node: NodeId, network: NetworkId): string => `interface:${node}|${network}`;
+const getInterfaceLookup = memoizeByText((node) =>
+  memoizeByText((network) => `interface:${node}|${network}`),
+);
+export const interfaceChartId = (node: NodeId, network: NetworkId): string =>
+  getInterfaceLookup(node)(network);
 export const nlbHostChartId = createChartIdLookup<NodeId>('nlbHost');
 export const NLB_CHART_ID = 'nlb';
 export const upsChartId = createChartIdLookup<DeviceId>('ups');

@@ -23,7 +23,7 @@ export function memoizeByIdentity<T extends object, R>(compute: (table: T) => R)
 const MAX_MEMOIZED_TEXTS = 1_000;
 
 /** Memoizes a function of a name or address, of which a run uses the same few repeatedly. */
-export function memoizeByText<R extends string | number | null>(
+export function memoizeByText<R extends string | number | object | null>(
   compute: (text: string) => R,
 ): (text: string) => R {
   const cache = new Map<string, R>();

@@ -1,6 +1,12 @@
 import { clusterServiceMachineSpec } from '../cluster/membership/cluster-service-actions.ts';
 import { spawnStatechart } from '../core/chart-runner.ts';
-import { clusterServiceChartId, computerChartId, upsChartId } from '../core/charts.ts';
+import {
+  clusterServiceChartId,
+  computerChartId,
+  deviceChartId,
+  portChartId,
+  upsChartId,
+} from '../core/charts.ts';
 import { assertDefined } from '../core/checks.ts';
 import { getGenerationRules } from '../core/generation.ts';
 import { type DeviceId, nicId, type PortId } from '../core/ids.ts';
@@ -76,7 +82,7 @@ export function deletePort(tx: Tx, port: PortId): void {
   if (team !== undefined) dissolveNicTeam(tx, team.id);
   if (tx.find('nic', nicId(port)) !== undefined) removeNic(tx, nicId(port));
   takeLooseCable(tx, port);
-  tx.setChart(`port:${port}`, null);
+  tx.setChart(portChartId(port), null);
   tx.remove('port', port);
 }
 
@@ -106,6 +112,6 @@ export function deleteDevice(tx: Tx, id: DeviceId): void {
   removeDomainController(tx, id);
   tx.cancel('breakers', id);
   if (tx.get('device', id).battery !== undefined) tx.setChart(upsChartId(id), null);
-  tx.setChart(`device:${id}`, null);
+  tx.setChart(deviceChartId(id), null);
   tx.remove('device', id);
 }

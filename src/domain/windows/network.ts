@@ -68,14 +68,16 @@ function shareMacAddress({ nlb }: World, a: Nic, b: Nic): boolean {
 export const nicsReachEachOther = (world: World, a: Nic, b: Nic): boolean =>
   isWindowsResponsive(world, a.node) && isWindowsResponsive(world, b.node) && areNicsConnected(world, a, b);
 
+/** Whether two connections can communicate while Windows is running. */
+export const areNicsConnected = (world: World, a: Nic, b: Nic): boolean =>
+  isNicUsable(world, a) && isNicUsable(world, b) && areNicsNeighbors(world, a, b);
+
 /**
- * Whether two connections can communicate while Windows is running. Both must be on the same segment, and each
- * must be in the other's subnet. There is no routing between them (W-26, W-40).
+ * Whether two operational connections can communicate. Both must be on the same segment, and each must be in the
+ * other's subnet. There is no routing between them (W-26, W-40).
  */
-export function areNicsConnected(world: World, a: Nic, b: Nic): boolean {
+export function areNicsNeighbors(world: World, a: Nic, b: Nic): boolean {
   return (
-    isNicUsable(world, a) &&
-    isNicUsable(world, b) &&
     getNicSegmentId(world, a) === getNicSegmentId(world, b) &&
     sameSubnet(a.address, b.address, a.mask) &&
     sameSubnet(a.address, b.address, b.mask) &&

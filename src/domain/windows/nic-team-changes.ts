@@ -1,4 +1,4 @@
-import { chartStatePath } from '../core/charts.ts';
+import { chartStatePath, portChartId } from '../core/charts.ts';
 import { nicId, type PortId } from '../core/ids.ts';
 import type { Tx } from '../core/tx.ts';
 import { portLinkState } from '../hardware/devices.ts';
@@ -47,12 +47,12 @@ export function emitLinkEvent(tx: Tx, port: PortId, isUp: boolean): void {
   }
   const others = portsOfNic(nic).filter((each) => each !== port);
   const teamStaysUp = isUp
-    ? others.some((each) => chartStatePath(tx.world, `port:${each}`) === 'up')
+    ? others.some((each) => chartStatePath(tx.world, portChartId(each)) === 'up')
     : portLinkState(tx.world, activeNicPort(tx.world, nic)) === 'up';
   const node = tx.get('node', nic.node).name;
   const data = { node, connection: nic.name, port };
   if (teamStaysUp) tx.emit(isUp ? 'team.linkUp' : 'team.linkDown', nic.id, data, isUp ? 'info' : 'warning');
   else if (isUp) tx.emit('link.up', nic.port, { port: nic.port });
-  else if (others.every((each) => chartStatePath(tx.world, `port:${each}`) !== 'up'))
+  else if (others.every((each) => chartStatePath(tx.world, portChartId(each)) !== 'up'))
     tx.emit('link.down', nic.port, { port: nic.port }, 'warning');
 }

@@ -15,7 +15,7 @@ export const portsOfNic = ({ port, team = [port] }: Nic): readonly PortId[] => t
 
 /** Returns the port that carries a connection's traffic. For a team, this is the first port with a link. */
 export function activeNicPort(world: World, nic: Nic): PortId {
-  return portsOfNic(nic).find((port) => portLinkState(world, port) === 'up') ?? nic.port;
+  return nic.team?.find((port) => portLinkState(world, port) === 'up') ?? nic.port;
 }
 
 /** Returns the LAN segment that a connection is on, or null if it has no link. */

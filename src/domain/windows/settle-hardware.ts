@@ -1,5 +1,5 @@
 import { deliverStatechartEvent } from '../core/chart-runner.ts';
-import { chartStatePath, computerChartId } from '../core/charts.ts';
+import { chartStatePath, computerChartId, deviceChartId, portChartId } from '../core/charts.ts';
 import type { MachineSpec } from '../core/machine-spec.ts';
 import { rows } from '../core/tables.ts';
 import type { Tx } from '../core/tx.ts';
@@ -27,11 +27,11 @@ function isDataPort(port: Port): boolean {
 export function initialHardwareStatecharts(world: World): readonly InitialStatechart[] {
   const charts: InitialStatechart[] = [];
   for (const { id } of rows(world, 'device')) {
-    charts.push({ id: `device:${id}`, spec: powerMachineSpec, input: { live: isDeviceOn(world, id) } });
+    charts.push({ id: deviceChartId(id), spec: powerMachineSpec, input: { live: isDeviceOn(world, id) } });
   }
   for (const { id } of rows(world, 'port').filter(isDataPort)) {
     charts.push({
-      id: `port:${id}`,
+      id: portChartId(id),
       spec: linkMachineSpec,
       input: { live: portLinkState(world, id) === 'up' },
     });
@@ -53,13 +53,13 @@ export function initialHardwareStatecharts(world: World): readonly InitialStatec
 export function settleHardware(tx: Tx): void {
   if (!tx.changed('device', 'port', 'cable')) return;
   for (const { id } of rows(tx.world, 'device')) {
-    const lastReported = chartStatePath(tx.world, `device:${id}`) === 'on';
+    const lastReported = chartStatePath(tx.world, deviceChartId(id)) === 'on';
     if (lastReported !== isDeviceOn(tx.world, id))
-      deliverStatechartEvent(tx, `device:${id}`, powerMachineSpec, { type: 'SETTLE' });
+      deliverStatechartEvent(tx, deviceChartId(id), powerMachineSpec, { type: 'SETTLE' });
   }
   for (const { id } of rows(tx.world, 'port').filter(isDataPort)) {
-    const lastReported = chartStatePath(tx.world, `port:${id}`) === 'up';
+    const lastReported = chartStatePath(tx.world, portChartId(id)) === 'up';
     if (lastReported !== (portLinkState(tx.world, id) === 'up'))
-      deliverStatechartEvent(tx, `port:${id}`, linkMachineSpec, { type: 'SETTLE' });
+      deliverStatechartEvent(tx, portChartId(id), linkMachineSpec, { type: 'SETTLE' });
   }
 }

@@ -3,7 +3,7 @@ import { interfaceChartId } from '../../core/charts.ts';
 import { rows } from '../../core/tables.ts';
 import type { Tx } from '../../core/tx.ts';
 import type { World } from '../../core/world.ts';
-import { nicHasLink } from '../../windows/network.ts';
+import { areNicsNeighbors, isNicOperational, nicHasLink } from '../../windows/network.ts';
 import {
   canReachOverNetwork,
   findNicOnNetwork,
@@ -29,11 +29,13 @@ function listMonitoredPaths(world: World): readonly MonitoredPath[] {
     .flatMap((network) => {
       const ends = listAgreedMemberIds(world).flatMap((node) => {
         const nic = findNicOnNetwork(world, node, network);
-        return nic === undefined ? [] : [{ node, nic, isRunning: running.includes(node) }];
+        if (nic === undefined) return [];
+        return [{ node, nic, isRunning: running.includes(node), isUp: isNicOperational(world, nic) }];
       });
       const stateOf = (on: (typeof ends)[number], from: typeof on): MonitoredPath['state'] => {
         if (!from.isRunning) return 'silent';
-        if (canReachOverNetwork(world, on.node, from.node, network)) return 'working';
+        if (on.isUp && from.isUp && canReachOverNetwork(world, on.node, from.node, network, areNicsNeighbors))
+          return 'working';
         return nicHasLink(world, on.nic) && nicHasLink(world, from.nic) ? 'silent' : 'noLink';
       };
       return ends.flatMap((from) =>
@@ -79,10 +81,14 @@ function updatePath(
 export function settleMissedHeartbeats(tx: Tx): void {
   const { cluster, now } = tx.world;
   const before = cluster?.missedHeartbeats ?? [];
+  const isAnyDue = before.some(({ logsAt }) => logsAt !== null && logsAt <= now);
+  // No path depends on the state of an interface.
+  if (tx.changedOnlyCharts('interface') && !isAnyDue) return;
   const missedHeartbeats = listMonitoredPaths(tx.world).flatMap((path) => {
     const known = before.find(
       ({ on, from, network }) => on === path.on && from === path.from && network === path.network,
     );
+    if (known === undefined && path.state === 'working') return [];
     return updatePath(tx, path, known) ?? [];
   });
   const changed = missedHeartbeats.filter((one) => !before.includes(one));
