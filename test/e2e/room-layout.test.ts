@@ -188,7 +188,7 @@ it('runs at quarter speed and steps through a failover', async () => {
   await page.getByRole('radio', { name: 'Pause', checked: true }).waitFor();
 });
 
-it('keeps the coach clear of messages, the racks and open menus', async () => {
+it('keeps the coach clear of messages, the racks and open menus, and restores it after a reload', async () => {
   const page = await sharedGamePage();
   await importRun(page, outageSession());
   await page.getByRole('button', { name: 'All racks' }).waitFor();
@@ -211,6 +211,10 @@ it('keeps the coach clear of messages, the racks and open menus', async () => {
   await expect.poll(() => page.locator('.c-popover').count()).toBe(2);
   await expect.poll(() => overlaps(page, '.coach-bubble', '.c-popover')).toBe(false);
   expect(await page.locator('.coach-bubble').isVisible()).toBe(true);
+
+  await page.reload();
+  await page.locator('.coach-bubble').waitFor();
+  expect(await page.locator('.coach-offer').count()).toBe(0);
 });
 
 it('keeps the coach off the room toolbar while it points at a button there', async () => {

@@ -4,6 +4,7 @@ import { isCase, isChallenge } from '#session';
 import type { Game } from '../../game/game.ts';
 import { useSettings } from '../../platform/services.ts';
 import { createStore, useStore } from '../../platform/store/external-store.ts';
+import { readSessionValue, writeSessionValue } from '../../platform/store/session-value.ts';
 import { ActionButton } from '../../shell/controls/button.tsx';
 import { ErrorBoundary } from '../../shell/error-boundary.tsx';
 import { lazyWithTexts } from '../../shell/lazy-with-texts.ts';
@@ -13,14 +14,22 @@ import type { PlayScreenPaneId } from '../rack-room/view.ts';
 const Coach = lazyWithTexts(async () => (await import('../coach/coach.tsx')).Coach, 'coach');
 const CaseCoach = lazyWithTexts(async () => (await import('../coach/case-coach.tsx')).CaseCoach, 'coach');
 
-/** The trainee's answer for one game. It does not carry over to other games. */
-const request = createStore<{ readonly game: WeakRef<Game>; readonly isOn: boolean } | null>(null);
+const REQUEST_KEY = 'coach-request';
 
-/** Returns whether the trainee wants the coach in this game, or null if they have not said so, and a setter. */
-function useRequest(game: Game) {
+/** The trainee's answer for one run. It survives a reload, but does not carry over to other runs. */
+const request = createStore(
+  readSessionValue(REQUEST_KEY) as { readonly run: string; readonly isOn: boolean } | null,
+);
+
+/** Returns whether the trainee wants the coach in this run, or null if they have not said so, and a setter. */
+function useRequest({ mode, key, session }: Game) {
   const stored = useStore(request);
-  const setRequest = (isOn: boolean) => request.set({ game: new WeakRef(game), isOn });
-  return [stored?.game.deref() === game ? stored.isOn : null, setRequest] as const;
+  const run = `${mode} ${key} ${session.seed}`;
+  const setRequest = (isOn: boolean) => {
+    request.set({ run, isOn });
+    writeSessionValue(REQUEST_KEY, request.get());
+  };
+  return [stored?.run === run ? stored.isOn : null, setRequest] as const;
 }
 
 /**
