@@ -1,7 +1,7 @@
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { type DeskOverview, getCanceledCommandNumbers, rankDesks, withCompletedAttempt } from '#classroom';
-import { formatNumber } from '#i18n';
+import { formatNumber, selectTranslation } from '#i18n';
 import { ApiErrorNotice } from '../../platform/api/api-error-notice.tsx';
 import { hrefOf } from '../../platform/routes/route.ts';
 import { LinkButton } from '../../shell/controls/button.tsx';
@@ -80,10 +80,15 @@ export function ClassDebrief({ snapshot }: { readonly snapshot: ClassSnapshot })
 }
 
 export function ClassDebriefHeader({ snapshot }: { readonly snapshot: ClassSnapshot }) {
-  const { t } = useTranslation('class');
+  const { t, i18n } = useTranslation('class');
+  const { title, levelTitles, levelId } = snapshot.class.settings;
+  const lab = selectTranslation(levelTitles, i18n.language) ?? levelId;
   return (
     <header className="app-page-header">
-      <h1>{t('debrief.title', { title: snapshot.class.settings.title })}</h1>
+      <hgroup>
+        <h1>{t('debrief.title', { title })}</h1>
+        {lab !== title && <p>{lab}</p>}
+      </hgroup>
       <LinkButton href={hrefOf({ screen: 'trainer', classId: snapshot.class.id, view: 'desks' })}>
         {t('follow.back')}
       </LinkButton>
