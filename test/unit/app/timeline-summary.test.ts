@@ -72,7 +72,7 @@ describe('the notes on the timeline', () => {
     expect(notesOf(finished).map(({ text }) => text)).toEqual([
       'Cause: Clock skew (NODE2)',
       'Interrupted users: Restart a computer: NODE1',
-      'Fixed: Clock skew (NODE2)',
+      'Resolved: Clock skew (NODE2)',
       'Test of your repair: Windows stopped responding (NODE2)',
     ]);
     expect(notesOf(finished.fork(minutes(20))).filter(({ lane }) => lane === 'fault')).toEqual([]);

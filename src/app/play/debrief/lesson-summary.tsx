@@ -11,23 +11,30 @@ import { describeColleagueMistakes } from './colleague-mistakes.ts';
 /** The number of a lab's lessons that the first screen has room for. Below gold, the advice needs room too. */
 const MAX_LESSONS = { gold: 3, other: 2 } as const;
 
-/** Shows the root cause of a finished case and its takeaway, or else a colleague's mistakes and the first lessons. */
-export function LessonSummary(props: {
+interface LessonSummaryProps {
   readonly world: World;
   readonly findings: readonly CauseFinding[] | null;
   readonly text: LevelText | null;
   readonly report: ScoreReport;
-}) {
-  const { t } = useTranslation('debrief');
-  const { text } = props;
-  const { diagnosis, medal } = props.report;
-  const roots = (props.findings ?? []).filter(({ cause }) => cause.role === 'root');
+}
+
+/** Selects the root cause and the lessons that the first screen shows. */
+export function selectSummary({ world, findings, text, report }: LessonSummaryProps) {
+  const roots = (findings ?? []).filter(({ cause }) => cause.role === 'root');
   // Of several incidents, the trainee has the most to learn from one that they did not fix.
   const main = roots.find(({ isUnfixed }) => isUnfixed) ?? roots[0];
-  const others = roots.filter((root) => root !== main).map(formatCauseName);
-  const maxLessons = MAX_LESSONS[medal === 'gold' ? 'gold' : 'other'];
-  const labLessons = [...describeColleagueMistakes(props.world, text), ...(text?.lessons ?? [])];
+  const maxLessons = MAX_LESSONS[report.medal === 'gold' ? 'gold' : 'other'];
+  const labLessons = [...describeColleagueMistakes(world, text), ...(text?.lessons ?? [])];
   const lessons = main?.takeaway ? [main.takeaway] : labLessons.slice(0, main ? 1 : maxLessons);
+  return { main, others: roots.filter((root) => root !== main), lessons };
+}
+
+/** Shows the root cause of a finished case and its takeaway, or else a colleague's mistakes and the first lessons. */
+export function LessonSummary(props: LessonSummaryProps) {
+  const { t } = useTranslation('debrief');
+  const { text } = props;
+  const { diagnosis } = props.report;
+  const { main, others, lessons } = selectSummary(props);
   if (main === undefined && lessons.length === 0) return null;
   return (
     <SectionCard
@@ -60,7 +67,10 @@ export function LessonSummary(props: {
       </GlossaryScope>
       {others.length > 0 && (
         <p className="debrief-when">
-          {t('lessons.otherCauses', { count: others.length, causes: others.join(' · ') })}
+          {t('lessons.otherCauses', {
+            count: others.length,
+            causes: others.map(formatCauseName).join(' · '),
+          })}
         </p>
       )}
     </SectionCard>

@@ -12,6 +12,7 @@ import { CluesCard, RightFixCard, RootCauseCard } from './case-cards.tsx';
 import { describeColleagueMistakes } from './colleague-mistakes.ts';
 import type { EventFormatter } from './event-formatter.ts';
 import { describeInjectedFaults } from './injected-faults.ts';
+import { selectSummary } from './lesson-summary.tsx';
 import { MistakesCard } from './mistakes-card.tsx';
 import { UnmetObjectivesCard } from './unmet-objectives.tsx';
 import { listUnresolvedProblems } from './unresolved-problems.ts';
@@ -41,10 +42,14 @@ interface ListLine {
   readonly lang?: string | undefined;
 }
 
-/** Shows a case's causes, clues and fix, followed by the level's takeaways and the unresolved problems. */
+/** Shows a case's causes, clues and fix, followed by the remaining takeaways and the unresolved problems. */
 export function LessonCards(props: Props) {
   const { session, world, report, text, findings } = props;
-  const takeaways = [...(findings ?? []).flatMap(({ takeaway }) => takeaway ?? []), ...(text?.lessons ?? [])];
+  const summarized = world.goal.outcome === 'running' ? [] : selectSummary(props).lessons;
+  const takeaways = [
+    ...(findings ?? []).flatMap(({ takeaway }) => takeaway ?? []),
+    ...(text?.lessons ?? []),
+  ].filter((line) => !summarized.includes(line));
   const isOpenCase = findings === null && world.goal.incident !== undefined;
   return (
     <>
