@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { translateEnglish } from '#courseware/translate';
-import type { Command, DomainEvent } from '#domain';
+import type { Command, DomainEvent, World } from '#domain';
 import { eventsSinceRunStart } from '#domain/selectors';
 import type { Translate } from '#i18n';
 import { minutes, ms } from '#kernel';
@@ -13,6 +13,7 @@ import {
 import { listFaultsDueForTicket } from '../../../src/app/game/pager/tickets.ts';
 import { getBuiltInLevel } from '../../levels/support.ts';
 import { createClusterRun } from '../../support/build-cluster.ts';
+import { buildCurrentCluster, powerLoss } from '../../support/current-cluster.ts';
 import type { EngineHarness } from '../../support/engine-harness.ts';
 import { startVariant } from '../../support/level-variants.ts';
 
@@ -46,6 +47,27 @@ describe('network alerts', () => {
     expect(titles(run, since)).toEqual(['network.down']);
     run.wait(minutes(3));
     expect(titles(run, since)).toEqual(['network.down', 'networkHeard']);
+  });
+});
+
+describe('current cluster alerts', () => {
+  const listTitles = (world: World) => listPagerMessages(world, translateEnglish).map(({ title }) => title);
+
+  it('report a failed drain', () => {
+    const { run, world } = buildCurrentCluster(2, 'share');
+    run({ fault: { kind: 'hba', node: 'B' } }, { run: 'Suspend-ClusterNode A -Drain' }, { wait: '20m' });
+    expect(listTitles(world())).toContain('A could not be drained');
+  });
+
+  it('report forced quorum, and its end when a majority is present', () => {
+    const { run, submit, world } = buildCurrentCluster(3, undefined);
+    run(powerLoss('B'), powerLoss('C'), { wait: '5m' });
+    submit({ type: 'startClusterNode', node: 'A', mode: 'forceQuorum' });
+    run({ wait: '5m' });
+    expect(listTitles(world())).toContain('Quorum was forced on A');
+    expect(listTitles(world())).not.toContain('CLUSTER has a majority again');
+    run({ heal: { kind: 'power', node: 'B' } }, { wait: '10m' });
+    expect(listTitles(world())).toContain('CLUSTER has a majority again');
   });
 });
 
