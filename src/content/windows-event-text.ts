@@ -1,4 +1,5 @@
 import type { Resources, Translate } from '#i18n';
+import { formatPortLabel } from './port-label.ts';
 import { localizeEnumValue } from './values.ts';
 
 type EventId = keyof Resources['windows-events']['event'] & string;
@@ -214,7 +215,12 @@ const variants: readonly (WindowsEventSelector & { readonly to?: string; readonl
   { eventId: 9523, type: 'exchange.remounted', text: 'storageGroupMounted' },
 ];
 
-const toParam = (value: string | number | boolean) => (typeof value === 'boolean' ? String(value) : value);
+function localizeParam(key: string, value: string | number | boolean, translate: Translate): string | number {
+  if (key === 'backupProblem' || key === 'mountProblem')
+    return localizeEnumValue(key, String(value), translate);
+  if (key === 'part') return formatPortLabel(String(value), translate);
+  return typeof value === 'boolean' ? String(value) : value;
+}
 
 /** Localizes a Windows event using its params. Returns null if the event ID has no text. */
 export function describeWindowsEvent(
@@ -226,12 +232,7 @@ export function describeWindowsEvent(
 ): WindowsEventText | null {
   if (!Object.hasOwn(translatedEventIds, event.eventId)) return null;
   const params = Object.fromEntries(
-    Object.entries(event.params).map(([key, value]) => [
-      key,
-      key === 'backupProblem' || key === 'mountProblem'
-        ? localizeEnumValue(key, String(value), translate)
-        : toParam(value),
-    ]),
+    Object.entries(event.params).map(([key, value]) => [key, localizeParam(key, value, translate)]),
   );
   const keyPrefix = getKeyPrefix(event, params.to);
   const text = (part: keyof WindowsEventText) => translate(`windows-events:${keyPrefix}.${part}`, params);
