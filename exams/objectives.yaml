@@ -220,14 +220,14 @@ supplements:
         text: { en: "Racking and cabling", de: "Rackeinbau und Verkabelung" }
         topics: [server-plus.racks]
         missing:
-          en: "Rail kits, connector and cable types, and chassis types"
-          de: "Einbauschienen, Stecker- und Kabeltypen sowie Gehäusebauformen"
+          en: "Rail kits, connector and cable types, chassis types, processors, and memory"
+          de: "Einbauschienen, Stecker- und Kabeltypen, Gehäusebauformen, Prozessoren und Arbeitsspeicher"
       - number: "1.2"
         text: { en: "Storage", de: "Speicher" }
         topics: [server-plus.storage]
         missing:
-          en: "Drive types and interfaces, software RAID, and NAS"
-          de: "Laufwerkstypen und Schnittstellen, Software-RAID und NAS"
+          en: "Drive types and interfaces, software RAID, NAS, and FCoE"
+          de: "Laufwerkstypen und Schnittstellen, Software-RAID, NAS und FCoE"
       - number: "1.3"
         text: { en: "Hardware maintenance", de: "Hardwarewartung" }
         topics: [server-plus.storage, server-plus.hardware-faults]
@@ -263,8 +263,8 @@ supplements:
         text: { en: "Asset management and documentation", de: "Inventar und Dokumentation" }
         topics: [server-plus.recovery]
         missing:
-          en: "Inventories, asset life cycles, and document management"
-          de: "Inventarisierung, Lebenszyklus von Geräten und Dokumentenverwaltung"
+          en: "Inventories, asset life cycles, document management, and business impact analysis"
+          de: "Inventarisierung, Lebenszyklus von Geräten, Dokumentenverwaltung und Business-Impact-Analyse"
       - number: "2.8"
         text: { en: "Licensing", de: "Lizenzierung" }
       - number: "3.1"
@@ -307,19 +307,19 @@ supplements:
         text: { en: "Storage faults", de: "Speicherfehler" }
         topics: [server-plus.hardware-faults, server-plus.storage]
         missing:
-          en: "Boot failures, tape libraries, and Linux tools"
-          de: "Startfehler, Bandbibliotheken und Linux-Werkzeuge"
+          en: "Boot failures, partition errors, and mount commands"
+          de: "Startfehler, Partitionsfehler und Mount-Befehle"
       - number: "4.4"
         text: { en: "Software faults", de: "Softwarefehler" }
         topics: [server-plus.troubleshooting]
         missing:
-          en: "Failed updates, drivers, recovery modes, and Linux"
-          de: "Fehlgeschlagene Updates, Treiber, Wiederherstellungsmodi und Linux"
+          en: "Failed updates, drivers, recovery modes, configuration management, and Linux"
+          de: "Fehlgeschlagene Updates, Treiber, Wiederherstellungsmodi, Konfigurationsverwaltung und Linux"
       - number: "4.5"
         text: { en: "Network faults", de: "Netzwerkfehler" }
         topics: [server-plus.troubleshooting]
         missing:
-          en: "DHCP, routing tables, and Linux tools"
-          de: "DHCP, Routingtabellen und Linux-Werkzeuge"
+          en: "DHCP, VLANs, IPv6, routing tables, and Linux tools"
+          de: "DHCP, VLANs, IPv6, Routingtabellen und Linux-Werkzeuge"
       - number: "4.6"
         text: { en: "Security faults", de: "Sicherheitsprobleme" }
