@@ -1,6 +1,7 @@
 items:
   - id: prepare-node-for-patching
     objective: server-plus.availability
+    point: patching
     cites: [WS-53, N-7, N-6]
     handbook: drain
     given:
@@ -550,3 +551,67 @@ items:
           node: Der andere Knoten übernimmt nach einer kurzen Unterbrechung.
           controller: Multipath-E/A arbeitet über den anderen Controller weiter.
           heartbeat: Die Taktsignale laufen über das zweite Netzwerk weiter.
+
+  - id: update-nodes-in-order
+    kind: sequence
+    objective: server-plus.availability
+    point: patching
+    cites: [N-11, WS-61]
+    handbook: drain
+    given:
+      nodes: [A, B]
+      groups: [{ name: Files, owner: B, resources: [{ name: Data, type: Physical Disk }] }]
+    exhibit: { kind: clusterView }
+    goal:
+      - { wait: 10m }
+      - { expect: { group: Files, owner: A, state: Online } }
+      - { expect: { node: B, state: Up } }
+    options:
+      - id: passive
+        do: [{ reboot: A }, { always: { for: 1m, expect: { group: Files, state: Online } } }]
+      - { id: rejoin, do: [{ within: { time: 15m, expect: { node: A, state: Up } } }] }
+      - { id: move, do: [{ move: { group: Files, to: A } }, { wait: 2m }] }
+      - id: active
+        do: [{ reboot: B }, { always: { for: 1m, expect: { group: Files, state: Online } } }]
+    text:
+      en:
+        question: >-
+          Both nodes of the failover cluster in the exhibit need a security update that requires a restart.
+          Every move of the Files service disconnects its users briefly.
+
+          You need to update both nodes with only one interruption. In which order should you perform the
+          actions?
+        exhibit: Nodes A and B are up. The Files service is online on node B.
+        options:
+          passive: Update and restart node A.
+          rejoin: Confirm that the first updated node has rejoined.
+          move: Move the service to the other node.
+          active: Update and restart node B.
+        why:
+          passive: Start with the node that does not host the service, so that users are not affected.
+          rejoin: A node can take over only after it has rejoined. If the update has broken it, stop here.
+          move: >-
+            This is the only interruption. If you moved the service first, you would have to move it again.
+          active: Node B no longer hosts the service, which can stay on node A afterward.
+      de:
+        question: >-
+          Beide Knoten des abgebildeten Failoverclusters benötigen ein Sicherheitsupdate mit Neustart. Jedes
+          Verschieben des Dienstes Files trennt kurz die Benutzer.
+
+          Sie müssen beide Knoten mit nur einer Unterbrechung aktualisieren. In welcher Reihenfolge gehen Sie
+          vor?
+        exhibit: Die Knoten A und B sind in Betrieb. Der Dienst Files ist auf Knoten B online.
+        options:
+          passive: Knoten A aktualisieren und neu starten
+          rejoin: Prüfen, ob der zuerst aktualisierte Knoten wieder im Cluster ist
+          move: Den Dienst auf den anderen Knoten verschieben
+          active: Knoten B aktualisieren und neu starten
+        why:
+          passive: >-
+            Beginnen Sie mit dem Knoten, der den Dienst nicht ausführt. Die Benutzer bemerken davon nichts.
+          rejoin: >-
+            Erst dann kann er den Dienst übernehmen. Hat das Update ihn beschädigt, brechen Sie hier ab.
+          move: >-
+            Das ist die einzige Unterbrechung. Wenn Sie damit beginnen, müssen Sie den Dienst später erneut
+            verschieben.
+          active: Knoten B führt den Dienst nicht mehr aus. Dieser kann anschließend auf Knoten A bleiben.

@@ -400,3 +400,55 @@ items:
           local-state: >-
             Damit beheben Sie Konfigurationsfehler. Sie übersteht aber weder den Ausfall, noch genügt sie für
             eine leere Festplatte.
+
+  - id: estimate-backup-sizes
+    kind: match
+    objective: server-plus.backup
+    cites: [S-6]
+    handbook: backup-methods
+    options: [{ id: incremental }, { id: late }, { id: differential }, { id: copy }]
+    text:
+      en:
+        question: >-
+          A file server holds 500 GB and has a full backup every Sunday night. Each day, users change a
+          different 10 GB of the existing files. You are estimating the size of Wednesday night's backup,
+          without compression.
+
+          Match each backup to its size.
+        options:
+          incremental: Incremental, after incrementals on Monday and Tuesday
+          late: Incremental, after an incremental on Monday and none on Tuesday
+          differential: Differential, after differentials on Monday and Tuesday
+          copy: Copy, after incrementals on Monday and Tuesday
+        partners:
+          incremental: 10 GB
+          late: 20 GB
+          differential: 30 GB
+          copy: 500 GB
+        why:
+          incremental: It holds only the files that have changed since Tuesday's backup.
+          late: It holds everything that has changed since Monday's backup, which is two days of work.
+          differential: Each differential backup holds all changes since the full backup.
+          copy: A copy backup saves every file, regardless of earlier backups.
+      de:
+        question: >-
+          Ein Dateiserver mit 500 GB Daten wird sonntagabends vollständig gesichert. Jeden Tag ändern die
+          Benutzer andere 10 GB der vorhandenen Dateien. Sie schätzen, wie groß die unkomprimierte Sicherung
+          am Mittwochabend wird.
+
+          Ordnen Sie jeder Sicherung ihre Größe zu.
+        options:
+          incremental: Inkrementell, nach inkrementellen Sicherungen am Montag und Dienstag
+          late: Inkrementell, nach einer inkrementellen Sicherung am Montag und keiner am Dienstag
+          differential: Differenziell, nach differenziellen Sicherungen am Montag und Dienstag
+          copy: Kopiesicherung, nach inkrementellen Sicherungen am Montag und Dienstag
+        partners:
+          incremental: 10 GB
+          late: 20 GB
+          differential: 30 GB
+          copy: 500 GB
+        why:
+          incremental: Sie enthält nur die Dateien, die seit der Sicherung vom Dienstag geändert wurden.
+          late: Sie enthält alle Änderungen seit der Sicherung vom Montag, also die von zwei Tagen.
+          differential: Jede differenzielle Sicherung enthält alle Änderungen seit der Vollsicherung.
+          copy: Eine Kopiesicherung enthält unabhängig von früheren Sicherungen alle Dateien.

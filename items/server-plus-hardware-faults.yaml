@@ -301,39 +301,40 @@ items:
 
   - id: hot-swap-power-supply
     objective: server-plus.hardware-faults
+    point: wrong-power-supply
     cites: [HW-29, HW-31]
     handbook: hardware-repair
     given:
-      nodes: [A, B]
-      groups: [{ name: Files, owner: A, resources: [{ name: Data, type: Physical Disk }] }]
+      nodes: [SRV1, SRV2]
+      groups: [{ name: Files, owner: SRV1, resources: [{ name: Data, type: Physical Disk }] }]
       power:
-        FEED1: { model: building-feed, outlets: [A] }
-        FEED2: { model: building-feed, outlets: [A] }
-    steps: [{ fault: { kind: part, part: A/psu2 } }, { wait: 1m }]
-    exhibit: { kind: events, node: A, ids: [3120] }
+        FEED1: { model: building-feed, outlets: [SRV1] }
+        FEED2: { model: building-feed, outlets: [SRV1] }
+    steps: [{ fault: { kind: part, part: SRV1/psu2 } }, { wait: 1m }]
+    exhibit: { kind: events, node: SRV1, ids: [3120] }
     goal:
       - { always: { for: 5m, expect: { group: Files, state: Online } } }
-      - { expect: { part: A/psu2, state: Ok } }
-      - { expect: { group: Files, owner: A } }
+      - { expect: { part: SRV1/psu2, state: Ok } }
+      - { expect: { group: Files, owner: SRV1 } }
     options:
-      - { id: second, right: true, do: [{ takeOut: A/psu2 }, { fit: { part: A/psu2 } }] }
-      - { id: first, do: [{ takeOut: A/psu1 }, { fit: { part: A/psu1 } }] }
+      - { id: second, right: true, do: [{ takeOut: SRV1/psu2 }, { fit: { part: SRV1/psu2 } }] }
+      - { id: first, do: [{ takeOut: SRV1/psu1 }, { fit: { part: SRV1/psu1 } }] }
       - id: shutdown
         do:
-          - { shutdown: A }
+          - { shutdown: SRV1 }
           - { wait: 5m }
-          - { takeOut: A/psu2 }
-          - { fit: { part: A/psu2 } }
-          - { powerOn: A }
-      - { id: test, do: [{ takeOut: A/psu1/cable }] }
+          - { takeOut: SRV1/psu2 }
+          - { fit: { part: SRV1/psu2 } }
+          - { powerOn: SRV1 }
+      - { id: test, do: [{ takeOut: SRV1/psu1/cable }] }
     text:
       en:
         question: >-
-          Server A has two hot-swap power supplies. A ticket asks you to replace supply 1, whose LED is green.
+          SRV1 has two hot-swap power supplies. A ticket asks you to replace supply 1, whose LED is green.
           The LED of supply 2 is amber, although its cord is live. The exhibit shows the log.
 
           You need to restore redundancy without downtime. What should you do?
-        exhibit: Entries from the system log of server A
+        exhibit: Entries from the system log of server SRV1
         options:
           second: Replace supply 2 while the server runs.
           first: Replace supply 1 while the server runs.
@@ -348,12 +349,12 @@ items:
           test: If supply 2 has failed, as the evidence shows, this test turns off the server.
       de:
         question: >-
-          Server A hat zwei Hot-Swap-Netzteile. Laut Ticket ist Netzteil 1 zu tauschen, dessen LED grün
+          SRV1 hat zwei Hot-Swap-Netzteile. Laut Ticket ist Netzteil 1 zu tauschen, dessen LED grün
           leuchtet. Die LED von Netzteil 2 leuchtet gelb, obwohl sein Kabel Spannung führt. Die Abbildung
           zeigt das Protokoll.
 
           Sie müssen die Redundanz ohne Ausfallzeit wiederherstellen. Was tun Sie?
-        exhibit: Einträge aus dem Systemprotokoll von Server A
+        exhibit: Einträge aus dem Systemprotokoll von SRV1
         options:
           second: Netzteil 2 im laufenden Betrieb tauschen
           first: Netzteil 1 im laufenden Betrieb tauschen
@@ -564,3 +565,83 @@ items:
             Ein gezogenes Laufwerk gilt als ausgefallen. Der Controller errechnet seine Daten aus der Parität.
           replaced: Der Rebuild beginnt automatisch. Erst an seinem Ende besteht wieder Redundanz.
           second: Die Daten zweier Laufwerke fehlen. Das gleicht einfache Parität nicht aus.
+
+  - id: open-faults-in-log
+    kind: multiple
+    objective: server-plus.hardware-faults
+    cites: [HW-19, HW-22, HW-8]
+    handbook: hardware-repair
+    given:
+      nodes: [A, B]
+      groups: [{ name: Files, owner: A, resources: [{ name: Data, type: Physical Disk }] }]
+      raid: [{ disk: Data, level: 5, drives: 4, size: 600GB }]
+    steps:
+      - { fault: { kind: part, part: ARRAY/bay2 } }
+      - { wait: 47m }
+      - { fault: { kind: part, part: ARRAY/controllerB } }
+      - { wait: 2h }
+      - { takeOut: ARRAY/bay2 }
+      - { fit: { part: ARRAY/bay2 } }
+      - { wait: 2d }
+      - { fault: { kind: predictive, part: ARRAY/bay4 } }
+      - { wait: 1m }
+    exhibit: { kind: events, node: A, ids: [3120, 3121, 3113] }
+    options:
+      - { id: controller, right: true, holds: [{ expect: { part: ARRAY/controllerB, stateNot: Ok } }] }
+      - { id: predictive, right: true, holds: [{ expect: { part: ARRAY/bay4, stateNot: Ok } }] }
+      - { id: rebuilt, holds: [{ expect: { part: ARRAY/bay2, stateNot: Ok } }] }
+      - { id: hba, holds: [{ expect: { part: A/hba2, stateNot: Ok } }] }
+      - { id: battery, holds: [{ expect: { part: ARRAY/battery, stateNot: Ok } }] }
+    text:
+      en:
+        question: >-
+          You take over an array with one RAID 5 set and no hot spare. A colleague replaced one part this week
+          but left no notes. Users report no problems. The exhibit shows the log.
+
+          You need to resolve every remaining fault and warning without replacing healthy parts. Which two
+          parts should you replace? (Choose two.)
+        exhibit: Entries from the system log of server A
+        options:
+          controller: Controller B
+          predictive: The drive in bay 4
+          rebuilt: The drive in bay 2
+          hba: The second HBA in server A
+          battery: The cache battery
+        why:
+          controller: >-
+            The one repair was a drive, so this fault remains. Controller A hides it from the users.
+          predictive: >-
+            An exceeded error threshold predicts a failure. Replace the drive while the set is still
+            redundant.
+          rebuilt: >-
+            All drives were online again after this failure. The set has no spare, so this is the part that
+            was replaced.
+          hba: The server only logged the events. They all name parts of the array.
+          battery: No event reports a battery fault or a disabled write cache.
+      de:
+        question: >-
+          Sie übernehmen ein Speichersystem mit einem RAID-5-Verbund ohne Hot-Spare. Diese Woche wurde ein
+          Teil getauscht, aber nichts dokumentiert. Die Benutzer melden keine Probleme. Die Abbildung zeigt
+          das Protokoll.
+
+          Sie müssen alle offenen Fehler und Warnungen beheben, ohne intakte Teile zu ersetzen. Welche zwei
+          Teile tauschen Sie? (Wählen Sie zwei Antworten.)
+        exhibit: Einträge aus dem Systemprotokoll von Server A
+        options:
+          controller: Controller B
+          predictive: Das Laufwerk in Schacht 4
+          rebuilt: Das Laufwerk in Schacht 2
+          hba: Den zweiten HBA in Server A
+          battery: Den Cache-Akku
+        why:
+          controller: >-
+            Getauscht wurde nur ein Laufwerk, dieser Fehler besteht also noch. Dank Controller A bemerken ihn
+            die Benutzer nicht.
+          predictive: >-
+            Ein überschrittener Fehlerschwellenwert kündigt einen Ausfall an. Tauschen Sie das Laufwerk,
+            solange der Verbund redundant ist.
+          rebuilt: >-
+            Nach diesem Ausfall waren wieder alle Laufwerke online. Da es kein Hot-Spare gibt, wurde es
+            bereits getauscht.
+          hba: Der Server hat die Ereignisse nur protokolliert. Sie betreffen alle das Speichersystem.
+          battery: Kein Ereignis meldet einen defekten Akku oder einen deaktivierten Schreibcache.

@@ -118,6 +118,7 @@ items:
 
   - id: trace-power-to-the-feed
     objective: server-plus.racks
+    point: shared-feed
     cites: [L-65, HW-31]
     handbook: hardware-repair
     given:
@@ -191,13 +192,13 @@ items:
       nodes: [A, B]
       groups: [{ name: Files, owner: A, resources: [{ name: Data, type: Physical Disk }] }]
       power:
-        FEED: { model: building-feed, outlets: [UPS] }
-        UPS: { model: ups-large, outlets: [A, A, B, B, ARRAY] }
+        FEED: { model: building-feed, outlets: [UPS1] }
+        UPS1: { model: ups-large, outlets: [A, A, B, B, ARRAY] }
     steps: [{ fault: { kind: part, part: FEED } }, { wait: 10s }]
     exhibit: { kind: events, node: A, ids: [3130] }
     goal:
       - { always: { for: 5m, expect: { group: Files, state: Online } } }
-      - { expect: { part: UPS, watts: { atMost: 1200 } } }
+      - { expect: { part: UPS1, watts: { atMost: 1200 } } }
     options:
       - { id: passive, right: true, do: [{ shutdown: B }] }
       - { id: active, do: [{ shutdown: A }] }
@@ -258,22 +259,22 @@ items:
       groups: [{ name: Files, owner: A, resources: [{ name: Data, type: Physical Disk }] }]
       computers: [TEST]
       power:
-        FEED: { model: building-feed, outlets: [PDU] }
-        PDU: { model: pdu-12, rating: 500, outlets: [B, TEST] }
+        FEED: { model: building-feed, outlets: [PDU1] }
+        PDU1: { model: pdu-12, rating: 500, outlets: [B, TEST] }
     steps: [{ wait: 10m }]
     exhibit: { kind: events, node: A, ids: [3132, 3133] }
-    goal: [{ wait: 30m }, { expect: { part: PDU, state: Ok } }, { expect: { node: B, state: Up } }]
+    goal: [{ wait: 30m }, { expect: { part: PDU1, state: Ok } }, { expect: { node: B, state: Up } }]
     options:
       - id: unplug
         right: true
-        do: [{ takeOut: TEST/psu1/cable }, { powerOn: PDU }, { powerOn: B }]
-      - { id: stagger, do: [{ powerOn: PDU }, { powerOn: B }, { wait: 5m }, { powerOn: TEST }] }
+        do: [{ takeOut: TEST/psu1/cable }, { powerOn: PDU1 }, { powerOn: B }]
+      - { id: stagger, do: [{ powerOn: PDU1 }, { powerOn: B }, { wait: 5m }, { powerOn: TEST }] }
       - id: supply
         do:
           - { takeOut: B/psu1 }
           - { fit: { part: B/psu1 } }
           - { wait: 1m }
-          - { powerOn: PDU }
+          - { powerOn: PDU1 }
           - { powerOn: B }
           - { powerOn: TEST }
       - { id: wait, do: [{ takeOut: TEST/psu1/cable }, { wait: 10m }, { powerOn: B }] }
@@ -465,3 +466,97 @@ items:
             Die Schienen sind nicht für Zusatzlasten ausgelegt, und ein zweiter ausgezogener Server erhöht die
             Kippgefahr.
           panels: Weniger Gewicht auf der Rückseite verhindert nicht, dass das Rack nach vorn kippt.
+
+  - id: postpone-power-work
+    kind: multiple
+    objective: server-plus.racks
+    cites: [HW-31, HW-29, HW-30]
+    handbook: hardware-repair
+    given:
+      nodes: [A, B]
+      groups: [{ name: Files, owner: A, resources: [{ name: Data, type: Physical Disk }] }]
+      power:
+        FEED1: { model: building-feed, outlets: [PDU1] }
+        FEED2: { model: building-feed, outlets: [PDU2] }
+        PDU1: { model: pdu-12, outlets: [A, B, ARRAY] }
+        PDU2: { model: pdu-12, outlets: [A, B, ARRAY] }
+    steps: [{ fault: { kind: part, part: ARRAY/psu1 } }, { wait: 1m }]
+    exhibit: { kind: events, node: A, ids: [3120] }
+    options:
+      - id: second-feed
+        right: true
+        holds:
+          - { fault: { kind: part, part: FEED2 } }
+          - { wait: 5m }
+          - { expect: { group: Files, stateNot: Online } }
+      - id: second-cord
+        right: true
+        holds:
+          - { takeOut: ARRAY/psu2/cable }
+          - { wait: 5m }
+          - { expect: { group: Files, stateNot: Online } }
+      - id: first-feed
+        holds:
+          - { fault: { kind: part, part: FEED1 } }
+          - { wait: 5m }
+          - { expect: { group: Files, stateNot: Online } }
+      - id: first-cord
+        holds:
+          - { takeOut: ARRAY/psu1/cable }
+          - { wait: 5m }
+          - { expect: { group: Files, stateNot: Online } }
+      - id: node-cord
+        holds:
+          - { takeOut: A/psu2/cable }
+          - { wait: 5m }
+          - { expect: { group: Files, stateNot: Online } }
+    text:
+      en:
+        question: >-
+          Two cluster nodes and their storage array each have power supply 1 on feed 1 and power supply 2 on
+          feed 2. Five jobs are planned for tonight, one at a time. You find the event in the exhibit and have
+          no spare parts.
+
+          You need to complete as much as possible without an outage. Which two jobs should you postpone?
+          (Choose two.)
+        exhibit: Entries from the system log of server A
+        options:
+          second-feed: Turn off feed 2 for an inspection.
+          second-cord: Replace the array's cord to feed 2.
+          first-feed: Turn off feed 1 for an inspection.
+          first-cord: Replace the array's cord to feed 1.
+          node-cord: Replace the active node's cord to feed 2.
+        why:
+          second-feed: >-
+            This feed powers the array's only working supply. Without the array, neither node can run the
+            service.
+          second-cord: The array has no other working supply, so even a brief disconnection turns it off.
+          first-feed: Every device has a working supply on feed 2.
+          first-cord: This cord leads to the failed supply, which carries no load.
+          node-cord: >-
+            The node logged the event, but the fault is in the array. Both of the node's supplies work.
+      de:
+        question: >-
+          Bei zwei Clusterknoten und ihrem Speichersystem ist jeweils Netzteil 1 an Einspeisung 1 und Netzteil
+          2 an Einspeisung 2 angeschlossen. Heute Nacht sind nacheinander fünf Arbeiten geplant. Sie finden
+          das abgebildete Ereignis und haben keine Ersatzteile.
+
+          Sie müssen möglichst viel ohne Ausfall erledigen. Welche zwei Arbeiten verschieben Sie? (Wählen Sie
+          zwei Antworten.)
+        exhibit: Einträge aus dem Systemprotokoll von Server A
+        options:
+          second-feed: Einspeisung 2 für eine Prüfung abschalten
+          second-cord: Das Kabel des Speichersystems zu Einspeisung 2 tauschen
+          first-feed: Einspeisung 1 für eine Prüfung abschalten
+          first-cord: Das Kabel des Speichersystems zu Einspeisung 1 tauschen
+          node-cord: Das Kabel des aktiven Knotens zu Einspeisung 2 tauschen
+        why:
+          second-feed: >-
+            Sie versorgt das einzige intakte Netzteil des Speichersystems. Ohne Speicher kann kein Knoten den
+            Dienst ausführen.
+          second-cord: >-
+            Da kein anderes Netzteil funktioniert, schaltet schon eine kurze Trennung das Speichersystem aus.
+          first-feed: Jedes Gerät hat ein intaktes Netzteil an Einspeisung 2.
+          first-cord: Dieses Kabel führt zum defekten Netzteil, das keine Last trägt.
+          node-cord: >-
+            Der Knoten meldet einen Fehler des Speichersystems. Seine eigenen Netzteile sind intakt.

@@ -404,3 +404,57 @@ items:
           west: Der Cluster übersteht dann den Ausfall von Ost, nicht aber den von West.
           each: >-
             Es bleibt beim Gleichstand. Eine Vorrangregel kann einen Standort begünstigen, aber nicht beide.
+
+  - id: calculate-recovery-metrics
+    kind: match
+    objective: server-plus.recovery
+    point: recovery-terms
+    cites: [S-11, S-10]
+    handbook: recovery-objectives
+    options: [{ id: mttr }, { id: mtbf }, { id: rto }, { id: rpo }]
+    text:
+      en:
+        question: >-
+          During a trial of 1,000 hours, a service had four outages, which lasted 1, 2, 3 and 14 hours. Its
+          data is backed up three times a day at equal intervals. You are preparing a service level review.
+
+          Match each metric to its value.
+        options:
+          mttr: The measured MTTR
+          mtbf: The measured MTBF
+          rto: The strictest RTO that was always met
+          rpo: The strictest RPO that you can promise
+        partners:
+          mttr: 5 hours
+          mtbf: 245 hours
+          rto: 14 hours
+          rpo: 8 hours
+        why:
+          mttr: The mean time to repair, or to recover, is 20 hours of downtime divided by four outages.
+          mtbf: The service ran for 980 hours and failed four times.
+          rto: An RTO applies to each outage, so the longest one decides.
+          rpo: A failure just before a backup loses the changes of one whole interval.
+      de:
+        question: >-
+          In einem Probebetrieb von 1.000 Stunden fiel ein Dienst viermal aus, und zwar für 1, 2, 3 und 14
+          Stunden. Seine Daten werden dreimal täglich in gleichen Abständen gesichert. Sie bereiten einen
+          Service-Level-Bericht vor.
+
+          Ordnen Sie jeder Kennzahl ihren Wert zu.
+        options:
+          mttr: Die gemessene MTTR
+          mtbf: Die gemessene MTBF
+          rto: Der strengste stets eingehaltene RTO-Wert
+          rpo: Der strengste RPO-Wert, den Sie zusagen können
+        partners:
+          mttr: 5 Stunden
+          mtbf: 245 Stunden
+          rto: 14 Stunden
+          rpo: 8 Stunden
+        why:
+          mttr: >-
+            Die mittlere Wiederherstellungszeit ergibt sich aus 20 Stunden Ausfallzeit bei vier Ausfällen.
+          mtbf: Der Dienst lief 980 Stunden und fiel viermal aus.
+          rto: Der RTO-Wert gilt für jeden einzelnen Ausfall. Daher entscheidet der längste.
+          rpo: >-
+            Bei einem Ausfall kurz vor der Sicherung gehen die Änderungen eines ganzen Intervalls verloren.

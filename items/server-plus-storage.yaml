@@ -601,3 +601,79 @@ items:
             Es gibt keinen anderen funktionierenden Pfad. Der Server verliert sofort seine Datenträger.
           reseat: Controller B ist intakt, doch der Server erreicht ihn weiterhin nicht.
           mask: Die Maskierung regelt Zugriffsrechte und gleicht kein defektes Kabel aus.
+
+  - id: risk-after-spare-rebuild
+    kind: multiple
+    objective: server-plus.storage
+    cites: [HW-15, HW-17, HW-5]
+    handbook: hardware-repair
+    given:
+      nodes: [A, B]
+      groups: [{ name: Files, owner: A, resources: [{ name: Data, type: Physical Disk }] }]
+      raid: [{ disk: Data, level: 5, drives: 4, size: 600GB }]
+      hotSpares: [600GB]
+    steps: [{ fault: { kind: part, part: ARRAY/bay2 } }, { wait: 2d }]
+    exhibit: { kind: events, node: A, ids: [3120, 3112, 3113] }
+    options:
+      - id: survives
+        right: true
+        holds:
+          - { fault: { kind: part, part: ARRAY/bay1 } }
+          - { wait: 1m }
+          - { expect: { raid: Data, stateNot: Failed } }
+      - id: no-spare
+        right: true
+        holds:
+          - { fault: { kind: part, part: ARRAY/bay1 } }
+          - { wait: 1h }
+          - { expect: { raid: Data, state: Degraded } }
+      - { id: degraded, holds: [{ expect: { raid: Data, state: Degraded } }] }
+      - id: remove-failed
+        holds: [{ takeOut: ARRAY/bay2 }, { wait: 1m }, { expect: { raid: Data, state: Failed } }]
+      - id: remove-spare
+        holds: [{ takeOut: ARRAY/bay5 }, { wait: 1m }, { expect: { raid: Data, state: Ok } }]
+    text:
+      en:
+        question: >-
+          An array was set up with a RAID 5 set in bays 1 to 4 and one hot spare in bay 5. The events in the
+          exhibit were logged while nobody was on site. Your manager asks how urgent a repair is.
+
+          Which two statements describe the set now? (Choose two.)
+        exhibit: Entries from the system log of server A
+        options:
+          survives: It can survive the loss of one more drive.
+          no-spare: Another failure would not start a rebuild.
+          degraded: It stays degraded until drive 2 is replaced.
+          remove-failed: Removing drive 2 would take it offline.
+          remove-spare: It would stay redundant without drive 5.
+        why:
+          survives: >-
+            The last event shows that the rebuild onto the spare has finished, which restored redundancy.
+          no-spare: The only spare is in use. Replace drive 2 so that the array has a spare again.
+          degraded: That would be true without a hot spare. Here, drive 5 has taken the place of drive 2.
+          remove-failed: The set no longer uses the failed drive.
+          remove-spare: Drive 5 now holds data and parity, so removing it degrades the set.
+      de:
+        question: >-
+          Ein Speichersystem wurde mit einem RAID-5-Verbund in den Schächten 1 bis 4 und einem Hot-Spare in
+          Schacht 5 eingerichtet. Während niemand vor Ort war, traten die abgebildeten Ereignisse auf. Sie
+          sollen einschätzen, wie dringend die Reparatur ist.
+
+          Welche zwei Aussagen treffen jetzt auf den Verbund zu? (Wählen Sie zwei Antworten.)
+        exhibit: Einträge aus dem Systemprotokoll von Server A
+        options:
+          survives: Er übersteht den Verlust eines weiteren Laufwerks.
+          no-spare: Ein weiterer Ausfall würde keinen Rebuild auslösen.
+          degraded: Er bleibt bis zum Tausch von Laufwerk 2 beeinträchtigt.
+          remove-failed: Er fiele aus, wenn Sie Laufwerk 2 zögen.
+          remove-spare: Er bliebe auch ohne Laufwerk 5 redundant.
+        why:
+          survives: >-
+            Laut dem letzten Ereignis ist der Rebuild auf das Hot-Spare beendet. Damit besteht wieder
+            Redundanz.
+          no-spare: >-
+            Das einzige Hot-Spare ist belegt. Tauschen Sie Laufwerk 2, damit wieder eine Reserve bereitsteht.
+          degraded: Das träfe ohne Hot-Spare zu. Hier ist Laufwerk 5 für Laufwerk 2 eingesprungen.
+          remove-failed: Der Verbund verwendet das defekte Laufwerk nicht mehr.
+          remove-spare: >-
+            Laufwerk 5 enthält jetzt Daten und Parität. Ohne dieses Laufwerk ist der Verbund beeinträchtigt.

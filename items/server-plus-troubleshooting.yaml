@@ -421,3 +421,83 @@ items:
           reverse: Damit erzwingen Sie die falsche Reihenfolge.
           timeout: Die Datenbank überschreitet kein Zeitlimit, und Orders würde weiterhin nicht warten.
           checks: Zustandsprüfungen erkennen Ausfälle, steuern aber nicht die Startreihenfolge.
+
+  - id: test-subnet-mask-theory
+    kind: multiple
+    objective: server-plus.troubleshooting
+    point: ip-settings
+    cites: [S-16]
+    handbook: network-troubleshooting
+    given: { nodes: [A], computers: [APP, PEER] }
+    steps:
+      - { connection: { node: APP, network: private, address: 192.168.11.75, mask: 255.255.255.192 } }
+      - { wait: 1m }
+    exhibit: { kind: command, node: APP, run: [ipconfig] }
+    options:
+      - id: low
+        holds:
+          - { connection: { node: PEER, network: private, address: 192.168.11.20 } }
+          - { run: { line: ping 192.168.11.20, on: APP } }
+      - id: near
+        holds:
+          - { connection: { node: PEER, network: private, address: 192.168.11.60 } }
+          - { run: { line: ping 192.168.11.60, on: APP } }
+      - id: inside
+        right: true
+        holds:
+          - { connection: { node: PEER, network: private, address: 192.168.11.66 } }
+          - { run: { line: ping 192.168.11.66, on: APP } }
+      - id: far
+        right: true
+        holds:
+          - { connection: { node: PEER, network: private, address: 192.168.11.120 } }
+          - { run: { line: ping 192.168.11.120, on: APP } }
+      - id: high
+        holds:
+          - { connection: { node: PEER, network: private, address: 192.168.11.130 } }
+          - { run: { line: ping 192.168.11.130, on: APP } }
+    text:
+      en:
+        question: >-
+          Server APP reaches only some hosts on its private network, 192.168.11.0/24, which has no router. You
+          suspect the configuration in the exhibit.
+
+          You need to test your theory without changing anything, so you ping five running hosts. Which two
+          should you expect to reply? (Choose two.)
+        exhibit: The IP configuration of server APP
+        options:
+          low: 192.168.11.20
+          near: 192.168.11.60
+          inside: 192.168.11.66
+          far: 192.168.11.120
+          high: 192.168.11.130
+        why:
+          low: This address is in the first /26 block, .0 to .63. The server is in the second.
+          near: This address is close to the server's, but below the subnet boundary at .64.
+          inside: With the mask 255.255.255.192, the server treats only .65 to .126 as local hosts.
+          far: >-
+            This address is also in the server's block. The mask 255.255.255.0 would make all five hosts
+            local.
+          high: The next block starts at .128, so the server would need a router to reach this host.
+      de:
+        question: >-
+          Server APP erreicht nur einige Hosts in seinem privaten Netzwerk 192.168.11.0/24, das keinen Router
+          hat. Sie vermuten den Fehler in der abgebildeten Konfiguration.
+
+          Um das ohne Änderungen zu prüfen, pingen Sie fünf laufende Hosts an. Von welchen zwei erwarten Sie
+          eine Antwort? (Wählen Sie zwei Antworten.)
+        exhibit: Die IP-Konfiguration von Server APP
+        options:
+          low: 192.168.11.20
+          near: 192.168.11.60
+          inside: 192.168.11.66
+          far: 192.168.11.120
+          high: 192.168.11.130
+        why:
+          low: Diese Adresse liegt im ersten /26-Block von .0 bis .63, der Server dagegen im zweiten.
+          near: Diese Adresse liegt nahe bei der des Servers, aber unter der Subnetzgrenze bei .64.
+          inside: Mit der Maske 255.255.255.192 hält der Server nur die Hosts .65 bis .126 für lokal.
+          far: >-
+            Auch diese Adresse liegt im Block des Servers. Mit der Maske 255.255.255.0 wären alle fünf Hosts
+            lokal.
+          high: Bei .128 beginnt der nächste Block. Für diesen Host bräuchte der Server einen Router.

@@ -1,6 +1,7 @@
 environment: rack
 rack: true
 objectives: [server-plus.hardware-faults, server-plus.racks]
+points: [wrong-power-supply]
 minutes: 3
 cites: [HW-29, HW-41]
 handbook: hardware-repair

@@ -1,6 +1,7 @@
 environment: rack
 rack: true
 objectives: [server-plus.racks]
+points: [shared-feed]
 minutes: 4
 cites: [S-1, L-65, HW-31]
 handbook: racks

@@ -1,6 +1,7 @@
 environment: rack
 rack: true
 objectives: [server-plus.hardware-faults, server-plus.storage]
+points: [second-drive, drive-size]
 minutes: 3
 cites: [HW-20, HW-8, HW-9, HW-41]
 handbook: hardware-repair

@@ -22,8 +22,9 @@ export const listTaskIds = (): readonly string[] =>
 /** Lists the performance tasks for the question bank. Errors in a task are reported when it is compiled. */
 export const listExamPerformanceTasks = (): readonly ExamLab[] =>
   listTaskIds().map((level) => {
-    const { objectives = [], minutes = 0 } = (readYamlFile(pathOf(level)).value ?? {}) as Partial<TaskFile>;
-    return { level, objectives, minutes };
+    const file = (readYamlFile(pathOf(level)).value ?? {}) as Partial<TaskFile>;
+    const { objectives = [], minutes = 0, points } = file;
+    return { level, objectives, minutes, ...(points && { points }) };
   });
 
 /** Loads, checks and compiles a performance task. */

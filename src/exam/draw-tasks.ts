@@ -17,7 +17,11 @@ export const listObjectiveCaseStudyIds = (
 type QuestionSet = readonly ExamQuestion[];
 
 /** Picks `count` sets, repeating a topic (`point`) from `drawn` or from another set only if it must. */
-function pickDistinctTopics(sets: readonly QuestionSet[], count: number, drawn: QuestionSet): QuestionSet {
+function pickDistinctTopics(
+  sets: readonly QuestionSet[],
+  count: number,
+  drawn: readonly Pick<ExamQuestion, 'point'>[],
+): QuestionSet {
   const seen = [...drawn];
   const isNew = (item: ExamQuestion) =>
     item.point === undefined || (seen.find(({ point }) => point === item.point) ?? item) === item;
@@ -48,27 +52,27 @@ export function createExamAttempt(
     answer: [],
     at: null,
   });
-  // Case studies are drawn first, because they have the fewest alternatives.
+  const levels = drawLevels(exam, rooms, seed);
+  const levelTopics = rooms
+    .filter(({ level }) => levels.some(({ id }) => id === level))
+    .flatMap(({ points = [] }) => points.map((point) => ({ point })));
+  // Case studies are drawn before other questions, because they have the fewest alternatives.
   const studies: ExamQuestion[] = [];
   for (const { objective, cases: count = 0 } of exam.tasks) {
     const ids = shuffled(listObjectiveCaseStudyIds(items, objective), seed, `cases of ${objective}`);
     const sets = ids.map((study) => items.filter((item) => item.study === study));
-    studies.push(...pickDistinctTopics(sets, count, studies));
+    studies.push(...pickDistinctTopics(sets, count, [...levelTopics, ...studies]));
   }
   const questions: ExamQuestion[] = [];
   for (const { objective, items: count } of exam.tasks) {
     const standalone = items.filter((item) => item.objective === objective && item.study === undefined);
     const sets = shuffled(standalone, seed, objective).map((item) => [item]);
-    questions.push(...pickDistinctTopics(sets, count, [...studies, ...questions]));
+    questions.push(...pickDistinctTopics(sets, count, [...levelTopics, ...studies, ...questions]));
   }
   return {
     exam: exam.id,
     seed,
-    tasks: [
-      ...shuffled(questions.map(toTask), seed, 'questions'),
-      ...studies.map(toTask),
-      ...drawLevels(exam, rooms, seed),
-    ],
+    tasks: [...shuffled(questions.map(toTask), seed, 'questions'), ...studies.map(toTask), ...levels],
     now: 0,
     finishedAt: null,
   };

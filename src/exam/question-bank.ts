@@ -7,6 +7,8 @@ export interface ExamLab {
   readonly objectives: readonly string[];
   /** The estimated duration. */
   readonly minutes: number;
+  /** The `point` of each question that reveals the solution. */
+  readonly points?: readonly string[];
 }
 
 /** A fact that an answer key rests on, and its public sources. Both are in English. */

@@ -56,9 +56,11 @@ export const taskSchema = z.strictObject({
   objectives: z
     .array(z.enum(examObjectiveIds))
     .min(1)
-    .describe(
-      'The exam objectives for which an exam can draw the task. The practice page lists it under the first.',
-    ),
+    .describe('The exam objectives for which an exam can draw the task. It is listed under each of them.'),
+  points: z
+    .array(slugSchema)
+    .optional()
+    .describe('The `point` of each question that reveals the solution. An exam with this task avoids them.'),
   minutes: z.int().min(2).max(5).describe('The estimated duration.'),
   cites: z
     .array(z.string())

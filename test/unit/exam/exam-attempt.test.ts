@@ -42,11 +42,12 @@ describe('exam tasks', () => {
     expect(new Set(firsts).size).toBeGreaterThan(3);
   });
 
-  it.each(questionBank.exams)('of $id never test a point twice, even in case studies', (one) => {
+  it.each(questionBank.exams)('of $id never test a point twice, even in case studies or tasks', (one) => {
     const pointOf = new Map(questionBank.items.map(({ id, point }) => [id, point]));
+    const taskPointsOf = new Map(questionBank.rooms.map(({ level, points }) => [level, points]));
     const repeats = Array.from({ length: 1000 }, (_, seed) =>
       createExamAttempt(one, questionBank, seed)
-        .tasks.flatMap(({ id }) => pointOf.get(id) ?? [])
+        .tasks.flatMap(({ id }) => pointOf.get(id) ?? taskPointsOf.get(id) ?? [])
         .filter((point, index, points) => points.indexOf(point) !== index),
     );
     expect(repeats.flat()).toEqual([]);
@@ -54,6 +55,10 @@ describe('exam tasks', () => {
 
   it.each([
     ['availability', '293-call-center-replacement', '293-spare-server-for-third-node'],
+    ['server-plus', 'task-power-supply', 'hot-swap-power-supply'],
+    ['server-plus', 'task-rack-server', 'trace-power-to-the-feed'],
+    ['server-plus', 'task-raid-drive', 'failed-and-predictive-drives'],
+    ['server-plus', 'task-raid-drive', 'replacement-drive-size'],
     ['planning', '285-parcel-archiving-license', '285-bank-mixed-versions'],
   ])('of %s include either %s or its twin %s, but not both', (examId, ...twins) => {
     const one = questionBank.exams.find(({ id }) => id === examId) ?? expect.fail();

@@ -67,10 +67,22 @@ describe('built-in questions', () => {
     const statistics = [
       ...measureShares(allQuestions),
       ...measureBlindScores(allQuestions),
-      ...measureBlindScores(allQuestions.filter(({ item }) => item.objective.startsWith('server-plus.'))),
       ...measureExams(bank),
     ];
     expect(statistics.filter(missesTarget)).toEqual([]);
+  });
+
+  it('meet the targets for style and blind scores within the Server+ set', () => {
+    const set = allQuestions.filter(({ item }) => item.objective.startsWith('server-plus.'));
+    expect(set.length).toBeGreaterThanOrEqual(50);
+    expect([...measureShares(set), ...measureBlindScores(set)].filter(missesTarget)).toEqual([]);
+  });
+
+  it('name hardware parts in words in their exhibits', () => {
+    const texts = bank.items.flatMap(({ text }) => Object.values(text));
+    const lines = texts.flatMap(({ exhibitLines = [] }) => exhibitLines);
+    expect(lines).toContain('A component has failed: power supply 2 of SRV1.');
+    expect(lines.filter((line) => /\w\/(psu|bay|hba|nic|controller|battery)/.test(line))).toEqual([]);
   });
 
   it('have unique IDs, a valid number of correct options and text in every language', () => {
