@@ -100,6 +100,8 @@ async function untilReviewIsDrawn(page: Page, result: HostedExamResult): Promise
   await expect
     .poll(() => page.locator('.hot-picture[data-drawn=true]').count(), { timeout: 120_000 })
     .toBe(pictures);
+  // The candidate skipped the performance tasks, so their solutions arrive outside the evidence.
+  await page.locator('.task-result ol > li').first().waitFor();
 }
 
 const createExamSession = (api: InstructorClient, now: number) =>

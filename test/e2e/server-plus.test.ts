@@ -6,6 +6,8 @@ import { openLms, startLms } from '../support/lms/start-lms.ts';
 import { createRepairDriver } from '../support/play/rack-pointer.ts';
 import { findScreenProblems } from '../support/screens/screen-problems.ts';
 
+const TASK_TOPICS = ['Install and power rack equipment', 'Diagnose and replace failed hardware'];
+
 const press = (page: Page | FrameLocator, name: string | RegExp) =>
   page.getByRole('button', { name }).last().press('Enter');
 
@@ -14,6 +16,9 @@ it('the readiness page states the gaps, and leads to an exam with tasks in the r
   await page.getByRole('heading', { name: /^Lab supplement for CompTIA Server\+/ }).waitFor();
   await page.getByRole('heading', { name: /^Not covered: \d+ of \d+/ }).waitFor();
   expect(await page.getByRole('main').textContent()).not.toMatch(/Microsoft/);
+  expect(await page.locator('.task-links a').count()).toBe(4);
+  // The rated topics must not be confused with CompTIA's numbered objectives.
+  expect(await page.getByRole('main').textContent()).not.toMatch(/(?<!\d exam |Recovery )objective/);
   expect(await findScreenProblems(page, 'supplement readiness')).toEqual([]);
   await page.getByRole('link', { name: 'Server+ lab supplement' }).press('Enter');
   await press(page, 'Start exam');
@@ -27,11 +32,29 @@ it('the readiness page states the gaps, and leads to an exam with tasks in the r
   await page.getByRole('dialog').getByRole('button', { name: 'End exam' }).press('Enter');
   const disclaimer = page.getByText('This is an independent practice exam');
   expect(await disclaimer.textContent()).not.toContain('retired');
+  // The first task was failed, and the second was skipped.
+  for (const [index, topic] of TASK_TOPICS.entries()) {
+    const review = page.locator('.exam-review > li').filter({ hasText: 'Performance task:' }).nth(index);
+    await review.getByText(`Topic: ${topic}`).waitFor();
+    await review.getByText('must have kept running').waitFor();
+    await review.getByRole('group').getByRole('listitem').first().waitFor();
+  }
+  expect(await findScreenProblems(page, 'supplement result')).toEqual([]);
   expect(pageProblems(page)).toEqual([]);
 });
 
+it('a task is listed under every topic that it can count toward', async () => {
+  const page = await openLearnerPage({ input: 'mouse' }, '#/practice/tasks');
+  await page.getByText(/^0 of \d+ solved$/).waitFor();
+  for (const name of TASK_TOPICS)
+    expect(await page.getByRole('region', { name }).getByRole('link').allTextContents()).toContain(
+      'Replace a failed power supply',
+    );
+});
+
 it('a trainee solves a performance task by replacing a drive in the rack', async () => {
-  const page = await openLearnerPage({ input: 'mouse' }, '#/practice/tasks/task-raid-drive');
+  const page = await openLearnerPage({ input: 'mouse' }, '#/practice/study/readiness/server-plus');
+  await page.getByRole('link', { name: 'Repair a degraded RAID set' }).press('Enter');
   await page.waitForFunction(() => performance.getEntriesByName('room-playable').length > 0);
   const driver = createRepairDriver(page, 'drag');
   await driver.removePart('ARRAY1/bay6');

@@ -130,12 +130,14 @@ export interface ExamResultAmendments {
 }
 
 /** The result and review that a candidate sees after finishing. */
-export interface HostedExamResult {
+export interface HostedExamResult<Level = unknown> {
   /** The public verification code for this result. */
   readonly code: string;
   readonly evidence: ExamEvidence;
   /** The questions in the exam, including answer keys and explanations. */
   readonly items: readonly ExamQuestion[];
+  /** The performance tasks that have no run in the evidence, including their solutions. */
+  readonly skippedTasks: readonly Level[];
   readonly objectives: readonly ExamObjective[];
 }
 

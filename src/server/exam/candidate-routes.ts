@@ -76,12 +76,15 @@ export async function getCandidateResult(
   seat: Pick<Seat, 'id' | 'classId' | 'name'>,
 ): Promise<HostedExamResult> {
   const result = await grader.requireResult(seat);
-  const { stock } = await exams.getContent(seat.classId);
+  const { stock, levels } = await exams.getContent(seat.classId);
   const asked = new Set(result.evidence.sitting.tasks.map(({ id }) => id));
   return {
     code: result.code,
     evidence: result.evidence,
     items: stock.items.filter(({ id }) => asked.has(id)),
+    skippedTasks: Object.values(levels).filter(
+      ({ id, task }) => task !== undefined && asked.has(id) && !(id in result.evidence.rooms),
+    ),
     objectives: stock.objectives,
   };
 }

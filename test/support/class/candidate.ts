@@ -91,7 +91,7 @@ export class Candidate {
     return this.act(at, ...acts);
   }
 
-  result(): Promise<HostedExamResult> {
+  result(): Promise<HostedExamResult<CompiledLevel>> {
     return this.client.request('GET', 'exam/result');
   }
 

@@ -63,6 +63,18 @@ describe('hosted exam', () => {
     expect(await runEvidenceCommand(evidence, server.url)).toMatch(/^0 /);
   });
 
+  it('reveals the solutions of skipped tasks only with the result', async () => {
+    const { pin } = await server.trainer.createExamSession({ examId: 'server-plus' });
+    const anna = await startSeededExam(server, pin, 'Anna');
+    const { levels } = anna.seat?.paper ?? expect.fail();
+    expect(levels.map(({ texts }) => texts['en']?.lessons)).toEqual([[], []]);
+    await anna.act(0, { act: 'finish' });
+    const { skippedTasks } = await anna.result();
+    expect(new Set(skippedTasks.map(({ texts }) => texts))).toEqual(
+      new Set(levels.map(({ id }) => getBuiltInLevel(id).texts)),
+    );
+  });
+
   it('grades tasks on the server, keeps the grades when it regrades, and signs verifiable evidence', async () => {
     const { id, pin } = await server.trainer.createExamSession({ examId: 'exchange-clusters' });
     const anna = await startSeededExam(server, pin, 'Anna');

@@ -161,7 +161,7 @@ export class HostedExamClient {
   }
 
   /** Fetches the result of a finished exam. */
-  result(): Promise<Result<HostedExamResult, ApiError>> {
+  result(): Promise<Result<HostedExamResult<CompiledLevel>, ApiError>> {
     return this.request('GET', 'exam/result');
   }
 

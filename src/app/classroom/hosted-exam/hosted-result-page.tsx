@@ -34,10 +34,11 @@ export function HostedResultPage({ client, pin, part }: HostedResultProps) {
   const { facts, now } = useStore(client.record);
   if (known === null) return <PendingResultPage client={client} pending={pending} />;
   const { result, news } = known;
-  const { evidence, items, objectives } = result;
+  const { evidence, items, objectives, skippedTasks } = result;
   const { exam } = facts;
   const levelOf = (id: string) =>
-    (evidence.rooms[id] as { readonly level?: CompiledLevel } | undefined)?.level;
+    (evidence.rooms[id] as { readonly level?: CompiledLevel } | undefined)?.level ??
+    skippedTasks.find((task) => task.id === id);
   const partOf = (...path: readonly string[]): Route => ({
     screen: 'class',
     pin,
@@ -88,7 +89,7 @@ export function HostedResultPage({ client, pin, part }: HostedResultProps) {
 }
 
 interface LoadedResult {
-  readonly result: HostedExamResult;
+  readonly result: HostedExamResult<CompiledLevel>;
   readonly news: ExamResultAmendments;
 }
 
@@ -105,7 +106,7 @@ function useResult(held: HostedExamClient): {
   useEffect(() => {
     let timer: ReturnType<typeof setTimeout> | undefined;
     let isActive = true;
-    let result: HostedExamResult | null = null;
+    let result: HostedExamResult<CompiledLevel> | null = null;
     const poll = async () => {
       const news = await held.resultUpdate();
       if (news.ok && result?.code !== news.value.code) {

@@ -1,10 +1,11 @@
-import { type ReactNode, useEffect, useState } from 'react';
+import { type ReactNode, Suspense, useEffect, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import {
   type ExamEvidence,
   type ExamTask,
   formatCertificateNumber,
   isCorrectAnswer,
+  isPerformanceTask,
   listWithdrawnTasks,
   type ObjectiveResult,
   PASS_SCORE,
@@ -29,6 +30,7 @@ import { meetsPassingScore, offersCertificate, passingScore } from './passing-sc
 import { ReadinessLinks } from './readiness-links.tsx';
 
 const LabDebrief = lazyView(async () => (await import('./lab-debrief.tsx')).LabDebrief);
+const TaskSolution = lazyView(async () => (await import('./task/task-solution.tsx')).TaskSolution);
 
 interface ResultViewProps {
   readonly evidence: ExamEvidence;
@@ -150,7 +152,11 @@ function Review({ evidence, partOf, below }: ResultViewProps) {
             <Card as="li" key={task.id}>
               <h3 className="app-eyebrow">{name}</h3>
               <ErrorBoundary name={name}>
-                <ReviewedTask task={task} evidence={evidence} partOf={partOf} />
+                {task.kind === 'room' ? (
+                  <ReviewedLevel task={task} evidence={evidence} partOf={partOf} />
+                ) : (
+                  <ReviewedQuestion task={task} seed={evidence.sitting.seed} />
+                )}
               </ErrorBoundary>
               {below?.(task.id)}
             </Card>
@@ -161,11 +167,17 @@ function Review({ evidence, partOf, below }: ResultViewProps) {
   );
 }
 
-function Bar({ objective, share }: ObjectiveResult) {
-  const { t, i18n } = useTranslation('exam');
+/** Names an objective as the exam's own question bank does, which can be a custom or an archived one. */
+function useExamObjectiveName(objective: string): string {
+  const { i18n } = useTranslation();
   const { objectives } = useExamPageContext();
   const text = objectives.find(({ id }) => id === objective)?.text ?? {};
-  const name = selectTranslation(text, i18n.language) ?? objective;
+  return selectTranslation(text, i18n.language) ?? objective;
+}
+
+function Bar({ objective, share }: ObjectiveResult) {
+  const { t } = useTranslation('exam');
+  const name = useExamObjectiveName(objective);
   return (
     <li>
       <span>{name}</span>
@@ -181,28 +193,44 @@ function Bar({ objective, share }: ObjectiveResult) {
   );
 }
 
-/** Shows a question with the candidate's answer and the answer key, or a lab with its grade. */
-function ReviewedTask(props: Pick<ResultViewProps, 'evidence' | 'partOf'> & { readonly task: ExamTask }) {
+/** Shows the grade of a lab or performance task, and the solution of a task that was failed or skipped. */
+function ReviewedLevel(props: Pick<ResultViewProps, 'evidence' | 'partOf'> & { readonly task: ExamTask }) {
   const { t } = useTranslation('exam');
-  const { items, textOf } = useExamPageContext();
   const { task, evidence, partOf } = props;
-  const item = items.find(({ id }) => id === task.id);
-  if (task.kind === 'room') {
-    const { title } = textOf(task.id);
-    return (
-      <>
-        <h3>{title}</h3>
-        <p>{t('result.grade', { grade: evidence.result.rooms[task.id] ?? 0 })}</p>
-        {evidence.rooms[task.id] !== undefined && (
-          <p>
-            <LinkButton aria-label={`${t('result.debrief')}: ${title}`} href={hrefOf(partOf(task.id))}>
-              {t('result.debrief')}
-            </LinkButton>
-          </p>
-        )}
-      </>
-    );
-  }
+  const { title } = useExamPageContext().textOf(task.id);
+  const topic = useExamObjectiveName(task.objective);
+  const grade = evidence.result.rooms[task.id] ?? 0;
+  return (
+    <>
+      <h3>{title}</h3>
+      <p>{t('result.grade', { grade })}</p>
+      <p className="exam-quiet">{t('result.topic', { topic })}</p>
+      {isPerformanceTask(task.id) && grade < 100 && (
+        <ErrorBoundary name={t('task.solution')}>
+          <Suspense>
+            <TaskSolution id={task.id} />
+          </Suspense>
+        </ErrorBoundary>
+      )}
+      {evidence.rooms[task.id] !== undefined && (
+        <p>
+          <LinkButton aria-label={`${t('result.debrief')}: ${title}`} href={hrefOf(partOf(task.id))}>
+            {t('result.debrief')}
+          </LinkButton>
+        </p>
+      )}
+    </>
+  );
+}
+
+/** Shows a question with the candidate's answer and the answer key. */
+function ReviewedQuestion(props: {
+  readonly task: Extract<ExamTask, { kind: 'item' }>;
+  readonly seed: number;
+}) {
+  const { t } = useTranslation('exam');
+  const { task, seed } = props;
+  const item = useExamPageContext().items.find(({ id }) => id === task.id);
   if (item === undefined) return <p>{t('result.gone')}</p>;
   return (
     <>
@@ -216,7 +244,7 @@ function ReviewedTask(props: Pick<ResultViewProps, 'evidence' | 'partOf'> & { re
           </>
         )}
       </p>
-      <QuestionView item={item} answer={task.answer} seed={evidence.sitting.seed} isExplained />
+      <QuestionView item={item} answer={task.answer} seed={seed} isExplained />
     </>
   );
 }

@@ -1,5 +1,4 @@
 import { stock } from 'virtual:items';
-import { taskIndex } from 'virtual:performance-tasks';
 import { useTranslation } from 'react-i18next';
 import { findSupplement } from '#exam';
 import { selectTranslation } from '#i18n';
@@ -10,10 +9,10 @@ import { useServices } from '../../platform/services.ts';
 import type { CrossTabStore } from '../../platform/store/cross-tab-store.ts';
 import { useStore } from '../../platform/store/external-store.ts';
 import { LinkButton } from '../../shell/controls/button.tsx';
-import { Card } from '../../shell/controls/card.tsx';
 import { LoadingScreen } from '../../shell/loading-screen.tsx';
 import { NoticePage } from '../../shell/notice-page.tsx';
 import { useResolvedValue } from '../../shell/use-resolved-value.ts';
+import { listObjectiveTasks, TaskLinks } from './task-links.tsx';
 import { taskRoute } from './task-route.ts';
 import '../exam/task/performance-tasks.css';
 
@@ -21,19 +20,12 @@ const PracticeTaskScreen = lazyView(
   async () => (await import('./practice-task-screen.tsx')).PracticeTaskScreen,
 );
 
-/** The tasks under their first objective. Objectives without a task are omitted. */
-const sections = stock.objectives
-  .map((objective) => ({
-    objective,
-    tasks: taskIndex.flatMap((task) => {
-      const entry = stock.rooms.find(({ level }) => level === task.id);
-      return entry?.objectives[0] === objective.id ? [{ ...task, minutes: entry.minutes }] : [];
-    }),
-  }))
-  .filter(({ tasks }) => tasks.length > 0)
-  .toSorted((a, b) => a.objective.exam.localeCompare(b.objective.exam));
+/** The objectives that have tasks. A task is listed under every objective that it can count toward. */
+const objectives = stock.objectives
+  .filter((objective) => listObjectiveTasks([objective]).length > 0)
+  .toSorted((a, b) => a.exam.localeCompare(b.exam));
 
-const orderedIds = sections.flatMap(({ tasks }) => tasks.map(({ id }) => id));
+const orderedIds = listObjectiveTasks(objectives).map(({ level }) => level);
 
 /** Lists the performance tasks, or opens the task that `path` names for untimed practice. */
 export function PerformanceTasksScreen({ path }: { readonly path: readonly string[] }) {
@@ -71,20 +63,13 @@ function TaskList(props: { readonly solved: CrossTabStore<readonly string[]> }) 
           <p>{t('task.progress', { done, all: orderedIds.length })}</p>
         </header>
         <p className="app-text">{t('task.lead')}</p>
-        {sections.map(({ objective, tasks }) => (
+        {objectives.map((objective) => (
           <section key={objective.id} className="task-section" aria-labelledby={objective.id}>
             <h2 id={objective.id}>
               {findSupplement(stock, objective.exam)?.title ?? objective.exam}:{' '}
               {selectTranslation(objective.text, i18n.language)}
             </h2>
-            <ul>
-              {tasks.map(({ id, titles, minutes }) => (
-                <Card as="li" key={id} data-solved={solved.includes(id)}>
-                  <a href={hrefOf(taskRoute(id))}>{selectTranslation(titles, i18n.language)}</a>
-                  <span>{solved.includes(id) ? `✓ ${t('task.solved')}` : t('run.minutes', { minutes })}</span>
-                </Card>
-              ))}
-            </ul>
+            <TaskLinks tasks={listObjectiveTasks([objective])} solved={solved} />
           </section>
         ))}
       </main>

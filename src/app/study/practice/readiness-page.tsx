@@ -8,13 +8,15 @@ import {
   type ObjectiveReadiness,
   READINESS_RULES,
 } from '../../platform/progress/readiness.ts';
+import { canOpenRoute } from '../../platform/routes/page-host.ts';
 import { hrefOf } from '../../platform/routes/route.ts';
-import { type Certification, PLACEMENT_ROUTE } from '../../platform/routes/study-routes.ts';
+import { type Certification, PLACEMENT_ROUTE, TASKS_ROUTE } from '../../platform/routes/study-routes.ts';
 import { useStore } from '../../platform/store/external-store.ts';
 import { Card } from '../../shell/controls/card.tsx';
 import { CertificationNotice } from '../exam/certification-notice.tsx';
 import { examRoute } from '../exam/exam-route.ts';
 import { useDateTimeFormatter } from '../exam/exam-summary.ts';
+import { listObjectiveTasks, TaskLinks } from '../performance-tasks/task-links.tsx';
 import { SupplementCoverage, UncoveredTopics } from './exam-coverage.tsx';
 import { NextSteps } from './next-steps.tsx';
 import { useObjectiveName, useReadinessInput } from './study-hooks.ts';
@@ -61,16 +63,20 @@ export function ReadinessPage(props: {
         <h2>{t('readiness.next')}</h2>
         <Recommendation stores={stores} readiness={readiness} offersPlacement={!supplement} />
       </section>
-      {supplement && <SupplementCoverage supplement={supplement} />}
       <section className="study-stack">
-        <h2>{t(supplement ? 'supplement.topics' : 'readiness.objectives')}</h2>
+        <h2>{t('readiness.objectives')}</h2>
         <ul className="study-stack">
           {readiness.objectives.map((one) => (
             <ObjectiveRow key={one.objective.id} stores={stores} readiness={one} />
           ))}
         </ul>
       </section>
-      {!supplement && <UncoveredTopics certification={certification} />}
+      <PerformanceTasks stores={stores} readiness={readiness} />
+      {supplement ? (
+        <SupplementCoverage supplement={supplement} />
+      ) : (
+        <UncoveredTopics certification={certification} />
+      )}
       <section className="study-stack">
         <h2>{t('readiness.method.title')}</h2>
         <ul className="study-bullets">
@@ -157,6 +163,19 @@ function Recommendation(props: {
         {t('readiness.openExam')}
       </RouteButton>
     </div>
+  );
+}
+
+function PerformanceTasks(props: { readonly stores: StudyStores; readonly readiness: ExamReadiness }) {
+  const { t } = useTranslation('exam');
+  const solved = useStore(props.stores.solvedTasks);
+  const tasks = listObjectiveTasks(props.readiness.objectives.map(({ objective }) => objective));
+  if (tasks.length === 0 || !canOpenRoute(TASKS_ROUTE)) return null;
+  return (
+    <section className="study-stack">
+      <h2>{t('task.title')}</h2>
+      <TaskLinks tasks={tasks} solved={solved} />
+    </section>
   );
 }
 

@@ -30,8 +30,9 @@ export function createStudyPlan(answers: readonly GradedQuestion[], input: Readi
   const answerTo = ({ id }: ExamObjective) => answers.find(({ item }) => item.objective === id);
   const position = ({ nextLab }: ObjectiveReadiness) =>
     nextLab === null ? input.levels.length : input.levels.findIndex(({ id }) => id === nextLab);
-  const objectives = selectCoreContent(input.bank)
-    .objectives.map((objective) => {
+  const core = selectCoreContent(input.bank);
+  const objectives = core.objectives
+    .map((objective) => {
       const [readiness, answer] = [assessObjective(objective, input), answerTo(objective)];
       const isMissed = answer !== undefined && answer.outcome !== 'correct';
       return isMissed ? { ...readiness, ...recommendForQuestion(answer.item) } : readiness;

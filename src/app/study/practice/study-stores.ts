@@ -22,6 +22,7 @@ import {
   type ReviewSchedule,
   recordReview,
 } from '../../platform/progress/review-schedule.ts';
+import { openSolvedTasks } from '../../platform/progress/solved-tasks.ts';
 import { type CrossTabStore, openCrossTabStore } from '../../platform/store/cross-tab-store.ts';
 import type { KeyValueStore } from '../../platform/store/key-value-store.ts';
 import { gradeQuiz } from './study-plan.ts';
@@ -32,6 +33,7 @@ export interface StudyStores extends Readonly<Record<QuizKind, CrossTabStore<Qui
   readonly schedule: CrossTabStore<ReviewSchedule>;
   readonly history: CrossTabStore<AnswerHistory>;
   readonly quizSettings: CrossTabStore<QuizSettings>;
+  readonly solvedTasks: CrossTabStore<readonly string[]>;
 }
 
 export async function openStudyStores(
@@ -42,14 +44,15 @@ export async function openStudyStores(
     const stored = parseQuiz(value);
     return stored && keepActiveQuestions(stored, (id) => items.some((item) => item.id === id));
   };
-  const [schedule, history, placement, quiz, quizSettings] = await Promise.all([
+  const [schedule, history, placement, quiz, quizSettings, solvedTasks] = await Promise.all([
     openCrossTabStore(storage, 'practice', parseReviewSchedule),
     openAnswerHistory(storage),
     openCrossTabStore(storage, QUIZ_KEYS.placement, parseActiveQuiz),
     openCrossTabStore(storage, QUIZ_KEYS.quiz, parseActiveQuiz),
     openCrossTabStore(storage, 'study:quiz-settings', parseQuizSettings),
+    openSolvedTasks(storage),
   ]);
-  return { items, schedule, history, placement, quiz, quizSettings };
+  return { items, schedule, history, placement, quiz, quizSettings, solvedTasks };
 }
 
 /** Adds answers to the review schedule and to the answer history. */

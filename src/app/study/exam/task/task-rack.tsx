@@ -31,6 +31,7 @@ export function TaskRack({ game }: { readonly game: Game }) {
   const panes = usePanes(game, NO_PANELS);
   const { view, node, show, openScreen } = panes;
   const [isShelfOpen, setShelfOpen] = useState(false);
+  const openShelf = () => setShelfOpen(true);
   const server = view === 'kvm' ? rows(world, 'node').find(({ id }) => id === node) : undefined;
   return (
     <section className="play task-rack" data-view={view} aria-label={t('task.rackArea')}>
@@ -51,7 +52,7 @@ export function TaskRack({ game }: { readonly game: Game }) {
             onOpenScreen={openScreen}
             onReady={panes.onReady}
             onUnavailable={panes.onUnavailable}
-            onParts={() => setShelfOpen(true)}
+            onParts={openShelf}
           />
           <VisiblePanelsContext value={NO_PANELS}>
             <Overlays
@@ -61,7 +62,7 @@ export function TaskRack({ game }: { readonly game: Game }) {
               isCovered={false}
               onScreen={openScreen}
               onShowPort={panes.hasRacks ? panes.showPort : undefined}
-              onParts={() => setShelfOpen(true)}
+              onParts={openShelf}
               onClose={() => show('room')}
             />
           </VisiblePanelsContext>

@@ -19,7 +19,6 @@ export function TaskResultView(props: { readonly level: CompiledLevel; readonly 
   const { t, i18n } = useTranslation('exam');
   const { level, result } = props;
   const text = selectTranslation(level.texts, i18n.language);
-  const page = level.task?.handbook as PageId;
   return (
     <div className="task-result">
       <ul className="task-checks">
@@ -34,7 +33,19 @@ export function TaskResultView(props: { readonly level: CompiledLevel; readonly 
           </li>
         ))}
       </ul>
-      <details>
+      <SolutionSteps level={level} />
+    </div>
+  );
+}
+
+/** Shows the steps that solve a performance task, and links to the handbook page that explains them. */
+export function SolutionSteps({ level, isOpen }: { readonly level: CompiledLevel; readonly isOpen?: true }) {
+  const { t, i18n } = useTranslation('exam');
+  const text = selectTranslation(level.texts, i18n.language);
+  const page = level.task?.handbook as PageId;
+  return (
+    <>
+      <details open={isOpen}>
         <summary>{t('task.solution')}</summary>
         <ol>
           {text?.lessons.map((step) => (
@@ -51,6 +62,6 @@ export function TaskResultView(props: { readonly level: CompiledLevel; readonly 
           </p>
         </Suspense>
       )}
-    </div>
+    </>
   );
 }

@@ -8,6 +8,7 @@ import { StorageWarning } from '../../../game/saves/storage-warning.tsx';
 import { loadConsoles } from '../../../play/room/load-consoles.ts';
 import { ErrorBoundary } from '../../../shell/error-boundary.tsx';
 import { useHiddenNavigation } from '../../../shell/hidden-navigation.ts';
+import { lazyWithTexts } from '../../../shell/lazy-with-texts.ts';
 import { TaskToolbar } from './task-toolbar.tsx';
 import './performance-tasks.css';
 
@@ -19,10 +20,7 @@ async function loadTaskConsoles() {
 
 const ServerDesktop = lazyView(async () => (await loadTaskConsoles()).KvmSwitch);
 
-const TaskRack = lazyView(async () => {
-  const [code] = await Promise.all([import('./task-rack.tsx'), loadTranslations('game')]);
-  return code.TaskRack;
-});
+const TaskRack = lazyWithTexts(async () => (await import('./task-rack.tsx')).TaskRack);
 
 /** Shows a performance task's instructions beside the server desktops or the rack. It never shows progress. */
 export function TaskWorkspace(props: {
