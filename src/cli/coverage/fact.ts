@@ -29,7 +29,7 @@ export function runFactCommand(args: readonly string[], output: Output): number 
 
 /** Normalizes a fact ID to an uppercase prefix and a lowercase suffix, as in `E-39a`. */
 const normalizeId = (id: string): string =>
-  id.toLowerCase().replace(/^(?:gx|.)/, (prefix) => prefix.toUpperCase());
+  id.toLowerCase().replace(/^[^-]+/, (prefix) => prefix.toUpperCase());
 
 const titleLine = (id: string, title: string): string => `${id.padEnd(6)}${title}`;
 

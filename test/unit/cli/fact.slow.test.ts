@@ -97,6 +97,12 @@ describe('sim fact', () => {
     expect(text).toMatch(/Tests: test\/\S+: .+ U-24 New Resource Wizard/);
   });
 
+  it.each(Object.keys(FACT_SUBJECTS))('lists the subject %s in any letter case', async (prefix) => {
+    const { code, out } = await fact(prefix.toLowerCase());
+    expect(code).toBe(0);
+    expect(out).toHaveLength(Object.keys(allFacts).filter((id) => id.startsWith(`${prefix}-`)).length);
+  });
+
   it('reports mixed confidence and missing sources', async () => {
     const { text } = await fact('R-23', 'N-12');
     expect(text).toContain('Confidence: mixed (documented; general knowledge)');
