@@ -35,8 +35,10 @@ objectives:
         Wenn die Server in Riverside noch laufen, reparieren Sie die Verbindung. Ist der Standort ausgefallen,
         erzwingen Sie das Quorum auf einem Knoten in Hilltop.
       - - Falls Riverside noch antwortet, lassen Sie die Uhr laufen. Die Reparatur hängt vom Ausfall ab.
+        - >-
+          Stellen Sie zuerst den Zugriff wieder her. Die Reparatur am eigenen Standort gehört auch zum
+          Auftrag, eilt aber weniger.
         - "{fixes:root}"
-        - Die folgende Reparatur stellt den Zugriff nicht wieder her, gehört aber auch zu Ihrer Aufgabe.
         - "{fixes:contributing}"
   majority:
     title: Mit regulärer Mehrheit laufen

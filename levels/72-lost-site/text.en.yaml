@@ -31,8 +31,9 @@ objectives:
         If the servers at Riverside are still running, repair the connection. If that site is down, force
         quorum on one node at Hilltop.
       - - If Riverside is still responding, let the clock run. The repair depends on what fails.
+        - >-
+          Restore access first. Your task also requires the repair at Hilltop, but it is less urgent.
         - "{fixes:root}"
-        - The following repair does not restore access, but your task also requires it.
         - "{fixes:contributing}"
   majority:
     title: Run with a regular majority

@@ -98,6 +98,13 @@ describe('the trainee handout', () => {
     expect(first).toEqual(second);
   });
 
+  it('shows only the design of a build lab that starts with a misplaced cable', () => {
+    const buildLabs = ids.map(getBuiltInLevel).filter((level) => !isTroubleshootingLab(level));
+    expect(
+      buildLabs.filter((level) => getCabling(level, false).view === 'design').map(({ id }) => id),
+    ).toEqual(['68-validate-and-create']);
+  });
+
   it('marks the addresses that a build lab requires', () => {
     const planned = getAddressPlan(getBuiltInLevel('01-first-cluster')).filter(({ isPlanned }) => isPlanned);
     expect(planned.map(({ name, address }) => `${name} ${address}`)).toEqual([
@@ -137,7 +144,7 @@ describe.each(ids)('the diagram of %s', (id) => {
   });
 
   const level = getBuiltInLevel(id);
-  if (isTroubleshootingLab(level)) return;
+  if (getCabling(level, false).view === 'design') return;
 
   it('shows the cables that the level starts with', () => {
     const drawn = getCabling(level, false).links.filter(({ isPlanned }) => !isPlanned);

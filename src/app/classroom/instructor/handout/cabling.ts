@@ -52,24 +52,37 @@ function toDeviceLinks(links: readonly Link[], isPlanned: boolean): readonly Lin
     }));
 }
 
+/** Whether the solution moves a cable to a device that was already in use, which means that it corrects a mistake. */
+function hasMisplacedCable(start: readonly Link[], solved: readonly Link[]): boolean {
+  const inUse = new Set(start.flatMap(({ kind, ends }) => ends.map(({ device }) => `${kind} ${device}`)));
+  const listPeers = (links: readonly Link[]) =>
+    links.flatMap(({ kind, ends: [a, b] }): readonly (readonly [string, string])[] => [
+      [`${a.device}/${a.port}`, `${kind} ${b.device}`],
+      [`${b.device}/${b.port}`, `${kind} ${a.device}`],
+    ]);
+  const before = new Map(listPeers(start));
+  return listPeers(solved).some(([port, peer]) => (before.get(port) ?? peer) !== peer && inUse.has(peer));
+}
+
 /**
  * Returns the cabling for a handout. Instructors see the solved lab. Trainees see the starting state and the
- * connections that the briefing also shows, or in a troubleshooting lab, only the design.
+ * connections that the briefing also shows, or if that would reveal a problem, only the design.
  */
 export function getCabling(level: HandoutLevel, isForInstructor: boolean): Cabling {
   const devicesAfter = (reference: readonly CompiledScriptStep[]) =>
     getSetupWithSolutionHardware({ setup: level.setup, past: null, reference }).devices;
-  const view = isForInstructor ? 'solved' : isTroubleshootingLab(level) ? 'design' : 'start';
+  const start = listLinksAfter(level, listSetupSteps(level));
+  const solved = listLinksAfter(level, listTargetSteps(level));
+  const hidesProblem = isTroubleshootingLab(level) || hasMisplacedCable(start, solved);
+  const view = isForInstructor ? 'solved' : hidesProblem ? 'design' : 'start';
   const installed = new Set(devicesAfter(listSetupSteps(level)).map(({ name }) => name));
   const devices = devicesAfter(listTargetSteps(level)).map((device) => ({
     ...device,
     name: device.name.toUpperCase(),
     isPlanned: view === 'start' && !installed.has(device.name),
   }));
-  const solved = listLinksAfter(level, listTargetSteps(level));
   if (view !== 'start')
     return { view, devices, links: view === 'solved' ? solved : toDeviceLinks(solved, false) };
-  const start = listLinksAfter(level, listSetupSteps(level));
   const connected = new Set(start.map(devicePairOf));
   const planned = toDeviceLinks(solved, true).filter((link) => !connected.has(devicePairOf(link)));
   return { view, devices, links: [...start, ...planned] };

@@ -98,7 +98,7 @@ function Mistakes({ level, text, mistakes }: Props & { readonly mistakes: readon
               <p>{actions.join(' ')}</p>
             ) : (
               <p lang={text.lang}>
-                <CodeText text={explanation} />
+                <CodeText text={`${text.mistakes?.[id] ?? ''} ${explanation}`.trim()} />
               </p>
             )}
             {variant !== null && (

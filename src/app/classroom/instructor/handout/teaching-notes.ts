@@ -1,4 +1,4 @@
-import { describeClue, translateFor } from '#content';
+import { describeClue, formatPortLabel, translateFor } from '#content';
 import type { CauseRole, Clue } from '#domain';
 import { t, translate } from '#i18n';
 import { getCauseText, type LevelText } from '#levels';
@@ -49,7 +49,11 @@ function describeDeclaredClue({ setup }: HandoutLevel, clue: Clue): string {
           id: 'id' in clue ? clue.id : '',
           computer: clue.computer ?? t('handout:role.node'),
         })
-      : describeClue({ ...clue, cause: '' }, translateFor(setup, translate), String);
+      : describeClue(
+          { ...clue, ...('name' in clue && { name: formatPortLabel(clue.name, translate) }), cause: '' },
+          translateFor(setup, translate),
+          String,
+        );
   return text.replace(/\{(hit|survivor)\}/g, (_, role: 'hit' | 'survivor') => t(`handout:role.${role}`));
 }
 
@@ -58,6 +62,7 @@ export function listCauseGroups(level: HandoutLevel, text: LevelText): readonly 
   const listCauses = (variant: string | undefined): readonly CauseNote[] => {
     const causes = (level.setup.causes ?? []).filter((cause) => cause.for === variant);
     const entries = causes.length === 0 && variant !== undefined ? [{ id: variant, role: null }] : causes;
+    const hasWrittenFix = entries.some(({ id }) => getCauseText(text, id).fix.length > 0);
     return entries.flatMap(({ id, role }) => {
       const { summary, fix, takeaway } = getCauseText(text, id);
       const description = summary ?? (variant === undefined ? undefined : text.twists?.[variant]);
@@ -69,7 +74,7 @@ export function listCauseGroups(level: HandoutLevel, text: LevelText): readonly 
         role,
         summary: description ?? id,
         clues,
-        fix: fix.length > 0 ? fix : steps.map(describeStep),
+        fix: hasWrittenFix ? fix : steps.map(describeStep),
         takeaway,
       };
     });
