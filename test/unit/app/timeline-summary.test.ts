@@ -1,9 +1,11 @@
 import { beforeAll, describe, expect, it } from 'vitest';
+import type { DomainEvent } from '#domain';
 import { initI18n, loadTranslations } from '#i18n';
 import { minutes } from '#kernel';
 import { createSession, runScript, type Session } from '#session';
 import { analyzeCase } from '../../../src/app/play/debrief/case-analysis.ts';
 import { formatCauseName } from '../../../src/app/play/debrief/case-cards.tsx';
+import { findCostliestInjectedFault } from '../../../src/app/play/debrief/injected-faults.ts';
 import {
   getIncidentTimeRange,
   listMainLanes,
@@ -13,8 +15,10 @@ import {
 } from '../../../src/app/play/debrief/timeline-model.ts';
 import { listInterruptions, listTimelineNotes } from '../../../src/app/play/debrief/timeline-notes.ts';
 import { describeOutages, formatRunTime } from '../../../src/app/play/debrief/timeline-text.ts';
+import { listUnresolvedProblems } from '../../../src/app/play/debrief/unresolved-problems.ts';
 import { getBuiltInLevel } from '../../levels/support.ts';
 import { findSeedWithVariant } from '../../support/cases.ts';
+import { startVariant } from '../../support/level-variants.ts';
 import { playNeedlessRestart } from '../../support/timed-run.ts';
 
 beforeAll(async () => {
@@ -103,4 +107,28 @@ it('numbers the days of a long run', () => {
   const days = (count: number) => minutes(count * 24 * 60);
   expect(formatRunTime(world, 0)).toBe('08:15:00');
   expect(formatRunTime({ ...world, now: days(10) }, days(9), false)).toBe('Day 10, 08:15');
+});
+
+describe('faults that an instructor injected', () => {
+  it('are named by their downtime, and stay unresolved until they are repaired', () => {
+    const session = startVariant('71-failed-witness', 'key');
+    const resource = { kind: 'resource', resource: 'File Server (\\\\FS1)' } as const;
+    session.submit({ type: 'injectFault', fault: 'crash', target: resource }, 'instructor');
+    session.submit(
+      { type: 'injectFault', fault: 'nic', target: { kind: 'port', port: 'NODE2/hba2' } },
+      'instructor',
+    );
+    runScript(session, session.level.reference, session.level.setup.deadlineMs);
+    const run = {
+      world: session.frame().world,
+      report: session.report(),
+      formatEvent: ({ type, data }: DomainEvent) => (type === 'fault.struck' ? data.faultKind : type),
+    };
+    const injected = findCostliestInjectedFault(run, run.report);
+    expect(listTimelineNotes(analyze(session), { kind: 'searching', share: 0 }, [], injected)[0]?.text).toBe(
+      'Injected: crash',
+    );
+    expect(listUnresolvedProblems(run, [])).toContain('nic');
+    expect(listUnresolvedProblems(run, [])).not.toContain('crash');
+  });
 });

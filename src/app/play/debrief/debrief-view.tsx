@@ -22,6 +22,7 @@ import { DebriefSection, type DebriefSectionId, debriefSectionIds } from './debr
 import { DowntimeCauseTable } from './downtime-cause-table.tsx';
 import { createEventFormatter } from './event-formatter.ts';
 import { FailureTestCard } from './failure-test-card.tsx';
+import { findCostliestInjectedFault } from './injected-faults.ts';
 import { LazyReadingList } from './lazy-reading-list.tsx';
 import { LessonSummary } from './lesson-summary.tsx';
 import { RecordCard } from './record-card.tsx';
@@ -108,7 +109,12 @@ function LabDebrief(props: DebriefViewProps) {
               isReplayOpen={isReplayOpen}
               onToggleReplay={toggleReplay}
               hasUsers={report.served}
-              notes={listTimelineNotes(findings, replays.search, listInterruptions(world, session.log()))}
+              notes={listTimelineNotes(
+                findings,
+                replays.search,
+                listInterruptions(world, session.log()),
+                findCostliestInjectedFault(review, report),
+              )}
               formatEvent={formatEvent}
               reference={reference}
               formatReferenceEvent={createEventFormatter(
@@ -133,7 +139,7 @@ function LabDebrief(props: DebriefViewProps) {
           )}
           {isOver && (
             <div className="debrief-summary">
-              <LessonSummary world={world} findings={findings} text={text} report={report} />
+              <LessonSummary {...review} />
               <Verdict
                 run={{ session, world, report, titleOf, unfixedCauses }}
                 search={replays.search}

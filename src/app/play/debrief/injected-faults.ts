@@ -1,22 +1,46 @@
-import type { World } from '#domain';
+import type { ScoreReport, World } from '#domain';
 import { listInjectedFaults } from '#domain/selectors';
 import { t } from '#i18n';
+import { sumLoss } from '#session';
 import { formatSimulatedClock } from '../room/clock-text.ts';
 import type { EventFormatter } from './event-formatter.ts';
 
-/** Describes the faults that an instructor injected. They stay hidden until the run has ended. */
-export function describeInjectedFaults(run: {
+interface Run {
   readonly world: World;
   readonly formatEvent: EventFormatter;
-}): readonly string[] {
-  const { world, formatEvent } = run;
+}
+
+/** Lists the faults that an instructor injected, with their descriptions. They stay hidden until the run has ended. */
+export function listRevealedFaults({ world, formatEvent }: Run) {
   if (world.goal.outcome === 'running') return [];
-  return listInjectedFaults(world).flatMap(({ id, at, isWithdrawn }) => {
+  return listInjectedFaults(world).flatMap((fault) => {
     const event = world.events.findLast(
-      (one) => one.type === 'fault.struck' && one.data.fault === id && one.at === at,
+      (one) => one.type === 'fault.struck' && one.data.fault === fault.id && one.at === fault.at,
     );
-    if (event === undefined) return [];
-    const line = { time: formatSimulatedClock(world, at), fault: formatEvent(event) };
-    return t(isWithdrawn ? 'debrief:injected.withdrawn' : 'debrief:injected.line', line);
+    return event === undefined ? [] : { ...fault, text: formatEvent(event) };
   });
+}
+
+export const describeInjectedFaults = (run: Run): readonly string[] =>
+  listRevealedFaults(run).map(({ at, text, isWithdrawn }) =>
+    t(isWithdrawn ? 'debrief:injected.withdrawn' : 'debrief:injected.line', {
+      time: formatSimulatedClock(run.world, at),
+      fault: text,
+    }),
+  );
+
+/** Describes the injected faults that were still in effect when the run ended. */
+export const describeOpenInjectedFaults = (run: Run): readonly string[] =>
+  listRevealedFaults(run)
+    .filter(({ hasTakenEffect, repairedAt }) => hasTakenEffect && repairedAt === null)
+    .map(({ text }) => text);
+
+/** Returns the injected fault that caused the most downtime, if any caused some. */
+export function findCostliestInjectedFault(run: Run, { causes }: ScoreReport) {
+  const measure = (id: string) =>
+    sumLoss(causes.filter(({ cause }) => cause.kind === 'fault' && cause.fault === id));
+  return listRevealedFaults(run)
+    .map((fault) => ({ ...fault, userMs: measure(fault.id) }))
+    .filter(({ userMs }) => userMs > 0)
+    .toSorted((a, b) => b.userMs - a.userMs)[0];
 }

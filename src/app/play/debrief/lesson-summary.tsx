@@ -7,6 +7,9 @@ import { GlossaryScope, GlossaryText } from '../../shell/glossary/glossary-text.
 import type { CauseFinding } from './case-analysis.ts';
 import { formatCauseName } from './case-cards.tsx';
 import { describeColleagueMistakes } from './colleague-mistakes.ts';
+import type { EventFormatter } from './event-formatter.ts';
+import { findCostliestInjectedFault } from './injected-faults.ts';
+import { formatUserMinutes } from './verdict-text.ts';
 
 /** The number of a lab's lessons that the first screen has room for. Below gold, the advice needs room too. */
 const MAX_LESSONS = { gold: 3, other: 2 } as const;
@@ -16,6 +19,7 @@ interface LessonSummaryProps {
   readonly findings: readonly CauseFinding[] | null;
   readonly text: LevelText | null;
   readonly report: ScoreReport;
+  readonly formatEvent: EventFormatter;
 }
 
 /** Selects the root cause and the lessons that the first screen shows. */
@@ -35,6 +39,7 @@ export function LessonSummary(props: LessonSummaryProps) {
   const { text } = props;
   const { diagnosis } = props.report;
   const { main, others, lessons } = selectSummary(props);
+  const injected = findCostliestInjectedFault(props, props.report);
   if (main === undefined && lessons.length === 0) return null;
   return (
     <SectionCard
@@ -54,6 +59,9 @@ export function LessonSummary(props: LessonSummaryProps) {
                 all: diagnosis.incidents.length,
               })}
         </p>
+      )}
+      {main !== undefined && injected !== undefined && (
+        <p>{t('lessons.injected', { minutes: formatUserMinutes(injected.userMs), fault: injected.text })}</p>
       )}
       <GlossaryScope texts={lessons}>
         {lessons.map((lesson) => (

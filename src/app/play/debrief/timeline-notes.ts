@@ -24,14 +24,15 @@ export function listInterruptions(
 }
 
 /**
- * Lists the findings that the timeline points out, with the most important first: root causes, mistakes, other
- * actions that interrupted users, fixes, tests of the repair and changes that had no effect.
- * `findings` is null while the causes are withheld.
+ * Lists the findings that the timeline points out, with the most important first: the costliest injected fault,
+ * root causes, mistakes, other actions that interrupted users, fixes, tests of the repair and changes that had no
+ * effect. `findings` is null while the causes are withheld.
  */
 export function listTimelineNotes(
   findings: readonly CauseFinding[] | null,
   search: CounterfactualSearchState,
   interruptions: readonly TimedCommand[],
+  injected?: Pick<TimelineNote, 'at' | 'text'>,
 ): readonly TimelineNote[] {
   const causes = (findings ?? []).flatMap((finding): TimelineNote[] => {
     const { role, occurredAt } = finding.cause;
@@ -58,7 +59,16 @@ export function listTimelineNotes(
     text: t(`debrief:timeline.note.${kind}`, { action: describeCommand(command, translate) }),
   });
   const { mistakes = [], needlessChanges = [] } = search.kind === 'found' ? search : {};
+  const injections = (injected === undefined ? [] : [injected]).map(
+    ({ at, text }): TimelineNote => ({
+      at,
+      lane: 'fault',
+      tone: 'harm',
+      text: t('debrief:timeline.note.injected', { fault: text }),
+    }),
+  );
   return [
+    ...injections,
     ...causes,
     ...mistakes.map((one) => aboutAction('mistake', one)),
     ...interruptions

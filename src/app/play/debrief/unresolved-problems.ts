@@ -5,6 +5,7 @@ import { t, translate } from '#i18n';
 import type { CauseFinding } from './case-analysis.ts';
 import { formatCauseName } from './case-cards.tsx';
 import type { EventFormatter } from './event-formatter.ts';
+import { describeOpenInjectedFaults } from './injected-faults.ts';
 import { listUnrepairedFaultEvents } from './unrepaired-faults.ts';
 
 interface EndedRun {
@@ -48,6 +49,7 @@ export function listUnresolvedProblems(
       .filter(({ isUnfixed }) => isUnfixed)
       .map((finding) => t('debrief:broken.cause', { name: formatCauseName(finding) })),
     ...listUnrepairedFaultEvents(world, listed).map(formatEvent),
+    ...describeOpenInjectedFaults({ world, formatEvent }),
     ...listLatentDefects(world).map(({ defect, subject }) =>
       t(`debrief:broken.defect.${defect}`, { subject }),
     ),
