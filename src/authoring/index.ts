@@ -14,7 +14,12 @@ export { createUnreadableYamlFile, parseYaml, type YamlFile } from './parse-yaml
 export { MIN_LAB_DEADLINE_MS, recordRepair } from './record-repair.ts';
 export { recordSetupSteps, recordSolutionSteps } from './recording.ts';
 export { setupToLevelFile, stepToLevelFile } from './setup-to-level-file.ts';
-export { computeStartingStateEdits, type StartingStateId, startingStates } from './starting-states.ts';
+export {
+  computeStartingStateEdits,
+  listStartingStateIds,
+  type StartingStateId,
+  startingStates,
+} from './starting-states.ts';
 export { validateLevel, validateLevelIncrementally } from './validate-level.ts';
 export {
   defaultValidationOptions,

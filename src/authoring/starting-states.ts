@@ -1,20 +1,35 @@
+import { isAvailableIn } from '#domain/selectors';
 import { findDeviceModel, type LevelFileInput } from '#levels';
 import type { LevelEdit } from './hardware-edits.ts';
 
+interface StartingState extends Pick<LevelFileInput, 'generation'> {
+  readonly presets: readonly string[];
+  readonly disks: number;
+}
+
+const currentServers = ['addresses-and-account', 'file-server-disks'];
 const exchange = ['windows-prepared', 'two-node-cluster', 'msdtc', 'exchange-on-node1', 'exchange-on-node2'];
 
 /** The starting states that the editor offers, each with its presets and the number of disks that they use. */
 export const startingStates = {
   nothing: { presets: [], disks: 0 },
-  windows: { presets: ['windows-prepared'], disks: 2 },
-  cluster: { presets: ['windows-prepared', 'two-node-cluster', 'msdtc'], disks: 2 },
-  exchange: { presets: exchange, disks: 2 },
-  mail: { presets: [...exchange, 'first-evs'], disks: 2 },
-  servicePack: { presets: [...exchange, 'exchange-sp1', 'first-evs'], disks: 2 },
-  two: { presets: [...exchange, 'first-evs', 'second-evs-two-disks'], disks: 4 },
-} satisfies Readonly<Record<string, { readonly presets: readonly string[]; readonly disks: number }>>;
+  windows: { presets: ['windows-prepared'], disks: 2, generation: '2003' },
+  cluster: { presets: ['windows-prepared', 'two-node-cluster', 'msdtc'], disks: 2, generation: '2003' },
+  exchange: { presets: exchange, disks: 2, generation: '2003' },
+  mail: { presets: [...exchange, 'first-evs'], disks: 2, generation: '2003' },
+  servicePack: { presets: [...exchange, 'exchange-sp1', 'first-evs'], disks: 2, generation: '2003' },
+  two: { presets: [...exchange, 'first-evs', 'second-evs-two-disks'], disks: 4, generation: '2003' },
+  servers: { presets: currentServers, disks: 2, generation: 'current' },
+  fileServer: { presets: [...currentServers, 'file-server-cluster'], disks: 2, generation: 'current' },
+} satisfies Readonly<Record<string, StartingState>>;
 
 export type StartingStateId = keyof typeof startingStates;
+
+/** Lists the starting states that suit a level's generation. */
+export const listStartingStateIds = (level: Pick<LevelFileInput, 'generation'>): readonly StartingStateId[] =>
+  Object.entries<StartingState>(startingStates).flatMap(([id, state]) =>
+    isAvailableIn(level, state) ? (id as StartingStateId) : [],
+  );
 
 type Device = LevelFileInput['devices'][number];
 type Cable = NonNullable<LevelFileInput['cables']>[number];

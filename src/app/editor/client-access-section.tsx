@@ -1,6 +1,6 @@
 import { useTranslation } from 'react-i18next';
 import { clientKinds } from '#domain';
-import { browserLocations, nlbPlugs } from '#domain/selectors';
+import { browserLocations, getGenerationRules, nlbPlugs } from '#domain/selectors';
 import { toLevelKey } from './draft-errors.ts';
 import { CheckboxGroupField, DebouncedTextField, LevelSelectField, parseWholeNumber } from './fields.tsx';
 import { EditorItem, EditorSection } from './section.tsx';
@@ -35,6 +35,7 @@ export function ClientAccessSection() {
   const { t } = useTranslation(['editor', 'room', 'consoles-nlb']);
   const { level } = useLevelDraft().state;
   const set = useSetOptional();
+  if (!getGenerationRules(level).supportsExchange) return null;
   return (
     <EditorSection id="access" title={t('room:ways.title')} text={t('editor:access.text')}>
       <ShareFields

@@ -1,5 +1,6 @@
 import { useTranslation } from 'react-i18next';
-import { faultKinds } from '#domain';
+import { faultKinds, faultSpecs } from '#domain';
+import { isAvailableIn } from '#domain/selectors';
 import { getFaultTargetKinds, getObjectiveFormFields, type LevelFileInput } from '#levels';
 import {
   type ConditionOrFaultTarget,
@@ -71,7 +72,9 @@ function FaultCard({ fault, index }: { readonly fault: Fault; readonly index: nu
         label={t('editor:faults.what')}
         valueKeys={[toLevelKey([...path, 'kind'])]}
         value={fault.kind}
-        options={faultKinds.map((id) => ({ id, label: t(`values:faultKind.${id}`) }))}
+        options={faultKinds
+          .filter((id) => id === fault.kind || isAvailableIn(state.level, faultSpecs[id]))
+          .map((id) => ({ id, label: t(`values:faultKind.${id}`) }))}
         onChange={(kind) => set({ kind, target: adaptTarget(kind, target, state.level) })}
       />
       <ConditionOrFaultTargetField

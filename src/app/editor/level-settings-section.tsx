@@ -1,4 +1,5 @@
 import { useTranslation } from 'react-i18next';
+import { getGenerationRules } from '#domain/selectors';
 import { consoleIds } from '#levels';
 import { toLevelKey } from './draft-errors.ts';
 import { CheckboxGroupField, DebouncedTextField, LevelSelectField, parseWholeNumber } from './fields.tsx';
@@ -28,6 +29,7 @@ export function LevelSettingsSection() {
   const { t } = useTranslation(['editor', 'common', 'consoles-cluadmin']);
   const { draft, state } = useLevelDraft();
   const { level } = state;
+  const { supportsExchange, isServerCore } = getGenerationRules(level);
   const usersKey = 'mailUsers' in level ? 'mailUsers' : 'users';
   const set = (path: readonly string[], value: unknown) => draft.edit([{ file: 'level.yaml', path, value }]);
   return (
@@ -60,22 +62,26 @@ export function LevelSettingsSection() {
           value={String(level[usersKey] ?? '')}
           onChange={(value) => set([usersKey], parseWholeNumber(value))}
         />
-        <LevelSelectField
-          label={t('editor:setting.backups')}
-          valueKeys={[toLevelKey(['backups'])]}
-          value={level.backups ?? 'automatic'}
-          options={backupChoices.map((id) => ({ id, label: t(`editor:setting.backupChoice.${id}`) }))}
-          onChange={(id) => set(['backups'], id === 'automatic' ? undefined : id)}
-        />
+        {supportsExchange && (
+          <LevelSelectField
+            label={t('editor:setting.backups')}
+            valueKeys={[toLevelKey(['backups'])]}
+            value={level.backups ?? 'automatic'}
+            options={backupChoices.map((id) => ({ id, label: t(`editor:setting.backupChoice.${id}`) }))}
+            onChange={(id) => set(['backups'], id === 'automatic' ? undefined : id)}
+          />
+        )}
       </div>
       <CourseFields />
-      <CheckboxGroupField
-        label={t('editor:setting.tools')}
-        valueKeys={[toLevelKey(['tools'])]}
-        values={level.tools ?? []}
-        options={consoleIds.map((id) => ({ id, label: t(`consoles-cluadmin:desktop.console.${id}`) }))}
-        onChange={(ids) => set(['tools'], ids)}
-      />
+      {!isServerCore && (
+        <CheckboxGroupField
+          label={t('editor:setting.tools')}
+          valueKeys={[toLevelKey(['tools'])]}
+          values={level.tools ?? []}
+          options={consoleIds.map((id) => ({ id, label: t(`consoles-cluadmin:desktop.console.${id}`) }))}
+          onChange={(ids) => set(['tools'], ids)}
+        />
+      )}
     </EditorSection>
   );
 }

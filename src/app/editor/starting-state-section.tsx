@@ -1,6 +1,7 @@
 import { useTranslation } from 'react-i18next';
 import {
   computeStartingStateEdits,
+  listStartingStateIds,
   recordSetupSteps,
   type StartingStateId,
   startingStates,
@@ -20,7 +21,7 @@ export function StartingStateSection() {
   const { draft, state } = useLevelDraft();
   const { past } = state.level;
   const steps = past?.steps ?? [];
-  const ids = Object.keys(startingStates) as StartingStateId[];
+  const ids = listStartingStateIds(state.level);
   const chosen: StartingStateId | 'own' =
     ids.find((id) => startingStates[id].presets.join() === (past?.presets ?? []).join()) ?? 'own';
   const edit = (path: readonly string[], value: unknown) => ({ file: 'level.yaml', path, value });

@@ -7,6 +7,8 @@ export interface GenerationRules {
   readonly windowsVersion: string;
   /** The year of the dates that programs print. */
   readonly calendarYear: number;
+  /** Whether the servers can run Exchange Server 2003. */
+  readonly supportsExchange: boolean;
   /** The console in which command lines run. */
   readonly shell: 'command-prompt' | 'powershell';
   /** Whether the servers have no desktop, so that the shell is their only console. */
@@ -43,6 +45,7 @@ const rulesByGeneration: Readonly<Record<Generation, GenerationRules>> = {
     productName: 'Windows Server 2003',
     windowsVersion: '5.2.3790',
     calendarYear: 2005,
+    supportsExchange: true,
     shell: 'command-prompt',
     isServerCore: false,
     hasCumulativeUpdates: false,
@@ -64,6 +67,7 @@ const rulesByGeneration: Readonly<Record<Generation, GenerationRules>> = {
     productName: 'Windows Server 2022', // WS-70
     windowsVersion: '10.0.20348',
     calendarYear: 2022,
+    supportsExchange: false,
     shell: 'powershell',
     isServerCore: true,
     hasCumulativeUpdates: true,

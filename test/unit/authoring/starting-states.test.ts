@@ -5,12 +5,13 @@ import {
   createBlankLevelFiles,
   createLevelFileReader,
   editYaml,
+  listStartingStateIds,
   parseLevelFiles,
   parseYaml,
   type StartingStateId,
   startingStates,
 } from '#authoring';
-import { listCurrentRiskReasons, rows } from '#domain/selectors';
+import { listCurrentRiskReasons, listScoredServices, rows } from '#domain/selectors';
 import type { LevelFileInput } from '#levels';
 import { getInitialWorld } from '#session';
 import { readLevelFile } from '../../levels/support.ts';
@@ -52,12 +53,20 @@ describe("the editor's starting states", () => {
     });
   });
 
-  it.each(Object.keys(startingStates) as StartingStateId[])('builds "%s" in a blank level', (id) => {
+  it.each(listStartingStateIds({}))('builds "%s" in a blank level', (id) => {
     const compiled = compile(choose(yaml, id));
     if (!compiled.ok) return expect(compiled.error).toEqual([]);
     const world = getInitialWorld(compiled.value, 1);
     const servers = startingStates[id].presets.filter((name) => name.includes('-evs'));
     expect(rows(world, 'evs')).toHaveLength(servers.length);
+    expect(listCurrentRiskReasons(world)).toEqual([]);
+  });
+
+  it.each(listStartingStateIds({ generation: 'current' }))('builds "%s" for a current cluster', (id) => {
+    const compiled = compile(choose(editYaml(yaml, ['generation'], 'current'), id));
+    if (!compiled.ok) return expect(compiled.error).toEqual([]);
+    const world = getInitialWorld(compiled.value, 1);
+    expect(listScoredServices(world).map(({ name }) => name)).toEqual(id === 'fileServer' ? ['FS1'] : []);
     expect(listCurrentRiskReasons(world)).toEqual([]);
   });
 
