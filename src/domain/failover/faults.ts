@@ -40,7 +40,8 @@ const witnessFault: FaultSpec = {
 /** The storage account's access key changes from Key-One to Key-Two, which locks out a cloud witness (WS-32). */
 const witnessKeyFault: FaultSpec = {
   ...common,
-  appliesTo: (world) => findRemoteWitness(world)?.kind === 'cloud',
+  appliesTo: (world) =>
+    findRemoteWitness(world)?.kind === 'cloud' && world.surroundings.isStorageKeyRegenerated !== true,
   inject: (tx) => tx.setSurroundings({ isStorageKeyRegenerated: true }),
   heal: (tx) => tx.setSurroundings({ isStorageKeyRegenerated: false }),
   healed(world) {
