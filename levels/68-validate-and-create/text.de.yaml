@@ -17,7 +17,8 @@ briefing:
     anderen Knoten.
   - >-
     Hinweis: Prüfen Sie Namen und Adressen, bevor Sie die Eingabetaste drücken. In dieser Übung lassen sich
-    Cluster und Rolle nur entfernen, indem Sie den Schritt rückgängig machen.
+    Cluster und Rolle nur entfernen, indem Sie den Schritt rückgängig machen (sofern verfügbar) oder das Level
+    neu starten.
   - >-
     Tools: Wählen Sie den Bildschirm eines Servers, um PowerShell zu verwenden. Die Tabulatortaste
     vervollständigt Namen, und `Get-Help` erklärt jedes Cmdlet.

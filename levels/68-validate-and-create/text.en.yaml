@@ -15,7 +15,7 @@ briefing:
     the file server, and move it to the other node as a test.
   - >-
     Advice: Check each name and address before you press Enter. In this lab, you can remove a cluster or role
-    only by undoing the step.
+    only by undoing the step, if Undo is available, or by restarting the level.
   - >-
     Tools: Select a server’s screen to use PowerShell. The Tab key completes names, and `Get-Help` explains
     each cmdlet.

@@ -11,8 +11,8 @@ briefing:
     that provides a third vote instead.
   - >-
     Task: Run `Get-ClusterNode | ft Name,State,NodeWeight,DynamicWeight`, and predict which crash will stop
-    the cluster. Watch both crashes, which do not count against you. Then add a witness before a server fails
-    in earnest.
+    the cluster. Watch both crashes, which do not count against you. Then add a witness before a real failure
+    occurs.
   - >-
     Tools: Select a server’s screen to use PowerShell. The Tab key completes names, and `Get-Help` explains
     each cmdlet.

@@ -13,7 +13,7 @@ briefing:
   - >-
     Advice: Last night, the security team reviewed share permissions and rotated the storage keys. The
     operations team retired unused equipment and serviced the storage array. Investigate in PowerShell and in
-    the rack. For permissions or failed hardware, you can call a technician from the pager.
+    the rack. For permissions or failed hardware, you can call a technician.
 plan:
   - { label: Witness share, value: '\\MGMT1\witness (10.1.0.15)' }
   - { label: Azure storage account, value: 'corpwitness, current access key Key-Two' }

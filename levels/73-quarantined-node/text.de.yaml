@@ -15,7 +15,7 @@ briefing:
     Hinweis: Die Knoten tauschen jede Sekunde ein Taktsignal aus. Bleiben auf allen Netzwerken zu viele aus,
     wird der Knoten entfernt. Ein sporadischer Fehler kann einem einzelnen Test entgehen. Beobachten Sie das
     Rack daher einige Minuten und wiederholen Sie Ihre Tests in PowerShell. Bei defekter Hardware können Sie
-    über den Pager einen Techniker rufen.
+    einen Techniker rufen.
 plan:
   - { label: Öffentliches Netzwerk, value: 'NIC1 an LAN-SW1: 10.1.0.21 (NODE1), 10.1.0.22 (NODE2)' }
   - { label: Privates Netzwerk, value: 'NIC2 an LAN-SW2: 192.168.10.1 (NODE1), 192.168.10.2 (NODE2)' }

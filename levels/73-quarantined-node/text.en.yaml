@@ -13,7 +13,7 @@ briefing:
   - >-
     Advice: The nodes exchange a heartbeat every second, and remove a node that misses too many on all
     networks. An intermittent fault can pass a single test, so watch the rack for a few minutes and repeat
-    your tests in PowerShell. For failed hardware, you can call a technician from the pager.
+    your tests in PowerShell. For failed hardware, you can call a technician.
 plan:
   - { label: Public network, value: 'NIC1 to LAN-SW1: 10.1.0.21 (NODE1), 10.1.0.22 (NODE2)' }
   - { label: Private network, value: 'NIC2 to LAN-SW2: 192.168.10.1 (NODE1), 192.168.10.2 (NODE2)' }
@@ -26,7 +26,7 @@ objectives:
     hints:
       - >-
         `Get-ClusterNode | ft Name,State,StatusInformation` shows the quarantine, but that is only a symptom.
-        What could stop the heartbeats on both networks at once?
+        What could stop the heartbeats on both networks simultaneously?
       - >-
         Compare the cables of NODE2 and the output of `Get-Cluster | fl *` with “Names and addresses”. Use
         `ping` on both of its addresses, and repeat the test a few minutes later. `Test-Cluster` also checks

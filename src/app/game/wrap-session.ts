@@ -1,4 +1,4 @@
-import { type Command, type CommandResult, rejectedResult } from '#domain';
+import { type CommandResult, rejectedResult } from '#domain';
 import type { Session } from '#session';
 
 /** Returns a view of a session in which some methods are replaced. The session itself is unchanged. */
@@ -28,5 +28,4 @@ export function wrapSession(session: Session, overrides: Partial<Session>): Sess
 }
 
 /** Rejects a command from an instructor who does not control the desk. */
-export const rejectObserver = ({ type }: Command): CommandResult =>
-  rejectedResult('command.notAllowed', { actor: 'instructor', command: type });
+export const rejectObserver = (): CommandResult => rejectedResult('command.readOnly');

@@ -578,6 +578,7 @@ export const reasonCodes = [
   'run.ended',
   'command.malformed',
   'command.notAllowed',
+  'command.readOnly',
 ] as const;
 
 export type ReasonCode = (typeof reasonCodes)[number];

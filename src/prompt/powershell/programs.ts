@@ -54,8 +54,8 @@ const alternatives: readonly (readonly [RegExp, string])[] = [
 /** Real cmdlets that no simulated command replaces. */
 const omittedCmdlets = [
   /^[gs]et-cluster(parameter|ownernode|resourcedependency)$/,
-  /^(add|remove|stop)-cluster(group|resource|node)$/,
-  /^(remove-cluster|add-clusterdisk|get-clustersharedvolume|new-smbshare)$/,
+  /^(add|stop)-cluster(group|resource)$/,
+  /^(get-clustersharedvolume|new-smbshare)$/,
   /^((sort|measure|foreach)-object|invoke-command|enter-pssession)$/,
 ];
 
@@ -72,6 +72,8 @@ export function explainUnknownCommand(typed: string): StatementError {
   const name = toProgramName(typed);
   if (/^(import-module|(add|get|install)-windowsfeature)$/.test(name))
     return createError('preinstalled', {}, EXIT_COMMAND_NOT_FOUND);
+  if (/^(remove-cluster(group|resource|node)?|add-cluster(disk|node))$/.test(name))
+    return createError('omittedCorrection', {}, EXIT_COMMAND_NOT_FOUND);
   if (omittedCmdlets.some((pattern) => pattern.test(name)))
     return createError('omittedCmdlet', {}, EXIT_COMMAND_NOT_FOUND);
   const [, alternative] = alternatives.find(([pattern]) => pattern.test(name)) ?? [];

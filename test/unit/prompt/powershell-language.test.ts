@@ -43,6 +43,7 @@ test.each([
   ['Get-ClusterNetwork', 'not simulated. Use this instead: Test-Cluster'],
   ['Get-ClusterResource | Get-ClusterParameter', 'no lab requires it'],
   ['Stop-ClusterGroup FS1', 'no lab requires it'],
+  ['Remove-Cluster', 'restart the level'],
   ['Get-ClustreNode', 'misspelled'],
   ['cluster.exe node', 'not available'],
   ['Get-Cluster | eseutil', 'not available'],

@@ -65,7 +65,7 @@ export function createWatchRequest(
         ...(log.seat.settings.year && { limits: getPermissions('year') }),
         createPacer: () => pausedPacer,
         submit(command: Command) {
-          if (control.status.get() !== 'have') return rejectObserver(command);
+          if (control.status.get() !== 'have') return rejectObserver();
           const result = session.query(command);
           if (result.ok) void sendCommand({ do: command });
           return result;
