@@ -28,6 +28,8 @@ export interface GenerationRules {
   readonly cachesNameCredentials: boolean;
   /** Whether a failed node's interfaces are reported as network faults until a regroup removes it (W-5, W-6). */
   readonly diagnosesFailedNodes: boolean;
+  /** Whether a started Cluster service keeps trying to join until someone stops it (WS-78). */
+  readonly keepsTryingToJoin: boolean;
   /** Whether a restarted Cluster service can rejoin only after the other nodes have detected its failure (WS-71). */
   readonly rejoinsAfterDetection: boolean;
   /** Whether the Cluster service has the start switches that repair a quorum resource, such as `/resetquorumlog`. */
@@ -56,6 +58,7 @@ const rulesByGeneration: Readonly<Record<Generation, GenerationRules>> = {
     hasServiceAccount: true,
     cachesNameCredentials: false,
     diagnosesFailedNodes: true,
+    keepsTryingToJoin: false,
     rejoinsAfterDetection: false,
     hasQuorumRepairSwitches: true,
     resourceDefaults: { restartThreshold: 3, retryPeriodMs: null }, // R-40, R-42
@@ -78,6 +81,7 @@ const rulesByGeneration: Readonly<Record<Generation, GenerationRules>> = {
     hasServiceAccount: false,
     cachesNameCredentials: true,
     diagnosesFailedNodes: false, // [SIM]
+    keepsTryingToJoin: true,
     rejoinsAfterDetection: true,
     hasQuorumRepairSwitches: false,
     resourceDefaults: { restartThreshold: 1, retryPeriodMs: hours(1) }, // WS-63

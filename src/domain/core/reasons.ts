@@ -562,6 +562,7 @@ export const reasonCodes = [
   'quorum.needsNode',
   'quorum.lastVote',
   'quorum.regrouping',
+  'quorum.undecided',
   'quorum.forceNotNeeded',
   'quorum.runningElsewhere',
   'node.quarantined',

@@ -1,6 +1,10 @@
 import { z } from 'zod/mini';
 import { checkNodeIsMember } from '../../cluster/commands/cluster-checks.ts';
-import { canExchangeHeartbeats, listOperationalMemberIds } from '../../cluster/connectivity.ts';
+import {
+  canExchangeHeartbeats,
+  hasUnreachableMembers,
+  listOperationalMemberIds,
+} from '../../cluster/connectivity.ts';
 import { getDynamicQuorum, isQuarantined } from '../../cluster/dynamic-quorum/state.ts';
 import { listClusterNodes } from '../../cluster/members.ts';
 import { canFindSponsor } from '../../cluster/membership/start-failures.ts';
@@ -25,7 +29,10 @@ export interface StartClusterNode {
 function checkCanForce(world: World, { id, name }: ComputerNode): CheckResult {
   const isReachable = isRunningAsClusterMember(world, id) || canFindSponsor(world, id);
   const reason = isReachable ? 'quorum.forceNotNeeded' : 'quorum.runningElsewhere';
-  return rejectIf(listOperationalMemberIds(world).length > 0, reason, { node: name });
+  return (
+    rejectIf(isReachable && hasUnreachableMembers(world), 'quorum.undecided') ??
+    rejectIf(listOperationalMemberIds(world).length > 0, reason, { node: name })
+  );
 }
 
 const findSite = (world: World, { device }: ComputerNode): string | undefined =>
@@ -73,10 +80,12 @@ export const startClusterNode: CommandSpec<StartClusterNode> = {
     const isOutdated = getDynamicQuorum(world).outdatedNodes.includes(forced.id);
     return isOutdated ? { rule: 'outdatedQuorum', subject: forced.name } : null;
   },
-  unsafeAttempt: (world, { node }, reason) =>
-    reason === 'quorum.runningElsewhere'
-      ? { rule: 'splitBrain', subject: getNodeByName(world, node).name }
-      : null,
+  unsafeAttempt(world, { node }, reason) {
+    const risksSplitBrain =
+      reason === 'quorum.runningElsewhere' ||
+      (reason === 'quorum.undecided' && isOtherSiteRunning(world, getNodeByName(world, node)));
+    return risksSplitBrain ? { rule: 'splitBrain', subject: getNodeByName(world, node).name } : null;
+  },
   execute(tx, command) {
     const { id } = getNodeByName(tx.world, command.node);
     if (isRunningAsClusterMember(tx.world, id)) return;

@@ -1,5 +1,5 @@
 import { checkNodeIsMember } from '../../cluster/commands/cluster-checks.ts';
-import { listOperationalMemberIds } from '../../cluster/connectivity.ts';
+import { hasUnreachableMembers, listOperationalMemberIds } from '../../cluster/connectivity.ts';
 import { getVoteInputs, keepsQuorum } from '../../cluster/dynamic-quorum/majority.ts';
 import { chartStatePath, clusterServiceChartId } from '../../core/charts.ts';
 import { rejectIf, runChecks, singleNameCommandSchema } from '../../core/checks.ts';
@@ -32,7 +32,12 @@ export const stopClusterNode: CommandSpec<StopClusterNode> = {
     runChecks([
       () => checkNodeIsMember(world, node),
       () => checkNodeRunning(world, node),
-      () => rejectIf(wouldLoseQuorum(world, getNodeByName(world, node).id), 'quorum.needsNode', { node }),
+      () =>
+        rejectIf(
+          wouldLoseQuorum(world, getNodeByName(world, node).id),
+          hasUnreachableMembers(world) ? 'quorum.undecided' : 'quorum.needsNode',
+          { node },
+        ),
     ]),
   execute: (tx, { node }) =>
     tx.ask(clusterServiceChartId(getNodeByName(tx.world, node).id), { type: 'STOP' }),

@@ -2,6 +2,7 @@ import { isNodeOperational } from '../../cluster/connectivity.ts';
 import { listClusterNodes } from '../../cluster/members.ts';
 import { findForceQuorumValue } from '../../cluster/membership/forced-quorum.ts';
 import { chartStatePath, clusterServiceChartId } from '../../core/charts.ts';
+import { getGenerationRules } from '../../core/generation.ts';
 import { findNodeByName } from '../../core/tables.ts';
 import type { World } from '../../core/world.ts';
 import { listNonOrphanedEvss } from '../../exchange/exchange-resources.ts';
@@ -32,6 +33,18 @@ export const listMemberNamesWhere = (
 const listUnavailableNodes = (world: World): readonly string[] =>
   listMemberNamesWhere(world, ({ id }) => !isNodeOperational(world, id) || isNodeChangingState(world, id));
 
+/** Omits the nodes that will rejoin without help. Whoever stops such a node is the reason that it stays down. */
+function listNodesThatMayStayStopped(world: World): readonly string[] {
+  const rejoining = listMemberNamesWhere(
+    world,
+    ({ id }) =>
+      getGenerationRules(world).keepsTryingToJoin &&
+      isWindowsRunning(world, id) &&
+      !['stopping', 'stopped'].includes(chartStatePath(world, clusterServiceChartId(id))),
+  );
+  return listUnavailableNodes(world).filter((node) => !rejoining.includes(node));
+}
+
 /** The node is paused, so groups cannot fail over to it. It stays paused while it is down (N-9, P-20). */
 export const nodePausedWeakness: FixableWeaknessSpec = {
   standing: (world) => listMemberNamesWhere(world, ({ paused }) => paused),
@@ -42,7 +55,7 @@ export const nodePausedWeakness: FixableWeaknessSpec = {
 export const nodeOffWeakness: FixableWeaknessSpec = {
   standing: (world) =>
     listMemberNamesWhere(world, ({ device }) => !isDeviceOn(world, device) && hasPower(world, device)),
-  suspects: listUnavailableNodes,
+  suspects: listNodesThatMayStayStopped,
   remedy: (world, node) => {
     const device = world.entities.device[findNodeByName(world, node)?.device ?? 'dev:'];
     return device === undefined ? [] : [{ type: 'pressPowerButton', device: device.name }];
@@ -57,7 +70,7 @@ export const serviceStoppedWeakness: FixableWeaknessSpec = {
       ({ id }) =>
         isWindowsRunning(world, id) && chartStatePath(world, clusterServiceChartId(id)) === 'stopped',
     ),
-  suspects: listUnavailableNodes,
+  suspects: listNodesThatMayStayStopped,
   remedy: (_world, node) => [{ type: 'startClusterService', node }],
 };
 
