@@ -1,4 +1,4 @@
-import type { CommandResult, World } from '#domain';
+import type { CommandResult, DomainEvent, World } from '#domain';
 import {
   type CommandLinePlan,
   commandShell,
@@ -46,6 +46,8 @@ export interface PendingCommand {
   /** The simulated time in ms at which the wait times out, or null for no timeout. */
   readonly untilMs: number | null;
   readonly rest: readonly string[];
+  /** The latest event when the wait began. Undoing the command removes it from the world. */
+  readonly lastEvent: DomainEvent | undefined;
 }
 
 /** The terminal's state after running a command. */
@@ -144,7 +146,11 @@ function runChain(
     const { waitFor } = run;
     if (waitFor !== null && results.every(({ ok }) => ok) && !waitFor.done(world)) {
       const untilMs = waitFor.timeoutMs === null ? null : world.now + waitFor.timeoutMs;
-      return { terminal: next, waiting: { run, results, untilMs, rest }, isOver: false };
+      return {
+        terminal: next,
+        waiting: { run, results, untilMs, rest, lastEvent: world.events.at(-1) },
+        isOver: false,
+      };
     }
     next = finish(next, run, results, world);
   }
@@ -161,11 +167,24 @@ function finish(
   return { ...print(terminal, output), place };
 }
 
-/** Whether the command has completed, its wait has timed out or the level has ended. */
-export function isWaitOver({ run, untilMs }: PendingCommand, world: World): boolean {
+function isUndone({ lastEvent }: PendingCommand, { events }: World): boolean {
+  const found = lastEvent && events[lastEvent.id - 1];
+  return found?.type !== lastEvent?.type || found?.at !== lastEvent?.at;
+}
+
+/** Whether the command has completed or been undone, its wait has timed out, or the level has ended. */
+export function isWaitOver(waiting: PendingCommand, world: World): boolean {
+  const { run, untilMs } = waiting;
+  if (isUndone(waiting, world)) return true;
   if (run.waitFor?.done(world) !== false || world.goal.outcome !== 'running') return true;
   return untilMs !== null && world.now >= untilMs;
 }
+
+const abandonWait = (terminal: TerminalState): TerminalResult => ({
+  terminal: print(terminal, [{ kind: 'raw', text: '^C' }]),
+  waiting: null,
+  isOver: false,
+});
 
 /** Prints the result of a finished wait and runs the rest of its line and any queued lines. */
 export function completePendingCommand(
@@ -174,6 +193,7 @@ export function completePendingCommand(
   waiting: PendingCommand,
 ): TerminalResult {
   const { world } = session.frame();
+  if (isUndone(waiting, world)) return abandonWait(terminal);
   const ended = finish(terminal, waiting.run, waiting.results, world);
   const result = runChain(session, ended, waiting.run.next(world, ended.place), waiting.rest);
   return result.waiting !== null || result.isOver
@@ -192,5 +212,5 @@ export function interruptWait(
   const interrupted = isStopped
     ? finish(terminal, run, results, session.frame().world)
     : { ...terminal, place: run.place };
-  return { terminal: print(interrupted, [{ kind: 'raw', text: '^C' }]), waiting: null, isOver: false };
+  return abandonWait(interrupted);
 }
