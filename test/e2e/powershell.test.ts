@@ -4,7 +4,7 @@ import { startVariant } from '../support/level-variants.ts';
 import { DesktopDriver } from '../support/screens/desktop-driver.ts';
 import { exportRun, importRun } from '../support/screens/game-page.ts';
 import { findScreenProblems } from '../support/screens/screen-problems.ts';
-import { sharedDesktopPage } from '../support/screens/shared-page.ts';
+import { sharedDesktopPage, sharedGamePage } from '../support/screens/shared-page.ts';
 
 it('a Server Core node opens in PowerShell, which completes, waits for and pins a cmdlet', async () => {
   const page = await sharedDesktopPage();
@@ -63,5 +63,20 @@ it('selecting a node focuses its command line, and Shift+Tab returns to the scre
   await waitForFocus('NODE2');
   await page.keyboard.type('ipconfig\n');
   await page.getByText('IPv4 Address').first().waitFor();
+  expect(pageProblems(page)).toEqual([]);
+});
+
+it('the coach leads to the command line, and Undo releases a waiting cmdlet', async () => {
+  const page = await sharedGamePage();
+  await importRun(page, startVariant('70-patch-with-a-drain'));
+  await page.getByRole('button', { name: 'Yes, show me' }).click();
+  await page.locator('.coach-bubble').getByRole('button', { name: 'Show me' }).click();
+  const input = page.getByLabel('Command line on NODE2');
+  await input.blur();
+  await page.keyboard.press('F9');
+  await page.keyboard.type('Test-Cluster NODE1, NODE2\n');
+  await page.getByRole('progressbar', { name: 'Program progress' }).waitFor();
+  await page.getByRole('button', { name: /^Undo/ }).click();
+  await expect.poll(() => input.isEditable()).toBe(true);
   expect(pageProblems(page)).toEqual([]);
 });

@@ -8,6 +8,7 @@ import { listPagerMessages } from '../../src/app/game/pager/pager-messages.ts';
 import { getPagerOptions } from '../../src/app/game/pager/pager-options.ts';
 import { recommendPagesForRun } from '../../src/app/handbook/recommended-pages.ts';
 import { findGlossaryTerms } from '../../src/app/shell/glossary/find-terms.ts';
+import coachText from '../../src/i18n/locales/en/coach.json' with { type: 'json' };
 import handbookText from '../../src/i18n/locales/en/handbook.json' with { type: 'json' };
 import sandboxText from '../../src/i18n/locales/en/sandbox.json' with { type: 'json' };
 import { currentLabIds, findForeignTerms } from '../support/current-labs.ts';
@@ -59,6 +60,11 @@ it.each(['en', 'de'] as const)(
     expect(findForeignTerms([...lines, ...tooltips])).toEqual([]);
   },
 );
+
+it('the coach mentions no other product while the trainee waits', () => {
+  const { installExchange: _, ...waits } = coachText.wait;
+  expect(findForeignTerms(listStrings(waits))).toEqual([]);
+});
 
 it.each(currentLabIds)('the faults and handbook pages that %s offers mention no other product', (id) => {
   const session = createSession({ level: getBuiltInLevel(id), seed: 1 });

@@ -44,18 +44,34 @@ function finish(session: Session, steps: readonly TypedStep[]) {
   return { ...session.report(), mistakes, needless: findNeedlessChanges(session, mistakes) };
 }
 
+function followCoach(session: Session): void {
+  for (let turn = 0; turn < 200 && session.frame().world.goal.outcome === 'running'; turn++) {
+    const step = getNextSolutionStep(session);
+    if (step.kind === 'give') {
+      const typed = findPowerShellStep(session.frame().world, step.command);
+      playTyped(session, [typed === null ? step.command : `${typed.node}> ${typed.line}`]);
+    }
+    playTyped(session, [0.5]);
+  }
+}
+
+it.each<[string, readonly TypedStep[]]>([
+  ['draining the active node', ['Suspend-ClusterNode NODE1 -Drain -Wait']],
+  ['updating the active node', patchBoth('-Drain -Wait').slice(0, 4)],
+  ['installing without a drain', ['NODE1> wusa C:\\Updates\\KB5099001.msu /quiet /norestart']],
+  ['pausing both nodes', ['Suspend-ClusterNode NODE1, NODE2']],
+])('the coach leads to gold after %s first', (_, steps) => {
+  const session = startVariant(PATCH);
+  playTyped(session, steps);
+  followCoach(session);
+  expect(session.report()).toMatchObject({ outcome: 'won', medal: 'gold' });
+});
+
 it.each(['68-validate-and-create', '69-two-nodes-and-a-witness', PATCH])(
   'typing the lines of the coach earns gold in %s',
   (id) => {
     const session = startVariant(id);
-    for (let turn = 0; turn < 200 && session.frame().world.goal.outcome === 'running'; turn++) {
-      const step = getNextSolutionStep(session);
-      if (step.kind === 'give') {
-        const typed = findPowerShellStep(session.frame().world, step.command);
-        playTyped(session, [typed === null ? step.command : `${typed.node}> ${typed.line}`]);
-      }
-      playTyped(session, [0.5]);
-    }
+    followCoach(session);
     expect(session.report()).toMatchObject({ outcome: 'won', medal: 'gold' });
   },
 );
@@ -239,7 +255,7 @@ it('the texts of a lost site hold before the outage, and if the trainee prevents
   expect(Object.values(text.twists ?? {}).join()).not.toMatch(/majority|could not|kept running/);
   expect(withoutPendingFixes(text, ['switch']).objectives['restore']?.hints[2]?.slice(0, 2)).toEqual([
     expect.stringContaining('let the clock run'),
-    expect.stringContaining('does not restore access'),
+    expect.stringContaining('Restore access first'),
   ]);
 });
 
@@ -276,4 +292,37 @@ it('the first briefing does not link a cluster to the term for a resource group'
 it('the incident report offers FS1 once, and no service account', () => {
   const names = listIncidentComponents(startVariant(WITNESS).frame().world).map(({ name }) => name);
   expect(names.filter((name) => name === 'FS1' || name === 'service-account')).toEqual(['FS1']);
+});
+
+describe('while a site is unreachable', () => {
+  const repair = [connect('LAN-SW1/16', 'LAN-SW2/16'), 5, 'NODE1> Resume-ClusterNode NODE4'];
+
+  it.each<[number, Command, string]>([
+    [0.6, { type: 'stopClusterNode', node: 'NODE3' }, 'serviceStopped'],
+    [3, { type: 'stopClusterNode', node: 'NODE3' }, 'serviceStopped'],
+    [3, { type: 'shutDownComputer', node: 'NODE3' }, 'nodeOff'],
+  ])(
+    'a waiting node that the trainee stops after %s minutes must be started again',
+    (wait, stop, weakness) => {
+      expect(finish(startVariant(SITE, 'link', 'paused'), [wait, stop, ...repair])).toMatchObject({
+        medal: 'silver',
+        assessment: { weaknesses: [{ weakness, subject: 'NODE3' }] },
+      });
+    },
+  );
+
+  it.each([
+    ['link', [{ rule: 'splitBrain' }]],
+    ['witness-lost', []],
+  ])(
+    'forcing quorum before the failure is detected is unsafe only if the site has power (%s)',
+    (variant, unsafeActs) => {
+      const session = startVariant(SITE, variant);
+      playTyped(session, [0.2]);
+      expect(session.submit({ type: 'startClusterNode', node: 'NODE3', mode: 'forceQuorum' })).toMatchObject({
+        reason: 'quorum.undecided',
+      });
+      expect(finish(session, []).assessment).toMatchObject({ unsafeActs });
+    },
+  );
 });

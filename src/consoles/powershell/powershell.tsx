@@ -16,6 +16,7 @@ export function PowerShell(props: ConsoleProps): ReactNode {
   return (
     <section
       className="powershell"
+      data-node={props.node}
       aria-labelledby={titleId}
       onKeyDown={({ key }) => key === 'F1' && showHelp()}
     >

@@ -24,7 +24,7 @@ import {
   pointAtRemoval,
 } from './point-at-repair.ts';
 import { pointAtPause, pointAtTime } from './point-at-time.ts';
-import { pointInConsole } from './point-in-console.ts';
+import { pointAtShell, pointInConsole } from './point-in-console.ts';
 import { pointAtCable, pointAtPlug, pointAtPowerButton, type RoomGuidanceContext } from './point-in-room.ts';
 import { getSoloGuidance } from './solo-guidance.ts';
 import { describeTask } from './task-text.ts';
@@ -135,6 +135,6 @@ function pointAtCommand(context: RoomGuidanceContext, command: Command): Guidanc
       return device ? pointAtPowerButton(context, device.name, 'press') : null;
     }
     default:
-      return pointInConsole(world, command);
+      return pointAtShell(world, command) ?? pointInConsole(world, command);
   }
 }

@@ -11,6 +11,7 @@ import {
 import { hasUnresolvedPlaceholders, resolvePlaceholders, type Session } from '#session';
 import { findPendingOperation, hardwareWaits, type PendingOperation } from './pending-operation.ts';
 import { isLunAwaitingDrive, listRepairCorrections } from './repair-corrections.ts';
+import { adaptRollingUpdate } from './rolling-update.ts';
 import { hasMisplacedCable, isStepComplete, listOpenSteps } from './step-completion.ts';
 
 /** The trainee's next action. */
@@ -59,7 +60,8 @@ export function getNextSolutionStep(session: Session): NextSolutionStep {
   if (isLunAwaitingDrive(world) || pending?.kind === 'colleague' || pending?.kind === 'validateCluster')
     return { kind: 'wait', pending };
   const isClusterBusy = pending !== null && !hardwareWaits.some((kind) => kind === pending.kind);
-  for (const command of [...listOpenFixSteps(session), ...listOpenSteps(world, commands, issued)]) {
+  const open = adaptRollingUpdate(world, commands, listOpenSteps(world, commands, issued));
+  for (const command of [...listOpenFixSteps(session), ...open]) {
     if (isClusterBusy && NEEDS_IDLE_CLUSTER.includes(command.type)) break;
     if (command.type === 'connectCable' && hasMisplacedCable(world, command.from, solution))
       return {

@@ -21,6 +21,7 @@ import {
   textGuidance,
 } from './guidance.ts';
 import { explainField, pointAtField } from './point-at-field.ts';
+import { findPowerShellStep } from './powershell-steps.ts';
 
 /** Points at the next console control for a command, or returns null if the command has no console path. */
 export function pointInConsole(world: World, command: Command): Guidance | null {
@@ -48,6 +49,16 @@ export function pointInConsole(world: World, command: Command): Guidance | null 
   if (isBehind && task?.getAttribute('aria-pressed') === 'false')
     return summarized(pointAtControl(task), { what: t('coach:summary.activate', { title }) });
   return inDialog(window, path) ?? summarized(inWindow(window, path), summarizeMenu(path));
+}
+
+/** Points at the PowerShell command line for a command, or at the control that opens that server's screen. */
+export function pointAtShell(world: World, command: Command): Guidance | null {
+  const step = findPowerShellStep(world, command);
+  if (step === null) return null;
+  const what = t('coach:runLine', { ...step });
+  const input = findUsableElement(`.powershell[data-node="${CSS.escape(step.node)}"] input`);
+  if (input !== null) return { what, boxes: [elementBounds(input)], element: input };
+  return { ...(pointAtScreen(step.node) ?? textGuidance(what)), what };
 }
 
 /** Adds a default summary. If the control was not found, the summary is the only instruction. */

@@ -191,7 +191,6 @@ const identifyingFields: { readonly [T in CommandType]?: keyof CommandOf<T> } = 
   joinDomain: 'node',
   restartComputer: 'node',
   drainNode: 'node',
-  installUpdate: 'node',
   resumeClusterNode: 'node',
   backUpNode: 'node',
   writeRecoveryFloppy: 'node',

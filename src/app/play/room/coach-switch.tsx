@@ -3,7 +3,7 @@ import { useTranslation } from 'react-i18next';
 import { isCase, isChallenge } from '#session';
 import type { Game } from '../../game/game.ts';
 import { useSettings } from '../../platform/services.ts';
-import { createStore, useStore } from '../../platform/store/external-store.ts';
+import { createStore, type Store, useStore } from '../../platform/store/external-store.ts';
 import { readSessionValue, writeSessionValue } from '../../platform/store/session-value.ts';
 import { ActionButton } from '../../shell/controls/button.tsx';
 import { ErrorBoundary } from '../../shell/error-boundary.tsx';
@@ -14,22 +14,24 @@ import type { PlayScreenPaneId } from '../rack-room/view.ts';
 const Coach = lazyWithTexts(async () => (await import('../coach/coach.tsx')).Coach, 'coach');
 const CaseCoach = lazyWithTexts(async () => (await import('../coach/case-coach.tsx')).CaseCoach, 'coach');
 
-const REQUEST_KEY = 'coach-request';
+const requestByGame = new WeakMap<Game, Store<boolean | null>>();
 
-/** The trainee's answer for one run. It survives a reload, but does not carry over to other runs. */
-const request = createStore(
-  readSessionValue(REQUEST_KEY) as { readonly run: string; readonly isOn: boolean } | null,
-);
+/** Returns the trainee's answer for a run. It survives a reload, but does not carry over to another level or seed. */
+function getRequestStore(game: Game): Store<boolean | null> {
+  const known = requestByGame.get(game);
+  if (known !== undefined) return known;
+  const key = `coach:${game.mode}:${game.key}:${game.session.seed}`;
+  const saved = readSessionValue(key);
+  const store = createStore(typeof saved === 'boolean' ? saved : null);
+  store.subscribe(() => writeSessionValue(key, store.get()));
+  requestByGame.set(game, store);
+  return store;
+}
 
 /** Returns whether the trainee wants the coach in this run, or null if they have not said so, and a setter. */
-function useRequest({ mode, key, session }: Game) {
-  const stored = useStore(request);
-  const run = `${mode} ${key} ${session.seed}`;
-  const setRequest = (isOn: boolean) => {
-    request.set({ run, isOn });
-    writeSessionValue(REQUEST_KEY, request.get());
-  };
-  return [stored?.run === run ? stored.isOn : null, setRequest] as const;
+function useRequest(game: Game) {
+  const store = getRequestStore(game);
+  return [useStore(store), store.set] as const;
 }
 
 /**

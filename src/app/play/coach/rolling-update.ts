@@ -1,0 +1,52 @@
+import type { Command, CommandType, ComputerNode, World } from '#domain';
+import { listClusterNodes, rows } from '#domain/selectors';
+
+const UPDATE_COMMANDS: readonly CommandType[] = [
+  'drainNode',
+  'installUpdate',
+  'restartComputer',
+  'resumeClusterNode',
+];
+
+const ownsGroups = (world: World, { id }: ComputerNode): boolean =>
+  rows(world, 'group').some(({ owner }) => owner === id);
+
+/** Selects the node on which work has begun or, if there is none, the first that the solution updates. */
+function selectNode(world: World, planned: readonly string[]): ComputerNode | undefined {
+  const open = listClusterNodes(world).filter(({ cumulativeUpdate }) => cumulativeUpdate !== 'installed');
+  return (
+    open.find(({ paused }) => paused) ??
+    open.find(({ cumulativeUpdate }) => cumulativeUpdate === 'pendingRestart') ??
+    open.find(({ name }) => planned.includes(name)) ??
+    open[0]
+  );
+}
+
+/** Returns the next safe step of a rolling update (WS-56), or none if all nodes are updated and resumed. */
+function listNextStep(world: World, planned: readonly string[]): readonly Command[] {
+  const next = selectNode(world, planned);
+  const paused = listClusterNodes(world).find((node) => node.paused && node !== next);
+  if (paused !== undefined) return [{ type: 'resumeClusterNode', node: paused.name }];
+  if (next === undefined) return [];
+  const node = next.name;
+  if (!next.paused || ownsGroups(world, next)) return [{ type: 'drainNode', node }];
+  return [{ type: next.cumulativeUpdate === 'pendingRestart' ? 'restartComputer' : 'installUpdate', node }];
+}
+
+/**
+ * Replaces the open steps of a stage's rolling update with the one that the nodes need now. The trainee can
+ * update them in any order, and the solution's order could then restart the only node that is serving users.
+ */
+export function adaptRollingUpdate(
+  world: World,
+  stage: readonly Command[],
+  open: readonly Command[],
+): readonly Command[] {
+  const planned = stage.flatMap((command) => (command.type === 'installUpdate' ? command.node : []));
+  if (planned.length === 0) return open;
+  const first = stage.find(({ type }) => UPDATE_COMMANDS.includes(type));
+  return stage.flatMap((command) => {
+    if (command === first) return listNextStep(world, planned);
+    return open.includes(command) && !UPDATE_COMMANDS.includes(command.type) ? command : [];
+  });
+}
