@@ -35,7 +35,7 @@ objectives:
       - >-
         A link light shows only that a cable reaches a switch. Follow the cable from NIC2 on each node, and
         compare it with “Names and addresses”.
-      - - Unplug the cable from port 4 of LAN-SW1, and connect NIC2 of NODE2 to LAN-SW2.
+      - - Unplug the cable from port 4 of LAN-SW1, and connect NIC2 on NODE2 to LAN-SW2.
         - Run `Test-Cluster -Node NODE1,NODE2`.
   cluster:
     title: Create the cluster FILECLUS

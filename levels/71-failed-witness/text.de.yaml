@@ -44,7 +44,7 @@ twists:
   key: Der Speicherzugriffsschlüssel wurde neu generiert, aber der Cloudzeuge verwendete noch den alten.
   disk: Der Zeugendatenträger, Laufwerk Q, ist im Speichersystem ausgefallen.
   hang: Windows reagierte auf {hit:failure|dem Besitzer von FS1} nicht mehr.
-  power-loss: An {hit:failure|dem Besitzer von FS1} wurden beide Netzkabel gezogen.
+  power-loss: An {hit:failure|dem Besitzer von FS1} wurden beide Stromkabel gezogen.
   service-crash: Auf {hit:failure|dem Besitzer von FS1} ist der Clusterdienst abgestürzt.
   node2-hang: Windows reagierte auf NODE2 nicht mehr.
 causes:
@@ -81,6 +81,7 @@ causes:
     fix:
       - Wählen Sie „Techniker rufen“ und melden Sie den gemeinsamen Datenträger Q als defekt.
       - Führen Sie nach der Reparatur `Start-ClusterResource "Cluster Disk 1"` aus.
+      - Auch ein Freigabe- oder Cloudzeuge stellt die Stimme wieder her. Der Datenträger bleibt dann defekt.
     takeaway: >-
       Ein Zeuge enthält keine Benutzerdaten. Bis zur Reparatur können Sie auf einen Dateifreigabe- oder
       Cloudzeugen wechseln.

@@ -60,7 +60,7 @@ causes:
     question: Which kind of witness does the cluster use, and what does it need in order to come online?
   host-unplugged:
     fix:
-      - Connect NIC1 of MGMT1 to LAN-SW1.
+      - Connect NIC1 on MGMT1 to LAN-SW1.
       - After the repair, run `Start-ClusterResource "File Share Witness"`.
     takeaway: Test the network path to a share before you investigate its permissions.
     question: Which kind of witness does the cluster use, and what does it need in order to come online?
@@ -74,6 +74,7 @@ causes:
     fix:
       - Select “Call a technician”, and report that shared disk Q has failed.
       - After the repair, run `Start-ClusterResource "Cluster Disk 1"`.
+      - Switching to a share or cloud witness also restores the vote, but leaves the disk failed.
     takeaway: >-
       A witness holds no user data. While you wait for a repair, you can switch to a share or cloud witness.
     question: Which kind of witness does the cluster use, and what does it need in order to come online?

@@ -181,19 +181,20 @@ causes:
     kind: cableUnplugged
     otherKinds: [networkPartition]
     fault: outage
-    components: [LAN-SW1, LAN-SW2, Public, Private]
+    components: [LAN-SW2, LAN-SW1, Public, Private]
     fixed: [{ kind: heartbeatPath, network: Public }]
     required: true
     clues:
       - { kind: command, computer: NODE1, line: "Get-ClusterNode | where State -ne Up", shows: NODE3 }
       - { kind: emptyPort, name: LAN-SW2/16 }
+  # Both ends of the link look the same, so the report accepts either switch.
   - id: port
     for: port
     role: root
     kind: hardwareFailure
     otherKinds: [networkPartition]
     fault: outage
-    components: [LAN-SW1, LAN-SW2, Public, Private]
+    components: [LAN-SW2, LAN-SW1, Public, Private]
     fixed: [{ kind: heartbeatPath, network: Public }]
     required: true
     clues:

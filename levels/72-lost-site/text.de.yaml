@@ -73,9 +73,9 @@ twists:
     Jemand hat den Netzstecker von LAN-SW1 gezogen, um eine Pumpe anzuschließen. Die Server in Riverside
     hatten weiterhin Strom, aber kein Netzwerk mehr.
   one-path: Die Handwerker hatten ein Speicherkabel von NODE4 entfernt.
-  same-feed: Die Handwerker hatten beide Netzkabel von NODE4 an PDU-B angeschlossen.
+  same-feed: Die Handwerker hatten beide Stromkabel von NODE4 an PDU-B angeschlossen.
   paused: NODE4 war nach einer Wartung nicht fortgesetzt worden.
-  one-feed: Die Handwerker hatten ein Netzkabel von NODE3 gezogen.
+  one-feed: Die Handwerker hatten ein Stromkabel von NODE3 gezogen.
 causes:
   witness-lost:
     fix:
@@ -147,7 +147,7 @@ causes:
     question: Sind beide Knoten in Hilltop auf einen weiteren Ausfall vorbereitet?
   same-feed:
     fix:
-      - Stecken Sie ein Netzkabel von NODE4 auf UPS-B um.
+      - Stecken Sie ein Stromkabel von NODE4 auf UPS-B um.
     takeaway: Zwei Netzteile schützen nur an getrennten Stromzuführungen vor einem Stromausfall.
     question: Sind beide Knoten in Hilltop auf einen weiteren Ausfall vorbereitet?
   flood-witness-lost:

@@ -62,10 +62,10 @@ twists:
   switch: >-
     Someone unplugged LAN-SW1 to connect a pump. The servers at Riverside still had power, but lost their
     network connections.
-  one-path: The contractors had removed one storage cable of NODE4.
+  one-path: The contractors had removed one of NODE4’s storage cables.
   same-feed: The contractors had connected both power cords of NODE4 to PDU-B.
   paused: NODE4 had not been resumed after maintenance.
-  one-feed: The contractors had unplugged one power cord of NODE3.
+  one-feed: The contractors had unplugged one of NODE3’s power cords.
 causes:
   witness-lost:
     fix:
@@ -118,12 +118,12 @@ causes:
     question: Are both nodes at Hilltop ready for another failure?
   one-path:
     fix:
-      - Connect HBA2 of NODE4 to FC-SW2.
+      - Connect HBA2 on NODE4 to FC-SW2.
     takeaway: A node works normally on one storage path, so check the cabling after any work in the rack.
     question: Are both nodes at Hilltop ready for another failure?
   same-feed:
     fix:
-      - Move one power cord of NODE4 to UPS-B.
+      - Move one of NODE4’s power cords to UPS-B.
     takeaway: Two power supplies protect against a power failure only if they use different feeds.
     question: Are both nodes at Hilltop ready for another failure?
   flood-witness-lost:

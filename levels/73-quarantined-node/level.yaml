@@ -199,7 +199,6 @@ causes:
     required: true
     clues:
       - { kind: sharedFeed, name: NODE2 }
-      - { kind: powerLight, name: NODE2 }
   - id: threshold
     for: threshold
     role: root

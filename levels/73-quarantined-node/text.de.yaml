@@ -51,13 +51,13 @@ objectives:
 twists:
   adapter: NIC1 von NODE2 verlor alle paar Minuten die Verbindung.
   power: >-
-    Beide Netzkabel von NODE2 steckten in PDU-B, die immer wieder aussetzte. Die Nachtschicht schaltete den
+    Beide Stromkabel von NODE2 steckten in PDU-B, die immer wieder aussetzte. Die Nachtschicht schaltete den
     Server jedes Mal wieder ein.
   threshold: >-
     SameSubnetThreshold war auf 3 gesenkt worden. Netzwerkaussetzer von wenigen Sekunden genügten daher, um
     NODE2 zu entfernen.
   hang: Windows reagierte auf {hit:failure|dem Besitzer von FS1} nicht mehr.
-  power-loss: An {hit:failure|dem Besitzer von FS1} wurden beide Netzkabel gezogen.
+  power-loss: An {hit:failure|dem Besitzer von FS1} wurden beide Stromkabel gezogen.
   service-crash: Auf {hit:failure|dem Besitzer von FS1} ist der Clusterdienst abgestürzt.
   no-vote: Ihr Kollege hatte NODE2 die Stimme entzogen.
   no-witness: Ihr Kollege hatte den Zeugen verdächtigt und entfernt.
@@ -84,7 +84,7 @@ causes:
   power:
     fix:
       - >-
-        Stecken Sie die Netzkabel von NODE2 nacheinander auf PDU-A und UPS-A um. Schalten Sie den Server bei
+        Stecken Sie die Stromkabel von NODE2 nacheinander auf PDU-A und UPS-A um. Schalten Sie den Server bei
         Bedarf ein.
       - Führen Sie nach der Reparatur `Start-ClusterNode NODE2 -ClearQuarantine` aus.
     takeaway: >-

@@ -45,7 +45,7 @@ objectives:
       - Check your repair with `Test-Cluster`, which does not interrupt users.
       - Select “Skip ahead” until a node fails and FS1 is online again.
 twists:
-  adapter: NIC1 of NODE2 lost its link every few minutes.
+  adapter: NIC1 on NODE2 lost its link every few minutes.
   power: >-
     Both power cords of NODE2 were connected to PDU-B, which kept cutting out. The night shift turned the
     server on again each time.
@@ -60,7 +60,7 @@ twists:
 causes:
   adapter:
     fix:
-      - Select “Call a technician”, and report that NIC1 of NODE2 has failed.
+      - Select “Call a technician”, and report that NIC1 on NODE2 has failed.
       - After the repair, run `Start-ClusterNode NODE2 -ClearQuarantine`.
     takeaway: >-
       A second network keeps the node in the cluster, but users still depend on its public adapter. If a fault
@@ -69,7 +69,7 @@ causes:
   private-cable:
     summary: The private network cable of NODE2 was missing, so its heartbeats depended on one adapter.
     fix:
-      - Connect NIC2 of NODE2 to LAN-SW2.
+      - Connect NIC2 on NODE2 to LAN-SW2.
     takeaway: >-
       A node is removed only if its heartbeats fail on every network. If you find one broken network, keep
       looking.

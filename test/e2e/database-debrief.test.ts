@@ -26,7 +26,7 @@ it('does not declare mail lost during dial tone', async () => {
     'Mailbox dataincomplete',
   );
   await page.getByRole('heading', { name: 'Missing mail' }).waitFor();
-  await page.getByText('None of your actions began an avoidable outage.').waitFor();
+  await page.getByText('None of your actions caused an avoidable outage.').waitFor();
   await page.getByText('the dismount was not a mistake').waitFor();
   await page.getByRole('rowheader', { name: 'Required for recovery' }).first().waitFor();
   expect(await page.getByText('at the end counts as lost').count()).toBe(0);

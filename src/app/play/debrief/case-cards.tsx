@@ -89,7 +89,12 @@ function CauseItem(props: {
 }) {
   const { finding, world, incident } = props;
   const { t } = useTranslation('debrief');
-  const { id, role, fault, occurredAt } = finding.cause;
+  const { id, role, fault, occurredAt, isRequired } = finding.cause;
+  // A root cause that shares its trigger's fault existed earlier, and that fault only exposed it.
+  const wasLatent =
+    role === 'root' &&
+    fault !== undefined &&
+    world.goal.incident?.causes.some((other) => other.role === 'trigger' && other.fault === fault);
   const gaps = finding.isUnfixed
     ? listFixGaps(world, finding.cause).map((part) => describeMissingPart(part, translate))
     : [];
@@ -98,7 +103,10 @@ function CauseItem(props: {
     role === 'root' ? null : t(`causes.role.${role}`),
     occurredAt === null || (fault === undefined && occurredAt === 0)
       ? t('causes.fromStart')
-      : t('causes.occurred', { time: formatSimulatedClock(world, occurredAt) }),
+      : t(wasLatent ? 'causes.tookEffect' : 'causes.occurred', {
+          time: formatSimulatedClock(world, occurredAt),
+        }),
+    finding.isUnfixed && !isRequired ? t('causes.optional') : null,
   ];
   return (
     <li>
