@@ -18,6 +18,7 @@ checks:
     - { of: device, name: NODE2, has: { interrupted: false } }
     - { of: device, name: ARRAY1, has: { interrupted: false } }
     - { of: group, name: Cluster Group, has: { state: Online, interrupted: false } }
+  redundancy: [{ of: room, has: { newWeaknesses: [] } }]
 solution:
   - { do: { type: removePart, part: NODE2/psu1 } }
   - { wait: 10s, do: { type: installPart, part: NODE2/psu1 } }
@@ -30,6 +31,12 @@ mistakes:
   - id: only-removed
     fails: [repaired]
     steps: [{ do: { type: removePart, part: NODE2/psu1 } }]
+  - id: left-a-cable-unplugged
+    fails: [redundancy]
+    steps:
+      - { do: { type: removePart, part: NODE2/psu1 } }
+      - { wait: 10s, do: { type: installPart, part: NODE2/psu1 } }
+      - { do: { type: disconnectCable, port: NODE1/psu2 } }
 text:
   en:
     title: Replace a failed power supply
@@ -45,6 +52,9 @@ text:
         requirement: Do not interrupt the cluster, its nodes or its storage.
         expected: >-
           Both nodes and the array must have kept running, and the cluster must not have failed over.
+      redundancy:
+        requirement: Keep the existing redundancy.
+        expected: Power feeds, networks and storage paths that were redundant must still be redundant.
     solution:
       - >-
         Check the LEDs at the rear of the nodes, or their System logs. Power supply 1 of NODE2 has failed.
@@ -66,6 +76,9 @@ text:
         requirement: Unterbrechen Sie weder den Cluster noch seine Knoten oder seinen Speicher.
         expected: >-
           Beide Knoten und das Speichersystem müssen durchgehend und ohne Failover gelaufen sein.
+      redundancy:
+        requirement: Erhalten Sie die vorhandene Redundanz.
+        expected: Bisher redundante Einspeisungen, Netzwerke und Speicherpfade müssen weiterhin redundant sein.
     solution:
       - >-
         Prüfen Sie die LEDs auf der Rückseite der Knoten oder die Systemprotokolle. Netzteil 1 von NODE2 ist

@@ -16,6 +16,7 @@ checks:
     - { of: device, name: NODE2, has: { interrupted: false } }
     - { of: device, name: ARRAY1, has: { interrupted: false } }
     - { of: group, name: Cluster Group, has: { state: Online, interrupted: false } }
+  redundancy: [{ of: room, has: { newWeaknesses: [] } }]
 solution:
   - { do: { type: placeDevice, model: server-2u, name: NODE3, rack: A, unit: 15 } }
   - { do: { type: connectCable, cableKind: power, from: NODE3/psu1, to: PDU-A/out7 } }
@@ -48,6 +49,14 @@ mistakes:
       - { do: { type: placeDevice, model: server-2u, name: NODE3, rack: A, unit: 15 } }
       - { do: { type: connectCable, cableKind: power, from: NODE3/psu1, to: PDU-A/out7 } }
       - { do: { type: connectCable, cableKind: power, from: NODE3/psu2, to: PDU-C/out8 } }
+  - id: left-a-cable-unplugged
+    fails: [redundancy]
+    steps:
+      - { do: { type: placeDevice, model: server-2u, name: NODE3, rack: A, unit: 15 } }
+      - { do: { type: connectCable, cableKind: power, from: NODE3/psu1, to: PDU-A/out7 } }
+      - { do: { type: connectCable, cableKind: power, from: NODE3/psu2, to: PDU-C/out8 } }
+      - { do: { type: pressPowerButton, device: NODE3 } }
+      - { do: { type: disconnectCable, port: ARRAY1/psu2 } }
 text:
   en:
     title: Install and power a server
@@ -65,6 +74,9 @@ text:
         requirement: Do not interrupt the cluster, its nodes or its storage.
         expected: >-
           Both nodes and the array must have kept running, and the cluster must not have failed over.
+      redundancy:
+        requirement: Keep the existing redundancy.
+        expected: Power feeds, networks and storage paths that were redundant must still be redundant.
     solution:
       - Open the parts shelf, and install the server as NODE3 at unit 15.
       - >-
@@ -88,6 +100,9 @@ text:
         requirement: Unterbrechen Sie weder den Cluster noch seine Knoten oder seinen Speicher.
         expected: >-
           Beide Knoten und das Speichersystem müssen durchgehend und ohne Failover gelaufen sein.
+      redundancy:
+        requirement: Erhalten Sie die vorhandene Redundanz.
+        expected: Bisher redundante Einspeisungen, Netzwerke und Speicherpfade müssen weiterhin redundant sein.
     solution:
       - >-
         Öffnen Sie das Teileregal, und bauen Sie den Server als NODE3 in Höheneinheit 15 ein.

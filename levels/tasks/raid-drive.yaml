@@ -17,6 +17,7 @@ checks:
     - { of: device, name: ARRAY1, has: { interrupted: false } }
     - { of: group, name: Cluster Group, has: { state: Online, interrupted: false } }
     - { of: raidSet, name: "2", has: { interrupted: false } }
+  redundancy: [{ of: room, has: { newWeaknesses: [] } }]
 solution:
   - { do: { type: removePart, part: ARRAY1/bay6 } }
   - { wait: 10s, do: { type: installPart, part: ARRAY1/bay6, sizeGb: 146 } }
@@ -31,6 +32,12 @@ mistakes:
     steps:
       - { do: { type: removePart, part: ARRAY1/bay4 } }
       - { wait: 10s, do: { type: installPart, part: ARRAY1/bay4, sizeGb: 146 } }
+  - id: left-a-cable-unplugged
+    fails: [redundancy]
+    steps:
+      - { do: { type: removePart, part: ARRAY1/bay6 } }
+      - { wait: 10s, do: { type: installPart, part: ARRAY1/bay6, sizeGb: 146 } }
+      - { do: { type: disconnectCable, port: NODE1/hba2 } }
 text:
   en:
     title: Repair a degraded RAID set
@@ -48,6 +55,9 @@ text:
         expected: >-
           Both nodes and the array must have kept running, and the cluster must not have failed over. The RAID
           set must never have failed.
+      redundancy:
+        requirement: Keep the existing redundancy.
+        expected: Power feeds, networks and storage paths that were redundant must still be redundant.
     solution:
       - >-
         Check the LEDs or the System log. The drive in bay 6 has failed. The drive in bay 4 only predicts a
@@ -73,6 +83,9 @@ text:
         expected: >-
           Beide Knoten und das Speichersystem müssen durchgehend und ohne Failover gelaufen sein. Der
           RAID-Verbund darf nie ausgefallen sein.
+      redundancy:
+        requirement: Erhalten Sie die vorhandene Redundanz.
+        expected: Bisher redundante Einspeisungen, Netzwerke und Speicherpfade müssen weiterhin redundant sein.
     solution:
       - >-
         Prüfen Sie die LEDs oder das Systemprotokoll. Das Laufwerk in Schacht 6 ist defekt, das in Schacht 4

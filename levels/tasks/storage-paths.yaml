@@ -22,6 +22,7 @@ checks:
     - { of: device, name: NODE2, has: { interrupted: false } }
     - { of: device, name: ARRAY1, has: { interrupted: false } }
     - { of: group, name: Cluster Group, has: { state: Online, interrupted: false } }
+  redundancy: [{ of: room, has: { newWeaknesses: [] } }]
 solution:
   - { do: { type: disconnectCable, port: ARRAY1/b0 } }
   - { do: { type: connectCable, cableKind: fc, from: ARRAY1/b0, to: FC-SW2/8 } }
@@ -53,6 +54,14 @@ mistakes:
       - { do: { type: connectCable, cableKind: fc, from: NODE1/hba2, to: FC-SW2/1 } }
       - { do: { type: disconnectCable, port: ARRAY1/b0 } }
       - { do: { type: connectCable, cableKind: fc, from: ARRAY1/b0, to: FC-SW2/8 } }
+  - id: left-a-cable-unplugged
+    fails: [redundancy]
+    steps:
+      - { do: { type: disconnectCable, port: ARRAY1/b0 } }
+      - { do: { type: connectCable, cableKind: fc, from: ARRAY1/b0, to: FC-SW2/8 } }
+      - { do: { type: disconnectCable, port: NODE1/hba2 } }
+      - { do: { type: connectCable, cableKind: fc, from: NODE1/hba2, to: FC-SW2/1 } }
+      - { do: { type: disconnectCable, port: NODE2/nic2 } }
 text:
   en:
     title: Cable redundant storage paths
@@ -68,6 +77,9 @@ text:
         requirement: Do not interrupt the cluster, its nodes or its storage.
         expected: >-
           Both nodes and the array must have kept running, and the cluster must not have failed over.
+      redundancy:
+        requirement: Keep the existing redundancy.
+        expected: Power feeds, networks and storage paths that were redundant must still be redundant.
     solution:
       - >-
         Trace the Fibre Channel cables. Both cables of NODE1 and both cables of ARRAY1 lead to FC-SW1.
@@ -88,6 +100,9 @@ text:
         requirement: Unterbrechen Sie weder den Cluster noch seine Knoten oder seinen Speicher.
         expected: >-
           Beide Knoten und das Speichersystem müssen durchgehend und ohne Failover gelaufen sein.
+      redundancy:
+        requirement: Erhalten Sie die vorhandene Redundanz.
+        expected: Bisher redundante Einspeisungen, Netzwerke und Speicherpfade müssen weiterhin redundant sein.
     solution:
       - >-
         Verfolgen Sie die Fibre-Channel-Kabel. Beide Kabel von NODE1 und beide von ARRAY1 führen zu FC-SW1.

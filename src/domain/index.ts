@@ -233,7 +233,11 @@ export { listUnrepairedFaults } from './run/faults/unrepaired-faults.ts';
 export { forecastDowntime, isBackgroundEvent, type LossInterval } from './run/forecast.ts';
 export type { ColleagueAction, DelayedTrigger, FlappingCycle, Objective } from './run/goal.ts';
 export type { IntroducedWeakness } from './run/handover/handover.ts';
-export { listAddedWeaknesses, listIntroducedWeaknesses } from './run/handover/track-weaknesses.ts';
+export {
+  listAddedWeaknesses,
+  listIntroducedWeaknesses,
+  listWeaknessesSince,
+} from './run/handover/track-weaknesses.ts';
 export {
   type CauseKind,
   type CauseRole,

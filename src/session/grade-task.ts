@@ -39,12 +39,12 @@ export function getExamReport(session: Session) {
 }
 
 function holds({ of, name, has }: TaskCondition, world: World, start: World): boolean {
-  const state = describeBySubject[of](world, name);
+  const state = describeBySubject[of](world, name, start);
   if (state === undefined) return false;
   return Object.entries(has).every(([property, matcher]) => {
     const value = state[property];
     invariant(value !== undefined, `${of} has no property "${property}"`);
-    return matches(value, matcher, describeBySubject[of](start, name)?.[property]);
+    return matches(value, matcher, describeBySubject[of](start, name, start)?.[property]);
   });
 }
 

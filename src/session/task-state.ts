@@ -1,12 +1,12 @@
-import type { Device, DomainEvent, World } from '#domain';
+import { type Device, type DomainEvent, listWeaknessesSince, type World } from '#domain';
 import * as select from '#domain/selectors';
 import type { PropertyValue, TaskSubject } from '#levels';
 
 /** The properties of an object that a performance task can check. */
 export type TaskState = Readonly<Record<string, PropertyValue>>;
 
-/** Describes the object with the given name. Returns undefined if it does not exist. */
-type Describe = (world: World, name: string) => TaskState | undefined;
+/** Describes the object with the given name, or returns undefined if it does not exist. The task began at `start`. */
+type Describe = (world: World, name: string, start: World) => TaskState | undefined;
 
 const namesOf = (table: Readonly<Record<string, { readonly name: string }>>, ids: readonly string[]) =>
   ids.map((id) => table[id]?.name ?? '');
@@ -235,6 +235,10 @@ const raidSet: Describe = (world, name) => {
   );
 };
 
+const room: Describe = (world, _name, start) => ({
+  newWeaknesses: listWeaknessesSince(start, world).map(({ weakness }) => weakness),
+});
+
 export const describeBySubject = {
   users,
   cluster,
@@ -251,4 +255,5 @@ export const describeBySubject = {
   nlbPort,
   device,
   raidSet,
+  room,
 } satisfies Record<TaskSubject, Describe>;

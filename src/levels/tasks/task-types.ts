@@ -15,6 +15,7 @@ export const taskSubjects = [
   'nlbPort',
   'device',
   'raidSet',
+  'room',
 ] as const;
 
 export type TaskSubject = (typeof taskSubjects)[number];

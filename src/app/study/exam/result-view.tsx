@@ -204,6 +204,7 @@ function ReviewedLevel(props: Pick<ResultViewProps, 'evidence' | 'partOf'> & { r
     <>
       <h3>{title}</h3>
       <p>{t('result.grade', { grade })}</p>
+      {grade === 0 && evidence.rooms[task.id] === undefined && <p>{t('result.noWork')}</p>}
       <p className="exam-quiet">{t('result.topic', { topic })}</p>
       {isPerformanceTask(task.id) && grade < 100 && (
         <ErrorBoundary name={t('task.solution')}>

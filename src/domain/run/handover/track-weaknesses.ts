@@ -75,18 +75,20 @@ export function settleHandover(tx: Tx): void {
   tx.setGoal({ ...world.goal, handover: { ...handover, origins } });
 }
 
+const isInherited = ({ inherited }: Handover, { weakness, subject }: Weakness): boolean =>
+  inherited.some((old) => old.weakness === weakness && old.subject === subject);
+
 function listTraineeOrigins(world: World): readonly (IntroducedWeakness & { readonly isHidden: boolean })[] {
   const handover = findHandover(world);
   if (handover === undefined) return [];
-  const { allowed, inherited, origins } = handover;
+  const { allowed, origins } = handover;
   const isPossible = (weakness: WeaknessId) =>
     isTraineeCause(handover.cause) ||
     origins.some((one) => one.weakness === weakness && isTraineeCause(one.cause));
   const kinds = weaknessIds.filter((weakness) => !allowed.includes(weakness) && isPossible(weakness));
-  return listOrigins(world, handover, kinds).flatMap(({ cause, ...one }) => {
-    const isInherited = inherited.some((old) => old.weakness === one.weakness && old.subject === one.subject);
-    return isTraineeCause(cause) && !isInherited ? { ...one, seq: cause.seq } : [];
-  });
+  return listOrigins(world, handover, kinds).flatMap(({ cause, ...one }) =>
+    isTraineeCause(cause) && !isInherited(handover, one) ? { ...one, seq: cause.seq } : [],
+  );
 }
 
 /** Lists the weaknesses that the trainee has caused and not fixed, oldest first. */
@@ -111,4 +113,13 @@ export function listAddedWeaknesses(
     .filter((one) => isTraineeCause(one.cause) && !one.isHidden && !handover.allowed.includes(one.weakness))
     .map(({ weakness, subject }) => ({ weakness, subject }))
     .filter((one) => !isAcceptable(world, one));
+}
+
+/** Like `listAddedWeaknesses`, but assumes no renaming, so a repair of one object cannot hide damage to another. */
+export function listWeaknessesSince(before: World, after: World): readonly Weakness[] {
+  const handover = openHandover(before);
+  const world = { ...after, goal: { ...after.goal, handover } };
+  return listOrigins(world, emptyHandover).filter(
+    (one) => !one.isHidden && !isInherited(handover, one) && !isAcceptable(world, one),
+  );
 }

@@ -29,7 +29,7 @@ export function PartsShelfDialog(props: {
     <ModalDialog title={t('room:parts.title')} size="page" onClose={onClose}>
       <div className="parts-scroll">
         <p className="parts-lead">{t('room:parts.lead')}</p>
-        <MissingParts world={world} />
+        {session.level.task === undefined && <MissingParts world={world} />}
         <h3>{t('room:parts.devices')}</h3>
         <ul className="parts-list" aria-label={t('room:parts.devices')}>
           {devices.map((part) => (
