@@ -129,7 +129,8 @@ export function* validateLevelIncrementally(
   // variant, and for challenges, whose medals have fixed limits.
   const attainable = medalOrder.slice(medalOrder.indexOf(state.hasUsers ? 'bronze' : 'silver'));
   const requiredMedals = level.twists === undefined && !isChallenge(level) ? attainable : [];
-  for (const medal of requiredMedals.filter((one) => !state.medals.has(one))) {
+  // The solution must earn gold, and has its own finding if it does not.
+  for (const medal of requiredMedals.filter((one) => one !== 'gold' && !state.medals.has(one))) {
     const wasAttempted = state.missed.has(medal) || state.missed.has(null);
     createReporter(wasAttempted ? state.remarks : state.faults, null)('noMedal', { medal });
   }

@@ -11,13 +11,16 @@ import { useLevelDraft } from './use-level-draft.ts';
 export function ValidationSection() {
   const { t } = useTranslation(['editor', 'app']);
   const { draft, state } = useLevelDraft();
-  const [isValidating, setValidating] = useState(false);
+  const [validatedFiles, setValidatedFiles] = useState<string | null>(null);
+  // Any edit makes the result obsolete.
+  const files = JSON.stringify(state.files);
+  const isValidating = validatedFiles === files;
   const open = () => {
-    setValidating(true);
+    setValidatedFiles(files);
     focusSection('check');
   };
   const close = () => {
-    setValidating(false);
+    setValidatedFiles(null);
     focusSection('check');
   };
   return (
