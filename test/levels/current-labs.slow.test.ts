@@ -326,3 +326,15 @@ describe('while a site is unreachable', () => {
     },
   );
 });
+
+it('waiting for a service that restarts automatically does not count as diagnosis', () => {
+  const session = startVariant(WITNESS, 'key');
+  session.submit(
+    { type: 'injectFault', fault: 'serviceCrash', target: { kind: 'node', node: 'NODE1' } },
+    'instructor',
+  );
+  playTyped(session, [5]);
+  expect(new Set(session.report().causes.map(({ kind }) => kind))).toEqual(
+    new Set(['detection', 'failover']),
+  );
+});

@@ -58,3 +58,9 @@ export const isNodeChangingState = (world: World, node: NodeId): boolean =>
   isServerStarting(world, node) ||
   computerState(world, node) === 'shuttingDown' ||
   chartStatePath(world, clusterServiceChartId(node)) === 'stopping';
+
+/** Whether a Cluster service is about to start without help, so that it may complete a majority (WS-78). */
+export const isAnyServiceReturning = (world: World): boolean =>
+  rows(world, 'node').some(({ id }) =>
+    ['waitingForRestart', 'starting'].includes(chartStatePath(world, clusterServiceChartId(id))),
+  );

@@ -1,5 +1,6 @@
 import { getNlbPhase } from '../balancing/hosts.ts';
 import { hasUnreachableMembers, isNodeOperational } from '../cluster/connectivity.ts';
+import { isWaitingForQuorum } from '../cluster/dynamic-quorum/state.ts';
 import { shouldBeOnline } from '../cluster/groups/persistent-state.ts';
 import { listGroupResources } from '../cluster/resources/resources.ts';
 import { groupState, isRunningAsClusterMember, resourceState } from '../cluster/states.ts';
@@ -11,7 +12,12 @@ import type { World } from '../core/world.ts';
 import { isAnyPartStarting } from '../repair/parts.ts';
 import { isControllerRestarting, listDomainControllers } from '../windows/directory/controllers.ts';
 import { isTechnicianBusy } from './commands/call-technician.ts';
-import { isAnyNodeInTransition, isServerStarting, isServiceRestarting } from './node-transitions.ts';
+import {
+  isAnyNodeInTransition,
+  isAnyServiceReturning,
+  isServerStarting,
+  isServiceRestarting,
+} from './node-transitions.ts';
 import { findService, findServiceGroup, getServiceRules, listScoredServices } from './services/services.ts';
 
 /** Whether all of the server's affected users will be served again when their DNS caches expire (I-23). */
@@ -32,6 +38,7 @@ export function isClusterRecovering(world: World, service: ServiceId): boolean {
   if (getNlbPhase(world) === 'converging' || ((regroup || quorumBusy) && canDetectFailure(world)))
     return true;
   if (!isRunningAsClusterMember(world, group.owner)) {
+    if (isWaitingForQuorum(world, group.owner)) return isAnyServiceReturning(world);
     const awaitsDetection = getGenerationRules(world).rejoinsAfterDetection && hasUnreachableMembers(world);
     return !awaitsDetection && isServiceRestarting(world, group.owner);
   }
