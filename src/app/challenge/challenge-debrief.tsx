@@ -130,7 +130,7 @@ export function ChallengeDebrief({ session, mode, back, classRun }: DebriefViewP
           />
         )}
         {test?.status === 'finished' && <Failures session={session} test={test} />}
-        {isOver && isScored && back === undefined && <ShareResultCard session={session} />}
+        {isOver && isScored && back === undefined && <ShareResultCard session={session} mode={mode} />}
         {isOver && (
           <div className="app-row">
             <ExportRunButton session={session} />

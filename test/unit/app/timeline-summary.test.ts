@@ -126,7 +126,7 @@ describe('faults that an instructor injected', () => {
     };
     const injected = findCostliestInjectedFault(run, run.report);
     expect(listTimelineNotes(analyze(session), { kind: 'searching', share: 0 }, [], injected)[0]?.text).toBe(
-      'Injected: crash',
+      'crash (injected)',
     );
     expect(listUnresolvedProblems(run, [])).toContain('nic');
     expect(listUnresolvedProblems(run, [])).not.toContain('crash');

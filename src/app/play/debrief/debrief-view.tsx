@@ -190,7 +190,7 @@ function LabDebrief(props: DebriefViewProps) {
               </Card>
               <ObjectivesCard report={report} titleOf={titleOf} lang={text?.lang} />
             </div>
-            {isOver && back === undefined && <ShareResultCard session={session} />}
+            {isOver && back === undefined && <ShareResultCard session={session} mode={mode} />}
           </DebriefSection>
         </div>
       </main>

@@ -11,7 +11,7 @@ interface Run {
 }
 
 /** Lists the faults that an instructor injected, with their descriptions. They stay hidden until the run has ended. */
-export function listRevealedFaults({ world, formatEvent }: Run) {
+function listRevealedFaults({ world, formatEvent }: Run) {
   if (world.goal.outcome === 'running') return [];
   return listInjectedFaults(world).flatMap((fault) => {
     const event = world.events.findLast(
@@ -35,12 +35,16 @@ export const describeOpenInjectedFaults = (run: Run): readonly string[] =>
     .filter(({ hasTakenEffect, repairedAt }) => hasTakenEffect && repairedAt === null)
     .map(({ text }) => text);
 
+const measureFault = ({ causes }: ScoreReport, id: string): number =>
+  sumLoss(causes.filter(({ cause }) => cause.kind === 'fault' && cause.fault === id));
+
+/** Returns the user-milliseconds of downtime that injected faults caused. */
+export const sumInjectedDowntime = (world: World, report: ScoreReport): number =>
+  listInjectedFaults(world).reduce((sum, { id }) => sum + measureFault(report, id), 0);
+
 /** Returns the injected fault that caused the most downtime, if any caused some. */
-export function findCostliestInjectedFault(run: Run, { causes }: ScoreReport) {
-  const measure = (id: string) =>
-    sumLoss(causes.filter(({ cause }) => cause.kind === 'fault' && cause.fault === id));
-  return listRevealedFaults(run)
-    .map((fault) => ({ ...fault, userMs: measure(fault.id) }))
+export const findCostliestInjectedFault = (run: Run, report: ScoreReport) =>
+  listRevealedFaults(run)
+    .map((fault) => ({ ...fault, userMs: measureFault(report, fault.id) }))
     .filter(({ userMs }) => userMs > 0)
     .toSorted((a, b) => b.userMs - a.userMs)[0];
-}

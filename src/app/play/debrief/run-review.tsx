@@ -11,7 +11,7 @@ import type { CauseFinding } from './case-analysis.ts';
 import { CluesCard, RightFixCard, RootCauseCard } from './case-cards.tsx';
 import { describeColleagueMistakes } from './colleague-mistakes.ts';
 import type { EventFormatter } from './event-formatter.ts';
-import { describeInjectedFaults } from './injected-faults.ts';
+import { describeInjectedFaults, sumInjectedDowntime } from './injected-faults.ts';
 import { selectSummary } from './lesson-summary.tsx';
 import { MistakesCard } from './mistakes-card.tsx';
 import { UnmetObjectivesCard } from './unmet-objectives.tsx';
@@ -95,6 +95,7 @@ export function ActionCards(props: Props & { readonly canFork: boolean }) {
         variants={findings === null ? listEncounteredVariants(session.level, world) : []}
         text={text}
         report={report}
+        injectedUserMs={sumInjectedDowntime(world, report)}
         approaches={reference?.answers ?? null}
         closestMistake={reference?.closestMistake ?? null}
       />

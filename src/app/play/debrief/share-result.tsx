@@ -3,6 +3,7 @@ import { useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { formatDuration, formatNumber } from '#i18n';
 import type { Session } from '#session';
+import { type ModeId, modes } from '../../game/modes.ts';
 import { hrefOf } from '../../platform/routes/route.ts';
 import { ActionButton } from '../../shell/controls/button.tsx';
 import { Card } from '../../shell/controls/card.tsx';
@@ -12,7 +13,7 @@ import { useLevelTitle } from '../../shell/level-title.ts';
 import { USER_MS_PER_MINUTE } from '../../shell/user-minutes.ts';
 
 /** Shows the result as copyable text, with a link to the same level and seed. */
-export function ShareResultCard({ session }: { readonly session: Session }) {
+export function ShareResultCard({ session, mode }: { readonly session: Session; readonly mode: ModeId }) {
   const { t } = useTranslation(['debrief', 'app']);
   const title = useLevelTitle(session.level.id);
   const field = useRef<HTMLTextAreaElement>(null);
@@ -20,6 +21,8 @@ export function ShareResultCard({ session }: { readonly session: Session }) {
   const report = session.report();
   // A link to a custom level would not work in another browser.
   if (!levelIndex.some(({ id }) => id === session.level.id)) return null;
+  // A class's shared seed is its PIN, which the link would publish together with the server's address.
+  if (modes[mode].clock === 'class') return null;
   // A case or a challenge cannot be understood without its briefing.
   const screen =
     session.level.setup.causes === undefined && report.design === undefined ? 'play' : 'briefing';

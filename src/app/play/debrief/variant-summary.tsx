@@ -6,6 +6,7 @@ import type { ApproachComparison, ApproachOutcome } from '#session';
 import { CodeText } from '../../shell/code-text.tsx';
 import { SectionCard } from '../../shell/controls/card.tsx';
 import { USER_MS_PER_MINUTE } from '../../shell/user-minutes.ts';
+import { formatUserMinutes } from './verdict-text.ts';
 import './variant-summary.css';
 
 interface Props {
@@ -13,13 +14,22 @@ interface Props {
   readonly variants: readonly string[];
   readonly text: LevelText | null | undefined;
   readonly report: ScoreReport;
+  /** The downtime from an instructor's faults, which the other approaches do not face. */
+  readonly injectedUserMs: number;
   readonly approaches: ApproachComparison | null;
   /** The ID of the common mistake that the run most resembles, if any. */
   readonly closestMistake: string | null;
 }
 
 /** Explains the run's variants and compares possible approaches. Hidden until the run ends. */
-export function VariantSummaryCard({ variants, text, report, approaches, closestMistake }: Props) {
+export function VariantSummaryCard({
+  variants,
+  text,
+  report,
+  injectedUserMs,
+  approaches,
+  closestMistake,
+}: Props) {
   const { t } = useTranslation('debrief');
   const describedVariants = variants.filter((id) => text?.twists?.[id] !== undefined);
   if (report.outcome === 'running' || (describedVariants.length === 0 && approaches === null)) return null;
@@ -44,6 +54,11 @@ export function VariantSummaryCard({ variants, text, report, approaches, closest
           answers={approaches}
           closestMistake={closestMistake}
         />
+      )}
+      {approaches !== null && injectedUserMs > 0 && (
+        <p className="debrief-when">
+          {t('case.includingInjected', { minutes: formatUserMinutes(injectedUserMs) })}
+        </p>
       )}
     </SectionCard>
   );
