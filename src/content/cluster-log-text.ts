@@ -64,6 +64,9 @@ const failures: Readonly<Record<TranslationKeyOf<'cluster-log', 'failure'>, true
   initiated: true,
   folderMissing: true,
   shareNameTaken: true,
+  witnessUnreachable: true,
+  witnessAccessDenied: true,
+  witnessKeyInvalid: true,
 };
 
 /**

@@ -17,6 +17,7 @@ import { sampleCovering } from '../support/sample.ts';
 import { DesktopDriver } from '../support/screens/desktop-driver.ts';
 import { importRun, openGamePage } from '../support/screens/game-page.ts';
 import { findScreenProblems, switchPageLanguage } from '../support/screens/screen-problems.ts';
+import { sharedGamePage } from '../support/screens/shared-page.ts';
 
 const fixture = setUpServerAndBrowser();
 const SEED = 1;
@@ -156,4 +157,13 @@ it('neither do the team, instructor, presenter and gradebook views', async () =>
   await checkWording(page, 'class comparison');
   expect(await findScreenProblems(page, 'two current runs')).toEqual([]);
   expect(pageProblems(page)).toEqual([]);
+});
+
+it('the notice about a reduced speed names the shared drive', async () => {
+  const page = await sharedGamePage();
+  await importRun(page, createSession({ level: getBuiltInLevel('72-lost-site'), seed: SEED }));
+  await page.getByRole('radio', { name: '60×' }).click();
+  expect(await page.locator('.answer', { hasText: 'Speed was reset' }).textContent()).toContain(
+    'shared drive',
+  );
 });

@@ -1,5 +1,5 @@
 import { useEffect } from 'react';
-import { createPagerCard } from '#content';
+import { createPagerCard, translateFor } from '#content';
 import type { World } from '#domain';
 import { isWrappingUp } from '#domain/selectors';
 import { t, translate } from '#i18n';
@@ -15,10 +15,11 @@ import { describeWrapUp } from './incident/wrap-up-text.ts';
 export function useSlowdownNotice(game: Game): void {
   useEffect(() => {
     const stop = game.pacer.onSlowedDown((failure) => {
-      const { goal, now } = game.session.frame().world;
+      const { world } = game.session.frame();
       // Do not replace the notice that announces the wrap-up.
-      if (goal.wrapUpFrom === now) return;
-      const what = createPagerCard(failure, translate)?.title ?? t('room:play.somethingFailed');
+      if (world.goal.wrapUpFrom === world.now) return;
+      const what =
+        createPagerCard(failure, translateFor(world, translate))?.title ?? t('room:play.somethingFailed');
       showNotice('warning', t('room:play.slowedDown', { what }));
     });
     return () => {
