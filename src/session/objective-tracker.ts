@@ -59,7 +59,7 @@ export interface StepView {
 /** Tracks objective progress and reveals hints one at a time. Hints do not affect the medal. */
 export interface ObjectiveTracker {
   objectives(): readonly ObjectiveView[];
-  /** Returns the first open objective, or null if all are met. */
+  /** Returns the objective to work on, or null if all are met. */
   current(): ObjectiveView | null;
   /** Reveals the objective's next hint. Returns false if there are no more. */
   revealHint(objective: string): boolean;
@@ -111,7 +111,7 @@ export function createObjectiveTracker(
   };
   return {
     objectives: views,
-    current: () => views().find(({ state }) => state === 'open') ?? null,
+    current: () => selectCurrent(views()),
     revealHint: (objective) => {
       const key = getHintKey(session.frame().world, objective);
       const next = (revealed.get(key) ?? 0) + 1;
@@ -129,6 +129,12 @@ export function createObjectiveTracker(
     },
     shown: () => Object.fromEntries(revealed),
   };
+}
+
+/** Returns the first open objective, unless it only requires waiting while an earlier one needs work again. */
+function selectCurrent(views: readonly ObjectiveView[]): ObjectiveView | null {
+  const open = views.find(({ state }) => state === 'open') ?? null;
+  return open?.progress.isAwaited ? (views.find((view) => view.isUndone) ?? open) : open;
 }
 
 function objectiveViews(

@@ -61,7 +61,7 @@ export function ObjectivesPanel({
             )}
             <ColleagueTask game={game} view={view} text={text} />
             <MissingParts game={game} view={view} title={text?.objectives[view.id]?.title ?? view.id} />
-            {view.state === 'open' && game.can.hints && (
+            {(view.state === 'open' || view.isUndone) && game.can.hints && (
               <Hints
                 view={view}
                 hints={text?.objectives[view.id]?.hints ?? []}
