@@ -25,6 +25,9 @@ plan:
 objectives:
   observe:
     title: Beide Abstürze beobachten
+    why: >-
+      Ohne Zeugen hat nur einer der beiden Knoten eine Stimme, wie die Clusteransicht zeigt. Stürzt dieser
+      ab, muss auch der andere anhalten.
     hints:
       - Die Stimme eines Knotens zählt nur, solange `DynamicWeight` den Wert 1 hat.
       - >-

@@ -22,6 +22,9 @@ plan:
 objectives:
   observe:
     title: Watch both crashes
+    why: >-
+      Without a witness, only one of the two nodes has a vote, as the cluster view shows. If that node
+      crashes, the other must stop too.
     hints:
       - A node’s vote counts only while its `DynamicWeight` is 1.
       - >-

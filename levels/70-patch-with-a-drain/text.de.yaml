@@ -69,3 +69,6 @@ lessons:
   - >-
     Die Wartung ist erst beendet, wenn alle Knoten fortgesetzt sind. Im Produktivbetrieb kann das
     clusterfähige Aktualisieren diesen Ablauf automatisieren.
+  - >-
+    Aktualisieren Sie zuerst den passiven Knoten, damit FS1 nur einmal wechseln muss. Die Musterlösung
+    verschiebt die Rolle für ein optionales Failback ein zweites Mal.

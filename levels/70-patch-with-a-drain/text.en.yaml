@@ -63,3 +63,6 @@ lessons:
   - >-
     Maintenance is finished only when every node is resumed. In production, Cluster-Aware Updating can
     automate this sequence.
+  - >-
+    Update the passive node first, so that FS1 must move only once. The reference solution moves it a second
+    time for an optional failback.

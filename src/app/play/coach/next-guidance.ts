@@ -59,12 +59,19 @@ function findGuidance(game: Game, room: RoomHandle | null, preferences: CoachPre
   const isIdle = step.kind === 'offPath' || (step.kind === 'wait' && step.pending === null);
   if (isIdle && isEnding(world)) return describeHandover({ session, room });
   if (isIdle && needsRepair(world)) return textGuidance(t('coach:noRecovery'));
-  if (step.kind === 'wait') return pointAtFailover(game) ?? pointAtTime(game, step.pending);
-  const pause = pointAtPause(game);
-  if (pause !== null) return pause;
   const view = director.current();
   const id = view?.id ?? '';
   const objective = getLocalizedLevelText(session.level, preferences.language, world)?.objectives[id];
+  if (step.kind === 'wait') {
+    // An objective that consists of watching can say what to look for.
+    const watched =
+      view?.progress.isAwaited && objective?.why !== undefined
+        ? { goal: objective.title, why: objective.why }
+        : {};
+    return pointAtFailover(game) ?? { ...pointAtTime(game, step.pending), ...watched };
+  }
+  const pause = pointAtPause(game);
+  if (pause !== null) return pause;
   const solo = view && getSoloGuidance(view, objective);
   if (solo && solo.soloTask !== preferences.guidedTask) return solo;
   if (step.kind === 'offPath') {

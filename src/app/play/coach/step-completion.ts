@@ -6,6 +6,7 @@ import {
   eventsSinceRunStart,
   findCableAtPort,
   findComputerByDevice,
+  findDeviceByName,
   findGroupByName,
   findNodeByName,
   findPart,
@@ -22,13 +23,13 @@ import {
 
 /**
  * Tests whether a command's result already exists. `before` lists the reference commands up to and including
- * this one, so that repeated commands can be counted.
+ * this one, so that repeated commands can be counted. Returns undefined if the world does not show the answer.
  */
 type CompletionCheck<T extends CommandType> = (
   world: World,
   command: CommandOf<T>,
   before: readonly Command[],
-) => boolean;
+) => boolean | undefined;
 
 const deviceOf = (port: PortId): string => port.slice(0, port.indexOf('/'));
 
@@ -83,6 +84,14 @@ const completionChecks: { readonly [T in CommandType]?: CompletionCheck<T> } = {
     const node = row === undefined ? undefined : findComputerByDevice(world, row.id);
     const status = row === undefined ? 'off' : deviceOperatingStatus(world, row.id);
     return node === undefined ? status === 'on' : status !== 'off' && status !== 'noPower';
+  },
+  // The trainee may have reset a server that stopped responding before the solution does.
+  holdPowerButton: (world, { device }) => {
+    const node = findComputerByDevice(world, findDeviceByName(world, device)?.id ?? 'dev:');
+    const hasHung = eventsSinceRunStart(world.events).some(
+      ({ type, data }) => type === 'computer.hung' && data.node === node?.name,
+    );
+    return node !== undefined && hasHung ? computerState(world, node.id) !== 'hung' : undefined;
   },
   installPart: (world, { part: name }) => {
     const part = findPart(world, name);
