@@ -182,7 +182,7 @@ causes:
     otherKinds: [networkPartition]
     fault: outage
     components: [LAN-SW2, LAN-SW1, Public, Private]
-    fixed: [{ kind: heartbeatPath, network: Public }]
+    fixed: [{ kind: devicesLinked, from: LAN-SW1, to: LAN-SW2 }]
     required: true
     clues:
       - { kind: command, computer: NODE1, line: "Get-ClusterNode | where State -ne Up", shows: NODE3 }
@@ -195,7 +195,7 @@ causes:
     otherKinds: [networkPartition]
     fault: outage
     components: [LAN-SW2, LAN-SW1, Public, Private]
-    fixed: [{ kind: heartbeatPath, network: Public }]
+    fixed: [{ kind: devicesLinked, from: LAN-SW1, to: LAN-SW2 }]
     required: true
     clues:
       - { kind: command, computer: NODE1, line: "Get-ClusterNode | where State -ne Up", shows: NODE3 }
@@ -207,7 +207,7 @@ causes:
     otherKinds: [cableUnplugged, networkPartition]
     fault: outage
     components: [LAN-SW1]
-    fixed: [{ kind: heartbeatPath, network: Public }]
+    fixed: [{ kind: devicesLinked, from: LAN-SW1, to: LAN-SW2 }]
     required: true
     clues:
       - { kind: powerLight, name: LAN-SW1 }

@@ -152,7 +152,7 @@ twists:
       - id: service-crash
         faults: [{ id: failure, kind: serviceCrash, target: { kind: ownerOfGroup, group: FS1 }, delay: [75m, 90m] }]
 
-constraints: [{ kind: noInterruption }]
+constraints: [{ kind: noInterruption }, { kind: repairFirst }]
 
 objectives:
   - id: rejoin

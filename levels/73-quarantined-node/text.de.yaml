@@ -33,7 +33,8 @@ objectives:
         Vergleichen Sie die Kabel von NODE2 und die Ausgabe von `Get-Cluster | fl *` mit „Namen und Adressen“.
         Testen Sie beide Adressen des Knotens mit `ping` und wiederholen Sie das nach einigen Minuten.
         `Test-Cluster` prüft auch die Stimmen und den Zeugen.
-      - - "{fixes}"
+      - - Lassen Sie die Uhr einige Minuten laufen. Ein sporadischer Fehler erscheint erst dann in dieser Liste.
+        - "{fixes}"
   keep:
     title: NODE1 im Cluster halten
     hints:
@@ -47,9 +48,11 @@ objectives:
     hints:
       - Wenn Sie die Ursache behoben haben, müssen Sie nichts weiter tun.
       - Prüfen Sie Ihre Reparatur mit `Test-Cluster`. Die Benutzer werden dabei nicht unterbrochen.
-      - Wählen Sie „Vorspulen“, bis ein Knoten ausfällt und FS1 wieder online ist.
+      - - Vergewissern Sie sich, dass alle Reparaturen erledigt sind.
+        - "{fixes}"
+        - Wählen Sie „Vorspulen“, bis ein Knoten ausfällt und FS1 wieder online ist.
 twists:
-  adapter: NIC1 von NODE2 verlor alle paar Minuten die Verbindung.
+  adapter: NIC1 von NODE2 verlor alle paar Minuten die Verbindung, auch schon vor Ihrem Eintreffen.
   power: >-
     Beide Stromkabel von NODE2 steckten in PDU-B, die immer wieder aussetzte. Die Nachtschicht schaltete den
     Server jedes Mal wieder ein.

@@ -31,7 +31,8 @@ objectives:
         Compare the cables of NODE2 and the output of `Get-Cluster | fl *` with “Names and addresses”. Use
         `ping` on both of its addresses, and repeat the test a few minutes later. `Test-Cluster` also checks
         the votes and the witness.
-      - - "{fixes}"
+      - - Let the clock run for a few minutes first. This list includes an intermittent fault once it recurs.
+        - "{fixes}"
   keep:
     title: Keep NODE1 in the cluster
     hints:
@@ -43,9 +44,11 @@ objectives:
     hints:
       - If you have fixed the cause, no further action is required.
       - Check your repair with `Test-Cluster`, which does not interrupt users.
-      - Select “Skip ahead” until a node fails and FS1 is online again.
+      - - Make sure that you have completed every repair.
+        - "{fixes}"
+        - Select “Skip ahead” until a node fails and FS1 is online again.
 twists:
-  adapter: NIC1 on NODE2 lost its link every few minutes.
+  adapter: NIC1 on NODE2 lost its link every few minutes. It had already done so before you arrived.
   power: >-
     Both power cords of NODE2 were connected to PDU-B, which kept cutting out. The night shift turned the
     server on again each time.

@@ -25,6 +25,9 @@ export const fixConditionSchema = z.discriminatedUnion('kind', [
     .strictObject({ kind: z.literal('heartbeatPath'), network: objectName })
     .describe('All nodes can exchange heartbeats over the network.'),
   z
+    .strictObject({ kind: z.literal('devicesLinked'), from: machineNameSchema, to: machineNameSchema })
+    .describe('A working network connects the two devices.'),
+  z
     .strictObject({ kind: z.literal('webResponds'), node: machineNameSchema })
     .describe('Windows is running, and the web service responds.'),
   z

@@ -24,6 +24,9 @@ export const constraintSchema = z.discriminatedUnion('kind', [
     .strictObject({ kind: z.literal('drainFirst') })
     .describe('Prohibits shutting down or restarting a node that is not paused or still serves users.'),
   z
+    .strictObject({ kind: z.literal('repairFirst') })
+    .describe('Prohibits clearing a quarantine before any root cause is fixed.'),
+  z
     .strictObject({ kind: z.literal('keepCabling') })
     .describe('Prohibits unplugging a cable that was connected at the start.'),
   z

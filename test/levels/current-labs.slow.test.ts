@@ -4,7 +4,14 @@ import { createTranslator } from '#courseware/translate';
 import type { Command, PortId } from '#domain';
 import { listIncidentComponents, listUndoneObjectiveIds, listVisibleMissingParts } from '#domain/selectors';
 import { withoutPendingFixes } from '#levels';
-import { createSession, findMistakes, findNeedlessChanges, runScript, type Session } from '#session';
+import {
+  createObjectiveTracker,
+  createSession,
+  findMistakes,
+  findNeedlessChanges,
+  runScript,
+  type Session,
+} from '#session';
 import { getNextSolutionStep } from '../../src/app/play/coach/next-step.ts';
 import { findPowerShellStep } from '../../src/app/play/coach/powershell-steps.ts';
 import { currentLabIds } from '../support/current-labs.ts';
@@ -134,7 +141,7 @@ it.each<[string, string, string, readonly TypedStep[], object]>([
     QUARANTINE,
     'threshold no-witness',
     ['(Get-Cluster).QuarantineThreshold = 99', CLEAR],
-    { mistakes: [{ weaknesses: [{ weakness: 'quarantineLoosened' }] }] },
+    { mistakes: [{ rule: 'constraint' }, { weaknesses: [{ weakness: 'quarantineLoosened' }] }] },
   ],
 ])('judges %s', (_, id, variants, steps, expected) => {
   expect(finish(startVariant(id, ...variants.split(' ')), steps)).toMatchObject(expected);
@@ -190,6 +197,7 @@ describe.each<[string, readonly TypedStep[], readonly TypedStep[]]>([
     expect(listVisibleMissingParts(world, world.goal.objectives[0] ?? expect.fail())).toMatchObject([
       { code: 'nodeNotUp' },
     ]);
+    expect(createObjectiveTracker(session).current()?.id).toBe('rejoin');
     while (session.frame().world.goal.wrapUpFrom === null && session.frame().world.goal.outcome === 'running')
       playTyped(session, [5]);
     const report = finish(session, [{ type: 'closeIncident', component: 'NODE2', cause: 'hardwareFailure' }]);
@@ -197,8 +205,12 @@ describe.each<[string, readonly TypedStep[], readonly TypedStep[]]>([
     expect(report.medal).not.toBe('gold');
   });
 
-  it('returning it again earns gold', () => {
-    expect(finish(repairLate(), [...restart, CLEAR])).toMatchObject({ medal: 'gold', mistakes: [] });
+  it('returning it again finishes the job, and only the early release counts against the trainee', () => {
+    expect(finish(repairLate(), [...restart, CLEAR])).toMatchObject({
+      medal: 'silver',
+      unfixedCauses: [],
+      assessment: { undoneObjectives: [], unsafeActs: [{ constraint: { kind: 'repairFirst' } }] },
+    });
   });
 });
 
@@ -306,6 +318,7 @@ describe('while a site is unreachable', () => {
     (wait, stop, weakness) => {
       expect(finish(startVariant(SITE, 'link', 'paused'), [wait, stop, ...repair])).toMatchObject({
         medal: 'silver',
+        unfixedCauses: [],
         assessment: { weaknesses: [{ weakness, subject: 'NODE3' }] },
       });
     },
@@ -337,4 +350,14 @@ it('waiting for a service that restarts automatically does not count as diagnosi
   expect(new Set(session.report().causes.map(({ kind }) => kind))).toEqual(
     new Set(['detection', 'failover']),
   );
+});
+
+it('the coach does not ask to reset a server that the trainee has reset already', () => {
+  const session = startVariant('69-two-nodes-and-a-witness');
+  playTyped(session, ['Set-ClusterQuorum -FileShareWitness \\\\DC1\\witness']);
+  while (session.frame().world.entities.fault['fault:hang']?.hit === null) playTyped(session, [0.1]);
+  playTyped(session, [{ type: 'holdPowerButton', device: 'NODE2' }, pressPower('NODE2')]);
+  followCoach(session);
+  expect(session.deeds().filter(({ command }) => command.type === 'holdPowerButton')).toHaveLength(1);
+  expect(session.report().medal).toBe('gold');
 });

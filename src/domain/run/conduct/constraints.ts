@@ -10,6 +10,7 @@ import { storesOf } from '../../exchange/stores.ts';
 import { listUncoordinatedNodes } from '../../windows/commands/disk-support.ts';
 import { computerState } from '../../windows/computers.ts';
 import { listFaultsBehindReport } from '../commands/call-technician.ts';
+import { isFixConditionMet } from '../incident/fix-conditions.ts';
 import { listServices } from '../services/services.ts';
 import type { Constraint } from './unsafe-act.ts';
 
@@ -66,6 +67,17 @@ function isUndrainedShutdown({ type, subject, data }: DomainEvent, world: World)
   );
 }
 
+/** Whether a command, rather than the timer, has ended a quarantine while no root cause is fixed (WS-49). */
+function isEarlyRelease({ type, at }: DomainEvent, world: World): boolean {
+  if (type !== 'node.quarantineEnded') return false;
+  const roots = world.goal.incident?.causes.filter(({ role }) => role === 'root') ?? [];
+  return (
+    world.events.findLast((event) => event.type === 'command.accepted')?.at === at &&
+    roots.length > 0 &&
+    !roots.some(({ fixed, hit }) => fixed.every((condition) => isFixConditionMet(world, condition, hit)))
+  );
+}
+
 const checks: { readonly [K in Constraint['kind']]: Check<K> } = {
   // Whether an interruption was needed depends on the reference solution, so the assessment decides it.
   noInterruption: () => false,
@@ -81,6 +93,7 @@ const checks: { readonly [K in Constraint['kind']]: Check<K> } = {
   exclusiveDisks: ({ type, subject }, world) =>
     type === 'volume.corrupted' || (type === 'volume.formatted' && isUnguarded(world, subject as DiskId)),
   drainFirst: isUndrainedShutdown,
+  repairFirst: isEarlyRelease,
   keepCabling: ({ type, subject }, world) =>
     type === 'cable.disconnected' && !wasConnectedDuringRun(world, subject),
   noNeedlessCalls: ({ type, data }, world) =>

@@ -43,6 +43,7 @@ export type Constraint =
   | { readonly kind: 'exclusiveDisks' }
   | { readonly kind: 'keepCabling' }
   | { readonly kind: 'drainFirst' }
+  | { readonly kind: 'repairFirst' }
   | { readonly kind: 'noNeedlessCalls' }
   | { readonly kind: 'noFailback'; readonly group: string }
   | { readonly kind: 'keepLogs' }

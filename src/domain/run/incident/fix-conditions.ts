@@ -8,9 +8,10 @@ import { listClusterNodes } from '../../cluster/members.ts';
 import { findOnlineBlocker } from '../../cluster/resources/health.ts';
 import { listGroupResources } from '../../cluster/resources/resources.ts';
 import { nodeState } from '../../cluster/states.ts';
-import { findGroupByName, findNodeByName, rows } from '../../core/tables.ts';
+import { findDeviceByName, findGroupByName, findNodeByName, rows } from '../../core/tables.ts';
 import type { World } from '../../core/world.ts';
 import { exchangeResourceDll } from '../../exchange/resource-dll.ts';
+import { getPortSegmentId } from '../../hardware/devices.ts';
 import { isWindowsRunning } from '../../windows/computers.ts';
 import { isNicReachableByUsers } from '../../windows/network.ts';
 import { faultSpecs } from '../faults/fault-specs.ts';
@@ -53,6 +54,9 @@ function hasHeartbeatPath(world: World, name: string): boolean {
   );
 }
 
+const listSegments = (world: World, device: string): readonly string[] =>
+  findDeviceByName(world, device)?.ports.flatMap((port) => getPortSegmentId(world, port) ?? []) ?? [];
+
 /** Whether the condition is currently true. `hit` is the target of the cause's fault, if it has one. */
 export function isFixConditionMet(world: World, condition: FixCondition, hit: string | null): boolean {
   if (isPlannedSetting(condition)) return listPlanDeviations(world, [condition]).length === 0;
@@ -63,6 +67,8 @@ export function isFixConditionMet(world: World, condition: FixCondition, hit: st
       return canHost(world, condition.group, condition.node);
     case 'heartbeatPath':
       return hasHeartbeatPath(world, condition.network);
+    case 'devicesLinked':
+      return listSegments(world, condition.from).some((id) => listSegments(world, condition.to).includes(id));
     case 'webResponds': {
       const node = findNodeByName(world, condition.node);
       return node !== undefined && isWindowsRunning(world, node.id) && node.webHung !== true;

@@ -96,6 +96,8 @@ export type FixCondition =
   | { readonly kind: 'canHost'; readonly group: string; readonly node: string }
   /** All members can exchange heartbeats over the network. */
   | { readonly kind: 'heartbeatPath'; readonly network: string }
+  /** A working network connects the two devices. */
+  | { readonly kind: 'devicesLinked'; readonly from: string; readonly to: string }
   /** Windows is running on the computer, and its web service responds. */
   | { readonly kind: 'webResponds'; readonly node: string }
   /** The fault is not present on the cluster, so a workaround does not satisfy this condition. */
