@@ -52,6 +52,9 @@ const reasons: readonly string[] = [
   'initiated',
   'bindingConflict',
   'ownerDown',
+  'witnessUnreachable',
+  'witnessAccessDenied',
+  'witnessKeyInvalid',
 ] satisfies readonly TranslationKeyOf<'reasons', 'resourceFailure'>[];
 
 /** Returns a sentence that explains the `reason` of a `resource.failed` event. */
