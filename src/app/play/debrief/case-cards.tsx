@@ -51,6 +51,7 @@ export function RootCauseCard({ findings, world, report }: CaseProps & { readonl
           key={finding.cause.id}
           finding={finding}
           world={world}
+          isGold={report.medal === 'gold'}
           incident={incidents?.find(({ id }) => id === finding.cause.id)}
         />
       ))}
@@ -84,12 +85,14 @@ export function RootCauseCard({ findings, world, report }: CaseProps & { readonl
 function CauseItem(props: {
   readonly finding: CauseFinding;
   readonly world: World;
+  /** Gold proves that no remaining repair was required. */
+  readonly isGold: boolean;
   /** Present if the report asked for a diagnosis of this cause. */
   readonly incident: DiagnosedIncident | undefined;
 }) {
   const { finding, world, incident } = props;
   const { t } = useTranslation('debrief');
-  const { id, role, fault, occurredAt, isRequired } = finding.cause;
+  const { id, role, fault, occurredAt } = finding.cause;
   // A root cause that shares its trigger's fault existed earlier, and that fault only exposed it.
   const wasLatent =
     role === 'root' &&
@@ -106,7 +109,7 @@ function CauseItem(props: {
       : t(wasLatent ? 'causes.tookEffect' : 'causes.occurred', {
           time: formatSimulatedClock(world, occurredAt),
         }),
-    finding.isUnfixed && !isRequired ? t('causes.optional') : null,
+    finding.isUnfixed && props.isGold ? t('causes.optional') : null,
   ];
   return (
     <li>
