@@ -53,7 +53,7 @@ function toDeviceLinks(links: readonly Link[], isPlanned: boolean): readonly Lin
 }
 
 /** Whether the solution moves a cable to a device that was already in use, which means that it corrects a mistake. */
-function hasMisplacedCable(start: readonly Link[], solved: readonly Link[]): boolean {
+function correctsCabling(start: readonly Link[], solved: readonly Link[]): boolean {
   const inUse = new Set(start.flatMap(({ kind, ends }) => ends.map(({ device }) => `${kind} ${device}`)));
   const listPeers = (links: readonly Link[]) =>
     links.flatMap(({ kind, ends: [a, b] }): readonly (readonly [string, string])[] => [
@@ -73,7 +73,7 @@ export function getCabling(level: HandoutLevel, isForInstructor: boolean): Cabli
     getSetupWithSolutionHardware({ setup: level.setup, past: null, reference }).devices;
   const start = listLinksAfter(level, listSetupSteps(level));
   const solved = listLinksAfter(level, listTargetSteps(level));
-  const hidesProblem = isTroubleshootingLab(level) || hasMisplacedCable(start, solved);
+  const hidesProblem = isTroubleshootingLab(level) || correctsCabling(start, solved);
   const view = isForInstructor ? 'solved' : hidesProblem ? 'design' : 'start';
   const installed = new Set(devicesAfter(listSetupSteps(level)).map(({ name }) => name));
   const devices = devicesAfter(listTargetSteps(level)).map((device) => ({
