@@ -109,6 +109,9 @@ it.each(touredIds)('neither does the debrief of %s', async (id) => {
     await page.getByText(/^Service continues or recovers automatically/).waitFor();
   }
   await checkWording(page, `${id} debrief`);
+  const text = await page.locator('main').textContent();
+  for (const lesson of getBuiltInLevel(id).texts['en']?.lessons ?? expect.fail())
+    expect(text?.split(lesson.replaceAll('`', '')), 'each lesson appears once').toHaveLength(2);
   expect(pageProblems(page)).toEqual([]);
   await page.context().close();
 });

@@ -106,6 +106,8 @@ test('a new level is created, validated, exported and completed in another brows
   const exported = page.waitForEvent('download');
   await press(page, 'Export');
   const zip = readFileSync(await (await exported).path());
+  await press(page, 'Undo');
+  await page.getByText('Validation passed').waitFor({ state: 'detached' });
   expect(pageProblems(page)).toEqual([]);
   await page.context().close();
 

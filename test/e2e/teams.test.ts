@@ -18,6 +18,7 @@ import { setSeed } from '../support/class/set-seed.ts';
 import { play } from '../support/class/solution.ts';
 import { createKeyboardDriver } from '../support/play/keyboard-driver.ts';
 import { button, skipUntil } from '../support/play/ui-steps.ts';
+import { expandDebrief } from '../support/screens/game-page.ts';
 import { findScreenProblems } from '../support/screens/screen-problems.ts';
 
 const level = getBuiltInLevel('63-dead-storage-path');
@@ -127,6 +128,8 @@ it('a team resolves an incident although the server, the operator and the incide
   const columns = await cy.locator('.team-contributions > div').all();
   expect(await Promise.all(columns.map((column) => column.locator('li').count()))).toEqual([0, 2, 1]);
   await expectClean(cy, 'team debrief');
+  await expandDebrief(cy);
+  expect(await cy.getByText('Share your result').count()).toBe(0);
 
   const { entries, state } = await readLog();
   const solo = play(createSession({ level, seed }), { entries, endMs: state.now });
