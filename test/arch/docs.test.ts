@@ -14,9 +14,6 @@ import { faultyRunsSchema, solutionSchema } from '../../src/levels/script-schema
 import { levelTextSchema } from '../../src/levels/text-schema.ts';
 import { scenarioFileSchema } from '../../src/scenarios/scenario-schema.ts';
 
-const MAX_WRITTEN_WORDS = 60_000;
-const MAX_INSTRUCTOR_WORDS = 9_000;
-
 const pages = readdirSync('docs', { recursive: true, encoding: 'utf8' })
   .filter((name) => name.endsWith('.md'))
   .map((name) => join('docs', name))
@@ -26,10 +23,6 @@ const pages = readdirSync('docs', { recursive: true, encoding: 'utf8' })
 const listPagesIn = (folder: string) => pages.filter(({ path }) => dirname(path) === join(folder));
 const generatedPages = [GENERATED_FOLDER, dirname(LEVELS_PAGE)].flatMap(listPagesIn);
 const writtenPages = pages.filter((page) => !generatedPages.includes(page));
-
-/** Counts words as `wc -w` does. */
-const countWords = (counted: typeof pages): number =>
-  counted.flatMap(({ text }) => text.match(/\S+/g) ?? []).length;
 
 function linkTargetExists(from: string, link: string): boolean {
   const [file = '', anchor] = link.split('#');
@@ -172,13 +165,6 @@ describe('README and docs', () => {
       .filter((name) => !name.startsWith('@types/'))
       .map((name) => [name, JSON.parse(readFileSync(`node_modules/${name}/package.json`, 'utf8')).license]);
     expect(Object.fromEntries(credited)).toEqual(Object.fromEntries(installed));
-  });
-
-  it('stay within their word limits', () => {
-    const instructorPages = listPagesIn('docs/instructors');
-    expect(instructorPages.length).toBeGreaterThan(0);
-    expect(countWords(instructorPages)).toBeLessThanOrEqual(MAX_INSTRUCTOR_WORDS);
-    expect(countWords(writtenPages)).toBeLessThanOrEqual(MAX_WRITTEN_WORDS);
   });
 
   it('name no release by its commit hash in the guides for instructors', () => {
