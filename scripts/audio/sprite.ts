@@ -27,7 +27,7 @@ export function buildSprite(sounds: Readonly<Record<string, Sound>>): AudioSprit
 }
 
 function encodeWav(samples: Float64Array): Uint8Array {
-  const bytes = new Uint8Array(HEADER_BYTES + samples.length);
+  const bytes = new Uint8Array(HEADER_BYTES + samples.length * 2);
   const view = new DataView(bytes.buffer);
   const writeTag = (offset: number, text: string) => {
     for (let index = 0; index < 4; index += 1) view.setUint8(offset + index, text.charCodeAt(index));
@@ -40,13 +40,13 @@ function encodeWav(samples: Float64Array): Uint8Array {
   view.setUint16(20, 1, true);
   view.setUint16(22, 1, true);
   view.setUint32(24, SAMPLE_RATE, true);
-  view.setUint32(28, SAMPLE_RATE, true);
-  view.setUint16(32, 1, true);
-  view.setUint16(34, 8, true);
+  view.setUint32(28, SAMPLE_RATE * 2, true);
+  view.setUint16(32, 2, true);
+  view.setUint16(34, 16, true);
   writeTag(36, 'data');
-  view.setUint32(40, samples.length, true);
+  view.setUint32(40, samples.length * 2, true);
   samples.forEach((sample, index) => {
-    view.setUint8(HEADER_BYTES + index, 128 + Math.round(Math.max(-1, Math.min(1, sample)) * 127));
+    view.setInt16(HEADER_BYTES + index * 2, Math.round(Math.max(-1, Math.min(1, sample)) * 32_767), true);
   });
   return bytes;
 }

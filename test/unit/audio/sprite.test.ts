@@ -5,12 +5,13 @@ import { buildSprite } from '../../../scripts/audio/sprite.ts';
 import { SPRITE_RANGES } from '../../../src/audio/sprite-ranges.ts';
 
 const HEADER_BYTES = 44;
-const MAX_BYTES = 300_000;
+const MAX_BYTES = 450_000;
 const shipped = readFileSync('public/audio/sprite.wav');
 const generated = buildSprite(SOUNDS);
 
-/** Returns the signed samples. An 8-bit WAV file stores silence as 128. */
-const samplesOf = (wav: Uint8Array) => Int8Array.from(wav.subarray(HEADER_BYTES), (byte) => byte - 128);
+function samplesOf(wav: Uint8Array): Int16Array {
+  return new Int16Array(wav.buffer.slice(wav.byteOffset + HEADER_BYTES, wav.byteOffset + wav.byteLength));
+}
 
 describe('sound sprite', () => {
   it('matches the generated audio and offset table', () => {
@@ -36,10 +37,10 @@ describe('sound sprite', () => {
       const samples = samplesOf(shipped);
       const part = samples.slice(Math.round(startMs * 22.05), Math.round((startMs + lengthMs) * 22.05));
       const loudest = part.reduce((max, sample) => Math.max(max, Math.abs(sample)), 0);
-      expect(loudest).toBeGreaterThan(31);
-      expect(loudest).toBeLessThan(125);
-      expect(Math.abs(part.at(0) ?? 0)).toBeLessThan(5);
-      expect(Math.abs(part.at(-1) ?? 0)).toBeLessThan(5);
+      expect(loudest).toBeGreaterThan(8_000);
+      expect(loudest).toBeLessThan(32_000);
+      expect(Math.abs(part.at(0) ?? 0)).toBeLessThan(1_200);
+      expect(Math.abs(part.at(-1) ?? 0)).toBeLessThan(1_200);
     },
   );
 });
