@@ -1,11 +1,11 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
+import { zipSync } from 'fflate';
 import { loadLevel, type UsageError } from '#courseware';
 import { getPassGrade, PASS_SCORE } from '#exam';
 import { selectTranslation, translatedLanguageIds } from '#i18n/languages';
 import { BUILD_PARTS_FILE, computePackageResult, type LmsPackageConfig, type ScormVersion } from '#lms';
 import { isCase } from '#session';
-import { createZip } from './create-zip.ts';
 import { DIST_FOLDER } from './game-server.ts';
 import { exitCodes, type Output, reportLevelErrors, reportUsageError } from './output.ts';
 import { findPackageContent, type PackageContent } from './scorm-content.ts';
@@ -92,7 +92,7 @@ async function createPackage(
   const build = readBuildParts();
   const files = [PAGE, ...(await listPackageFiles(build, config))];
   const bytes = files.map((path) => [path, new Uint8Array(readFileSync(join(DIST_FOLDER, path)))] as const);
-  return createZip({
+  return zipSync({
     'imsmanifest.xml': encodeUtf8(generateManifestXml({ ...config, id, title, files })),
     ...Object.fromEntries(bytes),
     [PAGE]: encodeUtf8(createLaunchPage(config, build.launcher)),
