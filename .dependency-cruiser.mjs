@@ -59,6 +59,7 @@ export const FOLDERS = {
       'authoring',
       'levels',
       'session',
+      'session/activities',
       'released',
       'scenarios',
       'classroom',
@@ -146,8 +147,8 @@ export const FOLDERS = {
 
 /**
  * Entry points other than `index.ts`: engine selectors for views, error formatting and translation without
- * the engine, the list of languages without their messages, message types for the prompt, and the verifier
- * process.
+ * the engine, the list of languages without their messages, message types for the prompt, the table of
+ * activities without the engine, and the verifier process.
  */
 const EXTRA_ENTRY_POINTS = {
   'domain/selectors': 'src/domain/selectors.ts',
@@ -155,6 +156,7 @@ const EXTRA_ENTRY_POINTS = {
   'courseware/translate': 'src/courseware/translate.ts',
   'i18n/languages': 'src/i18n/languages.ts',
   'i18n/resources': 'src/i18n/resources.ts',
+  'session/activities': 'src/session/activities.ts',
   'server/verifier': 'src/server/verifier/verifier-worker.ts',
 };
 

@@ -2,6 +2,7 @@ import { readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { decodeText } from '#files';
 import type { CompiledLevel, LevelFileInput } from '#levels';
+import { getLevelActivity } from '#session';
 import { openCacheEntry } from '../../src/courseware/cache/content-cache.ts';
 import { listYamlFiles } from '../../src/courseware/folders.ts';
 import { compileTaskLevels, loadLevelOrThrow, toPlayableLevel } from '../../src/courseware/level-json.ts';
@@ -43,8 +44,8 @@ export function compileLevelModules(): Modules {
     id: level.id,
     chapter: readChapter(level.id),
     course: level.course ?? null,
-    ...(level.setup.causes !== undefined && { isCase: true }),
-    ...(level.setup.challenge !== undefined && { isChallenge: true }),
+    kind: getLevelActivity(level).kind,
+    ...(level.yearPlan !== undefined && { offersYear: true }),
     text: mapTexts(level, ({ title }) => ({ title })),
   }));
   const tasks = compileTaskLevels();

@@ -1,12 +1,14 @@
 import { readLearningModules } from '#courseware';
-import type { CompiledLevel } from '#levels';
+import { getLevelActivity, type LevelActivityKind } from '#session';
 import { loadLevelOrThrow } from '../../src/courseware/level-json.ts';
 import { code, type GeneratedPage, table } from './markdown.ts';
 
-function describeKind({ setup }: CompiledLevel): string {
-  if (setup.challenge !== undefined) return 'Design challenge';
-  return setup.causes === undefined ? 'Lab' : 'Case';
-}
+const kindNames = {
+  lab: 'Lab',
+  case: 'Case',
+  challenge: 'Design challenge',
+  year: 'Year in production',
+} satisfies Record<LevelActivityKind, string>;
 
 export const levelsPage: GeneratedPage = {
   title: 'Levels',
@@ -21,7 +23,7 @@ export const levelsPage: GeneratedPage = {
           `${moduleIndex + 1}. ${title.en}`,
           String(index + 1),
           level.texts['en']?.title ?? '',
-          describeKind(level),
+          kindNames[getLevelActivity(level).kind],
           `[${code(id)}](${id})`,
         ];
       }),

@@ -14,8 +14,9 @@ declare module 'virtual:levels' {
     readonly chapter: import('#levels').ChapterId;
     /** Null if the level has no `course` section. */
     readonly course: import('#levels').CourseMetadata | null;
-    readonly isCase?: true;
-    readonly isChallenge?: true;
+    readonly kind: import('#session/activities').LevelActivityKind;
+    /** Present if the level is a design challenge whose designs can be operated for a year. */
+    readonly offersYear?: true;
     readonly text: Readonly<Record<string, LevelIndexText>>;
   }
 

@@ -17,9 +17,8 @@ import {
   evaluateDesign,
   filterByVariants,
   getInitialWorld,
+  getLevelActivity,
   instantiateLevel,
-  isCase,
-  isChallenge,
   runScript,
   type ScriptResult,
   type Session,
@@ -97,7 +96,8 @@ export function* validateLevelIncrementally(
     remarks: [],
     hasUsers: false,
   };
-  const total = seeds * (isCase(level) ? 2 : 1) + deepSeeds * (1 + level.blunders.length);
+  const { hasDiagnosis, score } = getLevelActivity(level);
+  const total = seeds * (hasDiagnosis ? 2 : 1) + deepSeeds * (1 + level.blunders.length);
   let done = 0;
   const setupFindings = validateSetupSteps(level, seeds);
   if (setupFindings.length > 0) return { faults: setupFindings, remarks: [] };
@@ -128,13 +128,13 @@ export function* validateLevelIncrementally(
   // Skip the medal check for levels with variants, where a mistake's cost relative to par depends on the
   // variant, and for challenges, whose medals have fixed limits.
   const attainable = medalOrder.slice(medalOrder.indexOf(state.hasUsers ? 'bronze' : 'silver'));
-  const requiredMedals = level.twists === undefined && !isChallenge(level) ? attainable : [];
+  const requiredMedals = level.twists === undefined && score === 'downtime' ? attainable : [];
   // The solution must earn gold, and has its own finding if it does not.
   for (const medal of requiredMedals.filter((one) => one !== 'gold' && !state.medals.has(one))) {
     const wasAttempted = state.missed.has(medal) || state.missed.has(null);
     createReporter(wasAttempted ? state.remarks : state.faults, null)('noMedal', { medal });
   }
-  if (!isCase(level)) return { faults: state.faults, remarks: state.remarks };
+  if (!hasDiagnosis) return { faults: state.faults, remarks: state.remarks };
   const blindGolds = Object.fromEntries(blindStrategyIds.map((id) => [id, 0])) as Record<
     BlindStrategyId,
     number

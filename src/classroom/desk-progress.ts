@@ -7,7 +7,14 @@ import {
   isWrappingUp,
   lostUserMs,
 } from '#domain/selectors';
-import { fullLog, getOutcome, isCase, isChallenge, listHandoverWeaknesses, type Session } from '#session';
+import {
+  fullLog,
+  getLevelActivity,
+  getOutcome,
+  type LevelActivity,
+  listHandoverWeaknesses,
+  type Session,
+} from '#session';
 import { getYearProgress, type YearProgress } from './year-progress.ts';
 
 /** The summary of a trainee's run that the instructor dashboard shows. */
@@ -42,11 +49,24 @@ export interface DeskProgress {
   readonly year?: YearProgress;
 }
 
-export function getDeskProgress(session: Session): DeskProgress {
+const progressReaders = {
+  downtime: getLabProgress,
+  design: getDesignProgress,
+  year: (session) => ({ ...getLabProgress(session), year: getYearProgress(session.frame().world) }),
+} satisfies Record<LevelActivity['score'], (session: Session) => DeskProgress>;
+
+export const getDeskProgress = (session: Session): DeskProgress =>
+  progressReaders[getLevelActivity(session.level).score](session);
+
+/** Returns the kind of score that a summary holds. */
+export function getScoreKind(row: DeskProgress | null): LevelActivity['score'] {
+  if (row?.year !== undefined) return 'year';
+  return row?.design === undefined ? 'downtime' : 'design';
+}
+
+function getDesignProgress(session: Session): DeskProgress {
   const progress = getLabProgress(session);
   const { world } = session.frame();
-  if (world.year !== undefined) return { ...progress, year: getYearProgress(world) };
-  if (!isChallenge(session.level)) return progress;
   const isWon = progress.outcome === 'won';
   return {
     ...progress,
@@ -88,7 +108,8 @@ function getLabProgress(session: Session): DeskProgress {
       ({ actor, command }) =>
         actor === 'instructor' && command.type !== 'injectFault' && !('withdraws' in command),
     ).length,
-    ...(isWrappingUp(world) && (isCase(session.level) ? { isWrappingUp: true } : { isHandingOver: true })),
+    ...(isWrappingUp(world) &&
+      (getLevelActivity(session.level).hasDiagnosis ? { isWrappingUp: true } : { isHandingOver: true })),
     ...(weaknesses.length > 0 && { weaknesses }),
     ...(incident !== undefined && outcome === 'won' ? { diagnosis: gradeDiagnosis(world) } : {}),
   };

@@ -67,7 +67,7 @@ export {
 export { Desk, getAttemptNumber, type RestartKind, type SavedDeskState } from './desk.ts';
 export { DeskConnection } from './desk-connection.ts';
 export type { Socket, SocketHost } from './desk-connection-machine.ts';
-export { type DeskProgress, getDeskProgress } from './desk-progress.ts';
+export { type DeskProgress, getDeskProgress, getScoreKind } from './desk-progress.ts';
 export {
   attemptStatus,
   type DeskStatus,
@@ -125,6 +125,7 @@ export {
   selectHighestGrades,
   toGradesByRule,
 } from './history.ts';
+export { canPlayInTeams, getLabActivity, type LabFlags, toLabFlags } from './lab-activity.ts';
 export { LogReplayer } from './log-replayer.ts';
 export {
   type ClassSpeed,

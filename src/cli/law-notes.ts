@@ -1,12 +1,12 @@
 // Laws 10 and 12 only add notes, because only the author knows what a level's text demands.
 import { checkEquivalentDesigns, listValueChanges } from '#authoring';
 import type { CompiledLevel } from '#levels';
-import { isChallenge, listReferenceDesigns } from '#session';
+import { getLevelActivity, listReferenceDesigns } from '#session';
 import type { Output } from './output.ts';
 
 /** Reports the values in the reference solution that can change without losing gold. */
 export function reportUncheckedValues(level: CompiledLevel, output: Output): void {
-  if (isChallenge(level)) return;
+  if (getLevelActivity(level).score !== 'downtime') return;
   const changes = [...listValueChanges(level, 1)].filter(
     ({ harmlessReason }) => harmlessReason === undefined,
   );
@@ -19,7 +19,7 @@ export function reportUncheckedValues(level: CompiledLevel, output: Output): voi
 
 /** Reports the reference designs whose scores depend on names or order. */
 export function reportUnequalDesigns(level: CompiledLevel, output: Output): void {
-  if (!isChallenge(level)) return;
+  if (getLevelActivity(level).score !== 'design') return;
   const checks = listReferenceDesigns(level).flatMap(({ id, design }) =>
     [...checkEquivalentDesigns(level, design)].map((check) => ({ id, ...check })),
   );

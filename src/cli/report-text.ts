@@ -32,7 +32,8 @@ import {
   type CounterfactualList,
   fillRunPlaceholders,
   getChallengeRules,
-  isChallenge,
+  getLevelActivity,
+  type LevelActivity,
   listMailLossCauses,
   type Mistake,
   type Session,
@@ -179,10 +180,20 @@ function formatMissingLines(session: Session): readonly string[] {
   return lines.length === 0 ? [] : ['Missing', ...lines];
 }
 
+const formatRunLines = (session: Session): readonly string[] => [
+  ...formatReportLines(session.report()),
+  ...formatMissingLines(session),
+  ...formatLossLines(session),
+];
+
+const resultFormatters = {
+  downtime: formatRunLines,
+  design: formatChallengeLines,
+  year: formatRunLines,
+} satisfies Record<LevelActivity['score'], (session: Session) => readonly string[]>;
+
 export const formatResultLines = (session: Session): readonly string[] =>
-  isChallenge(session.level)
-    ? formatChallengeLines(session)
-    : [...formatReportLines(session.report()), ...formatMissingLines(session), ...formatLossLines(session)];
+  resultFormatters[getLevelActivity(session.level).score](session);
 
 export function formatReportLines(report: ScoreReport): readonly string[] {
   const percent = (Math.floor(report.availability * 1_000_000) / 10_000).toFixed(4);

@@ -11,6 +11,7 @@ import {
   listPackageSections,
 } from '#lms';
 import { listArchiveFiles, loadArchivedQuestionBanks } from '#released';
+import { getLevelActivity } from '#session';
 import { DIST_FOLDER } from './game-server.ts';
 
 export const readBuildParts = (): BuildParts =>
@@ -48,11 +49,13 @@ function listContentParts({ levels, outline }: LmsPackageConfig, levelIds: reado
   const racks = modules
     .flatMap(({ introduction }) => introduction)
     .flatMap(({ figure }) => (figure !== undefined && 'rack' in figure ? figure.rack : []));
-  const hasChallenge = levels.some((id) => loadBuiltInLevelOrTask(id)?.setup.challenge !== undefined);
+  const layouts = levels
+    .flatMap((id) => loadBuiltInLevelOrTask(id) ?? [])
+    .map((level) => getLevelActivity(level).layout);
   return [
     ...[...levelIds, ...racks].map((id) => `level/${id}` as const),
     ...modules.map(({ id }) => `module/${id}` as const),
-    ...(hasChallenge ? (['challenges'] as const) : []),
+    ...(layouts.includes('workbench') ? (['challenges'] as const) : []),
   ];
 }
 

@@ -5,7 +5,7 @@ import { loadLevel, type UsageError } from '#courseware';
 import { getPassGrade, PASS_SCORE } from '#exam';
 import { selectTranslation, translatedLanguageIds } from '#i18n/languages';
 import { BUILD_PARTS_FILE, computePackageResult, type LmsPackageConfig, type ScormVersion } from '#lms';
-import { isCase } from '#session';
+import { getLevelActivity } from '#session';
 import { DIST_FOLDER } from './game-server.ts';
 import { exitCodes, type Output, reportLevelErrors, reportUsageError } from './output.ts';
 import { findPackageContent, type PackageContent } from './scorm-content.ts';
@@ -79,7 +79,13 @@ function getGradeToPass(config: LmsPackageConfig): number {
   if (exam !== null) return passMark;
   const labs = config.levels.map((id) => {
     const level = loadLevel(id);
-    return [id, { points: getPassGrade(policy === 2 && level.ok && isCase(level.value)), runs: 1 }];
+    return [
+      id,
+      {
+        points: getPassGrade(policy === 2 && level.ok && getLevelActivity(level.value).hasDiagnosis),
+        runs: 1,
+      },
+    ];
   });
   return computePackageResult(config, { policy, labs: Object.fromEntries(labs) }).grade;
 }

@@ -9,8 +9,8 @@ import {
   type Failure,
   forkForFailureTest,
   getInitialWorld,
+  getLevelActivity,
   getRepairMs,
-  isChallenge,
   listFailures,
   listRatedFailures,
   runTrial,
@@ -37,7 +37,10 @@ export async function runStressCommand(options: StressOptions, output: Output): 
   if (session === null) return exitCodes.badInput;
   const { level } = session;
   const { world } = session.frame();
-  const design = isChallenge(level) ? (getChallengeState(world).submitted ?? readDesign(world)) : null;
+  const design =
+    getLevelActivity(level).score === 'design'
+      ? (getChallengeState(world).submitted ?? readDesign(world))
+      : null;
   const fork = design === null ? forkForFailureTest(world) : buildFork(level, design, output);
   if (fork === null) return exitCodes.badInput;
   const getLength = ({ part }: Failure) =>

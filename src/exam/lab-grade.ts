@@ -19,7 +19,8 @@ export interface GradableLabReport extends GradableRunReport {
 }
 
 export interface LabCircumstances {
-  readonly isCase: boolean;
+  /** Whether the diagnosis earns a share of the points, as it does in a case. */
+  readonly hasDiagnosis: boolean;
   /** Whether the trainee opened the hint that gives the answer. */
   readonly hasSeenAnswer: boolean;
 }
@@ -40,11 +41,14 @@ export function getDiagnosisPoints(
 }
 
 /** Returns a lab's points from 0 to 100 under grading version 2. */
-export function gradeLab(report: GradableLabReport, { isCase, hasSeenAnswer }: LabCircumstances): number {
+export function gradeLab(
+  report: GradableLabReport,
+  { hasDiagnosis, hasSeenAnswer }: LabCircumstances,
+): number {
   const grade = gradeRun(report);
-  return isCase ? getMedalPoints(grade) + getDiagnosisPoints(report, hasSeenAnswer) : grade;
+  return hasDiagnosis ? getMedalPoints(grade) + getDiagnosisPoints(report, hasSeenAnswer) : grade;
 }
 
 /** Returns the lowest points that a run with a medal can have. */
-export const getPassGrade = (isCase: boolean): number =>
-  gradeLab({ medal: 'bronze', objectives: [] }, { isCase, hasSeenAnswer: true });
+export const getPassGrade = (hasDiagnosis: boolean): number =>
+  gradeLab({ medal: 'bronze', objectives: [] }, { hasDiagnosis, hasSeenAnswer: true });

@@ -1,5 +1,5 @@
 import type { FastifyBaseLogger } from 'fastify';
-import { type AttemptResult, getRunSeed } from '#classroom';
+import { type AttemptResult, getLabActivity, getRunSeed } from '#classroom';
 import { type Design, type DesignScores, simVersion } from '#domain';
 import { serializeCanonical } from '#kernel';
 import { FIRST_RECORDED_RULES_VERSION } from '#session';
@@ -124,8 +124,8 @@ export class AttemptVerifier {
     for (const key of this.levels.keys()) if (!used.has(key)) evict(this.levels, key);
   }
 
-  private processOf({ year }: Lab): VerifierProcess {
-    return year === undefined ? this.verifier : this.yearProcess;
+  private processOf(lab: Lab): VerifierProcess {
+    return getLabActivity(lab).isLongRun ? this.yearProcess : this.verifier;
   }
 
   private cacheOf(seat: SeatIn<Lab>): SeatCache {

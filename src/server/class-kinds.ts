@@ -88,10 +88,6 @@ export interface SeatIn<Class extends AnyClass = AnyClass> {
 export const isExamSession = (one: AnyClass | null): one is ExamSession =>
   one?.kind === 'quiz' || one?.kind === 'exam';
 
-/** Whether verifying a lab's run can take seconds, so that a request must not wait for a whole class. */
-export const isSlowToVerify = ({ isChallenge, year }: Lab): boolean =>
-  isChallenge === true || year !== undefined;
-
 export const isLabSeat = (seat: SeatIn | null): seat is SeatIn<Lab> => seat?.class.kind === 'lab';
 
 export const isCourseSeat = (seat: SeatIn | null): seat is SeatIn<Course> => seat?.class.kind === 'course';

@@ -10,6 +10,7 @@ import type { AnyClass } from './class-kinds.ts';
 import { findRunsInProgress } from './command-recipients.ts';
 import { ControlLeases } from './control-leases.ts';
 import { type ById, HttpError, parseRequest } from './requests.ts';
+import { requireInjectableFaults } from './require-faults.ts';
 import type { ClassStore } from './store/class-store.ts';
 
 type UnnumberedCommand = Omit<InstructorCommand, 'n' | 'given'>;
@@ -81,10 +82,7 @@ export function addCommandRoutes(app: FastifyInstance, store: ClassStore): void 
     const command = parseRequest(instructorCommandSchema, body) as unknown as InstructorCommandBody;
     const found = await store.classBy('id', params.id);
     if (found === null) throw new HttpError(404, 'noClass');
-    if (found.kind === 'lab' && found.isChallenge && (command.do?.type === 'injectFault' || command.at))
-      throw new HttpError(400, 'notInChallenge', found.levelId);
-    if (found.kind === 'lab' && found.year && (isFaultCommand(command) || command.at))
-      throw new HttpError(400, 'notInYear');
+    if (found.kind === 'lab' && (isFaultCommand(command) || command.at)) requireInjectableFaults(found);
     const { withdraw } = command;
     const completed =
       withdraw === undefined

@@ -40,8 +40,7 @@ export function draftRequestedLab(
   const built = buildYear(challenge, reference.design);
   if (!built.ok) throw new HttpError(400, 'referenceNotOperable', referenceId);
   const seeds = yearSeeds ?? options.seeds;
-  // Each trainee skips their own quiet time, which a shared clock cannot do.
-  const draft = draftLab(id, built.value, { ...options, seeds, clock: 'own' });
+  const draft = draftLab(id, built.value, { ...options, seeds });
   const year = {
     challengeId,
     design: design ?? DEFAULT_DESIGN,

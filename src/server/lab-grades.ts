@@ -3,6 +3,7 @@ import {
   findUngradedAttempts,
   type GradingPolicy,
   getCutoff,
+  getLabActivity,
   isGradableAttempt,
   selectCountedAttempt,
 } from '#classroom';
@@ -44,9 +45,9 @@ interface Services {
 type UnfinishedRuns = (seat: string, time: number | undefined) => AttemptResult | undefined;
 
 /** Converts a verified result, whose points depend on the medal alone, to the lab's grading version. */
-export function scoreAttempt({ grading, isCase }: Lab, result: AttemptResult): AttemptResult {
+export function scoreAttempt(lab: Lab, result: AttemptResult): AttemptResult {
   const { score, row, hasSeenAnswer = false } = result;
-  if (grading?.version !== 2 || !isCase || score === null) return result;
+  if (lab.grading?.version !== 2 || !getLabActivity(lab).hasDiagnosis || score === null) return result;
   const diagnosis = getDiagnosisPoints({ medal: score.medal, diagnosis: row?.diagnosis }, hasSeenAnswer);
   return { ...result, score: { ...score, points: getMedalPoints(score.points) + diagnosis, diagnosis } };
 }

@@ -1,8 +1,8 @@
-import { adjustOptions, adjustPolicy, getGradingOutlook } from '#classroom';
+import { adjustOptions, adjustPolicy, getGradingOutlook, getLabActivity } from '#classroom';
 import { simVersion } from '#domain';
 import { mergeAnswerKeys } from '#session';
 import { toSeatRecord } from './class-format.ts';
-import { isSlowToVerify, type Lab, type SeatIn } from './class-kinds.ts';
+import type { Lab, SeatIn } from './class-kinds.ts';
 import { listActivitySeats } from './course/activity-seats.ts';
 import { readLabRecords } from './course/lab-records.ts';
 import { waitForDesigns } from './design-wait.ts';
@@ -55,7 +55,7 @@ async function findDesk(services: ServerServices, seat: SeatIn<Lab>): Promise<Wo
 async function getOutlook(services: ServerServices, { lab, desk, attendance }: Workplace) {
   const { parent, grading = {} } = lab;
   const reading = parent && readLabRecords(services, 'seat', desk.id);
-  const records = await (reading && isSlowToVerify(lab) ? waitForDesigns(reading) : reading);
+  const records = await (reading && getLabActivity(lab).isSlowToVerify ? waitForDesigns(reading) : reading);
   // The number of attempts that are left is unknown while a design or a year is being verified.
   const policy = records === null ? { ...grading, attemptLimit: undefined } : grading;
   const { attempt = 1, attempts = [] } = records?.get(desk.id) ?? {};

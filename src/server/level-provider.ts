@@ -1,5 +1,6 @@
 import { createWorld } from '#domain';
 import { type CompiledLevel, levelHashOf } from '#levels';
+import { getLevelActivity } from '#session';
 import { HttpError } from './requests.ts';
 
 /** The levels that the server can load by id. */
@@ -13,7 +14,11 @@ export interface LevelProvider {
 function validateUploadedLevel(uploaded: unknown): CompiledLevel {
   const level = uploaded as CompiledLevel;
   try {
-    if (levelHashOf(level) === level.hash && level.objectives.length > 0 && level.setup.year === undefined) {
+    if (
+      levelHashOf(level) === level.hash &&
+      level.objectives.length > 0 &&
+      !getLevelActivity(level).isGenerated
+    ) {
       createWorld(level.setup, 1);
       return level;
     }

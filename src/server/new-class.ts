@@ -1,8 +1,8 @@
 import { createHash } from 'node:crypto';
-import type { InstructorCommandBody } from '#classroom';
+import { type InstructorCommandBody, toLabFlags } from '#classroom';
 import { simVersion } from '#domain';
 import type { CompiledLevel } from '#levels';
-import { isCase, isChallenge } from '#session';
+import { getLevelActivity } from '#session';
 import type { ActivityDefinition, AnyClass, ClassDefinition, ClassLabDefinition } from './class-kinds.ts';
 import { hashToken, newId, newPin } from './secrets.ts';
 import { appendCommand, type ClassStore } from './store/class-store.ts';
@@ -57,10 +57,8 @@ export function draftLab(
       levelDigest,
       simVersion,
       titles,
-      ...(isCase(level) && { isCase: true }),
-      ...(level.isTeamLab && !isChallenge(level) && { isTeamLab: true }),
-      // Time has no meaning in a challenge, and a shared clock would eventually end it.
-      ...(isChallenge(level) && { isChallenge: true, clock: 'own' }),
+      ...toLabFlags(level),
+      ...(!getLevelActivity(level).allowsSharedClock && { clock: 'own' }),
     },
     level: { hash: levelDigest, body },
   };

@@ -2,12 +2,13 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import {
   type AttemptResult,
   type DeskOverview,
+  getLabActivity,
   getLevelStorageKey,
   getRunSeed,
   type InjectableFault,
 } from '#classroom';
 import type { AttemptVerifier } from './attempt-verifier.ts';
-import { isLabSeat, isSlowToVerify, type Lab, type SeatIn } from './class-kinds.ts';
+import { isLabSeat, type Lab, type SeatIn } from './class-kinds.ts';
 import { isRunInProgress } from './command-recipients.ts';
 import { DESIGN_WAIT_MS } from './design-wait.ts';
 import { scoreAttempt } from './lab-grades.ts';
@@ -38,7 +39,7 @@ export class ClassOverviewService {
       this.store.states(classId),
       this.store.requestedSeats(classId),
     ]);
-    const isSlow = seats.some((seat) => isLabSeat(seat) && isSlowToVerify(seat.class));
+    const isSlow = seats.some((seat) => isLabSeat(seat) && getLabActivity(seat.class).isSlowToVerify);
     const waitMs = maxWaitMs ?? (isSlow ? DESIGN_WAIT_MS : undefined);
     const deadline = waitMs === undefined ? [] : [sleep(waitMs, null, { ref: false })];
     const desks = seats.map(async (seat) => {
@@ -51,9 +52,10 @@ export class ClassOverviewService {
       );
       const desk = { ...deskOf(seat, state, attempts), isAskedFor };
       const current = verified === null ? { ...desk, isVerifying: true as const } : desk;
-      if (!isSlowToVerify(seat.class)) return current;
+      const { isSlowToVerify, score } = getLabActivity(seat.class);
+      if (!isSlowToVerify) return current;
       if (verified === null && isOutdated(desk, state)) return { ...current, row: null };
-      return seat.class.isChallenge ? this.withDesign(current, seat) : current;
+      return score === 'design' ? this.withDesign(current, seat) : current;
     });
     return Promise.all(desks);
   }
@@ -85,7 +87,7 @@ export class ClassOverviewService {
     const selected = desks.map(({ id }) => id).filter((id) => requested.size === 0 || requested.has(id));
     const faults = await this.verifier.request<readonly InjectableFault[]>({ t: 'faults', seats: selected });
     const lab = faults.length === 0 ? await this.store.activityById(classId) : null;
-    if (lab?.kind !== 'lab' || lab.isChallenge || lab.year) return faults;
+    if (lab?.kind !== 'lab' || getLabActivity(lab).faults !== 'injected') return faults;
     const level = await this.store.level(getLevelStorageKey(lab));
     return level === null
       ? []

@@ -1,18 +1,16 @@
 import { hashOf } from '#kernel';
 import { type CompiledLevel, getCauseText } from '#levels';
+import { getLevelActivity } from './activities.ts';
 
 /** The number of the first hint that gives the answer, from 1, by objective ID. */
 export type AnswerHints = Readonly<Record<string, number>>;
-
-/** Whether a level is a case, which ends with a diagnosis. */
-export const isCase = ({ setup }: Pick<CompiledLevel, 'setup'>): boolean => setup.causes !== undefined;
 
 /**
  * Finds the hints of a session's level that state a root cause or its fix. If a case has none, its author wrote
  * the answers in their own words, so the last hint of every objective counts.
  */
 export function findAnswerHints(level: CompiledLevel): AnswerHints {
-  if (!isCase(level)) return {};
+  if (!getLevelActivity(level).hasDiagnosis) return {};
   const roots = level.setup.causes?.filter(({ role }) => role === 'root') ?? [];
   const found = Object.values(level.texts).flatMap((text) => {
     const answers = roots

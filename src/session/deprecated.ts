@@ -1,3 +1,19 @@
+import { getLevelActivity, type LevelActivityKind } from './activities.ts';
+
+// Tests for one kind of level. In new code, read a property of `getLevelActivity(level)`.
+
+const isKind =
+  (kind: LevelActivityKind) =>
+  (level: Parameters<typeof getLevelActivity>[0]): boolean =>
+    getLevelActivity(level).kind === kind;
+
+/** @deprecated */
+export const isCase = isKind('case');
+/** @deprecated */
+export const isChallenge = isKind('challenge');
+/** @deprecated */
+export const isYear = isKind('year');
+
 // Names that earlier releases exported. In new code, use the name before `as`.
 
 export { /** @deprecated */ compareSolutionToAlternatives as answersTo } from './compare-approaches.ts';

@@ -1,15 +1,22 @@
 export {
+  getLevelActivity,
+  type LevelActivity,
+  type LevelActivityKind,
+  levelActivities,
+  toChallengeId,
+  toYearLevelId,
+} from './activities.ts';
+export {
   findAnswerHints,
   hasSeenAnswerHint,
   isAnswerKnown,
-  isCase,
   listAnswerKeys,
   mergeAnswerKeys,
 } from './answer-hints.ts';
 export { type BillLine, getBill } from './challenge/bill.ts';
 export { buildDesign, DESIGN_SEED } from './challenge/build-design.ts';
 export { isConsoleChange } from './challenge/console-changes.ts';
-export { getChallengeRules, isChallenge, listDesignParts } from './challenge/design-parts.ts';
+export { getChallengeRules, listDesignParts } from './challenge/design-parts.ts';
 export type { DesignProblem } from './challenge/design-problem.ts';
 export { estimateRecovery, getSiteFailover } from './challenge/estimate-recovery.ts';
 export {
@@ -165,6 +172,5 @@ export { buildYear } from './year/build-year.ts';
 export type { IncidentFaultKind } from './year/fixes.ts';
 export { type Operator, playYear, scriptedOperator } from './year/play-year.ts';
 export { forkAtReview } from './year/retry-quarter.ts';
-export { toChallengeId } from './year/year-ids.ts';
-export { isStrictYear, isYear, toYearLevelId } from './year/year-level.ts';
+export { isStrictYear } from './year/year-level.ts';
 export { listYearStory, type StoryItem } from './year/year-story.ts';

@@ -2,7 +2,7 @@ import { join } from 'node:path';
 import type { Page } from 'playwright-core';
 import { expect, it } from 'vitest';
 import { isWindowsRunning, rows } from '#domain/selectors';
-import { createSession, isCase, type Session } from '#session';
+import { createSession, getLevelActivity, type Session } from '#session';
 import { getBuiltInLevel } from '../levels/support.ts';
 import { newPage, pageProblems, SCREENSHOT_FOLDER } from '../support/browser.ts';
 import { diagnosedSolutionOf, wrappingUpSession } from '../support/cases.ts';
@@ -72,20 +72,22 @@ function solve(id: string): Session {
 const openGame = () => openGamePage(fixture.browser, `${fixture.server.url}/`);
 
 /** Labs of the same kind share their screens, and `current-lab-text.slow.test.ts` checks the text of all. */
-const touredIds = sampleCovering(currentLabIds, (id) => [String(isCase(getBuiltInLevel(id)))]);
+const touredIds = sampleCovering(currentLabIds, (id) => [
+  String(getLevelActivity(getBuiltInLevel(id)).hasDiagnosis),
+]);
 
 it.each(touredIds)('no screen of %s mentions email, Exchange or a console that it lacks', async (id) => {
   const level = getBuiltInLevel(id);
   const solved = solve(id);
   const page = await openGame();
-  const session = isCase(level)
+  const session = getLevelActivity(level).hasDiagnosis
     ? wrappingUpSession(id, SEED)
     : solved.fork(solved.log().at(-1)?.at ?? expect.fail());
   await importRun(page, session);
   await checkDialog(page, `${id} briefing`, '☰ Menu', /^Briefing/);
   await checkDialog(page, `${id} help`, '☰ Menu', 'Help and shortcuts');
   await checkDialog(page, `${id} technician`, /^Call a technician/);
-  if (isCase(level)) await checkDialog(page, `${id} report`, 'Close incident…');
+  if (getLevelActivity(level).hasDiagnosis) await checkDialog(page, `${id} report`, 'Close incident…');
   await checkInspector(page, id);
   expect(await page.getByRole('button', { name: /workstation/i }).count()).toBe(0);
   const { world } = session.frame();
@@ -104,7 +106,7 @@ it.each(touredIds)('neither does the debrief of %s', async (id) => {
   const page = await openGame();
   await importRun(page, solve(id));
   await page.locator('.moment [data-selection]').first().waitFor({ state: 'attached' });
-  if (!isCase(getBuiltInLevel(id))) {
+  if (!getLevelActivity(getBuiltInLevel(id)).hasDiagnosis) {
     await page.locator('summary', { hasText: 'Failure test' }).press('Enter');
     await page.getByText(/^Service continues or recovers automatically/).waitFor();
   }

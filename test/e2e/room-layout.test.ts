@@ -3,7 +3,7 @@ import { expect, inject, it } from 'vitest';
 import { getLevelDisclosure } from '#cluster-view';
 import { isWindowsRunning, rows } from '#domain/selectors';
 import { hours, ms } from '#kernel';
-import { createSession, isChallenge } from '#session';
+import { createSession, getLevelActivity } from '#session';
 import { listBuiltInLevelIds } from '../../src/courseware/load-level.ts';
 import { getBuiltInLevel } from '../levels/support.ts';
 import { axeViolations } from '../support/axe.ts';
@@ -109,9 +109,11 @@ it.each(sample(listBuiltInLevelIds(), 24, 17))('gives the task its space on a la
   expect((stage?.width ?? 0) / SMALL_LAPTOP.width).toBeGreaterThanOrEqual(0.6);
   // A level with gradual panels starts with the coach's instruction alone.
   if (level.hasGradualPanels === true) return;
-  const objective = page.locator(isChallenge(level) ? '.challenge-scores' : '.goal-title');
+  const objective = page.locator(
+    getLevelActivity(level).kind === 'challenge' ? '.challenge-scores' : '.goal-title',
+  );
   await expect.poll(() => isInView(objective)).toBe(true);
-  if (isChallenge(level)) return;
+  if (getLevelActivity(level).kind === 'challenge') return;
 
   const { clusterStates, nlbStates } = getLevelDisclosure(level, false);
   const hasClusterView = clusterStates || nlbStates;

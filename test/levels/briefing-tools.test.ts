@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { Command, CommandType } from '#domain';
 import type { ConsoleId } from '#levels';
-import { isCase, isChallenge } from '#session';
+import { getLevelActivity } from '#session';
 import { listBuiltInLevelIds } from '../../src/courseware/load-level.ts';
 import { getBuiltInLevel } from './support.ts';
 
@@ -162,7 +162,12 @@ function findTool(command: Command, available: readonly ConsoleId[]): ToolId {
 // In a case, choosing the tool is part of the task. In a coached lab, the coach leads the trainee to it.
 const labs = listBuiltInLevelIds()
   .map(getBuiltInLevel)
-  .filter((level) => !isCase(level) && !isChallenge(level) && level.coach !== 'on');
+  .filter(
+    (level) =>
+      !getLevelActivity(level).hasDiagnosis &&
+      getLevelActivity(level).kind !== 'challenge' &&
+      level.coach !== 'on',
+  );
 
 describe.each(['en', 'de'] as const)('the briefing (%s)', (language) => {
   it.each(labs)(

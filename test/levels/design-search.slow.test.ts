@@ -7,7 +7,7 @@ import {
   evaluateDesign,
   getBill,
   getChallengeRules,
-  isChallenge,
+  getLevelActivity,
   listReferenceDesigns,
 } from '#session';
 import { listBuiltInLevelIds } from '../../src/courseware/load-level.ts';
@@ -17,7 +17,9 @@ import { admit, type Candidate, getCheapestRecipe, searchDesigns } from '../supp
 import { getBuiltInLevel } from './support.ts';
 
 const SEARCHED_DESIGNS = Number(process.env['SEARCHED_DESIGNS'] ?? 1);
-const challenges = listBuiltInLevelIds().map(getBuiltInLevel).filter(isChallenge);
+const challenges = listBuiltInLevelIds()
+  .map(getBuiltInLevel)
+  .filter((level) => getLevelActivity(level).kind === 'challenge');
 
 const isGold = (level: CompiledLevel, { scores }: DesignEvaluation): boolean =>
   awardDesignMedal(getChallengeRules(level), scores) === 'gold';

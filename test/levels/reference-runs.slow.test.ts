@@ -1,7 +1,14 @@
 import { beforeAll, describe, expect, it } from 'vitest';
 import type { World } from '#domain';
 import { listDomainControllers, rows } from '#domain/selectors';
-import { createSession, findMistakes, getInitialWorld, isChallenge, runScript, type Session } from '#session';
+import {
+  createSession,
+  findMistakes,
+  getInitialWorld,
+  getLevelActivity,
+  runScript,
+  type Session,
+} from '#session';
 import { getAddressPlan } from '../../src/app/classroom/instructor/handout/address-plan.ts';
 import { listBuiltInLevelIds } from '../../src/courseware/load-level.ts';
 import { expectTruthfulClusterView } from '../properties/cluster-view-checks.ts';
@@ -51,7 +58,7 @@ describe.each(listBuiltInLevelIds())('the reference solution of %s', (id) => {
   });
 
   // A design challenge has no outages, and `failure-test.slow.test.ts` tests its designs.
-  if (isChallenge(level)) return;
+  if (getLevelActivity(level).kind === 'challenge') return;
 
   it('contains no mistakes', () => {
     expect(findMistakes(run)).toEqual([]);

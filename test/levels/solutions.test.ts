@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { listInvariantViolations } from '#domain';
-import { createSession, instantiateLevel, isChallenge, runScript } from '#session';
+import { createSession, getLevelActivity, instantiateLevel, runScript } from '#session';
 import { listBuiltInLevelIds } from '../../src/courseware/load-level.ts';
 import { getBuiltInLevel } from './support.ts';
 
@@ -8,7 +8,7 @@ import { getBuiltInLevel } from './support.ts';
 const seed = 9;
 
 /** The seed has no effect on a challenge. */
-const ids = listBuiltInLevelIds().filter((id) => !isChallenge(getBuiltInLevel(id)));
+const ids = listBuiltInLevelIds().filter((id) => getLevelActivity(getBuiltInLevel(id)).kind !== 'challenge');
 
 it.each(ids)('the reference solution for level %s earns gold', (id) => {
   const level = getBuiltInLevel(id);

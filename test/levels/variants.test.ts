@@ -3,8 +3,8 @@ import { faultSpecs } from '#domain';
 import {
   compareSolutionToAlternatives,
   getInitialWorld,
+  getLevelActivity,
   instantiateLevel,
-  isChallenge,
   listFailures,
 } from '#session';
 import { listBuiltInLevelIds } from '../../src/courseware/load-level.ts';
@@ -23,7 +23,9 @@ describe('built-in levels', () => {
         ],
       ),
     );
-    const tested = levels.filter(isChallenge).flatMap((level) => listFailures(getInitialWorld(level, 1)));
+    const tested = levels
+      .filter((level) => getLevelActivity(level).kind === 'challenge')
+      .flatMap((level) => listFailures(getInitialWorld(level, 1)));
     expect([...new Set([...kinds, ...tested.map(({ fault }) => fault)])].sort()).toEqual(
       Object.keys(faultSpecs).sort(),
     );

@@ -7,7 +7,7 @@ import {
   createSession,
   DESIGN_SEED,
   forkForFailureTest,
-  isChallenge,
+  getLevelActivity,
   listFailures,
   listReferenceDesigns,
   runTrial,
@@ -76,24 +76,25 @@ describe('the failure test', () => {
     fc.assert(property, { seed: 1, numRuns: 6 });
   });
 
-  it.each(levels.filter(isChallenge).map((level) => [level.id, level] as const))(
-    'equals manually injected faults in a reference design for %s',
-    (_id, level) => {
-      for (const { design } of listReferenceDesigns(level).slice(0, isFullSweep() ? undefined : 1)) {
-        const built = buildDesign(level, design);
-        if (!built.ok) throw new Error(`A reference design for ${level.id} cannot be built`);
-        const session = createSession({ level: built.value, seed: DESIGN_SEED });
-        const fork = forkForFailureTest(session.frame().world);
-        const failures = listFailures(fork);
-        // These have the longest delays: a battery that runs out, and tickets that expire.
-        const delayed = failures.filter(
-          ({ part }) =>
-            part.kind === 'site' ||
-            (part.kind === 'device' && ['powerFeed', 'domainController'].includes(part.deviceKind)),
-        );
-        for (const failure of new Set([...delayed, ...sample(failures, TRIAL_INTERVAL)]))
-          expectSameInSession(session, runTrial(fork, failure, LONG_LIMIT_MS), LONG_LIMIT_MS);
-      }
-    },
-  );
+  it.each(
+    levels
+      .filter((level) => getLevelActivity(level).kind === 'challenge')
+      .map((level) => [level.id, level] as const),
+  )('equals manually injected faults in a reference design for %s', (_id, level) => {
+    for (const { design } of listReferenceDesigns(level).slice(0, isFullSweep() ? undefined : 1)) {
+      const built = buildDesign(level, design);
+      if (!built.ok) throw new Error(`A reference design for ${level.id} cannot be built`);
+      const session = createSession({ level: built.value, seed: DESIGN_SEED });
+      const fork = forkForFailureTest(session.frame().world);
+      const failures = listFailures(fork);
+      // These have the longest delays: a battery that runs out, and tickets that expire.
+      const delayed = failures.filter(
+        ({ part }) =>
+          part.kind === 'site' ||
+          (part.kind === 'device' && ['powerFeed', 'domainController'].includes(part.deviceKind)),
+      );
+      for (const failure of new Set([...delayed, ...sample(failures, TRIAL_INTERVAL)]))
+        expectSameInSession(session, runTrial(fork, failure, LONG_LIMIT_MS), LONG_LIMIT_MS);
+    }
+  });
 });

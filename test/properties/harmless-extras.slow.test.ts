@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { LevelWithFaultyRuns } from '#levels';
-import { createSession, instantiateLevel, isChallenge, runScript, type Session } from '#session';
+import { createSession, getLevelActivity, instantiateLevel, runScript, type Session } from '#session';
 import { listBuiltInLevelIds } from '../../src/courseware/load-level.ts';
 import { getBuiltInLevel } from '../levels/support.ts';
 import { sample } from '../support/sample.ts';
@@ -57,7 +57,7 @@ function play(level: LevelWithFaultyRuns, variation: SolutionVariation, done: Se
 }
 
 /** The extra commands need running servers, and none runs while a design is edited. */
-const ids = listBuiltInLevelIds().filter((id) => !isChallenge(getBuiltInLevel(id)));
+const ids = listBuiltInLevelIds().filter((id) => getLevelActivity(getBuiltInLevel(id)).kind !== 'challenge');
 
 describe.each(sample(ids, 3, 1))('level %s', (id) => {
   it('awards gold despite harmless extra commands, different names or reordered steps', () => {

@@ -1,12 +1,12 @@
 import { expect, it } from 'vitest';
 import { checkEquivalentDesigns, listSeedsCoveringVariants, listValueChanges } from '#authoring';
-import { isChallenge, listReferenceDesigns } from '#session';
+import { getLevelActivity, listReferenceDesigns } from '#session';
 import { listBuiltInLevelIds } from '../../src/courseware/load-level.ts';
 import { getBuiltInLevel } from '../levels/support.ts';
 import { isFullSweep, sample, sampleCovering } from '../support/sample.ts';
 
 const ids = listBuiltInLevelIds();
-const challenges = ids.filter((id) => isChallenge(getBuiltInLevel(id)));
+const challenges = ids.filter((id) => getLevelActivity(getBuiltInLevel(id)).kind === 'challenge');
 const labs = ids.filter((id) => !challenges.includes(id));
 const TIMEOUT_MS = 1_800_000;
 

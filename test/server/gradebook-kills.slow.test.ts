@@ -20,7 +20,7 @@ const LABS = ['00-first-five-minutes', '28-the-red-light'];
 const NAMES = ['Anna', 'Bert', 'Cleo'];
 
 const pointsOf = (report: ScoreReport) =>
-  gradeLab(report, { isCase: report.unfixedCauses !== undefined, hasSeenAnswer: false });
+  gradeLab(report, { hasDiagnosis: report.unfixedCauses !== undefined, hasSeenAnswer: false });
 
 const summarize = (report: ScoreReport) => [
   report.outcome,

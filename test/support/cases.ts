@@ -3,7 +3,7 @@ import type { Command } from '#domain';
 import { isWrappingUp, listCauseComponents } from '#domain/selectors';
 import { ms } from '#kernel';
 import type { CompiledLevel } from '#levels';
-import { createSession, instantiateLevel, isCase, type Session } from '#session';
+import { createSession, getLevelActivity, instantiateLevel, type Session } from '#session';
 import { getBuiltInLevel } from '../levels/support.ts';
 import { play, type Solution, solutionOf } from './class/solution.ts';
 
@@ -64,7 +64,7 @@ export function diagnosedSolutionOf(
   extras: readonly Command[] = [],
 ): Solution {
   const solution = solutionOf(level, seed, extras);
-  if (!isCase(level)) return solution;
+  if (!getLevelActivity(level).hasDiagnosis) return solution;
   const command = correctReportFor(play(createSession({ level, seed }), solution));
   const entries = solution.entries.map((one) =>
     one.command.type === 'closeIncident' ? { ...one, command } : one,

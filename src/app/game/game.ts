@@ -15,7 +15,7 @@ import type { RunRecord } from '../platform/store/runs.ts';
 import { startAutosave } from './autosave.ts';
 import { prepareDesignScores } from './design-scores/prepare-design-scores.ts';
 import type { AnySetup, RunGrading } from './game-setup.ts';
-import { getPermissions, type Permissions } from './modes.ts';
+import { getRunPermissions, type Permissions } from './modes.ts';
 import { createPacerHost } from './pacer-host.ts';
 import { getPinnedOutputStore } from './pinned-output.ts';
 import { recordResultOnEnd } from './record-result.ts';
@@ -62,7 +62,7 @@ let lastGameId = 0;
 /** Creates a game that paces the session, autosaves it, and records the result in the user's progress. */
 export function startGame(services: AppServices, { mode, key }: RunId, setup: AnySetup): Game {
   const { hints = {}, joined = [], pinnedOutput = {} } = setup.extras ?? {};
-  const can = getPermissions(mode, setup.limits);
+  const can = getRunPermissions(mode, setup.session.level, setup.limits);
   const submit: Session['submit'] = setup.submit ?? setup.session.submit.bind(setup.session);
   let isOpen = true;
   // A command that arrives after the last save would be lost, so it must not appear to succeed.

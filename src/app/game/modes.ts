@@ -1,3 +1,6 @@
+import type { CompiledLevel } from '#levels';
+import { getLevelActivity, type LevelActivity } from '#session/activities';
+
 /** Everything that a mode can allow. A mode has only the features that its row lists. */
 const features = [
   /** The speed control, undo, and the actions that close an incident or submit a design. */
@@ -180,4 +183,22 @@ export function getPermissions(mode: ModeId, limits: Partial<Permissions> = {}):
   const row: Mode = modes[mode];
   const entries = features.map((one) => [one, row.features.includes(one) && limits[one] !== false]);
   return Object.fromEntries(entries) as Permissions;
+}
+
+/** The features that each layout can show. A year has no others in a class than it has in its own mode. */
+const layoutFeatures: Readonly<Record<LevelActivity['layout'], readonly Feature[]>> = {
+  room: features,
+  workbench: features,
+  quarters: modes.year.features,
+};
+
+/** Returns the features that a mode allows for a level. */
+export function getRunPermissions(
+  mode: ModeId,
+  level: CompiledLevel,
+  limits: Partial<Permissions> = {},
+): Permissions {
+  const shown = layoutFeatures[getLevelActivity(level).layout];
+  const missing = features.filter((one) => !shown.includes(one)).map((one) => [one, false]);
+  return getPermissions(mode, { ...limits, ...Object.fromEntries(missing) });
 }

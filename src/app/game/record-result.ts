@@ -1,4 +1,4 @@
-import { getTimedResult, type Session } from '#session';
+import { getLevelActivity, getTimedResult, type Session } from '#session';
 import { addRunToProgress } from '../platform/progress/progress.ts';
 import type { AppServices } from '../platform/services.ts';
 import type { Autosaver } from './autosave.ts';
@@ -22,8 +22,7 @@ export function recordResultOnEnd(services: AppServices, session: Session, autos
       // Save the finished run first. Otherwise a reload could finish it again and count it twice.
       await autosaver.flush();
       void services.progress.change((current) => addRunToProgress(current, session.level.id, report, time));
-      // A year trains no particular skill, so it is never due for review.
-      if (report.year !== undefined) return;
+      if (!getLevelActivity(session.level).isReviewed) return;
       import('../platform/progress/schedule-level-review.ts').then(
         ({ scheduleLevelReview }) => scheduleLevelReview(services, session.level.id, report),
         // The import can fail offline. The review is then scheduled the next time the level is played.

@@ -1,4 +1,4 @@
-import type { Seat, UngradedReason } from '#classroom';
+import { getLabActivity, type Seat, type UngradedReason } from '#classroom';
 import { apiRequest } from '../platform/api/api-request.ts';
 import { isFromClassServer } from '../platform/routes/page-host.ts';
 import type { KeyValueStore } from '../platform/store/key-value-store.ts';
@@ -8,7 +8,7 @@ import { getLabOptions, isGradedLab } from './lab-rules.ts';
 /** Whether solo play would give away hints that a lab withholds or charges for. */
 function restrictsHints({ settings }: Seat): boolean {
   const { hints, answerHint } = getLabOptions(settings);
-  return !hints || (settings.isCase === true && (!answerHint || isGradedLab(settings)));
+  return !hints || (getLabActivity(settings).hasDiagnosis && (!answerHint || isGradedLab(settings)));
 }
 
 /**

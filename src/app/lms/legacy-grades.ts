@@ -58,7 +58,7 @@ export async function createGradeRecord(
 
 /** The levels that later releases added, by the flag with which a grade record notes that it has met them. */
 const addedLevels = {
-  knowsChallenges: levelIndex.flatMap(({ id, isChallenge }) => (isChallenge ? id : [])),
+  knowsChallenges: levelIndex.flatMap(({ id, kind }) => (kind === 'challenge' ? id : [])),
   knowsOptionalLabs: optionalLabIds,
   knowsStandaloneLabs: standaloneLabIds,
 };

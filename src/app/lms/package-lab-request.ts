@@ -2,7 +2,7 @@ import { loadLevel } from 'virtual:levels';
 import { err, ok } from '#kernel';
 import type { CompiledLevel } from '#levels';
 import { getLabGrade, getLabWeight, getRemainingRuns } from '#lms';
-import { createSession, isCase, type Session, START_REAL_TIME } from '#session';
+import { createSession, getLevelActivity, type Session, START_REAL_TIME } from '#session';
 import type { Game } from '../game/game.ts';
 import { openStoredRun } from '../game/level-runs.ts';
 import { createRandomSeed } from '../game/random-seed.ts';
@@ -77,7 +77,7 @@ function createSetup(storage: KeyValueStore, attempt: PackageAttempt, session: S
   const isBeforeGradedRun =
     !isGraded &&
     attempt.grades.get().policy === 2 &&
-    isCase(session.level) &&
+    getLevelActivity(session.level).hasDiagnosis &&
     canStartGradedRun(attempt, levelId);
   return {
     session,

@@ -8,12 +8,11 @@ import {
   mergeLabGrades,
 } from '#lms';
 import {
+  getLevelActivity,
   getOutcome,
   getStage,
   hasSeenAnswerHint,
   isAnswerKnown,
-  isCase,
-  isChallenge,
   listAnswerKeys,
   reportAsItStands,
   type Session,
@@ -37,7 +36,8 @@ export interface RunRecorder {
 /** Returns what a run has earned so far. Under policy 1, a medal counts only after the run has ended. */
 function getCurrentReport(session: Session, policy: GradingVersion): GradableLabReport {
   const { outcome, objectives } = session.frame().world.goal;
-  const canBeClosed = isChallenge(session.level) || objectives.every(({ metAt }) => metAt !== null);
+  const canBeClosed =
+    getLevelActivity(session.level).isSubmitted || objectives.every(({ metAt }) => metAt !== null);
   const canHaveMedal = outcome !== 'running' || (policy === 2 && canBeClosed);
   // A full report replays the reference solution, which would interrupt play after every objective.
   return canHaveMedal
@@ -77,7 +77,10 @@ export function createRunRecorder(
     if (stage === gradedStage) return;
     gradedStage = stage;
     const report = getCurrentReport(session, policy);
-    const circumstances = { isCase: isCase(level), hasSeenAnswer: hasSeenAnswer() };
+    const circumstances = {
+      hasDiagnosis: getLevelActivity(level).hasDiagnosis,
+      hasSeenAnswer: hasSeenAnswer(),
+    };
     const hasFailed = world.goal.outcome === 'lost' || getOutcome(session) === 'lost';
     const status = report.medal !== 'none' ? 'passed' : hasFailed ? 'failed' : undefined;
     const points = policy === 2 ? gradeLab(report, circumstances) : gradeRun(report);
@@ -97,7 +100,8 @@ export function createRunRecorder(
       await recordHints(run.hints);
       if (credit === 'practice') return writeCurrentRun(storage, run);
       // Testing a design takes seconds, during which the page may be closed.
-      if (run.outcome === 'running' && isChallenge(level)) await writeGradedRun(storage, run);
+      if (run.outcome === 'running' && getLevelActivity(level).isSlowToVerify)
+        await writeGradedRun(storage, run);
       // The points come first, because a finished run is never graded again.
       await recordPoints();
       await writeGradedRun(storage, run);

@@ -1,7 +1,7 @@
 import { levelIndex } from 'virtual:levels';
 import { useTranslation } from 'react-i18next';
 import { selectTranslation } from '#i18n';
-import { findYearChallengeId } from '../platform/routes/year-ids.ts';
+import { toChallengeId } from '#session/activities';
 import { useServices } from '../platform/services.ts';
 import {
   type CustomLevelIndex,
@@ -18,7 +18,7 @@ export function getLevelTitleAndSummary(
   language: string,
   customLevels: CustomLevelIndex,
 ): LevelTitleAndSummary {
-  const id = findYearChallengeId(levelId) ?? levelId;
+  const id = toChallengeId(levelId) ?? levelId;
   const entry = customLevels[stripEditorPlaySuffix(id)] ?? levelIndex.find((level) => level.id === id);
   const text = entry && selectTranslation<Partial<LevelTitleAndSummary>>(entry.text, language);
   return {

@@ -3,8 +3,8 @@ import type { CompiledLevel, CompiledScriptStep } from '#levels';
 import {
   createSession,
   getInitialWorld,
+  getLevelActivity,
   instantiateLevel,
-  isChallenge,
   resolvePlaceholders,
   runScript,
   runScriptOnTarget,
@@ -61,7 +61,7 @@ function changeScript(
  * harmless for a stated reason. A change that the console would reject is left out, because it has no effect.
  */
 export function* listValueChanges(template: CompiledLevel, seed: number): Generator<ValueChange> {
-  if (isChallenge(template)) return;
+  if (getLevelActivity(template).score !== 'downtime') return;
   const level = instantiateLevel(template, seed);
   const { reference, setup, texts } = level;
   const plan = Object.values(texts).flatMap((text) => text.plan.map(({ value }) => value));

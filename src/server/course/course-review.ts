@@ -1,9 +1,15 @@
-import { type AttemptMistake, type CourseReview, getLevelStorageKey, isFinishedAttempt } from '#classroom';
+import {
+  type AttemptMistake,
+  type CourseReview,
+  getLabActivity,
+  getLevelStorageKey,
+  isFinishedAttempt,
+} from '#classroom';
 import { isCorrectAnswer } from '#exam';
 import { toPlainText } from '#kernel';
 import type { LevelText } from '#levels';
 import { fillRunPlaceholders } from '#session';
-import { type Course, isSlowToVerify, type Lab } from '../class-kinds.ts';
+import type { Course, Lab } from '../class-kinds.ts';
 import { waitForDesigns } from '../design-wait.ts';
 import type { ServerServices } from '../services.ts';
 import { loadActivities } from './course-record.ts';
@@ -33,7 +39,9 @@ export async function buildCourseReview(services: ServerServices, course: Course
 
 async function countMistakes(services: ServerServices, lab: Lab): Promise<CourseReview['mistakes']> {
   const reading = readLabRecords(services, 'class', lab.id);
-  const records = [...((await (isSlowToVerify(lab) ? waitForDesigns(reading) : reading))?.values() ?? [])];
+  const records = [
+    ...((await (getLabActivity(lab).isSlowToVerify ? waitForDesigns(reading) : reading))?.values() ?? []),
+  ];
   const finishers = records.filter(({ attempts }) => attempts.some(isFinishedAttempt));
   const found = new Map<string, { readonly mistake: AttemptMistake; readonly trainees: Set<unknown> }>();
   for (const finisher of finishers)

@@ -1,5 +1,6 @@
 import {
   type ActivitySettings,
+  canPlayInTeams,
   DEFAULT_LAB_OPTIONS,
   getLatestDeletionTime,
   hasOwnDesigns,
@@ -16,6 +17,7 @@ import type { HostedExamService } from '../exam/hosted-exam-service.ts';
 import type { LevelProvider } from '../level-provider.ts';
 import type { ClassDraft } from '../new-class.ts';
 import { HttpError } from '../requests.ts';
+import { requireInjectableFaults } from '../require-faults.ts';
 import { newId } from '../secrets.ts';
 import type { ClassStore } from '../store/class-store.ts';
 import { buildQuizBank, type QuizSource } from './quiz.ts';
@@ -37,7 +39,7 @@ export function withActivitySettings<Definition extends ActivityDefinition>(
   const { kind, grading, schedule } = activity;
   const { breakBefore, teaching } = chosen;
   const teamSize = kind === 'lab' ? chosen.teams : undefined;
-  if (kind === 'lab' && teamSize && !activity.isCase && !activity.isTeamLab)
+  if (kind === 'lab' && teamSize && !canPlayInTeams(activity))
     throw new HttpError(400, 'teamsNeedCase', activity.levelId);
   const optional = (kind === 'lab' && chosen.optional) || undefined;
   const {
@@ -96,8 +98,7 @@ function draftContent(
     const { lab: levelId, level, design, lesson } = planned;
     const options = { ...common, title, levelId, seeds: 'own', yearSeeds: 'same', clock: 'own' } as const;
     const draft = draftRequestedLab(newId(), levels, { ...options, level, design });
-    if (draft.definition.isChallenge && lesson?.length) throw new HttpError(400, 'notInChallenge', levelId);
-    if (draft.definition.year && lesson?.length) throw new HttpError(400, 'notInYear');
+    if (lesson?.length) requireInjectableFaults(draft.definition);
     return { ...draft, commands: toCommands(planned) };
   }
   const window = { from: exams.now(), until: getLatestDeletionTime(keptUntil), keptDays: 0 };

@@ -12,6 +12,7 @@ import {
   type GradesByRule,
   type GradingRule,
   getCutoff,
+  getLabActivity,
   gradingRules,
   type HistoryEntry,
   hasPassed,
@@ -19,7 +20,6 @@ import {
 } from '#classroom';
 import { toClassRecord } from '../class-format.ts';
 import type { Activity, AnyClass, Course, Lab, SeatIn } from '../class-kinds.ts';
-import { isSlowToVerify } from '../class-kinds.ts';
 import { waitForDesigns } from '../design-wait.ts';
 import { mapInSlices } from '../event-loop.ts';
 import { readHistory, readNamedHistory } from '../history/history-store.ts';
@@ -213,7 +213,10 @@ async function readColumn(
   const activity = describeActivity(stored, context.course);
   if (stored.kind === 'lab') {
     const read = (some: readonly ActivitySeat[]) => readLabCells(context, stored, activity, some);
-    return { activity, cells: await (isSlowToVerify(stored) ? readSlowCells(seats, read) : read(seats)) };
+    return {
+      activity,
+      cells: await (getLabActivity(stored).isSlowToVerify ? readSlowCells(seats, read) : read(seats)),
+    };
   }
   const adjustmentOf = (trainee: string) => context.historyOf(trainee, activity.id).at(-1);
   return { activity, cells: await readExamCells(context.services, activity, seats, adjustmentOf) };

@@ -1,5 +1,5 @@
 import { getLevelStorageKey } from '#classroom';
-import { isCase } from '#session';
+import { getLevelActivity } from '#session';
 import type { Activity, Course } from '../class-kinds.ts';
 import { updateActivity, updateCourse } from '../store/class-rows.ts';
 import type { ClassStore } from '../store/class-store.ts';
@@ -12,7 +12,7 @@ async function prepareUpgrade(store: ClassStore, activity: Activity): Promise<(o
   const wasUnused = activity.grading?.closedAt !== undefined && (await isUnused(store, activity));
   return (one) => ({
     ...one,
-    ...(level !== null && isCase(level) && { isCase: true }),
+    ...(level !== null && getLevelActivity(level).hasDiagnosis && { isCase: true }),
     grading: { ...one.grading, version: 2, ...(wasUnused && { isUnused: true }) },
   });
 }

@@ -1,5 +1,5 @@
-import type { DeliveryProblem } from '#classroom';
-import { isLabSeat, isSlowToVerify } from '../class-kinds.ts';
+import { type DeliveryProblem, getLabActivity } from '#classroom';
+import { isLabSeat } from '../class-kinds.ts';
 import { describeError } from './call-platform.ts';
 import { type LtiClient, ScoreRequestError } from './lti-client.ts';
 import type { LtiContext } from './lti-context.ts';
@@ -93,7 +93,7 @@ export class GradePassback {
     const seat = await this.context.services.store.seatBy('id', stored.seat);
     if (seat === null) return stored;
     const updating = updateScore(this.context, seat, stored);
-    if (!isLabSeat(seat) || !isSlowToVerify(seat.class)) return updating;
+    if (!isLabSeat(seat) || !getLabActivity(seat.class).isSlowToVerify) return updating;
     this.evaluating.add(seat.id);
     // After a failure, the score is still out of date, so the next poll tries again.
     void updating.catch(() => {}).finally(() => this.evaluating.delete(seat.id));

@@ -21,7 +21,7 @@ import {
   createSession,
   fullLog,
   getDesignKey,
-  isChallenge,
+  getLevelActivity,
   listNlbHostFaults,
   listScopedFaults,
   type RecordedRun,
@@ -129,7 +129,7 @@ export class RunVerifier {
 function listFaults(sessions: readonly Session[]): readonly InjectableFault[] {
   const found = new Map<string, InjectableFault>();
   for (const session of sessions) {
-    if (isChallenge(session.level)) continue;
+    if (getLevelActivity(session.level).faults === 'none') continue;
     const { world } = session.frame();
     const faults = listInjectableFaults(world).flatMap((one) => [one, ...listScopedFaults(world, one)]);
     // Without a server cluster, both lists contain the NLB hosts.

@@ -2,9 +2,6 @@ import type { ChallengeRules, Design, DeviceSetup, WorldSetup } from '#domain';
 import { invariant } from '#kernel';
 import { type CompiledLevel, createDeviceSetup, type DeviceModelName, findDeviceModel } from '#levels';
 
-export const isChallenge = ({ setup }: Pick<CompiledLevel, 'setup'>): boolean =>
-  setup.challenge !== undefined;
-
 export function getChallengeRules({ setup }: Pick<CompiledLevel, 'setup'>): ChallengeRules {
   invariant(setup.challenge !== undefined, `${setup.levelId} is not a design challenge`);
   return setup.challenge;

@@ -1,6 +1,6 @@
 import { type Assessment, buildScoreReport, type ScoreReport } from '#domain';
 import { areObjectivesMet } from '#domain/selectors';
-import { isChallenge } from '../challenge/design-parts.ts';
+import { getLevelActivity, type LevelActivity } from '../activities.ts';
 import { scoreChallenge } from '../challenge/score-design.ts';
 import type { Session } from '../session-types.ts';
 import { scoreYear } from '../year/score-year.ts';
@@ -13,12 +13,10 @@ const sumPar = ({ downtime }: Assessment): number | null =>
 /** Returns par for the whole run, including the tests and injected faults so far, or null if it is unknown. */
 export const getParSoFar = (session: Session): number | null => sumPar(assessRun(session));
 
-/** Builds a run's report. Par requires further simulation, so it is computed only after the run has ended. */
-export function scoreRun(session: Session): ScoreReport {
+/** Par requires further simulation, so it is computed only after the run has ended. */
+function scoreDowntime(session: Session): ScoreReport {
   const { world } = session.frame();
   const { horizonMs } = session.level;
-  if (isChallenge(session.level)) return scoreChallenge(session.level, world);
-  if (world.year !== undefined) return scoreYear(world);
   if (world.goal.outcome === 'running') return buildScoreReport(world, { horizonMs, floorUserMs: null });
   const { margins, floorUserMs: originalPar = null } = session.base?.criteria ?? {};
   if (world.goal.usesEarlierScoring === true)
@@ -36,9 +34,19 @@ export function scoreRun(session: Session): ScoreReport {
   });
 }
 
+const scorers = {
+  downtime: scoreDowntime,
+  design: (session) => scoreChallenge(session.level, session.frame().world),
+  year: (session) => scoreYear(session.frame().world),
+} satisfies Record<LevelActivity['score'], (session: Session) => ScoreReport>;
+
+/** Builds a run's report. */
+export const scoreRun = (session: Session): ScoreReport =>
+  scorers[getLevelActivity(session.level).score](session);
+
 /** Returns the outcome in the run's report. The report is built only if the engine cannot know the outcome. */
 export function getOutcome(session: Session): ScoreReport['outcome'] {
   const { world } = session.frame();
-  const needsReport = world.goal.outcome === 'lost' || isChallenge(session.level);
+  const needsReport = world.goal.outcome === 'lost' || getLevelActivity(session.level).isSubmitted;
   return needsReport && areObjectivesMet(world) ? session.report().outcome : world.goal.outcome;
 }

@@ -2,12 +2,12 @@ import { type Design, type WorldSetup, YEAR_MS, YEAR_STARTS_AT_MS } from '#domai
 import { dailyLogMb, MAILBOX_MB } from '#domain/selectors';
 import { invariant, mapValues, ok, type Result } from '#kernel';
 import { type CompiledLevel, type LevelText, levelHashOf } from '#levels';
+import { toYearLevelId } from '../activities.ts';
 import { type BuildPurpose, buildDesign } from '../challenge/build-design.ts';
 import type { DesignProblem } from '../challenge/design-problem.ts';
 import { getRaidLevel, raidOptions } from '../challenge/storage-options.ts';
 import { evsName } from '../cluster-plan/cluster-plan.ts';
 import { createRaidDisks, DRIVE_GB } from '../cluster-plan/raid-layout.ts';
-import { toYearLevelId } from './year-level.ts';
 import { createYearRules } from './year-rules.ts';
 
 /** A log drive holds the logs of this many working days, so it fills about two weeks after backups stop [SIM]. */

@@ -10,7 +10,7 @@ import {
   type PlannedActivity,
 } from '#classroom';
 import { contentLanguageIds } from '#i18n/languages';
-import { createSession, isCase } from '#session';
+import { createSession, getLevelActivity } from '#session';
 import { importPlan } from '../../../src/app/classroom/instructor/course/import-plan.ts';
 import { formatPlanFile, listBuiltInPlans } from '../../../src/app/classroom/instructor/course/plan-file.ts';
 import { planExam } from '../../../src/app/classroom/instructor/course/suggested-settings.ts';
@@ -88,11 +88,11 @@ describe.each(readdirSync('courses'))('%s', (name) => {
     let hasPracticed = false;
     for (const { lab, weight = 1, optional, realTime = false, answerHint = true } of listLabs(plan)) {
       const level = getBuiltInLevel(lab);
-      const isGradedCase = isCase(level) && weight > 0;
+      const isGradedCase = getLevelActivity(level).hasDiagnosis && weight > 0;
       expect([lab, realTime, !answerHint]).toEqual([lab, isGradedCase, isGradedCase]);
       if (isGradedCase) expect(hasPracticed, lab).toBe(true);
       if (optional || TUTORIAL_PATTERN.test(lab)) expect(weight, lab).toBe(0);
-      hasPracticed ||= isCase(level) && !optional;
+      hasPracticed ||= getLevelActivity(level).hasDiagnosis && !optional;
     }
     const heaviestLab = Math.max(...listLabs(plan).map(({ weight = 1 }) => weight));
     for (const exam of plan.activities.filter((one) => 'exam' in one)) {

@@ -26,7 +26,7 @@ describe('daily challenge', () => {
   });
 
   it('never draws a design challenge', () => {
-    const challenges = levelIndex.filter(({ isChallenge }) => isChallenge);
+    const challenges = levelIndex.filter(({ kind }) => kind === 'challenge');
     expect(challenges).not.toEqual([]);
     expect(getDailyChallenge('2026-12-24', challenges)).toBeNull();
   });

@@ -6,7 +6,7 @@ import { hours, minutes, ms } from '#kernel';
 import {
   createSession,
   forkForFailureTest,
-  isCase,
+  getLevelActivity,
   listFailures,
   readRiskIndicator,
   runTrial,
@@ -140,7 +140,9 @@ describe('the availability of the failure test', () => {
   const finished: World = { ...healthy, goal: { ...healthy.goal, outcome: 'won' } };
 
   it('excludes every case, even one that an author files under a build chapter', () => {
-    const cases = listBuiltInLevelIds().map(getBuiltInLevel).filter(isCase);
+    const cases = listBuiltInLevelIds()
+      .map(getBuiltInLevel)
+      .filter((level) => getLevelActivity(level).kind === 'case');
     expect(cases.length).toBeGreaterThan(20);
     for (const one of cases)
       expect(allowsFailureTest({ ...one, showsInternals: true, monitoring: 'full' }), one.id).toBe(false);

@@ -16,7 +16,7 @@ import {
 } from '#classroom';
 import { type Command, commandSpecs } from '#domain';
 import { WRAP_UP_MS } from '#domain/selectors';
-import { createPacer, createSession, isCase } from '#session';
+import { createPacer, createSession, getLevelActivity } from '#session';
 import { reserveTimeForReport } from '../../../src/app/classroom/trainee/team/report-time.ts';
 import { listBuiltInLevelIds } from '../../../src/courseware/load-level.ts';
 import { ABSENT_AFTER_MS, listRolesOf, listSeenSeats } from '../../../src/server/team/presence.ts';
@@ -143,7 +143,7 @@ it('leaves the incident lead ten minutes for the report, however often the opera
   expect((goal.wrapUpFrom ?? 0) + WRAP_UP_MS - now).toBeGreaterThanOrEqual(10 * 60_000);
 });
 
-const caseIds = listBuiltInLevelIds().filter((id) => isCase(getBuiltInLevel(id)));
+const caseIds = listBuiltInLevelIds().filter((id) => getLevelActivity(getBuiltInLevel(id)).hasDiagnosis);
 
 it.each([...new Set([...sample(caseIds, 6), ...currentLabIds])])(
   'a team gets the same report in %s as a trainee who plays alone',

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { type GradableLabReport, getPassGrade, gradeLab } from '#exam';
 
 const MEDALS = ['gold', 'silver', 'bronze'] as const;
-const CASE = { isCase: true, hasSeenAnswer: false };
+const CASE = { hasDiagnosis: true, hasSeenAnswer: false };
 const objectives = [{ metAtMs: 0 }, { metAtMs: 1 }];
 
 it.each([
@@ -22,14 +22,17 @@ it('gives no diagnosis points after the answer hint', () => {
 
 it('grades other labs by their medal alone', () => {
   const grade = (medal: GradableLabReport['medal']) =>
-    gradeLab({ medal, objectives }, { isCase: false, hasSeenAnswer: true });
+    gradeLab({ medal, objectives }, { hasDiagnosis: false, hasSeenAnswer: true });
   expect(MEDALS.map(grade)).toEqual([100, 85, 70]);
 });
 
 it.each([
   [true, 48.3, 49],
   [false, 69, 70],
-])('keeps a run without a medal below the pass grade (case: %s)', (isCase, highest, passGrade) => {
+])('keeps a run without a medal below the pass grade (case: %s)', (hasDiagnosis, highest, passGrade) => {
   const report: GradableLabReport = { medal: 'none', objectives, diagnosis: { grade: 'correct' } };
-  expect([gradeLab(report, { ...CASE, isCase }), getPassGrade(isCase)]).toEqual([highest, passGrade]);
+  expect([gradeLab(report, { ...CASE, hasDiagnosis }), getPassGrade(hasDiagnosis)]).toEqual([
+    highest,
+    passGrade,
+  ]);
 });

@@ -19,7 +19,7 @@ afterEach(() => {
   vi.unstubAllGlobals();
 });
 
-const challengeIds = levelIndex.flatMap(({ id, isChallenge }) => (isChallenge ? id : []));
+const challengeIds = levelIndex.flatMap(({ id, kind }) => (kind === 'challenge' ? id : []));
 
 /** Adds more commands than SCORM 1.2 can store. They are rejected, and their names do not compress. */
 function addLongHistory(session: Session): void {

@@ -88,11 +88,12 @@ it('has no shared clock, faults or scheduled messages, but delivers a message', 
   const fault = { fault: 'power', target: { kind: 'device', device: 'DC1' } } as const;
   const outcomes = [
     server.trainer.sendCommand(id, { id: 'a', to: 'all', at: null, do: { type: 'injectFault', ...fault } }),
+    server.trainer.sendCommand(id, { id: 'r', to: 'all', at: null, do: { type: 'healFault', ...fault } }),
     server.trainer.sendCommand(id, { id: 'b', to: 'all', at: 60_000, say: 'Later' }),
     CourseClient.create(server.trainer, [{ lab: SMALL_CHALLENGE, lesson: [{ minute: 1, ...fault }] }]),
     server.trainer.sendCommand(id, { id: 'c', to: 'all', at: null, say: 'Now' }),
   ].map(outcomeOf);
-  expect(await Promise.all(outcomes)).toEqual([...Array(3).fill('400 notInChallenge'), 'ok']);
+  expect(await Promise.all(outcomes)).toEqual([...Array(4).fill('400 notInChallenge'), 'ok']);
 });
 
 it('is never an exam lab, even if a custom level asks for it', () => {

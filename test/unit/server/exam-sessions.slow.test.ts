@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import type { SignedExamEvidence } from '#exam';
-import { isCase, type SaveFile } from '#session';
+import { getLevelActivity, type SaveFile } from '#session';
 import { getBuiltInLevel } from '../../levels/support.ts';
 import { wrappingUpSession } from '../../support/cases.ts';
 import { Candidate } from '../../support/class/candidate.ts';
@@ -134,12 +134,14 @@ it('a lab that is in its wrap-up when the exam ends counts as done', async () =>
   const { anna, row, finish } = await startExamSession({ examId: 'exchange-clusters' });
   await anna.submitLabs((id, seed) => {
     const level = getBuiltInLevel(id);
-    return isCase(level) ? labRunOf(wrappingUpSession(id, seed)) : solvedLab(level, seed);
+    return getLevelActivity(level).hasDiagnosis
+      ? labRunOf(wrappingUpSession(id, seed))
+      : solvedLab(level, seed);
   });
   await finish();
   const { done, tasks } = await row();
   const saves = Object.values((await anna.result()).evidence.rooms) as readonly SaveFile[];
-  expect([done, saves.some(({ level }) => isCase(level))]).toEqual([tasks, true]);
+  expect([done, saves.some(({ level }) => getLevelActivity(level).hasDiagnosis)]).toEqual([tasks, true]);
 });
 
 it("evidence whose answer keys are no longer available is confirmed by the server's signature", async () => {

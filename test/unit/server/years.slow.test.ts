@@ -96,7 +96,7 @@ async function loseContract(client: DeskClient): Promise<void> {
 const toRecords = ([headings = [], ...rows]: Table) =>
   rows.map((row) => Object.fromEntries(headings.map((heading, index) => [heading, row[index]])));
 
-describe.each(levelIndex.filter(({ isChallenge }) => isChallenge))('the year of $id', ({ id }) => {
+describe.each(levelIndex.filter(({ kind }) => kind === 'challenge'))('the year of $id', ({ id }) => {
   it('can be assigned with each reference design, on separate clocks', async () => {
     const level = getBuiltInLevel(id);
     for (const { id: design, design: content } of listReferenceDesigns(level)) {

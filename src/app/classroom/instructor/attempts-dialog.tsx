@@ -1,18 +1,15 @@
 import { useTranslation } from 'react-i18next';
 import type { AttemptResult, DeskOverview } from '#classroom';
 import { attemptStatus, isGradableAttempt } from '#classroom';
-import { formatClock, formatNumber } from '#i18n';
 import { hrefOf } from '../../platform/routes/route.ts';
 import { LinkButton } from '../../shell/controls/button.tsx';
 import { Card } from '../../shell/controls/card.tsx';
 import { DialogCloseActions, ModalDialog } from '../../shell/controls/dialog.tsx';
-import { formatDesignScores } from '../../shell/design-scores-text.ts';
-import { USER_MS_PER_MINUTE } from '../../shell/user-minutes.ts';
 import { formatDateTime } from '../trainee/activity-text.ts';
 import { describePoints, formatPoints } from '../trainee/grade-text.ts';
 import { formatDiagnosis } from './diagnosis-text.ts';
+import { getResultFormat } from './result-formats.ts';
 import { formatWeaknesses } from './weakness-text.ts';
-import { describeYear } from './year-results.ts';
 
 /** Every attempt by one trainee, each with a link to its debrief. */
 export function AttemptsDialog(props: {
@@ -28,7 +25,7 @@ export function AttemptsDialog(props: {
     <ModalDialog title={t('attempts.title', { name: desk.name })} onClose={onClose}>
       <ul className="class-list">
         {desk.attempts.map((result) => {
-          const { attempt, row, score, faults, hints, endedAt } = result;
+          const { attempt, row, score, endedAt } = result;
           const facts = [
             endedAt && formatDateTime(endedAt),
             props.noteOf?.(result),
@@ -48,24 +45,8 @@ export function AttemptsDialog(props: {
                   <p>{describePoints(score, result.hasSeenAnswer)}</p>
                 )}
                 <p className="class-quiet">{facts.join(' · ')}</p>
-                {score !== null && row?.design !== undefined && (
-                  <p className="class-quiet">
-                    {t('designs.details', {
-                      design: row.design === null ? t('designs.untested') : formatDesignScores(row.design),
-                      hints,
-                    })}
-                  </p>
-                )}
-                {score !== null && row?.year && <p className="class-quiet">{describeYear(row)}</p>}
-                {score !== null && row !== null && row.design === undefined && !row.year && (
-                  <p className="class-quiet">
-                    {t('attempts.details', {
-                      lost: formatNumber(row.lostUserMs / USER_MS_PER_MINUTE),
-                      time: formatClock(row.now),
-                      faults,
-                      hints,
-                    })}
-                  </p>
+                {score !== null && row !== null && (
+                  <p className="class-quiet">{getResultFormat(row).describe(row, result)}</p>
                 )}
                 {score !== null && row?.weaknesses && (
                   <p className="class-quiet">{formatWeaknesses(row.weaknesses)}</p>

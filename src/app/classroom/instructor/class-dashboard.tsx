@@ -1,5 +1,6 @@
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
+import { getLabActivity } from '#classroom';
 import { ApiErrorNotice } from '../../platform/api/api-error-notice.tsx';
 import type { ApiError } from '../../platform/api/api-request.ts';
 import { hrefOf } from '../../platform/routes/route.ts';
@@ -25,7 +26,8 @@ export function ClassDashboard({
   const { t } = useTranslation('class');
   const [chosen, setChosen] = useState<ReadonlySet<string>>(new Set());
   const seats = snapshot.desks.filter(({ id }) => chosen.has(id)).map(({ id }) => id);
-  const { parent, isChallenge } = snapshot.class.settings;
+  const { parent } = snapshot.class.settings;
+  const { score } = getLabActivity(snapshot.class.settings);
   return (
     <div className="app-screen">
       <main className="app-page trainer trainer-wide" id="main" tabIndex={-1}>
@@ -47,7 +49,7 @@ export function ClassDashboard({
         ) : (
           <DeskTable snapshot={snapshot} chosen={chosen} onChoose={setChosen} />
         )}
-        {isChallenge && <ClassDesigns snapshot={snapshot} nameOf={({ name }) => name} />}
+        {score === 'design' && <ClassDesigns snapshot={snapshot} nameOf={({ name }) => name} />}
         <div className="class-tools class-footer">
           <LinkButton
             size="small"

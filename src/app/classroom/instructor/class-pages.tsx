@@ -1,4 +1,5 @@
 import { useState } from 'react';
+import { getLabActivity } from '#classroom';
 import { lazyView } from '#ui';
 import type { InstructorSubroute } from '../../platform/routes/route.ts';
 import { lazyWithTexts } from '../../shell/lazy-with-texts.ts';
@@ -12,7 +13,7 @@ import { NewCoursePage } from './course/new-course-page.tsx';
 import { NEW_COURSE_ID } from './course/plan-draft.ts';
 import { ExamSessionDashboard } from './exam/exam-session-dashboard.tsx';
 import { NewStandalonePage } from './new-standalone-page.tsx';
-import { ProjectorView, YearProjectorView } from './projector.tsx';
+import { DesignProjector, LabProjector, YearProjector } from './projector.tsx';
 import { useClassSnapshot } from './use-class.ts';
 import { SeatDebrief, WatchDeskScreen } from './watch-desk-screen.tsx';
 import { YearClassDebrief } from './year-class-debrief.tsx';
@@ -52,19 +53,19 @@ export function ClassViewRouter({
   );
 }
 
+const debriefs = { timeline: ClassDebrief, design: ChallengeClassDebrief, report: YearClassDebrief };
+const projectors = { downtime: LabProjector, design: DesignProjector, year: YearProjector };
+
 function WholeClass(props: { readonly classId: string; readonly view: 'desks' | 'debrief' | 'projector' }) {
   const { classId, view } = props;
   // The debrief of a challenge or a year replays nothing, so it can follow the results as they are verified.
   const [isLive, setLive] = useState(false);
   const { now, problem } = useClassSnapshot(classId, view !== 'debrief' || isLive);
-  const { isChallenge = false, year } = now?.class.settings ?? {};
-  if (now !== null && isLive !== (isChallenge || year !== undefined)) setLive(!isLive);
+  const { debrief, score } = getLabActivity(now?.class.settings ?? {});
+  if (now !== null && isLive !== (debrief !== 'timeline')) setLive(!isLive);
   if (now === null && problem === null) return <LoadingScreen />;
   if (now === null || problem?.code === 'noClass') return <ClassUnavailablePage problem={problem} />;
-  if (view === 'debrief' && year !== undefined) return <YearClassDebrief snapshot={now} />;
-  if (view === 'debrief')
-    return isChallenge ? <ChallengeClassDebrief snapshot={now} /> : <ClassDebrief snapshot={now} />;
-  if (view === 'projector' && year !== undefined) return <YearProjectorView snapshot={now} />;
-  if (view === 'projector') return <ProjectorView snapshot={now} />;
-  return <ClassDashboard snapshot={now} problem={problem} />;
+  if (view === 'desks') return <ClassDashboard snapshot={now} problem={problem} />;
+  const View = view === 'debrief' ? debriefs[debrief] : projectors[score];
+  return <View snapshot={now} />;
 }

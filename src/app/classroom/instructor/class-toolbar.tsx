@@ -4,6 +4,7 @@ import {
   type ClassClockState,
   type ClassSpeed,
   computeClassClockState,
+  getLabActivity,
   type InstructorCommandBody,
 } from '#classroom';
 import { formatClock, t as translate } from '#i18n';
@@ -29,8 +30,7 @@ const speeds = ['paused', '1', '10', '60'] as const;
 
 /**
  * The instructor's toolbar. Faults and messages go to the selected desks, or to all if none is selected.
- * Speed changes always apply to the whole class. A design challenge has neither faults nor a clock, and
- * a year gets its faults from its seed.
+ * Speed changes always apply to the whole class.
  */
 export function ClassToolbar({
   snapshot,
@@ -44,8 +44,8 @@ export function ClassToolbar({
   const [open, setOpen] = useState<'none' | 'inject' | 'say' | 'plan'>('none');
   const to = seats.length === 0 ? ('all' as const) : seats;
   const recipients = to === 'all' ? t('desk.toAll') : t('desk.toChosen', { count: seats.length });
-  const hasSimulation = snapshot.class.settings.isChallenge !== true;
-  const allowsFaults = hasSimulation && snapshot.class.settings.year === undefined;
+  const { hasSimulation, faults } = getLabActivity(snapshot.class.settings);
+  const allowsFaults = faults === 'injected';
   const close = () => setOpen('none');
   const sendAndClose = async (bodies: readonly Omit<InstructorCommandBody, 'id'>[]) => {
     if ((await send(bodies)) === null) close();

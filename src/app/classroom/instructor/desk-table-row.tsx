@@ -1,9 +1,14 @@
 import { useTranslation } from 'react-i18next';
-import type { DeskOverview } from '#classroom';
-import { type DeskStatus, getDeskStatus, getLevelStorageKey } from '#classroom';
+import {
+  type DeskOverview,
+  type DeskStatus,
+  getDeskStatus,
+  getLabActivity,
+  getLevelStorageKey,
+} from '#classroom';
 import type { DesignScores } from '#domain';
 import { formatClock, formatDuration, formatNumber } from '#i18n';
-import { awardDesignMedal, getChallengeRules } from '#session';
+import { awardDesignMedal, getChallengeRules, type LevelActivity } from '#session';
 import { hrefOf } from '../../platform/routes/route.ts';
 import { ActionButton, LinkButton } from '../../shell/controls/button.tsx';
 import { ChoiceInput } from '../../shell/controls/input.tsx';
@@ -43,12 +48,18 @@ interface DeskTableRowProps {
   readonly onRemove: () => void;
 }
 
+/** The columns that describe a desk's run, and the component that fills them. */
+export const deskFigures = {
+  downtime: { columns: ['withoutMail', 'downtime', 'objective', 'time'], Cells: LabCells },
+  design: { columns: ['cost', 'expectedDowntime', 'result'], Cells: DesignCells },
+  year: { columns: ['withoutMail', 'downtime', 'result'], Cells: YearCells },
+} as const satisfies Record<LevelActivity['score'], unknown>;
+
 export function DeskTableRow(props: DeskTableRowProps) {
   const { t } = useTranslation('class');
   const { desk, snapshot } = props;
   const { acted, attempts } = desk;
-  const { isChallenge, year } = snapshot.class.settings;
-  const Cells = isChallenge ? DesignCells : year ? YearCells : LabCells;
+  const { Cells } = deskFigures[getLabActivity(snapshot.class.settings).score];
   return (
     <tr data-need={getDeskStatus(desk, snapshot.clock)}>
       <td>

@@ -1,17 +1,13 @@
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import { getLevelStorageKey, sortDesksByUrgency } from '#classroom';
+import { getLabActivity, getLevelStorageKey, sortDesksByUrgency } from '#classroom';
 import { Card } from '../../shell/controls/card.tsx';
 import { ChoiceInput } from '../../shell/controls/input.tsx';
 import { AttemptsDialog } from './attempts-dialog.tsx';
-import { DeskTableRow } from './desk-table-row.tsx';
+import { DeskTableRow, deskFigures } from './desk-table-row.tsx';
 import { RemoveSeatDialog } from './history/remove-seat-dialog.tsx';
 import { useObjectiveTitles } from './objective-titles.ts';
 import type { ClassSnapshot } from './use-class.ts';
-
-const LAB_COLUMNS = ['withoutMail', 'downtime', 'objective', 'time'] as const;
-const CHALLENGE_COLUMNS = ['cost', 'expectedDowntime', 'result'] as const;
-const YEAR_COLUMNS = ['withoutMail', 'downtime', 'result'] as const;
 
 /** Lists the desks, with those that most need help at the top. */
 export function DeskTable(props: {
@@ -34,8 +30,7 @@ export function DeskTable(props: {
     if (!next.delete(id)) next.add(id);
     props.onChoose(next);
   };
-  const { isChallenge, year } = snapshot.class.settings;
-  const figures = isChallenge ? CHALLENGE_COLUMNS : year ? YEAR_COLUMNS : LAB_COLUMNS;
+  const figures = deskFigures[getLabActivity(snapshot.class.settings).score].columns;
   const columns = ['name', 'needs', ...figures, 'idle', 'hints', 'attempts', 'actions'] as const;
   const isAll = desks.every(({ id }) => chosen.has(id));
   return (

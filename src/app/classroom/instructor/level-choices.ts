@@ -1,7 +1,7 @@
 import type { CourseCatalog } from '#classroom';
 import { i18n, selectTranslation, t } from '#i18n';
 import type { CourseMetadata } from '#levels';
-import { toYearLevelId } from '#session';
+import { type LevelActivityKind, toYearLevelId } from '#session';
 import { levelsInTeachingOrder } from '../../platform/progress/course-order.ts';
 import { useServices } from '../../platform/services.ts';
 import { useStore } from '../../platform/store/external-store.ts';
@@ -21,8 +21,8 @@ export interface LevelChoice {
   readonly minutes: number | undefined;
   /** Whether the level exists only in this browser, and must therefore be uploaded. */
   readonly isLocal: boolean;
-  /** Whether the level is a built-in case. */
-  readonly isCase: boolean;
+  /** A custom level counts as a lab, because its kind is not known until it is loaded. */
+  readonly kind: LevelActivityKind;
 }
 
 const describe = (course: CourseMetadata | null): readonly string[] =>
@@ -42,7 +42,7 @@ export function useLevelChoices(serverLevels: CourseCatalog['levels']): readonly
     title: string | undefined,
     group: string,
     course: CourseMetadata | null = null,
-    isCase = false,
+    kind: LevelActivityKind = 'lab',
   ) => {
     const label = title && course ? `${formatLevelNumber(id)} · ${title}` : title;
     return {
@@ -53,7 +53,7 @@ export function useLevelChoices(serverLevels: CourseCatalog['levels']): readonly
       facts: describe(course),
       minutes: course?.minutes,
       isLocal: id in ownLevels,
-      isCase,
+      kind,
     };
   };
   const builtIn = levelsInTeachingOrder.filter(({ id }) => !serverLevels.some((level) => level.id === id));
@@ -66,14 +66,8 @@ export function useLevelChoices(serverLevels: CourseCatalog['levels']): readonly
     ...serverLevels.map(({ id, titles }) =>
       toChoice(id, selectTranslation(titles, i18n.language), t('class:trainer.beside')),
     ),
-    ...builtIn.map(({ id, text, course, isCase }) =>
-      toChoice(
-        id,
-        selectTranslation(text, i18n.language)?.title,
-        formatModuleTitleOfLevel(id),
-        course,
-        isCase,
-      ),
+    ...builtIn.map(({ id, text, course, kind }) =>
+      toChoice(id, selectTranslation(text, i18n.language)?.title, formatModuleTitleOfLevel(id), course, kind),
     ),
   ];
 }
@@ -86,10 +80,11 @@ export function listYearChoices(
   levels: readonly LevelChoice[],
 ): readonly (LevelChoice & { readonly challengeId: string })[] {
   return levels
-    .filter(({ id }) => levelsInTeachingOrder.some((level) => level.id === id && level.isChallenge))
+    .filter(({ id }) => levelsInTeachingOrder.some((level) => level.id === id && level.offersYear))
     .map((challenge) => ({
       ...challenge,
       id: toYearLevelId(challenge.id),
+      kind: 'year',
       challengeId: challenge.id,
       label: t('class:years.label', { title: challenge.label }),
       group: t('class:years.group'),

@@ -2,6 +2,7 @@ import { levelIndex } from 'virtual:levels';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { ClassRecord } from '#classroom';
+import { levelActivities } from '#session';
 import { loadAnyLevel } from '../../game/custom-levels/load-any-level.ts';
 import { ApiErrorNotice } from '../../platform/api/api-error-notice.tsx';
 import type { ApiError } from '../../platform/api/api-request.ts';
@@ -34,7 +35,7 @@ export function NewClassForm() {
   const [requestId, setRequestId] = useState(createRequestId);
   const chosen = levels.find((level) => level.id === levelId);
   const year = years.find(({ id }) => id === levelId);
-  const isChallenge = levelIndex.some((level) => level.id === levelId && level.isChallenge);
+  const { hasSeed, hasSimulation, allowsSharedClock } = levelActivities[chosen?.kind ?? 'lab'];
   const today = new Intl.DateTimeFormat(i18n.language, { dateStyle: 'medium' }).format(Date.now());
   const submit = async (form: FormData) => {
     const { title, design, seeds = 'same', clock = 'own' } = Object.fromEntries(form);
@@ -57,31 +58,27 @@ export function NewClassForm() {
           onChange={setLevelId}
         />
         {year && <YearDesignField challengeId={year.challengeId} offersOwn={false} />}
-        {isChallenge ? (
-          <p className="class-quiet">{t('designs.selfPaced')}</p>
+        {hasSeed && (
+          <RadioGroupField
+            name="seeds"
+            label={t('trainer.seeds')}
+            options={[
+              { id: 'same', label: t('trainer.seedsSame') },
+              { id: 'own', label: t('trainer.seedsOwn') },
+            ]}
+          />
+        )}
+        {allowsSharedClock ? (
+          <RadioGroupField
+            name="clock"
+            label={t('trainer.clock')}
+            options={[
+              { id: 'own', label: t('trainer.clockOwn') },
+              { id: 'class', label: t('trainer.clockClass') },
+            ]}
+          />
         ) : (
-          <>
-            <RadioGroupField
-              name="seeds"
-              label={t('trainer.seeds')}
-              options={[
-                { id: 'same', label: t('trainer.seedsSame') },
-                { id: 'own', label: t('trainer.seedsOwn') },
-              ]}
-            />
-            {year ? (
-              <p className="class-quiet">{t('years.selfPaced')}</p>
-            ) : (
-              <RadioGroupField
-                name="clock"
-                label={t('trainer.clock')}
-                options={[
-                  { id: 'own', label: t('trainer.clockOwn') },
-                  { id: 'class', label: t('trainer.clockClass') },
-                ]}
-              />
-            )}
-          </>
+          <p className="class-quiet">{t(hasSimulation ? 'years.selfPaced' : 'designs.selfPaced')}</p>
         )}
         <ApiErrorNotice problem={problem ?? catalog.problem} />
         <ActionButton type="submit" kind="primary">

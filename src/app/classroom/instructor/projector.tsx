@@ -1,6 +1,7 @@
-import { useState } from 'react';
+import { type ReactNode, useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import { formatNumber } from '#i18n';
+import type { DeskOverview } from '#classroom';
+import { formatNumber, t as translate } from '#i18n';
 import { Card } from '../../shell/controls/card.tsx';
 import { ClassDesigns, findSubmittedScore } from './class-designs.ts';
 import { ClassHeader } from './class-header.tsx';
@@ -8,77 +9,101 @@ import { ProjectedCluster, ProjectedDeskField } from './projected-cluster.tsx';
 import type { ClassSnapshot } from './use-class.ts';
 import { ClassYears } from './year-views.ts';
 
-/** Shows anonymous class totals and one desk's cluster, or the class's designs, for display on a projector. */
-export function ProjectorView({ snapshot }: { readonly snapshot: ClassSnapshot }) {
+interface ProjectorProps {
+  readonly snapshot: ClassSnapshot;
+}
+
+interface Figure {
+  readonly name: string;
+  readonly value: number;
+  readonly all: number;
+}
+
+const numberDesk = (_: DeskOverview, index: number) =>
+  translate('class:projector.desk', { number: index + 1 });
+
+/** Shows anonymous class totals and one desk's cluster. */
+export function LabProjector({ snapshot }: ProjectorProps) {
   const { t } = useTranslation('class');
   const [chosen, setChosen] = useState<string | null>(null);
   const seats = snapshot.desks.flatMap(({ id, row }) => (row === null ? [] : [id]));
   const shown = chosen === '' || seats.includes(chosen ?? '') ? (chosen ?? '') : (seats[0] ?? '');
-  const rows = snapshot.desks.flatMap(({ row }) => row ?? []);
-  const sum = (value: (row: (typeof rows)[number]) => number) =>
-    rows.reduce((total, row) => total + value(row), 0);
-  const { isChallenge = false } = snapshot.class.settings;
-  const submitted = snapshot.desks.flatMap((desk) => findSubmittedScore(desk) ?? []);
-  const gold = submitted.filter(({ medal }) => medal === 'gold');
+  const sum = (field: 'met' | 'objectives' | 'served' | 'users') =>
+    snapshot.desks.reduce((total, { row }) => total + (row?.[field] ?? 0), 0);
   const figures = [
-    { name: t('projector.desks'), value: rows.length, all: snapshot.desks.length },
-    ...(isChallenge
-      ? [
-          { name: t('designs.submitted'), value: submitted.length, all: snapshot.desks.length },
-          { name: t('designs.gold'), value: gold.length, all: snapshot.desks.length },
-        ]
-      : [
-          {
-            name: t('projector.met'),
-            value: sum(({ met }) => met),
-            all: sum(({ objectives }) => objectives),
-          },
-          { name: t('projector.served'), value: sum(({ served }) => served), all: sum(({ users }) => users) },
-        ]),
+    { name: t('projector.met'), value: sum('met'), all: sum('objectives') },
+    { name: t('projector.served'), value: sum('served'), all: sum('users') },
   ];
   return (
+    <ProjectorPage snapshot={snapshot}>
+      <Figures snapshot={snapshot} figures={figures} />
+      {seats.length > 0 && <ProjectedDeskField seats={seats} value={shown} onChange={setChosen} />}
+      {shown !== '' && <ProjectedCluster key={shown} seatId={shown} />}
+    </ProjectorPage>
+  );
+}
+
+/** Compares the designs of a class anonymously. */
+export function DesignProjector({ snapshot }: ProjectorProps) {
+  const { t } = useTranslation('class');
+  const all = snapshot.desks.length;
+  const submitted = snapshot.desks.flatMap((desk) => findSubmittedScore(desk) ?? []);
+  const figures = [
+    { name: t('designs.submitted'), value: submitted.length, all },
+    { name: t('designs.gold'), value: submitted.filter(({ medal }) => medal === 'gold').length, all },
+  ];
+  return (
+    <ProjectorPage snapshot={snapshot}>
+      <div className="projector-challenge">
+        <ClassDesigns snapshot={snapshot} nameOf={numberDesk} />
+        <Figures snapshot={snapshot} figures={figures} />
+      </div>
+    </ProjectorPage>
+  );
+}
+
+/** Compares the years of a class anonymously. A small header leaves room for the rows. */
+export function YearProjector({ snapshot }: ProjectorProps) {
+  return (
+    <ProjectorPage snapshot={snapshot} hasSmallHeader>
+      <ClassYears snapshot={snapshot} nameOf={numberDesk} />
+    </ProjectorPage>
+  );
+}
+
+function ProjectorPage(
+  props: ProjectorProps & { readonly hasSmallHeader?: true; readonly children: ReactNode },
+) {
+  const className = `app-page trainer trainer-wide${props.hasSmallHeader ? '' : ' projector'}`;
+  return (
     <div className="app-screen">
-      <main className="app-page trainer trainer-wide projector" id="main" tabIndex={-1}>
-        <ClassHeader snapshot={snapshot} />
-        <div className={isChallenge ? 'projector-challenge' : undefined}>
-          {isChallenge && (
-            <ClassDesigns
-              snapshot={snapshot}
-              nameOf={(_, index) => t('projector.desk', { number: index + 1 })}
-            />
-          )}
-          <dl className="projector-figures">
-            {figures.map(({ name, value, all }) => (
-              <Card key={name}>
-                <dt>{name}</dt>
-                <dd>
-                  {formatNumber(value)} <small>/ {formatNumber(all)}</small>
-                </dd>
-                <dd className="projector-bar" aria-hidden="true">
-                  <span style={{ inlineSize: `${(100 * value) / Math.max(1, all)}%` }} />
-                </dd>
-              </Card>
-            ))}
-          </dl>
-        </div>
-        {!isChallenge && seats.length > 0 && (
-          <ProjectedDeskField seats={seats} value={shown} onChange={setChosen} />
-        )}
-        {!isChallenge && shown !== '' && <ProjectedCluster key={shown} seatId={shown} />}
+      <main className={className} id="main" tabIndex={-1}>
+        <ClassHeader snapshot={props.snapshot} />
+        {props.children}
       </main>
     </div>
   );
 }
 
-/** Compares the years of a class anonymously, for display on a projector. A small header leaves room for the rows. */
-export function YearProjectorView({ snapshot }: { readonly snapshot: ClassSnapshot }) {
+/** Shows the number of desks that have started, followed by the given figures. */
+function Figures({ snapshot: { desks }, figures }: ProjectorProps & { readonly figures: readonly Figure[] }) {
   const { t } = useTranslation('class');
+  const started = desks.filter(({ row }) => row !== null).length;
   return (
-    <div className="app-screen">
-      <main className="app-page trainer trainer-wide" id="main" tabIndex={-1}>
-        <ClassHeader snapshot={snapshot} />
-        <ClassYears snapshot={snapshot} nameOf={(_, index) => t('projector.desk', { number: index + 1 })} />
-      </main>
-    </div>
+    <dl className="projector-figures">
+      {[{ name: t('projector.desks'), value: started, all: desks.length }, ...figures].map(
+        ({ name, value, all }) => (
+          <Card key={name}>
+            <dt>{name}</dt>
+            <dd>
+              {formatNumber(value)} <small>/ {formatNumber(all)}</small>
+            </dd>
+            <dd className="projector-bar" aria-hidden="true">
+              <span style={{ inlineSize: `${(100 * value) / Math.max(1, all)}%` }} />
+            </dd>
+          </Card>
+        ),
+      )}
+    </dl>
   );
 }

@@ -2,7 +2,7 @@ import { useEffect, useMemo } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { DeskView } from '#classroom';
 import { type CompiledLevel, consoleIds } from '#levels';
-import { isChallenge, isYear, type Session } from '#session';
+import { getLevelActivity, type Session } from '#session';
 import type { Game } from '../../game/game.ts';
 import { getLocalizedLevelText } from '../../game/level-text.ts';
 import { useSessionValue } from '../../game/use-frame.ts';
@@ -59,7 +59,7 @@ function LiveDesk(props: DeskProps) {
   if (problem?.code === 'noSeat') return <NoSeat problem={problem} classId={props.classId} />;
   const { game, classId } = props;
   const aside = <WatchPanel {...props} problem={problem} />;
-  if (isYear(game.session.level))
+  if (getLevelActivity(game.session.level).layout === 'quarters')
     return <WatchedYear game={game} aside={aside} back={<DashboardLink classId={classId} />} />;
   return <GameLayout game={game} onRestart={() => {}} aside={aside} />;
 }
@@ -160,7 +160,9 @@ function TraineeScreen({
       : t('class:follow.view.console', { node, tool: t(`consoles-cluadmin:desktop.console.${id}`) });
   };
   // A desk does not report which tab of a challenge is open.
-  const room = isChallenge(level) ? 'challenge' : 'room';
+  const room = ({ room: 'room', workbench: 'challenge', quarters: 'room' } as const)[
+    getLevelActivity(level).layout
+  ];
   return (
     <p>
       {t('class:follow.viewLabel')}{' '}
@@ -193,7 +195,8 @@ export function SeatDebrief({
       {t(attempt === undefined ? 'follow.toAll' : 'attempts.back', { name: log.seat.name, attempt })}
     </LinkButton>
   );
-  if (isYear(session.level)) return <YearResult session={session} actions={back} />;
+  if (getLevelActivity(session.level).debrief === 'report')
+    return <YearResult session={session} actions={back} />;
   return (
     <DebriefView mode="watch" session={session} back={back}>
       {log.members && <ContributionsCard session={session} members={log.members} />}

@@ -3,7 +3,6 @@ import type { Command } from '#domain';
 import { loadTranslations } from '#i18n';
 import { err, ok } from '#kernel';
 import type { Game } from '../../game/game.ts';
-import { getPermissions } from '../../game/modes.ts';
 import { pausedPacer } from '../../game/paused-pacer.ts';
 import type { RunControls, RunRequest } from '../../game/run-request.ts';
 import { rejectObserver } from '../../game/wrap-session.ts';
@@ -62,7 +61,6 @@ export function createWatchRequest(
         view,
         problem,
         exit: { screen: 'trainer', classId, view: { seat: seatId, isPast: true } } as const,
-        ...(log.seat.settings.year && { limits: getPermissions('year') }),
         createPacer: () => pausedPacer,
         submit(command: Command) {
           if (control.status.get() !== 'have') return rejectObserver();

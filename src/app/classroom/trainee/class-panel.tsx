@@ -1,6 +1,6 @@
 import { useEffect } from 'react';
 import { useTranslation } from 'react-i18next';
-import { getPermissions } from '../../game/modes.ts';
+import { getRunPermissions } from '../../game/modes.ts';
 import { hrefOf } from '../../platform/routes/route.ts';
 import { useServices } from '../../platform/services.ts';
 import { useStore } from '../../platform/store/external-store.ts';
@@ -95,12 +95,10 @@ function MessageHistory({ activeSeat }: { readonly activeSeat: ActiveSeat }) {
 }
 
 /** Names the aids that the instructor turned off, so that the trainee does not look for them. */
-function DisabledAids({ activeSeat: { game, seat } }: { readonly activeSeat: ActiveSeat }) {
+function DisabledAids({ activeSeat: { game } }: { readonly activeSeat: ActiveSeat }) {
   const { t } = useTranslation('class');
-  const offered = seat.settings.year
-    ? (['clusterView'] as const)
-    : (['hints', 'coach', 'clusterView'] as const);
-  const aids = offered.filter((aid) => getPermissions(game.mode)[aid] && !game.can[aid]);
+  const offered = getRunPermissions(game.mode, game.session.level);
+  const aids = (['hints', 'coach', 'clusterView'] as const).filter((aid) => offered[aid] && !game.can[aid]);
   if (aids.length === 0) return null;
   const list = aids.map((aid) => t(`strip.aid.${aid}`)).join(', ');
   return <p className="class-quiet">{t('strip.aidsOff', { list })}</p>;

@@ -1,9 +1,9 @@
 import { useTranslation } from 'react-i18next';
 import { z } from 'zod/mini';
-import { gradingRules } from '#classroom';
+import { getLabActivity, gradingRules } from '#classroom';
 import { getDiagnosisPoints, gradeLab } from '#exam';
 import { ok } from '#kernel';
-import { isCase, isChallenge, isYear, type Session } from '#session';
+import { getLevelActivity, type Session } from '#session';
 import { prepareDesignScores } from '../../game/design-scores/prepare-design-scores.ts';
 import { getRestartKind } from '../../game/lab-rules.ts';
 import { useSessionValue } from '../../game/use-frame.ts';
@@ -67,11 +67,10 @@ export function useRestartWarning(activeSeat: ActiveSeat): string | undefined {
     const limit = left === undefined ? '' : t('restart.left', { count: left });
     return `${limit} ${t(`rule.${rule ?? settings.grading?.rule ?? 'best'}`)}`.trim();
   };
+  const { isLongRun, hasSeed } = getLabActivity(settings);
   const current =
-    isRunning && notice !== 'attemptLimit'
-      ? [t(settings.year ? 'restart.endsYear' : 'restart.usesAttempt')]
-      : [];
-  return [...current, describeNext(), t(`restart.${settings.isChallenge ? 'challenge' : kind}`)].join(' ');
+    isRunning && notice !== 'attemptLimit' ? [t(isLongRun ? 'restart.endsYear' : 'restart.usesAttempt')] : [];
+  return [...current, describeNext(), t(`restart.${hasSeed ? kind : 'challenge'}`)].join(' ');
 }
 
 /** In a lab, shows how the attempt is graded, how many attempts remain, or why further ones are not graded. */
@@ -81,16 +80,14 @@ export function LabGradingStatus({ activeSeat }: { readonly activeSeat: ActiveSe
   const { game, seat } = activeSeat;
   const isRunning = useSessionValue(game.session, ({ goal }) => goal.outcome === 'running');
   const hasSeenAnswer = useHasSeenAnswer(game);
-  const { level } = game.session;
-  const labKind = isChallenge(level) ? 'challenge' : isYear(level) ? 'year' : 'graded';
-  const kind = hasSeenAnswer ? 'forfeited' : isCase(level) ? 'case' : labKind;
+  const { kind, hasDiagnosis } = getLevelActivity(game.session.level);
   const rule = currentRule ?? seat.settings.grading?.rule ?? 'best';
   if (wasAbsent && !isRunning && game.grading !== null)
     return <p className="app-notice">{t('teams:missed')}</p>;
   return (
     <>
       {game.grading !== null && !game.isReview && isRunning && notice === undefined && (
-        <p className="class-quiet">{t(`grading:lab.${kind}`)}</p>
+        <p className="class-quiet">{t(hasSeenAnswer ? 'grading:lab.forfeited' : `grading:lab.${kind}`)}</p>
       )}
       {game.grading !== null && !isRunning && (
         <RunResult session={game.session} hasSeenAnswer={hasSeenAnswer} />
@@ -104,7 +101,8 @@ export function LabGradingStatus({ activeSeat }: { readonly activeSeat: ActiveSe
           {game.isReview &&
             isRunning &&
             game.grading !== null &&
-            kind === 'case' &&
+            hasDiagnosis &&
+            !hasSeenAnswer &&
             ` ${t('grading:lab.review')}`}
         </p>
       )}
@@ -126,14 +124,14 @@ function RunResult({
   const { t } = useTranslation('grading');
   const { storage } = useServices();
   const prepared = useResolvedValue(() => prepareDesignScores(storage, session), session.hash());
-  if (prepared === null && isChallenge(session.level)) return null;
+  if (prepared === null && getLevelActivity(session.level).score === 'design') return null;
   return <p>{t('lab.result', { points: describeRun(session, hasSeenAnswer) })}</p>;
 }
 
 function describeRun(session: Session, hasSeenAnswer: boolean): string {
-  const { level } = session;
+  const { hasDiagnosis } = getLevelActivity(session.level);
   const report = session.report();
-  const points = gradeLab(report, { isCase: isCase(level), hasSeenAnswer });
-  const diagnosis = isCase(level) ? { diagnosis: getDiagnosisPoints(report, hasSeenAnswer) } : {};
+  const points = gradeLab(report, { hasDiagnosis, hasSeenAnswer });
+  const diagnosis = hasDiagnosis ? { diagnosis: getDiagnosisPoints(report, hasSeenAnswer) } : {};
   return describePoints({ points, medal: report.medal, ...diagnosis }, hasSeenAnswer);
 }

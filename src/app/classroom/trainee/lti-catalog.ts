@@ -2,6 +2,7 @@ import type { TFunction } from 'i18next';
 import { z } from 'zod/mini';
 import { getPassGrade } from '#exam';
 import { selectTranslation } from '#i18n';
+import { levelActivities } from '#session';
 import { titlesSchema } from '../../platform/api/response-schemas.ts';
 import { levelsInTeachingOrder } from '../../platform/progress/course-order.ts';
 import { getLevelTitleAndSummary } from '../../shell/level-title.ts';
@@ -42,7 +43,7 @@ export function listCatalogEntries(
     selectTranslation(texts, language) ?? Object.values(texts)[0];
   const builtIn = levelsInTeachingOrder.filter(({ id }) => !customLevels.some((custom) => custom.id === id));
   return [
-    ...builtIn.map(({ id, course, isCase = false }) => ({
+    ...builtIn.map(({ id, course, kind }) => ({
       kind: 'level' as const,
       id,
       topic: formatModuleTitleOfLevel(id),
@@ -53,7 +54,7 @@ export function listCatalogEntries(
           : [
               t('app:course.minutes', { minutes: course.minutes }),
               t(`app:course.difficulty.${course.difficulty}`),
-              t('picker.passGrade', { points: getPassGrade(isCase) }),
+              t('picker.passGrade', { points: getPassGrade(levelActivities[kind].hasDiagnosis) }),
               course.skills.map((skill) => t(`app:course.skill.${skill}`)).join(', '),
             ].join(' · '),
     })),

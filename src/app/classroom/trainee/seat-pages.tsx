@@ -1,5 +1,6 @@
 import { Suspense, useCallback, useEffect, useMemo, useState } from 'react';
 import { useTranslation } from 'react-i18next';
+import { getLevelActivity } from '#session';
 import { lazyView } from '#ui';
 import { isSealed } from '../../game/sealed-run.ts';
 import { useSessionValue } from '../../game/use-frame.ts';
@@ -93,7 +94,7 @@ function SeatPages(props: {
   return (
     <>
       <Suspense fallback={<LoadingScreen />}>
-        {activeSeat.seat.settings.year !== undefined ? (
+        {getLevelActivity(game.session.level).layout === 'quarters' ? (
           <SeatYear activeSeat={activeSeat} restartWarning={restartWarning} onRestart={restart} />
         ) : showsDebrief ? (
           <SeatDebriefPage activeSeat={activeSeat} onRestart={restart} />

@@ -1,13 +1,18 @@
-import type { SavedDeskState } from '#classroom';
-import { type DeskSyncState, getAttemptNumber, getGradingOutlook, type Seat } from '#classroom';
+import {
+  type DeskSyncState,
+  getAttemptNumber,
+  getGradingOutlook,
+  getLabActivity,
+  type SavedDeskState,
+  type Seat,
+} from '#classroom';
 import type { Result } from '#kernel';
 import { err, ok } from '#kernel';
-import { fullLog, isRealTime, type Session, START_REAL_TIME } from '#session';
+import { fullLog, getLevelActivity, isRealTime, type Session, START_REAL_TIME } from '#session';
 import { isLocalLevel } from '../../game/custom-levels/level-identity.ts';
 import type { Game } from '../../game/game.ts';
 import type { GameSetup } from '../../game/game-setup.ts';
 import { getLabOptions, getRestartKind, isGradedLab } from '../../game/lab-rules.ts';
-import { getPermissions } from '../../game/modes.ts';
 import type { Connectable, RunRequest } from '../../game/run-request.ts';
 import { type ApiError, apiRequest } from '../../platform/api/api-request.ts';
 import type { AppServices } from '../../platform/services.ts';
@@ -83,7 +88,7 @@ export function createSeatRequest(
 
 /** The server builds a year's level but has no translations, so the browser completes its text. */
 async function withYearText(response: SeatResponse): Promise<SeatResponse> {
-  if (response.seat.settings.year === undefined) return response;
+  if (!getLabActivity(response.seat.settings).isGenerated) return response;
   const { withAddressPlan } = await import('../../year/address-plan.ts');
   return { ...response, level: await withAddressPlan(response.level) };
 }
@@ -113,9 +118,9 @@ async function createSetup(
   const { storage } = services;
   const isLocal = await isLocalLevel(services, session);
   const { realTime, fixedSeed: _, ...aids } = getLabOptions(seat.settings);
-  const isYear = seat.settings.year !== undefined;
+  const { layout, isGenerated } = getLevelActivity(session.level);
   // Real-time mode must be the first command of a run, so it precedes the desk's scheduled faults.
-  if (realTime && !isYear && session.query(START_REAL_TIME).ok) session.submit(START_REAL_TIME);
+  if (realTime && session.query(START_REAL_TIME).ok) session.submit(START_REAL_TIME);
   const { desk, channel, syncState, connect } = createDeskLink(session, memory, token);
   const store = (state: SavedDeskState, record: RunRecord | null) =>
     writeSeat(storage, pin, { version: 1, token, seat, ...state, run: record });
@@ -124,9 +129,9 @@ async function createSetup(
     session,
     extras: run,
     home: { screen: 'class', pin },
-    exit: { screen: 'class', pin, ...(!isYear && { path: [DEBRIEF_PAGE] }) },
+    exit: { screen: 'class', pin, ...(layout !== 'quarters' && { path: [DEBRIEF_PAGE] }) },
     // A level that this browser lacks, or has in a different version, must not change its medals.
-    limits: isYear ? getPermissions('year', aids) : { ...aids, progress: isLocal },
+    limits: { ...aids, progress: isLocal || isGenerated },
     grading: isGradedLab(seat.settings)
       ? { hasSeenAnswer: desk.getSavedState().hasSeenAnswer === true }
       : null,

@@ -25,7 +25,7 @@ export function AddToCourseDialog(props: {
   readonly onClose: () => void;
 }) {
   const { t } = useTranslation(['lab', 'app', 'courses']);
-  const activity = planLab({ id: props.levelId, minutes: props.minutes, isCase: true });
+  const activity = planLab({ id: props.levelId, minutes: props.minutes, kind: 'case' });
   const cancel = <ActionButton onPress={props.onClose}>{t('app:shell.cancel')}</ActionButton>;
   return (
     <ModalDialog title={t('course.dialog')} onClose={props.onClose}>

@@ -1,4 +1,4 @@
-import type { Session } from '#session';
+import { getLevelActivity, type Session } from '#session';
 import type { KeyValueStore } from '../../platform/store/key-value-store.ts';
 
 /**
@@ -6,7 +6,7 @@ import type { KeyValueStore } from '../../platform/store/key-value-store.ts';
  * main thread. It never rejects: if the worker cannot run, those calls still produce the result themselves.
  */
 export async function prepareDesignScores(storage: KeyValueStore, session: Session): Promise<void> {
-  if (session.frame().world.goal.challenge === undefined) return;
+  if (getLevelActivity(session.level).score !== 'design') return;
   const tests = await import('./design-tests.ts').catch(() => null);
   if (tests === null) return;
   // The trainee can test or submit a different design in the meantime.

@@ -1,8 +1,8 @@
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
+import { toChallengeId } from '#session/activities';
 import { findSandboxId } from '../../platform/routes/sandbox-ids.ts';
 import { navigate } from '../../platform/routes/use-route.ts';
-import { findYearChallengeId } from '../../platform/routes/year-ids.ts';
 import { useServices } from '../../platform/services.ts';
 import { FileButton } from '../../shell/controls/file-button.tsx';
 
@@ -25,7 +25,7 @@ export function ImportButton({ className }: { readonly className?: string }) {
     if (result.kind === 'run') {
       const { levelId } = result;
       const sandboxId = findSandboxId(levelId);
-      const challengeId = findYearChallengeId(levelId);
+      const challengeId = toChallengeId(levelId);
       if (sandboxId !== null) navigate({ screen: 'sandbox', sandboxId });
       else if (challengeId !== null) navigate({ screen: 'year', levelId: challengeId, isRun: true });
       else

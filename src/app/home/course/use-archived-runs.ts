@@ -1,6 +1,6 @@
 import { useCallback, useEffect, useState } from 'react';
+import { toChallengeId } from '#session/activities';
 import { isSandboxLevelId } from '../../platform/routes/sandbox-ids.ts';
-import { findYearChallengeId } from '../../platform/routes/year-ids.ts';
 import { useServices } from '../../platform/services.ts';
 import { type ArchivedRun, readArchivedRuns } from '../../platform/store/runs.ts';
 
@@ -12,9 +12,7 @@ export function useArchivedRuns(): readonly [readonly ArchivedRun[], () => void]
     () =>
       void readArchivedRuns(storage).then((all) =>
         setRuns(
-          all.filter(
-            ({ run }) => !isSandboxLevelId(run.levelId) && findYearChallengeId(run.levelId) === null,
-          ),
+          all.filter(({ run }) => !isSandboxLevelId(run.levelId) && toChallengeId(run.levelId) === null),
         ),
       ),
     [storage],

@@ -1,6 +1,7 @@
 import { Suspense, useId, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { CompiledLevel } from '#levels';
+import { getLevelActivity } from '#session';
 import { loadAnyLevel } from '../../game/custom-levels/load-any-level.ts';
 import { getLocalizedLevelText } from '../../game/level-text.ts';
 import { isOnCallLevel } from '../../game/pager/calls.ts';
@@ -60,7 +61,7 @@ export function BriefingScreen({ levelId, seed }: BriefingProps) {
 }
 
 function StartForm({ levelId, seed: linkedSeed, level }: BriefingProps & { readonly level: CompiledLevel }) {
-  const { setup } = level;
+  const { hasSeed, hasDiagnosis } = getLevelActivity(level);
   const { t } = useTranslation(['app', 'briefing']);
   const runs = useLatestRuns();
   const [realTime, setRealTime] = useState(false);
@@ -70,9 +71,7 @@ function StartForm({ levelId, seed: linkedSeed, level }: BriefingProps & { reado
   const outcome = runs?.find((run) => run.levelId === levelId)?.outcome;
   const isFinished = outcome === 'won' || outcome === 'lost';
   const isRunning = outcome === 'running' && linkedSeed === undefined;
-  // A design gets the same scores with every seed.
   const challenge = useChallengeViews();
-  const hasSeed = setup.challenge === undefined;
   const isValid = seed.trim() === '' || (/^\d{1,10}$/.test(seed.trim()) && Number(seed) <= MAX_SEED);
   const start = async () => {
     if (!isValid) return;
@@ -105,7 +104,7 @@ function StartForm({ levelId, seed: linkedSeed, level }: BriefingProps & { reado
               </p>
             </details>
           )}
-          {setup.causes !== undefined && (
+          {hasDiagnosis && (
             <RealTimeChoice isOn={realTime} isShift={isOnCallLevel(level)} onChange={setRealTime} />
           )}
           {isFinished && (

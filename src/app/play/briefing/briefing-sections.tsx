@@ -3,7 +3,7 @@ import { useTranslation } from 'react-i18next';
 import { describeConstraint } from '#content';
 import { translate } from '#i18n';
 import type { CompiledLevel } from '#levels';
-import { isChallenge } from '#session';
+import { getLevelActivity } from '#session';
 import { getLocalizedLevelText } from '../../game/level-text.ts';
 import { SectionCard } from '../../shell/controls/card.tsx';
 import { GlossaryScope, GlossaryText } from '../../shell/glossary/glossary-text.tsx';
@@ -28,6 +28,7 @@ export function BriefingContent(
   const { t, i18n } = useTranslation('briefing');
   const challenge = useChallengeViews();
   const text = getLocalizedLevelText(level, i18n.language);
+  const { score, hasDiagnosis } = getLevelActivity(level);
   const constraints = (level.setup.constraints ?? []).map((one) => describeConstraint(one, translate));
   const plan = text !== null && text.plan.length > 0 && (
     <BriefingCard area="plan" title={t('plan')}>
@@ -56,7 +57,7 @@ export function BriefingContent(
         </BriefingCard>
       )}
       {props.isPlanFirst !== true && plan}
-      {isChallenge(level) ? (
+      {score === 'design' ? (
         <BriefingCard area="score" title={t('score')}>
           <Suspense>
             <challenge.Scoring level={level} />
@@ -69,7 +70,7 @@ export function BriefingContent(
             <li>{t('question.service')}</li>
             <li>{t('question.downtime')}</li>
             <li>{t('question.safety')}</li>
-            <li>{t(level.setup.causes === undefined ? 'question.job' : 'question.caseJob')}</li>
+            <li>{t(hasDiagnosis ? 'question.caseJob' : 'question.job')}</li>
           </ol>
           <p>{t('scoreBody')}</p>
         </details>
@@ -85,7 +86,7 @@ export function BriefingTopologyAndObjectives({ level, explainsTerms = false }: 
   const text = getLocalizedLevelText(level, i18n.language);
   const objectives = level.objectives.map(({ id }) => ({ id, title: text?.objectives[id]?.title ?? id }));
   const texts = [...(text?.briefing ?? []), ...objectives.map(({ title }) => title)];
-  if (isChallenge(level))
+  if (getLevelActivity(level).layout === 'workbench')
     return (
       <BriefingCard area="objectives" title={t('requirements')}>
         <Suspense>

@@ -4,7 +4,7 @@ import { useTranslation } from 'react-i18next';
 import type { World } from '#domain';
 import { eventsSinceRunStart } from '#domain/selectors';
 import { ms } from '#kernel';
-import { isChallenge } from '#session';
+import { getLevelActivity } from '#session';
 import { isLocalLevel } from '../../game/custom-levels/level-identity.ts';
 import { getLocalizedLevelText } from '../../game/level-text.ts';
 import { continueInSolo } from '../../game/solo-run.ts';
@@ -41,7 +41,7 @@ import './debrief.css';
 
 export function DebriefView(props: DebriefViewProps) {
   const challenge = useChallengeViews();
-  if (!isChallenge(props.session.level)) return <LabDebrief {...props} />;
+  if (getLevelActivity(props.session.level).debrief !== 'design') return <LabDebrief {...props} />;
   return (
     <Suspense fallback={<LoadingScreen />}>
       <challenge.Debrief {...props} />

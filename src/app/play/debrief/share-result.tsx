@@ -2,7 +2,7 @@ import { levelIndex } from 'virtual:levels';
 import { useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { formatDuration, formatNumber } from '#i18n';
-import type { Session } from '#session';
+import { getLevelActivity, type Session } from '#session';
 import { type ModeId, modes } from '../../game/modes.ts';
 import { hrefOf } from '../../platform/routes/route.ts';
 import { ActionButton } from '../../shell/controls/button.tsx';
@@ -23,9 +23,7 @@ export function ShareResultCard({ session, mode }: { readonly session: Session; 
   if (!levelIndex.some(({ id }) => id === session.level.id)) return null;
   // A class's shared seed is its PIN, which the link would publish together with the server's address.
   if (modes[mode].clock === 'class') return null;
-  // A case or a challenge cannot be understood without its briefing.
-  const screen =
-    session.level.setup.causes === undefined && report.design === undefined ? 'play' : 'briefing';
+  const screen = getLevelActivity(session.level).needsBriefing ? 'briefing' : 'play';
   const link = new URL(hrefOf({ screen, levelId: session.level.id, seed: session.seed }), location.href);
   const medal = report.outcome === 'won' ? t(`app:medal.${report.medal}`) : t('debrief:share.lost');
   const result = report.design

@@ -1,12 +1,14 @@
 import type { World } from '#domain';
 import type { CompiledLevel } from '#levels';
-import { isCase } from '#session';
+import { getLevelActivity } from '#session';
 import { getPermissions, type ModeId } from '../../game/modes.ts';
 
 /** Whether the results of a failure test would give nothing away that the trainee must find out. */
 export function allowsFailureTest(level: CompiledLevel): boolean {
   const { showsInternals = false, monitoring = 'full', task } = level;
-  return !isCase(level) && task === undefined && showsInternals && monitoring === 'full';
+  return (
+    !getLevelActivity(level).hasDiagnosis && task === undefined && showsInternals && monitoring === 'full'
+  );
 }
 
 /** Whether a run's debrief offers the test. */

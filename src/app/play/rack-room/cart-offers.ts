@@ -1,9 +1,18 @@
 import { describeReason, formatPortLabel, localizeEnumValue } from '#content';
-import type { Command, PartKind, RemovedPart, ShelfCard, ShelfDevice, SpareStock, World } from '#domain';
+import type {
+  Catalog,
+  Command,
+  PartKind,
+  RemovedPart,
+  ShelfCard,
+  ShelfDevice,
+  SpareStock,
+  World,
+} from '#domain';
 import { findPart, getPartState, getSparesCart, isPowerSource, listParts, rows } from '#domain/selectors';
 import { formatDuration, t, translate } from '#i18n';
 import type { CartItem, CartView, Movable, Place, PlaceResult } from '#rack/model';
-import { getChallengeRules, type Session } from '#session';
+import { getChallengeRules, getLevelActivity, type Session } from '#session';
 import { formatDollars } from '../../shell/design-scores-text.ts';
 import { findFreeDeviceName, getDeviceNamePrefix } from './device-names.ts';
 import { submitWithFeedback } from './hardware-commands.ts';
@@ -44,9 +53,8 @@ export function getCartItemId(world: World, spare: CartSpare): string {
 export function buildCartView(session: Session): CartView | undefined {
   const items = listOffers(session).map(({ item }) => item);
   if (items.length === 0) return undefined;
-  return session.frame().world.goal.challenge === undefined
-    ? { title: t('rack:cart.title'), items, acceptsParts: true }
-    : { title: t('rack:cart.catalog'), items, acceptsParts: false };
+  const { hasCatalog } = getLevelActivity(session.level);
+  return { title: t(hasCatalog ? 'rack:cart.catalog' : 'rack:cart.title'), items, acceptsParts: !hasCatalog };
 }
 
 /** Asks the engine about each place that something fits. */
@@ -91,14 +99,14 @@ function listMoves(session: Session, held: Movable): readonly Move[] {
 
 function listOffers(session: Session): readonly Offer[] {
   const { world } = session.frame();
-  const catalog = world.goal.challenge && getChallengeRules(session.level).catalog;
+  const catalog = getLevelActivity(session.level).hasCatalog
+    ? getChallengeRules(session.level).catalog
+    : undefined;
   const { stock, removed } = getSparesCart(world);
   return [
     ...stock.map((spare) => offerSpare(world, spare)),
     ...removed.toReversed().map((part) => offerRemovedPart(world, part)),
-    ...(world.shelf?.devices ?? []).map((device) =>
-      offerDevice(world, device, catalog?.devices[device.model]?.price),
-    ),
+    ...(world.shelf?.devices ?? []).map((device) => offerDevice(world, device, catalog)),
     ...(world.shelf?.cards ?? []).map((card) => offerCard(world, card, catalog?.cards[card.card])),
   ];
 }
@@ -169,11 +177,12 @@ function listCableInstallations(world: World, source: SpareChoice): readonly Mov
   });
 }
 
-function offerDevice(world: World, device: ShelfDevice, price: number | undefined): Offer {
+function offerDevice(world: World, device: ShelfDevice, catalog: Catalog | undefined): Offer {
   const { model, heightUnits, left } = device;
+  const price = catalog?.devices[model]?.price;
   const listMoves = () => {
     // The labs write the names of power sources with a hyphen, as in UPS-A.
-    const separator = world.goal.challenge === undefined && isPowerSource(device) ? '-' : '';
+    const separator = catalog === undefined && isPowerSource(device) ? '-' : '';
     const name = findFreeDeviceName(world, `${getDeviceNamePrefix(device)}${separator}`);
     const units = Array.from(
       { length: (world.shelf?.units ?? 0) - heightUnits + 1 },

@@ -9,7 +9,7 @@ import {
 } from '#domain/selectors';
 import { t, translate } from '#i18n';
 import type { SelectedCableKind } from '#rack/model';
-import type { Session } from '#session';
+import { getLevelActivity, type Session } from '#session';
 import { whenApplied } from '../../game/when-applied.ts';
 import { showNotice } from '../messages/notices.ts';
 import { formatPortName } from './port-text.ts';
@@ -58,7 +58,7 @@ export function plugInCable(
         to: formatPortName(after, to),
       });
       // In a design challenge, the servers stay off until the design is built.
-      if (after.goal.challenge !== undefined) return connectedText;
+      if (!getLevelActivity(session.level).hasSimulation) return connectedText;
       return `${connectedText} ${describeLinkState(after, from, to)}`;
     },
     (current) => portLinkState(current, from) === link,

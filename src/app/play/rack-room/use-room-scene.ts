@@ -19,7 +19,7 @@ import {
   type RackViewModel,
 } from '#rack/model';
 import type { RackScene, RackSceneOptions } from '#rack/scene';
-import type { Session } from '#session';
+import { getLevelActivity, type Session } from '#session';
 import { isMotionReduced } from '#ui';
 import { getMarkedHardwareStore, getSelectionStore } from '../../game/selection.ts';
 import { getRackAnnotations } from '../cluster-view/rack-annotations.ts';
@@ -228,7 +228,7 @@ function handleIntent(session: Session, intent: RackIntent, openScreen: (node: s
       resetBreaker(session, session.frame().world.entities.device[intent.device]?.name ?? '');
       return;
     case 'openCart':
-      if (session.frame().world.goal.challenge === undefined) openSparesCart(session);
+      if (!getLevelActivity(session.level).hasCatalog) openSparesCart(session);
       return;
     case 'selectPart':
       getSelectionStore(session).set({ kind: 'part', id: intent.part });

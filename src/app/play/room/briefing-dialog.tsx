@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
-import { isChallenge, isRealTime } from '#session';
+import { getLevelActivity, isRealTime } from '#session';
 import type { Game } from '../../game/game.ts';
 import { useCompiledLevelTitle } from '../../game/level-text.ts';
 import { modes } from '../../game/modes.ts';
@@ -23,7 +23,7 @@ export function BriefingDialog(props: {
   const clockNote = t(getClockNoteKey(game, useStore(game.isLed)));
   return (
     <ModalDialog title={<span lang={lang}>{title}</span>} onClose={onClose} size="page">
-      {!isChallenge(level) && props.note === undefined && (
+      {getLevelActivity(level).hasSimulation && props.note === undefined && (
         <p className="app-notice briefing-clock">
           {modes[game.mode].clock === 'exam' ? <ExamClockNote /> : clockNote}
         </p>

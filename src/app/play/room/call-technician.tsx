@@ -4,7 +4,7 @@ import { faultTargetName } from '#content';
 import { type FaultKind, type PortId, serviceFees, type World } from '#domain';
 import { listTechnicianCallOptions } from '#domain/selectors';
 import type { Resources } from '#i18n';
-import type { Session } from '#session';
+import { getLevelActivity, type Session } from '#session';
 import { ActionButton } from '../../shell/controls/button.tsx';
 import { ModalForm } from '../../shell/controls/dialog.tsx';
 import { SelectField } from '../../shell/controls/field.tsx';
@@ -62,7 +62,7 @@ function CallDialog({ session, onClose }: { readonly session: Session; readonly 
       onClose={onClose}
     >
       <p className="app-text">{t('room:call.body')}</p>
-      {world.year !== undefined && (
+      {getLevelActivity(session.level).hasFees && (
         <p className="app-text">{t('room:call.fee', { price: serviceFees.technician })}</p>
       )}
       <SelectField

@@ -1,6 +1,6 @@
 import { Suspense } from 'react';
 import { useTranslation } from 'react-i18next';
-import { isCase, isChallenge } from '#session';
+import { getLevelActivity } from '#session';
 import type { Game } from '../../game/game.ts';
 import { useSettings } from '../../platform/services.ts';
 import { createStore, type Store, useStore } from '../../platform/store/external-store.ts';
@@ -42,8 +42,9 @@ export function useCoachToggle(game: Game) {
   const { session } = game;
   const [{ coach }, change] = useSettings();
   const [isAsked, setAsked] = useRequest(game);
-  if (!game.can.coach || isChallenge(session.level) || session.level.isTest === true) return null;
-  if (isCase(game.session.level) || session.level.coach === 'offered') {
+  const style = getLevelActivity(session.level).coach;
+  if (!game.can.coach || style === 'none' || session.level.isTest === true) return null;
+  if (style === 'questions' || session.level.coach === 'offered') {
     const isOn = isAsked === true;
     return {
       isOn,
@@ -68,7 +69,7 @@ export function LazyCoach(props: {
   return (
     <ErrorBoundary name={t('coach.title')}>
       <Suspense>
-        {isCase(props.game.session.level) ? (
+        {getLevelActivity(props.game.session.level).coach === 'questions' ? (
           <CaseCoach game={props.game} onClose={coach.toggle} />
         ) : (
           <Coach {...props} onClose={coach.toggle} />
@@ -106,8 +107,9 @@ export function CoachOffer({ game }: { readonly game: Game }) {
     setAsked(isOn);
     focusHeading();
   };
-  const isOffered = game.can.coach && game.session.level.coach === 'offered';
-  if (!isOffered || isCase(game.session.level) || isAsked !== null || settings.coach === 'off') return null;
+  const { level } = game.session;
+  const isOffered = game.can.coach && level.coach === 'offered' && getLevelActivity(level).coach === 'steps';
+  if (!isOffered || isAsked !== null || settings.coach === 'off') return null;
   return (
     <p className="coach-offer" role="status">
       {t('coach.offer')}{' '}

@@ -1,4 +1,6 @@
 import { useTranslation } from 'react-i18next';
+import type { CompiledLevel } from '#levels';
+import { getLevelActivity } from '#session';
 import { hrefOf } from '../../platform/routes/route.ts';
 import { useSettings } from '../../platform/services.ts';
 import { shortcutActions } from '../../platform/store/shortcuts.ts';
@@ -14,21 +16,22 @@ const challengeKeys = ['test', 'region', 'undo'] as const;
 const challengeActions = ['flip', 'fit', 'wiring', 'help'] as const;
 
 /** Lists the current keyboard shortcuts and explains the metrics in the top bar. */
-export function HelpDialog(props: { readonly isChallenge: boolean; readonly onClose: () => void }) {
-  const { isChallenge, onClose } = props;
+export function HelpDialog(props: { readonly level: CompiledLevel; readonly onClose: () => void }) {
+  const { level, onClose } = props;
+  const isWorkbench = getLevelActivity(level).layout === 'workbench';
   const { t } = useTranslation(['app', 'room']);
   const [settings] = useSettings();
   const keys = [
-    ...(isChallenge ? challengeKeys : []).map((id) => [
+    ...(isWorkbench ? challengeKeys : []).map((id) => [
       t(`room:help.challenge.keys.${id}`),
       t(`room:help.challenge.actions.${id}`),
     ]),
-    ...(isChallenge ? challengeActions : shortcutActions).map((action) => [
+    ...(isWorkbench ? challengeActions : shortcutActions).map((action) => [
       formatKeyName(settings.shortcuts[action], t),
       t(`shortcut.${action}`),
     ]),
   ];
-  const metrics = isChallenge
+  const metrics = isWorkbench
     ? challengeFigures.map((id) => [
         t(`room:help.challenge.names.${id}`),
         t(`room:help.challenge.figure.${id}`),
@@ -37,7 +40,7 @@ export function HelpDialog(props: { readonly isChallenge: boolean; readonly onCl
   return (
     <ModalDialog title={t('room:help.title')} onClose={onClose} size="wide">
       <DialogBody isTextOnly>
-        {isChallenge && <p className="app-text">{t('room:help.challenge.lead')}</p>}
+        {isWorkbench && <p className="app-text">{t('room:help.challenge.lead')}</p>}
         {!settings.shortcutsOn && <p className="app-notice">{t('room:help.keysOff')}</p>}
         <table className="help-keys">
           <thead>

@@ -1,7 +1,7 @@
 import { useMemo, useState } from 'react';
 import { createPortal } from 'react-dom';
 import { useTranslation } from 'react-i18next';
-import { findAnswerHints, isChallenge, type ObjectiveView } from '#session';
+import { findAnswerHints, getLevelActivity, type ObjectiveView } from '#session';
 import type { Game } from '../../game/game.ts';
 import { useHasSeenAnswer } from '../../game/use-seen-answer.ts';
 import { ActionButton } from '../../shell/controls/button.tsx';
@@ -39,7 +39,7 @@ export function NextHint(props: {
           {t(`objectives.${label}`)}
         </ActionButton>
       )}
-      <p className="hint-cost" hidden={isChallenge(session.level)}>
+      <p className="hint-cost" hidden={!getLevelActivity(session.level).hasSimulation}>
         {t(
           hasForfeited
             ? 'objectives.answer.forfeited'

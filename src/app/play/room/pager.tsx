@@ -4,6 +4,7 @@ import { type PagerSeverity, toCalendarDate } from '#content';
 import type { World } from '#domain';
 import { countAllAffectedUsers } from '#domain/selectors';
 import { formatCalendarDate, formatClock } from '#i18n';
+import { getLevelActivity } from '#session';
 import type { Game } from '../../game/game.ts';
 import { getLocalizedLevelText } from '../../game/level-text.ts';
 import { isOnCallLevel } from '../../game/pager/calls.ts';
@@ -121,7 +122,7 @@ interface MessageProps {
 /** One pager message card. It is memoized because the world changes often, but messages never do. */
 const Message = memo(function Message({ game, message, startsAtMs }: MessageProps) {
   const { t, i18n } = useTranslation('room');
-  const formatTime = game.session.level.setup.year === undefined ? formatClock : formatDayAndTime;
+  const formatTime = getLevelActivity(game.session.level).isLongRun ? formatDayAndTime : formatClock;
   const lang = message.isTicket ? getLocalizedLevelText(game.session.level, i18n.language)?.lang : undefined;
   return (
     <Card as="li" className="pager-message" data-tone={message.tone}>

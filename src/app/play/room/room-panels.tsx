@@ -77,13 +77,7 @@ function Dialog(props: DialogsProps) {
   const { t } = useTranslation('room');
   const { open, onClose } = props;
   if (open === 'parts') return <Parts session={props.game.session} onClose={onClose} />;
-  if (open === 'help')
-    return (
-      <HelpDialog
-        isChallenge={props.game.session.frame().world.goal.challenge !== undefined}
-        onClose={onClose}
-      />
-    );
+  if (open === 'help') return <HelpDialog level={props.game.session.level} onClose={onClose} />;
   if (open === 'briefing')
     return <BriefingDialog game={props.game} note={props.briefingNote} onClose={onClose} />;
   if (open === 'none') return null;

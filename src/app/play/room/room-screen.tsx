@@ -1,7 +1,7 @@
 import { use, useEffect, useEffectEvent, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { simVersion } from '#domain';
-import { isChallenge, isClockForced, type Session } from '#session';
+import { getLevelActivity, isClockForced, type Session } from '#session';
 import type { Game } from '../../game/game.ts';
 import { StorageWarning } from '../../game/saves/storage-warning.tsx';
 import { useStore } from '../../platform/store/external-store.ts';
@@ -30,7 +30,9 @@ import './sidebar.css';
 /** The main game layout: the score at the top, racks on the left, and pager and objectives on the right. */
 export function GameLayout(props: GameLayoutProps) {
   const challenge = useChallengeViews();
-  const Layout = isChallenge(props.game.session.level) ? challenge.Layout : Room;
+  // The year's own screen shows the rack room between its reviews.
+  const layouts = { room: Room, workbench: challenge.Layout, quarters: Room };
+  const Layout = layouts[getLevelActivity(props.game.session.level).layout];
   return (
     <HandbookProvider game={props.game}>
       <VisiblePanelsContext value={useVisiblePanels(props.game, props.aside !== undefined)}>

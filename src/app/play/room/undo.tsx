@@ -2,6 +2,7 @@ import { useCallback, useEffect } from 'react';
 import { useTranslation } from 'react-i18next';
 import { describeCommand } from '#content';
 import { translate } from '#i18n';
+import { getLevelActivity } from '#session';
 import type { Game } from '../../game/game.ts';
 import { useSessionValue } from '../../game/use-frame.ts';
 import { ActionButton } from '../../shell/controls/button.tsx';
@@ -38,7 +39,7 @@ function undo({ undoHistory, session, pacer }: Game): void {
   const { world } = session.frame();
   showNotice(
     'done',
-    translate(world.goal.challenge === undefined ? 'room:undo.done' : 'room:undo.doneUntimed', {
+    translate(getLevelActivity(session.level).hasSimulation ? 'room:undo.done' : 'room:undo.doneUntimed', {
       deed: describeCommand(action.command, translate),
       time: formatSimulatedClock(world),
     }),

@@ -1,6 +1,14 @@
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import { type ActivityUpdate, canLoseByClosing, getWeight, isAssigned, isUnfinished } from '#classroom';
+import {
+  type ActivityUpdate,
+  canLoseByClosing,
+  canPlayInTeams,
+  getLabActivity,
+  getWeight,
+  isAssigned,
+  isUnfinished,
+} from '#classroom';
 import { t as translate } from '#i18n';
 import { hrefOf } from '../../../platform/routes/route.ts';
 import { LinkButton } from '../../../shell/controls/button.tsx';
@@ -22,6 +30,13 @@ interface RowProps extends CoursePageProps {
   /** Whether the class has reached this activity. Its most common actions are then outside the menu. */
   readonly isReached: boolean;
 }
+
+/** The warnings that say how an unfinished run is graded when its lab closes. */
+const closingWarnings = {
+  downtime: 'activities.closeUnfinishedBody',
+  design: 'activities.closeChallengeBody',
+  year: 'activities.closeYearBody',
+} as const;
 
 const pathOf = ({ gradebook, activity }: RowProps): string =>
   `courses/${gradebook.course.id}/activities/${activity.id}`;
@@ -92,8 +107,10 @@ function RunControls(props: RowProps) {
   const [dialog, setDialog] = useState<'settings' | 'teams' | 'close' | null>(null);
   const update = (change: ActivityUpdate) => send('POST', pathOf(props), change);
   const working = gradebook.rows.filter(({ cells }) => isUnfinished(cells[index])).length;
-  const labKind = activity.isChallenge ? 'Challenge' : activity.year ? 'Year' : 'Unfinished';
-  const labWarning = `activities.close${activity.grading.version === 2 ? labKind : 'Lab'}Body` as const;
+  const labWarning =
+    activity.grading.version === 2
+      ? closingWarnings[getLabActivity(activity).score]
+      : 'activities.closeLabBody';
   const atRisk = gradebook.rows.filter(({ cells, grades }) =>
     canLoseByClosing(activity, cells[index], grades[index], Date.now()),
   );
@@ -109,7 +126,7 @@ function RunControls(props: RowProps) {
       ),
     atRisk.length > 0 && t('activities.closeLatestBody', { working: atRisk.length }),
   ].filter((text) => text !== false);
-  const canFormTeams = (activity.isCase || activity.isTeamLab) && activity.grading.openedAt === undefined;
+  const canFormTeams = canPlayInTeams(activity) && activity.grading.openedAt === undefined;
   const toggled = state === 'closed' ? 'open' : 'closed';
   const toggle = () =>
     toggled === 'closed' && warnings.length > 0 ? setDialog('close') : void update({ state: toggled });

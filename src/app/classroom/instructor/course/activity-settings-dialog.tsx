@@ -4,9 +4,10 @@ import {
   ACTIVITY_MINUTES,
   type ActivityKind,
   type ActivitySettings,
-  type CourseActivity,
   DEFAULT_LAB_OPTIONS,
   DEFAULT_WEIGHT,
+  getLabActivity,
+  type LabFlags,
   MAX_ATTEMPT_LIMIT,
   MAX_COURSE_DAY,
   MAX_WEIGHT,
@@ -24,7 +25,11 @@ import { readTeamSize, TeamSizeField } from './team-dialog.tsx';
 
 const INTERLUDE_FIELDS = ['breakBefore', 'teaching'] as const;
 const LAB_OPTIONS = ['hints', 'answerHint', 'coach', 'clusterView', 'realTime', 'fixedSeed'] as const;
-const YEAR_OPTIONS = ['clusterView', 'fixedSeed'] as const;
+const optionsByLayout = {
+  room: LAB_OPTIONS,
+  workbench: LAB_OPTIONS,
+  quarters: ['clusterView', 'fixedSeed'],
+} as const;
 type LabOption = (typeof LAB_OPTIONS)[number];
 
 function readSettings(form: FormData, kind: ActivityKind, options: readonly LabOption[]): ActivitySettings {
@@ -51,7 +56,7 @@ function readSettings(form: FormData, kind: ActivityKind, options: readonly LabO
 
 /** Edits an activity's place in the timetable, its weight, its homework limits and, for a lab, its options. */
 export function ActivitySettingsDialog(props: {
-  readonly activity: Pick<CourseActivity, 'year'> & {
+  readonly activity: LabFlags & {
     readonly name: string;
     readonly kind: ActivityKind;
     readonly settings: ActivitySettings;
@@ -62,8 +67,8 @@ export function ActivitySettingsDialog(props: {
   readonly onClose: () => void;
 }) {
   const { t } = useTranslation('courses');
-  const { name, kind, settings, year } = props.activity;
-  const options = year ? YEAR_OPTIONS : LAB_OPTIONS;
+  const { name, kind, settings } = props.activity;
+  const options = optionsByLayout[getLabActivity(props.activity).layout];
   const { day, start, minutes, dueAt } = settings;
   const due = dueAt === undefined ? '' : formatDateTimeInput(dueAt);
   const isQuiz = kind === 'quiz';

@@ -7,6 +7,7 @@ import {
   type GradebookCell,
   type GradebookRow,
   type GradeStatus,
+  getScoreKind,
   isCounted,
   isGradableAttempt,
 } from '#classroom';
@@ -14,10 +15,9 @@ import { i18n, t } from '#i18n';
 import { USER_MS_PER_MINUTE } from '../../../shell/user-minutes.ts';
 import { withNames } from '../../trainee/activity-text.ts';
 import { formatYesNo } from '../../trainee/grade-text.ts';
-import { DESIGN_COLUMNS, toDesignCells } from '../class-designs.ts';
 import { formatDiagnosisGrade } from '../diagnosis-text.ts';
+import { getResultFormat, listScoreColumns, type ScoreColumn } from '../result-formats.ts';
 import type { CellValue, Table } from '../spreadsheet/table.ts';
-import { toYearCells, YEAR_COLUMNS } from '../year-results.ts';
 import { buildCalculationTable, buildHistoryTable } from './calculation-export.ts';
 import { withDetailColumns } from './detail-columns.ts';
 
@@ -42,15 +42,7 @@ const ATTEMPT_COLUMNS = [
 ] as const;
 const ADDED_ATTEMPT_COLUMNS = ['passed', 'diagnosisPoints', 'sawAnswer'] as const;
 type AttemptRow = Partial<
-  Record<
-    (
-      | typeof ATTEMPT_COLUMNS
-      | typeof ADDED_ATTEMPT_COLUMNS
-      | typeof DESIGN_COLUMNS
-      | typeof YEAR_COLUMNS
-    )[number],
-    CellValue
-  >
+  Record<(typeof ATTEMPT_COLUMNS | typeof ADDED_ATTEMPT_COLUMNS)[number] | ScoreColumn, CellValue>
 >;
 
 /** A course with grading version 1 exports exactly the columns that it always has. */
@@ -93,8 +85,7 @@ export function buildGradeTable(results: Results): Table {
 export function buildAttemptTable(results: Results): Table {
   const { activities, rows } = results;
   const added = hasAddedColumns(results) ? ADDED_ATTEMPT_COLUMNS : [];
-  const designs = activities.some(({ isChallenge }) => isChallenge) ? DESIGN_COLUMNS : [];
-  const years = activities.some(({ year }) => year !== undefined) ? YEAR_COLUMNS : [];
+  const scores = listScoreColumns(activities);
   const named = withNames(activities);
   const attempts = sortByName(rows).flatMap(({ name, cells, grades }) =>
     named.flatMap((activity, index) =>
@@ -107,11 +98,10 @@ export function buildAttemptTable(results: Results): Table {
     [
       ...ATTEMPT_COLUMNS.map((column) => t(`courses:column.${column}`)),
       ...added.map((column) => t(`grading:column.${column}`)),
-      ...designs.map((column) => t(`class:designs.column.${column}`)),
-      ...years.map((column) => t(`class:years.column.${column}`)),
+      ...scores.map(({ heading }) => heading),
     ],
     ...attempts.map((row) =>
-      [...ATTEMPT_COLUMNS, ...added, ...designs, ...years].map((column) => row[column] ?? ''),
+      [...ATTEMPT_COLUMNS, ...added, ...scores.map(({ id }) => id)].map((column) => row[column] ?? ''),
     ),
   ];
 }
@@ -175,10 +165,8 @@ function describeScore(result: AttemptResult): AttemptRow {
     points: score.points,
     maximum: 100,
     medal: t(`app:medal.${score.medal}`),
-    ...(row.design === undefined
-      ? { lost: toMinutes(row.lostUserMs), time: toMinutes(row.now) }
-      : toDesignCells(row)),
-    ...toYearCells(row),
+    ...(getScoreKind(row) !== 'design' && { lost: toMinutes(row.lostUserMs), time: toMinutes(row.now) }),
+    ...getResultFormat(row).toCells(row),
     diagnosis: formatDiagnosisGrade(result),
     helped: row.helped,
     passed: isGradableAttempt(result) ? formatYesNo(score.medal !== 'none') : '',

@@ -1,4 +1,5 @@
 import type { PlannedActivity } from '#classroom';
+import { levelActivities } from '#session';
 import type { LevelChoice } from '../level-choices.ts';
 
 /** An exam earns one unit of weight for this many minutes. A lab has a weight of 1. */
@@ -8,11 +9,11 @@ const EXAM_MINUTES_PER_WEIGHT = 10;
 export const planLab = ({
   id,
   minutes,
-  isCase,
-}: Pick<LevelChoice, 'id' | 'minutes' | 'isCase'>): PlannedActivity => ({
+  kind,
+}: Pick<LevelChoice, 'id' | 'minutes' | 'kind'>): PlannedActivity => ({
   lab: id,
   minutes,
-  ...(isCase && { realTime: true, answerHint: false }),
+  ...(levelActivities[kind].hasDiagnosis && { realTime: true, answerHint: false }),
 });
 
 export const planExam = ({

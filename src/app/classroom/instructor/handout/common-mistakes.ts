@@ -1,7 +1,7 @@
 import { describeCommand } from '#content';
 import { formatNumber, i18n, t, translate } from '#i18n';
 import type { CompiledScriptStep, FaultyRun, LevelText, ScriptedMistake } from '#levels';
-import { getBill, isChallenge } from '#session';
+import { getBill, getLevelActivity } from '#session';
 import { formatDollars } from '../../../shell/design-scores-text.ts';
 import type { HandoutLevel } from './lab-scripts.ts';
 
@@ -100,15 +100,14 @@ function describeConsequence({ outcome, medal, loss, refused, unmet }: FaultyRun
 /** Lists the level's faulty runs that have a known consequence, starting with those that it explains. */
 export function listCommonMistakes(level: HandoutLevel, text: LevelText): readonly CommonMistake[] {
   const runs: readonly (ScriptedMistake & Partial<FaultyRun>)[] = level.blunders ?? level.tempting ?? [];
+  const isDesign = getLevelActivity(level).score === 'design';
   const describe = (expected: FaultyRun['expect']) =>
-    isChallenge(level) && expected.outcome === 'lost'
+    isDesign && expected.outcome === 'lost'
       ? t('handout:challenge.noMedal')
       : describeConsequence(expected, text);
   const listActions = (run: ScriptedMistake) => {
     const written = text.mistakes?.[run.id];
-    return written === undefined
-      ? (isChallenge(level) ? describeDesign : describeActions)(level, run)
-      : [written];
+    return written === undefined ? (isDesign ? describeDesign : describeActions)(level, run) : [written];
   };
   return runs
     .map((run) => ({

@@ -1,6 +1,6 @@
 import { useTranslation } from 'react-i18next';
 import type { LevelText } from '#levels';
-import { isChallenge } from '#session';
+import { getLevelActivity } from '#session';
 import { SheetSection, StepList } from '../../../play/print/sheet-section.tsx';
 import { CodeText } from '../../../shell/code-text.tsx';
 import { ReferenceDesigns } from './challenge-brief.tsx';
@@ -28,6 +28,7 @@ export function InstructorNotes({ level, text }: Props) {
 
 function Solution({ level, text }: Props) {
   const { t, i18n } = useTranslation('handout');
+  const { score } = getLevelActivity(level);
   const applyFixes = <em lang={i18n.language}>{t('solution.fixes')}</em>;
   return (
     <SheetSection title={t('solution.title')} canSplit>
@@ -38,8 +39,8 @@ function Solution({ level, text }: Props) {
         </div>
       ))}
       {level.reference.length === 0 && <p>{t('solution.none')}</p>}
-      {isChallenge(level) && <ReferenceDesigns level={level} text={text} />}
-      {level.reference.length > 0 && level.twists === undefined && !isChallenge(level) && (
+      {score === 'design' && <ReferenceDesigns level={level} text={text} />}
+      {level.reference.length > 0 && level.twists === undefined && score === 'downtime' && (
         <div>
           <h4>{t('solution.reference')}</h4>
           <StepList className="handout-steps handout-commands" steps={level.reference.map(describeStep)} />

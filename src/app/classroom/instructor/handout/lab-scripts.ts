@@ -1,12 +1,15 @@
 import type { Command } from '#domain';
 import type { CompiledLevel, CompiledScriptStep, LevelWithFaultyRuns } from '#levels';
+import { getLevelActivity } from '#session';
 
 /** A class's level. The server adds the faulty runs only if it has the level's source files. */
 export type HandoutLevel = CompiledLevel & Partial<Pick<LevelWithFaultyRuns, 'blunders' | 'course'>>;
 
 /** Whether trainees must find a problem themselves, so that a handout must not show the actual state. */
-export const isTroubleshootingLab = ({ setup, twists, course }: HandoutLevel): boolean =>
-  setup.causes !== undefined || twists !== undefined || course?.skills.includes('diagnosis') === true;
+export const isTroubleshootingLab = (level: HandoutLevel): boolean =>
+  getLevelActivity(level).hasDiagnosis ||
+  level.twists !== undefined ||
+  level.course?.skills.includes('diagnosis') === true;
 
 /** The setup steps that every run shares. Variants are excluded, so the result holds for every seed. */
 export const listSetupSteps = ({ past }: CompiledLevel): readonly CompiledScriptStep[] => past?.steps ?? [];

@@ -1,9 +1,9 @@
 import { useTranslation } from 'react-i18next';
 import { describeConstraint } from '#content';
-import type { YearPlan } from '#domain';
 import { translate } from '#i18n';
+import { invariant } from '#kernel';
 import type { LevelText } from '#levels';
-import { isChallenge } from '#session';
+import { getLevelActivity } from '#session';
 import { getLocalizedLevelText } from '../../../game/level-text.ts';
 import { AddressPlan } from '../../../play/print/address-plan.tsx';
 import { CablingDiagram } from '../../../play/print/cabling-diagram.tsx';
@@ -30,7 +30,8 @@ export function LabSheet({ level, context, plannedMinutes, isForInstructor }: Pr
   const { t, i18n } = useTranslation('handout');
   const text = getLocalizedLevelText(level, i18n.language);
   if (text === null) return null;
-  const { year } = level.setup;
+  const { score, isGenerated } = getLevelActivity(level);
+  const Task = tasks[score];
   return (
     <article className="handout-sheet">
       <header>
@@ -54,11 +55,7 @@ export function LabSheet({ level, context, plannedMinutes, isForInstructor }: Pr
           </p>
         )}
       </SheetSection>
-      {year ? (
-        <YearTask plan={year} />
-      ) : (
-        <LabTask level={level} text={text} isForInstructor={isForInstructor} />
-      )}
+      <Task level={level} text={text} isForInstructor={isForInstructor} />
       <LabDetails text={text} />
       <SheetSection title={t('sheet.ownNotes')}>
         <div className="handout-lines">
@@ -67,18 +64,34 @@ export function LabSheet({ level, context, plannedMinutes, isForInstructor }: Pr
           ))}
         </div>
       </SheetSection>
-      {isForInstructor && !year && <InstructorNotes level={level} text={text} />}
+      {isForInstructor && !isGenerated && <InstructorNotes level={level} text={text} />}
     </article>
   );
 }
 
-function LabTask({
-  level,
-  text,
-  isForInstructor,
-}: Pick<Props, 'level' | 'isForInstructor'> & {
-  readonly text: LevelText;
-}) {
+type TaskProps = Pick<Props, 'level' | 'isForInstructor'> & { readonly text: LevelText };
+
+const tasks = { downtime: LabTask, design: DesignTask, year: YearTask };
+
+function LabTask(props: TaskProps) {
+  return (
+    <>
+      <ObjectivesAndCabling {...props} />
+      <AddressPlan rows={getAddressPlan(props.level)} />
+    </>
+  );
+}
+
+function DesignTask(props: TaskProps) {
+  return (
+    <>
+      <ObjectivesAndCabling {...props} />
+      <MedalLimitTable level={props.level} />
+    </>
+  );
+}
+
+function ObjectivesAndCabling({ level, text, isForInstructor }: TaskProps) {
   const { t } = useTranslation('handout');
   return (
     <>
@@ -91,13 +104,14 @@ function LabTask({
       <SheetSection title={t('diagram.title')}>
         <CablingDiagram cabling={getCabling(level, isForInstructor)} />
       </SheetSection>
-      {isChallenge(level) ? <MedalLimitTable level={level} /> : <AddressPlan rows={getAddressPlan(level)} />}
     </>
   );
 }
 
 /** A year's sheet has no diagram, because its cabling is a solution to the design challenge. */
-function YearTask({ plan }: { readonly plan: YearPlan }) {
+function YearTask({ level }: TaskProps) {
+  const plan = level.setup.year;
+  invariant(plan !== undefined, `${level.id} is not a year in production`);
   const { t } = useTranslation(['handout', 'class']);
   return (
     <SheetSection title={t('class:years.group')}>

@@ -1,7 +1,7 @@
 import { type DeskOverview, rankDesks } from '#classroom';
 import { t } from '#i18n';
 import { type CompiledLevel, getCauseText, type LevelText } from '#levels';
-import { isCase } from '#session';
+import { getLevelActivity } from '#session';
 import { USER_MS_PER_MINUTE } from '../../../shell/user-minutes.ts';
 import { formatNamedCause } from '../diagnosis-text.ts';
 import { type DiscussionQuestion, listDiscussionQuestions } from '../handout/teaching-notes.ts';
@@ -120,7 +120,7 @@ export function listDebriefContents(
   const contrasted = selectContrastingRuns(desks, runs);
   return [
     ...toCharts('causes', causes, CAUSES_PER_SLIDE),
-    ...(isCase(level)
+    ...(getLevelActivity(level).hasDiagnosis
       ? toCharts('diagnoses', tallyDiagnoses(desks), ROWS_PER_SLIDE)
       : toCharts('downtime', tallyDowntime(runs), ROWS_PER_SLIDE)),
     ...(contrasted.length > 0 ? [{ kind: 'timelines', runs: contrasted, text } as const] : []),

@@ -1,5 +1,5 @@
 import type { LearningModule } from 'virtual:learning-path';
-import type { Poll } from '#classroom';
+import { getLabActivity, type Poll } from '#classroom';
 import type { ClassSnapshot } from '../use-class.ts';
 import type { DebriefContent } from './debrief-content.ts';
 import { paginate } from './paginate.ts';
@@ -55,12 +55,14 @@ export const findSlide = (slides: readonly Slide[], slideId: string): Slide =>
   slides.find(({ kind }) => kind === 'loading') ??
   slides.find(({ id }) => id === PROGRESS_SLIDE) ?? { id: slideId, kind: 'loading' };
 
+const progressSlides = { downtime: 'objectives', design: 'designs', year: 'years' } as const;
+
 export function listLabContents(snapshot: ClassSnapshot): readonly LabContent[] {
-  const { isChallenge, year } = snapshot.class.settings;
-  if (year === undefined) return [{ kind: isChallenge ? 'designs' : 'objectives', snapshot, firstDesk: 0 }];
+  const kind = progressSlides[getLabActivity(snapshot.class.settings).score];
+  if (kind !== 'years') return [{ kind, snapshot, firstDesk: 0 }];
   const [first = [], ...others] = paginate(snapshot.desks, YEARS_PER_SLIDE);
   return [first, ...others].map((desks, page) => ({
-    kind: 'years',
+    kind,
     snapshot: { ...snapshot, desks },
     firstDesk: page * YEARS_PER_SLIDE,
   }));

@@ -1,5 +1,5 @@
 import { useTranslation } from 'react-i18next';
-import { type CourseActivity, getLevelStorageKey } from '#classroom';
+import { type CourseActivity, getLabActivity, getLevelStorageKey } from '#classroom';
 import { getLocalizedLevelText } from '../../../game/level-text.ts';
 import type { ApiError } from '../../../platform/api/api-request.ts';
 import { useResolvedValue } from '../../../shell/use-resolved-value.ts';
@@ -18,7 +18,7 @@ export function useLabContents(
   const { i18n } = useTranslation();
   const api = useInstructorApi();
   // The debrief of a challenge or a year replays nothing, so it can follow the results as they are verified.
-  const isReplayed = isFinished && !lab.isChallenge && lab.year === undefined;
+  const isReplayed = isFinished && getLabActivity(lab).debrief === 'timeline';
   const { now: snapshot, problem } = useClassSnapshot(lab.id, !isReplayed);
   const desks = isReplayed ? listDebriefedDesks(snapshot?.desks ?? []) : [];
   const replays = useSeatRuns(desks);

@@ -2,7 +2,7 @@ import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { CommandOf, World } from '#domain';
 import { countUsersDown } from '#domain/selectors';
-import { isWorkUnfinished } from '#session';
+import { getLevelActivity, isWorkUnfinished } from '#session';
 import type { Game } from '../../../game/game.ts';
 import { ActionButton } from '../../../shell/controls/button.tsx';
 import { submitWithFeedback } from '../../rack-room/hardware-commands.ts';
@@ -20,7 +20,7 @@ export function WrapUpBar({ game, world }: { readonly game: Game; readonly world
   const [isOpen, setOpen] = useState(false);
   /** The closing that awaits the trainee's confirmation. */
   const [pending, setPending] = useState<CommandOf<'closeIncident'> | null>(null);
-  const isCase = world.goal.incident !== undefined;
+  const { hasDiagnosis } = getLevelActivity(game.session.level);
   const isUnfinished = isWorkUnfinished(game.session);
   const submit = (command: CommandOf<'closeIncident'>) => {
     setPending(null);
@@ -28,7 +28,7 @@ export function WrapUpBar({ game, world }: { readonly game: Game; readonly world
   };
   const close = (report?: IncidentReport) => {
     setOpen(false);
-    const isComplete = isCase
+    const isComplete = hasDiagnosis
       ? countUsersDown(game.session.frame().world) === 0
       : !isWorkUnfinished(game.session);
     (isComplete ? submit : setPending)({ type: 'closeIncident', ...report });
@@ -39,13 +39,13 @@ export function WrapUpBar({ game, world }: { readonly game: Game; readonly world
         <strong data-unfinished={isUnfinished}>
           {t(isUnfinished ? 'wrapUp.unfinished' : 'wrapUp.title')}
         </strong>{' '}
-        {isCase && describeWrapUp(game)}
+        {hasDiagnosis && describeWrapUp(game)}
       </p>
       <ClosingWarning game={game} world={world} />
       <HandoverDisclosure game={game} />
       {game.can.controls && game.roles.lead && (
-        <ActionButton kind="primary" size="small" onPress={() => (isCase ? setOpen(true) : close())}>
-          {t(isCase ? 'wrapUp.open' : 'wrapUp.end')}
+        <ActionButton kind="primary" size="small" onPress={() => (hasDiagnosis ? setOpen(true) : close())}>
+          {t(hasDiagnosis ? 'wrapUp.open' : 'wrapUp.end')}
         </ActionButton>
       )}
       <WrapUpCountdown world={world} />

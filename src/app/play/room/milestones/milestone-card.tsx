@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import { isChallenge, type Session } from '#session';
+import { getLevelActivity, type Session } from '#session';
 import { Message } from '../../messages/message.tsx';
 import { findMilestone, type Milestone } from './milestones.ts';
 import './milestones.css';
@@ -44,7 +44,7 @@ function useMilestones(session: Session) {
       setMilestones((open) => [...open.filter(({ kind }) => kind !== next.kind), next]);
     const stop = session.subscribe(({ world, events, jump }) => {
       // Submitting a design ends the run even if it earns no medal, and the debrief gives the verdict.
-      if (jump || isChallenge(session.level)) return;
+      if (jump || getLevelActivity(session.level).isSubmitted) return;
       const won = events.some((event) => event.type === 'level.ended' && event.data.outcome === 'won');
       const next = findMilestone(world, events);
       if (next !== null) add(next);

@@ -4,7 +4,7 @@ import { describeReason } from '#content';
 import { getExpressPrice, type PartKind, type World } from '#domain';
 import { DELIVERY_MINUTES, findDelivery, getSparesCart, listParts, partKinds } from '#domain/selectors';
 import { formatClock, formatNumber, translate } from '#i18n';
-import type { Session } from '#session';
+import { getLevelActivity, type Session } from '#session';
 import { ActionButton } from '../../../shell/controls/button.tsx';
 import { DialogBody, DialogCloseActions, ModalDialog, ModalForm } from '../../../shell/controls/dialog.tsx';
 import { SelectField } from '../../../shell/controls/field.tsx';
@@ -90,7 +90,7 @@ export function OrderPartDialog({ session, world, onClose }: CartDialogProps) {
       onClose={onClose}
     >
       <p className="app-text">{t('repair.order.lead', { minutes: DELIVERY_MINUTES })}</p>
-      {world.year !== undefined && (
+      {getLevelActivity(session.level).hasFees && (
         <p className="app-text">
           {t('repair.order.price', { price: formatNumber(getExpressPrice(world, kind)) })}
         </p>
