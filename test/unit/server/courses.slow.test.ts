@@ -35,7 +35,7 @@ const join = (name: string, code?: string) => CourseTrainee.join(server.url, cou
 /** Plays one attempt of the second lab. Returns the points that the trainee's own session awards. */
 const playAttempt = async (trainee: CourseTrainee, attempt: number, isSolved: boolean) =>
   gradeLab(await trainee.play(course.activities[1], attempt, isSolved), {
-    isCase: true,
+    hasDiagnosis: true,
     hasSeenAnswer: false,
   });
 
