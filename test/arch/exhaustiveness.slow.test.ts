@@ -65,6 +65,24 @@ describe('a job kind', () => {
   });
 });
 
+describe('a new kind of level', () => {
+  const table = 'src/session/activities.ts';
+  const mutation = {
+    path: table,
+    find: "| 'challenge' | 'year';",
+    replace: "| 'challenge' | 'year' | 'drill';",
+  };
+
+  it.each([
+    ['its row in the table of activities', table],
+    ['the flag that a class stores for it', 'src/classroom/lab-activity.ts'],
+  ])('does not compile without %s', (_, path) => {
+    expect(getTypeErrors(path, [table, 'src/session/index.ts'], mutation)).toContainEqual(
+      expect.stringContaining("'drill'"),
+    );
+  });
+});
+
 describe('the console registry', () => {
   it('does not compile if a console ID has no entry', () => {
     const mutation = {
