@@ -71,11 +71,11 @@ it('briefs a challenge, and debriefs and prints an imported design', async () =>
   // The stored scores survive a reload, even if the worker cannot load.
   await waitForPendingWrites(page);
   expect(pageProblems(page)).toEqual([]);
-  await page.route('**/simulation-worker*.js', (route) => route.abort());
+  await page.route('**/trial-worker*.js', (route) => route.abort());
   await page.reload();
   await plot.waitFor();
   await button('Test again').waitFor();
-  await page.unroute('**/simulation-worker*.js');
+  await page.unroute('**/trial-worker*.js');
   await tabAndPress(button('Test again'));
   await page.getByText('Largest risk:').waitFor();
   await button('Try again').click();

@@ -12,7 +12,7 @@ it('tests a sandbox template by keyboard and a finished run, but not a case', as
   const before = await exportRun(page);
 
   // Holding back the worker's code keeps the test running until it is canceled.
-  await page.route('**/simulation-worker*.js', () => {}, { times: 1 });
+  await page.route('**/trial-worker*.js', () => {}, { times: 1 });
   await tabAndPress(button('Test every failure'));
   await tabAndPress(button('Cancel test'));
   await page.getByText('Canceled after 0 of 31 failures').waitFor();

@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { type DesignTest, startDesignTest } from '../../../src/app/game/design-scores/design-tests.ts';
 import { prepareDesignScores } from '../../../src/app/game/design-scores/prepare-design-scores.ts';
-import type { DesignMessage } from '../../../src/app/game/design-scores/run-trials.ts';
+import type { DesignMessage } from '../../../src/app/game/design-scores/trial-worker.ts';
 import {
   MAX_STORED_SCORES,
   readStoredScores,

@@ -10,7 +10,7 @@ import {
   type TestState,
 } from '#session';
 import type { KeyValueStore } from '../../platform/store/key-value-store.ts';
-import type { DesignMessage } from './run-trials.ts';
+import type { DesignMessage } from './trial-worker.ts';
 import { startTrialWorker } from './start-trial-worker.ts';
 import { readStoredScores, storeScores } from './stored-design-scores.ts';
 

@@ -1,4 +1,4 @@
-import type { TrialRequest } from './run-trials.ts';
+import type { TrialRequest } from './trial-worker.ts';
 
 /** The built file's name contains a hash of its content, which includes the hashed name of the worker's file. */
 export const TRIAL_WORKER_BUILD = import.meta.url.slice(import.meta.url.lastIndexOf('/') + 1);
@@ -9,7 +9,7 @@ export function startTrialWorker<Message>(
   onMessage: (message: Message) => void,
   onError: () => void,
 ): () => void {
-  const worker = new Worker(new URL('../../simulation-worker.ts', import.meta.url), { type: 'module' });
+  const worker = new Worker(new URL('./trial-worker.ts', import.meta.url), { type: 'module' });
   const stop = () => {
     worker.onmessage = null;
     worker.onerror = null;

@@ -7,7 +7,7 @@ import { ToggleButton } from '../../shell/controls/button.tsx';
 import { useElementSize } from '../../shell/use-element-size.ts';
 import { formatSimulatedClock } from '../room/clock-text.ts';
 import type { EventFormatter } from './event-formatter.ts';
-import type { ReferenceTimeline } from './run-replays.ts';
+import type { ReferenceTimeline } from './debrief-worker.ts';
 import { TimelineChart } from './timeline-chart.tsx';
 import {
   countAffectedUsersAt,

@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'react';
 import type { Session } from '#session';
-import type { ReferenceTimeline, ReplayRequest, ReplayWorkerMessage } from './run-replays.ts';
+import type { ReferenceTimeline, ReplayRequest, ReplayWorkerMessage } from './debrief-worker.ts';
 
 /** The state of the search for avoidable downtime. `share` is its progress, from 0 to 1. */
 export type CounterfactualSearchState =
@@ -18,7 +18,7 @@ export function useBackgroundReplays(session: Session): ReplayResults {
   const [search, setSearch] = useState<CounterfactualSearchState>({ kind: 'searching', share: 0 });
   const [reference, setReference] = useState<ReferenceTimeline | null>(null);
   useEffect(() => {
-    const worker = new Worker(new URL('../../simulation-worker.ts', import.meta.url), { type: 'module' });
+    const worker = new Worker(new URL('./debrief-worker.ts', import.meta.url), { type: 'module' });
     worker.addEventListener('message', ({ data }: MessageEvent<ReplayWorkerMessage>) => {
       if (data.kind === 'reference') setReference(data.run);
       else if (data.kind === 'progress') setSearch({ kind: 'searching', share: data.share });

@@ -44,6 +44,6 @@ function testDesign(level: CompiledLevel, design: Design): void {
   send({ kind: 'result', scores: step.value.scores, problems: step.value.problems });
 }
 
-/** Runs the trials in a worker, and posts their results. */
-export const runTrials = (request: TrialRequest): void =>
-  'world' in request ? testWorld(request.world) : testDesign(request.level, request.design);
+self.addEventListener('message', ({ data }: MessageEvent<TrialRequest>) =>
+  'world' in data ? testWorld(data.world) : testDesign(data.level, data.design),
+);

@@ -81,8 +81,8 @@ function runSearch<T>(search: Generator<CounterfactualProgress, T>, half: 0 | 1)
   return step.value;
 }
 
-/** Plays the reference solution and searches a save for avoidable downtime in a worker, and posts the results. */
-export function runReplays({ save }: ReplayRequest): void {
+/** Plays the reference solution and searches a save for avoidable downtime, and posts the results. */
+function runReplays({ save }: ReplayRequest): void {
   const opened = openSave(save, () => null);
   if (!opened.ok) {
     send({ kind: 'failed' });
@@ -95,3 +95,5 @@ export function runReplays({ save }: ReplayRequest): void {
   const list = runSearch(computeCounterfactualsStepwise(opened.value), 1);
   send({ kind: 'found', list, mistakes, needlessChanges: findNeedlessChanges(opened.value, mistakes) });
 }
+
+self.addEventListener('message', ({ data }: MessageEvent<ReplayRequest>) => runReplays(data));
