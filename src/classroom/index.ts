@@ -223,7 +223,7 @@ export {
   teamUpdateRequestSchema,
   teamVisitRequestSchema,
 } from './team/team-messages.ts';
-export { type DeferredResult, TeamRun } from './team/team-run.ts';
+export { TeamRun } from './team/team-run.ts';
 export {
   computeTotal,
   determineGrade,

@@ -166,6 +166,7 @@ export type {
   SaveFile,
   SaveFileV1,
   Session,
+  SubmitResult,
 } from './session-types.ts';
 export { type ChartTransition, listTransitions } from './transitions.ts';
 export { buildYear } from './year/build-year.ts';

@@ -11,6 +11,15 @@ export interface Frame {
   readonly jump: boolean;
 }
 
+/** The result of submitting a command. */
+export type SubmitResult = CommandResult & {
+  /**
+   * Present if another browser executes the command, as in a team. The result is then a forecast, and this
+   * promise resolves to the actual result.
+   */
+  readonly applied?: Promise<CommandResult>;
+};
+
 /** A run in progress. Views, scripts and replays access the engine only through this interface. */
 export interface Session {
   readonly level: CompiledLevel;
@@ -27,7 +36,7 @@ export interface Session {
    * Logs a command and executes it if it is accepted. Malformed and unauthorized commands are rejected
    * without being logged.
    */
-  submit(command: Command, actor?: Actor): CommandResult;
+  submit(command: Command, actor?: Actor): SubmitResult;
   /** Advances the simulation to the given time. */
   advanceTo(at: SimTime): void;
   /** Returns the time of the next queued event, or null if the queue is empty. */

@@ -1,5 +1,5 @@
-import type { Command, CommandResult } from '#domain';
-import type { Pacer, PacerHost, Session } from '#session';
+import type { Command } from '#domain';
+import type { Pacer, PacerHost, Session, SubmitResult } from '#session';
 import type { Route } from '../platform/routes/route.ts';
 import type { ReadableStore } from '../platform/store/external-store.ts';
 import type { RunExtras, RunRecord } from '../platform/store/runs.ts';
@@ -36,7 +36,7 @@ export interface Parts {
   onSaved(run: RunRecord): void;
   /** While the pacer's `isLed` store is true, the user cannot change the speed. */
   createPacer(host: PacerHost): Pacer & { readonly isLed?: ReadableStore<boolean> };
-  submit(command: Command): CommandResult;
+  submit(command: Command): SubmitResult;
 }
 
 /** The parts that a mode must supply for each value in its row. Other values are built in. */

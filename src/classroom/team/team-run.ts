@@ -1,17 +1,14 @@
 import { type Command, type CommandResult, rejectedResult } from '#domain';
 import { ms, serializeCanonical } from '#kernel';
-import { fullLog, type Session } from '#session';
+import { fullLog, type Session, type SubmitResult } from '#session';
 import { isCommandInRoles, parseTeamActor, type Teammate, type TeamRole, toTeamActor } from './roles.ts';
 import type { TeamAction, TeamEvent, TeamUpdate, TeamVisit } from './team-messages.ts';
-
-/** The forecast for a command that another browser executes. `applied` has the actual result. */
-export type DeferredResult = CommandResult & { readonly applied: Promise<CommandResult> };
 
 /** Sends an action to the server, and resolves to whether the server stored it. */
 type SendAction = (action: TeamAction) => Promise<boolean>;
 
 interface PendingCommand {
-  readonly result: DeferredResult;
+  readonly result: SubmitResult;
   readonly resolve: (result: CommandResult) => void;
 }
 
@@ -47,7 +44,7 @@ export class TeamRun {
     return this.pending.size;
   }
 
-  submit(command: Command): CommandResult | DeferredResult {
+  submit(command: Command): SubmitResult {
     const actor = toTeamActor({ member: this.member });
     const rejection = rejectedResult('command.notAllowed', { actor, command: command.type });
     if (!isCommandInRoles(command.type, this.roles())) return rejection;

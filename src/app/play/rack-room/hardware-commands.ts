@@ -1,5 +1,5 @@
 import { describeReason } from '#content';
-import type { Command, CommandResult, DeviceId, PortId, Reason, World } from '#domain';
+import type { Command, DeviceId, PortId, Reason, World } from '#domain';
 import {
   deviceOperatingStatus,
   findCableAtPort,
@@ -9,7 +9,7 @@ import {
 } from '#domain/selectors';
 import { t, translate } from '#i18n';
 import type { SelectedCableKind } from '#rack/model';
-import { getLevelActivity, type Session } from '#session';
+import { getLevelActivity, type Session, type SubmitResult } from '#session';
 import { whenApplied } from '../../game/when-applied.ts';
 import { showNotice } from '../messages/notices.ts';
 import { formatPortName } from './port-text.ts';
@@ -26,7 +26,7 @@ export function submitWithFeedback(
   command: Command,
   successText?: (world: World) => string,
   isStillTrue?: (world: World) => boolean,
-): CommandResult {
+): SubmitResult {
   const submitted = session.submit(command);
   whenApplied(submitted, (result) => {
     if (!result.ok) return showReason('refused', result);
@@ -44,7 +44,7 @@ export function plugInCable(
   from: PortId,
   to: PortId,
   cable: SelectedCableKind,
-): CommandResult {
+): SubmitResult {
   const { world } = session.frame();
   const cableKind = cable === 'auto' ? recommendCableKind(world, from, to) : cable;
   let link = 'none';
@@ -84,7 +84,7 @@ function describeLinkState(world: World, from: PortId, to: PortId): string {
 }
 
 /** Disconnects the cable from a port. */
-export function unplugCable(session: Session, port: PortId): CommandResult {
+export function unplugCable(session: Session, port: PortId): SubmitResult {
   return submitWithFeedback(session, { type: 'disconnectCable', port }, (after) =>
     t('room:wiring.done.disconnected', { port: formatPortName(after, port) }),
   );

@@ -1,7 +1,7 @@
-import type { CommandResult, World } from '#domain';
+import type { World } from '#domain';
 import { findCableAtPort, findPart, getPartLed, getPartState } from '#domain/selectors';
 import { formatDuration, t } from '#i18n';
-import type { Session } from '#session';
+import type { Session, SubmitResult } from '#session';
 import { whenApplied } from '../../game/when-applied.ts';
 import { showNotice } from '../messages/notices.ts';
 import { submitWithFeedback } from './hardware-commands.ts';
@@ -15,7 +15,7 @@ function isCabled(world: World, name: string): boolean {
 }
 
 /** Moves a part from its slot to the spares cart. */
-export const removePart = (session: Session, part: string): CommandResult =>
+export const removePart = (session: Session, part: string): SubmitResult =>
   submitWithFeedback(session, { type: 'removePart', part }, (world) =>
     t(`room:repair.done.${isCabled(world, part) ? 'removedAndUnplugged' : 'removed'}`, {
       part: formatPartName(part),
@@ -28,7 +28,7 @@ function getInstalledKey(world: World, name: string) {
 }
 
 /** Moves a part from the spares cart to an empty slot. */
-export function installPart(session: Session, part: string, spare: SpareChoice = {}): CommandResult {
+export function installPart(session: Session, part: string, spare: SpareChoice = {}): SubmitResult {
   const command = { type: 'installPart', part, ...spare } as const;
   const forecast = session.query(command);
   const duration = formatDuration((forecast.ok ? (forecast.simSeconds ?? 0) : 0) * 1000);
@@ -55,7 +55,7 @@ export function replaceCable(session: Session, name: string, spare: SpareChoice 
   else showNotice('refused', t('room:repair.noSpare'));
 }
 
-export const resetBreaker = (session: Session, device: string): CommandResult =>
+export const resetBreaker = (session: Session, device: string): SubmitResult =>
   submitWithFeedback(session, { type: 'resetBreaker', device }, () =>
     t('room:repair.done.breakerReset', { device }),
   );

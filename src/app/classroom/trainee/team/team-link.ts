@@ -12,9 +12,9 @@ import {
   type TeamUpdate,
   type TeamVisit,
 } from '#classroom';
-import type { Command, CommandResult } from '#domain';
+import type { Command } from '#domain';
 import { serializeCanonical } from '#kernel';
-import type { Session } from '#session';
+import type { Session, SubmitResult } from '#session';
 import type { Game } from '../../../game/game.ts';
 import { getPinnedOutputStore } from '../../../game/pinned-output.ts';
 import { whenApplied } from '../../../game/when-applied.ts';
@@ -85,7 +85,7 @@ export class TeamLink {
     if (!this.ready.get().includes(this.member)) void this.send({ kind: 'ready' });
   }
 
-  submit(command: Command): CommandResult {
+  submit(command: Command): SubmitResult {
     const result = this.run.submit(command);
     this.updateSyncState();
     whenApplied(result, () => this.updateSyncState());
