@@ -4,7 +4,7 @@ import { type LoadError, loadLevel, readYamlFile } from '#courseware';
 import { translateEnglish } from '#courseware/translate';
 import type { ScoreReport } from '#domain';
 import { WRAP_UP_MS } from '#domain/selectors';
-import { err, ok, type Result } from '#kernel';
+import { err, exhaust, ok, type Result } from '#kernel';
 import {
   type CompiledLevel,
   type CompiledScriptStep,
@@ -15,17 +15,13 @@ import {
   solutionSchema,
 } from '#levels';
 import {
-  type CounterfactualList,
-  computeCounterfactuals,
+  analyzeRunStepwise,
   createSession,
   filterByVariants,
-  findMistakes,
-  findNeedlessChanges,
-  type Mistake,
+  type RunAnalysis,
   runScript,
   type ScriptResult,
   type Session,
-  type TimedCommand,
 } from '#session';
 import { exitCodes, type JsonOption, type Output, reportLevelErrors, reportUsageError } from './output.ts';
 import { openSaveOrReport } from './read-save.ts';
@@ -83,20 +79,13 @@ function playSession(session: Session, options: PlayOptions, output: Output): nu
   if (save !== undefined && !writeOutputFile(save, JSON.stringify(session.save()), output))
     return exitCodes.badInput;
   const report = session.report();
-  const spared = computeCounterfactuals(session);
-  const mistakes = findMistakes(session);
-  const needlessChanges = findNeedlessChanges(session, mistakes);
-  if (json) output.line(JSON.stringify(toJson(session, { ...report, spared, mistakes, needlessChanges })));
+  if (json)
+    output.line(JSON.stringify(toJson(session, { ...report, ...exhaust(analyzeRunStepwise(session)) })));
   else {
-    const lines = [
-      ...formatResultLines(session),
-      ...formatUnfixedCauseLines(session.frame().world, level.texts['en']),
-      ...formatMistakeLines(mistakes),
-      ...formatNeedlessChangeLines(needlessChanges),
-      ...formatCounterfactualLines(spared),
-    ];
-    const refused = [...run.refused, ...rejectRemainingSteps(session, script.value, run)];
-    printRun(output, session, lines, { ...run, refused });
+    printResult(output, session);
+    printAnalysis(output, exhaust(analyzeRunStepwise(session)));
+    printRejections(output, [...run.refused, ...rejectRemainingSteps(session, script.value, run)]);
+    output.line(`Hash            ${session.hash()}`);
   }
   return report.outcome === 'won' ? exitCodes.ok : exitCodes.notWon;
 }
@@ -150,13 +139,7 @@ function asStep(step: unknown): unknown {
   return isCommand ? { do: step } : step;
 }
 
-interface AnalyzedReport extends ScoreReport {
-  readonly spared: CounterfactualList;
-  readonly mistakes: readonly Mistake[];
-  readonly needlessChanges: readonly TimedCommand[];
-}
-
-function toJson(session: Session, report: AnalyzedReport): unknown {
+function toJson(session: Session, report: ScoreReport & RunAnalysis): unknown {
   const { world } = session.frame();
   return { outcome: report.outcome, seed: report.seed, hash: session.hash(), report, events: world.events };
 }
@@ -174,12 +157,30 @@ function rejectRemainingSteps(
   });
 }
 
-function printRun(output: Output, session: Session, report: readonly string[], run: ScriptResult): void {
-  for (const line of formatTimelineLines(session.frame().world, session.level.texts['en'])) output.line(line);
-  output.line('');
-  for (const line of report) output.line(line);
-  for (const { step, command, verdict } of run.refused) {
+/** Prints everything that needs no replays, so that it appears before the analysis starts. */
+function printResult(output: Output, session: Session): void {
+  const { world } = session.frame();
+  const text = session.level.texts['en'];
+  const lines = [
+    ...formatTimelineLines(world, text),
+    '',
+    ...formatResultLines(session),
+    ...formatUnfixedCauseLines(world, text),
+  ];
+  for (const line of lines) output.line(line);
+}
+
+function printAnalysis(output: Output, analysis: RunAnalysis): void {
+  const lines = [
+    ...formatMistakeLines(analysis.mistakes),
+    ...formatNeedlessChangeLines(analysis.needlessChanges),
+    ...formatCounterfactualLines(analysis.spared),
+    ...(analysis.isSearchCutShort ? [translateEnglish('debrief:spared.cutShort', {})] : []),
+  ];
+  for (const line of lines) output.line(line);
+}
+
+function printRejections(output: Output, refused: ScriptResult['refused']): void {
+  for (const { step, command, verdict } of refused)
     output.line(`Step ${step} (${command.type}) was rejected: ${describeReason(verdict, translateEnglish)}`);
-  }
-  output.line(`Hash            ${session.hash()}`);
 }

@@ -55,6 +55,7 @@ export {
   type ApproachOutcome,
   compareSolutionToAlternatives,
 } from './compare-approaches.ts';
+export { analyzeRunStepwise, type RunAnalysis } from './counterfactual/analyze-run.ts';
 export { findClosestMistake } from './counterfactual/closest-mistake.ts';
 export {
   type CounterfactualProgress,

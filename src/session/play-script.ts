@@ -41,8 +41,11 @@ export function runScriptOnWorld(
   return { ...run, world: target.world() };
 }
 
-/** Adapts a world for running scripts as the `script` actor. No log or checkpoints are recorded. */
-export function worldToScriptTarget(start: World): ScriptTarget {
+/**
+ * Adapts a world for running scripts as the `script` actor. No log or checkpoints are recorded. `visit` is
+ * called before each time step.
+ */
+export function worldToScriptTarget(start: World, visit?: () => false): ScriptTarget {
   let world = start;
   let seq = 0;
   return {
@@ -56,7 +59,7 @@ export function worldToScriptTarget(start: World): ScriptTarget {
       return executed.verdict;
     },
     advanceTo: (at) => {
-      world = advanceWorld(world, ms(at));
+      world = advanceWorld(world, ms(at), visit);
     },
     nextEventAt: () => nextEventAt(world),
   };

@@ -14,6 +14,7 @@ import type { SimTime } from '#kernel';
 import { getWorldAtLogStart } from '../initial-world.ts';
 import type { Session } from '../session-types.ts';
 import type { ExistingWeakness } from './counterfactual-types.ts';
+import type { WorkBudget } from './work-budget.ts';
 
 const keyOf = ({ weakness, subject }: Weakness): string => `${weakness} ${subject}`;
 
@@ -68,7 +69,7 @@ class WeaknessTracker {
  */
 export function findWeaknessesBeforeOutages(
   session: Session,
-  causeKind?: Cause['kind'],
+  { causeKind, budget }: { readonly causeKind?: Cause['kind']; readonly budget?: WorkBudget } = {},
 ): readonly ExistingWeakness[] {
   const end = session.frame().world;
   const outages = end.events.filter(
@@ -77,6 +78,7 @@ export function findWeaknessesBeforeOutages(
   if (outages.length === 0) return [];
   const tracker = new WeaknessTracker(outages.map((event) => rootCauseTime(event, session)));
   for (const world of replayStepByStep(session)) {
+    budget?.spend('weaknessSurvey');
     tracker.look(world);
     if (tracker.hasSeenAllOutages()) break;
   }

@@ -19,6 +19,7 @@ import type { Mistake } from './counterfactual-types.ts';
 import { USER_MINUTE } from './counterfactual-types.ts';
 import { type LogEntry, type OmissionReplay, replayWithout } from './replay-without.ts';
 import { directLoss, listOwnActions, listSuspectActions } from './suspect-actions.ts';
+import { WorkBudget } from './work-budget.ts';
 
 /**
  * Recovery times are random, and any command can change which numbers are drawn. A saving of up to this share
@@ -47,6 +48,8 @@ function withPowerOns(actions: readonly LogEntry[], omitted: readonly LogEntry[]
 
 class MistakeSearch {
   private readonly session: Session;
+  private readonly budget: WorkBudget;
+  private readonly suspectsByPriority: readonly LogEntry[];
   private readonly suspects: readonly LogEntry[];
   private readonly unsafeActs: readonly UnsafeAct[];
   private readonly coveredTests: readonly OwnOutage[];
@@ -56,12 +59,14 @@ class MistakeSearch {
   private readonly replays = new Map<string, OmissionReplay>();
   private done = 0;
 
-  constructor(session: Session) {
+  constructor(session: Session, budget: WorkBudget) {
     const { world } = session.frame();
     this.session = session;
+    this.budget = budget;
     const conduct = assessConduct(session);
     this.unsafeActs = conduct.unsafeActs;
-    this.suspects = listSuspectActions(session, conduct);
+    this.suspectsByPriority = listSuspectActions(session, conduct);
+    this.suspects = this.suspectsByPriority.toSorted((a, b) => a.seq - b.seq);
     this.coveredTests = listOwnOutages(world).filter(
       (outage) => isTest(outage) && !this.suspects.some(({ seq }) => seq === outage.seq),
     );
@@ -72,10 +77,11 @@ class MistakeSearch {
   }
 
   *run(): Search<readonly Mistake[]> {
-    const singles = new Map<LogEntry, OmissionReplay>();
-    for (const entry of this.suspects) singles.set(entry, yield* this.omit([entry]));
+    const measured: [LogEntry, OmissionReplay][] = [];
+    for (const entry of this.suspectsByPriority) measured.push([entry, yield* this.omit([entry])]);
+    const singles = new Map(measured.toSorted(([a], [b]) => a.seq - b.seq));
     const masked = yield* this.findMaskedActions(singles);
-    const group = masked.length > 1 ? [yield* this.omit(masked)] : [];
+    const group = masked.length > 1 && !this.budget.isExhausted() ? [yield* this.omit(masked)] : [];
     const isGrouped = (one: OmissionReplay) => (other: OmissionReplay) =>
       other.omitted.includes(one.omitted[0] as LogEntry) && this.saving(other) > this.saving(one);
     const found = [...group, ...singles.values()].filter((one) => this.isMistake(one));
@@ -175,7 +181,8 @@ class MistakeSearch {
   private replay(actions: readonly LogEntry[]): OmissionReplay {
     const omitted = actions.toSorted((a, b) => a.seq - b.seq);
     const key = omitted.map(({ seq }) => seq).join();
-    const replay = this.replays.get(key) ?? this.withSkippedTests(replayWithout(this.session, omitted));
+    const replay =
+      this.replays.get(key) ?? this.withSkippedTests(replayWithout(this.session, omitted, this.budget));
     this.replays.set(key, replay);
     return replay;
   }
@@ -219,8 +226,11 @@ class MistakeSearch {
  * Lists the trainee's unsafe acts and the actions that added downtime, costliest first, by replaying the run without each one.
  * Yields progress between replays. The result is deterministic.
  */
-export function findMistakesStepwise(session: Session): Search<readonly Mistake[]> {
-  return new MistakeSearch(session).run();
+export function findMistakesStepwise(
+  session: Session,
+  budget = new WorkBudget(),
+): Search<readonly Mistake[]> {
+  return new MistakeSearch(session, budget).run();
 }
 
 /** Runs {@link findMistakesStepwise} to completion. */

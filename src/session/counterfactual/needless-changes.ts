@@ -21,6 +21,7 @@ import type { Session } from '../session-types.ts';
 import type { Mistake, TimedCommand } from './counterfactual-types.ts';
 import { type LogEntry, replayWithout } from './replay-without.ts';
 import { listOwnActions } from './suspect-actions.ts';
+import { WorkBudget } from './work-budget.ts';
 
 /** The maximum number of changes to analyze, because each needs a replay. */
 const MAX_ANALYZED_CHANGES = 8;
@@ -50,7 +51,11 @@ const isPrecaution = (command: Command): boolean =>
  * Lists the changes in a completed case that fixed nothing and harmed nothing: without all of them, a replay has
  * the same downtime, meets the objectives at the same times and ends with the same problems.
  */
-export function findNeedlessChanges(session: Session, mistakes: readonly Mistake[]): readonly TimedCommand[] {
+export function findNeedlessChanges(
+  session: Session,
+  mistakes: readonly Mistake[],
+  budget = new WorkBudget(),
+): readonly TimedCommand[] {
   const { world } = session.frame();
   if (world.goal.incident === undefined || getOutcome(session) !== 'won') return [];
   const solution = new Set(getReferenceRun(session)?.commands.map((command) => serializeCanonical(command)));
@@ -63,7 +68,7 @@ export function findNeedlessChanges(session: Session, mistakes: readonly Mistake
     .filter(({ seq, command }) => !effective.includes(seq) && !isPrecaution(command))
     .filter(({ command }) => !solution.has(serializeCanonical(command)) && !reported.includes(command));
   const isSameWithout = (omitted: readonly LogEntry[]): boolean => {
-    const replay = replayWithout(session, omitted);
+    const replay = replayWithout(session, omitted, budget);
     return replay.isComplete && describeResult(replay.world) === describeResult(world);
   };
   const selectNeedless = (entries: readonly LogEntry[]): readonly LogEntry[] => {
@@ -79,6 +84,8 @@ export function findNeedlessChanges(session: Session, mistakes: readonly Mistake
       .slice(0, MAX_ANALYZED_CHANGES)
       .some((other) => isSameWithout([other]));
   const rest = needless.filter((entry) => !hasSubstitute(entry));
+  // Without all of those replays, a part of the repair could be reported as needless.
+  if (budget.isExhausted()) return [];
   // A change may have been needless only together with one that is no longer listed.
   return (rest.length < needless.length ? selectNeedless(rest) : rest).map(({ command, at }) => ({
     command,

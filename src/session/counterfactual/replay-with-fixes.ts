@@ -21,6 +21,7 @@ import { worldToScriptTarget } from '../play-script.ts';
 import type { ScriptTarget } from '../script-runner.ts';
 import type { Session } from '../session-types.ts';
 import type { ExistingWeakness } from './counterfactual-types.ts';
+import { WorkBudget } from './work-budget.ts';
 
 /**
  * For this long after a weakness arises, a fix that cannot be applied yet is retried after every event.
@@ -49,8 +50,10 @@ class WeaknessFixer {
   private readonly submitted = new Set<string>();
   private readonly takenPorts = new Set<PortId>();
   private readonly target: ReplayTarget;
+  private readonly budget: WorkBudget;
 
-  constructor(target: ReplayTarget, toFix: readonly ExistingWeakness[]) {
+  constructor(target: ReplayTarget, toFix: readonly ExistingWeakness[], budget: WorkBudget) {
+    this.budget = budget;
     this.target = target;
     this.pending = toFix;
   }
@@ -91,6 +94,7 @@ class WeaknessFixer {
   private applyFixes(): void {
     for (const weakness of this.pending) {
       if (weakness.since > this.target.world().now) continue;
+      this.budget.spend('weaknessCheck');
       if (hasWeakness(this.target.world(), weakness)) this.remedy(weakness);
       if (!hasWeakness(this.target.world(), weakness))
         this.pending = this.pending.filter((other) => other !== weakness);
@@ -98,6 +102,7 @@ class WeaknessFixer {
   }
 
   private remedy(weakness: ExistingWeakness): void {
+    if (['singleFeed', 'singlePath'].includes(weakness.weakness)) this.budget.spend('cablingSearch');
     for (const command of getRemedyCommands(this.target.world(), weakness)) {
       const key = serializeCanonical(command);
       if (this.submitted.has(key) || !this.target.query(command).ok) continue;
@@ -127,12 +132,14 @@ export function replayLogWithFixes(
   log: readonly CommandLogEntry<Command>[],
   toFix: readonly ExistingWeakness[],
   until: number,
+  budget = new WorkBudget(),
 ): void {
   const from = target.world().now;
-  const fixer = new WeaknessFixer(target, toFix);
+  const fixer = new WeaknessFixer(target, toFix, budget);
   for (const { at, actor, ...entry } of log) {
     if (at <= from || at > until) continue;
     fixer.passTo(at);
+    budget.spend('command');
     const command = fixer.withFreeOutlet(entry.command);
     if (target.query(command).ok && !wouldShutDown(target.world(), command, toFix))
       target.submit(command, actor);
@@ -166,6 +173,7 @@ function replayUntil(
   toFix: readonly ExistingWeakness[],
   until: number,
   pinsTargets: boolean,
+  budget: WorkBudget,
 ): World {
   const end = session.frame().world;
   const start = session.worldAt(ms(earliestWeaknessTime(toFix)));
@@ -174,9 +182,9 @@ function replayUntil(
   const faults = listFaultOccurrences(end).map((one) =>
     pinsTargets ? one : { fault: one.fault, at: one.at },
   );
-  const target = worldToScriptTarget(pinFaultsToOccurrences({ ...start, goal }, faults));
+  const target = worldToScriptTarget(pinFaultsToOccurrences({ ...start, goal }, faults), budget.visit);
   const log = session.log().map((envelope) => (pinsTargets ? pinInjectedFault(end, envelope) : envelope));
-  replayLogWithFixes(target, log, toFix, until);
+  replayLogWithFixes(target, log, toFix, until, budget);
   return target.world();
 }
 
@@ -185,7 +193,7 @@ function replayUntil(
  * trainee's commands and the faults' targets and times are unchanged.
  */
 export const replayWithFixes = (session: Session, toFix: readonly ExistingWeakness[]): World =>
-  replayUntil(session, toFix, session.frame().world.now, true);
+  replayUntil(session, toFix, session.frame().world.now, true, new WorkBudget());
 
 /** Returns the first fault that affected a different target in the replay than in the original run. */
 export function findRedirectedFault(replay: World, original: World): FaultOccurrence | undefined {
@@ -200,12 +208,19 @@ export function findRedirectedFault(replay: World, original: World): FaultOccurr
  * that targets the owner of a group follows it. The trainee's repairs then address the wrong node, so no more
  * than the actual downtime counts from that fault on.
  */
-export function measureWithFixes(session: Session, toFix: readonly ExistingWeakness[]): number {
+export function measureWithFixes(
+  session: Session,
+  toFix: readonly ExistingWeakness[],
+  budget: WorkBudget,
+): number {
   const end = session.frame().world;
-  const replay = replayUntil(session, toFix, end.now, false);
+  const replay = replayUntil(session, toFix, end.now, false, budget);
   const redirected = findRedirectedFault(replay, end);
   if (redirected === undefined) return lostUserMs(replay);
   const before = ms(redirected.at - 1);
   const actualRest = lostUserMs(end) - lostUserMs(session.worldAt(before));
-  return Math.min(lostUserMs(replay), lostUserMs(replayUntil(session, toFix, before, false)) + actualRest);
+  return Math.min(
+    lostUserMs(replay),
+    lostUserMs(replayUntil(session, toFix, before, false, budget)) + actualRest,
+  );
 }

@@ -17,6 +17,7 @@ import { getWorldAtLogStart } from '../initial-world.ts';
 import type { Session } from '../session-types.ts';
 import { advanceWorld } from '../timeline.ts';
 import { findRedirectedFault, listFaultOccurrences } from './replay-with-fixes.ts';
+import type { WorkBudget } from './work-budget.ts';
 
 export type LogEntry = CommandLogEntry<Command>;
 
@@ -61,7 +62,12 @@ function achievesAsMuch(replay: World, original: World): boolean {
   );
 }
 
-function replayUntil(session: Session, omitted: readonly LogEntry[], until: SimTime): World {
+function replayUntil(
+  session: Session,
+  omitted: readonly LogEntry[],
+  until: SimTime,
+  budget: WorkBudget,
+): World {
   const logStart = getWorldAtLogStart(session);
   const from = Math.min(...omitted.map(({ at }) => at)) - 1;
   const start = from < logStart.now ? logStart : session.worldAt(ms(from));
@@ -71,26 +77,45 @@ function replayUntil(session: Session, omitted: readonly LogEntry[], until: SimT
   let world = pinFaultsToOccurrences({ ...start, goal }, faults);
   for (const entry of listAcceptedEntries(session)) {
     if (entry.at <= from || entry.at > until || omitted.some(({ seq }) => seq === entry.seq)) continue;
-    world = advanceWorld(world, entry.at, undefined, tables);
+    world = advanceWorld(world, entry.at, budget.visit, tables);
+    budget.spend('command');
     if (world.goal.outcome === 'running') world = executeCommand(world, entry, tables).world;
   }
-  return advanceWorld(world, until, undefined, tables);
+  return advanceWorld(world, until, budget.visit, tables);
 }
 
 /**
  * Replays a run without the given commands. The other commands and the faults keep their times. A fault that
- * targets the owner of a group affects the owner in the replay, so a move gets no credit or blame for it.
+ * targets the owner of a group affects the owner in the replay, so a move gets no credit or blame for it. If the
+ * budget is exhausted, the result is the original run, marked as incomplete.
  */
-export function replayWithout(session: Session, omitted: readonly LogEntry[]): OmissionReplay {
+export function replayWithout(
+  session: Session,
+  omitted: readonly LogEntry[],
+  budget: WorkBudget,
+): OmissionReplay {
+  const { world } = session.frame();
+  return (
+    budget.attempt(() => measureWithout(session, omitted, budget)) ?? {
+      omitted,
+      world,
+      lostUserMs: lostUserMs(world),
+      isComplete: false,
+    }
+  );
+}
+
+function measureWithout(session: Session, omitted: readonly LogEntry[], budget: WorkBudget): OmissionReplay {
   const end = session.frame().world;
-  const world = replayUntil(session, omitted, end.now);
+  const world = replayUntil(session, omitted, end.now, budget);
   const isComplete =
-    achievesAsMuch(world, end) || achievesAsMuch(advanceWorld(world, ms(end.now + GRACE_MS)), end);
+    achievesAsMuch(world, end) ||
+    achievesAsMuch(advanceWorld(world, ms(end.now + GRACE_MS), budget.visit), end);
   const redirected = isComplete ? undefined : findRedirectedFault(world, end);
   if (redirected === undefined) return { omitted, world, lostUserMs: lostUserMs(world), isComplete };
   // The trainee's repairs now address the wrong node. From this fault on, count the actual downtime.
   const before = ms(redirected.at - 1);
-  const [replayed, actual] = [replayUntil(session, omitted, before), session.worldAt(before)];
+  const [replayed, actual] = [replayUntil(session, omitted, before, budget), session.worldAt(before)];
   return {
     omitted,
     world: replayed,

@@ -58,9 +58,9 @@ function isIncidentWithinPar(session: Session): boolean {
 }
 
 /**
- * Returns the actions whose cost a replay should measure, in log order: the unsafe acts, the commands that
- * began an avoidable outage, and the others that could have prolonged an incident. If there are too many, it
- * keeps them in that order, preferring the costliest outages and the actions closest to an outage.
+ * Returns the actions whose cost a replay should measure, most important first: the unsafe acts, the commands that
+ * began an avoidable outage, and the others that could have prolonged an incident. The costliest outages and the
+ * actions closest to an outage take precedence.
  */
 export function listSuspectActions(session: Session, { own, unsafeActs }: Conduct): readonly LogEntry[] {
   const { world } = session.frame();
@@ -77,7 +77,5 @@ export function listSuspectActions(session: Session, { own, unsafeActs }: Conduc
   const others = withoutReferenceSteps(session, isIncidentWithinPar(session) ? [] : actions)
     .filter((entry) => !excluded.has(entry.seq) && Number.isFinite(leadTime(entry)))
     .toSorted((a, b) => leadTime(a) - leadTime(b));
-  return [...new Set([...blamed, ...others])]
-    .slice(0, MAX_ANALYZED_ACTIONS)
-    .toSorted((a, b) => a.seq - b.seq);
+  return [...new Set([...blamed, ...others])].slice(0, MAX_ANALYZED_ACTIONS);
 }

@@ -61,7 +61,7 @@ export function getParAdjustment(session: Session, reference: ReferenceRun, dama
   const changed = listChangedFaults(world, reference, damagedAt);
   const hasInstructor = hasInstructorIncident(world);
   if (changed.length === 0 && !hasInstructor) return 0;
-  const weaknesses = findWeaknessesBeforeOutages(session, 'fault').filter(
+  const weaknesses = findWeaknessesBeforeOutages(session, { causeKind: 'fault' }).filter(
     ({ weakness }) => !placementWeaknesses.includes(weakness),
   );
   const replay = (toFix: readonly ExistingWeakness[]) =>

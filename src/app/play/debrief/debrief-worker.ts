@@ -2,22 +2,18 @@ import type { Command, DomainEvent, DomainEventType } from '#domain';
 import type { CommandLogEntry } from '#kernel';
 import {
   type ApproachComparison,
+  analyzeRunStepwise,
   type CounterfactualList,
-  type CounterfactualProgress,
   compareSolutionToAlternatives,
-  computeCounterfactualsStepwise,
   createSession,
   findClosestMistake,
-  findMistakesStepwise,
-  findNeedlessChanges,
   isRealTimeShift,
-  type Mistake,
   openSave,
+  type RunAnalysis,
   runScriptOnTarget,
   type Session,
   sessionToScriptTarget,
   startScriptedShift,
-  type TimedCommand,
 } from '#session';
 import { listOutages, type Outage } from './timeline-model.ts';
 
@@ -40,12 +36,7 @@ export interface ReplayRequest {
 export type ReplayWorkerMessage =
   | { readonly kind: 'reference'; readonly run: ReferenceTimeline }
   | { readonly kind: 'progress'; readonly share: number }
-  | {
-      readonly kind: 'found';
-      readonly list: CounterfactualList;
-      readonly mistakes: readonly Mistake[];
-      readonly needlessChanges: readonly TimedCommand[];
-    }
+  | ({ readonly kind: 'found'; readonly list: CounterfactualList } & Omit<RunAnalysis, 'spared'>)
   /** The save could not be replayed. */
   | { readonly kind: 'failed' };
 
@@ -73,14 +64,6 @@ function playReferenceRun(own: Session): ReferenceTimeline {
   };
 }
 
-/** Runs one of the two searches and reports its progress as one half of the total. */
-function runSearch<T>(search: Generator<CounterfactualProgress, T>, half: 0 | 1): T {
-  let step = search.next();
-  for (; step.done !== true; step = search.next())
-    send({ kind: 'progress', share: (half + Math.min(1, step.value.done / step.value.of)) / 2 });
-  return step.value;
-}
-
 /** Plays the reference solution and searches a save for avoidable downtime, and posts the results. */
 function runReplays({ save }: ReplayRequest): void {
   const opened = openSave(save, () => null);
@@ -91,9 +74,11 @@ function runReplays({ save }: ReplayRequest): void {
   // Do not reveal the solution while the run is in progress.
   const isOver = opened.value.frame().world.goal.outcome !== 'running';
   if (isOver) send({ kind: 'reference', run: playReferenceRun(opened.value) });
-  const mistakes = runSearch(findMistakesStepwise(opened.value), 0);
-  const list = runSearch(computeCounterfactualsStepwise(opened.value), 1);
-  send({ kind: 'found', list, mistakes, needlessChanges: findNeedlessChanges(opened.value, mistakes) });
+  const search = analyzeRunStepwise(opened.value);
+  let step = search.next();
+  for (; step.done !== true; step = search.next()) send({ kind: 'progress', share: step.value });
+  const { spared, ...found } = step.value;
+  send({ kind: 'found', list: spared, ...found });
 }
 
 self.addEventListener('message', ({ data }: MessageEvent<ReplayRequest>) => runReplays(data));

@@ -51,7 +51,11 @@ export function MistakesCard(props: Props) {
   const { t } = useTranslation('debrief');
   const { session, search, report } = props;
   const lossCauses = useMemo(() => (report.dataLoss ? listMailLossCauses(session) : []), [session, report]);
-  const { mistakes: found = [], needlessChanges = [] } = search.kind === 'found' ? search : {};
+  const {
+    mistakes: found = [],
+    needlessChanges = [],
+    isSearchCutShort = false,
+  } = search.kind === 'found' ? search : {};
   // An unsafe act that lost mail is explained once, by that loss.
   const mistakes = found
     .filter(({ rule, weaknesses }, index) => (rule ?? weaknesses) !== undefined || index < MAX_LISTED)
@@ -75,7 +79,8 @@ export function MistakesCard(props: Props) {
           <progress value={search.share} aria-label={t('spared.searching')} />
         </div>
       )}
-      {search.kind === 'found' && count === 0 && (
+      {isSearchCutShort && <p className="app-notice">{t('spared.cutShort')}</p>}
+      {search.kind === 'found' && !isSearchCutShort && count === 0 && (
         <NoMistakes world={props.world} report={report} required={required} />
       )}
       {count > 0 && (
