@@ -4,6 +4,7 @@ import type { CompiledLevel } from '#levels';
 import {
   continueSession,
   openSave,
+  resumeSave,
   type SaveError,
   type SaveFileV1,
   type Session,
@@ -17,13 +18,25 @@ type FindLevel = (id: string) => CompiledLevel | null;
 /** Errors after which the first release's engine may still be able to open the save. */
 const NEEDS_ARCHIVE: readonly SaveError['code'][] = ['simVersion', 'level', 'levelChanged', 'hash'];
 
-/** Opens a save from any release. An unfinished run keeps the medal criteria that it started with. */
-export async function openAnySave(
+/** Opens a save from any release. Under the current rules, it replays the log to verify the run. */
+export const openAnySave = (
   json: unknown,
   findLevel: FindLevel,
   rules: RulesMigrationPlan = currentRulesMigrationPlan,
+): Promise<Opened> => openWith(openSave, json, findLevel, rules);
+
+/** Opens a save from any release for play. Under the current rules, it resumes without replaying the log. */
+export const resumeAnySave = (json: unknown, findLevel: FindLevel): Promise<Opened> =>
+  openWith(resumeSave, json, findLevel, currentRulesMigrationPlan);
+
+/** An unfinished run keeps the medal criteria that it started with. */
+async function openWith(
+  open: typeof openSave,
+  json: unknown,
+  findLevel: FindLevel,
+  rules: RulesMigrationPlan,
 ): Promise<Opened> {
-  const opened = openSave(json, findLevel, rules);
+  const opened = open(json, findLevel, rules);
   if (opened.ok) return ok(await withOriginalMedalCriteria(opened.value));
   if (!NEEDS_ARCHIVE.includes(opened.error.code)) return opened;
   const save = (typeof json === 'string' ? JSON.parse(json) : json) as SaveFileV1;

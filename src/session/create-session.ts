@@ -14,13 +14,14 @@ import {
 } from '#domain';
 import { type Actor, type CommandLogEntry, IncrementalHasher, ms, type SimTime } from '#kernel';
 import type { CompiledLevel } from '#levels';
-import { getInitialWorld, getWorldAtLogStart } from './initial-world.ts';
+import { getInitialWorld } from './initial-world.ts';
 import { instantiateLevel } from './instantiate-level.ts';
 import { countEarlierCommands } from './recorded-run.ts';
 import { toSaveFile } from './save-file.ts';
 import { isActor } from './save-shape.ts';
+import { createSavedHistory } from './saved-history.ts';
 import { scoreRun } from './scoring/score-run.ts';
-import type { Frame, RunStateAtMigration, Session } from './session-types.ts';
+import type { Frame, RunStateAtMigration, SavedHistory, SaveFile, Session } from './session-types.ts';
 import { advanceWorld, replayFromCheckpoint, Timeline, type TimelineCheckpoint } from './timeline.ts';
 import { isStrictYear } from './year/year-level.ts';
 
@@ -78,6 +79,14 @@ export function restoreSessionFromLog(
   return new LiveSession(level, seed, { world, log, timeline, base, report, takenBack });
 }
 
+/** Resumes from the world in a save that uses the current rules. The log is not replayed. */
+export function resumeSession(save: SaveFile): Session {
+  const { level, seed, world, log, base, report, takenBack = 0 } = save;
+  const savedHistory = createSavedHistory(save);
+  const timeline = Timeline.from({ world, logLength: log.length }, savedHistory.listCheckpoints);
+  return new LiveSession(level, seed, { world, log, timeline, base, report, takenBack, savedHistory });
+}
+
 const describeProblem = ({ path, message }: CommandParseError): string =>
   path === '' ? message : `${path}: ${message}`;
 
@@ -88,14 +97,15 @@ interface SessionState {
   readonly base: RunStateAtMigration | null;
   readonly report: ScoreReport | null;
   readonly takenBack: number;
+  readonly savedHistory?: SavedHistory | null;
 }
 
 /**
- * Returns the accepted trainee commands. Skips events that predate the log, because setup steps are numbered
- * separately.
+ * Returns the accepted trainee commands. Skips events that predate a migration, because earlier rules could
+ * restart the numbering. A setup step is never rejected.
  */
 function listAcceptedTraineeCommands(session: Session): readonly CommandLogEntry<Command>[] {
-  const events = session.frame().world.events.slice(getWorldAtLogStart(session).events.length);
+  const events = session.frame().world.events.slice(session.base?.world.events.length);
   const refused = new Set(events.flatMap(({ type, data }) => (type === 'command.refused' ? [data.seq] : [])));
   return session.log().filter(({ actor, seq }) => actor.startsWith('trainee') && !refused.has(seq));
 }
@@ -104,6 +114,7 @@ class LiveSession implements Session {
   readonly level: CompiledLevel;
   readonly seed: number;
   readonly base: RunStateAtMigration | null;
+  readonly savedHistory: SavedHistory | null;
   private world: World;
   private entries: CommandLogEntry<Command>[];
   /** The cached result of `deeds()`, cleared whenever the log changes. */
@@ -123,6 +134,7 @@ class LiveSession implements Session {
     this.level = level;
     this.seed = seed;
     this.base = state.base;
+    this.savedHistory = state.savedHistory ?? null;
     this.world = state.world;
     this.cachedReport = state.report === null ? null : { world: state.world, report: state.report };
     this.entries = [...state.log];
@@ -266,6 +278,7 @@ class LiveSession implements Session {
       base: this.base,
       report: null,
       takenBack: this.undoCount,
+      savedHistory: this.savedHistory,
     });
   }
 

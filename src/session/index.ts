@@ -126,7 +126,7 @@ export {
 } from './instantiate-level.ts';
 export { listDeclaredClues, locateClue, locateClues } from './locate-clues.ts';
 export { createObjectiveTracker, type ObjectiveTracker, type ObjectiveView } from './objective-tracker.ts';
-export { openSave } from './open-save.ts';
+export { openSave, resumeSave } from './open-save.ts';
 export { createPacer, type Pacer, type PacerHost } from './pacer.ts';
 export { runScript, sessionToScriptTarget, worldToScriptTarget } from './play-script.ts';
 export { isRealTimeShift, START_REAL_TIME, startScriptedShift } from './real-time-shift.ts';
@@ -143,6 +143,7 @@ export { measureRecovery } from './recovery-metrics.ts';
 export { type ReplayFailure, replaySegment } from './replay-segment.ts';
 export { fillRunPlaceholders } from './run-placeholders.ts';
 export { type RunSnapshot, upgradeVersion1Save } from './save-file.ts';
+export { replayHistory } from './saved-history.ts';
 export { sumLoss } from './scoring/allowances.ts';
 export { isWorkUnfinished, listHandoverWeaknesses } from './scoring/handover.ts';
 export { slowToHumanPace } from './scoring/reference-run.ts';
@@ -159,10 +160,12 @@ export {
 export type {
   AdvanceableSession,
   Frame,
+  HistoryRequest,
   MedalCriteria,
   Pace,
   RecordedRun,
   RunSegment,
+  SavedHistory,
   SaveError,
   SaveFile,
   SaveFileV1,

@@ -10,7 +10,7 @@ import {
 } from '#domain';
 import { err, hashOf, ms, ok, type Result, serializeCanonical } from '#kernel';
 import type { CompiledLevel } from '#levels';
-import { continueSession, restoreSessionFromLog } from './create-session.ts';
+import { continueSession, restoreSessionFromLog, resumeSession } from './create-session.ts';
 import { instantiateLevel } from './instantiate-level.ts';
 import { isReplayableFromStart, saveToRecordedRun } from './recorded-run.ts';
 import { computeSaveChecksum } from './save-file.ts';
@@ -19,8 +19,11 @@ import type { SaveError, SaveFile, SaveFileV1, Session } from './session-types.t
 
 type OpenResult = Result<Session, SaveError>;
 
-/** Saved state that cannot be reconstructed from the log. */
-type SavedState = Partial<Pick<SaveFile, 'base' | 'takenBack' | 'report'>>;
+type FindLevel = (id: string) => CompiledLevel | null;
+
+/** A log to replay, with the saved state that cannot be reconstructed from it. */
+type SavedLog = Pick<SaveFile, 'level' | 'seed' | 'log' | 'at' | 'hash'> &
+  Partial<Pick<SaveFile, 'base' | 'takenBack' | 'report'>>;
 
 /**
  * Opens a save from JSON text or a parsed value. If the rules version is unchanged, replays the log and
@@ -29,8 +32,29 @@ type SavedState = Partial<Pick<SaveFile, 'base' | 'takenBack' | 'report'>>;
  */
 export function openSave(
   json: unknown,
-  findLevel: (id: string) => CompiledLevel | null,
+  findLevel: FindLevel,
   rules: RulesMigrationPlan = currentRulesMigrationPlan,
+): OpenResult {
+  return open(json, findLevel, rules, replayAndVerify);
+}
+
+/**
+ * Like `openSave`, but resumes from the saved world instead of replaying the log. The checksum and the world's
+ * hash detect corruption. They do not prove that the log produces the world, so do not use it to verify a run.
+ */
+export function resumeSave(
+  json: unknown,
+  findLevel: FindLevel,
+  rules: RulesMigrationPlan = currentRulesMigrationPlan,
+): OpenResult {
+  return open(json, findLevel, rules, resumeOrReplay);
+}
+
+function open(
+  json: unknown,
+  findLevel: FindLevel,
+  rules: RulesMigrationPlan,
+  restore: (save: SaveFile) => OpenResult,
 ): OpenResult {
   const parsed = parseJson(json);
   if (!parsed.ok) return parsed;
@@ -53,7 +77,8 @@ export function openSave(
   if (save.simVersion !== rules.version) return migrateSave(save, level, rules);
   // A run that finished under earlier rules keeps the report that those rules produced.
   const finishedEarlier = save.base !== null && save.base.world.goal?.outcome !== 'running';
-  return replayAndVerify(save, level, { ...save, report: finishedEarlier ? save.report : null });
+  const report = finishedEarlier ? save.report : null;
+  return checkCommands(save) ?? restore({ ...save, level: instantiateLevel(level, save.seed), report });
 }
 
 /** Restores the saved reference solution. The level hash does not cover it, but it determines par. */
@@ -72,11 +97,12 @@ function openVersion1Save(
   if (save.simVersion !== rules.version) return fail('simVersion', 'simVersion', String(save.simVersion));
   if (level === null) return fail('level', 'levelId', save.levelId);
   if (level.hash !== save.levelHash) return fail('levelChanged', 'levelHash', save.levelHash);
-  return replayAndVerify(save, level, {});
+  return checkCommands(save) ?? replayAndVerify({ ...save, level });
 }
 
-function replayAndVerify(save: SaveFileV1 | SaveFile, level: CompiledLevel, state: SavedState): OpenResult {
-  for (const [index, entry] of save.log.entries()) {
+/** Returns the error for the first malformed or unauthorized command, or null if there is none. */
+function checkCommands({ log }: Pick<SaveFile, 'log'>): OpenResult | null {
+  for (const [index, entry] of log.entries()) {
     const command = parseCommand(entry.command);
     if (command.ok) {
       if (isCommandAllowedForActor(entry.actor, command.value.type)) continue;
@@ -85,8 +111,33 @@ function replayAndVerify(save: SaveFileV1 | SaveFile, level: CompiledLevel, stat
     const { path, message } = command.error;
     return fail('malformed', `log[${index}].command${path === '' ? '' : `.${path}`}`, message);
   }
+  return null;
+}
+
+/** The log is the authority, so a replay repairs a world that is damaged, or else reports the error. */
+function resumeOrReplay(save: SaveFile): OpenResult {
+  const { world, base, log } = save;
+  // The engine reads rows in insertion order, which the hash does not cover. Some JSON tools sort the keys.
+  const hasOriginalOrder = Object.keys(save)[0] === 'format';
+  const hasHistory = log.length > 0 || save.at !== base?.world.now;
+  const isSameRun = world.now === save.at && world.seed === save.seed;
+  const session = hasOriginalOrder && hasHistory && isSameRun ? resumeIfIntact(save) : null;
+  return session === null ? replayAndVerify(save) : ok(session);
+}
+
+function resumeIfIntact(save: SaveFile): Session | null {
   try {
-    const session = restoreSessionFromLog(level, save.seed, save.log, ms(save.at), state);
+    const session = resumeSession(save);
+    return session.hash() === save.hash && findInvariantViolation(save.world) === null ? session : null;
+  } catch {
+    // The world lacks a part that every world has.
+    return null;
+  }
+}
+
+function replayAndVerify(save: SavedLog): OpenResult {
+  try {
+    const session = restoreSessionFromLog(save.level, save.seed, save.log, ms(save.at), save);
     return session.hash() === save.hash ? ok(session) : fail('hash', 'hash', session.hash());
   } catch (error) {
     // A log that makes the engine throw cannot have been produced by the engine.

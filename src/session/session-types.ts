@@ -1,6 +1,7 @@
 import type { Command, CommandResult, DomainEvent, MedalMargins, ScoreReport, World } from '#domain';
 import type { Actor, CommandLogEntry, SimTime } from '#kernel';
 import type { CompiledLevel } from '#levels';
+import type { StoredCheckpoint } from './timeline.ts';
 
 /** The update that views receive after each change: the current world and its new events. */
 export interface Frame {
@@ -26,6 +27,8 @@ export interface Session {
   readonly seed: number;
   /** The point at which the run was migrated to newer rules, or null if it has not been migrated. */
   readonly base: RunStateAtMigration | null;
+  /** The run before the save from which it was resumed. Null if the session has simulated its whole log. */
+  readonly savedHistory: SavedHistory | null;
   /** Returns the latest frame. */
   frame(): Frame;
   /** Calls `listener` after each change. Returns an unsubscribe function. */
@@ -57,6 +60,22 @@ export interface Session {
   save(): SaveFile;
   /** Creates an independent session with this session's history up to `at`. */
   fork(at: SimTime): Session;
+}
+
+/** The part of a save that a replay needs. `endSeq` is the saved `world.seq`, a measure of the replay's work. */
+export interface HistoryRequest extends Pick<SaveFile, 'level' | 'seed' | 'base' | 'log' | 'at' | 'hash'> {
+  readonly endSeq: number;
+}
+
+/** The checkpoints that a resumed session needs in order to return to a time before its save. */
+export interface SavedHistory {
+  /** The argument for `replayHistory`. It can be sent to a worker. */
+  readonly request: HistoryRequest;
+  isLoaded(): boolean;
+  /** Stores the result of `replayHistory`. */
+  load(checkpoints: readonly StoredCheckpoint[]): void;
+  /** Replays the log unless the checkpoints are loaded. Throws if it does not reproduce the saved world. */
+  listCheckpoints(): readonly StoredCheckpoint[];
 }
 
 /** The part of a session that a pacer needs. */

@@ -17,7 +17,7 @@ export interface TimelineCheckpoint {
 }
 
 /** A checkpoint stored without its events, which are restored from the run's shared event list. */
-interface StoredCheckpoint extends TimelineCheckpoint {
+export interface StoredCheckpoint extends TimelineCheckpoint {
   readonly eventCount: number;
 }
 
@@ -25,23 +25,31 @@ interface StoredCheckpoint extends TimelineCheckpoint {
 const CHECKPOINT_LIMIT = 720;
 const CHECKPOINT_INTERVAL_MS = 60_000;
 
-const toStoredCheckpoint = ({ world, logLength }: TimelineCheckpoint): StoredCheckpoint => ({
+export const toStoredCheckpoint = ({ world, logLength }: TimelineCheckpoint): StoredCheckpoint => ({
   world: { ...world, events: [] },
   logLength,
   eventCount: world.events.length,
 });
 
-/** A run's checkpoints in chronological order, beginning with its initial state. */
+/** Returns the checkpoints from the start of a resumed run's log up to its save. This can take a replay. */
+type ListEarlier = () => readonly StoredCheckpoint[];
+
+const isWithin = (at: SimTime, logLength: number) => (checkpoint: StoredCheckpoint) =>
+  checkpoint.world.now <= at && checkpoint.logLength <= logLength;
+
+/** A run's checkpoints in chronological order, beginning with its initial state or with the saved one. */
 export class Timeline {
   private checkpoints: readonly StoredCheckpoint[];
+  private readonly listEarlier: ListEarlier | null;
 
-  private constructor(checkpoints: readonly StoredCheckpoint[]) {
+  private constructor(checkpoints: readonly StoredCheckpoint[], listEarlier: ListEarlier | null) {
     this.checkpoints = checkpoints;
+    this.listEarlier = listEarlier;
   }
 
   /** Creates a timeline with one initial checkpoint. */
-  static from(first: TimelineCheckpoint): Timeline {
-    return new Timeline([toStoredCheckpoint(first)]);
+  static from(first: TimelineCheckpoint, listEarlier: ListEarlier | null = null): Timeline {
+    return new Timeline([toStoredCheckpoint(first)], listEarlier);
   }
 
   /**
@@ -63,20 +71,22 @@ export class Timeline {
    * event list.
    */
   before(at: SimTime, logLength: number, events: readonly DomainEvent[]): TimelineCheckpoint {
-    const found = this.checkpoints.findLast(
-      (checkpoint) => checkpoint.world.now <= at && checkpoint.logLength <= logLength,
-    );
-    const { world, eventCount, ...checkpoint } = found ?? (this.checkpoints[0] as StoredCheckpoint);
+    const { checkpoints } = this.reaching(at, logLength);
+    const found = checkpoints.findLast(isWithin(at, logLength));
+    const { world, eventCount, ...checkpoint } = found ?? (checkpoints[0] as StoredCheckpoint);
     return { ...checkpoint, world: { ...world, events: events.slice(0, eventCount) } };
   }
 
   /** Returns a copy of the timeline, truncated at the given time and log length. */
   upTo(at: SimTime, logLength: number): Timeline {
-    return new Timeline(
-      this.checkpoints.filter(
-        ({ world, logLength: appliedCount }) => world.now <= at && appliedCount <= logLength,
-      ),
-    );
+    const { checkpoints, listEarlier } = this.reaching(at, logLength);
+    return new Timeline(checkpoints.filter(isWithin(at, logLength)), listEarlier);
+  }
+
+  /** Returns this timeline or, if the given point precedes the save, the timeline before it. */
+  private reaching(at: SimTime, logLength: number): Timeline {
+    if (this.listEarlier === null || this.checkpoints.some(isWithin(at, logLength))) return this;
+    return new Timeline(this.listEarlier(), null);
   }
 }
 

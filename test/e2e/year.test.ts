@@ -52,6 +52,7 @@ it('tells the story of a year, and keeps its medal after a retry from a review',
     YEAR_MS - DAY_MS,
   );
   const page = await openGamePage(await workerBrowser(), inject('baseUrl'));
+  const historyWorker = page.waitForEvent('worker');
   await importText(page, JSON.stringify(session.save()));
   await page.getByRole('button', { name: 'Skip to the next event' }).click();
   await page.getByRole('heading', { name: 'Target met' }).waitFor();
@@ -59,6 +60,8 @@ it('tells the story of a year, and keeps its medal after a retry from a review',
   await page.getByText('Not repaired within 30 days').waitFor();
   await page.getByText('Silver').waitFor();
   expect(await findScreenProblems(page, 'result of a year')).toEqual([]);
+  // The run resumed from its saved world, so the retry needs the history from the worker.
+  expect((await historyWorker).url()).toContain('history-worker');
 
   await page.getByRole('button', { name: 'Retry from quarter 3' }).click();
   await page.getByRole('heading', { name: 'Review of quarter 2' }).waitFor();

@@ -1,6 +1,6 @@
 import { err, ok, type Result } from '#kernel';
 import type { CompiledLevel } from '#levels';
-import { openAnySave } from '#released';
+import { resumeAnySave } from '#released';
 import { isRealTime, type Session } from '#session';
 import type { Route } from '../platform/routes/route.ts';
 import { type AppServices, useServices } from '../platform/services.ts';
@@ -17,7 +17,7 @@ export async function openStoredRun(
   { save }: Pick<RunRecord, 'save'>,
   level: CompiledLevel | null,
 ): Promise<Result<Session, SaveProblem>> {
-  const opened = await openAnySave(save, (id) => (id === level?.id ? level : null));
+  const opened = await resumeAnySave(save, (id) => (id === level?.id ? level : null));
   return opened.ok ? opened : err({ kind: 'saveProblem', error: opened.error, save });
 }
 

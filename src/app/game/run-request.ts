@@ -34,7 +34,7 @@ export interface RunControls<Reason extends Refusal> {
   /** Closes the game and opens the run again. */
   reopen(): void;
   /** Closes the game and shows a refusal instead. */
-  end(refusal: Reason): void;
+  end(refusal: Reason | SaveProblem): void;
 }
 
 export interface Connectable<Reason extends Refusal> {

@@ -7,6 +7,7 @@ export function wrapSession(session: Session, overrides: Partial<Session>): Sess
     level: session.level,
     seed: session.seed,
     base: session.base,
+    savedHistory: session.savedHistory,
     frame: () => session.frame(),
     subscribe: (listener) => session.subscribe(listener),
     query: (command) => session.query(command),

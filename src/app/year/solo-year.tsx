@@ -1,7 +1,10 @@
+import { useEffect, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { getYear, QUARTERS } from '#domain';
+import { t as translate } from '#i18n';
 import { forkAtReview, type Session } from '#session';
 import type { Game } from '../game/game.ts';
+import { prepareHistory } from '../game/history/prepare-history.ts';
 import { replaceLevelRun } from '../game/level-runs.ts';
 import { hrefOf } from '../platform/routes/route.ts';
 import { navigate } from '../platform/routes/use-route.ts';
@@ -45,12 +48,26 @@ export function SoloYear({ game, challengeId }: { readonly game: Game; readonly 
 function RetryButtons({ session }: { readonly session: Session }) {
   const { t } = useTranslation('year');
   const services = useServices();
-  return quarters.slice(0, getYear(session.frame().world).quarter).map((quarter) => (
-    <ActionButton
-      key={quarter}
-      onPress={() => void replaceLevelRun(services, forkAtReview(session, quarter))}
-    >
-      {t('result.retry', { quarter })}
-    </ActionButton>
-  ));
+  const [chosen, setChosen] = useState<number | null>(null);
+  useEffect(() => {
+    if (chosen === null) return;
+    let isWanted = true;
+    // The first review is the start of the level, so it needs no history.
+    void (chosen === 1 ? Promise.resolve(null) : prepareHistory(session)).then((error) => {
+      if (isWanted && error === null) return replaceLevelRun(services, forkAtReview(session, chosen));
+    });
+    return () => {
+      isWanted = false;
+    };
+  }, [services, session, chosen]);
+  return (
+    <>
+      {quarters.slice(0, getYear(session.frame().world).quarter).map((quarter) => (
+        <ActionButton key={quarter} onPress={() => setChosen(quarter)}>
+          {t('result.retry', { quarter })}
+        </ActionButton>
+      ))}
+      <span role="status">{chosen !== null && translate('app:history.replaying')}</span>
+    </>
+  );
 }

@@ -1,12 +1,12 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { type DesignTest, startDesignTest } from '../../../src/app/game/design-scores/design-tests.ts';
 import { prepareDesignScores } from '../../../src/app/game/design-scores/prepare-design-scores.ts';
-import type { DesignMessage } from '../../../src/app/game/design-scores/trial-worker.ts';
 import {
   MAX_STORED_SCORES,
   readStoredScores,
   storeScores,
 } from '../../../src/app/game/design-scores/stored-design-scores.ts';
+import type { DesignMessage } from '../../../src/app/game/design-scores/trial-worker.ts';
 import { createInMemoryStore } from '../../../src/app/platform/store/key-value-store.ts';
 import { getBuiltInLevel } from '../../levels/support.ts';
 import { getNamedFaultyDesign, testDesigns } from '../../support/designs/challenge-runs.ts';

@@ -7,7 +7,7 @@ import {
   type UngradedReason,
 } from '#classroom';
 import type { CompiledLevel } from '#levels';
-import { openAnySave, replayRun } from '#released';
+import { replayRun, resumeAnySave } from '#released';
 import { createSession, fullLog, mergeAnswerKeys, type RecordedRun, type Session } from '#session';
 import { INITIAL_DESK_STATE, type StoredSeat } from '../../platform/store/stored-seat.ts';
 
@@ -52,7 +52,7 @@ export async function restoreLatestRun(
 ): Promise<RestoredRun | null> {
   const stored = withoutRemovedRun(seat, response);
   const opened =
-    stored.run === null ? null : await openAnySave(stored.run.save, () => response?.level ?? null);
+    stored.run === null ? null : await resumeAnySave(stored.run.save, () => response?.level ?? null);
   const local = opened?.ok === true ? opened.value : null;
   if (response === null) return local === null ? null : { session: local, memory: stored, run: stored.run };
   const { kept, entries, round, seedRound, hasSeenAnswer } = response;

@@ -10,9 +10,9 @@ import {
   type TestState,
 } from '#session';
 import type { KeyValueStore } from '../../platform/store/key-value-store.ts';
-import type { DesignMessage } from './trial-worker.ts';
 import { startTrialWorker } from './start-trial-worker.ts';
 import { readStoredScores, storeScores } from './stored-design-scores.ts';
+import type { DesignMessage } from './trial-worker.ts';
 
 /** The progress or the result of building and testing a design. */
 export interface DesignTest {

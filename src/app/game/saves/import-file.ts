@@ -2,8 +2,8 @@ import { levelIndex, loadLevel } from 'virtual:levels';
 import { describeSaveFileError } from '#content';
 import { i18n, loadTranslations, t, translate } from '#i18n';
 import { err, ok, type Result } from '#kernel';
-import { openAnySave } from '#released';
-import { restoreSessionFromLog, type SaveFile, type Session } from '#session';
+import { resumeAnySave } from '#released';
+import { replayHistory, restoreSessionFromLog, type SaveFile, type Session } from '#session';
 import { mergeProgress } from '../../platform/progress/merge-progress.ts';
 import { isProgressFile, parseProgressFile } from '../../platform/progress/parse-progress-file.ts';
 import type { ProgressFile } from '../../platform/progress/progress-file.ts';
@@ -20,6 +20,7 @@ import {
 } from '../../platform/store/runs.ts';
 import { getLevelTitleAndSummary } from '../../shell/level-title.ts';
 import { isLocalLevel, sharesTitle } from '../custom-levels/level-identity.ts';
+import { isHistoryPending } from '../history/prepare-history.ts';
 import { replaceLevelRun } from '../level-runs.ts';
 
 /** The outcome of importing a save or a progress file. */
@@ -94,9 +95,14 @@ async function openImportedSave(
   if (typeof savedId === 'string' && !canPlayLevel(savedId)) return err(t('app:import.notInPackage'));
   const builtIn = levelIndex.find(({ id }) => id === savedId);
   const level = builtIn === undefined ? null : await loadLevel(builtIn.id);
-  const opened = await openAnySave(save, () => level);
+  const opened = await resumeAnySave(save, () => level);
   if (!opened.ok) return err(describeSaveFileError(opened.error, translate));
   const session = opened.value;
+  // A long run is verified in a worker later, so that it opens without a wait.
+  const replayed = isHistoryPending(session)
+    ? null
+    : session.savedHistory && replayHistory(session.savedHistory.request);
+  if (replayed?.ok === false) return err(describeSaveFileError(replayed.error, translate));
   const levelId = importedIds.get(session.level.id) ?? (await findLevelId(services, session));
   return levelId === null ? err(t('app:import.levelMissing')) : ok({ session, levelId });
 }

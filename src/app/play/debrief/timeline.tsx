@@ -6,8 +6,8 @@ import { formatNumber } from '#i18n';
 import { ToggleButton } from '../../shell/controls/button.tsx';
 import { useElementSize } from '../../shell/use-element-size.ts';
 import { formatSimulatedClock } from '../room/clock-text.ts';
-import type { EventFormatter } from './event-formatter.ts';
 import type { ReferenceTimeline } from './debrief-worker.ts';
+import type { EventFormatter } from './event-formatter.ts';
 import { TimelineChart } from './timeline-chart.tsx';
 import {
   countAffectedUsersAt,

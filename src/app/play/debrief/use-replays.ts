@@ -1,5 +1,6 @@
 import { useEffect, useState } from 'react';
 import type { Session } from '#session';
+import { prepareHistory } from '../../game/history/prepare-history.ts';
 import type { ReferenceTimeline, ReplayRequest, ReplayWorkerMessage } from './debrief-worker.ts';
 
 /** The state of the search for avoidable downtime. `share` is its progress, from 0 to 1. */
@@ -18,6 +19,8 @@ export function useBackgroundReplays(session: Session): ReplayResults {
   const [search, setSearch] = useState<CounterfactualSearchState>({ kind: 'searching', share: 0 });
   const [reference, setReference] = useState<ReferenceTimeline | null>(null);
   useEffect(() => {
+    // The timeline needs the history. If the save is damaged, the search reports it.
+    void prepareHistory(session);
     const worker = new Worker(new URL('./debrief-worker.ts', import.meta.url), { type: 'module' });
     worker.addEventListener('message', ({ data }: MessageEvent<ReplayWorkerMessage>) => {
       if (data.kind === 'reference') setReference(data.run);

@@ -1,6 +1,7 @@
-import { Fragment, type ReactNode } from 'react';
+import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { Game } from '../../game/game.ts';
+import { useHistory } from '../../game/history/use-history.ts';
 import { getPermissions } from '../../game/modes.ts';
 import { getRunActor } from '../../game/run-actor.ts';
 import type { Refusal, RunRequest, SaveProblem } from '../../game/run-request.ts';
@@ -35,7 +36,11 @@ export function GameScreen<Reason extends Refusal = never, Details = unknown>(
     case 'loading':
       return <LoadingScreen />;
     case 'playing':
-      return <Fragment key={status.game.id}>{children(status.game, actions, status.details)}</Fragment>;
+      return (
+        <OpenGame key={status.game.id} game={status.game} onDamaged={actions.end}>
+          {children(status.game, actions, status.details)}
+        </OpenGame>
+      );
     case 'inOtherTab':
       return <OtherTabNotice isBlocked={status.isBlocked} onTakeOver={actions.takeOver} back={back} />;
     case 'refused': {
@@ -46,6 +51,15 @@ export function GameScreen<Reason extends Refusal = never, Details = unknown>(
       return <SaveErrorPage levelId={request.key} problem={refusal} onRestart={actions.restart} />;
     }
   }
+}
+
+function OpenGame(props: {
+  readonly game: Game;
+  readonly onDamaged: (problem: SaveProblem) => void;
+  readonly children: ReactNode;
+}) {
+  useHistory(props.game, props.onDamaged);
+  return props.children;
 }
 
 function OtherTabNotice(props: {

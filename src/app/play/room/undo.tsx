@@ -4,6 +4,7 @@ import { describeCommand } from '#content';
 import { translate } from '#i18n';
 import { getLevelActivity } from '#session';
 import type { Game } from '../../game/game.ts';
+import { isHistoryPending, prepareHistory } from '../../game/history/prepare-history.ts';
 import { useSessionValue } from '../../game/use-frame.ts';
 import { ActionButton } from '../../shell/controls/button.tsx';
 import { showNotice } from '../messages/notices.ts';
@@ -15,7 +16,7 @@ const IGNORED_TARGETS = 'input:not([type=checkbox], [type=radio]), textarea, dia
 /** A button that undoes the trainee's last action. It also binds Ctrl+Z. */
 export function UndoButton({ game }: { readonly game: Game }) {
   const { t } = useTranslation('room');
-  const onUndo = useCallback(() => undo(game), [game]);
+  const onUndo = useCallback(() => void undo(game), [game]);
   useUndoKey(onUndo);
   const action = useSessionValue(game.session, () => game.undoHistory.lastAction());
   if (action === null) return null;
@@ -28,9 +29,14 @@ export function UndoButton({ game }: { readonly game: Game }) {
   );
 }
 
-function undo({ undoHistory, session, pacer }: Game): void {
+async function undo({ undoHistory, session, pacer }: Game): Promise<void> {
   const action = undoHistory.lastAction();
   if (action === null) return;
+  if (isHistoryPending(session) && session.savedHistory?.request.log.includes(action)) {
+    showNotice('routine', translate('app:history.replaying', {}));
+    // The trainee can act, or press the button again, in the meantime.
+    if ((await prepareHistory(session)) !== null || undoHistory.lastAction() !== action) return;
+  }
   // Drop to normal speed so that the trainee has time to try again.
   const pace = pacer.pace();
   if (pace === 'step') pacer.setPace('paused');

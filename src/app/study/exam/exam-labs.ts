@@ -1,6 +1,7 @@
 import type { ExamAttempt, ExamTask, GradableRunReport } from '#exam';
 import { ok } from '#kernel';
 import type { CompiledLevel } from '#levels';
+import { openAnySave } from '#released';
 import { closeOpenIncident, createSession, getExamReport, type Session } from '#session';
 import { openStoredRun } from '../../game/level-runs.ts';
 import { closeGame } from '../../game/run-actor.ts';
@@ -24,11 +25,11 @@ function toExamLevel({ coach: _, ...level }: CompiledLevel): CompiledLevel {
   return { ...level, isTest: true, objectives: level.objectives.map(({ id }) => ({ id, hints: 0 })) };
 }
 
-/** Opens a lab's save. Throws if the save is invalid. */
+/** Opens a lab's save for grading or review, and verifies it by replay. Throws if the save is invalid. */
 async function openLabSave(save: unknown, level: CompiledLevel): Promise<Session> {
-  const opened = await openStoredRun({ save }, level);
+  const opened = await openAnySave(save, (id) => (id === level.id ? level : null));
   if (opened.ok) return opened.value;
-  const { path, detail } = opened.error.error;
+  const { path, detail } = opened.error;
   throw new Error(`${level.id}: ${path} ${detail}`);
 }
 
