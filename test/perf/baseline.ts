@@ -24,6 +24,9 @@ function baseline(): void {
   }
 }
 
+/** Returns the CPU time of one baseline, for a workload that runs in a browser. */
+export const measureBaselineMs = (): number => measureCpuMs(baseline);
+
 /** Alternates between the baseline and a workload, after one warm-up round. `prepare` itself is not timed. */
 export function measureCost(prepare: () => () => void): Cost {
   const rounds = Array.from({ length: 1 + ROUNDS }, () => {

@@ -9,6 +9,7 @@ import { engineLoadBenchmark, engineScalingBenchmark } from './sections/engine-l
 import { longRunBenchmark } from './sections/engine-long.ts';
 import { failureTestBenchmark } from './sections/failure-test.ts';
 import { gradebookBenchmark } from './sections/gradebook.ts';
+import { resumeBenchmark } from './sections/resume.ts';
 import { roomRenderingBenchmark } from './sections/room-frames.ts';
 import { roomStartupBenchmark } from './sections/room-start.ts';
 import { debriefAnalysisBenchmark } from './sections/spared.ts';
@@ -32,6 +33,7 @@ const SECTIONS: readonly BenchSection[] = [
   teamsBenchmark,
   gradebookBenchmark,
   roomStartupBenchmark,
+  resumeBenchmark,
   roomRenderingBenchmark,
   clusterViewBenchmark,
 ];

@@ -12,7 +12,7 @@ import type { BenchSection, Measurement } from '../measure.ts';
 /** Its first and last quarters have a similar mix of events. */
 const SEED = 2;
 
-function getEightNodeYear(): CompiledLevel {
+export function getEightNodeYear(): CompiledLevel {
   const challenge = getBuiltInLevel('60-design-for-maintenance');
   const recipe = {
     ...plainRecipe,

@@ -1,0 +1,161 @@
+import type { Browser, Page } from 'playwright-core';
+import { DAY_MS, YEAR_MS } from '#domain';
+import { WRAP_UP_MS } from '#domain/selectors';
+import { createSession, playYear, runScript, type SaveFile, scriptedOperator, toChallengeId } from '#session';
+import { getBuiltInLevel } from '../../levels/support.ts';
+import { launchWithoutGpu, newPage, pageProblems } from '../../support/browser.ts';
+import { playRandomCommands } from '../../support/random-run.ts';
+import { runRecord, seedBrowserStore } from '../../support/screens/game-page.ts';
+import { measureBaselineMs } from '../baseline.ts';
+import { type BenchSection, type Measurement, median } from '../measure.ts';
+import { serveApp } from '../sites.ts';
+import { getEightNodeYear } from './year.ts';
+
+const ROUNDS = 3;
+/** Some browsers load hundreds of internal scripts for a new window. This delay excludes them from the timing. */
+const WINDOW_SETTLE_MS = 2500;
+/** Tasks are observed for this long after a screen appears, to include panels that load later. */
+const OBSERVE_MS = 2000;
+const SKIP_MS = 5000;
+const LAB = '06-somebody-elses-cluster';
+const LAB_COMMANDS = 200;
+
+interface SavedRun {
+  readonly name: string;
+  readonly save: SaveFile;
+  readonly route: string;
+  /** An expression that becomes true when the screen is ready. */
+  readonly isReady: string;
+  readonly limit: number;
+}
+
+/** Each time is in milliseconds. `skipTask` is present only for a run that is still in progress. */
+interface Round {
+  readonly baseline: number;
+  readonly ready: number;
+  readonly openTask: number;
+  readonly skipTask: number | undefined;
+}
+
+function createSavedRuns(): readonly SavedRun[] {
+  const year = createSession({ level: getEightNodeYear(), seed: 2 });
+  const route = `#/year/${toChallengeId(year.level.id)}/run`;
+  const running = playYear(year, scriptedOperator, YEAR_MS - 30 * DAY_MS).save();
+  const lab = playRandomCommands(getBuiltInLevel(LAB), 1, LAB_COMMANDS);
+  runScript(lab, [], lab.level.setup.deadlineMs + WRAP_UP_MS + 1);
+  return [
+    {
+      name: 'Saved year on 8 nodes, playable',
+      // The rest of the year is played in the same session.
+      save: structuredClone(running),
+      route,
+      isReady: `performance.getEntriesByName('room-playable').length > 0`,
+      limit: 3,
+    },
+    {
+      name: 'Debrief of a year on 8 nodes, first screen',
+      save: playYear(year, scriptedOperator).save(),
+      route,
+      isReady: `document.querySelector('.year-page h1') !== null`,
+      limit: 2,
+    },
+    {
+      name: `Debrief of a lab with ${LAB_COMMANDS} random commands, first screen`,
+      save: lab.save(),
+      route: `#/debrief/${LAB}`,
+      isReady: `document.querySelector('.verdict-answers') !== null`,
+      limit: 2,
+    },
+  ];
+}
+
+/** Browsers report only tasks of at least 50 ms. */
+const OBSERVE_TASKS = `window.taskTimes = [];
+  new PerformanceObserver((list) => taskTimes.push(...list.getEntries().map((task) => task.duration)))
+    .observe({ type: 'longtask' })`;
+
+const takeLongestTask = (page: Page): Promise<number> => page.evaluate('Math.max(0, ...taskTimes.splice(0))');
+
+/** Follows a link, and returns the time until the frame after the one in which the screen is ready. */
+const timeNavigation = (page: Page, { route, isReady }: SavedRun): Promise<number> =>
+  page.evaluate(`new Promise((done) => {
+    const began = performance.now();
+    const poll = () => requestAnimationFrame(${isReady} ? () => done(performance.now() - began) : poll);
+    location.hash = '${route}';
+    poll();
+  })`);
+
+/** Skips from event to event for a few seconds, or until the run needs a decision. */
+async function skip(page: Page): Promise<number> {
+  const button = page.locator('.year-goal').getByRole('button', { name: 'Skip to the next event' });
+  const until = performance.now() + SKIP_MS;
+  await button.click();
+  while (performance.now() < until) {
+    await page.waitForTimeout(250);
+    if (await button.isVisible()) await button.click();
+  }
+  return takeLongestTask(page);
+}
+
+async function measureRound(browser: Browser, url: string, run: SavedRun): Promise<Round> {
+  const { levelId, world } = run.save;
+  const page = await newPage(browser);
+  await page.goto(url);
+  await page.getByRole('main').waitFor();
+  await seedBrowserStore(page, `run:${levelId}`, { ...runRecord(run.save, world.goal.outcome), levelId });
+  await page.waitForTimeout(WINDOW_SETTLE_MS);
+  const baseline = measureBaselineMs();
+  await page.evaluate(OBSERVE_TASKS);
+  const ready = await timeNavigation(page, run);
+  await page.waitForTimeout(OBSERVE_MS);
+  const openTask = await takeLongestTask(page);
+  const skipTask = world.goal.outcome === 'running' ? await skip(page) : undefined;
+  if (pageProblems(page).length > 0) throw new Error(pageProblems(page).join('\n'));
+  await page.context().close();
+  return { baseline, ready, openTask, skipTask };
+}
+
+/** Prints the longest tasks, which have an aim but no limit, and returns the time until the screen is ready. */
+function summarize({ name, limit }: SavedRun, rounds: readonly Round[]): Measurement {
+  const baseline = median(rounds.map((round) => round.baseline));
+  const printTask = (activity: string, times: readonly number[]) => {
+    const ms = median(times);
+    if (times.length > 0)
+      console.log(`${name}: longest task ${activity}, ${(ms / baseline).toFixed(2)} baselines (${ms} ms)`);
+  };
+  printTask(
+    'while opening',
+    rounds.map((round) => round.openTask),
+  );
+  printTask(
+    'while skipping',
+    rounds.flatMap((round) => round.skipTask ?? []),
+  );
+  const ready = median(rounds.map((round) => round.ready));
+  const detail = `${ready.toFixed(0)} ms, baseline ${baseline.toFixed(0)} ms`;
+  return { name, value: ready / baseline, unit: 'baselines', limit, sense: 'at most', detail };
+}
+
+/** Opens long runs from the browser's storage in the built game, starting from the title page. */
+export const resumeBenchmark: BenchSection = {
+  name: 'resume',
+  run: async () => {
+    const runs = createSavedRuns();
+    const app = await serveApp();
+    const browser = await launchWithoutGpu();
+    try {
+      // The first call includes compilation.
+      measureBaselineMs();
+      const rows: Measurement[] = [];
+      for (const run of runs) {
+        const rounds: Round[] = [];
+        while (rounds.length < ROUNDS) rounds.push(await measureRound(browser, app.url, run));
+        rows.push(summarize(run, rounds));
+      }
+      return rows;
+    } finally {
+      await browser.close();
+      await app.close();
+    }
+  },
+};
