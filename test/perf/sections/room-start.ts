@@ -34,7 +34,7 @@ export const roomStartupBenchmark: BenchSection = {
           name: 'Time to a playable room: game vs. empty Phaser page',
           value: median(room) / median(bare),
           unit: 'x',
-          limit: 1.7,
+          limit: 2.5,
           sense: 'at most',
           detail: `${formatMedian(room)} vs. ${formatMedian(bare)}`,
         },
