@@ -6,6 +6,8 @@ import { memoizeByIdentity, rows } from '../core/tables.ts';
 import type { Entities, World } from '../core/world.ts';
 import { isDeviceOn } from '../hardware/devices.ts';
 import {
+  areNicsNeighbors,
+  isNicOperational,
   isNicReachableByUsers,
   isWindowsResponsive,
   networkAddress,
@@ -152,6 +154,9 @@ export const isDiagnosisDeferred = (world: World, node: NodeId): boolean =>
   listAgreedMemberIds(world).includes(node) &&
   !isNodeOperational(world, node);
 
+const reachesPeer = (world: World, own: Nic, peer: Nic): boolean =>
+  isNicOperational(world, peer) && areNicsNeighbors(world, own, peer);
+
 /** Computes the state that the cluster's checks would assign to an interface now (W-12 to W-19). */
 export function diagnoseInterface(
   world: World,
@@ -171,8 +176,12 @@ export function diagnoseInterface(
       !isDiagnosisDeferred(world, other) &&
       findNicOnNetwork(world, other, network) !== undefined,
   );
+  const isUp = serving && isNicOperational(world, nic);
   const reached = peers.filter(
-    (other) => serving && isNodeOperational(world, other) && canReachOverNetwork(world, node, other, network),
+    (other) =>
+      isUp &&
+      isNodeOperational(world, other) &&
+      canReachOverNetwork(world, node, other, network, reachesPeer),
   );
   if (peers.length === 0) return { verdict: linked ? 'up' : 'failed', mediaLost };
   if (reached.length === peers.length) return { verdict: 'up', mediaLost };

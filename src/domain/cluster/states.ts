@@ -51,7 +51,9 @@ export const resourceIdFromChartId = memoizeByText((chart) => chart.slice('resou
 /** Lists the resources whose statechart the transaction has changed. */
 export function listSteppedResources(tx: Tx): readonly Resource[] {
   const { resource } = tx.world.entities;
-  return [...tx.chartsThatRan('resource')].flatMap((chart) => resource[resourceIdFromChartId(chart)] ?? []);
+  return [...tx.chartsThatRan('resource')]
+    .map((chart) => resource[resourceIdFromChartId(chart)])
+    .filter((row) => row !== undefined);
 }
 
 /**

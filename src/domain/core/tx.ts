@@ -99,7 +99,8 @@ export class Tx {
 
   /** Whether this transaction changed any of these tables. */
   changed(...kinds: readonly EntityKind[]): boolean {
-    return kinds.some((kind) => this.world.entities[kind] !== this.worldBefore.entities[kind]);
+    const [before, after] = [this.worldBefore.entities, this.world.entities];
+    return before !== after && kinds.some((kind) => before[kind] !== after[kind]);
   }
 
   /** Whether this transaction changed any table other than these. */
@@ -107,7 +108,7 @@ export class Tx {
     const { entities } = this.world;
     if (entities === this.worldBefore.entities) return false;
     return (Object.keys(entities) as EntityKind[]).some(
-      (kind) => !kinds.includes(kind) && entities[kind] !== this.worldBefore.entities[kind],
+      (kind) => entities[kind] !== this.worldBefore.entities[kind] && !kinds.includes(kind),
     );
   }
 
@@ -129,7 +130,8 @@ export class Tx {
 
   /** Whether every statechart that this transaction changed is an instance of one of these machines. */
   ranOnly(...machines: readonly string[]): boolean {
-    return [...this.stepped.keys()].every((machine) => machines.includes(machine));
+    for (const machine of this.stepped.keys()) if (!machines.includes(machine)) return false;
+    return true;
   }
 
   /** Whether this transaction stepped statecharts of these machines and changed no other simulated object. */

@@ -4,6 +4,7 @@ import { listDirectDependents, listGroupResources } from '../cluster/resources/r
 import { resourceState } from '../cluster/states.ts';
 import type { Resource } from '../cluster/world.ts';
 import type { EvsId } from '../core/ids.ts';
+import { memoizeByIdentity } from '../core/tables.ts';
 import type { World } from '../core/world.ts';
 import { isSignatureRecognized } from '../hardware/disk-signatures.ts';
 import { findDiskContainingPath } from '../windows/volumes.ts';
@@ -18,6 +19,10 @@ const requiredResourceTypes: readonly string[] = [
   'Microsoft Exchange System Attendant',
   INFORMATION_STORE_TYPE,
 ];
+
+const selectRequired = memoizeByIdentity((resources: readonly Resource[]) =>
+  resources.filter(({ resourceType }) => requiredResourceTypes.includes(resourceType)),
+);
 
 /** Whether the resource is a disk without dependents that no mounted store uses (H-32, H-53). */
 function isUnusedDisk(
@@ -46,9 +51,7 @@ export function mailServiceState(world: World, evs: EvsId): 'up' | 'down' {
   const row = world.entities.evs[evs];
   const group = row === undefined ? undefined : world.entities.group[row.group];
   if (row === undefined || group === undefined || !isNodeOperational(world, group.owner)) return 'down';
-  const needed = listGroupResources(world, group).filter((resource) =>
-    requiredResourceTypes.includes(resource.resourceType),
-  );
+  const needed = selectRequired(listGroupResources(world, group));
   const stores = needed.filter(isInformationStore);
   if (stores.length === 0 || stores.some(({ ailment }) => ailment?.kind === 'hung')) return 'down';
   if (needed.some((one) => resourceState(world, one.id) !== 'Online' && !isUnusedDisk(world, row, one)))

@@ -24,26 +24,25 @@ interface MonitoredPath extends HeartbeatPath {
 /** Lists the paths on which a running member expects heartbeats (W-4, W-5). */
 function listMonitoredPaths(world: World): readonly MonitoredPath[] {
   const running = listOperationalMemberIds(world);
-  return rows(world, 'network')
-    .filter(({ role }) => role !== 'disabled')
-    .flatMap((network) => {
-      const ends = listAgreedMemberIds(world).flatMap((node) => {
-        const nic = findNicOnNetwork(world, node, network);
-        if (nic === undefined) return [];
-        return [{ node, nic, isRunning: running.includes(node), isUp: isNicOperational(world, nic) }];
-      });
-      const stateOf = (on: (typeof ends)[number], from: typeof on): MonitoredPath['state'] => {
-        if (!from.isRunning) return 'silent';
-        if (on.isUp && from.isUp && canReachOverNetwork(world, on.node, from.node, network, areNicsNeighbors))
-          return 'working';
-        return nicHasLink(world, on.nic) && nicHasLink(world, from.nic) ? 'silent' : 'noLink';
-      };
-      return ends.flatMap((from) =>
-        ends
-          .filter((on) => on.isRunning && on !== from)
-          .map((on) => ({ on: on.node, from: from.node, network: network.id, state: stateOf(on, from) })),
-      );
+  const paths: MonitoredPath[] = [];
+  for (const network of rows(world, 'network').filter(({ role }) => role !== 'disabled')) {
+    const ends = listAgreedMemberIds(world).flatMap((node) => {
+      const nic = findNicOnNetwork(world, node, network);
+      if (nic === undefined) return [];
+      return [{ node, nic, isRunning: running.includes(node), isUp: isNicOperational(world, nic) }];
     });
+    const stateOf = (on: (typeof ends)[number], from: typeof on): MonitoredPath['state'] => {
+      if (!from.isRunning) return 'silent';
+      if (on.isUp && from.isUp && canReachOverNetwork(world, on.node, from.node, network, areNicsNeighbors))
+        return 'working';
+      return nicHasLink(world, on.nic) && nicHasLink(world, from.nic) ? 'silent' : 'noLink';
+    };
+    for (const from of ends)
+      for (const on of ends)
+        if (on.isRunning && on !== from)
+          paths.push({ on: on.node, from: from.node, network: network.id, state: stateOf(on, from) });
+  }
+  return paths;
 }
 
 function logPath(tx: Tx, { on, from, network }: HeartbeatPath, isLost: boolean): void {
@@ -84,13 +83,14 @@ export function settleMissedHeartbeats(tx: Tx): void {
   const isAnyDue = before.some(({ logsAt }) => logsAt !== null && logsAt <= now);
   // No path depends on the state of an interface.
   if (tx.changedOnlyCharts('interface') && !isAnyDue) return;
-  const missedHeartbeats = listMonitoredPaths(tx.world).flatMap((path) => {
-    const known = before.find(
-      ({ on, from, network }) => on === path.on && from === path.from && network === path.network,
-    );
-    if (known === undefined && path.state === 'working') return [];
-    return updatePath(tx, path, known) ?? [];
-  });
+  const missedHeartbeats = listMonitoredPaths(tx.world)
+    .map((path) => {
+      const known = before.find(
+        ({ on, from, network }) => on === path.on && from === path.from && network === path.network,
+      );
+      return known === undefined && path.state === 'working' ? undefined : updatePath(tx, path, known);
+    })
+    .filter((missed) => missed !== undefined);
   const changed = missedHeartbeats.filter((one) => !before.includes(one));
   if (changed.length === 0 && missedHeartbeats.length === before.length) return;
   tx.patchCluster({ missedHeartbeats });
