@@ -86,6 +86,25 @@ const CHANGED = `(() => {
   };
 })()`;
 
+/**
+ * Keeps the camera from resting without moving it, by turning the wheel by `deltaY` before each frame, and applies
+ * `change` on the way. Returns the number of color values that differ between that picture and the one at rest.
+ */
+async function countChangesAtRest(page: Page, deltaY: number, change = ''): Promise<unknown> {
+  return page.evaluate(`(async () => {
+    const canvas = document.querySelector('canvas');
+    const read = () => canvas.getContext('2d').getImageData(0, 0, canvas.width, canvas.height).data;
+    for (let frame = 0; frame < 5; frame += 1) {
+      if (frame === 2) { ${change} }
+      canvas.dispatchEvent(new WheelEvent('wheel', { deltaY: ${deltaY}, clientX: 200, clientY: 400 }));
+      await new Promise(requestAnimationFrame);
+    }
+    const moving = read();
+    await ${ROOM}.scene.screenshotReady();
+    return read().filter((value, index) => Math.abs(value - moving[index]) > 2).length;
+  })()`);
+}
+
 /** Tests the canvas with a fixed room model and no engine. */
 describe('the rack room canvas', () => {
   let site: Site;
@@ -112,6 +131,17 @@ describe('the rack room canvas', () => {
     await page.evaluate(`${ROOM}.scene.update(${ROOM}.rooms.failure())`);
     await waitForRender(page);
     expect((await shot(page)).equals(first)).toBe(true);
+    expect(pageProblems(page)).toEqual([]);
+    await page.context().close();
+  });
+
+  it('shows the same room from its cached images, even if it changes during a camera move', async () => {
+    const page = await openRoom(browser, site, 'motion=none', VIEWPORTS.phone);
+    // The whole-room view cannot zoom out any further.
+    expect(await countChangesAtRest(page, 100, `${ROOM}.scene.update(${CHANGED})`)).toBe(0);
+    await page.evaluate(`${ROOM}.scene.zoomToDevice('dev:NODE2')`);
+    await waitForRender(page);
+    expect(await countChangesAtRest(page, 0, `${ROOM}.scene.update(${ROOM}.rooms.failure())`)).toBe(0);
     expect(pageProblems(page)).toEqual([]);
     await page.context().close();
   });

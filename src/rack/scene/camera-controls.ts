@@ -37,7 +37,9 @@ export class CameraControls {
   get view(): CameraView {
     const camera = this.#refresh();
     const isSettled = !this.#scene.tweens.isTweening(camera) && performance.now() - this.#movedAt > SETTLE_MS;
-    return { area: camera.worldView, zoom: camera.zoom, overviewZoom: this.#overviewZoom, isSettled };
+    // Phaser reuses this rectangle.
+    const { x, y, width, height } = camera.worldView;
+    return { area: { x, y, width, height }, zoom: camera.zoom, overviewZoom: this.#overviewZoom, isSettled };
   }
 
   /** Adapts to a new room or viewport size. Any view but the overview keeps its center. */

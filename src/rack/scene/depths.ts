@@ -8,8 +8,9 @@ export const DEPTH = {
   highlightedCable: 5,
   label: 6,
   led: 7,
-  looseCable: 8,
-  outline: 9,
-  held: 10,
-  tooltip: 11,
+  flashingLed: 8,
+  looseCable: 9,
+  outline: 10,
+  held: 11,
+  tooltip: 12,
 } as const;

@@ -31,6 +31,8 @@ export function listLedSprites(leds: readonly Led[], reducedMotion: boolean): re
     ),
     ...blinking.map((led) => ({
       ...getLedSprite(led.key, [led], false),
+      // A room can have a hundred activity LEDs, so they are cached with the hardware while the camera moves.
+      depth: led.state === 'activity' ? DEPTH.led : DEPTH.flashingLed,
       isLit: (step: number) => isLitAtBlinkStep(led, step),
     })),
   ];

@@ -13,13 +13,14 @@ import {
   routeCables,
 } from '#rack/model';
 import { getLooseCableSprites } from './cable-sprites.ts';
+import { CachedLayer } from './cached-layer.ts';
 import { DEPTH } from './depths.ts';
 import { drawHeldCable, type Feedback } from './gesture-feedback.ts';
 import { listLedSprites } from './led-sprites.ts';
 import { listPartSprites } from './part-sprites.ts';
 import type { RackTranslator } from './rack-text.ts';
 import { listRoomSprites, type RoomState } from './room-sprites.ts';
-import { type CameraView, SpriteLayer } from './sprite-layer.ts';
+import { type CameraView, type Sprite, SpriteLayer } from './sprite-layer.ts';
 
 /** Things that are in the user's hand, and therefore not drawn in their places. */
 export interface Lifted {
@@ -28,10 +29,14 @@ export interface Lifted {
   readonly part: string | null;
 }
 
+const isOverlay = ({ depth }: Sprite): boolean => depth >= DEPTH.flashingLed;
+
 /** The game objects of the room scene. */
 export class RoomView {
   state: RoomState;
-  readonly #hardware: SpriteLayer;
+  readonly #hardware: CachedLayer;
+  /** The flashing LEDs, and everything that is drawn above them. */
+  readonly #overlay: SpriteLayer;
   readonly #feedback: SpriteLayer;
   readonly #heldCable: GameObjects.Graphics;
   readonly #requestFrame: () => void;
@@ -42,7 +47,8 @@ export class RoomView {
   #blinkTimer: ReturnType<typeof setInterval> | undefined;
 
   constructor(scene: Scene, viewModel: RackViewModel, text: RackTranslator, requestFrame: () => void) {
-    this.#hardware = new SpriteLayer(scene);
+    this.#hardware = new CachedLayer(scene, DEPTH.wall);
+    this.#overlay = new SpriteLayer(scene);
     this.#feedback = new SpriteLayer(scene);
     this.#heldCable = scene.add.graphics().setDepth(DEPTH.held - 0.5);
     this.#requestFrame = requestFrame;
@@ -82,7 +88,8 @@ export class RoomView {
       this.#listed = { state: this.state, inputs };
       this.#listHardware(bounds, lifted, reducedMotion);
     }
-    this.#hardware.update(camera, this.#blinkStep);
+    this.#hardware.update(camera, bounds, this.#blinkStep);
+    this.#overlay.update(camera, this.#blinkStep);
     this.#feedback.set(feedback.sprites);
     this.#feedback.update(camera);
     drawHeldCable(this.#heldCable, feedback.heldCable);
@@ -108,7 +115,10 @@ export class RoomView {
       ...loose.flatMap((cable) => getLooseCableSprites(cable, layout)),
       ...leds,
     ];
-    this.#hardware.set(sprites, this.#isAnimated && !reducedMotion);
+    const isAnimated = this.#isAnimated && !reducedMotion;
+    const hardware = sprites.filter((sprite) => !isOverlay(sprite));
+    this.#hardware.set(hardware, isAnimated);
+    this.#overlay.set(sprites.filter(isOverlay), isAnimated);
     this.#isAnimated = false;
     this.#setBlinking(leds.some(({ isLit }) => isLit !== undefined));
   }

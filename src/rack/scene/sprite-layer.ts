@@ -1,6 +1,6 @@
 import { CANVAS, type GameObjects, type Scene, Textures, type Types } from 'phaser';
 import { containsRect, inflateRect, intersectRects, type RectMm } from '#rack/model';
-import { type Art, type BakedTexture, TextureCache } from './texture-cache.ts';
+import { type Art, type BakedTexture, showTexture, TextureCache } from './texture-cache.ts';
 
 /** Describes a tween of an image that is at its resting position and scale. */
 export type Transition = (image: GameObjects.Image) => Omit<Types.Tweens.TweenBuilderConfig, 'targets'>;
@@ -35,11 +35,10 @@ interface Item {
   texture: BakedTexture | null;
   /** The transition to start once the image has been placed. */
   transition: Transition | undefined;
-  isTweening: boolean;
 }
 
 /** A texture that is drawn at less than this fraction of its size shimmers. */
-const MIN_SCALE = 0.6;
+export const MIN_SCALE = 0.6;
 /** Keeps sprites of the same depth in the order in which they were listed. */
 const DEPTH_STEP = 1e-5;
 const { LINEAR, NEAREST } = Textures.FilterMode;
@@ -49,14 +48,21 @@ export class SpriteLayer {
   readonly #scene: Scene;
   readonly #isCanvas: boolean;
   readonly #cache: TextureCache;
-  readonly #leaving = new Set<Item>();
+  /** The items whose transition is playing, including those that have been removed. */
+  readonly #tweening = new Set<Item>();
   #items = new Map<string, Item>();
   #hasGarbage = false;
+  #isHidden = false;
 
   constructor(scene: Scene) {
     this.#scene = scene;
     this.#isCanvas = scene.game.renderer.type === CANVAS;
     this.#cache = new TextureCache(scene.textures);
+  }
+
+  /** Whether a transition is playing. Entry transitions start with the `update` that follows `set`. */
+  get isAnimating(): boolean {
+    return this.#tweening.size > 0;
   }
 
   /** Replaces the sprites. If `isAnimated` is true, added and removed sprites play their transitions. */
@@ -76,25 +82,47 @@ export class SpriteLayer {
 
   /** Prepares the images for the next frame. */
   update(view: CameraView, blinkStep = 0): void {
-    for (const item of this.#items.values()) if (!item.isTweening) this.#updateItem(item, view, blinkStep);
+    this.#isHidden = false;
+    for (const item of this.#items.values())
+      if (!this.#tweening.has(item)) this.#updateItem(item, view, blinkStep);
     if (this.#hasGarbage && view.isSettled) this.#sweep(view);
+  }
+
+  /** Hides the images until the next `update`. */
+  hide(): void {
+    if (!this.#isHidden) for (const { image } of this.#items.values()) image.visible = false;
+    this.#isHidden = true;
+  }
+
+  /** Copies the textures into a context that is scaled by the view's zoom, as a camera at rest would show them. */
+  paint(context: CanvasRenderingContext2D, view: CameraView): void {
+    const items = [...this.#items.values()].sort((a, b) => a.image.depth - b.image.depth);
+    const { e: left, f: top } = context.getTransform();
+    context.setTransform(1, 0, 0, 1, left, top);
+    for (const { sprite } of items) {
+      const localArea = toLocalArea(view.area, sprite);
+      if (intersectRects(sprite.art.bounds, localArea) === null) continue;
+      const { canvas, zoom, originX, originY } = this.#bake(sprite.art, localArea, view);
+      context.drawImage(canvas, Math.round(sprite.x * zoom) - originX, Math.round(sprite.y * zoom) - originY);
+    }
+    this.#hasGarbage = true;
   }
 
   #create(sprite: Sprite, isAnimated: boolean): Item {
     const image = this.#scene.add.image(sprite.x, sprite.y, '__DEFAULT');
     const transition = isAnimated ? sprite.enter : undefined;
-    return { image, sprite, texture: null, transition, isTweening: false };
+    return { image, sprite, texture: null, transition };
   }
 
   #remove(item: Item, isAnimated: boolean): void {
     const destroy = () => {
-      this.#leaving.delete(item);
+      this.#tweening.delete(item);
       item.image.destroy();
       this.#hasGarbage = true;
     };
-    if (item.isTweening) this.#scene.tweens.killTweensOf(item.image);
+    if (this.#tweening.has(item)) this.#scene.tweens.killTweensOf(item.image);
     if (isAnimated && item.sprite.exit !== undefined && item.texture !== null) {
-      this.#leaving.add(item);
+      this.#tweening.add(item);
       this.#scene.tweens.add({ ...item.sprite.exit(item.image), targets: item.image, onComplete: destroy });
     } else destroy();
   }
@@ -102,7 +130,7 @@ export class SpriteLayer {
   #updateItem(item: Item, view: CameraView, blinkStep: number): void {
     const { image, sprite, transition } = item;
     const { area, zoom } = view;
-    const localArea = { x: area.x - sprite.x, y: area.y - sprite.y, width: area.width, height: area.height };
+    const localArea = toLocalArea(area, sprite);
     const visiblePart = intersectRects(sprite.art.bounds, localArea);
     item.transition = undefined;
     image.visible = visiblePart !== null && (sprite.isLit?.(blinkStep) ?? true);
@@ -115,10 +143,8 @@ export class SpriteLayer {
     image.y = view.isSettled ? snapToPixel(sprite.y, area.y, zoom) : sprite.y;
     if (sprite.angle !== undefined) image.angle = sprite.angle;
     if (transition === undefined) return;
-    item.isTweening = true;
-    const onComplete = () => {
-      item.isTweening = false;
-    };
+    this.#tweening.add(item);
+    const onComplete = () => this.#tweening.delete(item);
     this.#scene.tweens.add({ ...transition(image), targets: image, onComplete });
   }
 
@@ -133,14 +159,13 @@ export class SpriteLayer {
 
   #setTexture(item: Item, texture: BakedTexture): void {
     item.texture = texture;
-    item.image.setTexture(texture.name).setScale(1 / texture.zoom);
-    item.image.setDisplayOrigin(texture.originX, texture.originY);
+    showTexture(item.image, texture);
     this.#hasGarbage = true;
   }
 
   /** Keeps the textures that are in use, and the overview textures that the next camera move needs. */
   #sweep({ overviewZoom }: CameraView): void {
-    const items = [...this.#items.values(), ...this.#leaving];
+    const items = [...this.#items.values(), ...this.#tweening];
     const used = new Set(items.map(({ texture }) => texture));
     const artKeys = new Set(items.map(({ sprite }) => sprite.art.key));
     this.#cache.sweep(
@@ -154,6 +179,11 @@ function isUsable({ texture, sprite }: Item, visiblePart: RectMm, view: CameraVi
   if (texture === null || texture.artKey !== sprite.art.key) return false;
   if (texture.crop !== null && !containsRect(texture.crop, visiblePart)) return false;
   return view.isSettled ? texture.zoom === view.zoom : view.zoom >= texture.zoom * MIN_SCALE;
+}
+
+/** Returns an area relative to a sprite's position. */
+function toLocalArea({ x, y, width, height }: RectMm, sprite: Sprite): RectMm {
+  return { x: x - sprite.x, y: y - sprite.y, width, height };
 }
 
 const snapToPixel = (position: number, viewStart: number, zoom: number): number =>

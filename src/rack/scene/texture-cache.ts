@@ -1,4 +1,4 @@
-import type { Textures } from 'phaser';
+import type { GameObjects, Textures } from 'phaser';
 import type { RectMm } from '#rack/model';
 import { createCpuCanvas } from './cpu-canvas.ts';
 
@@ -15,6 +15,7 @@ export interface Art {
 export interface BakedTexture {
   /** The key in Phaser's texture manager. */
   readonly name: string;
+  readonly canvas: HTMLCanvasElement;
   readonly artKey: string;
   readonly zoom: number;
   /** The part of the art that the texture shows, or null if it shows all of it. */
@@ -69,6 +70,12 @@ export class TextureCache {
     const name = `art${nextName}`;
     // `addCanvas` would keep a second copy of the pixels.
     this.#manager.create(name, canvas)?.add('__BASE', 0, 0, 0, canvas.width, canvas.height);
-    return { name, artKey: art.key, zoom, crop, originX, originY };
+    return { name, canvas, artKey: art.key, zoom, crop, originX, originY };
   }
+}
+
+/** Gives an image a texture, at the size of the art and with the art's origin at the image's position. */
+export function showTexture(image: GameObjects.Image, { name, zoom, originX, originY }: BakedTexture): void {
+  image.setTexture(name).setScale(1 / zoom);
+  image.setDisplayOrigin(originX, originY);
 }
