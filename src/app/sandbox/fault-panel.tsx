@@ -1,3 +1,4 @@
+import { dequal } from 'dequal/lite';
 import { memo, useId, useMemo, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { isSameSelection, type Selection } from '#cluster-view';
@@ -181,8 +182,11 @@ const InjectForm = memo(function InjectForm(props: {
 const keyOf = (target: SelectableTarget | undefined): string =>
   target === undefined ? '' : `${target.selection.kind}/${target.selection.id}`;
 
-/** A drop-down list that shows and changes the selection that the rack and the cluster view share. */
-function TargetSelect(props: {
+/**
+ * A drop-down list that shows and changes the selection that the rack and the cluster view share. It compares its
+ * props by value, because the targets are listed again whenever the state of one of them changes.
+ */
+const TargetSelect = memo(function TargetSelect(props: {
   readonly targets: readonly SelectableTarget[];
   readonly selected: SelectableTarget | undefined;
   readonly onSelect: (selection: Selection | null) => void;
@@ -203,4 +207,4 @@ function TargetSelect(props: {
       onChange={(key) => props.onSelect(targets.find((one) => keyOf(one) === key)?.selection ?? null)}
     />
   );
-}
+}, dequal);

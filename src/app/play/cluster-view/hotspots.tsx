@@ -1,3 +1,4 @@
+import { dequal } from 'dequal/lite';
 import { type KeyboardEvent, memo, useState } from 'react';
 import { isSameSelection, type Selection } from '#cluster-view';
 import { PlainButton } from '../../shell/controls/button.tsx';
@@ -38,31 +39,53 @@ export const Hotspots = memo(function Hotspots(props: HotspotsProps) {
   if (hotspots.length === 0) return null;
   return (
     <div className="cluster-hotspots" role="toolbar" aria-label={props.label} onKeyDown={onKeyDown}>
-      {hotspots.map((hotspot) => {
-        const { x, y, width, height } = hotspot.bounds;
-        const isSelected = isSameSelection(hotspot.selection, selection);
-        const isMarked = isSelected || related.some((other) => isSameSelection(other, hotspot.selection));
-        return (
-          <PlainButton
-            key={keyOf(hotspot.selection)}
-            data-selection={keyOf(hotspot.selection)}
-            aria-label={hotspot.description}
-            aria-pressed={isSelected}
-            title={hotspot.description}
-            tabIndex={hotspot === entry ? 0 : -1}
-            style={{
-              left: x * scale,
-              top: y * scale,
-              width: width * scale,
-              height: (hotspot.headerHeight ?? height) * scale,
-            }}
-            onFocus={() => setFocused(hotspot.selection)}
-            onPress={() => onSelect(isSelected ? null : hotspot.selection)}
-          >
-            {isMarked && <span className="cluster-mark" style={{ height: height * scale }} />}
-          </PlainButton>
-        );
-      })}
+      {hotspots.map((hotspot) => (
+        <HotspotButton
+          key={keyOf(hotspot.selection)}
+          hotspot={hotspot}
+          scale={scale}
+          isSelected={isSameSelection(hotspot.selection, selection)}
+          isRelated={related.some((other) => isSameSelection(other, hotspot.selection))}
+          isTabStop={hotspot === entry}
+          onFocus={setFocused}
+          onSelect={onSelect}
+        />
+      ))}
     </div>
   );
 });
+
+/** Compares its props by value, because each layout creates new hotspots, of which few have changed. */
+const HotspotButton = memo(function HotspotButton(props: {
+  readonly hotspot: Hotspot;
+  readonly scale: number;
+  readonly isSelected: boolean;
+  readonly isRelated: boolean;
+  readonly isTabStop: boolean;
+  readonly onFocus: (selection: Selection) => void;
+  readonly onSelect: (selection: Selection | null) => void;
+}) {
+  const { hotspot, scale, isSelected } = props;
+  const { x, y, width, height } = hotspot.bounds;
+  return (
+    <PlainButton
+      data-selection={keyOf(hotspot.selection)}
+      aria-label={hotspot.description}
+      aria-pressed={isSelected}
+      title={hotspot.description}
+      tabIndex={props.isTabStop ? 0 : -1}
+      style={{
+        left: x * scale,
+        top: y * scale,
+        width: width * scale,
+        height: (hotspot.headerHeight ?? height) * scale,
+      }}
+      onFocus={() => props.onFocus(hotspot.selection)}
+      onPress={() => props.onSelect(isSelected ? null : hotspot.selection)}
+    >
+      {(isSelected || props.isRelated) && (
+        <span className="cluster-mark" style={{ height: height * scale }} />
+      )}
+    </PlainButton>
+  );
+}, dequal);
