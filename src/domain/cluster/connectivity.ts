@@ -154,6 +154,7 @@ export const isDiagnosisDeferred = (world: World, node: NodeId): boolean =>
   listAgreedMemberIds(world).includes(node) &&
   !isNodeOperational(world, node);
 
+/** Whether a connection that is known to be operational can communicate with a peer. */
 const reachesPeer = (world: World, own: Nic, peer: Nic): boolean =>
   isNicOperational(world, peer) && areNicsNeighbors(world, own, peer);
 
