@@ -44,13 +44,27 @@ const fixtures = listBuiltInLevelIds().map((id, index) => {
 console.log(JSON.stringify(fixtures));
 `;
 
+/** Plays a year with the scripted operator, and prints saves from its last quarter and its end. */
+const PRINT_YEAR = `
+import { QUARTER_MS } from '#domain';
+import { playYear, scriptedOperator } from '#session';
+import { startYear } from './test/support/years.ts';
+
+const session = startYear(4);
+const running = playYear(session, scriptedOperator, 3.5 * QUARTER_MS).save();
+console.log(JSON.stringify({ running, finished: playYear(session, scriptedOperator).save() }));
+`;
+
 const [commit, folder] = readArguments('make-saves');
-const runs = JSON.parse(
-  await withCommit(commit, (checkout) => runInCheckout(checkout, PRINT_SAVES)),
-) as readonly SaveFixtures[];
+const { runs, years } = await withCommit(commit, (checkout) => ({
+  runs: JSON.parse(runInCheckout(checkout, PRINT_SAVES)) as readonly SaveFixtures[],
+  years: JSON.parse(runInCheckout(checkout, PRINT_YEAR)) as Record<'running' | 'finished', unknown>,
+}));
 mkdirSync(folder, { recursive: true });
 for (const { id, middle, rest, end } of runs) {
   writeFileSync(join(folder, `${id}.middle.json.gz`), gzipSync(JSON.stringify(middle)));
   if (rest.steps.length > 0) writeFileSync(join(folder, `${id}.rest.json`), `${JSON.stringify(rest)}\n`);
   writeFileSync(join(folder, `${id}.end.json.gz`), gzipSync(JSON.stringify(end)));
 }
+for (const [stage, save] of Object.entries(years))
+  writeFileSync(join(folder, `year-${stage}.json.gz`), gzipSync(JSON.stringify(save)));

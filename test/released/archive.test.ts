@@ -35,6 +35,11 @@ const RELEASED_HASHES: Readonly<Record<string, object>> = {
     levels: '23b86574b504d955e62ffda03d66cc6df8e55265f7e7d0ed8d159953f1abe081',
     questions: 'e6a07f1e4762ca134ea3f753dd8d0bc9ac0e287611bf4a92370193e0e6380db1',
   },
+  '2261d448': {
+    engine: 'dabca56661397cf096b55d9e1f5b4ad1bfe763ef40db9ec704ee68d9fe638a24',
+    levels: '3d55e9b4101f9ed4f413176b02136cd6bfb4d481141baa446d021b98374b2fbc',
+    questions: 'b2fe1c2c34d2b92cf6dfb4359b8c27ae2a129adfee1231e5cda5c458efd2389f',
+  },
 };
 const FIRST_RELEASE_HASH = '986ee72c5836648a16d9a231e0c96e27ed506ee71613c9af00050c1ca3875121';
 

@@ -1,10 +1,20 @@
 import { expect, it } from 'vitest';
-import type { Gradebook } from '#classroom';
+import type { ClassRecord, Gradebook } from '#classroom';
 import { Instructor, listGrades } from '../support/class/archive-client.ts';
 import { Candidate } from '../support/class/candidate.ts';
+import type { InstructorClient } from '../support/class/instructor-client.ts';
 import { questionBank } from '../support/class/test-server.ts';
 import type { Upgrade } from './center-checks.ts';
-import { type CourseFixture, RUNNING_CHALLENGE, RUNNING_LAB, RUNNING_QUIZ } from './fixture-types.ts';
+import {
+  type CourseFixture,
+  FINISHED_TEAM_LAB,
+  RUNNING_CHALLENGE,
+  RUNNING_LAB,
+  RUNNING_QUIZ,
+  RUNNING_TEAM_LAB,
+  SANDBOX_LAB,
+  YEAR,
+} from './fixture-types.ts';
 import { readFixture, readJsonFixture } from './fixtures.ts';
 
 const POLLING = { timeout: 60_000 };
@@ -13,7 +23,40 @@ const readCourses = ({ release }: Upgrade) => readJsonFixture<CourseFixture>(`${
 
 /** Checks the results of the recorded courses. */
 export function checkCourseResults(upgrade: Upgrade): void {
-  const { course, responses } = readCourses(upgrade);
+  const { course, responses, team, yearResults } = readCourses(upgrade);
+  const gradebook = responses[`trainer/classes/${course.id}/gradebook`] as Gradebook;
+
+  /** Checks the data that courses have stored since rules version 13. */
+  async function expectTeamYearVotesAndVoidedGrade(
+    instructor: InstructorClient,
+    { id, settings }: ClassRecord,
+  ) {
+    const desksIn = (activity: number) => instructor.desks(settings.course?.activities[activity] ?? '');
+    await expect
+      .poll(async () => (await desksIn(YEAR)).map(({ row }) => row), POLLING)
+      .toMatchObject(yearResults ?? expect.fail());
+    const { rows, history } = await instructor.request<Gradebook>('GET', `trainer/classes/${id}/gradebook`);
+    const gradesIn = (activity: number) =>
+      Object.fromEntries(rows.map(({ name, grades }) => [name, grades[activity]?.percent]));
+    expect(await desksIn(FINISHED_TEAM_LAB)).toMatchObject([
+      { doubt: null, members: [{ name: 'Anna' }, { name: 'Jörg' }] },
+    ]);
+    expect(gradesIn(FINISHED_TEAM_LAB)).toEqual({ Absent: null, Anna: 100, Jörg: 100 });
+    expect(gradesIn(YEAR)).toEqual({ Absent: null, Anna: 100, Jörg: null });
+    expect(await instructor.request('GET', `trainer/courses/${id}/votes`)).toMatchObject([
+      { choice: 'moves', votes: 1 },
+      { choice: 'stays', votes: 1 },
+    ]);
+    expect(gradesIn(SANDBOX_LAB)).toEqual({ Absent: null, Anna: 70, Jörg: null });
+    expect(history?.filter(({ kind }) => kind === 'workRemoved')).toMatchObject([
+      { trainee: { name: 'Jörg' }, grade: 'voided', percent: 70, reason: 'Copied' },
+    ]);
+  }
+
+  // This comes first, because it waits until the running year has been verified.
+  if (team !== undefined)
+    it('keeps a team’s grades, the results of years, the votes and a voided grade', () =>
+      expectTeamYearVotesAndVoidedGrade(upgrade.server.instructor, course));
 
   it('keeps the class list, gradebooks, homework deadlines, course review and plan', async () => {
     for (const [path, response] of Object.entries(responses))
@@ -26,13 +69,14 @@ export function checkCourseResults(upgrade: Upgrade): void {
     const loaded = await owner.load(readFixture(`${upgrade.release}/course-archive.zip`));
     await expect
       .poll(async () => listGrades(await owner.gradebook(loaded.class)), POLLING)
-      .toEqual(listGrades(responses[`trainer/classes/${course.id}/gradebook`] as Gradebook));
+      .toEqual(listGrades(gradebook));
+    if (team !== undefined) await expectTeamYearVotesAndVoidedGrade(owner.client, loaded.class);
   });
 }
 
 /** Completes the running activities of the recorded courses. */
 export function checkUnfinishedCoursework(upgrade: Upgrade): void {
-  const { course, lab, quizToken, challenge, launches, ltiLab } = readCourses(upgrade);
+  const { course, lab, quizToken, challenge, team, year, launches, ltiLab } = readCourses(upgrade);
   const read = (path: string) => upgrade.server.instructor.request<Gradebook>('GET', `trainer/${path}`);
   const readGradebook = () => read(`classes/${course.id}/gradebook`);
   const pollGrade = (name: string, activity: number) =>
@@ -58,6 +102,24 @@ export function checkUnfinishedCoursework(upgrade: Upgrade): void {
     it('grades a design that is submitted after the upgrade', async () => {
       await upgrade.call('finishLab', upgrade.server.url, challenge);
       await pollGrade('Jörg', RUNNING_CHALLENGE).toBe(100);
+    });
+
+  if (team !== undefined)
+    it('keeps the messages of a team lab that was running, and grades each member', async () => {
+      expect(await upgrade.call('finishTeamLab', upgrade.server.url, team)).toEqual(team.events);
+      for (const name of ['Anna', 'Jörg']) await pollGrade(name, RUNNING_TEAM_LAB).toBe(100);
+    });
+
+  if (year !== undefined)
+    it('verifies a year that continues into its next quarter', async () => {
+      const { url, instructor } = upgrade.server;
+      await upgrade.call('finishLab', url, year);
+      await expect
+        .poll(
+          async () => (await instructor.desks(course.settings.course?.activities[YEAR] ?? ''))[1],
+          POLLING,
+        )
+        .toMatchObject({ name: 'Jörg', doubt: null, row: { year: { quarter: 2 } } });
     });
 
   it('sends the grade of a running LTI lab to the LMS', async () => {

@@ -1,4 +1,4 @@
-import type { ClassRecord, DeskOverview } from '#classroom';
+import type { ClassRecord, DeskOverview, TeamEvent } from '#classroom';
 import type { ScormVersion } from '#lms';
 import type { ExamRecord } from '../../src/app/study/exam/exam-record.ts';
 import type { Solution } from '../support/class/solution.ts';
@@ -10,6 +10,9 @@ export const LMS_PORT = 18265;
 
 /** The positions of the activities that are still running in the recorded course. */
 export const [RUNNING_LAB, RUNNING_QUIZ, RUNNING_CHALLENGE] = [2, 3, 5];
+
+/** The positions of the recorded course's last activities, since rules version 13. */
+export const [FINISHED_TEAM_LAB, RUNNING_TEAM_LAB, YEAR, SANDBOX_LAB] = [6, 7, 8, 9];
 
 /** `center.json`: the credentials for a release's `classes.db`, and the results that the release reported. */
 export interface ServerFixture {
@@ -34,11 +37,21 @@ export interface RunningLab {
   readonly remaining: Solution;
 }
 
+/** A lab that a team has started, and the commands that complete it. */
+export interface RunningTeamLab {
+  /** The seat token of each member. */
+  readonly tokens: readonly string[];
+  /** The messages and commands that the members have sent. */
+  readonly events: readonly TeamEvent[];
+  readonly remaining: Solution;
+}
+
 /** `courses.json`: the courses in a release's `classes.db`, and the responses that the release gave. */
 export interface CourseFixture {
   /**
    * A course with homework, a finished quiz, a running lab, a running quiz and a custom exam. Since rules
-   * version 12, a design challenge and a lab from the sandbox follow.
+   * version 12, a design challenge follows, and the last activity is a lab from the sandbox. Since rules
+   * version 13, two team labs and a year precede that lab, in which one grade is voided.
    */
   readonly course: ClassRecord;
   readonly lab: RunningLab;
@@ -46,6 +59,11 @@ export interface CourseFixture {
   readonly quizToken: string;
   /** A design challenge with a tested design, and the commands that submit a gold design. */
   readonly challenge?: RunningLab;
+  readonly team?: RunningTeamLab;
+  /** A year in its first quarter, and the commands that take it into the second. */
+  readonly year?: RunningLab;
+  /** The dashboard's figures for a finished year and for the running one. */
+  readonly yearResults?: readonly DeskOverview['row'][];
   /** LTI launches, and the page that each one opened. */
   readonly launches: readonly { readonly claims: Record<string, unknown>; readonly hash: string }[];
   readonly ltiLab: RunningLab;

@@ -1,4 +1,5 @@
 /* Simulates browser clients after an upgrade. The upgrade tests also call these functions in the next release. */
+import { getRunSeed } from '#classroom';
 import type { ExamEvidence, OpenExamResponse } from '#exam';
 import type { Result } from '#kernel';
 import type { CompiledLevel } from '#levels';
@@ -11,7 +12,8 @@ import { DeskClient, type StoredSeat } from '../support/class/desk-client.ts';
 import { runEvidenceCommand } from '../support/class/evidence-command.ts';
 import { InstructorClient } from '../support/class/instructor-client.ts';
 import { play, type Solution, solutionOf } from '../support/class/solution.ts';
-import type { RunningLab, ServerFixture } from './fixture-types.ts';
+import { playAsTeam, TeamClient } from '../support/class/team-client.ts';
+import type { RunningLab, RunningTeamLab, ServerFixture } from './fixture-types.ts';
 import { readJsonFixture } from './fixtures.ts';
 import { finishSolution } from './saved-runs.ts';
 
@@ -22,7 +24,7 @@ function unwrap(opened: Result<Session, unknown>): Session {
 
 const open = async (save: unknown) => unwrap(await openAnySave(JSON.stringify(save), getBuiltInLevel));
 const fromServer = async (stored: StoredSeat) =>
-  unwrap(await replayRun(stored.level, stored.seat.seed, stored));
+  unwrap(await replayRun(stored.level, getRunSeed(stored.seat.seed, stored.seat.settings), stored));
 const withExtraHour = ({ entries, endMs }: Solution): Solution => ({ entries, endMs: endMs + 3_600_000 });
 
 /**
@@ -80,12 +82,21 @@ export async function resumeClass(url: string, release: string): Promise<void> {
   }
 }
 
-/** Completes a running lab on a different computer. */
+/** Plays the remaining commands of a running lab on a different computer. */
 export async function finishLab(url: string, { token, remaining }: RunningLab): Promise<void> {
   const client = await DeskClient.open(url, token, { orders: [], have: 0, restarts: 0 }, fromServer);
   client.play(withExtraHour(remaining));
   await pollUntil(() => client.isFullyAcknowledged(), 'the log to sync');
   client.close();
+}
+
+/** Completes a team's running lab, and returns the events that the host received when it rejoined. */
+export async function finishTeamLab(url: string, { tokens, remaining }: RunningTeamLab) {
+  const team: TeamClient[] = [];
+  for (const token of tokens) team.push(await TeamClient.open(url, token));
+  await playAsTeam(team, withExtraHour(remaining));
+  for (const member of team) member.close();
+  return team.find(({ host }) => host !== null)?.visit.update.events;
 }
 
 export async function resumeExam(url: string, release: string): Promise<void> {

@@ -44,7 +44,7 @@ it('every released question is active or retired, and each retired one has an ac
   expect(successors['293-scanner-uploads-scattered']).toBe('293-uploads-must-reach-one-host');
 });
 
-it.each(['265d97c9', '802e4b09'])(
+it.each(['265d97c9', '802e4b09', '2261d448'])(
   'every question of %s keeps its options, key and exhibit',
   async (commit) => {
     const { items } = await readReleasedBank(commit);

@@ -1,8 +1,10 @@
 import { describe, expect, it } from 'vitest';
+import { simVersion } from '#domain';
 import type { SaveFile } from '#session';
 import { loadArchivedEngine } from '../../src/released/load-archive.ts';
+import { play } from '../support/class/solution.ts';
 import { expectSaveToOpen } from './expect-save.ts';
-import { latestVersion, readJsonFixture, releasedVersions } from './fixtures.ts';
+import { latestVersion, listVersionsWith, readJsonFixture, releasedVersions } from './fixtures.ts';
 import {
   finishSolution,
   listSampledLevelIds,
@@ -46,6 +48,30 @@ describe.each(recordedVersions)('the archived engine for rules version %s', (rel
     const save = readJsonFixture<SaveFile>(`${release}/${id}.end.json`);
     const replayed = (await loadArchivedEngine(save.simVersion))?.openSave(save, () => null);
     expect(replayed?.ok && replayed.value.report()).toEqual(save.report);
+  });
+});
+
+describe.each(listVersionsWith('year-finished.json'))('a year from rules version %s', (release) => {
+  const running = readJsonFixture<SaveFile>(`${release}/year-running.json`);
+  const finished = readJsonFixture<SaveFile>(`${release}/year-finished.json`);
+  const rest = { entries: finished.log.slice(running.log.length), endMs: finished.at };
+
+  it('keeps its result, also after a rule change', async () => {
+    await expectSaveToOpen(finished, 'won');
+    expect((await openSaveOrThrow(finished, nextRules)).report()).toEqual(finished.report);
+  });
+
+  it('resumes, and ends exactly as it did in the release unless the rules have changed', async () => {
+    const session = play(await expectSaveToOpen(running), rest);
+    expect(session.report().outcome).toBe('won');
+    if (finished.simVersion === simVersion)
+      expect([session.hash(), session.report()]).toEqual([finished.hash, finished.report]);
+  });
+
+  it('can be completed after a rule change', async () => {
+    const session = play(await openSaveOrThrow(running, nextRules), rest);
+    expect(session.base).toMatchObject({ rules: Number(release) });
+    expect(session.report()).toMatchObject({ outcome: 'won', medal: finished.report?.medal });
   });
 });
 

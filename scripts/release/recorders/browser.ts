@@ -1,10 +1,17 @@
 import { readFileSync } from 'node:fs';
 import type { Page } from 'playwright-core';
 import type { ClassRecord } from '#classroom';
-import { createSession } from '#session';
+import { DAY_MS, QUARTER_MS, YEAR_MS } from '#domain';
+import { createSession, playYear, scriptedOperator } from '#session';
 import { getBuiltInLevel } from '../../../test/levels/support.ts';
 import { play, solutionOf, splitSolution } from '../../../test/support/class/solution.ts';
-import { blockRackScene, importRun, reloadAtRoute } from '../../../test/support/screens/game-page.ts';
+import {
+  blockRackScene,
+  importRun,
+  importText,
+  reloadAtRoute,
+} from '../../../test/support/screens/game-page.ts';
+import { LAW_FIRM, startYear } from '../../../test/support/years.ts';
 import { type Recording, settle, writeJsonFixture } from './recording.ts';
 
 const READ_BROWSER_STORE = `new Promise((resolve) => {
@@ -32,6 +39,11 @@ export class BrowserRecorder {
     await this.importSolution('28-the-red-light', true);
     await this.importSolution('04-first-virtual-server', false);
     await this.submitDesign();
+    await this.importYear(LAW_FIRM, YEAR_MS - DAY_MS);
+    // Only a year that ends in this browser counts toward its progress.
+    await this.click('Skip to the next event');
+    await this.page.getByRole('heading', { name: 'Target met' }).waitFor();
+    await this.importYear('59-design-inherited-cluster', QUARTER_MS / 2);
     await this.createSandboxLab();
     await this.addLabToCourse(course);
     await this.joinClass(room);
@@ -55,6 +67,13 @@ export class BrowserRecorder {
     await this.open('#/');
     const session = createSession({ level, seed: 7 });
     await importRun(this.page, play(session, isFinished ? solution : splitSolution(solution)[0]));
+  }
+
+  private async importYear(challengeId: string, untilMs: number): Promise<void> {
+    const session = playYear(startYear(4, {}, challengeId), scriptedOperator, untilMs);
+    await this.open('#/');
+    await importText(this.page, JSON.stringify(session.save()));
+    await this.button('Skip to the next event').waitFor();
   }
 
   private async submitDesign(): Promise<void> {

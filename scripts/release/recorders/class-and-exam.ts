@@ -41,7 +41,8 @@ export async function recordClass(
   const [synced, unsynced] = splitSolution(first);
   play(offline.desk.session, synced);
   const fault = { type: 'injectFault', fault: 'power', target: { kind: 'node', node: 'NODE1' } } as const;
-  await instructor.sendCommand(id, { id: 'fault', to: [faulted.seat.id], at: null, do: fault });
+  // Only a scheduled fault occurs again after a restart.
+  await instructor.sendCommand(id, { id: 'fault', to: [faulted.seat.id], at: 1000, do: fault });
   await settle();
   faulted.simulateActivity(300_000);
   await settle();

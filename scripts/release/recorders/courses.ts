@@ -2,13 +2,18 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { type Adjustment, type ClassRecord, DAY_MS } from '#classroom';
 import { initI18n, loadTranslations } from '#i18n';
+import { toYearLevelId } from '#session';
 import { readQuestionBank } from '../../../src/courseware/questions/read-question-bank.ts';
 import {
   type CourseFixture,
+  FINISHED_TEAM_LAB,
   RUNNING_CHALLENGE,
   RUNNING_LAB,
   RUNNING_QUIZ,
+  RUNNING_TEAM_LAB,
   type RunningLab,
+  SANDBOX_LAB,
+  YEAR,
 } from '../../../test/released/fixture-types.ts';
 import { diagnosedSolutionOf } from '../../../test/support/cases.ts';
 import { Instructor } from '../../../test/support/class/archive-client.ts';
@@ -21,10 +26,14 @@ import { type Solution, splitSolution } from '../../../test/support/class/soluti
 import { SMALL_CHALLENGE } from '../../../test/support/designs/challenge-runs.ts';
 import { getDesignSolution } from './design-solution.ts';
 import { type Recording, settle, writeJsonFixture } from './recording.ts';
+import { recordTeamLab } from './team-lab.ts';
+import { recordFinishedYear, recordRunningYear } from './years.ts';
 
 const CASE = '06-somebody-elses-cluster';
+const TEAM_LAB = { lab: '63-dead-storage-path', teams: 2, weight: 1 } as const;
 const TOPIC = '70-223.cluster-service';
-const [HOMEWORK, QUIZ, EXAM, SANDBOX_LAB] = [0, 1, 4, 6];
+const [HOMEWORK, QUIZ, EXAM] = [0, 1, 4];
+const POLL = { module: 'quorum', screen: 'quorum-disk', options: ['stays', 'moves', 'stops'] };
 const CLAIM = 'https://purl.imsglobal.org/spec/lti/claim/';
 
 export const CUSTOM_EXAM = {
@@ -47,6 +56,9 @@ export function createCourse({ instructor }: Recording): Promise<CourseClient> {
     { quiz: 'Second quiz', ...quiz },
     { exam: CUSTOM_EXAM.id, weight: 3 },
     SMALL_CHALLENGE,
+    TEAM_LAB,
+    TEAM_LAB,
+    toYearLevelId(SMALL_CHALLENGE),
   ]);
 }
 
@@ -63,7 +75,7 @@ export async function recordCourses(
   const { classes } = await instructor.request<{ classes: ClassRecord[] }>('GET', 'trainer/classes');
   const paths = [
     ...classes.map(({ id }) => `trainer/classes/${id}/gradebook`),
-    ...[`${course.path}/review`, `${course.path}/plan`, 'trainer/classes'],
+    ...[`${course.path}/review`, `${course.path}/plan`, `${course.path}/votes`, 'trainer/classes'],
   ];
   const responses: Record<string, object> = {};
   for (const path of paths) responses[path] = await instructor.request('GET', path);
@@ -75,7 +87,11 @@ export async function recordCourses(
   writeFileSync(join(folder, 'course-archive.zip'), await owner.download(record));
 }
 
-async function recordCoursework({ server: { url }, instructor }: Recording, course: CourseClient) {
+async function recordCoursework(recording: Recording, course: CourseClient) {
+  const {
+    server: { url },
+    instructor,
+  } = recording;
   const ids = (await course.gradebook()).activities.map(({ id }) => id);
   const update = (index: number, change: object) =>
     instructor.request('POST', `${course.path}/activities/${ids[index]}`, change);
@@ -84,11 +100,22 @@ async function recordCoursework({ server: { url }, instructor }: Recording, cour
     await instructor.request('POST', `trainer/seats/${id}/adjustments/${ids[index]}`, adjustment);
   };
   const enter = async (trainee: CourseTrainee, index: number) => (await trainee.enter(ids[index])).token;
-  await instructor.request('POST', `${course.path}/roster`, { names: ['Absent'], lockAdmission: false });
   await update(HOMEWORK, { settings: { weight: 2, attempts: 2, dueAt: Date.now() + 7 * DAY_MS } });
   for (const index of ids.keys()) await update(index, { state: 'open' });
   const anna = await CourseTrainee.join(url, course.record.pin, 'Anna');
   const joerg = await CourseTrainee.join(url, course.record.pin, 'Jörg');
+
+  await recordVote(recording, course, [anna, joerg]);
+  const enterAsTeam = async (index: number) => [await enter(anna, index), await enter(joerg, index)];
+  await recordTeamLab(url, await enterAsTeam(FINISHED_TEAM_LAB), true);
+  const team = await recordTeamLab(url, await enterAsTeam(RUNNING_TEAM_LAB), false);
+  await recordFinishedYear(url, await enter(anna, YEAR));
+  const year = await recordRunningYear(url, await enter(joerg, YEAR));
+  await joerg.play(ids[SANDBOX_LAB], 1, true);
+  const copied = (await joerg.progress()).trainee.cells[SANDBOX_LAB]?.seat;
+  await instructor.request('DELETE', `trainer/seats/${copied}?grade=void&reason=Copied`);
+  // Added only now, so that this trainee is not placed in a team.
+  await instructor.request('POST', `${course.path}/roster`, { names: ['Absent'], lockAdmission: false });
 
   await anna.play(ids[HOMEWORK], 1, false);
   await anna.play(ids[HOMEWORK], 2, true);
@@ -109,7 +136,27 @@ async function recordCoursework({ server: { url }, instructor }: Recording, cour
   await adjust(joerg, QUIZ, { override: 80, reason: 'Oral exam' });
   await adjust(joerg, EXAM, { isExcused: true });
   await update(QUIZ, { state: 'closed' });
-  return { lab, quizToken, challenge };
+  // Designs and years are verified in the background, which takes a while on a busy computer.
+  const isVerified = async () =>
+    (await course.gradebook()).rows.every(({ cells }) => cells.every((cell) => !cell?.isVerifying));
+  while (!(await isVerified())) await settle();
+  const yearResults = (await instructor.desks(ids[YEAR] ?? '')).map(({ row }) => row);
+  return { lab, quizToken, challenge, team, year, yearResults };
+}
+
+/** Each trainee chooses a different option of a prediction. */
+async function recordVote(
+  { server, instructor }: Recording,
+  course: CourseClient,
+  trainees: readonly CourseTrainee[],
+): Promise<void> {
+  const { options, ...prediction } = POLL;
+  await instructor.request('POST', `${course.path}/poll`, POLL);
+  for (const [index, { token }] of trainees.entries())
+    await new InstructorClient(server.url)
+      .setToken(token)
+      .request('POST', 'course/vote', { ...prediction, choice: options[index] });
+  await instructor.request('DELETE', `${course.path}/poll`);
 }
 
 async function recordLtiCourse(url: string, lms: LtiPlatform) {

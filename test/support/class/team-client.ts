@@ -15,7 +15,8 @@ import {
 } from '#classroom';
 import { type Command, type CommandResult, simVersion } from '#domain';
 import { err, ms, ok } from '#kernel';
-import { createSession, replaySegment, type Session } from '#session';
+import { replayRun } from '#released';
+import type { Session } from '#session';
 import { whenApplied } from '../../../src/app/game/when-applied.ts';
 import { DeskClient, type StoredSeat } from './desk-client.ts';
 import { InstructorClient } from './instructor-client.ts';
@@ -84,9 +85,9 @@ export class TeamClient {
       .setToken(token)
       .request<VisitResponse>('POST', 'team/visits', { simVersion });
     const { level, seat, visit, kept } = response;
-    const session = createSession({ level, seed: getRunSeed(seat.seed, seat.settings, response) });
-    if (replaySegment(session, response.entries, response, 0) !== null)
-      throw new Error('The stored log is invalid');
+    const replayed = await replayRun(level, getRunSeed(seat.seed, seat.settings, response), response);
+    if (!replayed.ok) throw new Error('The stored log is invalid');
+    const session = replayed.value;
     const memory = { orders: [], have: 0, restarts: kept.attempt - 1 };
     const host =
       visit.deskToken === null
