@@ -14,7 +14,7 @@ it('a restart archives the run, which can be reopened, exported and deleted', as
   await page.getByRole('button', { name: 'Unplug NODE1 · NIC1', exact: true }).click();
   await page.getByText('15 cables are connected.').waitFor();
   await page.getByRole('button', { name: '☰ Menu' }).click();
-  await page.getByRole('button', { name: 'Restart level' }).click();
+  await page.getByRole('menuitem', { name: 'Restart level' }).click();
   await page.getByRole('dialog').getByRole('button', { name: 'Restart', exact: true }).click();
   await page.getByText('15 cables are connected.').waitFor({ state: 'detached' });
   await page.locator('main h1:focus').waitFor();

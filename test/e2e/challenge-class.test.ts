@@ -109,7 +109,7 @@ it('a trainee who practices after a challenge has closed is not promised its poi
   await page.locator('.course-result', { hasText: '70%' }).waitFor();
   await page.getByRole('button', { name: /: Lab 1/ }).click();
   await page.getByRole('button', { name: 'Menu' }).click();
-  await page.getByRole('link', { name: /debrief/i }).click();
+  await page.getByRole('menuitem', { name: /debrief/i }).click();
   await page.getByText('Design 2 is the best tested design.').waitFor();
   await page.getByText('This lab is closed.').waitFor();
   const text = await page.getByRole('main').textContent();

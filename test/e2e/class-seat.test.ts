@@ -56,7 +56,7 @@ async function openCommandPrompt(page: Page, node: string): Promise<Locator> {
 
 async function openDebrief(page: Page): Promise<void> {
   await button(page, /Menu/).click();
-  await page.getByRole('link', { name: 'Interim debrief' }).click();
+  await page.getByRole('menuitem', { name: 'Interim debrief' }).click();
   await page.locator('.moment-room .room').waitFor();
 }
 

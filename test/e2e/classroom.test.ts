@@ -118,7 +118,7 @@ async function leaveAndRejoin(desk: Page, joinUrl: string, name: string): Promis
   await button(desk, 'Got it').click();
   await button(desk, /Menu/).click();
   expect(await desk.getByRole('navigation', { name: 'Main navigation' }).count()).toBe(0);
-  await desk.getByRole('link', { name: 'Interim debrief' }).click();
+  await desk.getByRole('menuitem', { name: 'Interim debrief' }).click();
   await desk.getByRole('link', { name: 'Continue' }).click();
   await desk.getByText('Progress synced').waitFor();
   await desk.goto(joinUrl.replace(/\d+$/, ''));

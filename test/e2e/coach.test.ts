@@ -123,7 +123,7 @@ it('the coach demonstrates the upgrade of EVS1 and Setup on the second node in l
   const page = await sharedGamePage();
   await importRun(page, session);
   await button(page, '☰ Menu').click();
-  await button(page, 'Turn on coach').click();
+  await page.getByRole('menuitem', { name: 'Turn on coach' }).click();
   const show = button(page.getByRole('region', { name: 'Coach' }), 'Show me');
   const setup = page.getByRole('dialog', { name: 'Exchange Service Pack Setup' });
   await expect
@@ -183,7 +183,7 @@ it('the coach asks guiding questions in a case, and only on request', async () =
   expect(await coach.count()).toBe(0);
 
   await page.getByRole('button', { name: '☰ Menu' }).click();
-  await page.getByRole('button', { name: 'Ask the coach' }).click();
+  await page.getByRole('menuitem', { name: 'Ask the coach' }).click();
   await coach.getByText('Could the cluster survive a failure right now?').waitFor();
   for (let step = 0; step < 3; step++) await page.keyboard.press('Enter');
   await coach.getByText('What differs between the node that works').waitFor();

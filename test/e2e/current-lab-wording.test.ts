@@ -42,8 +42,9 @@ async function checkWording(page: Page, screen: string): Promise<void> {
   }
 }
 
-async function checkDialog(page: Page, screen: string, ...buttons: readonly (string | RegExp)[]) {
-  for (const name of buttons) await page.getByRole('button', { name }).click();
+async function checkDialog(page: Page, screen: string, name: string | RegExp, menuItem?: string) {
+  await page.getByRole('button', { name }).click();
+  if (menuItem !== undefined) await page.getByRole('menuitem', { name: menuItem }).click();
   await page.locator('dialog[open]').waitFor();
   await checkWording(page, screen);
   await page.keyboard.press('Escape');
@@ -84,7 +85,7 @@ it.each(touredIds)('no screen of %s mentions email, Exchange or a console that i
     ? wrappingUpSession(id, SEED)
     : solved.fork(solved.log().at(-1)?.at ?? expect.fail());
   await importRun(page, session);
-  await checkDialog(page, `${id} briefing`, '☰ Menu', /^Briefing/);
+  await checkDialog(page, `${id} briefing`, '☰ Menu', 'Briefing');
   await checkDialog(page, `${id} help`, '☰ Menu', 'Help and shortcuts');
   await checkDialog(page, `${id} technician`, /^Call a technician/);
   if (getLevelActivity(level).hasDiagnosis) await checkDialog(page, `${id} report`, 'Close incident…');

@@ -92,8 +92,8 @@ it('an exam resumes after a tab crash during a lab, and tampering with its evide
   await page.getByRole('button', { name: 'Resume lab' }).click();
   expect(await readClock(page)).toBeGreaterThan(began);
   await page.getByRole('button', { name: '☰ Menu' }).click();
-  await page.getByRole('button', { name: 'Help and shortcuts' }).waitFor();
-  expect(await page.getByRole('button', { name: 'Handbook' }).count()).toBe(0);
+  await page.getByRole('menuitem', { name: 'Help and shortcuts' }).waitFor();
+  expect(await page.getByRole('menuitem', { name: 'Handbook' }).count()).toBe(0);
   await page.keyboard.press('Escape');
   await page.getByRole('button', { name: 'Finish lab' }).click();
   await page.getByRole('dialog').getByRole('button', { name: 'Finish lab' }).click();

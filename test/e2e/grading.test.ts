@@ -158,8 +158,8 @@ it('a graded case warns before it costs points, and the instructor adjusts and e
   await anna.getByText('You have seen an answer').waitFor();
   await anna.getByText('and none for the diagnosis').waitFor();
   await tabAndPress(button(anna, /Menu/));
-  expect(await anna.locator('.app-menu-list').textContent()).not.toMatch(/Interim debrief|Export run/);
-  await tabAndPress(button(anna, 'Restart level'));
+  expect(await anna.getByRole('menu').textContent()).not.toMatch(/Interim debrief|Export run/);
+  await tabAndPress(anna.getByRole('menuitem', { name: 'Restart level' }));
   await dialog.getByText('You will have 1 graded attempt left.').waitFor();
   await course.setRule('latest');
   await dialog.getByText('Your latest attempt counts').waitFor();

@@ -31,6 +31,6 @@ it('keeps the panels in step with reloads and undo, and the cluster view uncover
   expect(await isInView(page.getByRole('button', { name: /^Node NODE1/ }))).toBe(true);
   expect(await page.getByRole('grid').isVisible()).toBe(true);
   await page.getByRole('button', { name: '☰ Menu' }).press('Enter');
-  await page.getByRole('button', { name: 'Hide unused panels' }).press('Enter');
+  await page.getByRole('menuitem', { name: 'Hide unused panels' }).press('Enter');
   await page.getByRole('figure').waitFor();
 });

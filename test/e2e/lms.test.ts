@@ -141,7 +141,7 @@ it('a plan package applies its lab options and limits the graded runs', async ()
     await expect.poll(readSeed).toBeDefined();
     seeds.push(readSeed());
     await game.getByRole('button', { name: 'Menu' }).click();
-    await game.getByRole('button', { name: 'Restart level' }).click();
+    await game.getByRole('menuitem', { name: 'Restart level' }).click();
     await game.getByRole('dialog').getByRole('button', { name: 'Restart' }).click();
   }
   await game.getByText('You have used all attempts for this lab').waitFor();

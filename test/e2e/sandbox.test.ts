@@ -130,7 +130,7 @@ describe('the sandbox', () => {
     await reloadAtRoute(page, inject('baseUrl'), DESIGN);
     await repairButton(page).waitFor();
     await button(page, '☰ Menu').click();
-    await button(page, /^Restart$/).click();
+    await page.getByRole('menuitem', { name: 'Restart' }).click();
     await page
       .getByRole('dialog', { name: 'Restart the sandbox?' })
       .getByRole('button', { name: 'Restart' })

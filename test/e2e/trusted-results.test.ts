@@ -84,7 +84,7 @@ it('the instructor sees an abandoned attempt and its fault', async () => {
   });
   await instructor.getByRole('cell', { name: 'outage' }).waitFor();
   await press(anna, /Menu/);
-  await press(anna, 'Restart level');
+  await anna.getByRole('menuitem', { name: 'Restart level' }).press('Enter');
   await confirm(anna, 'Restart');
   await press(instructor, '2 attempts by Anna');
   await instructor.getByText(/Attempt 1: restarted or undone.*Injected faults:\s1/).waitFor();

@@ -30,7 +30,8 @@ export function Announcer() {
     };
   }, [t]);
   return (
-    <div className="u-hidden" role="status" aria-live="polite">
+    // An open menu makes the rest of the page inert, except for the top layer.
+    <div className="u-hidden" role="status" aria-live="polite" data-react-aria-top-layer="true">
       {spoken}
     </div>
   );

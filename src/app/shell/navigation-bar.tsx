@@ -2,7 +2,7 @@ import { useTranslation } from 'react-i18next';
 import { hasNavigationBar, listNavigationLinks } from '../platform/routes/navigation.ts';
 import { canOpenRoute, readLmsPackage } from '../platform/routes/page-host.ts';
 import { hrefOf, type Route } from '../platform/routes/route.ts';
-import { OfflineStatusItem } from '../platform/updates/offline-status.tsx';
+import { OfflineStatus } from '../platform/updates/offline-status.tsx';
 import { useIsNavigationHidden } from './hidden-navigation.ts';
 import './navigation-bar.css';
 
@@ -32,7 +32,7 @@ export function NavigationBar({ route }: { readonly route: Route }) {
             </a>
           </li>
         ))}
-        <OfflineStatusItem />
+        <OfflineStatus as="li" />
       </ul>
     </nav>
   );

@@ -31,7 +31,7 @@ export async function openCoursePage(page: Page, name: 'Teach' | 'People' | 'Gra
 /** Opens the More menu whose subject begins with this text, and returns one of its commands. */
 export async function findInMenu(page: Page, subject: string, command: string): Promise<Locator> {
   await tabAndPress(page.getByRole('button', { name: `More: ${subject}` }));
-  return page.locator('.app-menu-list').getByText(command, { exact: true });
+  return page.getByRole('menuitem', { name: command, exact: true });
 }
 
 export const readDisplayedPin = async (page: Page): Promise<string> =>
@@ -50,16 +50,20 @@ export async function joinClass(
   return page;
 }
 
-/** Moves the focus to a control with Tab and presses a key, which proves that a keyboard user can reach it. */
+/**
+ * Moves the focus to a control with Tab, or with the Down Arrow key in a menu, and presses a key. This proves
+ * that a keyboard user can reach the control.
+ */
 export async function tabAndPress(control: Locator, key = 'Enter'): Promise<void> {
   const { keyboard } = control.page();
   const element = await control.elementHandle();
   // A disabled button can have the focus, but ignores the key.
   await element?.waitForElementState('enabled');
+  const nextKey = (await element?.getAttribute('role')) === 'menuitem' ? 'ArrowDown' : 'Tab';
   for (let presses = 0; presses < MAX_TAB_PRESSES; presses++) {
     if (await element?.evaluate((node) => node === node.ownerDocument.activeElement))
       return keyboard.press(key);
-    await keyboard.press('Tab');
+    await keyboard.press(nextKey);
   }
   throw new Error(`The keyboard does not reach ${control}`);
 }

@@ -53,7 +53,7 @@ export async function blockRackScene(page: Page): Promise<void> {
 export async function exportRun(page: Page): Promise<SaveFile> {
   await page.getByRole('button', { name: '☰ Menu' }).click();
   const download = page.waitForEvent('download');
-  await page.getByRole('button', { name: 'Export run' }).click();
+  await page.getByRole('menuitem', { name: 'Export run' }).click();
   return JSON.parse(readFileSync(await (await download).path(), 'utf8')) as SaveFile;
 }
 

@@ -22,7 +22,7 @@ export function CaseCoach({ game, onClose }: { readonly game: Game; readonly onC
   );
   const close = () => {
     onClose();
-    document.querySelector<HTMLElement>('.game-menu > button')?.focus();
+    document.querySelector<HTMLElement>('.game-menu')?.focus();
   };
   return (
     <Message

@@ -12,7 +12,7 @@ export interface MessageSubject {
 }
 
 /** The coach's highlights stay on the page while another message is shown. */
-const TARGETS = '.coach-mark, .c-popover, [role=menu], .app-menu-list';
+const TARGETS = '.coach-mark, .c-popover, [role=menu]';
 const CONTAINERS = 'dialog, .c-dialog, .c-window, .c-popover, .wiring-panel, .room-tools, .top';
 const IN_USE = '[data-landmark=cart], dialog:modal, :is(a, button, input, select):focus:not(.message *)';
 const CONTROLS = `.top, .goal, .banners, .wrap-up, .tabs, .inspector, .stage-bar, .sound-captions, .c-taskbar, .c-dialog,

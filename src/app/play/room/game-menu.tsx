@@ -7,7 +7,7 @@ import { useSessionValue } from '../../game/use-frame.ts';
 import { canOpenRoute } from '../../platform/routes/page-host.ts';
 import { hrefOf } from '../../platform/routes/route.ts';
 import { useServices, useSettings } from '../../platform/services.ts';
-import { OfflineStatusItem } from '../../platform/updates/offline-status.tsx';
+import { OfflineStatus } from '../../platform/updates/offline-status.tsx';
 import { type MenuAction, MenuButton } from '../../shell/controls/menu.tsx';
 import { useCoachToggle } from './coach-switch.tsx';
 import { hasGradualPanels } from './gradual/visible-panels.ts';
@@ -58,7 +58,7 @@ export function GameMenu({ game, onHelp, onBriefing, onRestart }: GameMenuProps)
       className="game-menu"
       aria-label={`☰ ${t('room:play.menu')}`}
       actions={actions.filter((action) => action !== false)}
-      footer={<OfflineStatusItem />}
+      footer={<OfflineStatus as="div" />}
     >
       ☰ <span className="top-word">{t('room:play.menu')}</span>
     </MenuButton>

@@ -1,4 +1,4 @@
-import { type ChangeEvent, useRef } from 'react';
+import { FileTrigger } from 'react-aria-components';
 import { ActionButton, type ActionButtonProps } from './button.tsx';
 
 interface FileButtonProps extends Omit<ActionButtonProps, 'onSelect' | 'onPress'> {
@@ -7,25 +7,18 @@ interface FileButtonProps extends Omit<ActionButtonProps, 'onSelect' | 'onPress'
   readonly onSelect: (files: readonly [File, ...File[]]) => void;
 }
 
-/** Opens the browser's file picker. React Aria's `FileTrigger` would add 4 kB to the title page. */
+/** Opens the browser's file picker. */
 export function FileButton({ accept, onSelect, ...props }: FileButtonProps) {
-  const input = useRef<HTMLInputElement>(null);
-  const select = ({ target }: ChangeEvent<HTMLInputElement>) => {
-    const [first, ...others] = target.files ?? [];
-    // Allow the same file to be selected again.
-    target.value = '';
+  const select = (files: FileList | null) => {
+    const [first, ...others] = files ?? [];
     if (first !== undefined) onSelect([first, ...others]);
   };
   return (
-    <>
-      <ActionButton {...props} onPress={() => input.current?.click()} />
-      <input
-        ref={input}
-        type="file"
-        hidden
-        {...(accept === 'folder' ? { webkitdirectory: '' } : { accept: accept.join() })}
-        onChange={select}
-      />
-    </>
+    <FileTrigger
+      {...(accept === 'folder' ? { acceptDirectory: true } : { acceptedFileTypes: accept })}
+      onSelect={select}
+    >
+      <ActionButton {...props} />
+    </FileTrigger>
   );
 }

@@ -28,16 +28,18 @@ const start = pageTour(
     await page.getByRole('button', { name: 'Names and addresses' }).click();
     await page.getByRole('button', { name: 'Menu' }).click();
     await check('room, menu, hint, names and addresses');
-    await page.getByRole('button', { name: 'Briefing' }).click();
+    await page.getByRole('menuitem', { name: 'Briefing' }).click();
     await page.getByText('The simulation is paused until you close the briefing.').waitFor();
     await check('briefing in the room');
     await page.getByRole('button', { name: 'Close', exact: true }).click();
     await page.getByRole('button', { name: 'Menu' }).click();
-    await page.getByRole('button', { name: 'Help and shortcuts' }).click();
+    await page.getByRole('menuitem', { name: 'Help and shortcuts' }).click();
     await check('help');
     await page.getByRole('button', { name: 'Close', exact: true }).click();
+    // A dialog that was opened from the menu returns the focus to the menu's button.
+    await page.locator('.game-menu:focus').waitFor();
     await page.getByRole('button', { name: 'Menu' }).click();
-    await page.getByRole('button', { name: 'Restart level' }).click();
+    await page.getByRole('menuitem', { name: 'Restart level' }).click();
     await check('restart');
     await page.getByRole('button', { name: 'Cancel' }).click();
     await page.getByRole('button', { name: 'NODE1 screen' }).click();
