@@ -84,6 +84,7 @@ export const FOLDERS = {
       '@xstate/react',
       'xstate',
       'i18next',
+      'dequal',
       'idb',
       'papaparse',
       'read-excel-file',
