@@ -64,7 +64,13 @@ export type { EvaluationProgress } from './challenge/evaluate-design.ts';
 export type { ReferenceDesign } from './challenge/reference-designs.ts';
 export type { DesignMedalLimit } from './challenge/score-design.ts';
 export { addressOf } from './cluster-plan/cluster-plan.ts';
+export {
+  type CounterfactualProgress,
+  computeCounterfactuals,
+  computeCounterfactualsStepwise,
+} from './counterfactual/compute-counterfactuals.ts';
 export type { MailLossCause } from './counterfactual/counterfactual-types.ts';
+export { findMistakesStepwise } from './counterfactual/find-mistakes.ts';
 export type { TrialOutage } from './failure-test/run-trial.ts';
 export { isReplayableFromStart } from './recorded-run.ts';
 export type { RejectedStep } from './script-runner.ts';

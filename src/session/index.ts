@@ -57,11 +57,6 @@ export {
 } from './compare-approaches.ts';
 export { analyzeRunStepwise, type RunAnalysis } from './counterfactual/analyze-run.ts';
 export { findClosestMistake } from './counterfactual/closest-mistake.ts';
-export {
-  type CounterfactualProgress,
-  computeCounterfactuals,
-  computeCounterfactualsStepwise,
-} from './counterfactual/compute-counterfactuals.ts';
 export type {
   AllFixesCounterfactual,
   CounterfactualList,
@@ -75,11 +70,7 @@ export {
   listMailLossCauses,
   listRequiredDismounts,
 } from './counterfactual/database-actions.ts';
-export {
-  explainsExcessDowntime,
-  findMistakes,
-  findMistakesStepwise,
-} from './counterfactual/find-mistakes.ts';
+export { explainsExcessDowntime, findMistakes } from './counterfactual/find-mistakes.ts';
 export { forkWithFixes } from './counterfactual/fork-with-fixes.ts';
 export { findNeedlessChanges } from './counterfactual/needless-changes.ts';
 export { findLateRepair, listExposedCauses } from './counterfactual/outage-reasons.ts';
