@@ -16,9 +16,9 @@ export interface Frame {
 export type SubmitResult = CommandResult & {
   /**
    * Present if another browser executes the command, as in a team. The result is then a forecast, and this
-   * promise resolves to the actual result.
+   * function registers a listener for the actual result.
    */
-  readonly applied?: Promise<CommandResult>;
+  readonly onApplied?: (listener: (result: CommandResult) => void) => void;
 };
 
 /** A run in progress. Views, scripts and replays access the engine only through this interface. */

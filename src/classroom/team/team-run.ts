@@ -59,7 +59,7 @@ export class TeamRun {
     const applied = new Promise<CommandResult>((done) => {
       resolve = done;
     });
-    const result = { ...forecast, applied };
+    const result: SubmitResult = { ...forecast, onApplied: (listener) => void applied.then(listener) };
     this.pending.set(key, { result, resolve });
     void this.send({ kind: 'command', command }).then((isStored) => isStored || this.settle(key, rejection));
     return result;
