@@ -77,8 +77,8 @@ export function checkCourseResults(upgrade: Upgrade): void {
 /** Completes the running activities of the recorded courses. */
 export function checkUnfinishedCoursework(upgrade: Upgrade): void {
   const { course, lab, quizToken, challenge, team, year, launches, ltiLab } = readCourses(upgrade);
-  const read = (path: string) => upgrade.server.instructor.request<Gradebook>('GET', `trainer/${path}`);
-  const readGradebook = () => read(`classes/${course.id}/gradebook`);
+  const readGradebook = () =>
+    upgrade.server.instructor.request<Gradebook>('GET', `trainer/classes/${course.id}/gradebook`);
   const pollGrade = (name: string, activity: number) =>
     expect.poll(async () => {
       const { rows } = await readGradebook();
@@ -137,17 +137,23 @@ export function checkUnfinishedCoursework(upgrade: Upgrade): void {
     }
   });
 
-  if (course.settings.course?.gradingVersion !== 2)
-    it('previews the new grading rules without changing anything, and then switches to them', async () => {
-      const before = await readGradebook();
-      const preview = await read(`courses/${course.id}/grading/preview`);
-      // Anna's case has no diagnosis, and the missing grades in open activities no longer count.
-      expect([before, preview].map(({ rows }) => rows.map(({ total }) => total))).toEqual([
-        [0, 79.3, 32.9],
-        [0, 91.6, 41.2],
-      ]);
-      expect(await readGradebook()).toEqual(before);
-      await upgrade.server.instructor.request('POST', `trainer/courses/${course.id}/grading`, { version: 2 });
-      expect(await readGradebook()).toMatchObject({ activities: preview.activities, rows: preview.rows });
-    });
+  if (course.settings.course?.gradingVersion !== 2) checkGradingSwitch(upgrade, course);
+}
+
+function checkGradingSwitch(upgrade: Upgrade, course: ClassRecord): void {
+  const read = (path: string) => upgrade.server.instructor.request<Gradebook>('GET', `trainer/${path}`);
+  const readGradebook = () => read(`classes/${course.id}/gradebook`);
+
+  it('previews the new grading rules without changing anything, and then switches to them', async () => {
+    const before = await readGradebook();
+    const preview = await read(`courses/${course.id}/grading/preview`);
+    // Anna's case has no diagnosis, and the missing grades in open activities no longer count.
+    expect([before, preview].map(({ rows }) => rows.map(({ total }) => total))).toEqual([
+      [0, 79.3, 32.9],
+      [0, 91.6, 41.2],
+    ]);
+    expect(await readGradebook()).toEqual(before);
+    await upgrade.server.instructor.request('POST', `trainer/courses/${course.id}/grading`, { version: 2 });
+    expect(await readGradebook()).toMatchObject({ activities: preview.activities, rows: preview.rows });
+  });
 }
