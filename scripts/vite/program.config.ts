@@ -29,9 +29,6 @@ export default defineConfig({
       output: {
         entryFileNames: 'cli/[name].js',
         chunkFileNames: 'cli/[name].js',
-        comments: { jsdoc: false, annotation: false },
-        // Function names and line breaks are kept, so that a stack trace in a server's log stays readable.
-        minify: { compress: true, mangle: { keepNames: true }, codegen: { removeWhitespace: false } },
       },
     },
   },

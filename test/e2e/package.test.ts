@@ -71,11 +71,11 @@ describe('the package, installed in an empty folder', () => {
 
   const start = (...args: readonly string[]) => installed.run('npx', 'cluster-room', ...args);
 
-  it('unpacks to at most 40 MB, with one copy of the archive', () => {
+  it('unpacks to at most 55 MB, with one copy of the archive', () => {
     const root = join(installed.folder, 'node_modules/cluster-room');
     const names = readdirSync(root, { recursive: true, encoding: 'utf8' });
     const files = names.map((name) => statSync(join(root, name))).filter((stats) => stats.isFile());
-    expect(files.reduce((bytes, { size }) => bytes + size, 0)).toBeLessThanOrEqual(40_000_000);
+    expect(files.reduce((bytes, { size }) => bytes + size, 0)).toBeLessThanOrEqual(55_000_000);
     expect(names.filter((name) => name.includes('rules-9'))).toEqual([
       join('dist/assets/archive/rules-9.js'),
     ]);

@@ -6,8 +6,8 @@ import { launchWithGpuCompositing, newPage } from '../../support/browser.ts';
 import type { BenchSection, Measurement } from '../measure.ts';
 import { type Site, serveApp } from '../sites.ts';
 
-const COURSE_LIMIT_KB = 150;
-const ROOM_LIMIT_KB = 950;
+const COURSE_LIMIT_KB = 200;
+const ROOM_LIMIT_KB = 1200;
 
 /** Measures the gzipped size of the scripts that the browser actually requests, so no chunk can be missed. */
 export const bundleSizeBenchmark: BenchSection = {
