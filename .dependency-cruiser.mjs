@@ -347,8 +347,8 @@ const generalRules = [
   ),
   error(
     'no-orphans',
-    'This module is unused. Import it or delete it. lazy-import is exempt because the build injects it.',
-    { path: '^src/', orphan: true, pathNot: ['\\.d\\.ts$', '^src/app/lazy-import\\.ts$'] },
+    'This module is unused. Import it or delete it.',
+    { path: '^src/', orphan: true, pathNot: '\\.d\\.ts$' },
     {},
   ),
   error(

@@ -5,14 +5,12 @@ import { createContentCompiler } from './scripts/content/compile-content.ts';
 import { archivePlugin } from './scripts/vite/archive-plugin.ts';
 import { buildPartsPlugin } from './scripts/vite/build-parts-plugin.ts';
 import { contentPlugin } from './scripts/vite/content-plugin.ts';
-import { lazyImportsPlugin } from './scripts/vite/lazy-imports.ts';
 import { licenseNotices } from './scripts/vite/license-notices.ts';
 import { offlinePlugin } from './scripts/vite/offline-plugin.ts';
 import { phaserAlias } from './scripts/vite/phaser-alias.ts';
 import { preloadRoomPlugin } from './scripts/vite/preload-room-plugin.ts';
 import { strictCspPlugin } from './scripts/vite/strict-csp-plugin.ts';
-import { stripDescriptionsPlugin } from './scripts/vite/strip-descriptions-plugin.ts';
-import { translationsPlugin } from './scripts/vite/translations-plugin.ts';
+import { STARTUP_NAMESPACES } from './src/i18n/startup-namespaces.ts';
 
 const root = fileURLToPath(new URL('.', import.meta.url));
 const PLAY_SCREEN = 'src/app/play/room/play-screen.tsx';
@@ -22,6 +20,13 @@ const withDependencies = (name: string, module: string) => ({
   name,
   test: (id: string) => normalizePath(id) === normalizePath(root + module),
 });
+
+/** Names the two chunks of each language, such as `de-startup` and `de-texts`. */
+function nameTranslationChunk(id: string): string | null {
+  const [, language, namespace = ''] = /\/locales\/(\w+)\/([\w-]+)\.json$/.exec(normalizePath(id)) ?? [];
+  if (language === undefined) return null;
+  return `${language}-${STARTUP_NAMESPACES.includes(namespace) ? 'startup' : 'texts'}`;
+}
 
 /** `scripts/build.ts` passes its own compiler, so that it can report progress. */
 export function createGameConfig(compile = createContentCompiler()): UserConfig {
@@ -33,11 +38,8 @@ export function createGameConfig(compile = createContentCompiler()): UserConfig 
     base: './',
     plugins: [
       strictCspPlugin(),
-      stripDescriptionsPlugin(),
       react(),
-      lazyImportsPlugin(),
       contentPlugin(compile),
-      translationsPlugin(),
       archivePlugin(),
       licenses.emit,
       preloadRoomPlugin([root + PLAY_SCREEN, `${root}src/rack/scene/create-rack-scene.ts`]),
@@ -50,7 +52,7 @@ export function createGameConfig(compile = createContentCompiler()): UserConfig 
         { find: /^.*\/zipToArrayBuffer\.js$/, replacement: `${root}scripts/vite/zip-without-worker.ts` },
       ],
     },
-    worker: { plugins: () => [stripDescriptionsPlugin(), licenses.collect()] },
+    worker: { plugins: () => [licenses.collect()] },
     server: { host: '127.0.0.1' },
     // Use the strictest supported policy, so that browser tests catch any violation.
     preview: {
@@ -62,6 +64,8 @@ export function createGameConfig(compile = createContentCompiler()): UserConfig 
       target: 'es2023',
       // Do not inline small files as `data:` URLs, which the Content Security Policy allows only for images.
       assetsInlineLimit: 0,
+      // Vite never requests a style sheet again after a failed download, which would leave a screen unstyled.
+      cssCodeSplit: false,
       // `npm run bench size` enforces size limits on each screen's total download instead of on individual
       // chunks.
       chunkSizeWarningLimit: Number.POSITIVE_INFINITY,
@@ -74,6 +78,7 @@ export function createGameConfig(compile = createContentCompiler()): UserConfig 
           // Without groups, each module that two screens share becomes a separate request.
           codeSplitting: {
             groups: [
+              { name: nameTranslationChunk, test: /\.json$/ },
               // `main.tsx` stays separate, because a SCORM package must run `join-lms` before it.
               withDependencies('shell', 'src/app/start-app.tsx'),
               withDependencies('room', PLAY_SCREEN),

@@ -1,7 +1,6 @@
 import { configDefaults, defineConfig } from 'vitest/config';
 import { contentPlugin } from './scripts/vite/content-plugin.ts';
 import { fastExportsPlugin } from './scripts/vite/fast-exports-plugin.ts';
-import { translationsPlugin } from './scripts/vite/translations-plugin.ts';
 import { ClosingLineReporter } from './test/support/closing-line-reporter.ts';
 import { LongestFirstSequencer } from './test/support/longest-first.ts';
 import { SummaryReporter } from './test/support/summary-reporter.ts';
@@ -124,7 +123,7 @@ const SOAK = ALL_TIERS.map((project) => ({
 }));
 
 export default defineConfig(({ mode }) => ({
-  plugins: [fastExportsPlugin(), contentPlugin(), translationsPlugin()],
+  plugins: [fastExportsPlugin(), contentPlugin()],
   test: {
     reporters: ['default', new SummaryReporter(), new ClosingLineReporter()],
     sequence: { sequencer: LongestFirstSequencer },

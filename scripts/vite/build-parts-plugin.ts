@@ -43,7 +43,6 @@ function findOwner(id: string): Owner | undefined {
   if (source === 'learning-path') return `module/${key}`;
   // A custom level can use the presets. The files of the built-in levels are only the editor's templates.
   if (source === 'level-files') return key === 'presets' ? 'custom-levels' : 'none';
-  if (source === 'texts' && key.endsWith('-editor')) return 'custom-levels';
   return LAZY_PATHS.find(([path]) => normalizePath(id).startsWith(APP + path))?.[1];
 }
 

@@ -4,8 +4,9 @@ import type { Plugin } from 'vite';
 type Patch = readonly [found: string, instead: string];
 
 /**
- * Patches for packages that violate `Content-Security-Policy: default-src 'self'` by injecting style elements
- * or testing for `eval` support. Constructed style sheets are allowed. Keys are file path suffixes.
+ * React Aria injects two style elements, which violate `Content-Security-Policy: default-src 'self'`. Its only
+ * supported remedy is a nonce, which a static host or an LMS cannot generate. Constructed style sheets are
+ * allowed. Keys are file path suffixes.
  */
 const PATCHES: Readonly<Record<string, readonly Patch[]>> = {
   // The CSS rule that this code would inject is in `src/ui/theme/base.css`.
@@ -21,7 +22,6 @@ const PATCHES: Readonly<Record<string, readonly Patch[]>> = {
       'document.adoptedStyleSheets = document.adoptedStyleSheets.filter((each) => each !== style);',
     ],
   ],
-  'zod/v4/core/util.js': [['if (globalConfig.jitless) {', 'if (true) {']],
 };
 
 /** Makes the build work under a strict Content Security Policy. Fails if a patch no longer applies. */
@@ -32,7 +32,7 @@ export function strictCspPlugin(): Plugin {
     apply: 'build',
     enforce: 'pre',
     transform: {
-      filter: { id: /(?:usePress|usePreventScroll)\.mjs$|zod\/v4\/core\/util\.js$/ },
+      filter: { id: /(?:usePress|usePreventScroll)\.mjs$/ },
       handler: (code, id) => {
         const name = Object.keys(PATCHES).find((end) => id.replaceAll('\\', '/').endsWith(end));
         if (name === undefined) return null;

@@ -42,76 +42,47 @@ const BriefingScreen = lazyWithTexts(
 const PlayScreen = lazyWithTexts(async () => (await import('./play/room/play-screen.tsx')).PlayScreen);
 const DebriefScreen = lazyWithTexts(
   async () => (await import('./play/debrief/debrief-screen.tsx')).DebriefScreen,
-  'timeline',
 );
 
 const PracticeScreen = lazyWithTexts(
   async () => (await import('./study/practice/practice-screen.tsx')).PracticeScreen,
-  'practice',
 );
-const LearnScreen = lazyWithTexts(
-  async () => (await import('./study/learn/learn-screen.tsx')).LearnScreen,
-  'practice',
-);
-const ExamsScreen = lazyWithTexts(
-  async () => (await import('./study/exam/exams-screen.tsx')).ExamsScreen,
-  'practice',
-);
+const LearnScreen = lazyWithTexts(async () => (await import('./study/learn/learn-screen.tsx')).LearnScreen);
+const ExamsScreen = lazyWithTexts(async () => (await import('./study/exam/exams-screen.tsx')).ExamsScreen);
 const SkillsScreen = lazyWithTexts(
   async () => (await import('./home/skills/skills-screen.tsx')).SkillsScreen,
-  'practice',
 );
 const ShortCourseScreen = lazyWithTexts(
   async () => (await import('./home/short-course/short-course-screen.tsx')).ShortCourseScreen,
-  'practice',
 );
 const HandbookScreen = lazyWithTexts(
   async () => (await import('./handbook/handbook-screen.tsx')).HandbookScreen,
-  'handbook',
-  'consoles',
 );
 const TemplateListScreen = lazyWithTexts(
   async () => (await import('./sandbox/template-list-screen.tsx')).TemplateListScreen,
-  'sandbox',
 );
-const SandboxScreen = lazyWithTexts(
-  async () => (await import('./sandbox/sandbox-screen.tsx')).SandboxScreen,
-  'sandbox',
-);
+const SandboxScreen = lazyWithTexts(async () => (await import('./sandbox/sandbox-screen.tsx')).SandboxScreen);
 const ThenAndNowScreen = lazyWithTexts(
   async () => (await import('./sandbox/then-and-now/then-and-now-screen.tsx')).ThenAndNowScreen,
-  'comparison',
 );
-const YearScreen = lazyWithTexts(async () => (await import('./year/year-screen.tsx')).YearScreen, 'year');
+const YearScreen = lazyWithTexts(async () => (await import('./year/year-screen.tsx')).YearScreen);
 const ExerciseScreen = lazyWithTexts(
   async () => (await import('./study/exercises/exercise-screen.tsx')).ExerciseScreen,
-  'practice',
 );
 const ClassScreen = lazyWithTexts(
   async () => (await import('./classroom/trainee/class-screen.tsx')).TraineeClassScreen,
-  'class',
 );
 const InstructorScreen = lazyWithTexts(
   async () => (await import('./classroom/instructor/instructor-screen.tsx')).InstructorScreen,
-  'class',
-  'sandbox',
 );
 const CertificateScreen = lazyWithTexts(
   async () => (await import('./classroom/trainee/certificate-screen.tsx')).VerifyCertificateScreen,
-  'class',
 );
 const ExamLockPage = lazyWithTexts(
   async () => (await import('./classroom/hosted-exam/exam-lock-page.tsx')).ExamLockPage,
-  'class',
 );
-const PackageScreen = lazyWithTexts(
-  async () => (await import('./lms/package-screen.tsx')).PackageScreen,
-  'class',
-);
-const EditorScreen = lazyWithTexts(
-  async () => (await import('./editor/editor-screen.tsx')).EditorScreen,
-  'editor',
-);
+const PackageScreen = lazyWithTexts(async () => (await import('./lms/package-screen.tsx')).PackageScreen);
+const EditorScreen = lazyWithTexts(async () => (await import('./editor/editor-screen.tsx')).EditorScreen);
 
 /** Loads the play screen and its translations before the first render. */
 export const preloadPlayScreen = (): Promise<void> => PlayScreen.preload();

@@ -1,3 +1,4 @@
+import './platform/configure-zod.ts';
 import { StrictMode } from 'react';
 import { flushSync } from 'react-dom';
 import { createRoot } from 'react-dom/client';

@@ -1,4 +1,3 @@
-import { loadTranslations } from '#i18n';
 import type { ConsoleId } from '#levels';
 import { type IconName, type LazyView, lazyView } from '#ui';
 import type { ConsoleProps } from './shared/console-props.ts';
@@ -79,13 +78,7 @@ export const consoleRegistry: Readonly<Record<ConsoleId, ConsoleEntry>> = {
     folder: 'accessories',
     width: 800,
     height: 460,
-    load: lazyView(async () => {
-      const [module] = await Promise.all([
-        import('./powershell/powershell.tsx'),
-        loadTranslations('powershell'),
-      ]);
-      return module.PowerShell;
-    }),
+    load: lazyView(async () => (await import('./powershell/powershell.tsx')).PowerShell),
   },
   'network-connections': {
     icon: 'network',

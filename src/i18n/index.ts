@@ -26,5 +26,4 @@ export {
   selectTranslation,
 } from './languages.ts';
 export type { LeafPath, Namespace, Resources } from './resources.ts';
-export type { TranslationChunkName } from './text-parts.ts';
 export { type Translate, translate } from './translate.ts';

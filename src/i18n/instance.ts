@@ -1,9 +1,9 @@
 import i18next, { type i18n as I18n, type TFunction } from 'i18next';
 import { getLanguageById, type Language, type LanguageId } from './languages.ts';
-import { loadTranslationChunk } from './load-language.ts';
+import { loadNamespace, namespaces } from './load-language.ts';
 import type { Namespace, Resources } from './resources.ts';
+import { STARTUP_NAMESPACES } from './startup-namespaces.ts';
 import { withTextCache } from './text-cache.ts';
-import { requiredChunks, type TranslationChunkName } from './text-parts.ts';
 
 declare module 'i18next' {
   interface CustomTypeOptions {
@@ -16,11 +16,11 @@ declare module 'i18next' {
 /** The shared i18next instance. The app passes it to react-i18next's `setI18n` before the first render. */
 export const i18n: I18n = i18next;
 
-const loadedParts = new Set<TranslationChunkName>();
-/** The chunks that i18next has received, as `language:chunk`. */
-const addedChunks = new Set<string>();
+/** The namespaces that a language change loads. */
+let requiredNamespaces = STARTUP_NAMESPACES;
 let current: LanguageId = 'en';
-let latestRequest = 0;
+/** The language that becomes current when its translations have loaded. */
+let requested: LanguageId = 'en';
 let bundleCount = 0;
 
 /** Loads text that does not come from the locale files. */
@@ -46,31 +46,25 @@ export async function initI18n(language: LanguageId, contentLoader?: ContentLoad
     keySeparator: '.',
     interpolation: { escapeValue: false },
   });
-  addedChunks.clear();
-  loadedParts.add('shell');
   await setLanguage(language);
 }
 
-/**
- * Loads translation chunks for the current language. They are also loaded after any later language change.
- * Each chunk brings the chunks that it requires.
- */
-export async function loadTranslations(...parts: readonly TranslationChunkName[]): Promise<void> {
-  for (const part of parts.flatMap((one) => [...(requiredChunks[one] ?? []), one])) loadedParts.add(part);
-  await fetchParts(current);
+/** Loads the translations that the title page does not need. Any later language change loads them too. */
+export async function loadTranslations(): Promise<void> {
+  requiredNamespaces = namespaces;
+  await Promise.all([current, requested].map(addRequiredNamespaces));
 }
 
-/** Starts downloading a chunk before the language is set. `loadTranslations` reports any error. */
-export function prefetchTranslations(language: LanguageId, part: TranslationChunkName): void {
-  loadTranslationChunk(language, part).catch(() => {});
+/** Starts downloading the translations before the language is set. `loadTranslations` reports any error. */
+export function prefetchTranslations(language: LanguageId): void {
+  for (const namespace of namespaces) loadNamespace(language, namespace).catch(() => {});
 }
 
 /** Loads a language's translations and switches to it. If calls overlap, the last one wins. */
 export async function setLanguage(language: LanguageId): Promise<void> {
-  latestRequest += 1;
-  const request = latestRequest;
-  await Promise.all([fetchParts(language), loadContent?.(language)]);
-  if (request !== latestRequest) return;
+  requested = language;
+  await Promise.all([addRequiredNamespaces(language), loadContent?.(language)]);
+  if (language !== requested) return;
   current = language;
   const { tag, dir } = getLanguageById(language);
   await i18next.changeLanguage(tag);
@@ -103,17 +97,15 @@ export const t: TFunction<readonly ['common', ...Exclude<Namespace, 'common'>[]]
   () => `${i18next.language}/${bundleCount}`,
 ) as never;
 
-async function fetchParts(language: LanguageId): Promise<void> {
+async function addRequiredNamespaces(language: LanguageId): Promise<void> {
   const { tag } = getLanguageById(language);
-  const parts = [...loadedParts].filter((part) => !addedChunks.has(`${language}:${part}`));
-  const bundles = await Promise.all(parts.map((part) => loadTranslationChunk(language, part)));
-  bundles.forEach((bundle, index) => {
-    const key = `${language}:${parts[index]}`;
-    if (addedChunks.has(key)) return;
-    addedChunks.add(key);
-    for (const [namespace, tree] of Object.entries(bundle)) {
+  const isMissing = (namespace: string) => !i18next.hasResourceBundle(tag, namespace);
+  await Promise.all(
+    requiredNamespaces.filter(isMissing).map(async (namespace) => {
+      const messages = await loadNamespace(language, namespace);
+      if (!isMissing(namespace)) return;
       bundleCount += 1;
-      i18next.addResourceBundle(tag, namespace, tree);
-    }
-  });
+      i18next.addResourceBundle(tag, namespace, messages);
+    }),
+  );
 }

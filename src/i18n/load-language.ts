@@ -1,23 +1,22 @@
-import { fetchTexts } from 'virtual:texts';
 import { type LanguageId, translatedLanguageIds } from './languages.ts';
-import type { MessageBundle, MessageTree } from './resources.ts';
-import type { TranslationChunkName } from './text-parts.ts';
+import type { MessageTree } from './resources.ts';
 
-/** Loads one translation chunk. The pseudo-locale is generated at run time from all real languages. */
-export async function loadTranslationChunk(
-  language: LanguageId,
-  part: TranslationChunkName,
-): Promise<MessageBundle> {
-  if (language !== 'pseudo') return (await fetchTexts[language][part]()).texts;
-  const { pseudoLocalizeTree } = await import('./pseudo-locale.ts');
-  const [english = {}, ...others] = await Promise.all(
-    translatedLanguageIds.map(async (id) => (await fetchTexts[id][part]()).texts),
-  );
-  const out: Record<string, MessageTree> = {};
-  for (const [namespace, tree] of Object.entries(english))
-    out[namespace] = pseudoLocalizeTree(
-      tree,
-      others.map((texts) => (texts as Readonly<Record<string, MessageTree>>)[namespace] ?? {}),
-    );
-  return out;
+// Only the progress page of `npm start` uses `build.json`.
+const loaders = import.meta.glob<MessageTree>(['./locales/*/*.json', '!**/build.json'], {
+  import: 'default',
+});
+
+/** The namespaces of the game. */
+export const namespaces: readonly string[] = Object.keys(loaders).flatMap(
+  (path) => /\/en\/(.+)\.json$/.exec(path)?.[1] ?? [],
+);
+
+/** Loads a namespace. The pseudo-locale is generated at run time from all real languages. */
+export async function loadNamespace(language: LanguageId, namespace: string): Promise<MessageTree> {
+  if (language !== 'pseudo') return loaders[`./locales/${language}/${namespace}.json`]?.() ?? {};
+  const [{ pseudoLocalizeTree }, [english = {}, ...others]] = await Promise.all([
+    import('./pseudo-locale.ts'),
+    Promise.all(translatedLanguageIds.map((id) => loadNamespace(id, namespace))),
+  ]);
+  return pseudoLocalizeTree(english, others);
 }

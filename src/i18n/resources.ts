@@ -151,6 +151,3 @@ export type LeafPath<T> = T extends string
 export interface MessageTree {
   readonly [key: string]: string | MessageTree;
 }
-
-/** A language's messages by namespace. Namespaces that have not been loaded are absent. */
-export type MessageBundle = { readonly [N in Namespace]?: MessageTree };

@@ -21,10 +21,6 @@ async function blockFiles(page: Page, files: RegExp): Promise<{ restore: () => P
   };
 }
 
-/**
- * Browsers may cache a failed module import permanently. Every kind of file must still load after
- * reconnecting.
- */
 describe('after a failed download', () => {
   let browser: Browser;
   let page: Page;
@@ -44,7 +40,7 @@ describe('after a failed download', () => {
 
   it.each([
     { kind: 'a screen', files: /briefing-screen[^/]*\.js$/ },
-    { kind: 'a locale file', files: /en-game[^/]*\.js$/ },
+    { kind: 'a locale file', files: /en-texts[^/]*\.js$/ },
     { kind: 'the level', files: /01-first-cluster[^/]*\.js$/ },
     { kind: 'a shared chunk', files: /room[^/]*\.js$/ },
   ])('$kind loads when the view is reloaded', async ({ files }) => {
@@ -56,23 +52,18 @@ describe('after a failed download', () => {
     await page.getByText('Enter the rack room').waitFor();
   });
 
-  it.each([
-    { kind: 'the code', files: /consoles[^/]*\.js$/ },
-    { kind: 'the style sheet', files: /console-[^/]*\.css$/ },
-  ])('$kind for the server screens loads when the view is reloaded', async ({ files }) => {
+  it('the server screens load when the view is reloaded', async () => {
     await importRun(
       page,
       until((command) => command.type === 'createCluster'),
     );
-    const blocked = await blockFiles(page, files);
+    const blocked = await blockFiles(page, /consoles[^/]*\.js$/);
     await page.getByRole('button', { name: 'NODE1 screen' }).click();
     await page.getByRole('button', { name: 'Reload view' }).waitFor();
     await blocked.restore();
     await reloadView();
     await new DesktopDriver(page).start('Administrative Tools', 'Disk Management');
     await page.getByRole('listbox', { name: 'Disks on NODE1' }).waitFor();
-    const styles = await page.evaluate('Array.from(document.styleSheets, ({ href }) => href)');
-    expect(styles).toContainEqual(expect.stringMatching(/console-[^/]*\.css$/));
   });
 
   it('the side panels load when the view is reloaded', async () => {

@@ -80,11 +80,9 @@ it('a solo player downloads no instructor code', async () => {
   await page.waitForLoadState('networkidle');
   const literals = listInstructorLiterals();
   expect(findLiterals(scripts, literals)).toEqual([]);
-  expect([...scripts].filter((path) => /-class-[\w-]+\.js$/.test(path))).toEqual([]);
 
-  // The same checks must detect the code and text when they are downloaded.
+  // The same check must detect the code when it is downloaded.
   await visit(page, 'trainer', 'input[type=password]');
   expect(findLiterals(scripts, literals).length).toBeGreaterThan(50);
-  expect([...scripts].filter((path) => /\/en-class-[\w-]+\.js$/.test(path))).toHaveLength(1);
   await page.context().close();
 });

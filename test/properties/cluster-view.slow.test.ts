@@ -14,7 +14,7 @@ const RANDOM_STEPS = 10;
 
 beforeAll(async () => {
   await initI18n('en');
-  await loadTranslations('game');
+  await loadTranslations();
 });
 
 /** Injects faults, moves groups and presses power buttons, often while the cluster is still recovering. */

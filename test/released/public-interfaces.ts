@@ -163,7 +163,7 @@ async function listCsvColumns(): Promise<Names> {
 
 async function switchLanguage(language: LanguageId): Promise<void> {
   await initI18n(language);
-  await loadTranslations('class');
+  await loadTranslations();
 }
 
 /** The function that lists each kind of public interface. */

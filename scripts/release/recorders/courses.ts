@@ -82,7 +82,7 @@ export async function recordCourses(
   const { course: record } = await course.gradebook();
   writeJsonFixture(folder, 'courses', { course: record, ...work, ...lti, responses } satisfies CourseFixture);
   await initI18n('en');
-  await loadTranslations('game', 'class');
+  await loadTranslations();
   const owner = new Instructor(server.url, await instructor.signIn(server.password));
   writeFileSync(join(folder, 'course-archive.zip'), await owner.download(record));
 }

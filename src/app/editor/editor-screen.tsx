@@ -1,6 +1,5 @@
 import { type ReactNode, useEffect, useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import { loadTranslations } from '#i18n';
 import { isSandboxLab } from '../game/custom-levels/create-level.ts';
 import { downloadLevelZip } from '../game/custom-levels/export-level.ts';
 import { useServices } from '../platform/services.ts';
@@ -32,10 +31,7 @@ import './editor.css';
  */
 export function EditorScreen({ levelId }: { readonly levelId: string }) {
   const services = useServices();
-  const draft = useResolvedValue(async () => {
-    const [opened] = await Promise.all([openDraft(services, levelId), loadTranslations('consoles')]);
-    return opened;
-  }, levelId);
+  const draft = useResolvedValue(() => openDraft(services, levelId), levelId);
   if (draft === null) return <LoadingScreen />;
   return (
     <DraftProvider value={draft}>

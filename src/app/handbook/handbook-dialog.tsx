@@ -1,18 +1,11 @@
 import { Suspense } from 'react';
 import { useTranslation } from 'react-i18next';
-import { loadTranslations } from '#i18n';
 import { lazyView } from '#ui';
 import { DialogCloseActions, ModalDialog } from '../shell/controls/dialog.tsx';
 import { ErrorBoundary } from '../shell/error-boundary.tsx';
 import type { HandbookTarget } from './embedded-handbook.tsx';
 
-const EmbeddedHandbook = lazyView(async () => {
-  const [code] = await Promise.all([
-    import('./embedded-handbook.tsx'),
-    loadTranslations('handbook', 'consoles'),
-  ]);
-  return code.EmbeddedHandbook;
-});
+const EmbeddedHandbook = lazyView(async () => (await import('./embedded-handbook.tsx')).EmbeddedHandbook);
 
 /** Shows the handbook in a dialog over the play screen or debrief. Its pages load on first use. */
 export function HandbookDialog({

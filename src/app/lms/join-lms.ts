@@ -1,3 +1,4 @@
+import '../platform/configure-zod.ts';
 import { i18n, loadTranslations } from '#i18n';
 import { isRouteInPackage, type LmsPackageConfig } from '#lms';
 import { getPackageHomeHref } from '../platform/routes/lms-package.ts';
@@ -32,10 +33,7 @@ window.clusterRoomKeeper = openLmsSyncedStore(lmsPackage);
 const stopWaiting = () => i18n.off('languageChanged', showStatusBar);
 async function showStatusBar(): Promise<void> {
   stopWaiting();
-  const [{ mountLmsStatusBar }] = await Promise.all([
-    import('./lms-status-bar.tsx'),
-    loadTranslations('class'),
-  ]);
+  const [{ mountLmsStatusBar }] = await Promise.all([import('./lms-status-bar.tsx'), loadTranslations()]);
   mountLmsStatusBar();
 }
 i18n.on('languageChanged', showStatusBar);

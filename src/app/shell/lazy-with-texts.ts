@@ -1,14 +1,11 @@
 import type { ReactNode } from 'react';
-import { loadTranslations, type TranslationChunkName } from '#i18n';
+import { loadTranslations } from '#i18n';
 import { lazyView } from '#ui';
 
-/** Lazily loads a view together with the game's translations and any others that it needs. */
-export function lazyWithTexts<P extends object>(
-  load: () => Promise<(props: P) => ReactNode>,
-  ...extraBundles: readonly TranslationChunkName[]
-) {
+/** Lazily loads a view that the title page or the course map opens, together with the remaining translations. */
+export function lazyWithTexts<P extends object>(load: () => Promise<(props: P) => ReactNode>) {
   return lazyView(async () => {
-    const [view] = await Promise.all([load(), loadTranslations('game', ...extraBundles)]);
+    const [view] = await Promise.all([load(), loadTranslations()]);
     return view;
   });
 }

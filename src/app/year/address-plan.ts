@@ -5,7 +5,7 @@ import { createAddressPlan } from '../game/generated-address-plan.ts';
 
 /** Adds the names and addresses of a year's cluster to its text, in the current language. */
 export async function withAddressPlan(level: CompiledLevel): Promise<CompiledLevel> {
-  await loadTranslations('sandbox');
+  await loadTranslations();
   const commands = level.past?.steps.map(({ command }) => command) ?? [];
   const plan = createAddressPlan(commands, i18n.getFixedT(null, 'sandbox'));
   return { ...level, texts: mapValues(level.texts, (text) => ({ ...text, plan })) };

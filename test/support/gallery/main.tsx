@@ -13,7 +13,7 @@ const pages = { consoles: ConsolesPage, fields: FieldsPage, shell: ShellPage } a
 
 async function start(): Promise<void> {
   await initI18n(getLanguageById(query.get('lang') ?? 'en').id);
-  await loadTranslations('game', 'consoles');
+  await loadTranslations();
   applyAppearance({
     ...defaultAppearance,
     theme: (query.get('theme') ?? 'dark') as ThemeChoice,

@@ -1,7 +1,6 @@
 import { fileURLToPath } from 'node:url';
 import react from '@vitejs/plugin-react';
 import { defineConfig } from 'vite';
-import { translationsPlugin } from '../../../scripts/vite/translations-plugin.ts';
 
 const here = fileURLToPath(new URL('.', import.meta.url));
 const project = fileURLToPath(new URL('../../..', import.meta.url));
@@ -9,7 +8,7 @@ const project = fileURLToPath(new URL('../../..', import.meta.url));
 /** Serves the UI component gallery: `npx vite --config test/support/gallery/vite.config.ts`. */
 export default defineConfig({
   root: here,
-  plugins: [react(), translationsPlugin()],
+  plugins: [react()],
   cacheDir: `${project}/node_modules/.vite-gallery`,
   server: { host: '127.0.0.1', port: 5201, strictPort: true, fs: { allow: [project] } },
 });

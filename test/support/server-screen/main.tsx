@@ -16,7 +16,7 @@ async function start(): Promise<ServerScreenApi> {
   if (container === null) throw new Error('The page has no #app element');
   setI18n(i18n);
   await initI18n('en');
-  await loadTranslations('game');
+  await loadTranslations();
   const services = await openServices();
   bindSettingsToPage(services.settings);
   const root = createRoot(container);

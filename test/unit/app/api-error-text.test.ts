@@ -14,6 +14,6 @@ it.each([
   ['designsPending', 'still evaluating designs'],
 ])('explains the error %s', async (code, text) => {
   await initI18n('en');
-  await loadTranslations('class');
+  await loadTranslations();
   expect(formatApiError({ code, detail: '' }, i18n.getFixedT('en', 'class'))).toContain(text);
 });

@@ -64,7 +64,7 @@ describe('the analysis of a case', () => {
 
   it('notes a premature status update and a needless technician visit', async () => {
     await initI18n('en');
-    await loadTranslations('game', 'timeline');
+    await loadTranslations();
     const session = start('29-after-the-alarm', 31);
     expect(listProcessNotes(session.frame().world)).toEqual([]);
     session.submit({ type: 'postStatusUpdate', to: 'manager', status: 'resolved' });

@@ -87,7 +87,7 @@ const record: ClassRecord = {
 
 async function buildTable(desks: readonly DeskOverview[]) {
   await initI18n('en');
-  await Promise.all([loadTranslations('class'), loadTranslations('game')]);
+  await loadTranslations();
   return buildClassResultsTable({ class: record, desks, clock: 2000 }, i18n.getFixedT('en', 'class'));
 }
 

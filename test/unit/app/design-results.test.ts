@@ -39,7 +39,7 @@ const goal = { budget: 40_000, targetMinutes: 60 };
 
 beforeAll(async () => {
   await initI18n('en');
-  await loadTranslations('challenge');
+  await loadTranslations();
 });
 
 function runTest(design: Design) {

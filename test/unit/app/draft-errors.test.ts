@@ -55,7 +55,7 @@ describe.each([
 ] as const)('describeDraftError (%s)', (language, range, suggestion) => {
   beforeAll(async () => {
     await initI18n(language);
-    await loadTranslations('game', 'editor');
+    await loadTranslations();
   });
 
   it('explains the lines of a partition instead of asking for a number', () => {

@@ -51,7 +51,7 @@ const switchFault = {
 
 beforeAll(async () => {
   await initI18n('en');
-  await loadTranslations('game');
+  await loadTranslations();
 });
 
 describe('a trial', () => {

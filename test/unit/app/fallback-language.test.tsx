@@ -14,7 +14,7 @@ import { getBuiltInLevel } from '../../levels/support.ts';
 
 async function playGermanOnlyCase() {
   await initI18n('en');
-  await loadTranslations('game');
+  await loadTranslations();
   const level = getBuiltInLevel('26-another-colleague');
   const german = Object.entries(level.texts).filter(([language]) => language === 'de');
   const session = createSession({

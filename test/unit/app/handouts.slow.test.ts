@@ -49,7 +49,7 @@ const listSecrets = ({ twists = {}, causes = {}, tempting = {}, objectives }: Le
 
 async function selectLanguage(language: LanguageId): Promise<void> {
   await initI18n(language);
-  await loadTranslations('game', 'class');
+  await loadTranslations();
 }
 
 describe.each(contentLanguageIds)('the handouts in %s', (language) => {

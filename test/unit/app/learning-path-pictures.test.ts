@@ -76,7 +76,7 @@ describe.each(contentLanguageIds)('the pictures in %s', (language) => {
   beforeAll(async () => {
     await initI18n('en');
     await setLanguage(language);
-    await Promise.all([loadTranslations('practice'), loadTranslations('handbook', 'game', 'comparison')]);
+    await loadTranslations();
   });
   afterAll(() => setLanguage('en'));
 

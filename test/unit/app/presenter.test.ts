@@ -44,7 +44,7 @@ const gradebookOf = (activities: readonly CourseActivity[], since?: number, rows
 
 beforeAll(async () => {
   await initI18n('en');
-  await loadTranslations('game', 'class');
+  await loadTranslations();
 });
 
 describe('the position in the lesson', () => {

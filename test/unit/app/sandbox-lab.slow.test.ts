@@ -80,7 +80,7 @@ const describeState = (world: World) => ({
 
 beforeAll(async () => {
   await initI18n('en');
-  await loadTranslations('game', 'editor');
+  await loadTranslations();
 });
 
 describe('a lab from each template', () => {

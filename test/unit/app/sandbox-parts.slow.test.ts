@@ -40,7 +40,7 @@ const getFault = (session: Session) =>
 
 beforeAll(async () => {
   await initI18n('en');
-  await loadTranslations('game', 'editor');
+  await loadTranslations();
 });
 
 describe('part faults in the sandbox', () => {

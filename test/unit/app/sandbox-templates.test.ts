@@ -32,7 +32,7 @@ const cutPower = (session: Session, device: string) =>
 
 beforeAll(async () => {
   await initI18n('en');
-  await loadTranslations('sandbox');
+  await loadTranslations();
 });
 
 describe.each(sandboxTemplateIds)('the %s template', (id) => {

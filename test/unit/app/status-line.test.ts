@@ -8,7 +8,7 @@ import { getBuiltInLevel } from '../../levels/support.ts';
 
 beforeAll(async () => {
   await initI18n('en');
-  await loadTranslations('game');
+  await loadTranslations();
 });
 
 const readLine = (session: Session, disclosure: Disclosure = fullDisclosure) =>

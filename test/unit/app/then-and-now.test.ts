@@ -14,7 +14,7 @@ import { readLearningModules } from '../../../src/courseware/learning-path/read-
 
 beforeAll(async () => {
   await initI18n('en');
-  await loadTranslations('comparison');
+  await loadTranslations();
 });
 
 const simulate = createComparisonSimulator();

@@ -23,7 +23,7 @@ import { playNeedlessRestart } from '../../support/timed-run.ts';
 
 beforeAll(async () => {
   await initI18n('en');
-  await loadTranslations('game', 'timeline');
+  await loadTranslations();
 });
 
 const outage = (from: number, to: number, users: number, kind: Outage['kind']): Outage => ({

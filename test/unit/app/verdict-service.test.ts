@@ -7,7 +7,7 @@ import { getBuiltInLevel } from '../../levels/support.ts';
 
 beforeAll(async () => {
   await initI18n('en');
-  await loadTranslations('game', 'timeline');
+  await loadTranslations();
 });
 
 it('does not say "some" if every mailbox is empty at the end', () => {

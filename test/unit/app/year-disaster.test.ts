@@ -14,7 +14,7 @@ const SEED = 6;
 
 beforeAll(async () => {
   await initI18n('en');
-  await loadTranslations('game', 'year');
+  await loadTranslations();
 });
 
 const worldOf = (session: Session): World => session.frame().world;

@@ -34,7 +34,7 @@ function readActivity(world: World): string {
 
 beforeAll(async () => {
   await initI18n('en');
-  await loadTranslations('game');
+  await loadTranslations();
 });
 
 describe('logs and backups in the cluster view', () => {

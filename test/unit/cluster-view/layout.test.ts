@@ -12,7 +12,7 @@ import { createNlbFarmSession } from '../../support/nlb-farm.ts';
 
 beforeAll(async () => {
   await initI18n('en');
-  await loadTranslations('game');
+  await loadTranslations();
 });
 
 function draw(

@@ -17,7 +17,7 @@ import { clusterStories, playStory, type StoryName } from '../../support/cluster
 
 beforeAll(async () => {
   await initI18n('en');
-  await loadTranslations('game');
+  await loadTranslations();
 });
 
 const view = (world: World) => getClusterSnapshot(world, fullDisclosure);

@@ -24,7 +24,7 @@ import { expectAgreementWithMachines, expectReadableLayout } from '../../propert
 
 beforeAll(async () => {
   await initI18n('en');
-  await loadTranslations('inspector');
+  await loadTranslations();
 });
 
 const caseDisclosure = getLevelDisclosure({ monitoring: 'full', tools: ['powershell'] }, false);

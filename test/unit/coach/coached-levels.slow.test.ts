@@ -52,7 +52,7 @@ function followCoach(session: Session): readonly (readonly [World, Command])[] {
 
 beforeAll(async () => {
   await initI18n('en');
-  await loadTranslations('coach');
+  await loadTranslations();
 });
 afterEach(() => setLanguage('en'));
 

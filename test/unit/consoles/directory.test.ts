@@ -54,8 +54,7 @@ function readLog({ world }: DatabaseLab, node = 'A'): readonly string[] {
 
 beforeAll(async () => {
   await initI18n('en');
-  await loadTranslations('game');
-  await loadTranslations('consoles');
+  await loadTranslations();
 });
 
 describe('Active Directory failures in Event Viewer', () => {

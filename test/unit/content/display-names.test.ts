@@ -14,7 +14,7 @@ describe.each([
 ] as const)('display names (%s)', (language, messages) => {
   beforeAll(async () => {
     await initI18n(language);
-    await loadTranslations('game', 'timeline');
+    await loadTranslations();
   });
 
   const expectSubject = (command: Command, subject: string) => {

@@ -27,7 +27,7 @@ describe.each([
 ] as const)('message parameters (%s)', (language, manual, drive) => {
   beforeAll(async () => {
     await initI18n(language);
-    await loadTranslations('game', 'timeline', 'errors');
+    await loadTranslations();
   });
 
   it('translates the startup type', () => {

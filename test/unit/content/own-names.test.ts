@@ -13,7 +13,7 @@ import { defaultSetupWizardState } from '../../../src/consoles/exchange-setup/se
 describe('what German Windows calls its own', () => {
   beforeAll(async () => {
     await initI18n('de');
-    await loadTranslations('game', 'consoles');
+    await loadTranslations();
   });
 
   afterAll(() => setLanguage('en'));

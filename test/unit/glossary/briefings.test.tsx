@@ -44,7 +44,7 @@ describe.each(contentLanguageIds)('briefings in %s', (language) => {
 
   beforeAll(async () => {
     await initI18n(language);
-    await Promise.all([loadTranslations('game'), loadGlossary()]);
+    await Promise.all([loadTranslations(), loadGlossary()]);
   });
 
   it('explain each glossary term exactly once without changing the text, but not in exams', () => {

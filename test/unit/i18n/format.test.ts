@@ -96,7 +96,7 @@ describe('languages', () => {
   });
 
   it('loads game translations on demand', async () => {
-    await loadTranslations('game', 'consoles');
+    await loadTranslations();
     await setLanguage('de');
     await setLanguage('en');
     expect(currentLanguage().tag).toBe('en');

@@ -20,7 +20,7 @@ it('translates a key once for each set of values and each version', () => {
 
 it('follows a language change', async () => {
   await initI18n('en');
-  await loadTranslations('game');
+  await loadTranslations();
   expect(translate('incident:wrapUp.confirm', {})).toBe('End run');
   await setLanguage('de');
   expect(translate('incident:wrapUp.confirm', {})).toBe('Durchlauf beenden');

@@ -5,7 +5,7 @@ import { initI18n, loadTranslations } from '#i18n';
 
 export async function loadEnglish(): Promise<void> {
   await initI18n('en');
-  await loadTranslations('game', 'inspector');
+  await loadTranslations();
 }
 
 /** The facts that anyone can read from the racks: labels, LEDs, meters and breakers. */

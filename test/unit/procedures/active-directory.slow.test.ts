@@ -41,7 +41,7 @@ let run: EngineHarness;
 
 beforeAll(async () => {
   await initI18n('en');
-  await loadTranslations('game', 'consoles');
+  await loadTranslations();
 });
 
 beforeEach(() => {

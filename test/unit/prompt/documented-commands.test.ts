@@ -143,7 +143,7 @@ afterAll(() => setLanguage('en'));
 describe.each(translatedLanguageIds)('the troubleshooting guides in %s', (language) => {
   beforeAll(async () => {
     await setLanguage(language);
-    await loadTranslations('consoles');
+    await loadTranslations();
   });
   it.each(listGuideLines(language))('%s', expectToSucceed);
 });

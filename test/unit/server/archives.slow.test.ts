@@ -79,7 +79,7 @@ let records: ArchiveRecords;
 
 beforeAll(async () => {
   await initI18n('en');
-  await loadTranslations('game', 'class', 'editor');
+  await loadTranslations();
   // Load the questions first, because a request that times out would be sent again and create a second course.
   questionBank();
   server = await startTestServer();

@@ -62,7 +62,7 @@ let server: TestServer;
 beforeAll(async () => {
   server = await startTestServer({ verifier });
   await initI18n('en');
-  await loadTranslations('class');
+  await loadTranslations();
 });
 afterAll(() => server.close());
 

@@ -20,7 +20,7 @@ let server: TestServer;
 beforeAll(async () => {
   server = await startTestServer({ now: () => Date.now() });
   await initI18n('en');
-  await loadTranslations('class');
+  await loadTranslations();
 });
 afterAll(() => server.close());
 

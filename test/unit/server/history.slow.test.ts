@@ -34,7 +34,7 @@ describe.each(['SQLite', ...(hasPostgres() ? ['PostgreSQL'] : [])])('the history
 
   beforeAll(async () => {
     await initI18n('en');
-    await loadTranslations('class');
+    await loadTranslations();
     if (database === 'PostgreSQL') postgres = new TemporaryPostgres(await findFreePort());
     const store = postgres && (await ClassStore.open(await openPostgres(postgres.address)));
     server = store ? { ...(await startTestServer({ store })), store } : await startTestServer();

@@ -28,7 +28,7 @@ const PAUSE = { type: 'pauseNode', node: 'NODE2' } as const;
 let server: TestServer;
 beforeAll(async () => {
   await initI18n('en');
-  await loadTranslations('class');
+  await loadTranslations();
   server = await startTestServer();
 });
 afterAll(() => server.close());

@@ -53,7 +53,7 @@ beforeAll(async () => {
   server = await startTestServer({ verifier: new ForegroundVerifier() });
   instructor = await Instructor.add(server, 'Irene');
   await initI18n('en');
-  await loadTranslations('class');
+  await loadTranslations();
 });
 afterAll(() => server.close());
 

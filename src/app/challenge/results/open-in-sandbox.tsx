@@ -2,7 +2,7 @@ import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { describeReason } from '#content';
 import type { Design } from '#domain';
-import { loadTranslations, translate } from '#i18n';
+import { translate } from '#i18n';
 import type { CompiledLevel } from '#levels';
 import { buildDesign, createSession, DESIGN_SEED, unlimitedSpares } from '#session';
 import { createAddressPlan } from '../../game/generated-address-plan.ts';
@@ -33,7 +33,7 @@ export function OpenInSandboxButton(props: {
   const open = async () => {
     if (isBuilding) return;
     setBuilding(true);
-    await Promise.all([afterPaint(), loadTranslations('sandbox')]);
+    await afterPaint();
     const setup = { ...level.setup, levelId: toSandboxLevelId(CHALLENGE_DESIGN), spares: unlimitedSpares };
     const built = buildDesign({ ...level, setup }, design);
     if (!built.ok) {

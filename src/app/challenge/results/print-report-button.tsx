@@ -1,15 +1,13 @@
 import { Suspense, useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import { loadTranslations } from '#i18n';
 import { lazyView } from '#ui';
 import { ActionButton } from '../../shell/controls/button.tsx';
 import { ErrorBoundary } from '../../shell/error-boundary.tsx';
 import type { DesignReportProps } from './design-report.tsx';
 
-const DesignReportDialog = lazyView(async () => {
-  const [module] = await Promise.all([import('./design-report-dialog.tsx'), loadTranslations('class')]);
-  return module.DesignReportDialog;
-});
+const DesignReportDialog = lazyView(
+  async () => (await import('./design-report-dialog.tsx')).DesignReportDialog,
+);
 
 /** Loads and shows the report of a design. */
 export function LazyReportDialog(props: DesignReportProps & { readonly onClose: () => void }) {

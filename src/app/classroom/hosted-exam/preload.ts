@@ -1,4 +1,3 @@
-import { loadTranslations } from '#i18n';
 import { consoleIds } from '#levels';
 import { loadSceneModule } from '../../play/rack-room/scene-module.ts';
 import { loadConsoles } from '../../play/room/load-consoles.ts';
@@ -22,7 +21,6 @@ export async function preloadTaskModules({ sitting, items, levels }: CandidatePa
     hasLabs && import('../../study/exam/exam-lab-screen.tsx'),
     levels.some(({ task }) => task?.rack) && import('../../study/exam/task/task-rack.tsx'),
     hasLabs && loadSceneModule(),
-    loadTranslations('game'),
   ]);
   const { preloadConsoles } = await loadConsoles();
   const pictured = consoleIds.filter((id) => screens.some((screen) => screen.console === id));

@@ -1,6 +1,5 @@
 import type { DeskView, Seat } from '#classroom';
 import type { Command } from '#domain';
-import { loadTranslations } from '#i18n';
 import { err, ok } from '#kernel';
 import type { Game } from '../../game/game.ts';
 import { pausedPacer } from '../../game/paused-pacer.ts';
@@ -43,10 +42,7 @@ export function createWatchRequest(
     mode: 'watch',
     key: seatId,
     async restore() {
-      const [replayed] = await Promise.all([
-        replaySeatAttempt(api, seatId),
-        loadTranslations('consoles').catch(() => {}),
-      ]);
+      const replayed = await replaySeatAttempt(api, seatId);
       if (!replayed.ok) return err({ kind: 'unavailable', problem: replayed.error } as const);
       const { session, log } = replayed.value;
       const problem = createStore<ApiError | null>(null);

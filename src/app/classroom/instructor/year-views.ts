@@ -1,15 +1,9 @@
-import { lazyWithTexts } from '../../shell/lazy-with-texts.ts';
+import { lazyView } from '#ui';
 
 // Only a class that plays a year loads these views.
 
-export const ClassYears = lazyWithTexts(async () => (await import('./class-years.tsx')).ClassYears, 'year');
+export const ClassYears = lazyView(async () => (await import('./class-years.tsx')).ClassYears);
 
-export const WatchedYear = lazyWithTexts(
-  async () => (await import('./watched-year.tsx')).WatchedYear,
-  'year',
-);
+export const WatchedYear = lazyView(async () => (await import('./watched-year.tsx')).WatchedYear);
 
-export const YearResult = lazyWithTexts(
-  async () => (await import('../../year/result-page.tsx')).ResultPage,
-  'year',
-);
+export const YearResult = lazyView(async () => (await import('../../year/result-page.tsx')).ResultPage);

@@ -1,7 +1,6 @@
 import { useCallback, useEffect, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { DisconnectReason } from '#classroom';
-import { loadTranslations } from '#i18n';
 import { lazyView } from '#ui';
 import { closeGame } from '../../game/run-actor.ts';
 import { hrefOf } from '../../platform/routes/route.ts';
@@ -21,13 +20,9 @@ import { DEBRIEF_PAGE } from './seat-request.ts';
 import './class.css';
 
 /** The hosted exam screen, loaded on demand so that only candidates download the exam code and texts. */
-const HostedExamScreen = lazyView(async () => {
-  const [{ HostedExamScreen: screen }] = await Promise.all([
-    import('../hosted-exam/hosted-exam-screen.tsx'),
-    loadTranslations('practice'),
-  ]);
-  return screen;
-});
+const HostedExamScreen = lazyView(
+  async () => (await import('../hosted-exam/hosted-exam-screen.tsx')).HostedExamScreen,
+);
 
 /** How often to retry while waiting for a seat or for the server. */
 const RETRY_MS = 2000;

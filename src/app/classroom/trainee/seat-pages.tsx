@@ -12,7 +12,7 @@ import { GameLayout } from '../../play/room/room-screen.tsx';
 import { ActionButton, LinkButton } from '../../shell/controls/button.tsx';
 import { Card } from '../../shell/controls/card.tsx';
 import { ConfirmDialog } from '../../shell/controls/dialog.tsx';
-import { lazyWithTexts } from '../../shell/lazy-with-texts.ts';
+
 import { LoadingScreen } from '../../shell/loading-screen.tsx';
 import { TraineeClassPanel } from './class-panel.tsx';
 import type { FoundSeat, LabSeat } from './find-seat.ts';
@@ -24,7 +24,7 @@ import { createTeamRequest } from './team/team-request.ts';
 import { TeamRoom } from './team/team-room.tsx';
 
 const DebriefView = lazyView(async () => (await import('../../play/debrief/debrief-view.tsx')).DebriefView);
-const SeatYear = lazyWithTexts(async () => (await import('./seat-year.tsx')).SeatYear, 'year');
+const SeatYear = lazyView(async () => (await import('./seat-year.tsx')).SeatYear);
 
 /** Opens a seat's lab. `onRefused` is called if the seat turns out to be in another state, or is lost. */
 export function SeatScreen(props: {

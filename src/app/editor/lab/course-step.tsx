@@ -1,15 +1,13 @@
 import { Suspense, useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import { loadTranslations } from '#i18n';
 import { lazyView } from '#ui';
 import { ActionButton } from '../../shell/controls/button.tsx';
 import { EditorSection } from '../section.tsx';
 import { useLevelDraft } from '../use-level-draft.ts';
 
-const AddToCourseDialog = lazyView(async () => {
-  const [module] = await Promise.all([import('./add-to-course-dialog.tsx'), loadTranslations('class')]);
-  return module.AddToCourseDialog;
-});
+const AddToCourseDialog = lazyView(
+  async () => (await import('./add-to-course-dialog.tsx')).AddToCourseDialog,
+);
 
 /** Offers to add the finished lab to a course on the class server. */
 export function CourseStep({

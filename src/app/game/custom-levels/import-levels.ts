@@ -51,7 +51,7 @@ const MAX_ID_LENGTH = 60;
 
 /** Reads and checks the levels in a folder or ZIP file without saving them. */
 export async function readLevelImport(chosen: readonly ChosenFile[]): Promise<LevelImportResult> {
-  await loadTranslations('game', 'errors');
+  await loadTranslations();
   const files = await filesIn(chosen);
   if (!files.ok) return { levels: [], problems: [localizeLevelError(files.error)] };
   const folders = findLevelFolders([...files.value.keys()]);

@@ -1,11 +1,6 @@
-import { loadTranslations } from '#i18n';
-import { lazyView } from '#ui';
+import { lazyWithTexts } from '../../shell/lazy-with-texts.ts';
 
 /** The level validation panel, loaded on demand because it needs the engine and its rejection messages. */
-export const LazyValidationPanel = lazyView(async () => {
-  const [{ ValidationPanel }] = await Promise.all([
-    import('./validation-panel.tsx'),
-    loadTranslations('game', 'editor'),
-  ]);
-  return ValidationPanel;
-});
+export const LazyValidationPanel = lazyWithTexts(
+  async () => (await import('./validation-panel.tsx')).ValidationPanel,
+);

@@ -15,7 +15,7 @@ export async function loadEditorPlayLevel(
   authoringId: string,
   mode: EditorPlayMode,
 ): Promise<CompiledLevel> {
-  await loadTranslations('editor');
+  await loadTranslations();
   const files = await readCustomLevelFiles(store, stripEditorPlaySuffix(authoringId));
   if (files === null) throw new Error(`There is no level ${JSON.stringify(authoringId)}`);
   const { parsed } = await compileCustomLevel(encodeFilesAsUtf8(files), '');

@@ -1,3 +1,4 @@
+import '../../platform/configure-zod.ts';
 import {
   defaultValidationOptions,
   findSilverAndBronzeRuns,

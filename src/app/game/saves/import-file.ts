@@ -33,7 +33,7 @@ export type ImportResult =
 /** Imports a progress file or a save. The file is validated first, so an invalid file changes nothing. */
 export async function importSaveOrProgress(text: string, services: AppServices): Promise<ImportResult> {
   // The error messages are in the game translations, which the title screen does not load.
-  await loadTranslations('game');
+  await loadTranslations();
   const value = parseJson(text);
   if (isProgressFile(value)) return importProgress(value, services);
   return importRun(value ?? text, services);

@@ -15,7 +15,7 @@ export async function readImportFileText(file: Blob): Promise<Result<string, str
 }
 
 async function toErrorResult(error: TextFileError): Promise<Result<never, string>> {
-  await loadTranslations('errors');
+  await loadTranslations();
   const { message, remedy } = describeLevelError(error, translate);
   return err(`${message} ${remedy}`);
 }

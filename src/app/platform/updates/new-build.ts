@@ -12,8 +12,6 @@ const TIMEOUT_MS = 5000;
 /** How long after page load automatic reloads are suppressed, because another reload would not help. */
 const JUST_LOADED_MS = 10_000;
 
-let canPersist = () => false;
-
 /** Fetches the page and sets `newBuildAvailableStore` if it no longer references the running entry script. */
 async function checkForNewBuild(): Promise<void> {
   const script = document.querySelector<HTMLScriptElement>('script[type=module][src]');
@@ -32,9 +30,9 @@ async function checkForNewBuild(): Promise<void> {
   }
 }
 
-/** Checks for a new build when the tab becomes visible again. */
+/** Checks for a new build when the tab becomes visible again, and when a script cannot be downloaded. */
 export function watchForNewBuild(isPersistent: ReadableStore<boolean>): void {
-  canPersist = isPersistent.get;
+  window.addEventListener('vite:preloadError', () => void reloadIfOutdated(isPersistent));
   let checkedAt = performance.now();
   document.addEventListener('visibilitychange', () => {
     if (document.hidden || performance.now() - checkedAt < CHECK_INTERVAL_MS) return;
@@ -43,14 +41,11 @@ export function watchForNewBuild(isPersistent: ReadableStore<boolean>): void {
   });
 }
 
-/**
- * Reloads after a failed download if a new build exists and no data would be lost. Returns whether it did.
- */
-export async function reloadIfOutdated(): Promise<boolean> {
+/** Reloads the page if a new build exists and no data would be lost. */
+async function reloadIfOutdated(isPersistent: ReadableStore<boolean>): Promise<void> {
   await checkForNewBuild();
-  if (!newBuildAvailableStore.get() || !canPersist() || performance.now() < JUST_LOADED_MS) return false;
-  await saveAndReloadPage();
-  return true;
+  if (newBuildAvailableStore.get() && isPersistent.get() && performance.now() >= JUST_LOADED_MS)
+    await saveAndReloadPage();
 }
 
 /** Saves the current run and reloads the page. */

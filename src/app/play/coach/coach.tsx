@@ -1,9 +1,7 @@
 import { type CSSProperties, useCallback, useEffect, useRef, useState } from 'react';
 import { createPortal } from 'react-dom';
 import { useTranslation } from 'react-i18next';
-import { loadTranslations } from '#i18n';
 import { toPlainText } from '#kernel';
-import { lazyView } from '#ui';
 import type { Game } from '../../game/game.ts';
 import { announce } from '../../shell/announcements.ts';
 import { ActionButton } from '../../shell/controls/button.tsx';
@@ -14,7 +12,6 @@ import type { RoomHandle } from '../rack-room/room-pane.tsx';
 import type { PlayScreenPaneId } from '../rack-room/view.ts';
 import { AskColleagueButton } from './ask-colleague-button.tsx';
 import { CoachBubble } from './coach-bubble.tsx';
-import { hasConsolePath } from './console-paths.ts';
 import { useWalkthroughPauses } from './failover-walkthrough.ts';
 import { type Guidance, POLL_MS } from './guidance.ts';
 import { nextGuidance } from './next-guidance.ts';
@@ -34,19 +31,8 @@ interface CoachProps {
   readonly onClose: () => void;
 }
 
-/** The coach quotes menus and fields before any server screen has loaded their translations. */
-const ConsoleCoach = lazyView(async () => {
-  await loadTranslations('consoles');
-  return StepCoach;
-});
-
 /** Highlights the next control to use, with a goal, an instruction and a reason. */
 export function Coach(props: CoachProps) {
-  const usesConsoles = props.game.session.level.reference.some(({ command }) => hasConsolePath(command.type));
-  return usesConsoles ? <ConsoleCoach {...props} /> : <StepCoach {...props} />;
-}
-
-function StepCoach(props: CoachProps) {
   const { t, i18n } = useTranslation(['coach', 'room']);
   const { game, room, onView } = props;
   const { language } = i18n;

@@ -383,8 +383,6 @@ const paths: { readonly [T in CommandType]?: PathBuilder<T> } = {
   }),
 };
 
-export const hasConsolePath = (type: CommandType): boolean => type in paths;
-
 /** Returns the navigation steps for a command, or null if none are defined. */
 export function findConsolePath(world: World, command: CommandOf<CommandType>): ConsolePath | null {
   if (getGenerationRules(world).isServerCore) return null;

@@ -1,13 +1,9 @@
 import { type ComponentProps, Suspense } from 'react';
 import { useTranslation } from 'react-i18next';
-import { loadTranslations } from '#i18n';
 import { lazyView } from '#ui';
 import { ErrorBoundary } from '../../shell/error-boundary.tsx';
 
-const ReadingList = lazyView(async () => {
-  const [code] = await Promise.all([import('./reading-list.tsx'), loadTranslations('handbook')]);
-  return code.ReadingList;
-});
+const ReadingList = lazyView(async () => (await import('./reading-list.tsx')).ReadingList);
 
 /** Loads the reading list separately so that the handbook text does not delay the debrief. */
 export function LazyReadingList(props: ComponentProps<typeof ReadingList>) {

@@ -3,9 +3,9 @@ import type { ScoreReport, World } from '#domain';
 import { t } from '#i18n';
 import type { LevelText } from '#levels';
 import { isRealTimeShift, listEncounteredVariants, type Session } from '#session';
+import { lazyView } from '#ui';
 import { SectionCard } from '../../shell/controls/card.tsx';
 import { GlossaryScope, GlossaryText } from '../../shell/glossary/glossary-text.tsx';
-import { lazyWithTexts } from '../../shell/lazy-with-texts.ts';
 import { AvoidableDowntimeCard } from './avoidable-downtime.tsx';
 import type { CauseFinding } from './case-analysis.ts';
 import { CluesCard, RightFixCard, RootCauseCard } from './case-cards.tsx';
@@ -19,10 +19,7 @@ import { listUnresolvedProblems } from './unresolved-problems.ts';
 import type { ReplayResults } from './use-replays.ts';
 import { VariantSummaryCard } from './variant-summary.tsx';
 
-const ProposalReview = lazyWithTexts(
-  async () => (await import('./proposal-review.tsx')).ProposalReview,
-  'shift',
-);
+const ProposalReview = lazyView(async () => (await import('./proposal-review.tsx')).ProposalReview);
 
 interface Props extends ReplayResults {
   readonly session: Session;

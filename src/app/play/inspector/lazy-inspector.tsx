@@ -1,16 +1,12 @@
 import { Suspense } from 'react';
 import { useTranslation } from 'react-i18next';
-import { loadTranslations } from '#i18n';
 import { lazyView } from '#ui';
 import { getSelectionStore } from '../../game/selection.ts';
 import { useStore } from '../../platform/store/external-store.ts';
 import { ErrorBoundary } from '../../shell/error-boundary.tsx';
 import type { InspectorPanelProps } from './inspector.tsx';
 
-const Inspector = lazyView(async () => {
-  const [module] = await Promise.all([import('./inspector.tsx'), loadTranslations('inspector')]);
-  return module.Inspector;
-});
+const Inspector = lazyView(async () => (await import('./inspector.tsx')).Inspector);
 
 /** Shows the inspector while an object is selected. Its code, diagrams and text load on first use. */
 export function InspectorPanel(props: InspectorPanelProps) {

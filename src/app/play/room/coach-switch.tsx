@@ -1,18 +1,18 @@
 import { Suspense } from 'react';
 import { useTranslation } from 'react-i18next';
 import { getLevelActivity } from '#session';
+import { lazyView } from '#ui';
 import type { Game } from '../../game/game.ts';
 import { useSettings } from '../../platform/services.ts';
 import { createStore, type Store, useStore } from '../../platform/store/external-store.ts';
 import { readSessionValue, writeSessionValue } from '../../platform/store/session-value.ts';
 import { ActionButton } from '../../shell/controls/button.tsx';
 import { ErrorBoundary } from '../../shell/error-boundary.tsx';
-import { lazyWithTexts } from '../../shell/lazy-with-texts.ts';
 import type { RoomHandle } from '../rack-room/room-pane.tsx';
 import type { PlayScreenPaneId } from '../rack-room/view.ts';
 
-const Coach = lazyWithTexts(async () => (await import('../coach/coach.tsx')).Coach, 'coach');
-const CaseCoach = lazyWithTexts(async () => (await import('../coach/case-coach.tsx')).CaseCoach, 'coach');
+const Coach = lazyView(async () => (await import('../coach/coach.tsx')).Coach);
+const CaseCoach = lazyView(async () => (await import('../coach/case-coach.tsx')).CaseCoach);
 
 const requestByGame = new WeakMap<Game, Store<boolean | null>>();
 

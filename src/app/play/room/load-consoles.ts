@@ -1,11 +1,4 @@
-import { loadTranslations } from '#i18n';
+import '#ui/console.css';
 
-/** Loads the console code, translations and styles. */
-export async function loadConsoles(): Promise<typeof import('#consoles')> {
-  const [consoles] = await Promise.all([
-    import('#consoles'),
-    loadTranslations('consoles'),
-    import('#ui/console.css'),
-  ]);
-  return consoles;
-}
+/** Loads the consoles, which the rack room needs only when a server screen opens. */
+export const loadConsoles = () => import('#consoles');

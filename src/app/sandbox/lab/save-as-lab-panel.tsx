@@ -1,16 +1,12 @@
 import { Suspense, useState } from 'react';
 import { createPortal } from 'react-dom';
 import { useTranslation } from 'react-i18next';
-import { loadTranslations } from '#i18n';
 import { lazyView } from '#ui';
 import type { Game } from '../../game/game.ts';
 import { canOpenEditor } from '../../platform/routes/page-host.ts';
 import { ActionButton } from '../../shell/controls/button.tsx';
 
-const SaveAsLabDialog = lazyView(async () => {
-  const [module] = await Promise.all([import('./save-as-lab-dialog.tsx'), loadTranslations('editor')]);
-  return module.SaveAsLabDialog;
-});
+const SaveAsLabDialog = lazyView(async () => (await import('./save-as-lab-dialog.tsx')).SaveAsLabDialog);
 
 /** The sandbox panel that turns the current run into a custom level. The level compiler loads on first use. */
 export function SaveAsLabPanel({ game }: { readonly game: Game }) {

@@ -1,5 +1,4 @@
 import { createContext, type ReactNode, use, useEffect, useSyncExternalStore } from 'react';
-import { loadTranslations } from '#i18n';
 import { createStore } from '../../platform/store/external-store.ts';
 import { CodeText } from '../code-text.tsx';
 import type { MarkedText } from './marked-text.tsx';
@@ -13,8 +12,7 @@ const markedText = createStore<{ readonly MarkedText: typeof MarkedText } | null
 
 /** Loads the glossary and the code that marks its terms. */
 export async function loadGlossary(): Promise<void> {
-  const [module] = await Promise.all([import('./marked-text.tsx'), loadTranslations('glossary')]);
-  markedText.set(module);
+  markedText.set(await import('./marked-text.tsx'));
 }
 
 /** Marks each term only once in several `GlossaryText` elements, such as the paragraphs of a page. */

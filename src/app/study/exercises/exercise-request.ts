@@ -1,7 +1,7 @@
 import { rooms } from 'virtual:rooms';
 import { simVersion } from '#domain';
 import type { ExamQuestion } from '#exam';
-import { currentLanguage, loadTranslations, translate } from '#i18n';
+import { currentLanguage, translate } from '#i18n';
 import { err, hashOf, ok } from '#kernel';
 import { buildLabFromDefinition, type LabDefinition, type ScenarioLab, toQuestionSetup } from '#scenarios';
 import type { SaveFile } from '#session';
@@ -70,7 +70,6 @@ export function createExerciseRequest(
 async function buildForPage(name: string) {
   const page = handbookPages.find(({ id }) => getDemoRouteName(id) === name);
   if (page === undefined) return null;
-  await loadTranslations('handbook');
   const room = handbookDemos[page.room];
   const titles = { [currentLanguage().id]: translate(`handbook:page.${page.id}.title`, {}) };
   return { about: { page }, room, built: buildHandbookDemo(room), titles };

@@ -1,23 +1,13 @@
 import { Suspense } from 'react';
 import { useTranslation } from 'react-i18next';
-import { loadTranslations } from '#i18n';
 import { lazyView } from '#ui';
 import type { DrawingId } from '../../handbook/pages.ts';
 import { ErrorBoundary } from '../../shell/error-boundary.tsx';
-import { lazyWithTexts } from '../../shell/lazy-with-texts.ts';
+
 import type { FigureProps } from './figure-props.ts';
 
-const Diagram = lazyView(async () => {
-  const [code] = await Promise.all([
-    import('../../handbook/drawings/drawing.tsx'),
-    loadTranslations('handbook'),
-  ]);
-  return code.HandbookDiagram;
-});
-const ComparisonFigure = lazyWithTexts(
-  async () => (await import('./comparison-figure.tsx')).ComparisonFigure,
-  'comparison',
-);
+const Diagram = lazyView(async () => (await import('../../handbook/drawings/drawing.tsx')).HandbookDiagram);
+const ComparisonFigure = lazyView(async () => (await import('./comparison-figure.tsx')).ComparisonFigure);
 const RackFigure = lazyView(async () => (await import('./rack-figure.tsx')).RackFigure);
 const ClusterFigure = lazyView(async () => (await import('./cluster-figure.tsx')).ClusterFigure);
 const PictureFigure = lazyView(async () => (await import('./picture-figure.tsx')).PictureFigure);

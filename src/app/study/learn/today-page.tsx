@@ -1,7 +1,6 @@
 import type { LearningModule } from 'virtual:learning-path';
 import { Suspense } from 'react';
 import { useTranslation } from 'react-i18next';
-import { loadTranslations } from '#i18n';
 import { lazyView } from '#ui';
 import type { PageId } from '../../handbook/pages.ts';
 import type { ModuleRoute } from '../../platform/routes/module-route.ts';
@@ -11,10 +10,7 @@ import { GlossaryScope, GlossaryText } from '../../shell/glossary/glossary-text.
 import { localize } from '../../shell/module-title.ts';
 import { type PageAction, PageButtons } from './module-frame.tsx';
 
-const PageLinks = lazyView(async () => {
-  const [code] = await Promise.all([import('../../handbook/page-link.tsx'), loadTranslations('handbook')]);
-  return code.PageLinks;
-});
+const PageLinks = lazyView(async () => (await import('../../handbook/page-link.tsx')).PageLinks);
 
 const COMPARISONS = ['same', 'different'] as const;
 

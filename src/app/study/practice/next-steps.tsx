@@ -1,12 +1,10 @@
 import { useTranslation } from 'react-i18next';
-import { loadTranslations } from '#i18n';
 import type { PageId } from '../../handbook/pages.ts';
 import type { ObjectiveReadiness } from '../../platform/progress/readiness.ts';
 import { QUIZ_SETUP_ROUTE } from '../../platform/routes/study-routes.ts';
 import { navigate } from '../../platform/routes/use-route.ts';
 import { ActionButton } from '../../shell/controls/button.tsx';
 import { useLevelTitleLookup } from '../../shell/level-title.ts';
-import { useResolvedValue } from '../../shell/use-resolved-value.ts';
 import { useObjectiveName } from './study-hooks.ts';
 import { RouteButton } from './study-page.tsx';
 import type { StudyStores } from './study-stores.ts';
@@ -36,18 +34,8 @@ export function NextSteps(props: { readonly stores: StudyStores; readonly readin
   );
 }
 
-/** Loads the page title on demand. The link is omitted if the handbook cannot be downloaded. */
 function HandbookButton({ page }: { readonly page: PageId }) {
   const { t } = useTranslation(['study', 'handbook']);
-  const isLoaded = useResolvedValue(
-    () =>
-      loadTranslations('handbook').then(
-        () => true,
-        () => false,
-      ),
-    'handbook',
-  );
-  if (isLoaded !== true) return null;
   return (
     <RouteButton route={{ screen: 'handbook', page }}>
       {t('steps.page', { title: t(`handbook:page.${page}.title`) })}

@@ -1,7 +1,6 @@
 import { Suspense, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { Answer, ExamQuestion } from '#exam';
-import { loadTranslations } from '#i18n';
 import { lazyView } from '#ui';
 import { ActionButton } from '../../shell/controls/button.tsx';
 import { ModalDialog } from '../../shell/controls/dialog.tsx';
@@ -14,15 +13,9 @@ import { loadContrasts, selectContrast } from './review/select-contrast.ts';
 import { TryItLink } from './try-it.tsx';
 import './review/review.css';
 
-const References = lazyView(async () => {
-  const [code] = await Promise.all([import('./review/references.tsx'), loadTranslations('handbook')]);
-  return code.References;
-});
+const References = lazyView(async () => (await import('./review/references.tsx')).References);
 
-const AnswerPlayback = lazyView(async () => {
-  const [code] = await Promise.all([import('./review/answer-playback.tsx'), loadTranslations('game')]);
-  return code.AnswerPlayback;
-});
+const AnswerPlayback = lazyView(async () => (await import('./review/answer-playback.tsx')).AnswerPlayback);
 
 interface AnswerReviewProps {
   readonly item: ExamQuestion;

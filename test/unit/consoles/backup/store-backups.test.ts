@@ -34,7 +34,7 @@ const restore = {
 
 beforeAll(async () => {
   await initI18n('en');
-  await loadTranslations('game', 'consoles');
+  await loadTranslations();
 });
 
 function getComputer({ world }: DatabaseLab) {

@@ -31,7 +31,7 @@ const listSetupEvents = ({ world }: Run) =>
 
 beforeAll(async () => {
   await initI18n('en');
-  await loadTranslations('game', 'consoles');
+  await loadTranslations();
 });
 
 describe('Exchange service pack Setup', () => {

@@ -45,7 +45,7 @@ const translate = ((key: string, values?: object) =>
 
 beforeAll(async () => {
   await initI18n('en');
-  await loadTranslations('game', 'consoles');
+  await loadTranslations();
 });
 
 type StoreNames = { readonly server: string; readonly storageGroup: string; readonly store: string };

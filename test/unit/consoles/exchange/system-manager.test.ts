@@ -59,7 +59,7 @@ let texts: ManagerFormatters;
 
 beforeAll(async () => {
   await initI18n('en');
-  await loadTranslations('game', 'consoles');
+  await loadTranslations();
   texts = createManagerFormatters(translate);
 });
 

@@ -21,7 +21,7 @@ function createRunner() {
 describe('validating the changes of a dialog', () => {
   beforeAll(async () => {
     await initI18n('en');
-    await loadTranslations('game', 'consoles');
+    await loadTranslations();
   });
 
   it('allows valid changes, and no changes', () => {

@@ -72,7 +72,7 @@ describe('Log On to Windows', () => {
 
 beforeAll(async () => {
   await initI18n('en');
-  await loadTranslations('game');
+  await loadTranslations();
 });
 
 describe('member lists', () => {

@@ -87,7 +87,7 @@ function collectDatabaseEvents() {
 describe.each(translatedLanguageIds)('Event Viewer in %s', (language) => {
   beforeAll(async () => {
     await initI18n(language);
-    await loadTranslations('game', 'consoles');
+    await loadTranslations();
   });
   afterAll(() => initI18n('en'));
 

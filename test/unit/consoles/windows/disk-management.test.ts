@@ -76,7 +76,7 @@ describe('disk map', () => {
 describe('disk menu', () => {
   beforeAll(async () => {
     await initI18n('en');
-    await loadTranslations('game', 'consoles');
+    await loadTranslations();
   });
 
   const t = ((key: string) => key) as unknown as DiskMenuContext['t'];

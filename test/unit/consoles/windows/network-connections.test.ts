@@ -80,7 +80,7 @@ describe('connection list', () => {
 describe('double-clicking a connection', () => {
   it('opens Status if connected, opens Properties if unplugged, and enables it if disabled', async () => {
     await initI18n('en');
-    await loadTranslations('consoles');
+    await loadTranslations();
     const room = new RackRoomFixture().boot();
     const opened: string[] = [];
     const doubleClick = (adapter: string) => {

@@ -1,20 +1,13 @@
 import { Suspense, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { ExamSessionOverview } from '#exam';
-import { loadTranslations } from '#i18n';
 import { lazyView } from '#ui';
 import { ActionButton } from '../../../shell/controls/button.tsx';
 import { Card } from '../../../shell/controls/card.tsx';
 import type { SessionAction } from './use-exam-session.ts';
 
 /** The appeal dialog, loaded on demand with the exam translations that its questions and labs need. */
-const AppealDialog = lazyView(async () => {
-  const [{ AppealDialog: dialog }] = await Promise.all([
-    import('./appeal-dialog.tsx'),
-    loadTranslations('practice'),
-  ]);
-  return dialog;
-});
+const AppealDialog = lazyView(async () => (await import('./appeal-dialog.tsx')).AppealDialog);
 
 type Appeal = ExamSessionOverview['appeals'][number];
 

@@ -1,7 +1,7 @@
 import { Suspense, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { type CandidateRow, type ExamSessionOverview, isQuiz, sortCandidatesByUrgency } from '#exam';
-import { loadTranslations, selectTranslation } from '#i18n';
+import { selectTranslation } from '#i18n';
 import { lazyView } from '#ui';
 import { ApiErrorNotice } from '../../../platform/api/api-error-notice.tsx';
 import { hrefOf } from '../../../platform/routes/route.ts';
@@ -27,10 +27,7 @@ import './exam-session.css';
 
 const columns = ['name', 'state', 'done', 'left', 'extra', 'result', 'actions'] as const;
 
-const ExamReports = lazyView(async () => {
-  const [reports] = await Promise.all([import('./exam-reports.tsx'), loadTranslations('practice')]);
-  return reports.ExamReports;
-});
+const ExamReports = lazyView(async () => (await import('./exam-reports.tsx')).ExamReports);
 
 /** The instructor's page for an exam session, with the join details and the status of every candidate. */
 export function ExamSessionDashboard({ classId }: { readonly classId: string }) {

@@ -1,6 +1,6 @@
-import { lazyWithTexts } from '../../../shell/lazy-with-texts.ts';
+import { lazyView } from '#ui';
 
 const load = () => import('./shift-views.tsx');
 
-export const LazyShiftStatus = lazyWithTexts(async () => (await load()).ShiftStatus, 'shift');
-export const LazyShiftDiagnoses = lazyWithTexts(async () => (await load()).ShiftDiagnoses, 'shift');
+export const LazyShiftStatus = lazyView(async () => (await load()).ShiftStatus);
+export const LazyShiftDiagnoses = lazyView(async () => (await load()).ShiftDiagnoses);

@@ -1,6 +1,6 @@
 import { Suspense } from 'react';
 import { useTranslation } from 'react-i18next';
-import { loadTranslations, selectTranslation } from '#i18n';
+import { selectTranslation } from '#i18n';
 import type { CompiledLevel } from '#levels';
 import type { TaskResult } from '#session';
 import { lazyView } from '#ui';
@@ -9,10 +9,7 @@ import { canOpenRoute } from '../../../platform/routes/page-host.ts';
 import { CodeText } from '../../../shell/code-text.tsx';
 import './performance-tasks.css';
 
-const PageLink = lazyView(async () => {
-  const [code] = await Promise.all([import('../../../handbook/page-link.tsx'), loadTranslations('handbook')]);
-  return code.PageLink;
-});
+const PageLink = lazyView(async () => (await import('../../../handbook/page-link.tsx')).PageLink);
 
 /** Shows which requirements of a performance task were met, and how to solve the task. */
 export function TaskResultView(props: { readonly level: CompiledLevel; readonly result: TaskResult }) {

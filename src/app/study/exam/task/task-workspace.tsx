@@ -1,26 +1,20 @@
 import { type ReactNode, Suspense, useEffect, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { rows } from '#domain/selectors';
-import { loadTranslations, selectTranslation } from '#i18n';
+import { selectTranslation } from '#i18n';
 import { lazyView } from '#ui';
 import type { Game } from '../../../game/game.ts';
 import { StorageWarning } from '../../../game/saves/storage-warning.tsx';
 import { loadConsoles } from '../../../play/room/load-consoles.ts';
 import { ErrorBoundary } from '../../../shell/error-boundary.tsx';
 import { useHiddenNavigation } from '../../../shell/hidden-navigation.ts';
-import { lazyWithTexts } from '../../../shell/lazy-with-texts.ts';
+
 import { TaskToolbar } from './task-toolbar.tsx';
 import './performance-tasks.css';
 
-/** Loads the consoles and the texts that they share with the rack room. */
-async function loadTaskConsoles() {
-  const [consoles] = await Promise.all([loadConsoles(), loadTranslations('game')]);
-  return consoles;
-}
+const ServerDesktop = lazyView(async () => (await loadConsoles()).KvmSwitch);
 
-const ServerDesktop = lazyView(async () => (await loadTaskConsoles()).KvmSwitch);
-
-const TaskRack = lazyWithTexts(async () => (await import('./task-rack.tsx')).TaskRack);
+const TaskRack = lazyView(async () => (await import('./task-rack.tsx')).TaskRack);
 
 /** Shows a performance task's instructions beside the server desktops or the rack. It never shows progress. */
 export function TaskWorkspace(props: {

@@ -1,17 +1,14 @@
 import { Suspense, useId } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { ExamQuestion, QuestionExhibit } from '#exam';
-import { loadTranslations, selectTranslation } from '#i18n';
+import { selectTranslation } from '#i18n';
 import { CrashBoundary, lazyView } from '#ui';
 import { ActionButton } from '../../../shell/controls/button.tsx';
 import { ScrollArea } from './scroll-area.tsx';
 import './exhibit.css';
 
 const ConsoleExhibit = lazyView(async () => (await import('./console-exhibit.tsx')).ConsoleExhibit);
-const ClusterExhibit = lazyView(async () => {
-  const [code] = await Promise.all([import('./cluster-exhibit.tsx'), loadTranslations('game')]);
-  return code.ClusterExhibit;
-});
+const ClusterExhibit = lazyView(async () => (await import('./cluster-exhibit.tsx')).ClusterExhibit);
 
 type PictureExhibit = Extract<QuestionExhibit, { kind: 'console' | 'clusterView' }>;
 
