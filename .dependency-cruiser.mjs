@@ -358,7 +358,7 @@ const generalRules = [
     {
       couldNotResolve: true,
       pathNot:
-        '^virtual:(?:course-summaries|facts|items|retired-items|learning-path|learning-path/handbook-pages|levels|level-files|performance-tasks|rooms|statecharts|texts)$',
+        '^virtual:(?:course-summaries|facts|items|retired-items|learning-path|learning-path/handbook-pages|levels|level-files|performance-tasks|rooms)$',
     },
   ),
 ];

@@ -11,14 +11,14 @@ import { productRoot } from '../../src/courseware/product-root.ts';
 import type { Modules } from './modules.ts';
 import type { ContentPart } from './worker.ts';
 
-export const CONTENT_PARTS: readonly ContentPart[] = ['questions', 'levels', 'statecharts'];
+export const CONTENT_PARTS: readonly ContentPart[] = ['questions', 'levels'];
 
 const FOLDER = join(productRoot, '.cache/compiler');
 
 /** Bundles `worker.ts`, which is several times faster than loading the engine's source files one by one. */
 async function bundleWorker(): Promise<string> {
   const codeHash = hashCompilerSources();
-  const key = codeHash + hashFiles(productRoot, ['scripts/content', 'src/app/play/inspector']);
+  const key = codeHash + hashFiles(productRoot, ['scripts/content']);
   const cached = readCacheFile<string>(join(FOLDER, 'bundle'), key);
   if (cached !== undefined) return cached;
   const result = await build({

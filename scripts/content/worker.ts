@@ -3,17 +3,15 @@ import { parentPort, workerData } from 'node:worker_threads';
 import { compileLearningPath } from './learning-path-modules.ts';
 import { compileLevelModules } from './level-modules.ts';
 import { compileQuestionModules } from './question-modules.ts';
-import { compileStatechartModules } from './statechart-modules.ts';
 import { compileSummaryModules } from './summary-modules.ts';
 
 const compilers = {
   levels: () => ({ ...compileLevelModules(), ...compileLearningPath(), ...compileSummaryModules() }),
   questions: compileQuestionModules,
-  statecharts: compileStatechartModules,
 };
 
 export type ContentPart = keyof typeof compilers;
 
 // The YAML parser reads `process.env` for every token, which is much faster if it is a plain object.
 process.env = { ...process.env };
-parentPort?.postMessage(await compilers[workerData as ContentPart]());
+parentPort?.postMessage(compilers[workerData as ContentPart]());

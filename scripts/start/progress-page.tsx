@@ -19,7 +19,7 @@ const FONTS = [400, 600].map(
 /** The files that the page loads. Nothing is built yet, so their URLs are their paths in the repository. */
 export const PAGE_FILES: readonly string[] = [SCRIPT, ...STYLE_SHEETS, ...FONTS];
 
-const STEPS: readonly (ContentPart | 'game')[] = ['statecharts', 'levels', 'questions', 'game'];
+const STEPS: readonly (ContentPart | 'game')[] = ['levels', 'questions', 'game'];
 
 const i18n = createI18n(readMessages(['build']));
 

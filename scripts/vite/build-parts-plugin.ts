@@ -47,14 +47,15 @@ function findOwner(id: string): Owner | undefined {
 }
 
 function describeParts(graph: ChunkGraph, files: readonly string[], page: string): BuildParts {
-  const lazyIds = graph.chunks.flatMap(({ lazyModules }) => lazyModules);
+  const lazyIds = [...new Set(graph.chunks.flatMap(({ lazyModules }) => lazyModules))];
+  const owners = new Map(lazyIds.map((id) => [id, findOwner(id)]));
   for (const [path] of LAZY_PATHS)
     if (!lazyIds.some((id) => normalizePath(id).startsWith(APP + path)))
       throw new Error(
         `Nothing imports src/app/${path} on demand. Update LAZY_PATHS in build-parts-plugin.ts.`,
       );
   const listFiles = (chunks: readonly Chunk[]) => {
-    const reachable = graph.listReachableFiles(chunks, (id) => findOwner(id) === undefined);
+    const reachable = graph.listReachableFiles(chunks, (id) => owners.get(id) === undefined);
     return files.filter((name) => reachable.has(name));
   };
   const entries = graph.chunks.filter(({ isEntry }) => isEntry);
@@ -65,9 +66,9 @@ function describeParts(graph: ChunkGraph, files: readonly string[], page: string
   const linked = files.filter((name) => page.includes(name));
   const core = [...new Set([...linked, ...listFiles(entries), ...PUBLIC_FILES])];
   const parts: Partial<Record<BuildPart, readonly string[]>> = {};
-  for (const owner of new Set(lazyIds.map(findOwner))) {
+  for (const owner of new Set(owners.values())) {
     if (owner === undefined || owner === 'none') continue;
-    const chunks = lazyIds.filter((id) => findOwner(id) === owner).flatMap((id) => graph.findChunks(id));
+    const chunks = lazyIds.filter((id) => owners.get(id) === owner).flatMap((id) => graph.findChunks(id));
     parts[owner] = listFiles(chunks).filter((file) => !core.includes(file));
   }
   return { launcher: launcher.fileName, core, parts };

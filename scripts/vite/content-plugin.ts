@@ -15,7 +15,6 @@ const PARTS: Readonly<Record<string, ContentPart>> = {
   'retired-items': 'questions',
   rooms: 'questions',
   facts: 'questions',
-  statecharts: 'statecharts',
 };
 const MODULE_ID = new RegExp(`^\\0?virtual:(${Object.keys(PARTS).join('|')})(?:/|$)`);
 
@@ -23,9 +22,8 @@ const MODULE_ID = new RegExp(`^\\0?virtual:(${Object.keys(PARTS).join('|')})(?:/
 const CONTENT_FOLDERS = ['levels', 'learning-path', 'courses', 'items', 'exams', 'src/courseware/facts'].map(
   (path) => join(productRoot, path),
 );
-const STATECHART_LABELS = `${sep}inspector.json`;
 
-/** Provides the compiled levels, questions and statecharts. They are declared in `virtual-modules.d.ts`. */
+/** Provides the compiled levels and questions. They are declared in `virtual-modules.d.ts`. */
 export function contentPlugin(compiler = createContentCompiler()): Plugin {
   let compile = compiler;
   return {
@@ -41,8 +39,7 @@ export function contentPlugin(compiler = createContentCompiler()): Plugin {
     },
     configureServer({ watcher, moduleGraph, ws }) {
       watcher.add(CONTENT_FOLDERS).on('all', (_event, path) => {
-        const isContent = CONTENT_FOLDERS.some((folder) => path.startsWith(folder + sep));
-        if (!isContent && !path.endsWith(STATECHART_LABELS)) return;
+        if (!CONTENT_FOLDERS.some((folder) => path.startsWith(folder + sep))) return;
         compile = createContentCompiler();
         for (const [id, module] of moduleGraph.idToModuleMap)
           if (MODULE_ID.test(id)) moduleGraph.invalidateModule(module);

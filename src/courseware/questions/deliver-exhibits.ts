@@ -1,5 +1,7 @@
+import { createHash } from 'node:crypto';
 import type { ExamQuestion, QuestionBank, QuestionDefinition, QuestionExhibit, QuestionText } from '#exam';
 import { err, ok, type Result } from '#kernel';
+import generatedExhibits from './exhibits.generated.json' with { type: 'json' };
 import { renderTextExhibit } from './render-exhibit.ts';
 
 /**
@@ -8,8 +10,18 @@ import { renderTextExhibit } from './render-exhibit.ts';
  */
 const definitions = new WeakMap<QuestionExhibit, QuestionDefinition>();
 
-/** Rendered exhibits, by the JSON of everything that determines their content. */
-const rendered = new Map<string, ReturnType<typeof renderTextExhibit>>();
+export type ExhibitLinesByKey = Readonly<Record<string, readonly string[]>>;
+
+/** Rendered exhibits by key. Those of the built-in questions are generated in advance. */
+const rendered = new Map<string, ReturnType<typeof renderTextExhibit>>(
+  Object.entries<readonly string[]>(generatedExhibits).map(([key, lines]) => [key, ok(lines)]),
+);
+
+/** Includes a hash of everything in a question that determines its exhibit, so an edited one is simulated again. */
+export function getExhibitKey(item: QuestionDefinition, language: string): string {
+  const inputs = JSON.stringify([item.exhibit, item.given, item.steps, item.goal, item.options]);
+  return `${item.id} ${language} ${createHash('sha256').update(inputs).digest('hex').slice(0, 16)}`;
+}
 
 /** Pure assertions do not affect the picture, and their reason codes could reveal the answer. */
 const changesState = (step: object): boolean => !('expect' in step || 'refused' in step);
@@ -52,7 +64,7 @@ function withLines(question: ExamQuestion): Result<ExamQuestion, string> {
 }
 
 function renderOnce(item: QuestionDefinition, language: string): ReturnType<typeof renderTextExhibit> {
-  const key = JSON.stringify([language, item.exhibit, item.given, item.steps, item.goal, item.options]);
+  const key = getExhibitKey(item, language);
   try {
     const lines = rendered.get(key) ?? renderTextExhibit(item, language);
     rendered.set(key, lines);

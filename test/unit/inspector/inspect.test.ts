@@ -3,7 +3,8 @@ import { type Disclosure, fullDisclosure, getClusterSnapshot, type Selection } f
 import { type Command, chartStatePath, findNodeByName, rows, type World } from '#domain';
 import { ms } from '#kernel';
 import { createSession, instantiateLevel, runScript, type Session } from '#session';
-import { layOutStatechart } from '../../../scripts/content/statechart-layout.ts';
+import type { Statechart } from '../../../src/app/play/inspector/statechart.ts';
+import { statecharts } from '../../../src/app/play/inspector/statecharts.ts';
 import {
   describeLastTransition,
   describeTimers,
@@ -71,12 +72,12 @@ describe('the inspector', () => {
     expect(Object.keys(factsOf(session, quorum, restricted))).toEqual(['Quorum model', 'Quorum resource']);
   });
 
-  it('explains a transition and shows the timeout, but not how long the start will take', async () => {
+  it('explains a transition and shows the timeout, but not how long the start will take', () => {
     const { session, chart } = startFailover();
     runUntil(session, chart, 'onlinePending.starting');
     wait(session, 4000);
     const last = findLastTransition(session, chart);
-    const statechart = await layOutStatechart(getMachineSpec('resource').machine, [() => undefined]);
+    const statechart = statecharts['resource'] as Statechart;
     expect(byLabel(describeTimers(worldOf(session), chart, last))).toEqual({
       Startup: '4 s so far',
       'Pending timeout': '4 s of 180 s',

@@ -1,20 +1,19 @@
 import { renderToStaticMarkup } from 'react-dom/server';
 import { describe, expect, it } from 'vitest';
 import { type AnyStateMachine, createMachine } from 'xstate';
-import { layOutStatechart } from '../../../scripts/content/statechart-layout.ts';
-import { createTextLookup } from '../../../scripts/content/statechart-modules.ts';
+import { layOutStatechart } from '../../../scripts/statecharts/statechart-layout.ts';
+import { createTextLookup } from '../../../scripts/statecharts/lay-out-all.ts';
 import { createChartLabels, estimateTextWidth } from '../../../src/app/play/inspector/chart-labels.ts';
 import { isWithinState, SIDEBAR_WIDTH, type StateBox } from '../../../src/app/play/inspector/statechart.ts';
 import { StatechartDiagram } from '../../../src/app/play/inspector/statechart-diagram.tsx';
-import { getMachineSpec, machineSpecs } from '../../../src/domain/engine/machine-specs.ts';
+import { statecharts } from '../../../src/app/play/inspector/statecharts.ts';
+import { getMachineSpec } from '../../../src/domain/engine/machine-specs.ts';
 import { compileTransitionTable } from '../../../src/kernel/statechart-table.ts';
 import { localeFolders, readLocaleFile } from '../../support/locale-files.ts';
 
 const lookUpIn = (language: string) => createTextLookup(readLocaleFile(language, 'inspector'));
 const lookups = localeFolders.map(lookUpIn);
-const charts = await Promise.all(
-  Object.values(machineSpecs).map(({ machine }) => layOutStatechart(machine, lookups)),
-);
+const charts = Object.values(statecharts);
 
 const overlap = (a: StateBox, b: StateBox) =>
   a.x < b.x + b.width && b.x < a.x + a.width && a.y < b.y + b.height && b.y < a.y + a.height;

@@ -1,4 +1,3 @@
-import { statecharts } from 'virtual:statecharts';
 import { useEffect, useMemo, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { World } from '#domain';
@@ -20,6 +19,7 @@ import { findStoreName } from './inspect-stores.ts';
 import type { Inspection } from './inspection.ts';
 import type { Statechart, TransitionDefinition } from './statechart.ts';
 import { StatechartDiagram, type StatechartDiagramProps } from './statechart-diagram.tsx';
+import { statecharts } from './statecharts.ts';
 
 interface ChartSectionProps {
   readonly session: Session;

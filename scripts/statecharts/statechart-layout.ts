@@ -23,13 +23,7 @@ import { readStateTree, readTransitions, type StateTree } from './statechart-def
 
 type Connection = Pick<Arrow, 'source' | 'target' | 'transitions' | 'isSecondary'>;
 
-let elk: ELK | undefined;
-
-/** Loads the layout library on first use, because that takes a second and most builds use cached diagrams. */
-function getElk(): ELK {
-  elk ??= new (createRequire(import.meta.url)('elkjs/lib/elk.bundled.js'))() as ELK;
-  return elk;
-}
+const elk = new (createRequire(import.meta.url)('elkjs/lib/elk.bundled.js'))() as ELK;
 
 /** A state with at least this many incoming arrows is a common exit, such as Stopped. */
 const COMMON_EXIT_ARROWS = 6;
@@ -180,7 +174,7 @@ async function layOut(
     if (!edges.has(id) || !connection.isSecondary)
       edges.set(id, { id, sources: [source], targets: [target], labels, layoutOptions });
   }
-  const graph: ElkNode = await getElk().layout({
+  const graph: ElkNode = await elk.layout({
     id: 'root',
     layoutOptions: { ...SHARED_OPTIONS, ...style.root },
     children: tree.children.map((state) => toElkNode(state, languages, style.nested)),
