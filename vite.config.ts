@@ -1,7 +1,7 @@
 import { fileURLToPath } from 'node:url';
 import react from '@vitejs/plugin-react';
 import { normalizePath, type UserConfig } from 'vite';
-import { createContentCompiler } from './scripts/content/compile-content.ts';
+import type { Modules } from './scripts/content/modules.ts';
 import { archivePlugin } from './scripts/vite/archive-plugin.ts';
 import { buildPartsPlugin } from './scripts/vite/build-parts-plugin.ts';
 import { contentPlugin } from './scripts/vite/content-plugin.ts';
@@ -28,8 +28,8 @@ function nameTranslationChunk(id: string): string | null {
   return `${language}-${STARTUP_NAMESPACES.includes(namespace) ? 'startup' : 'texts'}`;
 }
 
-/** `scripts/build.ts` passes its own compiler, so that it can report progress. */
-export function createGameConfig(compile = createContentCompiler()): UserConfig {
+/** `scripts/build.ts` starts compiling the content itself, so that it can report progress. */
+export function createGameConfig(content?: Promise<Modules>): UserConfig {
   const licenses = licenseNotices();
   return {
     root,
@@ -39,7 +39,7 @@ export function createGameConfig(compile = createContentCompiler()): UserConfig 
     plugins: [
       strictCspPlugin(),
       react(),
-      contentPlugin(compile),
+      contentPlugin(content),
       archivePlugin(),
       licenses.emit,
       preloadRoomPlugin([root + PLAY_SCREEN, `${root}src/rack/scene/create-rack-scene.ts`]),
@@ -70,7 +70,7 @@ export function createGameConfig(compile = createContentCompiler()): UserConfig 
       // chunks.
       chunkSizeWarningLimit: Number.POSITIVE_INFINITY,
       rolldownOptions: {
-        // Compiling the levels and laying out the statecharts is expected to take most of the build time.
+        // Compiling the content is expected to take most of the build time.
         checks: { bundlerTimings: false },
         // `join-lms` is the first script in a SCORM package. The regular page never loads it.
         input: { index: `${root}index.html`, 'join-lms': `${root}src/app/lms/join-lms.ts` },

@@ -17,18 +17,17 @@ async function buildTargets(targets: readonly BuildTarget[]): Promise<void> {
   process.env['NODE_ENV'] = 'production';
   // Vite loads only now, so that an up-to-date build starts immediately.
   const { build } = await import('vite');
-  const { CONTENT_PARTS, createContentCompiler } = await import('./content/compile-content.ts');
-  const compile = createContentCompiler();
+  const { compileContent } = await import('./content/compile-content.ts');
+  const content = compileContent((part) => {
+    report(`Compiled the ${part}.`);
+    void sendToParent({ finished: part });
+  });
   const loadConfig = {
-    game: async () => (await import('../vite.config.ts')).createGameConfig(compile),
+    game: async () => (await import('../vite.config.ts')).createGameConfig(content),
     program: async () => (await import('./vite/program.config.ts')).default,
   };
   await Promise.all([
-    ...CONTENT_PARTS.map(async (part) => {
-      await compile(part);
-      report(`Compiled the ${part}.`);
-      await sendToParent({ finished: part });
-    }),
+    content,
     ...targets.map(async (target) => {
       await build({ ...(await loadConfig[target]()), configFile: false, logLevel: 'warn' });
       report(`Bundled the ${target}.`);

@@ -9,9 +9,7 @@ import { hashCompilerSources } from '../../src/courseware/cache/code-hash.ts';
 import { hashFiles } from '../../src/courseware/cache/hash-files.ts';
 import { productRoot } from '../../src/courseware/product-root.ts';
 import type { Modules } from './modules.ts';
-import type { ContentPart } from './worker.ts';
-
-export const CONTENT_PARTS: readonly ContentPart[] = ['questions', 'levels'];
+import type { CompiledPart, ContentPart } from './worker.ts';
 
 const FOLDER = join(productRoot, '.cache/compiler');
 
@@ -39,35 +37,27 @@ async function bundleWorker(): Promise<string> {
   return code;
 }
 
-async function runWorker(code: string, part: ContentPart): Promise<Modules> {
+/**
+ * Compiles the built-in content in a separate thread, or reads it from the cache. Rejects with the file, line
+ * and remedy if any of it is invalid.
+ */
+export async function compileContent(onCompiled?: (part: ContentPart) => void): Promise<Modules> {
+  const code = await bundleWorker();
   // Each worker has its own file, because other builds may be running.
   const file = join(FOLDER, `${randomUUID()}.js`);
   mkdirSync(FOLDER, { recursive: true });
   writeFileSync(file, code);
   try {
-    // The engine allocates many short-lived objects. A larger young generation means fewer collections.
-    const resourceLimits = { maxYoungGenerationSizeMb: 192 };
-    const [modules] = await once(
-      new Worker(file, { workerData: part, execArgv: [], resourceLimits }),
-      'message',
-    );
-    return modules;
+    // The parser allocates many short-lived objects. A larger young generation means fewer collections.
+    const worker = new Worker(file, { execArgv: [], resourceLimits: { maxYoungGenerationSizeMb: 192 } });
+    const all: Record<string, string> = {};
+    worker.on('message', ({ part, modules }: CompiledPart) => {
+      Object.assign(all, modules);
+      onCompiled?.(part);
+    });
+    await once(worker, 'exit');
+    return all;
   } finally {
     rmSync(file);
   }
-}
-
-/**
- * Returns a function that compiles a part of the content, or reads it from the cache. Each part runs in its own
- * thread, at most once. Create a new compiler after a file has changed.
- */
-export function createContentCompiler(): (part: ContentPart) => Promise<Modules> {
-  const parts = new Map<ContentPart, Promise<Modules>>();
-  let bundle: Promise<string> | undefined;
-  return (part) => {
-    bundle ??= bundleWorker();
-    const modules = parts.get(part) ?? bundle.then((code) => runWorker(code, part));
-    parts.set(part, modules);
-    return modules;
-  };
 }

@@ -1,8 +1,6 @@
 import { join } from 'node:path';
-import {
-  estimateIntroductionMinutes,
-  readLearningModules,
-} from '../../src/courseware/learning-path/read-modules.ts';
+import type { LearningModule } from '../../src/courseware/learning-path/module-schema.ts';
+import { estimateIntroductionMinutes } from '../../src/courseware/learning-path/read-modules.ts';
 import { productRoot } from '../../src/courseware/product-root.ts';
 import { readYamlFile } from '../../src/courseware/yaml-source.ts';
 import { exportJson, lazyModules, type Modules } from './modules.ts';
@@ -20,8 +18,7 @@ function readShortCourse() {
 }
 
 /** Compiles the learning path into an index for the course map, and one download for each module's screens. */
-export function compileLearningPath(): Modules {
-  const modules = readLearningModules();
+export function compileLearningPath(modules: readonly LearningModule[]): Modules {
   const index = modules.map((module, place) => ({
     id: module.id,
     number: place + 1,

@@ -1,27 +1,18 @@
 import { readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { decodeText } from '#files';
-import type { CompiledLevel, LevelFileInput } from '#levels';
+import type { CompiledLevel, LevelWithFaultyRuns } from '#levels';
 import { getLevelActivity } from '#session';
-import { openCacheEntry } from '../../src/courseware/cache/content-cache.ts';
 import { listYamlFiles } from '../../src/courseware/folders.ts';
-import { compileTaskLevels, loadLevelOrThrow, toPlayableLevel } from '../../src/courseware/level-json.ts';
-import { levelsRoot, listBuiltInLevelIds } from '../../src/courseware/load-level.ts';
-import { readYamlFile } from '../../src/courseware/yaml-source.ts';
-import { type ChapterId, defaultChapter } from '../../src/levels/chapters.ts';
+import { compileTaskLevels, toPlayableLevel } from '../../src/courseware/level-json.ts';
+import { levelsRoot, readLevelListing } from '../../src/courseware/load-level.ts';
+import { defaultChapter } from '../../src/levels/chapters.ts';
 import { exportJson, lazyModules, type Modules } from './modules.ts';
 
 type LevelText = CompiledLevel['texts'][string];
 
 const mapTexts = <T>({ texts }: CompiledLevel, pick: (text: LevelText) => T) =>
   Object.fromEntries(Object.entries(texts).map(([language, text]) => [language, pick(text)]));
-
-/** The chapter selects the levels of the daily challenge. It is not part of the compiled level. */
-function readChapter(id: string): ChapterId {
-  const entry = openCacheEntry<ChapterId>(`chapters/${id}`, [`levels/${id}/level.yaml`]);
-  const read = () => readYamlFile(join(levelsRoot, id, 'level.yaml')).value as LevelFileInput;
-  return entry.read() ?? entry.write(read().chapter ?? defaultChapter);
-}
 
 /** The YAML sources of a folder, which the editor offers as a template. */
 function readSources(folder: string): Readonly<Record<string, string>> {
@@ -34,15 +25,13 @@ function readSources(folder: string): Readonly<Record<string, string>> {
 }
 
 /**
- * Compiles the built-in levels and performance tasks, so that the browser can play them without a YAML parser
- * or validation code. Throws with the file, line and remedy if one is invalid.
+ * Provides the built-in levels and performance tasks, so that the browser can play them without a YAML parser
+ * or validation code. Throws with the file, line and remedy if a task is invalid.
  */
-export function compileLevelModules(): Modules {
-  const ids = listBuiltInLevelIds();
-  const levels = ids.map(loadLevelOrThrow);
+export function compileLevelModules(levels: readonly LevelWithFaultyRuns[]): Modules {
   const levelIndex = levels.map((level) => ({
     id: level.id,
-    chapter: readChapter(level.id),
+    chapter: readLevelListing(join(levelsRoot, level.id)).chapter ?? defaultChapter,
     course: level.course ?? null,
     kind: getLevelActivity(level).kind,
     ...(level.yearPlan !== undefined && { offersYear: true }),
@@ -66,7 +55,7 @@ export function compileLevelModules(): Modules {
     ...lazyModules(
       'virtual:level-files',
       'loadLevelFiles',
-      ['presets', ...ids].map((folder) => [folder, readSources(folder)]),
+      ['presets', ...levels.map(({ id }) => id)].map((folder) => [folder, readSources(folder)]),
     ),
   };
 }

@@ -1,13 +1,13 @@
-import { readLearningModules } from '../../src/courseware/learning-path/read-modules.ts';
-import { loadLevelOrThrow } from '../../src/courseware/level-json.ts';
-import { listBuiltInLevelIds } from '../../src/courseware/load-level.ts';
+import type { CompiledLevel } from '#levels';
+import type { LearningModule } from '../../src/courseware/learning-path/module-schema.ts';
 import { selectTranslation, translatedLanguageIds } from '../../src/i18n/languages.ts';
 import { lazyModules, type Modules } from './modules.ts';
 
 /** Compiles the summaries that the course map shows into one download for each language. */
-export function compileSummaryModules(): Modules {
-  const levels = listBuiltInLevelIds().map(loadLevelOrThrow);
-  const modules = readLearningModules();
+export function compileSummaryModules(
+  levels: readonly CompiledLevel[],
+  modules: readonly LearningModule[],
+): Modules {
   const getSummaries = (language: string) => ({
     levels: Object.fromEntries(
       levels.map(({ id, texts }) => [id, selectTranslation(texts, language)?.summary]),

@@ -1,22 +1,10 @@
 import { join, sep } from 'node:path';
 import type { Plugin } from 'vite';
 import { productRoot } from '../../src/courseware/product-root.ts';
-import { createContentCompiler } from '../content/compile-content.ts';
-import type { ContentPart } from '../content/worker.ts';
+import { compileContent } from '../content/compile-content.ts';
+import type { Modules } from '../content/modules.ts';
 
-/** The part of the content that provides each `virtual:` module and its submodules. */
-const PARTS: Readonly<Record<string, ContentPart>> = {
-  levels: 'levels',
-  'course-summaries': 'levels',
-  'learning-path': 'levels',
-  'level-files': 'levels',
-  'performance-tasks': 'levels',
-  items: 'questions',
-  'retired-items': 'questions',
-  rooms: 'questions',
-  facts: 'questions',
-};
-const MODULE_ID = new RegExp(`^\\0?virtual:(${Object.keys(PARTS).join('|')})(?:/|$)`);
+const MODULE_ID = /^\0?virtual:/;
 
 /** A change in one of these folders reloads the content in the development server. */
 const CONTENT_FOLDERS = ['levels', 'learning-path', 'courses', 'items', 'exams', 'src/courseware/facts'].map(
@@ -24,8 +12,8 @@ const CONTENT_FOLDERS = ['levels', 'learning-path', 'courses', 'items', 'exams',
 );
 
 /** Provides the compiled levels and questions. They are declared in `virtual-modules.d.ts`. */
-export function contentPlugin(compiler = createContentCompiler()): Plugin {
-  let compile = compiler;
+export function contentPlugin(compiling?: Promise<Modules>): Plugin {
+  let modules = compiling;
   return {
     name: 'cluster-room-content',
     // The filters prevent the bundler from calling these hooks for thousands of unrelated modules.
@@ -33,14 +21,14 @@ export function contentPlugin(compiler = createContentCompiler()): Plugin {
     load: {
       filter: { id: MODULE_ID },
       async handler(id) {
-        const part = PARTS[MODULE_ID.exec(id)?.[1] ?? ''];
-        return part && (await compile(part))[id.slice(1)];
+        modules ??= compileContent();
+        return (await modules)[id.slice(1)];
       },
     },
     configureServer({ watcher, moduleGraph, ws }) {
       watcher.add(CONTENT_FOLDERS).on('all', (_event, path) => {
         if (!CONTENT_FOLDERS.some((folder) => path.startsWith(folder + sep))) return;
-        compile = createContentCompiler();
+        modules = undefined;
         for (const [id, module] of moduleGraph.idToModuleMap)
           if (MODULE_ID.test(id)) moduleGraph.invalidateModule(module);
         ws.send({ type: 'full-reload' });

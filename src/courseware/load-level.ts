@@ -7,6 +7,7 @@ import {
   type CompiledLevel,
   type LevelError,
   LevelErrorCollector,
+  type LevelFileInput,
   type LevelWithFaultyRuns,
   type SourceLocator,
 } from '#levels';
@@ -15,12 +16,31 @@ import type { UsageError } from './errors.ts';
 import { joinIgnoringCase } from './folders.ts';
 import { listTaskIds, loadTask } from './load-task.ts';
 import { levelsRoot } from './product-root.ts';
-import { readLevelFolder } from './yaml-source.ts';
+import { readLevelFolder, readYamlFile } from './yaml-source.ts';
 
 /** A failure to load a level, caused by either an invalid argument or invalid level files. */
 export type LoadError =
   | { readonly kind: 'usage'; readonly error: UsageError }
   | { readonly kind: 'level'; readonly errors: readonly LevelError[] };
+
+/** The keys of `level.yaml` that place a level in the course and in exams. Compilation drops some of them. */
+const LISTING_KEYS = [
+  'id',
+  'chapter',
+  'course',
+  'coach',
+  'challenge',
+  'certification',
+  'examLab',
+  'examMinutes',
+] as const;
+
+export type LevelListing = Partial<Pick<LevelFileInput, (typeof LISTING_KEYS)[number]>>;
+
+interface BuiltInLevel {
+  readonly level: LevelWithFaultyRuns;
+  readonly listing: LevelListing;
+}
 
 export { levelsRoot };
 
@@ -47,24 +67,41 @@ export function resolveLevelFolder(idOrFolder: string): Result<string, UsageErro
 export function loadLevel(idOrFolder: string): Result<LevelWithFaultyRuns, LoadError> {
   const folder = resolveLevelFolder(idOrFolder);
   if (!folder.ok) return err({ kind: 'usage', error: folder.error });
-  const id = basename(folder.value);
-  const level =
-    dirname(folder.value) === levelsRoot
-      ? compileOnce(`levels/${id}`, [`levels/${id}`, 'levels/presets'], () => compileBuiltInLevel(id))
-      : compileParsedLevel(parseFolder(folder.value));
+  const loaded = loadIfBuiltIn(folder.value);
+  const level = loaded?.ok
+    ? ok(loaded.value.level)
+    : (loaded ?? compileParsedLevel(parseFolder(folder.value)));
   return level.ok ? level : err({ kind: 'level', errors: level.error });
+}
+
+/** Reads a level's listing. It is unchecked, because errors are reported when the level is loaded. */
+export function readLevelListing(folder: string): LevelListing {
+  const loaded = loadIfBuiltIn(folder);
+  return loaded?.ok
+    ? loaded.value.listing
+    : toListing(readYamlFile(joinIgnoringCase(folder, 'level.yaml')).value);
+}
+
+const toListing = (file: unknown): LevelListing =>
+  Object.fromEntries(LISTING_KEYS.map((key) => [key, Object(file)[key]]));
+
+function loadIfBuiltIn(folder: string): Result<BuiltInLevel, readonly LevelError[]> | null {
+  if (dirname(folder) !== levelsRoot) return null;
+  const id = basename(folder);
+  return compileOnce(`levels/${id}`, [`levels/${id}`, 'levels/presets'], () => compileBuiltInLevel(id));
 }
 
 const parseFolder = (folder: string) =>
   readLevelFolder(folder, [joinIgnoringCase(dirname(folder), 'presets'), join(levelsRoot, 'presets')]);
 
 /** Does not simulate the setup steps, which would slow every build. `sim levels` and the tests run them. */
-function compileBuiltInLevel(id: string): Result<LevelWithFaultyRuns, readonly LevelError[]> {
+function compileBuiltInLevel(id: string): Result<BuiltInLevel, readonly LevelError[]> {
   const parsed = parseFolder(join(levelsRoot, id));
   const compiled = compileWithoutSimulation(parsed);
   if (!compiled.ok) return compiled;
   const errors = findBuiltInLevelErrors(compiled.value, id, parsed.locate);
-  return errors.length === 0 ? compiled : err(errors);
+  if (errors.length > 0) return err(errors);
+  return ok({ level: compiled.value, listing: toListing(parsed.sources.level) });
 }
 
 /** Loads a built-in level or performance task. Returns null if it does not exist or is invalid. */

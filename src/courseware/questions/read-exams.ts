@@ -10,9 +10,9 @@ import {
 } from '#exam';
 import { normalizeFileName } from '#files';
 import { err, ok, type Result } from '#kernel';
-import { type LevelError, LevelErrorCollector, type LevelFileInput, parseWithSchema } from '#levels';
-import { joinIgnoringCase, listYamlFiles } from '../folders.ts';
-import { levelsRoot, listBuiltInLevelIds } from '../load-level.ts';
+import { type LevelError, LevelErrorCollector, parseWithSchema } from '#levels';
+import { listYamlFiles } from '../folders.ts';
+import { levelsRoot, listBuiltInLevelIds, readLevelListing } from '../load-level.ts';
 import { listExamPerformanceTasks } from '../load-task.ts';
 import { readYamlFile } from '../yaml-source.ts';
 import { examsRoot, OBJECTIVES_FILE } from './read-questions.ts';
@@ -30,7 +30,6 @@ export const listBuiltInLabs = (): readonly ExamLab[] => [
 
 /** Returns a level folder as a list with one exam lab, or an empty list if the level is not eligible. */
 export function readExamLabIfEligible(folder: string): readonly ExamLab[] {
-  // Errors in the level are reported when it is compiled.
   const {
     id,
     coach,
@@ -39,7 +38,7 @@ export function readExamLabIfEligible(folder: string): readonly ExamLab[] {
     examMinutes,
     certification = [],
     course,
-  } = (readYamlFile(joinIgnoringCase(folder, 'level.yaml')).value ?? {}) as Partial<LevelFileInput>;
+  } = readLevelListing(folder);
   // Exam tasks look up a level by folder name, so the ID must match it.
   return id !== basename(folder) ||
     examLab === false ||

@@ -1,5 +1,7 @@
 import type { ExamQuestion } from '#exam';
 
+const subjectOf = (fact = '') => fact.slice(0, fact.indexOf('-') + 1);
+
 /**
  * Rates how well a question replaces a retired one. A shared fact outweighs all other similarities. Shared
  * option IDs, which identify a revised question, only break ties.
@@ -7,7 +9,6 @@ import type { ExamQuestion } from '#exam';
 function rateSimilarity(retired: ExamQuestion, active: ExamQuestion): number {
   const [before = [], now = []] = [retired.reference?.facts, active.reference?.facts];
   const sharedFacts = before.filter((fact) => now.includes(fact)).length;
-  const subjectOf = (fact = '') => fact.split('-')[0];
   const sharedOptions = retired.options.filter(({ id }) => active.options.some((one) => one.id === id));
   return (
     sharedFacts * 8 +
@@ -23,9 +24,9 @@ export function findSuccessors(
   retired: readonly ExamQuestion[],
   active: readonly ExamQuestion[],
 ): Readonly<Record<string, string>> {
-  const closestTo = (question: ExamQuestion) =>
-    active.reduce((best, one) =>
-      rateSimilarity(question, one) > rateSimilarity(question, best) ? one : best,
-    );
-  return Object.fromEntries(retired.map((question) => [question.id, closestTo(question).id]));
+  const findClosest = (question: ExamQuestion) =>
+    active
+      .map((one) => ({ id: one.id, similarity: rateSimilarity(question, one) }))
+      .reduce((best, one) => (one.similarity > best.similarity ? one : best));
+  return Object.fromEntries(retired.map((question) => [question.id, findClosest(question).id]));
 }

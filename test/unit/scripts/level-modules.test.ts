@@ -21,7 +21,7 @@ async function evaluateModule(source = ''): Promise<Record<string, unknown>> {
 }
 
 describe('level modules', () => {
-  const modules = compileLevelModules();
+  const modules = compileLevelModules(listBuiltInLevelIds().map(loadLevelOrThrow));
 
   it('list every level in folder order, with only the data that the course map shows', async () => {
     const { levelIndex, loadLevel } = await evaluateModule(modules['virtual:levels']);
