@@ -1,6 +1,5 @@
 import type { findSilverAndBronzeRuns } from '#authoring';
 import type { LevelWithFaultyRuns } from '#levels';
-import type { ValidationWorkerRequest } from '../game/custom-levels/validation-worker.ts';
 import { createAppendEdits, type LevelDraft } from './draft.ts';
 
 /** Adds generated silver and bronze runs to a draft that compiles. Returns the number of new runs. */
@@ -18,14 +17,12 @@ export async function addGeneratedFaultyRuns(draft: LevelDraft): Promise<number>
 async function findSilverAndBronzeRunsInWorker(
   level: LevelWithFaultyRuns,
 ): Promise<ReturnType<typeof findSilverAndBronzeRuns>> {
-  const worker = new Worker(new URL('../game/custom-levels/validation-worker.ts', import.meta.url), {
-    type: 'module',
-  });
+  const worker = new Worker(new URL('./faulty-runs-worker.ts', import.meta.url), { type: 'module' });
   try {
     return await new Promise((resolve, reject) => {
       worker.addEventListener('message', ({ data }) => resolve(data));
       worker.addEventListener('error', reject);
-      worker.postMessage({ task: 'findFaultyRuns', level } satisfies ValidationWorkerRequest);
+      worker.postMessage(level);
     });
   } finally {
     worker.terminate();

@@ -1,7 +1,7 @@
 import { useEffect, useState } from 'react';
 import type { LevelValidationResult, ValidationProgress } from '#authoring';
 import type { LevelWithFaultyRuns } from '#levels';
-import type { ValidationWorkerMessage, ValidationWorkerRequest } from './validation-worker.ts';
+import type { ValidationWorkerMessage } from './validation-worker.ts';
 
 export type ValidationState =
   | { readonly kind: 'running'; readonly progress: ValidationProgress | null }
@@ -24,10 +24,7 @@ export function useLevelValidation(
       onResult?.(data.proof);
     });
     worker.addEventListener('error', fail);
-    load().then(
-      (level) => worker.postMessage({ task: 'validate', level } satisfies ValidationWorkerRequest),
-      fail,
-    );
+    load().then((level) => worker.postMessage(level), fail);
     return () => worker.terminate();
   }, []);
   return state;

@@ -1,7 +1,6 @@
 import '../../platform/configure-zod.ts';
 import {
   defaultValidationOptions,
-  findSilverAndBronzeRuns,
   type LevelValidationResult,
   type ValidationProgress,
   validateLevelIncrementally,
@@ -23,13 +22,5 @@ function validate(level: LevelWithFaultyRuns): void {
   post({ kind: 'proof', proof: step.value });
 }
 
-/** Both tasks share this worker, because each worker bundles the engine. To cancel, terminate the worker. */
-export interface ValidationWorkerRequest {
-  readonly task: 'validate' | 'findFaultyRuns';
-  readonly level: LevelWithFaultyRuns;
-}
-
-self.addEventListener('message', ({ data: { task, level } }: MessageEvent<ValidationWorkerRequest>) => {
-  if (task === 'validate') validate(level);
-  else self.postMessage(findSilverAndBronzeRuns(level));
-});
+// To cancel, terminate the worker.
+self.addEventListener('message', ({ data }: MessageEvent<LevelWithFaultyRuns>) => validate(data));
