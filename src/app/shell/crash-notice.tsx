@@ -1,4 +1,5 @@
 import { useTranslation } from 'react-i18next';
+import { saveAndReloadPage } from '../platform/updates/new-build.ts';
 import { ActionButton } from './controls/button.tsx';
 import { CourseMapLink } from './course-map-link.tsx';
 import { NoticePage } from './notice-page.tsx';
@@ -9,7 +10,10 @@ interface CrashProps {
   readonly onRetry: () => void;
 }
 
-/** Reports that a view crashed without losing data, and offers a retry. */
+/**
+ * Reports that a view crashed without losing data, and offers a retry. It also offers a reload, because older
+ * browsers do not retry a failed module download.
+ */
 export function CrashNotice(props: CrashProps) {
   const { t } = useTranslation('app');
   return (
@@ -20,13 +24,14 @@ export function CrashNotice(props: CrashProps) {
       <p>{t('crash.body')}</p>
       <p className="app-crash-detail">{detailOf(props.problem)}</p>
       <p>
-        <ActionButton onPress={props.onRetry}>{t('crash.rebuild')}</ActionButton>
+        <ActionButton onPress={props.onRetry}>{t('crash.rebuild')}</ActionButton>{' '}
+        <ActionButton onPress={() => void saveAndReloadPage()}>{t('crash.reload')}</ActionButton>
       </p>
     </div>
   );
 }
 
-/** A full-page crash notice. It also offers a reload, in case the screen's code failed to download. */
+/** A full-page crash notice. */
 export function CrashPage(props: CrashProps) {
   const { t } = useTranslation('app');
   return (
@@ -35,7 +40,7 @@ export function CrashPage(props: CrashProps) {
       title={t('crash.title', { view: props.name })}
       actions={
         <>
-          <ActionButton kind="primary" onPress={() => globalThis.location.reload()}>
+          <ActionButton kind="primary" onPress={() => void saveAndReloadPage()}>
             {t('crash.reload')}
           </ActionButton>
           <ActionButton onPress={props.onRetry}>{t('crash.rebuild')}</ActionButton>
