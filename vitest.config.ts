@@ -8,11 +8,10 @@ import { SummaryReporter } from './test/support/summary-reporter.ts';
 const exclude = [...configDefaults.exclude, 'test/arch/planted/**'];
 const SLOW_TESTS = ['test/**/*.slow.test.{ts,tsx}'];
 const BROWSER_TESTS = ['test/e2e/**/*.test.{ts,tsx}'];
-/** The only browser test in `npm test`. */
-const SMOKE_TESTS = ['test/e2e/first-five-minutes.test.ts'];
 /** These tests count frames and compare screenshots, so nothing else can run at the same time. */
 const CANVAS_TESTS = ['test/e2e/rack-canvas.test.ts'];
 
+const COMPILE_CONTENT = 'test/support/fill-content-cache.ts';
 const SERVE_GAME = 'test/support/serve-built-app.ts';
 const SERVE_SERVER_SCREEN = 'test/support/server-screen/serve.ts';
 
@@ -57,6 +56,7 @@ function nodeProject(name: string, include: readonly string[], without: readonly
     environment: 'node' as const,
     include: [...include],
     exclude: [...exclude, ...without],
+    globalSetup: [COMPILE_CONTENT],
     testTimeout: 300_000,
     hookTimeout: 120_000,
     maxWorkers: '100%',
@@ -85,23 +85,14 @@ function browserProject(name: string, include: readonly string[], without: reado
   };
 }
 
-/** The projects for `npm test`, which never retries a test. */
-const FAST_TIER = [
-  nodeProject('unit', ['test/**/*.test.{ts,tsx}'], [...BROWSER_TESTS, ...SLOW_TESTS]),
-  // The smoke test runs alongside the Node.js tests. It occupies a worker, which leaves a core for the browser.
-  {
-    ...browserProject('smoke', SMOKE_TESTS),
-    retry: 0,
-    maxWorkers: '100%',
-    sequence: { groupOrder: GROUP.node },
-  },
-];
+/** The project for `npm test`. */
+const FAST_TIER = [nodeProject('unit', ['test/**/*.test.{ts,tsx}'], [...BROWSER_TESTS, ...SLOW_TESTS])];
 
 /** The projects for `npm run test:slow`. */
 const SLOW_TIER = [
   nodeProject('slow', SLOW_TESTS, BROWSER_TESTS),
   {
-    ...browserProject('e2e', BROWSER_TESTS, [...SMOKE_TESTS, ...CANVAS_TESTS]),
+    ...browserProject('e2e', BROWSER_TESTS, CANVAS_TESTS),
     globalSetup: [SERVE_GAME, SERVE_SERVER_SCREEN],
   },
   {

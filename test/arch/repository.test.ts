@@ -116,6 +116,11 @@ describe('repository', () => {
     expect(missing).toEqual([]);
   });
 
+  it('names the test command of CI in the README', () => {
+    const [, command] = /^exec (.+)$/m.exec(readFileSync('.ci/run', 'utf8')) ?? [];
+    expect(readFileSync('README.md', 'utf8')).toMatch(new RegExp(`^${command} +#`, 'm'));
+  });
+
   it('pins every dependency to an exact version', () => {
     const manifest = JSON.parse(readFileSync('package.json', 'utf8')) as Record<
       string,

@@ -1,47 +1,33 @@
-import { beforeAll, expect, inject, it } from 'vitest';
+import { expect, inject, it } from 'vitest';
 import { newPage, pageProblems, SMALL_LAPTOP, workerBrowser } from '../support/browser.ts';
-import { hasBrowser } from '../support/find-chromium.ts';
 import { activate, completeModulePart } from '../support/learner/complete-module-part.ts';
 import { listScreenContents } from '../support/learner/count-screen.ts';
 import { LEARNER_SETUPS } from '../support/learner/learner-page.ts';
 import { followCoach } from '../support/play/follow-coach.ts';
 
-// The server responds once the build has ended.
-beforeAll(async () => {
-  if (!hasBrowser()) return;
-  const response = await fetch(inject('baseUrl'));
-  expect(response.status, await response.text()).toBe(200);
+it('a new player gets from the title screen to a medal by keyboard', async () => {
+  const page = await newPage(await workerBrowser(), { viewport: SMALL_LAPTOP });
+  await page.goto(inject('baseUrl'));
+  const setup = LEARNER_SETUPS.keyboard;
+  await activate(page.getByRole('link', { name: 'Start now' }), setup);
+  await completeModulePart(page, setup);
+  await activate(page.getByRole('button', { name: 'Enter the rack room' }), setup);
+  await page.getByRole('region', { name: 'Coach' }).waitFor();
+  // Screen readers announce both the instruction and the shortcut key.
+  await page
+    .getByRole('status')
+    .filter({ hasText: 'Drag a cable' })
+    .filter({ hasText: 'press F9 to move to the coach.' })
+    .waitFor();
+  await page.getByRole('figure').getByText('EVS1 is the mail server').waitFor();
+  const { controls, words } = await listScreenContents(page);
+  expect(controls).toContain('Open wiring list');
+  expect(controls.length, controls.join(', ')).toBeLessThanOrEqual(15);
+  expect(words).toContain('Drag');
+  expect(words.length, words.join(' ')).toBeLessThanOrEqual(80);
+
+  expect(await followCoach(page)).toMatch(/NODE2 · NIC1.*Plug in.*power/is);
+  await page.getByText('Gold').first().waitFor();
+  expect(pageProblems(page)).toEqual([]);
+  await page.context().close();
 });
-
-it.runIf(hasBrowser())(
-  'a new player gets from the title screen to a medal by keyboard',
-  {
-    timeout: 240_000,
-  },
-  async () => {
-    const page = await newPage(await workerBrowser(), { viewport: SMALL_LAPTOP });
-    await page.goto(inject('baseUrl'));
-    const setup = LEARNER_SETUPS.keyboard;
-    await activate(page.getByRole('link', { name: 'Start now' }), setup);
-    await completeModulePart(page, setup);
-    await activate(page.getByRole('button', { name: 'Enter the rack room' }), setup);
-    await page.getByRole('region', { name: 'Coach' }).waitFor();
-    // Screen readers announce both the instruction and the shortcut key.
-    await page
-      .getByRole('status')
-      .filter({ hasText: 'Drag a cable' })
-      .filter({ hasText: 'press F9 to move to the coach.' })
-      .waitFor();
-    await page.getByRole('figure').getByText('EVS1 is the mail server').waitFor();
-    const { controls, words } = await listScreenContents(page);
-    expect(controls).toContain('Open wiring list');
-    expect(controls.length, controls.join(', ')).toBeLessThanOrEqual(15);
-    expect(words).toContain('Drag');
-    expect(words.length, words.join(' ')).toBeLessThanOrEqual(80);
-
-    expect(await followCoach(page)).toMatch(/NODE2 · NIC1.*Plug in.*power/is);
-    await page.getByText('Gold').first().waitFor();
-    expect(pageProblems(page)).toEqual([]);
-    await page.context().close();
-  },
-);

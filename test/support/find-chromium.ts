@@ -1,6 +1,5 @@
 import { accessSync, constants } from 'node:fs';
 import { delimiter, join } from 'node:path';
-import { isAvailable, type Prerequisite } from './prerequisite.ts';
 
 /** Commands to look for on the PATH, the fastest browser first. */
 const COMMANDS = [
@@ -21,17 +20,9 @@ const MACOS_PROGRAMS = ['Google Chrome', 'Chromium', 'Microsoft Edge'].map(
   (name) => `Applications/${name}.app/Contents/MacOS/${name}`,
 );
 
-/** The browser that the browser tests need. */
-export const browserPrerequisite: Prerequisite = {
-  remedy:
-    'No browser was found. Install Chrome, Edge or Chromium (on Debian: apt install chromium-headless-shell), ' +
-    'or set CHROME_PATH to its executable.',
-  // An invalid CHROME_PATH must fail the tests rather than skip them.
-  isInstalled: () => Boolean(process.env['CHROME_PATH']) || usualPaths(process.platform).some(isExecutable),
-};
-
-/** Whether browser tests can run. Throws in CI if they cannot. */
-export const hasBrowser = (): boolean => isAvailable(browserPrerequisite);
+const NOT_FOUND =
+  'No browser was found. Install Chrome, Edge or Chromium (on Debian: apt install chromium-headless-shell), ' +
+  'or set CHROME_PATH to its executable.';
 
 /** The executable for browser tests: `CHROME_PATH` if it is set, otherwise an installed browser. */
 export function findChromium(platform: NodeJS.Platform = process.platform): string {
@@ -41,7 +32,7 @@ export function findChromium(platform: NodeJS.Platform = process.platform): stri
     return chosen;
   }
   const found = usualPaths(platform).find(isExecutable);
-  if (found === undefined) throw new Error(browserPrerequisite.remedy);
+  if (found === undefined) throw new Error(NOT_FOUND);
   return found;
 }
 

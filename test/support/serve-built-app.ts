@@ -2,7 +2,7 @@ import { execFile } from 'node:child_process';
 import { promisify } from 'node:util';
 import { type InlineConfig, type Plugin, type PreviewServer, preview } from 'vite';
 import type { TestProject } from 'vitest/node';
-import { findChromium, hasBrowser } from './find-chromium.ts';
+import { findChromium } from './find-chromium.ts';
 import { findFreePort } from './free-port.ts';
 
 declare module 'vitest' {
@@ -15,10 +15,9 @@ declare module 'vitest' {
 /**
  * Vitest global setup for the browser tests. Builds the game unless the last build is up to date, and serves
  * it on a free loopback port. Set `CLUSTER_ROOM_BASE_URL` to use a running server instead. If no browser is
- * installed, the smoke test is skipped and other browser projects fail here, before their first test.
+ * installed, the run fails here, before its first test.
  */
 export default async function serveBuiltApp(project: TestProject): Promise<() => Promise<void>> {
-  if (project.name === 'smoke' && !hasBrowser()) return async () => {};
   findChromium();
   const running = process.env['CLUSTER_ROOM_BASE_URL'];
   if (running !== undefined && running !== '') {
@@ -26,7 +25,6 @@ export default async function serveBuiltApp(project: TestProject): Promise<() =>
     return async () => {};
   }
   built.clusterRoom ??= buildForProduction();
-  // All tests wait for the build, because it fills the content cache that the Node.js tests also read.
   await built.clusterRoom;
   const server = await servePreview({ plugins: [serveCheaply] });
   project.provide('baseUrl', getPreviewUrl(server));

@@ -1,6 +1,5 @@
 import type { Reporter, TestCase, TestModule } from 'vitest/node';
 import { postgresPrerequisite } from './class/temporary-postgres.ts';
-import { browserPrerequisite } from './find-chromium.ts';
 import { firefoxPrerequisite } from './find-firefox.ts';
 
 const SLOWEST_FILE_COUNT = 10;
@@ -19,9 +18,7 @@ export class SummaryReporter implements Reporter {
     const skipped = tests.filter((test) => test.result().state === 'skipped');
     if (skipped.length === 0) return;
     printList('Skipped tests:', skipped.map(nameOf));
-    const missing = [browserPrerequisite, firefoxPrerequisite, postgresPrerequisite].filter(
-      (program) => !program.isInstalled(),
-    );
+    const missing = [firefoxPrerequisite, postgresPrerequisite].filter((program) => !program.isInstalled());
     printList(
       'Missing programs:',
       missing.map(({ remedy }) => remedy),
