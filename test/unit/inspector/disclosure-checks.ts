@@ -3,7 +3,7 @@ import { type Disclosure, fullDisclosure, getLevelDisclosure, type Selection } f
 import type { World } from '#domain';
 import { isRunningAsClusterMember, rows } from '#domain/selectors';
 import { listTransitions, type Session } from '#session';
-import { readTransitions } from '../../../scripts/content/statechart-definition.ts';
+import { readTransitions } from '../../../scripts/statecharts/statechart-definition.ts';
 import { inspect } from '../../../src/app/play/inspector/inspect.ts';
 import { findDefinitions } from '../../../src/app/play/inspector/statechart.ts';
 import { machineSpecs } from '../../../src/domain/engine/machine-specs.ts';

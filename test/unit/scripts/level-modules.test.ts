@@ -30,6 +30,7 @@ describe('level modules', () => {
     expect(levelIndex).toContainEqual({
       id,
       chapter: 'foundation',
+      kind: 'lab',
       course,
       text: {
         de: { title: texts['de']?.title },

@@ -2,4 +2,4 @@ import type { Statechart } from './statechart.ts';
 import generated from './statecharts.generated.json' with { type: 'json' };
 
 /** The diagrams by machine ID. `scripts/make-statecharts.ts` generates them from the machines. */
-export const statecharts = generated as Readonly<Record<string, Statechart>>;
+export const statecharts = generated as unknown as Readonly<Record<string, Statechart>>;
