@@ -10,7 +10,7 @@ import { offlinePlugin } from './scripts/vite/offline-plugin.ts';
 import { phaserAlias } from './scripts/vite/phaser-alias.ts';
 import { preloadRoomPlugin } from './scripts/vite/preload-room-plugin.ts';
 import { strictCspPlugin } from './scripts/vite/strict-csp-plugin.ts';
-import { STARTUP_NAMESPACES } from './src/i18n/startup-namespaces.ts';
+import { getTranslationPart } from './src/i18n/translation-parts.ts';
 
 const root = fileURLToPath(new URL('.', import.meta.url));
 const PLAY_SCREEN = 'src/app/play/room/play-screen.tsx';
@@ -21,11 +21,10 @@ const withDependencies = (name: string, module: string) => ({
   test: (id: string) => normalizePath(id) === normalizePath(root + module),
 });
 
-/** Names the two chunks of each language, such as `de-startup` and `de-texts`. */
+/** Names the chunk of a locale file, such as `de-startup-texts`. */
 function nameTranslationChunk(id: string): string | null {
   const [, language, namespace = ''] = /\/locales\/(\w+)\/([\w-]+)\.json$/.exec(normalizePath(id)) ?? [];
-  if (language === undefined) return null;
-  return `${language}-${STARTUP_NAMESPACES.includes(namespace) ? 'startup' : 'texts'}`;
+  return language === undefined ? null : `${language}-${getTranslationPart(namespace)}-texts`;
 }
 
 /** `scripts/build.ts` starts compiling the content itself, so that it can report progress. */

@@ -39,7 +39,11 @@ const SettingsScreen = lazyView(
 const BriefingScreen = lazyWithTexts(
   async () => (await import('./play/briefing/briefing-screen.tsx')).BriefingScreen,
 );
-const PlayScreen = lazyWithTexts(async () => (await import('./play/room/play-screen.tsx')).PlayScreen);
+// The rack room does not wait for the handbook, which loads when it is opened.
+const PlayScreen = lazyWithTexts(
+  async () => (await import('./play/room/play-screen.tsx')).PlayScreen,
+  ['game'],
+);
 const DebriefScreen = lazyWithTexts(
   async () => (await import('./play/debrief/debrief-screen.tsx')).DebriefScreen,
 );

@@ -27,3 +27,4 @@ export {
 } from './languages.ts';
 export type { LeafPath, Namespace, Resources } from './resources.ts';
 export { type Translate, translate } from './translate.ts';
+export type { TranslationPart } from './translation-parts.ts';

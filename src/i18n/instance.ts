@@ -1,9 +1,9 @@
 import i18next, { type i18n as I18n, type TFunction } from 'i18next';
 import { getLanguageById, type Language, type LanguageId } from './languages.ts';
-import { loadNamespace, namespaces } from './load-language.ts';
+import { listNamespaces, loadNamespace } from './load-language.ts';
 import type { Namespace, Resources } from './resources.ts';
-import { STARTUP_NAMESPACES } from './startup-namespaces.ts';
 import { withTextCache } from './text-cache.ts';
+import type { TranslationPart } from './translation-parts.ts';
 
 declare module 'i18next' {
   interface CustomTypeOptions {
@@ -16,8 +16,8 @@ declare module 'i18next' {
 /** The shared i18next instance. The app passes it to react-i18next's `setI18n` before the first render. */
 export const i18n: I18n = i18next;
 
-/** The namespaces that a language change loads. */
-let requiredNamespaces = STARTUP_NAMESPACES;
+/** The parts that a language change loads. */
+const requiredParts = new Set<TranslationPart>(['startup']);
 let current: LanguageId = 'en';
 /** The language that becomes current when its translations have loaded. */
 let requested: LanguageId = 'en';
@@ -49,15 +49,17 @@ export async function initI18n(language: LanguageId, contentLoader?: ContentLoad
   await setLanguage(language);
 }
 
-/** Loads the translations that the title page does not need. Any later language change loads them too. */
-export async function loadTranslations(): Promise<void> {
-  requiredNamespaces = namespaces;
+/** Loads translations, by default all that remain after startup. Any later language change loads them too. */
+export async function loadTranslations(
+  parts: readonly TranslationPart[] = ['game', 'handbook'],
+): Promise<void> {
+  for (const part of parts) requiredParts.add(part);
   await Promise.all([current, requested].map(addRequiredNamespaces));
 }
 
-/** Starts downloading the translations before the language is set. `loadTranslations` reports any error. */
-export function prefetchTranslations(language: LanguageId): void {
-  for (const namespace of namespaces) loadNamespace(language, namespace).catch(() => {});
+/** Starts downloading a part before the language is set. `loadTranslations` reports any error. */
+export function prefetchTranslations(language: LanguageId, part: TranslationPart): void {
+  for (const namespace of listNamespaces(part)) loadNamespace(language, namespace).catch(() => {});
 }
 
 /** Loads a language's translations and switches to it. If calls overlap, the last one wins. */
@@ -101,11 +103,14 @@ async function addRequiredNamespaces(language: LanguageId): Promise<void> {
   const { tag } = getLanguageById(language);
   const isMissing = (namespace: string) => !i18next.hasResourceBundle(tag, namespace);
   await Promise.all(
-    requiredNamespaces.filter(isMissing).map(async (namespace) => {
-      const messages = await loadNamespace(language, namespace);
-      if (!isMissing(namespace)) return;
-      bundleCount += 1;
-      i18next.addResourceBundle(tag, namespace, messages);
-    }),
+    [...requiredParts]
+      .flatMap(listNamespaces)
+      .filter(isMissing)
+      .map(async (namespace) => {
+        const messages = await loadNamespace(language, namespace);
+        if (!isMissing(namespace)) return;
+        bundleCount += 1;
+        i18next.addResourceBundle(tag, namespace, messages);
+      }),
   );
 }

@@ -40,7 +40,7 @@ describe('after a failed download', () => {
 
   it.each([
     { kind: 'a screen', files: /briefing-screen[^/]*\.js$/ },
-    { kind: 'a locale file', files: /en-texts[^/]*\.js$/ },
+    { kind: 'a locale file', files: /en-game-texts[^/]*\.js$/ },
     { kind: 'the level', files: /01-first-cluster[^/]*\.js$/ },
     { kind: 'a shared chunk', files: /room[^/]*\.js$/ },
   ])('$kind loads when the view is reloaded', async ({ files }) => {

@@ -1,11 +1,13 @@
 import { Suspense } from 'react';
 import { useTranslation } from 'react-i18next';
-import { lazyView } from '#ui';
 import { DialogCloseActions, ModalDialog } from '../shell/controls/dialog.tsx';
 import { ErrorBoundary } from '../shell/error-boundary.tsx';
+import { lazyWithTexts } from '../shell/lazy-with-texts.ts';
 import type { HandbookTarget } from './embedded-handbook.tsx';
 
-const EmbeddedHandbook = lazyView(async () => (await import('./embedded-handbook.tsx')).EmbeddedHandbook);
+const EmbeddedHandbook = lazyWithTexts(
+  async () => (await import('./embedded-handbook.tsx')).EmbeddedHandbook,
+);
 
 /** Shows the handbook in a dialog over the play screen or debrief. Its pages load on first use. */
 export function HandbookDialog({

@@ -1,11 +1,14 @@
 import type { ReactNode } from 'react';
-import { loadTranslations } from '#i18n';
+import { loadTranslations, type TranslationPart } from '#i18n';
 import { lazyView } from '#ui';
 
-/** Lazily loads a view that the title page or the course map opens, together with the remaining translations. */
-export function lazyWithTexts<P extends object>(load: () => Promise<(props: P) => ReactNode>) {
+/** Lazily loads a view together with translations, by default all of them. */
+export function lazyWithTexts<P extends object>(
+  load: () => Promise<(props: P) => ReactNode>,
+  parts?: readonly TranslationPart[],
+) {
   return lazyView(async () => {
-    const [view] = await Promise.all([load(), loadTranslations()]);
+    const [view] = await Promise.all([load(), loadTranslations(parts)]);
     return view;
   });
 }

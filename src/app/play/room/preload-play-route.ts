@@ -22,7 +22,7 @@ export function preloadPlayRoute(): FinishPreload {
   const game = import('../../game/solo-run.ts');
   for (const pending of [game, prepareRoom(levelId)]) pending.catch(() => {});
   return async (services, preloadScreen) => {
-    prefetchTranslations(getEffectiveLanguage(services.settings.get()));
+    prefetchTranslations(getEffectiveLanguage(services.settings.get()), 'game');
     const entered = game.then(({ preloadSoloRun }) => preloadSoloRun(services, levelId, seed));
     const timeout = new Promise<void>((resolve) => setTimeout(resolve, TIMEOUT_MS));
     await Promise.race([timeout, Promise.allSettled([entered, preloadScreen()])]);
