@@ -110,7 +110,7 @@ async function addRequiredNamespaces(language: LanguageId): Promise<void> {
         const messages = await loadNamespace(language, namespace);
         if (!isMissing(namespace)) return;
         bundleCount += 1;
-        i18next.addResourceBundle(tag, namespace, messages);
+        i18next.addResourceBundle(tag, namespace, messages, false, false, { skipCopy: true });
       }),
   );
 }
