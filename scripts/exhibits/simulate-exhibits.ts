@@ -1,10 +1,10 @@
+import { type ExhibitLinesByKey, getExhibitKey } from '../../src/courseware/questions/deliver-exhibits.ts';
 import { readBuiltInQuestions } from '../../src/courseware/questions/read-question-bank.ts';
 import {
   listBuiltInQuestionFiles,
   listRetiredQuestionFiles,
 } from '../../src/courseware/questions/read-questions.ts';
 import { renderTextExhibit } from '../../src/courseware/questions/render-exhibit.ts';
-import { type ExhibitLinesByKey, getExhibitKey } from '../../src/courseware/questions/deliver-exhibits.ts';
 
 /** Simulates the text exhibits of all active and retired questions. Throws if one cannot be rendered. */
 export function simulateBuiltInExhibits(): ExhibitLinesByKey {

@@ -3,8 +3,6 @@ import { type Disclosure, fullDisclosure, getClusterSnapshot, type Selection } f
 import { type Command, chartStatePath, findNodeByName, rows, type World } from '#domain';
 import { ms } from '#kernel';
 import { createSession, instantiateLevel, runScript, type Session } from '#session';
-import type { Statechart } from '../../../src/app/play/inspector/statechart.ts';
-import { statecharts } from '../../../src/app/play/inspector/statecharts.ts';
 import {
   describeLastTransition,
   describeTimers,
@@ -13,8 +11,9 @@ import {
 } from '../../../src/app/play/inspector/chart-activity.ts';
 import { findConsoleServer, inspect } from '../../../src/app/play/inspector/inspect.ts';
 import type { InspectorRow } from '../../../src/app/play/inspector/inspection.ts';
+import type { Statechart } from '../../../src/app/play/inspector/statechart.ts';
+import { statecharts } from '../../../src/app/play/inspector/statecharts.ts';
 import { createTemplateSession } from '../../../src/app/sandbox/templates/template-level.ts';
-import { getMachineSpec } from '../../../src/domain/engine/machine-specs.ts';
 import { getBuiltInLevel } from '../../levels/support.ts';
 import { playStory } from '../../support/cluster-stories.ts';
 import { listSelections, loadEnglish, visibleFacts } from './support.ts';

@@ -1,8 +1,8 @@
 import { renderToStaticMarkup } from 'react-dom/server';
 import { describe, expect, it } from 'vitest';
 import { type AnyStateMachine, createMachine } from 'xstate';
-import { layOutStatechart } from '../../../scripts/statecharts/statechart-layout.ts';
 import { createTextLookup } from '../../../scripts/statecharts/lay-out-all.ts';
+import { layOutStatechart } from '../../../scripts/statecharts/statechart-layout.ts';
 import { createChartLabels, estimateTextWidth } from '../../../src/app/play/inspector/chart-labels.ts';
 import { isWithinState, SIDEBAR_WIDTH, type StateBox } from '../../../src/app/play/inspector/statechart.ts';
 import { StatechartDiagram } from '../../../src/app/play/inspector/statechart-diagram.tsx';
