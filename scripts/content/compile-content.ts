@@ -9,8 +9,9 @@ import { hashCompilerSources } from '../../src/courseware/cache/code-hash.ts';
 import { hashFiles } from '../../src/courseware/cache/hash-files.ts';
 import { productRoot } from '../../src/courseware/product-root.ts';
 import type { Modules } from './modules.ts';
-import type { CompiledPart, ContentPart } from './worker.ts';
+import type { ContentPart } from './worker.ts';
 
+const PARTS: readonly ContentPart[] = ['levels', 'questions'];
 const FOLDER = join(productRoot, '.cache/compiler');
 
 /** Bundles `worker.ts`, which is several times faster than loading the engine's source files one by one. */
@@ -38,25 +39,30 @@ async function bundleWorker(): Promise<string> {
 }
 
 /**
- * Compiles the built-in content in a separate thread, or reads it from the cache. Rejects with the file, line
- * and remedy if any of it is invalid.
+ * Compiles the built-in content in a thread for each part, or reads it from the cache. Rejects with the
+ * file, line and remedy if any of it is invalid.
  */
 export async function compileContent(onCompiled?: (part: ContentPart) => void): Promise<Modules> {
   const code = await bundleWorker();
+  const parts = PARTS.map(async (part) => {
+    const modules = await runWorker(code, part);
+    onCompiled?.(part);
+    return modules;
+  });
+  return Object.assign({}, ...(await Promise.all(parts)));
+}
+
+async function runWorker(code: string, part: ContentPart): Promise<Modules> {
   // Each worker has its own file, because other builds may be running.
   const file = join(FOLDER, `${randomUUID()}.js`);
   mkdirSync(FOLDER, { recursive: true });
   writeFileSync(file, code);
   try {
     // The parser allocates many short-lived objects. A larger young generation means fewer collections.
-    const worker = new Worker(file, { execArgv: [], resourceLimits: { maxYoungGenerationSizeMb: 192 } });
-    const all: Record<string, string> = {};
-    worker.on('message', ({ part, modules }: CompiledPart) => {
-      Object.assign(all, modules);
-      onCompiled?.(part);
-    });
-    await once(worker, 'exit');
-    return all;
+    const resourceLimits = { maxYoungGenerationSizeMb: 192 };
+    const worker = new Worker(file, { workerData: part, execArgv: [], resourceLimits });
+    const [modules] = await once(worker, 'message');
+    return modules;
   } finally {
     rmSync(file);
   }

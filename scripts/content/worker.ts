@@ -1,5 +1,5 @@
-// Compiles the built-in content, and sends each part's modules to the parent thread.
-import { parentPort } from 'node:worker_threads';
+// Compiles one part of the built-in content, and sends its modules to the parent thread.
+import { parentPort, workerData } from 'node:worker_threads';
 import { readLearningModules } from '../../src/courseware/learning-path/read-modules.ts';
 import { loadLevelOrThrow } from '../../src/courseware/level-json.ts';
 import { listBuiltInLevelIds } from '../../src/courseware/load-level.ts';
@@ -8,13 +8,6 @@ import { compileLevelModules } from './level-modules.ts';
 import type { Modules } from './modules.ts';
 import { compileQuestionModules } from './question-modules.ts';
 import { compileSummaryModules } from './summary-modules.ts';
-
-export type ContentPart = 'levels' | 'questions';
-
-export interface CompiledPart {
-  readonly part: ContentPart;
-  readonly modules: Modules;
-}
 
 function compileCourse(): Modules {
   const levels = listBuiltInLevelIds().map(loadLevelOrThrow);
@@ -26,9 +19,17 @@ function compileCourse(): Modules {
   };
 }
 
-const send = (compiled: CompiledPart) => parentPort?.postMessage(compiled);
+function compileQuestions(): Modules {
+  // The question bank lists the levels. The other thread compiles them in order, so starting from the last one
+  // divides that work between the threads, which share the cache.
+  for (const id of listBuiltInLevelIds().toReversed()) loadLevelOrThrow(id);
+  return compileQuestionModules();
+}
+
+const compilers = { levels: compileCourse, questions: compileQuestions };
+
+export type ContentPart = keyof typeof compilers;
 
 // The YAML parser reads `process.env` for every token, which is much faster if it is a plain object.
 process.env = { ...process.env };
-send({ part: 'levels', modules: compileCourse() });
-send({ part: 'questions', modules: compileQuestionModules() });
+parentPort?.postMessage(compilers[workerData as ContentPart]());
