@@ -107,9 +107,8 @@ describe.each(UPGRADES)('the $source of rules version $release in the $target re
   if (hasCourses) checkCourseResults(upgrade);
   checkCenterResults(upgrade);
   if (source === 'backup' && !isFullSweep()) return;
-  // CI completes each kind of work for the oldest and the latest release that have it.
-  const isCompleted = (fixture: string) =>
-    isFullSweep() || [listVersionsWith(fixture)[0], latestVersion].includes(release);
-  if (hasCourses && isCompleted('courses.json')) checkUnfinishedCoursework(upgrade);
-  if (isCompleted('center.json')) checkUnfinishedCenterWork(upgrade);
+  if (hasCourses) checkUnfinishedCoursework(upgrade);
+  // CI completes the classes and exams of the oldest and the latest release.
+  if (isFullSweep() || [recordedVersions[0], latestVersion].includes(release))
+    checkUnfinishedCenterWork(upgrade);
 });
