@@ -64,6 +64,7 @@ it('tells the story of a year, and keeps its medal after a retry from a review',
   expect((await historyWorker).url()).toContain('history-worker');
 
   await page.getByRole('button', { name: 'Retry from quarter 3' }).click();
+  await page.getByRole('dialog').getByRole('button', { name: 'Replace year' }).click();
   await page.getByRole('heading', { name: 'Review of quarter 2' }).waitFor();
   await page
     .getByRole('region', { name: 'Open risks' })

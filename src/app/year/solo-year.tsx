@@ -10,6 +10,7 @@ import { hrefOf } from '../platform/routes/route.ts';
 import { navigate } from '../platform/routes/use-route.ts';
 import { useServices } from '../platform/services.ts';
 import { ActionButton, LinkButton } from '../shell/controls/button.tsx';
+import { ConfirmDialog } from '../shell/controls/dialog.tsx';
 import { CourseMapLink } from '../shell/course-map-link.tsx';
 import { ResultPage } from './result-page.tsx';
 import { YearGame } from './year-game.tsx';
@@ -48,6 +49,7 @@ export function SoloYear({ game, challengeId }: { readonly game: Game; readonly 
 function RetryButtons({ session }: { readonly session: Session }) {
   const { t } = useTranslation('year');
   const services = useServices();
+  const [offered, setOffered] = useState<number | null>(null);
   const [chosen, setChosen] = useState<number | null>(null);
   useEffect(() => {
     if (chosen === null) return;
@@ -63,10 +65,22 @@ function RetryButtons({ session }: { readonly session: Session }) {
   return (
     <>
       {quarters.slice(0, getYear(session.frame().world).quarter).map((quarter) => (
-        <ActionButton key={quarter} onPress={() => setChosen(quarter)}>
+        <ActionButton key={quarter} onPress={() => setOffered(quarter)}>
           {t('result.retry', { quarter })}
         </ActionButton>
       ))}
+      {offered !== null && (
+        <ConfirmDialog
+          title={t('result.retry', { quarter: offered })}
+          body={t('result.retryWarning')}
+          confirm={t('result.retryConfirm')}
+          onCancel={() => setOffered(null)}
+          onConfirm={() => {
+            setOffered(null);
+            setChosen(offered);
+          }}
+        />
+      )}
       <span role="status">{chosen !== null && translate('app:history.replaying')}</span>
     </>
   );

@@ -3,7 +3,7 @@ import { describeSaveFileError } from '#content';
 import { i18n, loadTranslations, t, translate } from '#i18n';
 import { err, ok, type Result } from '#kernel';
 import { resumeAnySave } from '#released';
-import { replayHistory, restoreSessionFromLog, type SaveFile, type Session } from '#session';
+import { replayHistory, restoreSessionFromLog, type SaveError, type SaveFile, type Session } from '#session';
 import { mergeProgress } from '../../platform/progress/merge-progress.ts';
 import { isProgressFile, parseProgressFile } from '../../platform/progress/parse-progress-file.ts';
 import type { ProgressFile } from '../../platform/progress/progress-file.ts';
@@ -96,13 +96,13 @@ async function openImportedSave(
   const builtIn = levelIndex.find(({ id }) => id === savedId);
   const level = builtIn === undefined ? null : await loadLevel(builtIn.id);
   const opened = await resumeAnySave(save, () => level);
-  if (!opened.ok) return err(describeSaveFileError(opened.error, translate));
+  if (!opened.ok) return err(describeImportError(opened.error));
   const session = opened.value;
   // A long run is verified in a worker later, so that it opens without a wait.
   const replayed = isHistoryPending(session)
     ? null
     : session.savedHistory && replayHistory(session.savedHistory.request);
-  if (replayed?.ok === false) return err(describeSaveFileError(replayed.error, translate));
+  if (replayed?.ok === false) return err(describeImportError(replayed.error));
   const levelId = importedIds.get(session.level.id) ?? (await findLevelId(services, session));
   return levelId === null ? err(t('app:import.levelMissing')) : ok({ session, levelId });
 }
@@ -153,4 +153,12 @@ function parseJson(text: string): unknown {
   } catch {
     return null;
   }
+}
+
+/** The errors that mean that a file is damaged, as opposed to one from a different version or level. */
+const DAMAGE_CODES: readonly SaveError['code'][] = ['notJson', 'malformed', 'actor', 'seal', 'hash'];
+
+function describeImportError(error: SaveError): string {
+  const problem = describeSaveFileError(error, translate);
+  return DAMAGE_CODES.includes(error.code) ? t('app:import.invalidSave', { problem }) : problem;
 }
