@@ -18,7 +18,7 @@ describe('toolchain', () => {
       ...ONE_CHECKER,
     );
     const lines = text.split(/\r?\n/).filter((line) => line !== '' && !line.includes('/node_modules/'));
-    const files = lines.filter((line) => /\.(tsx?|mts|json|mjs)$/.test(line));
+    const files = lines.filter((line) => /\.(tsx?|mts|json|m?js)$/.test(line));
     expect(lines.filter((line) => !files.includes(line))).toEqual([]);
     expect(failed).toBe(false);
     expect(files.length).toBeGreaterThan(60);
