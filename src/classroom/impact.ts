@@ -14,6 +14,8 @@ export const proposedChangeSchema = z.strictObject({
   activities: z.optional(z.record(id, activityUpdateSchema)),
   /** The IDs of the activities to remove. */
   removed: z.optional(z.readonly(z.array(id).check(z.maxLength(MAX_COURSE_ACTIVITIES)))),
+  /** The task to exclude from every score in an exam session. */
+  withdrawnTask: z.optional(z.string().check(z.maxLength(200))),
   adjustments: z.optional(
     z
       .array(z.strictObject({ trainee: id, activity: id, adjustment: adjustmentSchema }))

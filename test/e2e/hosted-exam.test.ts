@@ -172,6 +172,9 @@ it('an exam with ten candidates handles a tab crash, extra time and a question w
   await desk.getByLabel('Your response to the candidate').fill('It is.');
   expect(await findScreenProblems(desk, 'appeal')).toEqual([]);
   await button(desk, 'Withdraw task').press('Enter');
+  const preview = desk.getByRole('dialog', { name: 'Withdraw this task?' });
+  await preview.getByRole('rowheader', { name: /^Anna/ }).waitFor();
+  await preview.getByRole('button', { name: 'Withdraw task' }).press('Enter');
   await reopened.getByText('Your exam has been regraded since your last visit.').waitFor();
   const after = await Promise.all(eight.map((one) => one.result()));
   for (const [index, { evidence }] of after.entries())

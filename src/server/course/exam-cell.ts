@@ -3,9 +3,14 @@ import { getSittingLimit, listSittings } from '../exam/sittings.ts';
 import type { ServerServices } from '../services.ts';
 import type { ActivitySeat } from './activity-seats.ts';
 
+interface ExamCellContext {
+  readonly services: ServerServices;
+  readonly withdrawnTask?: string | undefined;
+}
+
 /** Returns the results in a quiz or exam, by trainee ID. A trainee who has not started it has none. */
 export async function readExamCells(
-  services: ServerServices,
+  context: ExamCellContext,
   { id, grading }: CourseActivity,
   seats: readonly ActivitySeat[],
   adjustmentOf: (trainee: string) => Adjustment | undefined,
@@ -14,8 +19,8 @@ export async function readExamCells(
   for (const link of seats) {
     const { trainee } = link;
     const hasRetake = cells.has(trainee);
-    const own = hasRetake ? await listSittings(services.store.db, id, trainee) : [link];
-    const sittings = await Promise.all(own.map(({ seat }) => readSitting(services, seat)));
+    const own = hasRetake ? await listSittings(context.services.store.db, id, trainee) : [link];
+    const sittings = await Promise.all(own.map(({ seat }) => readSitting(context, seat)));
     const begun = sittings.filter((sitting) => sitting !== null);
     cells.set(trainee, toCell(begun, grading.rule, getSittingLimit(adjustmentOf(trainee))));
   }
@@ -23,7 +28,7 @@ export async function readExamCells(
 }
 
 async function readSitting(
-  { store, exams, grader }: ServerServices,
+  { services: { store, exams, grader }, withdrawnTask }: ExamCellContext,
   id: string,
 ): Promise<ExamSitting | null> {
   const hasBegun = (await exams.store.candidate(id))?.begunAt != null;
@@ -31,7 +36,8 @@ async function readSitting(
   if (seat === null) return null;
   const { result, unverified } = await grader.gradingOf(seat);
   if (result === null) return { seat: id, exam: unverified.length > 0 ? 'unverified' : 'running' };
-  const { finishedAt: endedAt, result: score } = result.evidence;
+  const { finishedAt: endedAt, result: signed } = result.evidence;
+  const score = withdrawnTask === undefined ? signed : await grader.scoreWithout(seat, result, withdrawnTask);
   return { seat: id, exam: { points: score.points, isPassed: score.isPassed, endedAt } };
 }
 

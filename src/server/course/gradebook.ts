@@ -47,25 +47,27 @@ interface GradebookContext {
   readonly historyOf: AdjustmentHistories;
   readonly changes: readonly HistoryEntry[];
   readonly now: number;
+  /** A task that a preview excludes from the exam scores. */
+  readonly withdrawnTask?: string | undefined;
 }
 
 /**
  * Builds the gradebook of a course, class or exam session from stored results.
  *
  * @param changed activities to use instead of the stored ones, for a preview or a part of the gradebook
- * @param adjustments adjustments to use instead of the stored ones, for a preview
+ * @param preview the adjustments to use instead of the stored ones, and a task to exclude
  */
 export async function buildGradebook(
   services: ServerServices,
   record: AnyClass,
   changed?: readonly Activity[],
-  adjustments?: AdjustmentHistories,
+  preview?: Pick<GradebookContext, 'historyOf' | 'withdrawnTask'>,
 ): Promise<Gradebook> {
   const { store, courses, exams } = services;
   const course = record.kind === 'course' ? record : null;
-  const historyOf = adjustments ?? (await courses.adjustments.read('class', record.id));
+  const historyOf = preview?.historyOf ?? (await courses.adjustments.read('class', record.id));
   const changes = await readNamedHistory(store.db, record.id);
-  const context = { services, course, historyOf, changes, now: exams.now() };
+  const context = { ...preview, services, course, historyOf, changes, now: exams.now() };
   const trainees = await courses.roster.list(record.id);
   const details = await readTraineeDetails(store.db, record.id);
   const columns: Column[] = [];
@@ -253,7 +255,7 @@ async function readColumn(
     return { activity, cells: new Map([...cells].map(([id, cell]) => [id, withoutProvisionalGrade(cell)])) };
   }
   const adjustmentOf = (trainee: string) => context.historyOf(trainee, activity.id).at(-1);
-  return { activity, cells: await readExamCells(context.services, activity, seats, adjustmentOf) };
+  return { activity, cells: await readExamCells(context, activity, seats, adjustmentOf) };
 }
 
 const PENDING_CELL = { attempts: [], counted: null, percent: null, isVerifying: true } as const;

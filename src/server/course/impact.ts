@@ -83,7 +83,7 @@ async function buildChangedGradebook(services: ServerServices, record: AnyClass,
     services,
     isCourse && rule !== undefined ? { ...record, rule } : record,
     activities.filter(({ id }) => !removed.includes(id)),
-    historyOf,
+    { historyOf, withdrawnTask: change.withdrawnTask },
   );
 }
 

@@ -118,15 +118,23 @@ export class ExamGrader {
     return gradeExam(paper.exam, sitting, paper.stock, labs.reports, withdrawn);
   }
 
-  /** Reconstructs the answers and labs of a candidate who has no signed result. */
-  private async replayWork(seat: ExamSeat) {
+  /** Returns the score that a signed result would have if a task were withdrawn. Nothing is stored. */
+  async scoreWithout(seat: ExamSeat, { version, evidence }: ResultRecord, task: string): Promise<ExamResult> {
+    if (version === ARCHIVED_RESULT_VERSION) return evidence.result;
+    const { exam, stock } = await this.exams.getContent(seat.classId);
+    const { labs } = await this.replayWork(seat, evidence);
+    return gradeExam(exam, evidence.sitting, stock, labs.reports, [...listWithdrawnTasks(evidence), task]);
+  }
+
+  /** Reconstructs a candidate's answers and labs. The labs in `previous` are not replayed again. */
+  private async replayWork(seat: ExamSeat, previous?: ExamEvidence) {
     const { candidate, content: paper, submissions, now } = await this.exams.getProgress(seat);
     const accepted = <T extends { readonly arrived: number }>(all: readonly T[]) =>
       filterAcceptedSubmissions(all, now.endsAt ?? 0, candidate.countsLate);
     const drawn = createExamAttempt(paper.exam, paper.stock, candidate.seed);
     const sitting = unmaskAttempt(applyExamActions(drawn, accepted(submissions.acts)), paper, candidate);
     const runs = accepted(await this.exams.store.runs(seat.id));
-    const labs = await verifyLabs(this.verifier, this.log, { paper, sitting, runs, previous: undefined });
+    const labs = await verifyLabs(this.verifier, this.log, { paper, sitting, runs, previous });
     const withdrawn = (await this.exams.store.withdrawn(seat.classId)).map(({ task }) => task);
     return { sitting, labs, withdrawn };
   }

@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import type { ClassRecord } from '#classroom';
+import type { ChangeImpact, ClassRecord } from '#classroom';
 import type {
   ExamEvidence,
   ExamResultAmendments,
@@ -227,6 +227,11 @@ it('excludes a question that is withdrawn after an appeal and notifies candidate
   expect(appeal).toMatchObject({ task, said: 'The question is unclear.', answer: null });
   await trainer.request('POST', `trainer/candidates/${appeal?.seat}/answer`, { task, answer: 'It is.' });
   expect(await news()).toMatchObject({ code: before[0]?.code, appeals: [{ answer: 'It is.' }] });
+  const impact = await trainer.request<ChangeImpact>('POST', `trainer/classes/${id}/impact`, {
+    withdrawnTask: task,
+  });
+  expect(impact.trainees).toMatchObject([{ name: 'Anna', grades: [{ from: 94.6, to: 100 }] }]);
+  expect((await anna.result()).code).toBe(before[0]?.code);
   await trainer.request('POST', `trainer/exams/${id}/withdrawn`, { task, why: 'It is unclear.' });
   const after = [await anna.result(), await bert.result()];
   const pointsOf = (results: readonly HostedExamResult[]) =>

@@ -13,6 +13,7 @@ import { computerState } from '../../windows/computers.ts';
 import { listFaultsBehindReport } from '../commands/call-technician.ts';
 import { isFixConditionMet } from '../incident/fix-conditions.ts';
 import { listServices } from '../services/services.ts';
+import { type HardwareConstraintKind, isHardwareConstraintKind } from './hardware-constraints.ts';
 import type { Constraint } from './unsafe-act.ts';
 
 type Check<K extends Constraint['kind']> = (
@@ -100,7 +101,7 @@ function isEarlyRelease({ type, at }: DomainEvent, world: World): boolean {
   );
 }
 
-const checks: { readonly [K in Constraint['kind']]: Check<K> } = {
+const checks: { readonly [K in Exclude<Constraint['kind'], HardwareConstraintKind>]: Check<K> } = {
   // Whether an interruption was needed depends on the reference solution, so the assessment decides it.
   noInterruption: () => false,
   keepRunning: ({ type, data }, _, { node }) =>
@@ -118,9 +119,6 @@ const checks: { readonly [K in Constraint['kind']]: Check<K> } = {
   rollingUpdate: isUnplannedUpdate,
   validateFirst: isUnvalidatedCreation,
   repairFirst: isEarlyRelease,
-  // These two are checked in `hardware-constraints.ts`.
-  keepHealthyParts: () => false,
-  keepStoragePath: () => false,
   keepCabling: ({ type, subject }, world) =>
     type === 'cable.disconnected' && !wasConnectedDuringRun(world, subject),
   noNeedlessCalls: ({ type, data }, world) =>
@@ -147,4 +145,8 @@ const hasNotBroken = ({ goal }: World, kind: Constraint['kind']): boolean =>
 
 /** Returns the constraint that an event of the trainee's making breaks, if there is one. */
 export const findBrokenConstraint = (world: World, event: DomainEvent): Constraint | undefined =>
-  world.goal.constraints.find((one) => (checks[one.kind] as Check<Constraint['kind']>)(event, world, one));
+  world.goal.constraints.find(
+    (one) =>
+      !isHardwareConstraintKind(one.kind) &&
+      (checks[one.kind] as Check<Constraint['kind']>)(event, world, one),
+  );

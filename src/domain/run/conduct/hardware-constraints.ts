@@ -40,11 +40,15 @@ const cutsLastStoragePath: ChangeCheck = (before, { world: after }) =>
       ),
   );
 
-const checks: Partial<Record<Constraint['kind'], ChangeCheck>> = {
+const checks = {
   keepHealthyParts: removesHealthyPart,
   keepStoragePath: cutsLastStoragePath,
-};
+} satisfies Partial<Record<Constraint['kind'], ChangeCheck>>;
+
+export type HardwareConstraintKind = keyof typeof checks;
+
+export const isHardwareConstraintKind = (kind: string): kind is HardwareConstraintKind => kind in checks;
 
 /** Returns the constraint that a command's change to the hardware breaks, if there is one. */
 export const findBrokenHardwareConstraint = (before: World, tx: Tx): Constraint | undefined =>
-  before.goal.constraints.find(({ kind }) => checks[kind]?.(before, tx));
+  before.goal.constraints.find(({ kind }) => isHardwareConstraintKind(kind) && checks[kind](before, tx));

@@ -4,6 +4,7 @@ import type { ExamSessionOverview } from '#exam';
 import { lazyView } from '#ui';
 import { ActionButton } from '../../../shell/controls/button.tsx';
 import { Card } from '../../../shell/controls/card.tsx';
+import { useImpactCheck } from '../impact/use-impact-check.tsx';
 import type { SessionAction } from './use-exam-session.ts';
 
 /** The appeal dialog, loaded on demand with the exam translations that its questions and labs need. */
@@ -29,6 +30,18 @@ export function AppealList(props: {
   const shown = appeals.find((appeal) => keyOf(appeal) === open);
   const state = (appeal: Appeal) =>
     isWithdrawn(appeal) ? t('appeal.withdrawn') : (appeal.answer ?? t('appeal.open'));
+  const [check, impactDialog] = useImpactCheck();
+  const withdraw = async ({ task }: Appeal, why: string) => {
+    const isConfirmed = await check({
+      classId,
+      change: { withdrawnTask: task },
+      title: t('appeal.withdrawTitle'),
+      confirm: t('appeal.withdraw'),
+    });
+    if (!isConfirmed) return;
+    act(`exams/${classId}/withdrawn`, { task, why });
+    setOpen(null);
+  };
   return (
     <section className="exam-appeals" aria-labelledby="appeals">
       <h2 id="appeals">{t('appeal.title')}</h2>
@@ -60,13 +73,11 @@ export function AppealList(props: {
               act(`candidates/${shown.seat}/answer`, { task: shown.task, answer });
               setOpen(null);
             }}
-            onWithdraw={(why) => {
-              act(`exams/${classId}/withdrawn`, { task: shown.task, why });
-              setOpen(null);
-            }}
+            onWithdraw={(why) => void withdraw(shown, why)}
           />
         </Suspense>
       )}
+      {impactDialog}
     </section>
   );
 }
