@@ -112,12 +112,11 @@ introduction:
       en: >-
         Downtime is measured in user-minutes: the number of users without email, multiplied by the length of
         the outage. For example, 10 users who wait 3 minutes lose 30 user-minutes. In each lab, keep this
-        number low. Your first lab has a passive node that is not ready to take over.
+        number low.
       de: >-
         Die Ausfallzeit wird in Benutzerminuten gemessen: die Zahl der Benutzer ohne E-Mail, multipliziert mit
         der Dauer des Ausfalls. Warten 10 Benutzer 3 Minuten lang, sind das 30 Benutzerminuten. Halten Sie
-        diesen Wert in jeder Laboraufgabe niedrig. In Ihrer ersten Aufgabe ist der passive Knoten nicht zur
-        Übernahme bereit.
+        diesen Wert in jeder Laboraufgabe niedrig.
     figure: { diagram: userMinutes }
 
 check:

@@ -30,7 +30,7 @@ objectives:
           Ziehen Sie ein Kabel vom Anschluss NIC1 des Servers NODE2 zu einem freien Anschluss des Switches
           LAN-SW1. Sie können die beiden Anschlüsse auch nacheinander anklicken.
         - Wählen Sie unter dem Rack „Vorderseite“ und drücken Sie den Netzschalter von NODE2.
-        - Stellen Sie die Geschwindigkeit auf 1× und warten Sie, bis NODE2 gestartet ist.
+        - Warten Sie, bis NODE2 gestartet ist.
   survive:
     title: Serverausfall überstehen ({hit:server-dies|aktiver Knoten})
     hints:
@@ -39,7 +39,7 @@ objectives:
         Der Standbyserver erkennt den Ausfall, übernimmt die gemeinsamen Datenträger und startet Exchange.
         Dieser Vorgang dauert etwa zwei Minuten.
       - >-
-        Wählen Sie in der oberen Leiste 1× oder „Vorspulen“. Warten Sie, bis alle Benutzer wieder auf
+        Warten Sie oder spulen Sie in der oberen Leiste vor, bis alle Benutzer wieder auf
         ihre Postfächer zugreifen können.
 lessons:
   - >-

@@ -27,7 +27,7 @@ objectives:
           Drag a cable from NIC1 on NODE2 to a free port on LAN-SW1. Alternatively, select one port and then
           the other.
         - Select “Front” below the rack, and then press the power button on NODE2.
-        - Set the speed to 1× and wait for NODE2 to start.
+        - Wait for NODE2 to start.
   survive:
     title: Survive the failure of {hit:server-dies|a server}
     hints:
@@ -35,7 +35,7 @@ objectives:
       - >-
         The standby server detects the failure, takes over the shared disks, and starts Exchange. This process
         takes about two minutes.
-      - In the top bar, select 1× or “Skip ahead”. Wait until all users can access their mailboxes again.
+      - Wait until all users can access their mailboxes again, or skip ahead in the top bar.
 lessons:
   - >-
     A cluster does not prevent server failures. It limits downtime by restarting the workload on another

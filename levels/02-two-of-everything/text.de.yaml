@@ -41,7 +41,7 @@ objectives:
     hints:
       - Wenn Sie das erste Ziel erreicht haben, sind keine weiteren Maßnahmen nötig.
       - Spulen Sie zum nächsten Ereignis vor. Prüfen Sie nach dem Ausfall von PDU-A die LEDs der Netzteile.
-      - - Wählen Sie „Vorspulen“ oder die Geschwindigkeit 60× und warten Sie, bis PDU-A ausfällt.
+      - - Wählen Sie „Zur nächsten Warnung vorspulen“ und warten Sie, bis PDU-A ausfällt.
         - Prüfen Sie, ob die Knoten und das Speichersystem weiterhin über UPS-A versorgt werden.
 lessons:
   - >-

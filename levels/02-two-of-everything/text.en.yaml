@@ -38,7 +38,7 @@ objectives:
     hints:
       - If you have met the first objective, no further action is required.
       - Skip ahead to the next event. After PDU-A fails, check the power supply LEDs.
-      - - Select “Skip ahead” or set the speed to 60×, and wait for PDU-A to fail.
+      - - Select “Skip to the next alert”, and wait for PDU-A to fail.
         - Verify that the nodes and the array keep running on power from UPS-A.
 lessons:
   - >-

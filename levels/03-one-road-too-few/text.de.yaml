@@ -45,7 +45,7 @@ objectives:
       - >-
         Prüfen Sie nach dem Ausfall, ob das Systemprotokoll von NODE2 die Ereignisse 1123 und 1130 enthält.
         Ein Knotenausfall sollte dort nicht verzeichnet sein.
-      - - Wählen Sie „Vorspulen“, um bis zum Ausfall vorzuspulen.
+      - - Wählen Sie in der oberen Leiste „Zur nächsten Warnung vorspulen“.
         - >-
           Prüfen Sie, ob beide Knoten im Cluster bleiben. Die Taktsignale laufen jetzt nur noch über das
           Netzwerk Public.

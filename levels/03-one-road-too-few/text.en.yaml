@@ -39,7 +39,7 @@ objectives:
       - >-
         After the failure, look for events 1123 and 1130 in the System log on NODE2. Verify that no node
         failure is logged.
-      - - To skip ahead to the failure, select “Skip ahead”.
+      - - Select “Skip to the next alert” in the top bar.
         - >-
           Verify that both nodes remain in the cluster. The nodes now exchange heartbeats only over the Public
           network.

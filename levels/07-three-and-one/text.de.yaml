@@ -79,7 +79,7 @@ objectives:
         Wenn die Antiaffinität konfiguriert ist und ein passiver Knoten bereitsteht, müssen Sie nicht
         eingreifen.
       - Prüfen Sie, ob der passive Knoten die Gruppe EVS2 übernimmt.
-      - - Wählen Sie „Vorspulen“, um bis zum Ausfall vorzuspulen.
+      - - Wählen Sie in der oberen Leiste „Zur nächsten Warnung vorspulen“.
         - >-
           Falls EVS2 im Fehlerzustand bleibt, schalten Sie die Gruppe offline. Verschieben Sie die Gruppe dann
           auf den passiven Knoten und schalten Sie sie wieder online.

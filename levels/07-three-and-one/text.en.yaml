@@ -68,7 +68,7 @@ objectives:
     hints:
       - If anti-affinity is configured and a passive node is available, no action is required.
       - Verify that EVS2 fails over to the passive node.
-      - - To skip ahead to the failure, select “Skip ahead”.
+      - - Select “Skip to the next alert” in the top bar.
         - >-
           If EVS2 remains in the Failed state, take it offline. Then move the group to the passive node and
           bring it online.

@@ -75,7 +75,7 @@ objectives:
     hints:
       - Wenn Sie die vorherigen Ziele erreicht haben, sind keine weiteren Maßnahmen nötig.
       - NODE4 ist der einzige passive Knoten, auf dem Exchange installiert ist.
-      - - Wählen Sie „Vorspulen“, um bis zum Ausfall vorzuspulen.
+      - - Wählen Sie in der oberen Leiste „Zur nächsten Warnung vorspulen“.
         - >-
           Falls der Start von EVS1 auf einem Knoten ohne Exchange fehlgeschlagen ist, verschieben Sie die
           Gruppe auf NODE4 und schalten Sie sie online.

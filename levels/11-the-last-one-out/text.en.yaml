@@ -66,7 +66,7 @@ objectives:
     hints:
       - If you have met the previous objectives, no further action is required.
       - NODE4 is the only passive node that has Exchange installed.
-      - - To skip ahead to the failure, select “Skip ahead”.
+      - - Select “Skip to the next alert” in the top bar.
         - If EVS1 has failed on a node without Exchange, move the group to NODE4 and bring it online.
 lessons:
   - >-

@@ -38,7 +38,7 @@ objectives:
           Wählen Sie in der Clusterverwaltung „Datei“ > „Neu“ > „Ressource“. Erstellen Sie in der Cluster
           Group eine Ressource vom Typ Hauptknotensatz und schalten Sie sie online.
         - Wählen Sie in den Clustereigenschaften auf der Registerkarte „Quorum“ die neue Ressource aus.
-        - Wählen Sie „Vorspulen“, um bis zum Ausfall vorzuspulen.
+        - Wählen Sie in der oberen Leiste „Zur nächsten Warnung vorspulen“.
   calm:
     title: Cluster Group ohne Disk Q online halten
     hints:
@@ -59,7 +59,7 @@ objectives:
       - >-
         Prüfen Sie das Systemprotokoll von NODE3. Der Clusterdienst wird dort beendet, obwohl der Server
         intakt ist. Die Partition mit der Mehrheit übernimmt EVS1.
-      - - Wählen Sie „Vorspulen“, um bis zum Ausfall vorzuspulen.
+      - - Wählen Sie in der oberen Leiste „Zur nächsten Warnung vorspulen“.
         - Wenn der Cluster einen Hauptknotensatz verwendet, müssen Sie nicht eingreifen.
         - >-
           Falls der Cluster noch den Quorumdatenträger verwendet, stellen Sie die Verbindung sofort wieder

@@ -38,7 +38,7 @@ objectives:
           In Cluster Administrator, select “File” > “New” > “Resource”. Create a Majority Node Set resource in
           the Cluster Group and bring it online.
         - Open the cluster properties. On the “Quorum” tab, select the new resource.
-        - To skip ahead to the failure, select “Skip ahead”.
+        - Select “Skip to the next alert” in the top bar.
   calm:
     title: Keep the Cluster Group online without Disk Q
     hints:
@@ -57,7 +57,7 @@ objectives:
       - >-
         Check the System log on NODE3. The Cluster service on NODE3 stops even though the server is healthy.
         EVS1 then fails over to the partition that has a majority.
-      - - To skip ahead to the failure, select “Skip ahead”.
+      - - Select “Skip to the next alert” in the top bar.
         - If the cluster uses a majority node set, no action is required.
         - If the cluster still uses the quorum disk, restore the link immediately.
   whole:

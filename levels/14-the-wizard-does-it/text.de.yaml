@@ -84,7 +84,7 @@ objectives:
       - >-
         Öffnen Sie die Clusterverwaltung auf dem verbleibenden Knoten und beobachten Sie das Failover von
         EVS1.
-      - - Wählen Sie „Vorspulen“, um bis zum Ausfall vorzuspulen.
+      - - Wählen Sie in der oberen Leiste „Zur nächsten Warnung vorspulen“.
         - >-
           Falls EVS1 auf NODE2 nicht startet, prüfen Sie, ob Setup dort abgeschlossen ist. Außerdem müssen
           beide Knoten mögliche Besitzer aller EVS1-Ressourcen sein.

@@ -76,7 +76,7 @@ objectives:
     hints:
       - If the top bar reports no risks, no action is required. Wait for the node to fail.
       - In Cluster Administrator on the surviving node, watch EVS1 fail over.
-      - - To skip ahead to the failure, select “Skip ahead”.
+      - - Select “Skip to the next alert” in the top bar.
         - >-
           If EVS1 fails on NODE2, verify that Setup has finished on that node. Also verify that both nodes are
           possible owners of every EVS1 resource.

@@ -42,7 +42,7 @@ objectives:
     hints:
       - Der erste Ausfall stellt den Ring auf die Probe. Bis dahin ist keine Aktion erforderlich.
       - Beobachten Sie, welcher Knoten die Gruppe STOCK übernimmt.
-      - Wählen Sie „Vorspulen“, um bis zum Ausfall vorzuspulen.
+      - Wählen Sie in der oberen Leiste „Zur nächsten Warnung vorspulen“.
   stock-next:
     title: STOCK auf NODE3 betreiben
     hints:
@@ -74,7 +74,7 @@ objectives:
         NODE2 ist jetzt frei. Prüfen Sie, ob NODE2 in der Liste der bevorzugten Besitzer von EVS1 direkt nach
         NODE1 steht.
       - Beobachten Sie, welcher Knoten EVS1 übernimmt und wie lange der Ausfall dauert.
-      - - Wählen Sie „Vorspulen“, um bis zum Ausfall vorzuspulen.
+      - - Wählen Sie in der oberen Leiste „Zur nächsten Warnung vorspulen“.
         - >-
           Warten Sie, bis EVS1 online ist. Die Gruppe kann auf jedem Knoten laufen. Das Ziel ergibt sich aus
           der Liste der bevorzugten Besitzer.
@@ -102,7 +102,7 @@ objectives:
     hints:
       - Welcher Knoten folgt im Ring auf NODE4?
       - Die Liste der bevorzugten Besitzer von PAYROLL sollte mit NODE4 beginnen, gefolgt von NODE1.
-      - Wählen Sie „Vorspulen“, um bis zum Ausfall vorzuspulen.
+      - Wählen Sie in der oberen Leiste „Zur nächsten Warnung vorspulen“.
   closed:
     title: PAYROLL auf NODE1 betreiben
     hints:

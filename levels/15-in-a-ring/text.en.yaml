@@ -39,7 +39,7 @@ objectives:
     hints:
       - The first failure tests the ring. No action is required until it occurs.
       - Note which node takes over STOCK.
-      - To skip ahead to the failure, select “Skip ahead”.
+      - Select “Skip to the next alert” in the top bar.
   stock-next:
     title: Make sure that STOCK runs on NODE3
     hints:
@@ -64,7 +64,7 @@ objectives:
     hints:
       - NODE2 is now idle. Verify that it follows NODE1 in the preferred owners list for EVS1.
       - Note which node takes over EVS1 and how long the outage lasts.
-      - - To skip ahead to the failure, select “Skip ahead”.
+      - - Select “Skip to the next alert” in the top bar.
         - >-
           Wait for EVS1 to come online. EVS1 can run on any node. The group's preferred owners list determines
           the failover target.
@@ -90,7 +90,7 @@ objectives:
     hints:
       - Which node follows NODE4 in the ring?
       - The preferred owners list for PAYROLL should start with NODE4, followed by NODE1.
-      - To skip ahead to the failure, select “Skip ahead”.
+      - Select “Skip to the next alert” in the top bar.
   closed:
     title: Make sure that PAYROLL runs on NODE1
     hints:

@@ -46,7 +46,7 @@ objectives:
       - >-
         Beobachten Sie EVS1 in der Clusterverwaltung. Der Cluster sollte nicht versuchen, die Gruppe auf NODE3
         oder NODE4 zu starten.
-      - - Wählen Sie „Vorspulen“, um bis zum Ausfall vorzuspulen.
+      - - Wählen Sie in der oberen Leiste „Zur nächsten Warnung vorspulen“.
         - >-
           Falls der Start von EVS1 auf einem Knoten ohne Zugriff auf Disk S fehlgeschlagen ist, korrigieren
           Sie die Liste der möglichen Besitzer. Verschieben Sie die Gruppe dann auf NODE2 und schalten Sie sie
@@ -67,7 +67,7 @@ objectives:
     hints:
       - Innerhalb eines Paars läuft das Failover wie in einem Cluster mit zwei Knoten ab.
       - Prüfen Sie, welcher Knoten EVS2 übernimmt und ob EVS1 ungestört weiterläuft.
-      - - Wählen Sie „Vorspulen“, um bis zum Ausfall vorzuspulen.
+      - - Wählen Sie in der oberen Leiste „Zur nächsten Warnung vorspulen“.
         - Wenn nur NODE3 und NODE4 mögliche Besitzer von Disk U sind, müssen Sie nicht eingreifen.
   both-again:
     title: Redundanz im zweiten Paar wiederherstellen

@@ -45,7 +45,7 @@ objectives:
       - >-
         Watch EVS1 in Cluster Administrator. Verify that the cluster does not try to start the group on NODE3
         or NODE4.
-      - - To skip ahead to the failure, select “Skip ahead”.
+      - - Select “Skip to the next alert” in the top bar.
         - >-
           If EVS1 has failed on a node that cannot access Disk S, correct the possible owners. Then move the
           group to NODE2 and bring it online.
@@ -61,7 +61,7 @@ objectives:
     hints:
       - Failover within a pair works the same way as in a two-node cluster.
       - Check which node takes over EVS2, and verify that EVS1 is unaffected.
-      - - To skip ahead to the failure, select “Skip ahead”.
+      - - Select “Skip to the next alert” in the top bar.
         - If NODE3 and NODE4 are the only possible owners of Disk U, no action is required.
   both-again:
     title: Restore redundancy in the second pair

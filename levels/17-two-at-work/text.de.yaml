@@ -54,7 +54,7 @@ objectives:
       - >-
         Prüfen Sie nach dem Failover in der Ereignisanzeige des neuen Besitzers, ob alle Speichergruppen
         bereitgestellt wurden.
-      - - Wählen Sie „Vorspulen“, um bis zum Ausfall vorzuspulen.
+      - - Wählen Sie in der oberen Leiste „Zur nächsten Warnung vorspulen“.
         - >-
           Falls EVS1 auf NODE2 nicht startet, verschiebt der Cluster die Gruppe nach einigen Versuchen
           automatisch auf NODE3.
@@ -88,7 +88,7 @@ objectives:
       - Inzwischen ist ein anderer Knoten passiv. Das Failover läuft dennoch genauso ab wie zuvor.
       - Prüfen Sie, ob der passive Knoten die Gruppe EVS2 übernimmt.
       - - Falls kein passiver Knoten bereitsteht, reparieren Sie NODE1.
-        - Wählen Sie „Vorspulen“, um bis zum Ausfall vorzuspulen.
+        - Wählen Sie in der oberen Leiste „Zur nächsten Warnung vorspulen“.
 lessons:
   - >-
     In einem Aktiv/Aktiv-Cluster muss jeder Knoten die gesamte Last allein bewältigen können. Prüfen Sie

@@ -48,7 +48,7 @@ objectives:
         In a three-node cluster, each node can host only one Exchange Virtual Server. Which node is available
         to take over EVS1?
       - After the failover, check Event Viewer on the new owner for storage groups that failed to mount.
-      - - To skip ahead to the failure, select “Skip ahead”.
+      - - Select “Skip to the next alert” in the top bar.
         - >-
           If EVS1 fails to start on NODE2, the cluster moves the group to NODE3 automatically after a few
           attempts.
@@ -78,7 +78,7 @@ objectives:
       - A different node is now passive, but failover works the same way.
       - Verify that EVS2 fails over to the passive node.
       - - If no passive node is available, repair NODE1.
-        - To skip ahead to the failure, select “Skip ahead”.
+        - Select “Skip to the next alert” in the top bar.
 lessons:
   - >-
     In an active/active cluster, each node must be able to run the combined workload. Start by checking the

@@ -48,7 +48,7 @@ objectives:
       - >-
         Prüfen Sie in der Zwischenzeit, ob auf dem passiven Knoten die erforderlichen Dienste aktiviert sind
         und SSL eingerichtet ist.
-      - - Lassen Sie die Simulation mit 60-facher Geschwindigkeit laufen, bis der Pager einen Alarm meldet.
+      - - Wählen Sie in der oberen Leiste „Zur nächsten Warnung vorspulen“.
         - Warten Sie, bis die Gruppe auf dem anderen Knoten online ist.
   again:
     title: Alle Protokolle nach dem Failover verfügbar halten

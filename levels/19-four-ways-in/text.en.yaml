@@ -44,7 +44,7 @@ objectives:
       - >-
         While you wait, verify that SSL is configured and the required services are enabled on the passive
         node.
-      - - Run the simulation at 60× speed until you receive a pager alert.
+      - - Select “Skip to the next alert”.
         - Wait for the group to come online on the other node.
   again:
     title: Keep all protocols available after failover

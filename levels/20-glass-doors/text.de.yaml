@@ -49,7 +49,7 @@ objectives:
         Wenn fünf Taktsignale eines Hosts ausbleiben, leiten die übrigen Hosts die Konvergenz ein und
         übernehmen seine Last.
       - >-
-        Lassen Sie die Simulation mit 60-facher Geschwindigkeit laufen, bis der Pager einen Alarm meldet.
+        Wählen Sie in der oberen Leiste „Zur nächsten Warnung vorspulen“.
         Beobachten Sie dann den Bereich „Clientzugriff“.
   again:
     title: Outlook Web Access über den zweiten Host verfügbar halten

@@ -46,7 +46,7 @@ objectives:
       - NLB hosts exchange heartbeats once per second.
       - If a host misses five heartbeats, the remaining hosts converge without it.
       - >-
-        Run the simulation at 60× speed until you receive a pager alert, and then watch the Client access
+        Select “Skip to the next alert”, and then watch the Client access
         panel.
   again:
     title: Keep Outlook Web Access available on the remaining host

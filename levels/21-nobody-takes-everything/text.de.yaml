@@ -50,7 +50,7 @@ objectives:
     hints:
       - Planen Sie auch den zweiten Ausfall, bevor NODE1 ausfällt.
       - Prüfen Sie, wohin jede Gruppe wechselt, wenn danach der neue Besitzer von EVS1 ausfällt.
-      - Wählen Sie „Vorspulen“, um bis zum Ausfall vorzuspulen.
+      - Wählen Sie in der oberen Leiste „Zur nächsten Warnung vorspulen“.
   three-ways:
     title: Alle sechs Gruppen betreiben (höchstens zwei pro Knoten)
     hints:

@@ -44,7 +44,7 @@ objectives:
     hints:
       - Before NODE1 fails, plan for the second failure as well.
       - Check where each group would go if the node that takes over EVS1 failed next.
-      - To skip ahead to the failure, select “Skip ahead”.
+      - Select “Skip to the next alert” in the top bar.
   three-ways:
     title: Run all six groups with at most two per node
     hints:

@@ -49,7 +49,7 @@ objectives:
     hints:
       - Der erste Ausfall stellt Ihre Konfiguration auf die Probe. Bis dahin ist keine Aktion erforderlich.
       - Beobachten Sie, welcher Knoten welche Gruppe übernimmt.
-      - Wählen Sie „Vorspulen“, um bis zum Ausfall vorzuspulen.
+      - Wählen Sie in der oberen Leiste „Zur nächsten Warnung vorspulen“.
   scattered:
     title: Die sechs Gruppen auf mindestens zwei Knoten verteilt betreiben
     hints:

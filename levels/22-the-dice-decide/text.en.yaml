@@ -41,7 +41,7 @@ objectives:
     hints:
       - The first failure tests your configuration. No action is required until it occurs.
       - Note which node takes over each group.
-      - To skip ahead to the failure, select “Skip ahead”.
+      - Select “Skip to the next alert” in the top bar.
   scattered:
     title: Run the six groups across at least two nodes
     hints:

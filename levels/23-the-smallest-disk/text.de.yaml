@@ -110,7 +110,7 @@ objectives:
       - - >-
           Wenn der Cluster einen Hauptknotensatz verwendet, legen Sie Disk Q als Quorumressource fest,
           solange beide Knoten in Betrieb sind.
-        - Klicken Sie auf „Vorspulen“, um bis zum Ausfall vorzuspulen.
+        - Wählen Sie in der oberen Leiste „Zur nächsten Warnung vorspulen“.
 lessons:
   - >-
     Der Assistent wählt den kleinsten NTFS-Datenträger, der für das Quorum ausreicht. Die Zuverlässigkeit des

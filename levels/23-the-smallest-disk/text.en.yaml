@@ -104,7 +104,7 @@ objectives:
       - - >-
           If the cluster uses a majority node set, change the quorum resource to Disk Q while both nodes are
           up.
-        - To skip ahead to the failure, select “Skip ahead”.
+        - Select “Skip to the next alert” in the top bar.
 lessons:
   - >-
     The wizard selects the smallest NTFS disk that is large enough for the quorum. The wizard does not

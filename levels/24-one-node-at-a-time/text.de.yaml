@@ -68,7 +68,7 @@ objectives:
     hints:
       - Wenn die obere Leiste keine Risiken anzeigt, sind keine weiteren Maßnahmen nötig.
       - Öffnen Sie die Clusterverwaltung auf dem passiven Knoten, um das Failover von EVS1 zu beobachten.
-      - - Klicken Sie auf „Vorspulen“, um bis zum Ausfall vorzuspulen.
+      - - Wählen Sie in der oberen Leiste „Zur nächsten Warnung vorspulen“.
         - Wenn EVS1 auf dem verbleibenden Knoten nicht startet, führen Sie dort Exchange-Setup aus.
 lessons:
   - >-

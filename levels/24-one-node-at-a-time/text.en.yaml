@@ -61,7 +61,7 @@ objectives:
     hints:
       - If the top bar shows no risks, no further action is required.
       - In Cluster Administrator on the passive node, watch EVS1 fail over.
-      - - To skip ahead to the failure, select “Skip ahead”.
+      - - Select “Skip to the next alert” in the top bar.
         - If EVS1 fails to start on the surviving node, run Exchange Setup on that node.
 lessons:
   - >-

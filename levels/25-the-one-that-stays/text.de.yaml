@@ -78,7 +78,7 @@ objectives:
       - >-
         Der Dienststeuerungs-Manager startet den Clusterdienst nach einer Minute neu. Wenn die
         Quorumressource verfügbar ist, bildet der Knoten den Cluster dann automatisch.
-      - - Klicken Sie auf „Vorspulen“, um bis zum Ausfall vorzuspulen.
+      - - Wählen Sie in der oberen Leiste „Zur nächsten Warnung vorspulen“.
         - Warten Sie, bis der Dienst automatisch neu gestartet wird.
   again:
     title: Betrieb nach einem Stromausfall wiederherstellen

@@ -63,7 +63,7 @@ objectives:
       - >-
         The Service Control Manager restarts the Cluster service after one minute. If the quorum resource is
         available, the node then forms the cluster automatically.
-      - - To skip ahead to the failure, select “Skip ahead”.
+      - - Select “Skip to the next alert” in the top bar.
         - Wait for the service to restart automatically.
   again:
     title: Recover from a power failure

@@ -109,7 +109,7 @@ causes:
       partitioniert.
     fix:
       - >-
-        Klicken Sie auf „Techniker rufen“ und wählen Sie „Die Verbindung zwischen den Knoten ist
+        Wählen Sie „Anrufen“ > „Techniker“ und dann „Die Verbindung zwischen den Knoten ist
         unterbrochen“. Geben Sie das Netzwerk Public an. Die Reparatur dauert 20 Minuten.
     takeaway: >-
       Ein Switch kann den Verkehr zwischen zwei Ports blockieren, obwohl beide Verbindungen bestehen und

@@ -101,7 +101,7 @@ causes:
     summary: LAN-SW1 stopped forwarding traffic between the nodes, which partitioned the Public network.
     fix:
       - >-
-        Select “Call a technician”, and then select “A network link between the nodes is down”. Specify the
+        Select “Call” > “Technician”, and then select “A network link between the nodes is down”. Specify the
         Public network. The repair takes 20 minutes.
     takeaway: >-
       A switch can block traffic between two ports while both links stay up and other computers remain

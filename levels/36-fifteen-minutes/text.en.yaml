@@ -17,7 +17,7 @@ plan:
   - { label: Cluster, value: "MAILCLUS, 10.1.0.30, nodes NODE1 and NODE2" }
   - { label: Exchange Virtual Server, value: "EVS1, 10.1.0.31, disk S, preferred owner NODE1" }
   - { label: Free outlets, value: "PDU-A, OUT4 to OUT8" }
-  - { label: On-site support, value: "Select “Call a technician” below the pager" }
+  - { label: On-site support, value: "Select “Call” > “Technician” above the pager" }
 objectives:
   work:
     title: Allow failback for EVS1

@@ -20,7 +20,7 @@ plan:
   - { label: Cluster, value: "MAILCLUS, 10.1.0.30, Knoten NODE1 und NODE2" }
   - { label: Virtueller Exchange-Server, value: "EVS1, 10.1.0.31, Datenträger S" }
   - { label: Freie Steckdosen, value: "PDU-A, OUT4 bis OUT8" }
-  - { label: Hilfe bei Reparaturen, value: "Schaltfläche „Techniker rufen“ unter dem Pager" }
+  - { label: Hilfe bei Reparaturen, value: "„Anrufen“ > „Techniker“ über dem Pager" }
 objectives:
   work:
     title: ASR-Sicherungssätze für beide Knoten erstellen
@@ -153,7 +153,7 @@ causes:
     fix:
       - >-
         Verschieben Sie die ältesten übernommenen Protokolle auf ein anderes Laufwerk, und stellen Sie die
-        Informationsspeicher bereit. Alternativ wählen Sie „Techniker rufen“ und „Das Protokolllaufwerk ist
+        Informationsspeicher bereit. Alternativ wählen Sie „Anrufen“ > „Techniker“ und „Das Protokolllaufwerk ist
         voll“. Das dauert 10 Minuten.
       - Starten Sie eine normale Sicherung, denn ohne diese Protokolle ist kein Rollforward möglich.
     takeaway: >-
@@ -177,7 +177,7 @@ causes:
   asleep-dns:
     fix:
       - >-
-        Klicken Sie auf „Techniker rufen“ und wählen Sie „Die DNS-Registrierung schlägt fehl“. Die Reparatur
+        Wählen Sie „Anrufen“ > „Techniker“ und dann „Die DNS-Registrierung schlägt fehl“. Die Reparatur
         dauert 10 Minuten.
       - Schalten Sie die Gruppe EVS1 nach der Reparatur online, falls sie ausgefallen ist.
     takeaway: >-

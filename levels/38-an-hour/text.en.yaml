@@ -19,7 +19,7 @@ plan:
   - { label: Cluster, value: "MAILCLUS, 10.1.0.30, nodes NODE1 and NODE2" }
   - { label: Exchange Virtual Server, value: "EVS1, 10.1.0.31, disk S" }
   - { label: Free outlets, value: "PDU-A, OUT4 to OUT8" }
-  - { label: On-site support, value: "Select “Call a technician” below the pager" }
+  - { label: On-site support, value: "Select “Call” > “Technician” above the pager" }
 objectives:
   work:
     title: Create an ASR backup set for each node
@@ -164,7 +164,7 @@ causes:
   asleep-dns:
     fix:
       - >-
-        Select “Call a technician”, and then select “DNS registration is failing”. The repair takes 10
+        Select “Call” > “Technician”, and then select “DNS registration is failing”. The repair takes 10
         minutes.
       - After the repair, bring the EVS1 group online if it has failed.
     takeaway: >-

@@ -56,7 +56,7 @@ objectives:
       - - >-
           Wenn die Startzeit 22:00 Uhr beim Erstellen des Zeitplans bereits verstrichen war, markieren Sie den
           Auftrag und wählen Sie „Jetzt ausführen“.
-        - Klicken Sie so oft auf „Vorspulen“, bis der Auftrag abgeschlossen ist.
+        - Spulen Sie vor, bis der Auftrag abgeschlossen ist.
   second:
     title: Wartung der EVS2-Speicher durchführen
     hints:

@@ -52,7 +52,7 @@ objectives:
       - - >-
           If it was already past 10:00 PM when you created the schedule, select the job, and then select “Run
           Now”.
-        - Select “Skip ahead” repeatedly until the job is complete.
+        - Skip ahead until the job is complete.
   second:
     title: Complete maintenance on the EVS2 stores
     hints:

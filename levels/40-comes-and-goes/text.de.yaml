@@ -18,7 +18,7 @@ plan:
   - { label: Cluster, value: "MAILCLUS, 10.1.0.30, Knoten NODE1 und NODE2" }
   - { label: Virtueller Exchange-Server, value: "EVS1, 10.1.0.31, Datenträger S" }
   - { label: Freie Steckdosen, value: "PDU-A, OUT4 bis OUT8" }
-  - { label: Hilfe bei Reparaturen, value: "Schaltfläche „Techniker rufen“ unter dem Pager" }
+  - { label: Hilfe bei Reparaturen, value: "„Anrufen“ > „Techniker“ über dem Pager" }
   - { label: Domänencontroller und DNS, value: "DC1, 10.1.0.10" }
 objectives:
   cause:
@@ -65,7 +65,7 @@ causes:
   active-adapter:
     fix:
       - >-
-        Klicken Sie auf „Techniker rufen“ und wählen Sie „Ein Netzwerkadapter oder Anschluss ist defekt“.
+        Wählen Sie „Anrufen“ > „Techniker“ und dann „Ein Netzwerkadapter oder Anschluss ist defekt“.
         Geben Sie NIC1 von NODE1 an. Die Reparatur dauert 20 Minuten.
       - Verschieben Sie EVS1 nicht auf NODE1, bevor die Reparatur abgeschlossen ist.
     takeaway: >-
@@ -75,7 +75,7 @@ causes:
   passive-adapter:
     fix:
       - >-
-        Klicken Sie auf „Techniker rufen“ und wählen Sie „Ein Netzwerkadapter oder Anschluss ist defekt“.
+        Wählen Sie „Anrufen“ > „Techniker“ und dann „Ein Netzwerkadapter oder Anschluss ist defekt“.
         Geben Sie NIC1 von NODE2 an. Die Reparatur dauert 20 Minuten.
       - Verschieben Sie EVS1 nicht auf NODE2, bevor die Reparatur abgeschlossen ist.
     takeaway: >-
@@ -85,7 +85,7 @@ causes:
   private-frames:
     fix:
       - >-
-        Klicken Sie auf „Techniker rufen“ und wählen Sie „Die Verbindung zwischen den Knoten ist
+        Wählen Sie „Anrufen“ > „Techniker“ und dann „Die Verbindung zwischen den Knoten ist
         unterbrochen“. Geben Sie das Netzwerk Private an. Die Reparatur dauert 20 Minuten.
     takeaway: >-
       Wenn Taktsignale verloren gehen, obwohl alle Verbindungen bestehen, liegt die Ursache eher im Netzwerk
@@ -94,7 +94,7 @@ causes:
   public-frames:
     fix:
       - >-
-        Klicken Sie auf „Techniker rufen“ und wählen Sie „Die Verbindung zwischen den Knoten ist
+        Wählen Sie „Anrufen“ > „Techniker“ und dann „Die Verbindung zwischen den Knoten ist
         unterbrochen“. Geben Sie das Netzwerk Public an. Die Reparatur dauert 20 Minuten.
     takeaway: >-
       Wenn Taktsignale verloren gehen, obwohl alle Verbindungen bestehen, liegt die Ursache eher im Netzwerk

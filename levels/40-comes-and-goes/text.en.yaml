@@ -17,7 +17,7 @@ plan:
   - { label: Cluster, value: "MAILCLUS, 10.1.0.30, nodes NODE1 and NODE2" }
   - { label: Exchange Virtual Server, value: "EVS1, 10.1.0.31, disk S" }
   - { label: Free outlets, value: "PDU-A, OUT4 to OUT8" }
-  - { label: On-site support, value: "Select “Call a technician” below the pager" }
+  - { label: On-site support, value: "Select “Call” > “Technician” above the pager" }
   - { label: Domain controller and DNS, value: "DC1, 10.1.0.10" }
 objectives:
   cause:
@@ -54,7 +54,7 @@ causes:
   active-adapter:
     fix:
       - >-
-        Select “Call a technician”, and then select “A network adapter or port has failed”. Specify NIC1 on
+        Select “Call” > “Technician”, and then select “A network adapter or port has failed”. Specify NIC1 on
         NODE1. The repair takes 20 minutes.
       - Do not move EVS1 to NODE1 until the repair is complete.
     takeaway: If a link keeps dropping on more than one switch port, the network adapter is the likely cause.
@@ -62,7 +62,7 @@ causes:
   passive-adapter:
     fix:
       - >-
-        Select “Call a technician”, and then select “A network adapter or port has failed”. Specify NIC1 on
+        Select “Call” > “Technician”, and then select “A network adapter or port has failed”. Specify NIC1 on
         NODE2. The repair takes 20 minutes.
       - Do not move EVS1 to NODE2 until the repair is complete.
     takeaway: If a link keeps dropping on more than one switch port, the network adapter is the likely cause.
@@ -70,7 +70,7 @@ causes:
   private-frames:
     fix:
       - >-
-        Select “Call a technician”, and then select “A network link between the nodes is down”. Specify the
+        Select “Call” > “Technician”, and then select “A network link between the nodes is down”. Specify the
         Private network. The repair takes 20 minutes.
     takeaway: >-
       If heartbeats are lost while every link stays up, suspect the network between the nodes rather than an
@@ -79,7 +79,7 @@ causes:
   public-frames:
     fix:
       - >-
-        Select “Call a technician”, and then select “A network link between the nodes is down”. Specify the
+        Select “Call” > “Technician”, and then select “A network link between the nodes is down”. Specify the
         Public network. The repair takes 20 minutes.
     takeaway: >-
       If heartbeats are lost while every link stays up, suspect the network between the nodes rather than an

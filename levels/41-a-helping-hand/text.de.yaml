@@ -14,7 +14,7 @@ plan:
   - { label: Cluster, value: "MAILCLUS, 10.1.0.30, Knoten NODE1 und NODE2" }
   - { label: Virtueller Exchange-Server, value: "EVS1, 10.1.0.31, Datenträger S" }
   - { label: Freie Steckdosen, value: "PDU-A, OUT4 bis OUT8" }
-  - { label: Hilfe bei Reparaturen, value: "Schaltfläche „Techniker rufen“ unter dem Pager" }
+  - { label: Hilfe bei Reparaturen, value: "„Anrufen“ > „Techniker“ über dem Pager" }
   - { label: Domänencontroller und DNS, value: "DC1, 10.1.0.10" }
 objectives:
   cause:

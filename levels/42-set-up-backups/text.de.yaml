@@ -45,7 +45,7 @@ objectives:
           Kontrollkästchen „Microsoft Information Store“.
         - Wählen Sie die Sicherungsart „Normal“ und das Medium „Band“ und klicken Sie auf „Sicherung starten“.
         - >-
-          Klicken Sie auf „Vorspulen“, bis die Sicherung abgeschlossen ist. Ereignis 224 im
+          Spulen Sie vor, bis die Sicherung abgeschlossen ist. Ereignis 224 im
           Anwendungsprotokoll bestätigt, dass die Protokolle abgeschnitten wurden.
   schedule:
     title: Nächtliche Sicherung außerhalb des Wartungsfensters planen
@@ -113,7 +113,7 @@ objectives:
         Informationsspeicher-Ressource muss online bleiben. Lassen Sie die Protokolle auf Laufwerk L
         unverändert, denn daraus stellt Exchange die seit der Sicherung eingegangenen E-Mails wieder her.
       - - >-
-          Klicken Sie auf „Vorspulen“, bis der Postfachspeicher ausfällt. Die Speichergruppe für die
+          Spulen Sie vor, bis der Postfachspeicher ausfällt. Die Speichergruppe für die
           Wiederherstellung muss bereits entfernt sein.
         - >-
           Öffnen Sie im Exchange-System-Manager die Eigenschaften von Mailbox Store (EVS1). Aktivieren Sie auf

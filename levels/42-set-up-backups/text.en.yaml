@@ -36,7 +36,7 @@ objectives:
           Information Store”.
         - Select “Normal” as the backup type and “Tape” as the media type, and then select “Start Backup”.
         - >-
-          Select “Skip ahead” until the backup is complete. Event 224 in the Application log confirms that the
+          Skip ahead until the backup is complete. Event 224 in the Application log confirms that the
           logs were truncated.
   schedule:
     title: Schedule a nightly backup outside the maintenance window
@@ -100,7 +100,7 @@ objectives:
         leave the logs on drive L in place. Exchange replays them to recover the email that arrived after the
         backup.
       - - >-
-          Select “Skip ahead” until the mailbox store fails. Make sure that the recovery storage group has
+          Skip ahead until the mailbox store fails. Make sure that the recovery storage group has
           been removed.
         - >-
           In Exchange System Manager, open the properties of Mailbox Store (EVS1). On the “Database” tab,

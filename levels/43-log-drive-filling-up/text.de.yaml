@@ -25,7 +25,7 @@ plan:
   - { label: Sicherungsauftrag, value: 'Nightly, auf Band, täglich um 22:00 Uhr' }
   - { label: Freigabe mit freiem Platz, value: '\\DC1\Archive' }
   - { label: Temporärer Ordner für Wiederherstellungen, value: 'S:\Temp' }
-  - { label: Hilfe bei Reparaturen, value: 'Schaltfläche „Techniker rufen“ unter dem Pager' }
+  - { label: Hilfe bei Reparaturen, value: '„Anrufen“ > „Techniker“ über dem Pager' }
 objectives:
   space:
     title: Mindestens die Hälfte des Protokolllaufwerks freigeben
@@ -58,7 +58,7 @@ objectives:
           aller Informationsspeicher. Meldet Ereignis 8012 einen Hardwarefehler, lassen Sie zuvor das
           Bandlaufwerk vom Techniker reparieren.
         - "{fixes:contributing}"
-        - Klicken Sie auf „Vorspulen“, bis ein Informationsspeicher ausfällt.
+        - Spulen Sie vor, bis ein Informationsspeicher ausfällt.
         - "{fixes:failure}"
 twists:
   recovery-group: >-
@@ -90,7 +90,7 @@ causes:
   tape-drive:
     fix:
       - >-
-        Klicken Sie auf „Techniker rufen“ und wählen Sie „Das Bandlaufwerk ist ausgefallen“. Die Reparatur
+        Wählen Sie „Anrufen“ > „Techniker“ und dann „Das Bandlaufwerk ist ausgefallen“. Die Reparatur
         dauert 30 Minuten.
       - >-
         Erstellen Sie nach der Reparatur eine normale Sicherung. Wählen Sie auf NODE1 „Start“ > „Alle
@@ -182,7 +182,7 @@ causes:
         Wählen Sie im Exchange-System-Manager für jeden der drei Informationsspeicher „Informationsspeicher
         bereitstellen“.
       - >-
-        Klicken Sie auf „Techniker rufen“ und wählen Sie „Das Bandlaufwerk ist ausgefallen“. Die Reparatur
+        Wählen Sie „Anrufen“ > „Techniker“ und dann „Das Bandlaufwerk ist ausgefallen“. Die Reparatur
         dauert 30 Minuten.
       - >-
         Erstellen Sie nach der Reparatur eine normale Sicherung und bewahren Sie die ausgelagerten Protokolle

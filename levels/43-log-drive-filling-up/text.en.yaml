@@ -20,7 +20,7 @@ plan:
   - { label: Backup job, value: 'Nightly, to tape, daily at 22:00' }
   - { label: Share with free space, value: '\\DC1\Archive' }
   - { label: Temporary folder for restores, value: 'S:\Temp' }
-  - { label: On-site support, value: 'Select “Call a technician” below the pager' }
+  - { label: On-site support, value: 'Select “Call” > “Technician” above the pager' }
 objectives:
   space:
     title: Free at least half of the log drive
@@ -49,7 +49,7 @@ objectives:
           If you freed the space without a backup, take a normal backup of all stores now. If event 8012
           reports a hardware error, call a technician for the tape drive first.
         - "{fixes:contributing}"
-        - Select “Skip ahead” until a store fails.
+        - Skip ahead until a store fails.
         - "{fixes:failure}"
 twists:
   recovery-group: >-
@@ -76,7 +76,7 @@ twists:
 causes:
   tape-drive:
     fix:
-      - Select “Call a technician”, and then select “The tape drive has failed”. The repair takes 30 minutes.
+      - Select “Call” > “Technician”, and then select “The tape drive has failed”. The repair takes 30 minutes.
       - >-
         After the repair, take a normal backup. On NODE1, select “Start” > “All Programs” > “Accessories” >
         “System Tools” > “Backup”, and then select “Advanced Mode”.
@@ -156,7 +156,7 @@ causes:
         Run `move L:\Exchsrvr\mdbdata\E000*.log \\DC1\Archive` to move the numbered logs. Leave E00.log in
         place.
       - In Exchange System Manager, right-click each of the three stores and select “Mount Store”.
-      - Select “Call a technician”, and then select “The tape drive has failed”. The repair takes 30 minutes.
+      - Select “Call” > “Technician”, and then select “The tape drive has failed”. The repair takes 30 minutes.
       - >-
         After the repair, take a normal backup, and keep the moved logs until it has succeeded. On NODE1,
         select “Start” > “All Programs” > “Accessories” > “System Tools” > “Backup”, and then select “Advanced

@@ -72,7 +72,7 @@ objectives:
         - >-
           Geben Sie S:\Restore als temporären Speicherort an. Aktivieren Sie „Letzter Wiederherstellungssatz“
           und „Datenbank nach der Wiederherstellung bereitstellen“ und wählen Sie „OK“.
-        - Wählen Sie „Vorspulen“, bis die Wiederherstellung abgeschlossen ist.
+        - Spulen Sie vor, bis die Wiederherstellung abgeschlossen ist.
   mail:
     title: Alte und neue E-Mails zusammenführen
     hints:
@@ -138,7 +138,7 @@ objectives:
         - >-
           Wählen Sie auf der Registerkarte „Sichern“ unter „Microsoft Exchange Server“ den Server EVS1 aus.
           Wählen Sie die Sicherungsart „Normal“ und danach „Sicherung starten“.
-        - Wählen Sie „Vorspulen“, bis die Sicherung abgeschlossen ist.
+        - Spulen Sie vor, bis die Sicherung abgeschlossen ist.
 tempting:
   restores-in-place: >-
     Wenn Sie die beschädigte Datenbank direkt überschreiben, erhalten Sie alle E-Mails zurück. Bis zum Ende

@@ -61,7 +61,7 @@ objectives:
         - >-
           Enter S:\Restore as the temporary location. Select “Last Restore Set” and “Mount Database After
           Restore”, and then select “OK”.
-        - Select “Skip ahead” until the restore is complete.
+        - Skip ahead until the restore is complete.
   mail:
     title: Give users both their old and their new email
     hints:
@@ -118,7 +118,7 @@ objectives:
         - >-
           On the “Backup” tab, under “Microsoft Exchange Server”, select the check box for EVS1. Set the
           backup type to “Normal”, and then select “Start Backup”.
-        - Select “Skip ahead” until the backup is complete.
+        - Skip ahead until the backup is complete.
 tempting:
   restores-in-place: >-
     Restoring over the damaged database recovers all email, but nobody can send or receive until the restore

@@ -83,7 +83,7 @@ objectives:
         - >-
           Wählen Sie auf der Registerkarte „Sichern“ unter „Microsoft Exchange Server“ den Server EVS1 aus.
           Wählen Sie die Sicherungsart „Normal“ und danach „Sicherung starten“.
-        - Wählen Sie „Vorspulen“, bis die Sicherung abgeschlossen ist.
+        - Spulen Sie vor, bis die Sicherung abgeschlossen ist.
 twists:
   damaged: >-
     Die Datenbank des Vertriebs war beschädigt und ließ sich nicht bereitstellen. Die letzte Sicherung und die

@@ -80,7 +80,7 @@ objectives:
         - >-
           On the “Backup” tab, under “Microsoft Exchange Server”, select the check box for EVS1. Set the
           backup type to “Normal”, and then select “Start Backup”.
-        - Select “Skip ahead” until the backup is complete.
+        - Skip ahead until the backup is complete.
 twists:
   damaged: >-
     The Sales database was damaged and could not be mounted. The last backup and the transaction logs were

@@ -46,7 +46,7 @@ objectives:
           Aktivieren Sie auf der Registerkarte „Sichern“ unter „Microsoft Exchange Server“ > EVS1 das
           Kontrollkästchen „Microsoft Information Store“.
         - Wählen Sie die Sicherungsart „Normal“ und klicken Sie auf „Sicherung starten“.
-        - Klicken Sie auf „Vorspulen“, bis die Sicherung abgeschlossen ist.
+        - Spulen Sie vor, bis die Sicherung abgeschlossen ist.
   first-node:
     title: Ersten Knoten auf Service Pack 2 aktualisieren
     hints:
@@ -148,7 +148,7 @@ objectives:
           Aktivieren Sie auf der Registerkarte „Sichern“ unter „Microsoft Exchange Server“ > EVS1 das
           Kontrollkästchen „Microsoft Information Store“.
         - Wählen Sie die Sicherungsart „Normal“ und klicken Sie auf „Sicherung starten“.
-        - Klicken Sie auf „Vorspulen“, bis die Sicherung abgeschlossen ist.
+        - Spulen Sie vor, bis die Sicherung abgeschlossen ist.
   survive:
     title: Serverausfall überstehen ({hit:node-lost|aktiver Knoten})
     hints:
@@ -156,7 +156,7 @@ objectives:
       - >-
         Bei gleichen Versionen erfolgt das Failover automatisch. Andernfalls schlägt die Systemaufsicht auf
         dem verbleibenden Knoten fehl, und das Anwendungsprotokoll meldet einen Versionskonflikt.
-      - - Klicken Sie auf „Vorspulen“, bis der aktive Knoten ausfällt, und warten Sie das Failover ab.
+      - - Spulen Sie vor, bis der aktive Knoten ausfällt, und warten Sie das Failover ab.
         - >-
           Hat der verbleibende Knoten eine neuere Version als EVS1, schalten Sie die Gruppe offline,
           aktualisieren Sie den virtuellen Server und schalten Sie die Gruppe wieder online.

@@ -40,7 +40,7 @@ objectives:
           On the “Backup” tab, under “Microsoft Exchange Server” > EVS1, select the check box for “Microsoft
           Information Store”.
         - Select “Normal” as the backup type, and then select “Start Backup”.
-        - Select “Skip ahead” until the backup is complete.
+        - Skip ahead until the backup is complete.
   first-node:
     title: Update one node to Service Pack 2
     hints:
@@ -134,7 +134,7 @@ objectives:
           On the “Backup” tab, under “Microsoft Exchange Server” > EVS1, select the check box for “Microsoft
           Information Store”.
         - Select “Normal” as the backup type, and then select “Start Backup”.
-        - Select “Skip ahead” until the backup is complete.
+        - Skip ahead until the backup is complete.
   survive:
     title: Survive a server failure ({hit:node-lost|active node})
     hints:
@@ -142,7 +142,7 @@ objectives:
       - >-
         With matching versions, EVS1 fails over automatically. Otherwise, the System Attendant fails on the
         surviving node, and the Application log reports a version mismatch.
-      - - Select “Skip ahead” until the active node fails, and wait for the failover.
+      - - Skip ahead until the active node fails, and wait for the failover.
         - >-
           If the surviving node has a later version than EVS1, take the group offline, upgrade the virtual
           server, and bring the group online.

@@ -13,7 +13,7 @@ briefing:
     Ursache, bevor Sie eingreifen, denn auch ein unnötiger Neustart oder ein unnötiges Failover verursacht
     Ausfallzeit. Bei Schichtende um 9:30 Uhr müssen alle Postfächer verfügbar sein.
   - >-
-    Hinweise: Die Zeit zwischen den Störungen können Sie mit „Vorspulen“ überspringen.
+    Hinweise: Die Zeit zwischen den Störungen können Sie vorspulen.
 plan:
   - label: Cluster
     value: MAILCLUS, 10.1.0.30, Knoten NODE1 und NODE2
@@ -26,7 +26,7 @@ plan:
   - label: Failovertest
     value: 8:45 Uhr
   - label: Hilfe vor Ort
-    value: Schaltfläche „Techniker rufen“ im Pager
+    value: „Anrufen“ > „Techniker“ im Pager
 objectives:
   ticket:
     title: Zugriff für alle Benutzer wiederherstellen

@@ -12,7 +12,7 @@ briefing:
     because an unnecessary restart or failover also causes downtime. All mailboxes must be available when the
     shift ends at 9:30 AM.
   - >-
-    Advice: Between incidents, you can skip ahead with “Skip ahead”.
+    Advice: Between incidents, you can select “Skip to the next alert”.
 plan:
   - label: Cluster
     value: MAILCLUS, 10.1.0.30, nodes NODE1 and NODE2
@@ -25,7 +25,7 @@ plan:
   - label: Failover test
     value: 8:45 AM
   - label: On-site support
-    value: Select “Call a technician” in the pager
+    value: Select “Call” > “Technician” in the pager
 objectives:
   ticket:
     title: Restore access for all users

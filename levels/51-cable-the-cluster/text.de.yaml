@@ -84,7 +84,7 @@ objectives:
       - Der Netzschalter befindet sich an der Vorderseite des Servers.
       - Windows startet nur, während die Simulation läuft.
       - - Wählen Sie unter dem Rack „Vorderseite“ und drücken Sie den Netzschalter von NODE1.
-        - Wählen Sie „Vorspulen“, bis Windows gestartet ist.
+        - Warten Sie, bis Windows gestartet ist.
   test:
     title: Ein Netzkabel von NODE1 abziehen
     why: >-

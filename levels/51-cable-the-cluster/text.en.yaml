@@ -77,7 +77,7 @@ objectives:
       - The power button is on the front of the server.
       - Windows starts only while the simulation is running.
       - - Select “Front” below the rack, and then press the power button on NODE1.
-        - Select “Skip ahead” until Windows has started.
+        - Wait until Windows has started.
   test:
     title: Unplug one power cord from NODE1
     why: >-

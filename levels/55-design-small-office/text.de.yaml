@@ -16,9 +16,9 @@ briefing:
     Kaufen und verkabeln Sie die Teile, füllen Sie das Entwurfsblatt aus, und wählen Sie dann „Erstellen und
     testen“. Sie können beliebig oft testen, bevor Sie einen Entwurf einreichen.
   - >-
-    Hinweise: Beginnen Sie mit zwei Servern, einem Switch und einem Speichersystem. Fügen Sie dann im
-    Entwurfsblatt einen virtuellen Server hinzu, behalten Sie die übrigen Vorgaben bei und testen Sie. Lizenzen
-    zählen zu den Kosten.
+    Hinweise: Beginnen Sie mit zwei Servern, einem Switch, einem Speichersystem und einer PDU, denn der
+    Stromkreis hat nur vier Steckdosen. Fügen Sie dann im Entwurfsblatt einen virtuellen Server hinzu,
+    behalten Sie die übrigen Vorgaben bei und testen Sie. Lizenzen zählen zu den Kosten.
 objectives:
   design:
     title: Einen Entwurf einreichen, der die Anforderungen erfüllt

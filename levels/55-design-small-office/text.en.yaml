@@ -15,8 +15,9 @@ briefing:
     fill in the design sheet, and then select “Build and test”. You can test as often as you like before you
     submit a design.
   - >-
-    Advice: Start with two servers, a switch and a storage array. Then add one virtual server on the design
-    sheet, keep the other defaults, and test. Licenses count toward the cost.
+    Advice: Start with two servers, a switch, a storage array and a PDU, because the feed has only four
+    outlets. Then add one virtual server on the design sheet, keep the other defaults, and test. Licenses
+    count toward the cost.
 objectives:
   design:
     title: Submit a design that meets the brief

@@ -48,7 +48,7 @@ objectives:
         Falls Sie eine funktionierende Festplatte gezogen haben und der Datenträger ausgefallen ist, setzen Sie
         sie wieder in ihren Schacht ein. Aktivieren Sie dann die LUN auf ARRAY1 wieder und schalten Sie die
         Gruppe EVS1 in der Clusterverwaltung online.
-      - Wählen Sie „Vorspulen“, bis die LED in Schacht 5 nicht mehr blinkt.
+      - Spulen Sie vor, bis die LED in Schacht 5 nicht mehr blinkt.
 tempting:
   pulls-the-wrong-drive: >-
     Wird aus einem beeinträchtigten RAID-5-Verbund eine funktionierende Festplatte gezogen, fällt der

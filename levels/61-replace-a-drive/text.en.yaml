@@ -44,7 +44,7 @@ objectives:
       - >-
         If you removed a working drive and the disk has stopped, put that drive back into its bay. Then
         re-enable the LUN on ARRAY1, and bring the EVS1 group online in Cluster Administrator.
-      - Select “Skip ahead” until the LED in bay 5 stops flashing.
+      - Skip ahead until the LED in bay 5 stops flashing.
 tempting:
   pulls-the-wrong-drive: >-
     Removing a working drive from a degraded RAID 5 set stops the disk. A failover cannot help, because both

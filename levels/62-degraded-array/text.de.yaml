@@ -41,7 +41,7 @@ objectives:
     hints:
       - Jeder Festplattentausch startet einen Rebuild, auch wenn die alte Festplatte noch funktioniert hat.
       - Bis zum Ende des Rebuilds ist der Verbund nicht redundant. Ziehen Sie so lange keine weitere Festplatte.
-      - Wählen Sie „Vorspulen“, bis kein Rebuild mehr läuft.
+      - Spulen Sie vor, bis kein Rebuild mehr läuft.
 twists:
   miscounted: >-
     Die Festplatte in Schacht 5 war ausgefallen. Tom hatte sich verzählt und die funktionierende in Schacht 4

@@ -40,7 +40,7 @@ objectives:
     hints:
       - Replacing a drive starts a rebuild, even if the old drive was still working.
       - The set has no redundancy until that rebuild has finished. Do not remove another drive during that time.
-      - Select “Skip ahead” until no drive is rebuilding.
+      - Skip ahead until no drive is rebuilding.
 twists:
   miscounted: >-
     The drive in bay 5 had failed. Tom counted the bays incorrectly and tagged the working drive in bay 4.

@@ -36,7 +36,7 @@ objectives:
     hints:
       - Haben beide Knoten zwei Pfade, müssen Sie nichts weiter tun.
       - Solange FC-SW2 außer Betrieb ist, leitet Multipathing alle Zugriffe über FC-SW1.
-      - Wählen Sie „Vorspulen“, bis FC-SW2 wieder läuft.
+      - Spulen Sie vor, bis FC-SW2 wieder läuft.
 twists:
   switch-port: Anschluss 1 von FC-SW1 war ausgefallen.
   cable: Das Kabel zwischen HBA1 von NODE1 und FC-SW1 war defekt.
@@ -111,7 +111,7 @@ tickets:
   firmware:
     from: Speicherteam
     says: >-
-      Die Firmwareaktualisierung von FC-SW2 läuft. Der Switch ist in wenigen Minuten wieder da.
+      Die Firmwareaktualisierung von FC-SW2 läuft, und der Switch wird neu gestartet.
 tempting:
   swaps-the-cables: >-
     Wird das Kabel des funktionierenden Pfads zum Testen abgezogen, verliert NODE1 seine Datenträger. Testen

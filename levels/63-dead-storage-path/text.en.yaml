@@ -34,7 +34,7 @@ objectives:
     hints:
       - If both nodes have two paths, no further action is required.
       - While FC-SW2 is down, multipathing sends all I/O through FC-SW1.
-      - Select “Skip ahead” until FC-SW2 is running again.
+      - Skip ahead until FC-SW2 is running again.
 twists:
   switch-port: Port 1 of FC-SW1 had failed.
   cable: The cable between HBA1 on NODE1 and FC-SW1 had failed.
@@ -102,7 +102,7 @@ tickets:
   firmware:
     from: Storage team
     says: >-
-      The firmware update on FC-SW2 has started. The switch will be back in a few minutes.
+      The firmware update on FC-SW2 has started, and the switch is restarting.
 tempting:
   swaps-the-cables: >-
     Borrowing the cable of the working path cuts NODE1 off from its disks. Test with a spare, never with a

@@ -49,7 +49,7 @@ objectives:
         Sie müssen nichts weiter tun. Die Haustechnik schaltet einen Stromkreis für drei Minuten ab.
       - >-
         Beobachten Sie das Display der anderen PDU. Ihre Last verdoppelt sich während des Tests.
-      - Wählen Sie „Vorspulen“, bis beide Stromkreise wieder Spannung führen.
+      - Spulen Sie vor, bis beide Stromkreise wieder Spannung führen.
 twists:
   second-cords: >-
     Drei Laborgeräte waren mit ihrem zweiten Netzkabel an PDU-B angeschlossen. Nach dem Ausfall von FEED-A

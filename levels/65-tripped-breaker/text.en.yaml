@@ -42,7 +42,7 @@ objectives:
     hints:
       - No further action is required. Facilities turns off one feed for three minutes.
       - Watch the display on the other PDU. Its load doubles during the test.
-      - Select “Skip ahead” until both feeds are live again.
+      - Skip ahead until both feeds are live again.
 twists:
   second-cords: >-
     Three lab devices had their second cords in PDU-B. When FEED-A failed, PDU-B had to deliver 2,200 W, and

@@ -36,7 +36,7 @@ objectives:
     hints:
       - Sind beide Knoten aktiv, müssen Sie nichts weiter tun.
       - Ein angehaltener Knoten übernimmt keine Gruppen. Prüfen Sie den Status in der Clusterverwaltung.
-      - Wählen Sie „Vorspulen“, bis ein Knoten ausfällt und EVS1 wieder online ist.
+      - Spulen Sie vor, bis ein Knoten ausfällt und EVS1 wieder online ist.
 twists:
   cable-10pm: >-
     Das Kabel zwischen NODE2 und Anschluss 3 von LAN-SW1 wurde gegen 22:30 Uhr beschädigt, als die Elektriker
@@ -117,17 +117,23 @@ tickets:
   crews-first:
     from: Sam, Nachtschicht
     says: >-
-      Ich habe NODE2 angehalten und Ticket INC-17 eröffnet. Hier ist das Arbeitsprotokoll. 22 bis 23 Uhr:
-      Kabel an Anschluss 1 bis 8 neu verlegt; Lasttest der Switchanschlüsse 9 bis 16. 1 bis 2 Uhr: Kabel an
-      Anschluss 9 bis 16 neu verlegt; Lasttest der Switchanschlüsse 1 bis 8. 4 bis 5 Uhr: Firmware der
-      Netzwerkadapter beider Knoten aktualisiert.
+      Ich habe NODE2 angehalten und Ticket INC-17 eröffnet. Hier ist das Arbeitsprotokoll.
+
+      22 bis 23 Uhr: Kabel an Anschluss 1 bis 8 neu verlegt; Lasttest der Switchanschlüsse 9 bis 16.
+
+      1 bis 2 Uhr: Kabel an Anschluss 9 bis 16 neu verlegt; Lasttest der Switchanschlüsse 1 bis 8.
+
+      4 bis 5 Uhr: Firmware der Netzwerkadapter beider Knoten aktualisiert.
   vendor-first:
     from: Sam, Nachtschicht
     says: >-
-      Ich habe NODE2 angehalten und Ticket INC-17 eröffnet. Hier ist das Arbeitsprotokoll. 22 bis 23 Uhr:
-      Firmware der Netzwerkadapter beider Knoten aktualisiert. 1 bis 2 Uhr: Kabel an Anschluss 1 bis 8 neu
-      verlegt; Lasttest der Switchanschlüsse 9 bis 16. 4 bis 5 Uhr: Kabel an Anschluss 9 bis 16 neu verlegt;
-      Lasttest der Switchanschlüsse 1 bis 8.
+      Ich habe NODE2 angehalten und Ticket INC-17 eröffnet. Hier ist das Arbeitsprotokoll.
+
+      22 bis 23 Uhr: Firmware der Netzwerkadapter beider Knoten aktualisiert.
+
+      1 bis 2 Uhr: Kabel an Anschluss 1 bis 8 neu verlegt; Lasttest der Switchanschlüsse 9 bis 16.
+
+      4 bis 5 Uhr: Kabel an Anschluss 9 bis 16 neu verlegt; Lasttest der Switchanschlüsse 1 bis 8.
 tempting:
   restarts-the-switch: >-
     Ein Neustart von LAN-SW1 repariert kein defektes Bauteil. Er trennt aber auch NODE1 vom Netzwerk, sodass

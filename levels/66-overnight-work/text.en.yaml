@@ -33,7 +33,7 @@ objectives:
     hints:
       - If both nodes are up, no further action is required.
       - A paused node does not take over groups. Check the node states in Cluster Administrator.
-      - Select “Skip ahead” until a node fails and EVS1 is online again.
+      - Skip ahead until a node fails and EVS1 is online again.
 twists:
   cable-10pm: >-
     The cable between NODE2 and port 3 of LAN-SW1 was damaged at about 10:30 PM, while the electricians were
@@ -114,15 +114,23 @@ tickets:
   crews-first:
     from: Sam, night shift
     says: >-
-      I have paused NODE2 and opened ticket INC-17. Here is the work log. 10 to 11 PM: Cables rerouted at
-      ports 1 to 8; switch ports 9 to 16 stress-tested. 1 to 2 AM: Cables rerouted at ports 9 to 16; switch
-      ports 1 to 8 stress-tested. 4 to 5 AM: Network adapter firmware updated on both nodes.
+      I have paused NODE2 and opened ticket INC-17. Here is the work log.
+
+      10 to 11 PM: Cables rerouted at ports 1 to 8; switch ports 9 to 16 stress-tested.
+
+      1 to 2 AM: Cables rerouted at ports 9 to 16; switch ports 1 to 8 stress-tested.
+
+      4 to 5 AM: Network adapter firmware updated on both nodes.
   vendor-first:
     from: Sam, night shift
     says: >-
-      I have paused NODE2 and opened ticket INC-17. Here is the work log. 10 to 11 PM: Network adapter
-      firmware updated on both nodes. 1 to 2 AM: Cables rerouted at ports 1 to 8; switch ports 9 to 16
-      stress-tested. 4 to 5 AM: Cables rerouted at ports 9 to 16; switch ports 1 to 8 stress-tested.
+      I have paused NODE2 and opened ticket INC-17. Here is the work log.
+
+      10 to 11 PM: Network adapter firmware updated on both nodes.
+
+      1 to 2 AM: Cables rerouted at ports 1 to 8; switch ports 9 to 16 stress-tested.
+
+      4 to 5 AM: Cables rerouted at ports 9 to 16; switch ports 1 to 8 stress-tested.
 tempting:
   restarts-the-switch: >-
     Restarting LAN-SW1 does not repair a failed part. It also disconnects NODE1, which causes an outage for

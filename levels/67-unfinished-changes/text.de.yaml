@@ -33,7 +33,7 @@ objectives:
     hints:
       - Entsprechen beide Knoten den Tickets und dem Plan, müssen Sie nichts weiter tun.
       - Während der Wartung überträgt nur das private Netzwerk Taktsignale.
-      - Wählen Sie „Vorspulen“, bis die Wartung beendet ist.
+      - Spulen Sie vor, bis die Wartung beendet ist.
   verify:
     title: Mit zwei funktionierenden Netzwerken abschließen
     hints:

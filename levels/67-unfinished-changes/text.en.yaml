@@ -32,7 +32,7 @@ objectives:
     hints:
       - If both nodes match the tickets and the plan, no further action is required.
       - During the maintenance, only the private network carries heartbeats.
-      - Select “Skip ahead” until the maintenance is over.
+      - Skip ahead until the maintenance is over.
   verify:
     title: Finish with both networks working
     hints:

@@ -37,7 +37,7 @@ objectives:
         Ohne Zeugen hat NODE2 die einzige Stimme. Stürzt er ab, muss auch der intakte NODE1 den Betrieb
         einstellen.
       - >-
-        Öffnen Sie die Clusteransicht und wählen Sie „Vorspulen“, bis beide Abstürze vorbei und beide Knoten
+        Öffnen Sie die Clusteransicht und spulen Sie vor, bis beide Abstürze vorbei und beide Knoten
         aktiv sind.
   witness:
     title: Einen Zeugen hinzufügen
@@ -52,7 +52,7 @@ objectives:
     hints:
       - Prüfen Sie die Stimmen erneut. Jetzt haben beide Knoten eine.
       - "`(Get-Cluster).WitnessDynamicWeight` zeigt die dritte Stimme."
-      - Wählen Sie „Vorspulen“, bis ein Knoten ausfällt und FS1 wieder online ist.
+      - Spulen Sie vor, bis ein Knoten ausfällt und FS1 wieder online ist.
   redundancy:
     title: NODE2 wieder in Betrieb nehmen
     why: NODE2 reagiert nicht mehr. Solange er fehlt, darf der Cluster keine weitere Stimme verlieren.

@@ -33,7 +33,7 @@ objectives:
       - >-
         Without a witness, NODE2 has the only vote. When it crashes, NODE1 must stop too, although it is
         healthy.
-      - Open the cluster view, and select “Skip ahead” until both crashes are over and both nodes are up.
+      - Open the cluster view, and skip ahead until both crashes are over and both nodes are up.
   witness:
     title: Add a witness
     hints:
@@ -47,7 +47,7 @@ objectives:
     hints:
       - Check the votes again. Both nodes now have one.
       - "`(Get-Cluster).WitnessDynamicWeight` shows the third vote."
-      - Select “Skip ahead” until a node fails and FS1 is online again.
+      - Skip ahead until a node fails and FS1 is online again.
   redundancy:
     title: Return NODE2 to the cluster
     why: NODE2 has stopped responding. Until it returns, the cluster cannot lose another vote.

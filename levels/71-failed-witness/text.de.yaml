@@ -37,7 +37,7 @@ objectives:
     hints:
       - Wenn Sie die Ursache behoben haben, müssen Sie nichts weiter tun.
       - Prüfen Sie Ihre Reparatur mit `Test-Cluster`. Die Benutzer werden dabei nicht unterbrochen.
-      - Wählen Sie „Vorspulen“, bis ein Knoten ausfällt und FS1 wieder online ist.
+      - Spulen Sie vor, bis ein Knoten ausfällt und FS1 wieder online ist.
 twists:
   denied: >-
     Das Sicherheitsteam hat das Computerkonto des Clusters aus den Berechtigungen der Zeugenfreigabe entfernt.
@@ -53,7 +53,7 @@ twists:
 causes:
   denied:
     fix:
-      - Wählen Sie „Techniker rufen“ und melden Sie, dass der Zeuge dem Cluster den Zugriff verweigert.
+      - Wählen Sie „Anrufen“ > „Techniker“ und melden Sie, dass der Zeuge dem Cluster den Zugriff verweigert.
       - Führen Sie nach der Reparatur `Start-ClusterResource "File Share Witness"` aus.
     takeaway: >-
       Der Cluster greift mit seinem eigenen Computerkonto auf die Freigabe zu. Dieses Konto benötigt
@@ -82,7 +82,7 @@ causes:
     question: Welche Art von Zeugen verwendet der Cluster, und was benötigt er, um online zu gehen?
   disk:
     fix:
-      - Wählen Sie „Techniker rufen“ und melden Sie den gemeinsamen Datenträger Q als defekt.
+      - Wählen Sie „Anrufen“ > „Techniker“ und melden Sie den gemeinsamen Datenträger Q als defekt.
       - Führen Sie nach der Reparatur `Start-ClusterResource "Cluster Disk 1"` aus.
       - Auch ein Freigabe- oder Cloudzeuge stellt die Stimme wieder her. Der Datenträger bleibt dann defekt.
     takeaway: >-

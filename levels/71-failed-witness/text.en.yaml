@@ -35,7 +35,7 @@ objectives:
     hints:
       - If you have fixed the cause, no further action is required.
       - Check your repair with `Test-Cluster`, which does not interrupt users.
-      - Select “Skip ahead” until a node fails and FS1 is online again.
+      - Skip ahead until a node fails and FS1 is online again.
 twists:
   denied: >-
     The security team removed the cluster’s computer account from the permissions of the witness share.
@@ -50,7 +50,7 @@ twists:
 causes:
   denied:
     fix:
-      - Select “Call a technician”, and report that the witness denies the cluster access.
+      - Select “Call” > “Technician”, and report that the witness denies the cluster access.
       - After the repair, run `Start-ClusterResource "File Share Witness"`.
     takeaway: The cluster accesses the share with its own computer account, which needs write permission.
     question: Which kind of witness does the cluster use, and what does it need in order to come online?
@@ -75,7 +75,7 @@ causes:
     question: Which kind of witness does the cluster use, and what does it need in order to come online?
   disk:
     fix:
-      - Select “Call a technician”, and report that shared disk Q has failed.
+      - Select “Call” > “Technician”, and report that shared disk Q has failed.
       - After the repair, run `Start-ClusterResource "Cluster Disk 1"`.
       - Switching to a share or cloud witness also restores the vote, but leaves the disk failed.
     takeaway: >-

@@ -50,7 +50,7 @@ objectives:
       - Prüfen Sie Ihre Reparatur mit `Test-Cluster`. Die Benutzer werden dabei nicht unterbrochen.
       - - Vergewissern Sie sich, dass alle Reparaturen erledigt sind.
         - "{fixes}"
-        - Wählen Sie „Vorspulen“, bis ein Knoten ausfällt und FS1 wieder online ist.
+        - Spulen Sie vor, bis ein Knoten ausfällt und FS1 wieder online ist.
 twists:
   adapter: NIC1 von NODE2 verlor alle paar Minuten die Verbindung, auch schon vor Ihrem Eintreffen.
   power: >-
@@ -68,7 +68,7 @@ twists:
 causes:
   adapter:
     fix:
-      - Wählen Sie „Techniker rufen“ und melden Sie NIC1 von NODE2 als defekt.
+      - Wählen Sie „Anrufen“ > „Techniker“ und melden Sie NIC1 von NODE2 als defekt.
       - Führen Sie nach der Reparatur `Start-ClusterNode NODE2 -ClearQuarantine` aus.
     takeaway: >-
       Ein zweites Netzwerk hält den Knoten im Cluster, doch die Benutzer sind auf seinen öffentlichen Adapter

@@ -46,7 +46,7 @@ objectives:
       - Check your repair with `Test-Cluster`, which does not interrupt users.
       - - Make sure that you have completed every repair.
         - "{fixes}"
-        - Select “Skip ahead” until a node fails and FS1 is online again.
+        - Skip ahead until a node fails and FS1 is online again.
 twists:
   adapter: NIC1 on NODE2 lost its link every few minutes. It had already done so before you arrived.
   power: >-
@@ -63,7 +63,7 @@ twists:
 causes:
   adapter:
     fix:
-      - Select “Call a technician”, and report that NIC1 on NODE2 has failed.
+      - Select “Call” > “Technician”, and report that NIC1 on NODE2 has failed.
       - After the repair, run `Start-ClusterNode NODE2 -ClearQuarantine`.
     takeaway: >-
       A second network keeps the node in the cluster, but users still depend on its public adapter. If a fault

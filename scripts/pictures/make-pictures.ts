@@ -52,7 +52,6 @@ const scenes: Readonly<Record<string, readonly [route: string, act?: (page: Page
     '#/',
     async (page) => {
       await importRun(page, sessionNearEvent('fault.struck', TIME_AFTER_FAULT_MS));
-      await page.getByRole('button', { name: 'No, thanks' }).click();
       await savePicture(page, 'rack-room');
       const desk = new DesktopDriver(page);
       await desk.openScreen('NODE2');

@@ -21,6 +21,12 @@ export function projectGroups(world: World, disclosure: Disclosure): readonly Gr
     state: groupState(world, group),
     isExchange: rows(world, 'evs').some((evs) => evs.group === group.id),
     hasUsers: listServices(world).some((service) => service.group === group.id),
+    hasAffectedUsers: listServices(world).some(
+      (service) =>
+        service.group === group.id &&
+        (world.ledger.open[service.id]?.users ?? 0) > 0 &&
+        world.ledger.open[service.id]?.moving !== true,
+    ),
     isEmpty: listGroupResources(world, group).length === 0,
     cameFrom: disclosure.internals ? findPreviousOwner(world, group) : null,
     resources: disclosure.resources

@@ -118,6 +118,8 @@ export interface GroupView {
   readonly isExchange: boolean;
   /** Whether the group is a service that users depend on. */
   readonly hasUsers: boolean;
+  /** Whether any of those users are affected. The group can be online all the same. */
+  readonly hasAffectedUsers: boolean;
   /** Whether the group has no resources. Its state is then no sign of a problem. */
   readonly isEmpty: boolean;
   /** The node that the group last moved from, until the group has finished starting. */

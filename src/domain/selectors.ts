@@ -656,6 +656,7 @@ export { isSettling } from './run/recovery-phase.ts';
 export { type DisplayedRisk, listCurrentRiskReasons, toDisplayedRisks } from './run/risk.ts';
 export { eventsSinceRunStart, faultIdStartedBy } from './run/run-events.ts';
 export { isUndone, listUndoneObjectiveIds } from './run/standing-objectives.ts';
+export { listNeglectedServices, listWork, SHORT_WAIT_MS, type Work, type WorkKind } from './run/work.ts';
 
 // Names from earlier releases
 

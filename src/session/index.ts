@@ -118,8 +118,13 @@ export {
 } from './instantiate-level.ts';
 export { listDeclaredClues, locateClue, locateClues } from './locate-clues.ts';
 export { createObjectiveTracker, type ObjectiveTracker, type ObjectiveView } from './objective-tracker.ts';
+export { listOpenRisks, type OpenRisk } from './open-risks.ts';
 export { openSave, resumeSave } from './open-save.ts';
-export { createPacer, type Pacer, type PacerHost } from './pacer.ts';
+export { getTimeLimit } from './pace/automatic-pace.ts';
+export type { PaceStatus } from './pace/pace-machine.ts';
+export { createPacer } from './pace/pacer.ts';
+export type { Pacer, PacerHost } from './pace/pacer-types.ts';
+export type { SkipPlan } from './pace/skip-plan.ts';
 export { runScript, sessionToScriptTarget, worldToScriptTarget } from './play-script.ts';
 export { isRealTimeShift, START_REAL_TIME, startScriptedShift } from './real-time-shift.ts';
 export {

@@ -178,7 +178,7 @@ export interface SaveError {
 }
 
 /**
- * The simulation speed. Numbers are multiples of real time. `nextEvent` skips to the next event and restores
+ * The simulation speed. Numbers are multiples of real time. `nextEvent` skips to a destination and restores
  * the previous speed. `step` advances to the next state change and pauses.
  */
 export type Pace = 'paused' | 0.25 | 1 | 10 | 60 | 'nextEvent' | 'step';

@@ -1,5 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { expect, inject, it } from 'vitest';
+import { clockAt, setSpeed } from '../support/play/controls.ts';
 import { DEFAULT_LEVEL_ID, importRun, reloadAtRoute, waitForAutosave } from '../support/screens/game-page.ts';
 import { sessionBeforeCommand as until } from '../support/screens/session-fixtures.ts';
 import { sharedDesktopPage } from '../support/screens/shared-page.ts';
@@ -44,9 +45,9 @@ it('a restart archives the run, which can be reopened, exported and deleted', as
 
   // Navigating back pauses the current run.
   await page.getByRole('link', { name: 'Continue (seed' }).click();
-  await page.getByRole('radio', { name: '60×' }).click();
+  await setSpeed(page, '60×');
   await page.goBack();
   await page.getByRole('heading', { name: 'Course map' }).waitFor();
   await page.goForward();
-  await expect.poll(() => page.getByRole('radio', { name: 'Pause', exact: true }).isChecked()).toBe(true);
+  await expect.poll(() => clockAt(page, 'paused').isVisible()).toBe(true);
 });

@@ -3,6 +3,7 @@ import type { Command } from '#domain';
 import { minutes, ms } from '#kernel';
 import type { Session } from '#session';
 import { pageProblems } from '../support/browser.ts';
+import { skipAhead } from '../support/play/controls.ts';
 import { DesktopDriver } from '../support/screens/desktop-driver.ts';
 import { exportRun, importRun } from '../support/screens/game-page.ts';
 import { recoverySessionBeforeCommand } from '../support/screens/session-fixtures.ts';
@@ -78,7 +79,7 @@ describe('Automated System Recovery', () => {
       await page.getByText('The operation was interrupted').waitFor();
       await desk.press('Close');
     }
-    await desk.press('Skip ahead until done');
+    await skipAhead(page);
     await page.getByText('insert a blank').waitFor();
     await desk.press('OK');
     await page.getByText('Remove the floppy disk and label it').waitFor();

@@ -2,6 +2,7 @@ import { readFileSync } from 'node:fs';
 import type { Browser, Page } from 'playwright-core';
 import { afterEach, beforeAll, describe, expect, inject, it } from 'vitest';
 import { newPage, pageProblems, workerBrowser } from '../support/browser.ts';
+import { setSpeed } from '../support/play/controls.ts';
 import {
   blockRackScene,
   DEFAULT_LEVEL_ID,
@@ -94,7 +95,7 @@ describe('browser storage failures', () => {
     await page.goto(`${inject('baseUrl')}#/play/${DEFAULT_LEVEL_ID}?seed=3`);
     await storageWarning().waitFor();
     await page.evaluate('globalThis.isReadable = true');
-    await page.getByRole('radio', { name: '60×' }).click();
+    await setSpeed(page, '60×');
     await page.waitForTimeout(2500);
     await page.evaluate('sessionStorage.isHealthy = "yes"');
     await page.goto('about:blank');

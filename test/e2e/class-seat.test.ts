@@ -10,6 +10,7 @@ import { InstructorClient } from '../support/class/instructor-client.ts';
 import { closeBriefing, joinClass, signInAsInstructor } from '../support/class/pages.ts';
 import { ServerProcess } from '../support/class/server-process.ts';
 import { findFreePort } from '../support/free-port.ts';
+import { menuButton, setSpeed, skipAhead } from '../support/play/controls.ts';
 import { findScreenProblems } from '../support/screens/screen-problems.ts';
 
 let server: ServerProcess;
@@ -85,7 +86,7 @@ it('a message appears above the briefing, a console and the debrief until it is 
   await alert('Ten minutes left.').waitFor();
   expect(await findScreenProblems(anna, 'message over console')).toEqual([]);
 
-  await anna.getByRole('button', { name: 'Skip ahead', exact: true }).click();
+  await skipAhead(anna);
   await openDebrief(anna);
   await expect.poll(async () => (await api.desks(id))[0]?.row?.now).toBeGreaterThan(0);
   await anna.reload();
@@ -153,10 +154,11 @@ async function enterLab(lab: PlannedActivity) {
 
 async function listAids(page: Page): Promise<readonly string[]> {
   await page.getByRole('heading', { name: 'Objectives' }).waitFor();
-  await button(page, /Menu/).click();
+  await menuButton(page, 'help').click();
+  await page.getByRole('menuitem', { name: 'Briefing' }).waitFor();
   const aids = {
-    hints: page.locator('.hints button'),
-    coach: page.locator('.app-menu-list, .coach-offer').getByText(/coach/i),
+    hints: page.getByRole('menuitem', { name: /^Hint/ }),
+    coach: page.getByRole('menuitem', { name: /Guide me|coach/ }),
     clusterView: page.locator('.room-bar, .stage-cluster, .stage-status, .cluster-view'),
   };
   const found: string[] = [];
@@ -170,7 +172,7 @@ it('a lab’s options apply when they change between visits, offline and on the 
   await closeBriefing(anna);
   await anna.getByText('2 graded attempts left').waitFor();
   expect(await listAids(anna)).toEqual(['hints', 'coach', 'clusterView']);
-  await anna.getByRole('radio', { name: '10×' }).click();
+  await setSpeed(anna, '10×');
   await expect
     .poll(async () => (await api.desks(id))[0]?.row?.now, { timeout: 20_000 })
     .toBeGreaterThan(20_000);
@@ -196,6 +198,6 @@ it('a real-time lab starts its clock after the briefing, and the server verifies
   expect(await api.desks(id)).toMatchObject([{ doubt: null, row: { now: 0 } }]);
   await closeBriefing(anna);
   await expect.poll(async () => (await api.desks(id))[0]?.row?.now, { timeout: 20_000 }).toBeGreaterThan(0);
-  expect(await anna.getByRole('radio', { name: 'Pause' }).count()).toBe(0);
+  expect(await anna.locator('.top-pause').count()).toBe(0);
   expect(await api.desks(id)).toMatchObject([{ doubt: null }]);
 });

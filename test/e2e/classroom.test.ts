@@ -11,6 +11,7 @@ import { InstructorClient } from '../support/class/instructor-client.ts';
 import { closeBriefing, openStandaloneForm } from '../support/class/pages.ts';
 import { ServerProcess } from '../support/class/server-process.ts';
 import { findFreePort } from '../support/free-port.ts';
+import { setSpeed } from '../support/play/controls.ts';
 import { findScreenProblems } from '../support/screens/screen-problems.ts';
 
 /**
@@ -190,7 +191,7 @@ it('a class loses no data when the server is killed or a seat moves to another c
     await desk.getByText('Progress synced').waitFor();
     desks.push(desk);
   }
-  await desks[0]?.getByRole('radio', { name: '10×' }).click();
+  await setSpeed(desks[0] ?? expect.fail(), '10×');
   const instructor = new InstructorClient(server.url);
   await instructor.signIn(server.password);
   const clients: DeskClient[] = [];

@@ -10,6 +10,7 @@ import { clusterStories, playStory, type StoryName } from '../support/cluster-st
 import { isInView as isUncovered, layoutProblems } from '../support/layout.ts';
 import { LEARNER_SETUPS, longPress, openLearnerPage } from '../support/learner/learner-page.ts';
 import { createNlbFarmSession } from '../support/nlb-farm.ts';
+import { clockAt, setSpeed } from '../support/play/controls.ts';
 import { sample } from '../support/sample.ts';
 import { showClusterView } from '../support/screens/cluster-view.ts';
 import { DesktopDriver } from '../support/screens/desktop-driver.ts';
@@ -185,7 +186,7 @@ it('opens a menu by touch on a phone, and shows the cluster view when the server
   expect(await isUncovered(object(page, /^Node NODE1/))).toBe(true);
   await toggle.tap();
   await page.getByRole('treegrid').waitFor();
-  await page.getByRole('radio', { name: 'Real time' }).tap();
+  await setSpeed(page, '1×');
   await object(page, /^Node NODE1: .*No power/).waitFor();
   expect(await isUncovered(object(page, /^Node NODE1/))).toBe(true);
   expect([...(await axeViolations(page)), ...pageProblems(page)]).toEqual([]);
@@ -221,14 +222,14 @@ it('pauses at each step of the first failover and explains it', async () => {
   // The coach waits while a new panel is being introduced.
   const introduction = page.locator('.panel-introduction[data-shown=true] button');
   await page.addLocatorHandler(introduction, (button) => button.click(), { noWaitAfter: true });
-  await page.getByRole('radio', { name: 'Real time' }).click();
+  await setSpeed(page, '1×');
   for (const explanation of [
     /heartbeat every 1\.2 seconds/,
     /breaks the owner's reservation/,
     /starts only after/,
   ]) {
     await coach.getByText(explanation).waitFor();
-    await page.getByRole('radio', { name: 'Pause', checked: true }).waitFor();
+    await clockAt(page, 'paused').waitFor();
     await coach.getByRole('button', { name: 'Continue' }).click();
   }
   await page.removeLocatorHandler(introduction);

@@ -7,6 +7,7 @@ import { getBuiltInLevel } from '../levels/support.ts';
 import { axeViolations } from '../support/axe.ts';
 import { pageProblems } from '../support/browser.ts';
 import { findSeedWithVariant } from '../support/cases.ts';
+import { chooseFrom } from '../support/play/controls.ts';
 import { button } from '../support/play/ui-steps.ts';
 import { waitForCoach } from '../support/play/wait-for-coach.ts';
 import { exportRun, importRun } from '../support/screens/game-page.ts';
@@ -23,7 +24,7 @@ const readInstruction = async (page: Page) => (await page.locator('.coach-what')
 async function withCoachBefore(matches: (command: Command) => boolean): Promise<Page> {
   const page = await sharedGamePage();
   await importRun(page, sessionBeforeCommand(matches));
-  await page.getByRole('button', { name: 'Yes, show me' }).press('Enter');
+  await chooseFrom(page, 'help', 'Guide me');
   await button(page, 'Single clicks').click();
   await button(page, 'Whole steps').waitFor();
   return page;
@@ -99,20 +100,6 @@ it('the coach tells you to close the connection status dialog after you set the 
   await page.locator('.coach-what', { hasText: 'Local Area Connection 2' }).waitFor();
 });
 
-it('the coach asks for a pause before work that would prolong an outage in fast-forward', async () => {
-  const session = createSession({ level: getBuiltInLevel('03-one-road-too-few'), seed: 1 });
-  session.submit({ type: 'offlineGroup', group: 'EVS1' });
-  session.advanceTo(minutes(2));
-  const page = await sharedGamePage();
-  await importRun(page, session);
-  await button(page, 'Guide me').click();
-  await page.locator('.top-pace input[value="10"]').press('Space');
-  await page.locator('.coach-goal', { hasText: 'Pause the clock' }).waitFor();
-  await button(page, 'Show me').click();
-  await page.locator('.coach-goal', { hasText: 'Allow heartbeats' }).waitFor();
-  expect(await page.locator('.top-pace input[value=paused]').isChecked()).toBe(true);
-});
-
 it('the coach demonstrates the upgrade of EVS1 and Setup on the second node in level 46', async () => {
   const level = getBuiltInLevel('46-roll-out-service-pack');
   const session = createSession({ level, seed: findSeedWithVariant(level, 'node1-updated') });
@@ -122,8 +109,7 @@ it('the coach demonstrates the upgrade of EVS1 and Setup on the second node in l
   session.advanceTo(minutes(30));
   const page = await sharedGamePage();
   await importRun(page, session);
-  await button(page, '☰ Menu').click();
-  await page.getByRole('menuitem', { name: 'Turn on coach' }).click();
+  await chooseFrom(page, 'help', 'Guide me');
   const show = button(page.getByRole('region', { name: 'Coach' }), 'Show me');
   const setup = page.getByRole('dialog', { name: 'Exchange Service Pack Setup' });
   await expect
@@ -171,7 +157,7 @@ it('a term in the coach’s reason opens its definition by mouse and keyboard, a
 
 it('the coach asks guiding questions in a case, and only on request', async () => {
   const page = await sharedGamePage('#/play/01-first-cluster?seed=1');
-  await page.getByRole('button', { name: 'Yes, show me' }).click();
+  await chooseFrom(page, 'help', 'Guide me');
   const coach = page.getByRole('region', { name: 'Coach' });
   await coach.waitFor();
 
@@ -179,11 +165,10 @@ it('the coach asks guiding questions in a case, and only on request', async () =
   await page.getByText('Scoring', { exact: true }).click();
   await page.getByText('For gold, you must fix the causes').waitFor();
   await page.getByRole('button', { name: 'Enter the rack room' }).click();
-  await page.getByRole('button', { name: /^Hint/ }).first().waitFor();
+  await page.getByRole('heading', { name: 'Objectives' }).waitFor();
   expect(await coach.count()).toBe(0);
 
-  await page.getByRole('button', { name: '☰ Menu' }).click();
-  await page.getByRole('menuitem', { name: 'Ask the coach' }).click();
+  await chooseFrom(page, 'help', 'Guide me');
   await coach.getByText('Could the cluster survive a failure right now?').waitFor();
   for (let step = 0; step < 3; step++) await page.keyboard.press('Enter');
   await coach.getByText('What differs between the node that works').waitFor();

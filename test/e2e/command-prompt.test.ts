@@ -3,6 +3,7 @@ import { describe, expect, it } from 'vitest';
 import type { Command } from '#domain';
 import { pageProblems } from '../support/browser.ts';
 import { startVariant } from '../support/level-variants.ts';
+import { setSpeed } from '../support/play/controls.ts';
 import { DesktopDriver } from '../support/screens/desktop-driver.ts';
 import { exportRun, importRun } from '../support/screens/game-page.ts';
 import { findScreenProblems } from '../support/screens/screen-problems.ts';
@@ -34,7 +35,7 @@ describe('the command prompt', () => {
     await type(prompt.page, 'cluster node NODE2 /pause', /NODE2 +2 Paused/);
     await type(prompt.page, 'CLUSTER NODE node2 /RESUME', /NODE2 +2 Up/);
     await type(prompt.page, 'cluster group "cluster group" /moveto:node2', /Moving resource group/);
-    await prompt.page.getByRole('radio', { name: '10×' }).click();
+    await setSpeed(prompt.page, '10×');
     await waitForOutput(prompt.page, /Cluster Group +NODE2 +/);
     const typed = await lastCommands(prompt.page);
     expect(typed).toEqual(expectedCommands);

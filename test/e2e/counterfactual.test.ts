@@ -2,6 +2,7 @@ import { expect, it } from 'vitest';
 import { createSession, runScript } from '#session';
 import { getBuiltInLevel } from '../levels/support.ts';
 import { pageProblems } from '../support/browser.ts';
+import { skipAhead, skipButton } from '../support/play/controls.ts';
 import { importRun } from '../support/screens/game-page.ts';
 import { findScreenProblems } from '../support/screens/screen-problems.ts';
 import { sharedDesktopPage } from '../support/screens/shared-page.ts';
@@ -39,11 +40,11 @@ it('the debrief lists the paused node first and replays the failure with that we
   await first.getByText('your run has 856 user-minutes of downtime instead of 103,247.').waitFor();
   expect(await first.first().textContent()).toContain('NODE2 was paused (from the start).');
   await first.getByRole('button', { name: 'Try it' }).click();
-  await page.getByRole('button', { name: 'Skip ahead', exact: true }).waitFor();
+  await skipButton(page).waitFor();
   // The failure occurs in one minute. The resulting debrief must show the predicted downtime.
   const close = page.getByRole('button', { name: 'Close incident…' });
   while (!(await close.isVisible())) {
-    await page.getByRole('button', { name: 'Skip ahead', exact: true }).click();
+    await skipAhead(page);
     await page.waitForTimeout(50);
   }
   await close.click();

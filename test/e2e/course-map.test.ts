@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest';
 import { listBuiltInLevelIds } from '../../src/courseware/load-level.ts';
 import { pageProblems } from '../support/browser.ts';
+import { setSpeed } from '../support/play/controls.ts';
 import { moduleButton, revealLab } from '../support/screens/course-map.ts';
 import { importRun } from '../support/screens/game-page.ts';
 import { switchPageLanguage } from '../support/screens/screen-problems.ts';
@@ -73,7 +74,7 @@ it('the short course starts on the title page, and a finished lab leads to its n
   await page.waitForURL(/#\/brief\/51-/);
   await page.getByRole('link', { name: 'Cluster Room' }).click();
   await importRun(page, almostWonSession('03-one-road-too-few'));
-  await page.getByRole('radio', { name: '10×' }).click();
+  await setSpeed(page, '10×');
   await page.getByRole('link', { name: 'View debrief' }).click();
   // On the learning path, level 06 would follow.
   await page.getByRole('link', { name: 'Continue: A link is down after overnight work' }).click();

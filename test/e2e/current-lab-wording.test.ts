@@ -12,6 +12,7 @@ import { InstructorClient } from '../support/class/instructor-client.ts';
 import { closeBriefing, findInMenu, joinClass, signInAsInstructor } from '../support/class/pages.ts';
 import { play } from '../support/class/solution.ts';
 import { currentLabIds, findForeignTerms } from '../support/current-labs.ts';
+import { setSpeed } from '../support/play/controls.ts';
 import { button } from '../support/play/ui-steps.ts';
 import { sampleCovering } from '../support/sample.ts';
 import { DesktopDriver } from '../support/screens/desktop-driver.ts';
@@ -85,9 +86,9 @@ it.each(touredIds)('no screen of %s mentions email, Exchange or a console that i
     ? wrappingUpSession(id, SEED)
     : solved.fork(solved.log().at(-1)?.at ?? expect.fail());
   await importRun(page, session);
-  await checkDialog(page, `${id} briefing`, '☰ Menu', 'Briefing');
-  await checkDialog(page, `${id} help`, '☰ Menu', 'Help and shortcuts');
-  await checkDialog(page, `${id} technician`, /^Call a technician/);
+  await checkDialog(page, `${id} briefing`, /^Help$/, 'Briefing');
+  await checkDialog(page, `${id} help`, /^Help$/, 'Shortcuts and metrics');
+  await checkDialog(page, `${id} technician`, /^Call$/, 'Technician');
   if (getLevelActivity(level).hasDiagnosis) await checkDialog(page, `${id} report`, 'Close incident…');
   await checkInspector(page, id);
   expect(await page.getByRole('button', { name: /workstation/i }).count()).toBe(0);
@@ -168,7 +169,7 @@ it('neither do the team, instructor, presenter and gradebook views', async () =>
 it('the notice about a reduced speed names the shared drive', async () => {
   const page = await sharedGamePage();
   await importRun(page, createSession({ level: getBuiltInLevel('72-lost-site'), seed: SEED }));
-  await page.getByRole('radio', { name: '60×' }).click();
+  await setSpeed(page, '60×');
   expect(await page.locator('.answer', { hasText: 'Speed was reset' }).textContent()).toContain(
     'shared drive',
   );

@@ -58,10 +58,10 @@ it('skips to the time limit if a merge cannot finish, and then restarts from the
   run.merge();
   const page = await openRun(run.session);
   await page.getByText('Will not finish within the time limit').waitFor();
-  await button(page, 'Skip ahead to the time limit').press('Enter');
-  await page.getByText('The time limit expires in 2 h').waitFor();
+  await button(page, 'Skip to the time limit').press('Enter');
+  await page.getByText('The time limit expires in 2 hours').waitFor();
   expect(await findScreenProblems(page, 'skip-to-limit')).toEqual([]);
-  await page.getByRole('dialog').getByRole('button', { name: 'Skip ahead' }).press('Enter');
+  await page.getByRole('dialog').getByRole('button', { name: 'Skip anyway' }).press('Enter');
   await page.getByRole('link', { name: 'View debrief' }).waitFor();
 
   await page.getByRole('button', { name: 'Menu' }).click();

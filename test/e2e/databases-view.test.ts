@@ -5,6 +5,7 @@ import { createSession } from '#session';
 import { getBuiltInLevel } from '../levels/support.ts';
 import { operateDatabases } from '../support/backup-template.ts';
 import { pageProblems } from '../support/browser.ts';
+import { chooseFrom } from '../support/play/controls.ts';
 import { importText } from '../support/screens/game-page.ts';
 import { findScreenProblems } from '../support/screens/screen-problems.ts';
 import { sharedGamePage } from '../support/screens/shared-page.ts';
@@ -18,12 +19,12 @@ const waitForWall = (page: Page, text: RegExp) =>
 it('shows the logs filling their drive while the tape drive is broken', async () => {
   const page = await sharedGamePage('#/sandbox/backups');
   await waitForWall(page, /Last full backup 10 h/);
-  await button(page, '1 hour').click();
+  await chooseFrom(page, 'speed', 'Skip 1 hour');
   await waitForWall(page, /Last full backup 11 h/);
   await select(page, 'Target', 'EVS1');
   await select(page, 'Fault', 'Tape drive failure');
   await button(page, 'Inject fault').click();
-  await button(page, '1 week').click();
+  await chooseFrom(page, 'speed', 'Skip 7 days');
   await page.getByText('Monitoring: Low disk space').first().waitFor();
   await waitForWall(page, /running out of space.*EVS1 backup\. Failed/);
   await select(page, 'Fault', 'Damaged database');

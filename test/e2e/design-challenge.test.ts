@@ -41,21 +41,38 @@ async function buyParts(page: Page, { devices, cards }: Design): Promise<void> {
   }
 }
 
-/** Tabs through the device list, and types the name of the device at the other end of each cable. */
+/** Chooses a device in the list by keyboard. */
+async function chooseDevice(page: Page, name: string): Promise<void> {
+  const list = page.getByLabel('Device', { exact: true });
+  await list.press('Home');
+  while ((await list.locator('option:checked').textContent()) !== name) await list.press('ArrowDown');
+}
+
+/** Tabs through each device's ports, and types the name of the device at the other end of each cable. */
 async function connectCables(page: Page, { cables }: Design): Promise<void> {
   let missing = cables;
-  await tabAndPress(button(page, 'Wiring list'), 'Shift');
-  for (let presses = 0; missing.length > 0 && presses < 100; presses++) {
-    await page.keyboard.press('Tab');
-    const label = await page.evaluate<string | undefined>('document.activeElement.labels?.[0]?.textContent');
-    const port = label?.replace(/ (Port )?/, '/').toLowerCase();
-    const cable = missing.find(({ from, to }) => [from, to].some((end) => end.toLowerCase() === port));
-    if (cable === undefined) continue;
-    const [peer = ''] = (cable.from.toLowerCase() === port ? cable.to : cable.from).split('/');
-    // A switch offers only other switches. Its remaining cables are connected from the servers.
-    if (!(await page.locator(':focus option').allTextContents()).includes(peer)) continue;
-    await page.keyboard.type(peer);
-    missing = missing.filter((other) => other !== cable);
+  for (const device of new Set(
+    cables.flatMap(({ from, to }) => [from, to].map((end) => end.split('/')[0])),
+  )) {
+    await chooseDevice(page, device ?? '');
+    for (
+      let presses = await page.locator('.challenge-device :is(select, button)').count();
+      presses > 0;
+      presses--
+    ) {
+      await page.keyboard.press('Tab');
+      const label = await page.evaluate<string | undefined>(
+        'document.activeElement.labels?.[0]?.textContent',
+      );
+      const port = label?.replace(/ (Port )?/, '/').toLowerCase();
+      const cable = missing.find(({ from, to }) => [from, to].some((end) => end.toLowerCase() === port));
+      if (cable === undefined) continue;
+      const [peer = ''] = (cable.from.toLowerCase() === port ? cable.to : cable.from).split('/');
+      // A switch offers only other switches. Its remaining cables are connected from the servers.
+      if (!(await page.locator(':focus option').allTextContents()).includes(peer)) continue;
+      await page.keyboard.type(peer);
+      missing = missing.filter((other) => other !== cable);
+    }
   }
   expect(missing).toEqual([]);
 }
@@ -64,6 +81,7 @@ async function connectCables(page: Page, { cables }: Design): Promise<void> {
 async function connectAllAndUndo(page: Page): Promise<void> {
   const connected = page.getByRole('checkbox', { checked: true });
   const summary = page.getByText('Connect devices to UPS1');
+  await chooseDevice(page, 'UPS1');
   await tabAndPress(summary);
   await tabAndPress(button(page, 'UPS1: Connect all'));
   await expect.poll(() => connected.count()).toBe(7);
@@ -81,9 +99,10 @@ async function connectAllAndUndo(page: Page): Promise<void> {
   await page.getByRole('link', { name: /^Skip/ }).focus();
 }
 
-/** Jumps from the device list to the results, and returns from a playback to the same tab and button. */
+/** Jumps from the racks to the results, and returns from a playback to the same tab and button. */
 async function watchFirstFailure(page: Page): Promise<void> {
   const focused = page.locator(':focus');
+  await page.getByRole('button', { name: 'Open wiring list' }).focus();
   await page.keyboard.press('F6');
   expect(await focused.getAttribute('aria-label')).toBe('Results');
   const watch = page.getByRole('button', { name: /^Watch: / }).first();
@@ -115,6 +134,7 @@ describe('a design challenge', () => {
     await page.getByText(/Not connected to power: .*NODE2/).waitFor();
     await connectAllAndUndo(page);
     await connectCables(page, reference.design);
+    await chooseDevice(page, 'UPS1');
     await page.getByText('Runtime if its feed fails: 68 min at 1,550 W.').waitFor();
     await page.keyboard.press('Control+Enter');
     await page.getByText('Largest risk:').waitFor();
@@ -155,7 +175,7 @@ describe('a design challenge', () => {
     await page.getByRole('main').getByText('Gold').first().waitFor();
     await page.goto(`${inject('baseUrl')}#/play/${LEVEL_ID}?seed=2`);
     await pressFromTop(page, 'Start from that design');
-    await page.getByRole('heading', { name: 'NODE2' }).waitFor();
+    await page.getByRole('option', { name: 'NODE2' }).first().waitFor({ state: 'attached' });
     expect(pageProblems(page).filter((problem) => !/scene|ERR_FAILED/.test(problem))).toEqual([]);
     await page.context().close();
   });

@@ -62,7 +62,7 @@ const array = pageTour(
     const session = createTemplateSession('backups');
     const disk = findDataDisk(session);
     await importRun(page, session);
-    await page.getByRole('complementary').getByRole('button', { name: 'Open wiring list' }).click();
+    await page.getByRole('button', { name: 'Open wiring list' }).click();
     await page.getByRole('button', { name: 'Settings for ARRAY1' }).click();
     const lun = page.getByRole('group', { name: `Disk ${disk},` });
     await lun.getByLabel('Space to add (GB)').fill('25');

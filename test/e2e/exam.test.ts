@@ -8,6 +8,7 @@ import { hashOf } from '#kernel';
 import { runSimCli } from '../../src/cli/run.ts';
 import { readQuestionBank } from '../../src/courseware/questions/read-question-bank.ts';
 import { newPage, pageProblems, workerBrowser } from '../support/browser.ts';
+import { menuButton, setSpeed } from '../support/play/controls.ts';
 import { enterCorrectAnswer, findDisplayedQuestion, waitForPictures } from '../support/question-page.ts';
 import { findScreenProblems } from '../support/screens/screen-problems.ts';
 
@@ -77,7 +78,7 @@ it('an exam resumes after a tab crash during a lab, and tampering with its evide
   await killed.getByRole('dialog').getByRole('button', { name: 'Close' }).click();
   const began = await readClock(killed);
   // The lab is drawn at random. In some labs, an early failure resets the speed.
-  const speedUp = () => killed.getByRole('radio', { name: '60×' }).press('Enter');
+  const speedUp = () => setSpeed(killed, '60×');
   // Four simulated minutes take four seconds, which is long enough for an autosave.
   await expect
     .poll(() => speedUp().then(() => readClock(killed)), { timeout: 120_000 })
@@ -91,8 +92,8 @@ it('an exam resumes after a tab crash during a lab, and tampering with its evide
   await page.getByRole('button', { name: 'Task 1, complete' }).waitFor();
   await page.getByRole('button', { name: 'Resume lab' }).click();
   expect(await readClock(page)).toBeGreaterThan(began);
-  await page.getByRole('button', { name: '☰ Menu' }).click();
-  await page.getByRole('menuitem', { name: 'Help and shortcuts' }).waitFor();
+  await menuButton(page, 'help').click();
+  await page.getByRole('menuitem', { name: 'Shortcuts and metrics' }).waitFor();
   expect(await page.getByRole('menuitem', { name: 'Handbook' }).count()).toBe(0);
   await page.keyboard.press('Escape');
   await page.getByRole('button', { name: 'Finish lab' }).click();

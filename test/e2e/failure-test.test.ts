@@ -8,7 +8,8 @@ import { almostWonSession, wonSession } from '../support/screens/session-fixture
 it('tests a sandbox template by keyboard and a finished run, but not a case', async () => {
   const page = await openGamePage(await workerBrowser(), inject('baseUrl'), '#/sandbox/active-passive');
   const button = (name: string) => page.getByRole('button', { name, exact: true });
-  await page.getByText('Accepted: power feed, storage, domain controller, switch').waitFor();
+  // The top bar's own failure test starts the first worker.
+  await page.waitForEvent('worker');
   const before = await exportRun(page);
 
   // Holding back the worker's code keeps the test running until it is canceled.

@@ -5,7 +5,7 @@ import { openFirefoxTab } from '../support/firefox-tab.ts';
 it.runIf(hasFirefox())('level 00 can be completed in Firefox', { timeout: 180_000 }, async () => {
   const tab = await openFirefoxTab(`${inject('baseUrl')}#/play/00-first-five-minutes?seed=1`);
   await tab.click('[aria-label="Turn off coach"]');
-  await tab.click('.room-view > :last-child');
+  await tab.click('.room-wiring');
   await tab.click('[data-port="NODE2/nic1"] button');
   await tab.click('dialog option[value="LAN-SW1/3"]');
   await tab.click('dialog [type=submit]');

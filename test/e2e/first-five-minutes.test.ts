@@ -1,6 +1,6 @@
 import { expect, inject, it } from 'vitest';
 import { newPage, pageProblems, SMALL_LAPTOP, workerBrowser } from '../support/browser.ts';
-import { activate, completeModulePart } from '../support/learner/complete-module-part.ts';
+import { activate } from '../support/learner/complete-module-part.ts';
 import { listScreenContents } from '../support/learner/count-screen.ts';
 import { LEARNER_SETUPS } from '../support/learner/learner-page.ts';
 import { followCoach } from '../support/play/follow-coach.ts';
@@ -10,7 +10,6 @@ it('a new player gets from the title screen to a medal by keyboard', async () =>
   await page.goto(inject('baseUrl'));
   const setup = LEARNER_SETUPS.keyboard;
   await activate(page.getByRole('link', { name: 'Start now' }), setup);
-  await completeModulePart(page, setup);
   await activate(page.getByRole('button', { name: 'Enter the rack room' }), setup);
   await page.getByRole('region', { name: 'Coach' }).waitFor();
   // Screen readers announce both the instruction and the shortcut key.
@@ -28,6 +27,8 @@ it('a new player gets from the title screen to a medal by keyboard', async () =>
 
   expect(await followCoach(page)).toMatch(/NODE2 · NIC1.*Plug in.*power/is);
   await page.getByText('Gold').first().waitFor();
+  await page.getByRole('link', { name: /^Continue/ }).press('Enter');
+  await page.getByRole('heading', { name: 'A second server' }).waitFor();
   expect(pageProblems(page)).toEqual([]);
   await page.context().close();
 });

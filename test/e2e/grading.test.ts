@@ -18,6 +18,7 @@ import {
   tabAndPress,
 } from '../support/class/pages.ts';
 import { setSeed } from '../support/class/set-seed.ts';
+import { chooseFrom, menuButton } from '../support/play/controls.ts';
 import { findScreenProblems } from '../support/screens/screen-problems.ts';
 
 const CASE = '28-the-red-light';
@@ -153,11 +154,13 @@ it('a graded case warns before it costs points, and the instructor adjusts and e
   await closeBriefing(anna);
   const dialog = anna.getByRole('dialog');
 
-  for (const name of [/^Hint for/, /^Next hint/, /^Next hint/]) await tabAndPress(button(anna, name));
+  for (const name of [/^Hint 1/, /^Hint 2/, /^Hint 3/]) await chooseFrom(anna, 'help', name);
   await dialog.getByText('you lose the 30 points for the diagnosis').waitFor();
   await expectClean(anna, 'answer hint warning', 'dialog');
   await tabAndPress(button(dialog, 'Show the answer'));
+  await menuButton(anna, 'help').press('Enter');
   await anna.getByText('You have seen an answer').waitFor();
+  await anna.keyboard.press('Escape');
   await anna.getByText('and none for the diagnosis').waitFor();
   await tabAndPress(button(anna, /Menu/));
   expect(await anna.getByRole('menu').textContent()).not.toMatch(/Interim debrief|Export run/);
@@ -170,8 +173,11 @@ it('a graded case warns before it costs points, and the instructor adjusts and e
   await tabAndPress(button(dialog, 'Restart'));
   await closeBriefing(anna);
   await anna.getByText('1 graded attempt left').waitFor();
-  for (const name of [/^Hint for/, /^Next hint/]) await tabAndPress(button(anna, name));
+  for (const name of [/^Hint 1/, /^Hint 2/]) await chooseFrom(anna, 'help', name);
+  await menuButton(anna, 'help').press('Enter');
   await anna.getByText('The hint that gives the answer is turned off').waitFor();
+  expect(await anna.getByRole('menuitem', { name: /^Hint 3/ }).count()).toBe(0);
+  await anna.keyboard.press('Escape');
   await expect
     .poll(async () => (await api.desks(course.activities[0] ?? ''))[0]?.attempts, { timeout: 20_000 })
     .toMatchObject([{ ending: 'restarted', hasSeenAnswer: true }, { doubt: null }]);

@@ -1,6 +1,7 @@
 import { expect, inject, it } from 'vitest';
 import { newPage, workerBrowser } from '../support/browser.ts';
 import { isInView } from '../support/layout.ts';
+import { chooseFrom, menuButton } from '../support/play/controls.ts';
 import { showClusterView } from '../support/screens/cluster-view.ts';
 import { waitForPendingWrites } from '../support/screens/game-page.ts';
 
@@ -14,18 +15,16 @@ it('keeps the panels in step with reloads and undo, and the cluster view uncover
     await route.fulfill({ response: await route.fetch(), headers });
   });
   await page.goto(`${inject('baseUrl')}${ROUTE}`);
-  const speed = page.getByRole('radiogroup', { name: 'Speed' });
+  const speed = menuButton(page, 'speed');
   await page.getByRole('button', { name: 'Press the power button on NODE2' }).press('Enter');
   await speed.waitFor();
   await waitForPendingWrites(page);
   await page.reload();
-  await page.locator('.panel-introduction').getByText('speed controls').waitFor();
-  await page.getByRole('button', { name: 'Skip ahead', exact: true }).press('Enter');
-  await page.locator('.panel-introduction').getByText('speed controls').waitFor({ state: 'detached' });
+  await speed.waitFor();
   await page.getByRole('button', { name: /^Undo/ }).press('Enter');
   await speed.waitFor({ state: 'detached' });
 
-  await page.getByRole('button', { name: 'Show all panels' }).press('Enter');
+  await chooseFrom(page, 'game', 'Show all panels');
   await page.getByRole('button', { name: 'NODE1 screen', exact: true }).waitFor();
   await showClusterView(page);
   expect(await isInView(page.getByRole('button', { name: /^Node NODE1/ }))).toBe(true);

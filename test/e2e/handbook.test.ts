@@ -3,6 +3,7 @@ import { expect, it } from 'vitest';
 import { handbookPages } from '../../src/app/handbook/pages.ts';
 import { axeViolations } from '../support/axe.ts';
 import { pageProblems } from '../support/browser.ts';
+import { clockAt, setSpeed } from '../support/play/controls.ts';
 import { DesktopDriver } from '../support/screens/desktop-driver.ts';
 import { importRun } from '../support/screens/game-page.ts';
 import { switchPageLanguage } from '../support/screens/screen-problems.ts';
@@ -91,14 +92,14 @@ it('help for a console or an event opens over the run and pauses it', async () =
   const desk = new DesktopDriver(page);
   await desk.openScreen('NODE2');
   await desk.start('Administrative Tools', 'Event Viewer');
-  await page.getByRole('radio', { name: 'Real time' }).click();
-  const paused = page.getByRole('radio', { name: 'Pause', includeHidden: true });
+  await setSpeed(page, '1×');
+  const paused = clockAt(page, 'paused');
   await desk.press('Help on Event Viewer (F1)');
   await waitForTopic(page, 'Event logs');
-  expect(await paused.isChecked()).toBe(true);
+  expect(await paused.count()).toBe(1);
   await desk.escape();
-  await expect.poll(() => paused.isChecked()).toBe(false);
-  await paused.click();
+  await expect.poll(() => paused.count()).toBe(0);
+  await setSpeed(page, 'Pause');
 
   await page.getByRole('row').filter({ hasText: '1135' }).first().dblclick();
   await desk.press('Help');

@@ -109,9 +109,9 @@ it('a breaker is reset after its overload is removed', async () => {
   await driver.resetBreaker('PDU-B');
   await swap(driver, 'ARRAY1/controllerB');
   for (const node of ['NODE1', 'NODE2']) await pressPower(page, node);
-  await driver.press(button(page, 'Call a technician'));
+  await driver.menu(button(page, 'Call'), ['Technician']);
   await page.getByLabel('Problem').selectOption('switch');
   await page.getByRole('dialog').getByRole('combobox').last().selectOption({ label: 'FEED-A' });
-  await driver.press(button(page, 'Call'));
+  await driver.press(button(page.getByRole('dialog'), 'Call'));
   await expectGold(driver);
 });

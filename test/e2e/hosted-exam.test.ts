@@ -115,6 +115,14 @@ const createExamSession = (api: InstructorClient, now: number) =>
     until: now + WINDOW_MS,
   });
 
+/** Withdraws the task that is under review, after the preview has listed the candidate. */
+async function withdrawTask(desk: Page, candidate: RegExp): Promise<void> {
+  await button(desk, 'Withdraw task').press('Enter');
+  const preview = desk.getByRole('dialog', { name: 'Withdraw this task?' });
+  await preview.getByRole('rowheader', { name: candidate }).waitFor();
+  await preview.getByRole('button', { name: 'Withdraw task' }).press('Enter');
+}
+
 it('an exam with ten candidates handles a tab crash, extra time and a question withdrawn on appeal', async () => {
   const api = createApi();
   await api.signIn(server.password);
@@ -171,10 +179,7 @@ it('an exam with ten candidates handles a tab crash, extra time and a question w
   await button(desk, /^Review: Anna/).press('Enter');
   await desk.getByLabel('Your response to the candidate').fill('It is.');
   expect(await findScreenProblems(desk, 'appeal')).toEqual([]);
-  await button(desk, 'Withdraw task').press('Enter');
-  const preview = desk.getByRole('dialog', { name: 'Withdraw this task?' });
-  await preview.getByRole('rowheader', { name: /^Anna/ }).waitFor();
-  await preview.getByRole('button', { name: 'Withdraw task' }).press('Enter');
+  await withdrawTask(desk, /^Anna/);
   await reopened.getByText('Your exam has been regraded since your last visit.').waitFor();
   const after = await Promise.all(eight.map((one) => one.result()));
   for (const [index, { evidence }] of after.entries())

@@ -5,6 +5,7 @@ import { createSession } from '#session';
 import { getBuiltInLevel } from '../levels/support.ts';
 import { pageProblems, workerBrowser } from '../support/browser.ts';
 import { correctReportFor, sessionBeforeWrapUp } from '../support/cases.ts';
+import { clockAt, setSpeed } from '../support/play/controls.ts';
 import { DesktopDriver } from '../support/screens/desktop-driver.ts';
 import {
   blockRackScene,
@@ -57,10 +58,10 @@ it('a trainee pins evidence, wraps up a case and is credited with the diagnosis'
   await evidence.getByText(/^Event \d+ \(ClusSvc\)/).waitFor();
   await evidence.getByRole('button', { name: 'Remove: Line of cluster.log' }).click();
 
-  await page.getByRole('radio', { name: '60×' }).click();
+  await setSpeed(page, '60×');
   await button(page, 'Close incident…').waitFor();
-  expect(await page.getByRole('radio', { name: 'Real time' }).isChecked()).toBe(true);
-  await page.getByRole('radio', { name: 'Pause' }).click();
+  expect(await clockAt(page, 1).isVisible()).toBe(true);
+  await setSpeed(page, 'Pause');
   expect(await findScreenProblems(page, 'wrap-up')).toEqual([]);
   await button(page, 'Close incident…').press('Enter');
   const report = page.getByRole('dialog', { name: 'Incident report' });
@@ -95,7 +96,7 @@ it('real-time mode is chosen in the briefing, cannot be paused and survives a re
   const expectRunningClock = async () => {
     await page.getByText('Real time', { exact: true }).waitFor();
     await page.getByRole('region', { name: 'Pager' }).waitFor();
-    expect(await page.getByRole('radiogroup').first().getByRole('radio').count()).toBe(3);
+    expect(await page.locator('.top-pause').count()).toBe(0);
     await page.keyboard.press('Space');
     const clock = () => page.locator('.top-clock').textContent();
     const before = await clock();

@@ -4,7 +4,7 @@ import { chartStatePath, rows } from '#domain';
 import { minutes, ms } from '#kernel';
 import { createSession, instantiateLevel, runScript, type Session } from '#session';
 import { createTemplateSession } from '../../src/app/sandbox/templates/template-level.ts';
-import { hasStateChanged } from '../../src/session/state-change.ts';
+import { hasStateChanged } from '../../src/session/pace/state-change.ts';
 import { getBuiltInLevel } from '../levels/support.ts';
 import { axeViolations } from '../support/axe.ts';
 import { mailboxStore, startBackupTemplate } from '../support/backup-template.ts';
@@ -116,7 +116,7 @@ it('steps past state changes that a troubleshooting level hides', async () => {
   const page = await openRun(session);
   const clock = page.locator('.top-clock dd');
   const startedAt = await clock.textContent();
-  await page.getByRole('button', { name: 'Step', exact: true }).click();
+  await page.locator('main').press('s');
   await expect.poll(() => clock.textContent()).not.toBe(startedAt);
   // The cluster changes state within the step's limit, but this level has no monitoring.
   session.advanceTo(ms(59_000));

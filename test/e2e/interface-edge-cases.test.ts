@@ -4,6 +4,7 @@ import { minutes, ms } from '#kernel';
 import { createSession } from '#session';
 import { loadLevel } from '../../src/courseware/load-level.ts';
 import { newPage, type PageOptions, pageProblems, workerBrowser } from '../support/browser.ts';
+import { setSpeed } from '../support/play/controls.ts';
 import { DesktopDriver } from '../support/screens/desktop-driver.ts';
 import { blockRackScene, importRun } from '../support/screens/game-page.ts';
 import { sharedDesktopPage } from '../support/screens/shared-page.ts';
@@ -133,7 +134,7 @@ describe('interface edge cases', () => {
     session.advanceTo(ms(level.value.setup.deadlineMs - minutes(1)));
     const page = await sharedDesktopPage();
     await importRun(page, session);
-    await page.getByRole('radio', { name: '60×' }).click();
+    await setSpeed(page, '60×');
     await page.getByRole('link', { name: 'View debrief' }).waitFor();
     await page.getByRole('button', { name: 'Open wiring list' }).click();
     await page.getByRole('button', { name: 'Unplug NODE1 · NIC1', exact: true }).click();

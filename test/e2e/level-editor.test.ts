@@ -3,6 +3,7 @@ import type { Browser, Page } from 'playwright-core';
 import { beforeAll, expect, inject, test } from 'vitest';
 import { axeViolations } from '../support/axe.ts';
 import { newPage, pageProblems, workerBrowser } from '../support/browser.ts';
+import { setSpeed } from '../support/play/controls.ts';
 import { CABLES } from '../support/play/level-one.ts';
 import { createPointerDriver } from '../support/play/pointer-driver.ts';
 import { waitForPendingWrites } from '../support/screens/game-page.ts';
@@ -51,7 +52,7 @@ async function prepareStart(page: Page): Promise<void> {
     .selectOption('Active/passive cluster with one Exchange Virtual Server');
   await press(page, 'Record setup steps');
   await createPointerDriver(page).pressPower('NODE2');
-  await page.getByRole('radio', { name: '60×' }).click();
+  await setSpeed(page, '60×');
   await page.waitForTimeout(5_000);
   await backToEditor(page);
   await press(page, 'Apply');
@@ -61,7 +62,7 @@ async function prepareStart(page: Page): Promise<void> {
 /** Turns on the second node and waits for the level to be completed. */
 async function win(page: Page): Promise<void> {
   await createPointerDriver(page).pressPower('NODE2');
-  await page.getByRole('radio', { name: '60×' }).click();
+  await setSpeed(page, '60×');
   await page.getByText('You completed the level.').first().waitFor();
 }
 

@@ -7,6 +7,7 @@ import { unpackSuspendEntries } from '../../src/app/lms/suspend-data.ts';
 import { pageProblems } from '../support/browser.ts';
 import type { LmsServer } from '../support/lms/lms-server.ts';
 import { openLms, startLms } from '../support/lms/start-lms.ts';
+import { setSpeed } from '../support/play/controls.ts';
 
 const readSuspendEntries = (lms: LmsServer) => unpackSuspendEntries(String(lms.stored?.cmi['suspend_data']));
 
@@ -40,7 +41,7 @@ it('a level started in an LMS resumes on another computer and reports its grade 
   lms.isDown = false;
   await game.getByText('Your progress is saved on the learning platform.').waitFor();
   // Each significant event resets the speed.
-  const speedUp = () => game.getByRole('radio', { name: '60×' }).press('Enter');
+  const speedUp = () => setSpeed(game, '60×');
   await expect.poll(() => speedUp().then(() => core(lms).lesson_status), { timeout: 60_000 }).toBe('passed');
   expect(core(lms).score.raw).toBe('100');
   expect(pageProblems(page).filter((problem) => !problem.includes('503'))).toEqual([]);

@@ -3,6 +3,7 @@ import { closePages, newPage, pageProblems } from '../support/browser.ts';
 import { Candidate } from '../support/class/candidate.ts';
 import { startLtiSite } from '../support/class/lti-browser.ts';
 import { closeBriefing } from '../support/class/pages.ts';
+import { setSpeed } from '../support/play/controls.ts';
 import { findScreenProblems } from '../support/screens/screen-problems.ts';
 
 /** The LMS is on a different site from the class server, so the embedded level receives no cookies. */
@@ -47,7 +48,7 @@ it('restarting a level starts a new attempt instead of restoring the old one fro
       await fetch(`${server.url}/class/seat`, { headers: { authorization: `Bearer ${token}` } })
     ).json();
   };
-  await page.getByRole('radio', { name: '60×' }).click();
+  await setSpeed(page, '60×');
   await expect.poll(fetchSeat, { timeout: 30_000 }).not.toMatchObject({ now: 0 });
   await page.getByRole('button', { name: 'Menu' }).click();
   await page.getByText('Restart level').click();

@@ -10,6 +10,7 @@ import {
   offlineResourceRow,
   onlineResourceRow,
   openConsole,
+  skipUntil,
 } from '../support/play/ui-steps.ts';
 import { sharedDesktopPage } from '../support/screens/shared-page.ts';
 
@@ -64,7 +65,7 @@ describe('a majority node set', () => {
     await answerMessageBox(driver, window, 'Yes');
 
     const done = completedObjective(driver, 'Survive the failure of the quorum disk');
-    while (!(await done.isVisible())) await driver.press(button(page, 'Skip ahead'));
+    await skipUntil(driver, done);
     const lost = page.locator('.top-value').filter({ has: page.getByText('Downtime', { exact: true }) });
     expect(await lost.textContent()).toMatch(/\D0 user-min$/);
     expect(pageProblems(page)).toEqual([]);

@@ -4,6 +4,7 @@ import { createSession, runScript } from '#session';
 import { getBuiltInLevel } from '../levels/support.ts';
 import { pageProblems } from '../support/browser.ts';
 import { startVariant } from '../support/level-variants.ts';
+import { chooseFrom } from '../support/play/controls.ts';
 import { listCorrectDiagnoses, playShift } from '../support/real-time-shift.ts';
 import { DesktopDriver } from '../support/screens/desktop-driver.ts';
 import { expandDebrief, importRun } from '../support/screens/game-page.ts';
@@ -26,9 +27,9 @@ it('the on-call pager shows messages, mutes the manager and calls a technician',
 
   await pager.getByRole('checkbox', { name: 'Mute manager' }).press('Space');
   await expect.poll(() => pager.getByText('Your manager').count()).toBe(0);
-  await pager.getByRole('button', { name: 'Call a technician' }).press('Enter');
+  await chooseFrom(page, 'call', 'Technician');
   await page.getByLabel('Problem').selectOption('logDriveFull');
-  await page.getByRole('button', { name: 'Call', exact: true }).press('Enter');
+  await page.getByRole('dialog').getByRole('button', { name: 'Call', exact: true }).press('Enter');
   await pager.getByText('A technician is on the way').waitFor();
   await page.getByRole('progressbar', { name: 'Technician visit' }).waitFor();
   expect(pageProblems(page)).toEqual([]);
@@ -73,6 +74,7 @@ it('a real-time shift asks for one diagnosis per incident, and the debrief expla
   for (const [index, { component, cause }] of listCorrectDiagnoses(session).entries()) {
     const fields = page.getByRole('group', { name: `Incident ${index + 1}, at` });
     await fields.getByLabel('Faulty component').selectOption(component);
+    if (index === 0) await fields.getByLabel('Root cause').selectOption({ label: 'Show all causes…' });
     await fields.getByLabel('Root cause').selectOption(index === 0 ? 'clockSkew' : cause);
   }
   await page.getByRole('button', { name: 'Submit report' }).click();

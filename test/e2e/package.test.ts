@@ -20,7 +20,6 @@ import { openGamePage } from '../support/screens/game-page.ts';
 async function expectPlayableAt(address: string): Promise<void> {
   const page = await openGamePage(await workerBrowser(), address);
   await page.getByRole('link', { name: 'Start now' }).click();
-  await page.getByRole('link', { name: 'Skip', exact: true }).click();
   await page.getByRole('button', { name: 'Enter the rack room' }).click();
   await page.waitForFunction(() => performance.getEntriesByName('room-playable').length > 0);
   await playLevelZero(page);

@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest';
 import { pageProblems } from '../support/browser.ts';
 import { startVariant } from '../support/level-variants.ts';
+import { chooseFrom } from '../support/play/controls.ts';
 import { DesktopDriver } from '../support/screens/desktop-driver.ts';
 import { exportRun, importRun } from '../support/screens/game-page.ts';
 import { findScreenProblems } from '../support/screens/screen-problems.ts';
@@ -69,7 +70,7 @@ it('selecting a node focuses its command line, and Shift+Tab returns to the scre
 it('the coach leads to the command line, and Undo releases a waiting cmdlet', async () => {
   const page = await sharedGamePage();
   await importRun(page, startVariant('70-patch-with-a-drain'));
-  await page.getByRole('button', { name: 'Yes, show me' }).click();
+  await chooseFrom(page, 'help', 'Guide me');
   await page.locator('.coach-bubble').getByRole('button', { name: 'Show me' }).click();
   const input = page.getByLabel('Command line on NODE2');
   await input.blur();

@@ -3,6 +3,7 @@ import { afterAll, beforeAll, describe, expect, inject, it } from 'vitest';
 import { POWER_BUTTON_HOLD_MS, type Point } from '../../src/rack/model/index.ts';
 import { launchWithGpuCompositing, newPage, pageProblems } from '../support/browser.ts';
 import { PRETEND_GPU_SCRIPT } from '../support/lose-context.ts';
+import { chooseFrom } from '../support/play/controls.ts';
 import { showClusterView } from '../support/screens/cluster-view.ts';
 import { exportRun, importRun } from '../support/screens/game-page.ts';
 import { recoverySessionBeforeCommand } from '../support/screens/session-fixtures.ts';
@@ -68,7 +69,7 @@ describe('the rack room in the game', () => {
     const isPortHidden = (): Promise<boolean> =>
       page.locator('[data-port="NODE1/nic1"]').evaluate((label: HTMLElement) => label.hidden === true);
     await showClusterView(page);
-    await press('Port names');
+    await chooseFrom(page, 'view', 'Port names');
     await waitForLabels(page);
     const { x } = await portAt(page, 'LAN-SW1/1');
     await page.getByRole('button', { name: 'Cluster view' }).press('Enter');
@@ -76,13 +77,13 @@ describe('the rack room in the game', () => {
     // Measure only after the camera has adapted to the wider canvas.
     await expect.poll(async () => (await portAt(page, 'LAN-SW1/1')).x, SLOW_POLL).toBeGreaterThan(x + 100);
     const whole = await width();
-    await press('Zoom in');
+    await chooseFrom(page, 'view', 'Zoom in');
     await expect.poll(width, SLOW_POLL).toBeGreaterThan(whole * 1.2);
-    await press('Zoom out');
+    await chooseFrom(page, 'view', 'Zoom out');
     await expect.poll(width, SLOW_POLL).toBeLessThan(whole * 1.05);
-    await page.getByRole('combobox', { name: 'Zoom to…' }).selectOption('NODE2');
+    await chooseFrom(page, 'view', 'Zoom to NODE2');
     await expect.poll(width, SLOW_POLL).toBeGreaterThan(whole * 1.3);
-    await press('All racks');
+    await chooseFrom(page, 'view', 'All racks');
     await expect.poll(width, SLOW_POLL).toBeLessThan(whole * 1.01);
     await press('Front view');
     await expect.poll(isPortHidden, SLOW_POLL).toBe(true);
@@ -97,7 +98,7 @@ describe('the rack room in the game', () => {
     await page.goto(inject('baseUrl'));
     await importRun(page, recoverySessionBeforeCommand('replaceSystemDisk'));
     await page.waitForFunction(PLAYABLE);
-    await tool(page, 'Port names').click();
+    await chooseFrom(page, 'view', 'Port names');
     await tool(page, 'Front view').click();
     const isHidden = (label: string): Promise<boolean> =>
       page.locator(label).evaluate((element: HTMLElement) => element.hidden === true);
@@ -141,7 +142,7 @@ describe('the rack room in the game', () => {
     await page.evaluate('taken.restoreContext()');
     await notice.waitFor({ state: 'detached' });
     await page.keyboard.press('Escape');
-    await tool(page, 'Port names').click();
+    await chooseFrom(page, 'view', 'Port names');
     await waitForLabels(page);
     await plug(page, 'NODE2/nic1', 'LAN-SW1/3');
     await page.getByText(CABLES(5)).waitFor();
@@ -163,7 +164,7 @@ describe('the rack room in the game', () => {
     await screen.send('Emulation.setDeviceMetricsOverride', zoomed);
     await expect.poll(pixelRatio, SLOW_POLL).toBeCloseTo(1.5);
     expect(await page.locator('.room-canvas canvas').count()).toBe(1);
-    await tool(page, 'Port names').click();
+    await chooseFrom(page, 'view', 'Port names');
     await waitForLabels(page);
     await plug(page, 'NODE1/nic1', 'LAN-SW1/2');
     await page.getByText(CABLES(4)).waitFor();
@@ -178,7 +179,7 @@ describe('a browser without WebGL', () => {
     const page = await openGame(browser);
     await page.waitForFunction(PLAYABLE);
     expect(await page.evaluate("document.createElement('canvas').getContext('webgl')")).toBeNull();
-    await tool(page, 'Port names').click();
+    await chooseFrom(page, 'view', 'Port names');
     await waitForLabels(page);
     await plug(page, 'NODE1/nic1', 'LAN-SW1/2');
     await page.getByText(CABLES(4)).waitFor();

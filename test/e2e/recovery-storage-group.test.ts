@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import type { Session } from '#session';
 import { pageProblems } from '../support/browser.ts';
 import { createPointerDriver } from '../support/play/pointer-driver.ts';
-import { skipAheadUntil } from '../support/play/ui-steps.ts';
+import { skipUntil } from '../support/play/ui-steps.ts';
 import {
   lostDatabaseSession,
   restoredToRecoveryGroupSession,
@@ -29,7 +29,7 @@ async function mergeAndCleanUp(driver: SystemManagerDriver, page: Page): Promise
   await driver.command(recovered, 'Recover Mailbox Data...');
   await driver.next('Recover Mailbox Data');
   await driver.next('Task in Progress');
-  await skipAheadUntil(createPointerDriver(page), page.getByText('The mailbox data was merged'));
+  await skipUntil(createPointerDriver(page), page.getByText('The mailbox data was merged'));
   await driver.press('Finish');
   for (const command of ['Dismount Store', 'Delete']) {
     await driver.command(recovered, command);

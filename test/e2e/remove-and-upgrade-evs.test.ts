@@ -10,7 +10,7 @@ import {
   fastForwardUntil,
   offlineResourceRow,
   openConsole,
-  skipAheadUntil,
+  skipUntil,
   windowByTitle,
 } from '../support/play/ui-steps.ts';
 import { exchange2000Session, sessionBeforeEvsRemoval } from '../support/screens/session-fixtures.ts';
@@ -41,7 +41,7 @@ describe('removing and upgrading a virtual server', () => {
     await setup.getByText('Virtual servers in the cluster').waitFor();
     await clickNext(driver, setup);
     await clickNext(driver, setup);
-    await skipAheadUntil(driver, setup.getByText('Exchange has been removed from NODE3.'));
+    await skipUntil(driver, setup.getByText('Exchange has been removed from NODE3.'));
     expect(await listSubmittedCommands(page)).toEqual([
       { type: 'removeVirtualServer', resource: 'EVS3 System Attendant', from: 'NODE3' },
       { type: 'removeExchange', node: 'NODE3' },
@@ -62,7 +62,7 @@ describe('removing and upgrading a virtual server', () => {
     await answerMessageBox(driver, page.locator('body'), 'OK');
     await setup.getByText(/^Upgrade: .*Messaging/).waitFor();
     await clickNext(driver, setup);
-    await skipAheadUntil(driver, setup.getByText(/In Cluster Administrator, .* upgrade the virtual server/));
+    await skipUntil(driver, setup.getByText(/In Cluster Administrator, .* upgrade the virtual server/));
     await driver.press(button(setup, 'Finish'));
 
     const opening = await openConsole(driver, 'NODE2', ['Administrative Tools', 'Cluster Administrator']);

@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest';
 import { pageProblems } from '../support/browser.ts';
+import { skipButton } from '../support/play/controls.ts';
 import { createKeyboardDriver } from '../support/play/keyboard-driver.ts';
 import { findScreenProblems } from '../support/screens/screen-problems.ts';
 import { sharedGamePage } from '../support/screens/shared-page.ts';
@@ -49,7 +50,7 @@ it('replaces a drive and a cable with only the keyboard', { timeout: 180_000 }, 
 
   const skipUntil = async (text: string) => {
     const found = page.getByText(text).first();
-    while (!(await found.isVisible())) await driver.press(button('Skip ahead'));
+    while (!(await found.isVisible())) await driver.press(skipButton(page));
   };
   await skipUntil('Part delivered');
   await driver.replaceCable('NODE2/hba1');

@@ -4,6 +4,7 @@ import { ms } from '#kernel';
 import { getBuiltInLevel } from '../levels/support.ts';
 import { pageProblems, workerBrowser } from '../support/browser.ts';
 import { startFailingSession } from '../support/failing-session.ts';
+import { clockAt, setSpeed } from '../support/play/controls.ts';
 import { DesktopDriver } from '../support/screens/desktop-driver.ts';
 import {
   DEFAULT_LEVEL_ID,
@@ -39,7 +40,7 @@ describe('a running game', () => {
     await page.getByRole('button', { name: 'Unplug NODE1 · NIC1', exact: true }).click();
     await page.getByText('15 cables are connected.').waitFor();
     await page.getByRole('button', { name: 'Names and addresses' }).click();
-    await page.getByRole('radio', { name: '10×' }).click();
+    await setSpeed(page, '10×');
     const startTime = await clockOf(page);
     await expect.poll(() => clockOf(page), { timeout: 30_000 }).toBeGreaterThan(startTime + 20);
     const [left, leftAt] = [await clockOf(page), Date.now()];
@@ -55,9 +56,9 @@ describe('a running game', () => {
     await page.keyboard.press('p');
     await address.waitFor({ state: 'hidden' });
     // Shortcuts also work while the speed control has the focus.
-    await page.getByRole('radio', { name: '10×' }).click();
+    await setSpeed(page, '10×');
     await page.keyboard.press('Space');
-    await page.getByRole('radio', { name: 'Pause', checked: true }).waitFor();
+    await clockAt(page, 'paused').waitFor();
     expect(pageProblems(page)).toEqual([]);
   });
 
@@ -69,12 +70,12 @@ describe('a running game', () => {
       .getByRole('button', { name: /^Unplug / })
       .first()
       .click();
-    await page.getByRole('radio', { name: '10×' }).click();
+    await setSpeed(page, '10×');
     await page
       .getByRole('alert')
       .getByText('The simulation has stopped because of an internal error')
       .waitFor();
-    await page.getByRole('radio', { name: 'Pause', checked: true }).waitFor();
+    await clockAt(page, 'paused').waitFor();
     expect(await findScreenProblems(page, 'engine-error', '.banners')).toEqual([]);
     await waitForAutosave(page);
     await page.reload();
@@ -122,7 +123,7 @@ describe('a running game', () => {
       .getByText('Disk Management has stopped working. The servers and your game are not affected.')
       .waitFor();
     const at = await clockOf(page);
-    await page.getByRole('radio', { name: '10×' }).click();
+    await setSpeed(page, '10×');
     await expect.poll(() => clockOf(page), { timeout: 30_000 }).toBeGreaterThan(at + 5);
     await page.unroute(/disk-management.*\.js/);
     await desk.press('Reopen');

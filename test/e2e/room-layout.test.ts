@@ -9,6 +9,7 @@ import { getBuiltInLevel } from '../levels/support.ts';
 import { axeViolations } from '../support/axe.ts';
 import { pageProblems, VIEWPORTS, workerBrowser } from '../support/browser.ts';
 import { isInView, layoutProblems } from '../support/layout.ts';
+import { chooseFrom, clockAt, menuButton, setSpeed } from '../support/play/controls.ts';
 import { sample } from '../support/sample.ts';
 import { showClusterView } from '../support/screens/cluster-view.ts';
 import { DesktopDriver } from '../support/screens/desktop-driver.ts';
@@ -166,7 +167,7 @@ it('fits the top bar when a run ends during an outage', async () => {
   lost.advanceTo(ms(hours(24)));
   const page = await sharedGamePage();
   await importRun(page, lost.fork(ms(lost.frame().world.now - 1000)));
-  await page.getByRole('radio', { name: '60×' }).click();
+  await setSpeed(page, '60×');
   await page.getByRole('link', { name: 'View debrief' }).waitFor();
   await forEachView(page, LAPTOPS, (view) => expectSpacedTopBar(page, view));
   await forEachView(page, [...FRAMES, VIEWPORTS.phone], async (view) => {
@@ -177,30 +178,30 @@ it('fits the top bar when a run ends during an outage', async () => {
 it('runs at quarter speed and steps through a failover', async () => {
   const page = await sharedGamePage();
   await importRun(page, sessionNearEvent('fault.struck', -5000));
+  await showClusterView(page);
   await page.getByRole('button', { name: 'Step', exact: true }).click();
   await page.locator('.top-value dd[data-tone=alarm]').getByText('500').waitFor();
-  expect(await page.getByRole('radio', { name: 'Pause' }).isChecked()).toBe(true);
+  expect(await clockAt(page, 'paused').isVisible()).toBe(true);
   const clock = () => page.locator('.top-clock dd').textContent();
   const failedAt = await clock();
   await page.keyboard.press('s');
   await page.keyboard.press('q');
-  await page.getByRole('radio', { name: 'Quarter speed', checked: true }).waitFor();
+  await clockAt(page, 0.25).waitFor();
   await expect.poll(clock, { timeout: 20_000 }).not.toBe(failedAt);
   await page.keyboard.press('s');
-  await page.getByRole('radio', { name: 'Pause', checked: true }).waitFor();
+  await clockAt(page, 'paused').waitFor();
 });
 
 it('keeps the coach clear of messages, the racks and open menus, and restores it after a reload', async () => {
   const page = await sharedGamePage();
   await importRun(page, outageSession());
-  await page.getByRole('button', { name: 'All racks' }).waitFor();
+  await menuButton(page, 'view').waitFor();
   await page.getByRole('button', { name: /^Undo/ }).click();
   await page.locator('.answer').waitFor();
   const [[room], [answer]] = [await boxesOf(page, '.play-room'), await boxesOf(page, '.answer')];
   expect((answer?.top ?? 0) - (room?.top ?? 0)).toBeGreaterThanOrEqual(40);
-  expect(await overlaps(page, '.coach-offer', '.answer, .play-room')).toBe(false);
 
-  await page.getByRole('button', { name: 'Yes, show me' }).click();
+  await chooseFrom(page, 'help', 'Guide me');
   await page.locator('.coach-bubble').waitFor();
   await page.getByRole('button', { name: '☰ Menu' }).click();
   expect(await page.locator('.coach-bubble').isVisible()).toBe(false);
@@ -216,7 +217,6 @@ it('keeps the coach clear of messages, the racks and open menus, and restores it
 
   await page.reload();
   await page.locator('.coach-bubble').waitFor();
-  expect(await page.locator('.coach-offer').count()).toBe(0);
 });
 
 it('keeps the coach off the room toolbar while it points at a button there', async () => {
@@ -241,7 +241,7 @@ it('uses the desktop layout in a Moodle frame, with server screens at full width
       await expect.poll(() => layoutProblems(page), { message: view }).toEqual([]);
       expect(await page.locator('.tabs').isVisible(), view).toBe(false);
     });
-  await page.getByRole('button', { name: 'All racks' }).waitFor();
+  await menuButton(page, 'view').waitFor();
   await expectNoProblems();
   expect(await axeViolations(page)).toEqual([]);
   expect(await overlaps(page, '.side', '.play-room')).toBe(false);
@@ -279,25 +279,26 @@ it('shows the whole objective on a phone and keeps the empty pager small', async
 
 it('enters and exits full screen, and reports when the browser refuses', async () => {
   const page = await open(PLAY_ROUTE);
-  const enter = page.getByRole('button', { name: 'Full screen', exact: true });
-  await enter.click();
-  await page.getByRole('button', { name: 'Exit full screen' }).click();
-  await enter.waitFor();
+  await chooseFrom(page, 'game', 'Full screen');
+  await page.waitForFunction(() => document.fullscreenElement !== null);
+  await chooseFrom(page, 'game', 'Exit full screen');
+  await page.waitForFunction(() => document.fullscreenElement === null);
   expect(await page.evaluate(() => document.fullscreenElement)).toBeNull();
 
   await page.evaluate(() => {
     document.documentElement.requestFullscreen = () => Promise.reject(new TypeError('Not granted'));
   });
-  await enter.click();
+  await chooseFrom(page, 'game', 'Full screen');
   await page.locator('.answer').getByText('The browser blocked full screen').waitFor();
 });
 
-it('hides the full-screen button in a frame that does not allow full screen', async () => {
+it('hides the full-screen command in a frame that does not allow full screen', async () => {
   const page = await open();
   const body = `<iframe src="./${PLAY_ROUTE}" width="768" height="666" allow="fullscreen 'none'"></iframe>`;
   await page.route('**/lms.html', (route) => route.fulfill({ contentType: 'text/html', body }));
   await page.goto(`${inject('baseUrl')}lms.html`);
   const game = page.frameLocator('iframe');
-  await game.getByRole('button', { name: '☰ Menu' }).waitFor();
-  expect(await game.getByRole('button', { name: 'Full screen' }).count()).toBe(0);
+  await game.getByRole('button', { name: '☰ Menu' }).click();
+  await game.getByRole('menuitem', { name: 'Settings' }).waitFor();
+  expect(await game.getByRole('menuitem', { name: 'Full screen' }).count()).toBe(0);
 });

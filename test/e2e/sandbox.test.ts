@@ -7,6 +7,7 @@ import englishValues from '../../src/i18n/locales/en/values.json' with { type: '
 import { pageProblems, VIEWPORTS, workerBrowser } from '../support/browser.ts';
 import { tabAndPress } from '../support/class/pages.ts';
 import { isInView } from '../support/layout.ts';
+import { setSpeed } from '../support/play/controls.ts';
 import {
   blockRackScene,
   exportRun,
@@ -53,7 +54,7 @@ describe('the sandbox', () => {
     await waitForNoFaults(page);
     await page.keyboard.press('Control+z');
     await repairButton(page).waitFor();
-    await page.getByRole('radio', { name: 'Real time' }).click();
+    await setSpeed(page, '1×');
     await page
       .getByRole('banner')
       .getByText(/09:00:0[2-9]/)

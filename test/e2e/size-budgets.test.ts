@@ -5,6 +5,7 @@ import { expect, inject, it } from 'vitest';
 import { formatResultsTable, meetsLimit } from '../perf/measure.ts';
 import { measureBundleSize, watchScripts } from '../perf/sections/bundle-size.ts';
 import { newPage, workerBrowser } from '../support/browser.ts';
+import { skipButton } from '../support/play/controls.ts';
 import { showClusterView } from '../support/screens/cluster-view.ts';
 
 const INSTRUCTOR_FOLDER = join('app', 'classroom', 'instructor');
@@ -71,7 +72,7 @@ it('a solo player downloads no instructor code', async () => {
   await visit(page, `brief/${LEVEL}`, '.briefing-start');
   await visit(page, `play/${LEVEL}?seed=7`, '.side');
   await showClusterView(page);
-  await page.getByRole('button', { name: 'Skip ahead', exact: true }).click();
+  await skipButton(page).click();
   await visit(page, `debrief/${LEVEL}`, '.moment-console *');
   await visit(page, 'exams', 'a[href*="#/practice/"]');
   await page.getByRole('link', { name: 'Open: Cluster fundamentals' }).click();

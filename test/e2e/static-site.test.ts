@@ -2,6 +2,7 @@ import { pathToFileURL } from 'node:url';
 import type { Browser, Page } from 'playwright-core';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { newPage, pageProblems, workerBrowser } from '../support/browser.ts';
+import { setSpeed } from '../support/play/controls.ts';
 import { createPointerDriver } from '../support/play/pointer-driver.ts';
 import { DesktopDriver } from '../support/screens/desktop-driver.ts';
 import { importRun, reloadAtRoute } from '../support/screens/game-page.ts';
@@ -42,7 +43,7 @@ describe('the built game as a static site', () => {
     await page.getByRole('listbox', { name: 'Disks on NODE1' }).waitFor();
     expect(await policyViolations(page)).toEqual([]);
     await reloadAtRoute(page, site.url, '#/play/09-from-the-catalogue?seed=7');
-    await page.getByRole('radio', { name: 'Pause' }).click();
+    await setSpeed(page, 'Pause');
     await createPointerDriver(page).connect('NODE1/nic1', 'LAN-SW1/2');
     await page.getByText('4 cables are connected.').waitFor();
     await page.getByRole('button', { name: 'Parts shelf' }).click();

@@ -16,6 +16,7 @@ import {
 } from '../support/class/pages.ts';
 import { setSeed } from '../support/class/set-seed.ts';
 import { play } from '../support/class/solution.ts';
+import { chooseFrom } from '../support/play/controls.ts';
 import { createKeyboardDriver } from '../support/play/keyboard-driver.ts';
 import { button, skipUntil } from '../support/play/ui-steps.ts';
 import { expandDebrief } from '../support/screens/game-page.ts';
@@ -138,8 +139,8 @@ it('a team resolves an incident although the server, the operator and the incide
   await ben.keyboard.press('Enter');
   await cy.getByRole('log').getByText(`<b>Ben</b>: ${MARKUP}`).waitFor();
   await expectClean(cy, 'incident lead');
-  await cy.getByRole('button', { name: /^Hint for/ }).click();
-  await anna.getByRole('button', { name: /^Next hint/ }).waitFor();
+  await chooseFrom(cy, 'help', /^Hint 1/);
+  await anna.locator('.hint').getByText('Hint 1 of 3').waitFor();
   expect(team.flatMap(pageProblems)).toEqual([]);
 
   const technician = createKeyboardDriver(ben);

@@ -2,6 +2,7 @@ import type { Browser, Page } from 'playwright-core';
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, inject, it } from 'vitest';
 import { launchBrowser, newPage, pageProblems } from '../support/browser.ts';
 import { type DeploymentProxy, startDeploymentProxy } from '../support/deployment-proxy.ts';
+import { setSpeed } from '../support/play/controls.ts';
 import { revealLab } from '../support/screens/course-map.ts';
 import { blockRackScene, DEFAULT_LEVEL_ID, exportRun, importRun } from '../support/screens/game-page.ts';
 import { almostWonSession, sessionBeforeCommand as until } from '../support/screens/session-fixtures.ts';
@@ -56,7 +57,7 @@ describe.each([
     await importRun(one, almostWonSession('02-two-of-everything'));
     await importRun(other, almostWonSession('20-glass-doors'));
     for (const page of [one, other]) {
-      await page.getByRole('radio', { name: '10×' }).click();
+      await setSpeed(page, '10×');
       await page.getByRole('link', { name: 'View debrief' }).waitFor();
     }
     for (const page of [one, other, await openTab('#/course')]) {

@@ -11,6 +11,7 @@ import { NextRelease } from '../released/next-release/next-release.ts';
 import { readReleasedBank } from '../released/released-bank.ts';
 import { UpgradedServer } from '../released/upgraded-server.ts';
 import { clearPageProblems, pageProblems, workerBrowser } from '../support/browser.ts';
+import { menuButton, setSpeed } from '../support/play/controls.ts';
 import { isFullSweep } from '../support/sample.ts';
 import { importText, openGamePage, reloadAtRoute, seedBrowserStore } from '../support/screens/game-page.ts';
 
@@ -79,7 +80,7 @@ describe.each(tested)('the browser profile of release $commit in the simulated r
 
   it('resumes an unfinished run with only the archived engine, even if its first download fails', async () => {
     const requested = await openAfterFailure('#/play/04-first-virtual-server', /\.js$/);
-    await page.getByRole('radio', { name: 'Pause' }).waitFor();
+    await menuButton(page, 'speed').waitFor();
     expect(requested).toEqual([`engine-${release.commit}.js`]);
   });
 
@@ -115,7 +116,7 @@ describe.each(tested)('the browser profile of release $commit in the simulated r
 
   it('continues a class seat, and the instructor can debrief runs from both releases', async () => {
     await go(`#/class/${center.class.pin}`);
-    await page.getByRole('radio', { name: '10×' }).click();
+    await setSpeed(page, '10×');
     await expect
       .poll(async () => (await server.instructor.desks(center.class.id)).at(-1)?.attempts, {
         timeout: 60_000,

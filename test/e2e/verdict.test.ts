@@ -7,6 +7,7 @@ import { getBuiltInLevel } from '../levels/support.ts';
 import { axeViolations } from '../support/axe.ts';
 import { pageProblems } from '../support/browser.ts';
 import { correctReportFor, wrappingUpSession } from '../support/cases.ts';
+import { chooseFrom } from '../support/play/controls.ts';
 import { createKeyboardDriver } from '../support/play/keyboard-driver.ts';
 import { importRun, importText } from '../support/screens/game-page.ts';
 import { findScreenProblems, switchPageLanguage } from '../support/screens/screen-problems.ts';
@@ -144,7 +145,7 @@ it('says what an objective lacks: immediately in a guided lab, and elsewhere on 
 
   await page.goto(page.url().replace(/#.*/, '#/course'));
   await importRun(page, createSession({ level: getBuiltInLevel('03-one-road-too-few'), seed: 1 }));
-  await parts.getByRole('button', { name: 'Show what is missing' }).press('Enter');
+  await chooseFrom(page, 'help', /^Show what is missing/);
   await parts.getByText('The cluster is at risk: no redundant network.').waitFor();
   expect(pageProblems(page)).toEqual([]);
 });

@@ -9,7 +9,7 @@ import {
   button,
   fastForwardUntil,
   onlineResourceRow,
-  skipAheadUntil,
+  skipUntil,
   windowByTitle,
 } from '../support/play/ui-steps.ts';
 import {
@@ -240,7 +240,7 @@ async function chooseQuorum(driver: UiDriver, wizard: Locator): Promise<void> {
 async function runToCompletion(driver: UiDriver, wizard: Locator, heading: string): Promise<void> {
   await goToNextPage(driver, wizard, heading);
   expect(await button(wizard, 'Cancel').isDisabled()).toBe(true);
-  await skipAheadUntil(driver, wizard.getByText('Done. Click Next to continue.'));
+  await skipUntil(driver, wizard.getByText('Done. Click Next to continue.'));
   await goToNextPage(driver, wizard, /Completing/);
   await driver.press(button(wizard, 'Finish'));
   await wizard.waitFor({ state: 'hidden' });
@@ -293,7 +293,7 @@ async function addNodes(driver: UiDriver): Promise<void> {
     await goToNextPage(driver, wizard, page);
   await goToNextPage(driver, wizard, 'Adding Nodes to the Cluster');
   await runAtPrompt(driver, 'NODE1', [['shutdown -s -m \\\\NODE4', /NODE4/]]);
-  await skipAheadUntil(driver, wizard.getByText('Done. Click Next to continue.'));
+  await skipUntil(driver, wizard.getByText('Done. Click Next to continue.'));
   await wizard.getByText('Windows is not running on NODE4.').first().waitFor();
   await goToNextPage(driver, wizard, /Completing/);
   await wizard.getByText('One or more computers could not be added.').waitFor();

@@ -12,7 +12,7 @@ import {
   desktopOf,
   fastForwardUntil,
   openConsole,
-  skipAheadUntil,
+  skipUntil,
   switchScreen,
 } from '../support/play/ui-steps.ts';
 import {
@@ -71,7 +71,7 @@ describe('the Windows and Setup wizards', () => {
     const page = await mountServerScreen(windowsSetupSession(), 'NODE1');
     const driver = createPointerDriver(page);
     await windowsSetup(driver);
-    await skipAheadUntil(driver, button(desktopOf(driver, 'NODE1'), 'Start'));
+    await skipUntil(driver, button(desktopOf(driver, 'NODE1'), 'Start'));
     const again = await openConsole(driver, 'NODE1', ['Windows CD', 'Setup'], 'Windows Setup');
     await goToNextPage(driver, again, 'Computer Name and Administrator Password');
     await cancelWizard(driver, again);
@@ -279,7 +279,7 @@ async function components(driver: UiDriver): Promise<void> {
   const window = await open();
   for (const name of ['SMTP Service', 'NNTP Service']) await driver.press(box(window, name));
   await goToNextPage(driver, window, 'Configuring Components');
-  await skipAheadUntil(driver, window.getByText('You have successfully completed'));
+  await skipUntil(driver, window.getByText('You have successfully completed'));
   await driver.press(button(window, 'Finish'));
 }
 

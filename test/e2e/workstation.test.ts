@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { pageProblems } from '../support/browser.ts';
 import { startVariant } from '../support/level-variants.ts';
+import { setSpeed } from '../support/play/controls.ts';
 import { DesktopDriver } from '../support/screens/desktop-driver.ts';
 import { exportRun, importRun } from '../support/screens/game-page.ts';
 import { findScreenProblems } from '../support/screens/screen-problems.ts';
@@ -34,7 +35,7 @@ test('the workstation reproduces a complaint and confirms the fix', async () => 
   await driver.openScreen('WEB1');
   await page.getByRole('button', { name: 'Command Prompt', exact: true }).first().dblclick();
   await type('nlb stop');
-  await page.getByRole('radio', { name: '10×' }).click();
+  await setSpeed(page, '10×');
   await page.getByRole('button', { name: 'Workstation' }).click();
   await expect
     .poll(

@@ -12,6 +12,7 @@ import {
   signInAsInstructor,
   tabAndPress,
 } from '../support/class/pages.ts';
+import { skipButton } from '../support/play/controls.ts';
 import { findScreenProblems } from '../support/screens/screen-problems.ts';
 import { LAW_FIRM } from '../support/years.ts';
 
@@ -36,7 +37,7 @@ it('a class plays a year, and the instructor compares the results', async () => 
   await anna.getByRole('button', { name: 'Switch', exact: true }).click();
   expect(await findScreenProblems(anna, 'review in a class')).toEqual([]);
   await anna.getByRole('button', { name: 'Start quarter 1' }).click();
-  await anna.getByRole('button', { name: 'Skip to the next event' }).waitFor();
+  await skipButton(anna).waitFor();
   await page.getByRole('row', { name: /Anna.*Quarter 1 of 4.*Relaxed mode/ }).waitFor();
 
   const api = new InstructorClient(server.url);

@@ -4,6 +4,7 @@ import { playYear, scriptedOperator, toYearLevelId } from '#session';
 import { pageProblems, workerBrowser } from '../support/browser.ts';
 import { tabAndPress } from '../support/class/pages.ts';
 import { getGoldDesign, SMALL_CHALLENGE, testDesigns } from '../support/designs/challenge-runs.ts';
+import { chooseFrom, skipAhead } from '../support/play/controls.ts';
 import { importText, openGamePage, waitForAutosave } from '../support/screens/game-page.ts';
 import { findScreenProblems } from '../support/screens/screen-problems.ts';
 import { LAW_FIRM, startYear } from '../support/years.ts';
@@ -25,12 +26,12 @@ it('puts a submitted design into production, and resumes the year after a reload
   await button('Start quarter 1').click();
   // With this seed, a drive fails, the inspection finds it, and then the colleague asks.
   for (const message of ['Hardware failure', 'ARRAY1 needs a repair', 'A colleague proposes a change']) {
-    await button('Skip to the next event').click();
+    await skipAhead(page);
     await page.locator('.pager').getByText(message).waitFor();
   }
   expect(await findScreenProblems(page, 'year with a proposal')).toEqual([]);
   await tabAndPress(button('Approve'));
-  await button('Call a consultant').click();
+  await chooseFrom(page, 'call', 'Consultant');
   await button(/^Pay/).click();
   await page.getByRole('dialog').getByText('Replace the failed part: drive 5').waitFor();
   await page.keyboard.press('Escape');
@@ -54,7 +55,7 @@ it('tells the story of a year, and keeps its medal after a retry from a review',
   const page = await openGamePage(await workerBrowser(), inject('baseUrl'));
   const historyWorker = page.waitForEvent('worker');
   await importText(page, JSON.stringify(session.save()));
-  await page.getByRole('button', { name: 'Skip to the next event' }).click();
+  await skipAhead(page);
   await page.getByRole('heading', { name: 'Target met' }).waitFor();
   expect(page.url()).toContain(`#/year/${LAW_FIRM}/run`);
   await page.getByText('Not repaired within 30 days').waitFor();

@@ -13,14 +13,19 @@ export function createPacerHost(
   disclosure: Disclosure,
   isManagerMuted: () => boolean,
 ): PacerHost {
-  let cached: { readonly events: World['events']; readonly messages: readonly PagerMessage[] } | undefined;
-  const listMessages = (world: World) => {
-    if (cached?.events === world.events) return cached.messages;
+  const cache = new WeakMap<
+    World['events'],
+    { readonly count: number; readonly alerts: readonly PagerMessage[] }
+  >();
+  const listAlerts = (world: World) => {
+    const cached = cache.get(world.events);
+    if (cached?.count === world.events.length) return cached.alerts;
     // Every language has the same tickets.
     const options = getPagerOptions(level, 'en', isManagerMuted());
     const messages = listPagerMessages({ ...world, now: ms(Number.MAX_SAFE_INTEGER) }, translate, options);
-    cached = { events: world.events, messages };
-    return messages;
+    const alerts = messages.filter(({ needsDecision }) => needsDecision);
+    cache.set(world.events, { count: world.events.length, alerts });
+    return alerts;
   };
   return {
     now: () => performance.now(),
@@ -31,8 +36,7 @@ export function createPacerHost(
     endsStep: disclosure.internals
       ? undefined
       : (before, after) => hasVisibleChange(before, after, disclosure),
-    listMessageTimes: (world) => listMessages(world).map(({ at }) => at),
-    listAlertTimes: (world) =>
-      listMessages(world).flatMap(({ at, tone }) => (tone === 'alarm' || tone === 'warning' ? at : [])),
+    visibility: { ...disclosure, arrays: level.monitoring !== 'none' },
+    listAlerts,
   };
 }

@@ -1,4 +1,6 @@
 import type { RelatedHardware, Selection } from '#cluster-view';
+import type { DeviceId } from '#domain';
+import type { DeviceView } from '#rack/model';
 import type { Session } from '#session';
 import { createStore, type Store } from '../platform/store/external-store.ts';
 
@@ -17,5 +19,16 @@ const markedHardware = new WeakMap<Session, Store<RelatedHardware>>();
 export function getMarkedHardwareStore(session: Session): Store<RelatedHardware> {
   const store = markedHardware.get(session) ?? createStore<RelatedHardware>({ devices: [], cables: [] });
   markedHardware.set(session, store);
+  return store;
+}
+
+export type DeviceBadges = ReadonlyMap<DeviceId, DeviceView['groups']>;
+
+const deviceBadges = new WeakMap<Session, Store<DeviceBadges>>();
+
+/** Returns the badges that a session's rack shows instead of the hosted groups. */
+export function getDeviceBadgeStore(session: Session): Store<DeviceBadges> {
+  const store = deviceBadges.get(session) ?? createStore<DeviceBadges>(new Map());
+  deviceBadges.set(session, store);
   return store;
 }

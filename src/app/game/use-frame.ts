@@ -1,7 +1,7 @@
 import { useCallback, useRef, useSyncExternalStore } from 'react';
 import type { World } from '#domain';
 import { isSameExceptForTime } from '#domain/selectors';
-import type { Pace, Pacer, Session } from '#session';
+import type { Pacer, PaceStatus, Session } from '#session';
 
 /** Selects a value from the session, and rerenders only if a frame changes its identity. */
 export function useSessionValue<T>(session: Session, select: (world: World) => T): T {
@@ -24,8 +24,8 @@ export function useThrottledWorld(session: Session): World {
   });
 }
 
-/** Returns the current simulation speed and rerenders when it changes. */
-export function usePace(pacer: Pacer): Pace {
+/** Returns the pace and its reason, and rerenders when they change. */
+export function usePaceStatus(pacer: Pacer): PaceStatus {
   const subscribe = useCallback((listener: () => void) => pacer.subscribe(listener), [pacer]);
-  return useSyncExternalStore(subscribe, () => pacer.pace());
+  return useSyncExternalStore(subscribe, () => pacer.status());
 }

@@ -3,6 +3,11 @@ import type { CompiledLevel } from '#levels';
 import type { Game } from '../game/game.ts';
 import type { DebriefViewProps } from './debrief/debrief-props.ts';
 
+export interface ExtraCall {
+  readonly label: string;
+  readonly Dialog: ComponentType<{ readonly game: Game; readonly onClose: () => void }>;
+}
+
 export interface GameLayoutProps {
   readonly game: Game;
   readonly onRestart: () => void;
@@ -12,6 +17,8 @@ export interface GameLayoutProps {
   readonly aside?: ReactNode;
   /** Extra sidebar content, shown below the inspector. */
   readonly afterInspector?: ReactNode;
+  /** Someone else whom the Call menu offers. */
+  readonly extraCall?: ExtraCall;
   /** Content that replaces the current objective bar. */
   readonly goal?: ReactNode;
   /** A notice that stays in view above the room. */
@@ -20,7 +27,7 @@ export interface GameLayoutProps {
   readonly withoutRacks?: ReactNode;
   /** Content that replaces the note about the clock at the top of the briefing. */
   readonly briefingNote?: ReactNode;
-  /** Keeps a real-time run from starting automatically. */
+  /** Keeps the clock from starting automatically. */
   readonly holdsClock?: boolean;
   /** Called whenever the room becomes visible without the briefing. */
   readonly onReady?: () => void;

@@ -8,7 +8,7 @@ import { translate } from '#i18n';
 import type { Session } from '#session';
 import type { Game } from '../game/game.ts';
 import { getSelectionStore } from '../game/selection.ts';
-import { usePace, useThrottledWorld } from '../game/use-frame.ts';
+import { usePaceStatus, useThrottledWorld } from '../game/use-frame.ts';
 import { useStore } from '../platform/store/external-store.ts';
 import { showNotice } from '../play/messages/notices.ts';
 import { ActionButton } from '../shell/controls/button.tsx';
@@ -32,7 +32,7 @@ import { listSelectableTargets, type SelectableTarget } from './faults/fault-tar
 export function FaultPanel({ game }: { readonly game: Game }) {
   const { t } = useTranslation('sandbox');
   const world = useLastChangedWorld(game.session);
-  const isPaused = usePace(game.pacer) === 'paused';
+  const isPaused = usePaceStatus(game.pacer).reason === 'paused';
   const active = useMemo(() => listActiveFaults(world), [world]);
   const heading = useRef<HTMLHeadingElement>(null);
   const repair = (fault: ActiveFault) => {

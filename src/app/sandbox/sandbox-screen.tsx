@@ -22,7 +22,6 @@ import { FailureTestButton } from './failure-test-button.tsx';
 import { FaultPanel } from './fault-panel.tsx';
 import { SaveAsLabPanel } from './lab/save-as-lab-panel.tsx';
 import { RewindPanel } from './rewind-panel.tsx';
-import { SkipPanel } from './skip-panel.tsx';
 import { createTemplateText } from './template-text.ts';
 import { createTemplateLevel, SANDBOX_SEED } from './templates/template-level.ts';
 import './sandbox-panels.css';
@@ -89,7 +88,6 @@ function SandboxRoom(props: {
       afterInspector={
         <>
           <FailureTestButton game={game} />
-          <SkipPanel game={game} />
           <RewindPanel game={game} />
           <SaveAsLabPanel game={game} />
         </>

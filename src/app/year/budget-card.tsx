@@ -8,11 +8,11 @@ import {
   YEAR_MS,
 } from '#domain';
 import { formatPercent } from '#i18n';
+import { RiskList } from '../play/room/risks/risk-list.tsx';
 import { SectionCard } from '../shell/controls/card.tsx';
 import { formatMinutes } from '../shell/design-scores-text.ts';
 import { BudgetMeter } from './budget-meter.tsx';
 import { describeReaction } from './customer-reaction.ts';
-import { RiskList } from './risk-list.tsx';
 import type { StoryLine } from './story-text.ts';
 import { describeLapse } from './year-text.ts';
 

@@ -10,18 +10,17 @@ import {
   needsDiagnosis,
   type World,
 } from '#domain';
-import type { Session } from '#session';
 import type { Game } from '../game/game.ts';
-import { usePace, useThrottledWorld } from '../game/use-frame.ts';
+import { useThrottledWorld } from '../game/use-frame.ts';
 import { submitWithFeedback } from '../play/rack-room/hardware-commands.ts';
 import { DiagnosisFields, readDiagnosis } from '../play/room/incident/diagnosis-fields.tsx';
+import { listSuspects } from '../play/room/incident/suspects.ts';
 import { ProposalCard } from '../play/room/proposal-card.tsx';
 import { CodeText } from '../shell/code-text.tsx';
 import { ActionButton } from '../shell/controls/button.tsx';
 import { Card } from '../shell/controls/card.tsx';
 import { ModalForm } from '../shell/controls/dialog.tsx';
 import { formatDollars } from '../shell/design-scores-text.ts';
-import { ConsultantButton } from './consultant-button.tsx';
 import { listRecoverySteps } from './findings.ts';
 import { describeDiagnosis } from './story-text.ts';
 import { describeChange, describeFix, formatDay, formatDayAndTime, formatIncident } from './year-text.ts';
@@ -30,7 +29,7 @@ import { describeChange, describeFix, formatDay, formatDayAndTime, formatInciden
 const isFixKnown = ({ isOpen, isExplained, source, faultKind }: IncidentStatus): boolean =>
   isOpen && (isExplained || (source === 'change' && faultKind !== 'utility'));
 
-/** Lists what the quarter asks of the trainee, and offers help. */
+/** Lists what the quarter asks of the trainee. */
 export function QuarterPanel({ game }: { readonly game: Game }) {
   const { t } = useTranslation('year');
   const { session } = game;
@@ -60,7 +59,7 @@ export function QuarterPanel({ game }: { readonly game: Game }) {
             session={session}
             proposal={proposal}
             approvalText={t('quarter.approved')}
-            onAnswer={() => document.querySelector<HTMLElement>('.year-goal button')?.focus()}
+            onAnswer={() => document.querySelector<HTMLElement>('.top-next')?.focus()}
           />
         ))}
       {incidents
@@ -89,7 +88,7 @@ export function QuarterPanel({ game }: { readonly game: Game }) {
         </Card>
       ))}
       {incidents.filter(needsDiagnosis).map((incident) => (
-        <ReportCard key={incident.id} session={session} world={world} incident={incident} />
+        <ReportCard key={incident.id} game={game} world={world} incident={incident} />
       ))}
       {change !== undefined && (
         <Card className="year-task">
@@ -100,31 +99,32 @@ export function QuarterPanel({ game }: { readonly game: Game }) {
           )}
         </Card>
       )}
-      <WindowStatus game={game} world={world} />
+      <WindowStatus world={world} />
       <p className="year-note">
         {money < 0
           ? t('quarter.debt', { money: formatDollars(-money) })
           : t('quarter.money', { money: formatDollars(money) })}
       </p>
-      <ConsultantButton session={session} />
     </section>
   );
 }
 
 function ReportCard(props: {
-  readonly session: Session;
+  readonly game: Game;
   readonly world: World;
   readonly incident: IncidentStatus;
 }) {
   const { t } = useTranslation('year');
-  const { session, world, incident } = props;
+  const { game, world, incident } = props;
   const [isOpen, setOpen] = useState(false);
   // A latent fault can be much older than its outage, and its own date would give it away.
   const day = formatDay(incident.outageAt ?? 0);
   const submit = (form: FormData) => {
     const diagnosis = readDiagnosis(form);
-    submitWithFeedback(session, { type: 'diagnoseIncident', incident: incident.id, ...diagnosis }, (after) =>
-      describeDiagnosis(after, { ...incident, diagnosis }),
+    submitWithFeedback(
+      game.session,
+      { type: 'diagnoseIncident', incident: incident.id, ...diagnosis },
+      (after) => describeDiagnosis(after, { ...incident, diagnosis }),
     );
   };
   return (
@@ -143,35 +143,19 @@ function ReportCard(props: {
           onSubmit={submit}
           onClose={() => setOpen(false)}
         >
-          <DiagnosisFields world={world} />
+          <DiagnosisFields world={world} initial={listSuspects(game).at(-1)} />
         </ModalForm>
       )}
     </Card>
   );
 }
 
-function WindowStatus({ game: { pacer }, world }: { readonly game: Game; readonly world: World }) {
+function WindowStatus({ world }: { readonly world: World }) {
   const { t } = useTranslation('year');
-  const isSkipping = usePace(pacer) === 'nextEvent';
   const { from, to } = findMaintenanceWindow(world.now);
-  const isOpen = from <= world.now;
-  const hasOutage = Object.keys(world.ledger.open).length > 0;
-  return (
-    <>
-      <p className={isOpen ? 'year-window-open' : 'year-note'}>
-        {isOpen
-          ? t('window.open', { time: formatDayAndTime(to) })
-          : t('window.next', { time: formatDayAndTime(from) })}
-      </p>
-      <div className="app-row">
-        <ActionButton
-          size="small"
-          isDisabled={isOpen || hasOutage || isSkipping}
-          onPress={() => pacer.setPace('nextEvent', from - world.now)}
-        >
-          {t('window.skip')}
-        </ActionButton>
-      </div>
-    </>
+  return from <= world.now ? (
+    <p className="year-window-open">{t('window.open', { time: formatDayAndTime(to) })}</p>
+  ) : (
+    <p className="year-note">{t('window.next', { time: formatDayAndTime(from) })}</p>
   );
 }

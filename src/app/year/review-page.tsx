@@ -6,12 +6,12 @@ import { useThrottledWorld } from '../game/use-frame.ts';
 import { DebriefHeading } from '../play/debrief/debrief-header.tsx';
 import { RecoveryMetricsCard } from '../play/debrief/recovery-metrics-card.tsx';
 import { FailureTestDialog } from '../play/failure-test/failure-test-dialog.tsx';
+import { RiskList } from '../play/room/risks/risk-list.tsx';
 import { ActionButton } from '../shell/controls/button.tsx';
 import { SectionCard } from '../shell/controls/card.tsx';
 import { ConfirmDialog } from '../shell/controls/dialog.tsx';
 import { BudgetCard } from './budget-card.tsx';
-import { listOpenRisks } from './open-risks.ts';
-import { RiskList } from './risk-list.tsx';
+import { listInspectionFindings } from './inspection.ts';
 import { Shop } from './shop.tsx';
 import { listStoryLines } from './story-text.ts';
 import { describeChange } from './year-text.ts';
@@ -84,7 +84,7 @@ function Risks({ game, world }: PartProps) {
   const [tested, setTested] = useState<World | null>(null);
   return (
     <SectionCard className="debrief-card year-stack" title={t('risks.title')}>
-      <RiskList lines={listOpenRisks(world)} />
+      <RiskList lines={listInspectionFindings(game.session, world)} />
       <div className="app-row">
         <ActionButton size="small" onPress={() => setTested(world)}>
           {t('risks.test')}

@@ -1,9 +1,11 @@
 import { type ReactNode, useState } from 'react';
+import { useTranslation } from 'react-i18next';
 import { getYear } from '#domain';
 import type { Game } from '../game/game.ts';
 import { useSessionValue } from '../game/use-frame.ts';
 import { GameLayout } from '../play/room/room-screen.tsx';
 import { useHeadingFocus } from '../shell/heading-focus.ts';
+import { ConsultantDialog } from './consultant-dialog.tsx';
 import { QuarterPanel } from './quarter-panel.tsx';
 import { ReviewPage } from './review-page.tsx';
 import { YearGoal } from './year-goal.tsx';
@@ -24,6 +26,7 @@ interface YearGameProps {
 
 /** Shows the open review, the rack room or, after the last quarter, the result. */
 export function YearGame({ game, onRestart, restartWarning, result, exit, aside, panel }: YearGameProps) {
+  const { t } = useTranslation('year');
   const isOver = useSessionValue(game.session, ({ goal }) => goal.outcome !== 'running');
   const { quarter, isInReview } = useSessionValue(game.session, getYear);
   /** The quarter whose review the trainee has left in order to work in the rack room. */
@@ -39,6 +42,7 @@ export function YearGame({ game, onRestart, restartWarning, result, exit, aside,
       onRestart={onRestart}
       restartWarning={restartWarning}
       goal={<YearGoal game={game} onReview={() => setLeftReview(0)} />}
+      extraCall={{ label: t('consultant.title'), Dialog: ConsultantDialog }}
       aside={
         <>
           <QuarterPanel game={game} />

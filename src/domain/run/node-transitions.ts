@@ -39,6 +39,13 @@ export function isServiceRestarting(world: World, node: NodeId): boolean {
   );
 }
 
+/** Lists a Cluster service's recent failures, or returns null unless it is starting or about to try again. */
+export function listFailuresBeforeStart(world: World, node: NodeId): readonly DomainEvent[] | null {
+  const state = chartStatePath(world, clusterServiceChartId(node));
+  const isComing = state === 'waitingForRestart' || startingServiceStates.includes(state);
+  return isComing ? listRecentServiceFailures(world, node) : null;
+}
+
 /** Whether Windows or the Cluster service is starting or stopping on any server. */
 export const isAnyNodeInTransition = (world: World): boolean =>
   rows(world, 'node').some(

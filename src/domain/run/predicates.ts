@@ -252,6 +252,8 @@ const evaluators: { readonly [K in PredicateKind]: Evaluator<K> } = {
     world.now < world.goal.deadlineMs ? missing('awaited') : inService(listDataGaps)(world),
   groupOnline: (world, predicate) => {
     const row = findOnlineGroup(world, predicate.group);
+    if (findGroupByName(world, predicate.group) === undefined)
+      return missing('notFound', { name: predicate.group });
     return row === undefined
       ? missing('groupOffline', { group: predicate.group })
       : listPlacementGaps(world, row, predicate);

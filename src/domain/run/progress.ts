@@ -138,6 +138,7 @@ const measures: { readonly [K in PredicateKind]?: Measure<K> } & {
     parts: serviceItems(world, isDataAvailable),
     isAwaited: isFaultPending(world, fault),
   }),
+  outageBridged: (world, { fault }) => ({ parts: [], isAwaited: isFaultPending(world, fault) }),
   faultMended: (world, { fault }) => ({ parts: [], isAwaited: isFaultPending(world, fault) }),
   redundancyRestored: (world, _condition, before) => ({
     parts: [],

@@ -25,6 +25,7 @@ export {
 } from './drawings/drawings.ts';
 export { extractPart, withoutParts } from './drawings/removable.ts';
 export type { Shape, SvgAttributes, SvgDrawing } from './drawings/svg.ts';
+export { getEquipmentFrame } from './equipment-frame.ts';
 export {
   containsRect,
   getBounds,
@@ -52,6 +53,13 @@ export {
 } from './layout.ts';
 export { BLINK_STEP_MS, isBlinking, isLitAtBlinkStep, type Led, listActiveLeds } from './leds.ts';
 export { hitTestLoosePlugs, LOOSE_PATH, LOOSE_PLUG } from './loose-cables.ts';
+export {
+  type DeskState,
+  layoutOffice,
+  OFFICE_DESKS,
+  type OfficeLayout,
+  type OfficeView,
+} from './office-layout.ts';
 export { findPlaceAt, getPlaceArea, listPlaceAreas } from './places.ts';
 export type {
   BayGroup,

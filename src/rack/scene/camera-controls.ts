@@ -42,8 +42,8 @@ export class CameraControls {
     return { area: { x, y, width, height }, zoom: camera.zoom, overviewZoom: this.#overviewZoom, isSettled };
   }
 
-  /** Adapts to a new room or viewport size. Any view but the overview keeps its center. */
-  resize(room: Size, viewport: Size, pixelRatio: number): void {
+  /** Adapts to a new viewport, or a new area for the overview. Any view but the overview keeps its center. */
+  resize(room: RectMm, viewport: Size, pixelRatio: number): void {
     const camera = this.#refresh();
     const center = getCenter(camera.worldView);
     const zoom = Math.min(viewport.width / room.width, viewport.height / room.height);
@@ -52,7 +52,7 @@ export class CameraControls {
     this.#maxZoom = Math.max(zoom, MAX_ZOOM * pixelRatio);
     camera.setSize(viewport.width, viewport.height);
     camera.setZoom(this.#showsOverview ? zoom : this.#clamp(camera.zoom));
-    camera.setBounds((room.width - width) / 2, (room.height - height) / 2, width, height);
+    camera.setBounds(room.x + (room.width - width) / 2, room.y + (room.height - height) / 2, width, height);
     camera.centerOn(center.x, center.y);
     // A glide that is under way was aimed for the old size.
     this.#scene.tweens.killTweensOf(camera);

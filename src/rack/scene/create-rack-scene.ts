@@ -3,12 +3,14 @@ import {
   findClickableArea,
   getBounds,
   getCenter,
+  getEquipmentFrame,
   getNamePlateArea,
   getPlaceArea,
   type HitTestResult,
   inflateRect,
   intersectRects,
   layoutRoom,
+  type OfficeView,
   type Place,
   type Point,
   type PortId,
@@ -61,6 +63,7 @@ class PhaserRackScene implements RackScene {
   readonly #hud: HudView;
   /** The sizes to which the cameras were last adapted. */
   #sizes = '';
+  #office: OfficeView | null;
   /** The area that the camera showed for the selection, and when it started to move there. */
   #followed: { readonly area: RectMm; readonly at: number } | null = null;
 
@@ -70,6 +73,7 @@ class PhaserRackScene implements RackScene {
     const requestFrame = () => this.#loop.requestFrame();
     this.#phaser = phaser;
     this.#options = options;
+    this.#office = options.office ?? null;
     this.#loop = new RenderLoop(game, () => this.#prepareFrame());
     this.#camera = new CameraControls(room, options.reducedMotion);
     this.#view = new RoomView(room, options.viewModel, options.text, requestFrame);
@@ -109,6 +113,12 @@ class PhaserRackScene implements RackScene {
 
   rebuild(viewModel: RackViewModel): void {
     this.#show(viewModel, this.view(), false);
+  }
+
+  setOffice(office: OfficeView | null): void {
+    if (JSON.stringify(office) === JSON.stringify(this.#office)) return;
+    this.#office = office;
+    this.#change(() => this.#layOut(!this.#options.reducedMotion()));
   }
 
   setText(text: RackTranslator): void {
@@ -233,17 +243,19 @@ class PhaserRackScene implements RackScene {
     });
   }
 
-  /** Divides the canvas between the cart and the room's camera. */
+  /** Divides the canvas between the cart, the office and the room's camera. */
   #layOut(isAnimated: boolean): void {
     const { layout, viewModel, text } = this.#view.state;
     const ratio = getClampedPixelRatio();
-    const room = this.#hud.show(viewModel.cart, text, isAnimated);
+    const frame = getEquipmentFrame(viewModel, layout);
+    const space = this.#hud.show(viewModel.cart, text, isAnimated);
+    const room = this.#hud.showOffice(this.#office, space, frame, isAnimated);
     const [width, height] = [
       Math.max(1, Math.round(room.width * ratio)),
       Math.max(1, Math.round(room.height * ratio)),
     ];
-    const sizes = [layout.width, layout.height, width, height, ratio].join();
-    if (sizes !== this.#sizes) this.#camera.resize(layout, { width, height }, ratio);
+    const sizes = JSON.stringify([frame, width, height, ratio]);
+    if (sizes !== this.#sizes) this.#camera.resize(frame, { width, height }, ratio);
     this.#sizes = sizes;
   }
 

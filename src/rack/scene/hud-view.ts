@@ -1,17 +1,30 @@
 import type { Scene } from 'phaser';
-import { type CartLayout, type CartView, layoutCart, type Point, type Size } from '#rack/model';
+import {
+  type CartLayout,
+  type CartView,
+  layoutCart,
+  layoutOffice,
+  type OfficeLayout,
+  type OfficeView,
+  type Point,
+  type Size,
+} from '#rack/model';
 import { listCartSprites } from './cart-sprites.ts';
 import { getClampedPixelRatio } from './cpu-canvas.ts';
 import type { Feedback } from './gesture-feedback.ts';
+import { listOfficeSprites } from './office-sprites.ts';
 import type { RackTranslator } from './rack-text.ts';
 import { SpriteLayer } from './sprite-layer.ts';
 import { Tooltip } from './tooltip.ts';
 
-/** The game objects that do not move with the room: the spares cart, a held part and the tooltip. */
+/** The game objects that do not move with the room: the spares cart, the office, a held part and the tooltip. */
 export class HudView {
   /** Null if the room has no cart. */
   cart: CartLayout | null = null;
+  /** Null if the office is not shown. */
+  office: OfficeLayout | null = null;
   readonly #scene: Scene;
+  readonly #officeLayer: SpriteLayer;
   readonly #cartLayer: SpriteLayer;
   readonly #feedbackLayer: SpriteLayer;
   readonly #tooltip: Tooltip;
@@ -22,6 +35,7 @@ export class HudView {
   constructor(scene: Scene) {
     this.#scene = scene;
     this.#cartLayer = new SpriteLayer(scene);
+    this.#officeLayer = new SpriteLayer(scene);
     this.#feedbackLayer = new SpriteLayer(scene);
     this.#tooltip = new Tooltip(scene);
   }
@@ -37,6 +51,13 @@ export class HudView {
     return this.cart?.room ?? this.#canvas;
   }
 
+  /** Lays out the office in the space that `show` has left. Returns the size that remains for the racks. */
+  showOffice(office: OfficeView | null, space: Size, frame: Size, isAnimated: boolean): Size {
+    this.office = office && layoutOffice(space, frame);
+    this.#officeLayer.set(office && this.office ? listOfficeSprites(office, this.office) : [], isAnimated);
+    return { ...space, width: this.office?.area.x ?? space.width };
+  }
+
   /** Takes effect with the next `show`. */
   turnPage(): void {
     this.#page = (this.cart?.page ?? 0) + 1;
@@ -47,6 +68,7 @@ export class HudView {
     const { zoom } = this.#scene.cameras.main;
     const view = { area: { x: 0, y: 0, ...this.#canvas }, zoom, overviewZoom: zoom, isSettled: true };
     this.#cartLayer.update(view);
+    this.#officeLayer.update(view);
     this.#feedbackLayer.set(hudSprites);
     this.#feedbackLayer.update(view);
     this.#tooltip.show(tooltip, pointer, this.#canvas);

@@ -3,6 +3,7 @@ import type {
   ClickableArea,
   DeviceId,
   Movable,
+  OfficeView,
   Place,
   PlaceResult,
   Point,
@@ -37,6 +38,8 @@ export interface RackSceneOptions {
   readonly parent: HTMLElement;
   /** The initial view model. */
   readonly viewModel: RackViewModel;
+  /** The initial office. */
+  readonly office?: OfficeView | null;
   readonly text: RackTranslator;
   /** Returns whether motion is reduced. It is a function so that the setting can change at any time. */
   readonly reducedMotion: () => boolean;
@@ -71,6 +74,8 @@ export interface RackScene {
   update(viewModel: RackViewModel): void;
   /** Like `update`, but without animation, as after a jump in time. */
   rebuild(viewModel: RackViewModel): void;
+  /** Shows the users' office beside the racks, if there is space for it. */
+  setOffice(office: OfficeView | null): void;
   setText(text: RackTranslator): void;
   setView(side: RackSide): void;
   view(): RackSide;

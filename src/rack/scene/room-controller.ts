@@ -1,6 +1,7 @@
 import type { Scene } from 'phaser';
 import {
   type CableTargetResult,
+  containsRect,
   createGestureTracker,
   findPlaceAt,
   type GestureOutput,
@@ -155,6 +156,7 @@ export class RoomController {
     const { layout, viewModel } = view.state;
     const isHoldingCable = this.#gesture.isHoldingCable();
     const canDragParts = hud.cart?.tray != null && !isHoldingCable;
+    if (hud.office !== null && containsRect(hud.office.area, toCss(at))) return { kind: 'background' };
     const hit =
       (hud.cart && hitTestCart(hud.cart, toCss(at))) ??
       hitTest(layout, x, y, reachMm, canDragParts ? REACH_ON_PARTS : reachMm);

@@ -87,12 +87,14 @@ const timeNavigation = (page: Page, { route, isReady }: SavedRun): Promise<numbe
 
 /** Skips from event to event for a few seconds, or until the run needs a decision. */
 async function skip(page: Page): Promise<number> {
-  const button = page.locator('.year-goal').getByRole('button', { name: 'Skip to the next event' });
+  const button = page.getByRole('button', { name: /^Skip (to|until)/ });
+  const confirm = page.getByRole('button', { name: 'Skip anyway' });
   const until = performance.now() + SKIP_MS;
   await button.click();
   while (performance.now() < until) {
     await page.waitForTimeout(250);
-    if (await button.isVisible()) await button.click();
+    if (await confirm.isVisible()) await confirm.click();
+    else if (await button.isVisible()) await button.click();
   }
   return takeLongestTask(page);
 }

@@ -9,7 +9,7 @@ import {
   fastForwardUntil,
   onlineResourceRow,
   openConsole,
-  skipAheadUntil,
+  skipUntil,
   windowByTitle,
 } from './ui-steps.ts';
 
@@ -31,7 +31,7 @@ async function enterPasswordAndFinish(driver: UiDriver, wizard: Locator): Promis
   await driver.fill(wizard.getByLabel('Password'), SERVICE_ACCOUNT_PASSWORD);
   await clickNext(driver, wizard);
   await clickNext(driver, wizard);
-  await skipAheadUntil(driver, wizard.getByText('Done. Click Next to continue.'));
+  await skipUntil(driver, wizard.getByText('Done. Click Next to continue.'));
   await clickNext(driver, wizard);
   await driver.press(button(wizard, 'Finish'));
 }
@@ -94,7 +94,7 @@ async function addComponents(driver: UiDriver, node: string): Promise<void> {
     await driver.press(wizard.getByRole('checkbox', { name }));
   await clickNext(driver, wizard);
   await wizard.getByRole('heading', { name: 'Configuring Components' }).waitFor();
-  await skipAheadUntil(driver, wizard.getByText('You have successfully completed'));
+  await skipUntil(driver, wizard.getByText('You have successfully completed'));
   await driver.press(button(wizard, 'Finish'));
 }
 
@@ -114,7 +114,7 @@ export async function installExchange(driver: UiDriver): Promise<void> {
     await driver.press(button(messageBox, 'OK'));
     await clickNext(driver, setup);
     await setup.getByRole('heading', { name: 'Component Progress' }).waitFor();
-    await skipAheadUntil(driver, setup.getByText(`Exchange Server 2003 is installed on ${node}.`));
+    await skipUntil(driver, setup.getByText(`Exchange Server 2003 is installed on ${node}.`));
     await driver.press(button(setup, 'Finish'));
   }
 }

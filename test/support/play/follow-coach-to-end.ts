@@ -76,7 +76,7 @@ function readCoach(page: Page, asksColleague: boolean) {
     const textOf = (selector: string) => document.querySelector(selector)?.textContent ?? '';
     const boxesOf = (selector: string) => all(selector).map((one) => one.getBoundingClientRect());
     if (all('.coach-bubble').length === 0) return null;
-    const buttons = boxesOf(`${isAsking ? '.coach-ask, ' : ''}.coach-continue, .coach-guide`).slice(0, 1);
+    const buttons = boxesOf(`${isAsking ? '.coach-ask, ' : ''}.coach-guide`).slice(0, 1);
     const points = (buttons.length > 0 ? buttons : boxesOf('.coach-mark')).map((box) => ({
       x: box.x + box.width / 2,
       y: box.y + box.height / 2,

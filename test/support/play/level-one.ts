@@ -6,6 +6,7 @@ import {
   createMsdtc,
   installExchange,
 } from './build-cluster.ts';
+import { clockAt } from './controls.ts';
 import { createAccount, prepareDisks, prepareWindows } from './prepare-nodes.ts';
 import type { UiDriver } from './ui-driver.ts';
 import {
@@ -79,7 +80,7 @@ async function recoverFromFailure(driver: UiDriver): Promise<void> {
     .getByText('Speed was reset to 1×. Reception: Email is down.')
     .first()
     .waitFor({ timeout: FAST_FORWARD_TIMEOUT_MS });
-  await page.getByRole('radio', { name: 'Real time', checked: true }).waitFor();
+  await clockAt(page, 1).waitFor();
   await fastForwardUntil(driver, completedObjective(driver, 'Survive a server failure'));
   await driver.press(button(page, 'Rack'));
   const inactiveLink = page.getByRole('list', { name: 'Inactive links' }).getByRole('listitem').first();

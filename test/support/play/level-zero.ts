@@ -1,5 +1,6 @@
 import type { Page } from 'playwright-core';
 import { expandDebrief } from '../screens/game-page.ts';
+import { skipAhead } from './controls.ts';
 import { button } from './ui-steps.ts';
 
 /** Plays level 00 from the rack room to its debrief, skipping ahead instead of waiting. */
@@ -10,8 +11,7 @@ export async function playLevelZero(page: Page): Promise<void> {
   await button(page, 'Plug in').press('Enter');
   await button(page, 'Press the power button on NODE2').press('Enter');
   const debrief = page.getByRole('link', { name: 'View debrief' });
-  const skip = page.getByRole('button', { name: 'Skip ahead', exact: true, disabled: false });
-  while (!(await debrief.isVisible())) await skip.or(debrief).first().press('Space');
+  while (!(await debrief.isVisible())) await skipAhead(page);
   await debrief.press('Enter');
   await page.getByRole('heading', { level: 1, name: 'Level complete' }).waitFor();
   await expandDebrief(page);

@@ -36,7 +36,7 @@ function readProblems(): readonly string[] {
   const names = text.match(/\w[\w-]*/g) ?? [];
   // A short window has no space for a message beside both the racks and the cart.
   const isShort = innerHeight < 500;
-  const panels = { objectives: '.objectives', speed: '.top-pace', clusterView: '.cluster-hotspots > *' };
+  const panels = { objectives: '.objectives', clusterView: '.cluster-hotspots > *' };
   const subjects = [
     '.coach-mark',
     '.side-pager',

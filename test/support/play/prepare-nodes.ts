@@ -1,6 +1,6 @@
 import type { Locator } from 'playwright-core';
 import type { UiDriver } from './ui-driver.ts';
-import { button, clickNext, desktopOf, fastForwardUntil, openConsole, skipAheadUntil } from './ui-steps.ts';
+import { button, clickNext, desktopOf, fastForwardUntil, openConsole, skipUntil } from './ui-steps.ts';
 
 const PLAN = { networkMask: '255.255.0.0', privateMask: '255.255.255.0', controller: '10.1.0.10' };
 
@@ -89,7 +89,7 @@ export async function prepareDisks(driver: UiDriver): Promise<void> {
     await driver.fill(partition.getByRole('textbox', { name: 'Volume label' }), label);
     await clickNext(driver, partition);
     await driver.press(button(partition, 'Finish'));
-    await skipAheadUntil(driver, window.getByRole('option', { name: new RegExp(`${label}.*Healthy$`) }));
+    await skipUntil(driver, window.getByRole('option', { name: new RegExp(`${label}.*Healthy$`) }));
   }
 }
 

@@ -1,5 +1,6 @@
 import type { Locator, Page } from 'playwright-core';
 import type { Point } from '#rack/model';
+import { chooseFrom } from './controls.ts';
 import type { RepairDriver } from './ui-driver.ts';
 
 /** A DOM marker that overlays something on the canvas, such as `['part', 'ARRAY1/bay3']` or `['unit', 'A/12']`. */
@@ -59,7 +60,7 @@ export async function locateMarker(page: Page, marker: Marker): Promise<Point> {
   for (let attempt = 0; attempt < 12; attempt += 1) {
     const position = await element.evaluate(readPosition);
     if (typeof position !== 'string') return position;
-    if (position === 'outside') await page.getByRole('button', { name: 'All racks' }).click();
+    if (position === 'outside') await chooseFrom(page, 'view', 'All racks');
     else if (marker[0] === 'cart-item') await clickMarker(page, PAGER);
     else await page.getByRole('button', { name: /^(Front|Rear) view$/ }).click();
   }
@@ -67,11 +68,10 @@ export async function locateMarker(page: Page, marker: Marker): Promise<Point> {
 }
 
 async function findMarker(page: Page, [name, id]: Marker): Promise<Locator> {
-  const names = page.getByRole('button', { name: 'Port names', pressed: false });
   const element = page.locator(`.port-name[data-${name}="${id}"]`);
   // The room may still be loading.
-  await names.or(element).first().waitFor({ state: 'attached' });
-  if (await names.isVisible()) await names.click();
+  await page.locator('.rack-landmarks').waitFor({ state: 'attached' });
+  if ((await page.locator('.port-names').count()) === 0) await chooseFrom(page, 'view', 'Port names');
   return element;
 }
 

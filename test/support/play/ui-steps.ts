@@ -1,4 +1,5 @@
 import type { Locator, Page } from 'playwright-core';
+import { clockAt, menuButton, type Speed, skipButton } from './controls.ts';
 import { rowWithText, type UiDriver } from './ui-driver.ts';
 
 /** At 60× speed, 30 simulated minutes take 30 seconds. A busy machine can take much longer. */
@@ -62,14 +63,15 @@ function rowWithState(list: Locator, resource: string, state: string): Locator {
   return rowWithText(list, resource).filter({ has: list.page().getByText(state, { exact: true }) });
 }
 
-/** Selects a simulation speed by its label. */
-export async function selectSpeed(driver: UiDriver, speed: string): Promise<void> {
-  await driver.press(driver.page.getByRole('radio', { name: speed }));
+/** Selects a command in the speed menu. */
+export async function selectSpeed(driver: UiDriver, speed: Speed): Promise<void> {
+  await driver.menu(menuButton(driver.page, 'speed'), [speed]);
+  await driver.page.locator('.app-menu').waitFor({ state: 'detached' });
 }
 
 /** Runs at 60× until an element appears, then pauses. Restores the speed if a failure resets it. */
 export async function fastForwardUntil(driver: UiDriver, until: Locator): Promise<void> {
-  const slowed = driver.page.getByRole('radio', { name: 'Real time', checked: true });
+  const slowed = clockAt(driver.page, 1);
   while (!(await until.first().isVisible())) {
     await selectSpeed(driver, '60×');
     await until.or(slowed).first().waitFor({ timeout: FAST_FORWARD_TIMEOUT_MS });
@@ -77,29 +79,22 @@ export async function fastForwardUntil(driver: UiDriver, until: Locator): Promis
   await selectSpeed(driver, 'Pause');
 }
 
-/** Clicks "Skip ahead until done" repeatedly until an element appears. */
-export async function skipAheadUntil(driver: UiDriver, until: Locator): Promise<void> {
-  const skip = button(driver.page, 'Skip ahead until done');
-  const isVisible = () => until.first().isVisible();
-  while (!(await isVisible())) {
-    await skip.or(until).first().waitFor();
-    if (await isVisible()) return;
-    await driver.press(skip);
-    await driver.page.getByRole('radio', { name: 'Pause', checked: true }).waitFor();
-  }
-}
-
 const MAX_SKIPS = 100;
 
-/** Selects "Skip ahead" repeatedly until an element appears. The clock stops at each event. */
+/** Pauses the clock, and uses the skip control until an element appears. */
 export async function skipUntil(driver: UiDriver, until: Locator): Promise<void> {
   const { page } = driver;
+  const confirm = button(page, 'Skip anyway');
+  const isDone = () => until.first().isVisible();
+  if (await page.locator('.top-pace:not([data-reason=paused]) .top-pause').isVisible())
+    await selectSpeed(driver, 'Pause');
   for (let skips = 0; skips < MAX_SKIPS; skips += 1) {
-    await page.getByRole('radio', { name: 'Pause', checked: true }).or(until).first().waitFor();
-    if (await until.first().isVisible()) return;
-    await driver.press(page.getByRole('button', { name: 'Skip ahead', exact: true }));
+    await page.locator('.top-pace:not([data-pace=nextEvent])').or(until).first().waitFor();
+    if (await isDone()) return;
+    await driver.press(skipButton(page));
+    if (await confirm.isVisible()) await driver.press(confirm);
   }
-  throw new Error(`${until} did not appear within ${MAX_SKIPS} events`);
+  throw new Error(`${until} did not appear within ${MAX_SKIPS} skips`);
 }
 
 /** Locates a completed objective. */

@@ -2,6 +2,7 @@ import type { Locator } from 'playwright-core';
 import { createSession, type Session } from '#session';
 import { getBuiltInLevel } from '../../levels/support.ts';
 import { findSeedWithCause } from '../cases.ts';
+import { skipAhead } from '../play/controls.ts';
 import type { DesktopDriver } from './desktop-driver.ts';
 
 /** Starts level 45, which has three nightly backups, with a seed that includes the given cause. */
@@ -33,11 +34,7 @@ export async function openRestoreDialog(driver: DesktopDriver, store: string): P
   return dialog;
 }
 
-/** Skips ahead until an element appears. Each skip stops at the next event, which can be unrelated. */
+/** Skips ahead until an element appears. */
 export async function skipAheadUntil({ page }: DesktopDriver, shown: Locator): Promise<void> {
-  const skip = page.getByRole('button', { name: 'Skip ahead until done', disabled: false });
-  while (!(await shown.isVisible())) {
-    await skip.click();
-    await shown.or(skip).first().waitFor();
-  }
+  while (!(await shown.isVisible())) await skipAhead(page);
 }

@@ -1,4 +1,5 @@
 import type { Locator, Page } from 'playwright-core';
+import { setSpeed } from '../play/controls.ts';
 
 /** Operates a server screen by its English labels. If several controls match, it uses the topmost. */
 export class DesktopDriver {
@@ -77,16 +78,16 @@ export class DesktopDriver {
 
   /** Runs at 60× until all pending work is done, then pauses. */
   async fastForward(): Promise<void> {
-    await this.page.getByRole('radio', { name: '60×' }).click();
-    await this.page.getByRole('button', { name: 'Skip ahead until done' }).waitFor({ state: 'detached' });
-    await this.page.getByRole('radio', { name: 'Pause' }).click();
+    await setSpeed(this.page, '60×');
+    await this.page.locator('.side-jobs').waitFor({ state: 'detached' });
+    await setSpeed(this.page, 'Pause');
   }
 
   /** Runs at 60× until an element appears, then pauses. */
   async fastForwardUntil(shown: Locator): Promise<void> {
-    await this.page.getByRole('radio', { name: '60×' }).click();
+    await setSpeed(this.page, '60×');
     await shown.waitFor();
-    await this.page.getByRole('radio', { name: 'Pause' }).click();
+    await setSpeed(this.page, 'Pause');
   }
 
   /** Closes the topmost menu or dialog. */

@@ -1,11 +1,11 @@
 import { useState } from 'react';
 import type { Game } from '../../../src/app/game/game.ts';
 import { useThrottledWorld } from '../../../src/app/game/use-frame.ts';
+import { ClockControls } from '../../../src/app/play/room/clock/clock-controls.tsx';
 import { OpenHandbookContext } from '../../../src/app/play/room/handbook-provider.tsx';
 import { RunningJobsPanel } from '../../../src/app/play/room/jobs.tsx';
 import { KvmPanel } from '../../../src/app/play/room/kvm-panel.tsx';
 import { ScreenButtons } from '../../../src/app/play/room/screen-buttons.tsx';
-import { SpeedControl } from '../../../src/app/play/room/speed-control.tsx';
 import '../../../src/app/play/room/play.css';
 import '../../../src/app/play/room/sidebar.css';
 import '../../../src/app/play/room/stage/stage.css';
@@ -21,7 +21,7 @@ export function ServerScreen({ game, firstNode }: { readonly game: Game; readonl
   return (
     <div className="app-screen play" data-view="kvm">
       <header className="server-screen-top">
-        <SpeedControl game={game} />
+        <ClockControls game={game} />
       </header>
       <main className="play-room">
         <div className="stage-bar">

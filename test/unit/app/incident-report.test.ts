@@ -239,9 +239,9 @@ it('a status update stops the manager from calling again during the same outage'
     session.submit({ type: 'postStatusUpdate', to, status: 'investigating' });
     session.advanceTo(ms(minutes(9)));
     return listPagerMessages(session.frame().world, keyOnly, { hasManager: true }).flatMap(
-      ({ replyTo }) => replyTo ?? [],
+      ({ replyTo, sender }) => replyTo ?? (sender === 'manager' ? 'manager, without Reply' : []),
     );
   };
-  expect(callsAfter('waiting2')).toEqual(['reception', 'waiting2', 'manager', 'manager']);
+  expect(callsAfter('waiting2')).toEqual(['reception', 'waiting2', 'manager', 'manager, without Reply']);
   expect(callsAfter('manager')).toEqual(['reception', 'waiting2', 'manager']);
 });

@@ -98,8 +98,8 @@ describe('the next step', () => {
       visited.push(step.id);
       progress = step.kind === 'lab' ? mergeProgress(progress, won([step.id])) : completeStep(progress, step);
     }
-    expect(visited).toEqual(pathSteps.flatMap(({ id, module }) => (module.standalone ? [] : id)));
-    expect(visited.slice(0, 3)).toEqual(['why-clusters/introduction', levelIds[0], 'why-clusters/check']);
+    const course = pathSteps.flatMap(({ id, module }) => (module.standalone ? [] : id));
+    expect(visited).toEqual([levelIds[0], 'why-clusters/introduction', ...course.slice(2)]);
   });
 
   it('continues from where the trainee skipped to, and returns to skipped steps last', () => {
@@ -209,7 +209,7 @@ describe('progress on the path', () => {
 
   it('ignores invalid values and an unknown position', () => {
     expect(parseProgress({ levels: {}, steps: [1, null], position: {} })).toEqual(emptyProgress);
-    expect(findNextStep({ ...emptyProgress, position: 'gone/check' })).toBe(pathSteps[0]);
+    expect(findNextStep({ ...emptyProgress, position: 'gone/check' })?.id).toBe(levelIds[0]);
   });
 });
 

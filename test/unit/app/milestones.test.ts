@@ -50,6 +50,14 @@ describe('pager', () => {
   const message = (id: string, isOutage: boolean): PagerMessage => ({
     id,
     isOutage,
+    event: {
+      id: 1,
+      at: ms(0),
+      cause: { kind: 'start' },
+      type: 'risk.ended',
+      subject: '',
+    } as PagerMessage['event'],
+    needsDecision: true,
     at: ms(0),
     title: id,
     body: '',
@@ -58,12 +66,20 @@ describe('pager', () => {
   const messages = [message('people', true), message('cable', false), message('node', false)];
 
   test('lists an outage first while it lasts, and otherwise lists the newest message first', () => {
-    expect(sortMessagesForDisplay(messages, true).map(({ id }) => id)).toEqual(['people', 'node', 'cable']);
-    expect(sortMessagesForDisplay(messages, false).map(({ id }) => id)).toEqual(['node', 'cable', 'people']);
+    expect(sortMessagesForDisplay(messages, () => true).map(({ id }) => id)).toEqual([
+      'people',
+      'node',
+      'cable',
+    ]);
+    expect(sortMessagesForDisplay(messages, () => false).map(({ id }) => id)).toEqual([
+      'node',
+      'cable',
+      'people',
+    ]);
   });
 
   test('does not hide a new overload behind an outage', () => {
     const overload = { ...message('overload', false), isUrgent: true };
-    expect(sortMessagesForDisplay([...messages, overload], true)[0]).toBe(overload);
+    expect(sortMessagesForDisplay([...messages, overload], () => true)[0]).toBe(overload);
   });
 });

@@ -24,8 +24,10 @@ it('follows a failover, and names the failed node first', () => {
     'instructor',
   );
   session.advanceTo(ms(1000));
-  expect(readLine(session)).toEqual(['NODE1 is not responding']);
-  expect(readLine(session, { ...fullDisclosure, internals: false })).toEqual(['EVS1 on NODE1']);
+  expect(readLine(session)).toEqual(['NODE1 is not responding', 'EVS1: online, but users are affected']);
+  expect(readLine(session, { ...fullDisclosure, internals: false })).toEqual([
+    'EVS1: online, but users are affected',
+  ]);
   session.advanceTo(minutes(5));
   expect(readLine(session)).toEqual(['NODE1: Down', 'EVS1 on NODE2']);
 });

@@ -181,7 +181,8 @@ describe('the pacer', () => {
     expect(jump()).toBe(minutes(5));
     expect(session.frame().world.goal.outcome).toBe('running');
     session.submit({ type: 'pressPowerButton', device: 'NODE1' });
-    expect(jump()).toBe(level.value.setup.timing.bootMs);
+    jump();
+    expect(session.frame().world.ledger.open).toEqual({});
   });
 
   describe('when a server loses power', () => {
@@ -301,27 +302,32 @@ describe('the pacer', () => {
 
 describe('skipping ahead in a level that hides its causes', () => {
   it.each(['37-half-an-hour', '33-all-lamps-green', '63-dead-storage-path'])(
-    'stops at every message of %s, and never at a change that nothing shows',
+    'stops at every alert of %s, and never at a change that nothing shows',
     (id) => {
       const session = createSession({ level: getBuiltInLevel(id), seed: 4711 });
       const disclosure = getLevelDisclosure(session.level, false);
       const { host, frame } = fakeHost();
-      const { endsStep, listMessageTimes = () => [] } = createPacerHost(
-        session.level,
-        disclosure,
-        () => false,
-      );
-      const pacer = createPacer(session, { ...host, endsStep, listMessageTimes });
+      const { endsStep, listAlerts = () => [] } = createPacerHost(session.level, disclosure, () => false);
+      const pacer = createPacer(session, { ...host, endsStep, listAlerts });
       const stops: number[] = [];
+      /** A failover has alerts of its own, which are stages of the wait for it. */
+      const waits: (readonly [number, number])[] = [];
+      pacer.onSkipped(({ plan, spanMs }) => {
+        const { now } = session.frame().world;
+        if (['work', 'recovery'].includes(plan.destination.kind)) waits.push([now - spanMs, now]);
+      });
       while (stops.length < 40 && session.frame().world.goal.outcome === 'running') {
         pacer.setPace('nextEvent');
         while (pacer.pace() === 'nextEvent') frame(16);
         stops.push(session.frame().world.now);
       }
       const { world } = session.frame();
-      const messages = listMessageTimes(world).filter((at) => at > 0 && at <= world.now);
+      const messages = listAlerts(world)
+        .map(({ at }) => at)
+        .filter((at) => at > 0 && at <= world.now);
       expect(messages.length).toBeGreaterThan(0);
-      expect(stops).toEqual(expect.arrayContaining(messages));
+      const isInWait = (at: number) => waits.some(([from, to]) => from < at && at < to);
+      expect(stops).toEqual(expect.arrayContaining(messages.filter((at) => !isInWait(at))));
       const colleagues = world.events.filter(({ type, at }) => type === 'colleague.acted' && at > 0);
       const isUnseen = (at: number) =>
         !messages.includes(at) &&

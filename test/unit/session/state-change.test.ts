@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { NLB_CHART_ID, nlbHostChartId } from '#domain/selectors';
 import { createSession, runScript } from '#session';
-import { hasStateChanged } from '../../../src/session/state-change.ts';
+import { hasStateChanged } from '../../../src/session/pace/state-change.ts';
 import { getBuiltInLevel } from '../../levels/support.ts';
 
 it('detects changes to the NLB phase and host states, but not to NLB settings', () => {

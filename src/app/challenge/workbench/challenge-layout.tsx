@@ -14,7 +14,7 @@ import { submitWithFeedback } from '../../play/rack-room/hardware-commands.ts';
 import { BackToEditorLink } from '../../play/room/back-to-editor.tsx';
 import { ObjectivesPanel } from '../../play/room/objectives.tsx';
 import { Dialogs } from '../../play/room/room-panels.tsx';
-import { ActionButton, ToggleButton } from '../../shell/controls/button.tsx';
+import { ActionButton } from '../../shell/controls/button.tsx';
 import { DialogCloseActions, ModalDialog } from '../../shell/controls/dialog.tsx';
 import { SegmentedControl } from '../../shell/controls/segmented-control.tsx';
 import { ErrorBoundary } from '../../shell/error-boundary.tsx';
@@ -23,6 +23,7 @@ import { findTrialWorld, listStateTrials } from '../results/largest-risk.ts';
 import { OpenInSandboxButton } from '../results/open-in-sandbox.tsx';
 import { type ChallengeDialog, ChallengeTopBar } from './challenge-top-bar.tsx';
 import { ClusterTab } from './cluster-tab.tsx';
+import { DevicePanel, useChosenDevice } from './device-panel.tsx';
 import { PartsTab } from './parts-tab.tsx';
 import { PreviousDesignOffer } from './previous-design.tsx';
 import { RackTab } from './rack-tab.tsx';
@@ -31,6 +32,7 @@ import { SubmitDialog } from './submit-dialog.tsx';
 import { TestResults } from './test-results.tsx';
 import { type Attempts, useAttempts, useBestAttemptMark } from './use-attempts.ts';
 import { useChallengeKeys } from './use-challenge-keys.ts';
+import { useResultMarks } from './use-result-marks.ts';
 import { type Tab, tabs, useWorkTabs } from './use-work-tabs.ts';
 import { useWorkbench, type Workbench } from './workbench.ts';
 import { YourDesigns } from './your-designs.tsx';
@@ -73,14 +75,13 @@ export function ChallengeLayout(props: GameLayoutProps) {
   const { tab, setTab, goTo, watch, stopWatching } = useWorkTabs(root, isWide, watched);
   const [dialog, setDialog] = useState<ChallengeDialog>(props.showsBriefing === true ? 'briefing' : 'none');
   const [rack, setRack] = useState('');
-  // The racks keep the whole width until there is something to show beside them.
-  const [resultsChoice, setResultsBesideRacks] = useState<boolean | null>(null);
-  const hasResultsBesideRacks = resultsChoice ?? (props.aside !== undefined || attempts.shown !== undefined);
-  const hasTwoColumns = isWide && (tab !== 'rack' || hasResultsBesideRacks);
+  const devices = useChosenDevice(bench);
+  const deviceList = <DevicePanel bench={bench} chosen={devices.chosen} onChoose={devices.choose} />;
+  useResultMarks(bench, attempts);
   const close = () => setDialog('none');
   const { title } = useCompiledLevelTitle(session.level);
   const test = () => {
-    setResultsBesideRacks(true);
+    devices.choose(null);
     if (!isWide) setTab('results');
     if (attempts.isOutdated || attempts.shown === undefined)
       submitWithFeedback(session, { type: 'testDesign' });
@@ -97,30 +98,9 @@ export function ChallengeLayout(props: GameLayoutProps) {
           onChange={setTab}
           segments={tabs.map((id) => ({ id, label: t(`tabs.${id}`) }))}
         />
-        <div className="challenge-tools">
-          {isWide && tab === 'rack' && (
-            <ToggleButton
-              size="small"
-              isSelected={hasResultsBesideRacks}
-              onPress={() => setResultsBesideRacks(!hasResultsBesideRacks)}
-            >
-              {t('top.resultsPane')}
-            </ToggleButton>
-          )}
-          <ActionButton size="small" onPress={() => setDialog('briefing')}>
-            {t('top.brief')}
-          </ActionButton>
-          {game.can.hints && (
-            <ActionButton size="small" onPress={() => setDialog('hints')}>
-              {t('top.hints')}
-            </ActionButton>
-          )}
-          {game.can.restart && (
-            <OpenInSandboxButton level={session.level} design={bench.design} size="small" />
-          )}
-        </div>
+        {game.can.restart && <OpenInSandboxButton level={session.level} design={bench.design} size="small" />}
       </nav>
-      <main className="challenge-main" data-two-columns={hasTwoColumns} id="main" tabIndex={-1}>
+      <main className="challenge-main" data-two-columns={isWide} id="main" tabIndex={-1}>
         <h1 className="u-hidden">{t('heading', { title })}</h1>
         <section className="challenge-work" aria-label={t('tabs.workArea')} tabIndex={-1}>
           <div className="challenge-notices">
@@ -138,7 +118,9 @@ export function ChallengeLayout(props: GameLayoutProps) {
               onParts={() => goTo('parts')}
               onHelp={() => setDialog('help')}
               onOpenScreen={() => goTo('cluster')}
-            />
+            >
+              {!isWide && deviceList}
+            </RackTab>
           </Pane>
           {tab !== 'rack' && tab !== 'results' && (
             <Pane key={tab} name={t(`tabs.${tab}`)}>
@@ -171,8 +153,9 @@ export function ChallengeLayout(props: GameLayoutProps) {
           className="challenge-results"
           aria-label={t('tabs.results')}
           tabIndex={-1}
-          hidden={!hasTwoColumns && tab !== 'results'}
+          hidden={!isWide && tab !== 'results'}
         >
+          {isWide && tab === 'rack' && deviceList}
           {props.aside}
           <ErrorBoundary name={t('tabs.results')}>
             <TestResults bench={bench} attempts={attempts} selected={watched.trial} onSelect={watch} />
@@ -207,7 +190,7 @@ function HintsDialog({ game, onClose }: { readonly game: Game; readonly onClose:
   return (
     <ModalDialog title={t('top.hints')} onClose={onClose}>
       <div className="challenge-hints">
-        <ObjectivesPanel game={game} onBriefing={onClose} />
+        <ObjectivesPanel game={game} />
       </div>
       <DialogCloseActions onClose={onClose} />
     </ModalDialog>

@@ -5,6 +5,7 @@ import { useCompiledLevelTitle } from '../../game/level-text.ts';
 import { useSessionValue } from '../../game/use-frame.ts';
 import { hrefOf } from '../../platform/routes/route.ts';
 import { GameMenu } from '../../play/room/game-menu.tsx';
+import { HelpMenu } from '../../play/room/help/help-menu.tsx';
 import { UndoButton } from '../../play/room/undo.tsx';
 import { ActionButton, LinkButton } from '../../shell/controls/button.tsx';
 import { formatDollars, formatDowntime, formatMinutes } from '../../shell/design-scores-text.ts';
@@ -64,12 +65,13 @@ export function ChallengeTopBar(props: {
       </div>
       <div className="challenge-menu">
         {game.can.controls && <UndoButton game={game} />}
-        <GameMenu
+        <HelpMenu
           game={game}
-          onHelp={() => onDialog('help')}
+          onHint={() => onDialog('hints')}
           onBriefing={() => onDialog('briefing')}
-          onRestart={() => onDialog('restart')}
+          onShortcuts={() => onDialog('help')}
         />
+        <GameMenu game={game} onRestart={() => onDialog('restart')} />
       </div>
     </header>
   );

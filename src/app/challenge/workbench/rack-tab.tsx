@@ -1,4 +1,4 @@
-import { Suspense, useRef, useState } from 'react';
+import { type ReactNode, Suspense, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { PortId } from '#domain';
 import type { Game } from '../../game/game.ts';
@@ -7,12 +7,11 @@ import { type RoomHandle, RoomPane } from '../../play/rack-room/room-pane.tsx';
 import { WiringPanel } from '../../play/room/lazy-dialogs.ts';
 import { useShortcuts } from '../../play/room/use-shortcuts.ts';
 import { ErrorBoundary } from '../../shell/error-boundary.tsx';
-import { DeviceList } from './device-list.tsx';
 import type { Workbench } from './workbench.ts';
 
 const ignore = () => {};
 
-/** The racks, with the device list beside them and the wiring list on request. */
+/** The racks, with the wiring list on request. */
 export function RackTab(props: {
   readonly game: Game;
   readonly bench: Workbench;
@@ -21,6 +20,8 @@ export function RackTab(props: {
   readonly onHelp: () => void;
   /** The servers have screens only in the built cluster. */
   readonly onOpenScreen: () => void;
+  /** Shown below the racks in a narrow window. */
+  readonly children: ReactNode;
 }) {
   const { t } = useTranslation('room');
   const { game, bench, onParts, onOpenScreen } = props;
@@ -52,10 +53,11 @@ export function RackTab(props: {
                 room.current = handle;
               }}
               onUnavailable={ignore}
+              onWiring={() => setWiring(true)}
             />
           </ErrorBoundary>
         </div>
-        <DeviceList bench={bench} onParts={onParts} onWiring={() => setWiring(true)} />
+        {props.children}
       </div>
       {isWiring && (
         <ErrorBoundary name={t('wiring.title')}>

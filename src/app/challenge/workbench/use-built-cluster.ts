@@ -62,7 +62,7 @@ function createPreviewRequest(challenge: Session, onCurrent: () => void): RunReq
       return ok({
         session: createSession({ level: { ...built.value, tools: level.tools }, seed: DESIGN_SEED }),
         connect({ session, pacer }: Game) {
-          pacer.setPace(1);
+          pacer.resume(true);
           return recordConsoleChanges(session, challenge, onCurrent);
         },
       });

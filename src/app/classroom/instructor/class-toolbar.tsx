@@ -150,7 +150,7 @@ function SpeedControls(props: {
         onChange={(id) => props.onSpeedChange(id === 'paused' ? id : (Number(id) as 1 | 10 | 60))}
         segments={speeds.map((id) => ({
           id,
-          label: translate(`room:play.paceLabel.${id}`),
+          label: id === 'paused' ? translate('room:clock.pause') : `${id}×`,
           content: id === 'paused' ? '❚❚' : `${id}×`,
         }))}
       />

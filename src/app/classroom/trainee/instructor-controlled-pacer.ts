@@ -2,7 +2,15 @@ import type { Desk } from '#classroom';
 import type { World } from '#domain';
 import { isWrappingUp } from '#domain/selectors';
 import { ms } from '#kernel';
-import { createPacer, EngineError, type Pace, type Pacer, type PacerHost } from '#session';
+import {
+  createPacer,
+  EngineError,
+  type Pace,
+  type Pacer,
+  type PacerHost,
+  type PaceStatus,
+  type SkipPlan,
+} from '#session';
 import { createStore, type ReadableStore } from '../../platform/store/external-store.ts';
 
 /** How often the desk checks the class clock. */
@@ -24,7 +32,7 @@ export class InstructorControlledPacer implements Pacer {
   private readonly timer: ReturnType<typeof setInterval>;
   private isHidden = false;
   private isLocalPacerSuspended = false;
-  private shown: Pace = 'paused';
+  private shown: PaceStatus;
   /** The world from which the engine could not advance. The desk tries again after the next command. */
   private stuckAt: World | null = null;
 
@@ -34,13 +42,32 @@ export class InstructorControlledPacer implements Pacer {
     this.hasSharedClock = hasSharedClock;
     this.localPacer = createPacer(desk.timed, host);
     if (hasSharedClock) this.localPacer.setPace(1);
+    this.shown = this.localPacer.status();
     this.localPacer.subscribe(() => this.notify());
     this.timer = setInterval(() => this.sync(), POLL_MS);
     this.sync();
   }
 
-  pace(): Pace {
-    return this.shown;
+  pace = (): Pace => this.shown.pace;
+  status = (): PaceStatus => this.shown;
+  // These take effect when the instructor releases the clock.
+  open = (): void => this.localPacer.open();
+  hold = (): (() => void) => this.localPacer.hold();
+  planSkip = (): SkipPlan => this.localPacer.planSkip();
+  listOtherSkips = (): readonly SkipPlan[] => this.localPacer.listOtherSkips();
+  onSlowedDown: Pacer['onSlowedDown'] = (listener) => this.localPacer.onSlowedDown(listener);
+  onSkipped: Pacer['onSkipped'] = (listener) => this.localPacer.onSkipped(listener);
+
+  resume(keepsRunning?: boolean): void {
+    if (!this.controlled.get()) this.localPacer.resume(keepsRunning);
+  }
+
+  skip(plan?: SkipPlan): void {
+    if (!this.controlled.get()) this.localPacer.skip(plan);
+  }
+
+  answer(isConfirmed: boolean): void {
+    this.localPacer.answer(isConfirmed && !this.controlled.get());
   }
 
   setPace(pace: Pace, skipMs?: number): void {
@@ -59,10 +86,6 @@ export class InstructorControlledPacer implements Pacer {
 
   setSlowsDown(slowsDown: boolean): void {
     this.localPacer.setSlowsDown(slowsDown);
-  }
-
-  onSlowedDown(listener: Parameters<Pacer['onSlowedDown']>[0]): () => void {
-    return this.localPacer.onSlowedDown(listener);
   }
 
   stop(): void {
@@ -114,9 +137,12 @@ export class InstructorControlledPacer implements Pacer {
   private notify(): void {
     const { pace } = this.desk.classTime();
     const classSpeed = pace === 'own' ? 'paused' : pace;
-    const next = this.controlled.get() ? classSpeed : this.localPacer.pace();
+    const own = this.localPacer.status();
+    const isUnchanged = this.shown.reason === 'chosen' && this.shown.pace === classSpeed;
+    const led: PaceStatus = isUnchanged ? this.shown : { ...own, pace: classSpeed, reason: 'chosen' };
+    const next = this.controlled.get() ? led : own;
     if (next === this.shown) return;
     this.shown = next;
-    for (const listener of [...this.listeners]) listener(next);
+    for (const listener of [...this.listeners]) listener(next.pace);
   }
 }

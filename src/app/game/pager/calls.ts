@@ -37,6 +37,14 @@ const MANAGER = 'manager';
 export const callerOf = (turn: OutageCallTextKey): string =>
   [lateCall, ...userCalls].some(([, key]) => key === turn) ? turn : MANAGER;
 
+/** Whether a message only repeats that a known outage continues. */
+export const isReminder = (turn: string): boolean =>
+  [...userCalls, ...managerCalls].some(([, key]) => key === turn);
+
+/** Whether a status update answers the call. */
+export const asksForStatus = (turn: OutageCallTextKey): boolean =>
+  callerOf(turn) !== MANAGER || turn === 'howLong';
+
 /**
  * Returns the outage calls received by `now`. Includes the manager's calls if `hasManager` is set. After a
  * status update, the manager does not call again during the same outage.

@@ -5,7 +5,8 @@ import { eventsSinceRunStart } from '#domain/selectors';
 import type { Translate } from '#i18n';
 import { type SimTime, toPlainText } from '#kernel';
 import type { ColleagueMistakeRef } from '#levels';
-import { callerOf, listOutageCalls, type OutageCallTextKey } from './calls.ts';
+import { asksForStatus, callerOf, isReminder, listOutageCalls, type OutageCallTextKey } from './calls.ts';
+import { type Character, findSender } from './characters.ts';
 import { type ComplaintTextKey, listComplaintReports } from './complaints.ts';
 import { listNetworkStatusChanges, type NetworkStatusChange } from './network-status-changes.ts';
 import { listProductionEvents } from './production-events.ts';
@@ -16,9 +17,14 @@ export interface PagerMessage {
   /** Stable for as long as the message is shown. */
   readonly id: string;
   readonly at: SimTime;
+  /** The event that the message is about. */
+  readonly event: DomainEvent;
+  /** Whether the message reports a new problem. A call about a known outage only informs. */
+  readonly needsDecision: boolean;
   readonly tone: PagerSeverity;
   readonly title: string;
   readonly body: string;
+  readonly sender?: Character | undefined;
   /** Whether the title and body are the level's own text, which may be in another language. */
   readonly isTicket?: boolean;
   /** Whether users are reporting an outage. */
@@ -57,16 +63,15 @@ export function listPagerMessages(
 }
 
 /**
- * Sorts messages newest first. During an outage, the latest user report is pinned to the top, unless the newest
+ * Sorts messages newest first. The latest report of an ongoing outage is pinned to the top, unless the newest
  * message is urgent.
  */
 export function sortMessagesForDisplay(
   messages: readonly PagerMessage[],
-  hasOutage: boolean,
+  isCurrent: (message: PagerMessage) => boolean,
 ): readonly PagerMessage[] {
   const newest = messages.toReversed();
-  const outageReport =
-    hasOutage && !newest[0]?.isUrgent ? newest.find(({ isOutage }) => isOutage) : undefined;
+  const outageReport = newest[0]?.isUrgent ? undefined : newest.find((one) => one.isOutage && isCurrent(one));
   return outageReport === undefined
     ? newest
     : [outageReport, ...newest.filter((message) => message !== outageReport)];
@@ -97,8 +102,19 @@ export function createPagerMessageSelector(
       isOutage: type === 'users.lost',
       ...((type === 'power.overloaded' || type === 'breaker.tripped') && { isUrgent: true }),
     };
-    const message = card === null ? null : { id, at: alert.at, ...card, ...kind, ...recipientOf(alert) };
-    cache.set(id, { event: alert.event, message });
+    const { event, at, turn } = alert;
+    const needsDecision = (card?.tone === 'alarm' || card?.tone === 'warning') && !isReminder(turn);
+    const message = card && {
+      id,
+      at,
+      event,
+      needsDecision,
+      sender: findSender(turn, event),
+      ...card,
+      ...kind,
+      ...recipientOf(alert),
+    };
+    cache.set(id, { event, message });
     return message;
   };
   return (world) => {
@@ -195,11 +211,15 @@ const isRestoredEmpty = ({ type, at, subject }: DomainEvent, events: readonly Do
 function recipientOf({ event, turn }: Alert): Pick<PagerMessage, 'replyTo'> {
   if (turn === '') return event.type === 'users.lost' ? { replyTo: 'reception' } : {};
   if (turn === 'silent' || turn === 'heard' || turn === 'complaint') return {};
+  if (turn !== 'ticket' && !asksForStatus(turn)) return {};
   return { replyTo: turn === 'ticket' ? ticketIdOf(event) : callerOf(turn) };
 }
 
-/** The jobs that restart the server when they finish. */
-const restartingJobs: readonly string[] = ['installExchangeServicePack'];
+/** The jobs whose end does not simply mean success. */
+const jobNotes: Readonly<Record<string, 'room:pager.restarting' | 'room:pager.validated'>> = {
+  installExchangeServicePack: 'room:pager.restarting',
+  validateCluster: 'room:pager.validated',
+};
 
 function createCard(
   { event, params = {} }: Alert,
@@ -211,9 +231,9 @@ function createCard(
     const card =
       createPartialMoveCard(event, world, translate) ??
       createPagerCard(event, translate, { ...params, ...getJobParams(event, world, translate) });
-    if (card === null || event.type !== 'job.finished' || !restartingJobs.includes(event.data.jobKind))
-      return card;
-    return { ...card, body: translate('room:pager.restarting', { node: event.data.node }) };
+    if (card === null || event.type !== 'job.finished') return card;
+    const note = jobNotes[event.data.jobKind];
+    return note === undefined ? card : { ...card, body: translate(note, { node: event.data.node }) };
   }
   if (turn === 'complaint') {
     const text = params['text'] as ComplaintTextKey;

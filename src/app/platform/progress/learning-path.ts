@@ -68,13 +68,17 @@ export const selectSteps = (ids?: readonly string[]): readonly PathStep[] =>
 const indexOfStep = (stepId: string | undefined, steps = pathSteps): number =>
   steps.findIndex(({ id }) => id === stepId);
 
+/** The index of the first failover. A newcomer plays it first, and then reads the introduction that explains it. */
+const FIRST_LAB = 1;
+
 /** Returns the index of the trainee's step. Without a stored position, it follows from the completed levels. */
 function getPosition(progress: Progress, steps: readonly PathStep[]): number {
   const stored = indexOfStep(progress.position, steps);
   if (stored >= 0) return stored;
   const required = mainCourseLevels.filter(({ id }) => !optionalLabIds.includes(id));
   const lab = indexOfStep(findFirstOpenLevel(required, progress), steps);
-  return steps[lab - 1]?.kind === 'introduction' ? lab - 1 : Math.max(0, lab);
+  const isAfterIntroduction = steps[lab - 1]?.kind === 'introduction';
+  return isAfterIntroduction && !(steps === pathSteps && lab === FIRST_LAB) ? lab - 1 : Math.max(0, lab);
 }
 
 /**
@@ -85,8 +89,11 @@ function getPosition(progress: Progress, steps: readonly PathStep[]): number {
 export function findNextStep(progress: Progress, afterId?: string, steps = pathSteps): PathStep | null {
   const after = indexOfStep(afterId, steps);
   const start = after < 0 ? getPosition(progress, steps) : after + 1;
-  const current = steps[after < 0 ? start : after]?.module;
-  const remaining = [...steps.slice(start), ...steps.slice(0, start)].filter(
+  const index = after < 0 ? start : after;
+  const current = steps[index]?.module;
+  const lab = steps === pathSteps && index === FIRST_LAB ? steps[FIRST_LAB] : undefined;
+  const first = lab !== undefined && isStepCompleted(progress, lab) ? steps.slice(0, FIRST_LAB) : [];
+  const remaining = [...first, ...steps.slice(start), ...steps.slice(0, start)].filter(
     ({ module }) => steps !== pathSteps || !module.standalone || module === current,
   );
   return remaining.find((step) => step.id !== afterId && !isStepCompleted(progress, step)) ?? null;

@@ -71,6 +71,8 @@ function StartForm({ levelId, seed: linkedSeed, level }: BriefingProps & { reado
   const outcome = runs?.find((run) => run.levelId === levelId)?.outcome;
   const isFinished = outcome === 'won' || outcome === 'lost';
   const isRunning = outcome === 'running' && linkedSeed === undefined;
+  // A newcomer's first run needs no seed.
+  const offersSeed = hasSeed && (level.hasGradualPanels !== true || isFinished || linkedSeed !== undefined);
   const challenge = useChallengeViews();
   const isValid = seed.trim() === '' || (/^\d{1,10}$/.test(seed.trim()) && Number(seed) <= MAX_SEED);
   const start = async () => {
@@ -84,9 +86,9 @@ function StartForm({ levelId, seed: linkedSeed, level }: BriefingProps & { reado
       <ActionButton type="submit" className="briefing-enter" kind="primary">
         {isRunning ? t('briefing:goOn') : t(isFinished ? 'briefing:again' : 'briefing:start')}
       </ActionButton>
-      {!isRunning && (hasSeed || isFinished) && (
+      {!isRunning && (offersSeed || isFinished) && (
         <div className="briefing-seed">
-          {hasSeed && (
+          {offersSeed && (
             <details className="briefing-more" open={linkedSeed !== undefined}>
               <summary>{t('briefing:chooseSeed')}</summary>
               <label htmlFor={id}>{t('briefing:seed')}</label>

@@ -17,6 +17,16 @@ interface SectionProps {
   readonly explainsTerms?: boolean;
 }
 
+/** The labels of the paragraphs that open on request, in each content language. */
+const BACKGROUND = /^(Advice|Concept|Tools|Hinweise?|Konzept):/;
+
+const toParagraphs = (paragraphs: readonly string[]) =>
+  paragraphs.map((paragraph) => (
+    <p key={paragraph}>
+      <GlossaryText text={paragraph} />
+    </p>
+  ));
+
 /** The briefing text, address plan and scoring note. Shared by the briefing screen and dialog. */
 export function BriefingContent(
   props: SectionProps & {
@@ -30,21 +40,27 @@ export function BriefingContent(
   const text = getLocalizedLevelText(level, i18n.language);
   const { score, hasDiagnosis } = getLevelActivity(level);
   const constraints = (level.setup.constraints ?? []).map((one) => describeConstraint(one, translate));
+  const paragraphs = text?.briefing ?? [];
+  const background = paragraphs.filter((one) => BACKGROUND.test(one));
   const plan = text !== null && text.plan.length > 0 && (
-    <BriefingCard area="plan" title={t('plan')}>
-      <AddressPlanTable plan={text.plan} lang={text.lang} />
-    </BriefingCard>
+    <AddressPlanTable plan={text.plan} lang={text.lang} />
   );
   return (
     <div className="briefing-column">
-      {props.isPlanFirst === true && plan}
+      {props.isPlanFirst === true && plan && (
+        <BriefingCard area="plan" title={t('plan')}>
+          {plan}
+        </BriefingCard>
+      )}
       <section className="briefing-text" lang={text?.lang}>
-        <GlossaryScope texts={text?.briefing ?? []} isDisabled={props.explainsTerms !== true}>
-          {text?.briefing.map((paragraph) => (
-            <p key={paragraph}>
-              <GlossaryText text={paragraph} />
-            </p>
-          ))}
+        <GlossaryScope texts={paragraphs} isDisabled={props.explainsTerms !== true}>
+          {toParagraphs(paragraphs.filter((one) => !BACKGROUND.test(one)))}
+          {background.length > 0 && (
+            <details className="briefing-more">
+              <summary lang={i18n.language}>{t('background')}</summary>
+              {toParagraphs(background)}
+            </details>
+          )}
         </GlossaryScope>
       </section>
       {constraints.length > 0 && (
@@ -56,7 +72,12 @@ export function BriefingContent(
           </ul>
         </BriefingCard>
       )}
-      {props.isPlanFirst !== true && plan}
+      {props.isPlanFirst !== true && plan && (
+        <details className="briefing-more" data-area="plan">
+          <summary>{t('plan')}</summary>
+          {plan}
+        </details>
+      )}
       {score === 'design' ? (
         <BriefingCard area="score" title={t('score')}>
           <Suspense>

@@ -44,5 +44,6 @@ export const isGroupUnresponsive = ({ state }: GroupView, owner: NodeView | unde
   owner?.isSilent === true && state !== 'Offline';
 
 export function getGroupTone(group: GroupView, owner: NodeView | undefined): WallTone {
-  return isGroupUnresponsive(group, owner) ? 'alarm' : stateTones[group.state];
+  if (isGroupUnresponsive(group, owner)) return 'alarm';
+  return group.state === 'Online' && group.hasAffectedUsers ? 'warning' : stateTones[group.state];
 }

@@ -12,7 +12,6 @@ import type { RoomHandle } from '../rack-room/room-pane.tsx';
 import type { PlayScreenPaneId } from '../rack-room/view.ts';
 import { AskColleagueButton } from './ask-colleague-button.tsx';
 import { CoachBubble } from './coach-bubble.tsx';
-import { useWalkthroughPauses } from './failover-walkthrough.ts';
 import { type Guidance, POLL_MS } from './guidance.ts';
 import { nextGuidance } from './next-guidance.ts';
 import './coach.css';
@@ -47,8 +46,7 @@ export function Coach(props: CoachProps) {
   const jump = useCallback(() => {
     dismissMessagesAbove('coach');
     const target = read();
-    const control =
-      document.querySelector<HTMLElement>('.coach-continue, .coach-ask, .coach-guide') ?? target.element;
+    const control = document.querySelector<HTMLElement>('.coach-ask, .coach-guide') ?? target.element;
     if (control !== null) return focusOn(control);
     if (target.perform === undefined) return;
     // The wiring list makes every port and button accessible by keyboard.
@@ -60,7 +58,6 @@ export function Coach(props: CoachProps) {
     }, POLL_MS);
   }, [read, onView]);
   useJumpKey(jump);
-  useWalkthroughPauses(game);
   useInitialAnnouncement(guidance);
   const show = () => {
     setShowing(true);
@@ -74,7 +71,11 @@ export function Coach(props: CoachProps) {
     <>
       <Highlights boxes={guidance.boxes} isShowing={isShowing} />
       <CoachBubble guidance={guidance} onClose={props.onClose}>
-        <PerformButton guidance={guidance} isShowing={isShowing} onShow={show} />
+        {guidance.perform !== undefined && (
+          <ActionButton size="small" isDisabled={isShowing} onPress={show}>
+            {t('show')}
+          </ActionButton>
+        )}
         {offeredObjective !== undefined && (
           <AskColleagueButton className="coach-ask" game={game} objective={offeredObjective} />
         )}
@@ -114,26 +115,6 @@ function Highlights({ boxes, isShowing }: Pick<Guidance, 'boxes'> & { readonly i
       />
     )),
     host,
-  );
-}
-
-/** Performs the instruction for the trainee, or resumes the simulation after an explanation. */
-function PerformButton(props: {
-  readonly guidance: Guidance;
-  readonly isShowing: boolean;
-  readonly onShow: () => void;
-}) {
-  const { t } = useTranslation(['coach', 'room']);
-  const { perform, isContinuation } = props.guidance;
-  if (perform === undefined) return null;
-  return isContinuation === true ? (
-    <ActionButton className="coach-continue" size="small" kind="primary" onPress={perform}>
-      {t('continue')}
-    </ActionButton>
-  ) : (
-    <ActionButton size="small" isDisabled={props.isShowing} onPress={props.onShow}>
-      {t('show')}
-    </ActionButton>
   );
 }
 
@@ -195,8 +176,8 @@ function focusOn(element: HTMLElement): void {
 
 const boxStyle = ({ left, top, width, height }: PageRect): CSSProperties => ({ left, top, width, height });
 
-const serializeText = ({ goal, what, values, why, isContinuation }: Guidance): string =>
-  JSON.stringify([goal, what, values, why, isContinuation]);
+const serializeText = ({ goal, what, values, why }: Guidance): string =>
+  JSON.stringify([goal, what, values, why]);
 
 function isSameGuidance(a: Guidance, b: Guidance): boolean {
   const isSamePlace =

@@ -1,11 +1,10 @@
-import { useEffect } from 'react';
 import { findCurrentPhase, getClusterSnapshot, type Phase } from '#cluster-view';
 import { t } from '#i18n';
 import type { Game } from '../../game/game.ts';
 import { explainPhase } from '../cluster-view/phase-text.ts';
 import { elementBounds } from '../messages/page-geometry.ts';
 import { findUsableElement, type Guidance } from './guidance.ts';
-import { pointAtClusterView } from './point-at-time.ts';
+import { pointAtClusterView } from './point-at-wait.ts';
 
 interface WalkthroughStep {
   readonly id: 'heartbeats' | 'arbitration' | 'start' | 'replay';
@@ -33,16 +32,14 @@ function findWalkthroughStep({ session, disclosure }: Game): WalkthroughStep | n
     : null;
 }
 
-/** Explains the current phase of a failover. Returns null if there is none, or if only waiting remains. */
+/** Explains the current phase of a failover. Returns null if there is none, or if the clock is paused. */
 export function pointAtFailover(game: Game): Guidance | null {
   const step = findWalkthroughStep(game);
-  const isPaused = game.pacer.pace() === 'paused';
-  if (step === null || (step.id === 'replay' && !isPaused)) return null;
-  const showView = isPaused ? pointAtClusterView() : null;
+  if (step === null || game.pacer.status().reason === 'paused') return null;
+  const showView = pointAtClusterView();
   if (showView !== null) return { ...showView, goal: t('coach:wait.outage.goal') };
   const { world } = game.session.frame();
   const element = findUsableElement(`[data-selection="${CSS.escape(step.target)}"]`);
-  const canContinue = isPaused && !game.isLed.get();
   return {
     what: t(`coach:walkthrough.${step.id}`),
     why:
@@ -52,20 +49,5 @@ export function pointAtFailover(game: Game): Guidance | null {
     boxes: element === null ? [] : [elementBounds(element)],
     element,
     isWatching: true,
-    ...(canContinue ? { perform: () => game.pacer.setPace(1), isContinuation: true } : {}),
   };
-}
-
-/** Pauses at each step of a failover so that there is time to read, unless the trainee is fast-forwarding. */
-export function useWalkthroughPauses(game: Game): void {
-  useEffect(() => {
-    let previous = findWalkthroughStep(game)?.id;
-    return game.session.subscribe(() => {
-      const id = findWalkthroughStep(game)?.id;
-      const isNew = id !== undefined && id !== previous;
-      previous = id;
-      // The pacer may change the speed after this frame, so check it afterward.
-      if (isNew) queueMicrotask(() => game.pacer.pace() === 1 && game.pacer.setPace('paused'));
-    });
-  }, [game]);
 }

@@ -41,8 +41,6 @@ export interface Guidance {
   readonly isVague?: true;
   /** Performs the instruction. Absent if there is nothing to do. */
   readonly perform?: () => void;
-  /** Set if `perform` only resumes the simulation after an explanation. */
-  readonly isContinuation?: true;
 }
 
 /** Finds the first element that matches the selector and is visible and interactive. */

@@ -23,7 +23,7 @@ import {
   pointAtOrder,
   pointAtRemoval,
 } from './point-at-repair.ts';
-import { pointAtPause, pointAtTime } from './point-at-time.ts';
+import { pointAtWait } from './point-at-wait.ts';
 import { pointAtShell, pointInConsole } from './point-in-console.ts';
 import { pointAtCable, pointAtPlug, pointAtPowerButton, type RoomGuidanceContext } from './point-in-room.ts';
 import { getSoloGuidance } from './solo-guidance.ts';
@@ -68,10 +68,8 @@ function findGuidance(game: Game, room: RoomHandle | null, preferences: CoachPre
       view?.progress.isAwaited && objective?.why !== undefined
         ? { goal: objective.title, why: objective.why }
         : {};
-    return pointAtFailover(game) ?? { ...pointAtTime(game, step.pending), ...watched };
+    return pointAtFailover(game) ?? { ...pointAtWait(game, step.pending), ...watched };
   }
-  const pause = pointAtPause(game);
-  if (pause !== null) return pause;
   const solo = view && getSoloGuidance(view, objective);
   if (solo && solo.soloTask !== preferences.guidedTask) return solo;
   if (step.kind === 'offPath') {

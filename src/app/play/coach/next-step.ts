@@ -1,4 +1,4 @@
-import type { Command, CommandOf, CommandType, PortId, World } from '#domain';
+import type { Command, CommandOf, CommandResult, CommandType, PortId, World } from '#domain';
 import {
   countAllAffectedUsers,
   findCableAtPort,
@@ -25,8 +25,8 @@ export type NextSolutionStep =
     }
   /** The trainee must wait for an operation or, if none is pending, for a fault or a recovery. */
   | { readonly kind: 'wait'; readonly pending: PendingOperation | null }
-  /** The solution has no step for this situation, and waiting would change nothing. */
-  | { readonly kind: 'offPath' }
+  /** Waiting would change nothing, and the solution has no step or one that the engine rejects. */
+  | { readonly kind: 'offPath'; readonly rejection?: Extract<CommandResult, { ok: false }> }
   | { readonly kind: 'ended' };
 
 /** Commands that must not start while a node is starting or stopping, or while a group is in transition. */
@@ -61,6 +61,7 @@ export function getNextSolutionStep(session: Session): NextSolutionStep {
     return { kind: 'wait', pending };
   const isClusterBusy = pending !== null && !hardwareWaits.some((kind) => kind === pending.kind);
   const open = adaptRollingUpdate(world, commands, listOpenSteps(world, commands, issued));
+  const rejections: Extract<CommandResult, { ok: false }>[] = [];
   for (const command of [...listOpenFixSteps(session), ...open]) {
     if (isClusterBusy && NEEDS_IDLE_CLUSTER.includes(command.type)) break;
     if (command.type === 'connectCable' && hasMisplacedCable(world, command.from, solution))
@@ -70,7 +71,9 @@ export function getNextSolutionStep(session: Session): NextSolutionStep {
         clearsPortFor: command,
       };
     const adapted = adaptCommand(world, command);
-    if (session.query(adapted).ok) return { kind: 'give', command: adapted };
+    const verdict = session.query(adapted);
+    if (verdict.ok) return { kind: 'give', command: adapted };
+    rejections.push(verdict);
     // A rejected command may become valid when the current operation finishes.
     if (pending !== null) break;
   }
@@ -78,7 +81,8 @@ export function getNextSolutionStep(session: Session): NextSolutionStep {
     pending === null &&
     countAllAffectedUsers(world) === 0 &&
     rows(world, 'fault').every(({ state }) => state === 'waiting');
-  return isIdle ? { kind: 'offPath' } : { kind: 'wait', pending };
+  const [rejection] = rejections;
+  return isIdle ? { kind: 'offPath', ...(rejection && { rejection }) } : { kind: 'wait', pending };
 }
 
 /** Returns the remaining steps that correct a colleague's mistake. A later step can undo an earlier one. */

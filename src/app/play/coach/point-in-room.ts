@@ -106,7 +106,7 @@ export function pointAtRoom(hasRacks: boolean): Guidance | null {
   const control = hasRacks
     ? (findUsableElement('.play[data-view=pager] .tabs .tab') ?? findUsableElement(RACK_BUTTON))
     : (findUsableElement('.tabs .tab:nth-child(2):not([aria-current])') ??
-      findUsableElement('.wiring-summary button') ??
+      findUsableElement('.room-wiring') ??
       findUsableElement(RACK_BUTTON));
   return control === null ? null : pointAtControl(control);
 }
@@ -143,5 +143,7 @@ export function onRack(
       box.left <= canvas.right - HALF &&
       box.top <= canvas.bottom - HALF,
   );
-  return isInside ? { what, boxes, element: null, perform } : tool(t('room:rackTools.fit'));
+  if (isInside) return { what, boxes, element: null, perform };
+  const menu = findUsableElement('.room-view');
+  return menu && { ...pointAtControl(menu), what: t('coach:showRacks'), perform: room.fit };
 }

@@ -29,6 +29,8 @@ export interface InspectorPanelProps {
   readonly showsPurpose?: boolean;
   /** Offers to remove or install the selected part. */
   readonly canRepair?: boolean;
+  /** Returns the control that names the selected object as the cause. */
+  readonly renderDiagnosis?: ((selection: Selection) => ReactNode) | undefined;
   /** Returns the control that opens the selected device's settings. */
   readonly renderSettings?: (device: DeviceId) => ReactNode;
 }
@@ -65,6 +67,7 @@ export function Inspector(props: InspectorPanelProps & { readonly selection: Sel
           <Summary inspection={inspection} kind={selection.kind} />
           {props.canRepair && <RepairButton session={session} world={world} selection={selection} />}
           {selection.kind === 'device' && props.renderSettings?.(selection.id)}
+          {props.renderDiagnosis?.(selection)}
           {selection.kind === 'part' && <FactList facts={inspection.facts} />}
           {showsPurpose && (
             <p className="inspector-purpose">

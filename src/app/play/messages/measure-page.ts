@@ -15,7 +15,7 @@ export interface MessageSubject {
 const TARGETS = '.coach-mark, .c-popover, [role=menu]';
 const CONTAINERS = 'dialog, .c-dialog, .c-window, .c-popover, .wiring-panel, .room-tools, .top';
 const IN_USE = '[data-landmark=cart], dialog:modal, :is(a, button, input, select):focus:not(.message *)';
-const CONTROLS = `.top, .goal, .banners, .wrap-up, .tabs, .inspector, .stage-bar, .sound-captions, .c-taskbar, .c-dialog,
+const CONTROLS = `.top, .goal, .banners, .wrap-up, .inspector, .stage-bar, .sound-captions, .c-taskbar, .c-dialog,
   .c-menubar, .c-toolbar, .c-tree [role=row], .cluster-diagram > *, .room-tools > *, .challenge-top,
   .challenge-tabs, [data-landmark=plate], [data-landmark=server]`;
 const DISPLAYS = `[data-landmark=device], .cluster-hotspots, .cluster-hotspots > *, .phase-strip, .c-window,
@@ -37,7 +37,7 @@ export function measurePage({ target, related, control }: MessageSubject, text: 
   return {
     target: [...measureAll(target), ...measureAll(TARGETS)],
     related: [...measureAll(related), ...measureNamed('plate')],
-    pager: measureAll('.side-pager'),
+    pager: measureAll('.side-pager, .tabs'),
     container: [...(container ? [elementBounds(container)] : []), ...measureAll(IN_USE)],
     device: measureNamed('device'),
     control: measureAll(CONTROLS),

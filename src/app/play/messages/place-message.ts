@@ -9,6 +9,7 @@ const COSTS = {
   target: 1e12,
   /** Something else that the message is about, such as the name plate of a device that it names. */
   related: 1e10,
+  /** The pager, and a phone's tabs. */
   pager: 1e8,
   /** The window or panel in use. */
   container: 1e5,

@@ -58,7 +58,7 @@ interface RoomPaneProps extends RoomCallbacks {
   readonly isReadOnly?: boolean;
   /** Opens the parts shelf. */
   readonly onParts?: () => void;
-  /** Opens the wiring list. If it is set, the toolbar offers it instead of the advanced tools. */
+  /** Opens the wiring list. */
   readonly onWiring?: (() => void) | undefined;
 }
 
@@ -70,7 +70,12 @@ export function RoomPane(props: RoomPaneProps) {
   const { t } = useTranslation('cluster-view');
   const { session, disclosure, hasClusterView = true } = props;
   const [side, setSide] = useState<RackSide>('rear');
-  const { box, scene, trouble } = useRoomScene(session, disclosure, { ...props, onSideChange: setSide });
+  const [isCabling, setCabling] = useState(false);
+  const { box, scene, trouble } = useRoomScene(session, disclosure, {
+    ...props,
+    onSideChange: setSide,
+    onCabling: () => setCabling(props.isReadOnly !== true),
+  });
   const [cable, setCable] = useState<SelectedCableKind>('auto');
   const [hasNames, setHasNames] = useState(false);
   const room = useRef<HTMLDivElement>(null);
@@ -109,8 +114,7 @@ export function RoomPane(props: RoomPaneProps) {
         {hasCanvas && layout !== 'cluster' && (
           <RoomToolbar
             side={side}
-            hasShelf={props.isReadOnly !== true}
-            hasScsi={usesScsi(session)}
+            cables={isCabling ? listCableKinds(session) : []}
             cable={cable}
             showsLabels={hasNames}
             onFlip={() => setSide(otherSide)}
@@ -120,7 +124,7 @@ export function RoomPane(props: RoomPaneProps) {
             devices={rows(session.frame().world, 'device')}
             onFit={() => scene?.fit()}
             onZoomToDevice={(device) => scene?.zoomToDevice(device)}
-            onParts={session.level.setup.shelf === undefined ? undefined : props.onParts}
+            onParts={hasShelf(session) ? props.onParts : undefined}
             onWiring={props.onWiring}
           />
         )}
@@ -190,15 +194,23 @@ function RoomUnavailable({
       <p>{t(`room:rackTools.${error}`)}</p>
       <ActionButton onPress={() => globalThis.location.reload()}>{t('crash.reload')}</ActionButton>{' '}
       {onWiring !== undefined && error !== 'lostContext' && (
-        <ActionButton onPress={onWiring}>{t('room:wiring.open')}</ActionButton>
+        <ActionButton className="room-wiring" onPress={onWiring}>
+          {t('room:wiring.open')}
+        </ActionButton>
       )}
     </div>
   );
 }
 
-/** Whether any installed device or shelf part in the level has a SCSI port. */
-function usesScsi({ level }: Session): boolean {
+const hasShelf = ({ level: { setup } }: Session): boolean =>
+  setup.shelf !== undefined && setup.shelf.devices.length + setup.shelf.cards.length > 0;
+
+const cableKinds = ['auto', 'lan', 'crossover', 'fc', 'scsi', 'power'] as const;
+
+/** Omits SCSI unless an installed device or a part on the shelf has such a port. */
+function listCableKinds({ level }: Session): readonly SelectedCableKind[] {
   const { devices, shelf } = level.setup;
   const ports = [...devices, ...(shelf?.devices ?? [])].flatMap((device) => device.ports);
-  return [...ports, ...(shelf?.cards ?? [])].some(({ portKind }) => portKind === 'scsi');
+  const hasScsi = [...ports, ...(shelf?.cards ?? [])].some(({ portKind }) => portKind === 'scsi');
+  return cableKinds.filter((kind) => hasScsi || kind !== 'scsi');
 }

@@ -21,9 +21,10 @@ import {
 import type { RackScene, RackSceneOptions } from '#rack/scene';
 import { getLevelActivity, type Session } from '#session';
 import { isMotionReduced } from '#ui';
-import { getMarkedHardwareStore, getSelectionStore } from '../../game/selection.ts';
+import { getDeviceBadgeStore, getMarkedHardwareStore, getSelectionStore } from '../../game/selection.ts';
 import { getRackAnnotations } from '../cluster-view/rack-annotations.ts';
 import { showNotice } from '../messages/notices.ts';
+import { buildOfficeView } from '../office/office-view.ts';
 import { buildCartView, listPlaces, moveTo } from './cart-offers.ts';
 import { openSparesCart } from './cart-store.ts';
 import {
@@ -45,14 +46,18 @@ export interface RoomCallbacks {
 /** Why the scene is unavailable: Phaser cannot start, a failed download, or a lost context that may be restored. */
 export type RoomSceneError = 'noGraphics' | 'noCode' | 'lostContext';
 
+interface RoomSceneCallbacks extends RoomCallbacks {
+  readonly isReadOnly?: boolean;
+  readonly onSideChange: (side: RackSide) => void;
+  /** Called when the user picks up a cable. */
+  readonly onCabling: () => void;
+}
+
 /** Creates the rack scene and syncs it with the session. `scene` is null while loading or after an error. */
 export function useRoomScene(
   session: Session,
   disclosure: Disclosure,
-  callbacks: RoomCallbacks & {
-    readonly isReadOnly?: boolean;
-    readonly onSideChange: (side: RackSide) => void;
-  },
+  callbacks: RoomSceneCallbacks,
 ): {
   /** Attach this ref to the element that the scene should fill. */
   readonly box: RefObject<HTMLDivElement | null>;
@@ -94,8 +99,9 @@ export function useRoomScene(
     const build = (code: SceneModule) => {
       const onUnavailable = (isAway: boolean) => (isAway ? show(null, 'lostContext') : show(built, null));
       const options = {
-        ...optionsFor(session, parent),
+        ...optionsFor(session, parent, () => latest.current.onCabling()),
         viewModel: buildAnnotatedRack(session, disclosure, hasCart),
+        office: buildOfficeView(session.frame().world, disclosure),
         onSideChange: (side: RackSide) => latest.current.onSideChange(side),
         letsPageScroll: !hasCart,
         onIntent,
@@ -118,8 +124,11 @@ export function useRoomScene(
 function buildAnnotatedRack(session: Session, disclosure: Disclosure, hasCart: boolean): RackViewModel {
   const { world } = session.frame();
   const annotations = getRackAnnotations(world, getClusterSnapshot(world, disclosure).model);
+  const rack = buildRackViewModel(world, annotations, disclosure.internals);
+  const badges = getDeviceBadgeStore(session).get();
   return {
-    ...buildRackViewModel(world, annotations, disclosure.internals),
+    ...rack,
+    devices: rack.devices.map((device) => ({ ...device, groups: badges.get(device.id) ?? device.groups })),
     cart: hasCart ? buildCartView(session) : undefined,
   };
 }
@@ -144,6 +153,7 @@ function useSceneSync(
     };
     const highlight = () => scene.setHighlight(getSelected() ?? marked.get());
     const show = (world: World, isJump: boolean) => {
+      scene.setOffice(buildOfficeView(world, disclosure));
       // The snapshot is unchanged if only the clock has advanced, but a UPS displays its runtime in minutes.
       const inputs = [getClusterSnapshot(world, disclosure), world.spares, listRuntimes(world).join()];
       if (inputs.every((input, index) => input === shown[index])) return;
@@ -157,8 +167,12 @@ function useSceneSync(
       selection.subscribe(highlight),
       selection.subscribe(() => scene.followSelection(getSelected() ?? { devices: [], cables: [] })),
       marked.subscribe(highlight),
+      getDeviceBadgeStore(session).subscribe(() =>
+        scene.update(buildAnnotatedRack(session, disclosure, hasCart)),
+      ),
       onLanguageChange(() => {
         scene.setText(rackText);
+        scene.setOffice(buildOfficeView(session.frame().world, disclosure));
         scene.rebuild(buildAnnotatedRack(session, disclosure, hasCart));
       }),
     ];
@@ -174,7 +188,11 @@ const listRuntimes = (world: World): readonly number[] =>
 const rackText = (key: string, values: Readonly<Record<string, string | number>> = {}): string =>
   translate(`rack:${key}`, values);
 
-function optionsFor(session: Session, parent: HTMLElement): Omit<RackSceneOptions, 'onIntent' | 'viewModel'> {
+function optionsFor(
+  session: Session,
+  parent: HTMLElement,
+  onCabling: () => void,
+): Omit<RackSceneOptions, 'onIntent' | 'viewModel'> {
   return {
     parent,
     getPlaces: (held) => listPlaces(session, held),
@@ -183,8 +201,10 @@ function optionsFor(session: Session, parent: HTMLElement): Omit<RackSceneOption
     onRejected: (note) => {
       if (note !== '') showNotice('refused', note);
     },
-    getLegalTargets: (port, cable, lifted) =>
-      evaluatePlugCandidates(session.frame().world, port, cable, lifted).map(toLegalTarget),
+    getLegalTargets: (port, cable, lifted) => {
+      onCabling();
+      return evaluatePlugCandidates(session.frame().world, port, cable, lifted).map(toLegalTarget);
+    },
   };
 }
 

@@ -6,7 +6,6 @@ import type { Game } from '../../game/game.ts';
 import { useSettings } from '../../platform/services.ts';
 import { createStore, type Store, useStore } from '../../platform/store/external-store.ts';
 import { readSessionValue, writeSessionValue } from '../../platform/store/session-value.ts';
-import { ActionButton } from '../../shell/controls/button.tsx';
 import { ErrorBoundary } from '../../shell/error-boundary.tsx';
 import type { RoomHandle } from '../rack-room/room-pane.tsx';
 import type { PlayScreenPaneId } from '../rack-room/view.ts';
@@ -48,13 +47,13 @@ export function useCoachToggle(game: Game) {
     const isOn = isAsked === true;
     return {
       isOn,
-      label: isOn ? 'room:coach.switchOff' : 'room:coach.ask',
+      label: isOn ? 'room:coach.switchOff' : 'room:coach.guide',
       toggle: () => setAsked(!isOn),
     } as const;
   }
   const isOn = coach === 'on' || (coach === 'level' && session.level.coach === 'on');
   const toggle = () => change({ coach: isOn ? 'off' : 'on' });
-  return { isOn, label: isOn ? 'room:coach.switchOff' : 'room:coach.switchOn', toggle } as const;
+  return { isOn, label: isOn ? 'room:coach.switchOff' : 'room:coach.guide', toggle } as const;
 }
 
 /** Loads and renders the coach when it is turned on. */
@@ -76,49 +75,5 @@ export function LazyCoach(props: {
         )}
       </Suspense>
     </ErrorBoundary>
-  );
-}
-
-/** Call this before the focused button is removed. */
-const focusHeading = () => document.querySelector('h1')?.focus();
-
-/** Turns on the coach from beside a hint button. */
-export function GuideButton({ game }: { readonly game: Game }) {
-  const { t } = useTranslation('room');
-  const coach = useCoachToggle(game);
-  if (coach === null || coach.isOn) return null;
-  const turnOn = () => {
-    coach.toggle();
-    focusHeading();
-  };
-  return (
-    <ActionButton size="small" onPress={turnOn}>
-      {t('coach.guide')}
-    </ActionButton>
-  );
-}
-
-/** Asks whether to turn on the coach, in levels that offer it. */
-export function CoachOffer({ game }: { readonly game: Game }) {
-  const { t } = useTranslation('room');
-  const [settings] = useSettings();
-  const [isAsked, setAsked] = useRequest(game);
-  const answer = (isOn: boolean) => {
-    setAsked(isOn);
-    focusHeading();
-  };
-  const { level } = game.session;
-  const isOffered = game.can.coach && level.coach === 'offered' && getLevelActivity(level).coach === 'steps';
-  if (!isOffered || isAsked !== null || settings.coach === 'off') return null;
-  return (
-    <p className="coach-offer" role="status">
-      {t('coach.offer')}{' '}
-      <ActionButton size="small" kind="primary" onPress={() => answer(true)}>
-        {t('coach.accept')}
-      </ActionButton>{' '}
-      <ActionButton size="small" onPress={() => answer(false)}>
-        {t('coach.decline')}
-      </ActionButton>
-    </p>
   );
 }

@@ -1,4 +1,4 @@
-import { use } from 'react';
+import { useSyncExternalStore } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { Game } from '../../game/game.ts';
 import { exportRun } from '../../game/saves/export-run.ts';
@@ -9,36 +9,34 @@ import { hrefOf } from '../../platform/routes/route.ts';
 import { useServices, useSettings } from '../../platform/services.ts';
 import { OfflineStatus } from '../../platform/updates/offline-status.tsx';
 import { type MenuAction, MenuButton } from '../../shell/controls/menu.tsx';
-import { useCoachToggle } from './coach-switch.tsx';
+import { showNotice } from '../messages/notices.ts';
 import { hasGradualPanels } from './gradual/visible-panels.ts';
-import { OpenHandbookContext } from './handbook-provider.tsx';
-
-interface GameMenuProps {
-  readonly game: Game;
-  readonly onHelp: () => void;
-  readonly onBriefing: () => void;
-  readonly onRestart: () => void;
-}
 
 const COURSE = { screen: 'course', unknown: null } as const;
 
+function subscribeToFullScreen(listener: () => void): () => void {
+  document.addEventListener('fullscreenchange', listener);
+  return () => document.removeEventListener('fullscreenchange', listener);
+}
+
 /** The in-game menu, with navigation links and actions such as export and restart. */
-export function GameMenu({ game, onHelp, onBriefing, onRestart }: GameMenuProps) {
+export function GameMenu({ game, onRestart }: { readonly game: Game; readonly onRestart: () => void }) {
   const { t } = useTranslation(['app', 'room']);
-  const coach = useCoachToggle(game);
   const { storage } = useServices();
   const [{ showsAllPanels }, change] = useSettings();
-  const openHandbook = use(OpenHandbookContext);
   const isWithheld = useSessionValue(game.session, (world) => isSealed(game, world));
   const { can } = game;
+  const isFullScreen = useSyncExternalStore(subscribeToFullScreen, () => document.fullscreenElement !== null);
+  const screenAction = isFullScreen ? 'exit' : 'enter';
+  const toggleFullScreen = () =>
+    void (isFullScreen ? document.exitFullscreen() : document.documentElement.requestFullscreen()).catch(() =>
+      showNotice('warning', t(`room:play.fullScreen.${screenAction}Failed`)),
+    );
   const actions: readonly (MenuAction | false)[] = [
-    coach !== null && { label: t(coach.label), onAction: coach.toggle },
     hasGradualPanels(game) && {
       label: t(showsAllPanels ? 'room:gradual.showFewer' : 'room:gradual.showAll'),
       onAction: () => change({ showsAllPanels: !showsAllPanels }),
     },
-    { label: t('room:play.menuHelp'), onAction: onHelp },
-    can.objectives && { label: t('room:play.menuBriefing'), onAction: onBriefing },
     can.debrief && !isWithheld && { label: t('room:play.menuDebrief'), href: hrefOf(game.exit) },
     can.export &&
       !isWithheld && {
@@ -49,7 +47,10 @@ export function GameMenu({ game, onHelp, onBriefing, onRestart }: GameMenuProps)
       label: t(can.faults ? 'room:play.restartConfirm' : 'room:play.menuRestart'),
       onAction: onRestart,
     },
-    openHandbook !== undefined && { label: t('course.handbook'), onAction: () => openHandbook(null) },
+    document.fullscreenEnabled && {
+      label: t(`room:play.fullScreen.${screenAction}`),
+      onAction: toggleFullScreen,
+    },
     { label: t('room:play.menuSettings'), href: hrefOf({ screen: 'settings' }) },
     canOpenRoute(COURSE) && { label: t('room:play.menuCourse'), href: hrefOf(COURSE) },
   ];

@@ -1,4 +1,3 @@
-import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { formatJobName } from '#content';
 import type { World } from '#domain';
@@ -14,23 +13,14 @@ import {
   maintenanceEndTime,
   rows,
   type TimeSpan,
-  WRAP_UP_MS,
 } from '#domain/selectors';
 import { formatDuration, translate } from '#i18n';
+import { getTimeLimit } from '#session';
 import type { Game } from '../../game/game.ts';
-import { modes } from '../../game/modes.ts';
-import { usePace } from '../../game/use-frame.ts';
-import { useStore } from '../../platform/store/external-store.ts';
-import { ActionButton } from '../../shell/controls/button.tsx';
 import { Card } from '../../shell/controls/card.tsx';
-import { ConfirmDialog } from '../../shell/controls/dialog.tsx';
 import { formatLun, formatPartName, formatSpare } from '../rack-room/part-text.ts';
 
 const formatRemaining = (spanMs: number): string => formatDuration(Math.ceil(spanMs / 1000) * 1000);
-
-/** A wrap-up has its own time limit, which can be later than the level's deadline. */
-const getTimeLimit = ({ goal: { wrapUpFrom, deadlineMs } }: World): number =>
-  wrapUpFrom === null ? deadlineMs : wrapUpFrom + WRAP_UP_MS;
 
 /** Returns the running Windows jobs and GOexchange runs. A `chkdsk` that the cluster started can be a hidden cause. */
 function listRunningJobs(world: World, showsCauses: boolean) {
@@ -84,7 +74,7 @@ function listRepairJobs(world: World, { disclosure, session }: Game) {
   ];
 }
 
-/** Shows running jobs and servers that are starting or shutting down, with a button to skip ahead. */
+/** Shows running jobs and servers that are starting or shutting down. */
 export function RunningJobsPanel({ game, world }: { readonly game: Game; readonly world: World }) {
   const { t } = useTranslation('room');
   const jobs = [
@@ -126,42 +116,7 @@ export function RunningJobsPanel({ game, world }: { readonly game: Game; readonl
             <span>{t(`jobs.${state}`, { node: node.name })}</span>
           </div>
         ))}
-        <SkipButton game={game} world={world} isToLimit={transitions.length === 0 && jobs.every(isLate)} />
       </Card>
     </section>
-  );
-}
-
-/** An ordinary skip approaches the time limit in small steps. A skip to the limit ends the level, so it asks first. */
-function SkipButton(props: { readonly game: Game; readonly world: World; readonly isToLimit: boolean }) {
-  const { t } = useTranslation('room');
-  const { game, world, isToLimit } = props;
-  const pace = usePace(game.pacer);
-  const [isConfirming, setIsConfirming] = useState(false);
-  const deadlineMs = getTimeLimit(world);
-  if (useStore(game.isLed) || modes[game.mode].clock === 'desk' || !game.roles.operator) return null;
-  const skipToLimit = () => {
-    setIsConfirming(false);
-    game.pacer.setPace('nextEvent', deadlineMs - game.session.frame().world.now);
-  };
-  return (
-    <>
-      <ActionButton
-        size="small"
-        isDisabled={pace === 'nextEvent'}
-        onPress={() => (isToLimit ? setIsConfirming(true) : game.pacer.setPace('nextEvent'))}
-      >
-        {t(isToLimit ? 'jobs.skipToLimit' : 'jobs.skip')}
-      </ActionButton>
-      {isConfirming && isToLimit && (
-        <ConfirmDialog
-          title={t('jobs.skipToLimit')}
-          body={t('jobs.limitBody', { duration: formatRemaining(deadlineMs - world.now) })}
-          confirm={t('jobs.limitConfirm')}
-          onConfirm={skipToLimit}
-          onCancel={() => setIsConfirming(false)}
-        />
-      )}
-    </>
   );
 }

@@ -1,15 +1,14 @@
-import { useCallback, useEffect, useRef, useSyncExternalStore } from 'react';
+import { Suspense, useCallback, useEffect, useRef, useSyncExternalStore } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { LevelText } from '#levels';
-import type { ObjectiveView } from '#session';
+import { getLevelActivity, type ObjectiveView } from '#session';
+import { lazyView } from '#ui';
 import type { Game } from '../../game/game.ts';
 import { getLocalizedLevelText } from '../../game/level-text.ts';
 import { useThrottledWorld } from '../../game/use-frame.ts';
-import { ActionButton } from '../../shell/controls/button.tsx';
 import { Card } from '../../shell/controls/card.tsx';
 import { GlossaryScope, GlossaryText } from '../../shell/glossary/glossary-text.tsx';
-import { GuideButton } from './coach-switch.tsx';
-import { NextHint } from './next-hint.tsx';
+import { useCoachToggle } from './coach-switch.tsx';
 import { ColleagueTask } from './objectives/colleague-task.tsx';
 import { HandoverList } from './objectives/handover-list.tsx';
 import { MissingParts } from './objectives/missing-parts.tsx';
@@ -17,18 +16,13 @@ import { ObjectiveChecklist } from './objectives/objective-checklist.tsx';
 import './objectives.css';
 
 const stageNames = ['nudge', 'way', 'steps'] as const;
+const STEPS_STAGE = stageNames.indexOf('steps') + 1;
 const stateSymbols = { met: '✓', open: '○', later: '·', undone: '!' } as const;
 
 const getDisplayState = ({ state, isUndone }: ObjectiveView) => (isUndone ? 'undone' : state);
 
-/** Lists the level's objectives, with hints in three levels of detail. */
-export function ObjectivesPanel({
-  game,
-  onBriefing,
-}: {
-  readonly game: Game;
-  readonly onBriefing: () => void;
-}) {
+/** Lists the level's objectives, with the hints that the trainee has asked for. */
+export function ObjectivesPanel({ game }: { readonly game: Game }) {
   const { t, i18n } = useTranslation('room');
   const { director, session } = game;
   const world = useThrottledWorld(session);
@@ -59,96 +53,105 @@ export function ObjectivesPanel({
             {view.state === 'open' && (view.id === director.current()?.id || !view.progress.isAwaited) && (
               <ObjectiveChecklist view={view} names={text?.objectives[view.id]?.steps} />
             )}
-            <ColleagueTask game={game} view={view} text={text} />
-            <MissingParts game={game} view={view} title={text?.objectives[view.id]?.title ?? view.id} />
+            <ColleagueTask view={view} text={text} />
+            <MissingParts game={game} view={view} />
             {(view.state === 'open' || view.isUndone) && game.can.hints && (
-              <Hints
-                view={view}
-                hints={text?.objectives[view.id]?.hints ?? []}
-                title={text?.objectives[view.id]?.title ?? view.id}
-                lang={text?.lang}
-                game={game}
-              />
+              <ObjectiveHelp game={game} view={view} text={text} />
             )}
           </li>
         ))}
       </Card>
       <HandoverList game={game} />
-      {world.goal.incident !== undefined && (
-        <ActionButton size="small" onPress={onBriefing}>
-          {t('objectives.readBriefing')}
-        </ActionButton>
-      )}
     </section>
   );
 }
 
-function Hints(props: {
+const CheckedHelp = lazyView(async () => (await import('./help/checked-help.tsx')).CheckedHelp);
+
+/** Shows the revealed hints. Once the trainee has asked for help, a lab's steps are checked against the run. */
+function ObjectiveHelp(props: {
+  readonly game: Game;
   readonly view: ObjectiveView;
+  readonly text: ReturnType<typeof getLocalizedLevelText>;
+}) {
+  const { game, view, text } = props;
+  const { hints = [], title = view.id } = text?.objectives[view.id] ?? {};
+  const isCoached = useCoachToggle(game)?.isOn === true;
+  const isChecked =
+    getLevelActivity(game.session.level).coach === 'steps' &&
+    view.id === game.director.current()?.id &&
+    (isCoached || view.hintsShown > 0 || view.isMissingRevealed);
+  const renderHints = (isBlocked: boolean) => (
+    // The step-by-step hint would prescribe the command that is rejected.
+    <Hints
+      count={Math.min(view.hintsShown, isBlocked ? STEPS_STAGE - 1 : Infinity)}
+      hints={hints}
+      title={title}
+      lang={text?.lang}
+    />
+  );
+  if (!isChecked) return renderHints(false);
+  return (
+    <Suspense fallback={renderHints(false)}>
+      <CheckedHelp game={game}>{renderHints}</CheckedHelp>
+    </Suspense>
+  );
+}
+
+function Hints(props: {
+  readonly count: number;
   readonly hints: LevelText['objectives'][string]['hints'];
   readonly title: string;
   readonly lang: string | undefined;
-  readonly game: Game;
 }) {
   const { t } = useTranslation('room');
-  const { view, hints } = props;
-  const isFirst = view.hintsShown === 0;
+  const { count: shownCount, hints } = props;
   const list = useRef<HTMLOListElement>(null);
-  const shownCount = view.hintsShown;
-  const before = useRef(shownCount);
   useEffect(() => {
-    // Scroll to a newly revealed hint, but not to hints restored from a save.
-    if (shownCount > before.current)
-      list.current?.children[shownCount - 1]?.scrollIntoView({ block: 'nearest' });
-    before.current = shownCount;
+    list.current?.children[shownCount - 1]?.scrollIntoView({ block: 'nearest' });
   }, [shownCount]);
   return (
-    <div className="hints">
-      <div aria-live="polite" className="hints-read">
-        {!isFirst && (
-          <ol
-            ref={list}
-            className="hint-list"
-            aria-label={t('objectives.hintsFor', { objective: props.title })}
-          >
-            <GlossaryScope texts={hints.flat()}>
-              {hints.map((hint, index) => (
-                <Hint
-                  key={String(hint)}
-                  lang={props.lang}
-                  stage={index + 1}
-                  stageCount={hints.length}
-                  text={index < shownCount ? hint : null}
-                />
-              ))}
-            </GlossaryScope>
-          </ol>
-        )}
-      </div>
-      {view.hints > 0 && <NextHint game={props.game} view={view} title={props.title} />}
-      {view.id === props.game.director.current()?.id && <GuideButton game={props.game} />}
+    <div aria-live="polite" className="hints">
+      {shownCount > 0 && (
+        <ol
+          ref={list}
+          className="hint-list"
+          aria-label={t('objectives.hintsFor', { objective: props.title })}
+        >
+          <GlossaryScope texts={hints.flat()}>
+            {hints.slice(0, shownCount).map((hint, index) => (
+              <Hint
+                key={String(hint)}
+                lang={props.lang}
+                stage={index + 1}
+                stageCount={hints.length}
+                text={hint}
+              />
+            ))}
+          </GlossaryScope>
+        </ol>
+      )}
     </div>
   );
 }
 
-/** Shows one hint, or a placeholder if it has not been revealed. */
 function Hint(props: {
   readonly lang: string | undefined;
   readonly stage: number;
   readonly stageCount: number;
-  readonly text: string | readonly string[] | null;
+  readonly text: string | readonly string[];
 }) {
   const { t } = useTranslation('room');
   const { stage, stageCount, text } = props;
   return (
-    <li className="hint" data-shown={text !== null}>
+    <li className="hint">
       <strong>
         {t('objectives.hintStage', { stage, all: stageCount })}:{' '}
         {t(`objectives.stage.${stageNames[stage - 1] ?? 'steps'}`)}
       </strong>
-      {text === null || typeof text === 'string' ? (
-        <span lang={text === null ? undefined : props.lang}>
-          {text === null ? t('objectives.hintNotShown') : <GlossaryText text={text} />}
+      {typeof text === 'string' ? (
+        <span lang={props.lang}>
+          <GlossaryText text={text} />
         </span>
       ) : (
         <ol className="hint-steps" lang={props.lang}>

@@ -1,13 +1,13 @@
-import { memo, type ReactNode, useEffect, useRef, useState } from 'react';
+import { memo, type ReactNode, useEffect, useMemo, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { type PagerSeverity, toCalendarDate } from '#content';
 import type { World } from '#domain';
-import { countAllAffectedUsers } from '#domain/selectors';
 import { formatCalendarDate, formatClock } from '#i18n';
 import { getLevelActivity } from '#session';
 import type { Game } from '../../game/game.ts';
 import { getLocalizedLevelText } from '../../game/level-text.ts';
 import { isOnCallLevel } from '../../game/pager/calls.ts';
+import { findOutdatedMessages } from '../../game/pager/outdated-messages.ts';
 import { type PagerMessage, sortMessagesForDisplay } from '../../game/pager/pager-messages.ts';
 import { useSettings } from '../../platform/services.ts';
 import { announce } from '../../shell/announcements.ts';
@@ -15,6 +15,7 @@ import { PlainButton } from '../../shell/controls/button.tsx';
 import { Card } from '../../shell/controls/card.tsx';
 import { CheckboxField } from '../../shell/controls/choice.tsx';
 import { type StatusTone, ToneIcon } from '../../shell/tone.tsx';
+import { Portrait } from '../office/portrait.tsx';
 import { PagerReply } from './incident/status-update.tsx';
 import { useFittingCards } from './use-fitting-cards.ts';
 import { usePagerMessages } from './use-pager-messages.ts';
@@ -43,7 +44,8 @@ export function PagerPanel(props: {
   const { t } = useTranslation('room');
   const messages = usePagerMessages(world, level);
   useAnnounceMessages(messages);
-  const newest = sortMessagesForDisplay(messages, countAllAffectedUsers(world) > 0);
+  const outdated = useMemo(() => findOutdatedMessages(messages, world.events), [messages, world.events]);
+  const newest = sortMessagesForDisplay(messages, (message) => !outdated.has(message));
   const [{ planOpen }] = useSettings();
   const scroll = useRef<HTMLDivElement>(null);
   const share =
@@ -78,7 +80,13 @@ export function PagerPanel(props: {
       >
         <ul className="pager">
           {newest.map((message) => (
-            <Message key={message.id} game={game} message={message} startsAtMs={world.startsAtMs} />
+            <Message
+              key={message.id}
+              game={game}
+              message={message}
+              isOutdated={outdated.has(message)}
+              startsAtMs={world.startsAtMs}
+            />
           ))}
         </ul>
       </div>
@@ -116,19 +124,22 @@ const formatDayAndTime = (clockMs: number): string =>
 interface MessageProps {
   readonly game: Game;
   readonly message: PagerMessage;
+  readonly isOutdated: boolean;
   readonly startsAtMs: number;
 }
 
 /** One pager message card. It is memoized because the world changes often, but messages never do. */
-const Message = memo(function Message({ game, message, startsAtMs }: MessageProps) {
+const Message = memo(function Message({ game, message, isOutdated, startsAtMs }: MessageProps) {
   const { t, i18n } = useTranslation('room');
   const formatTime = getLevelActivity(game.session.level).isLongRun ? formatDayAndTime : formatClock;
   const lang = message.isTicket ? getLocalizedLevelText(game.session.level, i18n.language)?.lang : undefined;
   return (
-    <Card as="li" className="pager-message" data-tone={message.tone}>
+    <Card as="li" className="pager-message" data-tone={isOutdated ? 'outdated' : message.tone}>
+      {message.sender !== undefined && <Portrait character={message.sender} />}
       <header>
         <h3>
-          <ToneIcon tone={tones[message.tone]} />
+          <ToneIcon tone={isOutdated ? 'neutral' : tones[message.tone]} />
+          {isOutdated && <span className="pager-earlier">{t('pager.earlier')}: </span>}
           <span lang={lang}>{message.title}</span>
         </h3>
         <span className="pager-time">{formatTime(startsAtMs + message.at)}</span>
@@ -140,7 +151,7 @@ const Message = memo(function Message({ game, message, startsAtMs }: MessageProp
       {message.replyTo !== undefined && (
         <PagerReply
           session={game.session}
-          canReply={game.can.controls}
+          canReply={game.can.controls && !isOutdated}
           to={message.replyTo}
           name={message.title}
           since={message.at}

@@ -2,7 +2,7 @@ import { type ReactNode, Suspense, use, useEffect } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { PortId, World } from '#domain';
 import { rows } from '#domain/selectors';
-import type { Session } from '#session';
+import { getLevelActivity, type Session } from '#session';
 import { useNarrowScreen } from '#ui';
 import type { Game } from '../../game/game.ts';
 import { getSelectionStore } from '../../game/selection.ts';
@@ -10,16 +10,18 @@ import { useThrottledWorld } from '../../game/use-frame.ts';
 import { useStore } from '../../platform/store/external-store.ts';
 import { ConfirmDialog } from '../../shell/controls/dialog.tsx';
 import { ErrorBoundary } from '../../shell/error-boundary.tsx';
+import type { ExtraCall } from '../challenge-views.ts';
 import { InspectorPanel } from '../inspector/lazy-inspector.tsx';
 import { getCartDialogStore } from '../rack-room/cart-store.ts';
 import type { PlayScreenPaneId } from '../rack-room/view.ts';
 import { AddressPlanPanel } from './address-plan/plan-panel.tsx';
-import { CallTechnicianButton } from './call-technician.tsx';
+import { CallMenu } from './call-menu.tsx';
 import { ClientAccessPanel } from './client-access-panel.tsx';
 import { isCompactScreen } from './compact-screen.ts';
 import { VisiblePanelsContext } from './gradual/visible-panels.ts';
 import { OpenHandbookContext } from './handbook-provider.tsx';
 import { EvidencePanel } from './incident/evidence-list.tsx';
+import { SuspectButton } from './incident/suspect-button.tsx';
 import { RunningJobsPanel } from './jobs.tsx';
 import { KvmPanel, NoServersPanel } from './kvm-panel.tsx';
 import {
@@ -118,6 +120,8 @@ function GameInspector({
   readonly onScreen: (node: string) => void;
 }) {
   const onHandbook = use(OpenHandbookContext);
+  const { hasDiagnosis, isLongRun } = getLevelActivity(game.session.level);
+  const asksForCause = (hasDiagnosis || isLongRun) && game.can.controls && game.roles.lead;
   return (
     <InspectorPanel
       session={game.session}
@@ -125,6 +129,9 @@ function GameInspector({
       onOpenScreen={game.roles.operator ? onScreen : undefined}
       onHandbook={onHandbook}
       canRepair={game.roles.technician}
+      renderDiagnosis={
+        asksForCause ? (selection) => <SuspectButton game={game} selection={selection} /> : undefined
+      }
       renderSettings={(id) =>
         game.roles.technician && <DeviceSettingsButton session={game.session} id={id} />
       }
@@ -193,8 +200,7 @@ export function Overlays(props: {
 export function Sidebar(props: {
   readonly game: Game;
   readonly onScreen: (node: string) => void;
-  readonly onWiring: () => void;
-  readonly onBriefing: () => void;
+  readonly extraCall: ExtraCall | undefined;
   readonly aside: ReactNode;
   readonly afterInspector: ReactNode;
 }) {
@@ -207,9 +213,7 @@ export function Sidebar(props: {
   const visible = use(VisiblePanelsContext);
   const hasSelection = useStore(getSelectionStore(game.session)) !== null;
   const { operator, technician, lead } = game.roles;
-  const service = visible.all && game.can.technician && technician && (
-    <CallTechnicianButton session={game.session} world={world} />
-  );
+  const service = visible.all && <CallMenu game={game} world={world} extra={props.extraCall} />;
   return (
     <aside className="side" aria-label={t(getSidebarTab(game, visible).key)}>
       <ErrorBoundary name={t('pager.title')}>
@@ -224,11 +228,11 @@ export function Sidebar(props: {
           {props.aside}
           {!isNarrow && <GameInspector game={game} onScreen={props.onScreen} />}
           {props.afterInspector}
-          {game.can.objectives && <ObjectivesPanel game={game} onBriefing={props.onBriefing} />}
+          {game.can.objectives && <ObjectivesPanel game={game} />}
           {(operator || lead) && <EvidencePanel game={game} world={world} />}
           {visible.all && lead && <ClientAccessPanel world={world} />}
           {visible.all && technician && (
-            <WiringSummary world={world} showsInternals={game.disclosure.internals} onOpen={props.onWiring} />
+            <WiringSummary world={world} showsInternals={game.disclosure.internals} />
           )}
         </div>
         {visible.all && <AddressPlanPanel level={game.session.level} />}

@@ -1,10 +1,9 @@
 import { use, useEffect, useEffectEvent, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { simVersion } from '#domain';
-import { getLevelActivity, isClockForced, type Session } from '#session';
+import { getLevelActivity, type Session } from '#session';
 import type { Game } from '../../game/game.ts';
 import { StorageWarning } from '../../game/saves/storage-warning.tsx';
-import { useStore } from '../../platform/store/external-store.ts';
 import { ActionButton } from '../../shell/controls/button.tsx';
 import { EngineErrorNotice } from '../../shell/engine-error-notice.tsx';
 import { NewBuildNotice } from '../../shell/new-build-notice.tsx';
@@ -12,7 +11,8 @@ import { type GameLayoutProps, useChallengeViews } from '../challenge-views.ts';
 import { MessageLayer } from '../messages/message-layer.tsx';
 import { BackToEditorLink } from './back-to-editor.tsx';
 import { formatSimulatedClock } from './clock-text.ts';
-import { CoachOffer, LazyCoach } from './coach-switch.tsx';
+import { LazyCoach } from './coach-switch.tsx';
+import { isCompactScreen } from './compact-screen.ts';
 import { PanelIntroduction } from './gradual/panel-introduction.tsx';
 import { useVisiblePanels, VisiblePanelsContext } from './gradual/visible-panels.ts';
 import { HandbookProvider } from './handbook-provider.tsx';
@@ -53,7 +53,7 @@ function Room(props: GameLayoutProps) {
   const Panels = useRoomPanels(panes.isRoomUp);
   usePauseOnUnmount(game);
   const isReady = panes.isRoomUp && dialog !== 'briefing';
-  useRealTimeClock(game, isReady && !props.holdsClock);
+  useOpenClock(game, isReady && !props.holdsClock);
   const onReady = useEffectEvent(() => props.onReady?.());
   useEffect(() => {
     if (isReady) onReady();
@@ -68,8 +68,14 @@ function Room(props: GameLayoutProps) {
       data-gradual={!visible.all}
       data-sidebar={visible.objectives}
     >
-      <TopBar game={game} onHelp={onHelp} onBriefing={onBriefing} onRestart={() => setDialog('restart')} />
-      <Banners game={game} banner={props.banner} offersCoach={view === 'room' && panes.hasRacks} />
+      <TopBar
+        game={game}
+        onHint={() => isCompactScreen() && show('pager')}
+        onHelp={onHelp}
+        onBriefing={onBriefing}
+        onRestart={() => setDialog('restart')}
+      />
+      <Banners game={game} banner={props.banner} />
       {visible.objectives &&
         (goal ?? (Panels === null ? <div className="goal" /> : <Panels.CurrentObjectiveBar game={game} />))}
       <RoomStage
@@ -96,8 +102,7 @@ function Room(props: GameLayoutProps) {
         <Panels.Sidebar
           game={game}
           onScreen={openScreen}
-          onWiring={() => show('wiring')}
-          onBriefing={onBriefing}
+          extraCall={props.extraCall}
           aside={aside}
           afterInspector={afterInspector}
         />
@@ -122,11 +127,7 @@ function Room(props: GameLayoutProps) {
 }
 
 /** The row for offers and warnings that are not about anything on the screen. */
-function Banners({
-  game,
-  banner,
-  offersCoach,
-}: Pick<GameLayoutProps, 'game' | 'banner'> & { readonly offersCoach: boolean }) {
+function Banners({ game, banner }: Pick<GameLayoutProps, 'game' | 'banner'>) {
   const { t } = useTranslation('room');
   return (
     <section className="banners" aria-label={t('play.banners')}>
@@ -136,7 +137,6 @@ function Banners({
       <NewBuildNotice />
       <NewerRulesNotice session={game.session} />
       <BackToEditorLink game={game} />
-      {offersCoach && <CoachOffer game={game} />}
     </section>
   );
 }
@@ -156,12 +156,13 @@ function NewerRulesNotice({ session }: { readonly session: Session }) {
   );
 }
 
-/** Starts the clock of a real-time run as soon as the room is visible and the instructor is not pausing it. */
-function useRealTimeClock({ session, pacer, isLed }: Game, isRoomVisible: boolean): void {
-  const canStart = !useStore(isLed) && isRoomVisible;
+/** Starts the automatic pace when the room is first visible without the briefing. */
+function useOpenClock({ pacer }: Game, isRoomVisible: boolean): void {
+  const [hasBeenVisible, setHasBeenVisible] = useState(false);
+  if (isRoomVisible && !hasBeenVisible) setHasBeenVisible(true);
   useEffect(() => {
-    if (canStart && isClockForced(session.frame().world) && pacer.pace() === 'paused') pacer.setPace(1);
-  }, [session, pacer, canStart]);
+    if (hasBeenVisible) pacer.open();
+  }, [pacer, hasBeenVisible]);
 }
 
 /** Pauses the simulation when the user leaves the screen. A real-time run continues at normal speed. */

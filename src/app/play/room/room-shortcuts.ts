@@ -5,6 +5,7 @@ import type { Settings } from '../../platform/store/settings.ts';
 import type { ShortcutAction } from '../../platform/store/shortcuts.ts';
 import type { RoomHandle } from '../rack-room/room-pane.tsx';
 import type { PlayScreenPaneId } from '../rack-room/view.ts';
+import { toggleClock } from './clock/clock-controls.tsx';
 import { useShortcuts } from './use-shortcuts.ts';
 
 /** The state and callbacks that the keyboard shortcuts operate on. */
@@ -25,13 +26,13 @@ type ShortcutHandler = (
 ) => void;
 
 const handlers: Readonly<Record<ShortcutAction, ShortcutHandler>> = {
-  pause: ({ game }) => game.pacer.setPace(game.pacer.pace() === 'paused' ? 1 : 'paused'),
+  pause: ({ game }) => toggleClock(game.pacer),
   paceQuarter: ({ game }) => game.pacer.setPace(0.25),
   pace1: ({ game }) => game.pacer.setPace(1),
   pace10: ({ game }) => game.pacer.setPace(10),
   pace60: ({ game }) => game.pacer.setPace(60),
   step: ({ game }) => game.pacer.setPace('step'),
-  nextEvent: ({ game }) => game.pacer.setPace('nextEvent'),
+  nextEvent: ({ game }) => game.pacer.pace() === 'nextEvent' || game.pacer.skip(),
   flip: ({ room }) => room.current?.flip(),
   fit: ({ room }) => room.current?.fit(),
   wiring: ({ view, show }) => show(view === 'wiring' ? 'room' : 'wiring'),

@@ -9,33 +9,34 @@ import {
   lostUserMs,
 } from '#domain/selectors';
 import { formatNumber, formatPercent } from '#i18n';
-import type { RiskArea, Session } from '#session';
+import type { Session } from '#session';
 import type { Game } from '../../game/game.ts';
 import { useCompiledLevelTitle } from '../../game/level-text.ts';
 import { modes } from '../../game/modes.ts';
-import { useThrottledWorld, useWorld } from '../../game/use-frame.ts';
+import { useSessionValue, useThrottledWorld, useWorld } from '../../game/use-frame.ts';
 import { type StatusTone, ToneIcon } from '../../shell/tone.tsx';
 import { USER_MS_PER_MINUTE } from '../../shell/user-minutes.ts';
-import { useRiskIndicator } from '../failure-test/use-risk-indicator.ts';
+import { ClockControls } from './clock/clock-controls.tsx';
 import { formatSimulatedClock, weekdayKey } from './clock-text.ts';
-import { FullScreenButton } from './full-screen-button.tsx';
 import { GameMenu } from './game-menu.tsx';
-import { ShowAllPanelsButton } from './gradual/panel-introduction.tsx';
 import { VisiblePanelsContext } from './gradual/visible-panels.ts';
+import { HelpMenu } from './help/help-menu.tsx';
+import { RisksButton } from './risks/risks-button.tsx';
 import { RunEndedNotice } from './run-ended-notice.tsx';
 import { SilenceAlarmButton } from './silence-alarm-button.tsx';
-import { SpeedControl } from './speed-control.tsx';
 import { UndoButton } from './undo.tsx';
 import './top-bar.css';
 
 /** Shows the clock, speed controls, score and menu. Only the readings follow the world, so the controls stay idle. */
 export function TopBar({
   game,
+  onHint,
   onHelp,
   onBriefing,
   onRestart,
 }: {
   readonly game: Game;
+  readonly onHint: () => void;
   readonly onHelp: () => void;
   readonly onBriefing: () => void;
   readonly onRestart: () => void;
@@ -44,10 +45,11 @@ export function TopBar({
   const { session } = game;
   const { title, lang } = useCompiledLevelTitle(session.level);
   const visible = use(VisiblePanelsContext);
+  const hasOutage = useSessionValue(session, (world) => countAllAffectedUsers(world) > 0);
   return (
-    <header className="top" aria-label={t('play.topBar')}>
+    <header className="top" aria-label={t('play.topBar')} data-outage={hasOutage}>
       {visible.speed && <Clock session={session} />}
-      {visible.speed && game.can.controls && <SpeedControl game={game} />}
+      {visible.speed && game.can.controls && <ClockControls game={game} />}
       {visible.outage && <Readings game={game} isBrief={!visible.all} />}
       {visible.all && (
         <p className="top-level" title={title} lang={lang}>
@@ -55,13 +57,12 @@ export function TopBar({
         </p>
       )}
       <div className="top-actions">
-        {!visible.speed && <ShowAllPanelsButton />}
         <SilenceAlarmButton session={session} />
         {game.can.controls && modes[game.mode].commands === 'local' && <UndoButton game={game} />}
         <RunEndedNotice game={game} />
-        <FullScreenButton />
       </div>
-      <GameMenu game={game} onHelp={onHelp} onBriefing={onBriefing} onRestart={onRestart} />
+      <HelpMenu game={game} onHint={onHint} onBriefing={onBriefing} onShortcuts={onHelp} />
+      <GameMenu game={game} onRestart={onRestart} />
     </header>
   );
 }
@@ -84,7 +85,6 @@ function Readings({ game, isBrief }: { readonly game: Game; readonly isBrief: bo
   const affected = countAllAffectedUsers(world);
   const empty = countAllEmptyMailboxes(world);
   const usersKey = affected === 0 && empty > 0 ? 'emptyMailboxes' : 'withoutMail';
-  const degraded = affected > 0 ? 'atRiskOutage' : empty > 0 ? 'atRiskMailMissing' : null;
   return (
     <div className="top-values">
       <Metric
@@ -95,40 +95,8 @@ function Readings({ game, isBrief }: { readonly game: Game; readonly isBrief: bo
         {formatNumber(affected || empty)}
       </Metric>
       {can.objectives && <Score session={session} isBrief={isBrief} />}
-      {!isBrief && game.roles.lead && <Risks game={game} degraded={degraded} />}
+      {!isBrief && game.roles.lead && <RisksButton game={game} />}
     </div>
-  );
-}
-
-/** Names the risks that the trainee can fix. While there are any, the accepted risks are only counted. */
-function Risks(props: {
-  readonly game: Game;
-  readonly degraded: 'atRiskOutage' | 'atRiskMailMissing' | null;
-}) {
-  const { t } = useTranslation('room');
-  const { fixable, accepted, otherwise } = useRiskIndicator(props.game);
-  const format = (areas: readonly RiskArea[]) => areas.map((area) => t(`play.risk.${area}`)).join(', ');
-  const warning = format(fixable) || (props.degraded === null ? '' : t(`play.${props.degraded}`));
-  const acceptedText = t('play.acceptedRisks', { risks: format(accepted) });
-  const help = t('play.acceptedRisksHelp', { risks: format(accepted) });
-  return (
-    <Metric label={t('play.atRisk')} tone={warning === '' ? 'neutral' : 'warning'} className="top-risk">
-      {accepted.length === 0 ? (
-        <span>{warning || t(`play.noRisk.${otherwise}`)}</span>
-      ) : warning === '' ? (
-        <span className="top-accepted" title={help}>
-          {acceptedText}
-        </span>
-      ) : (
-        <span>
-          {warning}{' '}
-          <span className="top-accepted" title={help} aria-hidden="true">
-            {t('play.acceptedRiskCount', { number: accepted.length })}
-          </span>
-          <span className="u-hidden">{acceptedText}</span>
-        </span>
-      )}
-    </Metric>
   );
 }
 

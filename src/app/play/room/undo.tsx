@@ -1,7 +1,9 @@
 import { useCallback, useEffect } from 'react';
 import { useTranslation } from 'react-i18next';
 import { describeCommand } from '#content';
+import type { Command } from '#domain';
 import { translate } from '#i18n';
+import type { CommandLogEntry } from '#kernel';
 import { getLevelActivity } from '#session';
 import type { Game } from '../../game/game.ts';
 import { isHistoryPending, prepareHistory } from '../../game/history/prepare-history.ts';
@@ -29,7 +31,8 @@ export function UndoButton({ game }: { readonly game: Game }) {
   );
 }
 
-async function undo({ undoHistory, session, pacer }: Game): Promise<void> {
+async function undo(game: Game): Promise<void> {
+  const { undoHistory, session } = game;
   const action = undoHistory.lastAction();
   if (action === null) return;
   if (isHistoryPending(session) && session.savedHistory?.request.log.includes(action)) {
@@ -37,11 +40,12 @@ async function undo({ undoHistory, session, pacer }: Game): Promise<void> {
     // The trainee can act, or press the button again, in the meantime.
     if ((await prepareHistory(session)) !== null || undoHistory.lastAction() !== action) return;
   }
-  // Drop to normal speed so that the trainee has time to try again.
-  const pace = pacer.pace();
-  if (pace === 'step') pacer.setPace('paused');
-  else if (pace !== 'paused' && pace !== 0.25) pacer.setPace(1);
-  undoHistory.undo();
+  undoBackTo(game, action);
+}
+
+/** Undoes an action and everything that followed it. */
+export function undoBackTo({ undoHistory, session }: Game, action: CommandLogEntry<Command>): void {
+  while (undoHistory.lastAction() !== null && session.log().includes(action)) undoHistory.undo();
   const { world } = session.frame();
   showNotice(
     'done',

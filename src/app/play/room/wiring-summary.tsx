@@ -1,21 +1,16 @@
 import { useTranslation } from 'react-i18next';
 import type { World } from '#domain';
 import { cableStatusAtPort, rows } from '#domain/selectors';
-import { ActionButton } from '../../shell/controls/button.tsx';
 import { Card } from '../../shell/controls/card.tsx';
 import { formatPortName, getLinkStateTextKeys } from '../rack-room/port-text.ts';
 
 /** The summary lists at most this many cables without a link. The wiring list shows them all. */
 const MAX_LISTED = 6;
 
-/** Counts the cables and opens the wiring list. It names inactive links only if the level shows internals. */
-export function WiringSummary(props: {
-  readonly world: World;
-  readonly showsInternals: boolean;
-  readonly onOpen: () => void;
-}) {
+/** Counts the cables. It names inactive links only if the level shows internals. */
+export function WiringSummary(props: { readonly world: World; readonly showsInternals: boolean }) {
   const { t } = useTranslation('room');
-  const { world, showsInternals, onOpen } = props;
+  const { world, showsInternals } = props;
   const cables = rows(world, 'cable');
   const down = cables.flatMap((cable) => {
     const state = cableStatusAtPort(world, cable.from);
@@ -43,9 +38,6 @@ export function WiringSummary(props: {
             {down.length > MAX_LISTED && <li>{t('wiring.darkMore', { count: down.length - MAX_LISTED })}</li>}
           </ul>
         )}
-        <ActionButton size="small" onPress={onOpen}>
-          {t('wiring.open')}
-        </ActionButton>
       </Card>
     </section>
   );

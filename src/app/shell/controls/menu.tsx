@@ -13,7 +13,8 @@ export type MenuAction = { readonly label: string } & (
 );
 
 interface MenuButtonProps extends Omit<ActionButtonProps, 'ref' | 'onPress'> {
-  readonly actions: readonly MenuAction[];
+  /** A function is called only while the menu is open. */
+  readonly actions: readonly MenuAction[] | (() => readonly MenuAction[]);
   /** A note below the actions. */
   readonly footer?: ReactNode;
 }
@@ -28,13 +29,14 @@ export function MenuButton({ actions, footer, ...props }: MenuButtonProps) {
     button.current?.focus();
     command();
   };
+  const items = typeof actions !== 'function' ? actions : isOpen ? actions() : [];
   return (
     <AriaLocaleProvider>
       <MenuTrigger isOpen={isOpen} onOpenChange={setOpen}>
         <ActionButton {...props} ref={button} />
         <Popover className="app-card app-menu" placement="bottom end">
           <Menu className="app-menu-list">
-            {actions.map((action) => (
+            {items.map((action) => (
               <MenuItem
                 key={action.label}
                 id={action.label}

@@ -27,8 +27,8 @@ export function UpgradeSummary(props: {
 }
 
 /**
- * Shows blocked upgrades (Y-15) and version mismatches (Y-18) above the panes. They are not message boxes,
- * because a group that keeps failing over would open one after another.
+ * Shows completed and blocked upgrades (Y-15) and version mismatches (Y-18) above the panes. They are not message
+ * boxes, because a group that keeps failing over would open one after another.
  */
 export function UpgradeNotices(props: {
   readonly world: World;
@@ -38,7 +38,12 @@ export function UpgradeNotices(props: {
   const [dismissed, setDismissed] = useState<readonly unknown[]>([]);
   const blocked = listBlockedUpgrades(props.world);
   const mismatches = listVersionMismatches(props.world).filter(({ id }) => !dismissed.includes(id));
-  if (blocked.length + mismatches.length === 0) return null;
+  // Only an upgrade that this window has seen is acknowledged.
+  const [firstEvent] = useState(props.world.events.length);
+  const upgrades = props.world.events
+    .slice(firstEvent)
+    .flatMap((event) => (event.type === 'evs.upgraded' && !dismissed.includes(event.id) ? event : []));
+  if (blocked.length + mismatches.length + upgrades.length === 0) return null;
   return (
     <div className="cluadmin-notices">
       {blocked.map(({ id, name }) => (
@@ -48,6 +53,13 @@ export function UpgradeNotices(props: {
           <Button onPress={() => props.commands.submit({ type: 'cancelVirtualServerUpgrade', server: name })}>
             {t('upgrade.cancel', { evs: name })}
           </Button>
+        </div>
+      ))}
+      {upgrades.map(({ id, data }) => (
+        <div key={id}>
+          <Icon name="event-info" />
+          <p role="status">{t('upgrade.done', { evs: data.evs })}</p>
+          <Button onPress={() => setDismissed([...dismissed, id])}>{t('upgrade.dismiss')}</Button>
         </div>
       ))}
       {mismatches.map(({ id, data }) => (

@@ -1,3 +1,4 @@
+import { skipAhead } from '../../play/controls.ts';
 import {
   corruptDatabaseSession,
   openRestoreDialog,
@@ -38,7 +39,7 @@ const backingUp = desktopTour(
     await driver.press('Finish');
     await page.getByRole('progressbar', { name: 'Progress' }).waitFor();
     await check('backup progress');
-    await driver.press('Skip ahead until done');
+    await skipAhead(page);
     await page.getByText('insert a blank').waitFor();
     await driver.press('Cancel');
     await driver.press('OK');

@@ -61,7 +61,7 @@ const iscsiArray = pageTour(
   'iSCSI array',
   async (page, check) => {
     await importRun(page, iscsiArraySession());
-    await page.getByRole('complementary').getByRole('button', { name: 'Open wiring list' }).click();
+    await page.getByRole('button', { name: 'Open wiring list' }).click();
     await page.getByRole('button', { name: 'Settings for ARRAY1' }).click();
     await page.getByText('NODE1: initiator not logged on').first().waitFor();
     await check('array with iSCSI ports');

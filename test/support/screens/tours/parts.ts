@@ -1,4 +1,5 @@
 import { expect } from 'vitest';
+import { menuButton, setSpeed } from '../../play/controls.ts';
 import { pageTour, type ScreenTour } from './tour.ts';
 
 /**
@@ -11,8 +12,8 @@ export const partsShelfTour: ScreenTour = pageTour(
       await page.getByRole('button', { name, exact }).focus();
       await page.keyboard.press('Enter');
     };
-    await page.getByRole('radio', { name: 'Pause' }).click();
-    await page.getByRole('button', { name: 'All racks' }).waitFor();
+    await setSpeed(page, 'Pause');
+    await menuButton(page, 'view').waitFor();
     await press('Parts shelf');
     await press('Install: Server with three slots');
     await check('parts shelf');
@@ -28,7 +29,7 @@ export const partsShelfTour: ScreenTour = pageTour(
     await press('Install card', true);
     await page.getByText('slot 2 of NODE2').first().waitFor();
     await press('Close', true);
-    await page.getByRole('complementary').getByRole('button', { name: 'Open wiring list' }).click();
+    await page.getByRole('button', { name: 'Open wiring list' }).click();
     await press('Settings for NODE2');
     await page.getByRole('combobox', { name: 'SCSI ID' }).selectOption('6');
     await page.getByText('Change applied.').waitFor();
@@ -42,8 +43,8 @@ export const partsShelfTour: ScreenTour = pageTour(
 export const zoningAndMaskingTour: ScreenTour = pageTour(
   'Zoning and LUN masking',
   async (page, check) => {
-    await page.getByRole('radio', { name: 'Pause' }).click();
-    await page.getByRole('complementary').getByRole('button', { name: 'Open wiring list' }).click();
+    await setSpeed(page, 'Pause');
+    await page.getByRole('button', { name: 'Open wiring list' }).click();
     await page.getByRole('button', { name: 'Settings for FC-SW1' }).click();
     const dialog = page.getByRole('dialog');
     await dialog.getByRole('button', { name: 'New zone' }).click();

@@ -1,4 +1,4 @@
-import type { Page } from 'playwright-core';
+import { chooseFrom, menuButton, setSpeed } from '../../play/controls.ts';
 import { DEFAULT_LEVEL_ID, importRun } from '../game-page.ts';
 import {
   clientAccessOutageSession,
@@ -10,34 +10,29 @@ import { sharedDesktopPage } from '../shared-page.ts';
 import { partsShelfTour, zoningAndMaskingTour } from './parts.ts';
 import { pageTour, type ScreenTour } from './tour.ts';
 
-/** Locates a button in the sidebar. */
-const sidebarButton = (page: Page, name: string) =>
-  page.getByRole('complementary').getByRole('button', { name });
-
 /** Covers the initial rack room and the panels and dialogs that open from it. */
 const start = pageTour(
   'Initial rack room',
   async (page, check) => {
-    await page.getByRole('radio', { name: 'Pause' }).click();
-    await page.getByRole('button', { name: 'All racks' }).waitFor();
+    await setSpeed(page, 'Pause');
+    await menuButton(page, 'view').waitFor();
     await check('room');
-    await page.getByRole('button', { name: 'Port names' }).click();
+    await chooseFrom(page, 'view', 'Port names');
     await check('room, port names');
-    await page.getByRole('button', { name: 'Port names' }).click();
-    await page.getByRole('button', { name: 'Hint for' }).click();
+    await chooseFrom(page, 'view', 'Hide port names');
+    await chooseFrom(page, 'help', /^Hint 1/);
     await page.getByRole('button', { name: 'Names and addresses' }).click();
-    await page.getByRole('button', { name: 'Menu' }).click();
+    await menuButton(page, 'help').click();
     await check('room, menu, hint, names and addresses');
     await page.getByRole('menuitem', { name: 'Briefing' }).click();
     await page.getByText('The simulation is paused until you close the briefing.').waitFor();
     await check('briefing in the room');
     await page.getByRole('button', { name: 'Close', exact: true }).click();
-    await page.getByRole('button', { name: 'Menu' }).click();
-    await page.getByRole('menuitem', { name: 'Help and shortcuts' }).click();
+    await chooseFrom(page, 'help', 'Shortcuts and metrics');
     await check('help');
     await page.getByRole('button', { name: 'Close', exact: true }).click();
     // A dialog that was opened from the menu returns the focus to the menu's button.
-    await page.locator('.game-menu:focus').waitFor();
+    await page.locator('.help-menu:focus').waitFor();
     await page.getByRole('button', { name: 'Menu' }).click();
     await page.getByRole('menuitem', { name: 'Restart level' }).click();
     await check('restart');
@@ -46,7 +41,7 @@ const start = pageTour(
     await page.getByText('No signal').waitFor();
     await check('screen, off');
     await page.getByRole('button', { name: 'Rack', exact: true }).click();
-    await sidebarButton(page, 'Open wiring list').click();
+    await page.getByRole('button', { name: 'Open wiring list' }).click();
     await page.getByRole('button', { name: 'Connect NODE1 · NIC1' }).click();
     await page.getByRole('dialog').waitFor();
     await check('connect');
@@ -61,7 +56,7 @@ const start = pageTour(
 /** Covers the pager, which is a separate view only on phones. */
 const pager = pageTour('Rack room during an outage', async (page, check) => {
   await importRun(page, outageSession());
-  await page.getByRole('button', { name: 'All racks' }).waitFor();
+  await menuButton(page, 'view').waitFor();
   await check('room, outage');
   await page.getByRole('button', { name: 'more messages' }).click();
   await page.setViewportSize({ width: 390, height: 844 });
@@ -94,7 +89,7 @@ const clientAccess = pageTour('Client access', async (page, check) => {
 
 const end = pageTour('Level complete', async (page, check) => {
   await importRun(page, sessionNearEvent('level.ended', -1000));
-  await page.getByRole('radio', { name: '60×' }).click();
+  await setSpeed(page, '60×');
   await page.getByRole('link', { name: 'View debrief' }).waitFor();
   await check('ended');
 });

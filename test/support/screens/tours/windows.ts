@@ -1,3 +1,4 @@
+import { clockAt, setSpeed } from '../../play/controls.ts';
 import { sessionBeforeCommand, sessionNearEvent } from '../session-fixtures.ts';
 import { nodePreparationTours } from './node-preparation.ts';
 import { desktopTour, type ScreenTour } from './tour.ts';
@@ -172,11 +173,11 @@ const taskManager = desktopTour(
     await check('task manager, processes');
     await driver.tab('Performance');
     await page.getByText('This node does not host an Exchange Virtual Server.').waitFor();
-    await page.getByRole('radio', { name: '60×' }).click();
-    await page.getByRole('radio', { name: 'Real time', checked: true }).waitFor();
-    await page.getByRole('radio', { name: '60×' }).click();
+    await setSpeed(page, '60×');
+    await clockAt(page, 1).waitFor();
+    await setSpeed(page, '60×');
     await page.getByText('500 of 500 connected').waitFor();
-    await page.getByRole('radio', { name: 'Pause' }).click();
+    await setSpeed(page, 'Pause');
     await check('task manager, performance after the failover');
     await driver.tab('Networking');
     await driver.row('Private').waitFor();

@@ -17,7 +17,8 @@ export function useTeamStart({ session, pacer }: Game, team: TeamLink): readonly
   );
   const canStart = isAtStart && reading.length === 0;
   useEffect(() => {
-    if (canStart && pacer.pace() === 'paused') pacer.setPace(1);
+    // Teammates work in parallel, so the clock does not stop between their commands.
+    if (canStart) pacer.resume(true);
   }, [canStart, pacer]);
   return reading.map(({ name }) => name);
 }

@@ -1,27 +1,30 @@
 import { use, useCallback, useEffect, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { Pacer } from '#session';
-import { useSettings } from '../../../platform/services.ts';
 import { announce } from '../../../shell/announcements.ts';
 import { ActionButton } from '../../../shell/controls/button.tsx';
 import { Message } from '../../messages/message.tsx';
-import { introducedPanels } from './needed-panels.ts';
+import { type IntroducedPanel, introducedPanels } from './needed-panels.ts';
 import { type VisiblePanels, VisiblePanelsContext } from './visible-panels.ts';
 import './gradual.css';
 
-const PANEL_SELECTORS: Readonly<Record<(typeof introducedPanels)[number], string>> = {
+const PANEL_SELECTORS: Readonly<Record<Exclude<IntroducedPanel, 'speed'>, string>> = {
   objectives: '.goal, .objectives',
-  speed: '.top-pace',
   clusterView: '.cluster-hotspots > *',
   outage: '.side-pager',
 };
 
-const listShown = (panels: VisiblePanels) => introducedPanels.filter((panel) => panels[panel]);
+/** The time to read an introduction. */
+const DISPLAY_MS = 6000;
+
+/** The clock runs automatically, so its controls need no introduction. */
+const listShown = (panels: VisiblePanels) =>
+  introducedPanels.filter((panel) => panel !== 'speed').filter((panel) => panels[panel]);
 
 /** Moves the focus out of a button that is about to be removed. */
 const focusRoom = () => document.querySelector<HTMLElement>('main')?.focus();
 
-/** Says what the newest panels are for, until the next panel appears, or the trainee dismisses it or skips ahead. */
+/** Briefly says what the newest panels are for. The next panel or a skip ends it early. */
 export function PanelIntroduction({
   pacer,
   isHidden,
@@ -46,6 +49,7 @@ export function PanelIntroduction({
       kind="introduction"
       label={t('gradual.newPanel')}
       subject={{ target: last.added.map((panel) => PANEL_SELECTORS[panel]).join() }}
+      durationMs={DISPLAY_MS}
       onDismiss={dismiss}
     >
       <p data-panels={last.added.join(' ')}>{text}</p>
@@ -60,20 +64,5 @@ export function PanelIntroduction({
         {t('play.understood')}
       </ActionButton>
     </Message>
-  );
-}
-
-/** Lets an experienced user skip the introductions. The game menu can turn them back on. */
-export function ShowAllPanelsButton() {
-  const { t } = useTranslation('room');
-  const [, change] = useSettings();
-  const showAll = () => {
-    change({ showsAllPanels: true });
-    focusRoom();
-  };
-  return (
-    <ActionButton size="small" kind="quiet" onPress={showAll}>
-      {t('gradual.showAll')}
-    </ActionButton>
   );
 }

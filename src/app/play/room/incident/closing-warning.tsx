@@ -1,18 +1,21 @@
 import { useTranslation } from 'react-i18next';
 import type { World } from '#domain';
 import { countUsersDown, listUndoneObjectiveIds } from '#domain/selectors';
-import { listHandoverWeaknesses } from '#session';
+import { listHandoverWeaknesses, listOpenRisks } from '#session';
 import type { Game } from '../../../game/game.ts';
 import { useStore } from '../../../platform/store/external-store.ts';
+import { formatRisk } from '../risks/risk-text.ts';
 
-/** Says what would count against the run if it were closed now. It never mentions an unfixed cause. */
+/** Says what would be left behind if the run were closed now. It never mentions an unfixed cause. */
 export function ClosingWarning({ game, world }: { readonly game: Game; readonly world: World }) {
-  const { t } = useTranslation(['incident', 'debrief']);
+  const { t } = useTranslation(['incident', 'debrief', 'room']);
   const isCutOff = useStore(game.isCutOff);
   const [users, weaknesses] = [countUsersDown(world), listHandoverWeaknesses(game.session).length];
+  const risks = listOpenRisks(game.session, world);
   const warnings = [
     ...(!isCutOff && listUndoneObjectiveIds(world).length > 0 ? [t('wrapUp.undone')] : []),
     ...(weaknesses > 0 ? [t('debrief:handover.count', { count: weaknesses })] : []),
+    ...(risks.length > 0 ? [t('room:risks.remaining', { risks: risks.map(formatRisk).join(', ') })] : []),
   ];
   if (users === 0 && warnings.length === 0) return null;
   return (

@@ -4,6 +4,7 @@ import type { CauseKind, Diagnosis, World } from '#domain';
 import { isPossibleCause, listIncidentComponents } from '#domain/selectors';
 import { SelectField } from '../../../shell/controls/field.tsx';
 import { areaByCause } from './cause-areas.ts';
+import { listComponentCauses } from './component-causes.ts';
 import { formatComponentName } from './component-name.ts';
 
 export const readDiagnosis = (form: FormData): Diagnosis => ({
@@ -18,17 +19,26 @@ export const readDiagnoses = (form: FormData): readonly Diagnosis[] =>
     cause: form.getAll('cause')[index] as CauseKind,
   }));
 
-/** Asks for a component and a cause. The lists contain everything that is possible, so they give nothing away. */
-export function DiagnosisFields({ world }: { readonly world: World }) {
+const ALL_CAUSES = '*';
+
+/** Asks for a component, and then for one of the causes that such a component can have. */
+export function DiagnosisFields(props: {
+  readonly world: World;
+  readonly initial?: Partial<Diagnosis> | undefined;
+}) {
   const { t } = useTranslation('incident');
+  const { world, initial } = props;
   const [components] = useState(() => listIncidentComponents(world));
+  const [component, setComponent] = useState(() =>
+    components.find(({ name }) => name === initial?.component),
+  );
+  const [cause, setCause] = useState<string>(initial?.cause ?? '');
+  // A custom level can combine any component with any cause.
+  const [showsAll, setShowsAll] = useState(false);
+  const usual = component && !showsAll ? listComponentCauses(world, component) : undefined;
   const causes = (Object.keys(areaByCause) as CauseKind[])
-    .filter((id) => isPossibleCause(world, id))
-    .map((id) => ({
-      id,
-      label: t(`cause.${id}`),
-      group: t(`causeArea.${areaByCause[id]}`),
-    }));
+    .filter((id) => id === cause || (isPossibleCause(world, id) && (usual?.includes(id) ?? true)))
+    .map((id) => ({ id, label: t(`cause.${id}`), group: t(`causeArea.${areaByCause[id]}`) }));
   const placeholder = { id: '', label: t('report.select') };
   return (
     <>
@@ -36,6 +46,7 @@ export function DiagnosisFields({ world }: { readonly world: World }) {
         label={t('report.component')}
         name="component"
         required
+        value={component?.name ?? ''}
         options={[
           placeholder,
           ...components.map(({ name, kind }) => ({
@@ -44,8 +55,20 @@ export function DiagnosisFields({ world }: { readonly world: World }) {
             group: t(`componentKind.${kind}`),
           })),
         ]}
+        onChange={(id) => setComponent(components.find(({ name }) => name === id))}
       />
-      <SelectField label={t('report.cause')} name="cause" required options={[placeholder, ...causes]} />
+      <SelectField
+        label={t('report.cause')}
+        name="cause"
+        required
+        value={cause}
+        options={[
+          placeholder,
+          ...causes,
+          ...(usual ? [{ id: ALL_CAUSES, label: t('report.allCauses') }] : []),
+        ]}
+        onChange={(id) => (id === ALL_CAUSES ? setShowsAll(true) : setCause(id))}
+      />
     </>
   );
 }

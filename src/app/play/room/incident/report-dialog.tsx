@@ -13,6 +13,7 @@ import { usePauseWhileMounted } from '../use-pause-while-mounted.ts';
 import { ClosingWarning } from './closing-warning.tsx';
 import { DiagnosisFields, readDiagnoses, readDiagnosis } from './diagnosis-fields.tsx';
 import { EvidenceList } from './evidence-list.tsx';
+import { listSuspects } from './suspects.ts';
 import { WrapUpCountdown } from './wrap-up-countdown.tsx';
 
 export type IncidentReport = Omit<CommandOf<'closeIncident'>, 'type'>;
@@ -45,7 +46,7 @@ export function IncidentReportDialog({ game, world, onSubmit, onClose }: ReportD
           </p>
           {isPerIncident ? (
             <Suspense>
-              <LazyShiftDiagnoses world={world} />
+              <LazyShiftDiagnoses world={world} suspects={listSuspects(game)} />
             </Suspense>
           ) : (
             <>
@@ -54,7 +55,7 @@ export function IncidentReportDialog({ game, world, onSubmit, onClose }: ReportD
                   {t(isOnCallLevel(game.session.level) ? 'report.scope.shift' : 'report.scope.case')}
                 </strong>
               </p>
-              <DiagnosisFields world={world} />
+              <DiagnosisFields world={world} initial={listSuspects(game).at(-1)} />
             </>
           )}
           <h3 className="app-eyebrow">{t('evidence.title')}</h3>

@@ -1,16 +1,12 @@
+import { useTranslation } from 'react-i18next';
 import type { LevelText } from '#levels';
 import type { ObjectiveView } from '#session';
-import type { Game } from '../../../game/game.ts';
 import { GlossaryText } from '../../../shell/glossary/glossary-text.tsx';
-import { AskColleagueButton } from '../../coach/ask-colleague-button.tsx';
 
 /** Shows a colleague's offer, or how to check their work. The objective bar shows their progress. */
-export function ColleagueTask(props: {
-  readonly game: Game;
-  readonly view: ObjectiveView;
-  readonly text: LevelText | null;
-}) {
-  const { game, view, text } = props;
+export function ColleagueTask(props: { readonly view: ObjectiveView; readonly text: LevelText | null }) {
+  const { t } = useTranslation('room');
+  const { view, text } = props;
   const state = view.colleague?.state;
   const written = text?.objectives[view.id]?.colleague;
   const detail = state === 'offered' ? written?.offer : state === 'flawed' ? written?.check : undefined;
@@ -20,7 +16,7 @@ export function ColleagueTask(props: {
       <p className="steps-note" lang={text?.lang}>
         <GlossaryText text={detail} />
       </p>
-      {state === 'offered' && <AskColleagueButton game={game} objective={view.id} />}
+      {state === 'offered' && <p className="steps-note">{t('colleague.how')}</p>}
     </div>
   );
 }

@@ -1,7 +1,7 @@
 import { useEffect, useMemo, useRef, useState } from 'react';
 import { flushSync } from 'react-dom';
 import { useTranslation } from 'react-i18next';
-import { listProposals, PROPOSAL_FAULT, type ShiftProposalId, type World } from '#domain';
+import { type Diagnosis, listProposals, PROPOSAL_FAULT, type ShiftProposalId, type World } from '#domain';
 import { listShiftIncidents, lostUserMs } from '#domain/selectors';
 import { formatClock, formatPercent } from '#i18n';
 import { getParSoFar, type Session } from '#session';
@@ -125,7 +125,13 @@ function ColleagueButton({ game, world }: ShiftProps) {
 }
 
 /** Asks for one diagnosis for each incident of the shift. */
-export function ShiftDiagnoses({ world }: { readonly world: World }) {
+export function ShiftDiagnoses({
+  world,
+  suspects,
+}: {
+  readonly world: World;
+  readonly suspects: readonly Diagnosis[];
+}) {
   const { t } = useTranslation('shift');
   return (
     <>
@@ -140,7 +146,7 @@ export function ShiftDiagnoses({ world }: { readonly world: World }) {
                   time: formatSimulatedClock(world, at).slice(0, 5),
                 })}
           </legend>
-          <DiagnosisFields world={world} />
+          <DiagnosisFields world={world} initial={suspects[index]} />
         </fieldset>
       ))}
     </>

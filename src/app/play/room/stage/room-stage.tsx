@@ -6,6 +6,7 @@ import { useSettings } from '../../../platform/services.ts';
 import { shareRanges } from '../../../platform/store/settings.ts';
 import { ErrorBoundary } from '../../../shell/error-boundary.tsx';
 import { RoomPane } from '../../rack-room/room-pane.tsx';
+import { useIsKeptWaiting } from '../clock/stage-clock.tsx';
 import { VisiblePanelsContext } from '../gradual/visible-panels.ts';
 import { StageBar } from './stage-bar.tsx';
 import { StageDivider } from './stage-divider.tsx';
@@ -35,7 +36,8 @@ export function RoomStage({ game, panes, diagram, withoutRacks, onParts, childre
   const { operator, technician } = game.roles;
   const { isAvailable } = panes.dock;
   const placement = operator || technician ? panes.dock.placement : 'front';
-  const hasBar = operator ? panels.all || isAvailable : technician && isAvailable;
+  const isKeptWaiting = useIsKeptWaiting(game);
+  const hasBar = operator ? panels.all || isAvailable || isKeptWaiting : technician && isAvailable;
   const share = panes.view === 'kvm' ? 'screenShare' : 'rackShare';
   const width = placement === 'beside' ? settings[share] : 100;
   return (
@@ -62,7 +64,7 @@ export function RoomStage({ game, panes, diagram, withoutRacks, onParts, childre
               onReady={panes.onReady}
               onUnavailable={panes.onUnavailable}
               onParts={onParts}
-              onWiring={panels.all ? undefined : () => panes.show('wiring')}
+              onWiring={() => panes.show('wiring')}
             />
           ) : (
             placement !== 'none' && withoutRacks

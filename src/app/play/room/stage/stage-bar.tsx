@@ -1,11 +1,12 @@
 import { useTranslation } from 'react-i18next';
-import { getClusterSnapshot, projectMail } from '#cluster-view';
+import { getClusterSnapshot } from '#cluster-view';
 import type { Game } from '../../../game/game.ts';
 import { useThrottledWorld } from '../../../game/use-frame.ts';
 import { ToggleButton } from '../../../shell/controls/button.tsx';
 import { ToneIcon } from '../../../shell/tone.tsx';
+import { SmallOffice } from '../../office/small-office.tsx';
+import { PausedNotice, StudyControls, useIsKeptWaiting } from '../clock/stage-clock.tsx';
 import { ScreenButtons } from '../screen-buttons.tsx';
-import { MailStatus } from './mail-status.tsx';
 import { listStatusItems } from './status-line.ts';
 import type { Panes } from './use-panes.ts';
 
@@ -21,9 +22,9 @@ export function StageBar(props: {
   const world = useThrottledWorld(game.session);
   const view = dock.placement === 'front' ? null : panes.view;
   const rackView = isListInline ? 'wiring' : 'room';
-  const hasStatus = dock.isAvailable && dock.placement === 'none';
+  const isKeptWaiting = useIsKeptWaiting(game);
+  const hasStatus = dock.isAvailable && dock.placement === 'none' && !isKeptWaiting;
   const items = hasStatus ? listStatusItems(getClusterSnapshot(world, game.disclosure).model) : [];
-  const mail = projectMail(world, game.disclosure);
   return (
     <div className="stage-bar">
       <nav className="stage-views" data-scroll-x="" aria-label={t('stage.label')}>
@@ -41,6 +42,7 @@ export function StageBar(props: {
           <ScreenButtons world={world} shown={view === 'kvm' ? panes.node : null} onOpen={panes.openScreen} />
         )}
       </nav>
+      {isKeptWaiting && <PausedNotice game={game} />}
       {items.length > 0 && (
         <ul className="stage-status" aria-label={t('cluster-view:line.label')}>
           {items.map(({ tone, text }) => (
@@ -48,9 +50,10 @@ export function StageBar(props: {
               <ToneIcon tone={tone === 'idle' ? 'neutral' : tone} /> {text}
             </li>
           ))}
-          {mail !== null && <MailStatus mail={mail} now={world.now} />}
         </ul>
       )}
+      <SmallOffice world={world} disclosure={game.disclosure} />
+      {dock.placement !== 'none' && props.hasScreens && <StudyControls game={game} />}
       {dock.isAvailable && (
         <ToggleButton
           className="stage-cluster"

@@ -23,10 +23,12 @@ function listProblems({ nodes, groups, nlb }: ClusterViewModel): readonly Status
   const services = groups
     .filter(({ isEmpty }) => !isEmpty)
     .toSorted((a, b) => Number(b.hasUsers) - Number(a.hasUsers))
-    .map(({ name, state }) => ({
-      tone: stateTones[state],
-      text: describeObject(name, t(`cluster-view:state.${state}`)),
-    }));
+    .map(
+      ({ name, state, hasAffectedUsers }): StatusItem =>
+        state === 'Online' && hasAffectedUsers
+          ? { tone: 'warning', text: t('cluster-view:line.affected', { name }) }
+          : { tone: stateTones[state], text: describeObject(name, t(`cluster-view:state.${state}`)) },
+    );
   const hosts = (nlb?.hosts ?? []).map(({ name, status }) => ({
     tone: hostTones[status],
     text: describeObject(name, t(`cluster-view:nlb.status.${status}`)),
@@ -41,7 +43,9 @@ function listRunningServices({ nodes, groups, nlb }: ClusterViewModel): readonly
     return isRunning ? t('cluster-view:line.online', { group: group.name, node: owner.name }) : [];
   });
   const texts =
-    servers.length > MAX_ITEMS ? [t('cluster-view:line.allOnline', { total: servers.length })] : servers;
+    servers.length > MAX_ITEMS && !groups.some(({ hasAffectedUsers }) => hasAffectedUsers)
+      ? [t('cluster-view:line.allOnline', { total: servers.length })]
+      : servers;
   const members = nodes.filter(({ state }) => state !== 'NotMember');
   const up = members.filter(({ state, isSilent }) => state === 'Up' && !isSilent).length;
   if (texts.length === 0 && up > 0 && up === members.length)

@@ -32,7 +32,7 @@ export function TaskWorkspace(props: {
   useHiddenNavigation();
   useEffect(() => {
     heading.current?.focus();
-    game.pacer.setPace(1);
+    game.pacer.resume(true);
     return () => game.pacer.setPace('paused');
   }, [game]);
   return (

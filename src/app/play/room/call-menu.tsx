@@ -5,37 +5,45 @@ import { type FaultKind, type PortId, serviceFees, type World } from '#domain';
 import { listTechnicianCallOptions } from '#domain/selectors';
 import type { Resources } from '#i18n';
 import { getLevelActivity, type Session } from '#session';
-import { ActionButton } from '../../shell/controls/button.tsx';
+import type { Game } from '../../game/game.ts';
 import { ModalForm } from '../../shell/controls/dialog.tsx';
 import { SelectField } from '../../shell/controls/field.tsx';
+import { MenuButton } from '../../shell/controls/menu.tsx';
+import type { ExtraCall } from '../challenge-views.ts';
 import { openOrderDialog } from '../rack-room/cart-store.ts';
 import { submitWithFeedback } from '../rack-room/hardware-commands.ts';
 import { formatPortName } from '../rack-room/port-text.ts';
 
-/** Offers to call the technician or to order a part. Hidden until a cluster exists. */
-export function CallTechnicianButton({
-  session,
-  world,
-}: {
-  readonly session: Session;
+/** Offers the people who can take over work: the technician, who also delivers parts, and a colleague. */
+export function CallMenu(props: {
+  readonly game: Game;
   readonly world: World;
+  readonly extra: ExtraCall | undefined;
 }) {
-  const { t } = useTranslation(['app', 'room']);
-  const [isOpen, setOpen] = useState(false);
-  if (world.cluster === null) return null;
+  const { t } = useTranslation('room');
+  const { game, world, extra } = props;
+  const { session } = game;
+  const [open, setOpen] = useState<'technician' | 'extra' | null>(null);
+  const close = () => setOpen(null);
+  const hasTechnician = game.can.technician && game.roles.technician && world.cluster !== null;
+  const offer = game.director.objectives().find(({ colleague }) => colleague?.state === 'offered');
+  const actions = [
+    hasTechnician && { label: t('call.technician'), onAction: () => setOpen('technician') },
+    hasTechnician && { label: t('repair.order.open'), onAction: () => openOrderDialog(session) },
+    offer !== undefined && {
+      label: t('colleague.ask'),
+      onAction: () => void submitWithFeedback(session, { type: 'askColleague', objective: offer.id }),
+    },
+    extra !== undefined && { label: extra.label, onAction: () => setOpen('extra') },
+  ].filter((action) => action !== false);
+  if (actions.length === 0) return null;
   return (
     <>
-      <ActionButton size="small" onPress={() => setOpen(true)}>
-        {t('room:call.open')}
-      </ActionButton>
-      <ActionButton
-        size="small"
-        aria-label={t('room:repair.order.open')}
-        onPress={() => openOrderDialog(session)}
-      >
-        {t('room:repair.order.short')}
-      </ActionButton>
-      {isOpen && <CallDialog session={session} onClose={() => setOpen(false)} />}
+      <MenuButton className="call-menu" size="small" kind={offer && 'primary'} actions={actions}>
+        {t('call.open')} <span aria-hidden="true">▾</span>
+      </MenuButton>
+      {open === 'technician' && <CallDialog session={session} onClose={close} />}
+      {open === 'extra' && extra !== undefined && <extra.Dialog game={game} onClose={close} />}
     </>
   );
 }

@@ -1,13 +1,18 @@
-import { ToneIcon } from '../shell/tone.tsx';
-import type { RiskLine } from './open-risks.ts';
+import { type StatusTone, ToneIcon } from '../../../shell/tone.tsx';
+import './risks.css';
+
+export interface RiskLine {
+  readonly tone: StatusTone;
+  readonly text: string;
+}
 
 /** Lists findings with their icons. A repeated finding is listed once. */
 export function RiskList({ lines }: { readonly lines: readonly RiskLine[] }) {
   return (
-    <ul className="year-risks">
+    <ul className="risk-list">
       {[...new Map(lines.map(({ text, tone }) => [text, tone]))].map(([text, tone]) => (
         <li key={text} data-tone={tone}>
-          <span className="year-story-icon">
+          <span>
             <ToneIcon tone={tone} />
           </span>
           {text}

@@ -1,79 +1,24 @@
-import { useMemo } from 'react';
 import { useTranslation } from 'react-i18next';
 import { localizeEnumValue } from '#content';
 import type { Device } from '#domain';
 import { findCableAtPort, findSiteOfRack, hasInputPower } from '#domain/selectors';
 import { translate } from '#i18n';
-import { listPowerLoads, type PowerLoad } from '#session';
-import { getMarkedHardwareStore } from '../../game/selection.ts';
+import type { PowerLoad } from '#session';
 import { showNotice } from '../../play/messages/notices.ts';
 import { plugInCable, submitWithFeedback, unplugCable } from '../../play/rack-room/hardware-commands.ts';
 import { ActionButton } from '../../shell/controls/button.tsx';
-import { Card } from '../../shell/controls/card.tsx';
 import { SelectField } from '../../shell/controls/field.tsx';
 import { formatDollars } from '../../shell/design-scores-text.ts';
 import { ToneIcon } from '../../shell/tone.tsx';
-import { type DeviceCabling, listDeviceCabling, listMissingCards, type PortCabling } from './cabling.ts';
+import { type DeviceCabling, listMissingCards, type PortCabling } from './cabling.ts';
 import { ConsumerList } from './consumer-list.tsx';
 import { keepFocusInSection } from './keep-focus-in-section.ts';
 import { describeDraw, describeLoad, hasRatings } from './power-text.ts';
 import { listFreeSlots, planCardPurchase } from './purchases.ts';
 import type { Workbench } from './workbench.ts';
 
-/** Lists the devices in the racks. Each cable takes one choice: the device at its other end. */
-export function DeviceList(props: {
-  readonly bench: Workbench;
-  readonly onParts: () => void;
-  readonly onWiring: () => void;
-}) {
-  const { t } = useTranslation(['challenge', 'room']);
-  const { bench } = props;
-  // Devices that have nothing to connect, such as power feeds, come last.
-  const entries = useMemo(
-    () =>
-      listDeviceCabling(bench.world).toSorted(
-        (a, b) => Math.sign(b.ports.length) - Math.sign(a.ports.length),
-      ),
-    [bench],
-  );
-  const loads = useMemo(() => listPowerLoads(bench.world), [bench]);
-  const unpowered = entries.flatMap(({ device }) =>
-    hasInputPower(bench.world, device.id) ? [] : device.name,
-  );
-  return (
-    <section className="challenge-devices" aria-label={t('devices.title')} tabIndex={-1}>
-      <div className="challenge-heading">
-        <h2>{t('devices.title')}</h2>
-        <ActionButton size="small" onPress={props.onParts}>
-          {t('devices.buy')}
-        </ActionButton>
-        <ActionButton size="small" onPress={props.onWiring}>
-          {t('room:wiring.title')}
-        </ActionButton>
-      </div>
-      <p className="challenge-note">{t('devices.lead')}</p>
-      {unpowered.length > 0 && (
-        <p className="challenge-unpowered" data-tone="alarm">
-          <ToneIcon tone="alarm" />
-          {t('devices.unpowered', { devices: unpowered.join(', ') })}
-        </p>
-      )}
-      <ul className="challenge-device-list">
-        {entries.map((entry) => (
-          <DeviceEntry
-            key={entry.device.id}
-            bench={bench}
-            entry={entry}
-            load={loads.find(({ source }) => source.id === entry.device.id)}
-            followers={entries.flatMap(({ device, template }) => (template === entry.device ? device : []))}
-          />
-        ))}
-      </ul>
-    </section>
-  );
-}
-
-function DeviceEntry(props: {
+/** Shows a device's facts and cables. Each cable takes one choice: the device at its other end. */
+export function DeviceEntry(props: {
   readonly bench: Workbench;
   readonly entry: DeviceCabling;
   readonly load: PowerLoad | undefined;
@@ -99,16 +44,8 @@ function DeviceEntry(props: {
       t('devices.removed', { name, refund }),
     );
   };
-  const mark = (devices: readonly Device['id'][]) =>
-    getMarkedHardwareStore(session).set({ devices, cables: [] });
   return (
-    <Card
-      as="li"
-      className="challenge-device"
-      data-powered={isPowered}
-      onFocus={() => mark([device.id])}
-      onBlur={() => mark([])}
-    >
+    <div className="challenge-device">
       <div className="challenge-heading">
         <h3>{name}</h3>
         {!isPowered && (
@@ -147,7 +84,7 @@ function DeviceEntry(props: {
           <CopyButton bench={bench} template={device} targets={props.followers} side="to" />
         )}
       </div>
-    </Card>
+    </div>
   );
 }
 

@@ -1,0 +1,114 @@
+import type { World } from '#domain';
+import {
+  eventsSinceRunStart,
+  findLastBackupTime,
+  getControllerName,
+  getPartState,
+  groupState,
+  isDeviceOn,
+  listClusterNodes,
+  listCurrentRiskReasons,
+  listDomainControllers,
+  listParts,
+  nodeState,
+  type RiskReportingMode,
+  rows,
+  storesOf,
+  volumeAccessPath,
+} from '#domain/selectors';
+import { hours } from '#kernel';
+import { type RiskArea, readRiskIndicator } from './failure-test/risk-indicator.ts';
+import type { Trial } from './failure-test/run-trial.ts';
+import { getInitialWorld } from './initial-world.ts';
+import type { Session } from './session-types.ts';
+
+/** Something that needs attention before it causes an outage. `name` is its device, group, server or volume. */
+export type OpenRisk =
+  | { readonly kind: 'redundancy'; readonly area: RiskArea }
+  | {
+      readonly kind: 'part' | 'controller' | 'node' | 'group' | 'backup' | 'diskSpace';
+      readonly name: string;
+    };
+
+/** In a year in production, a backup that is older than this has been missed at least once. */
+const BACKUP_AGE_MS = hours(36);
+
+const named = (
+  kind: Exclude<OpenRisk['kind'], 'redundancy'>,
+  names: readonly string[],
+): readonly OpenRisk[] => [...new Set(names)].map((name) => ({ kind, name }));
+
+/** Lists the devices whose failed part the pager has reported. A cable reports nothing. */
+function listDevicesWithFailedParts(world: World, monitoring: RiskReportingMode): readonly string[] {
+  const states = monitoring === 'full' ? ['Failed', 'Predictive'] : ['Failed'];
+  const failed = listParts(world).filter((part) => states.includes(getPartState(world, part)));
+  const isReported = (name: string) =>
+    world.events.findLast(
+      ({ type, subject }) => subject === name && /^part\.(failed|predictive)$/.test(type),
+    );
+  return failed
+    .filter(({ name }) => isReported(name))
+    .map(({ device }) => world.entities.device[device]?.name ?? '');
+}
+
+function listFailingBackups(world: World): readonly string[] {
+  const events =
+    rows(world, 'evs').length === 0 || world.year !== undefined ? [] : eventsSinceRunStart(world.events);
+  return rows(world, 'evs').flatMap((evs) => {
+    const latest = events.findLast(
+      ({ type, subject }) => subject === evs.id && /^storeBackup\.(completed|failed|missed)$/.test(type),
+    );
+    const isOld = storesOf(evs).some(
+      (store) => world.now - (findLastBackupTime(evs, store) ?? Number.NEGATIVE_INFINITY) > BACKUP_AGE_MS,
+    );
+    const isFailing =
+      world.year === undefined ? latest?.severity === 'error' || latest?.severity === 'warning' : isOld;
+    return isFailing ? evs.name : [];
+  });
+}
+
+const listFillingVolumes = (world: World): readonly string[] =>
+  rows(world, 'disk')
+    .filter(({ number }) => rows(world, 'evs').some(({ lowSpaceDisks }) => lowSpaceDisks.includes(number)))
+    .map((disk) => volumeAccessPath(world, disk));
+
+/**
+ * Lists the open risks, as far as the level's monitoring can know them. A limit that the design or the level's
+ * hardware imposes is not among them. `trials` are the results of a current failure test, if there is one.
+ */
+export function listOpenRisks(
+  { level, seed }: Pick<Session, 'level' | 'seed'>,
+  world: World,
+  trials: readonly Trial[] | null = null,
+): readonly OpenRisk[] {
+  const { monitoring = 'full' } = level;
+  if (monitoring === 'none') return [];
+  const isYear = world.year !== undefined;
+  const accepted: readonly RiskArea[] = isYear ? listCurrentRiskReasons(getInitialWorld(level, seed)) : [];
+  const areas = readRiskIndicator(world, monitoring, isYear ? null : trials).fixable.filter(
+    (area) => !accepted.includes(area),
+  );
+  const controllers = listDomainControllers(world).filter(
+    ({ device }) => device in world.entities.device && !isDeviceOn(world, device),
+  );
+  const isServing = rows(world, 'evs').length > 0 || world.cluster !== null;
+  const nodes = areas.includes('node')
+    ? []
+    : listClusterNodes(world).filter(({ id }) => nodeState(world, id) === 'Down');
+  const groups = rows(world, 'group').filter((group) => groupState(world, group) === 'Failed');
+  return [
+    ...areas.map((area) => ({ kind: 'redundancy', area }) as const),
+    ...named('part', listDevicesWithFailedParts(world, monitoring)),
+    ...named('controller', isServing ? controllers.map((one) => getControllerName(world, one)) : []),
+    ...named(
+      'node',
+      nodes.map(({ name }) => name),
+    ),
+    ...named(
+      'group',
+      groups.map(({ name }) => name),
+    ),
+    ...named('backup', listFailingBackups(world)),
+    ...named('diskSpace', listFillingVolumes(world)),
+  ];
+}

@@ -1,0 +1,98 @@
+import { beforeAll, describe, expect, it } from 'vitest';
+import { fullDisclosure } from '#cluster-view';
+import { initI18n, loadTranslations, translate } from '#i18n';
+import { minutes, ms } from '#kernel';
+import { layoutOffice } from '#rack/model';
+import { createSession, listOpenRisks } from '#session';
+import { findOutdatedMessages } from '../../../src/app/game/pager/outdated-messages.ts';
+import { listPagerMessages } from '../../../src/app/game/pager/pager-messages.ts';
+import { findBlockedStep } from '../../../src/app/play/coach/blocking-action.ts';
+import { buildOfficeView, describeOffice, listDesks } from '../../../src/app/play/office/office-view.ts';
+import { getBuiltInLevel } from '../../levels/support.ts';
+import { startBackupTemplate } from '../../support/backup-template.ts';
+
+beforeAll(async () => {
+  await initI18n('en');
+  await loadTranslations();
+});
+
+function start(id: string) {
+  const session = createSession({ level: getBuiltInLevel(id), seed: 1 });
+  const world = () => session.frame().world;
+  return { session, world, wait: (spanMs: number) => session.advanceTo(ms(world().now + spanMs)) };
+}
+
+describe('the office', () => {
+  it('works, freezes, calls and is relieved as the ledger says', () => {
+    const { session, world, wait } = start('03-one-road-too-few');
+    expect(listDesks(world(), 4)).toEqual(['working', 'working', 'working', 'working']);
+    session.submit({ type: 'offlineGroup', group: 'EVS1' });
+    wait(minutes(2));
+    expect(listDesks(world(), 4)).toEqual(['calling', 'frozen', 'calling', 'frozen']);
+    expect(buildOfficeView(world(), fullDisclosure)?.mail?.fill).toBeGreaterThan(0);
+    expect(describeOffice(world(), fullDisclosure)).toMatch(/(\d+) of \1 users cannot work.* queued\.$/);
+    session.submit({ type: 'onlineGroup', group: 'EVS1' });
+    while (Object.keys(world().ledger.open).length > 0) wait(1000);
+    expect(new Set(listDesks(world(), 4))).toEqual(new Set(['relieved']));
+    wait(minutes(1));
+    expect(new Set(listDesks(world(), 4))).toEqual(new Set(['working']));
+  });
+
+  it('is absent until a service has users, and gives way to equipment that needs the width', () => {
+    expect(buildOfficeView(start('01-first-cluster').world(), fullDisclosure)).toBeNull();
+    const space = { width: 920, height: 620 };
+    expect(layoutOffice(space, { width: 700, height: 770 })?.desks).toHaveLength(18);
+    expect(layoutOffice(space, { width: 2100, height: 770 })).toBeNull();
+  });
+});
+
+describe('the open risks (S1)', () => {
+  it('include a failing backup and the disk that fills as a result', () => {
+    const run = startBackupTemplate();
+    const listKinds = () => listOpenRisks(run.session, run.world()).map(({ kind }) => kind);
+    expect(listKinds()).toEqual([]);
+    run.inject('tapeDrive');
+    run.session.advanceTo(minutes(24 * 60));
+    expect(listKinds()).toEqual(['backup']);
+    while (run.world().events.at(-1)?.type !== 'volume.nearlyFull')
+      run.session.advanceTo(run.session.nextEventAt() ?? expect.fail());
+    expect(listKinds()).toEqual(['backup', 'diskSpace']);
+  });
+
+  it('include a domain controller that is off', () => {
+    const { session, world } = start('03-one-road-too-few');
+    session.submit({ type: 'holdPowerButton', device: 'DC1' });
+    expect(listOpenRisks(session, world())).toContainEqual({ kind: 'controller', name: 'DC1' });
+  });
+});
+
+it('marks the messages about an earlier outage as outdated (S2)', () => {
+  const { session, world, wait } = start('03-one-road-too-few');
+  for (const type of ['offlineGroup', 'onlineGroup', 'offlineGroup'] as const) {
+    session.submit({ type, group: 'EVS1' });
+    wait(minutes(type === 'onlineGroup' ? 5 : 1.5));
+  }
+  const messages = listPagerMessages(world(), translate).filter(({ event }) =>
+    event.type.startsWith('users.'),
+  );
+  const outdated = findOutdatedMessages(messages, world().events);
+  expect(messages.filter((one) => !outdated.has(one)).map(({ event }) => event.type)).toEqual(['users.lost']);
+  expect([...outdated].map(({ event }) => event.type)).toContain('users.restored');
+});
+
+it('names the action that has blocked the solution, and finds none after its undo (H2)', () => {
+  const { session, wait } = start('68-validate-and-create');
+  const steps = session.level.reference.map(({ command }) => command);
+  const creation = steps.find((command) => command.type === 'createFailoverCluster') ?? expect.fail();
+  for (const command of steps.slice(0, steps.indexOf(creation))) {
+    session.submit(command);
+    wait(minutes(8));
+  }
+  expect(findBlockedStep(session)).toBeNull();
+  expect(session.submit({ ...creation, noStorage: true })).toMatchObject({ ok: true });
+  wait(minutes(5));
+  const action = findBlockedStep(session)?.action ?? expect.fail();
+  expect(action.command).toMatchObject({ type: 'createFailoverCluster', noStorage: true });
+  session.takeBack(action.seq);
+  expect(findBlockedStep(session)).toBeNull();
+});

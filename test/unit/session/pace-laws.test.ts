@@ -1,0 +1,133 @@
+import { beforeAll, describe, expect, it } from 'vitest';
+import { findMaintenanceWindow } from '#domain';
+import { nodeState, rows } from '#domain/selectors';
+import { initI18n, loadTranslations } from '#i18n';
+import { hours, minutes, ms } from '#kernel';
+import { createSession, START_REAL_TIME } from '#session';
+import { describeSkip } from '../../../src/app/play/room/clock/skip-text.ts';
+import { getBuiltInLevel } from '../../levels/support.ts';
+import { type PacedRun, startPacedRun } from '../../support/paced-run.ts';
+import { startYear } from '../../support/years.ts';
+
+beforeAll(async () => {
+  await initI18n('en');
+  await loadTranslations();
+});
+
+const start = (id: string, seed = 1) => startPacedRun(createSession({ level: getBuiltInLevel(id), seed }));
+const label = (run: PacedRun) => describeSkip(run.world(), run.pacer.planSkip());
+const statusOf = ({ pacer }: PacedRun) => [pacer.pace(), pacer.status().reason];
+
+function settle(run: PacedRun): void {
+  for (let frames = 0; frames < 5000 && run.pacer.pace() !== 'paused'; frames += 1) run.frame();
+}
+
+const findPassiveNode = ({ world }: PacedRun) =>
+  rows(world(), 'node').findLast(
+    ({ id, clusterMember }) => clusterMember && rows(world(), 'group').every(({ owner }) => owner !== id),
+  ) ?? expect.fail();
+
+describe('the automatic pace', () => {
+  it('plays a restart in a few seconds, and stops when the node has rejoined (T1, T2)', () => {
+    const run = start('70-patch-with-a-drain');
+    const node = findPassiveNode(run);
+    expect(statusOf(run)).toEqual(['paused', 'idle']);
+    run.session.submit({ type: 'restartComputer', node: node.name });
+    expect(statusOf(run)).toEqual([60, 'automatic']);
+    expect(label(run)).toBe(`Skip until ${node.name} rejoins`);
+    settle(run);
+    expect(statusOf(run)).toEqual(['paused', 'idle']);
+    expect(nodeState(run.world(), node.id)).toBe('Up');
+    expect(run.realMs()).toBeLessThan(10_000);
+  });
+
+  it("keeps the trainee's pause, and reports that work is waiting (T1)", () => {
+    const run = start('70-patch-with-a-drain');
+    const node = findPassiveNode(run);
+    run.pacer.setPace('paused');
+    run.session.submit({ type: 'restartComputer', node: node.name });
+    expect(run.pacer.status()).toMatchObject({ pace: 'paused', reason: 'paused', needsTime: true });
+    run.skip();
+    expect(nodeState(run.world(), node.id)).toBe('Up');
+    expect(run.pacer.status()).toMatchObject({ reason: 'paused', needsTime: false });
+  });
+
+  it('opens a run that was left during a wait in a pause', () => {
+    const { session } = start('70-patch-with-a-drain');
+    session.submit({ type: 'restartComputer', node: 'NODE2' });
+    session.advanceTo(ms(1000));
+    expect(statusOf(startPacedRun(session))).toEqual(['paused', 'paused']);
+  });
+
+  it('stops for a dialog, and continues afterward', () => {
+    const run = start('70-patch-with-a-drain');
+    run.session.submit({ type: 'restartComputer', node: findPassiveNode(run).name });
+    const release = run.pacer.hold();
+    expect(statusOf(run)).toEqual(['paused', 'held']);
+    release();
+    expect(statusOf(run)).toEqual([60, 'automatic']);
+  });
+
+  it('plays a move in real time, because users are affected (T2)', () => {
+    const run = start('03-one-road-too-few');
+    run.session.submit({ type: 'moveGroup', group: 'EVS1', to: 'NODE2' });
+    const speeds = new Set<unknown>();
+    for (let frames = 0; frames < 5000 && run.pacer.pace() !== 'paused'; frames += 1) {
+      if (Object.keys(run.world().ledger.open).length > 0) speeds.add(run.pacer.pace());
+      run.frame();
+    }
+    expect([...speeds]).toEqual([1]);
+    expect(run.world().ledger.open).toEqual({});
+  });
+
+  it('does not chase a Cluster service that keeps failing', () => {
+    const run = start('05-a-log-that-lies');
+    run.session.submit({ type: 'restartComputer', node: 'NODE2' });
+    settle(run);
+    expect(statusOf(run)).toEqual(['paused', 'idle']);
+    expect(run.world().now).toBeLessThan(minutes(10));
+  });
+
+  it('never stops in real-time mode', () => {
+    const session = createSession({ level: getBuiltInLevel('28-the-red-light'), seed: 1 });
+    session.submit(START_REAL_TIME);
+    const run = startPacedRun(session);
+    run.pacer.setPace('paused');
+    run.pacer.hold();
+    expect(run.pacer.pace()).toBe(1);
+  });
+});
+
+describe('the cost of a skip (T5)', () => {
+  it('asks before it prolongs an outage, and does nothing if the trainee declines', () => {
+    const run = start('03-one-road-too-few');
+    run.session.submit({ type: 'offlineGroup', group: 'EVS1' });
+    settle(run);
+    const { now } = run.world();
+    run.pacer.skip();
+    expect(run.pacer.status().question).toMatchObject({ costs: ['outage'], until: now + minutes(5) });
+    run.pacer.answer(false);
+    run.frame();
+    expect([run.pacer.status().question, run.world().now]).toEqual([null, now]);
+  });
+
+  it('asks before it reaches the time limit', () => {
+    const run = start('51-cable-the-cluster');
+    run.session.advanceTo(ms(run.world().goal.deadlineMs - minutes(3)));
+    expect(label(run)).toBe('Skip to the time limit');
+    expect(run.pacer.planSkip().costs).toEqual(['timeLimit']);
+  });
+
+  it("reaches a year's maintenance window, and asks before it leaves it", () => {
+    const session = startYear(4);
+    session.submit({ type: 'startQuarter' });
+    const run = startPacedRun(session);
+    const { from } = findMaintenanceWindow(run.world().now + hours(12));
+    run.session.advanceTo(ms(from - hours(1)));
+    expect(label(run)).toBe('Skip to Sunday’s window');
+    expect(run.pacer.listOtherSkips().map(({ destination }) => destination.kind)).toEqual(['alert']);
+    run.skip();
+    expect(run.world().now).toBe(from);
+    expect(run.pacer.planSkip().costs).toEqual(['window']);
+  });
+});
