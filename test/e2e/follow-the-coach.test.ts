@@ -3,6 +3,7 @@ import { listBuiltInLevelIds } from '../../src/courseware/load-level.ts';
 import { getBuiltInLevel } from '../levels/support.ts';
 import { pageProblems, SMALL_LAPTOP } from '../support/browser.ts';
 import { LEARNER_SETUPS, type LearnerSetup, openLearnerPage } from '../support/learner/learner-page.ts';
+import { chooseFrom } from '../support/play/controls.ts';
 import { followCoachToEnd } from '../support/play/follow-coach-to-end.ts';
 import { isFullSweep } from '../support/sample.ts';
 
@@ -46,7 +47,7 @@ it.each([...TIGHT_RUNS, ...desktopRuns])(
 
 it('the coach leads through the first console of the short course on request', async () => {
   const page = await openLearnerPage(setups.desktop, '#/play/03-one-road-too-few?seed=2');
-  await page.getByRole('button', { name: 'Guide me' }).click();
+  await chooseFrom(page, 'help', 'Guide me');
   const steps = await followCoachToEnd(page);
   expect(steps.map(({ instruction }) => instruction).join()).toContain('Expand “Cluster Configuration”');
   await page.locator('.verdict-disc[data-medal=gold]').waitFor();

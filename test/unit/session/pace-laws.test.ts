@@ -128,6 +128,6 @@ describe('the cost of a skip (T5)', () => {
     expect(run.pacer.listOtherSkips().map(({ destination }) => destination.kind)).toEqual(['alert']);
     run.skip();
     expect(run.world().now).toBe(from);
-    expect(run.pacer.planSkip().costs).toEqual(['window']);
+    expect(run.pacer.planSkip().costs).toEqual(['deadline', 'window']);
   });
 });
