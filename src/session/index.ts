@@ -120,7 +120,7 @@ export { listDeclaredClues, locateClue, locateClues } from './locate-clues.ts';
 export { createObjectiveTracker, type ObjectiveTracker, type ObjectiveView } from './objective-tracker.ts';
 export { listOpenRisks, type OpenRisk } from './open-risks.ts';
 export { openSave, resumeSave } from './open-save.ts';
-export { getTimeLimit } from './pace/automatic-pace.ts';
+export { getTimeLimit, isAutomaticRecovery } from './pace/automatic-pace.ts';
 export type { PaceStatus } from './pace/pace-machine.ts';
 export { createPacer } from './pace/pacer.ts';
 export type { Pacer, PacerHost } from './pace/pacer-types.ts';

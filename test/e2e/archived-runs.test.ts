@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { expect, inject, it } from 'vitest';
-import { clockAt, setSpeed } from '../support/play/controls.ts';
+import { clockAt, openWiringList, setSpeed } from '../support/play/controls.ts';
 import { DEFAULT_LEVEL_ID, importRun, reloadAtRoute, waitForAutosave } from '../support/screens/game-page.ts';
 import { sessionBeforeCommand as until } from '../support/screens/session-fixtures.ts';
 import { sharedDesktopPage } from '../support/screens/shared-page.ts';
@@ -11,7 +11,7 @@ it('a restart archives the run, which can be reopened, exported and deleted', as
     page,
     until(({ type }) => type === 'createCluster'),
   );
-  await page.getByRole('button', { name: 'Open wiring list' }).click();
+  await openWiringList(page);
   await page.getByRole('button', { name: 'Unplug NODE1 · NIC1', exact: true }).click();
   await page.getByText('15 cables are connected.').waitFor();
   await page.getByRole('button', { name: '☰ Menu' }).click();
@@ -19,7 +19,7 @@ it('a restart archives the run, which can be reopened, exported and deleted', as
   await page.getByRole('dialog').getByRole('button', { name: 'Restart', exact: true }).click();
   await page.getByText('15 cables are connected.').waitFor({ state: 'detached' });
   await page.locator('main h1:focus').waitFor();
-  await page.getByRole('button', { name: 'Open wiring list' }).click();
+  await openWiringList(page);
   await page.getByRole('button', { name: 'Press the power button on DC1' }).click();
   await waitForAutosave(page);
   await reloadAtRoute(page, inject('baseUrl'), '#/course');

@@ -3,7 +3,7 @@ import type { Command } from '#domain';
 import { minutes, ms } from '#kernel';
 import type { Session } from '#session';
 import { pageProblems } from '../support/browser.ts';
-import { skipAhead } from '../support/play/controls.ts';
+import { openWiringList, skipAhead } from '../support/play/controls.ts';
 import { DesktopDriver } from '../support/screens/desktop-driver.ts';
 import { exportRun, importRun } from '../support/screens/game-page.ts';
 import { recoverySessionBeforeCommand } from '../support/screens/session-fixtures.ts';
@@ -95,7 +95,7 @@ describe('Automated System Recovery', () => {
 
   it('replaces a failed disk in the wiring list and restores the node by keyboard (A-7)', async () => {
     const { page } = await openNode1Screen(runWithTwoAsrSets());
-    await page.getByRole('button', { name: 'Open wiring list' }).click();
+    await openWiringList(page);
     await page.getByRole('button', { name: 'Replace system disk in NODE1' }).click();
     await page.getByRole('button', { name: 'Press the power button on NODE1' }).click();
     await page.getByRole('button', { name: 'Open the NODE1 screen' }).click();

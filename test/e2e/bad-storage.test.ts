@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import type { Browser, Page } from 'playwright-core';
 import { afterEach, beforeAll, describe, expect, inject, it } from 'vitest';
 import { newPage, pageProblems, workerBrowser } from '../support/browser.ts';
-import { setSpeed } from '../support/play/controls.ts';
+import { openWiringList, setSpeed } from '../support/play/controls.ts';
 import {
   blockRackScene,
   DEFAULT_LEVEL_ID,
@@ -62,7 +62,7 @@ describe('browser storage failures', () => {
       until((command) => command.type === 'createCluster'),
     );
     await storageWarning().waitFor();
-    await page.getByRole('button', { name: 'Open wiring list' }).click();
+    await openWiringList(page);
     await page.getByRole('button', { name: 'Unplug NODE1 · NIC1', exact: true }).click();
     await page.getByText('15 cables are connected.').waitFor();
     // Unsaved progress stays in memory until the tab closes.

@@ -176,7 +176,9 @@ it('opens a menu by touch on a phone, and shows the cluster view when the server
   const desktop = new DesktopDriver(page);
   await desktop.start('Administrative Tools', 'Cluster Administrator');
   await desktop.press('OK');
-  const row = await page.getByRole('treegrid').getByText('EVS1', { exact: true }).first().boundingBox();
+  const group = page.getByRole('treegrid').getByText('EVS1', { exact: true }).first();
+  await group.scrollIntoViewIfNeeded();
+  const row = await group.boundingBox();
   await longPress(page, { x: (row?.x ?? 0) + 5, y: (row?.y ?? 0) + 5 });
   await page.getByRole('menuitem', { name: 'Take Offline' }).waitFor();
   await page.keyboard.press('Escape');
@@ -212,7 +214,7 @@ it('hides the cause during a troubleshooting level, and steps back through it in
   expect(await findScreenProblems(debrief, 'debrief, cluster view and inspector', '.moment')).toEqual([]);
 });
 
-it('pauses at each step of the first failover and explains it', async () => {
+it('explains each step of the first failover while it plays', async () => {
   const level = getBuiltInLevel('00-first-five-minutes');
   const run = createSession({ level, seed: 1 });
   runScript(run, level.reference, level.setup.deadlineMs);
@@ -229,8 +231,7 @@ it('pauses at each step of the first failover and explains it', async () => {
     /starts only after/,
   ]) {
     await coach.getByText(explanation).waitFor();
-    await clockAt(page, 'paused').waitFor();
-    await coach.getByRole('button', { name: 'Continue' }).click();
+    await clockAt(page, 1).waitFor();
   }
   await page.removeLocatorHandler(introduction);
   expect(pageProblems(page)).toEqual([]);

@@ -44,7 +44,7 @@ it('reports the recovery time and the missing mail in the debrief', async () => 
   run.wait(minutes(6));
   const page = await sharedGamePage('#/course');
   await importText(page, JSON.stringify(run.session.save()));
-  await page.getByRole('banner').getByText('Empty mailboxes').waitFor();
+  await page.getByRole('banner').locator('.top-short', { hasText: 'Empty' }).waitFor();
   await page.goto(`${inject('baseUrl')}#/debrief/${level.id}`);
   const card = page.getByRole('region', { name: 'Recovery time and lost mail' });
   expect(await card.textContent()).toMatch(

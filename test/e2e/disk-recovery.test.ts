@@ -6,6 +6,7 @@ import type { Session } from '#session';
 import { injectFaults } from '../../src/app/sandbox/faults/fault-commands.ts';
 import { createTemplateSession } from '../../src/app/sandbox/templates/template-level.ts';
 import { resourceDefaults } from '../support/build-cluster.ts';
+import { openWiringList } from '../support/play/controls.ts';
 import { defineScreenTests } from '../support/screens/define-screen-tests.ts';
 import { importRun } from '../support/screens/game-page.ts';
 import { submitAndWait } from '../support/screens/recovery-sessions.ts';
@@ -62,7 +63,7 @@ const array = pageTour(
     const session = createTemplateSession('backups');
     const disk = findDataDisk(session);
     await importRun(page, session);
-    await page.getByRole('button', { name: 'Open wiring list' }).click();
+    await openWiringList(page);
     await page.getByRole('button', { name: 'Settings for ARRAY1' }).click();
     const lun = page.getByRole('group', { name: `Disk ${disk},` });
     await lun.getByLabel('Space to add (GB)').fill('25');

@@ -23,7 +23,6 @@ async function completeFirstModule(page: Page, setup: LearnerSetup): Promise<rea
   const checkPage = async () =>
     problems.push(...(await axeViolations(page)), ...(await layoutProblems(page)));
   await proceed(page, setup);
-  await completeModulePart(page, setup, checkPage);
   await page.locator('.briefing-enter').waitFor();
   await proceed(page, setup);
   await page.getByRole('figure').waitFor();
@@ -33,7 +32,11 @@ async function completeFirstModule(page: Page, setup: LearnerSetup): Promise<rea
   // A phone shows the medal's name without the disc.
   await page.locator('.verdict-disc[data-medal=gold]').waitFor({ state: 'attached' });
   await proceed(page, setup);
-  await completeModulePart(page, setup, checkPage);
+  // The introduction follows the first failover, and the check follows the introduction.
+  for (const part of ['introduction', 'check']) {
+    await page.waitForURL(new RegExp(`#/learn/why-clusters/${part}`));
+    await completeModulePart(page, setup, checkPage);
+  }
   expect(page.url()).toContain('#/learn/hardware/introduction');
   return [...problems, ...lab.problems];
 }

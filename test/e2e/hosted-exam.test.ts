@@ -179,7 +179,7 @@ it('an exam with ten candidates handles a tab crash, extra time and a question w
   await button(desk, /^Review: Anna/).press('Enter');
   await desk.getByLabel('Your response to the candidate').fill('It is.');
   expect(await findScreenProblems(desk, 'appeal')).toEqual([]);
-  await withdrawTask(desk, /^Anna/);
+  await withdrawTask(desk, /^Candidate 0/);
   await reopened.getByText('Your exam has been regraded since your last visit.').waitFor();
   const after = await Promise.all(eight.map((one) => one.result()));
   for (const [index, { evidence }] of after.entries())

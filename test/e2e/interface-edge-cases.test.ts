@@ -4,7 +4,7 @@ import { minutes, ms } from '#kernel';
 import { createSession } from '#session';
 import { loadLevel } from '../../src/courseware/load-level.ts';
 import { newPage, type PageOptions, pageProblems, workerBrowser } from '../support/browser.ts';
-import { setSpeed } from '../support/play/controls.ts';
+import { menuButton, openWiringList, setSpeed } from '../support/play/controls.ts';
 import { DesktopDriver } from '../support/screens/desktop-driver.ts';
 import { blockRackScene, importRun } from '../support/screens/game-page.ts';
 import { sharedDesktopPage } from '../support/screens/shared-page.ts';
@@ -27,7 +27,7 @@ describe('interface edge cases', () => {
     const page = await newPage(browser, setup);
     await blockRackScene(page);
     await page.goto(`${inject('baseUrl')}${RUNNING_LEVEL}`);
-    await page.getByRole('radiogroup').first().waitFor();
+    await menuButton(page, 'game').waitFor();
     await page.keyboard.press('Escape');
     if (setup.viewport === undefined) await new DesktopDriver(page).openScreen('NODE1');
     else await page.getByRole('button', { name: 'Screens' }).click();
@@ -106,7 +106,7 @@ describe('interface edge cases', () => {
     const players = 'window.Howler?._howls.length ?? 0';
     for (let visits = 1; visits <= 3; visits++) {
       await page.goto(`${inject('baseUrl')}${RUNNING_LEVEL}`);
-      await page.getByRole('radiogroup').first().waitFor();
+      await menuButton(page, 'game').waitFor();
       await page.keyboard.press('Escape');
       await expect.poll(() => page.evaluate(players)).toBe(1);
       await page.goto(`${inject('baseUrl')}#/course`);
@@ -136,7 +136,7 @@ describe('interface edge cases', () => {
     await importRun(page, session);
     await setSpeed(page, '60×');
     await page.getByRole('link', { name: 'View debrief' }).waitFor();
-    await page.getByRole('button', { name: 'Open wiring list' }).click();
+    await openWiringList(page);
     await page.getByRole('button', { name: 'Unplug NODE1 · NIC1', exact: true }).click();
     await page.getByText('The run has ended.').first().waitFor();
     expect(pageProblems(page)).toEqual([]);

@@ -7,7 +7,7 @@ import { unpackSuspendEntries } from '../../src/app/lms/suspend-data.ts';
 import { pageProblems } from '../support/browser.ts';
 import type { LmsServer } from '../support/lms/lms-server.ts';
 import { openLms, startLms } from '../support/lms/start-lms.ts';
-import { setSpeed } from '../support/play/controls.ts';
+import { openWiringList, setSpeed } from '../support/play/controls.ts';
 
 const readSuspendEntries = (lms: LmsServer) => unpackSuspendEntries(String(lms.stored?.cmi['suspend_data']));
 
@@ -20,7 +20,7 @@ it('a level started in an LMS resumes on another computer and reports its grade 
   const lms = await startLms('00-first-five-minutes');
   const first = await openLms(lms);
   await first.game.getByRole('button', { name: 'Enter the rack room' }).click();
-  await first.game.getByRole('button', { name: 'Open wiring list' }).click();
+  await openWiringList(first.game);
   await first.game.getByRole('button', { name: 'Connect NODE2 · NIC1' }).click();
   await first.game.getByRole('listbox', { name: 'Connect to' }).selectOption({ label: 'LAN-SW1 · 3' });
   await first.page.keyboard.press('Enter');
@@ -35,7 +35,7 @@ it('a level started in an LMS resumes on another computer and reports its grade 
   await game.getByRole('button', { name: 'Continue' }).click();
   await game.getByText('1 of 2', { exact: true }).waitFor();
   lms.isDown = true;
-  await game.getByRole('button', { name: 'Open wiring list' }).click();
+  await openWiringList(game);
   await game.getByRole('button', { name: 'Press the power button on NODE2' }).click();
   await game.getByText('has not received your latest result yet').waitFor();
   lms.isDown = false;

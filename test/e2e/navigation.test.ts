@@ -2,6 +2,7 @@ import type { Page } from 'playwright-core';
 import { expect, inject, it } from 'vitest';
 import { newPage, pageProblems, VIEWPORTS, workerBrowser } from '../support/browser.ts';
 import { layoutProblems } from '../support/layout.ts';
+import { menuButton } from '../support/play/controls.ts';
 import { sharedDesktopPage } from '../support/screens/shared-page.ts';
 
 const barOf = (page: Page) => page.getByRole('navigation', { name: 'Main navigation' });
@@ -48,7 +49,7 @@ it('the navigation bar is hidden in the rack room and during an exam attempt', a
   const page = await sharedDesktopPage('#/brief/01-first-cluster');
   await barOf(page).waitFor();
   await page.getByRole('button', { name: 'Enter the rack room' }).click();
-  await page.getByRole('radiogroup').first().waitFor();
+  await menuButton(page, 'game').waitFor();
   expect(await barOf(page).count()).toBe(0);
   await page.goBack();
   await barOf(page).getByRole('link', { name: 'Exams' }).click();

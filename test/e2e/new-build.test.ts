@@ -2,6 +2,7 @@ import type { Browser, Page } from 'playwright-core';
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, inject, it } from 'vitest';
 import { launchBrowser, newPage, pageProblems } from '../support/browser.ts';
 import { type DeploymentProxy, startDeploymentProxy } from '../support/deployment-proxy.ts';
+import { openWiringList } from '../support/play/controls.ts';
 import { DesktopDriver } from '../support/screens/desktop-driver.ts';
 import { DEFAULT_LEVEL_ID, importRun } from '../support/screens/game-page.ts';
 import { sessionBeforeCommand as until } from '../support/screens/session-fixtures.ts';
@@ -59,7 +60,7 @@ describe('an open page after a new build is deployed', () => {
       page,
       until((command) => command.type === 'createCluster'),
     );
-    await page.getByRole('button', { name: 'Open wiring list' }).click();
+    await openWiringList(page);
     await page.getByRole('button', { name: 'Unplug NODE1 · NIC1', exact: true }).click();
     await page.getByText('15 cables are connected.').waitFor();
     await settle();

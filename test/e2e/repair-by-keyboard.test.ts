@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { pageProblems } from '../support/browser.ts';
-import { skipButton } from '../support/play/controls.ts';
+import { setSpeed, skipButton } from '../support/play/controls.ts';
 import { createKeyboardDriver } from '../support/play/keyboard-driver.ts';
 import { findScreenProblems } from '../support/screens/screen-problems.ts';
 import { sharedGamePage } from '../support/screens/shared-page.ts';
@@ -53,6 +53,8 @@ it('replaces a drive and a cable with only the keyboard', { timeout: 180_000 }, 
     while (!(await found.isVisible())) await driver.press(skipButton(page));
   };
   await skipUntil('Part delivered');
+  // The installation would otherwise finish by itself.
+  await setSpeed(page, 'Pause');
   await driver.replaceCable('NODE2/hba1');
   await slot('NODE2/hba1/cable').getByText('is being installed').waitFor();
 

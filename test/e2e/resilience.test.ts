@@ -4,7 +4,7 @@ import { ms } from '#kernel';
 import { getBuiltInLevel } from '../levels/support.ts';
 import { pageProblems, workerBrowser } from '../support/browser.ts';
 import { startFailingSession } from '../support/failing-session.ts';
-import { clockAt, setSpeed } from '../support/play/controls.ts';
+import { clockAt, openWiringList, setSpeed } from '../support/play/controls.ts';
 import { DesktopDriver } from '../support/screens/desktop-driver.ts';
 import {
   DEFAULT_LEVEL_ID,
@@ -36,7 +36,7 @@ describe('a running game', () => {
       page,
       until((command) => command.type === 'createCluster'),
     );
-    await page.getByRole('button', { name: 'Open wiring list' }).click();
+    await openWiringList(page);
     await page.getByRole('button', { name: 'Unplug NODE1 · NIC1', exact: true }).click();
     await page.getByText('15 cables are connected.').waitFor();
     await page.getByRole('button', { name: 'Names and addresses' }).click();
@@ -65,7 +65,7 @@ describe('a running game', () => {
   it('stops the clock, explains the error and keeps the run if the engine throws', async () => {
     const page = await openGamePage(await workerBrowser(), inject('baseUrl'));
     await importRun(page, startFailingSession(getBuiltInLevel(DEFAULT_LEVEL_ID), 5 * SECOND_MS));
-    await page.getByRole('button', { name: 'Open wiring list' }).click();
+    await openWiringList(page);
     await page
       .getByRole('button', { name: /^Unplug / })
       .first()

@@ -145,7 +145,7 @@ describe('the sandbox', () => {
       await page.getByRole('heading', { level: 1 }).waitFor();
       await page.waitForLoadState('networkidle');
       for (const link of await page.getByRole('link', { name: 'Continue' }).all())
-        expect(await link.getAttribute('href')).toMatch(/^#\/learn\//);
+        expect(await link.getAttribute('href')).toBe('#/brief/00-first-five-minutes');
     }
     await reloadAtRoute(page, inject('baseUrl'), '#/sandbox');
     await button(page, 'Restart: Active/passive').click();

@@ -2,14 +2,14 @@ import type { Browser, Page } from 'playwright-core';
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, inject, it } from 'vitest';
 import { launchBrowser, newPage, pageProblems } from '../support/browser.ts';
 import { type DeploymentProxy, startDeploymentProxy } from '../support/deployment-proxy.ts';
-import { setSpeed } from '../support/play/controls.ts';
+import { menuButton, openWiringList, setSpeed } from '../support/play/controls.ts';
 import { revealLab } from '../support/screens/course-map.ts';
 import { blockRackScene, DEFAULT_LEVEL_ID, exportRun, importRun } from '../support/screens/game-page.ts';
 import { almostWonSession, sessionBeforeCommand as until } from '../support/screens/session-fixtures.ts';
 
 const halfWay = () => until(({ type }) => type === 'createCluster');
 const otherTabNotice = (page: Page) => page.getByText('This run is open in another tab');
-const inRoom = (page: Page) => page.getByRole('radiogroup').first().waitFor();
+const inRoom = (page: Page) => menuButton(page, 'game').waitFor();
 const unplug = async (page: Page, port: string) => {
   await page.getByRole('button', { name: `Unplug ${port}`, exact: true }).click();
 };
@@ -73,7 +73,7 @@ describe.each([
     const other = await openTab(`#/play/${DEFAULT_LEVEL_ID}`);
     await otherTabNotice(other).waitFor();
     // The other tab has not loaded the following change.
-    await one.getByRole('button', { name: 'Open wiring list' }).click();
+    await openWiringList(one);
     await unplug(one, 'NODE1 · NIC1');
     await one.getByText('15 cables are connected.').waitFor();
     const third = await openTab(`#/play/${DEFAULT_LEVEL_ID}`);
@@ -81,7 +81,7 @@ describe.each([
     await one.close();
     await other.getByText('15 cables are connected.').waitFor();
     expect(await otherTabNotice(third).isVisible()).toBe(true);
-    await other.getByRole('button', { name: 'Open wiring list' }).click();
+    await openWiringList(other);
     await unplug(other, 'NODE2 · NIC1');
     await other.getByText('14 cables are connected.').waitFor();
     const crashed = other.waitForEvent('crash');
@@ -114,7 +114,7 @@ describe.each([
       window.workingPut = IDBObjectStore.prototype.put;
       IDBObjectStore.prototype.put = () => { throw new DOMException('Simulated', 'QuotaExceededError'); };
     }`);
-    await one.getByRole('button', { name: 'Open wiring list' }).click();
+    await openWiringList(one);
     await unplug(one, 'NODE1 · NIC1');
     const other = await openTab(`#/play/${DEFAULT_LEVEL_ID}`);
     await other.getByRole('button', { name: 'Continue here' }).click();

@@ -25,8 +25,13 @@ it('puts a submitted design into production, and resumes the year after a reload
   await page.getByText('1 in stock').waitFor();
   await button('Start quarter 1').click();
   // With this seed, a drive fails, the inspection finds it, and then the colleague asks.
-  for (const message of ['Hardware failure', 'ARRAY1 needs a repair', 'A colleague proposes a change']) {
-    await skipAhead(page);
+  // A change is open, so a skip also ends at the next maintenance window.
+  for (const [skips, message] of [
+    [2, 'Hardware failure'],
+    [1, 'ARRAY1 needs a repair'],
+    [2, 'A colleague proposes a change'],
+  ] as const) {
+    for (let count = 0; count < skips; count += 1) await skipAhead(page);
     await page.locator('.pager').getByText(message).waitFor();
   }
   expect(await findScreenProblems(page, 'year with a proposal')).toEqual([]);

@@ -296,6 +296,8 @@ function overlaps(controls: readonly VisibleControl[]): readonly string[] {
 function overlap(first: VisibleControl, second: VisibleControl): boolean {
   if (first.element.contains(second.element) || second.element.contains(first.element)) return false;
   if (first.element.closest(CONFIG.windows) !== second.element.closest(CONFIG.windows)) return false;
+  // The page scrolls under a sticky button.
+  if ([first, second].some(({ element }) => getComputedStyle(element).position === 'sticky')) return false;
   // The selected tab overlaps the borders of adjacent tabs.
   const tolerancePx =
     first.element.matches('[role=tab]') && second.element.matches('[role=tab]') ? 6 : CONFIG.roundingPx;

@@ -42,3 +42,14 @@ export async function skipAhead(screen: Screen): Promise<void> {
   if (await confirm.isVisible()) await confirm.press('Enter');
   await screen.locator('.top-pace[data-pace=nextEvent]').waitFor({ state: 'detached' });
 }
+
+/** Shows the wiring list, from the racks or a server screen. It opens by itself if the racks cannot be drawn. */
+export async function openWiringList(screen: Screen): Promise<void> {
+  const list = screen.locator('.wiring-panel').filter({ visible: true });
+  const button = screen.locator('.room-wiring').filter({ visible: true });
+  const serverScreen = screen.locator('.kvm-panel').filter({ visible: true });
+  await list.or(button).or(serverScreen).first().waitFor();
+  if (await serverScreen.isVisible()) await screen.locator('.stage-rack').click();
+  await list.or(button).first().waitFor();
+  if (!(await list.isVisible())) await button.click();
+}

@@ -1,12 +1,14 @@
 import type { Page } from 'playwright-core';
 import { POWER_BUTTON_HOLD_MS } from '#rack/model';
 import { longPress } from '../learner/learner-page.ts';
+import { clockAt, skipAhead } from './controls.ts';
 import { checkMessages } from './message-problems.ts';
 import { waitForCoach } from './wait-for-coach.ts';
 
 /** The run counts as stuck if the coach's text stays the same for this long, or after this many steps. */
 const STUCK_MS = 30_000;
 const STUCK_STEPS = 80;
+const PATIENCE_MS = 2000;
 
 /** One instruction that the coach showed. */
 export interface CoachedStep {
@@ -58,7 +60,10 @@ export async function followCoachToEnd(
     if (Date.now() - changedAt > STUCK_MS || steps.length > STUCK_STEPS)
       throw new Error(`The coach is stuck: ${text}`);
     if (view.isSolo) soloObjective = view.objective;
-    await act(page, view, options.input ?? 'mouse');
+    // The coach lets a failover play in real time, which takes minutes.
+    const isWatching = view.points.length === 0 && Date.now() - changedAt > PATIENCE_MS;
+    if (isWatching && (await clockAt(page, 1).isVisible())) await skipAhead(page);
+    else await act(page, view, options.input ?? 'mouse');
   }
   return steps;
 }

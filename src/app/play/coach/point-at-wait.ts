@@ -1,16 +1,19 @@
 import { countAllAffectedUsers } from '#domain/selectors';
 import { t } from '#i18n';
+import { isAutomaticRecovery } from '#session';
 import type { Game } from '../../game/game.ts';
 import { findUsableElement, type Guidance, pointAtControl, textGuidance } from './guidance.ts';
 import type { PendingOperation } from './pending-operation.ts';
 
 /** Explains what the trainee is waiting for. It points at a control only if the wait would not end soon. */
 export function pointAtWait({ pacer, session, isLed }: Game, pending: PendingOperation | null): Guidance {
-  const isOutage = countAllAffectedUsers(session.frame().world) > 0;
-  const isPlanned =
-    pending?.kind === 'job' ||
-    (pending?.kind === 'group' && session.deeds().at(-1)?.command.type === 'offlineGroup');
-  const kind = isOutage && !isPlanned ? 'outage' : (pending?.kind ?? 'fault');
+  const { world } = session.frame();
+  // Only a failover or a move is worth watching. Other work during an outage is an ordinary wait.
+  const isWatched =
+    pending === null ||
+    isAutomaticRecovery(world) ||
+    Object.values(world.ledger.open).some(({ moving }) => moving);
+  const kind = countAllAffectedUsers(world) > 0 && isWatched ? 'outage' : (pending?.kind ?? 'fault');
   const name = pending?.name ?? '';
   const text = { goal: t(`coach:wait.${kind}.goal`, { name }), why: t(`coach:wait.${kind}.why`, { name }) };
   const { pace } = pacer.status();

@@ -37,7 +37,8 @@ export function measurePage({ target, related, control }: MessageSubject, text: 
   return {
     target: [...measureAll(target), ...measureAll(TARGETS)],
     related: [...measureAll(related), ...measureNamed('plate')],
-    pager: measureAll('.side-pager, .tabs'),
+    pager: measureAll('.side-pager'),
+    tabs: measureAll('.tabs'),
     container: [...(container ? [elementBounds(container)] : []), ...measureAll(IN_USE)],
     device: measureNamed('device'),
     control: measureAll(CONTROLS),

@@ -9,8 +9,9 @@ const COSTS = {
   target: 1e12,
   /** Something else that the message is about, such as the name plate of a device that it names. */
   related: 1e10,
-  /** The pager, and a phone's tabs. */
   pager: 1e8,
+  /** A phone's tabs, which lead to every other view. */
+  tabs: 1e7,
   /** The window or panel in use. */
   container: 1e5,
   /** A device that the message names. */

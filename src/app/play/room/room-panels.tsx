@@ -224,7 +224,8 @@ export function Sidebar(props: {
         )}
         {!lead && service && <div className="side-service app-row">{service}</div>}
         {visible.all && <RunningJobsPanel game={game} world={world} />}
-        <div className="side-rest">
+        {/* biome-ignore lint/a11y/noNoninteractiveTabindex: scrollable regions must be keyboard focusable */}
+        <div className="side-rest" tabIndex={0}>
           {props.aside}
           {!isNarrow && <GameInspector game={game} onScreen={props.onScreen} />}
           {props.afterInspector}

@@ -1,3 +1,4 @@
+import { openWiringList } from '../../play/controls.ts';
 import { importRun } from '../game-page.ts';
 import {
   iscsiArraySession,
@@ -61,7 +62,7 @@ const iscsiArray = pageTour(
   'iSCSI array',
   async (page, check) => {
     await importRun(page, iscsiArraySession());
-    await page.getByRole('button', { name: 'Open wiring list' }).click();
+    await openWiringList(page);
     await page.getByRole('button', { name: 'Settings for ARRAY1' }).click();
     await page.getByText('NODE1: initiator not logged on').first().waitFor();
     await check('array with iSCSI ports');

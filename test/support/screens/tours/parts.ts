@@ -1,5 +1,5 @@
 import { expect } from 'vitest';
-import { menuButton, setSpeed } from '../../play/controls.ts';
+import { menuButton, openWiringList, setSpeed } from '../../play/controls.ts';
 import { pageTour, type ScreenTour } from './tour.ts';
 
 /**
@@ -29,7 +29,7 @@ export const partsShelfTour: ScreenTour = pageTour(
     await press('Install card', true);
     await page.getByText('slot 2 of NODE2').first().waitFor();
     await press('Close', true);
-    await page.getByRole('button', { name: 'Open wiring list' }).click();
+    await openWiringList(page);
     await press('Settings for NODE2');
     await page.getByRole('combobox', { name: 'SCSI ID' }).selectOption('6');
     await page.getByText('Change applied.').waitFor();
@@ -44,7 +44,7 @@ export const zoningAndMaskingTour: ScreenTour = pageTour(
   'Zoning and LUN masking',
   async (page, check) => {
     await setSpeed(page, 'Pause');
-    await page.getByRole('button', { name: 'Open wiring list' }).click();
+    await openWiringList(page);
     await page.getByRole('button', { name: 'Settings for FC-SW1' }).click();
     const dialog = page.getByRole('dialog');
     await dialog.getByRole('button', { name: 'New zone' }).click();

@@ -1,4 +1,4 @@
-import { chooseFrom, menuButton, setSpeed } from '../../play/controls.ts';
+import { chooseFrom, menuButton, openWiringList, setSpeed } from '../../play/controls.ts';
 import { DEFAULT_LEVEL_ID, importRun } from '../game-page.ts';
 import {
   clientAccessOutageSession,
@@ -41,7 +41,7 @@ const start = pageTour(
     await page.getByText('No signal').waitFor();
     await check('screen, off');
     await page.getByRole('button', { name: 'Rack', exact: true }).click();
-    await page.getByRole('button', { name: 'Open wiring list' }).click();
+    await openWiringList(page);
     await page.getByRole('button', { name: 'Connect NODE1 · NIC1' }).click();
     await page.getByRole('dialog').waitFor();
     await check('connect');

@@ -68,10 +68,15 @@ function SpeedMenu(props: {
     typeof pace === 'number'
       ? formatSpeed(pace)
       : t(props.isPaused ? 'clock.paused' : 'clock.automaticShort');
+  const runAt = (speed: Pace) => {
+    pacer.setPace(speed);
+    // Space must now pause the clock, and not open this menu again.
+    document.querySelector<HTMLElement>('.top-pause')?.focus();
+  };
   const listActions = (): readonly MenuAction[] => [
     { label: t('clock.automatic'), onAction: () => pacer.resume() },
     ...(props.canPause ? [{ label: t('clock.pause'), onAction: () => pacer.setPace('paused') }] : []),
-    ...SPEEDS.map((speed) => ({ label: formatSpeed(speed), onAction: () => pacer.setPace(speed) })),
+    ...SPEEDS.map((speed) => ({ label: formatSpeed(speed), onAction: () => runAt(speed) })),
     ...pacer.listOtherSkips().map((plan) => ({
       label: describeSkip(session.frame().world, plan),
       onAction: () => pacer.skip(plan),

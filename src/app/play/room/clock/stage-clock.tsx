@@ -25,7 +25,7 @@ export function PausedNotice({ game }: { readonly game: Game }) {
   };
   return (
     <p className="stage-paused" role="status">
-      {t('clock.waiting')}
+      <span>{t('clock.waiting')}</span>
       <ActionButton size="small" kind="primary" onPress={resume}>
         {t('clock.resume')}
       </ActionButton>
