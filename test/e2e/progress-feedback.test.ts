@@ -43,10 +43,10 @@ test('a trainee sees step progress, the successful failover, the medal and the n
   const [downtime] = shown?.match(/[\d,]+/) ?? [];
   await page.getByRole('link', { name: 'View debrief' }).click();
   await page.getByRole('heading', { name: `Downtime: ${downtime} user-minutes` }).waitFor();
-  await page.getByRole('link', { name: 'Continue to the check' }).click();
+  await page.getByRole('link', { name: 'Continue to the introduction' }).click();
   await page.evaluate('location.hash = "#/course"');
   const next = page.getByRole('region', { name: 'Up next' });
-  await next.getByText('Check: Why clusters exist').waitFor();
+  await next.getByText('Introduction: Why clusters exist').waitFor();
   // Ignore download errors, because the test deliberately blocks the rack room code.
   expect(pageProblems(page).filter((problem) => problem.startsWith('uncaught'))).toEqual([]);
 });
