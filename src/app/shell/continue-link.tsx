@@ -37,13 +37,20 @@ interface StepLinkProps {
   readonly children?: ReactNode;
 }
 
+/** The first introduction follows its module's lab, so it does not begin the module. */
+const getLabelKey = ({ kind, module }: PathStep) =>
+  kind === 'introduction' && module.number === 1 ? 'firstIntroduction' : kind;
+
 /** Returns a function that gives a step's label and URL. `onOpen` makes the step the trainee's position. */
 export function useStepAction() {
   const { t } = useTranslation('app');
   const { progress } = useServices();
   const textsOf = useLevelTitleLookup();
   return (step: PathStep) => ({
-    label: t(`next.continue.${step.kind}`, { title: textsOf(step.id).title, number: step.module.number }),
+    label: t(`next.continue.${getLabelKey(step)}`, {
+      title: textsOf(step.id).title,
+      number: step.module.number,
+    }),
     href: hrefOf(getStepRoute(step)),
     onOpen: () => void progress.change((current) => moveToStep(current, step)),
   });
