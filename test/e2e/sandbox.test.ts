@@ -7,7 +7,7 @@ import englishValues from '../../src/i18n/locales/en/values.json' with { type: '
 import { pageProblems, VIEWPORTS, workerBrowser } from '../support/browser.ts';
 import { tabAndPress } from '../support/class/pages.ts';
 import { isInView } from '../support/layout.ts';
-import { setSpeed } from '../support/play/controls.ts';
+import { openWiringList, setSpeed } from '../support/play/controls.ts';
 import {
   blockRackScene,
   exportRun,
@@ -213,7 +213,7 @@ it('mirrors a storage array by keyboard', async () => {
   const page = await openGamePage(await workerBrowser(), inject('baseUrl'), '#/sandbox');
   await blockRackScene(page);
   await importRun(page, session);
-  await button(page, 'Open wiring list').first().press('Enter');
+  await openWiringList(page);
   await button(page, 'Settings for ARRAY1').press('Enter');
   await tabAndPress(button(page, 'Start mirroring'));
   await page.getByText('Mirrored from ARRAY1 to ARRAY2.').waitFor();

@@ -35,7 +35,11 @@ function playHardReset(): Session {
 }
 
 it.each([
-  ['perfect play', () => play('00-first-five-minutes'), 'Your downtime did not exceed par.'],
+  [
+    'perfect play',
+    () => play('00-first-five-minutes'),
+    'Your downtime did not exceed par, the allowance for this run.',
+  ],
   ['an omission', () => play('07-three-and-one', 'lets-them-meet'), 'had no anti-affinity class'],
   ['a hard reset', playHardReset, 'You cut the power to NODE2 while it was running.'],
 ] as const)('the debrief of %s fits one screen in both languages', async (name, playRun, statement) => {
