@@ -1,10 +1,11 @@
 import type { Page } from 'playwright-core';
 import { expect, it } from 'vitest';
+import { createSession } from '#session';
+import { getBuiltInLevel } from '../levels/support.ts';
 import { VIEWPORTS } from '../support/browser.ts';
 import { DesktopDriver } from '../support/screens/desktop-driver.ts';
 import { importRun } from '../support/screens/game-page.ts';
 import { switchPageLanguage } from '../support/screens/screen-problems.ts';
-import { sessionNearEvent } from '../support/screens/session-fixtures.ts';
 import { sharedGamePage } from '../support/screens/shared-page.ts';
 import { mountServerScreen } from '../support/server-screen/mount.ts';
 
@@ -26,7 +27,7 @@ async function measureScreen(page: Page): Promise<readonly number[]> {
 
 // The layout checks of the consoles run on a mounted screen, so they hold for the game only if this passes.
 it('a mounted server screen is about as large as in the game, and never larger', async () => {
-  const session = sessionNearEvent('fault.struck', -1000);
+  const session = createSession({ level: getBuiltInLevel('03-one-road-too-few'), seed: 1 });
   const game = await sharedGamePage();
   await importRun(game, session);
   await new DesktopDriver(game).openScreen('NODE1');
