@@ -1,7 +1,6 @@
 import type { Browser, Page } from 'playwright-core';
 import { afterEach, beforeAll, beforeEach, describe, expect, inject, it } from 'vitest';
 import { workerBrowser } from '../support/browser.ts';
-import { menuButton } from '../support/play/controls.ts';
 import { DesktopDriver } from '../support/screens/desktop-driver.ts';
 import { DEFAULT_LEVEL_ID, importRun, openGamePage, reloadAtRoute } from '../support/screens/game-page.ts';
 import { sessionBeforeCommand as until } from '../support/screens/session-fixtures.ts';
@@ -103,7 +102,7 @@ describe('after a failed download', () => {
     { kind: 'the file', files: /sprite\.wav$/ },
   ])('$kind for audio loads on the next user gesture', async ({ files }) => {
     await go(`#/play/${DEFAULT_LEVEL_ID}?seed=7`);
-    await menuButton(page, 'game').waitFor();
+    await waitForPlayableRoom();
     const blocked = await blockFiles(page, files);
     const failed = page.waitForEvent('requestfailed', (request) => files.test(request.url()));
     const audioLoaded = page.waitForResponse(
