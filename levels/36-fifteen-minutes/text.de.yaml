@@ -10,7 +10,7 @@ briefing:
   - >-
     Aufgabe: Beheben Sie die Störungen, die während Ihrer Schicht auftreten. Lassen Sie außerdem das Failback
     von EVS1 auf seinen bevorzugten Besitzer zu, möglichst im Zeitfenster von 2:00 bis 4:00 Uhr. Bei
-    Schichtende müssen alle Postfächer verfügbar sein. Die Schicht dauert 15 Minuten in Echtzeit.
+    Schichtende müssen alle Postfächer verfügbar sein. Die Schicht dauert 15 simulierte Minuten.
   - >-
     Hinweise: Störungen treten zufällig und ohne Vorwarnung auf. Die Benutzer melden sich, sobald sie ein
     Problem bemerken. Ein ausgefallener Knoten steht erst nach der Reparatur wieder als Failoverziel zur

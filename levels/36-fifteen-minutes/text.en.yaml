@@ -9,7 +9,7 @@ briefing:
   - >-
     Task: Respond to incidents as they occur. You also need to allow EVS1 to fail back to its preferred owner,
     ideally with a window from 2:00 to 4:00 AM. All mailboxes must be available at the end of the shift. The
-    shift lasts 15 minutes in real time.
+    shift lasts 15 simulated minutes.
   - >-
     Advice: Failures occur at random and without warning. Users will report any problems that they notice. A
     failed node is unavailable for failover until you repair it.

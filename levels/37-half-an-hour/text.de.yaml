@@ -10,7 +10,7 @@ briefing:
   - >-
     Aufgabe: Beheben Sie die Störungen, die während Ihrer Schicht auftreten. Sichern Sie außerdem einen Knoten
     für die automatische Systemwiederherstellung (ASR). Bei Schichtende müssen alle Postfächer verfügbar sein.
-    Die Schicht dauert 30 Minuten in Echtzeit.
+    Die Schicht dauert 30 simulierte Minuten.
   - >-
     Hinweise: Störungen treten zufällig und ohne Vorwarnung auf. Die Benutzer melden sich, sobald sie ein
     Problem bemerken. Ein ausgefallener Knoten steht erst nach der Reparatur wieder als Failoverziel zur

@@ -10,8 +10,8 @@ briefing:
     in early.
   - >-
     Task: Respond to incidents as they occur. You also need to create an Automated System Recovery (ASR)
-    backup of each node. All mailboxes must be available at the end of the shift. The shift lasts 60 minutes
-    in real time.
+    backup of each node. All mailboxes must be available at the end of the shift. The shift lasts 60 simulated
+    minutes.
   - >-
     Advice: Failures occur at random and without warning. Users will report any problems that they notice. A
     failed node is unavailable for failover until you repair it.

@@ -65,9 +65,7 @@ function SpeedMenu(props: {
   const { game, pace } = props;
   const { pacer, session } = game;
   const shown =
-    typeof pace === 'number'
-      ? formatSpeed(pace)
-      : t(props.isPaused ? 'clock.paused' : 'clock.automaticShort');
+    typeof pace === 'number' ? formatSpeed(pace) : t(props.isPaused ? 'clock.paused' : 'clock.stopped');
   const runAt = (speed: Pace) => {
     pacer.setPace(speed);
     // Space must now pause the clock, and not open this menu again.
@@ -83,7 +81,12 @@ function SpeedMenu(props: {
     })),
   ];
   return (
-    <MenuButton className="top-speed" aria-label={t('clock.speed', { speed: shown })} actions={listActions}>
+    <MenuButton
+      className="top-speed"
+      aria-label={t('clock.speed', { speed: shown })}
+      actions={listActions}
+      footer={<p className="app-menu-note">{t('clock.automaticNote')}</p>}
+    >
       {shown} <span aria-hidden="true">▾</span>
     </MenuButton>
   );
