@@ -52,7 +52,7 @@ export function StageBar(props: {
           ))}
         </ul>
       )}
-      {dock.placement === 'none' && <SmallOffice world={world} disclosure={game.disclosure} />}
+      <SmallOffice world={world} disclosure={game.disclosure} />
       {dock.placement !== 'none' && props.hasScreens && <StudyControls game={game} />}
       {dock.isAvailable && (
         <ToggleButton
