@@ -27,6 +27,7 @@ it('follows a failover, and names the failed node first', () => {
   expect(readLine(session)).toEqual(['NODE1 is not responding', 'EVS1: online, but users are affected']);
   expect(readLine(session, { ...fullDisclosure, internals: false })).toEqual([
     'EVS1: online, but users are affected',
+    '2 of 2 nodes up',
   ]);
   session.advanceTo(minutes(5));
   expect(readLine(session)).toEqual(['NODE1: Down', 'EVS1 on NODE2']);

@@ -52,9 +52,9 @@ describe.each(contentLanguageIds)('briefings in %s', (language) => {
       const [html, examHtml] = [renderBriefing(level, true), renderBriefing(level, false)];
       const marked = [...html.matchAll(/data-term="([^"]+)"/g)].map(([, id]) => id);
       expect(marked.length, level.id).toBeGreaterThan(0);
-      expect(marked, level.id).toEqual([
-        ...new Set(listTexts(level).flatMap((text) => listTermIds(text, language))),
-      ]);
+      const used = new Set(listTexts(level).flatMap((text) => listTermIds(text, language)));
+      // The background paragraphs are shown after the others.
+      expect(marked.toSorted(), level.id).toEqual([...used].toSorted());
       expect(stripTags(html), level.id).toBe(stripTags(examHtml));
       expect(examHtml, level.id).not.toContain('data-term');
     }

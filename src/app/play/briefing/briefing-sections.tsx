@@ -41,6 +41,7 @@ export function BriefingContent(
   const { score, hasDiagnosis } = getLevelActivity(level);
   const constraints = (level.setup.constraints ?? []).map((one) => describeConstraint(one, translate));
   const paragraphs = text?.briefing ?? [];
+  const story = paragraphs.filter((one) => !BACKGROUND.test(one));
   const background = paragraphs.filter((one) => BACKGROUND.test(one));
   const plan = text !== null && text.plan.length > 0 && (
     <AddressPlanTable plan={text.plan} lang={text.lang} />
@@ -53,8 +54,8 @@ export function BriefingContent(
         </BriefingCard>
       )}
       <section className="briefing-text" lang={text?.lang}>
-        <GlossaryScope texts={paragraphs} isDisabled={props.explainsTerms !== true}>
-          {toParagraphs(paragraphs.filter((one) => !BACKGROUND.test(one)))}
+        <GlossaryScope texts={[...story, ...background]} isDisabled={props.explainsTerms !== true}>
+          {toParagraphs(story)}
           {background.length > 0 && (
             <details className="briefing-more">
               <summary lang={i18n.language}>{t('background')}</summary>
