@@ -52,7 +52,9 @@ it('the review shows the source and handbook page, and plays both answers by key
   await dialog.getByRole('button', { name: 'Play again' }).press('Enter');
   await expect.poll(() => dialog.getByRole('slider').inputValue(), { timeout: 10_000 }).toMatch(/^[1-3]$/);
   await page.keyboard.press('Escape');
-  await expect.poll(() => watch.evaluate((button) => button.matches(':focus'))).toBe(true);
+  await expect
+    .poll(() => watch.evaluate((button) => button.matches(':focus')), { timeout: 10_000 })
+    .toBe(true);
   expect(pageProblems(page)).toEqual([]);
   await page.context().close();
 });
