@@ -202,11 +202,14 @@ const isPlannedWorkRunning = (world: World): boolean =>
   rows(world, 'node').some((node) => findActiveMaintenanceRun(node) !== undefined);
 
 /** Lists the services that will stay down until the trainee acts. */
-export const listNeglectedServices = (world: World): readonly string[] =>
-  Object.entries(world.ledger.open).flatMap(([service, { kind }]) => {
-    if (kind !== 'ownAction' && kind !== 'diagnosis') return [];
-    if (listWork(world).some((work) => work.kind === 'join' && work.isOwn)) return [];
+export function listNeglectedServices(world: World): readonly string[] {
+  const down = Object.entries(world.ledger.open).filter(
+    ([, { kind }]) => kind === 'ownAction' || kind === 'diagnosis',
+  );
+  if (down.length === 0 || listWork(world).some(({ kind, isOwn }) => kind === 'join' && isOwn)) return [];
+  return down.flatMap(([service, { kind }]) => {
     if (kind === 'diagnosis') return service;
     const id = service as ServiceId;
     return isSettling(world) || isRepairRunning(world, id) || isPlannedWorkRunning(world) ? [] : service;
   });
+}
