@@ -64,8 +64,8 @@ function SpeedMenu(props: {
   const { t } = useTranslation('room');
   const { game, pace } = props;
   const { pacer, session } = game;
-  const shown =
-    typeof pace === 'number' ? formatSpeed(pace) : t(props.isPaused ? 'clock.paused' : 'clock.stopped');
+  const state = pace !== 'paused' ? 'skipping' : props.isPaused ? 'paused' : 'stopped';
+  const shown = typeof pace === 'number' ? formatSpeed(pace) : t(`clock.${state}`);
   const runAt = (speed: Pace) => {
     pacer.setPace(speed);
     // Space must now pause the clock, and not open this menu again.
