@@ -43,13 +43,19 @@ export async function skipAhead(screen: Screen): Promise<void> {
   await screen.locator('.top-pace[data-pace=nextEvent]').waitFor({ state: 'detached' });
 }
 
-/** Shows the wiring list, from the racks or a server screen. It opens by itself if the racks cannot be drawn. */
+/** Waits until the racks are drawn, or until the wiring list has opened because they cannot be drawn. */
+export async function waitForRacksOrList(screen: Screen): Promise<void> {
+  const ready = screen.locator('.wiring-panel, .room-racks[aria-busy=false] .room-wiring');
+  await ready.filter({ visible: true }).first().waitFor();
+}
+
+/** Shows the wiring list, from the racks or a server screen. */
 export async function openWiringList(screen: Screen): Promise<void> {
   const list = screen.locator('.wiring-panel').filter({ visible: true });
   const button = screen.locator('.room-wiring').filter({ visible: true });
   const serverScreen = screen.locator('.kvm-panel').filter({ visible: true });
   await list.or(button).or(serverScreen).first().waitFor();
   if (await serverScreen.isVisible()) await screen.locator('.stage-rack').click();
-  await list.or(button).first().waitFor();
+  await waitForRacksOrList(screen);
   if (!(await list.isVisible())) await button.click();
 }

@@ -1,4 +1,5 @@
 import type { Locator, Page } from 'playwright-core';
+import { waitForRacksOrList } from './controls.ts';
 import { addressOctet, type RepairDriver, rowWithText, type UiDriver } from './ui-driver.ts';
 
 /** An element that needs more Tab presses than this is considered unreachable. */
@@ -184,6 +185,7 @@ class KeyboardDriver implements UiDriver, RepairDriver {
 
   async #openWiringList(): Promise<Locator> {
     const grid = this.page.getByRole('grid', { name: 'Devices and ports' });
+    await waitForRacksOrList(this.page);
     if (!(await grid.isVisible())) {
       await this.#tabTo(this.page.getByRole('button', { name: 'Open wiring list' }));
       await this.#key('Enter');

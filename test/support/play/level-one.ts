@@ -6,7 +6,7 @@ import {
   createMsdtc,
   installExchange,
 } from './build-cluster.ts';
-import { clockAt } from './controls.ts';
+import { clockAt, waitForRacksOrList } from './controls.ts';
 import { createAccount, prepareDisks, prepareWindows } from './prepare-nodes.ts';
 import type { UiDriver } from './ui-driver.ts';
 import {
@@ -60,6 +60,8 @@ async function enterFromTitle(driver: UiDriver, seed: number): Promise<void> {
   await driver.fill(page.getByLabel('Seed'), String(seed));
   await driver.press(button(page, 'Enter the rack room'));
   await page.getByRole('heading', { name: 'Level: Build your first cluster' }).waitFor({ state: 'attached' });
+  // The list takes the focus when it opens, which would close the speed menu.
+  await waitForRacksOrList(page);
   await selectSpeed(driver, 'Pause');
 }
 

@@ -104,7 +104,7 @@ export function RoomPane(props: RoomPaneProps) {
       {hasClusterView && props.onLayout && (
         <RoomLayoutSwitch layout={layout} isWide={isWide} onLayout={chooseLayout} />
       )}
-      <div className="room-racks">
+      <div className="room-racks" aria-busy={scene === null && trouble === null}>
         {trouble !== null && <RoomUnavailable error={trouble} onWiring={props.onWiring} />}
         {hasCanvas && (
           <div className="room-canvas" data-read-only={props.isReadOnly} ref={box} aria-hidden="true" />
