@@ -112,6 +112,9 @@ async function removeAndRestore(instructor: Page, anna: Page): Promise<void> {
   await dialog.getByText('Work removed, grade voided: 100 points').waitFor();
   await expectClean(instructor, 'change history', 'dialog');
   await tabAndPress(button(dialog, /^Restore/));
+  const question = instructor.getByRole('dialog', { name: /^Restore/ });
+  await question.getByText(/counts again for Anna.* \(100 points\)/).waitFor();
+  await tabAndPress(button(question, 'Restore'));
   await dialog.getByRole('status').getByText('Restored').waitFor();
   await instructor.keyboard.press('Escape');
   expect(await button(instructor, /^70%/).count()).toBe(1);

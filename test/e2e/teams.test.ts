@@ -123,6 +123,9 @@ async function removeAndRestoreTeam(instructor: Page, member: Page, labId: strin
   await expectClean(instructor, 'removed team', 'dialog');
   await member.getByRole('heading', { name: /has removed your work/ }).waitFor();
   await restore.click();
+  const question = instructor.getByRole('dialog', { name: /^Restore/ });
+  await question.getByText('Cy (70 points)').waitFor();
+  await question.getByRole('button', { name: 'Restore' }).click();
   await member.getByRole('heading', { name: /is available again/ }).waitFor();
 }
 

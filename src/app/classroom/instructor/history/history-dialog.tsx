@@ -19,6 +19,7 @@ import { useChanges, useInstructorQuery } from '../instructor-api.ts';
 import {
   describeChange,
   describeRemovalSubject,
+  describeRestoreEffect,
   describeSubject,
   formatKeptGrades,
   listFollowUps,
@@ -62,7 +63,7 @@ function HistoryDialog({ classId, onClose }: { readonly classId: string; readonl
   const { mutate } = useSWRConfig();
   // A restore also changes the gradebook or dashboard behind the dialog.
   const [send, failure] = useChanges(() => mutate(() => true));
-  const [asked, setAsked] = useState<{ action: 'purge' | 'void'; entry: HistoryEntry } | null>(null);
+  const [asked, setAsked] = useState<{ action: Action; entry: HistoryEntry } | null>(null);
   const history = data?.history ?? [];
   const changes = history.filter((entry) => listEntriesOfRemoval(history, entry)[0] === entry);
   const [done, setDone] = useState('');
@@ -88,9 +89,7 @@ function HistoryDialog({ classId, onClose }: { readonly classId: string; readonl
             key={entry.n}
             entry={entry}
             history={history}
-            onAction={(action, one) =>
-              action === 'restore' ? void run(action, one) : setAsked({ action, entry: one })
-            }
+            onAction={(action, one) => setAsked({ action, entry: one })}
           />
         ))}
       </ul>
@@ -98,7 +97,11 @@ function HistoryDialog({ classId, onClose }: { readonly classId: string; readonl
       {asked !== null && (
         <ConfirmDialog
           title={t(`history.${asked.action}Title`, { subject: describeTarget(asked.action, asked.entry) })}
-          body={t(`history.${asked.action}Body`, { points: formatKeptGrade(history, asked.entry) })}
+          body={
+            asked.action === 'restore'
+              ? describeRestoreEffect(history, asked.entry)
+              : t(`history.${asked.action}Body`, { points: formatKeptGrade(history, asked.entry) })
+          }
           confirm={t(`history.${asked.action}`)}
           onConfirm={() => void run(asked.action, asked.entry)}
           onCancel={() => setAsked(null)}

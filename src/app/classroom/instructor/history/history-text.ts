@@ -5,6 +5,7 @@ import {
   gradingRules,
   type HistoryActivity,
   type HistoryEntry,
+  listEntriesOfRemoval,
   type PolicyChange,
   type RemovalPreview,
 } from '#classroom';
@@ -65,6 +66,20 @@ function describeRestore({ restoredAs, keptAtRestore }: HistoryEntry): string {
   return keptAtRestore === undefined
     ? t('grading:history.restored')
     : t('grading:history.restoredKept', { points: formatKeptGrades(keptAtRestore.grades) });
+}
+
+/** Says whom a restore affects, and how. A team's removal is restored for all of its members. */
+export function describeRestoreEffect(history: readonly HistoryEntry[], entry: HistoryEntry): string {
+  if (entry.kind === 'activityRemoved') return t('grading:history.restoreBody.activity');
+  const name = entry.trainee?.name ?? '';
+  if (entry.kind === 'traineeRemoved') return t('grading:history.restoreBody.trainee', { name });
+  if (entry.kind === 'gradeVoided')
+    return t('grading:history.restoreBody.grade', { name, points: formatKeptGrades(entry.grades) });
+  const members = listEntriesOfRemoval(history, entry).flatMap((one) => {
+    if (one.kind !== 'workRemoved' || !one.canRestore) return [];
+    return one.percent === null ? one.trainee.name : `${one.trainee.name} (${formatPoints(one.percent)})`;
+  });
+  return t('grading:history.restoreBody.work', { names: members.join(', ') });
 }
 
 /** Lists what became of a removal later. */
