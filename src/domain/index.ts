@@ -300,7 +300,12 @@ export {
   YEAR_MS,
   YEAR_STARTS_AT_MS,
 } from './production/calendar.ts';
-export { findOpenChange, POWER_WORK_MS, YEAR_SERVICE_PACK } from './production/changes.ts';
+export {
+  findOpenChange,
+  isChangeReminderAhead,
+  POWER_WORK_MS,
+  YEAR_SERVICE_PACK,
+} from './production/changes.ts';
 export { type ChangeKind, changeKinds, type YearFaultKind } from './production/event-kinds.ts';
 export { proposalSpecs, yearFaultTargets } from './production/event-pool.ts';
 export { type IncidentStatus, listYearIncidents, needsDiagnosis } from './production/incident-status.ts';

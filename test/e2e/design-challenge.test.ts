@@ -135,7 +135,7 @@ describe('a design challenge', () => {
     await connectAllAndUndo(page);
     await connectCables(page, reference.design);
     await chooseDevice(page, 'UPS1');
-    await page.getByText('Runtime if its feed fails: 68 min at 1,550 W.').waitFor();
+    await page.getByText('If its feed fails, the battery supplies 1,550 W for 68 min.').waitFor();
     await page.keyboard.press('Control+Enter');
     await page.getByText('Largest risk:').waitFor();
     await watchFirstFailure(page);

@@ -109,6 +109,9 @@ export function announceChange(tx: Tx, kind: ChangeKind, week: number, roll: num
   tx.scheduleInjection('year', { type: 'CHANGE_DUE' }, dueAt - now, { kind: 'fault', fault: id });
 }
 
+export const isChangeReminderAhead = ({ queue }: World): boolean =>
+  queue.some(({ to, event }) => to === 'year' && event.type === 'LAST_WINDOW');
+
 export function remindOfChange(tx: Tx): void {
   const change = findOpenChange(tx.world);
   if (change !== undefined) tx.emit('year.lastWindow', change.id, { change: change.kind });

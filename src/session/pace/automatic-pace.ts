@@ -2,6 +2,7 @@ import type { World } from '#domain';
 import {
   getConditionProgress,
   isObjectiveUnlocked,
+  isShift,
   isUndone,
   listNeglectedServices,
   listWork,
@@ -41,6 +42,9 @@ export function needsOnlyTime(world: World): boolean {
 export const isAutomaticRecovery = ({ ledger }: World): boolean =>
   Object.values(ledger.open).some(({ kind }) => kind === 'detection' || kind === 'failover');
 
+/** A shift's incidents arrive while the trainee is busy with its routine task. */
+const isOnShift = ({ goal, now }: World): boolean => isShift(goal) && now < goal.deadlineMs;
+
 const isOnBattery = (world: World): boolean =>
   rows(world, 'device').some(({ battery }) => battery?.state === 'onBattery');
 
@@ -60,5 +64,5 @@ export function getAutomaticSpeed(world: World): AutomaticSpeed {
   const short = own.filter((one) => isShortWork(world, one) && one.endsAt <= lastMs);
   if (short.length > 0 && !isOnBattery(world))
     return short.some(({ kind }) => kind === 'online' || kind === 'offline') ? 10 : 60;
-  return work.length > 0 || needsOnlyTime(world) ? 1 : 0;
+  return work.length > 0 || needsOnlyTime(world) || isOnShift(world) ? 1 : 0;
 }

@@ -1,6 +1,6 @@
 import { type Cause, type DomainEvent, isBackgroundEvent, isTraineeCause, type World } from '#domain';
 import { listNeglectedServices, listWork } from '#domain/selectors';
-import { serializeCanonical } from '#kernel';
+import { minutes, serializeCanonical } from '#kernel';
 import { isFailureEvent } from '../failures.ts';
 import type { Frame } from '../session-types.ts';
 import {
@@ -46,6 +46,9 @@ const QUESTIONS = /^(year\.(reviewOpened|proposed)|shift\.proposed)$/;
 const NEWS =
   /^(objective\.met|year\.(lastWindow|outsideFailureEnded)|ups\.powerRestored|site\.restored|node\.quarantineEnded)$/;
 
+/** A skip continues past a failure that affects nobody if its message arrives within this time. */
+const ALERT_DELAY_MS = minutes(1);
+
 const isWait = ({ kind }: SkipDestination): boolean =>
   kind === 'work' || kind === 'recovery' || kind === 'outsideFailure';
 
@@ -81,12 +84,13 @@ function needsDecision(skip: Skip, before: World, { world, events }: Frame): boo
   const { plan, stops } = skip;
   if (events.some(({ type }) => QUESTIONS.test(type) || (!isWait(plan.destination) && NEWS.test(type))))
     return true;
-  if (listNewAlertTimes(skip, world).some((at) => at <= world.now)) return true;
+  const nextAlertAt = Math.min(...listNewAlertTimes(skip, world));
+  if (nextAlertAt <= world.now) return true;
   const failures = events.filter((event) => isFailureEvent(event) && !isExpected(skip, event));
   if (failures.some(({ type }) => type === 'users.lost')) return true;
   // The pager of a year reports everything that matters, but not the same failed backup every night.
-  if (failures.length > 0 && world.year === undefined && (stops.endsStep?.(before, world) ?? true))
-    return true;
+  const isLeftToPager = world.year !== undefined || nextAlertAt <= world.now + ALERT_DELAY_MS;
+  if (failures.length > 0 && !isLeftToPager && (stops.endsStep?.(before, world) ?? true)) return true;
   if (plan.destination.kind === 'outsideFailure') return false;
   const neglected = listNeglectedServices(skip.start);
   return listNeglectedServices(world).some((service) => !neglected.includes(service));

@@ -2,6 +2,7 @@ import {
   findMaintenanceWindow,
   findOpenChange,
   findOutsideFailureEnd,
+  isChangeReminderAhead,
   listRepairTickets,
   QUARTER_MS,
   type World,
@@ -99,12 +100,14 @@ const isScored = ({ goal, year }: World): boolean => goal.objectives.length > 0 
 const mustBeatTimeLimit = (world: World): boolean =>
   isWrappingUp(world) || (world.year === undefined && !isShift(world.goal));
 
-function listYearCosts(world: World, endsAt: number): readonly SkipCost[] {
+function listYearCosts(world: World, { kind }: SkipDestination, endsAt: number): readonly SkipCost[] {
   const window = findMaintenanceWindow(world.now);
   const isPassed = (one?: { readonly dueAt: number }) =>
     one !== undefined && world.now < one.dueAt && one.dueAt <= endsAt;
+  // The reminder in a change's last window is an alert, so a skip to the next one cannot pass that deadline.
+  const change = kind === 'alert' && isChangeReminderAhead(world) ? undefined : findOpenChange(world);
   return [
-    ...([...listRepairTickets(world), findOpenChange(world)].some(isPassed) ? ['deadline' as const] : []),
+    ...([...listRepairTickets(world), change].some(isPassed) ? ['deadline' as const] : []),
     ...(window.from <= world.now && window.to <= endsAt ? ['window' as const] : []),
   ];
 }
@@ -116,7 +119,7 @@ function toPlan(world: World, destination: SkipDestination, endsAt: number, grac
   const prolongsOutage = destination.kind !== 'outsideFailure' && listNeglectedServices(world).length > 0;
   const costs = [
     ...(isLate ? ['timeLimit' as const] : []),
-    ...(world.year === undefined ? [] : listYearCosts(world, endsAt)),
+    ...(world.year === undefined ? [] : listYearCosts(world, destination, endsAt)),
     ...(prolongsOutage ? ['outage' as const] : []),
   ];
   return {

@@ -3,7 +3,7 @@ import { findMaintenanceWindow } from '#domain';
 import { nodeState, rows } from '#domain/selectors';
 import { initI18n, loadTranslations } from '#i18n';
 import { hours, minutes, ms } from '#kernel';
-import { createSession, START_REAL_TIME } from '#session';
+import { createSession, playYear, START_REAL_TIME, scriptedOperator } from '#session';
 import { describeSkip } from '../../../src/app/play/room/clock/skip-text.ts';
 import { getBuiltInLevel } from '../../levels/support.ts';
 import { type PacedRun, startPacedRun } from '../../support/paced-run.ts';
@@ -88,6 +88,10 @@ describe('the automatic pace', () => {
     expect(run.world().now).toBeLessThan(minutes(10));
   });
 
+  it('starts a shift before the trainee has acted', () => {
+    expect(statusOf(start('36-fifteen-minutes'))).toEqual([1, 'automatic']);
+  });
+
   it('never stops in real-time mode', () => {
     const session = createSession({ level: getBuiltInLevel('28-the-red-light'), seed: 1 });
     session.submit(START_REAL_TIME);
@@ -96,6 +100,17 @@ describe('the automatic pace', () => {
     run.pacer.hold();
     expect(run.pacer.pace()).toBe(1);
   });
+});
+
+it('ends a skip at the message about a harmless failure, and not just before it (T4)', () => {
+  const run = start('63-dead-storage-path');
+  for (const { command, waitMs } of run.session.level.reference) {
+    run.session.advanceTo(ms(run.world().now + waitMs));
+    run.session.submit(command);
+    settle(run);
+  }
+  while (run.world().now < minutes(90)) run.skip();
+  expect(run.world().now).toBe(minutes(91));
 });
 
 describe('the cost of a skip (T5)', () => {
@@ -128,6 +143,10 @@ describe('the cost of a skip (T5)', () => {
     expect(run.pacer.listOtherSkips().map(({ destination }) => destination.kind)).toEqual(['alert']);
     run.skip();
     expect(run.world().now).toBe(from);
+    // The skip would stop in the change's last window, so the deadline is not at risk yet.
+    expect(run.pacer.planSkip().costs).toEqual(['window']);
+    const reminder = run.world().queue.find(({ event }) => event.type === 'LAST_WINDOW') ?? expect.fail();
+    playYear(session, scriptedOperator, reminder.at);
     expect(run.pacer.planSkip().costs).toEqual(['deadline', 'window']);
   });
 });

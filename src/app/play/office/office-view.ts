@@ -34,12 +34,16 @@ export function listDesks(world: World, count: number): readonly DeskState[] {
   });
 }
 
+function describeQueue(world: World, disclosure: Disclosure) {
+  const mail = projectMail(world, disclosure);
+  return mail?.state === 'queued' ? describeMail(mail) : null;
+}
+
 /** Returns the office, or null until a service has users. */
 export function buildOfficeView(world: World, disclosure: Disclosure): OfficeView | null {
   const desks = listDesks(world, OFFICE_DESKS);
   if (desks.length === 0) return null;
-  const mail = projectMail(world, disclosure);
-  const queue = mail?.state === 'queued' ? describeMail(mail) : null;
+  const queue = describeQueue(world, disclosure);
   return { title: t('room:office.title'), desks, mail: queue && { caption: queue.text, fill: queue.fill } };
 }
 
@@ -48,6 +52,6 @@ export function describeOffice(world: World, disclosure: Disclosure): string {
   const [affected, total] = [countAllAffectedUsers(world), countScoredUsers(world)];
   const counts = { affected: formatNumber(affected), total: formatNumber(Math.max(total, affected)) };
   const state = affected > 0 ? 'down' : listDesks(world, 1)[0] === 'relieved' ? 'relieved' : 'working';
-  const mail = buildOfficeView(world, disclosure)?.mail;
-  return [t(`room:office.${state}`, counts), ...(mail ? [`${mail.caption}.`] : [])].join(' ');
+  const queue = describeQueue(world, disclosure);
+  return [t(`room:office.${state}`, counts), ...(queue ? [`${queue.text}.`] : [])].join(' ');
 }

@@ -30,6 +30,6 @@ function describeWorkSkip(world: World, work: Work): string {
 export function describeSkip(world: World, { destination }: SkipPlan): string {
   if (destination.kind === 'work') return describeWorkSkip(world, destination.work);
   return 'spanMs' in destination
-    ? t('room:clock.skipSpan', { span: formatSpan(destination.spanMs) })
+    ? t(`room:clock.to.${destination.kind}`, { span: formatSpan(destination.spanMs) })
     : t(`room:clock.to.${destination.kind}`);
 }

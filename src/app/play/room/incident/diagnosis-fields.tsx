@@ -44,6 +44,7 @@ export function DiagnosisFields(props: {
     <>
       <SelectField
         label={t('report.component')}
+        hint={t('report.componentHint')}
         name="component"
         required
         value={component?.name ?? ''}
