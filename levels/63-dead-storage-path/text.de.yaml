@@ -32,7 +32,7 @@ objectives:
         unberührt. Bleibt der Alarm, obwohl alle Verbindungen stehen, prüfen Sie die Zonen.
       - - "{fixes}"
   survive:
-    title: E-Mail während der Firmwareaktualisierung verfügbar halten
+    title: E-Mail während der Firmwareaktualisierung verfügbar halten (15:00 Uhr)
     hints:
       - Haben beide Knoten zwei Pfade, müssen Sie nichts weiter tun.
       - Solange FC-SW2 außer Betrieb ist, leitet Multipathing alle Zugriffe über FC-SW1.
@@ -111,7 +111,7 @@ tickets:
   firmware:
     from: Speicherteam
     says: >-
-      Die Firmwareaktualisierung von FC-SW2 läuft, und der Switch wird neu gestartet.
+      Wir haben FC-SW2 um 15:00 Uhr für die Firmwareaktualisierung neu gestartet. Das dauert fünf Minuten.
 tempting:
   swaps-the-cables: >-
     Wird das Kabel des funktionierenden Pfads zum Testen abgezogen, verliert NODE1 seine Datenträger. Testen

@@ -30,7 +30,7 @@ objectives:
         check the zones.
       - - "{fixes}"
   survive:
-    title: Keep email running during the firmware update
+    title: Keep email running during the firmware update at 3:00 PM
     hints:
       - If both nodes have two paths, no further action is required.
       - While FC-SW2 is down, multipathing sends all I/O through FC-SW1.
@@ -102,7 +102,7 @@ tickets:
   firmware:
     from: Storage team
     says: >-
-      The firmware update on FC-SW2 has started, and the switch is restarting.
+      We restarted FC-SW2 for its firmware update at 3:00 PM. The restart takes five minutes.
 tempting:
   swaps-the-cables: >-
     Borrowing the cable of the working path cuts NODE1 off from its disks. Test with a spare, never with a

@@ -8,6 +8,7 @@ import {
   type World,
 } from '#domain';
 import {
+  isObjectiveUnlocked,
   isShift,
   isWrappingUp,
   listNeglectedServices,
@@ -45,9 +46,10 @@ export type SkipDestination =
 
 /**
  * What a skip can cost. It reaches the level's `timeLimit`, passes the `deadline` of a repair or change, leaves
- * the maintenance `window`, or prolongs an `outage` that nothing is repairing.
+ * the maintenance `window`, prolongs an `outage` that nothing is repairing, or meets a later objective's fault
+ * `unprepared`.
  */
-export type SkipCost = 'timeLimit' | 'deadline' | 'window' | 'outage';
+export type SkipCost = 'timeLimit' | 'deadline' | 'window' | 'outage' | 'unprepared';
 
 export interface SkipPlan {
   readonly destination: SkipDestination;
@@ -112,6 +114,15 @@ function listYearCosts(world: World, { kind }: SkipDestination, endsAt: number):
   ];
 }
 
+/** Whether a later objective announces a fault that will not wait for the trainee's current work. */
+const isUnprepared = (world: World): boolean =>
+  world.goal.objectives.some(
+    (one) =>
+      'fault' in one.predicate &&
+      world.entities.fault[`fault:${one.predicate.fault}`]?.state === 'scheduled' &&
+      !isObjectiveUnlocked(world, one),
+  ) && !needsOnlyTime(world);
+
 /** `graceMs` leaves time for the stages that follow. They never carry a skip past the time limit. */
 function toPlan(world: World, destination: SkipDestination, endsAt: number, graceMs = 0): SkipPlan {
   const limit = getTimeLimit(world);
@@ -120,6 +131,7 @@ function toPlan(world: World, destination: SkipDestination, endsAt: number, grac
   const costs = [
     ...(isLate ? ['timeLimit' as const] : []),
     ...(world.year === undefined ? [] : listYearCosts(world, destination, endsAt)),
+    ...(destination.kind === 'alert' && isUnprepared(world) ? ['unprepared' as const] : []),
     ...(prolongsOutage ? ['outage' as const] : []),
   ];
   return {

@@ -126,6 +126,10 @@ describe('the cost of a skip (T5)', () => {
     expect([run.pacer.status().question, run.world().now]).toEqual([null, now]);
   });
 
+  it('asks before it reaches an announced fault while the repair is open', () => {
+    expect(start('63-dead-storage-path').pacer.planSkip().costs).toEqual(['unprepared']);
+  });
+
   it('asks before it reaches the time limit', () => {
     const run = start('51-cable-the-cluster');
     run.session.advanceTo(ms(run.world().goal.deadlineMs - minutes(3)));

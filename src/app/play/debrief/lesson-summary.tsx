@@ -40,6 +40,7 @@ export function LessonSummary(props: LessonSummaryProps) {
   const { diagnosis } = props.report;
   const { main, others, lessons } = selectSummary(props);
   const injected = findCostliestInjectedFault(props, props.report);
+  const namesOneOfSeveral = diagnosis?.grade === 'correct' && others.length > 0;
   if (main === undefined && lessons.length === 0) return null;
   return (
     <SectionCard
@@ -53,7 +54,10 @@ export function LessonSummary(props: LessonSummaryProps) {
             <CodeText text={main.summary ?? ''} />
           </span>{' '}
           {diagnosis?.incidents === undefined
-            ? diagnosis && t(`verdict.diagnosis.${diagnosis.isInjected ? 'injected' : diagnosis.grade}`)
+            ? diagnosis &&
+              t(
+                `verdict.diagnosis.${diagnosis.isInjected ? 'injected' : namesOneOfSeveral ? 'oneOfSeveral' : diagnosis.grade}`,
+              )
             : t('verdict.diagnosis.count', {
                 correct: diagnosis.incidents.filter((one) => one.diagnosis?.grade === 'correct').length,
                 all: diagnosis.incidents.length,

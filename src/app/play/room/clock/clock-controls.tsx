@@ -1,5 +1,6 @@
 import { useEffect } from 'react';
 import { useTranslation } from 'react-i18next';
+import { isShift } from '#domain/selectors';
 import { isClockForced, type Pace, type Pacer } from '#session';
 import type { Game } from '../../../game/game.ts';
 import { usePaceStatus, useSessionValue, useThrottledWorld } from '../../../game/use-frame.ts';
@@ -100,7 +101,10 @@ function SkipButton({ game: { pacer, session } }: { readonly game: Game }) {
   useQuietSkipNotice(pacer);
   const isOver = world.goal.outcome !== 'running';
   const plan = running ?? pacer.planSkip();
-  const isSuggested = plan.costs.length === 0 && (needsTime || world.year !== undefined);
+  const label = running === null ? describeSkip(world, plan) : t('clock.stopSkipping');
+  // Between a shift's incidents, the trainee may have repairs to make.
+  const isOnCall = isShift(world.goal) && plan.destination.kind === 'alert';
+  const isSuggested = plan.costs.length === 0 && !isOnCall && (needsTime || world.year !== undefined);
   return (
     <>
       <ActionButton
@@ -109,7 +113,7 @@ function SkipButton({ game: { pacer, session } }: { readonly game: Game }) {
         isDisabled={isOver}
         onPress={() => pacer.skip()}
       >
-        <span>{running === null ? describeSkip(world, plan) : t('clock.stopSkipping')}</span>
+        <span>{isOver ? t('clock.ended') : label}</span>
         <Icon path={SKIP_ICON} />
       </ActionButton>
       {question !== null && (

@@ -1,10 +1,10 @@
 import { Suspense, useEffect, useRef } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { World } from '#domain';
-import { isWrappingUp } from '#domain/selectors';
+import { isShift, isWrappingUp } from '#domain/selectors';
 import { translate } from '#i18n';
 import type { LevelText } from '#levels';
-import { isRealTimeShift, isWorkUnfinished, type ObjectiveView } from '#session';
+import { isWorkUnfinished, type ObjectiveView } from '#session';
 import type { Game } from '../../../game/game.ts';
 import { getLocalizedLevelText } from '../../../game/level-text.ts';
 import { describeMissingParts } from '../../../game/missing-parts.ts';
@@ -38,7 +38,7 @@ export function CurrentObjectiveBar({ game }: { readonly game: Game }) {
           lang={text?.lang}
         />
       )}
-      <Suspense>{isRealTimeShift(world) && <LazyShiftStatus game={game} world={world} />}</Suspense>
+      <Suspense>{isShift(world.goal) && <LazyShiftStatus game={game} world={world} />}</Suspense>
     </section>
   );
 }

@@ -34,7 +34,8 @@ function RequiredItems({
 }) {
   const { t } = useTranslation('room');
   const { done, wanted, parts, isAwaited } = progress;
-  if (isAwaited) return <p className="steps-note">{t('progress.awaited')}</p>;
+  // The objective bar already says what to wait for.
+  if (isAwaited) return null;
   return (
     <>
       {wanted > 1 && (

@@ -25,7 +25,7 @@ export function formatMissingItems(
   translate: Translate,
 ): string {
   const { done, wanted, parts, isAwaited } = progress;
-  if (isAwaited) return translate('room:progress.awaited', {});
+  if (isAwaited) return translate(`room:progress.${need.kind === 'shiftOver' ? 'onCall' : 'awaited'}`, {});
   const missing = parts
     .filter(({ isSatisfied }) => !isSatisfied)
     .map(({ name }) => formatRequiredItemName(need, name, translate));

@@ -16,7 +16,11 @@ export function useOpenRisks({ session, can, disclosure }: Game): readonly OpenR
     if (!isSameExceptForTime(sample.current, next)) sample.current = next;
     return sample.current;
   });
-  const [tested, setTested] = useState<readonly Trial[] | null>(null);
+  const [tested, setTested] = useState<{
+    readonly trials: readonly Trial[];
+    readonly reported: string;
+  } | null>(null);
+  const reported = world.ledger.riskReasons.join();
   // During an outage, every trial would end with users down.
   const canTest =
     can.failureTest &&
@@ -30,15 +34,15 @@ export function useOpenRisks({ session, can, disclosure }: Game): readonly OpenR
     let stop = () => {};
     const timer = setTimeout(() => {
       stop = startFailureTest(world, ({ status, trials }) => {
-        if (status !== 'running') setTested(status === 'finished' ? trials : null);
+        if (status !== 'running') setTested(status === 'finished' ? { trials, reported } : null);
       });
     }, QUIET_MS);
     return () => {
       clearTimeout(timer);
       stop();
     };
-  }, [world, canTest]);
-  // Earlier risks stay listed until the next result.
-  const trials = canTest ? tested : null;
+  }, [world, canTest, reported]);
+  // Earlier risks stay listed until the next result, unless monitoring has reported a change since.
+  const trials = canTest && tested?.reported === reported ? tested.trials : null;
   return useMemo(() => listOpenRisks(session, world, trials), [session, world, trials]);
 }
