@@ -16,8 +16,43 @@ challenge:
   budget: 39000
   targetMinutes: 60
   year:
-    targetMinutes: 45
-    quarterlyBudget: 1500
+    targetMinutes: 55
+    quarterlyBudget: 1100
+    deliveryHours: 72
+    repairDays: 14
+    backupDays: 4
+    faults: [hang, controllerRestart, memoryFragmented, staleRecord, dataDriveFull]
+    proposals: [networkDriver, protectObjects, dynamicWins, resetPassword, blockRpc, desktopScanner, usbDisk, startOldServer, dismountPublicStore]
+    quarters:
+      - changes: [windowsUpdates]
+        events:
+          - { kind: power }
+          - { kind: driveWarning }
+          - { kind: proposal }
+      - changes: [newPassword, powerWork]
+        events:
+          - { kind: power }
+          - { kind: supply, followUp: { kind: supply, afterHours: 48 } }
+          - { kind: proposal }
+          - { kind: proposal }
+          - { kind: software }
+      - changes: [servicePack]
+        events:
+          - { kind: power }
+          - { kind: device, model: uplink-switch-16 }
+          - { kind: networkCard, followUp: { kind: networkCard, afterHours: 48 } }
+          - { kind: proposal }
+          - { kind: proposal }
+          - { kind: software, fault: tapeDrive }
+      - changes: [firmware]
+        events:
+          - { kind: power }
+          - { kind: software, fault: serviceCrash }
+          - { kind: drive, followUp: { kind: drive, afterHours: 120 } }
+          - { kind: proposal }
+          - { kind: software }
+          - { kind: hardware }
+    finale: { weight: 3, threat: { kind: activeNode, hours: 4 } }
 
 devices:
   - { name: DC1, model: server-1u, rack: A, unit: 9 }

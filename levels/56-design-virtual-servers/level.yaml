@@ -19,8 +19,43 @@ challenge:
   catalog:
     storage-array-mirror: { price: 10000 }
   year:
-    targetMinutes: 45
-    quarterlyBudget: 3000
+    targetMinutes: 35
+    quarterlyBudget: 1100
+    deliveryHours: 72
+    repairDays: 14
+    backupDays: 4
+    faults: [hang, controllerRestart, memoryFragmented, staleRecord, dataDriveFull]
+    proposals: [networkDriver, protectObjects, dynamicWins, resetPassword, blockRpc, desktopScanner, usbDisk, startOldServer, dismountPublicStore]
+    quarters:
+      - changes: [windowsUpdates]
+        events:
+          - { kind: power }
+          - { kind: driveWarning }
+          - { kind: proposal }
+      - changes: [newPassword, powerWork]
+        events:
+          - { kind: power }
+          - { kind: software, fault: serviceCrash }
+          - { kind: supply, followUp: { kind: supply, afterHours: 48 } }
+          - { kind: proposal }
+          - { kind: proposal }
+          - { kind: software }
+      - changes: [servicePack]
+        events:
+          - { kind: power }
+          - { kind: device, model: uplink-switch-16 }
+          - { kind: networkCard, followUp: { kind: networkCard, afterHours: 48 } }
+          - { kind: proposal }
+          - { kind: proposal }
+          - { kind: software, fault: tapeDrive }
+      - changes: [firmware]
+        events:
+          - { kind: power }
+          - { kind: drive, followUp: { kind: drive, afterHours: 120 } }
+          - { kind: proposal }
+          - { kind: software }
+          - { kind: hardware }
+    finale: { weight: 3, threat: { kind: activeNode, hours: 4 } }
 
 devices:
   - { name: DC1, model: server-1u, rack: B, unit: 1 }

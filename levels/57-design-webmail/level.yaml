@@ -21,10 +21,42 @@ challenge:
     building-feed: { failuresPerYear: 0.5 }
     uplink-switch-16: { failuresPerYear: 0.5 }
   year:
-    targetMinutes: 75
-    quarterlyBudget: 2500
-    faults: [hang, serviceCrash, controllerRestart, memoryFragmented, webHang, dataDriveFull, tapeDrive]
-    proposals: [networkDriver, protectObjects, cleanTapeDrive, resetPassword, blockRpc, usbDisk, requireSsl]
+    targetMinutes: 52
+    quarterlyBudget: 1100
+    deliveryHours: 72
+    repairDays: 14
+    backupDays: 4
+    faults: [hang, controllerRestart, memoryFragmented, webHang, dataDriveFull]
+    proposals: [networkDriver, protectObjects, dynamicWins, resetPassword, blockRpc, desktopScanner, usbDisk, startOldServer, requireSsl]
+    quarters:
+      - changes: [windowsUpdates]
+        events:
+          - { kind: device, model: uplink-switch-16 }
+          - { kind: driveWarning }
+          - { kind: proposal }
+      - changes: [newPassword, powerWork]
+        events:
+          - { kind: device, model: web-server-1u, hours: 4 }
+          - { kind: supply, followUp: { kind: supply, afterHours: 48 } }
+          - { kind: proposal }
+          - { kind: proposal }
+          - { kind: software }
+      - changes: [servicePack]
+        events:
+          - { kind: device, model: uplink-switch-16 }
+          - { kind: software, fault: serviceCrash }
+          - { kind: networkCard, followUp: { kind: networkCard, afterHours: 48 } }
+          - { kind: proposal }
+          - { kind: proposal }
+          - { kind: software, fault: tapeDrive }
+      - changes: [firmware]
+        events:
+          - { kind: device, model: web-server-1u, hours: 4 }
+          - { kind: drive, followUp: { kind: drive, afterHours: 120 } }
+          - { kind: proposal }
+          - { kind: software }
+          - { kind: hardware }
+    finale: { weight: 3, threat: { kind: activeNode, hours: 4 } }
 
 devices:
   - { name: DC1, model: server-1u, rack: B, unit: 1 }

@@ -18,8 +18,42 @@ challenge:
   targetMinutes: 15
   siteFailure: { failuresPerYear: 0.2, repair: 72h }
   year:
-    targetMinutes: 40
-    quarterlyBudget: 3500
+    targetMinutes: 48
+    quarterlyBudget: 1100
+    deliveryHours: 72
+    repairDays: 14
+    backupDays: 4
+    faults: [hang, controllerRestart, memoryFragmented, staleRecord, dataDriveFull]
+    proposals: [networkDriver, protectObjects, dynamicWins, resetPassword, blockRpc, desktopScanner, usbDisk, startOldServer, dismountPublicStore]
+    quarters:
+      - changes: [windowsUpdates]
+        events:
+          - { kind: power }
+          - { kind: driveWarning }
+          - { kind: proposal }
+      - changes: [newPassword, powerWork]
+        events:
+          - { kind: power }
+          - { kind: supply, followUp: { kind: supply, afterHours: 48 } }
+          - { kind: proposal }
+          - { kind: proposal }
+          - { kind: software }
+      - changes: [servicePack]
+        events:
+          - { kind: site }
+          - { kind: software, fault: serviceCrash }
+          - { kind: networkCard, followUp: { kind: networkCard, afterHours: 48 } }
+          - { kind: proposal }
+          - { kind: proposal }
+          - { kind: software, fault: tapeDrive }
+      - changes: [firmware]
+        events:
+          - { kind: site }
+          - { kind: drive, followUp: { kind: drive, afterHours: 120 } }
+          - { kind: proposal }
+          - { kind: software }
+          - { kind: hardware }
+    finale: { weight: 3, threat: { kind: activeNode, hours: 4 } }
 
 devices:
   - { name: DC1, model: server-1u, rack: A, unit: 9 }

@@ -18,8 +18,43 @@ challenge:
   ownedLicenses: { windowsEnterprise: 2, exchangeEnterprise: 2 }
   virtualServers: [{ activeNode: NODE1 }]
   year:
-    targetMinutes: 50
-    quarterlyBudget: 1500
+    targetMinutes: 55
+    quarterlyBudget: 1300
+    deliveryHours: 72
+    repairDays: 14
+    backupDays: 4
+    faults: [hang, controllerRestart, memoryFragmented, staleRecord, dataDriveFull]
+    proposals: [networkDriver, protectObjects, dynamicWins, resetPassword, blockRpc, desktopScanner, usbDisk, startOldServer, dismountPublicStore]
+    quarters:
+      - changes: [windowsUpdates]
+        events:
+          - { kind: power }
+          - { kind: driveWarning }
+          - { kind: proposal }
+      - changes: [newPassword, powerWork]
+        events:
+          - { kind: power }
+          - { kind: supply, followUp: { kind: supply, afterHours: 48 } }
+          - { kind: proposal }
+          - { kind: proposal }
+          - { kind: software }
+      - changes: [servicePack]
+        events:
+          - { kind: power }
+          - { kind: device, model: uplink-switch-16 }
+          - { kind: networkCard, followUp: { kind: networkCard, afterHours: 48 } }
+          - { kind: proposal }
+          - { kind: proposal }
+          - { kind: software, fault: tapeDrive }
+      - changes: [firmware]
+        events:
+          - { kind: power }
+          - { kind: software, fault: serviceCrash }
+          - { kind: drive, followUp: { kind: drive, afterHours: 120 } }
+          - { kind: proposal }
+          - { kind: software }
+          - { kind: hardware }
+    finale: { weight: 3, threat: { kind: activeNode, hours: 4 } }
 
 devices:
   - { name: LAN-SW1, model: uplink-switch-16, rack: A, unit: 20 }

@@ -19,8 +19,44 @@ challenge:
   maintenance:
     - { id: hardware-refresh, hoursPerYear: 2900, eachNode: true }
   year:
-    targetMinutes: 40
-    quarterlyBudget: 4000
+    targetMinutes: 30
+    quarterlyBudget: 1300
+    deliveryHours: 72
+    repairDays: 14
+    backupDays: 4
+    faults: [hang, controllerRestart, memoryFragmented, staleRecord, dataDriveFull]
+    proposals: [networkDriver, protectObjects, dynamicWins, resetPassword, blockRpc, desktopScanner, usbDisk, startOldServer, dismountPublicStore]
+    quarters:
+      - changes: [windowsUpdates]
+        events:
+          - { kind: power }
+          - { kind: driveWarning }
+          - { kind: proposal }
+      - changes: [newPassword, powerWork]
+        events:
+          - { kind: power }
+          - { kind: software, fault: serviceCrash }
+          - { kind: supply, followUp: { kind: supply, afterHours: 48 } }
+          - { kind: proposal }
+          - { kind: proposal }
+          - { kind: software }
+      - changes: [servicePack]
+        events:
+          - { kind: power }
+          - { kind: device, model: uplink-switch-16 }
+          - { kind: networkCard, followUp: { kind: networkCard, afterHours: 48 } }
+          - { kind: proposal }
+          - { kind: proposal }
+          - { kind: software, fault: tapeDrive }
+      - changes: [firmware]
+        events:
+          - { kind: power }
+          - { kind: standbyNode, hours: 96, followUp: { kind: activeNode, hours: 4, afterHours: 48 } }
+          - { kind: drive, followUp: { kind: drive, afterHours: 120 } }
+          - { kind: proposal }
+          - { kind: software }
+          - { kind: hardware }
+    finale: { weight: 3, threat: { kind: activeNode, hours: 4 } }
 
 devices:
   - { name: DC1, model: server-1u, rack: B, unit: 1 }

@@ -17,7 +17,9 @@ interface Section {
   readonly shape: Shape;
 }
 
-const kindOf = (shape: Shape): string | undefined => listChoices(shape.properties?.['kind'] ?? {})[0];
+const listKinds = (shape: Shape): readonly string[] => listChoices(shape.properties?.['kind'] ?? {});
+
+const kindOf = (shape: Shape): string | undefined => listKinds(shape)[0];
 
 const isUnionOfKinds = (shape: Shape): boolean =>
   shape.oneOf?.every((variant) => kindOf(variant) !== undefined) === true;
@@ -70,7 +72,11 @@ class KeyTableWriter {
       const kind = kindOf(variant) ?? '';
       const fields = listFields(variant).filter(({ key }) => key !== 'kind');
       const listed = fields.map((field) => this.describeKindField(field, path)).join('<br>');
-      return [code(kind), requireDescription(variant, `${path}: ${kind}`), listed];
+      return [
+        listKinds(variant).map(code).join(', '),
+        requireDescription(variant, `${path}: ${kind}`),
+        listed,
+      ];
     });
     return joinBlocks(
       shared === undefined

@@ -103,12 +103,12 @@ function addYearCommand(sim: Command, invocation: CliInvocation): void {
     .addOption(
       new Option(
         '--operator <kind>',
-        'scripted applies each stored fix after ten minutes, and idle does nothing',
+        'scripted applies each stored fix after ten minutes, idle does nothing, and the others add one bad habit to scripted',
       )
-        .choices(['scripted', 'idle'])
+        .choices(['scripted', 'idle', 'wrong-answers', 'no-spares', 'ignores-alerts', 'no-windows'])
         .default('scripted'),
     )
-    .option('--design <id>', 'ID of the reference design', 'solution')
+    .option('--design <id>', 'ID of a reference or faulty design', 'solution')
     .option('--save <file>', 'write the run to a save file')
     .addOption(json())
     .addHelpText('after', '\nExit codes: 0 = the target was met, 1 = it was missed, 2 = invalid input.')

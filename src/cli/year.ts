@@ -4,6 +4,7 @@ import { translateEnglish } from '#courseware/translate';
 import { DAY_MS, getYearScores, listYearLapses } from '#domain';
 import {
   buildYear,
+  carelessOperators,
   createSession,
   listReferenceDesigns,
   listYearStory,
@@ -15,9 +16,11 @@ import { exitCodes, type JsonOption, type Output, reportUsageError } from './out
 import { reportLoadError } from './play.ts';
 import { writeOutputFile } from './write-output-file.ts';
 
+const operators = { scripted: scriptedOperator, idle: null, ...carelessOperators };
+
 export interface YearOptions extends JsonOption {
   readonly seed: number;
-  readonly operator: 'scripted' | 'idle';
+  readonly operator: keyof typeof operators;
   readonly design: string;
   readonly save?: string;
 }
@@ -39,7 +42,7 @@ const toJsonIncidents = (story: readonly StoryItem[]) =>
     return { source, fault, target, atMs, repairedAtMs, downtimeMinutes: item.minutes };
   });
 
-/** Runs `sim year`, which operates one of a challenge's reference designs for a year. */
+/** Runs `sim year`, which operates one of a challenge's reference or faulty designs for a year. */
 export function runYearCommand(name: string, options: YearOptions, output: Output): number {
   const challenge = loadLevel(name);
   if (!challenge.ok) return reportLoadError(output, challenge.error);
@@ -48,7 +51,11 @@ export function runYearCommand(name: string, options: YearOptions, output: Outpu
       message: `${challenge.value.id} does not offer a year in production.`,
       remedy: 'Specify a design challenge that has a "year" key under "challenge".',
     });
-  const references = listReferenceDesigns(challenge.value);
+  const { alternatives = [], blunders } = challenge.value;
+  const references = listReferenceDesigns({
+    ...challenge.value,
+    alternatives: [...alternatives, ...blunders],
+  });
   const reference = references.find(({ id }) => id === options.design);
   if (reference === undefined)
     return reportUsageError(output, {
@@ -59,9 +66,9 @@ export function runYearCommand(name: string, options: YearOptions, output: Outpu
   if (!level.ok)
     return reportUsageError(output, {
       message: `The design cannot be operated. ${level.error.map((one) => describeReason(one, translateEnglish)).join(' ')}`,
-      remedy: 'Correct the design in solution.yaml.',
+      remedy: 'Correct the design in solution.yaml or blunders.yaml.',
     });
-  const operator = options.operator === 'scripted' ? scriptedOperator : null;
+  const operator = operators[options.operator];
   const session = playYear(createSession({ level: level.value, seed: options.seed }), operator);
   if (options.save !== undefined && !writeOutputFile(options.save, JSON.stringify(session.save()), output))
     return exitCodes.badInput;

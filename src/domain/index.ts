@@ -293,6 +293,7 @@ export {
 
 export {
   DAY_MS,
+  FINALE,
   findMaintenanceWindow,
   QUARTER_MS,
   QUARTERS,
@@ -301,16 +302,25 @@ export {
   YEAR_STARTS_AT_MS,
 } from './production/calendar.ts';
 export {
+  FIRMWARE_MS,
   findOpenChange,
   isChangeReminderAhead,
   POWER_WORK_MS,
   YEAR_SERVICE_PACK,
 } from './production/changes.ts';
-export { type ChangeKind, changeKinds, type YearFaultKind } from './production/event-kinds.ts';
+export { findDelegableNode } from './production/delegate-change.ts';
+export {
+  type ChangeKind,
+  changeKinds,
+  drawnKinds,
+  threatKinds,
+  type YearFaultKind,
+} from './production/event-kinds.ts';
 export { proposalSpecs, yearFaultTargets } from './production/event-pool.ts';
 export { type IncidentStatus, listYearIncidents, needsDiagnosis } from './production/incident-status.ts';
 export { findOutsideFailureEnd } from './production/incidents.ts';
-export { isRepairLate, listRepairTickets, REPAIR_DAYS } from './production/repair-tickets.ts';
+export { listAnnouncedThreats, MAX_EVENTS_PER_QUARTER } from './production/quarter-events.ts';
+export { getRepairDays, isRepairLate, listRepairTickets, REPAIR_DAYS } from './production/repair-tickets.ts';
 export { countInStock, EXPRESS_FACTOR, getExpressPrice, serviceFees } from './production/spending.ts';
 export type { AnnouncedChange, Offer, YearPlan, YearRules } from './production/world.ts';
 export {

@@ -88,7 +88,14 @@ export {
   powerSourceStates,
 } from './repair/leds.ts';
 export { getPartState, isPartTagged } from './repair/parts.ts';
-export { findDelivery, findRebuild, listInstallations, type TimeSpan } from './repair/pending-repairs.ts';
+export {
+  findDelivery,
+  findRebuild,
+  isFirmwareUpdating,
+  listDeliveries,
+  listInstallations,
+  type TimeSpan,
+} from './repair/pending-repairs.ts';
 export { getBayChartId, isDriveTooSmall } from './repair/raid/drives.ts';
 export { findRaidDiskOfBay, getRaidProtection } from './repair/raid/raid-protection.ts';
 export {
@@ -707,6 +714,7 @@ export { isAnyPartStarting } from './repair/parts.ts';
 export { isCard } from './repair/slots.ts';
 export { findStock } from './repair/spares-cart.ts';
 export { isTechnicianBusy } from './run/commands/call-technician.ts';
+export { findShippingHours } from './run/commands/order-part.ts';
 export {
   availabilityOverHorizon,
   countAllAffectedUsers,

@@ -24,7 +24,7 @@ import { createSavedHistory } from './saved-history.ts';
 import { scoreRun } from './scoring/score-run.ts';
 import type { Frame, RunStateAtMigration, SavedHistory, SaveFile, Session } from './session-types.ts';
 import { advanceWorld, replayFromCheckpoint, Timeline, type TimelineCheckpoint } from './timeline.ts';
-import { isStrictYear } from './year/year-level.ts';
+import { isPermanentCommand, isStrictYear } from './year/year-level.ts';
 
 /** Starts a new session at time 0 with an empty log. */
 export function createSession(options: { readonly level: CompiledLevel; readonly seed: number }): Session {
@@ -262,8 +262,7 @@ class LiveSession implements Session {
   private truncate(retained: CommandLogEntry<Command>[], at: SimTime): void {
     const { outcome, incident } = this.world.goal;
     if (outcome !== 'running' || incident?.isRealTime === true || isStrictYear(this.world)) return;
-    // Undoing the switch to relaxed mode would remove it from the result, after the trainee has seen what comes.
-    if (this.entries.slice(retained.length).some(({ command }) => command.type === 'relaxYear')) return;
+    if (this.entries.slice(retained.length).some(({ command }) => isPermanentCommand(command))) return;
     const from = this.timeline.before(at, retained.length, this.world.events);
     this.world = replayFromCheckpoint(from, retained, at);
     this.entries = retained;

@@ -137,6 +137,7 @@ export {
   truncateRun,
 } from './recorded-run.ts';
 export { measureRecovery } from './recovery-metrics.ts';
+export { hasRepeatedIncident } from './repeated-incidents.ts';
 export { type ReplayFailure, replaySegment } from './replay-segment.ts';
 export { fillRunPlaceholders } from './run-placeholders.ts';
 export { type RunSnapshot, upgradeVersion1Save } from './save-file.ts';
@@ -172,7 +173,9 @@ export type {
 export { type ChartTransition, listTransitions } from './transitions.ts';
 export { buildYear } from './year/build-year.ts';
 export type { IncidentFaultKind } from './year/fixes.ts';
-export { type Operator, playYear, scriptedOperator } from './year/play-year.ts';
+export { carelessOperators, type Operator, scriptedOperator } from './year/operators.ts';
+export { createOriginFinder, type OutageOrigin } from './year/outage-origins.ts';
+export { playYear } from './year/play-year.ts';
 export { forkAtReview } from './year/retry-quarter.ts';
-export { isStrictYear } from './year/year-level.ts';
+export { isPermanentCommand, isStrictYear } from './year/year-level.ts';
 export { listYearStory, type StoryItem } from './year/year-story.ts';

@@ -21,27 +21,23 @@ it('puts a submitted design into production, and resumes the year after a reload
   await page.getByLabel('Seed').fill('1');
   await tabAndPress(button('Start the year'));
 
+  await page.getByText('Expect a power failure.').waitFor();
   await tabAndPress(button(/^Buy Power supply/));
   await page.getByText('1 in stock').waitFor();
   await button('Start quarter 1').click();
-  // With this seed, a drive fails, the inspection finds it, and then the colleague asks.
-  // A change is open, so a skip also ends at the next maintenance window.
-  for (const [skips, message] of [
-    [2, 'Hardware failure'],
-    [1, 'ARRAY1 needs a repair'],
-    [2, 'A colleague proposes a change'],
-  ] as const) {
-    for (let count = 0; count < skips; count += 1) await skipAhead(page);
-    await page.locator('.pager').getByText(message).waitFor();
-  }
+  // With this seed, the colleague asks in the second week. A change is open, so a skip first ends on Sunday.
+  await skipAhead(page);
+  await skipAhead(page);
+  await page.locator('.pager').getByText('A colleague proposes a change').waitFor();
   expect(await findScreenProblems(page, 'year with a proposal')).toEqual([]);
   await tabAndPress(button('Approve'));
+  await skipAhead(page);
   await chooseFrom(page, 'call', 'Consultant');
   await button(/^Pay/).click();
-  await page.getByRole('dialog').getByText('Replace the failed part: drive 5').waitFor();
+  await page.getByRole('dialog').getByText('Set the new password for the Cluster service').waitFor();
   await page.keyboard.press('Escape');
   const date = await page.locator('.year-goal .goal-title').textContent();
-  await waitForAutosave(page, toYearLevelId(SMALL_CHALLENGE), 4);
+  await waitForAutosave(page, toYearLevelId(SMALL_CHALLENGE), 5);
   await page.reload();
   await expect.poll(() => page.locator('.year-goal .goal-title').textContent()).toBe(date);
   expect(page.url()).toContain(`#/year/${SMALL_CHALLENGE}/run`);
@@ -53,7 +49,7 @@ it('tells the story of a year, and keeps its medal after a retry from a review',
     startYear(4),
     {
       ...scriptedOperator,
-      repairs: ({ hit, at }) => at > QUARTER_MS || !hit.includes('psu'),
+      repairs: ({ hit }, { now }) => now > 2 * QUARTER_MS || !/bay[12]$/.test(hit),
     },
     YEAR_MS - DAY_MS,
   );
@@ -63,7 +59,7 @@ it('tells the story of a year, and keeps its medal after a retry from a review',
   await skipAhead(page);
   await page.getByRole('heading', { name: 'Target met' }).waitFor();
   expect(page.url()).toContain(`#/year/${LAW_FIRM}/run`);
-  await page.getByText('Not repaired within 30 days').waitFor();
+  await page.getByText('Not repaired within 14 days').waitFor();
   await page.getByText('Silver').waitFor();
   expect(await findScreenProblems(page, 'result of a year')).toEqual([]);
   // The run resumed from its saved world, so the retry needs the history from the worker.
@@ -74,7 +70,7 @@ it('tells the story of a year, and keeps its medal after a retry from a review',
   await page.getByRole('heading', { name: 'Review of quarter 2' }).waitFor();
   await page
     .getByRole('region', { name: 'Open risks' })
-    .getByText(/Replace the failed part: power supply/)
+    .getByText(/Replace the failed part: drive/)
     .waitFor();
   expect(await page.getByRole('region', { name: 'Recovery metrics' }).textContent()).toMatch(/\(MTBF\)\d+ d/);
   expect(await findScreenProblems(page, 'quarterly review')).toEqual([]);

@@ -1,6 +1,7 @@
-import { describe, expect, it } from 'vitest';
+import { beforeAll, describe, expect, it } from 'vitest';
 import {
   getYearScores,
+  type IncidentStatus,
   listYearIncidents,
   listYearLapses,
   QUARTER_MS,
@@ -11,7 +12,9 @@ import {
 import { hours } from '#kernel';
 import type { CompiledLevel } from '#levels';
 import {
+  carelessOperators,
   createSession,
+  listReferenceDesigns,
   listYearStory,
   type Operator,
   playYear,
@@ -46,6 +49,9 @@ function playYears(level: CompiledLevel, operator: Operator | null) {
     const storyMinutes = listYearStory(world).reduce((sum, { minutes }) => sum + minutes, 0);
     return {
       ...getYearScores(world),
+      medal: session.report().medal,
+      endedAt: world.now,
+      incidents: listYearIncidents(world),
       storyMinutes,
       overdue: listOverdueRepairs(session),
       lapses: listYearLapses(world),
@@ -54,9 +60,36 @@ function playYears(level: CompiledLevel, operator: Operator | null) {
   const sorted = years.map(({ downtimeMinutes }) => downtimeMinutes).toSorted((a, b) => a - b);
   return {
     years,
+    sorted,
     median: sorted[Math.floor(sorted.length / 2)] ?? 0,
     metShare: years.filter(({ metTarget }) => metTarget).length / years.length,
+    goldShare: years.filter(({ medal }) => medal === 'gold').length / years.length,
   };
+}
+
+type PlayedYears = ReturnType<typeof playYears>;
+
+const listOutsideEvents = (incidents: readonly IncidentStatus[], until: number) =>
+  incidents.flatMap(({ source, at }) =>
+    (source === 'power' || source === 'site') && at < until ? { source, at } : [],
+  );
+
+/** The threats that each customer's briefing promises, as patterns of a fault and its target, with their numbers. */
+const briefedThreats: Readonly<Record<string, Readonly<Record<string, number>>>> = {
+  '55-design-small-office': { 'power FEED': 4 },
+  '56-design-virtual-servers': { 'power FEED': 4 },
+  '57-design-webmail': { 'hardware LAN-SW\\d$': 2, 'vendor WEB': 2 },
+  '58-design-two-sites': { 'site Portland': 1, 'site Salem': 1 },
+  '59-design-inherited-cluster': { 'power FEED': 4 },
+  '60-design-for-maintenance': { 'power FEED': 4, 'vendor NODE': 3 },
+};
+
+/** Lists the designs that earn at most bronze in their challenge. */
+function listFailingDesigns(challenge: (typeof challenges)[number]) {
+  const alternatives = challenge.blunders.filter(
+    ({ expect: { medal } }) => medal === 'none' || medal === 'bronze',
+  );
+  return listReferenceDesigns({ ...challenge, reference: [], alternatives });
 }
 
 it('every design challenge offers a year', () => {
@@ -65,30 +98,76 @@ it('every design challenge offers a year', () => {
   );
 });
 
-it.each(challenges)(
-  'the year of $id rewards good operation and good design',
-  { timeout: 3_600_000 },
-  (challenge) => {
-    const level = getYearLevel(challenge);
-    const cheapestDesign = getCurrentDesign(startWithRecipe(challenge, getCheapestRecipe(challenge)));
-    const [gold, cheapest] = [level, getYearLevel(challenge, cheapestDesign)].map((one) =>
-      playYears(one, scriptedOperator),
-    );
-    if (gold === undefined || cheapest === undefined) expect.fail();
-    expect(gold.metShare).toBeGreaterThanOrEqual(0.8);
-    expect(playYears(level, null).metShare).toBeLessThanOrEqual(0.1);
-    expect(cheapest.median).toBeGreaterThan(gold.median);
-    expect(playYears(level, neglectfulOperator).median).toBeGreaterThanOrEqual(gold.median);
+describe.each(challenges)('the year of $id', { timeout: 3_600_000 }, (challenge) => {
+  let level: CompiledLevel;
+  let careful: PlayedYears;
+  beforeAll(() => {
+    level = getYearLevel(challenge);
+    careful = playYears(level, scriptedOperator);
+  }, 3_600_000);
+
+  /** Prints a row of the balance table, and checks that the outside events are those of the careful years. */
+  function compare(name: string, { years, goldShare, sorted }: PlayedYears): number {
+    if (seeds.length > 1)
+      console.info(
+        `${challenge.id} ${name}: ${Math.round(goldShare * 100)}% gold; minutes ${sorted.join(' ')}`,
+      );
+    for (const [index, { incidents, endedAt }] of years.entries())
+      expect
+        .soft(listOutsideEvents(incidents, endedAt))
+        .toEqual(listOutsideEvents(careful.years[index]?.incidents ?? [], endedAt));
+    return goldShare;
+  }
+
+  it('awards gold for careful operation', () => {
+    expect(compare('scripted', careful)).toBeGreaterThanOrEqual(0.75);
+    expect(careful.metShare).toBeGreaterThanOrEqual(0.8);
     // The scripted operator works safely, but does not watch the money.
-    expect(gold.years.flatMap(({ lapses }) => lapses).filter(({ kind }) => kind !== 'overspending')).toEqual(
-      [],
+    expect(
+      careful.years.flatMap(({ lapses }) => lapses).filter(({ kind }) => kind !== 'overspending'),
+    ).toEqual([]);
+  });
+
+  it('brings the threats of the briefing, and fails no part twice', () => {
+    for (const { incidents } of careful.years) {
+      const names = incidents.map(({ source, hit }) => `${source} ${hit}`);
+      for (const [pattern, count] of Object.entries(briefedThreats[challenge.id] ?? expect.fail()))
+        expect(names.filter((name) => new RegExp(pattern).test(name))).toHaveLength(count);
+      const failed = names.filter((name) => /^(hardware|vendor|site)/.test(name));
+      expect(failed).toEqual([...new Set(failed)]);
+    }
+  });
+
+  // A share needs many seeds, so a single seed checks only the law firm, whose margins are the widest.
+  if (seeds.length > 1 || challenge.id === LAW_FIRM) {
+    it.each(Object.entries(carelessOperators))(
+      'awards gold at most half as often for %s',
+      (name, operator) => {
+        const careless = playYears(level, operator);
+        expect(compare(name, careless)).toBeLessThanOrEqual(careful.goldShare / 2);
+        expect(careless.median).toBeGreaterThanOrEqual(careful.median);
+      },
     );
-    for (const { overdue, storyMinutes, downtimeMinutes } of [...gold.years, ...cheapest.years]) {
+
+    it.each(listFailingDesigns(challenge))('rarely awards gold for the design $id', ({ id, design }) => {
+      expect(compare(id, playYears(getYearLevel(challenge, design), scriptedOperator))).toBeLessThanOrEqual(
+        0.2,
+      );
+    });
+  }
+
+  it('costs more downtime with late repairs, no operator or the cheapest design', () => {
+    const design = getCurrentDesign(startWithRecipe(challenge, getCheapestRecipe(challenge)));
+    const cheapest = playYears(getYearLevel(challenge, design), scriptedOperator);
+    expect(playYears(level, null).metShare).toBeLessThanOrEqual(0.1);
+    expect(cheapest.median).toBeGreaterThan(careful.median);
+    expect(playYears(level, neglectfulOperator).median).toBeGreaterThanOrEqual(careful.median);
+    for (const { overdue, storyMinutes, downtimeMinutes } of [...careful.years, ...cheapest.years]) {
       expect(overdue).toEqual([]);
       expect(Math.abs(storyMinutes - downtimeMinutes)).toBeLessThan(0.06);
     }
-  },
-);
+  });
+});
 
 describe('the stored fix', () => {
   const webFaults: readonly YearFaultKind[] = ['webHang', 'backEndSsl'];

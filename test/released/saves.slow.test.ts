@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { simVersion } from '#domain';
-import type { SaveFile } from '#session';
+import { listYearIncidents, simVersion } from '#domain';
+import { createSession, type SaveFile } from '#session';
 import { loadArchivedEngine } from '../../src/released/load-archive.ts';
 import { play } from '../support/class/solution.ts';
 import { expectSaveToOpen } from './expect-save.ts';
@@ -66,6 +66,16 @@ describe.each(listVersionsWith('year-finished.json'))('a year from rules version
     expect(session.report().outcome).toBe('won');
     if (finished.simVersion === simVersion)
       expect([session.hash(), session.report()]).toEqual([finished.hash, finished.report]);
+  });
+
+  it('keeps its events and criteria in a class that begins it again', async () => {
+    const recorded = await openSaveOrThrow(finished);
+    const session = play(createSession({ level: recorded.level, seed: finished.seed }), {
+      entries: finished.log,
+      endMs: finished.at,
+    });
+    expect(listYearIncidents(session.frame().world)).toEqual(listYearIncidents(recorded.frame().world));
+    expect(session.report()).toMatchObject({ medal: finished.report?.medal, year: finished.report?.year });
   });
 
   it('can be completed after a rule change', async () => {

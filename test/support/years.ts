@@ -15,18 +15,27 @@ export function getYearLevel(challenge: CompiledLevel, design?: Design): Compile
   return built.value;
 }
 
+/** A rule that is set to undefined is removed. */
+export type RuleChanges = { readonly [K in keyof YearRules]?: YearRules[K] | undefined };
+
 const levels = new Map<string, CompiledLevel>();
 
 /** Starts a year with a built-in challenge's reference design, and optionally with different rules. */
-export function startYear(seed: number, rules: Partial<YearRules> = {}, challengeId = LAW_FIRM): Session {
+export function startYear(seed: number, rules: RuleChanges = {}, challengeId = LAW_FIRM): Session {
   const level = levels.get(challengeId) ?? getYearLevel(getBuiltInLevel(challengeId));
   levels.set(challengeId, level);
-  const setup = { ...level.setup, year: { ...(level.setup.year as YearRules), ...rules } };
+  const year: YearRules = JSON.parse(JSON.stringify({ ...level.setup.year, ...rules }));
+  const setup = { ...level.setup, year };
   return createSession({ level: { ...level, setup, hash: levelHashOf({ ...level, setup }) }, seed });
 }
 
-/** Rules under which only drives fail, and nothing else happens. */
-export const quietRules: Partial<YearRules> = {
+/** The rules of a year without a plan, in which only drives fail. */
+export const quietRules: RuleChanges = {
+  quarters: undefined,
+  finale: undefined,
+  deliveryHours: undefined,
+  repairDays: undefined,
+  backupDays: undefined,
   faults: [],
   proposals: [],
   changes: [],

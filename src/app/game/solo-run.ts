@@ -6,7 +6,7 @@ import { parseEditorPlayMode } from '../platform/store/custom-level-index.ts';
 import { getRunSeed } from '../platform/store/runs.ts';
 import { loadAnyLevel } from './custom-levels/load-any-level.ts';
 import { archiveLevelRun, openStoredRun } from './level-runs.ts';
-import { createRandomSeed } from './random-seed.ts';
+import { drawLevelSeed } from './level-seed.ts';
 import { findRestrictedAttempt } from './restricted-attempt.ts';
 import { findOpenGame, openInAdvance } from './run-actor.ts';
 import type { RunRequest } from './run-request.ts';
@@ -38,7 +38,7 @@ export function createSoloRequest(levelId: string, seed: number | null): RunRequ
       const level = await loadAnyLevel(storage, levelId);
       if (stored?.outcome !== 'running') {
         if (stored !== null && cause === 'handover') return err({ kind: 'ended' } as const);
-        return ok({ session: createSession({ level, seed: seed ?? createRandomSeed() }) });
+        return ok({ session: createSession({ level, seed: seed ?? drawLevelSeed(level) }) });
       }
       const running = getRunSeed(stored);
       if (seed !== null && running !== null && running !== seed)

@@ -1,7 +1,7 @@
 import type { Command } from '#domain';
 import { isIncidentCommand } from '#domain/selectors';
 import type { CommandLogEntry } from '#kernel';
-import { allowsUndo, type Session } from '#session';
+import { allowsUndo, isPermanentCommand, type Session } from '#session';
 
 /** The trainee's undoable actions. Commands that come from one button press count as one action. */
 export interface UndoHistory {
@@ -70,7 +70,7 @@ export function createUndoHistory(
     const { world } = session.frame();
     if (session.level.isTest === true || !allowsUndo(world)) return null;
     const action = listActions(session).findLast(({ seq }) => !groupedSeqs.has(seq)) ?? null;
-    return action?.command.type === 'relaxYear' ? null : action;
+    return action !== null && isPermanentCommand(action.command) ? null : action;
   };
   return {
     lastAction,

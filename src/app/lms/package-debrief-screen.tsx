@@ -1,7 +1,7 @@
 import { useTranslation } from 'react-i18next';
 import { getOutcome, type Session } from '#session';
 import { archiveLevelRun, loadLatestRun } from '../game/level-runs.ts';
-import { createRandomSeed } from '../game/random-seed.ts';
+import { drawLevelSeed } from '../game/level-seed.ts';
 import { closeGame } from '../game/run-actor.ts';
 import { navigate } from '../platform/routes/use-route.ts';
 import { useServices } from '../platform/services.ts';
@@ -55,7 +55,7 @@ function NextRunActions({ attempt, levelId, session }: Props & { readonly sessio
       <ActionButton onPress={() => void start(session.seed)}>
         {t(isSameSeedGraded ? 'debrief:actions.sameSeed' : 'lms:run.practiceSeed')}
       </ActionButton>
-      <ActionButton onPress={() => void start(isGraded ? null : createRandomSeed())}>
+      <ActionButton onPress={() => void start(isGraded ? null : drawLevelSeed(session.level))}>
         {t(isGraded ? 'lms:run.startGraded' : 'debrief:actions.newSeed')}
       </ActionButton>
       {outcome !== 'running' && (

@@ -5,7 +5,7 @@ import { getLabGrade, getLabWeight, getRemainingRuns } from '#lms';
 import { createSession, getLevelActivity, type Session, START_REAL_TIME } from '#session';
 import type { Game } from '../game/game.ts';
 import { openStoredRun } from '../game/level-runs.ts';
-import { createRandomSeed } from '../game/random-seed.ts';
+import { drawLevelSeed } from '../game/level-seed.ts';
 import type { RunRequest } from '../game/run-request.ts';
 import type { Route } from '../platform/routes/route.ts';
 import type { KeyValueStore } from '../platform/store/key-value-store.ts';
@@ -60,7 +60,7 @@ function startRun(attempt: PackageAttempt, level: CompiledLevel, { levelId, seed
   const isGraded = canStartGradedRun(attempt, levelId) && (seed === null || record.policy === 1);
   const session = createSession({
     level,
-    seed: seed ?? getLabGrade(record, levelId).seed ?? createRandomSeed(),
+    seed: seed ?? getLabGrade(record, levelId).seed ?? drawLevelSeed(level),
   });
   const isRealTimeRequired = attempt.config.outline?.labs[levelId]?.realTime;
   if ((realTime || isRealTimeRequired) && session.query(START_REAL_TIME).ok) session.submit(START_REAL_TIME);

@@ -1,5 +1,7 @@
 import { useTranslation } from 'react-i18next';
 import {
+  FINALE,
+  getYear,
   getYearScores,
   listBudgetEntries,
   listYearLapses,
@@ -12,21 +14,14 @@ import { RiskList } from '../play/room/risks/risk-list.tsx';
 import { SectionCard } from '../shell/controls/card.tsx';
 import { formatMinutes } from '../shell/design-scores-text.ts';
 import { BudgetMeter } from './budget-meter.tsx';
-import { describeReaction } from './customer-reaction.ts';
-import type { StoryLine } from './story-text.ts';
-import { describeLapse } from './year-text.ts';
+import { describeLapse, formatDay } from './year-text.ts';
 
-/** Shows the downtime budget, the customer's reaction, and whatever else limits the medal. */
-export function BudgetCard({
-  world,
-  lines,
-}: {
-  readonly world: World;
-  readonly lines: readonly StoryLine[];
-}) {
+/** Shows the downtime budget, and whatever else limits the medal. */
+export function BudgetCard({ world }: { readonly world: World }) {
   const { t } = useTranslation('year');
   const scores = getYearScores(world);
   const fullMinutes = listBudgetEntries(world).reduce((sum, entry) => sum + entry.fullMinutes, 0);
+  const { finale } = getYear(world).rules;
   const isYearEnd = world.now >= YEAR_MS;
   // Money and weaknesses count only as they are at the end of the year.
   const lapses = listYearLapses(world).filter(
@@ -40,13 +35,14 @@ export function BudgetCard({
           {t('budget.full', { minutes: formatMinutes(fullMinutes), share: formatPercent(WINDOW_WEIGHT, 0) })}
         </p>
       )}
-      <p>
-        <strong>{t('reaction.speaker')}</strong>{' '}
-        {t('reaction.quote', { text: describeReaction(world, lines) })}
-      </p>
+      {finale !== undefined && listBudgetEntries(world).some((one) => one.minutes > one.fullMinutes) && (
+        <p className="year-note">
+          {t('budget.finale', { day: formatDay(FINALE.from), weight: finale.weight })}
+        </p>
+      )}
       {lapses.length > 0 && <h3>{t('lapse.title')}</h3>}
       {lapses.length > 0 && (
-        <RiskList lines={lapses.map((lapse) => ({ tone: 'warning', text: describeLapse(lapse) }))} />
+        <RiskList lines={lapses.map((lapse) => ({ tone: 'warning', text: describeLapse(world, lapse) }))} />
       )}
     </SectionCard>
   );

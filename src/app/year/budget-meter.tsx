@@ -1,13 +1,12 @@
 import { useTranslation } from 'react-i18next';
 import { QUARTER_MS, QUARTERS, type YearScores } from '#domain';
 import { formatMinutes } from '../shell/design-scores-text.ts';
-import type { StatusTone } from '../shell/tone.tsx';
 
 /** The budget is at risk if the downtime is ahead of the quarters that have begun. */
 export function getBudgetTone(
   { downtimeMinutes, targetMinutes, metTarget }: YearScores,
   now: number,
-): StatusTone {
+): 'good' | 'warning' | 'alarm' {
   if (!metTarget) return 'alarm';
   return downtimeMinutes > (targetMinutes * Math.ceil(now / QUARTER_MS)) / QUARTERS ? 'warning' : 'good';
 }

@@ -1,7 +1,8 @@
-import { type IncidentStatus, listYearIncidents, type World } from '#domain';
+import { type IncidentStatus, listBudgetEntries, listYearIncidents, type World } from '#domain';
 import { findPart, findRaidDiskOfBay, getBayOfPart } from '#domain/selectors';
 import { t } from '#i18n';
 import type { StoryItem } from '#session';
+import { formatSpan } from '../play/room/clock/skip-text.ts';
 import { formatDay } from './year-text.ts';
 
 /** The customer takes a shorter outage for an ordinary failover. */
@@ -35,8 +36,33 @@ function findDriveConsequence(world: World, incident: IncidentStatus, lun: numbe
       one.hit !== incident.hit &&
       findLun(world, one) === lun,
   );
-  if (next === undefined || next.outageAt !== null || wasPresentAt(incident, next.at)) return undefined;
+  // A planned second failure credits the repair itself.
+  if (
+    next === undefined ||
+    next.follows !== undefined ||
+    next.outageAt !== null ||
+    wasPresentAt(incident, next.at)
+  )
+    return undefined;
   return { text: t('year:story.replacedInTime', { day: formatDay(next.at) }), isHarmful: false };
+}
+
+/** Says what a timely repair or the design's redundancy saved, or that a failure met an unrepaired one. */
+export function describeRedundancy(world: World, incident: IncidentStatus, minutes: number): string {
+  const { source, follows, at, repairedAt } = incident;
+  const first = listYearIncidents(world).find(({ id }) => id === follows);
+  const isAbsorbed = minutes < NOTICED_MINUTES;
+  if (first !== undefined && wasPresentAt(first, at) && !isAbsorbed)
+    return t('year:story.doubleFailure', { day: formatDay(first.at) });
+  if (first !== undefined && !wasPresentAt(first, at) && isAbsorbed)
+    return t('year:story.repairedInTime', { day: formatDay(first.at) });
+  if (repairedAt === null || !['power', 'site', 'vendor'].includes(source)) return '';
+  const lostMinutes = listBudgetEntries(world)
+    .filter(({ from, to }) => to > at && from < repairedAt)
+    .reduce((sum, { fullMinutes }) => sum + fullMinutes, 0);
+  return t(`year:story.${lostMinutes < NOTICED_MINUTES ? 'bridged' : 'notBridged'}`, {
+    span: formatSpan(repairedAt - at),
+  });
 }
 
 /** Relates a fault to a later failure. */

@@ -1,4 +1,4 @@
-import { getYearScores, listYearLapses, QUARTER_MS, type World } from '#domain';
+import { getYearScores, listYearLapses, QUARTER_MS, type World, type YearLapse } from '#domain';
 import { t } from '#i18n';
 import { formatMinutes } from '../shell/design-scores-text.ts';
 import { getBudgetTone } from './budget-meter.tsx';
@@ -6,37 +6,55 @@ import { NOTICED_MINUTES } from './consequences.ts';
 import type { StoryLine } from './story-text.ts';
 import { formatDay, getYearVerdict } from './year-text.ts';
 
-/** Returns the customer's memory of the longest outage, or else of a failure that caused none. */
-function describeMemory(lines: readonly StoryLine[]): string {
-  const [worst] = lines.filter(({ minutes }) => minutes >= 1).toSorted((a, b) => b.minutes - a.minutes);
-  if (worst !== undefined)
-    return t(`year:reaction.${worst.minutes >= NOTICED_MINUTES ? 'outage' : 'brief'}`, {
-      minutes: formatMinutes(Math.round(worst.minutes)),
-      day: formatDay(worst.at),
-    });
-  const survived = lines.findLast(({ isPlanned, minutes }) => !isPlanned && minutes === 0);
-  return survived ? t('year:reaction.survived', { day: formatDay(survived.at) }) : t('year:reaction.quiet');
+/** A statement in the conversation at a review. */
+export interface Remark {
+  readonly speaker: 'customer' | 'trainee';
+  readonly text: string;
 }
 
-/** Returns the customer's comment on the last quarter, or on the whole year once it is over. */
-export function describeReaction(world: World, lines: readonly StoryLine[]): string {
+const customer = (text: string): Remark => ({ speaker: 'customer', text });
+
+/** The customer asks about the longest outage, or else about a failure that caused none. */
+function listMemory(lines: readonly StoryLine[]): readonly Remark[] {
+  const [worst] = lines.filter(({ minutes }) => minutes >= 1).toSorted((a, b) => b.minutes - a.minutes);
+  const line = worst ?? lines.findLast(({ isPlanned, minutes }) => !isPlanned && minutes === 0);
+  if (line === undefined) return [customer(t('year:reaction.quiet'))];
+  const memory = worst === undefined ? 'survived' : worst.minutes >= NOTICED_MINUTES ? 'outage' : 'brief';
+  const values = { minutes: formatMinutes(Math.round(line.minutes)), day: formatDay(line.noticedAt) };
+  return [
+    customer(t(`year:reaction.${line.kind === 'ownWork' ? 'ownWork' : memory}`, values)),
+    { speaker: 'trainee', text: [`${line.title}.`, ...line.notes].join(' ') },
+  ];
+}
+
+/** Says what the customer has learned about a breach of the contract since `from`. */
+function describeComplaint(lapse: YearLapse, from: number): readonly string[] {
+  if (lapse.kind === 'lostMail') return [t('year:reaction.lostMail')];
+  if (lapse.kind === 'backupGap' && lapse.gap.to >= from)
+    return [t('year:reaction.backupGap', { day: formatDay(lapse.gap.from) })];
+  if (lapse.kind === 'missedChange' && lapse.change.dueAt >= from) return [t('year:reaction.missedChange')];
+  return lapse.kind === 'lateRepair' && (lapse.incident.repairedAt ?? from) >= from
+    ? [t('year:reaction.lateRepair')]
+    : [];
+}
+
+const outlooks = { good: 'onTrack', warning: 'ahead', alarm: 'spent' } as const;
+
+/** Returns the conversation about the last quarter, or about the whole year once it is over. */
+export function listRemarks(world: World, lines: readonly StoryLine[]): readonly Remark[] {
   const scores = getYearScores(world);
-  const isOver = world.goal.outcome !== 'running';
-  if (!isOver && world.now < QUARTER_MS) return t('year:reaction.welcome', { target: scores.targetMinutes });
-  const ending = isOver ? getYearVerdict(world) : null;
-  if (ending === 'canceled' || ending === 'usersDown') return t(`year:reaction.${ending}`);
-  const memory = describeMemory(lines.filter(({ at }) => isOver || at >= world.now - QUARTER_MS));
-  const tone = getBudgetTone(scores, world.now);
-  const verdict = isOver
-    ? scores.metTarget
-      ? listYearLapses(world).length === 0
-        ? 'met'
-        : 'metWithLapses'
-      : 'missed'
-    : tone === 'good'
-      ? 'onTrack'
-      : tone === 'warning'
-        ? 'ahead'
-        : 'spent';
-  return `${memory} ${t(`year:reaction.${verdict}`)}`;
+  const ending = world.goal.outcome === 'running' ? null : getYearVerdict(world);
+  if (ending === null && world.now < QUARTER_MS)
+    return [customer(t('year:reaction.welcome', { target: scores.targetMinutes }))];
+  const from = ending === null ? world.now - QUARTER_MS : 0;
+  const lapses = listYearLapses(world);
+  const complaints = new Set(lapses.flatMap((lapse) => describeComplaint(lapse, from)));
+  const verdict =
+    ending === 'met' && lapses.length > 0
+      ? 'metWithLapses'
+      : (ending ?? outlooks[getBudgetTone(scores, world.now)]);
+  return [
+    ...listMemory(lines.filter(({ noticedAt }) => noticedAt >= from)),
+    customer([t(`year:reaction.${verdict}`), ...complaints].join(' ')),
+  ];
 }

@@ -1,6 +1,8 @@
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import {
+  type AnnouncedChange,
+  findDelegableNode,
   findMaintenanceWindow,
   findOpenChange,
   getYear,
@@ -10,6 +12,7 @@ import {
   needsDiagnosis,
   type World,
 } from '#domain';
+import type { Session } from '#session';
 import type { Game } from '../game/game.ts';
 import { useThrottledWorld } from '../game/use-frame.ts';
 import { submitWithFeedback } from '../play/rack-room/hardware-commands.ts';
@@ -21,6 +24,7 @@ import { ActionButton } from '../shell/controls/button.tsx';
 import { Card } from '../shell/controls/card.tsx';
 import { ModalForm } from '../shell/controls/dialog.tsx';
 import { formatDollars } from '../shell/design-scores-text.ts';
+import { EndYearButton } from './end-year-button.tsx';
 import { listRecoverySteps } from './findings.ts';
 import { describeDiagnosis } from './story-text.ts';
 import { describeChange, describeFix, formatDay, formatDayAndTime, formatIncident } from './year-text.ts';
@@ -28,6 +32,8 @@ import { describeChange, describeFix, formatDay, formatDayAndTime, formatInciden
 /** A consultant has named the fault, or it is what a missed deadline has left. */
 const isFixKnown = ({ isOpen, isExplained, source, faultKind }: IncidentStatus): boolean =>
   isOpen && (isExplained || (source === 'change' && faultKind !== 'utility'));
+
+const focusSkipButton = () => document.querySelector<HTMLElement>('.top-next')?.focus();
 
 /** Lists what the quarter asks of the trainee. */
 export function QuarterPanel({ game }: { readonly game: Game }) {
@@ -43,6 +49,7 @@ export function QuarterPanel({ game }: { readonly game: Game }) {
       <h2 className="app-eyebrow" id="year-quarter">
         {t('quarter.title')}
       </h2>
+      <EndYearButton session={session} />
       {recoveryStep !== undefined && (
         <Card className="year-task" data-urgent>
           <h3>{t('recovery.title')}</h3>
@@ -59,7 +66,7 @@ export function QuarterPanel({ game }: { readonly game: Game }) {
             session={session}
             proposal={proposal}
             approvalText={t('quarter.approved')}
-            onAnswer={() => document.querySelector<HTMLElement>('.top-next')?.focus()}
+            onAnswer={focusSkipButton}
           />
         ))}
       {incidents
@@ -90,15 +97,7 @@ export function QuarterPanel({ game }: { readonly game: Game }) {
       {incidents.filter(needsDiagnosis).map((incident) => (
         <ReportCard key={incident.id} game={game} world={world} incident={incident} />
       ))}
-      {change !== undefined && (
-        <Card className="year-task">
-          <h3>{t(`change.${change.kind}.title`)}</h3>
-          <p>{describeChange(change)}</p>
-          {change.pendingNodes.length > 0 && (
-            <p className="year-note">{t('quarter.pending', { nodes: change.pendingNodes.join(', ') })}</p>
-          )}
-        </Card>
-      )}
+      {change !== undefined && <ChangeCard session={session} world={world} change={change} />}
       <WindowStatus world={world} />
       <p className="year-note">
         {money < 0
@@ -106,6 +105,36 @@ export function QuarterPanel({ game }: { readonly game: Game }) {
           : t('quarter.money', { money: formatDollars(money) })}
       </p>
     </section>
+  );
+}
+
+function ChangeCard(props: {
+  readonly session: Session;
+  readonly world: World;
+  readonly change: AnnouncedChange;
+}) {
+  const { t } = useTranslation('year');
+  const { session, world, change } = props;
+  const node = findDelegableNode(world)?.name;
+  const delegate = () => {
+    submitWithFeedback(session, { type: 'delegateChange' }, () => t('quarter.delegated'));
+    focusSkipButton();
+  };
+  return (
+    <Card className="year-task">
+      <h3>{t(`change.${change.kind}.title`)}</h3>
+      <p>{describeChange(change)}</p>
+      {change.pendingNodes.length > 0 && (
+        <p className="year-note">{t('quarter.pending', { nodes: change.pendingNodes.join(', ') })}</p>
+      )}
+      {node !== undefined && (
+        <div className="app-row">
+          <ActionButton size="small" onPress={delegate}>
+            {t('quarter.delegate', { node })}
+          </ActionButton>
+        </div>
+      )}
+    </Card>
   );
 }
 

@@ -10,6 +10,7 @@ import { RecoveryMetricsCard } from '../play/debrief/recovery-metrics-card.tsx';
 import { SectionCard } from '../shell/controls/card.tsx';
 import { formatDollars } from '../shell/design-scores-text.ts';
 import { BudgetCard } from './budget-card.tsx';
+import { Conversation } from './conversation.tsx';
 import { listStoryLines } from './story-text.ts';
 import { getYearVerdict } from './year-text.ts';
 import { StoryList, YearTimeline } from './year-timeline.tsx';
@@ -47,7 +48,7 @@ export function ResultPage({ session, actions, panel, retry }: ResultPageProps) 
     money: formatDollars(money),
     ...(diagnoses.asked > 0 && { diagnoses: t('result.diagnosisCount', diagnoses) }),
     clock: t(isRelaxed ? 'result.relaxed' : 'result.strict'),
-    seed: String(session.seed),
+    seed: [session.seed, ...(getYear(world).marks ?? []).map((mark) => t(`result.mark.${mark}`))].join(' · '),
   };
   return (
     <div className="app-screen debrief">
@@ -61,7 +62,8 @@ export function ResultPage({ session, actions, panel, retry }: ResultPageProps) 
         </DebriefHeading>
         {panel}
         <div className="year-cards">
-          <BudgetCard world={world} lines={lines} />
+          <Conversation world={world} lines={lines} />
+          <BudgetCard world={world} />
           <SectionCard className="debrief-card" title={t('result.figures')}>
             <dl className="debrief-figures">
               {Object.entries(figures).map(([key, value]) => (

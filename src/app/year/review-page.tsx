@@ -11,9 +11,12 @@ import { ActionButton } from '../shell/controls/button.tsx';
 import { SectionCard } from '../shell/controls/card.tsx';
 import { ConfirmDialog } from '../shell/controls/dialog.tsx';
 import { BudgetCard } from './budget-card.tsx';
+import { Conversation } from './conversation.tsx';
+import { EndYearButton } from './end-year-button.tsx';
 import { listInspectionFindings } from './inspection.ts';
 import { Shop } from './shop.tsx';
 import { listStoryLines } from './story-text.ts';
+import { listWarnings } from './warnings.ts';
 import { describeChange } from './year-text.ts';
 import { StoryList, YearTimeline } from './year-timeline.tsx';
 
@@ -24,7 +27,7 @@ interface ReviewPageProps {
   readonly onRoom: () => void;
 }
 
-/** The review before a quarter: the year so far, the downtime budget, the open risks and the purchases. */
+/** The review before a quarter: the meeting, the year so far, the warnings and the purchases. */
 export function ReviewPage({ game, exit, panel, onRoom }: ReviewPageProps) {
   const { t } = useTranslation('year');
   const { session, pacer } = game;
@@ -45,28 +48,36 @@ export function ReviewPage({ game, exit, panel, onRoom }: ReviewPageProps) {
           {exit}
           <RelaxButton game={game} world={world} />
           <ActionButton onPress={onRoom}>{t('review.toRoom')}</ActionButton>
+        </DebriefHeading>
+        {panel}
+        <div className="year-cards">
+          <Conversation world={world} lines={lines} />
+          <BudgetCard world={world} />
+        </div>
+        {quarter > 1 && (
+          <SectionCard className="debrief-card year-stack" title={t('review.soFar')}>
+            <YearTimeline lines={lines} now={world.now} targetMinutes={rules.targetMinutes} />
+            <StoryList lines={lines.filter(({ at, noticedAt }) => noticedAt >= from && at <= world.now)} />
+          </SectionCard>
+        )}
+        <div className="year-cards">
+          <SectionCard className="debrief-card year-stack" title={t('review.ahead')}>
+            {change !== undefined && (
+              <p>
+                <strong>{t('review.announced', { change: t(`change.${change.kind}.title`) })}</strong>{' '}
+                {describeChange(change)}
+              </p>
+            )}
+            <RiskList lines={listWarnings(world).map((text) => ({ tone: 'warning', text }))} />
+          </SectionCard>
+          <Risks game={game} world={world} />
+          <Shop session={session} world={world} />
+        </div>
+        <div className="app-row year-next">
+          <EndYearButton session={session} />
           <ActionButton kind="primary" onPress={() => session.submit({ type: 'startQuarter' })}>
             {t('review.start', { quarter })}
           </ActionButton>
-        </DebriefHeading>
-        {panel}
-        <SectionCard
-          className="debrief-card year-stack"
-          title={t(quarter === 1 ? 'review.ahead' : 'review.soFar')}
-        >
-          <YearTimeline lines={lines} now={world.now} targetMinutes={rules.targetMinutes} />
-          {quarter > 1 && <StoryList lines={lines.filter(({ at }) => at >= from && at <= world.now)} />}
-          {change !== undefined && (
-            <p>
-              <strong>{t('review.announced', { change: t(`change.${change.kind}.title`) })}</strong>{' '}
-              {describeChange(change)}
-            </p>
-          )}
-        </SectionCard>
-        <div className="year-cards">
-          <BudgetCard world={world} lines={lines} />
-          <Risks game={game} world={world} />
-          <Shop session={session} world={world} />
         </div>
         {quarter > 1 && <RecoveryMetricsCard world={world} period="year" />}
       </main>

@@ -1,8 +1,13 @@
 import { useTranslation } from 'react-i18next';
 import { countInStock, EXPRESS_FACTOR, getYear, type Offer, type World } from '#domain';
 import { translate } from '#i18n';
+import { renderDeviceRearSvg } from '#rack/model';
 import type { Session } from '#session';
+import { describePurpose } from '../challenge/workbench/catalog-text.ts';
+import { describeOfferPower, hasRatings } from '../challenge/workbench/power-text.ts';
 import { formatSpare } from '../play/rack-room/part-text.ts';
+import { PartPicture } from '../play/room/parts/part-picture.tsx';
+import { formatPartSpecs } from '../play/room/parts/part-specs.ts';
 import { ActionButton } from '../shell/controls/button.tsx';
 import { SectionCard } from '../shell/controls/card.tsx';
 import { formatDollars } from '../shell/design-scores-text.ts';
@@ -21,7 +26,7 @@ export function Shop({ session, world }: { readonly session: Session; readonly w
       {rules.offers
         .filter(({ kind }) => (kind === 'spare') === isSpare)
         .map((offer) => (
-          <OfferRow key={offer.id} session={session} offer={offer} count={countInStock(world, offer)} />
+          <OfferRow key={offer.id} session={session} offer={offer} world={world} />
         ))}
     </ul>
   );
@@ -31,7 +36,10 @@ export function Shop({ session, world }: { readonly session: Session; readonly w
       title={<span aria-live="polite">{t('shop.title', { money: formatDollars(money) })}</span>}
     >
       {listOffers(true)}
-      <p className="year-note">{t('shop.sparesNote', { factor: EXPRESS_FACTOR })}</p>
+      <p className="year-note">
+        {t('shop.sparesNote', { factor: EXPRESS_FACTOR })}{' '}
+        {rules.deliveryHours !== undefined && t('rules.delivery', { hours: rules.deliveryHours })}
+      </p>
       <details>
         <summary>{t('shop.devices')}</summary>
         {listOffers(false)}
@@ -44,13 +52,14 @@ export function Shop({ session, world }: { readonly session: Session; readonly w
 function OfferRow({
   session,
   offer,
-  count,
+  world,
 }: {
   readonly session: Session;
   readonly offer: Offer;
-  readonly count: number;
+  readonly world: World;
 }) {
   const { t } = useTranslation('year');
+  const count = countInStock(world, offer);
   const values = { name: formatOffer(offer), price: formatDollars(offer.price) };
   const [buy, giveBack] = [
     { type: 'buyItem', item: offer.id },
@@ -78,6 +87,22 @@ function OfferRow({
       >
         + {values.price}
       </ActionButton>
+      <CatalogEntry world={world} model={offer.id} />
     </li>
+  );
+}
+
+/** Shows a device as the design challenge's catalog does. */
+function CatalogEntry({ world, model }: { readonly world: World; readonly model: string }) {
+  const { t } = useTranslation(['room', 'challenge']);
+  const part = getYear(world).rules.shelf.devices.find((one) => one.model === model);
+  if (part === undefined) return null;
+  const svg = renderDeviceRearSvg(model);
+  const specs = [formatPartSpecs(part, t), ...(hasRatings(world) ? describeOfferPower(part) : [])];
+  return (
+    <div className="year-note year-catalog-entry">
+      {svg !== undefined && <PartPicture svg={svg} />}
+      {describePurpose(part)} {specs.join(' · ')}
+    </div>
   );
 }

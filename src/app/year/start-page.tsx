@@ -5,7 +5,6 @@ import { type DesignProblem, getBill, toYearLevelId } from '#session';
 import { ProblemList } from '../challenge/results/problem-list.tsx';
 import { archiveLevelRun } from '../game/level-runs.ts';
 import { getLocalizedLevelText } from '../game/level-text.ts';
-import { createRandomSeed } from '../game/random-seed.ts';
 import { getLevelProgress } from '../platform/progress/progress.ts';
 import { hrefOf, MAX_SEED } from '../platform/routes/route.ts';
 import { useServices } from '../platform/services.ts';
@@ -124,7 +123,7 @@ function StartForm(props: {
     if (choice === undefined) return;
     setBuilding(true);
     await afterPaint();
-    const seed = form.get('seed') === '' ? createRandomSeed() : Number(form.get('seed'));
+    const seed = form.get('seed') === '' ? null : Number(form.get('seed'));
     setProblems(await startYear(services, challenge, choice.design, seed));
     setBuilding(false);
   };

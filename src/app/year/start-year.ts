@@ -5,6 +5,7 @@ import { canOpenReferences } from '../challenge/results/reference-access.ts';
 import { listSubmittedDesigns } from '../challenge/results/submitted-designs.ts';
 import { loadAnyLevel } from '../game/custom-levels/load-any-level.ts';
 import { replaceLevelRun } from '../game/level-runs.ts';
+import { createRandomSeed } from '../game/random-seed.ts';
 import { navigate } from '../platform/routes/use-route.ts';
 import type { AppServices } from '../platform/services.ts';
 import { readCurrentRun } from '../platform/store/runs.ts';
@@ -35,11 +36,13 @@ export async function startYear(
   services: AppServices,
   challenge: CompiledLevel,
   design: Design,
-  seed: number,
+  chosenSeed: number | null,
 ): Promise<readonly DesignProblem[]> {
   const built = buildYear(challenge, design);
   if (!built.ok) return built.error;
-  await replaceLevelRun(services, createSession({ level: built.value, seed }));
+  const session = createSession({ level: built.value, seed: chosenSeed ?? createRandomSeed() });
+  if (chosenSeed !== null) session.submit({ type: 'markYear', mark: 'chosenSeed' });
+  await replaceLevelRun(services, session);
   navigate({ screen: 'year', levelId: challenge.id, isRun: true });
   return [];
 }

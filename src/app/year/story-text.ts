@@ -1,13 +1,16 @@
+import { commandNameKey, describeResourceFailure } from '#content';
 import { DAY_MS, type IncidentStatus, isRepairLate, type Proposal, proposalSpecs, type World } from '#domain';
 import { gradeFaultDiagnosis } from '#domain/selectors';
-import { t } from '#i18n';
-import { listYearStory, type StoryItem } from '#session';
+import { t, translate } from '#i18n';
+import { createOriginFinder, listYearStory, type OutageOrigin, type StoryItem } from '#session';
 import type { StatusTone } from '../shell/tone.tsx';
-import { findConsequence } from './consequences.ts';
-import { describeFix, formatIncident } from './year-text.ts';
+import { describeRedundancy, findConsequence } from './consequences.ts';
+import { describeFix, formatDay, formatIncident } from './year-text.ts';
 
 /** A story item as the timeline shows it. */
-export interface StoryLine extends Pick<StoryItem, 'id' | 'at' | 'minutes'> {
+export interface StoryLine extends Pick<StoryItem, 'id' | 'kind' | 'at' | 'minutes'> {
+  /** The start of its downtime, which can be long after a latent fault. Without downtime, this is `at`. */
+  readonly noticedAt: number;
   readonly title: string;
   readonly notes: readonly string[];
   readonly tone: StatusTone;
@@ -15,7 +18,7 @@ export interface StoryLine extends Pick<StoryItem, 'id' | 'at' | 'minutes'> {
   readonly isPlanned: boolean;
 }
 
-type Description = Omit<StoryLine, 'id' | 'at' | 'minutes'>;
+type Description = Pick<StoryLine, 'title' | 'notes' | 'tone' | 'isPlanned'>;
 
 export function describeDiagnosis(world: World, incident: IncidentStatus): string {
   const { diagnosis } = incident;
@@ -25,8 +28,9 @@ export function describeDiagnosis(world: World, incident: IncidentStatus): strin
 }
 
 function describeIncident(world: World, incident: IncidentStatus, minutes: number): Description {
-  const { isOpen, isSuperseded, proposal, source, at, repairedAt } = incident;
+  const { isOpen, isSuperseded, proposal, source, at, repairedAt, outageAt } = incident;
   const isLate = isRepairLate(world, incident);
+  const isAvoidable = proposal !== null || (source === 'software' && (repairedAt ?? at) - at > 2 * DAY_MS);
   const origin =
     proposal === null
       ? ''
@@ -37,6 +41,10 @@ function describeIncident(world: World, incident: IncidentStatus, minutes: numbe
     title: formatIncident(incident),
     notes: [
       origin,
+      outageAt !== null && outageAt - at >= DAY_MS
+        ? t('year:story.latent', { day: formatDay(outageAt) })
+        : '',
+      describeRedundancy(world, incident, minutes),
       isOpen ? `${t('year:story.notRepaired')} ${describeFix(incident)}` : '',
       isSuperseded ? t('year:story.warningIgnored') : '',
       isLate && repairedAt !== null
@@ -44,7 +52,7 @@ function describeIncident(world: World, incident: IncidentStatus, minutes: numbe
         : '',
       describeDiagnosis(world, incident),
     ],
-    tone: minutes > 0 ? 'alarm' : isOpen || isSuperseded || isLate ? 'warning' : 'good',
+    tone: minutes > 0 ? 'alarm' : isOpen || isSuperseded || isLate || isAvoidable ? 'warning' : 'good',
     isPlanned: source === 'change',
   };
 }
@@ -79,6 +87,20 @@ function describe(world: World, item: StoryItem, isOver: boolean): Description {
   return { title, notes: [], tone: changeTones[state], isPlanned: true };
 }
 
+function describeOrigin({ trigger, blocker }: OutageOrigin): readonly string[] {
+  const notes: string[] = [];
+  if (trigger)
+    notes.push(t('year:story.trigger', { command: translate(commandNameKey(trigger.command), {}) }));
+  if (blocker) {
+    const { command, at } = blocker.action;
+    notes.push(
+      describeResourceFailure(blocker.reason, translate),
+      t('year:story.ownOrigin', { command: translate(commandNameKey(command), {}), day: formatDay(at) }),
+    );
+  }
+  return notes;
+}
+
 /** Whether the trainee can know of an incident. An inspection of the rack finds every failed part. */
 const isKnown = ({ source, isOpen, outageAt, isExplained }: IncidentStatus): boolean =>
   source === 'hardware' || source === 'change' || !isOpen || outageAt !== null || isExplained;
@@ -87,6 +109,7 @@ const isKnown = ({ source, isOpen, outageAt, isExplained }: IncidentStatus): boo
 export function listStoryLines(world: World): readonly StoryLine[] {
   const isOver = world.goal.outcome !== 'running';
   const story = listYearStory(world);
+  const findOrigin = createOriginFinder(world);
   return story
     .filter((item) => isOver || item.kind !== 'incident' || isKnown(item.incident))
     .map((item) => {
@@ -94,11 +117,15 @@ export function listStoryLines(world: World): readonly StoryLine[] {
       const consequence = item.kind === 'incident' ? findConsequence(world, item.incident, story) : undefined;
       return {
         id: item.id,
+        kind: item.kind,
         at: item.at,
+        noticedAt: item.entries[0]?.from ?? item.at,
         minutes: item.minutes,
         ...description,
         ...(consequence?.isHarmful && description.tone === 'good' && { tone: 'warning' as const }),
-        notes: [...notes, consequence?.text ?? ''].filter(Boolean),
+        notes: [...describeOrigin(findOrigin(item.entries)), ...notes, consequence?.text ?? ''].filter(
+          Boolean,
+        ),
       };
     });
 }

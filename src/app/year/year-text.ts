@@ -1,11 +1,13 @@
 import { describeUnsafeAct, describeWeakness, localizeEnumValue, toCalendarDate } from '#content';
 import {
   type AnnouncedChange,
+  FIRMWARE_MS,
+  getRepairDays,
+  getYear,
   getYearScores,
   type IncidentStatus,
   listYearLapses,
   POWER_WORK_MS,
-  REPAIR_DAYS,
   type World,
   YEAR_MS,
   YEAR_STARTS_AT_MS,
@@ -28,34 +30,51 @@ export const formatDayAndTime = (at: number): string =>
 /** Names an incident's fault and, unless it is shared by the whole cluster, its target. */
 export function formatIncident({ source, faultKind, target, hit }: IncidentStatus): string {
   if (source === 'change' && faultKind === 'utility') return t('year:story.powerWork', { feed: hit });
+  if (source === 'vendor') return t('year:story.vendorService', { device: hit });
   const fault = localizeEnumValue('faultKind', faultKind, translate);
   return target.kind === 'cluster' || faultKind === 'tapeDrive'
     ? fault
     : t('year:story.faultOn', { fault, target: formatPartName(hit) });
 }
 
-export const describeFix = ({ faultKind, hit }: IncidentStatus): string =>
-  t(`year:fix.${faultKind as IncidentFaultKind}`, { target: formatPartName(hit) });
+export const describeFix = ({ source, faultKind, hit }: IncidentStatus): string =>
+  t(`year:fix.${source === 'vendor' ? source : (faultKind as IncidentFaultKind)}`, {
+    target: formatPartName(hit),
+  });
 
 export const describeChange = ({ kind, dueAt, target }: AnnouncedChange): string =>
-  t(`year:change.${kind}.task`, { due: formatDayAndTime(dueAt), minutes: POWER_WORK_MS / 60_000, target });
+  t(`year:change.${kind}.task`, {
+    due: formatDayAndTime(dueAt),
+    minutes: (kind === 'firmware' ? FIRMWARE_MS : POWER_WORK_MS) / 60_000,
+    target,
+  });
 
-export function describeLapse(lapse: YearLapse): string {
+export function describeLapse(world: World, lapse: YearLapse): string {
+  const { rules } = getYear(world);
+  if (lapse.kind === 'backupGap') {
+    const { server, from, to } = lapse.gap;
+    return t('year:lapse.backupGap', {
+      server,
+      from: formatDay(from),
+      to: formatDay(to),
+      days: rules.backupDays ?? 0,
+    });
+  }
   if (lapse.kind === 'unsafeAct')
     return `${formatDay(lapse.act.at)}: ${describeUnsafeAct(lapse.act, translate)}`;
   if (lapse.kind === 'usersDown') return t('year:lapse.usersDown', { count: lapse.users });
   if (lapse.kind === 'weakness')
     return t('year:lapse.weakness', { weakness: describeWeakness(lapse.weakness, translate) });
   if (lapse.kind === 'lateRepair')
-    return t('year:lapse.lateRepair', { fault: formatIncident(lapse.incident), days: REPAIR_DAYS });
+    return t('year:lapse.lateRepair', { fault: formatIncident(lapse.incident), days: getRepairDays(rules) });
   if (lapse.kind === 'missedChange')
     return t('year:lapse.missedChange', { change: t(`year:change.${lapse.change.kind}.title`) });
   return t(`year:lapse.${lapse.kind}`);
 }
 
 /** Returns the headline of a year that is over. */
-export function getYearVerdict(world: World): 'canceled' | 'usersDown' | 'met' | 'missed' {
-  if (world.now < YEAR_MS) return 'canceled';
+export function getYearVerdict(world: World): 'endedEarly' | 'canceled' | 'usersDown' | 'met' | 'missed' {
+  if (world.now < YEAR_MS) return getYear(world).isEndedEarly ? 'endedEarly' : 'canceled';
   if (listYearLapses(world).some(({ kind }) => kind === 'usersDown')) return 'usersDown';
   return getYearScores(world).metTarget ? 'met' : 'missed';
 }

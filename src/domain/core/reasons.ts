@@ -529,6 +529,8 @@ export const reasonCodes = [
   'year.noMoney',
   'year.notReturnable',
   'year.noDiagnosisDue',
+  'year.notDelegable',
+  'year.notLost',
   // design challenges
   'design.notAChallenge',
   'design.nothingToCopy',

@@ -10,17 +10,21 @@ type ValueField =
   | 'command'
   | 'count'
   | 'faultKind'
+  | 'follows'
   | 'from'
   | 'id'
   | 'minutes'
   | 'name'
   | 'objective'
   | 'roll'
+  | 'shippedAt'
   | 'source'
   | 'spare'
   | 'startsAt'
   | 'target'
-  | 'waitedMs';
+  | 'threat'
+  | 'waitedMs'
+  | 'weight';
 
 /** Ignores the index signature of `QueuedEvent`. */
 type UnlistedField<K> = string extends K

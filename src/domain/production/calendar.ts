@@ -40,3 +40,9 @@ export function getTimeInWindows(from: number, to: number): number {
     total += Math.min(to, window.to) - Math.max(from, window.from);
   return total;
 }
+
+/** The working hours of the year's last Thursday, on which the finale takes place. */
+export const FINALE = { from: getYearTime(51, 3, 8), to: getYearTime(51, 3, 18) } as const;
+
+export const getTimeInFinale = (from: number, to: number): number =>
+  Math.max(0, Math.min(to, FINALE.to) - Math.max(from, FINALE.from));

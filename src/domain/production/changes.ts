@@ -10,11 +10,14 @@ import { listClusterNodes } from '../windows/computers.ts';
 import { getMaintenanceWindow, getYearTime } from './calendar.ts';
 import type { ChangeKind } from './event-kinds.ts';
 import { beginIncident, selectFeed, toFeedFailure } from './incidents.ts';
+import { findMainArray, toDeviceFailure } from './threats.ts';
 import type { AnnouncedChange } from './world.ts';
 import { getYear, updateYear, withItemChanged } from './year-state.ts';
 
 /** The time for which the electrician turns off a power feed [SIM]. */
 export const POWER_WORK_MS = minutes(25);
+/** The time that the vendor needs to update the firmware of the array's drives [SIM]. */
+export const FIRMWARE_MS = minutes(40);
 /** The Exchange service pack that the trainee must install. */
 export const YEAR_SERVICE_PACK = 2;
 
@@ -28,8 +31,10 @@ interface ChangeSpec {
   /** The day and hour at which the change is due, counted from the Monday before its last window. */
   readonly due: readonly [day: number, hour: number];
   readonly selectTarget?: (world: World, roll: number) => string | undefined;
-  /** Whether a node still needs the trainee's work. Absent if someone else does all the work. */
+  /** Whether a node still needs the trainee's work. Absent if the work is not done node by node. */
   readonly isPending?: (world: World, node: string, progress: Progress) => boolean;
+  /** Present if someone else does all the work, so that the deadline cannot be missed. */
+  readonly isExternal?: true;
   /** What happens when the change is due and still open. */
   readonly enforce: (tx: Tx, change: AnnouncedChange) => void;
 }
@@ -72,9 +77,19 @@ const changeSpecs: Readonly<Record<ChangeKind, ChangeSpec>> = {
   },
   powerWork: {
     due: [6, 7],
+    isExternal: true,
     selectTarget: selectFeed,
     enforce: (tx, { target }) =>
       beginIncident(tx, toFeedFailure(target), { source: 'change' }, POWER_WORK_MS),
+  },
+  // The vendor shuts down the array under the running cluster.
+  firmware: {
+    due: [7, 10],
+    enforce(tx) {
+      const array = findMainArray(tx.world);
+      tx.cancel('year', 'firmware');
+      beginIncident(tx, array && toDeviceFailure(array), { source: 'change' }, FIRMWARE_MS);
+    },
   },
   // The auditors reset the password in Active Directory only (F-25).
   newPassword: {
@@ -120,10 +135,17 @@ export function remindOfChange(tx: Tx): void {
 export function enforceChange(tx: Tx): void {
   const change = findOpenChange(tx.world);
   if (change === undefined) return;
-  const { isPending, enforce } = changeSpecs[change.kind];
-  updateChange(tx, change.id, { state: isPending === undefined ? 'done' : 'missed' });
-  if (isPending !== undefined) tx.emit('year.changeMissed', change.id, { change: change.kind }, 'warning');
+  const { isExternal, enforce } = changeSpecs[change.kind];
+  updateChange(tx, change.id, { state: isExternal ? 'done' : 'missed' });
+  if (!isExternal) tx.emit('year.changeMissed', change.id, { change: change.kind }, 'warning');
   enforce(tx, change);
+}
+
+export function completeChange(tx: Tx): void {
+  const change = findOpenChange(tx.world);
+  if (change === undefined) return;
+  updateChange(tx, change.id, { state: 'done' });
+  tx.emit('year.changeDone', change.id, { change: change.kind });
 }
 
 const areAllServersUpgraded = (world: World): boolean =>
@@ -142,7 +164,6 @@ export function settleChange(tx: Tx): void {
     isPending(world, node, { target: change.target, started }),
   );
   const isDone = pendingNodes.length === 0 && (change.kind !== 'servicePack' || areAllServersUpgraded(world));
-  if (isDone || pendingNodes.length < change.pendingNodes.length)
-    updateChange(tx, change.id, { pendingNodes, state: isDone ? 'done' : 'open' });
-  if (isDone) tx.emit('year.changeDone', change.id, { change: change.kind });
+  if (pendingNodes.length < change.pendingNodes.length) updateChange(tx, change.id, { pendingNodes });
+  if (isDone) completeChange(tx);
 }

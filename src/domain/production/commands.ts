@@ -3,10 +3,13 @@ import { assertDefined, type CheckResult, rejectIf, runChecks } from '../core/ch
 import type { CommandSpec } from '../core/command-spec.ts';
 import type { World } from '../core/world.ts';
 import { causeKinds, type Diagnosis } from '../run/incident/incident.ts';
+import { delegateChange } from './delegate-change.ts';
+import { type YearMark, yearMarks } from './event-kinds.ts';
 import { listYearIncidents, needsDiagnosis } from './incident-status.ts';
 import { answerProposal } from './proposals.ts';
-import { closeReview } from './quarters.ts';
+import { cancelContract, closeReview } from './quarters.ts';
 import { changeStock, countInStock, findOffer, serviceFees, spend } from './spending.ts';
+import { awardDowntimeMedal } from './year-scores.ts';
 import { getYear, updateYear, withItemChanged } from './year-state.ts';
 
 const identifier = () => z.string().check(z.minLength(1), z.maxLength(100));
@@ -37,6 +40,31 @@ const relaxYear: CommandSpec<{ readonly type: 'relaxYear' }> = {
   place: 'Quarterly review ▸ Switch to relaxed mode',
   query: (world) => runChecks([() => checkIsYear(world)]),
   execute: (tx) => updateYear(tx, () => ({ isRelaxed: true })),
+};
+
+/** Records that the trainee could know the year's events in advance. */
+const markYear: CommandSpec<{ readonly type: 'markYear'; readonly mark: YearMark }> = {
+  type: 'markYear',
+  schema: () => z.strictObject({ mark: z.enum(yearMarks) }),
+  place: 'A year in production ▸ Seed or Retry',
+  query: (world) => runChecks([() => checkIsYear(world)]),
+  execute: (tx, { mark }) => updateYear(tx, ({ marks = [] }) => ({ marks: [...new Set([...marks, mark])] })),
+};
+
+/** Ends a year whose downtime already rules out a medal. */
+const endYear: CommandSpec<{ readonly type: 'endYear' }> = {
+  type: 'endYear',
+  schema: () => z.strictObject({}),
+  place: 'This quarter ▸ End the year',
+  query: (world) =>
+    runChecks([
+      () => checkIsYear(world),
+      () => rejectIf(awardDowntimeMedal(world) !== 'none', 'year.notLost'),
+    ]),
+  execute(tx) {
+    updateYear(tx, () => ({ isEndedEarly: true }));
+    cancelContract(tx);
+  },
 };
 
 /** Buys one item, which arrives on the spares cart or the parts shelf immediately. */
@@ -122,6 +150,9 @@ const callConsultant: CommandSpec<{ readonly type: 'callConsultant' }> = {
 export const yearCommands = {
   startQuarter,
   relaxYear,
+  markYear,
+  endYear,
+  delegateChange,
   buyItem,
   returnItem,
   answerProposal,

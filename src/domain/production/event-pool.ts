@@ -8,7 +8,7 @@ import type { YearFaultKind } from './event-kinds.ts';
 
 type ListTargets = (world: World) => readonly FaultTarget[];
 
-const listEvsGroups = (world: World) =>
+export const listEvsGroups = (world: World) =>
   rows(world, 'evs').flatMap(({ group }) => world.entities.group[group] ?? []);
 
 const activeNodes: ListTargets = (world) =>

@@ -5,6 +5,13 @@ export interface ProductionEvents {
   /** A power feed or a site is down, and will return without a repair. */
   'year.outsideFailure': { hit: string };
   'year.outsideFailureEnded': { hit: string };
+  /** A device is out of service until its vendor has finished with it. */
+  'year.vendorService': { hit: string; hours: number };
+  /** The last maintenance window before the finale has opened. */
+  'year.finaleAhead': { weight: number };
+  'year.finaleBegan': { weight: number };
+  'year.firmwareStarted': { minutes: number };
+  'year.firmwareAborted': { minutes: number };
   /** The daily inspection has found a hardware fault in the device. */
   'year.ticketOpened': { device: string };
   'year.restartsStopped': { node: string };

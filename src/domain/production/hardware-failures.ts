@@ -18,7 +18,7 @@ const toPartFailure = ({ name }: Part, weight: number, fault: 'part' | 'predicti
   weight,
 });
 
-const isConnected = (world: World, ports: Part['ports']): boolean =>
+export const isConnected = (world: World, ports: Part['ports']): boolean =>
   ports.some((port) => findCableAtPort(world, port) !== undefined);
 
 /** Divides a device's failure rate evenly among the parts that it uses and, except in a server, its main board. */

@@ -4,7 +4,7 @@ import { rows } from '../core/tables.ts';
 import type { Tx } from '../core/tx.ts';
 import type { World } from '../core/world.ts';
 import { faultSpecs, findAffectedObjectName } from '../run/faults/fault-specs.ts';
-import { recordInjectedFault } from '../run/faults/injected-faults.ts';
+import { listInjectedFaults, recordInjectedFault } from '../run/faults/injected-faults.ts';
 import type { FaultOnTarget } from '../run/faults/possible-faults.ts';
 import { faultTargetSets } from '../run/faults/target-sets.ts';
 import type { YearFaultKind } from './event-kinds.ts';
@@ -19,7 +19,7 @@ import { getYear, updateYear } from './year-state.ts';
 const DRIVE_WARNING_MS = hours(10 * 24);
 
 /** Whether the fault suits its target, and the target does not have it already. */
-function canOccur(world: World, { fault, target }: FaultOnTarget): boolean {
+export function canOccur(world: World, { fault, target }: FaultOnTarget): boolean {
   const hit = findAffectedObjectName(world, fault, target);
   const { appliesTo, isTargetReady, healed } = faultSpecs[fault];
   return (
@@ -30,20 +30,29 @@ function canOccur(world: World, { fault, target }: FaultOnTarget): boolean {
   );
 }
 
+/** Whether the target has had no hardware or site failure so far. Only power can fail twice. */
+export function isFirstFailure(world: World, { fault, target }: FaultOnTarget): boolean {
+  const hit = findAffectedObjectName(world, fault, target);
+  const isAlike = (kind: FaultKind) => kind === fault || target.kind === 'part';
+  return (
+    fault === 'utility' || !listInjectedFaults(world).some((one) => one.hit === hit && isAlike(one.faultKind))
+  );
+}
+
 /** Lists the targets on which a software fault can occur now. */
 export const listPossibleFaults = (world: World, fault: YearFaultKind): readonly FaultOnTarget[] =>
   yearFaultTargets[fault](world)
     .map((target) => ({ fault, target }))
     .filter((one) => canOccur(world, one));
 
-/** Injects a fault and records it. With `durationMs`, it ends without a repair. */
+/** Injects a fault and returns its incident's ID. With `durationMs`, it ends without a repair. */
 export function beginIncident(
   tx: Tx,
   failure: FaultOnTarget | undefined,
-  origin: Pick<YearIncident, 'source'> & Partial<Pick<YearIncident, 'proposal'>>,
+  origin: Pick<YearIncident, 'source'> & Partial<Pick<YearIncident, 'proposal' | 'follows'>>,
   durationMs?: number,
-): void {
-  if (failure === undefined || !canOccur(tx.world, failure)) return;
+): string | undefined {
+  if (failure === undefined || !canOccur(tx.world, failure)) return undefined;
   const { fault: faultKind, target } = failure;
   const hit = findAffectedObjectName(tx.world, faultKind, target) ?? '';
   const id = `incident:${getYear(tx.world).incidents.length + 1}`;
@@ -53,11 +62,14 @@ export function beginIncident(
   recordInjectedFault(tx, { id, faultKind, target, hit });
   tx.scheduleInjection('faults', { type: 'INJECT', fault: id, faultKind, hit, target }, 0, cause);
   if (durationMs !== undefined) {
-    tx.emit('year.outsideFailure', id, { hit }, 'warning');
+    if (origin.source === 'vendor')
+      tx.emit('year.vendorService', id, { hit, hours: durationMs / hours(1) }, 'warning');
+    else tx.emit('year.outsideFailure', id, { hit }, 'warning');
     tx.scheduleInjection('year', { type: 'FAULT_ENDS', faultKind, hit }, durationMs, cause);
   }
   if (origin.source === 'hardware') tx.schedule('year', { type: 'INSPECTION', id }, INSPECTION_MS);
   if (faultKind === 'predictive') tx.schedule('year', { type: 'DRIVE_FAILS', part: hit }, DRIVE_WARNING_MS);
+  return id;
 }
 
 export function endOutsideFailure(tx: Tx, { faultKind, hit }: QueuedEvent): void {
@@ -79,7 +91,9 @@ export function failWornDrive(tx: Tx, event: QueuedEvent): void {
 export function failHardware(tx: Tx, roll: number): void {
   const candidates = listHardwareFailures(tx.world);
   const drawn = selectByRoll(candidates, roll);
-  const isPossible = (one: FaultOnTarget) => canOccur(tx.world, one);
+  const allowsRepeats = getYear(tx.world).rules.quarters === undefined;
+  const isPossible = (one: FaultOnTarget) =>
+    canOccur(tx.world, one) && (allowsRepeats || isFirstFailure(tx.world, one));
   const failure = drawn && isPossible(drawn) ? drawn : selectByRoll(candidates.filter(isPossible), roll);
   beginIncident(tx, failure && { fault: failure.fault, target: failure.target }, { source: 'hardware' });
 }

@@ -4,11 +4,15 @@ import type { World } from '../core/world.ts';
 import { findPart } from '../repair/slots.ts';
 import { DAY_MS } from './calendar.ts';
 import { type IncidentStatus, listYearIncidents } from './incident-status.ts';
+import type { YearPlan } from './world.ts';
+import { getYear } from './year-state.ts';
 
 /** The time after which the daily inspection has found a hardware fault, including one that raises no alert. */
 export const INSPECTION_MS = DAY_MS;
-/** The number of days within which the contract requires a hardware fault to be repaired [SIM]. */
+/** The default number of days within which the contract requires a hardware fault to be repaired [SIM]. */
 export const REPAIR_DAYS = 30;
+
+export const getRepairDays = ({ repairDays = REPAIR_DAYS }: YearPlan): number => repairDays;
 
 /** A hardware fault as the inspection reports it. It names the device, but not the part. */
 export interface RepairTicket {
@@ -21,7 +25,12 @@ export interface RepairTicket {
 
 function toTicket(world: World, { id, faultKind, hit, at }: IncidentStatus): RepairTicket {
   const device = world.entities.device[findPart(world, hit)?.device ?? 'dev:']?.name ?? hit;
-  return { id, device, dueAt: at + REPAIR_DAYS * DAY_MS, isPredicted: faultKind === 'predictive' };
+  return {
+    id,
+    device,
+    dueAt: at + getRepairDays(getYear(world).rules) * DAY_MS,
+    isPredicted: faultKind === 'predictive',
+  };
 }
 
 export const listRepairTickets = (world: World): readonly RepairTicket[] =>

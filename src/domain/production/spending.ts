@@ -26,7 +26,7 @@ export const spend = (tx: Tx, dollars: number): void =>
   updateYear(tx, ({ money }) => ({ money: money - dollars }));
 
 function getFee(world: World, { type, data }: DomainEvent): number {
-  if (type === 'part.ordered') return getExpressPrice(world, data.partKind);
+  if (type === 'part.ordered' || type === 'part.shipped') return getExpressPrice(world, data.partKind);
   return type === 'technician.called' ? serviceFees.technician : 0;
 }
 

@@ -1,21 +1,28 @@
 import { assertDefined } from '../core/checks.ts';
 import type { QueuedEventHandler, Subject } from '../core/subject.ts';
 import type { Tx } from '../core/tx.ts';
-import { enforceChange, remindOfChange, settleChange } from './changes.ts';
+import { completeChange, enforceChange, remindOfChange, settleChange } from './changes.ts';
 import { yearCommands } from './commands.ts';
+import { settleFirmwareUpdate } from './firmware-update.ts';
 import { endOutsideFailure, failWornDrive } from './incidents.ts';
 import { beginProposalFault, closeProposal } from './proposals.ts';
-import { beginEvent, cancelContract, closeReview, turnQuarter, watchOutages } from './quarters.ts';
+import { beginEvent } from './quarter-events.ts';
+import { cancelContract, closeReview, turnQuarter, watchOutages } from './quarters.ts';
 import { announceRepairTicket } from './repair-tickets.ts';
 import { stopRestartLoop, watchRestartLoops } from './restart-loops.ts';
 import { handleShiftEvent } from './shift-proposals.ts';
 import { settleFees } from './spending.ts';
+import { beginThreat } from './threats.ts';
 
 const onYear: Readonly<Record<string, QueuedEventHandler>> = {
   REVIEW_OVER: closeReview,
   QUARTER_OVER: turnQuarter,
   CONTRACT_ENDS: cancelContract,
   EVENT: beginEvent,
+  THREAT: beginThreat,
+  FINALE_AHEAD: (tx, { weight }) => tx.emit('year.finaleAhead', 'year', { weight: Number(weight) }),
+  FINALE: (tx, { weight }) => tx.emit('year.finaleBegan', 'year', { weight: Number(weight) }),
+  FIRMWARE_UPDATED: completeChange,
   FAULT_ENDS: endOutsideFailure,
   INSPECTION: announceRepairTicket,
   DRIVE_FAILS: failWornDrive,
@@ -30,6 +37,7 @@ function settleYear(tx: Tx): void {
   if (tx.world.year === undefined) return;
   settleFees(tx);
   settleChange(tx);
+  settleFirmwareUpdate(tx);
   watchOutages(tx);
   watchRestartLoops(tx);
 }

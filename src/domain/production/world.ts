@@ -2,7 +2,7 @@ import type { Spare } from '../repair/world.ts';
 import type { Diagnosis } from '../run/incident/incident.ts';
 import type { Proposal, ProposalId } from '../run/incident/proposal.ts';
 import type { Shelf } from '../shelf/world.ts';
-import type { ChangeKind, YearFaultKind } from './event-kinds.ts';
+import type { ChangeKind, drawnKinds, ThreatKind, YearFaultKind, YearMark } from './event-kinds.ts';
 
 /** Something that the trainee can buy at a review. Prices are in dollars [SIM]. */
 export type Offer = { readonly id: string; readonly price: number } & (
@@ -10,6 +10,24 @@ export type Offer = { readonly id: string; readonly price: number } & (
   | { readonly kind: 'device' }
   | { readonly kind: 'card' }
 );
+
+export type Threat = {
+  readonly kind: ThreatKind;
+  /** For a `device`, the model that fails. */
+  readonly model?: string;
+  /** The time after which the failure ends without the trainee. */
+  readonly hours?: number;
+};
+
+export type PlannedEvent =
+  | { readonly kind: (typeof drawnKinds)[number]; readonly fault?: YearFaultKind }
+  | (Threat & { readonly followUp?: Threat & { readonly afterHours: number } });
+
+export interface QuarterPlan {
+  /** The seed selects one of these. */
+  readonly changes: readonly ChangeKind[];
+  readonly events: readonly PlannedEvent[];
+}
 
 /** What an author decides about a customer's year. */
 export interface YearPlan {
@@ -21,6 +39,16 @@ export interface YearPlan {
   readonly proposals: readonly ProposalId[];
   /** One change for each quarter. The seed determines their order. */
   readonly changes: readonly ChangeKind[];
+  /** Replaces `changes` and the random number of events. */
+  readonly quarters?: readonly QuarterPlan[];
+  /** The customer's busiest day, on which downtime counts `weight` times. */
+  readonly finale?: { readonly weight: number; readonly threat: Threat };
+  /** The time to ship a part. If this is absent, the technician fetches it. */
+  readonly deliveryHours?: number;
+  /** The time within which a hardware fault must be repaired. */
+  readonly repairDays?: number;
+  /** The greatest age that a virtual server's newest successful backup may reach. */
+  readonly backupDays?: number;
 }
 
 /** A failure that comes from outside and ends without a repair. */
@@ -48,9 +76,11 @@ export interface YearRules extends YearPlan {
 /** A fault of the year. Its target and its repair are recorded in the injected fault that has the same ID. */
 export interface YearIncident {
   readonly id: string;
-  readonly source: 'hardware' | 'software' | 'proposal' | 'change' | OutsideFailure['source'];
+  readonly source: 'hardware' | 'software' | 'proposal' | 'change' | 'vendor' | OutsideFailure['source'];
   /** The proposal that led to the fault. */
   readonly proposal: ProposalId | null;
+  /** For a follow-up failure, the incident that preceded it. */
+  readonly follows?: string;
   readonly diagnosis: Diagnosis | null;
   /** Whether a consultant has named the cause. */
   readonly isExplained: boolean;
@@ -83,6 +113,9 @@ export interface Year {
   readonly purchases: readonly string[];
   /** Whether the trainee can pause during an outage and undo commands. */
   readonly isRelaxed: boolean;
+  readonly marks?: readonly YearMark[];
+  /** Present if the trainee ended a year that could no longer earn a medal. */
+  readonly isEndedEarly?: true;
   /** The number of items that have been drawn from each pool. */
   readonly taken: Readonly<Record<'software' | 'proposal', number>>;
   readonly incidents: readonly YearIncident[];

@@ -9,7 +9,8 @@ import { medalOrder } from '../run/medal.ts';
 import { isClusterRecovering } from '../run/recovery-phase.ts';
 import type { Medal, YearScores } from '../run/score-report.ts';
 import type { Weakness } from '../run/weaknesses/weakness-id.ts';
-import { getTimeInWindows, YEAR_MS } from './calendar.ts';
+import { type BackupGap, findBackupGap } from './backup-gaps.ts';
+import { getTimeInFinale, getTimeInWindows, YEAR_MS } from './calendar.ts';
 import { type IncidentStatus, listYearIncidents } from './incident-status.ts';
 import { isRepairLate } from './repair-tickets.ts';
 import type { AnnouncedChange } from './world.ts';
@@ -32,19 +33,21 @@ export interface BudgetEntry {
   readonly cause: Cause;
   /** In minutes per user. */
   readonly minutes: number;
-  /** The same, without the discount for maintenance windows. */
+  /** The same, without the weights of maintenance windows and the finale. */
   readonly fullMinutes: number;
 }
 
 /** Converts the ledger, including any ongoing outage, to minutes of the downtime budget. */
 export function listBudgetEntries(world: World): readonly BudgetEntry[] {
-  const { users } = getYear(world).rules;
+  const { users, finale } = getYear(world).rules;
   const open = Object.values(world.ledger.open).map((outage) => ({ ...outage, to: world.now }));
   return [...world.ledger.entries, ...open].map((entry) => {
     const { from, to, cause } = entry;
     const toMinutes = (ms: number) => (getLossWeightedUserCount(entry) * ms) / users / 60_000;
     const discountMs = getTimeInWindows(from, to) * (1 - WINDOW_WEIGHT);
-    return { from, to, cause, minutes: toMinutes(to - from - discountMs), fullMinutes: toMinutes(to - from) };
+    const surchargeMs = getTimeInFinale(from, to) * ((finale?.weight ?? 1) - 1);
+    const minutes = toMinutes(to - from - discountMs + surchargeMs);
+    return { from, to, cause, minutes, fullMinutes: toMinutes(to - from) };
   });
 }
 
@@ -79,6 +82,7 @@ export type YearLapse =
   | { readonly kind: 'unsafeAct'; readonly act: UnsafeAct }
   | { readonly kind: 'weakness'; readonly weakness: Weakness }
   | { readonly kind: 'missedChange'; readonly change: AnnouncedChange }
+  | { readonly kind: 'backupGap'; readonly gap: BackupGap }
   | { readonly kind: 'lateRepair'; readonly incident: IncidentStatus };
 
 /** Asks what the verdict asks of any other run: whether the work was safe, and whether the job is finished. */
@@ -86,6 +90,7 @@ export function listYearLapses(world: World): readonly YearLapse[] {
   const { money, changes } = getYear(world);
   // The outcome is decided once, at the end, so a year that an earlier release passed keeps its medal.
   const users = world.goal.outcome === 'lost' && world.now >= YEAR_MS ? countUsersLeftDown(world) : 0;
+  const gap = findBackupGap(world);
   return [
     ...(users > 0 ? [{ kind: 'usersDown', users } as const] : []),
     ...(hasLostMail(world) ? [{ kind: 'lostMail' } as const] : []),
@@ -96,6 +101,7 @@ export function listYearLapses(world: World): readonly YearLapse[] {
     ...listYearIncidents(world)
       .filter((incident) => isRepairLate(world, incident))
       .map((incident) => ({ kind: 'lateRepair', incident }) as const),
+    ...(gap === undefined ? [] : [{ kind: 'backupGap', gap } as const]),
     ...listIntroducedWeaknesses(world).map((weakness) => ({ kind: 'weakness', weakness }) as const),
     ...(money < 0 ? [{ kind: 'overspending' } as const] : []),
   ];
@@ -103,11 +109,15 @@ export function listYearLapses(world: World): readonly YearLapse[] {
 
 const lapseLimits: Partial<Record<YearLapse['kind'], Medal>> = { usersDown: 'none', lostMail: 'bronze' };
 
+/** Returns the best medal that the downtime so far allows. */
+export function awardDowntimeMedal(world: World): Medal {
+  const { downtimeMinutes, targetMinutes } = getYearScores(world);
+  return yearMedalFactors.find(([, factor]) => downtimeMinutes <= targetMinutes * factor)?.[0] ?? 'none';
+}
+
 /** A lapse limits the medal to silver, unless it has a lower limit. */
 export function awardYearMedal(world: World): Medal {
-  const { downtimeMinutes, targetMinutes } = getYearScores(world);
-  const [medal = 'none'] =
-    yearMedalFactors.find(([, factor]) => downtimeMinutes <= targetMinutes * factor) ?? [];
+  const medal = awardDowntimeMedal(world);
   const limits = listYearLapses(world).map(({ kind }): Medal => lapseLimits[kind] ?? 'silver');
   return medalOrder.find((one) => one === medal || limits.includes(one)) ?? 'none';
 }

@@ -21,6 +21,7 @@ export interface RepairEvents {
   'part.installed': PartEvent;
   'part.tagged': PartEvent;
   'part.ordered': { partKind: string; minutes: number };
+  'part.shipped': { partKind: string; hours: number };
   'part.delivered': { partKind: string };
   'raid.degraded': RaidEvent;
   'raid.rebuilding': RaidEvent;

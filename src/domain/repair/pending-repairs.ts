@@ -34,10 +34,26 @@ export const findRebuild = (world: World, disk: RaidDisk): TimeSpan | undefined 
     .toSorted((a, b) => a.endsAt - b.endsAt)
     .at(-1);
 
-/** Returns the part that the technician is fetching. */
-export function findDelivery(world: World): (TimeSpan & { readonly spare: Spare }) | undefined {
-  const entry = world.queue.find(({ to }) => to === 'deliveries');
-  if (entry === undefined) return undefined;
-  const { event, at } = entry;
-  return { spare: event.spare as Spare, startedAt: at - DELIVERY_MINUTES * 60_000, endsAt: at };
+export interface Delivery extends TimeSpan {
+  readonly spare: Spare;
+  /** Whether the part comes by freight, and so does not occupy the technician. */
+  readonly isShipped: boolean;
 }
+
+/** Lists the parts that are on order, in the order of their arrival. */
+export const listDeliveries = ({ queue }: World): readonly Delivery[] =>
+  queue
+    .filter(({ to }) => to === 'deliveries')
+    .map(({ event: { spare, shippedAt }, at }) => ({
+      spare: spare as Spare,
+      isShipped: shippedAt !== undefined,
+      startedAt: Number(shippedAt ?? at - DELIVERY_MINUTES * 60_000),
+      endsAt: at,
+    }));
+
+/** Returns the part that the technician is fetching. */
+export const findDelivery = (world: World): Delivery | undefined =>
+  listDeliveries(world).find(({ isShipped }) => !isShipped);
+
+export const isFirmwareUpdating = ({ queue }: World): boolean =>
+  queue.some(({ event }) => event.type === 'FIRMWARE_UPDATED');

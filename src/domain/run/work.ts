@@ -7,7 +7,7 @@ import { rows } from '../core/tables.ts';
 import type { World } from '../core/world.ts';
 import { findActiveMaintenanceRun } from '../goexchange/agents.ts';
 import { maintenanceEndTime } from '../goexchange/scripts.ts';
-import { findRebuild } from '../repair/pending-repairs.ts';
+import { findRebuild, isFirmwareUpdating } from '../repair/pending-repairs.ts';
 import { listRaidDisks } from '../repair/raid/raid-sets.ts';
 import { computerState } from '../windows/computers.ts';
 import type { Job } from '../windows/world.ts';
@@ -163,7 +163,8 @@ const readers: Readonly<Record<string, Reader>> = {
   ...Object.fromEntries(settlingRecipients.map((recipient) => [recipient, readSettling])),
   jobs: readJob,
   goexchange: readMaintenance,
-  deliveries: () => unnamed('delivery'),
+  deliveries: (_, { at }) => ({ ...unnamed('delivery'), id: `delivery:${at}` }),
+  year: (_, { event }) => (event.type === 'FIRMWARE_UPDATED' ? unnamed('visit') : null),
   parts: () => unnamed('installation'),
   drive: readDrive,
   computer: readComputer,
@@ -199,6 +200,7 @@ export function listWork(world: World): readonly Work[] {
 
 const isPlannedWorkRunning = (world: World): boolean =>
   isColleagueWorking(world) ||
+  isFirmwareUpdating(world) ||
   rows(world, 'node').some((node) => findActiveMaintenanceRun(node) !== undefined);
 
 /** Lists the services that will stay down until the trainee acts. */

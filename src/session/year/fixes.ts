@@ -1,12 +1,22 @@
-import type { Command, FaultKind, IncidentStatus, World, YearFaultKind } from '#domain';
+import {
+  type Command,
+  type FaultKind,
+  type IncidentStatus,
+  listYearIncidents,
+  type PartKind,
+  type World,
+  type YearFaultKind,
+} from '#domain';
 import {
   findEvsByName,
   findNodeByName,
   findPart,
   findResourceByName,
+  findShippingHours,
   findStock,
   getBayOfPart,
   isCard,
+  listDeliveries,
   rows,
 } from '#domain/selectors';
 import {
@@ -39,15 +49,32 @@ const getHost = (world: World, evs: string): string =>
 const getGroupName = (world: World, resource: string): string =>
   world.entities.group[findResourceByName(world, resource)?.group ?? 'grp:']?.name ?? '';
 
-/** Swaps a part, and orders a spare first if the cart has none. A card needs its server to be off. */
-function* replacePart(world: World, { hit }: IncidentStatus): Procedure {
+function findSpare(world: World, { hit }: IncidentStatus) {
   const part = findPart(world, hit);
-  if (part === undefined) return world;
-  const spare = {
-    kind: part.kind,
-    ...(part.kind === 'drive' && { sizeGb: getBayOfPart(world, part).sizeGb }),
-  };
-  const latest = findStock(world, spare) === undefined ? yield { type: 'orderPart', ...spare } : world;
+  return (
+    part && { kind: part.kind, ...(part.kind === 'drive' && { sizeGb: getBayOfPart(world, part).sizeGb }) }
+  );
+}
+
+export function hasSpareFor(world: World, incident: IncidentStatus): boolean {
+  const spare = findSpare(world, incident);
+  return spare !== undefined && findStock(world, spare) !== undefined;
+}
+
+/** Whether every failed part of this kind has a shipment, and a new order would come no sooner. */
+const isOnItsWay = (world: World, kind: PartKind): boolean =>
+  findShippingHours(world) !== undefined &&
+  listDeliveries(world).filter(({ spare }) => spare.kind === kind).length >=
+    listYearIncidents(world).filter((one) => one.isOpen && findSpare(world, one)?.kind === kind).length;
+
+/** Swaps a part, and orders a spare first if the cart has none. A card needs its server to be off. */
+function* replacePart(world: World, incident: IncidentStatus): Procedure {
+  const { hit } = incident;
+  const [part, spare] = [findPart(world, hit), findSpare(world, incident)];
+  if (part === undefined || spare === undefined) return world;
+  const needsOrder = !hasSpareFor(world, incident) && !isOnItsWay(world, part.kind);
+  const latest = needsOrder ? yield { type: 'orderPart', ...spare } : world;
+  if (!hasSpareFor(latest, incident)) return latest;
   const swap: readonly Command[] = [
     { type: 'removePart', part: hit },
     { type: 'installPart', part: hit },
@@ -71,7 +98,7 @@ const withRestart = (toCommand: (node: string) => Command): Fix =>
 export const fixes: Readonly<Record<IncidentFaultKind, Fix>> = {
   part: replacePart,
   predictive: replacePart,
-  switch: callTechnician,
+  switch: (world, incident) => (incident.source === 'hardware' ? callTechnician : nothing)(world, incident),
   dnsServer: callTechnician,
   firewall: callTechnician,
   passwordChanged: callTechnician,

@@ -1,41 +1,32 @@
 import {
   type Command,
+  countInStock,
+  DAY_MS,
   findMaintenanceWindow,
   findOpenChange,
   getYear,
   type IncidentStatus,
+  listAnnouncedThreats,
   listYearIncidents,
-  type ProposalId,
-  proposalSpecs,
   WEEK_MS,
   type World,
   YEAR_MS,
 } from '#domain';
 import {
-  findStock,
   isAnyNodeInTransition,
   isAnyPartStarting,
+  isFirmwareUpdating,
   isGroupBusy,
   isTechnicianBusy,
+  listRunningCopies,
   rows,
 } from '#domain/selectors';
 import { hours, minutes, ms } from '#kernel';
+import { listOpenRisks } from '../open-risks.ts';
 import type { Session } from '../session-types.ts';
-import { fixes, type IncidentFaultKind } from './fixes.ts';
+import { fixes, hasSpareFor, type IncidentFaultKind } from './fixes.ts';
+import type { Operator } from './operators.ts';
 import { changeProcedures, type Procedure, restoreService } from './procedures.ts';
-
-/** The decisions of a simulated administrator. */
-export interface Operator {
-  approves(proposal: ProposalId): boolean;
-  /** Whether the operator applies the incident's stored fix. */
-  repairs(incident: IncidentStatus, world: World): boolean;
-}
-
-/** Approves only the good proposals, and repairs everything. */
-export const scriptedOperator: Operator = {
-  approves: (proposal) => proposalSpecs[proposal].isGood,
-  repairs: () => true,
-};
 
 /** The time from an incident until the operator begins to work on it. */
 const RESPONSE_MS = minutes(10);
@@ -44,12 +35,16 @@ const TRANSITION_TIMEOUT_MS = minutes(5);
 /** The time until a second attempt to end an outage. Later attempts are further and further apart. */
 const RETRY_MS = hours(1);
 
-/** The operator keeps one of each spare that costs at most this many dollars. */
+/** The time from 10:00 on Friday until the maintenance window opens. */
+const FRIDAY_TO_WINDOW_MS = hours(44);
+
+/** The operator keeps one of each spare that costs at most this many dollars, or two before a double failure. */
 const MAX_SPARE_PRICE = 400;
 
 const isWorkRunning = (world: World): boolean =>
   isAnyPartStarting(world) ||
   isTechnicianBusy(world) ||
+  listRunningCopies(world).length > 0 ||
   rows(world, 'job').some(({ state, jobKind }) => state === 'running' && jobKind !== 'backUpStores');
 
 const isInTransition = (world: World): boolean =>
@@ -93,28 +88,41 @@ class Shift {
 
   /** Advances to `until`, or until something happens that can change the list of tasks. */
   private advance(until: number): void {
-    const { year, ledger, goal } = this.world;
-    const isUnchanged = ({ year: nowYear, ledger: nowLedger, goal: nowGoal }: World) =>
-      nowYear === year && nowLedger === ledger && nowGoal === goal;
+    const { year, ledger, goal, spares } = this.world;
+    const isUnchanged = (now: World) =>
+      now.year === year && now.ledger === ledger && now.goal === goal && now.spares === spares;
     do this.session.advanceTo(ms(Math.min(until, this.session.nextEventAt() ?? until)));
     while (this.world.now < until && isUnchanged(this.world));
   }
 
   /** Restocks the spares cart at a review, and answers proposals. */
   private decide(): void {
-    const { isInReview, rules, proposals } = getYear(this.world);
+    const { isInReview, proposals } = getYear(this.world);
     for (const { id, state } of proposals)
       if (state === 'open')
         this.submit({ type: 'answerProposal', proposal: id, approve: this.operator.approves(id) });
     if (!isInReview) return;
-    for (const offer of rules.offers)
-      if (
-        offer.kind === 'spare' &&
-        offer.price <= MAX_SPARE_PRICE &&
-        findStock(this.world, offer.spare) === undefined
-      )
-        this.submit({ type: 'buyItem', item: offer.id });
+    if (!this.operator.buysNoSpares) this.restock();
     this.submit({ type: 'startQuarter' });
+  }
+
+  private restock(): void {
+    for (const offer of getYear(this.world).rules.offers) {
+      if (offer.kind !== 'spare' || offer.price > MAX_SPARE_PRICE) continue;
+      const failsTwice = listAnnouncedThreats(this.world).some(
+        ({ followUp }) => followUp?.kind === offer.spare.kind,
+      );
+      for (let count = countInStock(this.world, offer); count < (failsTwice ? 2 : 1); count++)
+        this.submit({ type: 'buyItem', item: offer.id });
+    }
+  }
+
+  /** Nobody who has misjudged a proposal looks for its fault until users, a node or the backups are affected. */
+  private isNoticed({ source }: IncidentStatus, world: World): boolean {
+    if (source !== 'proposal' || Object.keys(world.ledger.open).length > 0) return true;
+    return listOpenRisks(this.session, world).some((risk) =>
+      ['node', 'backup'].includes(risk.kind === 'redundancy' ? risk.area : risk.kind),
+    );
   }
 
   /** Applies the stored fix of each incident that the operator repairs and that is still open. */
@@ -122,20 +130,42 @@ class Shift {
     let latest = world;
     for (const incident of listYearIncidents(world)) {
       const isDue = id === undefined ? incident.at + RESPONSE_MS <= world.now : incident.id === id;
-      if (isDue && incident.isOpen && this.operator.repairs(incident, latest))
+      if (
+        isDue &&
+        incident.isOpen &&
+        this.isNoticed(incident, world) &&
+        this.operator.repairs(incident, latest)
+      )
         latest = yield* fixes[incident.faultKind as IncidentFaultKind](latest, incident);
     }
     return latest;
   }
 
+  /** The operator reads the open risks each morning, which matters only while a fault is unnoticed. */
+  private listDailyChecks(): readonly Task[] {
+    if (!listYearIncidents(this.world).some(({ isOpen, source }) => isOpen && source === 'proposal'))
+      return [];
+    const today = Math.ceil(this.world.now / DAY_MS);
+    return [today, today + 1].map((day) => ({
+      key: `day ${day}`,
+      dueAt: day * DAY_MS,
+      start: (now) => this.repair(now),
+    }));
+  }
+
   private listTasks(): readonly Task[] {
     const { world } = this;
-    const incidents = listYearIncidents(world).flatMap(({ id, at, repairedAt }): readonly Task[] => {
+    const incidents = listYearIncidents(world).flatMap((incident): readonly Task[] => {
+      const { id, at, repairedAt, isOpen } = incident;
       const dueAt = at + RESPONSE_MS;
       const start = (now: World) => this.repair(now, id);
       // A power failure can outlast the response time, and leaves computers to be started.
       const afterward = { key: `${id} over`, dueAt: Math.max(repairedAt ?? 0, dueAt), start };
-      return [{ key: id, dueAt, start }, ...(repairedAt === null ? [] : [afterward])];
+      return [
+        { key: id, dueAt, start },
+        ...(isOpen && hasSpareFor(world, incident) ? [{ key: `${id} stocked`, dueAt, start }] : []),
+        ...(repairedAt === null ? [] : [afterward]),
+      ];
     });
     // Some fixes are possible only after their fault has caused an outage.
     const outages = Object.values(world.ledger.open).map(({ began }): Task => {
@@ -143,13 +173,15 @@ class Shift {
       const dueAt = began + RESPONSE_MS + attempt * attempt * RETRY_MS;
       return { key: `${began}#${attempt}`, dueAt, start: (now) => this.repair(now) };
     });
+    const repairs = [...incidents, ...outages, ...this.listDailyChecks()];
     const change = findOpenChange(world);
-    if (change === undefined) return [...incidents, ...outages];
-    const { from } = findMaintenanceWindow(change.dueAt - WEEK_MS);
+    if (change === undefined) return repairs;
+    const window = findMaintenanceWindow(change.dueAt - WEEK_MS);
+    const from = window.from - (this.operator.ignoresWindows ? FRIDAY_TO_WINDOW_MS : 0);
     const start = (now: World) => changeProcedures[change.kind](now, change);
     // A node can be down during the window, so the operator tries again whenever a fault has ended.
     const dueAt = Math.max(from, ...incidents.map((task) => task.dueAt + RESPONSE_MS));
-    return [...incidents, ...outages, { key: `${change.id} ${dueAt}`, dueAt, start }];
+    return [...repairs, { key: `${change.id} ${dueAt}`, dueAt, start }];
   }
 
   private submit(command: Command): boolean {
@@ -166,6 +198,7 @@ class Shift {
       if (!this.submit(step.value)) continue;
       this.waitWhile(isWorkRunning);
       this.waitWhile(isInTransition, this.world.now + TRANSITION_TIMEOUT_MS);
+      this.waitWhile(isFirmwareUpdating);
     }
   }
 }

@@ -112,6 +112,8 @@ export const changeProcedures: Readonly<
   windowsUpdates: restartEveryNode,
   servicePack: rollOutServicePack,
   powerWork: (world) => issue(world),
+  firmware: (world) =>
+    issue(world, ...rows(world, 'evs').map(({ name }): Command => ({ type: 'offlineGroup', group: name }))),
   newPassword: (world, { target }) =>
     issue(world, {
       type: 'changeServicePassword',
@@ -119,6 +121,23 @@ export const changeProcedures: Readonly<
       password: `${target}-2007`,
     }),
 };
+
+/** Moves the committed logs from each full log drive to the system drive. */
+const listLogMoves = (world: World): readonly Command[] =>
+  rows(world, 'evs').flatMap(({ name: server, group, storageGroups }) =>
+    storageGroups
+      .filter(({ halted }) => halted)
+      .map(
+        ({ name }): Command => ({
+          type: 'moveLogFiles',
+          node: getOwnerName(world, group),
+          server,
+          storageGroup: name,
+          logs: 'committed',
+          destination: 'C:\\Logs',
+        }),
+      ),
+  );
 
 /** Starts whatever has stopped: computers, the Cluster service, groups and stores. */
 export function* restoreService(world: World): Procedure {
@@ -143,6 +162,7 @@ export function* restoreService(world: World): Procedure {
   } of rows(latest, 'evs').length > 1 ? stoppedGroups : [])
     latest = yield { type: 'moveGroup', group: name, to: latest.entities.node[home ?? 'node:']?.name ?? '' };
   for (const { name } of stoppedGroups) latest = yield { type: 'onlineGroup', group: name };
+  latest = yield* issue(latest, ...listLogMoves(latest));
   for (const evs of rows(latest, 'evs'))
     for (const { group, store } of storesOf(evs)) {
       const names = { server: evs.name, storageGroup: group.name, store: store.name };

@@ -15,7 +15,13 @@ import { sumOf } from '../scoring/allowances.ts';
 type UnlistedCause = 'ownWork' | 'fullLogDrive' | 'other';
 
 /** One thing that happened in a year, with the minutes of the downtime budget that it used. */
-export type StoryItem = { readonly id: string; readonly at: number; readonly minutes: number } & (
+export type StoryItem = {
+  readonly id: string;
+  readonly at: number;
+  readonly minutes: number;
+  /** The downtime that it caused. */
+  readonly entries: readonly BudgetEntry[];
+} & (
   | { readonly kind: 'incident'; readonly incident: IncidentStatus }
   | { readonly kind: 'change'; readonly change: AnnouncedChange }
   | { readonly kind: 'proposal'; readonly proposal: Proposal }
@@ -25,7 +31,10 @@ export type StoryItem = { readonly id: string; readonly at: number; readonly min
 /** Outages that are at most this far apart belong to the same piece of work. */
 const SAME_WORK_MS = hours(6);
 
-const sumMinutes = (entries: readonly BudgetEntry[]): number => sumOf(entries.map(({ minutes }) => minutes));
+const toCost = (entries: readonly BudgetEntry[]) => ({
+  entries,
+  minutes: sumOf(entries.map(({ minutes }) => minutes)),
+});
 
 function groupByTime(entries: readonly BudgetEntry[], kind: UnlistedCause): readonly StoryItem[] {
   const groups: BudgetEntry[][] = [];
@@ -36,7 +45,7 @@ function groupByTime(entries: readonly BudgetEntry[], kind: UnlistedCause): read
   }
   return groups.map((group) => {
     const at = group[0]?.from ?? 0;
-    return { id: `${kind}:${at}`, at, minutes: sumMinutes(group), kind };
+    return { id: `${kind}:${at}`, at, ...toCost(group), kind };
   });
 }
 
@@ -44,21 +53,27 @@ function groupByTime(entries: readonly BudgetEntry[], kind: UnlistedCause): read
 export function listYearStory(world: World): readonly StoryItem[] {
   const entries = listBudgetEntries(world);
   const getFault = ({ cause }: BudgetEntry) => (cause.kind === 'fault' ? cause.fault : null);
-  const minutesOf = (id: string) => sumMinutes(entries.filter((entry) => getFault(entry) === id));
+  const costOf = (id: string) => toCost(entries.filter((entry) => getFault(entry) === id));
   const events: readonly StoryItem[] = [
     ...listYearIncidents(world).map((incident): StoryItem => {
       const { id, at } = incident;
-      return { id, at, minutes: minutesOf(id), kind: 'incident', incident };
+      return { id, at, ...costOf(id), kind: 'incident', incident };
     }),
     ...getYear(world).proposals.map(
-      (proposal): StoryItem => ({ id: proposal.id, at: proposal.at, minutes: 0, kind: 'proposal', proposal }),
+      (proposal): StoryItem => ({
+        id: proposal.id,
+        at: proposal.at,
+        ...toCost([]),
+        kind: 'proposal',
+        proposal,
+      }),
     ),
     // The electrician's work appears as an incident once it has begun.
     ...getYear(world)
       .changes.filter(({ kind, state }) => kind !== 'powerWork' || state === 'open')
       .map((change): StoryItem => {
         const { id, dueAt: at } = change;
-        return { id, at, minutes: minutesOf(id), kind: 'change', change };
+        return { id, at, ...costOf(id), kind: 'change', change };
       }),
   ];
   const rest = entries.filter((entry) => !events.some(({ id }) => id === getFault(entry)));

@@ -4,7 +4,7 @@ import { countAllAffectedUsers } from '#domain/selectors';
 import { initI18n, loadTranslations } from '#i18n';
 import { hours, ms } from '#kernel';
 import { playYear, type Session, scriptedOperator } from '#session';
-import { describeReaction } from '../../../src/app/year/customer-reaction.ts';
+import { listRemarks } from '../../../src/app/year/customer-reaction.ts';
 import { listFindings, listRecoverySteps } from '../../../src/app/year/findings.ts';
 import { listStoryLines } from '../../../src/app/year/story-text.ts';
 import { quietRules, startYear } from '../../support/years.ts';
@@ -96,6 +96,6 @@ it('the story names both drives of a failed RAID set, and credits a repair that 
   const saved = playYear(startYear(SEED, quietRules), scriptedOperator, worldOf(lost).now);
   wait(lost, 8 * DAY_MS);
   expect(listNotes(lost).filter((note) => note.startsWith('The RAID set of LUN 2 failed'))).toHaveLength(2);
-  expect(describeReaction(worldOf(lost), [])).toContain('ending the contract');
+  expect(listRemarks(worldOf(lost), []).at(-1)?.text).toContain('ending the contract');
   expect(listNotes(saved).join()).toContain('You replaced it before another drive');
 });

@@ -1,4 +1,4 @@
-import { describe, expect, it } from 'vitest';
+import { beforeAll, describe, expect, it } from 'vitest';
 import { translateEnglish } from '#courseware/translate';
 import {
   type Command,
@@ -16,6 +16,7 @@ import {
   YEAR_MS,
 } from '#domain';
 import { findEvsByName, listRaidDisks, rows } from '#domain/selectors';
+import { initI18n, loadTranslations } from '#i18n';
 import { hours, minutes, ms } from '#kernel';
 import {
   buildYear,
@@ -37,6 +38,11 @@ import { listPagerMessages } from '../../../src/app/game/pager/pager-messages.ts
 import { getRunDisclosure } from '../../../src/app/game/run-disclosure.ts';
 import { getBuiltInLevel } from '../../levels/support.ts';
 import { getYearLevel, LAW_FIRM, quietRules, startYear } from '../../support/years.ts';
+
+beforeAll(async () => {
+  await initI18n('en');
+  await loadTranslations();
+});
 
 const challenge = getBuiltInLevel(LAW_FIRM);
 const worldOf = (session: Session): World => session.frame().world;
@@ -104,8 +110,8 @@ describe('building a year', () => {
         .queue.filter(({ to }) => to === 'year')
         .map(({ at, event }) => ({ at, event })),
     );
-    const count = first?.filter(({ event }) => event.type === 'EVENT' || event.type === 'CHANGE_DUE').length;
-    expect([3, 4, 5]).toContain(count);
+    const count = first?.filter(({ event }) => ['EVENT', 'THREAT', 'CHANGE_DUE'].includes(event.type)).length;
+    expect(count).toBe(4);
     expect(others).toEqual([first, first]);
   });
 });
@@ -113,8 +119,10 @@ describe('building a year', () => {
 it('fails the same part however the design was put together', () => {
   const { design } = listReferenceDesigns(challenge)[0] ?? expect.fail();
   const [first, second] = [design, { ...design, devices: design.devices.toReversed() }].map((one) => {
-    const session = createSession({ level: getYearLevel(challenge, one), seed: 3 });
-    return listYearIncidents(worldOf(advanceUntil(session, (world) => getYear(world).incidents.length > 0)));
+    const events = [{ kind: 'hardware' }, { kind: 'device', model: 'uplink-switch-16' }] as const;
+    const yearPlan = { ...(challenge.yearPlan ?? expect.fail()), quarters: [{ changes: [], events }] };
+    const session = createSession({ level: getYearLevel({ ...challenge, yearPlan }, one), seed: 3 });
+    return listYearIncidents(worldOf(advanceUntil(session, (world) => getYear(world).incidents.length > 1)));
   });
   expect(second).toEqual(first);
 });
@@ -353,5 +361,6 @@ it('is the same year after a save and a reload, and can be retried from a review
     quarter: 2,
     isInReview: true,
     purchases: [],
+    marks: ['retried'],
   });
 });

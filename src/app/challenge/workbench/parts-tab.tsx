@@ -2,7 +2,7 @@ import { useTranslation } from 'react-i18next';
 import { localizeEnumValue } from '#content';
 import type { CableKind, Reliability, ShelfCard, ShelfDevice } from '#domain';
 import { findSiteOfRack, rows } from '#domain/selectors';
-import { formatDuration, formatNumber, translate } from '#i18n';
+import { formatNumber, translate } from '#i18n';
 import { showNotice } from '../../play/messages/notices.ts';
 import { submitWithFeedback } from '../../play/rack-room/hardware-commands.ts';
 import { formatPartSpecs } from '../../play/room/parts/part-specs.ts';
@@ -10,6 +10,7 @@ import { ActionButton } from '../../shell/controls/button.tsx';
 import { SelectField } from '../../shell/controls/field.tsx';
 import { formatDollars } from '../../shell/design-scores-text.ts';
 import { BillTable } from './bill-table.tsx';
+import { describePurpose, formatRoundDuration } from './catalog-text.ts';
 import { describeOfferPower, hasRatings } from './power-text.ts';
 import { listDevicesByRole, planCardPurchase, planPurchase } from './purchases.ts';
 import type { Workbench } from './workbench.ts';
@@ -97,27 +98,6 @@ function Offer(props: {
 const formatRate = ({ failuresPerYear }: Reliability): string =>
   formatNumber(failuresPerYear, String(failuresPerYear).split('.')[1]?.length ?? 0);
 
-/** Omits a second unit that is zero, as in `4 h 00 min`. */
-const formatRoundDuration = (durationMs: number): string =>
-  formatDuration(durationMs).replace(/\s0+\s\S+$/, '');
-
-function getPurpose({
-  deviceKind,
-  isFrontEnd,
-  uplink,
-  canMirror,
-  slots,
-  batteryMs,
-  ratingWatts,
-}: ShelfDevice) {
-  if (isFrontEnd === true) return 'frontEnd';
-  if (canMirror === true) return 'mirror';
-  if (deviceKind === 'lanSwitch' && uplink) return 'uplink';
-  if (deviceKind === 'server' && slots > 0) return 'slots';
-  if (batteryMs === undefined) return deviceKind;
-  return ratingWatts === undefined ? 'battery' : 'ratedBattery';
-}
-
 function DeviceOffer(props: {
   readonly bench: Workbench;
   readonly part: ShelfDevice;
@@ -142,7 +122,7 @@ function DeviceOffer(props: {
       price={entry.price}
       quantity={bench.design.devices.filter(({ model }) => model === part.model).length}
       lines={[
-        t(`parts.purpose.${getPurpose(part)}`, { runtime: formatRoundDuration(part.batteryMs ?? 0) }),
+        describePurpose(part),
         formatPartSpecs({ ...part, disksMb: [] }, roomText),
         ...(hasRatings(bench.world) ? describeOfferPower(part) : []),
         t('parts.reliability', { rate: formatRate(entry), repair: formatRoundDuration(entry.repairMs) }),

@@ -39,7 +39,7 @@ function toStoryLine({ kind, at, minutes }: YearEvent, index: number): StoryLine
     minutes > 0 ? ` (${translate('class:years.minutes', { minutes: formatMinutes(minutes) })})` : '';
   const title = translate(`class:years.legend.${tone}`) + cost;
   // A row has space for marks on only one side of the months.
-  return { id: String(index), at, minutes, title, notes: [], tone, isPlanned: false };
+  return { id: String(index), kind, at, noticedAt: at, minutes, title, notes: [], tone, isPlanned: false };
 }
 
 const pointsOf = (desk: DeskOverview): number => findSubmittedScore(desk)?.points ?? -1;

@@ -21,6 +21,9 @@ const opposites: readonly (readonly [EventType, EventType])[] = [
   ['raid.rebuilding', 'raid.healthy'],
   ['power.overloaded', 'power.overloadEnded'],
   ['part.ordered', 'part.delivered'],
+  ['part.shipped', 'part.delivered'],
+  ['year.firmwareStarted', 'year.firmwareAborted'],
+  ['year.firmwareStarted', 'year.changeDone'],
 ];
 
 /** Returns the messages whose statement no longer holds, because of a later event. */

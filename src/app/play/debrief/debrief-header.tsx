@@ -4,8 +4,8 @@ import type { Medal, ScoreReport } from '#domain';
 import type { CompiledLevel } from '#levels';
 import type { Session } from '#session';
 import { archiveLevelRun, useResumeRoute } from '../../game/level-runs.ts';
+import { drawLevelSeed } from '../../game/level-seed.ts';
 import { useCompiledLevelTitle } from '../../game/level-text.ts';
-import { createRandomSeed } from '../../game/random-seed.ts';
 import { hrefOf } from '../../platform/routes/route.ts';
 import { navigate } from '../../platform/routes/use-route.ts';
 import { useServices } from '../../platform/services.ts';
@@ -89,7 +89,9 @@ function SoloActions({ session, report }: Pick<Props, 'session' | 'report'>) {
   return (
     <>
       <ActionButton onPress={() => void retry(session.seed)}>{t('actions.sameSeed')}</ActionButton>
-      <ActionButton onPress={() => void retry(createRandomSeed())}>{t('actions.newSeed')}</ActionButton>
+      <ActionButton onPress={() => void retry(drawLevelSeed(session.level))}>
+        {t('actions.newSeed')}
+      </ActionButton>
       {report.outcome !== 'running' && (
         <ContinueLink afterId={levelId} kind={report.outcome === 'won' ? 'primary' : undefined} />
       )}

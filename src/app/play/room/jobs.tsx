@@ -4,10 +4,10 @@ import type { World } from '#domain';
 import {
   computerState,
   findActiveMaintenanceRun,
-  findDelivery,
   findRebuild,
   findTechnicianVisit,
   getRaidState,
+  listDeliveries,
   listInstallations,
   listRaidDisks,
   maintenanceEndTime,
@@ -53,13 +53,13 @@ function listRunningJobs(world: World, showsCauses: boolean) {
 function listRepairJobs(world: World, { disclosure, session }: Game) {
   const job = (name: string, { startedAt, endsAt }: TimeSpan) => ({ id: name, name, startedAt, endsAt });
   const visit = findTechnicianVisit(world);
-  const delivery = findDelivery(world);
   const isMonitored = session.level.monitoring !== 'none';
   return [
     ...(visit ? [job(translate('room:jobs.visit', {}), visit)] : []),
-    ...(delivery
-      ? [job(translate('room:jobs.delivery', { part: formatSpare(delivery.spare) }), delivery)]
-      : []),
+    ...listDeliveries(world).map((one, index) => ({
+      ...job(translate('room:jobs.delivery', { part: formatSpare(one.spare) }), one),
+      id: `delivery ${index}`,
+    })),
     ...listInstallations(world).flatMap((one) => {
       const part = formatPartName(one.part.name);
       if (one.part.kind === 'battery')

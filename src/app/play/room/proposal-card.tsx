@@ -1,6 +1,7 @@
 import { useTranslation } from 'react-i18next';
 import type { Proposal } from '#domain';
 import type { Session } from '#session';
+import { CodeText } from '../../shell/code-text.tsx';
 import { ActionButton } from '../../shell/controls/button.tsx';
 import { Card } from '../../shell/controls/card.tsx';
 import { submitWithFeedback } from '../rack-room/hardware-commands.ts';
@@ -28,6 +29,10 @@ export function ProposalCard({ session, proposal: { id }, approvalText, onAnswer
     <Card className="proposal">
       <h3>{t('card.title')}</h3>
       <p>{t(`change.${id}.request`)}</p>
+      <details>
+        <summary>{t('card.check')}</summary>
+        <CodeText text={t(`change.${id}.check`)} />
+      </details>
       <div className="app-row">
         <ActionButton size="small" onPress={() => answer(true)}>
           {t('card.approve')}

@@ -2,8 +2,15 @@ import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { describeReason } from '#content';
 import { getExpressPrice, type PartKind, type World } from '#domain';
-import { DELIVERY_MINUTES, findDelivery, getSparesCart, listParts, partKinds } from '#domain/selectors';
-import { formatClock, formatNumber, translate } from '#i18n';
+import {
+  DELIVERY_MINUTES,
+  findShippingHours,
+  getSparesCart,
+  listDeliveries,
+  listParts,
+  partKinds,
+} from '#domain/selectors';
+import { formatNumber, translate } from '#i18n';
 import { getLevelActivity, type Session } from '#session';
 import { ActionButton } from '../../../shell/controls/button.tsx';
 import { DialogBody, DialogCloseActions, ModalDialog, ModalForm } from '../../../shell/controls/dialog.tsx';
@@ -12,6 +19,7 @@ import { openOrderDialog } from '../../rack-room/cart-store.ts';
 import { submitWithFeedback } from '../../rack-room/hardware-commands.ts';
 import { formatRemovedPart, formatSpare } from '../../rack-room/part-text.ts';
 import { formatStockCount, listDriveSizes } from '../../rack-room/spare-choices.ts';
+import { formatSpan } from '../clock/skip-text.ts';
 import './repair.css';
 
 interface CartDialogProps {
@@ -24,7 +32,9 @@ interface CartDialogProps {
 export function SparesCartDialog({ session, world, onClose }: CartDialogProps) {
   const { t } = useTranslation('room');
   const { stock, removed } = getSparesCart(world);
-  const delivery = findDelivery(world);
+  const deliveries = listDeliveries(world).map(({ spare, endsAt }) =>
+    t('repair.cart.onOrder', { part: formatSpare(spare), span: formatSpan(endsAt - world.now) }),
+  );
   return (
     <ModalDialog title={t('repair.cart.title')} onClose={onClose}>
       <DialogBody isTextOnly>
@@ -33,14 +43,7 @@ export function SparesCartDialog({ session, world, onClose }: CartDialogProps) {
           items={stock.map((entry) => `${formatSpare(entry)}: ${formatStockCount(entry.left)}`)}
         />
         <CartSection title={t('repair.cart.removed')} items={removed.map(formatRemovedPart)} />
-        {delivery !== undefined && (
-          <p className="app-text">
-            {t('repair.cart.onOrder', {
-              part: formatSpare(delivery.spare),
-              time: formatClock(world.startsAtMs + delivery.endsAt),
-            })}
-          </p>
-        )}
+        {deliveries.length > 0 && <p className="app-text">{deliveries.join(' ')}</p>}
       </DialogBody>
       <DialogCloseActions onClose={onClose}>
         <ActionButton onPress={() => openOrderDialog(session)}>{t('repair.order.open')}</ActionButton>
@@ -76,6 +79,7 @@ export function OrderPartDialog({ session, world, onClose }: CartDialogProps) {
   const [kind, setKind] = useState<PartKind>(kinds[0] ?? 'cable');
   const [sizeGb, setSizeGb] = useState(sizes[0] ?? 0);
   const command = { type: 'orderPart', kind, ...(kind === 'drive' && { sizeGb }) } as const;
+  const hours = findShippingHours(world);
   const result = session.query(command);
   return (
     <ModalForm
@@ -89,7 +93,11 @@ export function OrderPartDialog({ session, world, onClose }: CartDialogProps) {
       }}
       onClose={onClose}
     >
-      <p className="app-text">{t('repair.order.lead', { minutes: DELIVERY_MINUTES })}</p>
+      <p className="app-text">
+        {hours === undefined
+          ? t('repair.order.lead', { minutes: DELIVERY_MINUTES })
+          : t('repair.order.shipping', { hours, minutes: DELIVERY_MINUTES })}
+      </p>
       {getLevelActivity(session.level).hasFees && (
         <p className="app-text">
           {t('repair.order.price', { price: formatNumber(getExpressPrice(world, kind)) })}

@@ -1,0 +1,29 @@
+import { rows } from '../core/tables.ts';
+import type { World } from '../core/world.ts';
+import { DAY_MS } from './calendar.ts';
+import { getYear } from './year-state.ts';
+
+/** The time from one successful backup of a virtual server until the next, or until now. */
+export interface BackupGap {
+  readonly server: string;
+  readonly from: number;
+  readonly to: number;
+}
+
+/**
+ * Returns the longest gap, if it was longer than the contract allows. This reads the event history, because the
+ * catalog forgets a backup when its tape is reused.
+ */
+export function findBackupGap(world: World): BackupGap | undefined {
+  const { backupDays } = getYear(world).rules;
+  if (backupDays === undefined) return undefined;
+  const backups = world.events.filter(({ type }) => type === 'storeBackup.completed');
+  return rows(world, 'evs')
+    .flatMap(({ id, name: server }) =>
+      backups
+        .filter(({ subject }) => subject === id)
+        .map(({ at }, index, all) => ({ server, from: at, to: all[index + 1]?.at ?? world.now })),
+    )
+    .filter(({ from, to }) => to - from > backupDays * DAY_MS)
+    .toSorted((a, b) => b.to - b.from - (a.to - a.from))[0];
+}

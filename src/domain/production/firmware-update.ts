@@ -1,0 +1,23 @@
+import { minutes } from '#kernel';
+import { groupState } from '../cluster/states.ts';
+import type { Tx } from '../core/tx.ts';
+import { isFirmwareUpdating } from '../repair/pending-repairs.ts';
+import { FIRMWARE_MS, findOpenChange } from './changes.ts';
+import { listEvsGroups } from './event-pool.ts';
+
+/** The vendor updates the drives' firmware while every virtual server is offline, and starts over if one returns. */
+export function settleFirmwareUpdate(tx: Tx): void {
+  const { world } = tx;
+  const change = findOpenChange(world);
+  if (change?.kind !== 'firmware') return;
+  const isReady = listEvsGroups(world).every((group) => groupState(world, group) === 'Offline');
+  if (isReady === isFirmwareUpdating(world)) return;
+  const data = { minutes: FIRMWARE_MS / minutes(1) };
+  if (isReady) {
+    tx.schedule('year', { type: 'FIRMWARE_UPDATED' }, FIRMWARE_MS, 'firmware');
+    tx.emit('year.firmwareStarted', change.id, data);
+  } else {
+    tx.cancel('year', 'firmware');
+    tx.emit('year.firmwareAborted', change.id, data, 'warning');
+  }
+}
