@@ -324,6 +324,7 @@ export { getRepairDays, isRepairLate, listRepairTickets, REPAIR_DAYS } from './p
 export { countInStock, EXPRESS_FACTOR, getExpressPrice, serviceFees } from './production/spending.ts';
 export type { AnnouncedChange, Offer, YearPlan, YearRules } from './production/world.ts';
 export {
+  awardDowntimeMedal,
   awardYearMedal,
   type BudgetEntry,
   getYearScores,

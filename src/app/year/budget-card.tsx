@@ -1,5 +1,6 @@
 import { useTranslation } from 'react-i18next';
 import {
+  awardDowntimeMedal,
   FINALE,
   getYear,
   getYearScores,
@@ -27,6 +28,11 @@ export function BudgetCard({ world }: { readonly world: World }) {
   const lapses = listYearLapses(world).filter(
     ({ kind }) => isYearEnd || (kind !== 'overspending' && kind !== 'weakness'),
   );
+  const medal = awardDowntimeMedal(world);
+  const reasons = [
+    ...(medal === 'gold' ? [] : [t(`lapse.downtime.${medal}`)]),
+    ...lapses.map((lapse) => describeLapse(world, lapse)),
+  ];
   return (
     <SectionCard className="debrief-card year-stack" title={t('budget.title')}>
       <BudgetMeter scores={scores} now={world.now} />
@@ -40,10 +46,8 @@ export function BudgetCard({ world }: { readonly world: World }) {
           {t('budget.finale', { day: formatDay(FINALE.from), weight: finale.weight })}
         </p>
       )}
-      {lapses.length > 0 && <h3>{t('lapse.title')}</h3>}
-      {lapses.length > 0 && (
-        <RiskList lines={lapses.map((lapse) => ({ tone: 'warning', text: describeLapse(world, lapse) }))} />
-      )}
+      {reasons.length > 0 && <h3>{t('lapse.title')}</h3>}
+      {reasons.length > 0 && <RiskList lines={reasons.map((text) => ({ tone: 'warning', text }))} />}
     </SectionCard>
   );
 }

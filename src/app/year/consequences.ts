@@ -13,7 +13,7 @@ interface Consequence {
   readonly isHarmful: boolean;
 }
 
-const wasPresentAt = ({ at, isOpen, repairedAt }: IncidentStatus, time: number): boolean =>
+export const wasPresentAt = ({ at, isOpen, repairedAt }: IncidentStatus, time: number): boolean =>
   at <= time && (isOpen || time < (repairedAt ?? at));
 
 /** Returns the LUN of a drive's RAID set, or undefined for any other fault. */
@@ -60,7 +60,8 @@ export function describeRedundancy(world: World, incident: IncidentStatus, minut
   const lostMinutes = listBudgetEntries(world)
     .filter(({ from, to }) => to > at && from < repairedAt)
     .reduce((sum, { fullMinutes }) => sum + fullMinutes, 0);
-  return t(`year:story.${lostMinutes < NOTICED_MINUTES ? 'bridged' : 'notBridged'}`, {
+  const result = lostMinutes === 0 ? 'bridged' : lostMinutes < NOTICED_MINUTES ? 'shortened' : 'notBridged';
+  return t(`year:story.${result}`, {
     span: formatSpan(repairedAt - at),
   });
 }

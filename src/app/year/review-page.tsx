@@ -14,7 +14,7 @@ import { BudgetCard } from './budget-card.tsx';
 import { Conversation } from './conversation.tsx';
 import { EndYearButton } from './end-year-button.tsx';
 import { listInspectionFindings } from './inspection.ts';
-import { Shop } from './shop.tsx';
+import { DeviceShop, SparesShop } from './shop.tsx';
 import { listStoryLines } from './story-text.ts';
 import { listWarnings } from './warnings.ts';
 import { describeChange } from './year-text.ts';
@@ -71,8 +71,9 @@ export function ReviewPage({ game, exit, panel, onRoom }: ReviewPageProps) {
             <RiskList lines={listWarnings(world).map((text) => ({ tone: 'warning', text }))} />
           </SectionCard>
           <Risks game={game} world={world} />
-          <Shop session={session} world={world} />
+          <SparesShop session={session} world={world} />
         </div>
+        <DeviceShop session={session} world={world} />
         <div className="app-row year-next">
           <EndYearButton session={session} />
           <ActionButton kind="primary" onPress={() => session.submit({ type: 'startQuarter' })}>

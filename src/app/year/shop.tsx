@@ -9,7 +9,7 @@ import { formatSpare } from '../play/rack-room/part-text.ts';
 import { PartPicture } from '../play/room/parts/part-picture.tsx';
 import { formatPartSpecs } from '../play/room/parts/part-specs.ts';
 import { ActionButton } from '../shell/controls/button.tsx';
-import { SectionCard } from '../shell/controls/card.tsx';
+import { Card, SectionCard } from '../shell/controls/card.tsx';
 import { formatDollars } from '../shell/design-scores-text.ts';
 
 const formatOffer = (offer: Offer): string =>
@@ -17,47 +17,57 @@ const formatOffer = (offer: Offer): string =>
     ? formatSpare(offer.spare)
     : translate(`values:${offer.kind === 'device' ? 'model' : 'card'}.${offer.id}`, {});
 
-/** Sells spares, devices and cards at a review. */
-export function Shop({ session, world }: { readonly session: Session; readonly world: World }) {
+interface ShopProps {
+  readonly session: Session;
+  readonly world: World;
+}
+
+/** Sells spares at a review. */
+export function SparesShop(props: ShopProps) {
   const { t } = useTranslation('year');
-  const { money, rules } = getYear(world);
-  const listOffers = (isSpare: boolean) => (
-    <ul className="year-offers">
-      {rules.offers
-        .filter(({ kind }) => (kind === 'spare') === isSpare)
-        .map((offer) => (
-          <OfferRow key={offer.id} session={session} offer={offer} world={world} />
-        ))}
-    </ul>
-  );
+  const { money, rules } = getYear(props.world);
   return (
     <SectionCard
       className="debrief-card year-stack"
       title={<span aria-live="polite">{t('shop.title', { money: formatDollars(money) })}</span>}
     >
-      {listOffers(true)}
+      <OfferList {...props} offers={rules.offers.filter(({ kind }) => kind === 'spare')} />
       <p className="year-note">
         {t('shop.sparesNote', { factor: EXPRESS_FACTOR })}{' '}
         {rules.deliveryHours !== undefined && t('rules.delivery', { hours: rules.deliveryHours })}
       </p>
-      <details>
-        <summary>{t('shop.devices')}</summary>
-        {listOffers(false)}
-        <p className="year-note">{t('shop.devicesNote')}</p>
-      </details>
     </SectionCard>
   );
 }
 
-function OfferRow({
-  session,
-  offer,
-  world,
-}: {
-  readonly session: Session;
-  readonly offer: Offer;
-  readonly world: World;
-}) {
+/** Sells the devices and cards of the design challenge's catalog. */
+export function DeviceShop(props: ShopProps) {
+  const { t } = useTranslation('year');
+  return (
+    <Card className="debrief-card year-catalog">
+      <details>
+        <summary>{t('shop.devices')}</summary>
+        <p className="year-note">{t('shop.devicesNote')}</p>
+        <OfferList
+          {...props}
+          offers={getYear(props.world).rules.offers.filter(({ kind }) => kind !== 'spare')}
+        />
+      </details>
+    </Card>
+  );
+}
+
+function OfferList({ offers, ...props }: ShopProps & { readonly offers: readonly Offer[] }) {
+  return (
+    <ul className="year-offers">
+      {offers.map((offer) => (
+        <OfferRow key={offer.id} {...props} offer={offer} />
+      ))}
+    </ul>
+  );
+}
+
+function OfferRow({ session, world, offer }: ShopProps & { readonly offer: Offer }) {
   const { t } = useTranslation('year');
   const count = countInStock(world, offer);
   const values = { name: formatOffer(offer), price: formatDollars(offer.price) };

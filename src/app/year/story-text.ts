@@ -1,10 +1,20 @@
 import { commandNameKey, describeResourceFailure } from '#content';
-import { DAY_MS, type IncidentStatus, isRepairLate, type Proposal, proposalSpecs, type World } from '#domain';
+import {
+  type ChangeKind,
+  DAY_MS,
+  type IncidentStatus,
+  isRepairLate,
+  listYearIncidents,
+  type Proposal,
+  proposalSpecs,
+  type World,
+} from '#domain';
 import { gradeFaultDiagnosis } from '#domain/selectors';
 import { t, translate } from '#i18n';
+import { hours } from '#kernel';
 import { createOriginFinder, listYearStory, type OutageOrigin, type StoryItem } from '#session';
 import type { StatusTone } from '../shell/tone.tsx';
-import { describeRedundancy, findConsequence } from './consequences.ts';
+import { describeRedundancy, findConsequence, wasPresentAt } from './consequences.ts';
 import { describeFix, formatDay, formatIncident } from './year-text.ts';
 
 /** A story item as the timeline shows it. */
@@ -27,20 +37,21 @@ export function describeDiagnosis(world: World, incident: IncidentStatus): strin
     : t(`year:story.diagnosis.${gradeFaultDiagnosis(world, diagnosis, incident).grade}`);
 }
 
+const describeDecision = ({ proposal }: IncidentStatus): string =>
+  proposal === null
+    ? ''
+    : t(`year:story.${proposalSpecs[proposal].isGood ? 'afterRefusal' : 'afterApproval'}`, {
+        proposal: t(`proposals:change.${proposal}.title`),
+      });
+
 function describeIncident(world: World, incident: IncidentStatus, minutes: number): Description {
   const { isOpen, isSuperseded, proposal, source, at, repairedAt, outageAt } = incident;
   const isLate = isRepairLate(world, incident);
   const isAvoidable = proposal !== null || (source === 'software' && (repairedAt ?? at) - at > 2 * DAY_MS);
-  const origin =
-    proposal === null
-      ? ''
-      : t(`year:story.${proposalSpecs[proposal].isGood ? 'afterRefusal' : 'afterApproval'}`, {
-          proposal: t(`proposals:change.${proposal}.title`),
-        });
   return {
     title: formatIncident(incident),
     notes: [
-      origin,
+      describeDecision(incident),
       outageAt !== null && outageAt - at >= DAY_MS
         ? t('year:story.latent', { day: formatDay(outageAt) })
         : '',
@@ -68,19 +79,37 @@ function describeProposal({ id, state }: Proposal, isOver: boolean): Description
   };
 }
 
+/** Work that completes a change within this time is taken to be that change. */
+const CHANGE_MS = hours(4);
+
+function nameOwnWork({ events }: World, { at }: StoryItem): string {
+  const done = events.find(
+    (one) => one.type === 'year.changeDone' && one.at >= at && one.at <= at + CHANGE_MS,
+  );
+  if (done?.type !== 'year.changeDone') return t('year:story.ownWork');
+  return t('year:story.maintenance', { change: t(`year:change.${done.data.change as ChangeKind}.title`) });
+}
+
+function explainFullLogDrive(world: World, { at }: StoryItem): readonly string[] {
+  const origins = listYearIncidents(world)
+    .filter((one) => ['tapeDrive', 'storeLeftDismounted'].includes(one.faultKind) && wasPresentAt(one, at))
+    .flatMap((one) => [
+      t('year:story.backupsStopped', { day: formatDay(one.at), fault: formatIncident(one) }),
+      describeDecision(one),
+    ]);
+  return [t('year:story.fullLogDriveCause'), ...origins];
+}
+
 const changeTones = { open: 'neutral', done: 'good', missed: 'alarm' } as const;
 
 function describe(world: World, item: StoryItem, isOver: boolean): Description {
   if (item.kind === 'incident') return describeIncident(world, item.incident, item.minutes);
   if (item.kind === 'proposal') return describeProposal(item.proposal, isOver);
+  if (item.kind === 'ownWork')
+    return { title: nameOwnWork(world, item), notes: [], tone: 'neutral', isPlanned: true };
   if (item.kind !== 'change') {
-    const isPlanned = item.kind === 'ownWork';
-    return {
-      title: t(`year:story.${item.kind}`),
-      notes: item.kind === 'fullLogDrive' ? [t('year:story.fullLogDriveCause')] : [],
-      tone: isPlanned ? 'neutral' : 'alarm',
-      isPlanned,
-    };
+    const notes = item.kind === 'fullLogDrive' ? explainFullLogDrive(world, item) : [];
+    return { title: t(`year:story.${item.kind}`), notes, tone: 'alarm', isPlanned: false };
   }
   const { kind, state } = item.change;
   const title = t(`year:story.change.${state}`, { change: t(`year:change.${kind}.title`) });

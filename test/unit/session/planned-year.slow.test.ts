@@ -15,9 +15,10 @@ import {
   type YearRules,
 } from '#domain';
 import { findResourceByName, isTechnicianBusy, listDeliveries } from '#domain/selectors';
-import { initI18n, loadTranslations } from '#i18n';
+import { initI18n, loadTranslations, translate } from '#i18n';
 import { hours, minutes, ms } from '#kernel';
 import { carelessOperators, hasRepeatedIncident, playYear, type Session, scriptedOperator } from '#session';
+import { listPagerMessages } from '../../../src/app/game/pager/pager-messages.ts';
 import { listRemarks } from '../../../src/app/year/customer-reaction.ts';
 import { listStoryLines } from '../../../src/app/year/story-text.ts';
 import { listWarnings } from '../../../src/app/year/warnings.ts';
@@ -108,6 +109,8 @@ describe('the firmware update', () => {
     const run = startPacedRun(session);
     expect(run.pacer.planSkip().costs).toEqual([]);
     run.skip();
+    expect(listPagerMessages(worldOf(session), translate).filter(({ isOutage }) => isOutage)).toEqual([]);
+    expect(listStoryLines(worldOf(session))[0]?.title).toBe('Maintenance: Drive firmware update');
     expect(worldOf(session).events.findLast(({ type }) => type === 'year.changeDone')?.at).toBe(
       worldOf(session).now,
     );
@@ -168,6 +171,16 @@ it("exposes the trainee's DNS record in the finale, and traces the outage back t
   wait(session, minutes(10));
   expect(getDowntime(session)).toBe(30);
   expect(getNotes(session)).toContain('your action of Jan 1: Add a DNS record');
+});
+
+it('traces a full log drive to the proposal that stopped the backups', () => {
+  const quarters = [{ ...empty, events: [{ kind: 'proposal' as const }] }, empty, empty, empty];
+  const session = startYear(1, { quarters, proposals: ['dismountPublicStore'] });
+  while (getYear(worldOf(session)).proposals.length === 0)
+    session.advanceTo(session.nextEventAt() ?? expect.fail());
+  act(session, { type: 'answerProposal', proposal: 'dismountPublicStore', approve: true }, 21 * DAY_MS);
+  const line = listStoryLines(worldOf(session)).find(({ kind }) => kind === 'fullLogDrive');
+  expect(line?.notes.join()).toContain('you approved: Dismount the public folder store');
 });
 
 it('can be ended early only after the downtime has ruled out a medal', () => {

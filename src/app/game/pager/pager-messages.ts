@@ -1,5 +1,5 @@
 import { createPagerCard, formatJobName, type PagerCard, type PagerSeverity, translateFor } from '#content';
-import type { DomainEvent, JobId, World } from '#domain';
+import { type DomainEvent, findMaintenanceWindow, isTraineeCause, type JobId, type World } from '#domain';
 import type { RiskReportingMode } from '#domain/selectors';
 import { eventsSinceRunStart } from '#domain/selectors';
 import type { Translate } from '#i18n';
@@ -174,7 +174,9 @@ function listAlerts(
       ({ type, subject }) => subject !== unwatchedGroup && unreportedEvents[monitoring]?.test(type) !== true,
     );
   return [
-    ...listOutageCalls(events, now, { hasManager, hasLateCalls }, world.goal?.incident?.updates),
+    ...listOutageCalls(events, now, { hasManager, hasLateCalls }, world.goal?.incident?.updates).filter(
+      (call) => world.year === undefined || !isAboutMaintenance(call),
+    ),
     ...listFaultsDueForTicket(events, now).map((alert): Alert => ({ ...alert, turn: 'ticket' })),
     ...listComplaintReports(world.year === undefined ? world.events : events, now).map(
       (alert): Alert => ({ ...alert, turn: 'complaint' }),
@@ -189,6 +191,10 @@ function listAlerts(
     }),
   ];
 }
+
+/** Nobody calls about the trainee's own work while a maintenance window is open. */
+const isAboutMaintenance = ({ event, at }: Alert): boolean =>
+  isTraineeCause(event.cause) && findMaintenanceWindow(at).from <= event.at;
 
 /** Whether the event ends a `chkdsk` run that the cluster started. Only an administrator's jobs are reported. */
 const isAutomaticCheck = ({ type, data }: DomainEvent): boolean =>
