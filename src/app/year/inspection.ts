@@ -1,6 +1,6 @@
 import { describeWeakness, describeWeaknessFix } from '#content';
 import { getYear, listWeaknesses, listYearIncidents, type World } from '#domain';
-import { findStock } from '#domain/selectors';
+import { findStock, rows } from '#domain/selectors';
 import { t, translate } from '#i18n';
 import { listOpenRisks, type Session } from '#session';
 import { formatSpare } from '../play/rack-room/part-text.ts';
@@ -21,8 +21,11 @@ function listSpareLines(world: World): readonly RiskLine[] {
 export function listInspectionFindings(session: Session, world: World): readonly RiskLine[] {
   const risks = listOpenRisks(session, world);
   const failed = listYearIncidents(world).filter(({ source, isOpen }) => source === 'hardware' && isOpen);
+  // A design with one building feed accepts that limit, and no cable can remove it.
+  const hasOneFeed = rows(world, 'device').filter(({ deviceKind }) => deviceKind === 'powerFeed').length < 2;
   const weaknesses = listWeaknesses(world).filter(
-    ({ subject }) => !failed.some(({ hit }) => hit === subject),
+    ({ weakness, subject }) =>
+      !failed.some(({ hit }) => hit === subject) && !(hasOneFeed && weakness === 'singleFeed'),
   );
   // A weakness can be the symptom of a failed part, and then its usual fix would be wrong advice.
   const describe = (weakness: (typeof weaknesses)[number]) =>

@@ -31,7 +31,9 @@ export function ProposalCard({ session, proposal: { id }, approvalText, onAnswer
       <p>{t(`change.${id}.request`)}</p>
       <details>
         <summary>{t('card.check')}</summary>
-        <CodeText text={t(`change.${id}.check`)} />
+        <p>
+          <CodeText text={t(`change.${id}.check`)} />
+        </p>
       </details>
       <div className="app-row">
         <ActionButton size="small" onPress={() => answer(true)}>
