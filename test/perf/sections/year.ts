@@ -9,7 +9,6 @@ import { getYearLevel, LAW_FIRM } from '../../support/years.ts';
 import { costRow, measureCost } from '../baseline.ts';
 import type { BenchSection, Measurement } from '../measure.ts';
 
-/** Its first and last quarters have a similar mix of events. */
 const SEED = 2;
 
 export function getEightNodeYear(): CompiledLevel {
