@@ -19,7 +19,7 @@ challenge:
   virtualServers: [{ activeNode: NODE1 }]
   year:
     targetMinutes: 55
-    quarterlyBudget: 1300
+    quarterlyBudget: 1500
     deliveryHours: 72
     repairDays: 14
     backupDays: 4

@@ -26,7 +26,7 @@ import { listOpenRisks } from '../open-risks.ts';
 import type { Session } from '../session-types.ts';
 import { fixes, hasSpareFor, type IncidentFaultKind } from './fixes.ts';
 import type { Operator } from './operators.ts';
-import { changeProcedures, type Procedure, restoreService } from './procedures.ts';
+import { changeProcedures, failBack, type Procedure, restoreService } from './procedures.ts';
 
 /** The time from an incident until the operator begins to work on it. */
 const RESPONSE_MS = minutes(10);
@@ -82,6 +82,8 @@ class Shift {
         this.done.add(task.key);
         this.run(task.start(this.world));
         this.run(restoreService(this.world));
+        // Only a planned year takes a node away for hours.
+        if (getYear(this.world).rules.quarters !== undefined) this.run(failBack(this.world));
       } else this.advance(Math.min(untilMs, task?.dueAt ?? untilMs));
     }
   }

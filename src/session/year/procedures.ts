@@ -170,3 +170,15 @@ export function* restoreService(world: World): Procedure {
     }
   return latest;
 }
+
+/** With several virtual servers, returns each one to its own node, which frees the standby nodes. */
+export function* failBack(world: World): Procedure {
+  const groups = rows(world, 'evs').flatMap(({ group }) => world.entities.group[group] ?? []);
+  const moves = groups.flatMap(({ name, preferredOwners: [home = 'node:'] }): readonly Command[] => {
+    const to = world.entities.node[home]?.name;
+    return to === undefined || listHostedEvss(world, to).length > 0
+      ? []
+      : [{ type: 'moveGroup', group: name, to }];
+  });
+  return yield* issue(world, ...(groups.length > 1 ? moves : []));
+}
