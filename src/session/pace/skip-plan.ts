@@ -115,13 +115,18 @@ function listYearCosts(world: World, { kind }: SkipDestination, endsAt: number):
 }
 
 /** Whether a later objective announces a fault that will not wait for the trainee's current work. */
-const isUnprepared = (world: World): boolean =>
-  world.goal.objectives.some(
-    (one) =>
-      'fault' in one.predicate &&
-      world.entities.fault[`fault:${one.predicate.fault}`]?.state === 'scheduled' &&
-      !isObjectiveUnlocked(world, one),
-  ) && !needsOnlyTime(world);
+function isUnprepared(world: World): boolean {
+  const tests = world.goal.objectives.flatMap((one) =>
+    one.metAt === null && 'fault' in one.predicate
+      ? {
+          isCurrent: isObjectiveUnlocked(world, one),
+          fault: world.entities.fault[`fault:${one.predicate.fault}`],
+        }
+      : [],
+  );
+  // An objective that is itself about a fault is met by waiting.
+  return !tests.some(({ isCurrent }) => isCurrent) && tests.some(({ fault }) => fault?.state === 'scheduled');
+}
 
 /** `graceMs` leaves time for the stages that follow. They never carry a skip past the time limit. */
 function toPlan(world: World, destination: SkipDestination, endsAt: number, graceMs = 0): SkipPlan {
