@@ -12,7 +12,7 @@ import { isAnyNodeInTransition } from '../run/node-transitions.ts';
 import { listClusterNodes } from '../windows/computers.ts';
 import { findOpenChange, YEAR_SERVICE_PACK } from './changes.ts';
 import type { ChangeKind } from './event-kinds.ts';
-import { listEvsGroups } from './event-pool.ts';
+import { listNodes } from './threats.ts';
 
 /** The time that the colleague allows for the node's groups to move away. */
 const DRAIN_MS = minutes(1);
@@ -35,10 +35,7 @@ export function findDelegableNode(world: World) {
     Object.keys(world.ledger.open).length === 0 &&
     !rows(world, 'job').some(({ state }) => state === 'running');
   if (!isAtRest || change.pendingNodes.length === nodes.length) return undefined;
-  return nodes.find(
-    ({ id, name }) =>
-      change.pendingNodes.includes(name) && listEvsGroups(world).every(({ owner }) => owner !== id),
-  );
+  return listNodes(world, false).find(({ name }) => change.pendingNodes.includes(name));
 }
 
 const toStep = <T extends DelegatedStep['command']>(command: T, waitMs = 0): DelegatedStep => ({

@@ -34,7 +34,8 @@ const toPartFailure = ({ name }: Part): FaultOnTarget => ({
 export const findMainArray = (world: World): Device | undefined =>
   world.entities.device[listRaidDisks(world)[0]?.array ?? 'dev:'];
 
-const listNodes = (world: World, isActive: boolean) =>
+/** Lists the cluster nodes that host a virtual server, or those that host none. */
+export const listNodes = (world: World, isActive: boolean) =>
   listClusterNodes(world).filter(
     ({ id }) => listEvsGroups(world).some(({ owner }) => owner === id) === isActive,
   );

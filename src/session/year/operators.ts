@@ -1,4 +1,5 @@
 import { type IncidentStatus, type ProposalId, proposalSpecs, type World } from '#domain';
+import { hasOutage } from '../pace/automatic-pace.ts';
 
 /** The decisions of a simulated administrator. */
 export interface Operator {
@@ -23,7 +24,7 @@ export const carelessOperators = {
   'no-spares': { ...scriptedOperator, buysNoSpares: true },
   'ignores-alerts': {
     ...scriptedOperator,
-    repairs: ({ outageAt }, { ledger }) => outageAt !== null || Object.keys(ledger.open).length > 0,
+    repairs: ({ outageAt }, world) => outageAt !== null || hasOutage(world),
   },
   'no-windows': { ...scriptedOperator, ignoresWindows: true },
 } as const satisfies Record<string, Operator>;

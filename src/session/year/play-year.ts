@@ -23,6 +23,7 @@ import {
 } from '#domain/selectors';
 import { hours, minutes, ms } from '#kernel';
 import { listOpenRisks } from '../open-risks.ts';
+import { hasOutage } from '../pace/automatic-pace.ts';
 import type { Session } from '../session-types.ts';
 import { fixes, hasSpareFor, type IncidentFaultKind } from './fixes.ts';
 import type { Operator } from './operators.ts';
@@ -121,7 +122,7 @@ class Shift {
 
   /** Nobody who has misjudged a proposal looks for its fault until users, a node or the backups are affected. */
   private isNoticed({ source }: IncidentStatus, world: World): boolean {
-    if (source !== 'proposal' || Object.keys(world.ledger.open).length > 0) return true;
+    if (source !== 'proposal' || hasOutage(world)) return true;
     return listOpenRisks(this.session, world).some((risk) =>
       ['node', 'backup'].includes(risk.kind === 'redundancy' ? risk.area : risk.kind),
     );
