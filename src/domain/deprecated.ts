@@ -255,4 +255,8 @@ export { /** @deprecated */ findClusterServiceAccount as serviceAccount } from '
 
 // Earlier releases also exported the selectors from `#domain`. In new code, import them from `#domain/selectors`.
 
+export {
+  /** @deprecated Use `getRepairDays`. */
+  REPAIR_DAYS,
+} from './production/repair-tickets.ts';
 export * from './selectors.ts';

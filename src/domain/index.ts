@@ -320,7 +320,7 @@ export { proposalSpecs, yearFaultTargets } from './production/event-pool.ts';
 export { type IncidentStatus, listYearIncidents, needsDiagnosis } from './production/incident-status.ts';
 export { findOutsideFailureEnd } from './production/incidents.ts';
 export { listAnnouncedThreats, MAX_EVENTS_PER_QUARTER } from './production/quarter-events.ts';
-export { getRepairDays, isRepairLate, listRepairTickets, REPAIR_DAYS } from './production/repair-tickets.ts';
+export { getRepairDays, isRepairLate, listRepairTickets } from './production/repair-tickets.ts';
 export { countInStock, EXPRESS_FACTOR, getExpressPrice, serviceFees } from './production/spending.ts';
 export type { AnnouncedChange, Offer, YearPlan, YearRules } from './production/world.ts';
 export {
@@ -333,7 +333,7 @@ export {
   WINDOW_WEIGHT,
   type YearLapse,
 } from './production/year-scores.ts';
-export { getYear } from './production/year-state.ts';
+export { getYear, isPlannedYear } from './production/year-state.ts';
 
 // Names from earlier releases
 

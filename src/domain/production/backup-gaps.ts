@@ -1,9 +1,11 @@
 import { rows } from '../core/tables.ts';
 import type { World } from '../core/world.ts';
+import { toStorePath } from '../exchange/databases/backups.ts';
+import { storesOf } from '../exchange/stores.ts';
 import { DAY_MS } from './calendar.ts';
 import { getYear } from './year-state.ts';
 
-/** The time from one successful backup of a virtual server until the next, or until now. */
+/** The time from one successful backup of a virtual server's store until the next, or until now. */
 export interface BackupGap {
   readonly server: string;
   readonly from: number;
@@ -17,12 +19,15 @@ export interface BackupGap {
 export function findBackupGap(world: World): BackupGap | undefined {
   const { backupDays } = getYear(world).rules;
   if (backupDays === undefined) return undefined;
-  const backups = world.events.filter(({ type }) => type === 'storeBackup.completed');
+  const backups = world.events.filter((event) => event.type === 'storeBackup.completed');
   return rows(world, 'evs')
-    .flatMap(({ id, name: server }) =>
-      backups
-        .filter(({ subject }) => subject === id)
-        .map(({ at }, index, all) => ({ server, from: at, to: all[index + 1]?.at ?? world.now })),
+    .flatMap((evs) =>
+      storesOf(evs).flatMap(({ group, store }) => {
+        const path = toStorePath(group.name, store.name);
+        return backups
+          .filter(({ subject, data }) => subject === evs.id && !data.omitted?.split('\n').includes(path))
+          .map(({ at }, index, all) => ({ server: evs.name, from: at, to: all[index + 1]?.at ?? world.now }));
+      }),
     )
     .filter(({ from, to }) => to - from > backupDays * DAY_MS)
     .toSorted((a, b) => b.to - b.from - (a.to - a.from))[0];

@@ -9,8 +9,9 @@ import { restartComputer } from '../windows/commands/restart-computer.ts';
 import { listClusterNodes } from '../windows/computers.ts';
 import { getMaintenanceWindow, getYearTime } from './calendar.ts';
 import type { ChangeKind } from './event-kinds.ts';
+import { toDeviceFailure } from './hardware-failures.ts';
 import { beginIncident, selectFeed, toFeedFailure } from './incidents.ts';
-import { findMainArray, toDeviceFailure } from './threats.ts';
+import { findMainArray } from './threats.ts';
 import type { AnnouncedChange } from './world.ts';
 import { getYear, updateYear, withItemChanged } from './year-state.ts';
 

@@ -12,10 +12,14 @@ export const DRIVE_FAILURES_PER_YEAR = 0.15;
 
 type Candidate = FaultOnTarget & Weighted;
 
-const toPartFailure = ({ name }: Part, weight: number, fault: 'part' | 'predictive' = 'part'): Candidate => ({
-  fault,
+export const toDeviceFailure = ({ name }: Device): FaultOnTarget => ({
+  fault: 'switch',
+  target: { kind: 'device', device: name },
+});
+
+export const toPartFailure = ({ name }: Part): FaultOnTarget => ({
+  fault: 'part',
   target: { kind: 'part', part: name },
-  weight,
 });
 
 export const isConnected = (world: World, ports: Part['ports']): boolean =>
@@ -29,17 +33,17 @@ function listDeviceFailures(world: World, device: Device): readonly Candidate[] 
   );
   const hasBoard = device.deviceKind !== 'server';
   const weight = (getYear(world).rules.deviceRates[device.model] ?? 0) / (parts.length + Number(hasBoard));
-  const board: Candidate = { fault: 'switch', target: { kind: 'device', device: device.name }, weight };
-  return [...parts.map((part) => toPartFailure(part, weight)), ...(hasBoard ? [board] : [])];
+  const failures = [...parts.map(toPartFailure), ...(hasBoard ? [toDeviceFailure(device)] : [])];
+  return failures.map((failure) => ({ ...failure, weight }));
 }
 
 function listDriveAndCableFailures(world: World, part: Part): readonly Candidate[] {
-  const half = DRIVE_FAILURES_PER_YEAR / 2;
-  if (part.kind === 'drive') return [toPartFailure(part, half), toPartFailure(part, half, 'predictive')];
+  const failure = { ...toPartFailure(part), weight: DRIVE_FAILURES_PER_YEAR / 2 };
+  if (part.kind === 'drive') return [failure, { ...failure, fault: 'predictive' }];
   const cable = part.kind === 'cable' ? findCableAtPort(world, part.ports[0] ?? '') : undefined;
   return cable === undefined
     ? []
-    : [toPartFailure(part, getYear(world).rules.cableRates[cable.cableKind] ?? 0)];
+    : [{ ...failure, weight: getYear(world).rules.cableRates[cable.cableKind] ?? 0 }];
 }
 
 const compareCandidates = (a: Candidate, b: Candidate): number =>

@@ -9,7 +9,7 @@ import type { Proposal, ProposalId } from '../run/incident/proposal.ts';
 import { proposalSpecs } from './event-pool.ts';
 import { beginIncident, listPossibleFaults } from './incidents.ts';
 import { selectEvenly } from './weighted-choice.ts';
-import { getYear, updateYear, withItemChanged } from './year-state.ts';
+import { isPlannedYear, updateYear, withItemChanged } from './year-state.ts';
 
 /** The time that a colleague waits for an answer, and after which they make an approved change. */
 export const PROPOSAL_MS = hours(24);
@@ -76,7 +76,7 @@ export function beginProposalFault(tx: Tx, event: QueuedEvent): void {
   const { fault, isGood } = proposalSpecs[proposal];
   const possible = listPossibleFaults(tx.world, fault);
   // A good change guards against something company-wide. A year without a plan keeps its single target.
-  const strikesAll = isGood && getYear(tx.world).rules.quarters !== undefined;
+  const strikesAll = isGood && isPlannedYear(tx.world);
   for (const failure of strikesAll ? possible : [selectEvenly(possible, Number(event.roll))])
     beginIncident(tx, failure, { source: 'proposal', proposal });
 }

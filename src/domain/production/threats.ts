@@ -6,13 +6,13 @@ import type { Device } from '../hardware/world.ts';
 import { getBayOfPart } from '../repair/kinds/drives.ts';
 import { findRaidDiskOfBay } from '../repair/raid/raid-protection.ts';
 import { listRaidDisks } from '../repair/raid/raid-sets.ts';
-import { listDeviceParts, listParts, type Part } from '../repair/slots.ts';
+import { listDeviceParts, listParts } from '../repair/slots.ts';
 import type { FaultOnTarget } from '../run/faults/possible-faults.ts';
 import { faultTargetSets } from '../run/faults/target-sets.ts';
 import { listClusterNodes } from '../windows/computers.ts';
 import type { ThreatKind } from './event-kinds.ts';
 import { listEvsGroups } from './event-pool.ts';
-import { isConnected } from './hardware-failures.ts';
+import { isConnected, toDeviceFailure, toPartFailure } from './hardware-failures.ts';
 import { beginIncident, canOccur, isFirstFailure, toFeedFailure } from './incidents.ts';
 import { selectEvenly } from './weighted-choice.ts';
 import type { PlannedEvent, Threat } from './world.ts';
@@ -20,16 +20,6 @@ import { getYear } from './year-state.ts';
 
 /** A year's build puts the quorum or MSDTC on LUN 1, and the first virtual server's databases on LUN 2. */
 const [FIRST_LUN, DATA_LUN] = [1, 2];
-
-export const toDeviceFailure = ({ name }: Device): FaultOnTarget => ({
-  fault: 'switch',
-  target: { kind: 'device', device: name },
-});
-
-const toPartFailure = ({ name }: Part): FaultOnTarget => ({
-  fault: 'part',
-  target: { kind: 'part', part: name },
-});
 
 export const findMainArray = (world: World): Device | undefined =>
   world.entities.device[listRaidDisks(world)[0]?.array ?? 'dev:'];

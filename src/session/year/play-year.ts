@@ -6,6 +6,7 @@ import {
   findOpenChange,
   getYear,
   type IncidentStatus,
+  isPlannedYear,
   listAnnouncedThreats,
   listYearIncidents,
   WEEK_MS,
@@ -84,7 +85,7 @@ class Shift {
         this.run(task.start(this.world));
         this.run(restoreService(this.world));
         // Only a planned year takes a node away for hours.
-        if (getYear(this.world).rules.quarters !== undefined) this.run(failBack(this.world));
+        if (isPlannedYear(this.world)) this.run(failBack(this.world));
       } else this.advance(Math.min(untilMs, task?.dueAt ?? untilMs));
     }
   }

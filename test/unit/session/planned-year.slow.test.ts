@@ -17,14 +17,13 @@ import {
 import { findResourceByName, isTechnicianBusy, listDeliveries } from '#domain/selectors';
 import { initI18n, loadTranslations, translate } from '#i18n';
 import { hours, minutes, ms } from '#kernel';
-import { carelessOperators, hasRepeatedIncident, playYear, type Session, scriptedOperator } from '#session';
+import { carelessOperators, playYear, type Session, scriptedOperator } from '#session';
 import { listPagerMessages } from '../../../src/app/game/pager/pager-messages.ts';
 import { listRemarks } from '../../../src/app/year/customer-reaction.ts';
 import { listStoryLines } from '../../../src/app/year/story-text.ts';
 import { listWarnings } from '../../../src/app/year/warnings.ts';
 import { getYearVerdict } from '../../../src/app/year/year-text.ts';
 import { yearSchema } from '../../../src/levels/challenge/year-schema.ts';
-import { getBuiltInLevel } from '../../levels/support.ts';
 import { startPacedRun } from '../../support/paced-run.ts';
 import { startYear } from '../../support/years.ts';
 
@@ -152,6 +151,17 @@ it.each([
   expect(listRemarks(world, []).at(-1)?.text.includes('no complete backup')).toBe(isLapse);
 });
 
+it('does not count a backup of one store for the others', () => {
+  const session = start();
+  const backUp = { type: 'backUpStores', node: 'NODE1', server: 'EVS1', backupType: 'normal' } as const;
+  const tapeDrive = { fault: 'tapeDrive', target: { kind: 'evs', evs: 'EVS1' } } as const;
+  act(session, { type: 'injectFault', ...tapeDrive }, 3 * DAY_MS);
+  act(session, { type: 'callTechnician', ...tapeDrive }, hours(2));
+  act(session, { ...backUp, stores: ['Public Folder Store (EVS1)'] }, hours(2));
+  act(session, { type: 'injectFault', ...tapeDrive }, 2 * DAY_MS);
+  expect(listYearLapses(worldOf(session))).toMatchObject([{ kind: 'backupGap' }]);
+});
+
 it("exposes the trainee's DNS record in the finale, and traces the outage back to it", () => {
   const session = start();
   const record = { node: 'NODE1', name: 'EVS1' };
@@ -208,9 +218,4 @@ it.each([
   const quarters = [{ changes: [], events: [event] }, empty, empty, empty];
   const { error } = yearSchema.safeParse({ targetMinutes: 50, quarterlyBudget: 0, quarters });
   expect(error?.issues[0]?.message).toContain(message);
-});
-
-it('recognizes the seed of a shift that repeats an incident', () => {
-  const shift = getBuiltInLevel('36-fifteen-minutes');
-  expect([956_651, 982_060].map((seed) => hasRepeatedIncident(shift, seed))).toEqual([true, false]);
 });

@@ -183,6 +183,8 @@ function truncateLogs(tx: Tx, id: EvsId, group: StorageGroup, severity: Severity
   else tx.emit('logs.notTruncated', id, data, severity === 'debug' ? severity : 'warning');
 }
 
+export const toStorePath = (storageGroup: string, store: string): string => `${storageGroup}\\${store}`;
+
 /** Records the result, closes the logs that were saved and truncates them. */
 function endBackup(tx: Tx, id: EvsId, running: StoreBackup, stores: readonly BackedUpStore[]): void {
   const backup = { ...running, stores, endedAt: tx.world.now };
@@ -210,7 +212,16 @@ function endBackup(tx: Tx, id: EvsId, running: StoreBackup, stores: readonly Bac
     if (truncatesLogs(backup.backupType) && group.circularLogging !== true)
       truncateLogs(tx, id, group, severity);
   }
-  if (getBackupState(backup) === 'completed') tx.emit('storeBackup.completed', id, data, severity);
+  const omitted = storesOf(evs)
+    .map(({ group, store }) => toStorePath(group.name, store.name))
+    .filter((path) => !stores.some(({ storageGroup, store }) => toStorePath(storageGroup, store) === path));
+  if (getBackupState(backup) === 'completed')
+    tx.emit(
+      'storeBackup.completed',
+      id,
+      omitted.length === 0 ? data : { ...data, omitted: omitted.join('\n') },
+      severity,
+    );
   else tx.emit('storeBackup.failed', id, data, 'error');
 }
 

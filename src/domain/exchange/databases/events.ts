@@ -19,7 +19,8 @@ export interface DatabaseEvents {
   'exchange.logDriveFull': { evs: string; node: string };
   'exchange.remounted': { evs: string; node: string };
   'storeBackup.started': BackupEvent;
-  'storeBackup.completed': BackupEvent;
+  /** `omitted` has one line for each store that the backup did not include, if there are any. */
+  'storeBackup.completed': BackupEvent & { omitted?: string };
   'storeBackup.failed': BackupEvent;
   'storeBackup.storeFailed': BackupEvent & { store: string; backupProblem: string };
   /** A scheduled backup did not start because its computer was down or another backup was active. */
