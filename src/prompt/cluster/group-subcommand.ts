@@ -170,7 +170,13 @@ function issueAndWait(
     opening: [messageLine(`group.${opening}`, { name })],
     wait,
     waitWasAsked,
-    getOutput: (world) => groupStatusOutput(world, name),
+    getOutput: (world) => [
+      ...groupStatusOutput(world, name),
+      // The table can still name the previous owner, which looks like a failed move.
+      ...(wait !== null && !waitWasAsked && !settled(world) && call.at.isUnattended !== true
+        ? [blankLine, messageLine('group.stillMoving')]
+        : []),
+    ],
     getFailureCode: (world) => {
       const group = row === undefined ? undefined : world.entities.group[row.id];
       const waited = wait !== null && group !== undefined && settled(world);
