@@ -127,6 +127,8 @@ export interface ClassSettings {
   readonly levelTitles: Readonly<Record<string, string>>;
   /** Whether all trainees share one seed or each has a different one. */
   readonly seeds: 'same' | 'own';
+  /** Present if some of the level's seeds repeat an incident. Every run then uses one of these instead. */
+  readonly seedPool?: readonly number[];
   /** Whether each trainee controls their own speed or the instructor controls it for the class. */
   readonly clock: 'own' | 'class';
   /**

@@ -1,5 +1,5 @@
 import { hashOf } from '#kernel';
-import type { YearSettings } from './year-activity.ts';
+import type { ClassSettings } from './class-record.ts';
 
 /**
  * Identifies a start of the level. A restart begins a new round, whereas an undo begins only a new log. An absent
@@ -22,8 +22,11 @@ export function getRoundSeed(seatSeed: number, { seedRound = 1 }: Round = {}): n
 }
 
 /** Returns the seed of a seat's run. A year's shared seed takes the place of the seat's. */
-export const getRunSeed = (
+export function getRunSeed(
   seatSeed: number,
-  { year }: { readonly year?: YearSettings },
+  { year, seedPool = [] }: Pick<ClassSettings, 'year' | 'seedPool'>,
   round?: Round,
-): number => getRoundSeed(year?.seed ?? seatSeed, round);
+): number {
+  const seed = getRoundSeed(year?.seed ?? seatSeed, round);
+  return seedPool[seed % seedPool.length] ?? seed;
+}

@@ -34,6 +34,7 @@ export interface ClassLabDefinition
       | 'isTeamLab'
       | 'isChallenge'
       | 'year'
+      | 'seedPool'
       | 'clock'
       | 'teamSize'
     > {

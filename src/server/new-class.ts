@@ -1,10 +1,10 @@
-import { createHash } from 'node:crypto';
+import { createHash, randomInt } from 'node:crypto';
 import { type InstructorCommandBody, toLabFlags } from '#classroom';
 import { simVersion } from '#domain';
 import type { CompiledLevel } from '#levels';
-import { getLevelActivity } from '#session';
+import { getLevelActivity, hasRepeatedIncident } from '#session';
 import type { ActivityDefinition, AnyClass, ClassDefinition, ClassLabDefinition } from './class-kinds.ts';
-import { hashToken, newId, newPin } from './secrets.ts';
+import { hashToken, newId, newPin, SEED_UPPER_BOUND } from './secrets.ts';
 import { appendCommand, type ClassStore } from './store/class-store.ts';
 import type { Queries } from './store/database.ts';
 import { DetachedRows } from './store/detached-rows.ts';
@@ -38,6 +38,16 @@ export type LabDraftOptions = Pick<
   'title' | 'owner' | 'levelId' | 'seeds' | 'clock' | 'keptUntil'
 >;
 
+const POOL_DRAWS = 256;
+
+/** A custom shift that repeats an incident on every seed needs no pool either. */
+function drawSeedPool(level: CompiledLevel): Pick<ClassLabDefinition, 'seedPool'> {
+  const seedPool = Array.from({ length: POOL_DRAWS }, () => randomInt(SEED_UPPER_BOUND)).filter(
+    (seed) => !hasRepeatedIncident(level, seed),
+  );
+  return seedPool.length > 1 && seedPool.length < POOL_DRAWS ? { seedPool } : {};
+}
+
 /** Drafts a class in which trainees play a level. */
 export function draftLab(
   id: string,
@@ -58,6 +68,7 @@ export function draftLab(
       simVersion,
       titles,
       ...toLabFlags(level),
+      ...drawSeedPool(level),
       ...(!getLevelActivity(level).allowsSharedClock && { clock: 'own' }),
     },
     level: { hash: levelDigest, body },

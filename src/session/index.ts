@@ -118,7 +118,7 @@ export {
 } from './instantiate-level.ts';
 export { listDeclaredClues, locateClue, locateClues } from './locate-clues.ts';
 export { createObjectiveTracker, type ObjectiveTracker, type ObjectiveView } from './objective-tracker.ts';
-export { listOpenRisks, type OpenRisk } from './open-risks.ts';
+export { isQuietShift, listOpenRisks, type OpenRisk } from './open-risks.ts';
 export { openSave, resumeSave } from './open-save.ts';
 export { getTimeLimit, isAutomaticRecovery } from './pace/automatic-pace.ts';
 export type { PaceStatus } from './pace/pace-machine.ts';

@@ -19,7 +19,7 @@ import { memoizeByLevelAndSeed } from './memoize.ts';
 export const instantiateLevel = memoizeByLevelAndSeed((level: CompiledLevel, seed: number): CompiledLevel => {
   const { twists, ...rest } = level;
   if (twists === undefined) return level;
-  const drawn = twists.flatMap((pool, index) => selectVariants(pool, seed, `twists:${index}`));
+  const drawn = drawVariants(twists, seed);
   const ids = drawn.map(({ id }) => id);
   const faults = [level.setup, ...drawn].flatMap((one) => one.faults);
   const colleagues = [level.setup, ...drawn].flatMap((one) => one.colleagues ?? []);
@@ -64,6 +64,9 @@ export function filterByVariants<T extends { readonly for?: string }>(
 ): readonly T[] {
   return script.filter((step) => step.for === undefined || drawn.includes(step.for));
 }
+
+export const drawVariants = (pools: readonly VariantPool[], seed: number): readonly LevelVariant[] =>
+  pools.flatMap((pool, index) => selectVariants(pool, seed, `twists:${index}`));
 
 /** Selects variants from a pool. Preserves file order, so setup steps run in the order they were written. */
 function selectVariants({ draw, from }: VariantPool, seed: number, stream: string) {

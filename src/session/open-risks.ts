@@ -6,6 +6,7 @@ import {
   getPartState,
   groupState,
   isDeviceOn,
+  isShift,
   listClusterNodes,
   listCurrentRiskReasons,
   listDomainControllers,
@@ -20,6 +21,7 @@ import { hours } from '#kernel';
 import { type RiskArea, readRiskIndicator } from './failure-test/risk-indicator.ts';
 import type { Trial } from './failure-test/run-trial.ts';
 import { getInitialWorld } from './initial-world.ts';
+import { hasOutage, needsOnlyTime } from './pace/automatic-pace.ts';
 import type { Session } from './session-types.ts';
 
 /** Something that needs attention before it causes an outage. `name` is its device, group, server or volume. */
@@ -112,3 +114,11 @@ export function listOpenRisks(
     ...named('diskSpace', listFillingVolumes(world)),
   ];
 }
+
+/** Whether a shift's planned work is done, and its screen shows nothing that needs attention. */
+export const isQuietShift = (session: Pick<Session, 'level' | 'seed'>, world: World): boolean =>
+  isShift(world.goal) &&
+  session.level.monitoring !== 'none' &&
+  needsOnlyTime(world) &&
+  !hasOutage(world) &&
+  listOpenRisks(session, world).length === 0;

@@ -1,12 +1,12 @@
 import { isShift } from '#domain/selectors';
 import type { CompiledLevel } from '#levels';
-import { instantiateLevel } from './instantiate-level.ts';
+import { drawVariants } from './instantiate-level.ts';
 
 /** Whether a seed gives a shift two incidents of the same kind. A transient fault is not an incident. */
-export function hasRepeatedIncident(level: CompiledLevel, seed: number): boolean {
-  if (!isShift(level.setup)) return false;
-  const kinds = instantiateLevel(level, seed).setup.faults.flatMap(({ faultKind, flapping }) =>
-    flapping ? [] : faultKind,
-  );
+export function hasRepeatedIncident({ setup, twists = [] }: CompiledLevel, seed: number): boolean {
+  if (!isShift(setup)) return false;
+  const kinds = [setup, ...drawVariants(twists, seed)]
+    .flatMap(({ faults }) => faults)
+    .flatMap(({ faultKind, flapping }) => (flapping ? [] : faultKind));
   return new Set(kinds).size < kinds.length;
 }

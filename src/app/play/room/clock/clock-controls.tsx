@@ -1,7 +1,7 @@
-import { useEffect } from 'react';
+import { useEffect, useRef } from 'react';
 import { useTranslation } from 'react-i18next';
 import { isShift } from '#domain/selectors';
-import { isClockForced, type Pace, type Pacer } from '#session';
+import { isClockForced, isQuietShift, type Pace, type Pacer } from '#session';
 import type { Game } from '../../../game/game.ts';
 import { usePaceStatus, useSessionValue, useThrottledWorld } from '../../../game/use-frame.ts';
 import { useStore } from '../../../platform/store/external-store.ts';
@@ -102,16 +102,17 @@ function SkipButton({ game: { pacer, session } }: { readonly game: Game }) {
   const isOver = world.goal.outcome !== 'running';
   const plan = running ?? pacer.planSkip();
   const label = running === null ? describeSkip(world, plan) : t('clock.stopSkipping');
-  // Between a shift's incidents, the trainee may have repairs to make.
-  const isOnCall = isShift(world.goal) && plan.destination.kind === 'alert';
-  const isSuggested = plan.costs.length === 0 && !isOnCall && (needsTime || world.year !== undefined);
+  const hasJustArrived = useRecentArrival(pacer, running === null && plan.destination.kind === 'work');
+  const hasRepairs =
+    isShift(world.goal) && plan.destination.kind === 'alert' && !isQuietShift(session, world);
+  const isSuggested = plan.costs.length === 0 && !hasRepairs && (needsTime || world.year !== undefined);
   return (
     <>
       <ActionButton
         className="top-next"
         kind={isSuggested && !isOver ? 'primary' : undefined}
         isDisabled={isOver}
-        onPress={() => pacer.skip()}
+        onPress={({ pointerType }) => (pointerType === 'mouse' && hasJustArrived()) || pacer.skip()}
       >
         <span>{isOver ? t('clock.ended') : label}</span>
         <Icon path={SKIP_ICON} />
@@ -129,6 +130,21 @@ function SkipButton({ game: { pacer, session } }: { readonly game: Game }) {
       )}
     </>
   );
+}
+
+/** A click within this time after the label changed was meant for the previous label. */
+const REACTION_MS = 400;
+
+/** Returns a test of whether the work that the button offered to skip has just ended without a skip. */
+function useRecentArrival(pacer: Pacer, isOffered: boolean): () => boolean {
+  const endedAt = useRef(Number.NEGATIVE_INFINITY);
+  useEffect(() => {
+    if (!isOffered) return;
+    return () => {
+      if (pacer.status().reason !== 'skipping') endedAt.current = performance.now();
+    };
+  }, [pacer, isOffered]);
+  return () => !isOffered && performance.now() - endedAt.current < REACTION_MS;
 }
 
 /** Explains a skip to the next alert that found none. */

@@ -4,7 +4,7 @@ import type { World } from '#domain';
 import { isShift, isWrappingUp } from '#domain/selectors';
 import { translate } from '#i18n';
 import type { LevelText } from '#levels';
-import { isWorkUnfinished, type ObjectiveView } from '#session';
+import { isQuietShift, isWorkUnfinished, type ObjectiveView } from '#session';
 import type { Game } from '../../../game/game.ts';
 import { getLocalizedLevelText } from '../../../game/level-text.ts';
 import { describeMissingParts } from '../../../game/missing-parts.ts';
@@ -34,6 +34,7 @@ export function CurrentObjectiveBar({ game }: { readonly game: Game }) {
         <CurrentObjective
           view={view}
           missing={describeMissingParts(game, view)[0]}
+          isQuiet={isQuietShift(session, world)}
           text={text?.objectives[view.id]}
           lang={text?.lang}
         />
@@ -47,6 +48,7 @@ function CurrentObjective(props: {
   readonly view: ObjectiveView;
   /** The first thing that the objective lacks, if the trainee may see it. */
   readonly missing: string | undefined;
+  readonly isQuiet: boolean;
   readonly text: LevelText['objectives'][string] | undefined;
   readonly lang: string | undefined;
 }) {
@@ -77,7 +79,7 @@ function CurrentObjective(props: {
             {detail !== '' && ' · '}
           </>
         )}
-        {detail}
+        {props.isQuiet ? t('progress.quiet') : detail}
       </p>
       <div className="goal-bar" aria-hidden="true">
         <div style={{ inlineSize: `${(100 * done) / wanted}%` }} />
