@@ -40,9 +40,9 @@ const named = (
   names: readonly string[],
 ): readonly OpenRisk[] => [...new Set(names)].map((name) => ({ kind, name }));
 
-/** Lists the devices whose failed part the pager has reported. A cable reports nothing. */
+/** Lists the devices whose failed part the pager has reported, until it is replaced. A cable reports nothing. */
 function listDevicesWithFailedParts(world: World, monitoring: RiskReportingMode): readonly string[] {
-  const states = monitoring === 'full' ? ['Failed', 'Predictive'] : ['Failed'];
+  const states = monitoring === 'full' ? ['Failed', 'Absent', 'Predictive'] : ['Failed', 'Absent'];
   const failed = listParts(world).filter((part) => states.includes(getPartState(world, part)));
   const isReported = (name: string) =>
     world.events.findLast(

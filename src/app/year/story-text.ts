@@ -79,14 +79,21 @@ function describeProposal({ id, state }: Proposal, isOver: boolean): Description
   };
 }
 
-/** Work that completes a change within this time is taken to be that change. */
+/** Work that completes a change or a repair within this time is taken to be part of it. */
 const CHANGE_MS = hours(4);
 
-function nameOwnWork({ events }: World, { at }: StoryItem): string {
-  const done = events.find(
+function nameOwnWork(world: World, { at }: StoryItem): string {
+  const repaired = listYearIncidents(world).find(
+    ({ repairedAt, ...one }) =>
+      repairedAt !== null && one.at <= at && at <= repairedAt && repairedAt <= at + CHANGE_MS,
+  );
+  const done = world.events.find(
     (one) => one.type === 'year.changeDone' && one.at >= at && one.at <= at + CHANGE_MS,
   );
-  if (done?.type !== 'year.changeDone') return t('year:story.ownWork');
+  if (done?.type !== 'year.changeDone')
+    return repaired
+      ? t('year:story.repairWork', { fault: formatIncident(repaired) })
+      : t('year:story.ownWork');
   return t('year:story.maintenance', { change: t(`year:change.${done.data.change as ChangeKind}.title`) });
 }
 

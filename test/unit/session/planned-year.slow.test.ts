@@ -17,7 +17,7 @@ import {
 import { findResourceByName, isTechnicianBusy, listDeliveries } from '#domain/selectors';
 import { initI18n, loadTranslations, translate } from '#i18n';
 import { hours, minutes, ms } from '#kernel';
-import { carelessOperators, playYear, type Session, scriptedOperator } from '#session';
+import { carelessOperators, listOpenRisks, playYear, type Session, scriptedOperator } from '#session';
 import { listPagerMessages } from '../../../src/app/game/pager/pager-messages.ts';
 import { listRemarks } from '../../../src/app/year/customer-reaction.ts';
 import { listStoryLines } from '../../../src/app/year/story-text.ts';
@@ -181,6 +181,23 @@ it("exposes the trainee's DNS record in the finale, and traces the outage back t
   wait(session, minutes(10));
   expect(getDowntime(session)).toBe(30);
   expect(getNotes(session)).toContain('your action of Jan 1: Add a DNS record');
+});
+
+it('names the fault that an outage of the trainee repaired, and lists an empty bay as a risk', () => {
+  const session = startYear(1, {
+    quarters: [{ ...empty, events: [{ kind: 'supply' }] }, empty, empty, empty],
+  });
+  while (listYearIncidents(worldOf(session)).length === 0)
+    session.advanceTo(session.nextEventAt() ?? expect.fail());
+  const part = listYearIncidents(worldOf(session))[0]?.hit ?? '';
+  act(session, { type: 'removePart', part });
+  expect(listOpenRisks(session, worldOf(session))).toContainEqual({ kind: 'part', name: 'ARRAY1' });
+
+  const stale = start({ events: [{ kind: 'software', fault: 'staleRecord' }] });
+  playYear(stale, scriptedOperator, QUARTER_MS);
+  expect(listStoryLines(worldOf(stale)).find(({ kind }) => kind === 'ownWork')?.title).toMatch(
+    /^Repair work/,
+  );
 });
 
 it('traces a full log drive to the proposal that stopped the backups', () => {

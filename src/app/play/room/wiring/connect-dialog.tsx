@@ -19,7 +19,11 @@ export function ConnectCableDialog(props: {
   const { t } = useTranslation('room');
   const { session, world, port } = props;
   const [cable, setCable] = useState<SelectedCableKind>('auto');
-  const [selectedPort, setSelectedPort] = useState<PortId | ''>('');
+  // A loose cable goes back to where it was, which keeps a server on both of its power sources.
+  const { hangsFrom, pulledFrom } = world.entities.port[port]?.looseCable ?? {};
+  const [selectedPort, setSelectedPort] = useState<PortId | ''>(
+    (port === hangsFrom ? pulledFrom : hangsFrom) ?? '',
+  );
   const targets = useMemo(
     () =>
       evaluatePlugCandidates(world, port, cable).flatMap((other) => (other.verdict.ok ? [other.port] : [])),
