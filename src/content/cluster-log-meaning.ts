@@ -21,6 +21,7 @@ const factIds = {
   'node.cannotReachMembers': 'V-29',
   'node.joined.here': 'N-15',
   'node.joined.elsewhere': 'N-15',
+  'node.quarantined': 'WS-49',
   'node.removed': 'W-6',
   'node.evicted': 'N-28',
   'node.cleanedUp': 'N-28',
@@ -126,7 +127,10 @@ const factIds = {
   'resource.winsConflict': 'V-28',
   'exchange.serverNotInDirectory': 'R-12',
 } as const satisfies Readonly<
-  Record<ClusterLogMessageKey, `${'N' | 'R' | 'G' | 'P' | 'Q' | 'W' | 'V' | 'F' | 'O' | 'Y' | 'H'}-${number}`>
+  Record<
+    ClusterLogMessageKey,
+    `${'N' | 'R' | 'G' | 'P' | 'Q' | 'W' | 'V' | 'F' | 'O' | 'Y' | 'H' | 'WS'}-${number}`
+  >
 >;
 
 /** Returns a localized explanation of a cluster.log line type and the ID of the related fact. */

@@ -1,4 +1,9 @@
-import { describeReason, formatClusterLogEntry, localizeBuiltInGroupParams } from '#content';
+import {
+  describeReason,
+  describeWindowsEvent,
+  formatClusterLogEntry,
+  localizeBuiltInGroupParams,
+} from '#content';
 import type { Translate } from '#i18n';
 import { type PipedTextFormatter, toTranslationKey } from '#prompt';
 import { translateEnglish } from './translate.ts';
@@ -9,6 +14,7 @@ export function createFormatter(startsAtMs: number, translate: Translate): Piped
     text: (key, params) => translate(toTranslationKey(key), localizeBuiltInGroupParams(params, translate)),
     reason: (reason, params) => describeReason({ reason, params }, translate),
     logLine: (line, year) => formatClusterLogEntry(line, startsAtMs, translate, year),
+    eventMessage: (event) => describeWindowsEvent(event, translate)?.description,
   };
 }
 

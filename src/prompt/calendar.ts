@@ -2,7 +2,7 @@ import type { PipedTextFormatter } from './prompt-types.ts';
 
 const DAY_MS = 86_400_000;
 /** Day 0 of the simulation is March 7, which is this many days after January 1. */
-const DAY_ZERO_OFFSET = 65;
+export const DAY_ZERO_OFFSET = 65;
 
 const daysInYear = (year: number): number => (year % 4 === 0 ? 366 : 365);
 const twoDigits = (value: number): string => String(value).padStart(2, '0');

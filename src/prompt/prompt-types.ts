@@ -1,5 +1,5 @@
 import type { Command, CommandResult, ReasonCode, ReasonParams, World } from '#domain';
-import type { ClusterLogLine } from '#domain/selectors';
+import type { ClusterLogLine, WindowsEvent } from '#domain/selectors';
 import type { PromptMessageKey } from './text-keys.ts';
 
 /** Shell state that persists between command lines. */
@@ -22,6 +22,12 @@ export interface ShellState {
   readonly interactive?: InteractiveProgram | undefined;
   /** Whether a script is running the commands, so that nobody can answer a program's questions. */
   readonly isUnattended?: boolean;
+  /** The variables and functions of a PowerShell session. */
+  readonly scope?: object;
+  /** The characters that fit on a line of the window. */
+  readonly columns?: number | undefined;
+  /** The file that is open in the window's editor. */
+  readonly editing?: { readonly path: string; readonly text: string } | undefined;
 }
 
 /** A file created by redirection or `copy`, a folder created by `md`, or a connection created by `net use`. */
@@ -48,6 +54,8 @@ export interface InteractiveProgram {
   readonly readLine: Program;
   /** The words that Tab completes. */
   readonly completions?: readonly string[];
+  /** Whether the shell itself is reading the rest of an incomplete input. */
+  readonly isContinuation?: true;
 }
 
 /** Values for a message's placeholders. */
@@ -94,6 +102,8 @@ export interface PromptWait {
   readonly progress?: (world: World) => PromptJobProgress;
   /** The command that Ctrl+C submits. Without one, the operation continues in the background. */
   readonly cancel?: Command;
+  /** Whether a script is waiting although the engine may have no work in progress. */
+  readonly isSleep?: boolean;
 }
 
 export interface PromptJobProgress {
@@ -143,6 +153,8 @@ export interface PromptTranslator {
 export interface PipedTextFormatter extends PromptTranslator {
   /** Formats a line as it appears in cluster.log. */
   readonly logLine: (line: ClusterLogLine, startYear: number) => string;
+  /** Returns an event's message, or undefined if it has none. */
+  readonly eventMessage?: (event: WindowsEvent) => string | undefined;
 }
 
 /** The environment in which a program runs. */
@@ -228,4 +240,6 @@ export interface Shell {
   readonly planLine: (context: ProgramContext, line: string) => CommandLinePlan;
   readonly complete: (world: World, line: string, at: ShellState) => TabCompletions;
   readonly formatPrompt: (at: ShellState) => string;
+  /** Whether pasted lines form one input, which is parsed whole before any of it runs. */
+  readonly readsScripts?: true;
 }

@@ -12,7 +12,12 @@ import type { GivenEvs } from './given-schema.ts';
 import { HelpDesk } from './help-desk.ts';
 import { formatRejection, LabBuildError, LabBuilder, type ScenarioLab } from './lab-builder.ts';
 import type { ScenarioStep, TestScenario } from './scenario-schema.ts';
-import { type FormatterFactory, ScenarioShell, type TracedCommandLine } from './scenario-shell.ts';
+import {
+  type FormatterFactory,
+  findOutputMismatch,
+  ScenarioShell,
+  type TracedCommandLine,
+} from './scenario-shell.ts';
 import { expandNameShorthand } from './shorthand.ts';
 import { StepScheduler } from './step-scheduler.ts';
 import { findUnknownStepName, isAlreadyDone, stepToCommands } from './steps.ts';
@@ -270,8 +275,10 @@ class StepRunner {
   /** A line that only displays something is not a request, so later checks still refer to the previous one. */
   #runCommandStep(given: NonNullable<ScenarioStep['run']>): ExpectationCheckResult {
     const { events, now } = this.#world;
-    const { exitCode, results } = this.#runCommandLine(given);
+    const prints = typeof given === 'string' ? undefined : given.prints;
+    const { exitCode, results, output } = this.#runCommandLine(given, prints !== undefined);
     if (results.length > 0) [this.#eventsBefore, this.#lastRequest] = [events.length, now];
+    if (prints !== undefined) return findOutputMismatch(output, String(prints));
     return isFailureExitCode(exitCode) ? `the command failed with error ${exitCode}` : null;
   }
 

@@ -20,9 +20,16 @@ export const actionSchema = z
     ...commandStepShape,
     /**
      * Runs a command line, by default on the first node that is up. The step fails if its last command
-     * returns an error. To check the output, pipe it to `find`.
+     * returns an error. With `prints`, it waits for the line, and fails unless that is the whole output.
      */
-    run: z.union([nameSchema, z.strictObject({ line: nameSchema, on: nameSchema.optional() })]),
+    run: z.union([
+      nameSchema,
+      z.strictObject({
+        line: nameSchema,
+        on: nameSchema.optional(),
+        prints: z.union([z.string(), z.number()]).optional(),
+      }),
+    ]),
   })
   .partial();
 

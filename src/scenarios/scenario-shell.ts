@@ -90,11 +90,19 @@ export class ScenarioShell {
     this.#places.set(node, isTyped ? at : { ...at, interactive: undefined });
     this.#files = at.files;
     const exitCode = at.errorLevel;
-    this.trace.push({ atMs, node, prompt, line, output: renderOutput(printed, formatter), exitCode });
-    return { exitCode, results };
+    const output = renderOutput(printed, formatter);
+    this.trace.push({ atMs, node, prompt, line, output, exitCode });
+    return { exitCode, results, output };
   }
 }
 
 function getWaitLimitMs({ timeoutMs, progress }: PromptWait, world: World): number {
   return timeoutMs ?? MAX_WAIT_MS + minutes(progress?.(world).remainingMinutes ?? 0);
+}
+
+/** Compares a line's whole output, apart from blank lines and the spaces at the end of a line. */
+export function findOutputMismatch(output: readonly string[], expected: string): string | null {
+  const normalize = (lines: readonly string[]) => lines.flatMap((line) => line.trimEnd() || []).join('\n');
+  const actual = normalize(output);
+  return actual === normalize(expected.split('\n')) ? null : `the line printed ${JSON.stringify(actual)}`;
 }

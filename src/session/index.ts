@@ -124,6 +124,7 @@ export { getTimeLimit, isAutomaticRecovery } from './pace/automatic-pace.ts';
 export type { PaceStatus } from './pace/pace-machine.ts';
 export { createPacer } from './pace/pacer.ts';
 export type { Pacer, PacerHost } from './pace/pacer-types.ts';
+export { getScriptWaits } from './pace/script-waits.ts';
 export type { SkipPlan } from './pace/skip-plan.ts';
 export { runScript, sessionToScriptTarget, worldToScriptTarget } from './play-script.ts';
 export { isRealTimeShift, START_REAL_TIME, startScriptedShift } from './real-time-shift.ts';

@@ -42,6 +42,28 @@ it('a Server Core node opens in PowerShell, which completes, waits for and pins 
   expect(pageProblems(page)).toEqual([]);
 });
 
+it('runs an edited script, whose sleep starts the clock, until Ctrl+C stops its endless loop', async () => {
+  const page = await sharedGamePage();
+  await importRun(page, startVariant('70-patch-with-a-drain'));
+  await new DesktopDriver(page).openScreen('NODE1');
+  const input = page.getByLabel(/^Command line on NODE1/);
+  const output = page.getByRole('log', { name: 'Command output' });
+  await input.fill('notepad C:\\wait.ps1');
+  await input.press('Enter');
+  await page
+    .getByLabel(/^Notepad/)
+    .fill('Start-Sleep 5\n"Nodes: " + (Get-ClusterNode).Count\nwhile ($true) {}');
+  expect(await findScreenProblems(page, 'script editor', '.kvm-panel')).toEqual([]);
+  await page.getByLabel(/^Notepad/).press('Control+s');
+  await input.fill('C:\\wait.ps1');
+  await input.press('Enter');
+  await output.getByText('Nodes: 2').waitFor();
+  await input.press('Control+c');
+  await output.getByText('^C').waitFor();
+  expect(await input.isEditable()).toBe(true);
+  expect(pageProblems(page)).toEqual([]);
+});
+
 it('selecting a node focuses its command line, and Shift+Tab returns to the screen buttons', async () => {
   const page = await sharedDesktopPage();
   await importRun(page, startVariant('68-validate-and-create'));

@@ -4,6 +4,7 @@ import { rejectedResult } from '#domain';
 import {
   createObjectiveTracker,
   createPacer,
+  getScriptWaits,
   type ObjectiveTracker,
   type Pacer,
   type Session,
@@ -76,7 +77,10 @@ export function startGame(services: AppServices, { mode, key }: RunId, setup: An
   const director = createObjectiveTracker(session, hints);
   const disclosure = getRunDisclosure(session.level, mode, can.clusterView);
   const undoHistory = createUndoHistory(session, joined, can.faults ? listSandboxActions : undefined);
-  const host = createPacerHost(session.level, disclosure, () => services.settings.get().managerMuted);
+  const host = {
+    ...createPacerHost(session.level, disclosure, () => services.settings.get().managerMuted),
+    scriptWaits: getScriptWaits(session),
+  };
   const ownPacer = setup.createPacer?.(host);
   const pacer = ownPacer ?? createPacer(session, host);
   getPinnedOutputStore(session).set(pinnedOutput);

@@ -9,9 +9,10 @@ import {
   useLayoutEffect,
   useRef,
   useState,
+  useSyncExternalStore,
 } from 'react';
 import { useTranslation } from 'react-i18next';
-import { type PromptOutputItem, renderOutput, type Shell } from '#prompt';
+import { type PromptOutputItem, renderOutput } from '#prompt';
 import { VisuallyHidden } from '#ui';
 import type { ConsoleProps } from '../shared/console-props.ts';
 import { installedConsoles } from '../shared/installed-consoles.ts';
@@ -25,8 +26,8 @@ import {
 } from './line-editor.ts';
 import { PinOutputButton } from './pin-output.tsx';
 import { promptTranslator } from './prompt-reader.ts';
-import type { ScrollbackEntry } from './terminal.ts';
-import { currentShellState, type TerminalControl, useTerminal } from './use-terminal.ts';
+import { getPrompt, type ScrollbackEntry } from './terminal.ts';
+import { currentShellState, type TerminalController } from './terminal-controller.ts';
 import './command-prompt.css';
 
 /** Opens each console that a command starts, if it is installed. */
@@ -44,7 +45,7 @@ function useStartedConsoles(
 }
 
 interface TerminalViewProps extends ConsoleProps {
-  readonly shell: Shell;
+  readonly control: TerminalController;
   readonly banner: string;
   readonly onExit: () => void;
 }
@@ -54,13 +55,12 @@ export function TerminalView({
   session,
   node,
   openConsole,
-  shell,
+  control,
   banner,
   onExit,
 }: TerminalViewProps): ReactNode {
   const { t } = useTranslation('consoles-prompt');
-  const control = useTerminal(session, node, shell);
-  const { terminal, waiting, isOver } = control.turn;
+  const { terminal, waiting, isOver } = useSyncExternalStore(control.subscribe, control.get);
   const [line, setLine] = useState<LineEditorState>(emptyLineEditorState);
   const screen = useRef<HTMLDivElement>(null);
   const input = useRef<HTMLInputElement>(null);
@@ -90,7 +90,7 @@ export function TerminalView({
       <div className="prompt-line">
         <label htmlFor={`${ids}line`}>
           <VisuallyHidden>{t('window.input', { node })} </VisuallyHidden>
-          {isWaiting ? '' : shell.formatPrompt(terminal.place)}
+          {isWaiting ? '' : getPrompt(terminal)}
         </label>
         <input
           ref={input}
@@ -173,7 +173,7 @@ function useInitialFocus(input: RefObject<HTMLInputElement | null>): void {
 }
 
 interface LineKeys {
-  readonly control: TerminalControl;
+  readonly control: TerminalController;
   readonly line: LineEditorState;
   readonly setLine: (line: LineEditorState) => void;
   readonly session: ConsoleProps['session'];
@@ -181,15 +181,15 @@ interface LineKeys {
 
 /** Returns the input line's key and paste handlers. Shift+Tab passes through to avoid a keyboard trap. */
 function useLineKeys({ control, line, setLine, session }: LineKeys) {
-  const { turn, enter, interrupt } = control;
+  const turn = control.get();
   const isWaiting = turn.waiting !== null;
   const { history, place, shell } = turn.terminal;
-  const actions = new Map([
+  const actions = new Map<string, (input: HTMLElement) => void>([
     [
       'Enter',
-      () => {
+      (input) => {
         setLine(emptyLineEditorState);
-        enter([line.text]);
+        control.enter([line.text], countColumns(input));
       },
     ],
     ['ArrowUp', () => setLine(navigateHistory(line, history, 'up'))],
@@ -205,13 +205,13 @@ function useLineKeys({ control, line, setLine, session }: LineKeys) {
     if (event.ctrlKey && key.toLowerCase() === 'c') {
       if (hasSelection(event.currentTarget)) return;
       setLine(emptyLineEditorState);
-      interrupt(line.text);
+      control.interrupt(line.text);
     } else {
       const passesThrough = (key === 'Tab' || key === 'Escape') && line.text === '';
       const action = actions.get(key);
       const modified = event.ctrlKey || event.altKey || event.metaKey || (event.shiftKey && key === 'Tab');
       if (action === undefined || isWaiting || modified || passesThrough) return;
-      action();
+      action(event.currentTarget);
     }
     event.preventDefault();
     event.stopPropagation();
@@ -224,9 +224,21 @@ function useLineKeys({ control, line, setLine, session }: LineKeys) {
     const { selectionStart, selectionEnd, value } = event.currentTarget;
     const firstLine = `${value.slice(0, selectionStart ?? 0)}${first}${value.slice(selectionEnd ?? 0)}`;
     setLine(createLineState(more.pop() ?? ''));
-    enter([firstLine, ...more]);
+    if (shell.readsScripts && (place.interactive?.isContinuation ?? place.interactive === undefined))
+      control.hold([firstLine, ...more]);
+    else control.enter([firstLine, ...more]);
   };
   return { onKeyDown, onPaste };
+}
+
+/** The width of a character in the terminal's font, relative to the font size. */
+const CHARACTER_WIDTH = 0.6;
+
+function countColumns(input: HTMLElement): number | undefined {
+  const width = input.parentElement?.clientWidth;
+  return width
+    ? Math.floor(width / (CHARACTER_WIDTH * Number.parseFloat(getComputedStyle(input).fontSize)))
+    : undefined;
 }
 
 function hasSelection(input: HTMLInputElement): boolean {

@@ -37,6 +37,8 @@ export interface TerminalState {
   readonly history: readonly string[];
   /** The IDs of the consoles that commands have started, in order. */
   readonly startedConsoles: readonly string[];
+  /** The pasted lines of a script, which run together with the next line. */
+  readonly pasted?: string | undefined;
 }
 
 /** A command that is waiting for the cluster, and any pasted lines queued behind it. */
@@ -62,6 +64,7 @@ export type SimCommandTarget = Pick<Session, 'frame' | 'submit'>;
 
 const MAX_SCROLLBACK_ENTRIES = 400;
 const MAX_HISTORY_LINES = 50;
+const MAX_ECHO_LENGTH = 20_000;
 
 export function createTerminal(node: string, shell = commandShell): TerminalState {
   return {
@@ -81,7 +84,19 @@ function add(terminal: TerminalState, entry: NewEntry): TerminalState {
   return { ...terminal, entries, nextId: terminal.nextId + 1 };
 }
 
-function print(terminal: TerminalState, output: readonly PromptOutputItem[]): TerminalState {
+export const getPrompt = ({ shell, place, pasted }: TerminalState): string =>
+  pasted === undefined ? shell.formatPrompt(place) : '>> ';
+
+/** Echoes pasted lines without running them. */
+export function holdPastedLines(terminal: TerminalState, lines: readonly string[]): TerminalState {
+  const text = lines.join('\n');
+  const line = text.slice(0, MAX_ECHO_LENGTH).replaceAll('\n', '\n>> ');
+  const isProgramInput = terminal.pasted !== undefined;
+  const echoed = add(terminal, { kind: 'typed', prompt: getPrompt(terminal), line, isProgramInput });
+  return { ...echoed, pasted: `${terminal.pasted ?? ''}${text}\n` };
+}
+
+export function print(terminal: TerminalState, output: readonly PromptOutputItem[]): TerminalState {
   return output.length === 0 ? terminal : add(terminal, { kind: 'output', output });
 }
 
@@ -96,10 +111,10 @@ export function cancelInputLine(terminal: TerminalState, line: string): Terminal
   const { place } = terminal;
   const echoed = add(terminal, {
     kind: 'typed',
-    prompt: terminal.shell.formatPrompt(place),
+    prompt: getPrompt(terminal),
     line: `${line}^C`,
   });
-  return { ...echoed, place: { ...place, interactive: undefined } };
+  return { ...echoed, pasted: undefined, place: { ...place, interactive: undefined } };
 }
 
 /** Runs lines in order, stopping at the first command that has to wait. */
@@ -112,10 +127,18 @@ export function runTerminalLines(
   for (const [index, line] of lines.entries()) {
     const { world: before } = session.frame();
     const reader = createPipedTextFormatter(before.startsAtMs);
-    const run = terminal.shell.planLine({ world: before, at: next.place, reader }, line);
-    const prompt = terminal.shell.formatPrompt(next.place);
-    const isProgramInput = next.place.interactive !== undefined;
-    next = addToHistory(add(next, { kind: 'typed', prompt, line, at: before.now, isProgramInput }), line);
+    const run = terminal.shell.planLine(
+      { world: before, at: next.place, reader },
+      `${next.pasted ?? ''}${line}`,
+    );
+    const isProgramInput = (next.place.interactive ?? next.pasted) !== undefined;
+    const typed = {
+      prompt: getPrompt(next),
+      line: line.slice(0, MAX_ECHO_LENGTH),
+      at: before.now,
+      isProgramInput,
+    };
+    next = { ...addToHistory(add(next, { kind: 'typed', ...typed }), typed.line), pasted: undefined };
     const result = runChain(session, next, run, lines.slice(index + 1));
     if (result.waiting !== null || result.isOver) return result;
     next = result.terminal;

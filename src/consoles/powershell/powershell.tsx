@@ -1,15 +1,23 @@
-import { type ReactNode, use, useId, useReducer } from 'react';
+import { type ReactNode, use, useCallback, useId, useSyncExternalStore } from 'react';
 import { useTranslation } from 'react-i18next';
 import { powerShell } from '#prompt';
+import { createTerminal } from '../command-prompt/terminal.ts';
 import { TerminalView } from '../command-prompt/terminal-view.tsx';
 import type { ConsoleProps } from '../shared/console-props.ts';
 import { OpenHelpContext } from '../shared/help.ts';
+import { ScriptEditor } from './script-editor.tsx';
+import { getPowerShellSession } from './sessions.ts';
 import './powershell.css';
 
 /** The PowerShell window. It is the only window on Server Core, so `exit` starts a new session in it. */
 export function PowerShell(props: ConsoleProps): ReactNode {
   const { t } = useTranslation('powershell');
-  const [sessionNumber, restart] = useReducer((count: number) => count + 1, 0);
+  const control = getPowerShellSession(props.session, props.node);
+  const editing = useSyncExternalStore(control.subscribe, () => control.get().terminal.place.editing);
+  const restart = useCallback(
+    () => control.reset(createTerminal(props.node, powerShell)),
+    [control, props.node],
+  );
   const openHelp = use(OpenHelpContext);
   const showHelp = () => openHelp?.({ kind: 'console', id: 'powershell' });
   const titleId = useId();
@@ -28,13 +36,11 @@ export function PowerShell(props: ConsoleProps): ReactNode {
           </button>
         )}
       </div>
-      <TerminalView
-        key={sessionNumber}
-        {...props}
-        shell={powerShell}
-        banner={t('window.banner')}
-        onExit={restart}
-      />
+      {editing === undefined ? (
+        <TerminalView {...props} control={control} banner={t('window.banner')} onExit={restart} />
+      ) : (
+        <ScriptEditor {...editing} onClose={(text) => control.closeEditor(text)} />
+      )}
     </section>
   );
 }

@@ -131,6 +131,7 @@ const catalog = {
     { ...JOIN, ...info, ...onNode, text: 'node.joined.here' },
     { component: 'MM', ...info, ...onOthers, text: 'node.joined.elsewhere' },
   ],
+  'node.quarantined': [{ ...NM, ...err, ...onMember, text: 'node.quarantined' }], // WS-49
   'node.removed': [{ ...NM, ...warn, ...onMember, text: 'node.removed' }],
   'node.evicted': [{ ...NM, ...warn, ...onMembers, text: 'node.evicted' }],
   'node.poisoned': [{ component: 'MM', ...err, ...onNode, text: 'node.poisoned', status: 5892 }],

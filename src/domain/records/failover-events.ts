@@ -8,7 +8,7 @@ const clusterError = {
   loggedOn: 'node',
 } as const;
 
-/** The Windows events that only current clusters log. Server Core has no Event Viewer, so they have no messages. */
+/** The Windows events that only current clusters log. `Get-WinEvent` supplies their messages. */
 export const failoverEvents: WindowsEventCatalog = {
   'witness.shareFailed': [{ eventId: 1564, ...clusterError, status: ({ reason }) => failureStatus(reason) }], // WS-33
   'node.outdated': [{ eventId: 1561, ...clusterError }], // WS-41

@@ -1,128 +1,155 @@
 import { sameName } from '#domain/selectors';
-import type { Arguments, CmdletSpec, ParameterName, ParameterSpec } from './cmdlet-spec.ts';
-import { type Token, unquote } from './lexer.ts';
-import { createError } from './messages.ts';
+import type { Arguments, CmdletCall, CmdletSpec, ParameterName, ParameterSpec } from './cmdlet-spec.ts';
+import { createError, createFatalError } from './messages.ts';
+import type { Argument } from './runtime/context.ts';
+import { toBoolean, toNumber, toText } from './values/convert.ts';
+import { toList, type Value } from './values/values.ts';
 
-const confirmParameter: ParameterSpec = { name: 'Confirm', type: 'switch' };
+/** A parameter of a cmdlet or function. */
+export interface Parameter extends Pick<ParameterSpec, 'type' | 'aliases' | 'isRest'> {
+  readonly name: string;
+  readonly isPositional?: boolean;
+}
+
+const actions = ['Continue', 'Stop', 'SilentlyContinue', 'Ignore'];
+const commonParameters: readonly ParameterSpec[] = [
+  { name: 'ErrorAction', type: 'string', aliases: ['ea'], choices: actions },
+  {
+    name: 'WarningAction',
+    type: 'string',
+    aliases: ['wa'],
+    choices: actions.filter((one) => one !== 'Stop'),
+  },
+  { name: 'Verbose', type: 'switch', aliases: ['vb'] },
+];
 const omittedCommonParameters = [
-  'InputObject',
-  'Verbose',
   'Debug',
-  'WhatIf',
-  'ErrorAction',
   'ErrorVariable',
-  'WarningAction',
   'WarningVariable',
   'OutVariable',
+  'PipelineVariable',
 ];
+const confirmParameter: ParameterSpec = { name: 'Confirm', type: 'switch' };
+const riskParameters: readonly ParameterSpec[] = [{ name: 'WhatIf', type: 'switch' }, confirmParameter];
+const inputParameter: ParameterSpec = { name: 'InputObject', type: 'any' };
 
 export const hasPrefix = (name: string, prefix: string): boolean =>
   sameName(name.slice(0, prefix.length), prefix);
 
+/** Lists the parameters that a cmdlet has without declaring them. */
+const listImplicitParameters = (cmdlet: CmdletSpec): readonly ParameterSpec[] => [
+  ...(cmdlet.confirmation
+    ? riskParameters
+    : 'change' in cmdlet
+      ? [{ ...confirmParameter, legacy: 'parameter' as const }]
+      : []),
+  ...(cmdlet.inputs === undefined || cmdlet.parameters.some(({ name }) => name === 'InputObject')
+    ? []
+    : [inputParameter]),
+  ...commonParameters,
+];
+
+/** Lists the parameters that help and Tab offer. */
 export const listParameters = (cmdlet: CmdletSpec): readonly ParameterSpec[] =>
-  'change' in cmdlet ? [...cmdlet.parameters, confirmParameter] : cmdlet.parameters;
+  [...cmdlet.parameters, ...listImplicitParameters(cmdlet)].filter(({ legacy }) => legacy !== 'parameter');
 
 /** Resolves a parameter's name, an alias, or a unique prefix of either. Common parameters come last. */
-function resolveParameter(cmdlet: CmdletSpec, typed: string): ParameterSpec {
-  const filter = (parameters: readonly ParameterSpec[], test: typeof hasPrefix) =>
+export function resolveParameter<P extends Parameter>(
+  typed: string,
+  own: readonly P[],
+  common: readonly P[],
+): P | undefined {
+  const filter = (parameters: readonly P[], test: typeof hasPrefix) =>
     parameters.filter(({ name, aliases = [] }) => [name, ...aliases].some((each) => test(each, typed)));
   const matches =
-    [
-      filter(cmdlet.parameters, sameName),
-      filter(cmdlet.parameters, hasPrefix),
-      filter(listParameters(cmdlet), hasPrefix),
-    ].find(({ length }) => length > 0) ?? [];
+    [filter([...own, ...common], sameName), filter(own, hasPrefix), filter(common, hasPrefix)].find(
+      ({ length }) => length > 0,
+    ) ?? [];
   if (matches.length > 1)
     throw createError('ambiguousParameter', {
       name: typed,
       names: matches.map(({ name }) => `-${name}`).join(', '),
     });
-  if (matches[0] !== undefined) return matches[0];
-  const omitted = [...(cmdlet.omittedParameters ?? []), ...omittedCommonParameters].find((name) =>
-    hasPrefix(name, typed),
-  );
-  throw createError(omitted === undefined ? 'unknownParameter' : 'omittedParameter', {
-    name: omitted ?? typed,
-    cmdlet: cmdlet.name,
+  return matches[0];
+}
+
+/** Assigns arguments to parameters, first by name and then by position. A missing value is undefined. */
+export function matchArguments<P extends Parameter>(
+  args: readonly Argument[],
+  parameters: readonly P[],
+  resolve: (typed: string) => P | undefined,
+): { readonly matched: ReadonlyMap<P, Value | undefined>; readonly extra: Value[] } {
+  const matched = new Map<P, Value | undefined>();
+  const extra: Value[] = [];
+  const queue = args.toReversed();
+  for (let argument = queue.pop(); argument !== undefined; argument = queue.pop()) {
+    const { name, value } = argument;
+    const parameter = name === undefined ? undefined : resolve(name);
+    if (parameter === undefined)
+      extra.push(...(name === undefined ? [] : [`-${name}`]), ...(value === undefined ? [] : [value]));
+    else if (matched.has(parameter)) throw createError('repeatedParameter', { name: parameter.name });
+    else if (value !== undefined || parameter.type === 'switch')
+      matched.set(parameter, value === undefined ? true : value);
+    else matched.set(parameter, queue.at(-1)?.name === undefined ? queue.pop()?.value : undefined);
+  }
+  for (const parameter of parameters)
+    if (parameter.isPositional && !matched.has(parameter) && extra.length > 0)
+      matched.set(parameter, parameter.isRest && extra.length > 1 ? extra.splice(0) : extra.shift());
+  return { matched, extra };
+}
+
+export function matchCmdletArguments(cmdlet: CmdletSpec, args: readonly Argument[]) {
+  const implicit = listImplicitParameters(cmdlet);
+  return matchArguments(args, cmdlet.parameters, (typed) => {
+    const omitted = [...(cmdlet.omittedParameters ?? []), ...omittedCommonParameters];
+    const parameter = omitted.some((name) => sameName(name, typed))
+      ? undefined
+      : resolveParameter(typed, cmdlet.parameters, implicit);
+    if (parameter !== undefined) return parameter;
+    const name = omitted.find((each) => hasPrefix(each, typed));
+    throw createFatalError(name === undefined ? 'unknownParameter' : 'omittedParameter', {
+      name: name ?? typed,
+      cmdlet: cmdlet.name,
+    });
   });
 }
 
-type Word = Pick<Token, 'kind' | 'text'>;
-
-const parameterPattern = /^-([a-z]\w*)(?::(.*))?$/is;
-
-/** Takes a value or a comma-separated list. Returns no values if either is incomplete. */
-function takeValues(queue: Word[]): readonly string[] {
-  const values: string[] = [];
-  for (;;) {
-    const word = queue.shift();
-    if (word?.kind !== 'word' || parameterPattern.test(word.text)) return [];
-    values.push(unquote(word.text));
-    if (queue[0]?.kind !== 'comma') return values;
-    queue.shift();
-  }
-}
-
-/** Assigns the arguments to parameters, first by name and then by position, without checking their values. */
-export function matchArguments(
-  cmdlet: CmdletSpec,
-  words: readonly Word[],
-): ReadonlyMap<ParameterSpec, readonly string[]> {
-  const matched = new Map<ParameterSpec, readonly string[]>();
-  const positional: (readonly string[])[] = [];
-  const queue = [...words];
-  while (queue[0] !== undefined) {
-    const [, name, attached] = parameterPattern.exec(queue[0].text) ?? [];
-    if (name === undefined) {
-      positional.push(takeValues(queue));
-      continue;
-    }
-    const parameter = resolveParameter(cmdlet, name);
-    if (matched.has(parameter)) throw createError('repeatedParameter', { name: parameter.name });
-    queue.shift();
-    if (attached) queue.unshift({ kind: 'word', text: attached });
-    matched.set(
-      parameter,
-      parameter.type === 'switch' && attached === undefined ? ['$true'] : takeValues(queue),
-    );
-  }
-  for (const values of positional) {
-    const parameter = cmdlet.parameters.find((each) => each.isPositional && !matched.has(each));
-    if (parameter === undefined) throw createError('extraArgument', { text: values.join(',') });
-    matched.set(parameter, values);
-  }
-  return matched;
-}
-
-/** Checks a parameter's values, and returns choices in their declared spelling. */
-function checkValues({ name, type, choices }: ParameterSpec, values: readonly string[]): readonly string[] {
-  if (values.length === 0) throw createError('missingValue', { name });
-  if (name === 'Name' && values.some((value) => hasPrefix(value, 'CN=')))
-    throw createError('distinguishedName');
-  if (values.length > 1 && type !== 'list') throw createError('singleValue', { name });
-  const allowed = type === 'switch' ? ['$true', '$false'] : choices;
-  if (allowed === undefined) return values;
-  return values.map((text) => {
-    const choice = allowed.find((each) => sameName(each, text));
-    if (choice === undefined) throw createError('invalidChoice', { name, text, names: allowed.join(', ') });
+/** Converts a parameter's value to text, and returns choices in their declared spelling. */
+function toTexts({ name, type, choices, legacy }: ParameterSpec, value: Value): readonly string[] {
+  if (type === 'any' || type === 'switch') return [];
+  const texts = toList(value).map((item) => toText(type === 'number' ? toNumber(item) : item, true));
+  // An empty variable must not turn into "all objects" or "the local node".
+  if (texts.length === 0 || toList(value).includes(null)) throw createError('missingValue', { name });
+  if (name === 'Name' && texts.some((text) => hasPrefix(text, 'CN=')))
+    throw createFatalError('distinguishedName');
+  if (texts.length > 1 && type !== 'list' && legacy !== 'list') throw createError('singleValue', { name });
+  if (choices === undefined) return texts;
+  return texts.map((text) => {
+    const choice = choices.find((each) => sameName(each, text));
+    if (choice === undefined)
+      throw createFatalError('invalidChoice', { name, text, names: choices.join(', ') });
     return choice;
   });
 }
 
 export function bindArguments(
   cmdlet: CmdletSpec,
-  words: readonly Word[],
-): { readonly args: Arguments; readonly needsConfirmation: boolean } {
-  const matched = matchArguments(cmdlet, words);
+  given: readonly Argument[],
+): Pick<CmdletCall, 'args' | 'values'> {
+  const { matched, extra } = matchCmdletArguments(cmdlet, given);
+  if (extra[0] !== undefined) throw createError('extraArgument', { text: toText(extra[0]) });
   const args: Partial<Record<ParameterName, readonly string[]>> = {};
-  for (const [parameter, typed] of matched) {
-    const values = checkValues(parameter, typed);
-    if (parameter.type !== 'switch') args[parameter.name] = values;
-    else if (values[0] === '$true') args[parameter.name] = [];
+  const values: Partial<Record<ParameterName, Value>> = {};
+  for (const [parameter, value] of matched) {
+    const { name, type } = parameter;
+    if (value === undefined || (type === 'switch' && typeof value === 'string'))
+      throw createError('missingValue', { name });
+    values[name] = type === 'switch' ? toBoolean(value) : type === 'number' ? toNumber(value) : value;
+    if (type !== 'switch' || values[name]) args[name] = toTexts(parameter, value);
   }
-  for (const { name, isRequired } of cmdlet.parameters) if (isRequired) requireValue(args, name);
-  const confirms = matched.has(confirmParameter) ? 'Confirm' in args : cmdlet.confirms === true;
-  return { args, needsConfirmation: confirms && !('Force' in args) };
+  for (const { name, isRequired } of cmdlet.parameters)
+    if (isRequired && !args[name]) throw createError('missingValue', { name });
+  return { args, values };
 }
 
 export function requireValue(args: Arguments, name: ParameterName): string {

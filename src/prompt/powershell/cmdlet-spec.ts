@@ -1,36 +1,49 @@
 import type { Command, World } from '#domain';
 import type { ProgramContext, PromptOutputItem, PromptWait } from '../prompt-types.ts';
 import type { PowerShellMessages } from '../text-keys.ts';
-import type { StatementError } from './messages.ts';
-import type { ClusterObjectType, ShellObject } from './objects.ts';
+import type { ScriptError } from './messages.ts';
+import type { ClusterObjectType } from './objects.ts';
+import type { Context, Stage } from './runtime/context.ts';
+import type { Task } from './runtime/runtime.ts';
+import type { Value } from './values/values.ts';
 
 export type ParameterName = keyof PowerShellMessages['parameter'];
 
 export interface ParameterSpec {
   readonly name: ParameterName;
-  readonly type: 'switch' | 'string' | 'list';
+  /** A value of the type `any` is not converted to text. */
+  readonly type: 'switch' | 'string' | 'list' | 'number' | 'any';
   readonly aliases?: readonly string[];
   /** Positional parameters receive their values in the order of their declaration. */
   readonly isPositional?: true;
+  /** Whether the parameter receives all the remaining positional values. */
+  readonly isRest?: true;
   readonly isRequired?: true;
   /** The only values that the parameter accepts. */
   readonly choices?: readonly string[];
   /** The values that Tab offers. */
   readonly suggest?: (world: World) => readonly string[];
+  /** Something that the real cmdlet rejects, but an earlier release accepted. Help and Tab do not show it. */
+  readonly legacy?: 'parameter' | 'list';
 }
 
-/** The values of the given parameters. A switch has none. */
+/** The values of the given parameters as text. A switch has none, and is absent if it is false. */
 export type Arguments = Readonly<Partial<Record<ParameterName, readonly string[]>>>;
 
 export interface CmdletCall extends ProgramContext {
+  readonly context: Context;
   readonly args: Arguments;
+  readonly values: Readonly<Partial<Record<ParameterName, Value>>>;
   /** Null for the first command in a pipeline. */
-  readonly input: readonly ShellObject[] | null;
+  readonly input: readonly Value[] | null;
+  readonly warningAction: string;
+  /** Reports an error as `-ErrorAction` says. */
+  readonly fail: (error: ScriptError) => Task;
 }
 
-/** The data that passes through a pipeline. Formatted text can go only to a program, a file or the window. */
+/** A cmdlet's output. An error among the objects does not hold back the others. */
 export type PipelineData =
-  | { readonly objects: readonly ShellObject[] }
+  | { readonly objects: readonly (Value | ScriptError)[] }
   | { readonly text: readonly PromptOutputItem[] };
 
 /** The work that a cmdlet does on one object. */
@@ -41,14 +54,16 @@ export interface Operation {
   readonly isDone?: (world: World) => boolean;
   readonly progress?: NonNullable<PromptWait['progress']>;
   /** Explains why a finished operation did not succeed. */
-  readonly findFailure?: (world: World) => StatementError | null;
+  readonly findFailure?: (world: World) => ScriptError | null;
 }
 
 export interface Change {
   /** An error affects only its own object. */
-  readonly operations: readonly (Operation | StatementError)[];
+  readonly operations: readonly (Operation | ScriptError)[];
   readonly listWarnings?: (world: World) => readonly PromptOutputItem[];
   readonly getOutput?: (world: World) => PipelineData;
+  /** Plans the work that follows if these operations succeed. */
+  readonly next?: (world: World) => Change;
 }
 
 /** Declares a cmdlet. Parameter binding, Get-Help and Tab completion all derive from it. */
@@ -58,13 +73,18 @@ export type CmdletSpec = {
   readonly parameters: readonly ParameterSpec[];
   /** The parameters of the real cmdlet that are not simulated. */
   readonly omittedParameters?: readonly string[];
-  readonly inputs?: readonly ClusterObjectType[] | 'any';
+  /** The names of the types that the cmdlet accepts from the pipeline. */
+  readonly inputs?: readonly string[] | 'any';
   readonly output?: ClusterObjectType;
   readonly worksWithoutCluster?: true;
-  /** Whether the cmdlet asks for confirmation by default. */
-  readonly confirms?: true;
+  /** Present if the cmdlet has `-WhatIf` and `-Confirm`. It says when the cmdlet asks. */
+  readonly confirmation?: 'always' | 'onRequest';
   readonly examples: readonly string[];
 } & (
   | { readonly read: (call: CmdletCall) => PipelineData }
   | { readonly change: (call: CmdletCall) => Change }
+  /** Runs script blocks, waits or asks. */
+  | { readonly run: (call: CmdletCall) => Task }
+  /** Handles each input object as it arrives. */
+  | { readonly stream: (call: CmdletCall) => Stage }
 );

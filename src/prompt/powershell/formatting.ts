@@ -1,43 +1,116 @@
-import type { PromptOutputItem } from '../prompt-types.ts';
+import type { ProgramContext, PromptOutputItem } from '../prompt-types.ts';
+import { renderOutput } from '../render.ts';
 import { blankLine, preformatted, rawLine } from '../responses.ts';
-import type { PipelineData } from './cmdlet-spec.ts';
-import type { ShellObject } from './objects.ts';
+import { toText } from './values/convert.ts';
+import { formatDate } from './values/dates.ts';
+import { formatValue } from './values/format-strings.ts';
+import { getProperties, listEntries } from './values/members.ts';
+import { CUSTOM_OBJECT, checkLength, isKind, PsObject, type Value } from './values/values.ts';
 
 /** By default, PowerShell shows an object with more properties as a list. */
 const MAX_TABLE_COLUMNS = 4;
+/** The elements of an array that a cell shows. */
+const MAX_CELL_ITEMS = 4;
 
-type Layout = (objects: readonly ShellObject[], columns: readonly string[]) => readonly PromptOutputItem[];
+export type Layout = 'table' | 'headless' | 'list';
 
-const getWidth = (texts: readonly string[]): number => Math.max(...texts.map(({ length }) => length));
+const getWidth = (texts: readonly string[]): number =>
+  texts.reduce((most, { length }) => Math.max(most, length), 0);
 
-export const tableLayout: Layout = (objects, columns) => {
-  const cellsByColumn = columns.map((name) => {
-    const values = objects.map(({ properties }) => properties[name]);
-    const cells = [name, '-'.repeat(name.length), ...values.map(String)];
-    const width = getWidth(cells);
-    return cells.map((cell) => (typeof values[0] === 'number' ? cell.padStart(width) : cell.padEnd(width)));
+function formatCell(value: Value = null): string {
+  const items = isKind(value, 'hash') ? value.list().map(([key]) => key) : value;
+  if (!Array.isArray(items)) return formatValue(items);
+  const shown = items.slice(0, MAX_CELL_ITEMS).map((item) => formatValue(item));
+  return `{${shown.join(', ')}${items.length > MAX_CELL_ITEMS ? '...' : ''}}`;
+}
+
+function toTableLines(objects: readonly PsObject[], columns: readonly string[]): readonly string[] {
+  let size = 0;
+  const cellsByColumn = columns.map((name, index) => {
+    const values = objects.map((object) => object.get(name));
+    const cells = [
+      name,
+      '-'.repeat(name.length),
+      ...values.map((value) => formatCell(value).split('\n')[0] ?? ''),
+    ];
+    const width = Math.max(getWidth(cells), objects[0]?.traits.widths?.[index] ?? 0);
+    size = checkLength(size + width * cells.length);
+    const isNumeric =
+      ['number', 'boolean'].includes(typeof values[0]) && objects[0]?.type !== 'DictionaryEntry';
+    return cells.map((cell) => (isNumeric ? cell.padStart(width) : cell.padEnd(width)));
   });
-  const lines = (cellsByColumn[0] ?? []).map((_, row) =>
+  return (cellsByColumn[0] ?? []).map((_, row) =>
     cellsByColumn
       .map((cells) => cells[row])
       .join(' ')
       .trimEnd(),
   );
-  return [blankLine, preformatted(lines)];
-};
-
-export const listLayout: Layout = (objects, columns) =>
-  objects.flatMap(({ properties }) => [
-    blankLine,
-    preformatted(columns.map((name) => `${name.padEnd(getWidth(columns))} : ${properties[name]}`.trimEnd())),
-  ]);
-
-/** Converts the result of a pipeline to text. Values are printed without padding. */
-export function formatData(data: PipelineData, layout?: Layout): readonly PromptOutputItem[] {
-  if ('text' in data) return data.text;
-  const { objects } = data;
-  const [first] = objects;
-  if (first === undefined || first.type === 'Value') return objects.map(({ name }) => rawLine(name));
-  const defaultLayout = first.defaultColumns.length > MAX_TABLE_COLUMNS ? listLayout : tableLayout;
-  return (layout ?? defaultLayout)(objects, first.defaultColumns);
 }
+
+function formatList(objects: readonly PsObject[], columns: readonly string[]): readonly PromptOutputItem[] {
+  const width = getWidth(columns);
+  checkLength(width * columns.length * objects.length);
+  return objects.flatMap((object) => [
+    blankLine,
+    ...columns.map((name) => rawLine(`${name.padEnd(width)} : ${formatCell(object.get(name))}`.trimEnd())),
+  ]);
+}
+
+const listColumns = (object: PsObject): readonly string[] =>
+  typeof object.traits.view === 'object' ? object.traits.view : object.list().map(([key]) => String(key));
+
+/** A table that is wider than the window becomes a list, so that no column is lost. */
+function formatObjects(
+  objects: readonly PsObject[],
+  columns: readonly string[],
+  layout: Layout,
+  width = Infinity,
+) {
+  const lines = layout === 'list' ? null : toTableLines(objects, columns);
+  if (lines === null || getWidth(lines) > width) return formatList(objects, columns);
+  return [blankLine, preformatted(lines.slice(layout === 'headless' ? 2 : 0))];
+}
+
+function formatScalar(value: Value): readonly PromptOutputItem[] {
+  if (isKind(value, 'text')) return value.output;
+  return isKind(value, 'date') ? [blankLine, rawLine(formatDate(value, 'F'))] : [rawLine(toText(value))];
+}
+
+/** Formats the output of a pipeline. Consecutive objects with the same columns share a table. */
+export function formatValues(
+  { world, at }: ProgramContext,
+  values: readonly Value[],
+  layout?: Layout,
+): readonly PromptOutputItem[] {
+  const expand = (value: Value): Value | Value[] =>
+    isKind(value, 'span')
+      ? new PsObject('TimeSpan', getProperties(world, value).list())
+      : isKind(value, 'hash')
+        ? listEntries(value)
+        : value;
+  checkLength(values.reduce<number>((sum, value) => sum + (Array.isArray(value) ? value.length : 1), 0));
+  const runs: { readonly shape: string | null; readonly values: Value[] }[] = [];
+  for (const value of values.flat().flatMap(expand)) {
+    const isTabular = isKind(value, 'object') && value.traits.view !== 'text';
+    const shape = isTabular ? listColumns(value.refresh(world)).join() : null;
+    if (value !== null && runs.at(-1)?.shape !== shape) runs.push({ shape, values: [] });
+    if (value !== null) runs.at(-1)?.values.push(value);
+  }
+  return runs.flatMap(({ shape, values: run }, index) => {
+    const objects = run.filter((value) => value instanceof PsObject);
+    const [first] = objects;
+    if (shape === null || first === undefined) return run.flatMap(formatScalar);
+    const columns = listColumns(first);
+    const isWide =
+      columns.length > MAX_TABLE_COLUMNS && (first.type === CUSTOM_OBJECT || !first.traits.widths);
+    const output = formatObjects(objects, columns, layout ?? (isWide ? 'list' : 'table'), at.columns);
+    return runs[index + 1]?.shape === null ? [...output, blankLine] : output;
+  });
+}
+
+/** Formats values as the lines that a file or program receives. The window's width does not apply. */
+export const toLines = (context: ProgramContext, values: readonly Value[]): readonly string[] =>
+  renderOutput(
+    formatValues({ ...context, at: { ...context.at, columns: undefined } }, values),
+    context.reader,
+  );

@@ -1,11 +1,11 @@
 import type { PromptOutputItem, PromptTranslator } from '../prompt-types.ts';
 import { blankLine, messageLine, preformatted, rawLine } from '../responses.ts';
 import type { PowerShellMessages } from '../text-keys.ts';
+import { isAssignable } from './assignments.ts';
 import { listParameters } from './binding.ts';
 import type { CmdletSpec, ParameterSpec } from './cmdlet-spec.ts';
 import { listPropertyNames } from './objects.ts';
-import { programNames } from './programs.ts';
-import { isAssignable } from './properties.ts';
+import { programNames } from './program-names.ts';
 
 type Output = readonly PromptOutputItem[];
 
@@ -17,7 +17,13 @@ function formatSection(heading: keyof PowerShellMessages['heading'], lines: read
 }
 
 function formatSyntax({ name, type, isPositional, isRequired, choices }: ParameterSpec): string {
-  const placeholder = { switch: '', string: ' <String>', list: ' <String[]>' }[type];
+  const placeholder = {
+    switch: '',
+    string: ' <String>',
+    list: ' <String[]>',
+    number: ' <Number>',
+    any: ' <Object>',
+  }[type];
   const syntax = `${isPositional ? `[-${name}]` : `-${name}`}${choices ? ` {${choices.join(' | ')}}` : placeholder}`;
   return isRequired ? syntax : `[${syntax}]`;
 }

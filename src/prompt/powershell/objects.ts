@@ -1,40 +1,41 @@
-import type { ComputerNode, Group, Resource, World } from '#domain';
+import type { ClusterNetwork, ComputerNode, Group, Resource, World } from '#domain';
 import {
+  findNicOnNetwork,
   findWitnessResource,
   getDrainStatus,
   getDynamicQuorum,
   groupState,
+  interfaceState,
+  isBuiltInGroup,
   isClusterStopped,
   isQuarantined,
   isWaitingForQuorum,
   listClusterNodes,
+  networkState,
   nodeState,
   resourceState,
   rows,
 } from '#domain/selectors';
+import { listNetInterfaces } from '../cluster/listings.ts';
+import { toAssignment } from './assignments.ts';
+import { compare } from './values/operators.ts';
+import { createObject, PsObject, type Value } from './values/values.ts';
 
 export type ClusterObjectType =
   | 'Cluster'
   | 'ClusterNode'
   | 'ClusterQuorumSettings'
   | 'ClusterGroup'
-  | 'ClusterResource';
+  | 'ClusterResource'
+  | 'ClusterNetwork'
+  | 'ClusterNetworkInterface';
 
-export type PropertyValue = string | number;
-
-/** A snapshot of a cluster object, a selection of its properties, or a single value. */
-export interface ShellObject {
-  readonly type: ClusterObjectType | 'Selection' | 'Value';
-  readonly name: string;
-  readonly properties: Readonly<Record<string, PropertyValue>>;
-  readonly defaultColumns: readonly string[];
-}
-
-type Getters<Row> = Readonly<Record<string, (row: Row, world: World) => PropertyValue>>;
+type Getters<Row> = Readonly<Record<string, (row: Row, world: World) => Value>>;
 
 interface TypeDefinition {
   readonly propertyNames: readonly string[];
-  readonly list: (world: World) => readonly Omit<ShellObject, 'type'>[];
+  /** Lists the objects, or only the one with the given name. */
+  readonly list: (world: World, type: ClusterObjectType, name?: string) => readonly PsObject[];
 }
 
 function defineType<Row extends { readonly name: string }>(
@@ -43,21 +44,61 @@ function defineType<Row extends { readonly name: string }>(
   others: Getters<Row>,
 ): TypeDefinition {
   const getters = Object.entries({ ...columns, ...others });
+  const read = (world: World, row: Row) =>
+    Object.fromEntries(getters.map(([name, get]) => [name, get(row, world)]));
+  const toObject = (world: World, type: ClusterObjectType, row: Row) =>
+    createObject(type, read(world, row), {
+      text: row.name,
+      view: Object.keys(columns),
+      reread(later) {
+        const current = listRows(later).find(({ name }) => name === row.name);
+        return current && read(later, current);
+      },
+      toCommand: (property, value) => toAssignment(row.name, property, value),
+    });
   return {
     propertyNames: getters.map(([name]) => name),
-    list: (world) =>
-      listRows(world).map((row) => ({
-        name: row.name,
-        properties: Object.fromEntries(getters.map(([name, get]) => [name, get(row, world)])),
-        defaultColumns: Object.keys(columns),
-      })),
+    list: (world, type, name) =>
+      listRows(world).flatMap((row) =>
+        name === undefined || row.name === name ? toObject(world, type, row) : [],
+      ),
   };
 }
 
+/** Returns the object to which a property refers. It is displayed as its name. */
+function refer(
+  world: World,
+  type: ClusterObjectType,
+  row: { readonly name: string } | null | undefined,
+): Value {
+  const [object] = row ? definitions[type].list(world, type, row.name) : [];
+  return object === undefined ? null : new PsObject(type, object.list(), { ...object.traits, view: 'text' });
+}
+
+const getCluster = (_: unknown, world: World): Value => refer(world, 'Cluster', world.cluster);
+const getOwner = (group: Group | undefined, world: World): Value =>
+  refer(world, 'ClusterNode', group && world.entities.node[group.owner]);
+
+const networkRoles = {
+  disabled: 'None',
+  internal: 'Cluster',
+  client: 'ClusterAndClient',
+  all: 'ClusterAndClient',
+};
+
+const listInterfaces = (world: World) =>
+  listNetInterfaces(world).map(({ node, network }) => {
+    const nic = findNicOnNetwork(world, node.id, network);
+    return { name: `${node.name} - ${nic?.name}`, node, network, nic };
+  });
+
+function getGroupType({ id }: Group, world: World): string {
+  const { coreGroup, storageGroup } = getDynamicQuorum(world);
+  return id === coreGroup ? 'Cluster' : id === storageGroup ? 'AvailableStorage' : 'FileServer';
+}
+
 const listClusters = ({ cluster }: World) => (cluster === null ? [] : [cluster]);
-const getName = (row: { readonly name: string } | undefined): string => row?.name ?? '';
-const getOwnerName = (group: Group | undefined, world: World): string =>
-  getName(group && world.entities.node[group.owner]);
+const getName = ({ name }: { readonly name: string }): string => name;
 
 /** The running cluster does not know that a node beyond a partition is waiting to join. */
 const getReportedState = ({ id }: ComputerNode, world: World): string =>
@@ -84,6 +125,7 @@ const definitions: Readonly<Record<ClusterObjectType, TypeDefinition>> = {
     {
       Id: ({ nodeNumber }) => String(nodeNumber),
       NodeName: getName,
+      Cluster: getCluster,
       NodeWeight: ({ id }, world) => Number(!getDynamicQuorum(world).zeroWeightNodes.includes(id)),
       DynamicWeight: ({ id }, world) => Number(getDynamicQuorum(world).votes.nodes.includes(id)),
       DrainStatus: ({ id }, world) => getDrainStatus(world, id),
@@ -92,17 +134,23 @@ const definitions: Readonly<Record<ClusterObjectType, TypeDefinition>> = {
   ),
   ClusterQuorumSettings: defineType(
     listClusters,
-    { Cluster: getName, QuorumResource: (_, world) => getName(findWitnessResource(world)) },
+    {
+      Cluster: getCluster,
+      QuorumResource: (_, world) => refer(world, 'ClusterResource', findWitnessResource(world)),
+    },
     { QuorumType: () => 'Majority' },
   ),
   ClusterGroup: defineType<Group>(
     (world) => rows(world, 'group'),
     {
       Name: getName,
-      OwnerNode: getOwnerName,
+      OwnerNode: getOwner,
       State: (group, world) => groupState(world, group).replace('Partially ', 'Partial'),
     },
     {
+      Cluster: getCluster,
+      GroupType: getGroupType,
+      IsCoreGroup: (group, world) => isBuiltInGroup(world, group),
       FailoverThreshold: (group) => group.failoverThreshold,
       FailoverPeriod: (group) => group.failoverPeriodHours,
     },
@@ -112,19 +160,36 @@ const definitions: Readonly<Record<ClusterObjectType, TypeDefinition>> = {
     {
       Name: getName,
       State: ({ id }, world) => resourceState(world, id).replace(' ', ''),
-      OwnerGroup: ({ group }, world) => getName(world.entities.group[group]),
-      ResourceType: ({ resourceType }) => resourceType,
+      OwnerGroup: ({ group }, world) => refer(world, 'ClusterGroup', world.entities.group[group]),
+      ResourceType: ({ resourceType: text }) =>
+        createObject('ClusterResourceType', { Name: text }, { text, view: 'text' }),
     },
-    { OwnerNode: ({ group }, world) => getOwnerName(world.entities.group[group], world) },
+    { OwnerNode: ({ group }, world) => getOwner(world.entities.group[group], world), Cluster: getCluster },
+  ),
+  ClusterNetwork: defineType<ClusterNetwork>(
+    (world) => rows(world, 'network'),
+    {
+      Name: getName,
+      State: ({ id }, world) => networkState(world, id),
+      Role: ({ role }) => networkRoles[role],
+    },
+    { Address: ({ subnet }) => subnet, AddressMask: ({ mask }) => mask, Cluster: getCluster },
+  ),
+  ClusterNetworkInterface: defineType(
+    listInterfaces,
+    {
+      Name: getName,
+      Node: ({ node }, world) => refer(world, 'ClusterNode', node),
+      Network: ({ network }, world) => refer(world, 'ClusterNetwork', network),
+      State: ({ node, network }, world) => interfaceState(world, node.id, network.id),
+    },
+    { Address: ({ nic }) => nic?.address ?? '', Cluster: getCluster },
   ),
 };
 
 /** Lists the objects of a type in alphabetical order. */
-export const listObjects = (world: World, type: ClusterObjectType): readonly ShellObject[] =>
-  definitions[type]
-    .list(world)
-    .map((object) => ({ ...object, type }))
-    .toSorted((a, b) => (a.name.toLowerCase() < b.name.toLowerCase() ? -1 : 1));
+export const listObjects = (world: World, type: ClusterObjectType): readonly PsObject[] =>
+  definitions[type].list(world, type).toSorted((a, b) => compare(a, b));
 
 export const listPropertyNames = (type: ClusterObjectType): readonly string[] =>
   definitions[type].propertyNames;

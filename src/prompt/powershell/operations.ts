@@ -6,7 +6,7 @@ import { measureProgress } from '../progress.ts';
 import type { ProgramContext, ProgramResponse } from '../prompt-types.ts';
 import { warningLines } from '../responses.ts';
 import type { Change, Operation } from './cmdlet-spec.ts';
-import { createError, formatError, formatWarning, StatementError, toRejectionError } from './messages.ts';
+import { createError, formatWarning, ScriptError, toRejectionError } from './messages.ts';
 
 /** A resource can keep failing over for hours, so a cmdlet stops waiting eventually [SIM]. */
 const TIMEOUT_MS = minutes(30);
@@ -19,7 +19,7 @@ export function findResourceFailure(
   world: World,
   group: string,
   resource?: string,
-): StatementError | null {
+): ScriptError | null {
   const failures = world.events
     .filter((event) => event.type === 'resource.failed')
     .filter(({ at, data }) => at >= before.now && data.group === group);
@@ -35,7 +35,7 @@ export function findResourceFailure(
   return createError('resourceFailed', { name, node, code, text }, code);
 }
 
-type JobCommand = CommandOf<'validateCluster' | 'createFailoverCluster' | 'installUpdate'>;
+type JobCommand = CommandOf<'validateCluster' | 'createFailoverCluster' | 'installUpdate' | 'addNode'>;
 
 /** Finds the job that a command started on a node, even if others have been started since. */
 export function findStartedJob<K extends JobCommand['type']>(
@@ -62,27 +62,27 @@ export function createJobOperation(before: World, command: JobCommand, node: str
   };
 }
 
-const findOperationFailure = (world: World, { isDone, findFailure }: Operation): StatementError | null =>
+const findOperationFailure = (world: World, { isDone, findFailure }: Operation): ScriptError | null =>
   isDone?.(world) === false ? createError('stillRunning', {}, 1460) : (findFailure?.(world) ?? null);
 
 /**
- * Submits a change's commands, and reports its warnings and errors. Commands that will be rejected come last, so
- * that they do not hold back the others. They are still submitted, because the engine records unsafe attempts.
+ * Submits a change's commands, and prints its warnings. Commands that will be rejected come last, so that they
+ * do not hold back the others. They are still submitted, because the engine records unsafe attempts.
  */
 export function toChangeResponse(
   { world: before, reader }: ProgramContext,
-  source: string,
   change: Change,
   isAwaited: boolean,
-): ProgramResponse {
+): { readonly response: ProgramResponse; readonly listErrors: () => readonly ScriptError[] } {
+  let errors: readonly ScriptError[] = [];
   const operations = change.operations.flatMap((operation) =>
-    operation instanceof StatementError ? [] : operation,
+    operation instanceof ScriptError ? [] : operation,
   );
   const requested = operations.flatMap(({ command }) => command ?? []);
   const rejected = requested.filter((command) => !validateCommand(before, command).ok);
   const progress = operations[0]?.progress;
   const done = (world: World) => operations.every(({ isDone }) => isDone?.(world) ?? true);
-  return {
+  const response: ProgramResponse = {
     commands: [...requested.filter((command) => !rejected.includes(command)), ...rejected],
     isSequence: true,
     waitFor: { timeoutMs: TIMEOUT_MS, done, ...(progress && { progress }) },
@@ -90,8 +90,8 @@ export function toChangeResponse(
       // The end of a run stops the clock, so an operation that is still in progress has not failed.
       const isCutShort = world.goal.outcome !== 'running' && !done(world);
       const hasWaited = isAwaited && !isCutShort && results.every(({ ok }) => ok);
-      const errors = [
-        ...change.operations.filter((operation) => operation instanceof StatementError),
+      errors = [
+        ...change.operations.filter((operation) => operation instanceof ScriptError),
         ...results.flatMap((result) => (result.ok ? [] : toRejectionError(result))),
         ...(hasWaited ? operations : []).flatMap((operation) => findOperationFailure(world, operation) ?? []),
       ];
@@ -100,12 +100,10 @@ export function toChangeResponse(
         ...(hasWaited ? (change.listWarnings?.(world) ?? []) : []),
       ];
       return {
-        output: [
-          ...warnings.map((warning) => formatWarning(reader, warning)),
-          ...errors.map((error) => formatError(reader, source, error)),
-        ],
+        output: warnings.map((warning) => formatWarning(reader, warning)),
         exitCode: errors[0]?.exitCode ?? 0,
       };
     },
   };
+  return { response, listErrors: () => errors };
 }

@@ -1,129 +1,155 @@
-import { parseCommandLine, type Stage } from '../command-line.ts';
+import { type Stage as ProgramStage, parseCommandLine } from '../command-line.ts';
+import { checkWritable, readSimulatedFile } from '../files/file-access.ts';
+import { resolveTypedPath } from '../files/paths.ts';
 import { planPipeline } from '../pipeline.ts';
-import { findProgramEntry } from '../programs/registry.ts';
-import type { ProgramContext, ProgramResponse, PromptOutputItem } from '../prompt-types.ts';
-import { EXIT_COMMAND_NOT_FOUND, outputResponse } from '../responses.ts';
-import { parseProgramCall } from '../tokens.ts';
-import { unquote } from './lexer.ts';
-import { createError, type StatementError } from './messages.ts';
-import type { CommandElement, PipelineElement } from './parser.ts';
+import type { CommandLinePlan, Program, ProgramContext, PromptOutputItem } from '../prompt-types.ts';
+import { renderOutput } from '../render.ts';
+import { messageLine, outputResponse, rawLine } from '../responses.ts';
+import { planProgramInput } from '../shell.ts';
+import { parseProgramCall, stripQuotes } from '../tokens.ts';
+import { toLines } from './formatting.ts';
+import { createFatalError, ScriptError } from './messages.ts';
+import { toProgramName } from './program-names.ts';
+import { type Context, createCollector, emit, type Stage, toProgramContext } from './runtime/context.ts';
+import type { Task } from './runtime/runtime.ts';
+import type { CommandNode, Expression } from './syntax/ast.ts';
+import { joinTexts, toText } from './values/convert.ts';
+import { checkLength, toList, type Value } from './values/values.ts';
 import { wusa } from './wusa.ts';
 
-/** The programs that a current server has. All but `wusa` are shared with the Command Prompt. */
-export const programNames =
-  `arp cd chkdsk chkntfs cls convert copy dcdiag del dir diskpart dnscmd dsadd dsget dsmod
-  dsquery dsrm echo exit find findstr fltmc fsutil gpresult gpupdate hostname ipconfig iscsicli md more
-  mountvol move nbtstat net netsh netstat nltest nslookup ping reg ren route sc setspn shutdown systeminfo
-  tasklist tracert type w32tm whoami wusa`.split(/\s+/);
+const PROGRAM_STEPS = 400;
 
-const aliases = new Map(
-  Object.entries({ cat: 'type', chdir: 'cd', clear: 'cls', erase: 'del', ls: 'dir', mkdir: 'md' }),
-);
+/** Opens a text file in the window's editor. */
+const notepad: Program = (call) => {
+  const [path] = call.words.map(stripQuotes);
+  if (path === undefined || path === '/?') return outputResponse([messageLine('powershell:editor.help')]);
+  const file = readSimulatedFile(call, path);
+  const error = checkWritable(call, path);
+  if (error !== null) return outputResponse([error], 1);
+  const text = typeof file === 'string' ? '' : file.lines.join('\n');
+  return { place: { ...call.at, editing: { path: resolveTypedPath(call.at, path), text } } };
+};
 
-/** Suggests a replacement for commands that administrators are likely to try. */
-const alternatives: readonly (readonly [RegExp, string])[] = [
-  [/^(cluster|cluadmin(\.msc)?)$/, 'Get-Help *Cluster*'],
-  [/^(get-command|gcm)$/, 'Get-Help'],
-  [/^(get-member|gm)$/, 'Format-List *'],
-  [/^restart-computer$/, 'shutdown /r /t 0'],
-  [/^stop-computer$/, 'shutdown /s /t 0'],
-  [/^get-service$/, 'sc.exe query'],
-  [/^(re)?start-service$/, 'net start'],
-  [/^stop-service$/, 'net stop'],
-  [/^get-process$/, 'tasklist'],
-  [/^(get-hotfix|get-computerinfo|ver|winver)$/, 'systeminfo'],
-  [/^(install-windowsupdate|invoke-caurun|sconfig|update)$/, 'wusa /?'],
-  [/^(test-(net)?connection|tnc|telnet)$/, 'ping'],
-  [/^get-net(adapter|ip\w+)$/, 'ipconfig /all'],
-  [/^get-clusternetwork(interface)?$/, 'Test-Cluster -Include Network'],
-  [/^get-(disk|volume|clusteravailabledisk)$/, 'diskpart'],
-  [
-    /^(get-(clusterlog|winevent|eventlog)|eventvwr(\.msc)?|wevtutil)$/,
-    'type C:\\Windows\\Cluster\\Reports\\Cluster.log',
-  ],
-  [/^resolve-dnsname$/, 'nslookup'],
-  [/^get-smbshare$/, 'net share'],
-  [/^(get-content|gc|notepad)$/, 'type'],
-  [/^(get-childitem|gci|test-path)$/, 'dir'],
-  [/^set-location$/, 'cd'],
-  [/^clear-host$/, 'cls'],
-  [/^write-(host|output)$/, 'echo'],
-  [/^(select-string|sls)$/, 'findstr'],
-];
+const ownPrograms = new Map(Object.entries({ notepad, wusa }));
 
-/** Real cmdlets that no simulated command replaces. */
-const omittedCmdlets = [
-  /^[gs]et-cluster(parameter|ownernode|resourcedependency)$/,
-  /^(add|stop)-cluster(group|resource)$/,
-  /^(get-clustersharedvolume|new-smbshare)$/,
-  /^((sort|measure|foreach)-object|invoke-command|enter-pssession)$/,
-];
-
-export function toProgramName(typed: string): string {
-  const { name } = parseProgramCall(typed);
-  return aliases.get(name) ?? name;
+function planProgram(
+  context: ProgramContext,
+  stage: ProgramStage,
+  input: readonly string[] | null,
+): CommandLinePlan {
+  if (input !== null)
+    return planPipeline(context, [{ text: '', redirections: [] }, stage], outputResponse(input.map(rawLine)));
+  const { name, words, rest } = parseProgramCall(stage.text);
+  return planPipeline(context, [stage], ownPrograms.get(name)?.({ ...context, words, rest, input: null }));
 }
 
-export const isProgramCall = (element: PipelineElement): element is CommandElement =>
-  element.kind === 'command' &&
-  (programNames.includes(toProgramName(element.name)) || /^[a-z]:$/i.test(element.name));
+/** Runs a program to its end, and writes its output as lines of text. Returns its exit code. */
+function* runProgram(context: Context, stage: ProgramStage, input: readonly string[] | null): Task<number> {
+  const { runtime } = context;
+  const program = toProgramContext(context);
+  const attended = { ...program, at: { ...program.at, isUnattended: false } };
+  // Some programs assume consent when they run unattended.
+  if (program.at.isUnattended === true && planProgram(attended, stage, input).place.interactive !== undefined)
+    throw createFatalError('needsConfirmation');
+  function* write(output: readonly PromptOutputItem[]): Task {
+    if (context.isDisplayed) runtime.print(...output);
+    else yield* emit(context, [...renderOutput(output, program.reader)]);
+  }
+  let exitCode = 0;
+  for (let plan: CommandLinePlan | null = planProgram(program, stage, input); plan !== null; ) {
+    runtime.spend(PROGRAM_STEPS);
+    yield* write(plan.opening);
+    const result = yield* runtime.perform({ ...plan, isChained: context.isLast !== true });
+    yield* write(result.output);
+    exitCode = result.exitCode;
+    const { interactive }: ProgramContext['at'] = plan.place;
+    const line: string = interactive === undefined ? '' : yield* runtime.ask(interactive);
+    const later = toProgramContext(context);
+    plan = planProgramInput({ ...later, at: { ...later.at, interactive } }, line);
+  }
+  return exitCode;
+}
 
-export function explainUnknownCommand(typed: string): StatementError {
-  const name = toProgramName(typed);
-  if (/^(import-module|(add|get|install)-windowsfeature)$/.test(name))
-    return createError('preinstalled', {}, EXIT_COMMAND_NOT_FOUND);
-  if (/^(remove-cluster(group|resource|node)?|add-cluster(disk|node))$/.test(name))
-    return createError('omittedCorrection', {}, EXIT_COMMAND_NOT_FOUND);
-  if (omittedCmdlets.some((pattern) => pattern.test(name)))
-    return createError('omittedCmdlet', {}, EXIT_COMMAND_NOT_FOUND);
-  const [, alternative] = alternatives.find(([pattern]) => pattern.test(name)) ?? [];
-  const reason = alternative === undefined ? 'unknownCommand' : 'notSimulated';
-  return createError(
-    findProgramEntry(name) === undefined ? reason : 'notAvailable',
-    { alternative: alternative ?? 'Get-Help' },
-    EXIT_COMMAND_NOT_FOUND,
+/** Runs a command line on behalf of a cmdlet. Returns its output as an error if it fails. */
+export function* tryProgram(context: Context, text: string): Task<ScriptError | null> {
+  const plan = planProgram(toProgramContext(context), { text, redirections: [] }, null);
+  const { output, exitCode } = yield* context.runtime.perform({ ...plan, isChained: true });
+  const lines = renderOutput(output, context.runtime.context.reader).filter((line) => line !== '');
+  return exitCode === 0 ? null : new ScriptError(rawLine(lines.join('\n')), exitCode);
+}
+
+/** Formats values into a file. */
+export function* writeFile(
+  context: Context,
+  target: string,
+  values: readonly Value[],
+  appends: boolean,
+): Task {
+  const program = toProgramContext(context);
+  const lines = toLines(program, values);
+  const stored = (program.at.files ?? []).flatMap((file) => [file.name, ...file.lines]);
+  context.runtime.spend(
+    PROGRAM_STEPS + checkLength([...stored, ...lines].reduce((sum, { length }) => sum + length + 1, 0)) / 50,
   );
+  const redirection = { handle: 1, mode: appends ? 'append' : 'write', target } as const;
+  const plan = planPipeline(
+    program,
+    [{ text: '', redirections: [redirection] }],
+    outputResponse(lines.map(rawLine)),
+  );
+  const { output, exitCode } = yield* context.runtime.perform(plan);
+  if (exitCode !== 0) throw new ScriptError(output[0] ?? rawLine(target), exitCode);
 }
 
-const toRedirections = (text: string): Stage['redirections'] =>
-  parseCommandLine(`echo ${text}`)?.[0]?.stages[0]?.redirections ?? [];
+/** Rebuilds an argument in the syntax that programs read, which has only double quotes. */
+function* toWord(context: Context, node: Expression): Task<string> {
+  const pieces: string[] = [];
+  if (node.kind === 'array') for (const item of node.items) pieces.push(yield* toWord(context, item));
+  else
+    for (const { value, isQuoted } of node.kind === 'text'
+      ? node.parts
+      : [{ value: node, isQuoted: false }]) {
+      const texts = toList(yield* context.interpreter.evaluate(context, value)).map((item) => toText(item));
+      pieces.push(
+        joinTexts(
+          texts.map((text) => (isQuoted || /\s/.test(text) ? `"${text}"` : text)),
+          ' ',
+        ),
+      );
+    }
+  return joinTexts(pieces, node.kind === 'array' ? ',' : '');
+}
 
-/** Rebuilds a call in the syntax that programs read, which has only double quotes. */
-function toStage({ name, args, redirections }: CommandElement): Stage {
-  const program = toProgramName(name);
-  const words = args.map(({ text }) => unquote(text, program === 'echo' ? '' : '"'));
-  const spaced = words.map((word, index) => (word === ',' || words[index - 1] === ',' ? word : ` ${word}`));
+/** A program applies its own redirections, because only it knows which output goes to standard error. */
+export function* createProgramStage(
+  context: Context,
+  typed: string,
+  command: CommandNode,
+  hasInput: boolean,
+): Task<Stage> {
+  const words = [toProgramName(typed) + (/^\w+-\w+$/.test(typed) ? '' : parseProgramCall(typed).rest)];
+  for (const { name, value } of command.args) {
+    const word = value === undefined ? '' : yield* toWord(context, value);
+    words.push(name === undefined ? word : `-${name}${value === undefined ? '' : ':'}${word}`);
+  }
+  let redirections = '';
+  for (const { operator, target } of command.redirections) {
+    const path = target && `"${toText(yield* context.interpreter.evaluate(context, target)) || 'nul'}"`;
+    redirections += ` ${operator.replace('*', path ? '' : '2')}${path ?? ''}${operator.startsWith('*') ? ' 2>&1' : ''}`;
+  }
+  const stage = {
+    text: joinTexts(words, ' ').slice(0, 8_191),
+    redirections: parseCommandLine(`echo${redirections}`)?.[0]?.stages[0]?.redirections ?? [],
+  };
+  const input: Value[] = [];
   return {
-    text: program + parseProgramCall(name).rest + spaced.join(''),
-    redirections: toRedirections(redirections),
+    process: createCollector(context, input),
+    *end() {
+      const { runtime, scope } = context;
+      const exitCode = yield* runProgram(context, stage, hasInput ? toLines(runtime.context, input) : null);
+      runtime.programExitCode = exitCode;
+      runtime.errorCount += Number(exitCode !== 0);
+      scope.global.set('LASTEXITCODE', exitCode);
+    },
   };
 }
-
-/** The formatted output of the cmdlets that precede the programs in a pipeline. */
-export interface PipedText {
-  readonly output: readonly PromptOutputItem[];
-  readonly redirections: string;
-}
-
-export function runPrograms(
-  context: ProgramContext,
-  calls: readonly CommandElement[],
-  piped: PipedText | null,
-) {
-  const stages = calls.map(toStage);
-  if (piped !== null)
-    return planPipeline(
-      context,
-      [{ text: '', redirections: toRedirections(piped.redirections) }, ...stages],
-      outputResponse(piped.output),
-    );
-  const { name, words, rest } = parseProgramCall(stages[0]?.text ?? '');
-  const response: ProgramResponse | undefined =
-    name === 'wusa' ? wusa({ ...context, words, rest, input: null }) : undefined;
-  return planPipeline(context, stages, response);
-}
-
-/** Whether a program would prompt a user. Some assume consent when they run unattended. */
-export const asksForInput = (context: ProgramContext, calls: readonly CommandElement[]): boolean =>
-  runPrograms({ ...context, at: { ...context.at, isUnattended: false } }, calls, null).place.interactive !==
-  undefined;

@@ -6,6 +6,7 @@ import { asksForHelp } from '../programs/switches.ts';
 import type { Program } from '../prompt-types.ts';
 import { messageLine, outputResponse } from '../responses.ts';
 import { isOption, stripQuotes } from '../tokens.ts';
+import { formatError } from './messages.ts';
 import { createJobOperation, toChangeResponse } from './operations.ts';
 
 const install: Program = (call) => {
@@ -31,7 +32,18 @@ const install: Program = (call) => {
     getUpdateStatus(now, at.node) === 'pendingRestart' && !restart
       ? [messageLine('powershell:wusa.restartRequired', params)]
       : [];
-  return toChangeResponse(call, 'wusa', { operations: [operation], listWarnings }, at.isUnattended !== true);
+  const change = { operations: [operation], listWarnings };
+  const { response, listErrors } = toChangeResponse(call, change, at.isUnattended !== true);
+  return {
+    ...response,
+    outcome(results, later) {
+      const { output = [], exitCode = 0 } = response.outcome?.(results, later) ?? {};
+      const errors = listErrors().map((error) =>
+        formatError(call.reader, Object.assign(error, { source: 'wusa' })),
+      );
+      return { output: [...output, ...errors], exitCode };
+    },
+  };
 };
 
 /** Simulates the Windows Update Standalone Installer. Unlike the real one, it waits and shows its progress. */

@@ -8,7 +8,10 @@ import { asksForHelp } from './switches.ts';
 const WINDOWS = 'C:\\WINDOWS';
 
 /** Lists a command prompt's environment variables. Those that the user has set replace the others. */
-function listVariables(world: World, at: ShellState): readonly (readonly [name: string, value: string])[] {
+export function listVariables(
+  world: World,
+  at: ShellState,
+): readonly (readonly [name: string, value: string])[] {
   const node = findNodeByName(world, at.node);
   const [controller] = listDomainControllers(world);
   const isInDomain = node?.domain !== null && controller !== undefined;

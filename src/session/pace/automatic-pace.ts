@@ -52,17 +52,18 @@ const isOnBattery = (world: World): boolean =>
  * Returns the speed for what is in progress (ADR 0032). Only the trainee's own short work is accelerated, so a
  * change of speed never reveals a hidden event. It stays in real time while every second counts.
  */
-export function getAutomaticSpeed(world: World): AutomaticSpeed {
+export function getAutomaticSpeed(world: World, isScriptWaiting = false): AutomaticSpeed {
   if (world.goal.outcome !== 'running') return 0;
   const work = listWork(world);
   const own = work.filter(({ isOwn }) => isOwn);
   if (hasOutage(world)) {
     const isRecovering = listNeglectedServices(world).length < Object.keys(world.ledger.open).length;
-    return own.length > 0 || isRecovering || world.goal.closesBy !== null ? 1 : 0;
+    return own.length > 0 || isScriptWaiting || isRecovering || world.goal.closesBy !== null ? 1 : 0;
   }
   const lastMs = getTimeLimit(world) - TIME_LIMIT_MARGIN_MS;
   const short = own.filter((one) => isShortWork(world, one) && one.endsAt <= lastMs);
   if (short.length > 0 && !isOnBattery(world))
     return short.some(({ kind }) => kind === 'online' || kind === 'offline') ? 10 : 60;
+  if (isScriptWaiting) return world.now < lastMs && !isOnBattery(world) ? 10 : 1;
   return work.length > 0 || needsOnlyTime(world) || isOnShift(world) ? 1 : 0;
 }

@@ -1,6 +1,7 @@
 import type { DomainEvent } from '#domain';
 import type { Pace } from '../session-types.ts';
 import type { PaceStatus } from './pace-machine.ts';
+import type { ScriptWaits } from './script-waits.ts';
 import type { SkipEnd, VisibleStops } from './skip-end.ts';
 import type { SkipPlan, Visibility } from './skip-plan.ts';
 
@@ -12,6 +13,7 @@ export interface PacerHost extends VisibleStops {
   schedule(callback: () => void): () => void;
   /** If this is absent, the level hides nothing. */
   readonly visibility?: Visibility;
+  readonly scriptWaits?: ScriptWaits;
 }
 
 export interface SkipResult {

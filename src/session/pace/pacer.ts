@@ -29,8 +29,8 @@ export function createPacer(session: AdvanceableSession, host: PacerHost): Pacer
   return new SessionPacer(session, host);
 }
 
-const readFacts = (world: World): RunFacts => ({
-  automaticSpeed: getAutomaticSpeed(world),
+const readFacts = (world: World, { scriptWaits }: PacerHost): RunFacts => ({
+  automaticSpeed: getAutomaticSpeed(world, scriptWaits?.isWaiting),
   isForced: isClockForced(world),
 });
 
@@ -53,7 +53,7 @@ class SessionPacer implements Pacer {
   private readonly listeners = new Set<(pace: Pace) => void>();
   private readonly slowedListeners = new Set<(failure: DomainEvent) => void>();
   private readonly skipListeners = new Set<(result: SkipResult) => void>();
-  private readonly stopWatching: () => void;
+  private readonly subscriptions: readonly ((() => void) | undefined)[];
   private current: PaceStatus;
   private failures = createFailureDetector();
   private slowsDown = true;
@@ -70,9 +70,12 @@ class SessionPacer implements Pacer {
     this.session = session;
     this.host = host;
     this.start = this.world();
-    this.machine = createActor(paceMachine, { input: readFacts(this.start) }).start();
+    this.machine = createActor(paceMachine, { input: readFacts(this.start, host) }).start();
     this.current = toPaceStatus(this.machine.getSnapshot());
-    this.stopWatching = session.subscribe((frame) => this.follow(frame));
+    this.subscriptions = [
+      session.subscribe((frame) => this.follow(frame)),
+      host.scriptWaits?.subscribe(() => this.reportFacts(this.world())),
+    ];
   }
 
   pace = (): Pace => this.current.pace;
@@ -139,7 +142,7 @@ class SessionPacer implements Pacer {
     for (const listeners of [this.listeners, this.slowedListeners, this.skipListeners]) listeners.clear();
     this.send({ type: 'halt' });
     this.isStopped = true;
-    this.stopWatching();
+    for (const unsubscribe of this.subscriptions) unsubscribe?.();
     this.machine.stop();
   }
 
@@ -161,13 +164,17 @@ class SessionPacer implements Pacer {
     for (const listener of [...this.listeners]) listener(this.current.pace);
   }
 
+  private reportFacts(world: World): void {
+    const { automaticSpeed, isForced } = this.machine.getSnapshot().context;
+    const facts = readFacts(world, this.host);
+    if (!shallowEqual(facts, { automaticSpeed, isForced })) this.send({ type: 'facts', facts });
+  }
+
   /** Tells the machine what a frame means for the pace. */
   private follow({ world, events, jump }: Frame): void {
     // Reset after an undo, so that a failure is reported again if it recurs.
     if (jump) this.failures = createFailureDetector();
-    const { automaticSpeed, isForced } = this.machine.getSnapshot().context;
-    const facts = readFacts(world);
-    if (!shallowEqual(facts, { automaticSpeed, isForced })) this.send({ type: 'facts', facts });
+    this.reportFacts(world);
     if (world.goal.outcome !== 'running') {
       this.send({ type: 'halt' });
       return;

@@ -1,10 +1,6 @@
 import { expect, test } from 'vitest';
 import { initialShellState, powerShell } from '#prompt';
-import { cmdlets } from '../../../src/prompt/powershell/cmdlets/registry.ts';
-import { readTokens } from '../../../src/prompt/powershell/lexer.ts';
-import { parseScript } from '../../../src/prompt/powershell/parser.ts';
-import { programNames } from '../../../src/prompt/powershell/programs.ts';
-import { toStep } from '../../../src/prompt/powershell/steps.ts';
+import { programNames } from '../../../src/prompt/powershell/program-names.ts';
 import { openPowerShell } from './powershell-support.ts';
 import { commandsForLine } from './support.ts';
 
@@ -26,28 +22,25 @@ test.each([
   ['(Get-Cluster).quarantineduration = "60"; (Get-Cluster).QuarantineDuration', '60'],
   ["Get-ClusterQuorum | findstr /c:'Share Witness' | find /c 'CLUSTER'", '1'],
   ['(Get-ClusterNode).Name > nodes.txt; hostname > $null; cat nodes.txt', 'A\nB'],
+  ['if ($false) { Stop-ClusterNode B } <#\nStop-ClusterNode B\n#> (Get-ClusterNode B).State', 'Up'],
   ['Get-ClusterNode | where State -eq Down | Stop-ClusterNode; (Get-ClusterNode A).State', 'Up'],
 ])('%s prints its result', (line, output) => {
   expect(openPowerShell().type(line)).toBe(output);
 });
 
 test.each([
-  ['$node = Get-ClusterNode', 'Variables are not simulated'],
-  ['Get-ClusterNode | where { $_.State -eq "Up" }', 'short form'],
-  ['Stop-ClusterNode B; Get-Cluster "x', 'closing quote'],
-  ['Stop-ClusterNode B | Sort-Object', 'Sort-Object : This command is not simulated'],
-  ['Restart-Computer', 'not simulated. Use this instead: shutdown /r'],
-  ['Get-HotFix', 'not simulated. Use this instead: systeminfo'],
-  ['Get-Service', 'not simulated. Use this instead: sc.exe query'],
-  ['Get-Command', 'not simulated. Use this instead: Get-Help'],
-  ['Get-ClusterNetwork', 'not simulated. Use this instead: Test-Cluster'],
-  ['Get-ClusterResource | Get-ClusterParameter', 'no lab requires it'],
-  ['Stop-ClusterGroup FS1', 'no lab requires it'],
-  ['Remove-Cluster', 'restart the level'],
+  ['Stop-ClusterNode B; if (1) { ) }', 'Nothing was run'],
+  ['PS C:\\> Stop-ClusterNode B', 'copied prompt'],
+  ['Stop-ClusterNode B | Export-Clixml', 'Export-Clixml : This command is not simulated'],
+  ['try { Get-VM } catch {}; Stop-ClusterNode B', 'Get-VM : This command is not simulated'],
+  ['Get-ClusterNode Z -ErrorAction Stop; Stop-ClusterNode B', 'not found'],
+  ['Stop-ClusterNode $misspelled', 'Specify a value for -Name'],
+  ['Get-Process', 'not simulated. Use this instead: tasklist'],
+  ['Remove-ClusterGroup FS1', 'Remove-Cluster'],
   ['Get-ClustreNode', 'misspelled'],
   ['cluster.exe node', 'not available'],
   ['Get-Cluster | eseutil', 'not available'],
-  ['ipconfig | select Name', 'findstr'],
+  ['ipconfig | select Name', "'Name' does not exist"],
   ['Set-ClusterQuorum -DiskOnly Q', '-DiskOnly is not simulated'],
   ['Set-ClusterQuorum -Node', 'ambiguous'],
   ['Set-ClusterQuorum -NoWitness -CloudWitness', 'exactly one'],
@@ -97,6 +90,7 @@ test.each([
   ['hostname | findstr z; hostname', true],
   ['hostname | findstr z; Get-Cluster', false],
   ['Stop-Cluster', false],
+  ['Get-Cluster "x', false],
   ['reg add HKLM\\Software\\Lab /v X /d 1; reg delete HKLM\\Software\\Lab /v X', false],
   ['Start-Cluster; Start-ClusterNode; Start-ClusterGroup FS1; Start-ClusterResource "IP (FS1)"', true],
   ['Stop-ClusterNode B; Stop-ClusterNode B; (Get-ClusterNode B).State | findstr Down', true],
@@ -118,23 +112,6 @@ test.each([
 ])('Tab completes %s', (line, completed) => {
   const { before, choices } = powerShell.complete(openPowerShell().world(), line, initialShellState('A'));
   expect(choices.map((choice) => before + choice)).toEqual([completed]);
-});
-
-test('the help examples bind, and can be completed and entered at any length', () => {
-  const { type, world } = openPowerShell();
-  for (const { name, examples } of cmdlets)
-    for (const example of examples) {
-      expect(type(`Get-Help ${name}`)).toContain(example);
-      expect(
-        parseScript(readTokens(example))
-          .flat()
-          .map((element) => toStep(element).name),
-      ).toContain(name);
-      for (const line of [...example].map((_, length) => example.slice(0, length))) {
-        expect(line).toContain(powerShell.complete(world(), line, initialShellState('A')).before);
-        expect(() => commandsForLine(world(), line, 'A')).not.toThrow();
-      }
-    }
 });
 
 test('the programs print nothing about Windows Server 2003 or Exchange', () => {

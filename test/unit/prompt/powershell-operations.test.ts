@@ -99,3 +99,47 @@ test('the witness share is visible from a node', () => {
 test('neither a level nor a fault adds a console to Server Core', () => {
   expect(installedConsoles(['services'], openPowerShell(storageLoss).world(), 'A')).toEqual(['powershell']);
 });
+
+test('a script patches another node, and waits in simulated time (WS-56)', () => {
+  const script = `$node = Suspend-ClusterNode B -Drain -Wait
+    Invoke-Command $node { ${INSTALL} /norestart }
+    Restart-Computer $node -Wait -Force
+    while ($node.State -ne 'Paused') { Start-Sleep 5 }
+    ($node | Resume-ClusterNode).State; (Get-HotFix -ComputerName B).HotFixID`;
+  expect(openPowerShell().type(script)).toMatch(/\nUp\nKB5099001$/);
+});
+
+test.each([
+  ['Stop-ClusterNode B -WhatIf; (Get-ClusterNode B).State', /^What if: .*\nUp$/],
+  ['(Stop-ClusterGroup FS1).State', /^Offline$/],
+  ['Invoke-Command B { Stop-Service ClusSvc }; (Get-Service ClusSvc -ComputerName B).Status', /^Stopped$/],
+  [
+    'Remove-ClusterNode B -Force; (Get-ClusterNode).Count; Add-ClusterNode B; (Get-ClusterNode B).State',
+    /1\nUp$/,
+  ],
+  [
+    'Remove-Cluster -Force; New-Cluster C2 -Node A, B -StaticAddress 10.1.0.77 -NoStorage; (Get-ClusterAvailableDisk | Add-ClusterDisk).State',
+    /Online\nOnline$/,
+  ],
+  ["Set-ClusterOwnerNode A -Resource 'Disk (FS1)'; Move-ClusterGroup FS1 B", /Move-ClusterGroup : /],
+  ['Test-Path \\\\DC\\witness, C:\\missing', /^True\nFalse$/],
+  ["Set-Content C:\\a.ps1 'param($x) $x * 2; exit 3'; C:\\a.ps1 -x 2; $LASTEXITCODE", /^4\n3$/],
+])('%s works', (line, output) => {
+  expect(openPowerShell().type(line)).toMatch(output);
+});
+
+test('the event log and the cluster log name a quarantine (WS-49)', () => {
+  const crash: ScenarioStep = { fault: { kind: 'serviceCrash', node: 'B' } };
+  const { type } = openPowerShell(crash, settle, crash, settle, crash, settle);
+  expect(type("(Get-WinEvent -FilterHashtable @{ LogName = 'System'; Id = 1672 }).Message")).toMatch(
+    /^B .*quarantined/,
+  );
+  expect(type('Get-ClusterLog A | Select-String quarantined')).toContain('B is quarantined');
+});
+
+test('the network cmdlets show a lost link', () => {
+  const { type } = openPowerShell({ fault: { kind: 'nic', node: 'B', network: 'private' } }, settle);
+  expect(type('(Get-NetAdapter private -CimSession B).Status')).toBe('Disconnected');
+  expect(type('(Get-ClusterNetworkInterface -Node B -Network private).State')).toBe('Unreachable');
+  expect(type('Test-Connection B, Z -Quiet')).toBe('True\nFalse');
+});

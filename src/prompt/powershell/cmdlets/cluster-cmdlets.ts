@@ -1,11 +1,12 @@
 import type { World } from '#domain';
 import {
+  isClusterStopped,
   isRunningAsClusterMember,
   listClusterNodes,
   maxNodes,
   validationCategories,
 } from '#domain/selectors';
-import { createWildcardTest, hasWildcard } from '../../files/paths.ts';
+import { hasWildcard } from '../../files/paths.ts';
 import { summarizeValidation } from '../../files/validation-reports.ts';
 import { listServerNames } from '../../programs/remote-server.ts';
 import { messageLine } from '../../responses.ts';
@@ -16,12 +17,15 @@ import { listObjects } from '../objects.ts';
 import { createJobOperation, findStartedJob } from '../operations.ts';
 import {
   canReach,
+  checkClusterAccess,
   checkClusterName,
   clusterParameter,
   connectToComputer,
   createNameParameter,
   createOutput,
 } from '../targets.ts';
+import { toText } from '../values/convert.ts';
+import { isLike } from '../values/patterns.ts';
 import { isNodeSettled } from './node-cmdlets.ts';
 import { areGroupsSettled, requireAddress } from './role-cmdlets.ts';
 
@@ -70,11 +74,9 @@ function createCluster(call: CmdletCall): Change {
 
 function getCluster(call: CmdletCall): PipelineData {
   const [pattern = '*'] = call.args.Name ?? [];
+  checkClusterAccess(call, false, hasWildcard(pattern) ? undefined : pattern);
   const objects = listObjects(call.world, 'Cluster');
-  if (hasWildcard(pattern))
-    return { objects: objects.filter(({ name }) => createWildcardTest(pattern)(name)) };
-  checkClusterName(call, pattern);
-  return { objects };
+  return { objects: objects.filter((object) => !hasWildcard(pattern) || isLike(toText(object), pattern)) };
 }
 
 /** Starts the nodes that can be reached. They may be enough for quorum (WS-35, WS-45). */
@@ -105,6 +107,15 @@ function startCluster(call: CmdletCall): Change {
 const isClusterDown = (world: World): boolean =>
   listClusterNodes(world).every(({ id }) => !isRunningAsClusterMember(world, id));
 
+/** Stops the cluster, and then deletes each node's copy of its configuration. */
+function removeCluster(call: CmdletCall): Change {
+  const nodes = listClusterNodes(call.world).map(({ name }) => connectToComputer(call, name).name);
+  return {
+    operations: [{ command: { type: 'stopCluster' }, isDone: (world) => isClusterStopped(world) }],
+    next: () => ({ operations: nodes.map((node) => ({ command: { type: 'cleanUpNode', node } })) }),
+  };
+}
+
 export const clusterCmdlets: readonly CmdletSpec[] = [
   {
     name: 'Test-Cluster',
@@ -117,6 +128,7 @@ export const clusterCmdlets: readonly CmdletSpec[] = [
     omittedParameters: ['Disk', 'Pool', 'ReportName', 'List', 'Force'],
     inputs: ['Cluster'],
     worksWithoutCluster: true,
+    confirmation: 'onRequest',
     examples: ['Test-Cluster -Node NODE1, NODE2', 'Test-Cluster -Include Network, "System Configuration"'],
     change: testCluster,
   },
@@ -145,12 +157,13 @@ export const clusterCmdlets: readonly CmdletSpec[] = [
     parameters: [clusterName],
     omittedParameters: ['Domain'],
     output: 'Cluster',
+    worksWithoutCluster: true,
     examples: ['Get-Cluster | Format-List *', '(Get-Cluster).SameSubnetThreshold = 30'],
     read: getCluster,
   },
   {
     name: 'Start-Cluster',
-    parameters: [clusterName],
+    parameters: [{ ...clusterName, aliases: ['Cluster'] }],
     omittedParameters: ['IgnorePersistentState', 'ips', 'Wait'],
     output: 'Cluster',
     worksWithoutCluster: true,
@@ -165,8 +178,20 @@ export const clusterCmdlets: readonly CmdletSpec[] = [
     ],
     omittedParameters: ['Wait'],
     inputs: ['Cluster'],
-    confirms: true,
+    confirmation: 'always',
     examples: ['Stop-Cluster -Force'],
     change: () => ({ operations: [{ command: { type: 'stopCluster' }, isDone: isClusterDown }] }),
+  },
+  {
+    name: 'Remove-Cluster',
+    parameters: [
+      { ...clusterParameter, isPositional: true },
+      { name: 'CleanupAD', type: 'switch' },
+      { name: 'Force', type: 'switch' },
+    ],
+    inputs: ['Cluster'],
+    confirmation: 'always',
+    examples: ['Remove-Cluster -CleanupAD -Force'],
+    change: removeCluster,
   },
 ];

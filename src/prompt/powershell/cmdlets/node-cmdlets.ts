@@ -7,12 +7,13 @@ import {
   nodeState,
 } from '#domain/selectors';
 import { isClusterServiceSettled } from '../../cluster/node-subcommand.ts';
+import { listServerNames } from '../../programs/remote-server.ts';
 import { renderOutput } from '../../render.ts';
 import { messageLine } from '../../responses.ts';
 import { requireOneOf } from '../binding.ts';
 import type { Change, CmdletCall, CmdletSpec, Operation } from '../cmdlet-spec.ts';
-import { createError, type StatementError } from '../messages.ts';
-import { findResourceFailure } from '../operations.ts';
+import { createError, type ScriptError } from '../messages.ts';
+import { createJobOperation, findResourceFailure } from '../operations.ts';
 import {
   canReach,
   changeEach,
@@ -20,12 +21,13 @@ import {
   connectToComputer,
   createNameParameter,
   createReader,
+  listTargets,
   suggestNames,
 } from '../targets.ts';
 import { areGroupsSettled } from './role-cmdlets.ts';
 
 const nameParameter = createNameParameter('ClusterNode');
-const common = { inputs: ['ClusterNode'], output: 'ClusterNode' } as const;
+const common = { inputs: ['Cluster', 'ClusterNode'], output: 'ClusterNode' } as const;
 
 function changeNodes(call: CmdletCall, toOperation: (node: ComputerNode) => Operation): Change {
   const change = changeEach(call, 'ClusterNode', (name) => toOperation(connectToComputer(call, name)));
@@ -63,7 +65,7 @@ function findDrainFailure(
   call: CmdletCall,
   world: World,
   { id, name: node }: ComputerNode,
-): StatementError | null {
+): ScriptError | null {
   if (getDrainStatus(world, id) !== 'Failed') return null;
   const groups = world.events
     .filter((event) => event.type === 'drain.moveFailed')
@@ -106,6 +108,31 @@ function resumeNode({ args }: CmdletCall, { name: node }: ComputerNode): Operati
   return { command: { type: 'resumeClusterNode', node, ...(failback && { failback }) } };
 }
 
+function addNodes(call: CmdletCall): Change {
+  const nodes = (call.args.Name ?? [call.at.node]).map((name) => connectToComputer(call, name));
+  const toOperation = ({ id, name: node }: ComputerNode): Operation => {
+    const job = createJobOperation(call.world, { type: 'addNode', node, password: '' }, node);
+    const hasJoined = (world: World) =>
+      job.findFailure(world) !== null || isRunningAsClusterMember(world, id);
+    return { ...job, isDone: (world) => job.isDone(world) && hasJoined(world) };
+  };
+  return { operations: nodes.map(toOperation) };
+}
+
+/** A running node hands over its roles and stops before it is evicted. */
+function removeNodes(call: CmdletCall): Change {
+  const names = listTargets(call, 'ClusterNode');
+  const nodes = listClusterNodes(call.world).filter(({ name }) => names.includes(name));
+  const running = nodes.filter(({ id }) => nodeState(call.world, id) !== 'Down');
+  return {
+    operations: running.map((node) => ({
+      command: { type: 'stopClusterNode', node: node.name },
+      isDone: (world) => isNodeSettled(world, node),
+    })),
+    next: () => ({ operations: names.map((node) => ({ command: { type: 'evictNode', node } })) }),
+  };
+}
+
 export const nodeCmdlets: readonly CmdletSpec[] = [
   {
     name: 'Get-ClusterNode',
@@ -143,6 +170,7 @@ export const nodeCmdlets: readonly CmdletSpec[] = [
     parameters: [nameParameter, clusterParameter],
     omittedParameters: ['Wait'],
     worksWithoutCluster: true,
+    confirmation: 'onRequest',
     examples: ['Stop-ClusterNode NODE2'],
     change: (call) =>
       changeNodes(call, (node) => ({
@@ -162,6 +190,7 @@ export const nodeCmdlets: readonly CmdletSpec[] = [
       clusterParameter,
     ],
     omittedParameters: ['RetryDrainOnFailure', 'AvoidPlacement'],
+    confirmation: 'onRequest',
     examples: ['Suspend-ClusterNode NODE1 -Drain -Wait'],
     change: (call) => changeNodes(call, (node) => suspendNode(call, node)),
   },
@@ -183,5 +212,25 @@ export const nodeCmdlets: readonly CmdletSpec[] = [
       'Get-ClusterNode | where State -eq Paused | Resume-ClusterNode',
     ],
     change: (call) => changeNodes(call, (node) => resumeNode(call, node)),
+  },
+  {
+    name: 'Add-ClusterNode',
+    parameters: [
+      { ...nameParameter, suggest: listServerNames },
+      { name: 'NoStorage', type: 'switch' },
+      clusterParameter,
+    ],
+    inputs: ['Cluster'],
+    examples: ['Add-ClusterNode NODE3'],
+    change: addNodes,
+  },
+  {
+    name: 'Remove-ClusterNode',
+    parameters: [nameParameter, { name: 'Force', type: 'switch' }, clusterParameter],
+    omittedParameters: ['Wait', 'IgnoreStorageConnectivityLoss', 'CleanupDisks'],
+    inputs: ['Cluster', 'ClusterNode'],
+    confirmation: 'always',
+    examples: ['Remove-ClusterNode NODE3 -Force'],
+    change: removeNodes,
   },
 ];

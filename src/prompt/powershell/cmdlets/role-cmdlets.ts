@@ -24,6 +24,9 @@ import {
 const groupName = createNameParameter('ClusterGroup');
 const resourceName = createNameParameter('ClusterResource');
 
+const oneGroup = { ...groupName, type: 'string', legacy: 'list' } as const;
+const oneResource = { ...resourceName, type: 'string', legacy: 'list' } as const;
+
 export const listDiskNames = (world: World): readonly string[] =>
   rows(world, 'resource').flatMap(({ name, resourceType }) => (resourceType === 'Physical Disk' ? name : []));
 
@@ -66,6 +69,13 @@ function startGroup(call: CmdletCall, group: string): Operation {
   const isStarted = listResourceStates(call.world, group).every((state) => state.startsWith('Online'));
   return { command: isStarted ? null : { type: 'onlineGroup', group }, ...awaitGroupOnline(call, group) };
 }
+
+const stopGroup = ({ world }: CmdletCall, group: string): Operation => ({
+  command: listResourceStates(world, group).every((state) => state === 'Offline')
+    ? null
+    : { type: 'offlineGroup', group },
+  isDone: (world) => isGroupSettled(world, group),
+});
 
 function moveGroup(call: CmdletCall, group: string): Operation {
   const [target] = (call.args.Node ?? []).map((name) => connectToComputer(call, name));
@@ -134,7 +144,7 @@ export const roleCmdlets: readonly CmdletSpec[] = [
   {
     name: 'Move-ClusterGroup',
     parameters: [
-      groupName,
+      oneGroup,
       { name: 'Node', type: 'string', isPositional: true, suggest: suggestNames('ClusterNode') },
       clusterParameter,
     ],
@@ -149,12 +159,21 @@ export const roleCmdlets: readonly CmdletSpec[] = [
   },
   {
     name: 'Start-ClusterGroup',
-    parameters: [groupName, clusterParameter],
+    parameters: [oneGroup, clusterParameter],
     omittedParameters: ['IgnoreLocked', 'ChooseBestNode', 'Wait'],
     inputs: ['ClusterGroup'],
     output: 'ClusterGroup',
     examples: ['Start-ClusterGroup FS1'],
     change: (call) => changeEach(call, 'ClusterGroup', (name) => startGroup(call, name)),
+  },
+  {
+    name: 'Stop-ClusterGroup',
+    parameters: [{ ...groupName, type: 'string' }, clusterParameter],
+    omittedParameters: ['IgnoreLocked', 'Wait'],
+    inputs: ['ClusterGroup'],
+    output: 'ClusterGroup',
+    examples: ['Stop-ClusterGroup FS1'],
+    change: (call) => changeEach(call, 'ClusterGroup', (name) => stopGroup(call, name)),
   },
   {
     name: 'Get-ClusterResource',
@@ -167,7 +186,7 @@ export const roleCmdlets: readonly CmdletSpec[] = [
   },
   {
     name: 'Start-ClusterResource',
-    parameters: [resourceName, clusterParameter],
+    parameters: [oneResource, clusterParameter],
     omittedParameters: ['IgnoreLocked', 'ChooseBestNode', 'Wait'],
     inputs: ['ClusterResource'],
     output: 'ClusterResource',

@@ -1,0 +1,127 @@
+import { type ShellState, writeUserFile } from '#prompt';
+import { getScriptWaits, type Session } from '#session';
+import { installedConsoles } from '../shared/installed-consoles.ts';
+import { createPipedTextFormatter } from './prompt-reader.ts';
+import {
+  cancelInputLine,
+  completePendingCommand,
+  holdPastedLines,
+  interruptWait,
+  isWaitOver,
+  print,
+  runTerminalLines,
+  type TerminalResult,
+  type TerminalState,
+} from './terminal.ts';
+
+/** Files created by redirection outlive their window and are shared by all the prompts of a session. */
+const filesBySession = new WeakMap<Session, ShellState['files']>();
+const keptFiles = new WeakSet<object>();
+
+/** Returns the shell state with the session's current files and the server's installed consoles. */
+export function currentShellState(session: Session, place: ShellState): ShellState {
+  const consoles = installedConsoles(session.level.tools, session.frame().world, place.node);
+  return { ...place, consoles, files: filesBySession.get(session) };
+}
+
+/** Stores the files that this window has written. An older version never replaces a newer one. */
+function keepFiles(session: Session, files: NonNullable<ShellState['files']>): void {
+  const written = files.filter((file) => !keptFiles.has(file));
+  for (const file of written) keptFiles.add(file);
+  const others = (filesBySession.get(session) ?? []).filter(
+    ({ folder, name }) => !written.some((file) => file.folder === folder && file.name === name),
+  );
+  filesBySession.set(session, [...others, ...written]);
+}
+
+const toIdle = (terminal: TerminalState): TerminalResult => ({ terminal, waiting: null, isOver: false });
+
+/** Holds a window's terminal, and completes its pending commands as the simulation advances. */
+export class TerminalController {
+  private readonly session: Session;
+  private readonly listeners = new Set<() => void>();
+  private turn: TerminalResult;
+  /** A command notifies the session's subscribers, which must not complete the same wait again. */
+  private isUpdating = false;
+
+  constructor(session: Session, terminal: TerminalState) {
+    this.session = session;
+    this.turn = toIdle(terminal);
+    if (terminal.place.files !== undefined) keepFiles(session, terminal.place.files);
+  }
+
+  get = (): TerminalResult => this.turn;
+
+  subscribe = (listener: () => void): (() => void) => {
+    this.listeners.add(listener);
+    return () => this.listeners.delete(listener);
+  };
+
+  /** Follows the simulation until the returned function is called. */
+  watch(): () => void {
+    const check = () => this.update((turn) => turn);
+    check();
+    return this.session.subscribe(check);
+  }
+
+  /** Runs one typed line or several pasted lines. `columns` is the window's width in characters. */
+  enter(lines: readonly string[], columns?: number): void {
+    this.update((turn) => {
+      const place = { ...currentShellState(this.session, turn.terminal.place), columns };
+      return turn.waiting === null
+        ? runTerminalLines(this.session, { ...turn.terminal, place }, lines)
+        : turn;
+    });
+  }
+
+  hold(lines: readonly string[]): void {
+    this.update((turn) => ({ ...turn, terminal: holdPastedLines(turn.terminal, lines) }));
+  }
+
+  /** Handles Ctrl+C by interrupting the wait or discarding the input line. */
+  interrupt(line: string): void {
+    this.update(({ terminal, waiting }) =>
+      waiting === null
+        ? toIdle(cancelInputLine(terminal, line))
+        : interruptWait(this.session, terminal, waiting),
+    );
+  }
+
+  /** Closes the editor, and saves its file if `text` is given. */
+  closeEditor(text?: string): void {
+    this.update(({ terminal, ...turn }) => {
+      const { world } = this.session.frame();
+      const { editing, ...at } = currentShellState(this.session, terminal.place);
+      if (editing === undefined || text === undefined)
+        return { ...turn, terminal: { ...terminal, place: at } };
+      const context = { world, at, reader: createPipedTextFormatter(world.startsAtMs) };
+      const files = writeUserFile(context, editing.path, { lines: text.split('\n') }, false);
+      const saved = print(terminal, [
+        { kind: 'text', key: 'powershell:editor.saved', params: { path: editing.path } },
+      ]);
+      return { ...turn, terminal: { ...saved, place: { ...at, files } } };
+    });
+  }
+
+  reset(terminal: TerminalState): void {
+    this.update(() => toIdle(terminal));
+  }
+
+  private update(change: (turn: TerminalResult) => TerminalResult): void {
+    if (this.isUpdating) return;
+    const { session, turn: before } = this;
+    this.isUpdating = true;
+    try {
+      this.turn = change(before);
+      while (this.turn.waiting !== null && isWaitOver(this.turn.waiting, session.frame().world))
+        this.turn = completePendingCommand(session, this.turn.terminal, this.turn.waiting);
+    } finally {
+      this.isUpdating = false;
+    }
+    if (this.turn === before) return;
+    const { terminal, waiting } = this.turn;
+    if (terminal.place.files !== undefined) keepFiles(session, terminal.place.files);
+    getScriptWaits(session).set(this, waiting?.run.waitFor?.isSleep === true);
+    for (const listener of this.listeners) listener();
+  }
+}

@@ -1,0 +1,165 @@
+import type { ComputerNode, World } from '#domain';
+import { CUMULATIVE_UPDATE_ID, getUpdateStatus, isWindowsRunning } from '#domain/selectors';
+import { minutes, seconds } from '#kernel';
+import type { CmdletCall, CmdletSpec } from '../cmdlet-spec.ts';
+import { attempt, createError, notSimulated, ScriptError } from '../messages.ts';
+import { tryProgram } from '../programs.ts';
+import { type Context, toProgramContext } from '../runtime/context.ts';
+import type { Task } from '../runtime/runtime.ts';
+import { createGlobalScope } from '../runtime/variables.ts';
+import { canReach, computerParameter, connectToComputer, readComputers, selectByName } from '../targets.ts';
+import { convertTo, toNumber } from '../values/convert.ts';
+import { CUSTOM_OBJECT, createObject, isKind, toList, type Value } from '../values/values.ts';
+
+/** `Restart-Computer -Wait` has no timeout of its own. */
+const LONGEST_RESTART_MS = minutes(60);
+const MODULES =
+  /^(?:FailoverClusters|ServerManager|SmbShare|NetAdapter|NetTCPIP|Microsoft\.PowerShell\.\w+)$/i;
+
+/** Connects to each computer at the time at which the script gets to it. */
+function* forEachComputer(call: CmdletCall, run: (node: ComputerNode) => Task): Task {
+  for (const name of call.args.ComputerName ?? [call.at.node]) {
+    const node = attempt(() => connectToComputer(toProgramContext(call.context), name));
+    yield* node instanceof ScriptError ? call.fail(node) : run(node);
+  }
+}
+
+function* shutDown(call: CmdletCall, mode: '/r' | '/s'): Task {
+  const { context, args, values, at } = call;
+  const stopping: ComputerNode[] = [];
+  yield* forEachComputer(call, function* (node) {
+    if (args.Wait && node.name === at.node) return yield* call.fail(createError('waitForSelf'));
+    const error = yield* tryProgram(context, `shutdown ${mode} /t 0 /m \\\\${node.name}`);
+    if (error === null) stopping.push(node);
+    else yield* call.fail(error);
+  });
+  if (!args.Wait || stopping.length === 0) return;
+  const isBack = (world: World) =>
+    stopping.every((node) => isWindowsRunning(world, node.id) && canReach({ ...call, world }, node));
+  const timeoutMs =
+    values.Timeout === undefined || toNumber(values.Timeout) < 0
+      ? LONGEST_RESTART_MS
+      : seconds(toNumber(values.Timeout));
+  if (!(yield* context.runtime.wait(timeoutMs, isBack)))
+    yield* call.fail(createError('stillRunning', {}, 1460));
+}
+
+/** Unlike PowerShell, this runs the block on one computer after another. */
+function* invokeCommand(call: CmdletCall): Task {
+  const { context, args, values } = call;
+  const script = convertTo('scriptblock', values.ScriptBlock ?? null);
+  if (!isKind(script, 'block')) throw createError('missingValue', { name: 'ScriptBlock' });
+  const given =
+    values.ArgumentList === undefined ? [] : toList(values.ArgumentList).map((value) => ({ value }));
+  if (args.ComputerName === undefined) return yield* context.interpreter.call(context, script.block, given);
+  yield* forEachComputer(call, function* ({ name }) {
+    const out = (value: Value) => {
+      if (isKind(value, 'object') && value.type === CUSTOM_OBJECT) value.set('PSComputerName', name);
+      return context.out(value);
+    };
+    const remote = { node: name, caller: context.scope };
+    const inner: Context = {
+      ...context,
+      out,
+      remote,
+      scope: createGlobalScope(),
+      item: { value: null },
+      isGuarded: false,
+    };
+    const errors: ScriptError[] = [];
+    try {
+      yield* context.interpreter.call(
+        { ...inner, onError: (error) => errors.push(error) },
+        script.block,
+        given,
+      );
+    } catch (error) {
+      if (!(error instanceof ScriptError) || error.severity === 'fatal') throw error;
+      errors.push(error);
+    }
+    for (const error of errors) yield* call.fail(error);
+  });
+}
+
+function readUpdates({ world, args }: CmdletCall, { name }: ComputerNode) {
+  const update = createObject('QuickFixEngineering', {
+    Source: name,
+    Description: 'Security Update',
+    HotFixID: CUMULATIVE_UPDATE_ID,
+  });
+  return selectByName(getUpdateStatus(world, name) === 'installed' ? [update] : [], args.Id, 'Get-HotFix', [
+    'HotFixID',
+  ]);
+}
+
+const shutdownParameters = [
+  { ...computerParameter, isPositional: true },
+  { name: 'Force', type: 'switch' },
+] as const;
+
+export const computerCmdlets: readonly CmdletSpec[] = [
+  {
+    name: 'Get-HotFix',
+    parameters: [
+      { name: 'Id', type: 'list', isPositional: true, suggest: () => [CUMULATIVE_UPDATE_ID] },
+      computerParameter,
+    ],
+    omittedParameters: ['Description', 'Credential'],
+    worksWithoutCluster: true,
+    examples: ['Get-HotFix -ComputerName NODE1, NODE2'],
+    read: (call) => readComputers(call, (node) => readUpdates(call, node)),
+  },
+  {
+    name: 'Restart-Computer',
+    parameters: [
+      ...shutdownParameters,
+      { name: 'Wait', type: 'switch' },
+      { name: 'For', type: 'string', choices: ['PowerShell', 'WinRM', 'Wmi'] },
+      { name: 'Timeout', type: 'number' },
+      { name: 'Delay', type: 'number' },
+    ],
+    omittedParameters: ['Credential', 'Protocol', 'AsJob'],
+    worksWithoutCluster: true,
+    confirmation: 'onRequest',
+    examples: ['Restart-Computer NODE2 -Force -Wait -Timeout 900'],
+    run: (call) => shutDown(call, '/r'),
+  },
+  {
+    name: 'Stop-Computer',
+    parameters: shutdownParameters,
+    omittedParameters: ['Credential', 'Protocol', 'AsJob'],
+    worksWithoutCluster: true,
+    confirmation: 'onRequest',
+    examples: ['Stop-Computer NODE2 -Force'],
+    run: (call) => shutDown(call, '/s'),
+  },
+  {
+    name: 'Invoke-Command',
+    aliases: ['icm'],
+    parameters: [
+      { ...computerParameter, isPositional: true },
+      { name: 'ScriptBlock', type: 'any', isPositional: true, isRequired: true, aliases: ['Command'] },
+      { name: 'ArgumentList', type: 'any', aliases: ['Args'] },
+    ],
+    omittedParameters: ['Session', 'Credential', 'FilePath', 'AsJob', 'Authentication', 'ThrottleLimit'],
+    worksWithoutCluster: true,
+    examples: ['Invoke-Command NODE1, NODE2 { Get-NetAdapter }'],
+    run: invokeCommand,
+  },
+  {
+    name: 'Import-Module',
+    aliases: ['ipmo'],
+    parameters: [
+      { name: 'Name', type: 'list', isPositional: true, isRequired: true },
+      { name: 'Force', type: 'switch' },
+    ],
+    omittedParameters: ['PassThru', 'Prefix'],
+    worksWithoutCluster: true,
+    examples: ['Import-Module FailoverClusters'],
+    read({ args }) {
+      const unknown = args.Name?.find((name) => !MODULES.test(name));
+      if (unknown !== undefined) throw notSimulated(unknown);
+      return { objects: [] };
+    },
+  },
+];

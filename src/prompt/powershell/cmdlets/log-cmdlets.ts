@@ -1,0 +1,177 @@
+import type { ComputerNode } from '#domain';
+import {
+  buildClusterLog,
+  getGenerationRules,
+  listClusterNodes,
+  listWindowsEvents,
+  type WindowsEvent,
+  withLocalTimestamps,
+} from '#domain/selectors';
+import { minutes } from '#kernel';
+import { CLUSTER_FOLDER } from '../../files/cluster-database.ts';
+import { resolveTypedPath } from '../../files/paths.ts';
+import type { CmdletCall, CmdletSpec } from '../cmdlet-spec.ts';
+import { attempt, createError, createFatalError, notSimulated, ScriptError } from '../messages.ts';
+import { writeFile } from '../programs.ts';
+import { emit } from '../runtime/context.ts';
+import type { Task } from '../runtime/runtime.ts';
+import {
+  clusterParameter,
+  computerParameter,
+  connectToComputer,
+  readComputers,
+  suggestNames,
+} from '../targets.ts';
+import { convertTo, toInteger, toNumber, toText } from '../values/convert.ts';
+import { toDate } from '../values/dates.ts';
+import { findByName } from '../values/members.ts';
+import { compare } from '../values/operators.ts';
+import { isLike } from '../values/patterns.ts';
+import { createObject, isKind, type PsObject, toList, type Value } from '../values/values.ts';
+
+const LOG_NAMES = ['System', 'Application', 'Security'];
+const levels = {
+  error: [2, 'Error'],
+  warning: [3, 'Warning'],
+  information: [4, 'Information'],
+  successAudit: [0, 'Information'],
+} as const;
+/** The events that only current clusters log (WS-33, WS-41, WS-49, WS-54). */
+const currentEventIds = ['1137', '1561', '1564', '1672'] as const;
+
+function toEventObject({ world, reader }: CmdletCall, node: ComputerNode, event: WindowsEvent): PsObject {
+  const { eventId, source, log, status } = event;
+  const [Level, LevelDisplayName] = levels[event.level];
+  const current = currentEventIds.find((id) => Number(id) === eventId);
+  const params = Object.fromEntries(
+    Object.entries({ ...event.params, status }).map(([key, value]) => [key, String(value)]),
+  );
+  const Message = current
+    ? reader.text(`powershell:event.${current}`, params)
+    : (reader.eventMessage?.(event) ?? '');
+  const ProviderName =
+    source === getGenerationRules(world).eventSource ? `Microsoft-Windows-${source}` : source;
+  const shown = { TimeCreated: toDate(world, event.at), Id: eventId, LevelDisplayName, Message };
+  return createObject(
+    'EventLogRecord',
+    { ...shown, Level, ProviderName, LogName: log, MachineName: node.name },
+    { view: Object.keys(shown) },
+  );
+}
+
+type EventTest = (actual: Value, wanted: Value) => boolean;
+const matchesName: EventTest = (actual, wanted) => isLike(toText(actual), toText(wanted));
+const equals: EventTest = (actual, wanted) => actual === toNumber(wanted);
+
+/** The keys of `-FilterHashtable`, with the property that each one tests. */
+const eventFilters: Readonly<Record<string, readonly [property: string, test: EventTest]>> = {
+  LogName: ['LogName', matchesName],
+  ProviderName: ['ProviderName', matchesName],
+  Id: ['Id', equals],
+  Level: ['Level', equals],
+  StartTime: ['TimeCreated', (actual, wanted) => compare(actual, convertTo('datetime', wanted)) >= 0],
+  EndTime: ['TimeCreated', (actual, wanted) => compare(actual, convertTo('datetime', wanted)) <= 0],
+};
+
+function listCriteria({ values: { FilterHashtable, LogName, ProviderName } }: CmdletCall) {
+  const table = convertTo('hashtable', FilterHashtable ?? null);
+  const given = Object.entries({ LogName, ProviderName }).flatMap(([key, value]) =>
+    value === undefined ? [] : [[key, value] as const],
+  );
+  return [...(isKind(table, 'hash') ? table.list() : []), ...given].map(([key, wanted]) => {
+    const [property, test] = findByName(eventFilters, String(key)) ?? [];
+    if (property === undefined || test === undefined) throw notSimulated(`-FilterHashtable @{${key}}`);
+    const unknown = toList(wanted).find(
+      (name) => property === 'LogName' && !LOG_NAMES.some((log) => matchesName(log, name)),
+    );
+    if (unknown !== undefined)
+      throw createFatalError('invalidChoice', {
+        name: property,
+        text: toText(unknown),
+        names: LOG_NAMES.join(', '),
+      });
+    return (event: PsObject) => toList(wanted).some((one) => test(event.get(property) ?? null, one));
+  });
+}
+
+function readEvents(call: CmdletCall, node: ComputerNode): readonly PsObject[] {
+  const criteria = listCriteria(call);
+  const all = withLocalTimestamps(call.world, node.name, listWindowsEvents(call.world, node.name));
+  call.context.runtime.spend(20 * all.length);
+  const events = all
+    .map((event) => toEventObject(call, node, event))
+    .filter((event) => criteria.every((test) => test(event)));
+  if (events.length === 0) throw createError('noEvents');
+  return (call.args.Oldest ? events : events.toReversed()).slice(
+    0,
+    toInteger(call.values.MaxEvents ?? events.length, 1),
+  );
+}
+
+/** Each node's log is always up to date in its Reports folder, so only `-Destination` writes files. */
+function* getClusterLog(call: CmdletCall): Task {
+  const { world, args, values, reader, context } = call;
+  const { calendarYear, clusterLog } = getGenerationRules(world);
+  const since =
+    values.TimeSpan === undefined ? Number.NEGATIVE_INFINITY : world.now - minutes(toNumber(values.TimeSpan));
+  for (const name of args.Node ?? listClusterNodes(world).map((node) => node.name)) {
+    const node = attempt(() => connectToComputer(call, name));
+    if (node instanceof ScriptError) {
+      yield* call.fail(node);
+      continue;
+    }
+    const [folder] = args.Destination ?? [];
+    const path =
+      folder === undefined
+        ? `\\\\${node.name}\\C$${CLUSTER_FOLDER.slice(2)}\\${clusterLog.path}`
+        : resolveTypedPath(call.at, `${folder}\\${node.name}_cluster.log`);
+    const recent = buildClusterLog(world, node.name).lines.filter(({ at }) => at >= since);
+    const lines = withLocalTimestamps(world, node.name, recent).map((line) =>
+      reader.logLine(line, calendarYear),
+    );
+    if (folder !== undefined) yield* writeFile(context, path, lines, false);
+    yield* emit(
+      context,
+      createObject('FileInfo', { Name: path.split('\\').at(-1) ?? '', FullName: path }, { text: path }),
+    );
+  }
+}
+
+export const logCmdlets: readonly CmdletSpec[] = [
+  {
+    name: 'Get-WinEvent',
+    parameters: [
+      { name: 'LogName', type: 'list', isPositional: true, suggest: () => LOG_NAMES },
+      { name: 'ProviderName', type: 'list' },
+      { name: 'FilterHashtable', type: 'any' },
+      { name: 'MaxEvents', type: 'number' },
+      { name: 'Oldest', type: 'switch' },
+      { ...computerParameter, type: 'string' },
+    ],
+    omittedParameters: ['FilterXPath', 'FilterXml', 'ListLog', 'ListProvider', 'Path', 'Credential'],
+    worksWithoutCluster: true,
+    examples: [
+      'Get-WinEvent System -MaxEvents 20',
+      "Get-WinEvent -FilterHashtable @{ LogName = 'System'; Level = 2, 3; StartTime = (Get-Date).AddHours(-2) }",
+    ],
+    read: (call) => readComputers(call, (node) => readEvents(call, node)),
+  },
+  {
+    name: 'Get-ClusterLog',
+    parameters: [
+      { name: 'Node', type: 'list', isPositional: true, suggest: suggestNames('ClusterNode') },
+      { name: 'Destination', type: 'string' },
+      { name: 'TimeSpan', type: 'number', aliases: ['Span'] },
+      { name: 'UseLocalTime', type: 'switch' },
+      clusterParameter,
+    ],
+    omittedParameters: ['SkipClusterState', 'Health'],
+    inputs: ['Cluster'],
+    worksWithoutCluster: true,
+    examples: ['Get-ClusterLog -Destination C:\\ -TimeSpan 60', 'Get-ClusterLog NODE1 | Select-String ERR'],
+    run: (call) =>
+      call.world.cluster === null
+        ? call.fail(createError('notClustered', { node: call.at.node }))
+        : getClusterLog(call),
+  },
+];

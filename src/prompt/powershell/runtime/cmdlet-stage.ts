@@ -1,0 +1,146 @@
+import { parseAnswer } from '../../confirmation.ts';
+import { createPlan } from '../../pipeline.ts';
+import { messageLine } from '../../responses.ts';
+import { bindArguments } from '../binding.ts';
+import type { Change, CmdletCall, CmdletSpec, PipelineData } from '../cmdlet-spec.ts';
+import { describeCmdlet } from '../help.ts';
+import { attempt, createError, ScriptError } from '../messages.ts';
+import { toChangeResponse } from '../operations.ts';
+import { checkClusterAccess } from '../targets.ts';
+import { toText } from '../values/convert.ts';
+import { getTypeName, toList, type Value } from '../values/values.ts';
+import {
+  type Argument,
+  type Context,
+  createCollector,
+  emit,
+  getPreference,
+  isSilent,
+  type Stage,
+  toProgramContext,
+  writeError,
+} from './context.ts';
+import type { Task } from './runtime.ts';
+
+/** The steps that a cmdlet counts for if it reads or changes the simulation. */
+const QUERY_STEPS = 400;
+
+function* writeData(call: CmdletCall, data: PipelineData | ScriptError): Task {
+  const { context } = call;
+  if (data instanceof ScriptError) yield* call.fail(data);
+  else if ('text' in data) yield* context.out({ kind: 'text', output: data.text });
+  else
+    for (const one of data.objects) yield* one instanceof ScriptError ? call.fail(one) : emit(context, [one]);
+}
+
+/** Returns whether the cmdlet may make its change, after describing it or asking for confirmation. */
+function* shouldProcess({ context, args, values, input, at }: CmdletCall, cmdlet: CmdletSpec): Task<boolean> {
+  const { runtime } = context;
+  const targets = args.Name ??
+    args.ComputerName ??
+    args.Path ??
+    input?.map((one) => toText(one, true)) ?? [at.node];
+  const params = { cmdlet: cmdlet.name, names: targets.join(', ') };
+  if (cmdlet.confirmation && (values.WhatIf ?? getPreference(context, 'WhatIf') === 'true')) {
+    runtime.print(messageLine('powershell:whatIf', params));
+    return false;
+  }
+  if (!(values.Confirm ?? cmdlet.confirmation === 'always') || args.Force) return true;
+  runtime.print(messageLine('powershell:confirm.question', params));
+  for (;;) {
+    const answer = yield* runtime.ask({
+      prompt: `${runtime.context.reader.text('powershell:confirm.prompt', {})} `,
+    });
+    const isConfirmed = answer.trim() === '' || parseAnswer(answer);
+    if (isConfirmed !== null) return isConfirmed;
+  }
+}
+
+function* applyChange(call: CmdletCall, change: Change): Task {
+  const { runtime, isLast = false } = call.context;
+  for (let part: Change | undefined = change; part !== undefined; part = part.next?.(runtime.context.world)) {
+    const program = toProgramContext(call.context);
+    const isChained = !isLast || part.next !== undefined;
+    const { response, listErrors } = toChangeResponse(
+      program,
+      part,
+      isChained || call.at.isUnattended !== true,
+    );
+    const { output } = yield* runtime.perform(createPlan(program, { ...response, isChained }));
+    if (!isSilent(call.warningAction)) runtime.print(...output);
+    for (const error of listErrors()) yield* call.fail(error);
+    if (listErrors().length > 0) return;
+  }
+  yield* writeData(call, change.getOutput?.(runtime.context.world) ?? { objects: [] });
+}
+
+function* runCmdlet(cmdlet: Exclude<CmdletSpec, { stream: unknown }>, createCall: () => CmdletCall): Task {
+  const { input, context, fail } = createCall();
+  const { inputs = [] } = cmdlet;
+  context.runtime.spend(inputs === 'any' ? (input?.length ?? 0) : QUERY_STEPS);
+  if (inputs !== 'any' && input?.length === 0) return;
+  if (inputs !== 'any' && input?.some((value) => !inputs.includes(getTypeName(value))))
+    return yield* fail(createError('wrongInput', { cmdlet: cmdlet.name }));
+  const denial = attempt(() => checkClusterAccess(createCall(), cmdlet.worksWithoutCluster === true));
+  if (denial instanceof ScriptError) return yield* fail(denial);
+  if (!(yield* shouldProcess(createCall(), cmdlet))) return;
+  // The world can have changed while the user was deciding.
+  const call = createCall();
+  if ('run' in cmdlet) return yield* cmdlet.run(call);
+  const result = attempt(() => ('read' in cmdlet ? cmdlet.read(call) : cmdlet.change(call)));
+  yield* 'operations' in result ? applyChange(call, result) : writeData(call, result);
+}
+
+/** Binds a cmdlet's arguments. Unless it streams, the cmdlet runs once with all of its input. */
+export function createCmdletStage(
+  context: Context,
+  cmdlet: CmdletSpec,
+  given: readonly Argument[],
+  hasInput: boolean,
+): Stage {
+  const { reader } = context.runtime.context;
+  if (given.some(({ name }) => name === '?'))
+    return {
+      process: () => [],
+      end: () => context.out({ kind: 'text', output: describeCmdlet(cmdlet, reader) }),
+    };
+  const { args, values } = bindArguments(cmdlet, given);
+  const [errorAction, warningAction = getPreference(context, 'Warning')] = [
+    args.ErrorAction,
+    args.WarningAction,
+  ].map((action) => action?.[0]?.toLowerCase());
+  const piped: Value[] = [];
+  const direct =
+    values.InputObject === undefined
+      ? null
+      : cmdlet.inputs === 'any'
+        ? [values.InputObject]
+        : toList(values.InputObject);
+  const createCall = (): CmdletCall => ({
+    ...toProgramContext(context),
+    context,
+    args,
+    values,
+    input: hasInput ? piped : direct,
+    warningAction,
+    fail(error) {
+      error.source ??= cmdlet.name;
+      return writeError(context, error, errorAction);
+    },
+  });
+  if ('stream' in cmdlet) {
+    const stage = cmdlet.stream(createCall());
+    return hasInput ? stage : { ...stage, process: () => stage.process(direct?.[0] ?? null) };
+  }
+  return {
+    process: hasInput ? createCollector(context, piped) : () => [],
+    *end() {
+      try {
+        yield* runCmdlet(cmdlet, createCall);
+      } catch (error) {
+        if (error instanceof ScriptError && error.severity !== 'script') error.source ??= cmdlet.name;
+        throw error;
+      }
+    },
+  };
+}

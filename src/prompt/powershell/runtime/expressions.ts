@@ -1,0 +1,202 @@
+import { createPlan } from '../../pipeline.ts';
+import { createError, createFatalError, notSimulated } from '../messages.ts';
+import { toChangeResponse } from '../operations.ts';
+import type { Expression, MemberExpression } from '../syntax/ast.ts';
+import { convertTo, joinTexts, toBoolean, toInteger, toNumber, toText } from '../values/convert.ts';
+import { callMethod, readIndex, readProperty, toKey } from '../values/members.ts';
+import { applyOperator, applyUnaryOperator } from '../values/operators.ts';
+import { callStaticMethod, readStaticProperty } from '../values/static-members.ts';
+import { CUSTOM_OBJECT, fromList, getSize, isKind, PsHash, toList, type Value } from '../values/values.ts';
+import { type Context, collect, runWithItem, toProgramContext } from './context.ts';
+import type { Task } from './runtime.ts';
+import { readVariable, writeVariable } from './variables.ts';
+
+/** Each level uses several frames of the JavaScript stack. */
+const MAX_DEPTH = 400;
+
+/** Runs a nested part of a script. */
+export function* descend<T>({ runtime }: Context, task: Task<T>): Task<T> {
+  if (runtime.depth >= MAX_DEPTH) throw createFatalError('tooDeep');
+  runtime.depth += 1;
+  try {
+    return yield* task;
+  } finally {
+    runtime.depth -= 1;
+  }
+}
+
+/** Counts the steps of an operation whose work grows with its operands. */
+export function spendOn({ runtime }: Context, ...values: readonly Value[]): void {
+  for (const value of values)
+    runtime.spend(
+      toList(value).reduce<number>((sum, item) => sum + getSize(item), 0) / (Array.isArray(value) ? 50 : 5),
+    );
+}
+
+function* evaluateAll(context: Context, expressions: readonly Expression[]): Task<Value[]> {
+  const values: Value[] = [];
+  for (const expression of expressions) values.push(yield* evaluate(context, expression));
+  return values;
+}
+
+/** Implements the methods `Where` and `ForEach`, which run a script block for each element. */
+function* mapElements(context: Context, target: Value, name: string, args: readonly Value[]): Task<Value> {
+  const [block] = args;
+  if (!isKind(block, 'block') || args.length > 1)
+    throw createFatalError('method', { name, number: args.length });
+  return yield* collect(context, function* ({ out }) {
+    for (const item of target === null ? [] : toList(target)) {
+      yield* context.runtime.step(context.scope);
+      const results = yield* collect(context, (inner) => runWithItem(inner, block.block, item));
+      for (const value of /^where$/i.test(name) ? (toBoolean(results) ? [item] : []) : results)
+        yield* out(value);
+    }
+  });
+}
+
+/** Returns undefined for a method that has no output. */
+export function* evaluateMember(context: Context, node: MemberExpression): Task<Value | undefined> {
+  const target = yield* evaluate(context, node.target);
+  const name = toText(yield* evaluate(context, node.name));
+  const args = node.args && (yield* evaluateAll(context, node.args));
+  if (args !== undefined && /^(?:where|foreach)$/i.test(name))
+    return yield* mapElements(context, target, name, args);
+  const isCheap = args === undefined ? /^(?:count|length)$/i.test(name) : /^add$/i.test(name);
+  if (!isCheap) spendOn(context, target, ...(args ?? []));
+  context.runtime.spend(5);
+  if (!node.isStatic)
+    return args ? callMethod(target, name, args) : readProperty(context.runtime.context.world, target, name);
+  if (!isKind(target, 'type')) throw notSimulated(`::${name}`);
+  return args
+    ? callStaticMethod(target.name, name, args)
+    : readStaticProperty(toProgramContext(context), target.name, name);
+}
+
+export function operate(context: Context, operator: string, left: Value, right: Value): Value {
+  spendOn(context, left, right);
+  const result = applyOperator(operator, left, right, (groups) => context.scope.set('Matches', groups));
+  spendOn(context, result);
+  return result;
+}
+
+type Evaluators = {
+  readonly [K in Exclude<Expression['kind'], 'constant' | 'variable' | 'block' | 'type'>]: (
+    context: Context,
+    node: Extract<Expression, { kind: K }>,
+  ) => Task<Value>;
+};
+
+const evaluators: Evaluators = {
+  *text(context, { parts }) {
+    const values = yield* evaluateAll(
+      context,
+      parts.map(({ value }) => value),
+    );
+    spendOn(context, ...values);
+    return joinTexts(
+      values.map((value) => toText(value)),
+      '',
+    );
+  },
+  array: (context, { items }) => evaluateAll(context, items),
+  *hash(context, { entries }) {
+    const hash = new PsHash();
+    for (const [name, statement] of entries) {
+      const key = toKey(yield* evaluate(context, name));
+      if (hash.get(key) !== undefined) throw createError('duplicateKey', { name: key });
+      hash.set(key, yield* context.interpreter.evaluateStatement(context, statement));
+    }
+    return hash;
+  },
+  group: (context, { statement }) => context.interpreter.evaluateStatement(context, statement),
+  *subexpression(context, { statements, isArray }) {
+    const values = yield* collect({ ...context, isLast: false }, (inner) =>
+      inner.interpreter.runStatements(inner, statements),
+    );
+    return isArray ? values : fromList(values);
+  },
+  *member(context, node) {
+    return (yield* evaluateMember(context, node)) ?? null;
+  },
+  *index(context, { target, index }) {
+    const [value = null, key = null] = yield* evaluateAll(context, [target, index]);
+    spendOn(context, key);
+    return readIndex(value, key);
+  },
+  *cast(context, { type, operand }) {
+    const value = yield* evaluate(context, operand);
+    spendOn(context, value);
+    return convertTo(type, value);
+  },
+  *unary(context, { operator, operand }) {
+    const value = yield* evaluate(context, operand);
+    spendOn(context, value);
+    return applyUnaryOperator(operator, value);
+  },
+  *increment(context, { target, step, isPrefix }) {
+    const before = toNumber(yield* evaluate(context, target));
+    yield* assign(context, target, before + step);
+    return isPrefix ? before + step : before;
+  },
+  *binary(context, { operator, left, right }) {
+    const first = yield* evaluate(context, left);
+    if (operator !== 'and' && operator !== 'or')
+      return operate(context, operator, first, yield* evaluate(context, right));
+    return toBoolean(first) === (operator === 'or')
+      ? toBoolean(first)
+      : toBoolean(yield* evaluate(context, right));
+  },
+};
+
+export function* evaluate(context: Context, node: Expression): Task<Value> {
+  context.runtime.spend(1);
+  if (node.kind === 'constant') return node.value;
+  if (node.kind === 'variable') return readVariable(context, node);
+  if (node.kind === 'block' || node.kind === 'type') return node;
+  return yield* descend(context, evaluators[node.kind](context, node as never));
+}
+
+/** Assigns a property. Unlike PowerShell, it assigns that of every cluster object in an array. */
+function* assignProperty(context: Context, target: Value, name: string, value: Value): Task {
+  if (isKind(target, 'hash')) return target.set(name, value);
+  if (isKind(target, 'object') && target.type === CUSTOM_OBJECT && target.get(name) !== undefined)
+    return target.set(name, value);
+  const operations = toList(target).map((object) => {
+    if (!isKind(object, 'object') || object.traits.toCommand === undefined)
+      throw createError(object === null ? 'noObject' : 'readOnly');
+    readProperty(context.runtime.context.world, object, name);
+    return { command: object.traits.toCommand(String(object.findKey(name)), value) };
+  });
+  const program = toProgramContext(context);
+  const { response, listErrors } = toChangeResponse(program, { operations }, true);
+  const { output } = yield* context.runtime.perform(createPlan(program, response));
+  context.runtime.print(...output);
+  for (const error of listErrors()) throw Object.assign(error, { source: name });
+}
+
+function assignElement(target: Value, key: Value, value: Value): void {
+  if (isKind(target, 'hash')) target.set(toKey(key), value);
+  else if (!Array.isArray(target)) throw createError(target === null ? 'nullIndex' : 'readOnly');
+  else if (target.at(toInteger(key)) === undefined) throw createError('outOfRange');
+  else target.splice(toInteger(key), 1, value);
+}
+
+export function* assign(context: Context, node: Expression, value: Value): Task {
+  if (node.kind === 'variable') writeVariable(context, node, value);
+  else if (node.kind === 'cast' && node.operand.kind === 'variable')
+    writeVariable(context, node.operand, value, node.type);
+  else if (node.kind === 'array') {
+    const values = toList(value);
+    for (const [index, item] of node.items.entries())
+      yield* assign(
+        context,
+        item,
+        fromList(values.slice(index, index === node.items.length - 1 ? undefined : index + 1)),
+      );
+  } else if (node.kind === 'index')
+    assignElement(yield* evaluate(context, node.target), yield* evaluate(context, node.index), value);
+  else if (node.kind === 'member' && !node.isStatic) {
+    const target = yield* evaluate(context, node.target);
+    yield* assignProperty(context, target, toText(yield* evaluate(context, node.name)), value);
+  } else throw createError('readOnly');
+}

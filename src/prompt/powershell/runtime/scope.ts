@@ -1,0 +1,61 @@
+import type { Block } from '../syntax/ast.ts';
+import { convertTo } from '../values/convert.ts';
+import type { Value } from '../values/values.ts';
+
+/** The variables and functions of a session, script or function call. A scope sees those of its callers. */
+export class Scope {
+  readonly parent: Scope | undefined;
+  readonly isScript: boolean;
+  private variables = new Map<string, { readonly value: Value; readonly type: string | undefined }>();
+  private functions = new Map<string, Block>();
+
+  constructor(parent?: Scope, isScript = parent === undefined) {
+    this.parent = parent;
+    this.isScript = isScript;
+  }
+
+  /** Each input runs on a copy of the session's scope, so that planning it changes no earlier state. */
+  copy(): Scope {
+    const copy = new Scope();
+    copy.variables = new Map(this.variables);
+    copy.functions = new Map(this.functions);
+    return copy;
+  }
+
+  get global(): Scope {
+    return this.parent?.global ?? this;
+  }
+
+  get script(): Scope {
+    return this.isScript ? this : (this.parent?.script ?? this);
+  }
+
+  get(name: string): Value | undefined {
+    const own = this.getOwn(name);
+    return own === undefined ? this.parent?.get(name) : own;
+  }
+
+  getOwn(name: string): Value | undefined {
+    return this.variables.get(name.toLowerCase())?.value;
+  }
+
+  /** A variable keeps the type with which it was declared. */
+  set(name: string, value: Value, type = this.variables.get(name.toLowerCase())?.type): void {
+    this.variables.set(name.toLowerCase(), {
+      value: type === undefined ? value : convertTo(type, value),
+      type,
+    });
+  }
+
+  listValues(): readonly Value[] {
+    return [...[...this.variables.values()].map(({ value }) => value), ...(this.parent?.listValues() ?? [])];
+  }
+
+  findFunction(name: string): Block | undefined {
+    return this.functions.get(name.toLowerCase()) ?? this.parent?.findFunction(name);
+  }
+
+  defineFunction(name: string, block: Block): void {
+    this.functions.set(name.toLowerCase(), block);
+  }
+}

@@ -1,0 +1,68 @@
+import { listVariables } from '../../programs/environment.ts';
+import { createError, notSimulated } from '../messages.ts';
+import type { VariableExpression } from '../syntax/ast.ts';
+import { toText } from '../values/convert.ts';
+import { findByName } from '../values/members.ts';
+import { createObject, PsHash, type Value } from '../values/values.ts';
+import { type Context, toProgramContext } from './context.ts';
+import { Scope } from './scope.ts';
+
+const constants: Readonly<Record<string, Value>> = { true: true, false: false, null: null };
+
+/** The automatic variables that would otherwise be null without a warning. */
+const omittedVariables =
+  /^(?:host|pscmdlet|myinvocation|pid|home|pshome|profile|executioncontext|foreach|switch|psculture|ofs)$/i;
+
+export function createGlobalScope(): Scope {
+  const scope = new Scope();
+  const version = createObject('Version', { Major: 5, Minor: 1 }, { text: '5.1' });
+  scope.set('PSVersionTable', new PsHash(Object.entries({ PSVersion: version, PSEdition: 'Desktop' })));
+  scope.set('ErrorActionPreference', 'Continue');
+  scope.set('Error', []);
+  scope.set('?', true);
+  return scope;
+}
+
+function selectScope({ scope, remote }: Context, variable: VariableExpression): Scope {
+  const prefix = variable.scope;
+  if (prefix === 'global' || prefix === 'script') return scope[prefix];
+  if (prefix === 'using' && remote !== undefined) return remote.caller;
+  if (['', 'local', 'private'].includes(prefix)) return scope;
+  throw notSimulated(`$${prefix}:${variable.name}`);
+}
+
+const isItem = (name: string): boolean => /^(?:_|psitem)$/i.test(name);
+
+export function readVariable(context: Context, variable: VariableExpression): Value {
+  const { name } = variable;
+  if (isItem(name)) return context.item.value;
+  if (variable.scope === 'env') {
+    const { world, at } = toProgramContext(context);
+    return findByName(Object.fromEntries(listVariables(world, at)), name) ?? null;
+  }
+  const value = selectScope(context, variable).get(name);
+  if (value !== undefined) return value;
+  if (omittedVariables.test(name)) throw notSimulated(`$${name}`);
+  const { cwd } = context.runtime.context.at;
+  return /^pwd$/i.test(name)
+    ? createObject('PathInfo', { Path: cwd }, { text: cwd })
+    : (findByName(constants, name) ?? null);
+}
+
+export function writeVariable(
+  context: Context,
+  variable: VariableExpression,
+  value: Value,
+  type?: string,
+): void {
+  const { name } = variable;
+  const { runtime } = context;
+  if (/^(?:true|false|host|error|pid|home)$/i.test(name)) throw createError('readOnlyVariable', { name });
+  if (/^ofs$/i.test(name)) throw notSimulated(`$${name}`);
+  if (isItem(name)) context.item.value = value;
+  else if (variable.scope === 'env') {
+    const { at } = runtime.context;
+    const others = (at.variables ?? []).filter(([one]) => one.toLowerCase() !== name.toLowerCase());
+    runtime.context = { ...runtime.context, at: { ...at, variables: [...others, [name, toText(value)]] } };
+  } else if (!/^null$/i.test(name)) selectScope(context, variable).set(name, value, type);
+}

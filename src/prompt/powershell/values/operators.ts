@@ -1,0 +1,185 @@
+import { attempt, createError, notSimulated, ScriptError } from '../messages.ts';
+import {
+  conversionError,
+  convertTo,
+  isOfType,
+  joinTexts,
+  toBoolean,
+  toInteger,
+  toNumber,
+  toText,
+  tryNumber,
+} from './convert.ts';
+import { createDate, createSpan, parseDate } from './dates.ts';
+import { formatComposite } from './format-strings.ts';
+import { findMatch, isLike, replaceMatches, splitAtMatches } from './patterns.ts';
+import { checkLength, getTypeName, isKind, PsHash, toList, type Value } from './values.ts';
+
+function compareTexts(left: string, right: string, isCaseSensitive: boolean): number {
+  const [a, b] = [left.toLowerCase(), right.toLowerCase()];
+  if (a !== b) return a < b ? -1 : 1;
+  return !isCaseSensitive || left === right ? 0 : left > right ? -1 : 1;
+}
+
+/** Converts the right value to the type of the left one and compares them. Returns NaN if that is impossible. */
+export function compare(left: Value, right: Value, isCaseSensitive = false): number {
+  if (left === right) return 0;
+  if (left === null) return typeof right === 'number' && right < 0 ? 1 : -1;
+  if (right === null) return -compare(right, left);
+  if (typeof left === 'boolean') return Number(left) - Number(toBoolean(right));
+  if (typeof left === 'number') return left - (tryNumber(right) ?? Number.NaN);
+  const text = isKind(left, 'object') ? left.traits.text : left;
+  if (typeof text === 'string') return compareTexts(text, toText(right), isCaseSensitive);
+  if (isKind(left, 'date')) return left.ms - (isKind(right, 'date') ? right : parseDate(toText(right))).ms;
+  if (isKind(left, 'span') && !isKind(right, 'span'))
+    throw notSimulated(`[timespan]'${toText(right, true)}'`);
+  return isKind(left, 'span') && isKind(right, 'span') ? left.ms - right.ms : Number.NaN;
+}
+
+type Test = (left: Value, right: Value, isCaseSensitive: boolean) => boolean;
+
+const equals: Test = (left, right, isCaseSensitive) => compare(left, right, isCaseSensitive) === 0;
+
+const ordered =
+  (test: (order: number) => boolean): Test =>
+  (left, right, isCaseSensitive) => {
+    const order = compare(left, right, isCaseSensitive);
+    if (Number.isNaN(order)) throw conversionError(right, getTypeName(left));
+    return test(order);
+  };
+
+/** With an array on the left, these return the elements that pass. */
+const filters = new Map<string, Test>([
+  ['eq', equals],
+  ['ne', (...operands) => !equals(...operands)],
+  ['gt', ordered((order) => order > 0)],
+  ['ge', ordered((order) => order >= 0)],
+  ['lt', ordered((order) => order < 0)],
+  ['le', ordered((order) => order <= 0)],
+  ['like', (left, right, isCaseSensitive) => isLike(toText(left), toText(right), isCaseSensitive)],
+  [
+    'match',
+    (left, right, isCaseSensitive) => findMatch(toText(left), toText(right), isCaseSensitive) !== null,
+  ],
+]);
+
+function add(left: Value, right: Value): Value {
+  if (left === null) return right;
+  if (typeof left === 'string') return joinTexts([left, toText(right)], '');
+  if (Array.isArray(left)) {
+    checkLength(left.length + toList(right).length);
+    return left.concat(toList(right));
+  }
+  if (isKind(right, 'span') && isKind(left, 'date')) return createDate(left.ms + right.ms);
+  if (isKind(right, 'span') && isKind(left, 'span')) return createSpan(left.ms + right.ms);
+  if (!isKind(left, 'hash') || !isKind(right, 'hash')) return toNumber(left) + toNumber(right);
+  const [key] = right.list().find(([one]) => left.get(one) !== undefined) ?? [];
+  if (key !== undefined) throw createError('duplicateKey', { name: key });
+  return new PsHash([...left.list(), ...right.list()]);
+}
+
+function subtract(left: Value, right: Value): Value {
+  if (isKind(left, 'date') && isKind(right, 'date')) return createSpan(left.ms - right.ms);
+  return isKind(right, 'span') ? add(left, createSpan(-right.ms)) : toNumber(left) - toNumber(right);
+}
+
+function multiply(left: Value, right: Value): Value {
+  if (typeof left === 'boolean') throw conversionError(left, 'Double');
+  if (typeof left !== 'string' && !Array.isArray(left))
+    return left === null ? null : toNumber(left) * toNumber(right);
+  const length = checkLength(left.length * toInteger(right, 0));
+  if (typeof left === 'string') return left.repeat(toInteger(right));
+  return Array.from({ length }, (_, index) => left[index % left.length] ?? null);
+}
+
+function toDivisor(value: Value): number {
+  if (toNumber(value) === 0) throw createError('divideByZero');
+  return toNumber(value);
+}
+
+function createRange(left: Value, right: Value): Value {
+  const [from, to] = [toInteger(left), toInteger(right)];
+  const length = checkLength(Math.abs(to - from) + 1);
+  return Array.from({ length }, (_, index) => from + Math.sign(to - from) * index);
+}
+
+function replace(left: Value, right: Value, isCaseSensitive: boolean): Value {
+  const [pattern = '', replacement = ''] = toList(right).map((one) => toText(one));
+  const change = (item: Value) => replaceMatches(toText(item), pattern, replacement, isCaseSensitive);
+  return Array.isArray(left) ? left.map(change) : change(left);
+}
+
+function split(left: Value, right: Value, isCaseSensitive: boolean): Value {
+  const [pattern = '', limit = 0, options] = toList(right);
+  if (options !== undefined || isKind(pattern, 'block')) throw notSimulated(`-split ${toText(right)}`);
+  return toList(left).flatMap((item) =>
+    splitAtMatches(toText(item), toText(pattern), toInteger(limit), isCaseSensitive),
+  );
+}
+
+function convertOrNull(left: Value, right: Value): Value {
+  const result = attempt(() => convertTo(toText(right), left));
+  return result instanceof ScriptError ? null : result;
+}
+
+const contains: Test = (list, item, isCaseSensitive) =>
+  toList(list).some((one) => equals(one, item, isCaseSensitive));
+
+const operators = new Map<string, (left: Value, right: Value, isCaseSensitive: boolean) => Value>([
+  ['+', add],
+  ['-', subtract],
+  ['*', multiply],
+  ['/', (left, right) => toNumber(left) / toDivisor(right)],
+  ['%', (left, right) => toNumber(left) % toDivisor(right)],
+  ['..', createRange],
+  ['f', (left, right) => formatComposite(toText(left), toList(right))],
+  ['xor', (left, right) => toBoolean(left) !== toBoolean(right)],
+  ['band', (left, right) => toInteger(left) & toInteger(right)],
+  ['bor', (left, right) => toInteger(left) | toInteger(right)],
+  ['bxor', (left, right) => toInteger(left) ^ toInteger(right)],
+  [
+    'join',
+    (left, right) =>
+      joinTexts(
+        toList(left).map((item) => toText(item, true)),
+        toText(right),
+      ),
+  ],
+  ['is', (left, right) => isOfType(left, toText(right))],
+  ['isnot', (left, right) => !isOfType(left, toText(right))],
+  ['as', convertOrNull],
+  ['contains', contains],
+  ['in', (left, right, isCaseSensitive) => contains(right, left, isCaseSensitive)],
+  ['replace', replace],
+  ['split', split],
+]);
+
+/** Applies a binary operator other than `-and` and `-or`. `onMatch` receives the groups of a scalar `-match`. */
+export function applyOperator(
+  operator: string,
+  left: Value,
+  right: Value,
+  onMatch?: (groups: PsHash) => void,
+): Value {
+  const [, prefix, negation, name = operator] = operators.has(operator)
+    ? []
+    : (/^([ci])?(not)?(.+)$/.exec(operator) ?? []);
+  const [isCaseSensitive, isNegated] = [prefix === 'c', negation !== undefined];
+  const filter = filters.get(name);
+  if (filter === undefined) {
+    const result = operators.get(name)?.(left, right, isCaseSensitive) ?? null;
+    return isNegated ? !result : result;
+  }
+  if (Array.isArray(left)) return left.filter((item) => filter(item, right, isCaseSensitive) !== isNegated);
+  if (name !== 'match') return filter(left, right, isCaseSensitive) !== isNegated;
+  const groups = findMatch(toText(left), toText(right), isCaseSensitive);
+  if (groups !== null) onMatch?.(groups);
+  return (groups !== null) !== isNegated;
+}
+
+export function applyUnaryOperator(operator: string, value: Value): Value {
+  if (operator === '-join') return applyOperator('join', value, '');
+  if (operator === '-split') return toText(value).trim().split(/\s+/);
+  if (operator === '+') return toNumber(value);
+  return operator === '-' ? 0 - toNumber(value) : !toBoolean(value);
+}
