@@ -71,7 +71,10 @@ describe('handbook search', () => {
   });
 
   it('labels a command as modern only if it belongs to current versions', () => {
-    expect(find('Get-ClusterLog').map(({ isModern }) => isModern)).toEqual([true, true]);
+    const hits = find('Get-ClusterLog');
+    expect(hits.filter(({ isModern }) => isModern)).toHaveLength(2);
+    // The PowerShell page describes the simulated cmdlet.
+    expect(hits.filter(({ isModern }) => !isModern)).toMatchObject([{ id: 'powershell' }]);
     expect(find('w32tm').filter(({ isModern }) => isModern)).toEqual([]);
   });
 });
