@@ -103,9 +103,11 @@ async function playAsTrainee(token: string, solution: Solution): Promise<ScoreRe
   // The server picks seeds at random. A fixed one keeps the test reproducible.
   await database.all('update seats set seed = $1', SEED);
   for (const { id, settings } of await database.all(
-    `select * from classes where settings like '%"seed":%'`,
+    `select * from classes where settings like '%"seed":%' or settings like '%"seedPool":%'`,
   )) {
-    const seeded = String(settings).replace(/"seed":\d+/, `"seed":${SEED}`);
+    const seeded = String(settings)
+      .replace(/"seed":\d+/, `"seed":${SEED}`)
+      .replace(/"seedPool":\[[\d,]+]/, `"seedPool":[${SEED}]`);
     await database.all('update classes set settings = $1 where id = $2', seeded, id ?? '');
   }
   const client = await DeskClient.open(server.url, token);
