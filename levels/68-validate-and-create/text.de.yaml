@@ -16,9 +16,9 @@ briefing:
     seinen gemeinsamen Datenträgern, fügen Sie den Dateiserver hinzu und verschieben Sie ihn zum Test auf den
     anderen Knoten.
   - >-
-    Hinweis: Prüfen Sie Namen und Adressen, bevor Sie die Eingabetaste drücken. In dieser Übung lassen sich
-    Cluster und Rolle nur entfernen, indem Sie den Schritt rückgängig machen (sofern verfügbar) oder das Level
-    neu starten.
+    Hinweis: Prüfen Sie Namen und Adressen, bevor Sie die Eingabetaste drücken. Bei einem Fehler entfernen Sie
+    den Cluster mit `Remove-Cluster` und erstellen ihn neu. Tun Sie das, bevor Sie den Dateiserver hinzufügen,
+    denn mit dem Cluster werden auch seine Rollen entfernt.
   - >-
     Tools: Wählen Sie den Bildschirm eines Servers, um PowerShell zu verwenden. Die Tabulatortaste
     vervollständigt Namen, und `Get-Help` erklärt jedes Cmdlet.
@@ -49,7 +49,10 @@ objectives:
       - >-
         Übergeben Sie `New-Cluster` den Namen, beide Knoten und die Adresse. Lassen Sie `-NoStorage` weg, denn
         der Dateiserver benötigt einen gemeinsamen Datenträger.
-      - Führen Sie `New-Cluster -Name FILECLUS -Node NODE1,NODE2 -StaticAddress 10.1.0.30` aus.
+      - - >-
+          Falls Sie einen Cluster mit falschem Namen oder falscher Adresse erstellt haben, führen Sie
+          `Remove-Cluster -CleanupAD -Force` aus.
+        - Führen Sie `New-Cluster -Name FILECLUS -Node NODE1,NODE2 -StaticAddress 10.1.0.30` aus.
   role:
     title: Dateiserver FS1 hinzufügen
     hints:

@@ -14,8 +14,9 @@ briefing:
     Task: Validate both servers, and correct every warning. Then create the cluster with its shared disks, add
     the file server, and move it to the other node as a test.
   - >-
-    Advice: Check each name and address before you press Enter. In this lab, you can remove a cluster or role
-    only by undoing the step, if Undo is available, or by restarting the level.
+    Advice: Check each name and address before you press Enter. To correct a mistake, run `Remove-Cluster` and
+    create the cluster again. Do so before you add the file server, because removing the cluster also removes
+    its roles.
   - >-
     Tools: Select a server’s screen to use PowerShell. The Tab key completes names, and `Get-Help` explains
     each cmdlet.
@@ -46,7 +47,8 @@ objectives:
       - >-
         Give `New-Cluster` the name, both nodes and the address. Omit `-NoStorage`, because the file server
         needs a shared disk.
-      - Run `New-Cluster -Name FILECLUS -Node NODE1,NODE2 -StaticAddress 10.1.0.30`.
+      - - If you created a cluster with the wrong name or address, run `Remove-Cluster -CleanupAD -Force`.
+        - Run `New-Cluster -Name FILECLUS -Node NODE1,NODE2 -StaticAddress 10.1.0.30`.
   role:
     title: Add the file server FS1
     hints:

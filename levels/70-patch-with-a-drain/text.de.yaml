@@ -13,9 +13,9 @@ briefing:
     fortsetzen. Validieren Sie danach den Cluster. Jedes Verschieben unterbricht die Benutzer kurz. Überlegen
     Sie daher, mit welchem Knoten Sie beginnen.
   - >-
-    Tools: Verwenden Sie in PowerShell `Suspend-ClusterNode` und `Resume-ClusterNode`. Führen Sie `wusa` und
-    `shutdown` am Bildschirm des Knotens aus, den Sie aktualisieren. Ohne `/norestart` startet `wusa /quiet`
-    den Knoten neu.
+    Tools: Verwenden Sie in PowerShell `Suspend-ClusterNode`, `Restart-Computer` und `Resume-ClusterNode`.
+    Führen Sie `wusa` am Bildschirm des Knotens aus, den Sie aktualisieren. Ohne `/norestart` startet `wusa
+    /quiet` den Knoten neu.
 plan:
   - { label: Updatepaket, value: 'C:\Updates\KB5099001.msu' }
   - { label: Netzwerke, value: 'An LAN-SW1 NIC1 jedes Knotens, an LAN-SW2 nur NIC2 jedes Knotens' }
@@ -31,8 +31,10 @@ objectives:
         Knotens und bei einem optionalen Failback noch einmal. Die Bewertung lässt beide Wechsel zu.
       - - Führen Sie `Suspend-ClusterNode NODE2 -Drain -Wait` aus.
         - Führen Sie auf NODE2 `wusa C:\Updates\KB5099001.msu /quiet /norestart` aus.
-        - Führen Sie nach der Installation auf NODE2 `shutdown /r /t 0` aus.
-        - Führen Sie `Resume-ClusterNode NODE2` aus, sobald NODE2 wieder beigetreten ist.
+        - Führen Sie nach der Installation `Restart-Computer NODE2 -Force` aus.
+        - >-
+          Sobald `Get-ClusterNode` auf NODE1 für NODE2 „Paused“ meldet, führen Sie `Resume-ClusterNode NODE2`
+          aus.
   second:
     title: Den anderen Knoten aktualisieren und fortsetzen
     hints:
@@ -43,13 +45,16 @@ objectives:
       - - Falls Sie mit NODE1 begonnen haben, gelten diese Schritte für NODE2.
         - Führen Sie `Suspend-ClusterNode NODE1 -Drain -Wait` aus.
         - Führen Sie auf NODE1 `wusa C:\Updates\KB5099001.msu /quiet /norestart` aus.
-        - Führen Sie nach der Installation auf NODE1 `shutdown /r /t 0` aus.
+        - Führen Sie nach der Installation `Restart-Computer NODE1 -Force` aus.
         - >-
-          Führen Sie `Resume-ClusterNode NODE1 -Failback Immediate` aus, sobald NODE1 wieder beigetreten ist.
+          Sobald `Get-ClusterNode` auf NODE2 für NODE1 „Paused“ meldet, führen Sie `Resume-ClusterNode NODE1
+          -Failback Immediate` aus.
   validate:
     title: Validierung ohne Warnungen bestehen
     hints:
-      - Die Validierung findet fehlende Updates, ausstehende Neustarts und angehaltene Knoten.
+      - >-
+        Die Validierung findet fehlende Updates, ausstehende Neustarts und angehaltene Knoten. `Get-HotFix
+        -ComputerName NODE1,NODE2` listet die installierten Updates auf.
       - Die Tests überspringen verwendete Datenträger. FS1 läuft deshalb weiter.
       - Führen Sie `Test-Cluster -Node NODE1,NODE2` aus.
 tempting:

@@ -11,8 +11,9 @@ briefing:
     Task: Drain, update, restart and resume one node at a time. Then validate the cluster. Every move briefly
     interrupts the users, so consider which node to update first.
   - >-
-    Tools: In PowerShell, use `Suspend-ClusterNode` and `Resume-ClusterNode`. Run `wusa` and `shutdown` on the
-    screen of the node that you are updating. `wusa /quiet` restarts the node unless you add `/norestart`.
+    Tools: In PowerShell, use `Suspend-ClusterNode`, `Restart-Computer` and `Resume-ClusterNode`. Run `wusa`
+    on the screen of the node that you are updating. `wusa /quiet` restarts the node unless you add
+    `/norestart`.
 plan:
   - { label: Update package, value: 'C:\Updates\KB5099001.msu' }
   - { label: Networks, value: 'NIC1 of each node to LAN-SW1, and only their NIC2 to LAN-SW2' }
@@ -28,8 +29,8 @@ objectives:
         if you choose to fail it back. Par allows for both moves.
       - - Run `Suspend-ClusterNode NODE2 -Drain -Wait`.
         - On NODE2, run `wusa C:\Updates\KB5099001.msu /quiet /norestart`.
-        - When the installation has finished, run `shutdown /r /t 0` on NODE2.
-        - When NODE2 has rejoined, run `Resume-ClusterNode NODE2`.
+        - When the installation has finished, run `Restart-Computer NODE2 -Force`.
+        - When `Get-ClusterNode` on NODE1 shows NODE2 as paused, run `Resume-ClusterNode NODE2`.
   second:
     title: Update and resume the other node
     hints:
@@ -40,12 +41,16 @@ objectives:
       - - If you updated NODE1 first, use NODE2 in these steps.
         - Run `Suspend-ClusterNode NODE1 -Drain -Wait`.
         - On NODE1, run `wusa C:\Updates\KB5099001.msu /quiet /norestart`.
-        - When the installation has finished, run `shutdown /r /t 0` on NODE1.
-        - When NODE1 has rejoined, run `Resume-ClusterNode NODE1 -Failback Immediate`.
+        - When the installation has finished, run `Restart-Computer NODE1 -Force`.
+        - >-
+          When `Get-ClusterNode` on NODE2 shows NODE1 as paused, run `Resume-ClusterNode NODE1 -Failback
+          Immediate`.
   validate:
     title: Pass validation without warnings
     hints:
-      - Validation finds missing updates, pending restarts and paused nodes.
+      - >-
+        Validation finds missing updates, pending restarts and paused nodes. To list the installed updates,
+        run `Get-HotFix -ComputerName NODE1,NODE2`.
       - The tests skip disks that are in use, so FS1 keeps running.
       - Run `Test-Cluster -Node NODE1,NODE2`.
 tempting:

@@ -148,6 +148,7 @@ causes:
     required: true
     clues:
       - { kind: command, computer: NODE1, line: "Get-ClusterResource | where State -ne Online", shows: File Share Witness }
+      - { kind: command, computer: NODE1, line: "Get-SmbShareAccess witness -CimSession MGMT1", shows: Read }
   - id: host-off
     for: host-off
     role: root
@@ -157,7 +158,7 @@ causes:
     required: true
     clues:
       - { kind: command, computer: NODE1, line: "Get-ClusterResource | where State -ne Online", shows: File Share Witness }
-      - { kind: command, computer: NODE1, line: "ping 10.1.0.15" }
+      - { kind: command, computer: NODE1, line: "Test-NetConnection MGMT1 -Port 445", shows: "False" }
       - { kind: powerLight, name: MGMT1 }
   - id: host-unplugged
     for: host-unplugged
@@ -168,7 +169,7 @@ causes:
     required: true
     clues:
       - { kind: command, computer: NODE1, line: "Get-ClusterResource | where State -ne Online", shows: File Share Witness }
-      - { kind: command, computer: NODE1, line: "ping 10.1.0.15" }
+      - { kind: command, computer: NODE1, line: "Test-NetConnection MGMT1 -Port 445", shows: "False" }
       - { kind: emptyPort, name: MGMT1/nic1 }
   - id: key
     for: key
@@ -179,6 +180,7 @@ causes:
     required: true
     clues:
       - { kind: command, computer: NODE1, line: "Get-ClusterResource | where State -ne Online", shows: Cloud Witness }
+      - { kind: clusterLog, entry: resource.failed, computer: NODE1 }
   - id: disk
     for: disk
     role: root
@@ -188,6 +190,7 @@ causes:
     required: true
     clues:
       - { kind: command, computer: NODE1, line: "Get-ClusterResource | where State -ne Online", shows: Cluster Disk 1 }
+      - { kind: event, id: 1034, computer: NODE1 }
   - { id: hang, for: hang, role: test, kind: windowsHang, fault: failure, fixed: [{ kind: nodeReady }] }
   - { id: power-loss, for: power-loss, role: test, kind: powerLoss, fault: failure, fixed: [{ kind: nodeReady }] }
   - { id: service-crash, for: service-crash, role: test, kind: clusterServiceStopped, fault: failure, fixed: [{ kind: nodeReady }] }

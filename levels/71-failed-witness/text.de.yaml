@@ -26,11 +26,13 @@ objectives:
   witness:
     title: Die dritte Stimme wiederherstellen
     hints:
-      - "`Get-ClusterQuorum` nennt den Zeugen, und `Get-ClusterResource` zeigt seinen Status."
+      - >-
+        `Get-ClusterQuorum` nennt den Zeugen, und `Get-ClusterResource` zeigt seinen Status. Die
+        protokollierten Fehler finden Sie mit `Get-ClusterLog NODE1 | Select-String ERR`.
       - >-
         Starten Sie den Zeugen mit `Start-ClusterResource` und lesen Sie die Fehlermeldung. Bei einer Freigabe
-        zeigt `ping`, ob der Server unerreichbar ist oder nur den Zugriff verweigert. Starten Sie die
-        Ressource nach der Reparatur erneut.
+        prüft `Test-NetConnection MGMT1 -Port 445` die Verbindung, und `Get-SmbShareAccess witness -CimSession
+        MGMT1` zeigt die Berechtigungen. Starten Sie die Ressource nach der Reparatur erneut.
       - - "{fixes}"
   survive:
     title: Den nächsten Ausfall überstehen

@@ -25,10 +25,13 @@ objectives:
   witness:
     title: Restore the third vote
     hints:
-      - "`Get-ClusterQuorum` names the witness, and `Get-ClusterResource` shows its state."
       - >-
-        Try `Start-ClusterResource` on the witness, and read the error. For a share, use `ping` to distinguish
-        an unreachable server from one that denies access. Start the resource again after the repair.
+        `Get-ClusterQuorum` names the witness, and `Get-ClusterResource` shows its state. To read the errors
+        that it logged, run `Get-ClusterLog NODE1 | Select-String ERR`.
+      - >-
+        Try `Start-ClusterResource` on the witness, and read the error. For a share, `Test-NetConnection MGMT1
+        -Port 445` tests the connection, and `Get-SmbShareAccess witness -CimSession MGMT1` lists the
+        permissions. Start the resource again after the repair.
       - - "{fixes}"
   survive:
     title: Survive the next failure

@@ -220,6 +220,7 @@ causes:
     fixed: [{ kind: devicesLinked, from: LAN-SW1, to: LAN-SW2 }]
     required: true
     clues:
+      - { kind: command, computer: NODE1, line: "Get-NetAdapter", shows: Disconnected }
       - { kind: powerLight, name: LAN-SW1 }
       - { kind: emptyPort, name: LAN-SW1/psu1 }
   - id: paused
@@ -240,6 +241,7 @@ causes:
     fixed: [{ kind: powerFeeds, node: NODE3 }]
     required: true
     clues:
+      - { kind: event, id: 3120, computer: NODE3 }
       - { kind: emptyPort, name: NODE3/psu2 }
   - id: one-path
     for: one-path
@@ -249,6 +251,7 @@ causes:
     fixed: [{ kind: nodeCabled, node: NODE4, cables: storage }]
     required: true
     clues:
+      - { kind: event, id: 11, computer: NODE4 }
       - { kind: emptyPort, name: NODE4/hba2 }
   - id: same-feed
     for: same-feed
@@ -258,6 +261,7 @@ causes:
     fixed: [{ kind: powerFeeds, node: NODE4 }]
     required: true
     clues:
+      - { kind: event, id: 3120, computer: NODE4 }
       - { kind: sharedFeed, name: NODE4 }
   - { id: flood-witness-lost, for: witness-lost, role: trigger, kind: powerLoss, fault: outage, components: [NODE1, NODE2, PDU-A, UPS-A] }
   - { id: flood-no-votes, for: no-votes, role: trigger, kind: powerLoss, fault: outage, components: [NODE1, NODE2, PDU-A, UPS-A] }

@@ -31,8 +31,10 @@ objectives:
     title: Zugriff auf FS1 wiederherstellen
     hints:
       - >-
-        Von Hilltop aus sehen ein Standortausfall und eine unterbrochene Verbindung gleich aus. Prüfen Sie die
-        LEDs und Bildschirme in Rack A.
+        Von Hilltop aus sehen ein Standortausfall und eine unterbrochene Verbindung gleich aus:
+        `Test-Connection NODE1` schlägt in beiden Fällen fehl. Prüfen Sie die LEDs und Bildschirme in Rack A.
+        Falls NODE1 läuft, zeigt `Get-NetAdapter` an seinem Bildschirm, ob die Netzwerkadapter noch verbunden
+        sind.
       - >-
         Wenn die Server in Riverside noch laufen, reparieren Sie die Verbindung. Ist der Standort ausgefallen,
         erzwingen Sie das Quorum auf einem Knoten in Hilltop.
@@ -50,7 +52,9 @@ objectives:
         Mehrheit vorhanden ist.
       - >-
         Hilltop benötigt die Stimmen seiner beiden Knoten und eines Zeugen. Prüfen Sie sie mit
-        `Get-ClusterNode | ft Name,State,NodeWeight,DynamicWeight` und `Get-ClusterResource`.
+        `Get-ClusterNode | ft Name,State,NodeWeight,DynamicWeight` und `Get-ClusterResource`. Eine
+        ausgefallene Stromzuleitung oder einen verlorenen Speicherpfad finden Sie mit `Get-WinEvent System
+        -Oldest` auf beiden Knoten.
       - - "{fixes}"
   witness:
     title: Für einen funktionierenden Zeugen sorgen

@@ -28,7 +28,10 @@ objectives:
   restore:
     title: Restore access to FS1
     hints:
-      - From Hilltop, a lost site and a broken link look the same. Check the LEDs and screens in rack A.
+      - >-
+        From Hilltop, a lost site and a broken link look the same, because `Test-Connection NODE1` fails in
+        both cases. Check the LEDs and screens in rack A. If NODE1 is running, `Get-NetAdapter` on its screen
+        shows whether it still has a link.
       - >-
         If the servers at Riverside are still running, repair the connection. If that site is down, force
         quorum on one node at Hilltop.
@@ -43,7 +46,8 @@ objectives:
       - "`(Get-Cluster).FixQuorum` is 1 while quorum is forced. That state ends when a majority is present."
       - >-
         Hilltop needs the votes of both its nodes and a witness. Check them with `Get-ClusterNode | ft
-        Name,State,NodeWeight,DynamicWeight` and `Get-ClusterResource`.
+        Name,State,NodeWeight,DynamicWeight` and `Get-ClusterResource`. To find a lost power feed or storage
+        path, run `Get-WinEvent System -Oldest` on both nodes.
       - - "{fixes}"
   witness:
     title: Provide a working witness

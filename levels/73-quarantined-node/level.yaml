@@ -189,7 +189,8 @@ causes:
     fixed: [{ kind: faultMended, fault: link-drops }]
     required: true
     clues:
-      - { kind: command, computer: NODE1, line: "ping 10.1.0.22" }
+      - { kind: command, computer: NODE1, line: "Test-NetConnection 10.1.0.22 -InformationLevel Quiet", shows: "False" }
+      - { kind: event, id: 4202, computer: NODE2 }
       - { kind: linkLight, name: NODE2/nic1 }
   - id: private-cable
     for: adapter
@@ -199,7 +200,7 @@ causes:
     fixed: [{ kind: heartbeatPath, network: Private }]
     required: true
     clues:
-      - { kind: command, computer: NODE1, line: "ping 192.168.10.2" }
+      - { kind: command, computer: NODE1, line: "Get-NetAdapter Private -CimSession NODE2", shows: Disconnected }
       - { kind: emptyPort, name: NODE2/nic2 }
   - id: power
     for: power
@@ -210,6 +211,7 @@ causes:
     fixed: [{ kind: powerCords, devices: [NODE2], sources: [PDU-A, UPS-A] }]
     required: true
     clues:
+      - { kind: event, id: 6008, computer: NODE2 }
       - { kind: sharedFeed, name: NODE2 }
   - id: threshold
     for: threshold

@@ -30,9 +30,10 @@ objectives:
         `Get-ClusterNode | ft Name,State,StatusInformation` zeigt die Quarantäne, doch sie ist nur ein
         Symptom. Was könnte die Taktsignale auf beiden Netzwerken zugleich unterbrechen?
       - >-
-        Vergleichen Sie die Kabel von NODE2 und die Ausgabe von `Get-Cluster | fl *` mit „Namen und Adressen“.
-        Testen Sie beide Adressen des Knotens mit `ping` und wiederholen Sie das nach einigen Minuten.
-        `Test-Cluster` prüft auch die Stimmen und den Zeugen.
+        Suchen Sie mit `Get-WinEvent System -ComputerName NODE2 -MaxEvents 20` nach Verbindungsabbrüchen und
+        unerwarteten Neustarts. Führen Sie `Get-NetAdapter -CimSession NODE2` aus und wiederholen Sie das nach
+        einigen Minuten. Vergleichen Sie dann die Kabel von NODE2 und die Ausgabe von `Get-Cluster | fl *` mit
+        „Namen und Adressen“. `Test-Cluster` prüft auch die Stimmen und den Zeugen.
       - - Lassen Sie die Uhr einige Minuten laufen. Ein sporadischer Fehler erscheint erst dann in dieser Liste.
         - "{fixes}"
   keep:

@@ -28,9 +28,10 @@ objectives:
         `Get-ClusterNode | ft Name,State,StatusInformation` shows the quarantine, but that is only a symptom.
         What could stop the heartbeats on both networks simultaneously?
       - >-
-        Compare the cables of NODE2 and the output of `Get-Cluster | fl *` with “Names and addresses”. Use
-        `ping` on both of its addresses, and repeat the test a few minutes later. `Test-Cluster` also checks
-        the votes and the witness.
+        Run `Get-WinEvent System -ComputerName NODE2 -MaxEvents 20`, and look for lost links or unexpected
+        restarts. Run `Get-NetAdapter -CimSession NODE2`, and repeat it a few minutes later. Then compare the
+        cables of NODE2 and the output of `Get-Cluster | fl *` with “Names and addresses”. `Test-Cluster` also
+        checks the votes and the witness.
       - - Let the clock run for a few minutes first. This list includes an intermittent fault once it recurs.
         - "{fixes}"
   keep:

@@ -69,9 +69,12 @@ const consoleByClueKind = {
   nodeRisk: null,
 } as const satisfies Record<LocatedClue['kind'], ConsoleId | null>;
 
+/** In PowerShell, `Get-WinEvent` and `Get-ClusterLog` replace the log viewers. */
+const POWERSHELL_CLUE_KINDS: readonly LocatedClue['kind'][] = ['command', 'event', 'clusterLog'];
+
 /** Whether the trainee can see the clue in this world, using only the level's tools and monitoring. */
 export function isClueVisible(level: LevelTools, world: World, clue: LocatedClue): boolean {
-  const isInPowerShell = clue.kind === 'command' && level.tools.includes('powershell');
+  const isInPowerShell = POWERSHELL_CLUE_KINDS.includes(clue.kind) && level.tools.includes('powershell');
   const tool = isInPowerShell ? 'powershell' : consoleByClueKind[clue.kind];
   if (tool !== null && !level.tools.includes(tool)) return false;
   if (tool === 'cluster-administrator' && !canConnectToCluster(world)) return false;

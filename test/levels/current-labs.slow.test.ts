@@ -83,6 +83,41 @@ it.each(['68-validate-and-create', '69-two-nodes-and-a-witness', PATCH])(
   },
 );
 
+describe.each([
+  ['name', 'FILECLUB -StaticAddress 10.1.0.30'],
+  ['address', 'FILECLUS -StaticAddress 10.1.0.31'],
+])('a cluster that is created with the wrong %s', (_, values) => {
+  function createAndRemove(): Session {
+    const session = startVariant('68-validate-and-create');
+    playTyped(session, [
+      { type: 'disconnectCable', port: 'LAN-SW1/4' },
+      connect('NODE2/nic2', 'LAN-SW2/2'),
+      1,
+      'Test-Cluster -Node NODE1,NODE2',
+      `New-Cluster -Node NODE1,NODE2 -Name ${values}`,
+      2,
+    ]);
+    expect(createObjectiveTracker(session).current()?.id).toBe('cluster');
+    playTyped(session, ['Remove-Cluster -CleanupAD -Force']);
+    return session;
+  }
+
+  it('can be replaced without a penalty', () => {
+    const steps = [
+      'New-Cluster -Name FILECLUS -Node NODE1,NODE2 -StaticAddress 10.1.0.30',
+      'Add-ClusterFileServerRole -Name FS1 -Storage "Cluster Disk 2" -StaticAddress 10.1.0.40',
+      'Move-ClusterGroup FS1',
+    ];
+    expect(finish(createAndRemove(), steps)).toMatchObject({ outcome: 'won', ...flawless });
+  });
+
+  it('does not stop the coach after it is removed', () => {
+    const session = createAndRemove();
+    followCoach(session);
+    expect(session.report()).toMatchObject({ outcome: 'won', medal: 'gold' });
+  });
+});
+
 it.each<[string, readonly TypedStep[], object]>([
   ['can start with the active node', [...patchBoth('-Drain -Wait'), 'Test-Cluster'], flawless],
   [

@@ -37,7 +37,7 @@ const formatters: { readonly [T in CommandType]?: Formatter<T> } = {
   drainNode: ({ node, to, force }) =>
     `Suspend-ClusterNode ${node} -Drain -Wait${optional('TargetNode', to)}${optional('ForceDrain', force)}`,
   installUpdate: () => `wusa C:\\Updates\\${CUMULATIVE_UPDATE_ID}.msu /quiet /norestart`,
-  restartComputer: () => 'shutdown /r /t 0',
+  restartComputer: ({ node }) => `Restart-Computer ${node} -Force`,
   resumeClusterNode: ({ node, failback }) =>
     `Resume-ClusterNode ${node}${optional('Failback', failback && failbackNames[failback])}`,
 };
