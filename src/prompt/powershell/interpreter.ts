@@ -7,13 +7,13 @@ import { evaluate } from './runtime/expressions.ts';
 import { callBlock } from './runtime/functions.ts';
 import { Runtime, Stop, type Task } from './runtime/runtime.ts';
 import { Scope } from './runtime/scope.ts';
-import { evaluateStatement, runStatements } from './runtime/statements.ts';
+import { evaluateOutput, runStatements } from './runtime/statements.ts';
 import { createGlobalScope } from './runtime/variables.ts';
 import type { Block } from './syntax/ast.ts';
 import { IncompleteInput } from './syntax/scanner.ts';
 import { parseScript } from './syntax/statements.ts';
 
-const interpreter: Interpreter = { evaluate, evaluateStatement, runStatements, call: callBlock };
+const interpreter: Interpreter = { evaluate, evaluateOutput, runStatements, call: callBlock };
 
 function* runInput(context: Context, block: Block): Task {
   const { runtime } = context;

@@ -24,6 +24,10 @@ export function* select(context: Context, selector: Value, object: Value): Task<
   return fromList(yield* collect(context, (inner) => runWithItem(inner, expression.block, object)));
 }
 
+/** Whether a custom object lacks a property, which `select` would return as null. */
+export const lacksProperty = (object: Value, name: string): boolean =>
+  isKind(object, 'object') && object.type === CUSTOM_OBJECT && object.get(name) === undefined;
+
 /** Returns an object that has only the selected properties. */
 export function* selectProperties(
   context: Context,

@@ -24,6 +24,25 @@ test.each([
   ['(Get-ClusterNode).Name > nodes.txt; hostname > $null; cat nodes.txt', 'A\nB'],
   ['if ($false) { Stop-ClusterNode B } <#\nStop-ClusterNode B\n#> (Get-ClusterNode B).State', 'Up'],
   ['Get-ClusterNode | where State -eq Down | Stop-ClusterNode; (Get-ClusterNode A).State', 'Up'],
+  ['$down = Get-ClusterNode | where State -eq Down; $copy = $down; @($copy).Count; $down | % { 1 }', '0'],
+  ['$all = @(); $all += Get-ClusterNode Z*; $all.Count; ($all + (Get-ClusterNode Z*) + $null).Count', '0\n1'],
+  ['[array]$none = Get-ClusterNode Z*; @($none).Count; switch (Get-ClusterNode Z*) { default { 1 } }', '0'],
+  ["$null | % { 'once' }; (1, $null | measure).Count", 'once\n1'],
+  ['$x = 1; & { "[$local:x]" }; $VerbosePreference', '[]\nSilentlyContinue'],
+  ['function f([ValidateScript({ $_ -gt 1 })]$n) { $n }; f 2', '2'],
+  ["function f([Parameter(Mandatory)][AllowEmptyString()][string]$s) { 1 }; f ''", '1'],
+  [
+    '$g = icm B { Get-ClusterGroup FS1 }; $null = Move-ClusterGroup FS1 B; $g.OwnerNode; $g.PSComputerName',
+    'A\nB',
+  ],
+  ['$h = @{ n = 1 }; icm B { param($p) $p.n = 2; ($using:h).n = 3 } -Args $h; $h.n', '1'],
+  ['$env:X = 1; icm B { "[$env:X]"; $env:X = 2; $env:X; exit }; $env:X', '[]\n2\n1'],
+  ['icm B { [pscustomobject]@{ n = 1 } } -HideComputerName', 'n\n-\n1'],
+  [
+    '1, 2 | % { (New-Item C:\\Out\\Logs -Type Directory -Force).Name }; Test-Path C:\\Out',
+    'Logs\nLogs\nTrue',
+  ],
+  ['Set-Content a.txt 1 -Force; (New-Item a.txt -Force).Name; @(cat a.txt).Count', 'a.txt\n0'],
 ])('%s prints its result', (line, output) => {
   expect(openPowerShell().type(line)).toBe(output);
 });
@@ -57,6 +76,19 @@ test.each([
   ['(Get-Cluster).constructor', 'not simulated'],
   ['net start clussvc /resetquorumlog', '3506'],
   ['wusa C:\\Updates\\other.msu /quiet', 'file'],
+  ['Get-ClusterNetwork | where Role -eq 3', 'with the number 3 is not simulated'],
+  ['switch ((Get-ClusterNode A).State) { 0 { 1 } }', 'with the number 0 is not simulated'],
+  ["function f([Parameter(Mandatory)][string]$s) { Stop-ClusterNode B }; f ''", 'Specify a value for -s'],
+  ['function f([ValidateNotNullOrEmpty()]$s) { Stop-ClusterNode B }; f @()', 'Specify a value for -s'],
+  ['function f([ValidateScript({ $_ -gt 1 })]$n) { Stop-ClusterNode B }; f 1', 'not a valid value'],
+  ['$misspelled | Stop-ClusterNode', 'pipeline input'],
+  ['Get-ClusterNode | select Name | select -ExpandProperty State', "no property named 'State'"],
+  ['Get-ClusterNode | select Name | measure NodeWeight -Sum', "no property named 'NodeWeight'"],
+  ['try { 1 / 0 } catch { $_.Exception.GetType() }', 'not simulated'],
+  ['$env:ProgramData', 'not simulated'],
+  ['$PSCommandPath', 'not simulated'],
+  ['$private:x = 1', 'not simulated'],
+  ['New-Item C:\\Windows -ItemType Directory', 'already exists'],
 ])('%s fails without changing anything', (line, message) => {
   const { type, world, runStep } = openPowerShell();
   const before = world();

@@ -4,12 +4,13 @@ import { minutes, seconds } from '#kernel';
 import type { CmdletCall, CmdletSpec } from '../cmdlet-spec.ts';
 import { attempt, createError, notSimulated, ScriptError } from '../messages.ts';
 import { tryProgram } from '../programs.ts';
-import { type Context, toProgramContext } from '../runtime/context.ts';
+import { type Context, catchJump, toProgramContext } from '../runtime/context.ts';
+import { copyValue } from '../runtime/remoting.ts';
 import type { Task } from '../runtime/runtime.ts';
 import { createGlobalScope } from '../runtime/variables.ts';
 import { canReach, computerParameter, connectToComputer, readComputers, selectByName } from '../targets.ts';
 import { convertTo, toNumber } from '../values/convert.ts';
-import { CUSTOM_OBJECT, createObject, isKind, toList, type Value } from '../values/values.ts';
+import { CUSTOM_OBJECT, createObject, isKind, PsObject, toList, type Value } from '../values/values.ts';
 
 /** `Restart-Computer -Wait` has no timeout of its own. */
 const LONGEST_RESTART_MS = minutes(60);
@@ -44,6 +45,15 @@ function* shutDown(call: CmdletCall, mode: '/r' | '/s'): Task {
     yield* call.fail(createError('stillRunning', {}, 1460));
 }
 
+/** Only a custom object displays the name of the computer that it came from. */
+function addComputerName(value: Value, name: string, isHidden: boolean): Value {
+  if (!isKind(value, 'object')) return value;
+  const entries = value.list();
+  const isShown = value.type === CUSTOM_OBJECT && !isHidden;
+  const traits = isShown ? value.traits : { view: entries.map(([key]) => String(key)), ...value.traits };
+  return new PsObject(value.type, [...entries, ['PSComputerName', name]], traits);
+}
+
 /** Unlike PowerShell, this runs the block on one computer after another. */
 function* invokeCommand(call: CmdletCall): Task {
   const { context, args, values } = call;
@@ -53,10 +63,8 @@ function* invokeCommand(call: CmdletCall): Task {
     values.ArgumentList === undefined ? [] : toList(values.ArgumentList).map((value) => ({ value }));
   if (args.ComputerName === undefined) return yield* context.interpreter.call(context, script.block, given);
   yield* forEachComputer(call, function* ({ name }) {
-    const out = (value: Value) => {
-      if (isKind(value, 'object') && value.type === CUSTOM_OBJECT) value.set('PSComputerName', name);
-      return context.out(value);
-    };
+    const copy = (value: Value) => copyValue(context.runtime, value);
+    const out = (value: Value) => context.out(addComputerName(copy(value), name, 'HideComputerName' in args));
     const remote = { node: name, caller: context.scope };
     const inner: Context = {
       ...context,
@@ -68,11 +76,12 @@ function* invokeCommand(call: CmdletCall): Task {
     };
     const errors: ScriptError[] = [];
     try {
-      yield* context.interpreter.call(
+      const task = context.interpreter.call(
         { ...inner, onError: (error) => errors.push(error) },
         script.block,
-        given,
+        given.map(({ value }) => ({ value: copy(value) })),
       );
+      yield* catchJump(task, 'exit', 'break', 'continue');
     } catch (error) {
       if (!(error instanceof ScriptError) || error.severity === 'fatal') throw error;
       errors.push(error);
@@ -140,6 +149,7 @@ export const computerCmdlets: readonly CmdletSpec[] = [
       { ...computerParameter, isPositional: true },
       { name: 'ScriptBlock', type: 'any', isPositional: true, isRequired: true, aliases: ['Command'] },
       { name: 'ArgumentList', type: 'any', aliases: ['Args'] },
+      { name: 'HideComputerName', type: 'switch' },
     ],
     omittedParameters: ['Session', 'Credential', 'FilePath', 'AsJob', 'Authentication', 'ThrottleLimit'],
     worksWithoutCluster: true,

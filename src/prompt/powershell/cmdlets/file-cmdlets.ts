@@ -1,9 +1,12 @@
 import { fileErrorLine, findFiles, openFolder, readSimulatedFile } from '../../files/file-access.ts';
+import { resolveTypedPath } from '../../files/paths.ts';
 import { requireValue } from '../binding.ts';
 import type { CmdletCall, CmdletSpec, ParameterSpec, PipelineData } from '../cmdlet-spec.ts';
 import { toLines } from '../formatting.ts';
 import { attempt, createError, createFatalError, notSimulated, ScriptError } from '../messages.ts';
-import { writeFile } from '../programs.ts';
+import { tryProgram, writeFile } from '../programs.ts';
+import { emit } from '../runtime/context.ts';
+import type { Task } from '../runtime/runtime.ts';
 import { joinTexts, toInteger, toText } from '../values/convert.ts';
 import { escapePattern, findMatch } from '../values/patterns.ts';
 import { createObject, getTypeName, isKind, toList, type Value } from '../values/values.ts';
@@ -81,11 +84,26 @@ function selectString(call: CmdletCall): PipelineData {
   return { objects: args.Quiet ? [matches.length > 0] : matches };
 }
 
+function* newItem(call: CmdletCall): Task {
+  const { context, args, at } = call;
+  const path = resolveTypedPath(at, checkDrive(requireValue(args, 'Path')));
+  const isFolder = args.ItemType?.[0] === 'Directory';
+  if (exists(call, path) && !args.Force) return yield* call.fail(createError('pathExists', { path }));
+  if (!isFolder) yield* writeFile(context, path, [], false);
+  else if (findFiles(call, path) !== 'isFolder') {
+    const error = yield* tryProgram(context, `md "${path}"`);
+    if (error !== null) return yield* call.fail(error);
+  }
+  const properties = { Name: path.split('\\').at(-1) ?? '', FullName: path };
+  yield* emit(context, createObject(isFolder ? 'DirectoryInfo' : 'FileInfo', properties, { text: path }));
+}
+
 const createWriter = (name: 'Set-Content' | 'Add-Content'): CmdletSpec => ({
   name,
   parameters: [
     { ...pathParameter, type: 'string', isRequired: true },
     { name: 'Value', type: 'any', isPositional: true },
+    { name: 'Force', type: 'switch' },
     encodingParameter,
   ],
   inputs: 'any',
@@ -159,6 +177,20 @@ export const fileCmdlets: readonly CmdletSpec[] = [
         toLines(call, call.input ?? []),
         'Append' in call.args,
       ),
+  },
+  {
+    name: 'New-Item',
+    aliases: ['ni'],
+    parameters: [
+      { name: 'Path', type: 'string', isPositional: true, isRequired: true },
+      { name: 'ItemType', type: 'string', aliases: ['Type'], choices: ['Directory', 'File'] },
+      { name: 'Force', type: 'switch' },
+    ],
+    omittedParameters: ['Name', 'Value'],
+    worksWithoutCluster: true,
+    confirmation: 'onRequest',
+    examples: ['New-Item C:\\Reports -ItemType Directory -Force'],
+    run: newItem,
   },
   createWriter('Set-Content'),
   createWriter('Add-Content'),

@@ -2,7 +2,7 @@ import type { CmdletCall, CmdletSpec, ParameterSpec } from '../cmdlet-spec.ts';
 import { createError, notSimulated } from '../messages.ts';
 import { collect, emit, runWithItem, type Stage } from '../runtime/context.ts';
 import type { Task, Work } from '../runtime/runtime.ts';
-import { findOption, select, selectProperties } from '../selection.ts';
+import { findOption, lacksProperty, select, selectProperties } from '../selection.ts';
 import { toBoolean, toInteger, toText } from '../values/convert.ts';
 import { callMethod, findByName, getMethods } from '../values/members.ts';
 import { applyOperator, compare } from '../values/operators.ts';
@@ -73,7 +73,9 @@ function createMapper({ context, values }: CmdletCall): Stage {
   };
 }
 
-function* project({ context, args, values }: CmdletCall, object: Value): Task<Value> {
+function* project({ context, args, values, fail }: CmdletCall, object: Value): Task<Value> {
+  const [name] = args.ExpandProperty ?? [];
+  if (name !== undefined && lacksProperty(object, name)) yield* fail(createError('noProperty', { name }));
   if (values.ExpandProperty !== undefined) return yield* select(context, values.ExpandProperty, object);
   if (values.Property === undefined) return [object];
   const selection = yield* selectProperties(context, toList(values.Property), object);

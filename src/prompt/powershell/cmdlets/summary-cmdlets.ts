@@ -3,7 +3,7 @@ import type { CmdletCall, CmdletSpec, PipelineData } from '../cmdlet-spec.ts';
 import { createError, notSimulated } from '../messages.ts';
 import { emit } from '../runtime/context.ts';
 import type { Task } from '../runtime/runtime.ts';
-import { select } from '../selection.ts';
+import { lacksProperty, select } from '../selection.ts';
 import { convertTo, normalizeType, toNumber, toText } from '../values/convert.ts';
 import { getMethods, getProperties } from '../values/members.ts';
 import { compare } from '../values/operators.ts';
@@ -38,12 +38,16 @@ function* groupObjects({ context, args, values, input }: CmdletCall): Task {
   yield* emit(context, args.AsHashTable ? groups : groups.list().map(toGroup));
 }
 
-function* measureObjects({ context, args, input }: CmdletCall): Task {
+function* measureObjects({ context, args, input, fail }: CmdletCall): Task {
   const [Property = null] = args.Property ?? [];
   const values: Value[] = [];
   for (const object of input ?? [])
-    values.push(Property === null ? object : yield* select(context, Property, object));
-  if (Property !== null && values.length === 0) return;
+    if (Property === null) values.push(object);
+    else if (!lacksProperty(object, Property)) values.push(yield* select(context, Property, object));
+  if (Property !== null && values.length === 0) {
+    if (input?.length) yield* fail(createError('noProperty', { name: Property }));
+    return;
+  }
   const sum =
     args.Sum || args.Average ? values.reduce<number>((total, value) => total + toNumber(value), 0) : 0;
   const sorted = args.Maximum || args.Minimum ? values.toSorted((a, b) => compare(a, b)) : [];

@@ -132,8 +132,9 @@ export function createCmdletStage(
     const stage = cmdlet.stream(createCall());
     return hasInput ? stage : { ...stage, process: () => stage.process(direct?.[0] ?? null) };
   }
+  const addInput = createCollector(context, piped);
   return {
-    process: hasInput ? createCollector(context, piped) : () => [],
+    process: (value) => (hasInput && (value !== null || cmdlet.inputs !== 'any') ? addInput(value) : []),
     *end() {
       try {
         yield* runCmdlet(cmdlet, createCall);

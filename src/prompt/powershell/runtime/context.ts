@@ -25,8 +25,8 @@ export interface Stage {
 /** The points at which the interpreter is recursive. */
 export interface Interpreter {
   readonly evaluate: (context: Context, expression: Expression) => Task<Value>;
-  /** Evaluates the right side of an assignment, or a condition. */
-  readonly evaluateStatement: (context: Context, statement: Statement) => Task<Value>;
+  /** Evaluates the right side of an assignment, or a condition. Returns undefined if it has no output. */
+  readonly evaluateOutput: (context: Context, statement: Statement) => Task<Value | undefined>;
   readonly runStatements: (context: Context, statements: readonly Statement[]) => Task;
   /** Calls a script block in a new scope. */
   readonly call: (context: Context, block: Block, args: readonly Argument[]) => Task;

@@ -9,7 +9,7 @@ import { callStaticMethod, readStaticProperty } from '../values/static-members.t
 import { CUSTOM_OBJECT, fromList, getSize, isKind, PsHash, toList, type Value } from '../values/values.ts';
 import { type Context, collect, runWithItem, toProgramContext } from './context.ts';
 import type { Task } from './runtime.ts';
-import { readVariable, writeVariable } from './variables.ts';
+import { hasNoOutput, readVariable, writeVariable } from './variables.ts';
 
 /** Each level uses several frames of the JavaScript stack. */
 const MAX_DEPTH = 400;
@@ -72,7 +72,21 @@ export function* evaluateMember(context: Context, node: MemberExpression): Task<
     : readStaticProperty(toProgramContext(context), target.name, name);
 }
 
-export function operate(context: Context, operator: string, left: Value, right: Value): Value {
+/** Returns undefined for a command without output, and for a variable to which such a command was assigned. */
+export function* evaluateOperand(context: Context, node: Expression): Task<Value | undefined> {
+  if (node.kind === 'member') return yield* descend(context, evaluateMember(context, node));
+  if (node.kind === 'group')
+    return yield* descend(context, context.interpreter.evaluateOutput(context, node.statement));
+  const value = yield* evaluate(context, node);
+  if (value !== null) return value;
+  return node.kind === 'subexpression' || (node.kind === 'variable' && hasNoOutput(context, node))
+    ? undefined
+    : null;
+}
+
+export function operate(context: Context, operator: string, left: Value, operand: Value | undefined): Value {
+  // A command without output adds no element to an array.
+  const right = operand === undefined && operator === '+' && Array.isArray(left) ? [] : (operand ?? null);
   spendOn(context, left, right);
   const result = applyOperator(operator, left, right, (groups) => context.scope.set('Matches', groups));
   spendOn(context, result);
@@ -104,11 +118,13 @@ const evaluators: Evaluators = {
     for (const [name, statement] of entries) {
       const key = toKey(yield* evaluate(context, name));
       if (hash.get(key) !== undefined) throw createError('duplicateKey', { name: key });
-      hash.set(key, yield* context.interpreter.evaluateStatement(context, statement));
+      hash.set(key, (yield* context.interpreter.evaluateOutput(context, statement)) ?? null);
     }
     return hash;
   },
-  group: (context, { statement }) => context.interpreter.evaluateStatement(context, statement),
+  *group(context, { statement }) {
+    return (yield* context.interpreter.evaluateOutput(context, statement)) ?? null;
+  },
   *subexpression(context, { statements, isArray }) {
     const values = yield* collect({ ...context, isLast: false }, (inner) =>
       inner.interpreter.runStatements(inner, statements),
@@ -141,7 +157,7 @@ const evaluators: Evaluators = {
   *binary(context, { operator, left, right }) {
     const first = yield* evaluate(context, left);
     if (operator !== 'and' && operator !== 'or')
-      return operate(context, operator, first, yield* evaluate(context, right));
+      return operate(context, operator, first, yield* evaluateOperand(context, right));
     return toBoolean(first) === (operator === 'or')
       ? toBoolean(first)
       : toBoolean(yield* evaluate(context, right));
@@ -181,10 +197,11 @@ function assignElement(target: Value, key: Value, value: Value): void {
   else target.splice(toInteger(key), 1, value);
 }
 
-export function* assign(context: Context, node: Expression, value: Value): Task {
-  if (node.kind === 'variable') writeVariable(context, node, value);
+export function* assign(context: Context, node: Expression, output: Value | undefined): Task {
+  const value = output ?? null;
+  if (node.kind === 'variable') writeVariable(context, node, output);
   else if (node.kind === 'cast' && node.operand.kind === 'variable')
-    writeVariable(context, node.operand, value, node.type);
+    writeVariable(context, node.operand, output, node.type);
   else if (node.kind === 'array') {
     const values = toList(value);
     for (const [index, item] of node.items.entries())

@@ -1,11 +1,19 @@
 import { matchArguments, type Parameter, resolveParameter } from '../binding.ts';
 import { createError, notSimulated } from '../messages.ts';
 import type { Block, ParameterNode, Statement } from '../syntax/ast.ts';
-import { toBoolean, toInteger, toText } from '../values/convert.ts';
+import { normalizeType, toBoolean, toInteger, toText } from '../values/convert.ts';
 import { readProperty } from '../values/members.ts';
 import { applyOperator } from '../values/operators.ts';
-import { PsHash, toList, type Value } from '../values/values.ts';
-import { type Argument, type Context, catchJump, createCollector, type Stage } from './context.ts';
+import { isKind, PsHash, toList, type Value } from '../values/values.ts';
+import {
+  type Argument,
+  type Context,
+  catchJump,
+  collect,
+  createCollector,
+  runWithItem,
+  type Stage,
+} from './context.ts';
 import { evaluate } from './expressions.ts';
 import type { Task } from './runtime.ts';
 import { Scope } from './scope.ts';
@@ -16,6 +24,8 @@ interface DeclaredParameter extends Parameter {
   /** The options of `[Parameter()]` that are true. */
   readonly options?: readonly string[];
   readonly checks?: readonly ((value: Value) => boolean)[];
+  /** The blocks of `[ValidateScript()]`. */
+  readonly scripts?: readonly Value[];
 }
 
 /** An advanced function has these parameters, each of which sets a preference variable. */
@@ -40,11 +50,13 @@ function* declare(context: Context, node: ParameterNode): Task<DeclaredParameter
   const aliases: string[] = [];
   const options: string[] = [];
   const checks: ((value: Value) => boolean)[] = [];
+  const scripts: Value[] = [];
   let position = Number.MAX_SAFE_INTEGER;
   for (const attribute of node.attributes) {
     const values = toList(yield* evaluate(context, { kind: 'array', items: attribute.values }));
     const validate = validators.get(attribute.name);
     if (validate !== undefined) checks.push((value) => validate(value, [...values]));
+    else if (attribute.name === 'validatescript') scripts.push(...values);
     else if (attribute.name === 'alias') aliases.push(...values.map((value) => toText(value)));
     else if (!/^(?:parameter|allow\w+)$/.test(attribute.name)) throw notSimulated(`[${attribute.name}()]`);
     for (const [option, expression] of attribute.options) {
@@ -54,12 +66,42 @@ function* declare(context: Context, node: ParameterNode): Task<DeclaredParameter
     }
   }
   const type = /^switch$/i.test(node.type ?? '') ? 'switch' : 'any';
-  return { name: node.name, type, aliases, isPositional: type !== 'switch', node, position, options, checks };
+  return {
+    name: node.name,
+    type,
+    aliases,
+    isPositional: type !== 'switch',
+    node,
+    position,
+    options,
+    checks,
+    scripts,
+  };
 }
 
-function bindValue({ scope }: Context, { name, node, checks = [] }: DeclaredParameter, value: Value): void {
-  const invalid = toList(value).find((item) => !checks.every((check) => check(item)));
-  if (invalid !== undefined) throw createError('invalidValue', { name, text: toText(invalid) });
+/** Whether a value is empty, and the parameter requires one that is not. */
+function isMissing({ node, options = [] }: DeclaredParameter, value: Value): boolean {
+  const { type = '', attributes = [] } = node ?? {};
+  const has = (prefix: string) => attributes.some(({ name }) => name.startsWith(prefix));
+  const isEmpty = value === null || (Array.isArray(value) && value.length === 0);
+  if (isEmpty && has('validatenotnullorempty')) return true;
+  if (!options.includes('mandatory') || has('allow')) return false;
+  if (normalizeType(type) === 'string') return isEmpty || value === '';
+  return type.endsWith('[]') ? isEmpty : type === '' && value === null;
+}
+
+function* bindValue(context: Context, parameter: DeclaredParameter, value: Value): Task {
+  const { name, node, checks = [], scripts = [] } = parameter;
+  const { scope } = context;
+  if (isMissing(parameter, value)) throw createError('missingValue', { name });
+  for (const item of toList(value)) {
+    let isValid = checks.every((check) => check(item));
+    for (const script of scripts)
+      isValid &&=
+        isKind(script, 'block') &&
+        toBoolean(yield* collect(context, (inner) => runWithItem(inner, script.block, item)));
+    if (!isValid) throw createError('invalidValue', { name, text: toText(item) });
+  }
   if (node !== undefined) scope.set(name, value, node.type);
   else scope.set(`${name}Preference`, name === 'Verbose' ? (value ? 'Continue' : 'SilentlyContinue') : value);
 }
@@ -92,7 +134,7 @@ function* bindParameters(context: Context, block: Block, { name, args, hasInput 
   );
   for (const [parameter, value] of matched) {
     if (value === undefined) throw createError('missingValue', { name: parameter.name });
-    bindValue(context, parameter, value);
+    yield* bindValue(context, parameter, value);
   }
   const unbound = declared.filter((parameter) => !matched.has(parameter));
   for (const parameter of unbound) {
@@ -143,7 +185,7 @@ export function createBlockStage(caller: Context, block: Block, invocation: Invo
     *process(value) {
       for (const parameter of hasInput ? piped : []) {
         const isByValue = parameter.options?.includes('valuefrompipeline');
-        bindValue(
+        yield* bindValue(
           context,
           parameter,
           isByValue ? value : readProperty(context.runtime.context.world, value, parameter.name),

@@ -26,7 +26,7 @@ import {
   type Stage,
   toProgramContext,
 } from './context.ts';
-import { evaluate, evaluateMember } from './expressions.ts';
+import { evaluate, evaluateOperand } from './expressions.ts';
 import { createBlockStage } from './functions.ts';
 import type { Task } from './runtime.ts';
 
@@ -96,13 +96,12 @@ function* redirect(context: Context, redirections: readonly RedirectionNode[]) {
   return { context: redirected, close };
 }
 
-function* runSource(context: Context, source: Expression, isAlone: boolean): Task {
-  const value =
-    source.kind === 'member' ? yield* evaluateMember(context, source) : yield* evaluate(context, source);
+function* runSource(context: Context, source: Expression): Task {
+  const value = yield* evaluateOperand(context, source);
   const isVoid =
     source.kind === 'increment' || (source.kind === 'cast' && normalizeType(source.type) === 'void');
-  // A command without output gives null, which must not become the next command's input.
-  if (value !== undefined && !isVoid && (value !== null || (isAlone && source.kind === 'variable')))
+  // A null property or element can be the result of a command without output, which must not become input.
+  if (value !== undefined && !isVoid && (value !== null || source.kind === 'variable'))
     yield* emit(context, value);
 }
 
@@ -119,7 +118,7 @@ function* nameErrors<T>(source: Value, task: Task<T>): Task<T> {
 /** Resolves every command before it runs any, so that a mistake at the end prevents a change at the start. */
 export function* runPipeline(context: Context, { source, sourceRedirections, commands }: Pipeline): Task {
   if (source !== undefined && commands.length + sourceRedirections.length === 0)
-    return yield* runSource(context, source, true);
+    return yield* runSource(context, source);
   const { runtime, scope } = context;
   const { errorCount } = runtime;
   const stages: (Stage & { readonly close: () => Task })[] = [];
@@ -138,7 +137,7 @@ export function* runPipeline(context: Context, { source, sourceRedirections, com
   if (source === undefined) yield* downstream.out(null);
   else {
     const { context: own, close } = yield* redirect(downstream, sourceRedirections);
-    yield* runSource(own, source, false);
+    yield* runSource(own, source);
     yield* close();
   }
   for (const stage of stages) {

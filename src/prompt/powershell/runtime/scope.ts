@@ -2,11 +2,17 @@ import type { Block } from '../syntax/ast.ts';
 import { convertTo } from '../values/convert.ts';
 import type { Value } from '../values/values.ts';
 
+interface Variable {
+  /** Undefined after the assignment of a command that had no output. */
+  readonly value: Value | undefined;
+  readonly type: string | undefined;
+}
+
 /** The variables and functions of a session, script or function call. A scope sees those of its callers. */
 export class Scope {
   readonly parent: Scope | undefined;
   readonly isScript: boolean;
-  private variables = new Map<string, { readonly value: Value; readonly type: string | undefined }>();
+  private variables = new Map<string, Variable>();
   private functions = new Map<string, Block>();
 
   constructor(parent?: Scope, isScript = parent === undefined) {
@@ -36,19 +42,32 @@ export class Scope {
   }
 
   getOwn(name: string): Value | undefined {
-    return this.variables.get(name.toLowerCase())?.value;
+    const variable = this.variables.get(name.toLowerCase());
+    return variable && (variable.value ?? null);
+  }
+
+  /** Whether a variable holds the result of a command without output. Unlike `$null`, that result is not piped. */
+  hasNoOutput(name: string): boolean {
+    const variable = this.variables.get(name.toLowerCase());
+    return variable === undefined ? this.parent?.hasNoOutput(name) === true : variable.value === undefined;
   }
 
   /** A variable keeps the type with which it was declared. */
-  set(name: string, value: Value, type = this.variables.get(name.toLowerCase())?.type): void {
+  set(name: string, value: Value | undefined, type = this.variables.get(name.toLowerCase())?.type): void {
     this.variables.set(name.toLowerCase(), {
-      value: type === undefined ? value : convertTo(type, value),
+      value:
+        type === undefined || (value === undefined && /^array$|\[]$/i.test(type))
+          ? value
+          : convertTo(type, value ?? null),
       type,
     });
   }
 
   listValues(): readonly Value[] {
-    return [...[...this.variables.values()].map(({ value }) => value), ...(this.parent?.listValues() ?? [])];
+    return [
+      ...[...this.variables.values()].map(({ value }) => value ?? null),
+      ...(this.parent?.listValues() ?? []),
+    ];
   }
 
   findFunction(name: string): Block | undefined {

@@ -13,7 +13,7 @@ import {
   runWithItem,
   writeError,
 } from './context.ts';
-import { assign, descend, evaluate, operate } from './expressions.ts';
+import { assign, descend, evaluate, evaluateOperand, operate } from './expressions.ts';
 import { runPipeline } from './pipelines.ts';
 import type { Task, Work } from './runtime.ts';
 
@@ -22,19 +22,25 @@ type Node<K extends Statement['kind']> = Extract<Statement, { kind: K }>;
 function* runAssignment(
   context: Context,
   { target, operator, value: statement }: Node<'assignment'>,
-): Task<Value> {
-  const right = yield* evaluateStatement(context, statement);
+): Task<Value | undefined> {
+  const right = yield* evaluateOutput(context, statement);
   const value = operator === '' ? right : operate(context, operator, yield* evaluate(context, target), right);
   yield* assign(context, target, value);
   return value;
 }
 
-export function* evaluateStatement(context: Context, statement: Statement): Task<Value> {
+export function* evaluateOutput(context: Context, statement: Statement): Task<Value | undefined> {
   if (statement.kind === 'assignment') return yield* runAssignment(context, statement);
   const isExpression =
     statement.kind === 'pipeline' && statement.commands.length + statement.sourceRedirections.length === 0;
-  if (isExpression && statement.source !== undefined) return yield* evaluate(context, statement.source);
-  return fromList(yield* collect(context, (inner) => execute(inner, statement)));
+  if (isExpression && statement.source !== undefined)
+    return yield* evaluateOperand(context, statement.source);
+  const values = yield* collect(context, (inner) => execute(inner, statement));
+  return values.length === 0 ? undefined : fromList(values);
+}
+
+function* evaluateStatement(context: Context, statement: Statement): Task<Value> {
+  return (yield* evaluateOutput(context, statement)) ?? null;
 }
 
 function* holds(context: Context, test: Statement | undefined): Task<boolean> {
@@ -134,7 +140,8 @@ const runners: {
     }
   },
   *switch(context, node) {
-    for (const value of [...toList(yield* evaluateStatement(context, node.value))])
+    const values = yield* evaluateOutput(context, node.value);
+    for (const value of values === undefined ? [] : [...toList(values)])
       if (
         (yield* catchJump(runClauses({ ...context, item: { value } }, node), 'break', 'continue')) === 'break'
       )

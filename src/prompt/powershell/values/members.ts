@@ -1,5 +1,5 @@
 import type { World } from '#domain';
-import { createError, createFatalError } from '../messages.ts';
+import { createError, createFatalError, notSimulated } from '../messages.ts';
 import { joinTexts, toInteger, toNumber, toText } from './convert.ts';
 import { createDate, formatDate, splitDate, splitSpan, unitsMs } from './dates.ts';
 import { formatValue } from './format-strings.ts';
@@ -133,7 +133,10 @@ function getArrayMethods(self: Value[]): Methods {
 
 export function getMethods(self: Value): Methods {
   const common: Methods = {
-    GetType: () => createObject('RuntimeType', { Name: getTypeName(self) }),
+    GetType() {
+      if (getTypeName(self) === 'Exception') throw notSimulated('Exception.GetType()');
+      return createObject('RuntimeType', { Name: getTypeName(self) });
+    },
     ToString: (format) => formatValue(self, text(format)),
   };
   if (typeof self === 'string') return { ...common, ...getStringMethods(self) };

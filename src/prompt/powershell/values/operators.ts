@@ -1,4 +1,4 @@
-import { attempt, createError, notSimulated, ScriptError } from '../messages.ts';
+import { attempt, createError, createFatalError, notSimulated, ScriptError } from '../messages.ts';
 import {
   conversionError,
   convertTo,
@@ -36,14 +36,35 @@ export function compare(left: Value, right: Value, isCaseSensitive = false): num
   return isKind(left, 'span') && isKind(right, 'span') ? left.ms - right.ms : Number.NaN;
 }
 
+/** The states and roles that are enumeration values in Windows, and strings here. */
+const enumNames = new Set(
+  `Up Down Paused Joining Isolated Online Offline Failed Pending PartialOnline OnlinePending OfflinePending
+  Partitioned Unreachable Unavailable None Cluster ClusterAndClient AvailableStorage FileServer NotInitiated
+  InProgress Completed Normal Quarantined Running Stopped StartPending StopPending Automatic Manual Disabled
+  Sunday Monday Tuesday Wednesday Thursday Friday Saturday`.split(/\s+/),
+);
+
+/** Windows would compare the enumeration value's number, so a comparison as text would give a wrong result. */
+function rejectEnumNumber(name: Value, other: Value): void {
+  if (typeof name !== 'string' || !enumNames.has(name)) return;
+  if (typeof other === 'number' || (typeof other === 'string' && /^\d+$/.test(other)))
+    throw createFatalError('enumNumber', { name, text: toText(other) });
+}
+
 type Test = (left: Value, right: Value, isCaseSensitive: boolean) => boolean;
 
-const equals: Test = (left, right, isCaseSensitive) => compare(left, right, isCaseSensitive) === 0;
+function compareOperands(left: Value, right: Value, isCaseSensitive: boolean): number {
+  rejectEnumNumber(left, right);
+  rejectEnumNumber(right, left);
+  return compare(left, right, isCaseSensitive);
+}
+
+const equals: Test = (...operands) => compareOperands(...operands) === 0;
 
 const ordered =
   (test: (order: number) => boolean): Test =>
   (left, right, isCaseSensitive) => {
-    const order = compare(left, right, isCaseSensitive);
+    const order = compareOperands(left, right, isCaseSensitive);
     if (Number.isNaN(order)) throw conversionError(right, getTypeName(left));
     return test(order);
   };
