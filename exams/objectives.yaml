@@ -102,6 +102,12 @@ objectives:
     text:
       en: "Keep services available with clusters and load balancing"
       de: "Dienste mit Clustern und Lastenausgleich verfügbar halten"
+  - id: server-plus.scripting
+    exam: server-plus
+    source: CompTIA Server+ exam objectives
+    text:
+      en: "Read and correct administration scripts"
+      de: "Verwaltungsskripte lesen und korrigieren"
   - id: server-plus.backup
     exam: server-plus
     source: CompTIA Server+ exam objectives
@@ -259,6 +265,10 @@ supplements:
         text: { en: "Virtualization", de: "Virtualisierung" }
       - number: "2.6"
         text: { en: "Scripting", de: "Skripterstellung" }
+        topics: [server-plus.scripting]
+        missing:
+          en: "Bash, batch files, and VBScript"
+          de: "Bash, Batchdateien und VBScript"
       - number: "2.7"
         text: { en: "Asset management and documentation", de: "Inventar und Dokumentation" }
         topics: [server-plus.recovery]

@@ -9,9 +9,11 @@ labs:
   - 68-validate-and-create
   - 69-two-nodes-and-a-witness
   - 70-patch-with-a-drain
+  - 74-patch-script
   - 71-failed-witness
   - 72-lost-site
   - 73-quarantined-node
+optionalLabs: [74-patch-script]
 handbook: [dynamic-quorum, witnesses, forced-quorum, drain, quarantine, validation, powershell]
 given:
   nodes: [NODE1, NODE2]

@@ -33,7 +33,7 @@ objectives:
         - Führen Sie auf NODE2 `wusa C:\Updates\KB5099001.msu /quiet /norestart` aus.
         - Führen Sie nach der Installation `Restart-Computer NODE2 -Force` aus.
         - >-
-          Sobald `Get-ClusterNode` auf NODE1 für NODE2 „Paused“ meldet, führen Sie `Resume-ClusterNode NODE2`
+          Sobald `Get-ClusterNode` auf NODE1 für NODE2 Paused meldet, führen Sie `Resume-ClusterNode NODE2`
           aus.
   second:
     title: Den anderen Knoten aktualisieren und fortsetzen
@@ -47,7 +47,7 @@ objectives:
         - Führen Sie auf NODE1 `wusa C:\Updates\KB5099001.msu /quiet /norestart` aus.
         - Führen Sie nach der Installation `Restart-Computer NODE1 -Force` aus.
         - >-
-          Sobald `Get-ClusterNode` auf NODE2 für NODE1 „Paused“ meldet, führen Sie `Resume-ClusterNode NODE1
+          Sobald `Get-ClusterNode` auf NODE2 für NODE1 Paused meldet, führen Sie `Resume-ClusterNode NODE1
           -Failback Immediate` aus.
   validate:
     title: Validierung ohne Warnungen bestehen

@@ -28,5 +28,5 @@ export function getRunSeed(
   round?: Round,
 ): number {
   const seed = getRoundSeed(year?.seed ?? seatSeed, round);
-  return seedPool[seed % seedPool.length] ?? seed;
+  return seedPool.length === 0 ? seed : (seedPool[seed % seedPool.length] ?? seed);
 }

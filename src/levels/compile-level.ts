@@ -94,6 +94,7 @@ export function compileLevel(
     ...(level.monitoring === undefined ? {} : { monitoring: level.monitoring }),
     ...(testsDiagnosis(level) ? {} : { showsInternals: true }),
     ...(level.challenge?.year === undefined ? {} : { yearPlan: level.challenge.year }),
+    ...(level.scripts === undefined ? {} : { scripts: level.scripts }),
     reference,
     ...(alternatives === undefined ? {} : { alternatives }),
     ...(tempting.length === 0 ? {} : { tempting }),

@@ -38,6 +38,8 @@ export interface CompiledLevel {
   readonly showsInternals?: true;
   /** The year in production that a challenge offers. It does not affect the challenge, so the hash omits it. */
   readonly yearPlan?: YearPlan;
+  /** The files in `C:\Scripts`. Only the consoles read them, so the hash omits them. */
+  readonly scripts?: readonly LevelScript[];
   readonly reference: readonly CompiledScriptStep[];
   /** Other valid solutions, whose planned outages par also covers. Absent if the level defines none. */
   readonly alternatives?: readonly ScriptVariation[];
@@ -59,6 +61,13 @@ export interface CompiledLevel {
   readonly task?: TaskDefinition;
   /** Level text, keyed by language code. */
   readonly texts: Readonly<Record<string, LevelText>>;
+}
+
+export interface LevelScript {
+  readonly for?: string | undefined;
+  readonly computer: string;
+  readonly name: string;
+  readonly text: string;
 }
 
 /** Display data for an objective. Its completion condition is in the level's `setup`. */

@@ -17,6 +17,7 @@ export const examObjectiveIds = [
   'server-plus.racks',
   'server-plus.storage',
   'server-plus.availability',
+  'server-plus.scripting',
   'server-plus.backup',
   'server-plus.recovery',
   'server-plus.hardware-faults',

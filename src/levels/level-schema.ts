@@ -263,6 +263,22 @@ export const levelSchema = z.strictObject({
   diagnosisTime: durationSchema
     .optional()
     .describe('The time that par allows for diagnosing each incident. The default is 10 minutes.'),
+  scripts: z
+    .array(
+      z.strictObject({
+        for: slugSchema.optional().describe('Restricts the script to the variant with this ID.'),
+        computer: z.string().max(15).describe('The computer that has the script.'),
+        name: z
+          .string()
+          .regex(/^[\w-]{1,60}\.ps1$/)
+          .describe('The file name, which ends in `.ps1`.'),
+        text: z.string().max(65_536).describe('The contents.'),
+      }),
+    )
+    .min(1)
+    .max(20)
+    .optional()
+    .describe('The PowerShell scripts in `C:\\Scripts`, which the trainee can read, edit and run.'),
   faults: z.array(scheduledFaultSchema).default([]).describe('The faults that occur during a run.'),
   colleagues: colleagueActionsSchema,
   causes: z

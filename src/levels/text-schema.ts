@@ -56,7 +56,7 @@ export const levelTextSchema = z.strictObject({
     )
     .describe('The text for each objective, keyed by objective ID.'),
   twists: z
-    .record(z.string(), line)
+    .record(z.string(), paragraph)
     .optional()
     .describe('The description of each variant that appears in the debrief.'),
   causes: z

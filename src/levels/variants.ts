@@ -68,7 +68,7 @@ export function checkVariants(level: LevelFile, errors: LevelErrorCollector): vo
       });
 }
 
-/** Checks that solution steps and faulty runs refer only to existing variants and faults. */
+/** Checks that solution steps, faulty runs and scripts refer only to existing variants, faults and computers. */
 export function checkScriptReferences(
   level: LevelFile,
   solution: SolutionFile,
@@ -88,5 +88,12 @@ export function checkScriptReferences(
   }
   for (const [index, alternative] of (solution.alternatives ?? []).entries())
     check(alternative.for, ['solution', 'alternatives', index]);
+  const computers = level.computers.map(({ name }) => name);
+  for (const [index, script] of (level.scripts ?? []).entries()) {
+    const path = ['level', 'scripts', index];
+    check(script.for, path);
+    if (!computers.some((name) => name.toLowerCase() === script.computer.toLowerCase()))
+      reportIfUnknownName(script.computer, computers, 'device', [...path, 'computer'], errors);
+  }
   for (const [index, faultyRun] of blunders.entries()) check(faultyRun.for, ['blunders', 'blunders', index]);
 }

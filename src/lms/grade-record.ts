@@ -33,12 +33,8 @@ export interface GradeRecord {
   readonly policy: GradingVersion;
   /** The levels that do not count, because the package did not have them when the attempt began. */
   readonly exempt?: readonly string[];
-  /** Present once the attempt has been opened in a package that contains design challenges. */
-  readonly knowsChallenges?: true;
-  /** Present once the attempt has been opened in a package that contains a module's optional labs. */
-  readonly knowsOptionalLabs?: true;
-  /** Present once the attempt has been opened in a package that contains a standalone module's labs. */
-  readonly knowsStandaloneLabs?: true;
+  /** The highest level number that the attempt has met. Each release numbers its new levels above the last. */
+  readonly newestLevel?: number;
   /** Grades by level ID. */
   readonly labs: Readonly<Record<string, LabGrade>>;
 }

@@ -43,11 +43,12 @@ export const instantiateLevel = memoizeByLevelAndSeed((level: CompiledLevel, see
     past,
     drawn: ids,
     brings: firstIncidentByVariant(drawn.filter((one) => one.past.length === 0)),
+    ...(level.scripts === undefined ? {} : { scripts: filterByVariants(ids, level.scripts) }),
     reference: filterByVariants(ids, level.reference),
     ...(level.alternatives === undefined ? {} : { alternatives: select(level.alternatives) }),
     tempting: select(level.tempting ?? []),
     texts: applyCausesToTexts(
-      mapValues(level.texts, (text) => applyVariantsToText(text, drawn)),
+      mapValues(level.texts, (text) => applyVariantsToText(text, drawn, level)),
       setup.causes,
     ),
   };
@@ -58,7 +59,7 @@ export const getBackupPolicy = ({ setup, past, twists }: CompiledLevel): BackupP
   setup.backupPolicy ?? getDefaultBackupPolicy([setup, past, twists]);
 
 /** Removes items that apply only to a variant that was not selected. */
-export function filterByVariants<T extends { readonly for?: string }>(
+export function filterByVariants<T extends { readonly for?: string | undefined }>(
   drawn: readonly string[],
   script: readonly T[],
 ): readonly T[] {
@@ -74,15 +75,17 @@ function selectVariants({ draw, from }: VariantPool, seed: number, stream: strin
   return from.filter((variant) => chosen.has(variant));
 }
 
-/**
- * A hint placeholder that expands to the selected variants' misconfigurations. Variants without setup steps
- * are not listed.
- */
+/** A hint placeholder that expands to the selected variants' misconfigurations and flawed scripts. */
 const VARIANTS_PLACEHOLDER = '{twists}';
 
 /** Adapts a level's hints and tickets to the selected variants. */
-function applyVariantsToText(text: LevelText, drawn: readonly LevelVariant[]): LevelText {
-  const mistakes = drawn.flatMap(({ id, past }) => (past.length > 0 ? (text.twists?.[id] ?? []) : []));
+function applyVariantsToText(
+  text: LevelText,
+  drawn: readonly LevelVariant[],
+  { scripts }: CompiledLevel,
+): LevelText {
+  const isLatent = ({ id, past }: LevelVariant) => past.length > 0 || scripts?.some((one) => one.for === id);
+  const mistakes = drawn.flatMap((variant) => (isLatent(variant) ? (text.twists?.[variant.id] ?? []) : []));
   const filled = (hint: LevelText['objectives'][string]['hints'][number]) =>
     typeof hint === 'string'
       ? hint

@@ -3,7 +3,7 @@ import { pageProblems } from '../support/browser.ts';
 import { startVariant } from '../support/level-variants.ts';
 import { chooseFrom } from '../support/play/controls.ts';
 import { DesktopDriver } from '../support/screens/desktop-driver.ts';
-import { exportRun, importRun } from '../support/screens/game-page.ts';
+import { exportRun, importRun, waitForPendingWrites } from '../support/screens/game-page.ts';
 import { findScreenProblems } from '../support/screens/screen-problems.ts';
 import { sharedDesktopPage, sharedGamePage } from '../support/screens/shared-page.ts';
 
@@ -61,6 +61,29 @@ it('runs an edited script, whose sleep starts the clock, until Ctrl+C stops its 
   await input.press('Control+c');
   await output.getByText('^C').waitFor();
   expect(await input.isEditable()).toBe(true);
+  expect(pageProblems(page)).toEqual([]);
+});
+
+it('a level’s script can be corrected, and the correction survives a reload', async () => {
+  const page = await sharedGamePage();
+  await importRun(page, startVariant('74-patch-script', 'no-wait'));
+  const editor = page.getByLabel(/^Notepad/);
+  const enter = async (line: string) => {
+    await new DesktopDriver(page).openScreen('MGMT1');
+    await page.getByLabel(/^Command line on MGMT1/).fill(line);
+    await page.keyboard.press('Enter');
+  };
+  await enter('notepad C:\\Scripts\\Update-Nodes.ps1');
+  await editor.fill((await editor.inputValue()).replace('-Drain', '-Drain -Wait'));
+  await editor.press('Control+s');
+  await waitForPendingWrites(page);
+  await page.reload();
+  await enter('C:\\Scripts\\Update-Nodes.ps1');
+  await page
+    .getByRole('log', { name: 'Command output' })
+    .getByText(/^Suspend-ClusterNode : .*FS1/)
+    .waitFor();
+  expect((await exportRun(page)).log.map(({ command }) => command.type)).toEqual(['drainNode']);
   expect(pageProblems(page)).toEqual([]);
 });
 

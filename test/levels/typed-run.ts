@@ -8,6 +8,7 @@ import {
   untranslatedFormatter,
 } from '#prompt';
 import { type Session, sessionToScriptTarget, simulateUntil } from '#session';
+import { getFiles, keepFiles } from '../../src/consoles/command-prompt/session-files.ts';
 
 /** A number of minutes to wait, an action in the room, or a line such as `NODE2> ping NODE1`. The default node is NODE1. */
 export type TypedStep = number | Command | string;
@@ -18,7 +19,7 @@ function typeLine(session: Session, node: string, line: string): readonly string
   const printed: string[] = [];
   let plan: ReturnType<typeof planCommandLine> | null = planCommandLine(
     target.world(),
-    initialShellState(node),
+    { ...initialShellState(node), files: getFiles(session) },
     line,
     untranslatedFormatter,
   );
@@ -30,6 +31,7 @@ function typeLine(session: Session, node: string, line: string): readonly string
         waitFor.done(target.world()),
       );
     const { output, place } = finishCommand(plan, results, target.world());
+    keepFiles(session, place.files ?? []);
     printed.push(...renderOutput([...plan.opening, ...output], untranslatedFormatter));
     plan = plan.next(target.world(), place);
   }

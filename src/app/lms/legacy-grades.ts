@@ -1,8 +1,6 @@
-import { levelIndex } from 'virtual:levels';
 import { gradeRun } from '#exam';
 import type { GradeRecord, LabGrade, LmsPackageConfig, ScormResult } from '#lms';
 import type { SaveFile } from '#session';
-import { optionalLabIds, standaloneLabIds } from '../platform/progress/course-order.ts';
 import { getLevelProgress, parseProgress } from '../platform/progress/progress.ts';
 import type { KeyValueStore } from '../platform/store/key-value-store.ts';
 import { readCurrentRun, writeGradedRun } from '../platform/store/runs.ts';
@@ -49,30 +47,25 @@ export async function createGradeRecord(
   const stored = await store.read(GRADES_KEY);
   const record =
     stored === undefined ? await startGradeRecord(store, config, recorded) : parseGradeRecord(stored);
-  const updated = (['knowsChallenges', 'knowsOptionalLabs', 'knowsStandaloneLabs'] as const).reduce(
-    (one, flag) => exemptAddedLevels(one, flag, config.levels),
-    record,
-  );
+  const updated = exemptAddedLevels(record, config.levels);
   if (stored === undefined || updated !== record) await store.write(GRADES_KEY, updated);
 }
 
-/** The levels that later releases added, by the flag with which a grade record notes that it has met them. */
-const addedLevels = {
-  knowsChallenges: levelIndex.flatMap(({ id, kind }) => (kind === 'challenge' ? id : [])),
-  knowsOptionalLabs: optionalLabIds,
-  knowsStandaloneLabs: standaloneLabIds,
-};
+/** The last level of the first release that had grade records. */
+const FIRST_NEWEST_LEVEL = 54;
+
+const toLevelNumber = (id: string): number => Number.parseInt(id, 10);
 
 /** Keeps the new levels of a replacement package from lowering a grade that was earned without them. */
-function exemptAddedLevels(
-  record: GradeRecord,
-  flag: keyof typeof addedLevels,
-  levels: readonly string[],
-): GradeRecord {
-  const added = addedLevels[flag].filter((id) => levels.includes(id));
-  if (record[flag] || added.length === 0) return record;
+function exemptAddedLevels(record: GradeRecord, levels: readonly string[]): GradeRecord {
+  const added = levels.filter((id) => toLevelNumber(id) > (record.newestLevel ?? FIRST_NEWEST_LEVEL));
+  if (added.length === 0) return record;
   const hasBegun = levels.some((id) => id in record.labs);
-  return { ...record, [flag]: true, ...(hasBegun && { exempt: [...(record.exempt ?? []), ...added] }) };
+  return {
+    ...record,
+    newestLevel: Math.max(...added.map(toLevelNumber)),
+    ...(hasBegun && { exempt: [...(record.exempt ?? []), ...added] }),
+  };
 }
 
 async function startGradeRecord(

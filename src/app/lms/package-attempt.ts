@@ -15,15 +15,13 @@ export interface PackageAttempt {
 /** Set before the game starts. Null in an exam package. */
 export const packageAttempt = createStore<PackageAttempt | null>(null);
 
+/** Earlier releases stored one of these flags instead of `newestLevel`. */
+const newestLevelByFlag = { knowsStandaloneLabs: 73, knowsOptionalLabs: 67, knowsChallenges: 60 };
+
 export function parseGradeRecord(value: unknown): GradeRecord {
-  const {
-    policy,
-    labs,
-    exempt,
-    knowsChallenges,
-    knowsOptionalLabs,
-    knowsStandaloneLabs,
-  }: Readonly<Record<string, unknown>> = isRecord(value) ? value : {};
+  const stored: Readonly<Record<string, unknown>> = isRecord(value) ? value : {};
+  const flagged = Object.entries(newestLevelByFlag).find(([flag]) => stored[flag] === true);
+  const { policy, labs, exempt, newestLevel = flagged?.[1] } = stored;
   const isGrade = (grade: unknown) =>
     isRecord(grade) && typeof grade['points'] === 'number' && typeof grade['runs'] === 'number';
   const valid = Object.entries(isRecord(labs) ? labs : {}).filter(([, grade]) => isGrade(grade));
@@ -31,9 +29,7 @@ export function parseGradeRecord(value: unknown): GradeRecord {
     policy: policy === 2 ? 2 : 1,
     labs: Object.fromEntries(valid) as GradeRecord['labs'],
     ...(Array.isArray(exempt) && { exempt: exempt.map(String) }),
-    ...(knowsChallenges === true && { knowsChallenges }),
-    ...(knowsOptionalLabs === true && { knowsOptionalLabs }),
-    ...(knowsStandaloneLabs === true && { knowsStandaloneLabs }),
+    ...(typeof newestLevel === 'number' && { newestLevel }),
   };
 }
 

@@ -83,18 +83,16 @@ function describeProposal({ id, state }: Proposal, isOver: boolean): Description
 const CHANGE_MS = hours(4);
 
 function nameOwnWork(world: World, { at }: StoryItem): string {
+  const done = world.events.find(
+    (one) => one.type === 'year.changeDone' && one.at >= at && one.at <= at + CHANGE_MS,
+  );
+  if (done?.type === 'year.changeDone')
+    return t('year:story.maintenance', { change: t(`year:change.${done.data.change as ChangeKind}.title`) });
   const repaired = listYearIncidents(world).find(
     ({ repairedAt, ...one }) =>
       repairedAt !== null && one.at <= at && at <= repairedAt && repairedAt <= at + CHANGE_MS,
   );
-  const done = world.events.find(
-    (one) => one.type === 'year.changeDone' && one.at >= at && one.at <= at + CHANGE_MS,
-  );
-  if (done?.type !== 'year.changeDone')
-    return repaired
-      ? t('year:story.repairWork', { fault: formatIncident(repaired) })
-      : t('year:story.ownWork');
-  return t('year:story.maintenance', { change: t(`year:change.${done.data.change as ChangeKind}.title`) });
+  return repaired ? t('year:story.repairWork', { fault: formatIncident(repaired) }) : t('year:story.ownWork');
 }
 
 function explainFullLogDrive(world: World, { at }: StoryItem): readonly string[] {

@@ -2,6 +2,7 @@ import { type ShellState, writeUserFile } from '#prompt';
 import { getScriptWaits, type Session } from '#session';
 import { installedConsoles } from '../shared/installed-consoles.ts';
 import { createPipedTextFormatter } from './prompt-reader.ts';
+import { getFiles, keepFiles } from './session-files.ts';
 import {
   cancelInputLine,
   completePendingCommand,
@@ -14,24 +15,10 @@ import {
   type TerminalState,
 } from './terminal.ts';
 
-/** Files created by redirection outlive their window and are shared by all the prompts of a session. */
-const filesBySession = new WeakMap<Session, ShellState['files']>();
-const keptFiles = new WeakSet<object>();
-
 /** Returns the shell state with the session's current files and the server's installed consoles. */
 export function currentShellState(session: Session, place: ShellState): ShellState {
   const consoles = installedConsoles(session.level.tools, session.frame().world, place.node);
-  return { ...place, consoles, files: filesBySession.get(session) };
-}
-
-/** Stores the files that this window has written. An older version never replaces a newer one. */
-function keepFiles(session: Session, files: NonNullable<ShellState['files']>): void {
-  const written = files.filter((file) => !keptFiles.has(file));
-  for (const file of written) keptFiles.add(file);
-  const others = (filesBySession.get(session) ?? []).filter(
-    ({ folder, name }) => !written.some((file) => file.folder === folder && file.name === name),
-  );
-  filesBySession.set(session, [...others, ...written]);
+  return { ...place, consoles, files: getFiles(session) };
 }
 
 const toIdle = (terminal: TerminalState): TerminalResult => ({ terminal, waiting: null, isOver: false });

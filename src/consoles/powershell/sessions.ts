@@ -1,59 +1,79 @@
 import { findNodeByName, isWindowsRunning } from '#domain/selectors';
-import { powerShell, type ShellState } from '#prompt';
+import { powerShell } from '#prompt';
 import type { Session } from '#session';
+import { type Files, getFiles, keepFiles } from '../command-prompt/session-files.ts';
 import { createTerminal, print, type TerminalState } from '../command-prompt/terminal.ts';
-import { currentShellState, TerminalController } from '../command-prompt/terminal-controller.ts';
+import { TerminalController } from '../command-prompt/terminal-controller.ts';
 
-/** What a window keeps across a reload of its tab. */
-interface StoredWindow extends Pick<TerminalState, 'entries' | 'nextId' | 'history'> {
-  readonly files: ShellState['files'];
+/** What a run keeps across a reload of its tab. */
+interface StoredRun {
+  readonly windows: Readonly<Record<string, Pick<TerminalState, 'entries' | 'nextId' | 'history'>>>;
+  readonly files: Files;
   readonly logLength: number;
 }
 
-const controllers = new WeakMap<Session, Map<string, TerminalController>>();
+interface Windows {
+  readonly open: Map<string, TerminalController>;
+  readonly stored: StoredRun['windows'];
+}
+
+const windowsBySession = new WeakMap<Session, Windows>();
 /** The run whose windows were opened last. Only that one is stored. */
 let latest: WeakRef<Session> | undefined;
 
-const toKey = ({ level, seed }: Session, node: string): string => `powershell:${level.id}:${seed}:${node}`;
+const toKey = ({ level, seed }: Session): string => `powershell:${level.id}:${seed}`;
 
 function storeWindows(): void {
   const session = latest?.deref();
   if (session === undefined) return;
-  for (const [node, controller] of controllers.get(session) ?? []) {
-    const { entries, nextId, history, place } = controller.get().terminal;
-    const { files } = currentShellState(session, place);
-    const stored: StoredWindow = { entries, nextId, history, files, logLength: session.log().length };
-    try {
-      if (history.length > 0) sessionStorage.setItem(toKey(session, node), JSON.stringify(stored));
-    } catch {
-      // If storage is blocked or full, the window starts empty after a reload.
-    }
+  const { open, stored } = getWindows(session);
+  const windows = { ...stored };
+  for (const [node, controller] of open) {
+    const { entries, nextId, history } = controller.get().terminal;
+    if (history.length > 0) windows[node] = { entries, nextId, history };
+  }
+  const run: StoredRun = { windows, files: getFiles(session), logLength: session.log().length };
+  try {
+    sessionStorage.setItem(toKey(session), JSON.stringify(run));
+  } catch {
+    // If storage is blocked or full, the windows start empty after a reload.
   }
 }
 
-function restoreTerminal(session: Session, node: string): TerminalState {
-  const terminal = createTerminal(node, powerShell);
+function takeStoredRun(session: Session): StoredRun | null {
   try {
-    const stored: StoredWindow | null = JSON.parse(sessionStorage.getItem(toKey(session, node)) ?? 'null');
-    sessionStorage.removeItem(toKey(session, node));
+    const run: StoredRun | null = JSON.parse(sessionStorage.getItem(toKey(session)) ?? 'null');
+    sessionStorage.removeItem(toKey(session));
     // A shorter log belongs to a different run with the same seed.
-    if (stored === null || stored.logLength > session.log().length) return terminal;
-    const { entries, nextId, history, files } = stored;
-    const place = { ...terminal.place, files: currentShellState(session, terminal.place).files ?? files };
-    const note = { kind: 'text', key: 'powershell:window.restored', params: {}, tone: 'warning' } as const;
-    return print({ ...terminal, entries, nextId, history, place }, [note]);
+    return run !== null && run.logLength <= session.log().length ? run : null;
   } catch {
-    return terminal;
+    return null;
   }
+}
+
+function getWindows(session: Session): Windows {
+  const existing = windowsBySession.get(session);
+  if (existing !== undefined) return existing;
+  const run = takeStoredRun(session);
+  if (run !== null) keepFiles(session, run.files);
+  const windows = { open: new Map(), stored: run?.windows ?? {} };
+  windowsBySession.set(session, windows);
+  return windows;
+}
+
+function restoreTerminal(node: string, stored: StoredRun['windows'][string] | undefined): TerminalState {
+  const terminal = createTerminal(node, powerShell);
+  const note = { kind: 'text', key: 'powershell:window.restored', params: {}, tone: 'warning' } as const;
+  return stored === undefined ? terminal : print({ ...terminal, ...stored }, [note]);
 }
 
 /** Returns a server's PowerShell session. Its script keeps running while its screen is hidden, until Windows stops. */
 export function getPowerShellSession(session: Session, node: string): TerminalController {
-  const byNode = controllers.get(session) ?? new Map<string, TerminalController>();
-  const existing = byNode.get(node);
+  const { open, stored } = getWindows(session);
+  const existing = open.get(node);
   if (existing !== undefined) return existing;
-  const controller = new TerminalController(session, restoreTerminal(session, node));
-  controllers.set(session, byNode.set(node, controller));
+  const controller = new TerminalController(session, restoreTerminal(node, stored[node]));
+  open.set(node, controller);
   session.subscribe(({ world }) => {
     const computer = findNodeByName(world, node);
     const isRunning = computer !== undefined && isWindowsRunning(world, computer.id);

@@ -19,13 +19,15 @@ export interface BackupGap {
 export function findBackupGap(world: World): BackupGap | undefined {
   const { backupDays } = getYear(world).rules;
   if (backupDays === undefined) return undefined;
-  const backups = world.events.filter((event) => event.type === 'storeBackup.completed');
+  const backups = world.events
+    .filter((event) => event.type === 'storeBackup.completed')
+    .map(({ subject, at, data }) => ({ subject, at, omitted: data.omitted?.split('\n') ?? [] }));
   return rows(world, 'evs')
     .flatMap((evs) =>
       storesOf(evs).flatMap(({ group, store }) => {
         const path = toStorePath(group.name, store.name);
         return backups
-          .filter(({ subject, data }) => subject === evs.id && !data.omitted?.split('\n').includes(path))
+          .filter(({ subject, omitted }) => subject === evs.id && !omitted.includes(path))
           .map(({ at }, index, all) => ({ server: evs.name, from: at, to: all[index + 1]?.at ?? world.now }));
       }),
     )

@@ -20,3 +20,14 @@ it.each([
   await store.write(GRADES_KEY, { ...(await open(first)), labs });
   expect(computePackageResult(config, await open(config.levels))).toMatchObject(result);
 });
+
+it('a lab that was added to a standalone module does not count in an attempt from 2261d448', async () => {
+  const store = createInMemoryStore();
+  const config = { version: '2004', levels: [NEW_LAB, '74-patch-script'], exam: null, grading: 2 } as const;
+  const labs = { [NEW_LAB]: { points: 100, runs: 1, status: 'passed' } };
+  await store.write(GRADES_KEY, { policy: 2, labs, knowsOptionalLabs: true, knowsStandaloneLabs: true });
+  await createGradeRecord(store, config, { grade: 100, status: 'passed' });
+  const record = parseGradeRecord(await store.read(GRADES_KEY));
+  expect(record.exempt).toEqual(['74-patch-script']);
+  expect(computePackageResult(config, record)).toMatchObject({ grade: 100, status: 'passed' });
+});

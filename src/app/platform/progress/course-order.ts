@@ -12,7 +12,7 @@ export const optionalLabIds: readonly string[] = moduleIndex.flatMap(({ optional
 /** The modules that need no other, and without which the course is complete. */
 export const standaloneModules = moduleIndex.filter(({ standalone }) => standalone);
 
-export const standaloneLabIds: readonly string[] = standaloneModules.flatMap(({ labs }) => labs);
+const standaloneLabIds: readonly string[] = standaloneModules.flatMap(({ labs }) => labs);
 
 /** The levels of the main course, in teaching order. */
 export const mainCourseLevels = levelsInTeachingOrder.filter(({ id }) => !standaloneLabIds.includes(id));

@@ -92,7 +92,7 @@ export const LABS_BY_PAGE: Readonly<Record<string, readonly string[]>> = {
   // Current clusters
   'dynamic-quorum': ['69-two-nodes-and-a-witness'],
   witnesses: ['69-two-nodes-and-a-witness', '72-lost-site'],
-  drain: ['70-patch-with-a-drain'],
+  drain: ['70-patch-with-a-drain', '74-patch-script'],
   // Troubleshooting
   troubleshooting: ['66-overnight-work'],
   'network-troubleshooting': ['33-all-lamps-green'],

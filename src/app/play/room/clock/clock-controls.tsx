@@ -112,7 +112,9 @@ function SkipButton({ game: { pacer, session } }: { readonly game: Game }) {
         className="top-next"
         kind={isSuggested && !isOver ? 'primary' : undefined}
         isDisabled={isOver}
-        onPress={({ pointerType }) => (pointerType === 'mouse' && hasJustArrived()) || pacer.skip()}
+        onPress={({ pointerType }) => {
+          if (pointerType !== 'mouse' || !hasJustArrived()) pacer.skip();
+        }}
       >
         <span>{isOver ? t('clock.ended') : label}</span>
         <Icon path={SKIP_ICON} />

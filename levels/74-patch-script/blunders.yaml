@@ -1,0 +1,10 @@
+# Common mistakes and their expected results.
+blunders:
+  - id: restarts-without-a-drain
+    leaveOut: [drain-third, resume-third]
+    expect: { outcome: won, medal: silver }
+
+  - id: forgets-to-resume
+    tempting: true
+    leaveOut: [resume-third]
+    expect: { outcome: lost, unmet: [all] }

@@ -1,0 +1,85 @@
+title: Ein Updateskript korrigieren
+summary: >-
+  Prüfen Sie ein fremdes PowerShell-Skript, bevor es drei Knoten aktualisiert. Sein Fehler wechselt von
+  Durchlauf zu Durchlauf.
+briefing:
+  - >-
+    Situation: Es ist 18:00 Uhr. Alle drei Knoten brauchen noch heute ein Sicherheitsupdate, während 300
+    Benutzer auf FS1 arbeiten. Eine Kollegin hat dafür ein Skript hinterlassen. Es ist ungetestet und enthält
+    einen Fehler, und den Cluster hat diese Woche niemand geprüft.
+  - >-
+    Konzept: Ein Wartungsskript muss prüfen, ob der Cluster einen Knoten entbehren kann, jeden Schritt
+    abwarten, beim ersten Fehler abbrechen und jeden Knoten wieder in Betrieb nehmen.
+  - >-
+    Aufgabe: Lesen und korrigieren Sie auf MGMT1 `C:\Scripts\Update-Nodes.ps1`, und führen Sie es aus. Bricht
+    es mit einem Fehler ab, beheben Sie die Ursache, und starten Sie es erneut. Aktualisierte Knoten
+    überspringt es.
+  - >-
+    Tools: In PowerShell bearbeiten Sie eine Datei mit `notepad`. Ein Skript starten Sie über seinen Pfad und
+    beenden es mit Strg+C.
+    MGMT1 ist kein Clusterknoten. Geben Sie daher bei jedem Cluster-Cmdlet `-Cluster FILECLUS` an.
+plan:
+  - { label: Skript auf MGMT1, value: 'C:\Scripts\Update-Nodes.ps1' }
+  - { label: Cluster, value: FILECLUS }
+  - { label: Updatepaket, value: 'C:\Updates\KB5099001.msu' }
+  - { label: Netzwerke, value: 'An LAN-SW1 NIC1 jedes Knotens, an LAN-SW2 nur NIC2 jedes Knotens' }
+  - { label: Stromversorgung, value: 'LAN-SW1 an UPS-A, LAN-SW2 an PDU-A' }
+  - { label: Standardeinstellungen, value: 'QuarantineThreshold 3, QuarantineDuration 7200' }
+objectives:
+  first:
+    title: Skript auf MGMT1 korrigieren und ausführen
+    hints:
+      - Führen Sie auf MGMT1 `notepad C:\Scripts\Update-Nodes.ps1` aus.
+      - >-
+        Stellen Sie vier Fragen. Prüft das Skript den Zeugen? Wartet es den Rollenausgleich ab? Bricht es bei
+        einem Fehler ab? Setzt es den Knoten fort?
+      - - "{twists}"
+        - Speichern Sie das Skript, und führen Sie `C:\Scripts\Update-Nodes.ps1` aus.
+  all:
+    title: Alle drei Knoten aktualisieren und fortsetzen
+    hints:
+      - Das Skript braucht pro Knoten einige Minuten. Lassen Sie die Uhr laufen, und verfolgen Sie die Ausgabe.
+      - >-
+        Hat das Skript abgebrochen, lesen Sie die Fehlermeldung, und prüfen Sie die Knoten mit
+        `Get-ClusterNode -Cluster FILECLUS`.
+      - - Setzen Sie jeden angehaltenen Knoten fort, etwa mit `Resume-ClusterNode NODE1 -Cluster FILECLUS`.
+        - Führen Sie `C:\Scripts\Update-Nodes.ps1` erneut aus.
+twists:
+  no-wait: >-
+    Das Skript wartet den Rollenausgleich nicht ab und übersieht daher, wenn er scheitert. Ergänzen Sie `-Wait`
+    bei `Suspend-ClusterNode`. Der Datenträger mit den Freigaben darf nur auf NODE1 laufen. Führen Sie deshalb
+    auch `Set-ClusterOwnerNode -Resource "Cluster Disk 2" -Owners NODE1,NODE2,NODE3 -Cluster FILECLUS` aus.
+  ignores-errors: >-
+    Das Skript läuft nach einem gescheiterten Rollenausgleich weiter. Setzen Sie `$ErrorActionPreference` auf
+    `'Stop'`. Die anderen Knoten sind angehalten. Führen Sie deshalb auch
+    `Resume-ClusterNode NODE2,NODE3 -Cluster FILECLUS` aus.
+  never-resumes: >-
+    Das Skript lässt jeden Knoten angehalten. Ergänzen Sie `Resume-ClusterNode $node -Cluster $cluster` nach
+    der `while`-Schleife.
+  ignores-witness: >-
+    Das Skript prüft den Zeugen nicht. Ergänzen Sie vor dem Rollenausgleich
+    `if ((Get-ClusterQuorum -Cluster $cluster).QuorumResource.State -ne 'Online') { throw 'No witness' }`.
+    Der Zeuge ist offline, und NODE3 hat keine Stimme. Führen Sie deshalb auch
+    `Start-ClusterResource "Cluster Disk 1" -Cluster FILECLUS` aus.
+tempting:
+  restarts-without-a-drain: >-
+    Startet ein Skript einen Knoten neu, dessen Rollenausgleich gescheitert ist, fallen seine Rollen beim
+    Herunterfahren aus.
+  forgets-to-resume: >-
+    Ein Neustart setzt einen Knoten nicht fort. Solange er angehalten ist, kann er FS1 nicht übernehmen.
+mistakes:
+  restarts-without-a-drain: Teilnehmende lassen das Skript einen Knoten ohne Rollenausgleich neu starten.
+  forgets-to-resume: Teilnehmende halten die Arbeit für erledigt, weil das Skript beendet ist.
+lessons:
+  - >-
+    Standardmäßig meldet PowerShell die meisten Fehler und läuft weiter. Mit `$ErrorActionPreference = 'Stop'`
+    beendet ein gescheiterter Schritt das Skript, bevor der nächste einen Ausfall verursacht.
+  - >-
+    Ein Befehl, der sofort zurückkehrt, hat seine Arbeit nur begonnen. Warten Sie das Ergebnis ab, und prüfen
+    Sie es.
+  - >-
+    Schreiben Sie Skripte, die sich gefahrlos wiederholen lassen. Da dieses aktualisierte Knoten überspringt,
+    können Sie ein Problem beheben und es erneut starten.
+  - >-
+    Dieses Lab vereinfacht die Installation. Ein echtes Windows führt `wusa` nicht in einer Remotesitzung aus.
+    Ein produktives Skript verwendet deshalb DISM oder überlässt alles dem clusterfähigen Aktualisieren.

@@ -1,0 +1,76 @@
+title: Correct a patch script
+summary: >-
+  Review a colleague’s PowerShell script before it updates three nodes. Its flaw varies from run to run.
+briefing:
+  - >-
+    Situation: It is 6:00 PM, and all three nodes need a security update tonight while 300 users work on FS1.
+    A colleague left you a script for the job. It is untested and has one flaw, and nobody has checked the
+    cluster this week.
+  - >-
+    Concept: A maintenance script must check that the cluster can spare a node, wait for each step, stop at
+    the first error, and return each node to service.
+  - >-
+    Task: On MGMT1, read `C:\Scripts\Update-Nodes.ps1`, correct it, and run it. If it stops with an error, fix
+    the cause and run it again. It skips nodes that have the update.
+  - >-
+    Tools: In PowerShell, `notepad` edits a file, a script’s path runs it, and Ctrl+C stops it. MGMT1 is not
+    a cluster node, so add `-Cluster FILECLUS` to each cluster cmdlet.
+plan:
+  - { label: Script on MGMT1, value: 'C:\Scripts\Update-Nodes.ps1' }
+  - { label: Cluster, value: FILECLUS }
+  - { label: Update package, value: 'C:\Updates\KB5099001.msu' }
+  - { label: Networks, value: 'NIC1 of each node to LAN-SW1, and only their NIC2 to LAN-SW2' }
+  - { label: Switch power, value: 'LAN-SW1 to UPS-A, LAN-SW2 to PDU-A' }
+  - { label: Standard settings, value: 'QuarantineThreshold 3, QuarantineDuration 7200' }
+objectives:
+  first:
+    title: Correct the script on MGMT1, and run it
+    hints:
+      - On MGMT1, run `notepad C:\Scripts\Update-Nodes.ps1`.
+      - >-
+        Ask four questions. Does the script check the witness? Does it wait for the drain? Does it stop after
+        an error? Does it resume the node?
+      - - "{twists}"
+        - Save the script, and run `C:\Scripts\Update-Nodes.ps1`.
+  all:
+    title: Update and resume all three nodes
+    hints:
+      - The script needs several minutes for each node. Let the clock run, and watch its output.
+      - If the script has stopped, read its error, and check the nodes with `Get-ClusterNode -Cluster FILECLUS`.
+      - - Resume each paused node, as in `Resume-ClusterNode NODE1 -Cluster FILECLUS`.
+        - Run `C:\Scripts\Update-Nodes.ps1` again.
+twists:
+  no-wait: >-
+    The script does not wait for the drain, so it misses a failed move. Add `-Wait` to `Suspend-ClusterNode`.
+    The data disk can run only on NODE1, so also run
+    `Set-ClusterOwnerNode -Resource "Cluster Disk 2" -Owners NODE1,NODE2,NODE3 -Cluster FILECLUS`.
+  ignores-errors: >-
+    The script continues after a failed drain. Set `$ErrorActionPreference` to `'Stop'`. The other nodes are
+    paused, so also run `Resume-ClusterNode NODE2,NODE3 -Cluster FILECLUS`.
+  never-resumes: >-
+    The script leaves each node paused. Add `Resume-ClusterNode $node -Cluster $cluster` after the `while`
+    loop.
+  ignores-witness: >-
+    The script does not check the witness. Before the drain, add
+    `if ((Get-ClusterQuorum -Cluster $cluster).QuorumResource.State -ne 'Online') { throw 'No witness' }`.
+    The witness is offline and NODE3 has no vote, so also run
+    `Start-ClusterResource "Cluster Disk 1" -Cluster FILECLUS`.
+tempting:
+  restarts-without-a-drain: >-
+    If a script restarts a node whose drain has failed, the node’s roles stop during the shutdown.
+  forgets-to-resume: A restart does not resume a node. While it is paused, FS1 cannot fail over to it.
+mistakes:
+  restarts-without-a-drain: A trainee lets the script restart a node that was not drained.
+  forgets-to-resume: A trainee assumes that the job is finished because the script has ended.
+lessons:
+  - >-
+    By default, PowerShell reports most errors and continues. With `$ErrorActionPreference = 'Stop'`, a failed
+    step ends the script before the next one can cause an outage.
+  - >-
+    A command that returns immediately has only started its work. Wait for the result, and check it.
+  - >-
+    Write scripts that are safe to run twice. Because this one skips updated nodes, you can fix a problem and
+    start it again.
+  - >-
+    This lab simplifies the installation. Real Windows does not run `wusa` in a remote session, so a production
+    script uses DISM, or leaves the whole job to Cluster-Aware Updating.

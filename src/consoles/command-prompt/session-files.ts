@@ -1,0 +1,26 @@
+import { type ShellState, toScriptFiles } from '#prompt';
+import type { Session } from '#session';
+
+export type Files = NonNullable<ShellState['files']>;
+
+/** Files created by redirection outlive their window and are shared by all the prompts of a session. */
+const filesBySession = new WeakMap<Session, Files>();
+const keptFiles = new WeakSet<object>();
+
+/** Returns the session's files. At first, these are the level's scripts. */
+export function getFiles(session: Session): Files {
+  const files =
+    filesBySession.get(session) ?? toScriptFiles(session.frame().world, session.level.scripts ?? []);
+  for (const file of files) keptFiles.add(file);
+  return files;
+}
+
+/** Stores the files that a window has written. An older version never replaces a newer one. */
+export function keepFiles(session: Session, files: Files): void {
+  const written = files.filter((file) => !keptFiles.has(file));
+  for (const file of written) keptFiles.add(file);
+  const others = getFiles(session).filter(
+    ({ folder, name }) => !written.some((file) => file.folder === folder && file.name === name),
+  );
+  filesBySession.set(session, [...others, ...written]);
+}
