@@ -54,9 +54,9 @@ items:
 
           You need the script to continue as soon as the drain has ended. Which construct should you use?
         options:
-          while: A while loop that tests the status
+          while: A while loop with a status query
           once: An if statement that tests the status
-          each: A foreach loop over all the nodes
+          each: A foreach statement that lists the nodes
           fixed: A fixed delay of ten seconds
         why:
           while: The loop repeats the test for as long as the drain is in progress.
@@ -70,9 +70,9 @@ items:
 
           Das Skript soll weiterlaufen, sobald der Vorgang beendet ist. Welches Konstrukt verwenden Sie?
         options:
-          while: Eine while-Schleife, die den Status prüft
+          while: Eine while-Schleife mit Statusabfrage
           once: Eine if-Anweisung, die den Status prüft
-          each: Eine foreach-Schleife über sämtliche Knoten
+          each: Eine foreach-Anweisung, die alle Knoten auflistet
           fixed: Eine feste Wartezeit von zehn Sekunden
         why:
           while: Die Schleife wiederholt die Prüfung, solange der Rollenausgleich läuft.
@@ -84,7 +84,21 @@ items:
     objective: server-plus.scripting
     cites: [WS-53, WS-56]
     handbook: drain
-    options: [{ id: resume, right: true }, { id: validate }, { id: again }, { id: move }]
+    given:
+      nodes: [A, B, C]
+      quorum: { kind: dynamic, witness: share }
+      fileServers: [{ name: Files, owner: C }]
+    steps: [{ pause: A }, { pause: B }, { wait: 1m }]
+    exhibit: { kind: command, node: C, run: [Get-ClusterNode] }
+    goal:
+      - { run: { line: Suspend-ClusterNode C -Drain -Wait, on: C } }
+      - { wait: 1m }
+      - { expect: { group: Files, owner: B, state: Online } }
+    options:
+      - { id: resume, right: true, do: [{ run: { line: Resume-ClusterNode B, on: C } }] }
+      - { id: validate, do: [{ run: { line: Test-Cluster, on: C } }, { wait: 10m }] }
+      - { id: again, do: [{ reboot: B }, { wait: 10m }] }
+      - { id: wait, do: [{ wait: 5m }] }
     text:
       en:
         question: >-
@@ -92,16 +106,17 @@ items:
           waits until it has rejoined. The first two passes succeed. In the third, no node accepts the roles.
 
           Which step is missing at the end of the loop?
+        exhibit: The nodes before the third pass
         options:
           resume: Resume the updated node.
           validate: Validate the whole cluster.
           again: Restart the node again.
-          move: Move the core resources.
+          wait: Wait five more minutes.
         why:
           resume: A node is still paused after its restart, and a paused node accepts no roles.
           validate: Validation reports paused nodes, but does not change them.
           again: A restart does not end the pause.
-          move: The location of the core resources does not determine which nodes accept roles.
+          wait: A pause does not expire.
       de:
         question: >-
           Die Schleife eines Skripts hält nacheinander drei Knoten mit Rollenausgleich an, aktualisiert sie,
@@ -109,13 +124,14 @@ items:
           Knoten die Rollen.
 
           Welcher Schritt fehlt am Ende der Schleife?
+        exhibit: Die Knoten vor dem dritten Durchlauf
         options:
           resume: Den Knoten fortsetzen
           validate: Den Cluster validieren
           again: Den Knoten erneut starten
-          move: Die Kernressourcen verschieben
+          wait: Fünf Minuten länger warten
         why:
           resume: Ein Knoten ist auch nach dem Neustart angehalten und übernimmt deshalb keine Rollen.
           validate: Die Validierung meldet angehaltene Knoten, ändert aber nichts an ihnen.
           again: Ein Neustart hebt das Anhalten nicht auf.
-          move: Wo die Kernressourcen laufen, bestimmt nicht, welche Knoten Rollen übernehmen.
+          wait: Das Anhalten endet nicht von selbst.
