@@ -27,7 +27,7 @@ plan:
   - { label: Standardeinstellungen, value: 'QuarantineThreshold 3, QuarantineDuration 7200' }
 objectives:
   first:
-    title: Skript auf MGMT1 korrigieren und ausführen
+    title: Einen Knoten aktualisieren und fortsetzen
     hints:
       - Führen Sie auf MGMT1 `notepad C:\Scripts\Update-Nodes.ps1` aus.
       - >-
@@ -59,7 +59,8 @@ twists:
   ignores-witness: >-
     Das Skript prüft den Zeugen nicht. Ergänzen Sie vor dem Rollenausgleich
     `if ((Get-ClusterQuorum -Cluster $cluster).QuorumResource.State -ne 'Online') { throw 'No witness' }`.
-    Der Zeuge ist offline, und NODE3 hat keine Stimme. Führen Sie deshalb auch
+    Der Zeuge ist offline, und NODE3 hat keine Stimme. Ein Neustart würde daher das Quorum kosten.
+    Führen Sie auch
     `Start-ClusterResource "Cluster Disk 1" -Cluster FILECLUS` aus.
 tempting:
   restarts-without-a-drain: >-
@@ -72,14 +73,17 @@ mistakes:
   forgets-to-resume: Teilnehmende halten die Arbeit für erledigt, weil das Skript beendet ist.
 lessons:
   - >-
+    Prüfen Sie vor dem Start das Skript und auch den Cluster. Ein Fehler kann monatelang unbemerkt bleiben, bis
+    ein angehaltener Knoten, ein fehlender Zeuge oder ein gescheiterter Wechsel ihn aufdeckt.
+  - >-
     Standardmäßig meldet PowerShell die meisten Fehler und läuft weiter. Mit `$ErrorActionPreference = 'Stop'`
     beendet ein gescheiterter Schritt das Skript, bevor der nächste einen Ausfall verursacht.
   - >-
     Ein Befehl, der sofort zurückkehrt, hat seine Arbeit nur begonnen. Warten Sie das Ergebnis ab, und prüfen
     Sie es.
   - >-
-    Schreiben Sie Skripte, die sich gefahrlos wiederholen lassen. Da dieses aktualisierte Knoten überspringt,
-    können Sie ein Problem beheben und es erneut starten.
+    Planen Sie einen zweiten Lauf ein. Dieses Skript überspringt aktualisierte Knoten und lässt sich daher
+    erneut starten. Knoten, die es angehalten zurücklässt, müssen Sie selbst fortsetzen.
   - >-
     Dieses Lab vereinfacht die Installation. Ein echtes Windows führt `wusa` nicht in einer Remotesitzung aus.
     Ein produktives Skript verwendet deshalb DISM oder überlässt alles dem clusterfähigen Aktualisieren.

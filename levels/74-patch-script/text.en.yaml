@@ -24,7 +24,7 @@ plan:
   - { label: Standard settings, value: 'QuarantineThreshold 3, QuarantineDuration 7200' }
 objectives:
   first:
-    title: Correct the script on MGMT1, and run it
+    title: Update and resume one node
     hints:
       - On MGMT1, run `notepad C:\Scripts\Update-Nodes.ps1`.
       - >-
@@ -53,7 +53,7 @@ twists:
   ignores-witness: >-
     The script does not check the witness. Before the drain, add
     `if ((Get-ClusterQuorum -Cluster $cluster).QuorumResource.State -ne 'Online') { throw 'No witness' }`.
-    The witness is offline and NODE3 has no vote, so also run
+    The witness is offline and NODE3 has no vote, so a restart would lose quorum. Also run
     `Start-ClusterResource "Cluster Disk 1" -Cluster FILECLUS`.
 tempting:
   restarts-without-a-drain: >-
@@ -64,13 +64,16 @@ mistakes:
   forgets-to-resume: A trainee assumes that the job is finished because the script has ended.
 lessons:
   - >-
+    Review a script before you run it, and check the cluster too. A flaw can go unnoticed for months, until a
+    paused node, an offline witness or a failed move exposes it.
+  - >-
     By default, PowerShell reports most errors and continues. With `$ErrorActionPreference = 'Stop'`, a failed
     step ends the script before the next one can cause an outage.
   - >-
     A command that returns immediately has only started its work. Wait for the result, and check it.
   - >-
-    Write scripts that are safe to run twice. Because this one skips updated nodes, you can fix a problem and
-    start it again.
+    Plan for a second run. This script skips updated nodes, so you can start it again, but you must resume any
+    node that it left paused.
   - >-
     This lab simplifies the installation. Real Windows does not run `wusa` in a remote session, so a production
     script uses DISM, or leaves the whole job to Cluster-Aware Updating.

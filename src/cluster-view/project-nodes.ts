@@ -91,7 +91,7 @@ function findRestriction(world: World, node: NodeId): NodeView['restriction'] {
   if (isQuarantined(world, node)) return 'quarantined';
   const drain = getDrainStatus(world, node);
   if (drain === 'InProgress') return 'draining';
-  return drain === 'Completed' ? 'drained' : null;
+  return drain === 'Completed' && world.entities.node[node]?.paused ? 'drained' : null;
 }
 
 function getCondition(world: World, node: ComputerNode, internals: boolean): NodeCondition | null {

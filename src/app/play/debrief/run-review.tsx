@@ -6,6 +6,7 @@ import { isRealTimeShift, listEncounteredVariants, type Session } from '#session
 import { lazyView } from '#ui';
 import { SectionCard } from '../../shell/controls/card.tsx';
 import { GlossaryScope, GlossaryText } from '../../shell/glossary/glossary-text.tsx';
+import { ApproachesCard } from './approaches-card.tsx';
 import { AvoidableDowntimeCard } from './avoidable-downtime.tsx';
 import type { CauseFinding } from './case-analysis.ts';
 import { CluesCard, RightFixCard, RootCauseCard } from './case-cards.tsx';
@@ -17,7 +18,6 @@ import { MistakesCard } from './mistakes-card.tsx';
 import { UnmetObjectivesCard } from './unmet-objectives.tsx';
 import { listUnresolvedProblems } from './unresolved-problems.ts';
 import type { ReplayResults } from './use-replays.ts';
-import { VariantSummaryCard } from './variant-summary.tsx';
 
 const ProposalReview = lazyView(async () => (await import('./proposal-review.tsx')).ProposalReview);
 
@@ -37,6 +37,13 @@ interface Props extends ReplayResults {
 interface ListLine {
   readonly line: string;
   readonly lang?: string | undefined;
+}
+
+/** A case describes its variants through its causes. */
+function describeVariants({ session, world, text, findings }: Props): readonly ListLine[] {
+  if (findings !== null || world.goal.outcome === 'running') return [];
+  const lines = listEncounteredVariants(session.level, world).flatMap((id) => text?.twists?.[id] ?? []);
+  return lines.map((line) => ({ line, lang: text?.lang }));
 }
 
 /** Shows a case's causes, clues and fix, followed by the remaining takeaways and the unresolved problems. */
@@ -66,6 +73,7 @@ export function LessonCards(props: Props) {
           <Suspense>{isRealTimeShift(world) && <ProposalReview world={world} />}</Suspense>
         </>
       )}
+      <TextListCard id="case" lines={describeVariants(props)} />
       <TextListCard id="colleague" lines={describeColleagueMistakes(world, text).map((line) => ({ line }))} />
       <TextListCard id="injected" lines={describeInjectedFaults(props).map((line) => ({ line }))} />
       <div className="debrief-pair">
@@ -83,13 +91,12 @@ export function LessonCards(props: Props) {
 
 /** Shows what the trainee's actions and omissions cost, and compares the run with other approaches. */
 export function ActionCards(props: Props & { readonly canFork: boolean }) {
-  const { session, world, report, text, findings, reference } = props;
+  const { world, report, text, reference } = props;
   return (
     <>
       <MistakesCard {...props} />
       <AvoidableDowntimeCard {...props} />
-      <VariantSummaryCard
-        variants={findings === null ? listEncounteredVariants(session.level, world) : []}
+      <ApproachesCard
         text={text}
         report={report}
         injectedUserMs={sumInjectedDowntime(world, report)}
@@ -104,7 +111,7 @@ export function TextListCard({
   id,
   lines,
 }: {
-  readonly id: 'lessons' | 'broken' | 'injected' | 'colleague';
+  readonly id: 'lessons' | 'case' | 'broken' | 'injected' | 'colleague';
   readonly lines: readonly ListLine[];
 }) {
   if (lines.length === 0) return null;

@@ -7,11 +7,9 @@ import { CodeText } from '../../shell/code-text.tsx';
 import { SectionCard } from '../../shell/controls/card.tsx';
 import { USER_MS_PER_MINUTE } from '../../shell/user-minutes.ts';
 import { formatUserMinutes } from './verdict-text.ts';
-import './variant-summary.css';
+import './approaches-card.css';
 
 interface Props {
-  /** The IDs of the variants that occurred in this run. */
-  readonly variants: readonly string[];
   readonly text: LevelText | null | undefined;
   readonly report: ScoreReport;
   /** The downtime from an instructor's faults, which the other approaches do not face. */
@@ -21,41 +19,14 @@ interface Props {
   readonly closestMistake: string | null;
 }
 
-/** Explains the run's variants and compares possible approaches. Hidden until the run ends. */
-export function VariantSummaryCard({
-  variants,
-  text,
-  report,
-  injectedUserMs,
-  approaches,
-  closestMistake,
-}: Props) {
+/** Compares the run with other approaches. Hidden until the run ends. */
+export function ApproachesCard({ text, report, injectedUserMs, approaches, closestMistake }: Props) {
   const { t } = useTranslation('debrief');
-  const describedVariants = variants.filter((id) => text?.twists?.[id] !== undefined);
-  if (report.outcome === 'running' || (describedVariants.length === 0 && approaches === null)) return null;
+  if (report.outcome === 'running' || approaches === null) return null;
   return (
-    <SectionCard
-      className="debrief-card"
-      title={t(describedVariants.length > 0 ? 'case.title' : 'case.costs')}
-    >
-      {describedVariants.length > 0 && (
-        <ul className="debrief-lessons" lang={text?.lang}>
-          {describedVariants.map((id) => (
-            <li key={id}>
-              <CodeText text={text?.twists?.[id] ?? id} />
-            </li>
-          ))}
-        </ul>
-      )}
-      {approaches !== null && (
-        <DowntimeComparison
-          text={text}
-          report={report}
-          answers={approaches}
-          closestMistake={closestMistake}
-        />
-      )}
-      {approaches !== null && injectedUserMs > 0 && (
+    <SectionCard className="debrief-card" title={t('case.costs')}>
+      <DowntimeComparison text={text} report={report} answers={approaches} closestMistake={closestMistake} />
+      {injectedUserMs > 0 && (
         <p className="debrief-when">
           {t('case.includingInjected', { minutes: formatUserMinutes(injectedUserMs) })}
         </p>
