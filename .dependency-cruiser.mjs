@@ -8,6 +8,7 @@
  * `node`: whether Node's built-in modules can be imported.
  */
 export const FOLDERS = {
+  version: { imports: [], types: [], npm: [] },
   kernel: { imports: [], types: [], npm: ['xstate'] },
   domain: { imports: ['kernel'], types: [], npm: ['xstate', 'zod'] },
   files: { imports: ['kernel'], types: [], npm: [] },
@@ -52,6 +53,7 @@ export const FOLDERS = {
   audio: { imports: [], types: ['session', 'domain'], npm: ['howler'] },
   app: {
     imports: [
+      'version',
       'kernel',
       'domain',
       'domain/selectors',
@@ -119,6 +121,7 @@ export const FOLDERS = {
   },
   cli: {
     imports: [
+      'version',
       'courseware',
       'courseware/errors',
       'courseware/translate',

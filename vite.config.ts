@@ -1,6 +1,7 @@
 import { fileURLToPath } from 'node:url';
 import react from '@vitejs/plugin-react';
 import { normalizePath, type UserConfig } from 'vite';
+import { defineBuildId } from './scripts/build-records.ts';
 import type { Modules } from './scripts/content/modules.ts';
 import { archivePlugin } from './scripts/vite/archive-plugin.ts';
 import { buildPartsPlugin } from './scripts/vite/build-parts-plugin.ts';
@@ -35,6 +36,7 @@ export function createGameConfig(content?: Promise<Modules>): UserConfig {
     // A relative base lets a web server host the game in any folder. Browsers do not load modules from file
     // URLs, so opening the page as a file shows an explanation instead.
     base: './',
+    define: defineBuildId(),
     plugins: [
       strictCspPlugin(),
       react(),

@@ -31,6 +31,9 @@ export interface BuildRecords {
 /** Hashes every file that a build reads. */
 export const hashBuildInputs = (): string => hashFiles(productRoot, INPUTS);
 
+/** The constant that gives `#version` its build ID. It depends on neither Git nor the time. */
+export const defineBuildId = () => ({ BUNDLED_BUILD_ID: JSON.stringify(hashBuildInputs().slice(0, 8)) });
+
 /** Opens the records of earlier builds, for the sources as they are now. */
 export function openBuildRecords(): BuildRecords {
   const inputHash = hashBuildInputs();

@@ -2,6 +2,7 @@ import { fileURLToPath } from 'node:url';
 import { defineConfig } from 'vite';
 import { codeHash } from '../../src/courseware/cache/code-hash.ts';
 import { PROGRAM_NAMESPACES, readMessages } from '../../src/courseware/translate.ts';
+import { defineBuildId } from '../build-records.ts';
 
 const root = fileURLToPath(new URL('../..', import.meta.url));
 
@@ -11,6 +12,7 @@ const root = fileURLToPath(new URL('../..', import.meta.url));
 export default defineConfig({
   root,
   define: {
+    ...defineBuildId(),
     // The package includes the content cache, whose keys contain this hash.
     BUNDLED_CODE_HASH: JSON.stringify(codeHash),
     BUNDLED_MESSAGES: JSON.stringify(JSON.stringify(readMessages(PROGRAM_NAMESPACES))),

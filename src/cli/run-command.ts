@@ -1,5 +1,5 @@
-import { readFileSync } from 'node:fs';
 import { type Command, CommanderError } from 'commander';
+import { formatProductVersion } from '#version';
 import { exitCodes, type Output } from './output.ts';
 
 /** One run of the program. An action writes to `output` and sets `exitCode`. */
@@ -37,15 +37,10 @@ function reportEngineError(output: Output, error: Error): number {
   output.error(
     '  To continue, change or remove the last step before that point. To report the error, include',
   );
-  output.error(`  your input files, the program version (${programVersion}) and these details:`);
+  output.error(`  your input files, the program version (${formatProductVersion()}) and these details:`);
   output.error(stack.replaceAll(/^/gm, '    '));
   return exitCodes.notWon;
 }
-
-/** The version in package.json, which is two folders up both in the sources and in the package. */
-export const programVersion: string = JSON.parse(
-  readFileSync(new URL('../../package.json', import.meta.url), 'utf8'),
-).version;
 
 /** Applies the settings that all commands share. */
 function configure(command: Command, output: Output): void {
@@ -63,7 +58,7 @@ function configure(command: Command, output: Output): void {
     });
   checkOptions(command);
   if (!command.options.some(({ long }) => long === '--version'))
-    command.version(programVersion, '--version', 'show the program version');
+    command.version(formatProductVersion(), '--version', 'show the program version');
   for (const subcommand of command.commands) configure(subcommand, output);
 }
 

@@ -1,6 +1,7 @@
 import { Command, InvalidArgumentError, Option } from 'commander';
 import { translatedLanguageIds } from '#i18n/languages';
-import { type CliInvocation, programVersion } from './run-command.ts';
+import { formatProductVersion } from '#version';
+import type { CliInvocation } from './run-command.ts';
 import type { ScormOptions } from './scorm.ts';
 
 /** The options as Commander parses them. `version` is true if `--version` has no value. */
@@ -49,7 +50,7 @@ export function createScormCliCommand(invocation: CliInvocation): Command {
     )
     .option('--out <file>', 'ZIP file to write (default: <content>-scorm-<version>.zip)')
     .action(async (content: string | undefined, { version, ...options }: ParsedOptions, command: Command) => {
-      if (content === undefined && version === true) return invocation.output.line(programVersion);
+      if (content === undefined && version === true) return invocation.output.line(formatProductVersion());
       if (content === undefined) command.error("error: missing required argument 'content'");
       if (version === true) command.error("error: option '--version' requires 1.2 or 2004");
       const { runScormCommand } = await import('./scorm.ts');

@@ -51,7 +51,8 @@ describe.each(['', 'class', 'scorm', 'sim', ...simCommands.map((name) => `sim ${
 
     it('shows the program version', async () => {
       const { version } = JSON.parse(readFileSync('package.json', 'utf8'));
-      expect(await run(`${name} --version`, ...more)).toEqual({ code: 0, out: version, errors: '' });
+      const out = `${version}+source`;
+      expect(await run(`${name} --version`, ...more)).toEqual({ code: 0, out, errors: '' });
     });
   },
 );

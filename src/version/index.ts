@@ -1,0 +1,1 @@
+export { formatProductVersion, type ProductVersion, productVersion } from './product-version.ts';
