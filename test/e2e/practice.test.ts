@@ -8,7 +8,7 @@ it('practice questions are answered by keyboard, explained and scheduled for rev
   const page = await newPage(await workerBrowser());
   await page.goto(`${inject('baseUrl')}#/course`);
   await page.getByRole('link', { name: 'Practice', exact: true }).click();
-  await page.getByRole('heading', { name: 'Practice questions' }).waitFor();
+  await page.getByRole('heading', { name: 'Review the course' }).waitFor();
   expect(await findScreenProblems(page, 'practice')).toEqual([]);
   const all = page.getByRole('listitem').filter({ hasText: 'All topics' });
   await all.getByText('0 due').waitFor();
@@ -25,7 +25,7 @@ it('practice questions are answered by keyboard, explained and scheduled for rev
   await page.keyboard.press('Enter');
   await page.getByRole('button', { name: 'Check answer', exact: true }).waitFor();
   await page.getByRole('button', { name: 'End practice' }).click();
-  await page.getByRole('heading', { name: 'Exam readiness' }).waitFor();
+  await page.getByRole('heading', { name: 'Review the course' }).waitFor();
   await page.reload();
   await page
     .getByText(/[01] due, \d+ new, [01] scheduled/)

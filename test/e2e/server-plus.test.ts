@@ -11,9 +11,16 @@ const TASK_TOPICS = ['Install and power rack equipment', 'Diagnose and replace f
 const press = (page: Page | FrameLocator, name: string | RegExp) =>
   page.getByRole('button', { name }).last().press('Enter');
 
-it('the readiness page states the gaps, and leads to an exam with tasks in the rack', async () => {
-  const page = await openLearnerPage({ input: 'mouse' }, '#/practice/study/readiness/server-plus');
+it('the first goal leads to a next step, the gaps, and an exam with tasks in the rack', async () => {
+  const page = await openLearnerPage({ input: 'mouse' }, '#/practice');
+  const firstSection = page.getByRole('heading', { level: 2 }).first();
+  expect(await firstSection.textContent()).toBe('Prepare for CompTIA Server+');
+  await page.getByRole('link', { name: 'View next step' }).press('Enter');
   await page.getByRole('heading', { name: /^Lab supplement for CompTIA Server\+/ }).waitFor();
+  expect(await firstSection.textContent()).toBe('Next step');
+  await page.getByRole('main').locator('[data-kind=primary]').press('Enter');
+  await page.waitForURL(/#\/practice\/question\/.*\/server-plus\.racks$/);
+  await page.goBack();
   await page.getByRole('heading', { name: /^Not covered: \d+ of \d+/ }).waitFor();
   expect(await page.getByRole('main').textContent()).not.toMatch(/Microsoft/);
   expect(await page.locator('.task-links a').count()).toBe(4);

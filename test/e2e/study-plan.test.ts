@@ -35,7 +35,6 @@ async function close(page: Page): Promise<void> {
 
 it('a newcomer takes the placement test, gets a study plan and moves it to another browser', async () => {
   const page = await open('#/practice');
-  expect(await page.getByRole('heading', { level: 2 }).first().textContent()).toBe('Placement test');
   await link(page, 'View tasks').press('Enter');
   await page.locator('.task-section a').first().waitFor();
   await page.goBack();
@@ -111,6 +110,7 @@ it('a blank practice exam appears on the readiness page that its result links to
   const page = await open('#/exams');
   const notice = page.getByRole('note').getByText('Microsoft has retired exams');
   await notice.waitFor();
+  expect(await page.getByRole('heading', { level: 3 }).first().textContent()).toBe('Server+ lab supplement');
   await link(page, 'Open: Cluster fundamentals').click();
   await button(page, 'Start exam').waitFor();
   await notice.waitFor();

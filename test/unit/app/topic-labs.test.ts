@@ -29,6 +29,23 @@ it('counts every level toward an objective, including those that cannot be exam 
   expect(new Set(counted)).toEqual(new Set(levelIds));
 });
 
+it('rates every objective strong once all of its questions are answered correctly, however few they are', () => {
+  for (const objective of stock.objectives) {
+    const items = stock.items.filter((item) => item.objective === objective.id);
+    const assess = (answered: typeof items) =>
+      assessObjective(objective, {
+        ...input,
+        history: answered.reduce((all, { id }) => recordAnswerEvent(all, id, 'correct', START), emptyHistory),
+      });
+    expect(assess([]), objective.id).toMatchObject({
+      rating: 'unrated',
+      answersNeeded: Math.min(5, items.length),
+    });
+    expect(assess(items.slice(0, 2)).rating, objective.id).toBe('unrated');
+    expect(assess(items), objective.id).toMatchObject({ rating: 'strong', answersNeeded: 0 });
+  }
+});
+
 it('leads from every missed question to its own page and lab', () => {
   for (const objective of stock.objectives)
     for (const item of stock.items.filter((one) => one.objective === objective.id)) {

@@ -14,6 +14,7 @@ import { findLabForQuestion } from './topic-labs.ts';
 export const READINESS_RULES = {
   /** The days without seeing a question's answer key after which a correct answer earns credit again. */
   recallDays: 3,
+  /** The answers that a rating requires. An objective with fewer questions requires all of them. */
   minAnswers: 5,
   fairScore: 0.65,
   strongScore: 0.8,
@@ -151,7 +152,8 @@ function rate(
 ): Pick<ObjectiveReadiness, 'rating' | 'score' | 'answersNeeded'> {
   const { minAnswers, fairScore, strongScore, strongAnswers, strongCoverage } = READINESS_RULES;
   const answered = results.length;
-  if (answered < minAnswers) return { rating: 'unrated', score: null, answersNeeded: minAnswers - answered };
+  const missing = Math.min(minAnswers, questions) - answered;
+  if (missing > 0 || answered === 0) return { rating: 'unrated', score: null, answersNeeded: missing };
   const score = results.reduce((sum, { credit }) => sum + credit, 0) / answered;
   const required = Math.max(Math.min(strongAnswers, questions), Math.ceil(questions * strongCoverage));
   const answersNeeded = Math.max(0, required - answered);

@@ -6,10 +6,11 @@ export const STUDY_PREFIX = 'study';
 /** The first path segment of the performance tasks. It must not be used as an exam ID. */
 export const TASKS_PREFIX = 'tasks';
 
-const RETIRED_EXAMS = ['70-284', '70-285', '70-293', '70-223'] as const;
+export const CURRENT_EXAM = 'server-plus';
+export const RETIRED_EXAMS = ['70-284', '70-285', '70-293', '70-223'] as const;
 
-/** The certification exams that have a readiness page. */
-export const CERTIFICATIONS = [...RETIRED_EXAMS, 'server-plus'] as const;
+/** The certification exams that have a readiness page, with the current one first. */
+export const CERTIFICATIONS = [CURRENT_EXAM, ...RETIRED_EXAMS] as const;
 
 export type Certification = (typeof CERTIFICATIONS)[number];
 

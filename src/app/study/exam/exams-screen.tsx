@@ -3,7 +3,12 @@ import { useTranslation } from 'react-i18next';
 import type { Exam } from '#exam';
 import { selectTranslation } from '#i18n';
 import { hrefOf } from '../../platform/routes/route.ts';
-import { CERTIFICATIONS } from '../../platform/routes/study-routes.ts';
+import {
+  CERTIFICATIONS,
+  CURRENT_EXAM,
+  listExamCertifications,
+  RETIRED_EXAMS,
+} from '../../platform/routes/study-routes.ts';
 import { useServices } from '../../platform/services.ts';
 import { LinkButton } from '../../shell/controls/button.tsx';
 import { Card } from '../../shell/controls/card.tsx';
@@ -18,7 +23,14 @@ import './exams-screen.css';
 /** The exams, sorted by duration. The shortest is first, because it serves as a quick self-assessment. */
 const exams = stock.exams.toSorted((a, b) => a.minutes - b.minutes);
 
-/** Lists the available exams and the attempts remaining for each. */
+const isCurrent = (exam: Exam) => listExamCertifications(exam, stock.objectives).includes(CURRENT_EXAM);
+
+const groups = [
+  { id: 'current', certifications: [CURRENT_EXAM], members: exams.filter(isCurrent) },
+  { id: 'retired', certifications: RETIRED_EXAMS, members: exams.filter((exam) => !isCurrent(exam)) },
+] as const;
+
+/** Lists the exams, with the current certification first, and the attempts remaining for each. */
 export function ExamsScreen() {
   const { t } = useTranslation('exam');
   const { storage } = useServices();
@@ -33,12 +45,21 @@ export function ExamsScreen() {
           <h1>{t('list.title')}</h1>
         </header>
         <p className="app-text">{t('list.lead')}</p>
-        <CertificationNotice exams={CERTIFICATIONS} />
-        <ul className="exam-list">
-          {exams.map((exam, index) => (
-            <ExamRow key={exam.id} exam={exam} record={records?.[index] ?? parseExamRecord(null)} />
-          ))}
-        </ul>
+        {groups.map(({ id, certifications, members }) => (
+          <section key={id} className="exam-group">
+            <h2>{t(`list.groups.${id}`)}</h2>
+            <CertificationNotice exams={certifications} />
+            <ul className="exam-list">
+              {members.map((exam) => (
+                <ExamRow
+                  key={exam.id}
+                  exam={exam}
+                  record={records?.[exams.indexOf(exam)] ?? parseExamRecord(null)}
+                />
+              ))}
+            </ul>
+          </section>
+        ))}
         <ReadinessLinks certifications={CERTIFICATIONS} />
       </main>
     </div>
@@ -53,7 +74,7 @@ function ExamRow({ exam, record }: { readonly exam: Exam; readonly record: ExamR
   return (
     <Card as="li">
       <div>
-        <h2>{title}</h2>
+        <h3>{title}</h3>
         <p>{text?.lead}</p>
         <p className="exam-list-facts">
           {facts} · {record.running === null ? attempts : t('list.running')}

@@ -10,6 +10,8 @@ import './readiness-links.css';
 /** Links to readiness pages. Renders nothing if none of them can be opened. */
 export function ReadinessLinks(props: {
   readonly certifications: readonly Certification[];
+  readonly title?: string;
+  readonly lead?: string;
   readonly statusOf?: (certification: Certification) => ReactNode;
 }) {
   const { t } = useTranslation('study');
@@ -17,8 +19,8 @@ export function ReadinessLinks(props: {
   if (exams.length === 0) return null;
   return (
     <section className="readiness-links" aria-labelledby="readiness-links">
-      <h2 id="readiness-links">{t('readiness.section')}</h2>
-      <p className="app-text">{t('readiness.sectionLead')}</p>
+      <h2 id="readiness-links">{props.title ?? t('readiness.section')}</h2>
+      <p className="app-text">{props.lead ?? t('readiness.sectionLead')}</p>
       <ul>
         {exams.map((exam) => (
           <li key={exam}>

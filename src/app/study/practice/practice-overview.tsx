@@ -1,35 +1,32 @@
-import { stock } from 'virtual:items';
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { Quiz } from '../../platform/progress/quiz.ts';
 import { assessReadiness } from '../../platform/progress/readiness.ts';
-import type { ReviewSchedule } from '../../platform/progress/review-schedule.ts';
 import {
-  CERTIFICATIONS,
   type Certification,
+  CURRENT_EXAM,
   PLACEMENT_ROUTE,
   QUIZ_ROUTE,
   QUIZ_SETUP_ROUTE,
+  RETIRED_EXAMS,
+  readinessRoute,
   TASKS_ROUTE,
 } from '../../platform/routes/study-routes.ts';
 import { useStore } from '../../platform/store/external-store.ts';
 import { Card } from '../../shell/controls/card.tsx';
-import { formatCertificationLabel } from '../exam/certification-label.ts';
 import { ReadinessLinks } from '../exam/readiness-links.tsx';
 import { ModuleQueueRow } from './module-practice.tsx';
 import { QueueRow } from './queue-row.tsx';
-import { useObjectiveName, useReadinessInput } from './study-hooks.ts';
+import { useReadinessInput } from './study-hooks.ts';
 import { RouteButton } from './study-page.tsx';
 import type { StudyStores } from './study-stores.ts';
 
-/** The practice page: the ways to study, readiness for each exam, and the questions by objective. */
+/** The practice page: one section for each goal, with the current exam first, and then the other activities. */
 export function PracticeOverview({ stores }: { readonly stores: StudyStores }) {
   const { t } = useTranslation(['study', 'practice']);
   const schedule = useStore(stores.schedule);
   const placement = useStore(stores.placement);
   const input = useReadinessInput(stores);
-  const isNewcomer = placement === null && stock.items.every(({ id }) => schedule.cards[id] === undefined);
-  const isPlacementFirst = isNewcomer || placement?.isFinished === false;
   const statusOf = (certification: Certification) => {
     const { status, answered, questions } = assessReadiness(certification, input);
     return (
@@ -41,61 +38,42 @@ export function PracticeOverview({ stores }: { readonly stores: StudyStores }) {
       </>
     );
   };
-  const placementCard = <PlacementCard placement={placement} isFeatured={isPlacementFirst} />;
   return (
     <div className="app-screen">
       <main className="app-page study" id="main" tabIndex={-1}>
         <header className="app-page-header">
           <h1>{t('title')}</h1>
         </header>
-        {isPlacementFirst && placementCard}
+        <ActivityCard title={t('goals.current.title')} text={t('goals.current.lead')} isFeatured>
+          <RouteButton route={readinessRoute(CURRENT_EXAM)} kind="primary">
+            {t('goals.current.open')}
+          </RouteButton>
+          {statusOf(CURRENT_EXAM)}
+        </ActivityCard>
         <section className="study-stack">
-          <h2>{t('practice:title')}</h2>
+          <h2>{t('goals.course')}</h2>
           <p className="app-text">{t('practice:lead')}</p>
           <ul className="study-stack">
-            <QueueRow
-              scope={null}
-              name={t('practice:all')}
-              schedule={schedule}
-              isPrimary={!isPlacementFirst}
-            />
+            <QueueRow scope={null} name={t('practice:all')} schedule={schedule} isPrimary={false} />
             <ModuleQueueRow schedule={schedule} />
           </ul>
         </section>
+        <ReadinessLinks
+          certifications={RETIRED_EXAMS}
+          title={t('goals.retired.title')}
+          lead={t('goals.retired.lead')}
+          statusOf={statusOf}
+        />
         <div className="study-cards">
+          <PlacementCard placement={placement} />
           <QuizCard stores={stores} />
           <ActivityCard title={t('overview.tasksTitle')} text={t('overview.tasks')}>
             <RouteButton route={TASKS_ROUTE}>{t('overview.openTasks')}</RouteButton>
           </ActivityCard>
-          {!isPlacementFirst && placementCard}
         </div>
-        <ReadinessLinks certifications={CERTIFICATIONS} statusOf={statusOf} />
-        <ObjectiveQueues schedule={schedule} />
         <p className="study-quiet">{t('practice:honest')}</p>
       </main>
     </div>
-  );
-}
-
-function ObjectiveQueues({ schedule }: { readonly schedule: ReviewSchedule }) {
-  const { t } = useTranslation('study');
-  const nameOf = useObjectiveName();
-  return (
-    <section className="study-stack">
-      <h2>{t('overview.byObjective')}</h2>
-      {CERTIFICATIONS.map((exam) => (
-        <div key={exam} className="study-stack">
-          <h3 className="app-eyebrow">{formatCertificationLabel(exam)}</h3>
-          <ul className="study-stack">
-            {stock.objectives
-              .filter((objective) => objective.exam === exam)
-              .map(({ id }) => (
-                <QueueRow key={id} scope={id} name={nameOf(id)} schedule={schedule} isPrimary={false} />
-              ))}
-          </ul>
-        </div>
-      ))}
-    </section>
   );
 }
 
@@ -114,20 +92,16 @@ function ActivityCard(props: {
   );
 }
 
-function PlacementCard(props: { readonly placement: Quiz | null; readonly isFeatured: boolean }) {
+function PlacementCard({ placement }: { readonly placement: Quiz | null }) {
   const { t } = useTranslation('study');
-  const { placement, isFeatured } = props;
   const isFinished = placement?.isFinished === true;
   const action = isFinished ? 'overview.viewPlan' : placement ? 'placement.resume' : 'overview.takePlacement';
   return (
     <ActivityCard
       title={t('placement.title')}
       text={t(isFinished ? 'overview.placementDone' : 'overview.placementNew')}
-      isFeatured={isFeatured}
     >
-      <RouteButton route={PLACEMENT_ROUTE} kind={isFeatured ? 'primary' : undefined}>
-        {t(action)}
-      </RouteButton>
+      <RouteButton route={PLACEMENT_ROUTE}>{t(action)}</RouteButton>
     </ActivityCard>
   );
 }

@@ -33,7 +33,7 @@ const formatRules = () => ({
   coverage: formatPercent(READINESS_RULES.strongCoverage, 0),
 });
 
-/** Shows the trainee's strength in a certification exam's objectives, and the evidence for it. */
+/** Shows what to do next for a certification exam, and then the trainee's ratings and their evidence. */
 export function ReadinessPage(props: {
   readonly stores: StudyStores;
   readonly certification: Certification;
@@ -52,17 +52,17 @@ export function ReadinessPage(props: {
       }
       eyebrow={t(`certifications.${certification}`)}
     >
-      <CertificationNotice exams={[certification]} />
-      <Card as="section" className="study-card" data-featured data-rating={status}>
-        <h2>{t(`readiness.status.${status}.title`)}</h2>
+      <Card as="section" className="study-card" data-featured>
+        <h2>{t('readiness.next')}</h2>
+        <Recommendation stores={stores} readiness={readiness} offersPlacement={!supplement} />
+      </Card>
+      <Card as="section" className="study-card" data-rating={status}>
+        <h2 className="study-status">{t(`readiness.status.${status}.title`)}</h2>
         <p className="app-text">{t(`readiness.status.${status}.body`, formatRules())}</p>
         <Evidence readiness={readiness} />
         <p className="study-quiet">{t(supplement ? 'supplement.noPrediction' : 'readiness.noPrediction')}</p>
       </Card>
-      <section className="study-stack">
-        <h2>{t('readiness.next')}</h2>
-        <Recommendation stores={stores} readiness={readiness} offersPlacement={!supplement} />
-      </section>
+      <CertificationNotice exams={[certification]} />
       <section className="study-stack">
         <h2>{t('readiness.objectives')}</h2>
         <ul className="study-stack">
@@ -138,22 +138,26 @@ function Recommendation(props: {
   const placement = useStore(props.stores.placement);
   if (props.offersPlacement && status === 'notStarted' && placement?.isFinished !== true)
     return (
-      <Card className="study-objective">
+      <>
         <p>{t('overview.placementNew')}</p>
         <div className="app-row">
           <RouteButton route={PLACEMENT_ROUTE} kind="primary">
             {t(placement === null ? 'overview.takePlacement' : 'placement.resume')}
           </RouteButton>
         </div>
-      </Card>
+      </>
     );
   if (focus !== null)
     return (
-      <Card className="study-objective">
+      <>
         <h3>{nameOf(focus.objective.id)}</h3>
-        <p>{t(`readiness.focus.${focus.rating}`)}</p>
-        <NextSteps stores={props.stores} readiness={focus} />
-      </Card>
+        <p>
+          {focus.rating === 'unrated'
+            ? t('readiness.needsRating', { count: focus.answersNeeded })
+            : t(`readiness.focus.${focus.rating}`)}
+        </p>
+        <NextSteps stores={props.stores} readiness={focus} isRecommended />
+      </>
     );
   if (status === 'strong' || practiceExam === null) return <p>{t('readiness.studyOutside')}</p>;
   return (
