@@ -68,6 +68,41 @@ introduction:
           Ein Knoten tritt bei, ohne etwas zu unterbrechen. EVS1 kann er hosten, sobald Sie Exchange auf ihm
           installiert haben.
 
+  # Facts U-20, C-12 and I-3.
+  - id: workstation
+    title: { en: Cluster Administrator on a workstation, de: Die Clusterverwaltung auf einer Arbeitsstation }
+    idea:
+      en: >-
+        Cluster Administrator is only a client of the Cluster service, so it does not have to run on a node.
+        Administrators usually install it on their workstation, where it stays open while nodes restart, and
+        connect to the cluster name. If that name is offline, connect to a node's name instead. On a node
+        itself, you can also enter a period. In these labs, you always open Cluster Administrator on a server,
+        because the simulated workstation belongs to a mail user.
+      de: >-
+        Die Clusterverwaltung ist nur ein Client des Clusterdienstes und muss nicht auf einem Knoten laufen.
+        Administratoren installieren sie meist auf ihrer Arbeitsstation, wo sie auch beim Neustart eines
+        Knotens geöffnet bleibt, und verbinden sich mit dem Clusternamen. Ist dieser Name offline, verwenden
+        Sie den Namen eines Knotens. Auf dem Knoten selbst genügt auch ein Punkt. In den Laboraufgaben öffnen
+        Sie die Clusterverwaltung immer auf einem Server, denn die simulierte Arbeitsstation gehört einem
+        E-Mail-Benutzer.
+    picture:
+      sketch:
+        title: { en: Two ways to connect from a workstation, de: Zwei Verbindungswege von der Arbeitsstation }
+        connect: arrows
+        rows:
+          - - text: { en: Administrator's workstation, de: Arbeitsstation des Administrators }
+              detail: { en: Runs Cluster Administrator, de: Führt die Clusterverwaltung aus }
+          - - text: { en: Cluster name, de: Clustername }
+              detail:
+                en: Leads to the node that owns the name
+                de: "Führt zum Knoten, der den Namen besitzt"
+            - text: { en: Node name, de: Knotenname }
+              detail:
+                en: Works even if the cluster name is offline
+                de: "Funktioniert auch, wenn der Clustername offline ist"
+          - - text: { en: Cluster service on one node, de: Clusterdienst auf einem Knoten }
+              detail: { en: Gives access to the whole cluster, de: Bietet Zugriff auf den gesamten Cluster }
+
   - id: pause
     title: { en: Paused nodes, de: Angehaltene Knoten }
     idea:

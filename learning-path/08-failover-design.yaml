@@ -13,6 +13,43 @@ handbook: [owners, anti-affinity, failback, modes, active-active]
 given: { nodes: [NODE1, NODE2], evs: [{ name: EVS1, owner: NODE1 }] }
 
 introduction:
+  # Facts W-6, N-21, P-20 and P-33.
+  - id: managers
+    title: { en: The managers in a failover, de: Die Manager bei einem Failover }
+    idea:
+      en: >-
+        Three components of the Cluster service cooperate in a failover. The Node Manager notices the missing
+        heartbeats, and the surviving nodes agree that the node is down. The Failover Manager then chooses a
+        new owner for that node's groups, and has the Resource Monitor bring the resources online there. It
+        takes each group's settings from the cluster database, which the Database Manager keeps identical on
+        all nodes. The failed node is therefore not needed. In cluster.log, the three appear as [NM], [FM] and
+        [DM].
+      de: >-
+        Bei einem Failover arbeiten drei Komponenten des Clusterdienstes zusammen. Der Node Manager bemerkt
+        die ausbleibenden Taktsignale, und die übrigen Knoten erklären den Knoten gemeinsam für ausgefallen.
+        Der Failover Manager wählt dann für dessen Gruppen jeweils einen neuen Besitzer und lässt dort den
+        Ressourcenmonitor die Ressourcen online schalten. Die Einstellungen der Gruppen entnimmt er der
+        Clusterdatenbank, die der Database Manager auf allen Knoten identisch hält. Der ausgefallene Knoten
+        wird deshalb nicht benötigt. In cluster.log erscheinen die drei als [NM], [FM] und [DM].
+    picture:
+      sketch:
+        title:
+          en: "A failover, as the managers on NODE2 see it"
+          de: Ein Failover aus Sicht der Manager auf NODE2
+        connect: arrows
+        rows:
+          - - text: { en: "Node Manager [NM]", de: "Node Manager [NM]" }
+              detail: { en: Reports that NODE1 is down, de: Meldet den Ausfall von NODE1 }
+            - text: { en: "Database Manager [DM]", de: "Database Manager [DM]" }
+              detail: { en: Supplies the settings of EVS1, de: Liefert die Einstellungen von EVS1 }
+          - - text: { en: "Failover Manager [FM]", de: "Failover Manager [FM]" }
+              detail: { en: Makes NODE2 the owner of EVS1, de: Macht NODE2 zum Besitzer von EVS1 }
+          - - text: { en: Resource Monitor, de: Ressourcenmonitor }
+              detail:
+                en: Brings the resources online in dependency order
+                de: Schaltet die Ressourcen gemäß ihren Abhängigkeiten online
+              tone: good
+
   - id: preferred
     title: { en: Preferred owners, de: Bevorzugte Besitzer }
     idea:

@@ -94,6 +94,39 @@ introduction:
           Die verbleibenden Hosts teilen den Datenverkehr gleichmäßig unter sich auf. Dieser Vorgang heißt
           Konvergenz. Er geht schnell, weil nichts gestartet werden muss.
 
+  # Facts B-1, B-8 and B-15.
+  - id: filtering
+    title: { en: How NLB divides the clients, de: So teilt NLB die Clients auf }
+    idea:
+      en: >-
+        NLB has no dispatcher. Every host receives every packet, and all hosts apply the same calculation to
+        the client's IP address. The result selects one host, which answers, and the others discard the
+        packet. This is called distributed filtering. It ignores how busy a host is. With the default
+        affinity, all clients behind one proxy address reach the same host.
+      de: >-
+        NLB hat keinen zentralen Verteiler. Jeder Host empfängt jedes Paket, und alle Hosts wenden dieselbe
+        Berechnung auf die IP-Adresse des Clients an. Das Ergebnis bestimmt einen Host, der antwortet. Die
+        anderen verwerfen das Paket. Dieses Verfahren heißt verteilte Filterung und berücksichtigt die
+        Auslastung der Hosts nicht. Mit der Standardaffinität landen alle Clients hinter einer Proxyadresse
+        beim selben Host.
+    picture:
+      sketch:
+        title: { en: Two hosts divide three clients, de: Zwei Hosts teilen drei Clients unter sich auf }
+        connect: arrows
+        rows:
+          - - text: { en: Client A, de: Client A }
+              detail: { en: 10.1.4.17, de: 10.1.4.17 }
+            - text: { en: Client B, de: Client B }
+              detail: { en: 10.1.4.52, de: 10.1.4.52 }
+            - text: { en: Client C, de: Client C }
+              detail: { en: 10.1.7.9, de: 10.1.7.9 }
+          - - text: { en: Shared IP address, de: Gemeinsame IP-Adresse }
+              detail: { en: Every packet reaches both hosts, de: Jedes Paket erreicht beide Hosts }
+          - - text: { en: FE1 answers A and C, de: FE1 antwortet A und C }
+              detail: { en: Discards the packets from B, de: Verwirft die Pakete von B }
+            - text: { en: FE2 answers B, de: FE2 antwortet B }
+              detail: { en: Discards the packets from A and C, de: Verwirft die Pakete von A und C }
+
   - id: blind
     title: { en: The limits of NLB, de: Die Grenzen von NLB }
     idea:

@@ -88,8 +88,9 @@ objectives:
 lessons:
   - Die Abhängigkeiten bestimmen, in welcher Reihenfolge Ressourcen erstellt und online geschaltet werden.
   - >-
+    Ausbleibende Taktsignale verraten einen hängenden Knoten in Sekunden, auch wenn er scheinbar noch läuft.
+    Ressourcen haben eigene Prüfungen: das einfache LooksAlive und das gründliche IsAlive. Exchange verwendet
+    nur IsAlive.
+  - >-
     Beim Erstellen der Systemaufsicht legt Exchange den Informationsspeicher und die Protokollressourcen
     automatisch an. Die Abhängigkeiten dieser Ressourcen sind bei allen virtuellen Exchange-Servern gleich.
-  - >-
-    Ein Knoten, der nicht mehr reagiert, gilt im Cluster nach wenigen Sekunden als ausgefallen, auch wenn der
-    Server scheinbar noch läuft.

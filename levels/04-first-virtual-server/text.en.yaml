@@ -79,8 +79,8 @@ lessons:
     Dependencies determine both the order in which you create resources and the order in which they come
     online.
   - >-
+    Heartbeats reveal an unresponsive node within seconds, even though it appears to be running. Resources
+    have their own health checks: the basic LooksAlive and the detailed IsAlive. Exchange uses only IsAlive.
+  - >-
     When you create the System Attendant, Exchange adds the Information Store and protocol resources
     automatically. These resources have the same dependencies in every Exchange Virtual Server.
-  - >-
-    The cluster treats an unresponsive node as failed within seconds, even though the server still appears to
-    be running.

@@ -54,7 +54,7 @@ twists:
     Der Informationsspeicher stürzte ab und musste beim Neustart zwölf Minuten lang Transaktionsprotokolle
     einspielen.
   attendant-sick: >-
-    Die Zustandsprüfung der Systemaufsicht schlug fehl. Der Cluster startete daraufhin alle
+    Die IsAlive-Prüfung der Systemaufsicht schlug fehl. Der Cluster startete daraufhin alle
     Exchange-Ressourcen neu.
   monitor-ends: >-
     Der Ressourcenmonitor auf {hit:first|dem aktiven Knoten} stürzte ab. Dadurch fielen alle von ihm

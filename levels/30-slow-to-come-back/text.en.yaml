@@ -51,7 +51,7 @@ twists:
   store-replays: >-
     The Information Store crashed and then spent 12 minutes replaying transaction logs before it came online.
   attendant-sick: >-
-    The System Attendant failed a health check, so the cluster restarted all Exchange resources.
+    The System Attendant failed its IsAlive check, so the cluster restarted all Exchange resources.
   monitor-ends: >-
     The Resource Monitor on {hit:first|the active node} crashed, which caused all the resources that it
     monitored to fail.

@@ -64,6 +64,16 @@ it('the cluster view explains a problem only after the question is answered', as
   expect([...problems, ...pageProblems(page)]).toEqual([]);
 });
 
+it.each([
+  ['node-lifecycle/introduction/2', 'Runs Cluster Administrator'],
+  ['failover-design/introduction/1', 'Failover Manager [FM]'],
+  ['client-access/introduction/3', 'Discards the packets from B'],
+])('the sketch of %s is drawn as readable text', async (screen, label) => {
+  const page = await sharedGamePage(`#/learn/${screen}`);
+  await page.getByText(label, { exact: true }).waitFor();
+  expect([...(await findScreenProblems(page, screen)), ...pageProblems(page)]).toEqual([]);
+});
+
 it('an instructor presents an introduction without recording progress', async () => {
   const page = await sharedGamePage('#/learn/on-call/introduction/3?present&back=%23%2Fcourse');
   await button(page, 'Show what happens').click();
