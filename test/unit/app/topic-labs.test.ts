@@ -29,7 +29,7 @@ it('counts every level toward an objective, including those that cannot be exam 
   expect(new Set(counted)).toEqual(new Set(levelIds));
 });
 
-it('rates every objective strong once all of its questions are answered correctly, however few they are', () => {
+it('rates an objective strong after correct answers to all of its questions, however few', () => {
   for (const objective of stock.objectives) {
     const items = stock.items.filter((item) => item.objective === objective.id);
     const assess = (answered: typeof items) =>

@@ -21,7 +21,7 @@ import { useReadinessInput } from './study-hooks.ts';
 import { RouteButton } from './study-page.tsx';
 import type { StudyStores } from './study-stores.ts';
 
-/** The practice page: one section for each goal, with the current exam first, and then the other activities. */
+/** The practice page: a section for each goal, with the current exam first, and then other activities. */
 export function PracticeOverview({ stores }: { readonly stores: StudyStores }) {
   const { t } = useTranslation(['study', 'practice']);
   const schedule = useStore(stores.schedule);
