@@ -1,5 +1,5 @@
 # A first failover, cabling, a hardware repair, diagnosis, a team incident and a small design, for beginners.
-# The title page offers the same labs, in this order, to solo learners.
+# The core course begins with the same labs.
 # Each lab's minutes are the level's estimated duration. The required labs leave time for the introduction.
 title: { en: "High availability in 90 minutes", de: "Hochverfügbarkeit in 90 Minuten" }
 rule: best

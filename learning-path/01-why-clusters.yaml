@@ -2,6 +2,7 @@ title: { en: Why clusters exist, de: Wozu Cluster dienen }
 summary:
   en: See how a second server turns a long outage into a short one.
   de: Erleben Sie, wie ein zweiter Server einen langen Ausfall auf Minuten verkürzt.
+track: exchange
 labs: [00-first-five-minutes]
 handbook: [cluster, failover]
 given: { nodes: [NODE1, NODE2], evs: [{ name: EVS1, owner: NODE1 }] }

@@ -2,6 +2,7 @@ title: { en: The hardware in the rack, de: Die Hardware im Rack }
 summary:
   en: Learn what each device and cable is for, and why most of them come in pairs.
   de: Lernen Sie, wozu die Geräte und Kabel dienen und warum die meisten doppelt vorhanden sind.
+track: exchange
 labs: [51-cable-the-cluster, 61-replace-a-drive]
 optionalLabs: [61-replace-a-drive]
 handbook: [hardware, hardware-repair, requirements-networks, requirements-storage]

@@ -2,6 +2,7 @@ title: { en: The Cluster service, de: Der Clusterdienst }
 summary:
   en: Prepare two servers and join them into a cluster that manages groups of resources.
   de: Bereiten Sie zwei Server vor und verbinden Sie sie zu einem Cluster, der Ressourcengruppen verwaltet.
+track: exchange
 labs: [52-prepare-the-nodes, 53-create-the-cluster]
 handbook: [cluster-service, group, dependency, building]
 given:

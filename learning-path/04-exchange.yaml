@@ -4,6 +4,7 @@ summary:
   de: >-
     Installieren Sie Exchange, erstellen Sie einen virtuellen Server, und sehen Sie, wie der Cluster ihn
     überwacht.
+track: exchange
 labs: [54-install-exchange, 04-first-virtual-server, 01-first-cluster]
 handbook: [evs, evs-resources, evs-checks, restart]
 given: { nodes: [NODE1, NODE2], evs: [{ name: EVS1, owner: NODE1 }] }

@@ -2,6 +2,7 @@ title: { en: Heartbeats and redundancy, de: Taktsignale und Redundanz }
 summary:
   en: Find and fix the hidden weaknesses that turn a small fault into an outage.
   de: Finden und beheben Sie verborgene Schwachstellen, die aus einer kleinen Störung einen Ausfall machen.
+track: exchange
 labs: [02-two-of-everything, 03-one-road-too-few, 06-somebody-elses-cluster]
 handbook: [heartbeat, networks, best-practice]
 given: { nodes: [NODE1, NODE2], evs: [{ name: EVS1, owner: NODE1 }] }

@@ -2,6 +2,7 @@ title: { en: Quorum, de: Das Quorum }
 summary:
   en: Learn how nodes that cannot communicate decide which of them keeps running.
   de: Lernen Sie, wie Knoten ohne Verbindung entscheiden, wer von ihnen weiterläuft.
+track: exchange
 labs:
   - 05-a-log-that-lies
   - 14-the-wizard-does-it

@@ -4,6 +4,7 @@ summary:
   de: >-
     Erfüllen Sie die Anforderungen an einen Knoten, und ersetzen oder aktualisieren Sie ihn im laufenden
     Betrieb.
+track: exchange
 labs:
   - 08-before-the-cluster
   - 09-from-the-catalogue

@@ -2,6 +2,7 @@ title: { en: Failover design, de: Failover planen }
 summary:
   en: Decide where each group goes when a cluster has more than two nodes.
   de: Legen Sie fest, wohin jede Gruppe in einem Cluster mit mehr als zwei Knoten wechselt.
+track: exchange
 labs:
   - 07-three-and-one
   - 15-in-a-ring

@@ -2,6 +2,7 @@ title: { en: Client access and load balancing, de: Clientzugriff und Lastenausgl
 summary:
   en: Serve every kind of mail client, and share web traffic between front-end servers.
   de: Bedienen Sie alle Arten von E-Mail-Clients, und verteilen Sie den Webverkehr auf Front-End-Server.
+track: exchange
 labs: [19-four-ways-in, 20-glass-doors]
 handbook: [front-end, balancing, cluster-or-balancing, affinity]
 given:

@@ -3,6 +3,7 @@ summary:
   en: Protect the data that a failover cannot save, and get it back after a loss.
   de: >-
     Schützen Sie die Daten, die kein Failover retten kann, und stellen Sie sie nach einem Verlust wieder her.
+track: exchange
 labs:
   - 12-room-for-everyone
   - 39-one-licence

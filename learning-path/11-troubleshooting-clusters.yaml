@@ -2,6 +2,7 @@ title: { en: Troubleshooting the cluster, de: Fehlersuche im Cluster }
 summary:
   en: Work from a symptom to its cause before you change anything.
   de: Arbeiten Sie sich vom Symptom zur Ursache vor, bevor Sie etwas ändern.
+track: troubleshooting
 labs:
   - 26-another-colleague
   - 27-not-arrived

@@ -4,6 +4,7 @@ summary:
   de: >-
     Lösen Sie Probleme mit Postfachspeichern, Datenträgern und Active Directory, bei denen kein Failover
     hilft.
+track: troubleshooting
 labs:
   - 31-half-the-house
   - 32-every-second-click

@@ -4,6 +4,7 @@ summary:
   de: >-
     Entwerfen Sie einen Cluster, der Budget und Verfügbarkeitsziel eines Kunden einhält, und testen Sie ihn
     gegen jeden Ausfall.
+track: design
 labs:
   - 55-design-small-office
   - 56-design-virtual-servers

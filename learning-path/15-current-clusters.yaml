@@ -5,6 +5,7 @@ summary:
     Betreiben Sie mit PowerShell einen Dateiservercluster unter Windows Server 2022. Sie benötigen kein anderes
     Modul.
 standalone: true
+track: current
 labs:
   - 68-validate-and-create
   - 69-two-nodes-and-a-witness

@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../../public/level.schema.json
 id: 05-a-log-that-lies
 chapter: foundation
-course: { minutes: 10, difficulty: 2, skills: [diagnosis, quorum], buildsOn: [01-first-cluster] }
+course: { minutes: 10, difficulty: 2, skills: [diagnosis, quorum], buildsOn: [04-first-virtual-server] }
 weekday: saturday
 starts: "07:00"
 deadline: 4h

@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../../public/level.schema.json
 id: 55-design-small-office
 chapter: design
-course: { minutes: 30, difficulty: 2, skills: [planning, cabling, failover], buildsOn: [04-first-virtual-server] }
+course: { minutes: 30, difficulty: 2, skills: [planning, cabling, failover], buildsOn: [03-one-road-too-few] }
 examLab: false
 weekday: monday
 starts: "09:00"

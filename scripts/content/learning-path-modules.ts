@@ -6,15 +6,29 @@ import { readYamlFile } from '../../src/courseware/yaml-source.ts';
 import { exportJson, lazyModules, type Modules } from './modules.ts';
 
 interface PlanFile {
-  readonly title: Readonly<Record<string, string>>;
-  readonly activities: readonly { readonly lab?: string }[];
+  readonly activities: readonly {
+    readonly lab: string;
+    readonly minutes: number;
+    readonly introduction?: string;
+    readonly breakBefore?: number;
+  }[];
 }
 
-/** Reads the title and labs of the course plan that the title page offers to solo learners. */
-function readShortCourse() {
-  const file = readYamlFile(join(productRoot, 'courses/ninety-minutes.yaml'), 'mixed');
-  const { title, activities } = file.value as PlanFile;
-  return { title, labs: activities.flatMap(({ lab }) => lab ?? []) };
+/** Reads the step IDs and the duration of each part of the core course. */
+function readCoreCourse(modules: readonly LearningModule[]) {
+  const { activities } = readYamlFile(join(productRoot, 'courses/core.yaml'), 'mixed').value as PlanFile;
+  const parts: { minutes: number; steps: readonly string[] }[] = [];
+  for (const [index, { lab, minutes, introduction, breakBefore }] of activities.entries()) {
+    const part = (breakBefore === undefined && parts.pop()) || { minutes: 0, steps: [] };
+    const module = modules.find(({ id }) => id === introduction);
+    const steps = module === undefined ? [lab] : [`${module.id}/introduction`, lab];
+    parts.push({
+      minutes: part.minutes + minutes + (module === undefined ? 0 : estimateIntroductionMinutes(module)),
+      // A newcomer plays the first failover, and then reads the introduction that explains it.
+      steps: [...part.steps, ...(index === 0 ? steps.toReversed() : steps)],
+    });
+  }
+  return parts;
 }
 
 /** Compiles the learning path into an index for the course map, and one download for each module's screens. */
@@ -25,6 +39,7 @@ export function compileLearningPath(modules: readonly LearningModule[]): Modules
     title: module.title,
     labs: module.labs,
     optionalLabs: module.optionalLabs,
+    track: module.track,
     standalone: module.standalone,
     introductionMinutes: estimateIntroductionMinutes(module),
     checkLength: module.check.length,
@@ -34,7 +49,7 @@ export function compileLearningPath(modules: readonly LearningModule[]): Modules
     'virtual:learning-path',
     'loadModule',
     modules.map((module) => [module.id, module]),
-    [exportJson('moduleIndex', index), exportJson('shortCourse', readShortCourse())],
+    [exportJson('moduleIndex', index), exportJson('coreCourse', readCoreCourse(modules))],
   );
   return { ...path, 'virtual:learning-path/handbook-pages': exportJson('handbookPagesByModule', pages) };
 }

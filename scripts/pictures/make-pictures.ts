@@ -1,13 +1,23 @@
-import { writeFileSync } from 'node:fs';
-import type { Page } from 'playwright-core';
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import type { Browser, Page } from 'playwright-core';
 import UPNG from 'upng-js';
 import { build } from 'vite';
 import { seconds } from '#kernel';
-import { launchForScreenshots } from '../../test/support/browser.ts';
+import { playYear, scriptedOperator } from '#session';
+import { launchForScreenshots, newPage } from '../../test/support/browser.ts';
+import { CourseClient } from '../../test/support/class/course.ts';
+import { InstructorClient } from '../../test/support/class/instructor-client.ts';
+import { closeBriefing, findInMenu, joinClass, signInAsInstructor } from '../../test/support/class/pages.ts';
+import { ServerProcess } from '../../test/support/class/server-process.ts';
+import { findFreePort } from '../../test/support/free-port.ts';
+import { startVariant } from '../../test/support/level-variants.ts';
 import { DesktopDriver } from '../../test/support/screens/desktop-driver.ts';
-import { importRun, openGamePage } from '../../test/support/screens/game-page.ts';
+import { importRun, importText, openGamePage } from '../../test/support/screens/game-page.ts';
 import { sessionNearEvent, wonSession } from '../../test/support/screens/session-fixtures.ts';
 import { getPreviewUrl, servePreview } from '../../test/support/serve-built-app.ts';
+import { startYear } from '../../test/support/years.ts';
 
 const FOLDER = 'docs/pictures';
 /** A palette makes the files several times smaller. */
@@ -16,12 +26,33 @@ const COLORS = 256;
 const SETTLE_MS = 2500;
 /** At this point in the outage, the group is coming online on the other node. */
 const TIME_AFTER_FAULT_MS = seconds(40);
+/** The share of the canvas to the left of the office. */
+const RACKS_SHARE = 0.865;
 
 async function savePicture(page: Page, name: string): Promise<void> {
   await page.waitForTimeout(SETTLE_MS);
   const image = UPNG.decode(new Uint8Array(await page.screenshot()).buffer);
   const file = UPNG.encode(UPNG.toRGBA8(image), image.width, image.height, COLORS);
   writeFileSync(`${FOLDER}/${name}.png`, new Uint8Array(file));
+}
+
+/** Captures the racks alone as the title page's picture. The next build includes it. */
+async function saveTitlePicture(page: Page): Promise<void> {
+  await page.setViewportSize({ width: 1600, height: 1250 });
+  await importRun(page, startVariant('07-three-and-one'));
+  await page.waitForTimeout(SETTLE_MS);
+  const canvas = page.locator('.room-canvas canvas');
+  await canvas.evaluate((element: HTMLElement) => {
+    element.ownerDocument.body.style.visibility = 'hidden';
+    element.style.visibility = 'visible';
+  });
+  const box = await canvas.boundingBox();
+  if (box === null) throw new Error('The racks are not visible');
+  const devTools = await page.context().newCDPSession(page);
+  const clip = { ...box, width: box.width * RACKS_SHARE, scale: 1 };
+  const { data } = await devTools.send('Page.captureScreenshot', { format: 'webp', quality: 75, clip });
+  writeFileSync('src/app/home/title/rack-room.webp', Buffer.from(data, 'base64'));
+  await page.context().close();
 }
 
 /** Each scene starts at its route with an empty profile, and leads to the screen to capture. */
@@ -69,20 +100,72 @@ const scenes: Readonly<Record<string, readonly [route: string, act?: (page: Page
   ],
   sandbox: ['#/sandbox/n-plus-one', (page) => page.getByRole('button', { name: /^Node NODE1/ }).click()],
   practice: ['#/practice'],
+  title: ['#/'],
+  powershell: [
+    '#/play/74-patch-script?seed=1',
+    async (page) => {
+      await new DesktopDriver(page).openScreen('MGMT1');
+      await page.getByLabel(/^Command line on MGMT1/).fill('notepad C:\\Scripts\\Update-Nodes.ps1');
+      await page.keyboard.press('Enter');
+    },
+  ],
+  year: [
+    '#/',
+    async (page) => {
+      await importText(page, JSON.stringify(playYear(startYear(4), scriptedOperator).save()));
+      await page.getByRole('heading', { name: 'Target met' }).waitFor();
+    },
+  ],
 };
 
-/** Takes the manual's screenshots from a fresh build. Usage: `npx tsx scripts/pictures/make-pictures.ts`. */
+/** Captures the instructor's page of a course, and the incident lead's screen in a team lab. */
+async function saveClassPictures(browser: Browser): Promise<void> {
+  const folder = mkdtempSync(join(tmpdir(), 'cluster-room-pictures-'));
+  const server = new ServerProcess(await findFreePort(), ['--data', folder]);
+  try {
+    await server.start();
+    const api = new InstructorClient(server.url);
+    await api.signIn(server.password);
+    const labs = ['63-dead-storage-path', '52-prepare-the-nodes', '53-create-the-cluster'];
+    const { id, pin } = (await CourseClient.create(api, labs)).record;
+    const team: Page[] = [];
+    for (const name of ['Chris', 'Ben', 'Anna']) {
+      const page = await joinClass(await newPage(browser, { reducedMotion: true }), server, pin, name);
+      await page.locator('.course-code').waitFor();
+      team.unshift(page);
+    }
+    const instructor = await signInAsInstructor(browser, server);
+    await instructor.goto(`${server.url}/#/trainer/${id}/teach`);
+    await (await findInMenu(instructor, 'Lab 1', 'Start in teams')).click();
+    await instructor.getByRole('button', { name: 'Start in teams' }).click();
+    for (const page of team) await closeBriefing(page);
+    await savePicture(instructor, 'teach');
+    await savePicture(team[0] ?? instructor, 'team');
+  } finally {
+    await server.kill();
+    rmSync(folder, { recursive: true, force: true });
+  }
+}
+
+/**
+ * Takes the manual's screenshots from a fresh build. Usage: `npx tsx scripts/pictures/make-pictures.ts [name …]`.
+ * The names are those of the scenes, `title-picture` and `class`.
+ */
 async function main(): Promise<void> {
   await build({ logLevel: 'warn' });
   const server = await servePreview();
   const browser = await launchForScreenshots();
+  const isWanted = (name: string) => process.argv.length === 2 || process.argv.includes(name);
   try {
+    if (isWanted('title-picture')) await saveTitlePicture(await openGamePage(browser, getPreviewUrl(server)));
     for (const [name, [route, act]] of Object.entries(scenes)) {
+      if (!isWanted(name)) continue;
       const page = await openGamePage(browser, getPreviewUrl(server), route);
       await act?.(page);
       await savePicture(page, name);
       await page.context().close();
     }
+    if (isWanted('class')) await saveClassPictures(browser);
   } finally {
     await browser.close();
     await server.close();

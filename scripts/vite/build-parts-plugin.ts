@@ -25,7 +25,6 @@ const LAZY_PATHS: readonly (readonly [path: string, owner: Owner])[] = [
   ['game/design-scores/', 'challenges'],
   ['game/custom-levels/', 'custom-levels'],
   ['handbook/handbook-screen.tsx', 'section/handbook'],
-  ['home/short-course/', 'none'],
   ['home/skills/', 'section/skills'],
   ['lms/load-interactions.ts', 'section/practice'],
   ['sandbox/', 'section/sandbox'],

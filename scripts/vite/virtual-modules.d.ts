@@ -36,7 +36,7 @@ declare module 'virtual:learning-path' {
 
   /** The metadata that the course map shows before a module is loaded. */
   export interface ModuleIndexEntry
-    extends Pick<LearningModule, 'id' | 'title' | 'labs' | 'optionalLabs' | 'standalone'> {
+    extends Pick<LearningModule, 'id' | 'title' | 'labs' | 'optionalLabs' | 'track' | 'standalone'> {
     /** The position on the path, counted from 1. */
     readonly number: number;
     readonly introductionMinutes: number;
@@ -47,11 +47,8 @@ declare module 'virtual:learning-path' {
   /** All modules, in order. */
   export const moduleIndex: readonly ModuleIndexEntry[];
 
-  /** The title and level IDs of the plan `courses/ninety-minutes.yaml`. */
-  export const shortCourse: {
-    readonly title: Readonly<Record<string, string>>;
-    readonly labs: readonly string[];
-  };
+  /** The parts of the plan `courses/core.yaml`, with their estimated duration and step IDs. */
+  export const coreCourse: readonly { readonly minutes: number; readonly steps: readonly string[] }[];
 
   /** Loads a module. Rejects if the ID is unknown. */
   export function loadModule(id: string): Promise<LearningModule>;

@@ -10,6 +10,7 @@ import { CourseScreen } from './home/course/course-screen.tsx';
 import { useRememberModule } from './home/course/last-module.ts';
 import { TitleScreen } from './home/title/title-screen.tsx';
 import { findModule } from './platform/progress/course-order.ts';
+import { findTrack } from './platform/progress/tracks.ts';
 import { hasPackageScreen } from './platform/routes/lms-package.ts';
 import { isLockedDuringExams } from './platform/routes/locked-routes.ts';
 import { readLmsPackage } from './platform/routes/page-host.ts';
@@ -56,9 +57,6 @@ const LearnScreen = lazyWithTexts(async () => (await import('./study/learn/learn
 const ExamsScreen = lazyWithTexts(async () => (await import('./study/exam/exams-screen.tsx')).ExamsScreen);
 const SkillsScreen = lazyWithTexts(
   async () => (await import('./home/skills/skills-screen.tsx')).SkillsScreen,
-);
-const ShortCourseScreen = lazyWithTexts(
-  async () => (await import('./home/short-course/short-course-screen.tsx')).ShortCourseScreen,
 );
 const HandbookScreen = lazyWithTexts(
   async () => (await import('./handbook/handbook-screen.tsx')).HandbookScreen,
@@ -136,7 +134,11 @@ function useValidRoute(): Route {
     );
   };
   const isLevelMissing = 'levelId' in route && isCustomLevelId(route.levelId) && !isAvailable(route.levelId);
-  const isMissing = isLevelMissing || ('moduleId' in route && findModule(route.moduleId) === undefined);
+  const isMissing =
+    isLevelMissing ||
+    ('moduleId' in route &&
+      !findModule(route.moduleId) &&
+      !(route.screen === 'course' && findTrack(route.moduleId)));
   return useMemo(
     () => (isMissing ? { screen: 'course', unknown: hrefOf(route) } : route),
     [route, isMissing],
@@ -151,8 +153,6 @@ function Screen({ route }: { readonly route: Route }) {
       return <TitleScreen />;
     case 'course':
       return <CourseScreen unknown={route.unknown} moduleId={route.moduleId} />;
-    case 'short-course':
-      return <ShortCourseScreen />;
     case 'learn':
       return <LearnScreen route={route} />;
     case 'settings':

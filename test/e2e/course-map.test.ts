@@ -16,6 +16,11 @@ it('the course map opens the relevant modules, numbers their labs, and filters t
   const openModules = () => page.getByRole('main').getByRole('button', { expanded: true }).allTextContents();
   const total = listBuiltInLevelIds().length;
   const firstModule = 'Module 1: Why clusters exist';
+  await page.locator('[aria-current=step]', { hasText: 'Your first failover' }).waitFor();
+  expect(await openModules()).toEqual([]);
+  await page.getByRole('link', { name: 'Your first failover' }).click();
+  await page.locator('.briefing-enter').waitFor();
+  await page.goBack();
   await expect.poll(openModules).toEqual([firstModule]);
   for (const [language, module, level] of [
     ['de', /^Erleben Sie, wie ein zweiter Server/, /^Nehmen Sie einen Standbyserver/],
@@ -60,26 +65,33 @@ it('the course map opens the relevant modules, numbers their labs, and filters t
   await tiles.click();
   await page.getByRole('img', { name: /500 users/ }).waitFor();
   await page.goBack();
-  await expect.poll(openModules).toEqual([firstModule, 'Module 12: Troubleshooting Exchange']);
+  await expect.poll(openModules).toEqual(['Module 12: Troubleshooting Exchange']);
   expect(pageProblems(page)).toEqual([]);
 });
 
-it('the short course starts on the title page, and a finished lab leads to its next lab', async () => {
+it('the title page leads into the core course and to each track, and a finished lab to its next step', async () => {
   const page = await sharedGamePage('#/');
-  const entry = page.getByRole('link', { name: /^High availability in 90 minutes/ });
-  await entry.click();
-  await page.getByText(/^0 of \d+ completed$/).waitFor();
   await page.getByRole('link', { name: 'Start now' }).click();
   await page.getByRole('link', { name: 'Skip this lab' }).click();
+  await page.getByRole('link', { name: 'Skip', exact: true }).click();
   await page.waitForURL(/#\/brief\/51-/);
   await page.getByRole('link', { name: 'Cluster Room' }).click();
   await importRun(page, almostWonSession('03-one-road-too-few'));
   await setSpeed(page, '10×');
   await page.getByRole('link', { name: 'View debrief' }).click();
-  // On the learning path, level 06 would follow.
+  // In its track, level 06 would follow.
   await page.getByRole('link', { name: 'Continue: A link is down after overnight work' }).click();
   await page.getByRole('link', { name: 'Cluster Room' }).click();
-  await entry.getByText(/^1 of \d+ completed$/).waitFor();
   await page.getByRole('link', { name: /^Continue.*A link is down/ }).waitFor();
+
+  await page.getByRole('link', { name: 'Today’s clusters and Server+' }).click();
+  const track = page.getByRole('region', { name: 'Today’s clusters and Server+' });
+  await track.getByRole('heading', { level: 2 }).and(page.locator(':focus')).waitFor();
+  await page
+    .getByRole('region', { name: 'Core course' })
+    .getByText(/^1 of \d+ completed$/)
+    .waitFor();
+  await track.getByRole('link', { name: 'Follow this track' }).click();
+  await page.waitForURL(/#\/learn\/current-clusters\/introduction/);
   expect(pageProblems(page)).toEqual([]);
 });

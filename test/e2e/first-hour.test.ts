@@ -32,11 +32,12 @@ async function completeFirstModule(page: Page, setup: LearnerSetup): Promise<rea
   // A phone shows the medal's name without the disc.
   await page.locator('.verdict-disc[data-medal=gold]').waitFor({ state: 'attached' });
   await proceed(page, setup);
-  // The introduction follows the first failover, and the check follows the introduction.
-  for (const part of ['introduction', 'check']) {
-    await page.waitForURL(new RegExp(`#/learn/why-clusters/${part}`));
-    await completeModulePart(page, setup, checkPage);
-  }
+  await page.waitForURL(/#\/learn\/why-clusters\/introduction/);
+  await completeModulePart(page, setup, checkPage);
+  await page.waitForURL(/#\/brief\/51-/);
+  // The check belongs to the module's track, which then leads on to the next module.
+  await page.goto(page.url().replace(/#.*/, '#/learn/why-clusters/check'));
+  await completeModulePart(page, setup, checkPage);
   expect(page.url()).toContain('#/learn/hardware/introduction');
   return [...problems, ...lab.problems];
 }

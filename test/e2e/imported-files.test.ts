@@ -1,14 +1,13 @@
 import type { Page } from 'playwright-core';
 import { beforeEach, describe, expect, it } from 'vitest';
 import { pageProblems } from '../support/browser.ts';
+import { importFile } from '../support/screens/game-page.ts';
 import { saveFileFor, sessionBeforeCommand } from '../support/screens/session-fixtures.ts';
 import { sharedDesktopPage } from '../support/screens/shared-page.ts';
 
 /** Uploads raw bytes through the file import control. */
-async function uploadBytes(page: Page, buffer: Buffer): Promise<void> {
-  const file = { name: 'run.json', mimeType: 'application/json', buffer };
-  await page.locator('input[type=file][accept*=json]').setInputFiles(file);
-}
+const uploadBytes = (page: Page, buffer: Buffer) =>
+  importFile(page, { name: 'run.json', mimeType: 'application/json', buffer });
 
 describe('an imported file', () => {
   let page: Page;

@@ -74,6 +74,8 @@ it('tells the story of a year, and keeps its medal after a retry from a review',
     .waitFor();
   expect(await page.getByRole('region', { name: 'Recovery metrics' }).textContent()).toMatch(/\(MTBF\)\d+ d/);
   expect(await findScreenProblems(page, 'quarterly review')).toEqual([]);
+  // The first quarter is the last step of the core course, so the review leads to the first skipped one.
+  await page.getByRole('link', { name: 'Continue: Your first failover' }).waitFor();
   await page.goto(page.url().replace('/run', ''));
   await page.getByText(/Your best year:.*Silver/).waitFor();
   expect(pageProblems(page)).toEqual([]);

@@ -1,5 +1,6 @@
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
+import { findNextCoreStep, followsCore } from '../platform/progress/core-course.ts';
 import {
   findNextStep,
   getStepRoute,
@@ -7,7 +8,6 @@ import {
   type PathStep,
   selectSteps,
 } from '../platform/progress/learning-path.ts';
-import { findNextShortCourseStep, followsShortCourse } from '../platform/progress/short-course.ts';
 import { canOpenRoute, readLmsPackage } from '../platform/routes/page-host.ts';
 import { hrefOf } from '../platform/routes/route.ts';
 import { useServices } from '../platform/services.ts';
@@ -16,16 +16,16 @@ import { LinkButton } from './controls/button.tsx';
 import { useLevelTitleLookup } from './level-title.ts';
 import { localize } from './module-title.ts';
 
-/** Whether the short course determines the next step. A SCORM package always follows its own order. */
-const useShortCourse = (afterId?: string): boolean =>
-  followsShortCourse(useStore(useServices().progress), afterId) && readLmsPackage() === null;
+/** Whether the core course determines the next step. A SCORM package always follows its own order. */
+const useCore = (afterId?: string): boolean =>
+  followsCore(useStore(useServices().progress), afterId) && readLmsPackage() === null;
 
 /** Returns the trainee's next step, or the one after `afterId`. Null if there is none that they can open. */
 export function useNextStep(afterId?: string): PathStep | null {
   const progress = useStore(useServices().progress);
-  const inShortCourse = useShortCourse(afterId) ? findNextShortCourseStep(progress, afterId) : null;
+  const inCore = useCore(afterId) ? findNextCoreStep(progress, afterId) : null;
   const steps = selectSteps(readLmsPackage()?.outline?.steps);
-  const step = inShortCourse ?? findNextStep(progress, afterId, steps);
+  const step = inCore ?? findNextStep(progress, afterId, steps);
   return step !== null && canOpenRoute(getStepRoute(step)) ? step : null;
 }
 
@@ -37,9 +37,9 @@ interface StepLinkProps {
   readonly children?: ReactNode;
 }
 
-/** The first introduction follows its module's lab, so it does not begin the module. */
-const getLabelKey = ({ kind, module }: PathStep) =>
-  kind === 'introduction' && module.number === 1 ? 'firstIntroduction' : kind;
+/** An introduction in the core course, or the one that follows the first lab, does not begin a module. */
+const getLabelKey = ({ kind, module, isCore }: PathStep) =>
+  kind === 'introduction' && (isCore || module.number === 1) ? 'firstIntroduction' : kind;
 
 /** Returns a function that gives a step's label and URL. `onOpen` makes the step the trainee's position. */
 export function useStepAction() {
@@ -66,17 +66,17 @@ export function StepLink({ step, kind, className, children }: StepLinkProps) {
   );
 }
 
-/** Links to the step that follows `afterId`, if there is one. The short course ends on its own page. */
+/** Links to the step that follows `afterId`, if there is one. The core course ends with a choice of tracks. */
 export function ContinueLink({
   afterId,
   ...props
 }: Omit<StepLinkProps, 'step'> & { readonly afterId: string }) {
   const step = useNextStep(afterId);
   const { t } = useTranslation('app');
-  if (useShortCourse(afterId) && !step?.isShortCourse)
+  if (useCore(afterId) && !step?.isCore)
     return (
-      <LinkButton {...props} href={hrefOf({ screen: 'short-course' })}>
-        {props.children ?? t('next.results')}
+      <LinkButton {...props} href={hrefOf({ screen: 'course', unknown: null })}>
+        {props.children ?? t('next.chooseTrack')}
       </LinkButton>
     );
   return step && <StepLink step={step} {...props} />;

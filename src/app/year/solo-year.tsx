@@ -12,6 +12,7 @@ import { useServices } from '../platform/services.ts';
 import { ActionButton, LinkButton } from '../shell/controls/button.tsx';
 import { ConfirmDialog } from '../shell/controls/dialog.tsx';
 import { CourseMapLink } from '../shell/course-map-link.tsx';
+import { FirstQuarterLink } from './first-quarter-link.tsx';
 import { ResultPage } from './result-page.tsx';
 import { YearGame } from './year-game.tsx';
 
@@ -34,7 +35,7 @@ export function SoloYear({ game, challengeId }: { readonly game: Game; readonly 
       game={game}
       onRestart={() => navigate(startPage)}
       restartWarning={t('restartWarning')}
-      exit={<CourseMapLink />}
+      exit={<FirstQuarterLink session={game.session} />}
       result={
         <ResultPage
           session={game.session}

@@ -83,6 +83,9 @@ export const learningModuleSchema = z.strictObject({
     .describe(
       'The labs without which the module is complete. List every lab that you add to a released module.',
     ),
+  track: z
+    .enum(['exchange', 'troubleshooting', 'design', 'current'])
+    .describe('The track that lists the module. The modules of a track are consecutive.'),
   standalone: z
     .literal(true)
     .optional()

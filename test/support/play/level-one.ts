@@ -53,7 +53,7 @@ export async function playLevelOne(driver: UiDriver, seed: number): Promise<void
 /** Navigates from the title screen to the rack room as a new player would. */
 async function enterFromTitle(driver: UiDriver, seed: number): Promise<void> {
   const { page } = driver;
-  await driver.press(page.getByRole('link', { name: 'New game' }));
+  await driver.press(page.getByRole('link', { name: 'Learn', exact: true }));
   const card = await revealLab(page, '01-first-cluster', (module) => driver.press(module));
   await driver.press(card.getByRole('link', { name: 'Build your first cluster' }));
   await driver.press(page.getByText('Repeat a specific run'));

@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs';
-import type { Browser, Page } from 'playwright-core';
+import type { Browser, Locator, Page } from 'playwright-core';
 import type { SaveFile, Session } from '#session';
 import { newPage } from '../browser.ts';
 
@@ -58,8 +58,12 @@ export async function exportRun(page: Page): Promise<SaveFile> {
 }
 
 /** Imports `text` as a save file. */
-export async function importText(page: Page, text: string): Promise<void> {
-  const file = { name: 'run.json', mimeType: 'application/json', buffer: Buffer.from(text) };
+export const importText = (page: Page, text: string): Promise<void> =>
+  importFile(page, { name: 'run.json', mimeType: 'application/json', buffer: Buffer.from(text) });
+
+/** Selects a file for **Import file**. From the title page, this first opens the settings. */
+export async function importFile(page: Page, file: Parameters<Locator['setInputFiles']>[0]): Promise<void> {
+  await page.evaluate(`if (['', '#/'].includes(location.hash)) location.hash = '#/settings'`);
   await page.locator('input[type=file][accept*=json]').setInputFiles(file);
 }
 

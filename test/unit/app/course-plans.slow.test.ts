@@ -1,5 +1,5 @@
 import { readdirSync, readFileSync } from 'node:fs';
-import { moduleIndex, shortCourse } from 'virtual:learning-path';
+import { coreCourse, moduleIndex } from 'virtual:learning-path';
 import { levelIndex } from 'virtual:levels';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import {
@@ -11,6 +11,7 @@ import {
 } from '#classroom';
 import { contentLanguageIds } from '#i18n/languages';
 import { createSession, getLevelActivity } from '#session';
+import { toChallengeId } from '#session/activities';
 import { importPlan } from '../../../src/app/classroom/instructor/course/import-plan.ts';
 import { formatPlanFile, listBuiltInPlans } from '../../../src/app/classroom/instructor/course/plan-file.ts';
 import { planExam } from '../../../src/app/classroom/instructor/course/suggested-settings.ts';
@@ -87,7 +88,7 @@ describe.each(readdirSync('courses'))('%s', (name) => {
     const plan = await readValid(text);
     let hasPracticed = false;
     for (const { lab, weight = 1, optional, realTime = false, answerHint = true } of listLabs(plan)) {
-      const level = getBuiltInLevel(lab);
+      const level = getBuiltInLevel(toChallengeId(lab) ?? lab);
       const isGradedCase = getLevelActivity(level).hasDiagnosis && weight > 0;
       expect([lab, realTime, !answerHint]).toEqual([lab, isGradedCase, isGradedCase]);
       if (isGradedCase) expect(hasPracticed, lab).toBe(true);
@@ -102,91 +103,90 @@ describe.each(readdirSync('courses'))('%s', (name) => {
   });
 });
 
-describe.each(readdirSync('courses').filter((name) => name !== SHORT_COURSE && name !== 'half-day.yaml'))(
-  'the full days of %s',
-  (name) => {
-    const text = readFileSync(`courses/${name}`, 'utf8');
+describe.each(
+  readdirSync('courses').filter((name) => ![SHORT_COURSE, 'core.yaml', 'half-day.yaml'].includes(name)),
+)('the full days of %s', (name) => {
+  const text = readFileSync(`courses/${name}`, 'utf8');
 
-    it('offers optional labs', async () => {
-      expect(listLabs(await readValid(text)).filter(isOptional).length).toBeGreaterThan(1);
-    });
+  it('offers optional labs', async () => {
+    expect(listLabs(await readValid(text)).filter(isOptional).length).toBeGreaterThan(1);
+  });
 
-    it('has a timetable from 09:00 to 17:00 without gaps or overlaps, and with breaks and lunch', async () => {
-      const required = (await readValid(text)).activities.filter((one) => !isOptional(one));
-      for (const day of new Set(required.map((one) => one.day))) {
-        let [time, stretch, hadLunch] = [9 * 60, 0, false];
-        for (const activity of required.filter((one) => one.day === day)) {
-          const { start = '', breakBefore = 0, teaching = 0 } = activity;
-          const minutes = getMinutes(activity);
-          hadLunch ||= breakBefore >= 45 && time >= 11.5 * 60 && time <= 13 * 60;
-          time += breakBefore + teaching;
-          expect(start).toBe(addMinutes('00:00', time));
-          time += minutes;
-          stretch = (breakBefore >= 10 ? 0 : stretch) + teaching + minutes;
-          // A long exam cannot be interrupted, so it must directly follow a break.
-          const limit = Math.max(MAX_STRETCH_MINUTES, 'exam' in activity ? minutes : 0);
-          expect(stretch, `day ${day} at ${start}`).toBeLessThanOrEqual(limit);
-        }
-        expect([day, hadLunch, time <= 17 * 60]).toEqual([day, true, true]);
+  it('has a timetable from 09:00 to 17:00 without gaps or overlaps, and with breaks and lunch', async () => {
+    const required = (await readValid(text)).activities.filter((one) => !isOptional(one));
+    for (const day of new Set(required.map((one) => one.day))) {
+      let [time, stretch, hadLunch] = [9 * 60, 0, false];
+      for (const activity of required.filter((one) => one.day === day)) {
+        const { start = '', breakBefore = 0, teaching = 0 } = activity;
+        const minutes = getMinutes(activity);
+        hadLunch ||= breakBefore >= 45 && time >= 11.5 * 60 && time <= 13 * 60;
+        time += breakBefore + teaching;
+        expect(start).toBe(addMinutes('00:00', time));
+        time += minutes;
+        stretch = (breakBefore >= 10 ? 0 : stretch) + teaching + minutes;
+        // A long exam cannot be interrupted, so it must directly follow a break.
+        const limit = Math.max(MAX_STRETCH_MINUTES, 'exam' in activity ? minutes : 0);
+        expect(stretch, `day ${day} at ${start}`).toBeLessThanOrEqual(limit);
       }
-    });
+      expect([day, hadLunch, time <= 17 * 60]).toEqual([day, true, true]);
+    }
+  });
 
-    it('follows the modules, and teaches each one before its first lab', async () => {
-      let taught = -1;
-      for (const { lab, introduction, teaching } of listLabs(await readValid(text)).filter(
-        (one) => !one.optional,
-      )) {
-        const position = moduleIndex.findIndex(({ labs }) => labs.includes(lab));
-        expect(position, lab).toBeGreaterThanOrEqual(taught);
-        expect(introduction, lab).toBe(position > taught ? moduleIndex[position]?.id : undefined);
-        if (position > taught) expect(teaching, lab).toBeGreaterThanOrEqual(10);
-        taught = position;
+  it('follows the modules, and teaches each one before its first lab', async () => {
+    let taught = -1;
+    for (const { lab, introduction, teaching } of listLabs(await readValid(text)).filter(
+      (one) => !one.optional,
+    )) {
+      const position = moduleIndex.findIndex(({ labs }) => labs.includes(lab));
+      expect(position, lab).toBeGreaterThanOrEqual(taught);
+      expect(introduction, lab).toBe(position > taught ? moduleIndex[position]?.id : undefined);
+      if (position > taught) expect(teaching, lab).toBeGreaterThanOrEqual(10);
+      taught = position;
+    }
+  });
+
+  it('allows 1.5 times each estimate, and enough time for a case in real time', async () => {
+    for (const { lab, minutes = 0, realTime } of listLabs(await readValid(text))) {
+      const { course, setup } = getBuiltInLevel(lab);
+      const estimate = course?.minutes ?? Number.NaN;
+      const deadline = (setup.deadlineMs ?? Number.NaN) / 60_000;
+      // A shift of up to an hour fits at normal speed. Longer waits need the fastest speed, which is 60.
+      const isShortShift = deadline <= estimate;
+      const waiting = realTime ? getSolution(lab).endMs / 60_000 / 60 : 0;
+      expect(minutes, lab).toBeGreaterThanOrEqual(
+        isShortShift ? deadline + 10 : Math.max(1.5 * estimate, estimate + 5 + waiting),
+      );
+    }
+  });
+
+  it('injects faults that take effect and still allow a gold medal', async () => {
+    const labs = listLabs(await readValid(text)).filter(({ lesson }) => lesson !== undefined);
+    expect(labs.length).toBeGreaterThan(1);
+    for (const { lab, lesson } of labs) {
+      const key = JSON.stringify([lab, lesson]);
+      if (playedLessons.has(key)) continue;
+      const { settings } = await create({ title: 'Lesson', rule: 'best', activities: [{ lab, lesson }] });
+      const orders = await server.trainer.listCommands(settings.course?.activities[0] ?? '');
+      for (const seed of [1, 2, 3, 4, 5]) {
+        const level = getBuiltInLevel(lab);
+        const session = createSession({ level, seed });
+        const desk = new Desk(session, { orders, have: orders.length, restarts: 0 }, () => {}, Date.now);
+        const { entries, endMs } = solutionOf(level, seed);
+        play(session, { entries, endMs: endMs + 3_600_000 }, desk.timed);
+        const injected = session
+          .frame()
+          .world.events.filter(({ type, at }) => type === 'fault.struck' && at === orders[0]?.at);
+        expect([lab, seed, injected.length, session.report().medal]).toEqual([lab, seed, 1, 'gold']);
       }
-    });
+      playedLessons.add(key);
+    }
+  });
+});
 
-    it('allows 1.5 times each estimate, and enough time for a case in real time', async () => {
-      for (const { lab, minutes = 0, realTime } of listLabs(await readValid(text))) {
-        const { course, setup } = getBuiltInLevel(lab);
-        const estimate = course?.minutes ?? Number.NaN;
-        const deadline = (setup.deadlineMs ?? Number.NaN) / 60_000;
-        // A shift of up to an hour fits at normal speed. Longer waits need the fastest speed, which is 60.
-        const isShortShift = deadline <= estimate;
-        const waiting = realTime ? getSolution(lab).endMs / 60_000 / 60 : 0;
-        expect(minutes, lab).toBeGreaterThanOrEqual(
-          isShortShift ? deadline + 10 : Math.max(1.5 * estimate, estimate + 5 + waiting),
-        );
-      }
-    });
-
-    it('injects faults that take effect and still allow a gold medal', async () => {
-      const labs = listLabs(await readValid(text)).filter(({ lesson }) => lesson !== undefined);
-      expect(labs.length).toBeGreaterThan(1);
-      for (const { lab, lesson } of labs) {
-        const key = JSON.stringify([lab, lesson]);
-        if (playedLessons.has(key)) continue;
-        const { settings } = await create({ title: 'Lesson', rule: 'best', activities: [{ lab, lesson }] });
-        const orders = await server.trainer.listCommands(settings.course?.activities[0] ?? '');
-        for (const seed of [1, 2, 3, 4, 5]) {
-          const level = getBuiltInLevel(lab);
-          const session = createSession({ level, seed });
-          const desk = new Desk(session, { orders, have: orders.length, restarts: 0 }, () => {}, Date.now);
-          const { entries, endMs } = solutionOf(level, seed);
-          play(session, { entries, endMs: endMs + 3_600_000 }, desk.timed);
-          const injected = session
-            .frame()
-            .world.events.filter(({ type, at }) => type === 'fault.struck' && at === orders[0]?.at);
-          expect([lab, seed, injected.length, session.report().medal]).toEqual([lab, seed, 1, 'gold']);
-        }
-        playedLessons.add(key);
-      }
-    });
-  },
-);
-
-it('the short course takes about 90 minutes, and solo learners get the same labs', async () => {
+it('the short course takes about 90 minutes, and is the first part of the core course', async () => {
   const plan = await readValid(readFileSync(`courses/${SHORT_COURSE}`, 'utf8'));
   const labs = listLabs(plan).map(({ lab }) => lab);
-  expect([shortCourse.title['en'], shortCourse.labs]).toEqual([plan.title, labs]);
+  expect(coreCourse[0]?.steps.filter((id) => !id.includes('/'))).toEqual(labs);
   const estimates = labs.map((lab) => getBuiltInLevel(lab).course?.minutes ?? Number.NaN);
   for (const minutes of [estimates, plan.activities.map(getMinutes)])
     expect(Math.abs(minutes.reduce((sum, one) => sum + one) - 90)).toBeLessThanOrEqual(10);

@@ -1,7 +1,15 @@
 import { stock } from 'virtual:items';
-import { type ModuleQuestion, moduleIndex, shortCourse } from 'virtual:learning-path';
+import { type ModuleQuestion, moduleIndex } from 'virtual:learning-path';
 import { levelIndex } from 'virtual:levels';
 import { describe, expect, it } from 'vitest';
+import {
+  coreParts,
+  coreSteps,
+  findNextCoreStep,
+  followsCore,
+  hasSkippedLab,
+  preferCoreStep,
+} from '../../../src/app/platform/progress/core-course.ts';
 import {
   findModuleOfLevel,
   formatLabNumber,
@@ -10,6 +18,7 @@ import {
 import {
   completeStep,
   findNextStep,
+  getStepRoute,
   hasMovedPast,
   isStepCompleted,
   listCountedSteps,
@@ -19,14 +28,9 @@ import {
 import { mergeProgress } from '../../../src/app/platform/progress/merge-progress.ts';
 import { recommendNextLevel } from '../../../src/app/platform/progress/next-level.ts';
 import { emptyProgress, type Progress, parseProgress } from '../../../src/app/platform/progress/progress.ts';
-import {
-  countCompletedShortCourseLabs,
-  findNextShortCourseStep,
-  followsShortCourse,
-  shortCourseSteps,
-} from '../../../src/app/platform/progress/short-course.ts';
 import { suggestStartingModule } from '../../../src/app/platform/progress/starting-module.ts';
 import { findLabForQuestion } from '../../../src/app/platform/progress/topic-labs.ts';
+import { getTrackProgress, tracks } from '../../../src/app/platform/progress/tracks.ts';
 import { moduleRoute } from '../../../src/app/platform/routes/module-route.ts';
 import { hrefOf, parseRoute } from '../../../src/app/platform/routes/route.ts';
 import { readLearningModules } from '../../../src/courseware/learning-path/read-modules.ts';
@@ -130,46 +134,68 @@ describe('the next step', () => {
   });
 });
 
-describe('the short course', () => {
-  const [first = expect.fail(), second = expect.fail(), third = expect.fail()] = shortCourseSteps;
+describe('the core course', () => {
+  const [first = expect.fail(), second = expect.fail(), third = expect.fail()] = coreSteps;
+  const ids = coreSteps.map(({ id }) => id);
   const begun = moveToStep(emptyProgress, first);
 
-  it('leads through its labs in order, and then back to the start of the path', () => {
+  it('takes about four hours, and lists every lab after its prerequisites', () => {
+    expect(Math.abs(coreParts.reduce((sum, { minutes }) => sum + minutes, 0) - 240)).toBeLessThan(15);
+    for (const { id, course } of levelIndex.filter((level) => ids.includes(level.id)))
+      expect(ids.slice(0, ids.indexOf(id)), id).toEqual(
+        expect.arrayContaining([...(course?.buildsOn ?? [])]),
+      );
+  });
+
+  it('leads a newcomer from the first failover to a design’s first quarter, and then to the tracks', () => {
     let progress = emptyProgress;
     const visited: string[] = [];
-    for (
-      let step = findNextShortCourseStep(progress);
-      step;
-      step = findNextShortCourseStep(progress, step.id)
-    ) {
+    for (let step = findNextCoreStep(progress); step; step = findNextCoreStep(progress, step.id)) {
+      expect(followsCore(progress, step.id)).toBe(true);
       visited.push(step.id);
-      progress = mergeProgress(moveToStep(progress, step), won([step.id]));
-      expect(followsShortCourse(progress, step.id)).toBe(true);
+      progress = moveToStep(progress, step);
+      progress = step.kind === 'lab' ? mergeProgress(progress, won([step.id])) : completeStep(progress, step);
     }
-    expect(visited).toEqual(shortCourse.labs);
-    expect(countCompletedShortCourseLabs(progress)).toBe(visited.length);
-    expect(findNextStep(progress)).toBe(pathSteps[0]);
+    expect(visited).toEqual(ids);
+    expect(visited.slice(0, 2)).toEqual([levelIds[0], 'why-clusters/introduction']);
+    expect(hrefOf(getStepRoute(coreSteps.at(-1) ?? first))).toBe('#/year/55-design-small-office');
+    expect(findNextStep(progress)?.id).toBe('why-clusters/check');
   });
 
-  it('returns to a skipped lab last', () => {
+  it('returns to a skipped step last', () => {
     const progress = moveToStep(begun, second);
-    expect(findNextShortCourseStep(progress)).toBe(second);
-    expect(findNextShortCourseStep(progress, second.id)).toBe(third);
-    expect(findNextShortCourseStep(progress, shortCourse.labs.at(-1))).toBe(first);
+    expect(findNextCoreStep(progress)).toBe(second);
+    expect(findNextCoreStep(progress, second.id)).toBe(third);
+    expect(findNextCoreStep(progress, ids.at(-1))).toBe(first);
+    expect([first, third].map(({ id }) => hasSkippedLab(progress, id))).toEqual([true, false]);
   });
 
-  it('applies only to its own labs, and only until the trainee moves to a step of the path', () => {
-    expect(followsShortCourse(emptyProgress, first.id)).toBe(false);
-    expect(followsShortCourse(begun, '39-one-licence')).toBe(false);
-    expect(followsShortCourse(moveToStep(begun, pathSteps[1] ?? expect.fail()))).toBe(false);
+  it('applies only to its own steps, and only until the trainee moves to a track', () => {
+    const [introduction = expect.fail(), , check = expect.fail()] = pathSteps;
+    expect(followsCore(begun, '39-one-licence')).toBe(false);
+    expect(followsCore(moveToStep(begun, preferCoreStep(begun, introduction)))).toBe(true);
+    expect(followsCore(moveToStep(begun, preferCoreStep(begun, check)))).toBe(false);
   });
 
-  it('survives storage, keeps the position on the path, and ignores an unknown lab', () => {
+  it('continues the short course of an earlier release, and leaves other trainees where they were', () => {
+    const short = parseProgress({ ...won(ids.slice(0, 1)), position: ids[1], shortCoursePosition: ids[2] });
+    expect([followsCore(short), findNextCoreStep(short)]).toEqual([true, third]);
+    expect(followsCore({ ...emptyProgress, position: 'quorum/check' })).toBe(false);
+    expect(followsCore(won(['01-first-cluster']))).toBe(false);
+  });
+
+  it('survives storage, keeps the position on the path, and ignores an unknown step', () => {
     const progress = moveToStep({ ...emptyProgress, position: 'quorum/check' }, second);
     expect(parseProgress(progress)).toEqual({ ...progress, position: 'quorum/check' });
-    const outdated = { ...emptyProgress, shortCoursePosition: '99-gone' };
-    expect([followsShortCourse(outdated), findNextShortCourseStep(outdated)]).toEqual([false, first]);
+    const outdated = { ...progress, shortCoursePosition: '99-gone' };
+    expect([followsCore(outdated), findNextCoreStep(outdated)]).toEqual([false, first]);
   });
+});
+
+it('the tracks divide the modules in order, and count the labs that the core has completed', () => {
+  expect(tracks.flatMap(({ modules }) => modules)).toEqual(moduleIndex);
+  const progress = won(['66-overnight-work', '55-design-small-office']);
+  expect(tracks.map((track) => getTrackProgress(progress, track).done)).toEqual([0, 1, 1, 0]);
 });
 
 describe('progress on the path', () => {

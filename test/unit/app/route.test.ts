@@ -13,7 +13,6 @@ const levels = ['01-first-cluster', '02-next'];
 describe('routes', () => {
   const known: readonly Route[] = [
     { screen: 'title' },
-    { screen: 'short-course' },
     { screen: 'course', unknown: null },
     { screen: 'course', unknown: null, moduleId: 'quorum' },
     { screen: 'settings' },
@@ -76,6 +75,10 @@ describe('routes', () => {
     expect(parseQuestionPath(['question', 'pairs'])).toEqual(fresh);
     const unanswered = parseRoute(hrefOf(questionRoute(fresh)), levels);
     expect(unanswered.screen === 'practice' && parseQuestionPath(unanswered.path ?? [])).toEqual(fresh);
+  });
+
+  it('opens the course map for the link of the former short course', () => {
+    expect(parseRoute('#/short-course', [])).toEqual({ screen: 'course', unknown: null });
   });
 
   it('opens the title screen if the URL has no hash', () => {

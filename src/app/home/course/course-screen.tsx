@@ -1,11 +1,12 @@
 import { type ReactNode, useEffect, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { ImportButton } from '../../game/saves/import-button.tsx';
-import { standaloneModules } from '../../platform/progress/course-order.ts';
+import { tracks } from '../../platform/progress/tracks.ts';
+import { readLmsPackage } from '../../platform/routes/page-host.ts';
 import { hrefOf } from '../../platform/routes/route.ts';
 import { LinkButton } from '../../shell/controls/button.tsx';
-import { localize } from '../../shell/module-title.ts';
 import { DailyChallengeCard } from '../daily-challenge/daily-challenge-card.tsx';
+import { CoreSection } from './core-section.tsx';
 import { CustomLevelsSection } from './custom-levels-section.tsx';
 import { FloorPlan } from './floor-plan.tsx';
 import { matchesFilter, NO_FILTER } from './level-filter.ts';
@@ -16,14 +17,14 @@ import { useArchivedRuns } from './use-archived-runs.ts';
 import { type CourseLevel, useCourseLevels } from './use-course-levels.ts';
 import './course.css';
 
-/** The course map: the next step, a search for levels, and the modules of the learning path as a floor plan. */
+/** The course map: the next step, the core course, a search for levels, and each track as a floor plan. */
 export function CourseScreen({
   unknown,
   moduleId,
   children,
 }: {
   readonly unknown: string | null;
-  /** The module to open and scroll to. */
+  /** The module or track to open and scroll to. */
   readonly moduleId?: string | undefined;
   /** Extra content, shown below the heading. */
   readonly children?: ReactNode;
@@ -38,11 +39,6 @@ export function CourseScreen({
             <p className="course-lead">{t('course.lead')}</p>
           </div>
           <div className="app-row">
-            {standaloneModules.map(({ id, title }) => (
-              <LinkButton key={id} href={hrefOf({ screen: 'course', unknown: null, moduleId: id })}>
-                {localize(title)}
-              </LinkButton>
-            ))}
             <LinkButton href={hrefOf({ screen: 'skills' })}>{t('course.skillsPage')}</LinkButton>
             <ImportButton />
           </div>
@@ -57,6 +53,7 @@ export function CourseScreen({
           <NextStepCard />
           <DailyChallengeCard />
         </div>
+        {readLmsPackage() === null && <CoreSection />}
         <LevelCatalog key={moduleId} moduleId={moduleId} />
       </main>
     </div>
@@ -96,14 +93,16 @@ function LevelCatalog({ moduleId }: { readonly moduleId: string | undefined }) {
         field={searchField}
       />
       {matchCount === 0 && <NoMatchingLevels onClear={clearFilter} />}
-      {builtIn.some(isMatch) && (
+      {tracks.map((track) => (
         <FloorPlan
+          key={track.id}
+          track={track}
           levels={builtIn.filter(isMatch)}
           isFiltered={matchCount < all.length}
           linkedId={moduleId}
           onArchiveChange={reloadArchive}
         />
-      )}
+      ))}
       <CustomLevelsSection levels={custom.filter(isMatch)} onArchiveChange={reloadArchive} />
     </>
   );

@@ -31,6 +31,7 @@ export function LevelCard(props: {
   const { title, summary, lang } = useLevelTitleLookup()(id);
   const titleId = `level-${id}`;
   const custom = useStore(useServices().ownLevels)[id];
+  const Heading = labNumber === null ? 'h3' : 'h4';
   const isBroken = custom?.isReady === false;
   return (
     <Card as="article" className="course-card" aria-labelledby={titleId} data-state={state}>
@@ -41,9 +42,9 @@ export function LevelCard(props: {
           </span>
           {labNumber ?? formatLevelNumber(id)}
         </span>
-        <h3 id={titleId} lang={lang}>
+        <Heading id={titleId} lang={lang}>
           {isBroken ? title : <a href={hrefOf({ screen: 'briefing', levelId: id })}>{title}</a>}
-        </h3>
+        </Heading>
         <p className="course-summary" lang={lang}>
           {summary}
         </p>

@@ -45,11 +45,11 @@ export function ModuleSection(props: ModuleSectionProps) {
       data-current={isCurrent}
     >
       <div className="course-row-head">
-        <h2>
+        <h3>
           <PlainButton id={titleId} aria-expanded={isOpen} onPress={() => setChoice(!isOpen)}>
             {formatModuleTitle(module)}
           </PlainButton>
-        </h2>
+        </h3>
         <div className="course-racks" aria-hidden="true">
           {racks.map(({ id, kind, state = 'open' }) => (
             <span key={id} data-kind={kind} data-state={state}>

@@ -1,4 +1,3 @@
-import { shortCourse } from 'virtual:learning-path';
 import { useTranslation } from 'react-i18next';
 import { mainCourseLevels } from '../../platform/progress/course-order.ts';
 import type { PathStep } from '../../platform/progress/learning-path.ts';
@@ -11,7 +10,7 @@ import { StepLink, useNextStep, useStepTitle } from '../../shell/continue-link.t
 import { LinkButton } from '../../shell/controls/button.tsx';
 import { Card } from '../../shell/controls/card.tsx';
 import { useLevelTitleLookup } from '../../shell/level-title.ts';
-import { formatModuleTitle, getModuleSummary, localize } from '../../shell/module-title.ts';
+import { formatModuleTitle, getModuleSummary } from '../../shell/module-title.ts';
 import { StepMetadataLine } from './step-card.tsx';
 import '../../shell/next-card.css';
 
@@ -27,7 +26,7 @@ export function NextStepCard() {
           {t('next.title')}
         </h2>
         <p className="next-name">{step === null ? t('next.finished') : titleOf(step)}</p>
-        {step !== null && <p>{describeStep(step)}</p>}
+        {step !== null && <p>{step.isCore ? t('core.title') : describeStep(step)}</p>}
         {step !== null && <StepMetadataLine step={step} />}
       </div>
       {step === null ? (
@@ -44,8 +43,7 @@ export function NextStepCard() {
   );
 }
 
-function describeStep({ kind, module, isShortCourse }: PathStep): string {
-  if (isShortCourse) return localize(shortCourse.title);
+function describeStep({ kind, module }: PathStep): string {
   return kind === 'lab' ? formatModuleTitle(module) : getModuleSummary(module);
 }
 

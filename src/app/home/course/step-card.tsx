@@ -11,6 +11,7 @@ import { LevelMetadataLine } from '../../shell/level-metadata-line.tsx';
 export function StepMetadataLine({ step: { id, kind, module } }: { readonly step: PathStep }) {
   const { t } = useTranslation('app');
   if (kind === 'lab') return <LevelMetadataLine levelId={id} />;
+  if (kind === 'firstQuarter') return null;
   return (
     <p className="course-line">
       {kind === 'check'

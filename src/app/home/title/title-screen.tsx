@@ -1,10 +1,8 @@
-import { shortCourse } from 'virtual:learning-path';
 import { useTranslation } from 'react-i18next';
-import { ImportButton } from '../../game/saves/import-button.tsx';
 import { StorageWarning } from '../../game/saves/storage-warning.tsx';
-import { hasMovedPast } from '../../platform/progress/learning-path.ts';
-import { countCompletedShortCourseLabs } from '../../platform/progress/short-course.ts';
-import { canOpenRoute, isFromClassServer } from '../../platform/routes/page-host.ts';
+import { hasSkippedLab } from '../../platform/progress/core-course.ts';
+import { getTrackProgress, tracks } from '../../platform/progress/tracks.ts';
+import { isFromClassServer } from '../../platform/routes/page-host.ts';
 import { hrefOf } from '../../platform/routes/route.ts';
 import { useServices } from '../../platform/services.ts';
 import { useStore } from '../../platform/store/external-store.ts';
@@ -13,19 +11,17 @@ import { StepLink, useNextStep, useStepTitle } from '../../shell/continue-link.t
 import { LinkButton } from '../../shell/controls/button.tsx';
 import { LanguageSelect } from '../../shell/language-select.tsx';
 import { useLevelTitleLookup } from '../../shell/level-title.ts';
-import { localize } from '../../shell/module-title.ts';
 import { useCourseRoute } from '../../shell/use-course-route.ts';
 import { useLatestRuns } from '../../shell/use-latest-runs.ts';
-import { TitleBackground } from './title-background.tsx';
 import './title.css';
 
-/** The start screen with the main menu. */
+/** The start screen, with the next step and the tracks. */
 export function TitleScreen() {
   const { t } = useTranslation('app');
   const textsOf = useLevelTitleLookup();
   const runs = useLatestRuns();
   const progress = useStore(useServices().progress);
-  const running = runs?.find((run) => run.outcome === 'running' && !hasMovedPast(progress, run.levelId));
+  const running = runs?.find((run) => run.outcome === 'running' && !hasSkippedLab(progress, run.levelId));
   const step = useNextStep();
   const titleOf = useStepTitle();
   const courseRoute = useCourseRoute();
@@ -36,7 +32,7 @@ export function TitleScreen() {
   const nextKind = isFromClassServer() ? undefined : 'primary';
   return (
     <div className="app-screen title-screen">
-      <TitleBackground />
+      <div className="title-picture" />
       <main className="title-panel" id="main" tabIndex={-1}>
         <header>
           <h1 className="title-wordmark">
@@ -86,22 +82,20 @@ export function TitleScreen() {
                 </StepLink>
               </li>
             )}
-            <ShortCourseChoice />
-            <SandboxChoice />
-            <li>
-              <LinkButton
-                className="title-choice"
-                kind={running === undefined && step === null ? nextKind : undefined}
-                href={hrefOf({ screen: 'course', unknown: null })}
-              >
-                {t('title.newGame')}
-              </LinkButton>
-            </li>
-            <li>
-              <ImportButton className="title-choice" />
-            </li>
+            {running === undefined && step === null && (
+              <li>
+                <LinkButton
+                  className="title-choice"
+                  kind={nextKind}
+                  href={hrefOf({ screen: 'course', unknown: null })}
+                >
+                  {t('course.title')}
+                </LinkButton>
+              </li>
+            )}
           </ul>
         </nav>
+        <TrackLinks />
         <LanguageSelect />
         {mayBeEvicted && <p className="title-legal">{t('settings.forgets')}</p>}
         <p className="title-legal">{t('title.legal')}</p>
@@ -110,34 +104,26 @@ export function TitleScreen() {
   );
 }
 
-function ShortCourseChoice() {
+function TrackLinks() {
   const { t } = useTranslation('app');
-  const done = countCompletedShortCourseLabs(useStore(useServices().progress));
-  const all = shortCourse.labs.length;
-  const route = { screen: 'short-course' } as const;
-  if (!canOpenRoute(route)) return null;
+  const progress = useStore(useServices().progress);
   return (
-    <li>
-      <LinkButton className="title-choice" href={hrefOf(route)}>
-        {/* An instructor's course can have the same title. */}
-        {isFromClassServer() ? t('title.selfStudy') : localize(shortCourse.title)}
-        <small>{done === 0 ? t('title.labs', { all }) : t('course.mastered', { done, all })}</small>
-      </LinkButton>
-    </li>
-  );
-}
-
-function SandboxChoice() {
-  const { t } = useTranslation('app');
-  return (
-    <li>
-      <LinkButton
-        className="title-choice title-sandbox"
-        href={hrefOf({ screen: 'sandbox', sandboxId: null })}
-      >
-        {t('navigation.sandbox')}
-        <small>{t('title.sandboxHint')}</small>
-      </LinkButton>
-    </li>
+    <nav className="title-tracks" aria-labelledby="title-tracks">
+      <h2 className="app-eyebrow" id="title-tracks">
+        {t('title.tracks')}
+      </h2>
+      <ul>
+        {tracks.map((track) => (
+          <li key={track.id}>
+            <a href={hrefOf({ screen: 'course', unknown: null, moduleId: track.linkId })}>
+              {t(`track.${track.id}.title`)}
+            </a>
+            <small>
+              {t(getTrackProgress(progress, track).next ? `track.${track.id}.for` : 'course.completed')}
+            </small>
+          </li>
+        ))}
+      </ul>
+    </nav>
   );
 }

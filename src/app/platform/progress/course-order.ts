@@ -10,7 +10,7 @@ export const levelsInTeachingOrder = moduleIndex.flatMap(({ labs }) =>
 export const optionalLabIds: readonly string[] = moduleIndex.flatMap(({ optionalLabs = [] }) => optionalLabs);
 
 /** The modules that need no other, and without which the course is complete. */
-export const standaloneModules = moduleIndex.filter(({ standalone }) => standalone);
+const standaloneModules = moduleIndex.filter(({ standalone }) => standalone);
 
 const standaloneLabIds: readonly string[] = standaloneModules.flatMap(({ labs }) => labs);
 

@@ -1,17 +1,18 @@
 import { type ModuleIndexEntry, moduleIndex } from 'virtual:learning-path';
+import { toChallengeId } from '#session/activities';
 import { type ModulePart, moduleRoute } from '../routes/module-route.ts';
 import type { Route } from '../routes/route.ts';
 import { mainCourseLevels, optionalLabIds } from './course-order.ts';
 import { findFirstOpenLevel } from './next-level.ts';
 import { getLevelProgress, type Progress } from './progress.ts';
 
-/** An introduction, a lab or a check. The ID of a lab is its level ID. */
+/** An introduction, a lab, a check or a year's first quarter. The ID of a lab or a year is its level ID. */
 export interface PathStep {
   readonly id: string;
-  readonly kind: ModulePart | 'lab';
+  readonly kind: ModulePart | 'lab' | 'firstQuarter';
   readonly module: ModuleIndexEntry;
-  /** Whether the lab is offered as a step of the short course. */
-  readonly isShortCourse?: true;
+  /** Whether the step is offered as part of the core course. */
+  readonly isCore?: true;
 }
 
 export const getModuleStep = (module: ModuleIndexEntry, kind: ModulePart): PathStep => ({
@@ -27,12 +28,13 @@ export const pathSteps: readonly PathStep[] = moduleIndex.flatMap((module) => [
   getModuleStep(module, 'check'),
 ]);
 
-export const getStepRoute = ({ id, kind, module }: PathStep): Route =>
-  kind === 'lab' ? { screen: 'briefing', levelId: id } : moduleRoute(module.id, kind);
-
-export function isStepCompleted(progress: Progress, { id, kind }: PathStep): boolean {
-  return kind === 'lab' ? getLevelProgress(progress, id).wins > 0 : (progress.steps?.includes(id) ?? false);
+export function getStepRoute({ id, kind, module }: PathStep): Route {
+  if (kind === 'firstQuarter') return { screen: 'year', levelId: toChallengeId(id) ?? id };
+  return kind === 'lab' ? { screen: 'briefing', levelId: id } : moduleRoute(module.id, kind);
 }
+
+export const isStepCompleted = (progress: Progress, { id }: PathStep): boolean =>
+  getLevelProgress(progress, id).wins > 0 || progress.steps?.includes(id) === true;
 
 /** Lists the steps that a module's progress counts. Once the required steps are completed, no lab is left open. */
 export function listCountedSteps(progress: Progress, module: ModuleIndexEntry): readonly PathStep[] {
@@ -49,11 +51,11 @@ export function completeStep(progress: Progress, step: PathStep): Progress {
     : { ...progress, steps: [...(progress.steps ?? []), step.id] };
 }
 
-/** Makes a step the trainee's position. Moving to a step of the path leaves the short course. */
-export function moveToStep(progress: Progress, { id, isShortCourse }: PathStep): Progress {
+/** Makes a step the trainee's position. Moving to a step of a track leaves the core course. */
+export function moveToStep(progress: Progress, { id, isCore }: PathStep): Progress {
   const { shortCoursePosition: _, ...onPath } = progress;
-  if (!isShortCourse) return { ...onPath, position: id };
-  // Store the position on the path, or it would follow from the advanced labs that the short course includes.
+  if (!isCore) return { ...onPath, position: id };
+  // Store the position on the path, or it would follow from the advanced labs that the core includes.
   return {
     ...progress,
     position: progress.position ?? findNextStep(progress)?.id ?? id,
@@ -100,9 +102,9 @@ export function findNextStep(progress: Progress, afterId?: string, steps = pathS
 }
 
 /** Whether the trainee has moved past a lab on the path. */
-export function hasMovedPast(progress: Progress, levelId: string): boolean {
-  const lab = indexOfStep(levelId);
-  const position = indexOfStep(progress.position);
-  const module = pathSteps[position]?.module;
+export function hasMovedPast(progress: Progress, levelId: string, steps = pathSteps): boolean {
+  const lab = indexOfStep(levelId, steps);
+  const position = indexOfStep(progress.position, steps);
+  const module = steps[position]?.module;
   return lab >= 0 && lab < position && (!module?.standalone || module.labs.includes(levelId));
 }

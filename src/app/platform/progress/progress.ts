@@ -31,7 +31,7 @@ export interface Progress {
   readonly steps?: readonly string[];
   /** The ID of the step that the trainee last moved to. Absent until they use the path. */
   readonly position?: string;
-  /** The level ID of the short course's lab that the trainee last moved to. Absent while they follow the path. */
+  /** The ID of the core course's step that the trainee last moved to. Absent while they follow a track. */
   readonly shortCoursePosition?: string;
 }
 

@@ -4,7 +4,6 @@ import type { Route } from './route.ts';
 const revealsAnswers = {
   title: false,
   course: false,
-  'short-course': false,
   settings: false,
   certificate: false,
   trainer: false,

@@ -27,7 +27,6 @@ export interface NavigationLink {
 const sectionByScreen = {
   title: null,
   course: 'course',
-  'short-course': 'course',
   learn: 'course',
   skills: 'course',
   briefing: 'course',

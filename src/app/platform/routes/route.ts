@@ -28,7 +28,6 @@ export type Route =
   /** The player's skills and the reviews that are due. */
   | { readonly screen: 'skills' }
   /** The labs of the short course. */
-  | { readonly screen: 'short-course' }
   /** Practice questions. `path` selects a subpage, such as an exam. */
   | { readonly screen: 'practice'; readonly path?: readonly string[] }
   /** The list of exams. Each exam's own pages are `practice` routes. */
@@ -74,7 +73,7 @@ export const MAX_SEED = 0xffff_ffff;
 const CUSTOM_LEVEL_ID = /^own\.\d{2}-[a-z0-9-]+(?:\.(?:build|start|solve))?$/;
 
 /** The screens that have no parameters. */
-const PLAIN_SCREENS = ['settings', 'skills', 'exams', 'short-course'] as const;
+const PLAIN_SCREENS = ['settings', 'skills', 'exams'] as const;
 
 /** Parses a URL fragment. An unrecognized fragment yields the course map with `unknown` set. */
 export function parseRoute(hash: string, levelIds: readonly string[]): Route {
@@ -93,7 +92,7 @@ export function parseRoute(hash: string, levelIds: readonly string[]): Route {
   if (rest.length > 0 && !isYearRun) return unknown;
   if (levelId === undefined) {
     if (screen === undefined) return { screen: 'title' };
-    if (screen === 'course') return { screen: 'course', unknown: null };
+    if (screen === 'course' || screen === 'short-course') return { screen: 'course', unknown: null };
     if (screen === 'certificate') return { screen, code: null };
     const plain = PLAIN_SCREENS.find((one) => one === screen);
     return plain === undefined ? unknown : { screen: plain };
@@ -122,7 +121,6 @@ export function hrefOf(route: Route): string {
     case 'settings':
     case 'skills':
     case 'exams':
-    case 'short-course':
       return `#/${route.screen}`;
     case 'learn':
       return moduleHref(route);

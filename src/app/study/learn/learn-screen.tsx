@@ -1,6 +1,7 @@
 import { type LearningModule, loadModule } from 'virtual:learning-path';
 import { useEffect } from 'react';
 import { useTranslation } from 'react-i18next';
+import { preferCoreStep } from '../../platform/progress/core-course.ts';
 import { findModule } from '../../platform/progress/course-order.ts';
 import {
   completeStep,
@@ -30,7 +31,9 @@ export function LearnScreen({ route }: { readonly route: ModuleRoute }) {
   const isOnPath = back === null && !isPresented;
   useEffect(() => {
     if (entry !== undefined && isOnPath)
-      void progress.change((current) => moveToStep(current, getModuleStep(entry, part)));
+      void progress.change((current) =>
+        moveToStep(current, preferCoreStep(current, getModuleStep(entry, part))),
+      );
   }, [progress, entry, part, isOnPath]);
   if (module === null || entry === undefined) return <LoadingScreen />;
   const step = getModuleStep(entry, part);

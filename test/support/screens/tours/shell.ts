@@ -38,14 +38,13 @@ async function openRoute(page: Page, baseUrl: string, hash: string): Promise<voi
 const openOwnPage = async (hash?: string) => openGamePage(await workerBrowser(), inject('baseUrl'), hash);
 
 const firstVisit = pageTour('First visit', async (page, check, baseUrl) => {
+  await check('title');
   await importText(page, '{"format": "cluster-room-sa');
   await page.getByRole('alert').waitFor();
-  await check('title, truncated file');
+  await check('settings, truncated file');
   await goToRoute(page, baseUrl, '#/course');
   await page.getByRole('searchbox').fill('no such level');
   await check('course, no matches');
-  await goToRoute(page, baseUrl, '#/short-course');
-  await check('short course');
   await goToRoute(page, baseUrl, '#/exams');
   await check('exams');
   await goToRoute(page, baseUrl, '#/class');

@@ -1,0 +1,55 @@
+import { coreCourse } from 'virtual:learning-path';
+import { toChallengeId } from '#session/activities';
+import { findNextStep, hasMovedPast, type PathStep, selectSteps } from './learning-path.ts';
+import type { Progress } from './progress.ts';
+
+/** A year belongs to the module of its challenge. */
+function toCoreSteps(id: string): readonly PathStep[] {
+  const challengeId = toChallengeId(id);
+  return selectSteps([challengeId ?? id]).map((step) => ({
+    ...step,
+    ...(challengeId && { id, kind: 'firstQuarter' }),
+    isCore: true,
+  }));
+}
+
+/** The steps of the core course, in order and by part. */
+export const coreParts = coreCourse.map(({ minutes, steps }) => ({
+  minutes,
+  steps: steps.flatMap(toCoreSteps),
+}));
+
+export const coreSteps: readonly PathStep[] = coreParts.flatMap(({ steps }) => steps);
+
+const findCoreStep = (stepId: string | undefined) => coreSteps.find(({ id }) => id === stepId);
+
+/**
+ * Whether the trainee follows the core course, as everyone does until they move to a step of a track or complete a
+ * lab of one. With `stepId`, that step must also be part of the core.
+ */
+export function followsCore({ position, shortCoursePosition, levels }: Progress, stepId?: string): boolean {
+  const isNewcomer =
+    position === undefined &&
+    Object.entries(levels).every(([id, { wins }]) => wins === 0 || findCoreStep(id));
+  const isInCore = isNewcomer || findCoreStep(shortCoursePosition) !== undefined;
+  return isInCore && (stepId === undefined || findCoreStep(stepId) !== undefined);
+}
+
+const atCorePosition = (progress: Progress): Progress => ({
+  ...progress,
+  position: (findCoreStep(progress.shortCoursePosition) ?? coreSteps[0])?.id ?? '',
+});
+
+/** Returns the next incomplete step of the core course. Skipped steps come last. */
+export const findNextCoreStep = (progress: Progress, afterId?: string): PathStep | null =>
+  findNextStep(atCorePosition(progress), afterId, coreSteps);
+
+/** Returns a step as part of the core course if the trainee follows that, so that opening it does not leave the core. */
+export const preferCoreStep = (progress: Progress, step: PathStep): PathStep =>
+  (followsCore(progress) && findCoreStep(step.id)) || step;
+
+/** Whether the trainee has moved past a lab in the order that they follow. */
+export const hasSkippedLab = (progress: Progress, levelId: string): boolean =>
+  followsCore(progress)
+    ? hasMovedPast(atCorePosition(progress), levelId, coreSteps)
+    : hasMovedPast(progress, levelId);
