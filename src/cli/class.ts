@@ -19,6 +19,7 @@ import { createExamSource } from './exam-source.ts';
 import { createClassroomStaticHandler } from './game-server.ts';
 import { readLtiFile } from './lti-file.ts';
 import { exitCodes, type Output, reportUsageError } from './output.ts';
+import { createScormPackager } from './scorm-packager.ts';
 
 /** The default address to listen on, because every computer in the classroom must be able to connect. */
 const ALL_INTERFACES = '0.0.0.0';
@@ -125,6 +126,7 @@ export async function serveClass(options: ClassCommandOptions, output: Output): 
       serveFile: createClassroomStaticHandler(),
       levels: { ids: custom.ids, load },
       exams: createExamSource(folder, (id) => loadBuiltInLevelOrTask(id) ?? custom.load(id), output),
+      createScormPackage: createScormPackager(),
       lti: lti.value && { settings: lti.value, loadLevel: load },
       trustProxy,
       logLevel,

@@ -23,6 +23,7 @@ import {
   type ScriptResult,
   type Session,
 } from '#session';
+import { withProductVersion } from '#version';
 import { exitCodes, type JsonOption, type Output, reportLevelErrors, reportUsageError } from './output.ts';
 import { openSaveOrReport } from './read-save.ts';
 import {
@@ -75,7 +76,8 @@ function playSession(session: Session, options: PlayOptions, output: Output): nu
   const script = chooseScript(level, options);
   if (!script.ok) return reportLoadError(output, script.error);
   const limit = Math.min(untilMs ?? Number.MAX_SAFE_INTEGER, level.setup.deadlineMs + WRAP_UP_MS + 1);
-  const writeSave = () => save === undefined || writeOutputFile(save, JSON.stringify(session.save()), output);
+  const writeSave = () =>
+    save === undefined || writeOutputFile(save, JSON.stringify(withProductVersion(session.save())), output);
   let run: ScriptResult;
   try {
     run = runScript(session, script.value, limit);

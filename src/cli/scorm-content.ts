@@ -37,17 +37,16 @@ const titlesOf = (texts: Readonly<Record<string, { readonly title: string }>>): 
 
 const isYearId = (id: string): boolean => listBuiltInLevelIds().includes(toChallengeId(id) ?? '');
 
-const describeYearRefusal = (id: string, alternative: string): UsageError => ({
+const describeYearRefusal = (id: string): UsageError => ({
   message: `${id} is a year in production, which a SCORM package cannot include. A year's level is built from a design, and a package can store runs only of the levels that it contains.`,
-  remedy: `Assign the year on a class server, which can send grades to your LMS through LTI. ${alternative}`,
+  remedy: `Assign the year on a class server, which can send grades to your LMS through LTI. To package its design challenge, specify ${toChallengeId(id)}.`,
 });
 
 /** Finds the whole course, or a level, exam, module, built-in plan or plan file. */
 export function findPackageContent(id: string): ContentResult {
   const levels = listBuiltInLevelIds();
   if (id === 'course') return ok({ id, levels, exam: null, titles: { en: 'Cluster Room' } });
-  if (isYearId(id))
-    return err(describeYearRefusal(id, `To package its design challenge, specify ${toChallengeId(id)}.`));
+  if (isYearId(id)) return err(describeYearRefusal(id));
   const level = levels.includes(id) ? loadLevel(id) : null;
   if (level?.ok) return ok({ id, levels: [id], exam: null, titles: titlesOf(level.value.texts) });
   const { exams } = readQuestionBank();
@@ -89,15 +88,12 @@ function readTranslatedPlan(
   return plan.ok ? ok({ ...plan.value, titles }) : plan;
 }
 
-/** Reads the labs and introductions of a plan. Its quizzes, exams and lessons need a class server. */
+/** Reads the labs and introductions of a plan. Its quizzes, exams, years and lessons need a class server. */
 function readPlanContent(path: string, moduleIds: readonly string[]): ContentResult {
   const file = readYamlFile(path, 'mixed');
   const plan = readTranslatedPlan(file);
   if (!plan.ok) return plan;
   const { titles, rule, activities } = plan.value;
-  const year = activities.flatMap((one) => ('lab' in one ? one.lab : [])).find(isYearId);
-  if (year !== undefined)
-    return err(describeYearRefusal(year, 'To package the other labs, remove the year from the plan.'));
   const errors = new LevelErrorCollector(([, ...rest]: LevelValuePath) => file.locate(rest));
   const notes = rule === 'latest' ? ['The rule "latest" is not supported, so the best run counts.'] : [];
   const steps = new Set<string>();
@@ -115,6 +111,8 @@ function readPlanContent(path: string, moduleIds: readonly string[]): ContentRes
     if ('quiz' in activity) notes.push(`The quiz "${activity.quiz}" is omitted: it needs a class server.`);
     else if ('exam' in activity)
       notes.push(`The exam is omitted. Package it separately: scorm ${activity.exam} --one-sitting`);
+    else if (isYearId(activity.lab))
+      notes.push(`The year in production ${activity.lab} is omitted: it needs a class server.`);
     else if (isKnown(activity.lab, listBuiltInLevelIds(), [...at, 'lab'])) {
       const { lab, lesson, weight, hints, answerHint, coach, clusterView, realTime, fixedSeed } = activity;
       if (lesson !== undefined) notes.push(`${lab}: The scheduled faults and messages are omitted.`);

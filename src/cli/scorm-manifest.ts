@@ -1,4 +1,5 @@
 import type { LmsPackageConfig } from '#lms';
+import { formatProductVersion } from '#version';
 
 /** The package metadata that the LMS reads. */
 export interface Manifest extends Pick<LmsPackageConfig, 'version' | 'passMark'> {
@@ -37,6 +38,7 @@ export function generateManifestXml({ id, title, version, files, passMark }: Man
   const [page = ''] = files;
   const mastery = passMark === undefined ? '' : `\n        ${SCHEMAS[version].passMark(passMark)}`;
   return `<?xml version="1.0" encoding="UTF-8"?>
+<!-- Created with Cluster Room ${formatProductVersion()} -->
 <manifest identifier="cluster-room-${id}" version="1"
   ${names}>
   <metadata>

@@ -12,6 +12,7 @@ import {
   type StoryItem,
   scriptedOperator,
 } from '#session';
+import { withProductVersion } from '#version';
 import { exitCodes, type JsonOption, type Output, reportUsageError } from './output.ts';
 import { reportLoadError } from './play.ts';
 import { writeOutputFile } from './write-output-file.ts';
@@ -70,7 +71,10 @@ export function runYearCommand(name: string, options: YearOptions, output: Outpu
     });
   const operator = operators[options.operator];
   const session = playYear(createSession({ level: level.value, seed: options.seed }), operator);
-  if (options.save !== undefined && !writeOutputFile(options.save, JSON.stringify(session.save()), output))
+  if (
+    options.save !== undefined &&
+    !writeOutputFile(options.save, JSON.stringify(withProductVersion(session.save())), output)
+  )
     return exitCodes.badInput;
   const { world } = session.frame();
   const { lostUserMs, medal, dataLoss } = session.report();

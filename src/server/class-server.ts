@@ -13,6 +13,7 @@ import { addCourseRoutes, addTraineeCourseRoutes } from './course/course-routes.
 import { CourseService } from './course/course-service.ts';
 import { addGradingRoutes } from './course/grading-routes.ts';
 import { addOwnResultRoute, addResultsRoute } from './course/result-routes.ts';
+import { addScormRoute, type ScormPackager } from './course/scorm-route.ts';
 import { DeskSocketServer } from './desk-socket-server.ts';
 import { addCandidateRoutes } from './exam/candidate-routes.ts';
 import { addCertificateRoutes } from './exam/certificate-routes.ts';
@@ -49,6 +50,7 @@ export interface ClassServerOptions extends HttpOptions {
   readonly serveFile: (request: IncomingMessage, response: ServerResponse) => void;
   readonly levels: LevelProvider;
   readonly exams: ExamSource;
+  readonly createScormPackage: ScormPackager;
   /** Returns the wall-clock time in ms. Used for exam timing. */
   readonly now?: () => number;
   /** Keeps work from being late because the server was stalled. The server must have its own process. */
@@ -78,7 +80,7 @@ export async function createClassServer(options: ClassServerOptions): Promise<Cl
     reply.hijack();
     serveFile(request.raw, reply.raw);
   });
-  await addApiRoutes(app, services);
+  await addApiRoutes(app, services, options);
   const password = (await accounts.initialize()) ?? '';
   const stopLti = lti && (await addLtiRoutes(app, services, lti));
 
@@ -135,7 +137,11 @@ async function createServices(options: ClassServerOptions, log: FastifyBaseLogge
   };
 }
 
-async function addApiRoutes(app: FastifyInstance, services: ServerServices): Promise<void> {
+async function addApiRoutes(
+  app: FastifyInstance,
+  services: ServerServices,
+  options: ClassServerOptions,
+): Promise<void> {
   const { store, accounts, exams, examSource, grader, signingKey: key } = services;
   const passwordGuesses = new GuessRateLimiter();
   app.get('/class/about', async () => ({ classServer: 1 }));
@@ -158,6 +164,7 @@ async function addApiRoutes(app: FastifyInstance, services: ServerServices): Pro
       addHistoryRoutes(instructor, services);
       addLineupRoutes(instructor, services);
       addCourseRoutes(instructor, services);
+      addScormRoute(instructor, services, options.createScormPackage);
       addGradingRoutes(instructor, services);
       addResultsRoute(instructor, services);
       addPollRoutes(instructor, services);

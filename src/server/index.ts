@@ -3,6 +3,7 @@ export { createBackup } from './backup/create-backup.ts';
 export { restoreBackup } from './backup/restore-backup.ts';
 export { type ClassServer, createClassServer } from './class-server.ts';
 export type { QuizSource } from './course/quiz.ts';
+export type { ScormPackager } from './course/scorm-route.ts';
 export type { ExamSource } from './exam/exam-content.ts';
 export type { HttpOptions } from './http-app.ts';
 export {

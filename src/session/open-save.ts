@@ -60,7 +60,8 @@ function open(
   if (!parsed.ok) return parsed;
   const shapeError = findSaveShapeError(parsed.value);
   if (shapeError !== null) return err(shapeError);
-  const save = parsed.value as SaveFileV1 | SaveFile;
+  // An exported file names the program that wrote it. The checksum does not cover that label.
+  const { createdWith: _, ...save } = parsed.value as (SaveFileV1 | SaveFile) & { createdWith?: string };
   const { seal, ...content } = save;
   if (computeSaveChecksum(content) !== seal) return fail('seal', 'seal', computeSaveChecksum(content));
   const template = findLevel(save.levelId);

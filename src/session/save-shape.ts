@@ -40,7 +40,10 @@ const version2Fields: Fields = {
   report: [(value) => value === null || isRecord(value), 'a score report or null'],
 };
 
-const optionalFields: Fields = { takenBack: [isCount, 'a whole number'] };
+const optionalFields: Fields = {
+  takenBack: [isCount, 'a whole number'],
+  createdWith: [(value) => typeof value === 'string' && value.length <= 80, 'a program version'],
+};
 
 const entryFields: Fields = {
   seq: [isCount, 'a whole number'],
@@ -56,8 +59,8 @@ export function findSaveShapeError(value: unknown): SaveError | null {
   }
   if (value.version !== 1 && value.version !== 2)
     return { code: 'version', path: 'version', detail: String(value.version).slice(0, 40) };
-  const addedFields = 'takenBack' in value ? { ...version2Fields, ...optionalFields } : version2Fields;
-  const schema = value.version === 1 ? fields : { ...fields, ...addedFields };
+  const presentFields = Object.fromEntries(Object.entries(optionalFields).filter(([key]) => key in value));
+  const schema = value.version === 1 ? fields : { ...fields, ...version2Fields, ...presentFields };
   return fieldError(value, schema, '') ?? logError(value as unknown as SaveFile);
 }
 

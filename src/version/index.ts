@@ -1,1 +1,6 @@
-export { formatProductVersion, type ProductVersion, productVersion } from './product-version.ts';
+export {
+  formatProductVersion,
+  type ProductVersion,
+  productVersion,
+  withProductVersion,
+} from './product-version.ts';

@@ -16,3 +16,9 @@ export const productVersion: ProductVersion = {
 /** Returns a text such as `1.0.0+3f9a12bc`, which is the Semantic Versioning notation for a build. */
 export const formatProductVersion = ({ version, build }: ProductVersion = productVersion): string =>
   `${version}+${build}`;
+
+/** Labels the contents of an exported file. The label is for people, and readers of the file ignore it. */
+export const withProductVersion = <T extends object>(file: T) => ({
+  createdWith: formatProductVersion(),
+  ...file,
+});

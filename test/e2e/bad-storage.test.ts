@@ -71,6 +71,7 @@ describe('browser storage failures', () => {
     const download = page.waitForEvent('download');
     await page.getByRole('button', { name: 'Export progress' }).click();
     const file: unknown = JSON.parse(readFileSync(await (await download).path(), 'utf8'));
+    expect(file).toHaveProperty('createdWith', expect.stringMatching(/^[\d.]+\+[\da-f]{8}$/));
     expect(file).toMatchObject({ format: 'cluster-room-progress', runs: [{ levelId: DEFAULT_LEVEL_ID }] });
     await page.getByRole('link', { name: 'Continue' }).click();
     await page.getByText('15 cables are connected.').waitFor();

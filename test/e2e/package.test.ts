@@ -1,21 +1,35 @@
-import { execFileSync, spawnSync } from 'node:child_process';
-import { mkdtempSync, readdirSync, statSync, writeFileSync } from 'node:fs';
+import { spawnSync } from 'node:child_process';
+import { createHash } from 'node:crypto';
+import { mkdirSync, mkdtempSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
-import { join } from 'node:path';
+import { basename, dirname, join } from 'node:path';
 import { pathToFileURL } from 'node:url';
+import { strFromU8, unzipSync } from 'fflate';
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
+import { readQuestionBank } from '#courseware';
+import { productVersion } from '#version';
+import { hashBuildInputs } from '../../scripts/build-records.ts';
+import { unpackSuspendEntries } from '../../src/app/lms/suspend-data.ts';
 import { readFixture } from '../released/fixtures.ts';
-import { pageProblems, workerBrowser } from '../support/browser.ts';
+import { newPage, pageProblems, workerBrowser } from '../support/browser.ts';
+import { CourseClient } from '../support/class/course.ts';
 import { pollUntil } from '../support/class/crash-test.ts';
 import { DeskClient } from '../support/class/desk-client.ts';
 import { InstructorClient } from '../support/class/instructor-client.ts';
+import { downloadWith, findInMenu, signInAsInstructor } from '../support/class/pages.ts';
 import { ServerProcess } from '../support/class/server-process.ts';
 import { findFreePort } from '../support/free-port.ts';
 import { InstalledPackage } from '../support/installed-package.ts';
+import { LmsServer } from '../support/lms/lms-server.ts';
+import { openLms } from '../support/lms/start-lms.ts';
+import { openWiringList, setSpeed } from '../support/play/controls.ts';
 import { playLevelZero } from '../support/play/level-zero.ts';
+import { enterCorrectAnswer } from '../support/question-page.ts';
 import { isFullSweep } from '../support/sample.ts';
 import { openGamePage } from '../support/screens/game-page.ts';
+import { findScreenProblems } from '../support/screens/screen-problems.ts';
+import { serveFolder } from '../support/static-site.ts';
 
 async function expectPlayableAt(address: string): Promise<void> {
   const page = await openGamePage(await workerBrowser(), address);
@@ -53,22 +67,112 @@ if (isRepository && isFullSweep())
     await expectPlayableAt(await installed.serve('--port', String(await findFreePort())));
   });
 
+const LEVEL_ZERO = '00-first-five-minutes';
+const PREFIX = `cluster-room-${productVersion.version}`;
+const VERSION = `${productVersion.version}+${hashBuildInputs().slice(0, 8)}`;
+
+const installed = new InstalledPackage();
+const releaseFolder = join(installed.folder, 'release');
+const readReleaseFile = (name: string) => readFileSync(join(releaseFolder, name));
+const makeRelease = () => installed.run('npm', '--prefix', process.cwd(), 'run', 'release', releaseFolder);
+
+// The game is already built, so this does not replace the files that other browser tests are using.
+beforeAll(async () => {
+  const made = await makeRelease();
+  expect(made.code, made.text).toBe(0);
+}, 900_000);
+afterAll(() => installed.remove());
+
+describe('the release', () => {
+  it('has the package, the site, a SCORM package for each built-in plan, and their checksums', () => {
+    const plans = readdirSync('courses').map((name) => `${PREFIX}-${basename(name, '.yaml')}-scorm-2004.zip`);
+    const names = [`${PREFIX}.tgz`, `${PREFIX}-site.zip`, ...plans].sort();
+    expect(readdirSync(releaseFolder).sort()).toEqual(['SHA256SUMS', ...names]);
+    const hashOf = (name: string) => createHash('sha256').update(readReleaseFile(name)).digest('hex');
+    expect(String(readReleaseFile('SHA256SUMS'))).toBe(
+      names.map((name) => `${hashOf(name)}  ${name}\n`).join(''),
+    );
+  });
+
+  it('is not written to a folder that has other files', async () => {
+    expect(await makeRelease()).toMatchObject({ code: 2, text: expect.stringContaining('is not empty') });
+  });
+
+  it('has a site that plays level 00 and a question under a subpath, on a host that omits _ and . files', async () => {
+    const folder = join(installed.folder, 'site');
+    const files = Object.entries(unzipSync(readReleaseFile(`${PREFIX}-site.zip`)));
+    const isOmitted = (name: string) => /(?:^|\/)[_.]/.test(name);
+    for (const [name, bytes] of files.filter(([name]) => !isOmitted(name))) {
+      mkdirSync(dirname(join(folder, name)), { recursive: true });
+      writeFileSync(join(folder, name), bytes);
+    }
+    const site = await serveFolder(folder, '/training/cluster-room/');
+    onTestFinished(() => site.close());
+    await expectPlayableAt(site.url);
+
+    const question = readQuestionBank().items.find(({ kind }) => kind === 'multiple') ?? expect.fail();
+    const page = await newPage(await workerBrowser());
+    onTestFinished(() => page.context().close());
+    await page.goto(`${site.url}#/practice/question/${question.id}`);
+    await page.locator('h1:focus').waitFor();
+    await enterCorrectAnswer(page, question);
+    await page.getByRole('button', { name: 'Check answer', exact: true }).press('Enter');
+    await page.getByText('Your answer is correct.', { exact: true }).waitFor();
+    expect(pageProblems(page)).toEqual([]);
+    // The screens that were not visited must not need such a file either.
+    expect(files.map(([name]) => name).filter(isOmitted)).toEqual([]);
+  });
+
+  it('has a SCORM package that plays level 00 and saves the result in the LMS', () =>
+    expectPlayableInLms(readReleaseFile(`${PREFIX}-ninety-minutes-scorm-2004.zip`)));
+});
+
+/** Plays level 00 of a SCORM 2004 package in a mock LMS. */
+async function expectPlayableInLms(zip: Uint8Array): Promise<void> {
+  expect(readManifest(zip)).toContain(`Created with Cluster Room ${VERSION}`);
+  const lms = new LmsServer(zip, '2004');
+  await lms.open();
+  onTestFinished(() => lms.close());
+  const { page, game } = await openLms(lms);
+  await game.locator(`a[href*="${LEVEL_ZERO}"]`).first().click();
+  await game.getByRole('button', { name: 'Enter the rack room' }).click();
+  await openWiringList(game);
+  await game.getByRole('button', { name: 'Connect NODE2 · NIC1' }).click();
+  await game.getByRole('listbox', { name: 'Connect to' }).selectOption({ label: 'LAN-SW1 · 3' });
+  await page.keyboard.press('Enter');
+  await game.getByRole('button', { name: 'Press the power button on NODE2' }).click();
+  const debrief = game.getByRole('link', { name: 'View debrief' });
+  // Each significant event resets the speed.
+  const speedUp = async () => (await debrief.isVisible()) || setSpeed(game, '60×').then(() => false);
+  await expect.poll(speedUp, { timeout: 120_000 }).toBe(true);
+  // The built-in plans do not grade level 00, so its result is a win instead of a score.
+  const readProgress = () =>
+    unpackSuspendEntries(String(lms.stored?.cmi['suspend_data'])).find(({ key }) => key === 'progress')
+      ?.value;
+  await expect
+    .poll(readProgress, { timeout: 60_000 })
+    .toMatchObject({ levels: { [LEVEL_ZERO]: { wins: 1 } } });
+  expect([...pageProblems(page), ...lms.missing]).toEqual([]);
+}
+
+const readManifest = (zip: Uint8Array): string =>
+  strFromU8(
+    unzipSync(zip, { filter: ({ name }) => name === 'imsmanifest.xml' })['imsmanifest.xml'] ?? expect.fail(),
+  );
+
 describe('the package, installed in an empty folder', () => {
-  const installed = new InstalledPackage();
   let port: string;
   beforeAll(async () => {
-    execFileSync(process.execPath, ['--import', 'tsx', 'scripts/build.ts', 'program']);
-    // Skip lifecycle scripts. They would rebuild the game while other browser tests are using it.
-    const where = ['--prefix', process.cwd(), '--pack-destination', installed.folder];
-    const packed = await installed.run('npm', 'pack', process.cwd(), '--ignore-scripts', ...where);
-    expect(packed.code, packed.text).toBe(0);
-    const done = await installed.install('./cluster-room-0.1.0.tgz');
+    const done = await installed.install(join(releaseFolder, `${PREFIX}.tgz`));
     expect(done.code, done.text).toBe(0);
     port = String(await findFreePort());
   });
-  afterAll(() => installed.remove());
 
   const start = (...args: readonly string[]) => installed.run('npx', 'cluster-room', ...args);
+
+  it('shows its version and build', async () => {
+    expect(await start('--version')).toEqual({ code: 0, text: `${VERSION}\n` });
+  });
 
   it('unpacks to at most 55 MB, with one copy of the archive', () => {
     const root = join(installed.folder, 'node_modules/cluster-room');
@@ -132,6 +236,28 @@ describe('the package, installed in an empty folder', () => {
     await pollUntil(() => desk.isFullyAcknowledged(), 'the log');
     expect(await api.desks(id)).toMatchObject([{ doubt: null, row: { now: 60_000 } }]);
     desk.close();
+  });
+
+  it("lets an instructor download a course's SCORM package", async () => {
+    const { server, trainer: api } = await serveClass(installed);
+    const course = await CourseClient.create(api, [
+      { lab: LEVEL_ZERO, weight: 0 },
+      { quiz: 'Storage', topics: ['70-284.storage'], questions: 2, minutes: 10 },
+    ]);
+    const page = await signInAsInstructor(await workerBrowser(), server);
+    onTestFinished(() => page.context().close());
+    await page.getByRole('link', { name: /^Open: / }).click();
+    await (await findInMenu(page, 'Clustering', 'Download SCORM package')).click();
+    const download = page.getByRole('button', { name: 'Download', exact: true });
+    await download.click();
+    await page.getByRole('alert').getByText('give one a weight above 0').waitFor();
+    expect(await findScreenProblems(page, 'SCORM download', 'dialog')).toEqual([]);
+    await api.request('POST', `${course.path}/activities`, { lab: '01-first-cluster' });
+    await page.getByRole('radio', { name: /^SCORM 1\.2/ }).check();
+    page.setDefaultTimeout(180_000);
+    const manifest = readManifest(await downloadWith(download));
+    for (const text of ['<title>Clustering</title>', '<schemaversion>1.2<', VERSION, '01-first-cluster'])
+      expect(manifest).toContain(text);
   });
 });
 

@@ -364,16 +364,18 @@ describe('a year in production', () => {
       .toMatchObject([{ scoreGiven: gradeRun(run.finished.report()) }]);
   });
 
-  it('SCORM rejects it, alone or in a plan, with a reason and a remedy', () => {
+  it('SCORM rejects it with a reason and a remedy, and omits it from a plan with a note', () => {
     const plan = join(folder, 'plan.yaml');
     writeFileSync(plan, `title: Clustering\nactivities:\n  - lab: ${LAW_FIRM}\n  - lab: ${id}\n`);
-    for (const name of [id, plan])
-      expect(findPackageContent(name)).toMatchObject({
-        error: {
-          message: expect.stringContaining(`${id} is a year`),
-          remedy: expect.stringContaining('LTI'),
-        },
-      });
+    expect(findPackageContent(plan)).toMatchObject({
+      value: { levels: [LAW_FIRM], notes: [expect.stringContaining(`${id} is omitted`)] },
+    });
+    expect(findPackageContent(id)).toMatchObject({
+      error: {
+        message: expect.stringContaining(`${id} is a year`),
+        remedy: expect.stringContaining('LTI'),
+      },
+    });
   });
 });
 

@@ -88,6 +88,7 @@ export async function startTestServer(
       level: getBuiltInLevel,
       validateQuestion: async () => null,
     },
+    createScormPackage: async () => Buffer.from('zip'),
     logStream: { write: (line) => log.push(line) },
     ...parts,
   });

@@ -9,10 +9,9 @@ async function startLabWhileAt(hash: string): Promise<string> {
   const location = { hash };
   let current: { readonly id: string; readonly since: number } | null = null;
   vi.stubGlobal('location', location);
-  vi.stubGlobal('fetch', async (path: string) => ({
-    ok: true,
-    json: async () => (path.endsWith('/current') ? { current } : { pin: LAB_PIN, token: 'seat' }),
-  }));
+  vi.stubGlobal('fetch', async (path: string) =>
+    Response.json(path.endsWith('/current') ? { current } : { pin: LAB_PIN, token: 'seat' }),
+  );
   // The router reads `location` when it is imported.
   const { followCourse, signOutOfCourse } = await import(
     '../../../src/app/classroom/trainee/course-access.ts'

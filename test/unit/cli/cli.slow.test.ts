@@ -245,6 +245,7 @@ describe('play --save', () => {
     const play = async (...args: string[]) => JSON.parse((await sim('play', ...args, '--json')).out);
     const { hash } = await play('00-first-five-minutes', '--solution', '--save', save);
     expect(JSON.parse((await sim('replay', save, '--json')).out)).toMatchObject({ ok: true, hash });
+    expect(JSON.parse(readFileSync(save, 'utf8')).createdWith).toMatch(/^[\d.]+\+source$/);
     await play('00-first-five-minutes', '--until', '1m', '--save', save);
     expect((await play('--from', save)).hash).toBe((await play('00-first-five-minutes')).hash);
   });

@@ -14,6 +14,7 @@ let trainer: InstructorClient;
 beforeAll(async () => {
   store = await ClassStore.open(openSqlite(':memory:'));
   server = await createClassServer({
+    createScormPackage: async () => null,
     store,
     verifier: new VerifierProcess('never asked'),
     serveFile: (_, response) => response.end(),

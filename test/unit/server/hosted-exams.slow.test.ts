@@ -29,6 +29,7 @@ let trainer: InstructorClient;
 
 beforeAll(async () => {
   server = await createClassServer({
+    createScormPackage: async () => null,
     store: await ClassStore.open(openSqlite(':memory:')),
     verifier: new VerifierProcess('never asked'),
     serveFile: (_, response) => response.end(),

@@ -8,12 +8,13 @@ export type InstructorApi = <T>(
   method: 'GET' | 'POST' | 'DELETE',
   path: string,
   body?: unknown,
+  timeoutMs?: number,
 ) => Promise<Result<T, ApiError>>;
 
 /** Creates an API client that authenticates with `token`. Calls `onSignedOut` if the server rejects it. */
 export function createInstructorApi(token: string, onSignedOut: () => void): InstructorApi {
-  return async <T>(method: 'GET' | 'POST' | 'DELETE', path: string, body?: unknown) => {
-    const response = await apiRequest<T>(method, `trainer/${path}`, { token, body });
+  return async <T>(method: 'GET' | 'POST' | 'DELETE', path: string, body?: unknown, timeoutMs?: number) => {
+    const response = await apiRequest<T>(method, `trainer/${path}`, { token, body, timeoutMs });
     if (!response.ok && response.error.code === 'notTrainer') onSignedOut();
     return response;
   };

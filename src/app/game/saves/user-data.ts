@@ -1,3 +1,4 @@
+import { withProductVersion } from '#version';
 import { createProgressFile, readStudyData } from '../../platform/progress/progress-file.ts';
 import type { AppServices } from '../../platform/services.ts';
 import { hasGradedRunInProgress, type RunRecord, readLatestRuns } from '../../platform/store/runs.ts';
@@ -13,5 +14,5 @@ export async function exportAllData(services: AppServices): Promise<void> {
   const levels = await readAllCustomLevels(services);
   const study = await readStudyData(services.storage);
   const file = createProgressFile(services.settings.get(), services.progress.get(), runs, levels, study);
-  downloadJson('cluster-room-progress.json', file);
+  downloadJson('cluster-room-progress.json', withProductVersion(file));
 }

@@ -12,22 +12,23 @@ interface RequestOptions {
   readonly token?: string;
   /** A `Blob` is uploaded as it is. Any other value is sent as JSON. */
   readonly body?: unknown;
-  readonly timeoutMs?: number;
+  readonly timeoutMs?: number | undefined;
 }
 
 const DEFAULT_TIMEOUT_MS = 60_000;
-const UPLOAD_TIMEOUT_MS = 10 * 60_000;
+/** The time allowed for uploading or downloading a large file. */
+export const TRANSFER_TIMEOUT_MS = 10 * 60_000;
 const CONTENT_TOO_LARGE = 413;
 const INSUFFICIENT_STORAGE = 507;
 
-/** Sends a request to the class server that served this page. */
+/** Sends a request to the class server that served this page. A ZIP file is returned as a `Blob`. */
 export async function apiRequest<T>(
   method: 'GET' | 'POST' | 'DELETE',
   path: string,
   {
     token = '',
     body,
-    timeoutMs = body instanceof Blob ? UPLOAD_TIMEOUT_MS : DEFAULT_TIMEOUT_MS,
+    timeoutMs = body instanceof Blob ? TRANSFER_TIMEOUT_MS : DEFAULT_TIMEOUT_MS,
   }: RequestOptions = {},
 ): Promise<Result<T, ApiError>> {
   const headers = {
@@ -48,6 +49,7 @@ export async function apiRequest<T>(
     if (response.status > 500) return err({ code: 'noServer', detail: '' });
     // A reverse proxy can reject the request with a page of its own.
     if (response.status === CONTENT_TOO_LARGE) return err({ code: 'tooLong', detail: '' });
+    if (response.headers.get('content-type') === 'application/zip') return ok((await response.blob()) as T);
     const data = (await response.json()) as T & ApiError;
     return response.ok ? ok(data) : err(data);
   } catch {

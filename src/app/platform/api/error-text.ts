@@ -43,6 +43,8 @@ const codes = [
   'noTopic',
   'tooManyActivities',
   'managedByLms',
+  'noScormLab',
+  'scormFailed',
   'notInChallenge',
   'notInYear',
   'noYear',

@@ -10,11 +10,13 @@ import type { SendChange } from '../instructor-api.ts';
 import { RecordMenu } from '../retention/retention-controls.tsx';
 import { NEW_COURSE_ROUTE, storeDraft } from './plan-draft.ts';
 import { formatPlanFile } from './plan-file.ts';
+import { ScormDialog } from './scorm-dialog.tsx';
 
 /** The actions that apply to a whole course. */
 export function CourseMenu({ course, send }: { readonly course: ClassRecord; readonly send: SendChange }) {
   const { t } = useTranslation('courses');
   const [isRenaming, setRenaming] = useState(false);
+  const [isPackaging, setPackaging] = useState(false);
   const { id, settings } = course;
   const withPlan = (action: (plan: CoursePlan) => void) => async () => {
     const response = validateResponse(await send('GET', `courses/${id}/plan`), coursePlanSchema);
@@ -38,6 +40,7 @@ export function CourseMenu({ course, send }: { readonly course: ClassRecord; rea
       label: t('plan.export'),
       onAction: withPlan((plan) => downloadText(`${plan.title}.yaml`, formatPlanFile(plan))),
     },
+    { label: t('scorm.title'), onAction: () => setPackaging(true) },
   ];
   return (
     <>
@@ -46,6 +49,7 @@ export function CourseMenu({ course, send }: { readonly course: ClassRecord; rea
         send={send}
         actions={settings.course?.isLms ? printouts : [...printouts, ...edits]}
       />
+      {isPackaging && <ScormDialog course={course} onClose={() => setPackaging(false)} />}
       {isRenaming && (
         <ApiFormDialog
           title={t('tools.rename')}

@@ -10,6 +10,7 @@ import {
 import type { DesignScores } from '#domain';
 import { ok, type Result } from '#kernel';
 import { getDesignKey, rememberDesignScores } from '#session';
+import { withProductVersion } from '#version';
 import { prepareDesignScores } from '../../../game/design-scores/prepare-design-scores.ts';
 import type { ApiError } from '../../../platform/api/api-request.ts';
 import { validateResponse } from '../../../platform/api/use-api-query.ts';
@@ -101,7 +102,7 @@ export async function createArchive(
   );
   if (!gradebook.ok) return gradebook;
   if (gradebook.value === null) return ok(null);
-  const records = await api('GET', `classes/${classId}/records`);
+  const records = await api<object>('GET', `classes/${classId}/records`);
   if (!records.ok) return records;
   const chunks: BlobPart[] = [];
   const zip = new Zip((_error, chunk) => chunks.push(chunk as Uint8Array<ArrayBuffer>));
@@ -128,7 +129,7 @@ export async function createArchive(
     if (!content.ok) return content;
     add(path, strToU8(JSON.stringify(content.value)));
   }
-  const recordBytes = strToU8(JSON.stringify(records.value));
+  const recordBytes = strToU8(JSON.stringify(withProductVersion(records.value)));
   add(ARCHIVE_FILES.records, recordBytes);
   zip.end();
   const file = new Blob(chunks, { type: 'application/zip' });
