@@ -23,7 +23,7 @@ function projectFiles(): readonly string[] {
 function listFilesRecursively(folder: string): readonly string[] {
   return readdirSync(folder, { withFileTypes: true }).flatMap((entry) => {
     const path = join(folder, entry.name);
-    if (IGNORED.has(entry.name)) return [];
+    if (IGNORED.has(entry.name) || path === 'release') return [];
     if (entry.isDirectory()) return listFilesRecursively(path);
     return [relative('.', path).split(sep).join('/')];
   });
