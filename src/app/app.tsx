@@ -4,7 +4,7 @@ import './shell/styles/tokens.css';
 import './shell/styles/base.css';
 import { type MouseEvent, Suspense, useEffect, useMemo, useRef } from 'react';
 import { useTranslation } from 'react-i18next';
-import { lazyView } from '#ui';
+import { lazyView, ReportProblemContext } from '#ui';
 import { challengeViews } from './challenge/lazy-views.ts';
 import { CourseScreen } from './home/course/course-screen.tsx';
 import { useRememberModule } from './home/course/last-module.ts';
@@ -34,6 +34,8 @@ import { useLevelTitle } from './shell/level-title.ts';
 import { LoadingScreen } from './shell/loading-screen.tsx';
 import { NavigationBar } from './shell/navigation-bar.tsx';
 import { NewBuildNotice } from './shell/new-build-notice.tsx';
+import { reportProblem } from './shell/problem/problem-store.ts';
+import { ProblemReportDialog } from './shell/problem/report-dialog.tsx';
 
 const SettingsScreen = lazyView(
   async () => (await import('./home/settings/settings-screen.tsx')).SettingsScreen,
@@ -90,6 +92,8 @@ const EditorScreen = lazyWithTexts(async () => (await import('./editor/editor-sc
 /** Loads the play screen and its translations before the first render. */
 export const preloadPlayScreen = (): Promise<void> => PlayScreen.preload();
 
+const reportError = (error: unknown): void => reportProblem({ error });
+
 /** The root component. Renders the screen that matches the current route. */
 export function App() {
   const route = useValidRoute();
@@ -108,7 +112,9 @@ export function App() {
       <ErrorBoundary key={getScreenKey(route)} name={t('shell.thisScreen')} isPage>
         <Suspense fallback={<LoadingScreen />}>
           <ChallengeViewsContext value={challengeViews}>
-            {isLocked ? <ExamLockPage /> : <Screen route={route} />}
+            <ReportProblemContext value={reportError}>
+              {isLocked ? <ExamLockPage /> : <Screen route={route} />}
+            </ReportProblemContext>
           </ChallengeViewsContext>
         </Suspense>
       </ErrorBoundary>
@@ -116,6 +122,7 @@ export function App() {
       {!showsRoom(route) && <NewBuildNotice />}
       <BlockedEditNotice />
       <EngineErrorNotice />
+      <ProblemReportDialog screen={route.screen} />
       <Announcer />
     </>
   );

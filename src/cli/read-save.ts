@@ -9,17 +9,26 @@ import { type Output, reportLevelErrors, reportUsageError } from './output.ts';
 
 /** Opens a save file from any release. If it is invalid, reports the error and returns null. */
 export async function openSaveOrReport(path: string, output: Output): Promise<Session | null> {
+  const text = readSaveText(path, output);
+  return text === null ? null : openSaveContent(path, text, output);
+}
+
+/** Reads a JSON file. If it cannot be read, reports the error and returns null. */
+export function readSaveText(path: string, output: Output): string | null {
   if (!existsSync(path) || !statSync(path).isFile()) {
     const remedy = 'Specify a save file that was exported from the game.';
     reportUsageError(output, { message: `The file ${JSON.stringify(path)} was not found.`, remedy });
     return null;
   }
   const text = readJsonFileAsText(path);
-  if (!text.ok) {
-    reportLevelErrors(output, [text.error]);
-    return null;
-  }
-  const opened = await openAnySave(text.value, findLevel);
+  if (text.ok) return text.value;
+  reportLevelErrors(output, [text.error]);
+  return null;
+}
+
+/** Like `openSaveOrReport`, for the JSON text or the parsed value of a save that was read from `path`. */
+export async function openSaveContent(path: string, save: unknown, output: Output): Promise<Session | null> {
+  const opened = await openAnySave(save, findLevel);
   if (opened.ok) return opened.value;
   const place = opened.error.path === '' ? '' : `${opened.error.path}: `;
   output.error(`${path}: ${place}${describeSaveFileError(opened.error, translateEnglish)}`);

@@ -1,14 +1,35 @@
 import type { Session } from '#session';
 import { exitCodes, type JsonOption, type Output } from './output.ts';
-import { openSaveOrReport } from './read-save.ts';
+import { formatProblemLines, parseProblemReport } from './problem-report.ts';
+import { openSaveContent, readSaveText } from './read-save.ts';
 import { formatResultLines } from './report-text.ts';
 
 /**
- * Runs `sim replay`, which opens a save from any release and prints its report. Returns 2 if the save is
- * invalid.
+ * Runs `sim replay`, which opens a problem report or a save from any release, and prints the run's result.
+ * Returns 2 if the file is invalid.
  */
 export async function runReplayCommand(path: string, { json }: JsonOption, output: Output): Promise<number> {
-  const session = await openSaveOrReport(path, output);
+  const text = readSaveText(path, output);
+  if (text === null) return exitCodes.badInput;
+  const problem = parseProblemReport(text);
+  if (problem === 'invalid') {
+    output.error(`${path}: The problem report is damaged or comes from a later release. Ask for a new one.`);
+    return exitCodes.badInput;
+  }
+  if (problem === null) return replay(await openSaveContent(path, text, output), { json }, output);
+  if (!json) for (const line of formatProblemLines(problem)) output.line(line);
+  const { run } = problem;
+  const details = { problem: { ...problem, run: { ...run, save: undefined } } };
+  if ('save' in run) return replay(await openSaveContent(path, run.save, output), { json, details }, output);
+  if (json) output.line(JSON.stringify({ ok: true, ...details }));
+  return exitCodes.ok;
+}
+
+function replay(
+  session: Session | null,
+  { json, details }: { readonly json: JsonOption['json']; readonly details?: object },
+  output: Output,
+): number {
   if (session === null) return exitCodes.badInput;
   const report = session.report();
   const { length } = session.log();
@@ -21,6 +42,7 @@ export async function runReplayCommand(path: string, { json }: JsonOption, outpu
       commands: length,
       report,
       rules: session.base?.rules ?? session.frame().world.simVersion,
+      ...details,
     };
     output.line(JSON.stringify(result));
     return exitCodes.ok;

@@ -51,9 +51,9 @@ function addRunCommands(sim: Command, invocation: CliInvocation): void {
     .description(
       'Replay a saved run and verify its hashes. A run that uses older rules is migrated instead of replayed.',
     )
-    .argument('<file>', 'save file from any release')
+    .argument('<file>', 'problem report, or save file from any release')
     .addOption(json())
-    .addHelpText('after', '\nExit codes: 0 = valid save, 2 = invalid save.')
+    .addHelpText('after', '\nExit codes: 0 = valid file, 2 = invalid file.')
     .action(async (file: string, options: JsonOption) => {
       const { runReplayCommand: replay } = await import('./replay.ts');
       invocation.exitCode = await replay(file, options, invocation.output);

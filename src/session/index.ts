@@ -141,7 +141,7 @@ export { measureRecovery } from './recovery-metrics.ts';
 export { hasRepeatedIncident } from './repeated-incidents.ts';
 export { type ReplayFailure, replaySegment } from './replay-segment.ts';
 export { fillRunPlaceholders } from './run-placeholders.ts';
-export { type RunSnapshot, upgradeVersion1Save } from './save-file.ts';
+export { type RunSnapshot, toSaveFile, upgradeVersion1Save } from './save-file.ts';
 export { replayHistory } from './saved-history.ts';
 export { sumLoss } from './scoring/allowances.ts';
 export { isWorkUnfinished, listHandoverWeaknesses } from './scoring/handover.ts';

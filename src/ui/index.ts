@@ -19,6 +19,7 @@ export { findTreeNode, listBranchIds, type TreeNode } from './collection/tree-mo
 export { TreeView, type TreeViewProps } from './collection/tree-view.tsx';
 export { CrashBoundary, type CrashBoundaryProps } from './crash/crash-boundary.tsx';
 export { type LazyView, lazyView } from './crash/lazy-view.tsx';
+export { ReportProblemContext } from './crash/report-problem-context.ts';
 export { Dialog, type DialogProps } from './dialog/dialog.tsx';
 export { FormDialog, type FormDialogProps } from './dialog/form-dialog.tsx';
 export {

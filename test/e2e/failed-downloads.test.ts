@@ -1,8 +1,17 @@
+import { readFileSync } from 'node:fs';
 import type { Browser, Page } from 'playwright-core';
 import { afterEach, beforeAll, beforeEach, describe, expect, inject, it } from 'vitest';
 import { workerBrowser } from '../support/browser.ts';
+import { replayWithCli } from '../support/play/exported-run.ts';
 import { DesktopDriver } from '../support/screens/desktop-driver.ts';
-import { DEFAULT_LEVEL_ID, importRun, openGamePage, reloadAtRoute } from '../support/screens/game-page.ts';
+import {
+  DEFAULT_LEVEL_ID,
+  exportRun,
+  importRun,
+  openGamePage,
+  reloadAtRoute,
+} from '../support/screens/game-page.ts';
+import { findScreenProblems } from '../support/screens/screen-problems.ts';
 import { sessionBeforeCommand as until } from '../support/screens/session-fixtures.ts';
 
 /** Aborts requests for the matching files until `restore` is called, as if the browser were offline. */
@@ -64,6 +73,41 @@ describe('after a failed download', () => {
     await reloadView();
     await new DesktopDriver(page).start('Administrative Tools', 'Disk Management');
     await page.getByRole('listbox', { name: 'Disks on NODE1' }).waitFor();
+  });
+
+  it('a problem report is saved without a request, and replays to the same hash', async () => {
+    await importRun(
+      page,
+      until((command) => command.type === 'createCluster'),
+    );
+    const { hash } = await exportRun(page);
+    const dialog = page.getByRole('dialog', { name: 'Report a problem' });
+    await page.getByRole('button', { name: '☰ Menu' }).click();
+    await page.getByRole('menuitem', { name: 'Report a problem' }).click();
+    await dialog.getByRole('checkbox', { name: /^Include the run/ }).uncheck();
+    await dialog.getByText('Not included.').waitFor();
+    await dialog.getByRole('button', { name: 'Cancel' }).click();
+
+    const blocked = await blockFiles(page, /./);
+    await go('#/skills');
+    await page.getByRole('heading', { name: /^Display error/ }).waitFor();
+    await page.getByRole('button', { name: 'Report a problem' }).click();
+    await dialog.getByText(`Level: ${DEFAULT_LEVEL_ID}, mode: solo`).waitFor();
+    const download = page.waitForEvent('download');
+    await dialog.getByRole('button', { name: 'Save report' }).click();
+    const path = await (await download).path();
+    expect(readFileSync(path, 'utf8')).not.toContain(new URL(page.url()).host);
+    expect(replayWithCli(path)).toMatchObject({
+      hash,
+      problem: { screen: 'skills', error: expect.stringContaining('Failed to fetch') },
+    });
+    await blocked.restore();
+    await page.getByRole('button', { name: 'Report a problem' }).click();
+    await dialog.getByText('Show commands').click();
+    expect(await findScreenProblems(page, 'problem report', 'dialog')).toEqual([]);
+    await page.keyboard.press('Escape');
+    await go('#/settings');
+    await page.getByText(/^Version [\d.]+, build [\da-f]{8}$/).waitFor();
   });
 
   it('the side panels load when the view is reloaded', async () => {

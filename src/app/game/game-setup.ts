@@ -3,6 +3,7 @@ import type { Pacer, PacerHost, Session, SubmitResult } from '#session';
 import type { Route } from '../platform/routes/route.ts';
 import type { ReadableStore } from '../platform/store/external-store.ts';
 import type { RunExtras, RunRecord } from '../platform/store/runs.ts';
+import type { Secrets } from '../shell/problem/redact.ts';
 import type { ModeId, modes, Permissions } from './modes.ts';
 
 /** The circumstances of a run that is graded under grading version 2. */
@@ -25,6 +26,8 @@ export interface CommonSetup {
   readonly grading?: RunGrading | null;
   /** Whether the run was opened after its deadline or over the attempt limit. */
   readonly isReview?: boolean;
+  /** The names and tokens of a class seat, which a problem report leaves out. */
+  readonly listSecrets?: () => Secrets;
 }
 
 /** The parts of a game that only some modes have. */

@@ -14,6 +14,7 @@ import type { AppServices } from '../platform/services.ts';
 import { createStore, type ReadableStore, type Store } from '../platform/store/external-store.ts';
 import type { RunRecord } from '../platform/store/runs.ts';
 import { engineErrorStore } from '../shell/engine-error-notice.tsx';
+import { openRunStore } from '../shell/problem/problem-store.ts';
 import { startAutosave } from './autosave.ts';
 import { prepareDesignScores } from './design-scores/prepare-design-scores.ts';
 import type { AnySetup, RunGrading } from './game-setup.ts';
@@ -21,6 +22,7 @@ import { getRunPermissions, type Permissions } from './modes.ts';
 import { createPacerHost } from './pacer-host.ts';
 import { getPinnedOutputStore } from './pinned-output.ts';
 import { recordResultOnEnd } from './record-result.ts';
+import { toRunSource } from './reported-run.ts';
 import { getRunDisclosure } from './run-disclosure.ts';
 import { openRunStorage, type RunId } from './run-storage.ts';
 import { createUndoHistory, listSandboxActions, type UndoHistory } from './undo-history.ts';
@@ -96,7 +98,7 @@ export function startGame(services: AppServices, { mode, key }: RunId, setup: An
   const stopRecording = can.progress ? recordResultOnEnd(services, session, autosaver) : () => {};
   const stopFollowingPage = followPage(services, pacer, autosaver.flush);
   lastGameId += 1;
-  return {
+  const game: Game = {
     id: lastGameId,
     mode,
     key,
@@ -117,6 +119,7 @@ export function startGame(services: AppServices, { mode, key }: RunId, setup: An
     flush: autosaver.flush,
     async close() {
       isOpen = false;
+      if (openRunStore.get() === runSource) openRunStore.set(null);
       stopFollowingPage();
       pacer.stop();
       stopRecording();
@@ -124,13 +127,16 @@ export function startGame(services: AppServices, { mode, key }: RunId, setup: An
       await autosaver.stop().finally(stopShowingErrors);
     },
   };
+  const runSource = toRunSource(services.storage, game, setup.listSecrets);
+  openRunStore.set(runSource);
+  return game;
 }
 
 function showEngineErrors(session: Session): () => void {
   const unsubscribe = session.onEngineError((error) => {
     const during = typeof error.operation === 'string' ? error.operation : 'command';
     // A report can fail while a view renders, when no store may change.
-    queueMicrotask(() => engineErrorStore.set({ during, details: error.message }));
+    queueMicrotask(() => engineErrorStore.set({ during, cause: error }));
   });
   return () => {
     unsubscribe();

@@ -3,6 +3,7 @@ import { saveAndReloadPage } from '../platform/updates/new-build.ts';
 import { ActionButton } from './controls/button.tsx';
 import { CourseMapLink } from './course-map-link.tsx';
 import { NoticePage } from './notice-page.tsx';
+import { ReportProblemButton } from './problem/report-button.tsx';
 
 interface CrashProps {
   readonly name: string;
@@ -25,7 +26,8 @@ export function CrashNotice(props: CrashProps) {
       <p className="app-crash-detail">{detailOf(props.problem)}</p>
       <p>
         <ActionButton onPress={props.onRetry}>{t('crash.rebuild')}</ActionButton>{' '}
-        <ActionButton onPress={() => void saveAndReloadPage()}>{t('crash.reload')}</ActionButton>
+        <ActionButton onPress={() => void saveAndReloadPage()}>{t('crash.reload')}</ActionButton>{' '}
+        <ReportProblemButton problem={{ error: props.problem }} />
       </p>
     </div>
   );
@@ -37,6 +39,7 @@ export function CrashPage(props: CrashProps) {
   return (
     <NoticePage
       tone="alarm"
+      problem={{ error: props.problem }}
       title={t('crash.title', { view: props.name })}
       actions={
         <>

@@ -1,10 +1,11 @@
 import { useTranslation } from 'react-i18next';
 import { createStore, useStore } from '../platform/store/external-store.ts';
 import { ActionButton } from './controls/button.tsx';
+import { ReportProblemButton } from './problem/report-button.tsx';
 
 interface ShownError {
   readonly during: 'command' | 'advance' | 'report';
-  readonly details: string;
+  readonly cause: Error;
 }
 
 /** The latest error that the engine of the open game has thrown, until the user closes the notice. */
@@ -22,9 +23,10 @@ function Notice({ error }: { readonly error: ShownError }) {
     <div className="app-notice app-new-build app-engine-error" role="alert">
       <p>{t(`engineError.${error.during}`)}</p>
       <p>
-        {t('engineError.details')} <span lang="en">{error.details}</span>
+        {t('engineError.details')} <span lang="en">{error.cause.message}</span>
       </p>
       <div className="app-row">
+        <ReportProblemButton size="small" problem={{ error: error.cause }} />
         <ActionButton size="small" onPress={() => engineErrorStore.set(null)}>
           {t('app:shell.close')}
         </ActionButton>

@@ -1,5 +1,7 @@
 import type { ReactNode } from 'react';
 import { Card } from './controls/card.tsx';
+import type { Problem } from './problem/problem-store.ts';
+import { ReportProblemButton } from './problem/report-button.tsx';
 import './notice-page.css';
 
 /** A full-page message with action buttons, shown when the requested screen is unavailable. */
@@ -8,6 +10,8 @@ export function NoticePage(props: {
   readonly title: string;
   readonly children: ReactNode;
   readonly actions?: ReactNode;
+  /** Set if the page shows an error. The page then offers to report it. */
+  readonly problem?: Problem | undefined;
 }) {
   return (
     <div className="app-screen">
@@ -15,7 +19,12 @@ export function NoticePage(props: {
         <RackUnit />
         <h1>{props.title}</h1>
         {props.children}
-        {props.actions !== undefined && <div className="app-row notice-actions">{props.actions}</div>}
+        {(props.actions !== undefined || props.problem !== undefined) && (
+          <div className="app-row notice-actions">
+            {props.actions}
+            {props.problem !== undefined && <ReportProblemButton problem={props.problem} />}
+          </div>
+        )}
       </Card>
     </div>
   );

@@ -13,6 +13,7 @@ import {
   Icon,
   type MenuEntry,
   type MenuItem,
+  ReportProblemContext,
   useWindowManager,
   type WindowDefinition,
 } from '#ui';
@@ -154,13 +155,15 @@ function Clock({ session, node }: { session: Session; node: string }): ReactNode
 
 export function ConsoleWindow({ title, children }: { title: string; children: ReactNode }): ReactNode {
   const { t } = useTranslation('consoles-cluadmin');
+  const report = use(ReportProblemContext);
   return (
     <CommandErrorHost title={title}>
       <CrashBoundary
-        fallback={(retry) => (
+        fallback={(retry, error) => (
           <div className="console-notice" role="alert">
             <p>{t('desktop.crashed', { title })}</p>
-            <Button onPress={retry}>{t('desktop.openAgain')}</Button>
+            <Button onPress={retry}>{t('desktop.openAgain')}</Button>{' '}
+            {report !== null && <Button onPress={() => report(error)}>{t('desktop.report')}</Button>}
           </div>
         )}
       >

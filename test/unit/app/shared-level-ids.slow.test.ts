@@ -9,43 +9,15 @@ import { addCustomLevels } from '../../../src/app/game/custom-levels/import-leve
 import { loadAnyLevel } from '../../../src/app/game/custom-levels/load-any-level.ts';
 import { addRunToProgress, emptyProgress } from '../../../src/app/platform/progress/progress.ts';
 import { createProgressFile } from '../../../src/app/platform/progress/progress-file.ts';
-import { type AppServices, openServices } from '../../../src/app/platform/services.ts';
-import { createInMemoryStore } from '../../../src/app/platform/store/key-value-store.ts';
+import type { AppServices } from '../../../src/app/platform/services.ts';
 import { parseRun, readLatestRuns } from '../../../src/app/platform/store/runs.ts';
 import { defaultSettings } from '../../../src/app/platform/store/settings.ts';
 import { storeSeatToken } from '../../../src/app/platform/store/stored-seat.ts';
+import { openBrowser, stubBrowser } from '../../support/stub-browser.ts';
 
 const BUILT_IN = '00-first-five-minutes';
 const ID = 'own.30-my-level';
 const PIN = '111111';
-
-function stubBrowser(): void {
-  vi.stubGlobal('location', { hash: '' });
-  vi.stubGlobal(
-    'document',
-    Object.assign(new EventTarget(), {
-      baseURI: 'http://127.0.0.1/',
-      hidden: true,
-      documentElement: { dataset: {} },
-    }),
-  );
-  vi.stubGlobal('navigator', {});
-  vi.stubGlobal('BroadcastChannel', undefined);
-  vi.stubGlobal('requestAnimationFrame', () => 0);
-  vi.stubGlobal('cancelAnimationFrame', () => {});
-  vi.stubGlobal(
-    'WebSocket',
-    class {
-      static readonly OPEN = 1;
-      close() {}
-    },
-  );
-}
-
-function openBrowser(): Promise<AppServices> {
-  vi.stubGlobal('window', { clusterRoomKeeper: createInMemoryStore() });
-  return openServices();
-}
 
 /** Returns a copy of the first level with the same ID as every other copy. */
 async function createLevel(title: string, users: number) {

@@ -11,6 +11,7 @@ export function ClassUnavailablePage({ problem }: { readonly problem: ApiError |
   return (
     <NoticePage
       tone="warning"
+      problem={{ error: `Class unavailable: ${problem?.code}` }}
       title={problem === null ? '' : formatApiError(problem, t)}
       actions={
         <LinkButton href={hrefOf({ screen: 'trainer', classId: null, view: 'desks' })}>

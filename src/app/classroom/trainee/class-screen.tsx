@@ -108,6 +108,7 @@ function Waiting({
     <NoticePage
       tone="warning"
       title={t(`join.${kind}Title`)}
+      problem={kind === 'noServer' ? { error: 'The class server cannot be reached' } : undefined}
       actions={<ActionButton onPress={onOther}>{t('join.other')}</ActionButton>}
     >
       <p>{t(`join.${kind}`)}</p>

@@ -50,7 +50,7 @@ function SignIn({ ticket, query }: { readonly ticket: string; readonly query: UR
   }, [ticket, query, storage]);
   if (!hasFailed) return <LoadingScreen />;
   return (
-    <NoticePage tone="warning" title={t('launch.title')}>
+    <NoticePage tone="warning" title={t('launch.title')} problem={{ error: 'LTI instructor sign-in failed' }}>
       <p>{t('instructor.signInFailed')}</p>
     </NoticePage>
   );

@@ -59,7 +59,7 @@ function LaunchErrorPage({ problem }: { readonly problem: string }) {
   const { t } = useTranslation('lms');
   const known = problems.find((one) => one === problem) ?? 'malformed';
   return (
-    <NoticePage tone="warning" title={t('launch.title')}>
+    <NoticePage tone="warning" title={t('launch.title')} problem={{ error: `LTI launch failed: ${known}` }}>
       <p>{t(`launch.${known}`)}</p>
     </NoticePage>
   );
@@ -78,6 +78,7 @@ function RegistrationPage({
   return (
     <NoticePage
       tone={problem ? 'warning' : 'neutral'}
+      problem={problem && { error: `LTI registration failed: ${problem}` }}
       title={t(problem ? 'registration.failedTitle' : 'registration.title')}
       actions={
         platform !== window && (

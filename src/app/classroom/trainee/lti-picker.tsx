@@ -50,7 +50,11 @@ export function LtiPicker({ ticket, isUnauthorized }: PickerProps) {
     return <PickerForm ticket={ticket} isUnauthorized={isUnauthorized} catalog={data} />;
   if (problem === null) return <LoadingScreen />;
   return (
-    <NoticePage tone="warning" title={t('picker.unavailable')}>
+    <NoticePage
+      tone="warning"
+      title={t('picker.unavailable')}
+      problem={{ error: `LTI picker unavailable: ${problem.code}` }}
+    >
       <PickerError problem={problem} />
     </NoticePage>
   );

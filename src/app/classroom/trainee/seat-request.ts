@@ -127,6 +127,7 @@ async function createSetup(
     grading: isGradedLab(seat.settings)
       ? { hasSeenAnswer: desk.getSavedState().hasSeenAnswer === true }
       : null,
+    listSecrets: () => ({ names: [seat.name], tokens: [pin, token] }),
     createPacer: (host) => new InstructorControlledPacer(desk, host, seat.settings.clock === 'class'),
     save: isLocal ? withPersonalCopy(services, save) : save,
     discard: () => store(desk.getRestartState(getRestartKind(seat.settings)), null),

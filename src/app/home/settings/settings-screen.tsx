@@ -1,6 +1,7 @@
 import { useId, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { formatPercent } from '#i18n';
+import { productVersion } from '#version';
 import { deleteAllData } from '../../game/saves/delete-user-data.ts';
 import { ImportButton } from '../../game/saves/import-button.tsx';
 import { exportAllData } from '../../game/saves/user-data.ts';
@@ -16,6 +17,7 @@ import { CheckboxField, RadioGroupField } from '../../shell/controls/choice.tsx'
 import { ConfirmDialog } from '../../shell/controls/dialog.tsx';
 import { RangeInput } from '../../shell/controls/input.tsx';
 import { LanguageSelect } from '../../shell/language-select.tsx';
+import { ReportProblemButton } from '../../shell/problem/report-button.tsx';
 import { ShortcutSettings } from './shortcut-settings.tsx';
 import './settings.css';
 
@@ -34,6 +36,7 @@ export function SettingsScreen() {
         <SoundSettings />
         <ShortcutSettings />
         <StorageSettings />
+        <About />
       </main>
     </div>
   );
@@ -152,6 +155,18 @@ function StorageSettings() {
           }}
         />
       )}
+    </SectionCard>
+  );
+}
+
+function About() {
+  const { t } = useTranslation('app');
+  return (
+    <SectionCard className="settings-card" title={t('settings.about')}>
+      <p className="app-text">{t('settings.version', { ...productVersion })}</p>
+      <div className="app-row">
+        <ReportProblemButton />
+      </div>
     </SectionCard>
   );
 }

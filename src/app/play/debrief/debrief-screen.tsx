@@ -24,7 +24,9 @@ export function DebriefScreen({ levelId }: { readonly levelId: string }) {
       await archiveLevelRun(services, levelId);
       navigate({ screen: 'play', levelId, seed: null });
     };
-    return <SaveErrorPage levelId={levelId} problem={opened.error} onRestart={() => void restart()} />;
+    return (
+      <SaveErrorPage levelId={levelId} mode="solo" problem={opened.error} onRestart={() => void restart()} />
+    );
   }
   if (opened.value !== null) return <DebriefView mode="solo" session={opened.value} />;
   return (

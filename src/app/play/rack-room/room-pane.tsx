@@ -18,6 +18,7 @@ import type { Session } from '#session';
 import { useMinWidth } from '#ui';
 import { ActionButton } from '../../shell/controls/button.tsx';
 import { ErrorBoundary } from '../../shell/error-boundary.tsx';
+import { ReportProblemButton } from '../../shell/problem/report-button.tsx';
 import { LazyClusterDisplay } from '../cluster-view/lazy-cluster-display.ts';
 import { getCartItemId } from './cart-offers.ts';
 import { PortLabelOverlay } from './port-label-overlay.tsx';
@@ -193,6 +194,7 @@ function RoomUnavailable({
     <div className="app-notice room-unavailable" data-trouble={error}>
       <p>{t(`room:rackTools.${error}`)}</p>
       <ActionButton onPress={() => globalThis.location.reload()}>{t('crash.reload')}</ActionButton>{' '}
+      <ReportProblemButton problem={{ error: `Rack room unavailable: ${error}` }} />{' '}
       {onWiring !== undefined && error !== 'lostContext' && (
         <ActionButton className="room-wiring" onPress={onWiring}>
           {t('room:wiring.open')}

@@ -9,6 +9,7 @@ import { hrefOf } from '../../platform/routes/route.ts';
 import { useServices, useSettings } from '../../platform/services.ts';
 import { OfflineStatus } from '../../platform/updates/offline-status.tsx';
 import { type MenuAction, MenuButton } from '../../shell/controls/menu.tsx';
+import { reportProblem } from '../../shell/problem/problem-store.ts';
 import { showNotice } from '../messages/notices.ts';
 import { hasGradualPanels } from './gradual/visible-panels.ts';
 
@@ -51,6 +52,7 @@ export function GameMenu({ game, onRestart }: { readonly game: Game; readonly on
       label: t(`room:play.fullScreen.${screenAction}`),
       onAction: toggleFullScreen,
     },
+    { label: t('report.title'), onAction: () => reportProblem() },
     { label: t('room:play.menuSettings'), href: hrefOf({ screen: 'settings' }) },
     canOpenRoute(COURSE) && { label: t('room:play.menuCourse'), href: hrefOf(COURSE) },
   ];

@@ -48,7 +48,14 @@ export function GameScreen<Reason extends Refusal = never, Details = unknown>(
       if (!isSaveProblem(refusal)) return renderRefusal?.(refusal, actions);
       // The error page would let an exam candidate export the solution and start over.
       if (!getPermissions(request.mode).restart) throw new Error(`${request.key}: ${refusal.error.detail}`);
-      return <SaveErrorPage levelId={request.key} problem={refusal} onRestart={actions.restart} />;
+      return (
+        <SaveErrorPage
+          levelId={request.key}
+          mode={request.mode}
+          problem={refusal}
+          onRestart={actions.restart}
+        />
+      );
     }
   }
 }

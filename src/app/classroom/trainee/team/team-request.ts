@@ -96,6 +96,10 @@ async function createSetup(
     createPacer: (pacerHost) =>
       host ? new InstructorControlledPacer(host.desk, pacerHost, false) : pausedPacer,
     submit: (command) => team.submit(command),
+    listSecrets: () => ({
+      names: [seat, ...team.members.get()].map(({ name }) => name),
+      tokens: [pin, token],
+    }),
     discard: async () => onRestart(host?.desk.getRestartState(getRestartKind(seat.settings))),
     connect(game, { reopen, end }) {
       // The desk is disconnected when another member takes over.

@@ -4,6 +4,7 @@ import type { ExamQuestion, QuestionExhibit } from '#exam';
 import { selectTranslation } from '#i18n';
 import { CrashBoundary, lazyView } from '#ui';
 import { ActionButton } from '../../../shell/controls/button.tsx';
+import { ReportProblemButton } from '../../../shell/problem/report-button.tsx';
 import { ScrollArea } from './scroll-area.tsx';
 import './exhibit.css';
 
@@ -53,13 +54,14 @@ function Picture(props: {
   const alternative = <p className="exhibit-description">{description}</p>;
   return (
     <CrashBoundary
-      fallback={(retry) => (
+      fallback={(retry, error) => (
         <>
           <div className="app-notice app-row exhibit-failure">
             <p role="alert">{t('exhibit.failed')}</p>
             <ActionButton size="small" onPress={retry}>
               {t('exhibit.retry')}
             </ActionButton>
+            <ReportProblemButton size="small" problem={{ error }} />
           </div>
           {alternative}
         </>
