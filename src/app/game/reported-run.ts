@@ -2,14 +2,13 @@ import { type SaveFile, type Session, toSaveFile } from '#session';
 import type { KeyValueStore } from '../platform/store/key-value-store.ts';
 import type { RunSource } from '../shell/problem/problem-store.ts';
 import { prepareDesignScores } from './design-scores/prepare-design-scores.ts';
-import type { Game } from './game.ts';
 import { type ModeId, modes } from './modes.ts';
-import { isSealed } from './sealed-run.ts';
+import { isSealed, type SealConditions } from './sealed-run.ts';
 
 /** Offers a run to problem reports while **Export run** is available, unless it is someone else's. */
 export function toRunSource(
   storage: KeyValueStore,
-  game: Game,
+  game: SealConditions & { readonly session: Session; readonly mode: ModeId },
   listSecrets: RunSource['listSecrets'],
 ): RunSource {
   const { session, mode, can } = game;
