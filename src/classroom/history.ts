@@ -38,6 +38,18 @@ interface HistoryTrainee {
   readonly name: string;
 }
 
+/** Someone whose data a course or class stores. `removedAt` is present if they are no longer in it. */
+export interface StoredTrainee extends HistoryTrainee {
+  readonly removedAt?: number;
+}
+
+/** Records that a trainee was erased, without identifying them. */
+interface Erasure {
+  readonly kind: 'traineeErased';
+  readonly trainee?: never;
+  readonly activity?: never;
+}
+
 /** The removal of all of a trainee's work in one activity, of a trainee from a course, or of an activity. */
 export type Removal =
   | {
@@ -111,7 +123,7 @@ export interface Authorship {
   readonly by: string;
 }
 
-export type HistoryRecord = (Removal | GradeVoiding | PolicyChange) &
+export type HistoryRecord = (Removal | GradeVoiding | PolicyChange | Erasure) &
   Authorship & {
     readonly reason?: string | undefined;
     /** Present if the removal was undone. */

@@ -125,6 +125,7 @@ export {
   type RemovalOptions,
   type RemovalPreview,
   removalOptionsSchema,
+  type StoredTrainee,
   selectHighestGrades,
   toGradesByRule,
 } from './history.ts';

@@ -137,6 +137,22 @@ async function removeAndKeep(instructor: Page, api: InstructorClient, labId: str
   await instructor.getByText('kept from removed work').first().waitFor({ state: 'detached' });
 }
 
+/** Erases Anna from the change history, which is already open. */
+async function erase(instructor: Page, course: CourseClient): Promise<void> {
+  await tabAndPress(button(instructor, 'Erase a trainee'));
+  const list = instructor.getByRole('dialog', { name: 'Erase a trainee' });
+  await button(list, 'Erase: Anna').waitFor();
+  await expectClean(instructor, 'erase a trainee', 'dialog dialog');
+  await tabAndPress(button(list, 'Erase: Anna'));
+  const question = instructor.getByRole('dialog', { name: 'Permanently erase Anna?' });
+  await tabAndPress(button(question, 'Erase permanently'));
+  await list.getByText('Anna has been erased.').waitFor();
+  await tabAndPress(button(list, 'Close'));
+  await instructor.getByText('Trainee erased permanently').waitFor();
+  await instructor.getByText('Anna').first().waitFor({ state: 'detached' });
+  expect((await course.gradebook()).rows).toEqual([]);
+}
+
 it('a graded case warns before it costs points, and the instructor adjusts and explains the total', {
   timeout: 300_000,
 }, async () => {
@@ -201,7 +217,9 @@ it('a graded case warns before it costs points, and the instructor adjusts and e
   await excuseAndRevert(instructor, anna);
   await removeAndRestore(instructor, anna);
   await removeAndKeep(instructor, api, course.activities[1] ?? '');
-  expect([...pageProblems(anna), ...pageProblems(instructor)]).toEqual([]);
+  expect(pageProblems(anna)).toEqual([]);
+  await erase(instructor, course);
+  expect(pageProblems(instructor)).toEqual([]);
 });
 
 it('the instructor sees a run’s variants by name, and an open fault dialog follows the class', {

@@ -1,9 +1,12 @@
 import type { FastifyInstance, FastifyRequest } from 'fastify';
 import { listEntriesOfRemoval, removalOptionsSchema } from '#classroom';
+import type { AnyClass } from '../class-kinds.ts';
 import { type ById, HttpError, parseRequest } from '../requests.ts';
 import type { ServerServices } from '../services.ts';
+import type { ClassStore } from '../store/class-store.ts';
 import { getAuthorship } from './authorship.ts';
-import { findHistoryId, readHistory, readNamedHistory } from './history-store.ts';
+import { eraseTrainee, listStoredTrainees } from './erase.ts';
+import { findCourseOf, readHistory, readNamedHistory } from './history-store.ts';
 import { voidKeptGrade } from './kept-grades.ts';
 import { previewRemoval, removeSeat } from './remove.ts';
 import { purge, restore } from './restore.ts';
@@ -13,14 +16,21 @@ interface ByEntry {
   readonly Querystring: { readonly team?: string };
 }
 
-/** Adds the instructor's routes for removing seats, reading the history and undoing removals. */
+interface ByTrainee {
+  readonly Params: { readonly id: string; readonly trainee: string };
+}
+
+/** Returns the course that contains a class, or the class itself. */
+async function getRoot(store: ClassStore, id: string): Promise<AnyClass> {
+  const found = await store.classBy('id', id);
+  if (found === null) throw new HttpError(404, 'noClass');
+  return (await findCourseOf(store, found)) ?? found;
+}
+
+/** Adds the instructor's routes for removing seats, erasing trainees, reading the history and undoing removals. */
 export function addHistoryRoutes(app: FastifyInstance, services: ServerServices): void {
   const { store } = services;
-  const historyIdOf = async (id: string) => {
-    const found = await store.classBy('id', id);
-    if (found === null) throw new HttpError(404, 'noClass');
-    return findHistoryId(store, found);
-  };
+  const historyIdOf = async (id: string) => (await getRoot(store, id)).id;
 
   /** Applies a change to an entry or, with `?team`, to all that remains of a team's removal. */
   const changeRemoval = async (
@@ -49,6 +59,16 @@ export function addHistoryRoutes(app: FastifyInstance, services: ServerServices)
     const options = parseRequest(removalOptionsSchema, query);
     const seat = await store.seatBy('id', params.id);
     if (seat !== null) await removeSeat(services, seat, options, await getAuthorship(services, instructor));
+    return {};
+  });
+
+  app.get<ById>('/classes/:id/trainees', async ({ params }) => ({
+    trainees: await listStoredTrainees(store.db, await historyIdOf(params.id)),
+  }));
+
+  app.delete<ByTrainee>('/classes/:id/trainees/:trainee', async ({ params, instructor }) => {
+    const author = await getAuthorship(services, instructor);
+    await eraseTrainee(store, await getRoot(store, params.id), params.trainee, author);
     return {};
   });
 

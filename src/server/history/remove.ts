@@ -196,6 +196,6 @@ export async function removeActivity(
   await detached?.discard();
 }
 
-async function disconnect(store: ClassStore, seats: readonly string[]): Promise<void> {
+export async function disconnect(store: ClassStore, seats: readonly string[]): Promise<void> {
   for (const id of seats) await store.database.publish(`line ${id} removed`);
 }

@@ -57,6 +57,7 @@ export async function openPostgres(address: string): Promise<Database> {
       ),
     // PostgreSQL does not report its free space.
     requireSpace: async () => {},
+    checkpoint: async () => {},
     snapshot: (selections) => snapshot(pool, queries, selections),
     // A long statement locks only the rows that it changes.
     async *split({ where = sql.lit(true) }) {

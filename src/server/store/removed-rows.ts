@@ -23,6 +23,9 @@ export const getRemovalPrefix = (classId: string, n?: number): string =>
 
 export const isRemovedKey = (key: string): boolean => key.includes(SEPARATOR);
 
+/** Returns the key that a row has when it is not removed. */
+export const getOriginalKey = (key: string): string => key.slice(key.lastIndexOf(SEPARATOR) + 1);
+
 type KeyedTable = (typeof CLASS_TABLES)[number] | 'classes' | 'lti_seats';
 
 /** The key columns of each table. The first one identifies a removed row. */
@@ -75,6 +78,12 @@ const unhide = (db: Queries, table: KeyedTable, prefix: string) =>
 export async function hideSeats(db: Queries, prefix: string, ids: readonly string[]): Promise<void> {
   for (const table of ALL_SEAT_TABLES) await hide(db, table, prefix).where('seat', 'in', ids).execute();
   await hide(db, 'seats', prefix).where('id', 'in', ids).execute();
+}
+
+/** Deletes seats permanently, with everything that belongs to them. Call it within a transaction. */
+export async function deleteSeats(db: Queries, keys: readonly string[]): Promise<void> {
+  for (const table of ALL_SEAT_TABLES) await db.deleteFrom(table).where('seat', 'in', keys).execute();
+  await db.deleteFrom('seats').where('id', 'in', keys).execute();
 }
 
 /** Gives removed seats their keys back. Call it within a transaction, and only if no seat has those keys. */
@@ -152,7 +161,7 @@ export async function hasMissingTrainee(db: Queries, prefix: string, classId: st
 export async function deleteOrphanedSeats(db: Queries, prefix: string): Promise<void> {
   const [courseId = ''] = prefix.split(SEPARATOR);
   const toKeys = (rows: readonly { readonly id: string }[]) =>
-    new Set(rows.map(({ id }) => prefix + id.split(SEPARATOR).at(-1)));
+    new Set(rows.map(({ id }) => prefix + getOriginalKey(id)));
   const trainees = toKeys(
     await db.selectFrom('seats').select('id').where(selectKeyCopies('class', courseId)).execute(),
   );
@@ -166,8 +175,7 @@ export async function deleteOrphanedSeats(db: Queries, prefix: string): Promise<
     if (trainees.has(trainee) && activities.has(activity)) continue;
     // The seats of an activity whose removal was interrupted still have their own keys.
     const ids = activities.has(activity) ? [seat, seat.slice(prefix.length)] : [seat];
-    for (const table of ALL_SEAT_TABLES) await db.deleteFrom(table).where('seat', 'in', ids).execute();
-    await db.deleteFrom('seats').where('id', 'in', ids).execute();
+    await deleteSeats(db, ids);
     await db
       .deleteFrom('adjustments')
       .where((eb) => eb.and({ seat: trainee, activity: activity.slice(prefix.length) }))

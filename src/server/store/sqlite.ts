@@ -28,11 +28,19 @@ export function openSqlite(file: string): Database {
   const queries = createQueries(new SharedFileDriver({ database: withStatementCache(connection, file) }));
   const all: Database['all'] = async (text, ...values) =>
     (await queries.executeQuery<SqlRow>(CompiledQuery.raw(text, [...values]))).rows;
+  // Waiting for a reader would block all writes, so the checkpoint gives up instead.
+  const checkpoint = () =>
+    queries.connection().execute(async (db) => {
+      const run = (pragma: string) => db.executeQuery(CompiledQuery.raw(`pragma ${pragma}`));
+      await run('busy_timeout = 0');
+      await run('wal_checkpoint(truncate)').finally(() => run('busy_timeout = 5000'));
+    });
   const listeners = new Set<(message: string) => void>();
   return {
     queries,
     schema: null,
     all,
+    checkpoint,
     tables: async () =>
       (await all("select name from sqlite_master where type = 'table'")).map((row) => String(row['name'])),
     isDiskFull: async () => file !== IN_MEMORY && isDiskFull(file),
@@ -51,9 +59,7 @@ export function openSqlite(file: string): Database {
     },
     async close() {
       // Flush the WAL now, because libsql defers the real close until garbage collection.
-      // Waiting for another process's reader would block that process's writes.
-      await all('pragma busy_timeout = 0');
-      await all('pragma wal_checkpoint(truncate)');
+      await checkpoint();
       connection.close();
     },
   };

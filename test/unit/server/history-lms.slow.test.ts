@@ -1,4 +1,5 @@
 import { expect, it, vi } from 'vitest';
+import { findInTables } from '../../support/class/find-in-tables.ts';
 import { attemptWith, setUpLti } from '../../support/class/lti-server.ts';
 
 it('an LMS receives a lower grade after a removal only if the grade was voided, until it is restored', async () => {
@@ -77,4 +78,29 @@ it('restoring an LMS activity keeps the grades of the one that it replaces', asy
   await store.results.add({ id }, attemptWith(1, [90, true]));
   await server.trainer.request('POST', `${path}/history/1/restore`, {});
   expect(await server.trainer.request('GET', `${path}/gradebook`)).toMatchObject({ rows: [{ total: 90 }] });
+});
+
+it('erasing an LMS learner deletes their identity and their undelivered grade, and they can start again', async () => {
+  const { launch, earn, poll, server, store, platform, gradebook } = await setUpLti();
+  const { instructor: classId = '' } = await launch('t', { course: 'a', roles: ['Instructor'] });
+  const [user, name] = ['lms-user-4711', 'Zelda Quist'];
+  platform.rejectionStatus = 422;
+  await launch(user, { course: 'a', name });
+  await earn(name, 60);
+  const [seat = expect.fail()] = await store.seatsOf(classId);
+  await server.trainer.request('DELETE', `trainer/seats/${seat.id}`);
+  await launch(user, { course: 'a', name });
+  await launch('bob', { course: 'a' });
+  const [trainee = expect.fail()] = await store
+    .seatsOf(seat.class.owner ?? '')
+    .then((all) => all.filter((one) => one.name === name));
+  const traces = [user, name, seat.id, trainee.id];
+  expect(await findInTables(store, [user])).toEqual(['lti_seats']);
+  await server.trainer.request('DELETE', `trainer/classes/${classId}/trainees/${trainee.id}`);
+  expect(await findInTables(store, traces)).toEqual([]);
+  platform.rejectionStatus = 0;
+  await poll(3_600_000);
+  expect(gradebook.cell('first', user).grade).toBeNull();
+  await launch(user, { course: 'a', name });
+  expect((await store.seatsOf(classId)).map((one) => one.name)).toEqual(['bob', name]);
 });

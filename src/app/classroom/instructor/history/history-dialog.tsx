@@ -16,6 +16,7 @@ import { ConfirmDialog, DialogCloseActions, ModalDialog } from '../../../shell/c
 import { RowButton } from '../../trainee/activity-item.tsx';
 import { formatDateTime } from '../../trainee/activity-text.ts';
 import { useChanges, useInstructorQuery } from '../instructor-api.ts';
+import { EraseDialog } from './erase-dialog.tsx';
 import {
   describeChange,
   describeRemovalSubject,
@@ -64,6 +65,7 @@ function HistoryDialog({ classId, onClose }: { readonly classId: string; readonl
   // A restore also changes the gradebook or dashboard behind the dialog.
   const [send, failure] = useChanges(() => mutate(() => true));
   const [asked, setAsked] = useState<{ action: Action; entry: HistoryEntry } | null>(null);
+  const [isErasing, setErasing] = useState(false);
   const history = data?.history ?? [];
   const changes = history.filter((entry) => listEntriesOfRemoval(history, entry)[0] === entry);
   const [done, setDone] = useState('');
@@ -74,6 +76,11 @@ function HistoryDialog({ classId, onClose }: { readonly classId: string; readonl
     setDone(ok ? `${describeTarget(action, entry)}: ${t(DONE_KEYS[action])}` : '');
     // The button that had the focus no longer exists.
     if (ok) lead.current?.focus();
+  };
+  const openErasure = () => {
+    // The last status can name the trainee who is about to be erased.
+    setDone('');
+    setErasing(true);
   };
   return (
     <ModalDialog title={t('history.title')} size="wide" onClose={onClose}>
@@ -93,7 +100,10 @@ function HistoryDialog({ classId, onClose }: { readonly classId: string; readonl
           />
         ))}
       </ul>
-      <DialogCloseActions onClose={onClose} />
+      <DialogCloseActions onClose={onClose}>
+        <ActionButton onPress={openErasure}>{t('erase.title')}</ActionButton>
+      </DialogCloseActions>
+      {isErasing && <EraseDialog classId={classId} onClose={() => setErasing(false)} />}
       {asked !== null && (
         <ConfirmDialog
           title={t(`history.${asked.action}Title`, { subject: describeTarget(asked.action, asked.entry) })}
