@@ -6,7 +6,7 @@ activities:
   - { lab: 00-first-five-minutes, introduction: why-clusters, minutes: 5, weight: 0 }
   - { lab: 51-cable-the-cluster, minutes: 7, weight: 0 }
   - { lab: 61-replace-a-drive, minutes: 5, weight: 0 }
-  - { lab: 02-two-of-everything, minutes: 10 }
+  - { lab: 02-two-of-everything, teaching: 5, introduction: redundancy, minutes: 10 }
   - { lab: 03-one-road-too-few, minutes: 10 }
   - { lab: 66-overnight-work, minutes: 15, teams: 3, weight: 0 }
   - { lab: 63-dead-storage-path, minutes: 15, optional: true, weight: 0 }
@@ -18,6 +18,6 @@ activities:
   - { lab: 04-first-virtual-server, minutes: 10 }
 
   - { lab: 05-a-log-that-lies, breakBefore: 15, teaching: 5, introduction: quorum, minutes: 10, weight: 0 }
-  - { lab: 06-somebody-elses-cluster, teaching: 5, introduction: redundancy, minutes: 25, weight: 0 }
+  - { lab: 06-somebody-elses-cluster, teaching: 5, introduction: troubleshooting-clusters, minutes: 25, weight: 0 }
   - { lab: 36-fifteen-minutes, teaching: 5, introduction: on-call, minutes: 15, weight: 0 }
   - { lab: 55-design-small-office.year, design: own, minutes: 30, weight: 0 }

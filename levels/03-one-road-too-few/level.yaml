@@ -8,6 +8,7 @@ deadline: 6h
 horizon: 720h
 mailUsers: 300
 certification: [70-223.prepare-hardware, 70-223.cluster-service, 70-284.run-clusters, server-plus.availability]
+coach: offered
 constraints: [{ kind: keepCabling }]
 tools:
   - cluster-administrator

@@ -10,11 +10,11 @@ briefing:
     wir nicht einfach den Switch neu starten?“
   - >-
     Aufgabe: Ermitteln Sie die defekte Komponente und stellen Sie die Redundanz wieder her, bevor das Büro um
-    8:30 Uhr öffnet.
+    8:30 Uhr öffnet. Das Arbeitsprotokoll trifft ein, sobald die Uhr läuft. Sam von der Nachtschicht hat NODE2
+    angehalten. Setzen Sie den Knoten nach der Reparatur in der Clusterverwaltung fort.
   - >-
-    Hinweis: Sam von der Nachtschicht hat NODE2 angehalten und schickt in einer Minute das Arbeitsprotokoll an
-    den Pager. Vergleichen Sie es mit den Ereignisprotokollen und dem Rack, bevor Sie etwas austauschen. Sagen
-    Sie im Team den anderen genau, was Sie sehen.
+    Hinweis: Vergleichen Sie das Arbeitsprotokoll mit den Ereignisprotokollen und dem Rack, bevor Sie etwas
+    austauschen. Sagen Sie im Team den anderen genau, was Sie sehen.
 plan:
   - { label: "Öffentliches Netzwerk", value: "NIC1 jedes Knotens, an einem beliebigen Anschluss von LAN-SW1" }
   - { label: "Stromversorgung", value: "Jeder Knoten an PDU-A und UPS-A" }

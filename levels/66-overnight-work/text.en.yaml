@@ -7,10 +7,12 @@ briefing:
     Situation: It is 7:30 AM on Tuesday. NODE1 is serving all 400 users, but NODE2 lost its public network
     link overnight. The electricians, the network team, and the server vendor all worked in the rack. Your
     manager has called them: “Each crew blames the other two. Can’t we just restart the switch?”
-  - "Task: Find out which part failed, and restore redundancy before the office opens at 8:30 AM."
   - >-
-    Advice: Sam from the night shift has paused NODE2, and will send the work log to the pager in a minute.
-    Compare it with the event logs and the rack before you replace anything. In a team, tell the others
+    Task: Find out which part failed, and restore redundancy before the office opens at 8:30 AM. Start the
+    clock to receive the work log. Sam from the night shift has paused NODE2, so select Resume Node in Cluster
+    Administrator after the repair.
+  - >-
+    Advice: Compare the work log with the event logs and the rack before you replace anything. In a team, tell the others
     exactly what you see.
 plan:
   - { label: "Public network", value: "NIC1 on each node, to any port on LAN-SW1" }

@@ -75,6 +75,7 @@ it('the title page leads into the core course and to each track, and a finished 
   await page.getByRole('link', { name: 'Skip this lab' }).click();
   await page.getByRole('link', { name: 'Skip', exact: true }).click();
   await page.waitForURL(/#\/brief\/51-/);
+  await page.getByText(/^Core course: step 3 of \d+$/).waitFor();
   await page.getByRole('link', { name: 'Cluster Room' }).click();
   await importRun(page, almostWonSession('03-one-road-too-few'));
   await setSpeed(page, '10×');

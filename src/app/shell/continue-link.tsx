@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
-import { findNextCoreStep, followsCore } from '../platform/progress/core-course.ts';
+import { coreSteps, findNextCoreStep, followsCore } from '../platform/progress/core-course.ts';
 import {
   findNextStep,
   getStepRoute,
@@ -27,6 +27,13 @@ export function useNextStep(afterId?: string): PathStep | null {
   const steps = selectSteps(readLmsPackage()?.outline?.steps);
   const step = inCore ?? findNextStep(progress, afterId, steps);
   return step !== null && canOpenRoute(getStepRoute(step)) ? step : null;
+}
+
+/** Names a step's position in the core course. Null unless the trainee follows the core course there. */
+export function useCorePosition(stepId: string): string | null {
+  const { t } = useTranslation('app');
+  const number = coreSteps.findIndex(({ id }) => id === stepId) + 1;
+  return useCore(stepId) ? t('core.position', { number, all: coreSteps.length }) : null;
 }
 
 interface StepLinkProps {
