@@ -50,7 +50,10 @@ describe('Event Viewer', () => {
     await page.getByText('Information', { exact: true }).last().click();
     await desk.press('OK');
     await page.getByRole('button', { name: 'Clear Filter' }).waitFor();
-    for (const row of (await list.getByRole('row').all()).slice(1))
+    for (const row of (await list.getByRole('row').all()).slice(1)) {
       expect(await row.textContent()).toMatch(/Warning|Error/);
+      // A screen reader also reads the other columns, such as the time, source, category and event ID.
+      expect(await row.getAttribute('aria-description')).toMatch(/\d\d:\d\d, [^,]+, [^,]+, \d+/);
+    }
   });
 });

@@ -12,12 +12,11 @@ it('a new player gets from the title screen to a medal by keyboard', async () =>
   await activate(page.getByRole('link', { name: 'Start now' }), setup);
   await activate(page.getByRole('button', { name: 'Enter the rack room' }), setup);
   await page.getByRole('region', { name: 'Coach' }).waitFor();
-  // Screen readers announce both the instruction and the shortcut key.
-  await page
-    .getByRole('status')
-    .filter({ hasText: 'Drag a cable' })
-    .filter({ hasText: 'press F9 to move to the coach.' })
-    .waitFor();
+  // Screen readers announce the instruction, the shortcut key and the alternative to dragging.
+  const spoken = page.locator('.coach-spoken[aria-live=polite]');
+  await spoken.filter({ hasText: /Compare NODE2.*Drag a cable.*press F9.*Open wiring list/ }).waitFor();
+  // Orca would skip a glossary term, which is a button.
+  expect(await spoken.locator('*').count()).toBe(0);
   await page.getByRole('figure').getByText('EVS1 is the mail server').waitFor();
   const { controls, words } = await listScreenContents(page);
   expect(controls).toContain('Open wiring list');

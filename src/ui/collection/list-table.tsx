@@ -67,7 +67,14 @@ export const ListTable = memo(function ListTable(props: ListTableProps): ReactNo
         </TableHeader>
         <TableBody renderEmptyState={() => <span className="c-empty">{props.emptyText}</span>}>
           {rows.map(({ id, icon, texts }) => (
-            <Row key={id} id={id} className="c-list-row" textValue={texts[0] ?? id}>
+            <Row
+              key={id}
+              id={id}
+              className="c-list-row"
+              textValue={texts[0] ?? id}
+              // A row is named after its first cell, which in an event log is only "Error" or "Warning".
+              render={(row) => <tr {...row} aria-description={texts.slice(1).filter(Boolean).join(', ')} />}
+            >
               {columns.map((column, index) => (
                 <Cell key={column.id} className="c-list-cell" data-align={column.align}>
                   <span className="c-list-cell-inner">

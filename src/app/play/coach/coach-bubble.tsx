@@ -51,7 +51,7 @@ export function CoachBubble(props: {
 function GuidanceText({ guidance }: { readonly guidance: Guidance }) {
   const { goal, what, values = [], why } = guidance;
   return (
-    <div className="coach-text" aria-live="polite" aria-atomic="true">
+    <div className="coach-text">
       {goal !== undefined && <p className="coach-goal">{goal}</p>}
       <p className="coach-what">
         <CodeText text={what} />

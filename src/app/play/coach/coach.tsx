@@ -3,7 +3,6 @@ import { createPortal } from 'react-dom';
 import { useTranslation } from 'react-i18next';
 import { toPlainText } from '#kernel';
 import type { Game } from '../../game/game.ts';
-import { announce } from '../../shell/announcements.ts';
 import { ActionButton } from '../../shell/controls/button.tsx';
 import { useMessageHost } from '../messages/message.tsx';
 import { dismissMessagesAbove } from '../messages/message-queue.ts';
@@ -20,6 +19,8 @@ import './coach.css';
 const TARGET_TIMEOUT_MS = 1500;
 /** How long the target blinks before "Show me" activates it. */
 const SHOW_MS = 700;
+/** Screen readers skip a live region's initial text, so an instruction is inserted after this delay. */
+const SPEAK_MS = 400;
 /** The key that moves focus to the highlighted control. No console or browser uses it within a page. */
 const JUMP_KEY = 'F9';
 
@@ -58,7 +59,6 @@ export function Coach(props: CoachProps) {
     }, POLL_MS);
   }, [read, onView]);
   useJumpKey(jump);
-  useInitialAnnouncement(guidance);
   const show = () => {
     setShowing(true);
     setTimeout(() => {
@@ -70,6 +70,7 @@ export function Coach(props: CoachProps) {
   return (
     <>
       <Highlights boxes={guidance.boxes} isShowing={isShowing} />
+      <SpokenInstruction {...guidance} />
       <CoachBubble guidance={guidance} onClose={props.onClose}>
         {guidance.perform !== undefined && (
           <ActionButton size="small" isDisabled={isShowing} onPress={show}>
@@ -147,13 +148,30 @@ function useGuidance(read: () => Guidance): Guidance {
 }
 
 /**
- * Announces the first instruction and the shortcut, because screen readers skip a live region's initial text.
+ * Speaks each instruction as plain text. The bubble cannot be the live region, because Orca leaves out its
+ * glossary terms, which are buttons, and repeats it for every paragraph that changes.
  */
-function useInitialAnnouncement({ goal, what, why, boxes, soloTask }: Guidance): void {
-  const { t } = useTranslation(['coach', 'room']);
+function SpokenInstruction({ goal, what, values = [], why, boxes, soloTask }: Guidance) {
+  const { t } = useTranslation('coach');
+  const host = useMessageHost();
+  const region = useRef<HTMLParagraphElement>(null);
   const shortcut = soloTask !== undefined ? 'keyGuide' : boxes.length > 0 ? 'keyLeads' : null;
-  const first = useRef([goal, what, why, shortcut && t(shortcut, { key: JUMP_KEY })]);
-  useEffect(() => announce(toPlainText(first.current.filter(Boolean).join(' '))), []);
+  const keyHelp = useRef(shortcut && t(shortcut, { key: JUMP_KEY }));
+  const parts = [goal && `${goal}.`, what, ...values.map(({ label, value }) => `${label} ${value}.`), why];
+  const text = toPlainText(parts.filter(Boolean).join(' '));
+  // biome-ignore lint/correctness/useExhaustiveDependencies: a new host has a new, empty live region
+  useEffect(() => {
+    const timer = setTimeout(() => {
+      region.current?.replaceChildren([text, keyHelp.current].filter(Boolean).join(' '));
+      keyHelp.current = null;
+    }, SPEAK_MS);
+    return () => clearTimeout(timer);
+  }, [text, host]);
+  if (host === null) return null;
+  return createPortal(
+    <p ref={region} className="u-hidden coach-spoken" aria-live="polite" data-react-aria-top-layer="true" />,
+    host,
+  );
 }
 
 function useJumpKey(jump: () => void): void {
