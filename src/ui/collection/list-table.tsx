@@ -1,5 +1,5 @@
 import { dequal } from 'dequal/lite';
-import { memo, type PointerEvent, type ReactNode } from 'react';
+import { type ComponentProps, memo, type PointerEvent, type ReactNode } from 'react';
 import {
   Cell,
   Column,
@@ -73,7 +73,12 @@ export const ListTable = memo(function ListTable(props: ListTableProps): ReactNo
               className="c-list-row"
               textValue={texts[0] ?? id}
               // A row is named after its first cell, which in an event log is only "Error" or "Warning".
-              render={(row) => <tr {...row} aria-description={texts.slice(1).filter(Boolean).join(', ')} />}
+              render={(row) => (
+                <tr
+                  {...(row as ComponentProps<'tr'>)}
+                  aria-description={texts.slice(1).filter(Boolean).join(', ')}
+                />
+              )}
             >
               {columns.map((column, index) => (
                 <Cell key={column.id} className="c-list-cell" data-align={column.align}>
