@@ -12,12 +12,21 @@ activities:
   - { lab: 63-dead-storage-path, minutes: 15, optional: true, weight: 0 }
   - { lab: 55-design-small-office, minutes: 30 }
 
-  - { lab: 52-prepare-the-nodes, breakBefore: 15, teaching: 5, introduction: cluster-service, minutes: 8, weight: 0 }
+  - lab: 52-prepare-the-nodes
+    breakBefore: 15
+    teaching: 5
+    introduction: cluster-service
+    minutes: 8
+    weight: 0
   - { lab: 53-create-the-cluster, minutes: 9, weight: 0 }
   - { lab: 54-install-exchange, teaching: 5, introduction: exchange, minutes: 7, weight: 0 }
   - { lab: 04-first-virtual-server, minutes: 10 }
 
   - { lab: 05-a-log-that-lies, breakBefore: 15, teaching: 5, introduction: quorum, minutes: 10, weight: 0 }
-  - { lab: 06-somebody-elses-cluster, teaching: 5, introduction: troubleshooting-clusters, minutes: 25, weight: 0 }
+  - lab: 06-somebody-elses-cluster
+    teaching: 5
+    introduction: troubleshooting-clusters
+    minutes: 25
+    weight: 0
   - { lab: 36-fifteen-minutes, teaching: 5, introduction: on-call, minutes: 15, weight: 0 }
   - { lab: 55-design-small-office.year, design: own, minutes: 30, weight: 0 }
