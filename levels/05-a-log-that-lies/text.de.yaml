@@ -6,7 +6,10 @@ briefing:
   - >-
     Situation: Es ist Samstag, 7:00 Uhr. Die geplante nächtliche Stromabschaltung ist beendet, beide Knoten
     sind aber noch ausgeschaltet. Es genügt nicht, die Knoten einzuschalten.
-  - "Aufgabe: Stellen Sie den Postfachzugriff wieder her und nehmen Sie danach den zweiten Knoten in Betrieb."
+  - >-
+    Aufgabe: Stellen Sie den Postfachzugriff wieder her und nehmen Sie danach den zweiten Knoten in Betrieb.
+    Unter Start > Verwaltung finden Sie auf jedem Knoten die Ereignisanzeige und die Dienste, in deren
+    Eigenschaften Sie Startparameter eingeben können.
   - >-
     Hinweise: Arbeiten Sie zügig, denn die 300 Benutzer der Frühschicht warten bereits. Die Ausfallzeit wird
     ab Beginn des Levels erfasst.

@@ -7,7 +7,9 @@ briefing:
     Situation: It is 7:00 AM on Saturday. Power has been restored after a planned overnight outage, but both
     nodes are still off. Turning
     on the nodes will not be enough to start the cluster.
-  - "Task: Restore mailbox access, and then make sure that the second node rejoins the cluster."
+  - >-
+    Task: Restore mailbox access, and then make sure that the second node rejoins the cluster. On a node, Start
+    > Administrative Tools has Event Viewer, and Services, where a service’s properties accept start parameters.
   - >-
     Advice: Work quickly, because the 300 users on the early shift are already waiting. Downtime is counted
     from the start of the level.

@@ -15,7 +15,8 @@ briefing:
   - >-
     Aufgabe: Formatieren Sie die Datenträger in der Datenträgerverwaltung. Erstellen Sie in der
     Clusterverwaltung den Cluster auf NODE1 und fügen Sie NODE2 hinzu. Die Datenträger und NODE2 kann eine
-    Kollegin übernehmen, wenn Sie die Ergebnisse prüfen. Fahren Sie zum Test NODE1 herunter.
+    Kollegin übernehmen, wenn Sie die Ergebnisse prüfen. Fahren Sie zum Test NODE1 herunter. Solange NODE2 aus
+    ist, warnt der Assistent erwartungsgemäß vor dem getrennten privaten Netzwerk.
 plan:
   - { label: Quorumdatenträger, value: "Datenträger 1, 1 GB, Laufwerk Q" }
   - { label: Exchange-Datenträger, value: "Datenträger 2, 100 GB, Laufwerk S" }

@@ -12,6 +12,7 @@ briefing:
   - >-
     Task: Format the disks in Disk Management. In Cluster Administrator, create the cluster on NODE1 and add
     NODE2. A colleague can take over the disks and NODE2 if you check the results. As a test, shut down NODE1.
+    While NODE2 is off, expect the wizard to warn that the private network is disconnected.
 plan:
   - { label: Quorum disk, value: "Disk 1, 1 GB, drive Q" }
   - { label: Exchange disk, value: "Disk 2, 100 GB, drive S" }

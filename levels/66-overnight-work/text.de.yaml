@@ -11,7 +11,7 @@ briefing:
   - >-
     Aufgabe: Ermitteln Sie die defekte Komponente und stellen Sie die Redundanz wieder her, bevor das Büro um
     8:30 Uhr öffnet. Das Arbeitsprotokoll trifft ein, sobald die Uhr läuft. Sam von der Nachtschicht hat NODE2
-    angehalten. Setzen Sie den Knoten nach der Reparatur in der Clusterverwaltung fort.
+    angehalten, sodass er nichts übernehmen kann. Setzen Sie den Knoten nach der Reparatur in der Clusterverwaltung fort.
   - >-
     Hinweis: Vergleichen Sie das Arbeitsprotokoll mit den Ereignisprotokollen und dem Rack, bevor Sie etwas
     austauschen. Sagen Sie im Team den anderen genau, was Sie sehen.

@@ -87,14 +87,7 @@ export function compileLevel(
       ...(solo === undefined ? {} : { isSolo: solo }),
     })),
     certification: level.certification,
-    ...(level.coach === undefined ? {} : { coach: level.coach }),
-    ...(level.gradualPanels === undefined ? {} : { hasGradualPanels: level.gradualPanels }),
-    ...(level.teamLab === true ? { isTeamLab: true } : {}),
-    ...(level.test === undefined ? {} : { isTest: level.test }),
-    ...(level.monitoring === undefined ? {} : { monitoring: level.monitoring }),
-    ...(testsDiagnosis(level) ? {} : { showsInternals: true }),
-    ...(level.challenge?.year === undefined ? {} : { yearPlan: level.challenge.year }),
-    ...(level.scripts === undefined ? {} : { scripts: level.scripts }),
+    ...compilePlayOptions(level),
     reference,
     ...(alternatives === undefined ? {} : { alternatives }),
     ...(tempting.length === 0 ? {} : { tempting }),
@@ -107,6 +100,20 @@ export function compileLevel(
     // The causes of a level with variants are not known until a seed selects them.
     texts: twists === null ? applyCausesToTexts(texts, setup.causes) : texts,
   });
+}
+
+/** Compiles the keys that determine how a level is presented. They are not part of its hash. */
+function compilePlayOptions(level: LevelFile) {
+  return {
+    ...(level.coach === undefined ? {} : { coach: level.coach }),
+    ...(level.gradualPanels === undefined ? {} : { hasGradualPanels: level.gradualPanels }),
+    ...(level.teamLab === true ? { isTeamLab: true as const } : {}),
+    ...(level.test === undefined ? {} : { isTest: level.test }),
+    ...(level.monitoring === undefined ? {} : { monitoring: level.monitoring }),
+    ...(testsDiagnosis(level) ? {} : { showsInternals: true as const }),
+    ...(level.challenge?.year === undefined ? {} : { yearPlan: level.challenge.year }),
+    ...(level.scripts === undefined ? {} : { scripts: level.scripts }),
+  };
 }
 
 /** Whether the trainee must find the cause of a problem without help. */

@@ -1,6 +1,6 @@
 import { expect, inject, it } from 'vitest';
 import { DAY_MS, QUARTER_MS, YEAR_MS } from '#domain';
-import { playYear, scriptedOperator, toYearLevelId } from '#session';
+import { forkAtReview, playYear, scriptedOperator, toYearLevelId } from '#session';
 import { pageProblems, workerBrowser } from '../support/browser.ts';
 import { tabAndPress } from '../support/class/pages.ts';
 import { getGoldDesign, SMALL_CHALLENGE, testDesigns } from '../support/designs/challenge-runs.ts';
@@ -74,9 +74,25 @@ it('tells the story of a year, and keeps its medal after a retry from a review',
     .waitFor();
   expect(await page.getByRole('region', { name: 'Recovery metrics' }).textContent()).toMatch(/\(MTBF\)\d+ d/);
   expect(await findScreenProblems(page, 'quarterly review')).toEqual([]);
-  // The first quarter is the last step of the core course, so the review leads to the first skipped one.
-  await page.getByRole('link', { name: 'Continue: Your first failover' }).waitFor();
   await page.goto(page.url().replace('/run', ''));
   await page.getByText(/Your best year:.*Silver/).waitFor();
+  expect(pageProblems(page)).toEqual([]);
+});
+
+it('the review of the first quarter completes the last step of the core course', async () => {
+  const page = await openGamePage(await workerBrowser(), inject('baseUrl'), `#/year/${LAW_FIRM}`);
+  await page.getByText('The core course ends with the review').waitFor();
+  await page.getByRole('button', { name: 'Start the year' }).waitFor();
+  await page.goto(`${inject('baseUrl')}#/settings`);
+  const session = playYear(startYear(4), scriptedOperator, QUARTER_MS + DAY_MS);
+  await importText(page, JSON.stringify(forkAtReview(session, 2).save()));
+  await page.getByText('You have completed the last step of the core course').waitFor();
+  // Skipped steps come last.
+  await page.getByRole('link', { name: 'Continue: Your first failover' }).waitFor();
+  await page.getByRole('link', { name: 'Course map' }).click();
+  await page
+    .getByRole('region', { name: 'Core course' })
+    .getByText(/^1 of \d+ completed$/)
+    .waitFor();
   expect(pageProblems(page)).toEqual([]);
 });

@@ -17,15 +17,16 @@ import { useLevelTitleLookup } from './level-title.ts';
 import { localize } from './module-title.ts';
 
 /** Whether the core course determines the next step. A SCORM package always follows its own order. */
-const useCore = (afterId?: string): boolean =>
+export const useCore = (afterId?: string): boolean =>
   followsCore(useStore(useServices().progress), afterId) && readLmsPackage() === null;
 
 /** Returns the trainee's next step, or the one after `afterId`. Null if there is none that they can open. */
 export function useNextStep(afterId?: string): PathStep | null {
   const progress = useStore(useServices().progress);
-  const inCore = useCore(afterId) ? findNextCoreStep(progress, afterId) : null;
   const steps = selectSteps(readLmsPackage()?.outline?.steps);
-  const step = inCore ?? findNextStep(progress, afterId, steps);
+  const step = useCore(afterId)
+    ? findNextCoreStep(progress, afterId)
+    : findNextStep(progress, afterId, steps);
   return step !== null && canOpenRoute(getStepRoute(step)) ? step : null;
 }
 
@@ -80,7 +81,7 @@ export function ContinueLink({
 }: Omit<StepLinkProps, 'step'> & { readonly afterId: string }) {
   const step = useNextStep(afterId);
   const { t } = useTranslation('app');
-  if (useCore(afterId) && !step?.isCore)
+  if (useCore(afterId) && step === null)
     return (
       <LinkButton {...props} href={hrefOf({ screen: 'course', unknown: null })}>
         {props.children ?? t('next.chooseTrack')}

@@ -12,7 +12,7 @@ import { useServices } from '../platform/services.ts';
 import { ActionButton, LinkButton } from '../shell/controls/button.tsx';
 import { ConfirmDialog } from '../shell/controls/dialog.tsx';
 import { CourseMapLink } from '../shell/course-map-link.tsx';
-import { FirstQuarterLink } from './first-quarter-link.tsx';
+import { CoreEndNotice } from './core-end-notice.tsx';
 import { ResultPage } from './result-page.tsx';
 import { YearGame } from './year-game.tsx';
 
@@ -35,7 +35,8 @@ export function SoloYear({ game, challengeId }: { readonly game: Game; readonly 
       game={game}
       onRestart={() => navigate(startPage)}
       restartWarning={t('restartWarning')}
-      exit={<FirstQuarterLink session={game.session} />}
+      exit={<CourseMapLink />}
+      panel={<CoreEndNotice session={game.session} />}
       result={
         <ResultPage
           session={game.session}

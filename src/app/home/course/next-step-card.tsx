@@ -6,7 +6,7 @@ import { hrefOf } from '../../platform/routes/route.ts';
 import { PLACEMENT_ROUTE } from '../../platform/routes/study-routes.ts';
 import { useServices } from '../../platform/services.ts';
 import { useStore } from '../../platform/store/external-store.ts';
-import { StepLink, useNextStep, useStepTitle } from '../../shell/continue-link.tsx';
+import { StepLink, useCore, useNextStep, useStepTitle } from '../../shell/continue-link.tsx';
 import { LinkButton } from '../../shell/controls/button.tsx';
 import { Card } from '../../shell/controls/card.tsx';
 import { useLevelTitleLookup } from '../../shell/level-title.ts';
@@ -19,18 +19,20 @@ export function NextStepCard() {
   const { t } = useTranslation('app');
   const step = useNextStep();
   const titleOf = useStepTitle();
+  const isInCore = useCore();
+  const finished = t(isInCore ? 'next.chooseTrack' : 'next.finished');
   return (
     <Card as="section" className="next-card" aria-labelledby="next-step">
       <div>
         <h2 className="app-eyebrow" id="next-step">
           {t('next.title')}
         </h2>
-        <p className="next-name">{step === null ? t('next.finished') : titleOf(step)}</p>
+        <p className="next-name">{step === null ? finished : titleOf(step)}</p>
         {step !== null && <p>{step.isCore ? t('core.title') : describeStep(step)}</p>}
         {step !== null && <StepMetadataLine step={step} />}
       </div>
       {step === null ? (
-        <BetterMedalLink />
+        !isInCore && <BetterMedalLink />
       ) : (
         <span className="app-row">
           <StepLink step={step} kind="primary">

@@ -7,7 +7,7 @@ import { hrefOf } from '../../platform/routes/route.ts';
 import { useServices } from '../../platform/services.ts';
 import { useStore } from '../../platform/store/external-store.ts';
 import { evictsStorageAfterAWeek } from '../../platform/store/storage-persistence.ts';
-import { StepLink, useNextStep, useStepTitle } from '../../shell/continue-link.tsx';
+import { StepLink, useCore, useNextStep, useStepTitle } from '../../shell/continue-link.tsx';
 import { LinkButton } from '../../shell/controls/button.tsx';
 import { LanguageSelect } from '../../shell/language-select.tsx';
 import { useLevelTitleLookup } from '../../shell/level-title.ts';
@@ -23,6 +23,7 @@ export function TitleScreen() {
   const progress = useStore(useServices().progress);
   const running = runs?.find((run) => run.outcome === 'running' && !hasSkippedLab(progress, run.levelId));
   const step = useNextStep();
+  const isInCore = useCore();
   const titleOf = useStepTitle();
   const courseRoute = useCourseRoute();
   // Assume a new player while the runs are loading, so that menu items do not shift under the pointer.
@@ -89,7 +90,7 @@ export function TitleScreen() {
                   kind={nextKind}
                   href={hrefOf({ screen: 'course', unknown: null })}
                 >
-                  {t('course.title')}
+                  {t(isInCore ? 'next.chooseTrack' : 'course.title')}
                 </LinkButton>
               </li>
             )}

@@ -1,4 +1,5 @@
 import { useEffect } from 'react';
+import { useTranslation } from 'react-i18next';
 import { getYear } from '#domain';
 import type { Session } from '#session';
 import { useSessionValue } from '../game/use-frame.ts';
@@ -7,10 +8,10 @@ import { completeStep } from '../platform/progress/learning-path.ts';
 import { useServices } from '../platform/services.ts';
 import { useStore } from '../platform/store/external-store.ts';
 import { ContinueLink } from '../shell/continue-link.tsx';
-import { CourseMapLink } from '../shell/course-map-link.tsx';
 
-/** Leaves a review. The review after the first quarter completes that step of the core course. */
-export function FirstQuarterLink({ session }: { readonly session: Session }) {
+/** Completes the core course's last step when the first quarter has ended, and says so in that quarter's review. */
+export function CoreEndNotice({ session }: { readonly session: Session }) {
+  const { t } = useTranslation('year');
   const { progress } = useServices();
   const { quarter } = useSessionValue(session, getYear);
   const step = quarter > 1 ? coreSteps.find(({ id }) => id === session.level.id) : undefined;
@@ -18,5 +19,11 @@ export function FirstQuarterLink({ session }: { readonly session: Session }) {
   useEffect(() => {
     if (step !== undefined) void progress.change((current) => completeStep(current, step));
   }, [progress, step]);
-  return step !== undefined && isInCore ? <ContinueLink afterId={step.id} /> : <CourseMapLink />;
+  if (step === undefined || !isInCore || quarter > 2) return null;
+  return (
+    <div className="app-notice app-row">
+      <p>{t('core.done')}</p>
+      <ContinueLink afterId={step.id} />
+    </div>
+  );
 }
