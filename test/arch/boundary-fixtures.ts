@@ -10,6 +10,7 @@ export interface BoundaryViolation {
 
 const FORBIDDEN_IMPORTS: Readonly<Record<string, { folder: string; package: string }>> = {
   kernel: { folder: '#domain', package: 'zod' },
+  version: { folder: '#kernel', package: 'zod' },
   domain: { folder: '#session', package: 'react' },
   files: { folder: '#levels', package: 'yaml' },
   levels: { folder: '#session', package: 'yaml' },

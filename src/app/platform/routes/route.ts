@@ -27,7 +27,6 @@ export type Route =
   | { readonly screen: 'settings' }
   /** The player's skills and the reviews that are due. */
   | { readonly screen: 'skills' }
-  /** The labs of the short course. */
   /** Practice questions. `path` selects a subpage, such as an exam. */
   | { readonly screen: 'practice'; readonly path?: readonly string[] }
   /** The list of exams. Each exam's own pages are `practice` routes. */
