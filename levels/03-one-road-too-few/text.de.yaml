@@ -10,7 +10,8 @@ briefing:
     Taktsignalkabel verläuft über einen Flur, der heute gereinigt wird. Danach sind Elektroarbeiten geplant.
   - >-
     Aufgabe: Richten Sie einen zweiten Netzwerkpfad für die Taktsignale ein, damit der Cluster die heutigen
-    Störungen ohne Eingriff übersteht.
+    Störungen ohne Eingriff übersteht. Ein Kabel ist dafür nicht nötig: Ändern Sie auf NODE1 in der
+    Clusterverwaltung die Eigenschaften eines Netzwerks.
   - >-
     Tools: Sie benötigen die Clusterverwaltung, mit der Sie den Cluster konfigurieren. Wählen Sie dazu in der
     Leiste über den Racks „NODE1“ und doppelklicken Sie auf dem Desktop des Servers auf „Clusterverwaltung“.

@@ -10,7 +10,7 @@ briefing:
     will be cleaned today. Electrical work is scheduled for later in the day.
   - >-
     Task: Provide a second network path for heartbeats so that the cluster can handle today's failures
-    automatically.
+    automatically. No cabling is needed: change a network's properties in Cluster Administrator on NODE1.
   - >-
     Tools: You need Cluster Administrator, the program that manages the cluster. To open it, select “NODE1” in
     the bar above the racks, and then double-click “Cluster Administrator” on the server's desktop. The

@@ -24,8 +24,8 @@ objectives:
     title: Alle sechs Fehler beheben
     hints:
       - >-
-        An der Anzeige „Gefährdet“ in der oberen Leiste erkennen Sie, welche Art von Störung einen Ausfall
-        verursachen würde, aber nicht den Grund. Jeder Eintrag kann mehrere Ursachen haben.
+        An der Anzeige „Gefährdet“ in der oberen Leiste erkennen Sie, welche Art von Redundanz fehlt,
+        aber nicht die falsche Einstellung oder Komponente. Jeder Eintrag kann mehrere Ursachen haben.
       - >-
         Verfolgen Sie alles, wovon ein Failover abhängt, von den Kabeln im Rack bis zu den Einstellungen in
         der Clusterverwaltung. Vergleichen Sie NODE2 mit NODE1, und überlegen Sie, was beim Ausfall der

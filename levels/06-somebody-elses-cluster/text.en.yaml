@@ -23,8 +23,8 @@ objectives:
     title: Fix all six errors
     hints:
       - >-
-        The “At risk” indicator in the top bar names the kind of failure that would cause an outage, but not
-        the reason. Each entry can have more than one cause.
+        The “At risk” indicator in the top bar names the kind of redundancy that is missing, but not
+        the setting or part that is wrong. Each entry can have more than one cause.
       - >-
         Follow everything that a failover depends on, from the cables in the rack to the settings in Cluster
         Administrator. Compare NODE2 with NODE1, and ask what would happen if each component failed.

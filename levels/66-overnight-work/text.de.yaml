@@ -10,7 +10,9 @@ briefing:
     wir nicht einfach den Switch neu starten?“
   - >-
     Aufgabe: Ermitteln Sie die defekte Komponente und stellen Sie die Redundanz wieder her, bevor das Büro um
-    8:30 Uhr öffnet. Das Arbeitsprotokoll trifft ein, sobald die Uhr läuft. Sam von der Nachtschicht hat NODE2
+    8:30 Uhr öffnet. Das Arbeitsprotokoll trifft eine Minute nach dem Start der Uhr ein. Wann die Verbindung
+    ausfiel, zeigt das Systemprotokoll in der Ereignisanzeige von NODE2.
+    Sam von der Nachtschicht hat NODE2
     angehalten, sodass er nichts übernehmen kann. Setzen Sie den Knoten nach der Reparatur in der Clusterverwaltung fort.
   - >-
     Hinweis: Vergleichen Sie das Arbeitsprotokoll mit den Ereignisprotokollen und dem Rack, bevor Sie etwas

@@ -9,7 +9,8 @@ briefing:
     manager has called them: “Each crew blames the other two. Can’t we just restart the switch?”
   - >-
     Task: Find out which part failed, and restore redundancy before the office opens at 8:30 AM. Start the
-    clock to receive the work log. Sam from the night shift has paused NODE2, so it cannot take over. After the
+    clock, and the work log arrives within a minute. The System log in NODE2’s Event Viewer shows when the link
+    failed. Sam from the night shift has paused NODE2, so it cannot take over. After the
     repair, right-click it in Cluster Administrator, and select Resume Node.
   - >-
     Advice: Compare the work log with the event logs and the rack before you replace anything. In a team, tell the others

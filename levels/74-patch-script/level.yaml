@@ -10,6 +10,7 @@ horizon: 720h
 users: 300
 certification: [server-plus.scripting]
 examLab: false
+teamLab: true
 tools: [powershell]
 
 devices:

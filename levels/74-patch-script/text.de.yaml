@@ -63,12 +63,14 @@ twists:
     Führen Sie auch
     `Start-ClusterResource "Cluster Disk 1" -Cluster FILECLUS` aus.
 tempting:
+  runs-it-unchanged: Das Skript startet NODE1 neu, obwohl kein anderer Knoten FS1 übernehmen kann.
   restarts-without-a-drain: >-
     Startet ein Skript einen Knoten neu, dessen Rollenausgleich gescheitert ist, fallen seine Rollen beim
     Herunterfahren aus.
   forgets-to-resume: >-
     Ein Neustart setzt einen Knoten nicht fort. Solange er angehalten ist, kann er FS1 nicht übernehmen.
 mistakes:
+  runs-it-unchanged: Teilnehmende führen das Skript aus, ohne es zu lesen.
   restarts-without-a-drain: Teilnehmende lassen das Skript einen Knoten ohne Rollenausgleich neu starten.
   forgets-to-resume: Teilnehmende halten die Arbeit für erledigt, weil das Skript beendet ist.
 lessons:

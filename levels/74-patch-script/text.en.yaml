@@ -56,10 +56,12 @@ twists:
     The witness is offline and NODE3 has no vote, so a restart would lose quorum. Also run
     `Start-ClusterResource "Cluster Disk 1" -Cluster FILECLUS`.
 tempting:
+  runs-it-unchanged: The script restarts NODE1 although no other node can take over FS1.
   restarts-without-a-drain: >-
     If a script restarts a node whose drain has failed, the node’s roles stop during the shutdown.
   forgets-to-resume: A restart does not resume a node. While it is paused, FS1 cannot fail over to it.
 mistakes:
+  runs-it-unchanged: A trainee runs the script without reading it.
   restarts-without-a-drain: A trainee lets the script restart a node that was not drained.
   forgets-to-resume: A trainee assumes that the job is finished because the script has ended.
 lessons:

@@ -32,12 +32,13 @@ describe('built-in levels', () => {
   });
 
   it.each(levels.filter(({ twists }) => twists !== undefined))(
-    'offer at least 20 variant combinations in $id',
+    'offer at least 20 variant combinations in $id, or one for each version of its script',
     (level) => {
+      const wanted = level.scripts?.length ?? 20;
       const combinations = new Set<string | undefined>();
-      for (let seed = 1; seed <= 200 && combinations.size < 20; seed++)
+      for (let seed = 1; seed <= 200 && combinations.size < wanted; seed++)
         combinations.add(instantiateLevel(level, seed).drawn?.join());
-      expect(combinations.size).toBe(20);
+      expect(combinations.size).toBe(wanted);
     },
   );
 

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { type Command, type CommandType, validateCommand, type World } from '#domain';
-import { getGenerationRules, rows } from '#domain/selectors';
+import { getDrainStatus, getGenerationRules, rows } from '#domain/selectors';
 import type { CompiledScriptStep } from '#levels';
 
 const spareGroup = 'Spare Parts';
@@ -86,6 +86,9 @@ export interface ExtraAction {
 export function findExtraCommand(world: World, kind: ExtraActionKind): Command | null {
   // The simulated cmdlets cannot create a spare resource, about which validation would warn.
   if (getGenerationRules(world).isServerCore && (kind === 'resource' || kind === 'address')) return null;
+  // A drain fails if a new group appears on its node, so the group is created afterward.
+  const isDraining = rows(world, 'node').some(({ id }) => getDrainStatus(world, id) === 'InProgress');
+  if (kind === 'group' && isDraining) return null;
   return extras[kind](world).find((command) => validateCommand(world, command).ok) ?? null;
 }
 
