@@ -118,6 +118,15 @@ describe.each([
   });
 });
 
+it.each(['no-wait', 'ignores-errors', 'never-resumes', 'ignores-witness'])(
+  'typing the lines of the coach earns gold without the script that %s',
+  (variant) => {
+    const session = startVariant('74-patch-script', variant);
+    followCoach(session);
+    expect(session.report()).toMatchObject({ outcome: 'won', medal: 'gold' });
+  },
+);
+
 it.each<[string, readonly TypedStep[], object]>([
   ['can start with the active node', [...patchBoth('-Drain -Wait'), 'Test-Cluster'], flawless],
   [

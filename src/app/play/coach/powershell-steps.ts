@@ -33,6 +33,9 @@ const formatters: { readonly [T in CommandType]?: Formatter<T> } = {
   addFileServerRole: ({ group, disks, address }) =>
     `Add-ClusterFileServerRole -Name ${group} -Storage ${formatList(disks)} -StaticAddress ${address}`,
   moveGroup: ({ group, to }) => `Move-ClusterGroup ${quote(group)}${optional('Node', to)}`,
+  onlineResource: ({ resource }) => `Start-ClusterResource ${quote(resource)}`,
+  setResourceProperties: ({ resource, possibleOwners }) =>
+    `Set-ClusterOwnerNode -Resource ${quote(resource)} -Owners ${formatList(possibleOwners)}`,
   setWitness: (command) => `Set-ClusterQuorum ${formatWitness(command)}`,
   drainNode: ({ node, to, force }) =>
     `Suspend-ClusterNode ${node} -Drain -Wait${optional('TargetNode', to)}${optional('ForceDrain', force)}`,
@@ -46,6 +49,7 @@ const formatters: { readonly [T in CommandType]?: Formatter<T> } = {
 export function findPowerShellStep(world: World, command: Command): PowerShellStep | null {
   const format = formatters[command.type] as Formatter<CommandType> | undefined;
   if (format === undefined || getGenerationRules(world).shell !== 'powershell') return null;
+  if (command.type === 'setResourceProperties' && command.possibleOwners === undefined) return null;
   const node =
     'node' in command
       ? command.node
