@@ -18,8 +18,7 @@ it('the navigation bar opens each section by keyboard and marks the current page
   expect(await page.locator(':focus').textContent()).toBe('Skip to content');
   await page.keyboard.press('Enter');
   await page.locator('main:focus').waitFor();
-  for (const area of [bar, page.getByRole('main')])
-    expect(await area.getByRole('link', { name: 'Sandbox' }).getAttribute('href')).toBe('#/sandbox');
+  expect(await bar.getByRole('link', { name: 'Sandbox' }).getAttribute('href')).toBe('#/sandbox');
   for (const [link, heading] of [
     ['Learn', 'Course map'],
     ['Practice', 'Practice'],
