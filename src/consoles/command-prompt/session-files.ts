@@ -9,10 +9,12 @@ const keptFiles = new WeakSet<object>();
 
 /** Returns the session's files. At first, these are the level's scripts. */
 export function getFiles(session: Session): Files {
-  const files =
-    filesBySession.get(session) ?? toScriptFiles(session.frame().world, session.level.scripts ?? []);
-  for (const file of files) keptFiles.add(file);
-  return files;
+  const kept = filesBySession.get(session);
+  if (kept !== undefined) return kept;
+  const scripts = toScriptFiles(session.frame().world, session.level.scripts ?? []);
+  for (const file of scripts) keptFiles.add(file);
+  filesBySession.set(session, scripts);
+  return scripts;
 }
 
 /** Stores the files that a window has written. An older version never replaces a newer one. */

@@ -68,6 +68,7 @@ function LevelCatalog({ moduleId }: { readonly moduleId: string | undefined }) {
   const isMatch = (level: CourseLevel) => matchesFilter(level, filter);
   const all = [...builtIn, ...custom];
   const matchCount = all.filter(isMatch).length;
+  const builtInMatches = builtIn.filter(isMatch);
   const clearFilter = () => {
     setFilter(NO_FILTER);
     searchField.current?.focus();
@@ -97,7 +98,7 @@ function LevelCatalog({ moduleId }: { readonly moduleId: string | undefined }) {
         <FloorPlan
           key={track.id}
           track={track}
-          levels={builtIn.filter(isMatch)}
+          levels={builtInMatches}
           isFiltered={matchCount < all.length}
           linkedId={moduleId}
           onArchiveChange={reloadArchive}

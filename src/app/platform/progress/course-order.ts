@@ -9,10 +9,8 @@ export const levelsInTeachingOrder = moduleIndex.flatMap(({ labs }) =>
 /** The labs that were added to a module after its release, and without which it is complete. */
 export const optionalLabIds: readonly string[] = moduleIndex.flatMap(({ optionalLabs = [] }) => optionalLabs);
 
-/** The modules that need no other, and without which the course is complete. */
-const standaloneModules = moduleIndex.filter(({ standalone }) => standalone);
-
-const standaloneLabIds: readonly string[] = standaloneModules.flatMap(({ labs }) => labs);
+/** The labs of the modules that need no other, and without which the course is complete. */
+const standaloneLabIds = moduleIndex.flatMap(({ standalone, labs }) => (standalone ? labs : []));
 
 /** The levels of the main course, in teaching order. */
 export const mainCourseLevels = levelsInTeachingOrder.filter(({ id }) => !standaloneLabIds.includes(id));
