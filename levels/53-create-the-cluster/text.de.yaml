@@ -13,10 +13,10 @@ briefing:
     Cluster weiter. Solange es keinen Cluster gibt, sind die Datenträger ungeschützt. NODE2 muss daher
     ausgeschaltet sein.
   - >-
-    Aufgabe: Formatieren Sie die Datenträger in der Datenträgerverwaltung. Erstellen Sie in der
-    Clusterverwaltung den Cluster auf NODE1 und fügen Sie NODE2 hinzu. Die Datenträger und NODE2 kann eine
-    Kollegin übernehmen, wenn Sie die Ergebnisse prüfen. Fahren Sie zum Test NODE1 herunter. Solange NODE2 aus
-    ist, warnt der Assistent erwartungsgemäß vor dem getrennten privaten Netzwerk.
+    Aufgabe: Formatieren Sie auf NODE1 die Datenträger in der Datenträgerverwaltung. Erstellen Sie in der
+    Clusterverwaltung den Cluster und fügen Sie NODE2 hinzu. Fahren Sie zum Test NODE1 herunter. Formatieren
+    und Hinzufügen kann eine Kollegin übernehmen; prüfen Sie dann ihre Arbeit. Solange NODE2 aus ist, warnt
+    der Assistent erwartungsgemäß vor dem getrennten privaten Netzwerk.
 plan:
   - { label: Quorumdatenträger, value: "Datenträger 1, 1 GB, Laufwerk Q" }
   - { label: Exchange-Datenträger, value: "Datenträger 2, 100 GB, Laufwerk S" }

@@ -10,9 +10,9 @@ briefing:
     lose contact, only the node that holds this disk keeps the cluster running. Until the cluster exists,
     nothing protects the disks, so shut down NODE2 first.
   - >-
-    Task: Format the disks in Disk Management. In Cluster Administrator, create the cluster on NODE1 and add
-    NODE2. A colleague can take over the disks and NODE2 if you check the results. As a test, shut down NODE1.
-    While NODE2 is off, expect the wizard to warn that the private network is disconnected.
+    Task: On NODE1's screen, format the disks in Disk Management. In Cluster Administrator, create the cluster
+    and add NODE2. As a test, shut down NODE1. You can ask a colleague to format the disks or add NODE2, but
+    check their work. While NODE2 is off, expect the wizard to warn that the private network is disconnected.
 plan:
   - { label: Quorum disk, value: "Disk 1, 1 GB, drive Q" }
   - { label: Exchange disk, value: "Disk 2, 100 GB, drive S" }

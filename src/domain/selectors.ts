@@ -631,6 +631,7 @@ export type { InjectedFault } from './run/goal.ts';
 export {
   type DiagnosedIncident,
   type GradedDiagnosis,
+  gradeCauseDiagnosis,
   gradeDiagnosis,
   gradeFaultDiagnosis,
   type IncidentComponent,

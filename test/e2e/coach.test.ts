@@ -25,8 +25,8 @@ async function withCoachBefore(matches: (command: Command) => boolean): Promise<
   const page = await sharedGamePage();
   await importRun(page, sessionBeforeCommand(matches));
   await chooseFrom(page, 'help', 'Guide me');
-  await button(page, 'Single clicks').click();
-  await button(page, 'Whole steps').waitFor();
+  await button(page, 'Show each click').click();
+  await button(page, 'Show whole steps').waitFor();
   return page;
 }
 

@@ -81,7 +81,7 @@ it('tells the story of a year, and keeps its medal after a retry from a review',
 
 it('the review of the first quarter completes the last step of the core course', async () => {
   const page = await openGamePage(await workerBrowser(), inject('baseUrl'), `#/year/${LAW_FIRM}`);
-  await page.getByText('The core course ends with the review').waitFor();
+  await page.getByText('Core course: step 23 of 23. This step ends with the review').waitFor();
   await page.getByRole('button', { name: 'Start the year' }).waitFor();
   await page.goto(`${inject('baseUrl')}#/settings`);
   const session = playYear(startYear(4), scriptedOperator, QUARTER_MS + DAY_MS);

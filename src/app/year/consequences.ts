@@ -47,6 +47,16 @@ function findDriveConsequence(world: World, incident: IncidentStatus, lun: numbe
   return { text: t('year:story.replacedInTime', { day: formatDay(next.at) }), isHarmful: false };
 }
 
+/** Names the devices that went off between two times, so that the story shows which ones lacked a UPS. */
+function describePowerLoss(world: World, from: number, to: number): string {
+  const devices = new Set(
+    world.events.flatMap(({ type, at, data }) =>
+      type === 'device.poweredOff' && at >= from && at < to ? data.device : [],
+    ),
+  );
+  return devices.size === 0 ? '' : t('year:story.lostPower', { devices: [...devices].join(', ') });
+}
+
 /** Says what a timely repair or the design's redundancy saved, or that a failure met an unrepaired one. */
 export function describeRedundancy(world: World, incident: IncidentStatus, minutes: number): string {
   const { source, follows, at, repairedAt } = incident;
@@ -61,9 +71,9 @@ export function describeRedundancy(world: World, incident: IncidentStatus, minut
     .filter(({ from, to }) => to > at && from < repairedAt)
     .reduce((sum, { fullMinutes }) => sum + fullMinutes, 0);
   const result = lostMinutes === 0 ? 'bridged' : lostMinutes < NOTICED_MINUTES ? 'shortened' : 'notBridged';
-  return t(`year:story.${result}`, {
-    span: formatSpan(repairedAt - at),
-  });
+  const summary = t(`year:story.${result}`, { span: formatSpan(repairedAt - at) });
+  if (source !== 'power' || lostMinutes === 0) return summary;
+  return `${summary} ${describePowerLoss(world, at, repairedAt)}`.trim();
 }
 
 /** Relates a fault to a later failure. */

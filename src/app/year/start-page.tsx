@@ -57,7 +57,7 @@ export function StartPage({ challengeId }: { readonly challengeId: string }) {
             </LinkButton>
           )}
         </DebriefHeading>
-        {corePosition !== null && <p className="app-notice">{t('core.start')}</p>}
+        {corePosition !== null && <p className="app-notice">{t('core.start', { position: corePosition })}</p>}
         {challenge.yearPlan === undefined ? (
           <p className="app-notice">{t('start.notOffered')}</p>
         ) : (

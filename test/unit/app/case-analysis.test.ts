@@ -1,9 +1,10 @@
 import { describe, expect, it } from 'vitest';
-import { listWindowsEvents, withLocalTimestamps } from '#domain/selectors';
+import { gradeCauseDiagnosis, listWindowsEvents, withLocalTimestamps } from '#domain/selectors';
 import { initI18n, loadTranslations } from '#i18n';
 import { createSession, locateClues, runScript, type Session } from '#session';
 import { getLocalizedLevelText } from '../../../src/app/game/level-text.ts';
 import { analyzeCase } from '../../../src/app/play/debrief/case-analysis.ts';
+import { selectSummary } from '../../../src/app/play/debrief/lesson-summary.tsx';
 import { listProcessNotes } from '../../../src/app/play/debrief/process-notes.ts';
 import { getBuiltInLevel } from '../../levels/support.ts';
 import { playNeedlessRestart } from '../../support/timed-run.ts';
@@ -39,6 +40,16 @@ describe('the analysis of a case', () => {
     const [root, trigger] = finish(session, []);
     expect(root).toMatchObject({ cause: { role: 'root' }, isUnfixed: true });
     expect(trigger).toMatchObject({ cause: { kind: 'networkPartition' }, isUnfixed: false });
+  });
+
+  it('leads the summary with the root cause that the trainee reported', () => {
+    const session = start('36-fifteen-minutes', 1);
+    const findings = finish(session);
+    const second = findings.filter(({ cause }) => cause.role === 'root')[1] ?? expect.fail();
+    const { world } = session.frame();
+    const diagnosis = { component: second.components[0] ?? '', cause: second.cause.kind };
+    const report = { ...session.report(), diagnosis: gradeCauseDiagnosis(diagnosis, second.cause) };
+    expect(selectSummary({ world, findings, text: null, report }).main).toBe(second);
   });
 
   it('names the node that actually failed', () => {

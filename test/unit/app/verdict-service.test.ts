@@ -24,3 +24,13 @@ it('does not say "some" if every mailbox is empty at the end', () => {
   });
   expect(service?.detail).toBe('All users can connect, but their mailboxes are empty.');
 });
+
+it('mentions a later failure that did not have to be repaired', () => {
+  const session = createSession({ level: getBuiltInLevel('28-the-red-light'), seed: 4 });
+  runScript(session, session.level.reference, session.level.setup.deadlineMs + minutes(1));
+  const run = { session, world: session.frame().world, report: session.report() };
+  expect(listAnswers({ ...run, titleOf: String, unfixedCauses: [] }).at(-1)).toMatchObject({
+    limit: 'gold',
+    detail: 'The required repairs are done, but an optional one remains.',
+  });
+});

@@ -200,6 +200,13 @@ it('names the fault that an outage of the trainee repaired, and lists an empty b
   );
 });
 
+it('names the switch without a UPS when a power failure interrupts users', () => {
+  const session = start({ events: [{ kind: 'power' }] });
+  act(session, { type: 'moveGroup', group: 'EVS1', to: 'NODE2' }, QUARTER_MS - DAY_MS);
+  expect(getNotes(session)).toMatch(/This equipment went off: [^.]*LAN-SW2/);
+  expect(getNotes(session)).not.toContain('LAN-SW1');
+});
+
 it('traces a full log drive to the proposal that stopped the backups', () => {
   const quarters = [{ ...empty, events: [{ kind: 'proposal' as const }] }, empty, empty, empty];
   const session = startYear(1, { quarters, proposals: ['dismountPublicStore'] });

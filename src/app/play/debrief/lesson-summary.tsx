@@ -1,5 +1,6 @@
 import { useTranslation } from 'react-i18next';
 import type { ScoreReport, World } from '#domain';
+import { gradeCauseDiagnosis } from '#domain/selectors';
 import type { LevelText } from '#levels';
 import { CodeText } from '../../shell/code-text.tsx';
 import { SectionCard } from '../../shell/controls/card.tsx';
@@ -23,14 +24,18 @@ interface LessonSummaryProps {
 }
 
 /** Selects the root cause and the lessons that the first screen shows. */
-export function selectSummary({ world, findings, text, report }: LessonSummaryProps) {
+export function selectSummary({ world, findings, text, report }: Omit<LessonSummaryProps, 'formatEvent'>) {
   const roots = (findings ?? []).filter(({ cause }) => cause.role === 'root');
+  const { diagnosis } = report;
+  const reported = roots.find(
+    ({ cause }) => diagnosis != null && gradeCauseDiagnosis(diagnosis, cause).grade === 'correct',
+  );
   // Of several incidents, the trainee has the most to learn from one that they did not fix.
-  const main = roots.find(({ isUnfixed }) => isUnfixed) ?? roots[0];
+  const main = roots.find(({ isUnfixed }) => isUnfixed) ?? reported ?? roots[0];
   const maxLessons = MAX_LESSONS[report.medal === 'gold' ? 'gold' : 'other'];
   const labLessons = [...describeColleagueMistakes(world, text), ...(text?.lessons ?? [])];
   const lessons = main?.takeaway ? [main.takeaway] : labLessons.slice(0, main ? 1 : maxLessons);
-  return { main, others: roots.filter((root) => root !== main), lessons };
+  return { main, reported, others: roots.filter((root) => root !== main), lessons };
 }
 
 /** Shows the root cause of a finished case and its takeaway, or else a colleague's mistakes and the first lessons. */
@@ -38,9 +43,9 @@ export function LessonSummary(props: LessonSummaryProps) {
   const { t } = useTranslation('debrief');
   const { text } = props;
   const { diagnosis } = props.report;
-  const { main, others, lessons } = selectSummary(props);
+  const { main, reported, others, lessons } = selectSummary(props);
   const injected = findCostliestInjectedFault(props, props.report);
-  const namesOneOfSeveral = diagnosis?.grade === 'correct' && others.length > 0;
+  const namesAnother = reported !== undefined && reported !== main;
   if (main === undefined && lessons.length === 0) return null;
   return (
     <SectionCard
@@ -56,7 +61,7 @@ export function LessonSummary(props: LessonSummaryProps) {
           {diagnosis?.incidents === undefined
             ? diagnosis &&
               t(
-                `verdict.diagnosis.${diagnosis.isInjected ? 'injected' : namesOneOfSeveral ? 'oneOfSeveral' : diagnosis.grade}`,
+                `verdict.diagnosis.${diagnosis.isInjected ? 'injected' : namesAnother ? 'another' : diagnosis.grade}`,
               )
             : t('verdict.diagnosis.count', {
                 correct: diagnosis.incidents.filter((one) => one.diagnosis?.grade === 'correct').length,

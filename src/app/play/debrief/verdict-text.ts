@@ -15,7 +15,7 @@ import {
   type ScoreReport,
   type World,
 } from '#domain';
-import { countScoredUsers } from '#domain/selectors';
+import { countScoredUsers, listUnfixedCauses } from '#domain/selectors';
 import { formatNumber, t, translate } from '#i18n';
 import type { CounterfactualList, Mistake, Session } from '#session';
 import { explainsExcessDowntime, findLateRepair, findLogEntry, listMailLossCauses, sumLoss } from '#session';
@@ -137,7 +137,8 @@ function describeCompleteness(run: JudgedRun): Text {
       title: t('debrief:verdict.job.unfinished'),
       detail: t(`debrief:verdict.job.${omission.kind}`, omission),
     };
-  const key = run.report.unfixedCauses === undefined ? 'objectivesMet' : 'causesFixed';
+  const repairs = listUnfixedCauses(run.world).length === 0 ? 'causesFixed' : 'optionalRepairOpen';
+  const key = run.report.unfixedCauses === undefined ? 'objectivesMet' : repairs;
   return { title: t('debrief:verdict.job.finished'), detail: t(`debrief:verdict.job.${key}`) };
 }
 

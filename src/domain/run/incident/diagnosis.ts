@@ -124,6 +124,10 @@ const compareWithFault = (world: World, diagnosis: Diagnosis, { faultKind, targe
 const compareWithCause = (diagnosis: Diagnosis, cause: IncidentCause) =>
   compare(diagnosis, listCauseComponents(cause), [cause.kind, ...(cause.otherKinds ?? [])]);
 
+/** Grades a report about one of the level's causes. */
+export const gradeCauseDiagnosis = (diagnosis: Diagnosis, cause: IncidentCause): GradedDiagnosis =>
+  gradeMatch(diagnosis, compareWithCause(diagnosis, cause));
+
 /** Grades a report about one injected fault. */
 export function gradeFaultDiagnosis(
   world: World,
@@ -150,7 +154,7 @@ function listGradableIncidents(world: World) {
       ? {
           id: cause.id,
           at: cause.occurredAt,
-          grade: (one: Diagnosis) => gradeMatch(one, compareWithCause(one, cause)),
+          grade: (one: Diagnosis) => gradeCauseDiagnosis(one, cause),
         }
       : [],
   );
