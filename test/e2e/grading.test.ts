@@ -215,9 +215,11 @@ it('a graded case warns before it costs points, and the instructor adjusts and e
   await anna.getByText('Total: 280 ÷ 4 = 70%').waitFor();
   await expectClean(anna, 'total of a trainee');
   await excuseAndRevert(instructor, anna);
+  expect(pageProblems(anna)).toEqual([]);
   await removeAndRestore(instructor, anna);
   await removeAndKeep(instructor, api, course.activities[1] ?? '');
-  expect(pageProblems(anna)).toEqual([]);
+  // The lab polls its grading status, so a request can reach the server just after the removal.
+  expect(pageProblems(anna).filter((problem) => !problem.includes('status of 404'))).toEqual([]);
   await erase(instructor, course);
   expect(pageProblems(instructor)).toEqual([]);
 });
