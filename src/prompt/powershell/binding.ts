@@ -137,6 +137,8 @@ export function bindArguments(
   given: readonly Argument[],
 ): Pick<CmdletCall, 'args' | 'values'> {
   const { matched, extra } = matchCmdletArguments(cmdlet, given);
+  if (extra[0] !== undefined && cmdlet.omittedParameters?.includes('ArgumentList'))
+    throw createFatalError('omittedParameter', { name: 'ArgumentList', cmdlet: cmdlet.name });
   if (extra[0] !== undefined) throw createError('extraArgument', { text: toText(extra[0]) });
   const args: Partial<Record<ParameterName, readonly string[]>> = {};
   const values: Partial<Record<ParameterName, Value>> = {};

@@ -92,7 +92,10 @@ const listInterfaces = (world: World) =>
     return { name: `${node.name} - ${nic?.name}`, node, network, nic };
   });
 
-function getGroupType({ id }: Group, world: World): string {
+/** The default priority of each group type [GK]. */
+const priorities = { Cluster: 13_000, AvailableStorage: 1_000, FileServer: 2_000 };
+
+function getGroupType({ id }: Group, world: World): keyof typeof priorities {
   const { coreGroup, storageGroup } = getDynamicQuorum(world);
   return id === coreGroup ? 'Cluster' : id === storageGroup ? 'AvailableStorage' : 'FileServer';
 }
@@ -150,6 +153,7 @@ const definitions: Readonly<Record<ClusterObjectType, TypeDefinition>> = {
     {
       Cluster: getCluster,
       GroupType: getGroupType,
+      Priority: (group, world) => priorities[getGroupType(group, world)],
       IsCoreGroup: (group, world) => isBuiltInGroup(world, group),
       FailoverThreshold: (group) => group.failoverThreshold,
       FailoverPeriod: (group) => group.failoverPeriodHours,

@@ -8,7 +8,7 @@ import {
 } from '#domain/selectors';
 import { hasWildcard } from '../files/paths.ts';
 import { canReachServer } from '../network/hosts.ts';
-import { listServerNames } from '../programs/remote-server.ts';
+import { findServer, listServerNames } from '../programs/remote-server.ts';
 import type { ProgramContext } from '../prompt-types.ts';
 import type { Change, CmdletCall, Operation, ParameterSpec, PipelineData } from './cmdlet-spec.ts';
 import { attempt, createError, type ScriptError, toRejectionError } from './messages.ts';
@@ -65,6 +65,13 @@ export function connectToComputer(context: ProgramContext, typed: string): Compu
   if (!canReach(context, node))
     throw createError('unreachable', { name: node.name, node: context.at.node }, RPC_SERVER_UNAVAILABLE);
   return node;
+}
+
+/** Like `connectToComputer`, but the name of a cluster or role leads to its owner node. */
+export function connectToHost(context: ProgramContext, typed: string): ComputerNode {
+  const name = toHostName(context, typed);
+  const owner = findNodeByName(context.world, name) ? undefined : findServer(context, name);
+  return owner ?? connectToComputer(context, typed);
 }
 
 /** Requires the name of the cluster or one of its reachable nodes. */
@@ -184,7 +191,7 @@ export const readComputers = (
   read: (node: ComputerNode) => readonly (Value | ScriptError)[],
 ): PipelineData => ({
   objects: (call.args.ComputerName ?? call.args.CimSession ?? [call.at.node]).flatMap((name) =>
-    attempt(() => read(connectToComputer(call, name))),
+    attempt(() => read(connectToHost(call, name))),
   ),
 });
 

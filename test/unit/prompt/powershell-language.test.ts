@@ -43,6 +43,18 @@ test.each([
     'Logs\nLogs\nTrue',
   ],
   ['Set-Content a.txt 1 -Force; (New-Item a.txt -Force).Name; @(cat a.txt).Count', 'a.txt\n0'],
+  ['$null = Move-ClusterGroup FS1 B; icm CLUSTER, FS1 { $env:COMPUTERNAME }', 'A\nB'],
+  ['(icm FS1 { Get-Cluster }).PSComputerName; (Get-Service ClusSvc -cn FS1).Status', 'FS1\nRunning'],
+  [
+    "$null = Stop-ClusterNode B; (Get-WinEvent System -cn B | ? Message -like '*entered the stopped*').Id",
+    '7036',
+  ],
+  ["(Get-WinEvent System | ? Message -like '*Cluster Service service entered the running*').Id", '7036'],
+  ['$null = Suspend-ClusterNode A; (Get-ClusterNode | select State | sort State).State', 'Up\nPaused'],
+  ['$null = Stop-ClusterGroup FS1; (Get-ClusterGroup | sort State -Descending)[0].Name', 'FS1'],
+  ["'Up', 'Down' | sort", 'Down\nUp'],
+  ['(Get-ClusterGroup FS1).Priority', '2000'],
+  ["(Get-Date '2022-03-09 18:00').DateTime", 'Wednesday, March 9, 2022 6:00:00 PM'],
 ])('%s prints its result', (line, output) => {
   expect(openPowerShell().type(line)).toBe(output);
 });
@@ -89,6 +101,9 @@ test.each([
   ['$PSCommandPath', 'not simulated'],
   ['$private:x = 1', 'not simulated'],
   ['New-Item C:\\Windows -ItemType Directory', 'already exists'],
+  ['function f([bool]$Stop) { if ($Stop) { Stop-ClusterNode B } }; f false', 'to the type Boolean'],
+  ['try { New-Object Version(1, 2) } catch {}; Stop-ClusterNode B', '-ArgumentList is not simulated'],
+  ['Move-ClusterGroup FS1 CLUSTER', 'No computer named CLUSTER'],
 ])('%s fails without changing anything', (line, message) => {
   const { type, world, runStep } = openPowerShell();
   const before = world();

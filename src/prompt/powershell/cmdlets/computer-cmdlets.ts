@@ -8,7 +8,7 @@ import { type Context, catchJump, toProgramContext } from '../runtime/context.ts
 import { copyValue } from '../runtime/remoting.ts';
 import type { Task } from '../runtime/runtime.ts';
 import { createGlobalScope } from '../runtime/variables.ts';
-import { canReach, computerParameter, connectToComputer, readComputers, selectByName } from '../targets.ts';
+import { canReach, computerParameter, connectToHost, readComputers, selectByName } from '../targets.ts';
 import { convertTo, toNumber } from '../values/convert.ts';
 import { CUSTOM_OBJECT, createObject, isKind, PsObject, toList, type Value } from '../values/values.ts';
 
@@ -18,10 +18,10 @@ const MODULES =
   /^(?:FailoverClusters|ServerManager|SmbShare|NetAdapter|NetTCPIP|Microsoft\.PowerShell\.\w+)$/i;
 
 /** Connects to each computer at the time at which the script gets to it. */
-function* forEachComputer(call: CmdletCall, run: (node: ComputerNode) => Task): Task {
+function* forEachComputer(call: CmdletCall, run: (node: ComputerNode, typed: string) => Task): Task {
   for (const name of call.args.ComputerName ?? [call.at.node]) {
-    const node = attempt(() => connectToComputer(toProgramContext(call.context), name));
-    yield* node instanceof ScriptError ? call.fail(node) : run(node);
+    const node = attempt(() => connectToHost(toProgramContext(call.context), name));
+    yield* node instanceof ScriptError ? call.fail(node) : run(node, name);
   }
 }
 
@@ -62,9 +62,10 @@ function* invokeCommand(call: CmdletCall): Task {
   const given =
     values.ArgumentList === undefined ? [] : toList(values.ArgumentList).map((value) => ({ value }));
   if (args.ComputerName === undefined) return yield* context.interpreter.call(context, script.block, given);
-  yield* forEachComputer(call, function* ({ name }) {
+  yield* forEachComputer(call, function* ({ name }, typed) {
     const copy = (value: Value) => copyValue(context.runtime, value);
-    const out = (value: Value) => context.out(addComputerName(copy(value), name, 'HideComputerName' in args));
+    const out = (value: Value) =>
+      context.out(addComputerName(copy(value), typed, 'HideComputerName' in args));
     const remote = { node: name, caller: context.scope };
     const inner: Context = {
       ...context,

@@ -38,16 +38,23 @@ const levels = {
 } as const;
 /** The events that only current clusters log (WS-33, WS-41, WS-49, WS-54). */
 const currentEventIds = ['1137', '1561', '1564', '1672'] as const;
+/** Scripts find the Cluster service's state changes (event 7036) by their text, so it follows Windows. */
+const serviceStates: Partial<Record<WindowsEvent['type'], 'running' | 'stopped'>> = {
+  'cluster.formed': 'running',
+  'node.joined': 'running',
+  'service.stopped': 'stopped',
+};
 
 function toEventObject({ world, reader }: CmdletCall, node: ComputerNode, event: WindowsEvent): PsObject {
   const { eventId, source, log, status } = event;
   const [Level, LevelDisplayName] = levels[event.level];
-  const current = currentEventIds.find((id) => Number(id) === eventId);
+  const textKey =
+    eventId === 7036 ? serviceStates[event.type] : currentEventIds.find((id) => Number(id) === eventId);
   const params = Object.fromEntries(
     Object.entries({ ...event.params, status }).map(([key, value]) => [key, String(value)]),
   );
-  const Message = current
-    ? reader.text(`powershell:event.${current}`, params)
+  const Message = textKey
+    ? reader.text(`powershell:event.${textKey}`, params)
     : (reader.eventMessage?.(event) ?? '');
   const ProviderName =
     source === getGenerationRules(world).eventSource ? `Microsoft-Windows-${source}` : source;

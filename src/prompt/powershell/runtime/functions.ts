@@ -1,7 +1,7 @@
 import { matchArguments, type Parameter, resolveParameter } from '../binding.ts';
 import { createError, notSimulated } from '../messages.ts';
 import type { Block, ParameterNode, Statement } from '../syntax/ast.ts';
-import { normalizeType, toBoolean, toInteger, toText } from '../values/convert.ts';
+import { conversionError, normalizeType, toBoolean, toInteger, toText } from '../values/convert.ts';
 import { readProperty } from '../values/members.ts';
 import { applyOperator } from '../values/operators.ts';
 import { isKind, PsHash, toList, type Value } from '../values/values.ts';
@@ -94,6 +94,9 @@ function* bindValue(context: Context, parameter: DeclaredParameter, value: Value
   const { name, node, checks = [], scripts = [] } = parameter;
   const { scope } = context;
   if (isMissing(parameter, value)) throw createError('missingValue', { name });
+  // A cast would turn the text 'false' into true, so PowerShell rejects it as an argument.
+  if (typeof value === 'string' && normalizeType(node?.type ?? '') === 'boolean')
+    throw conversionError(value, 'Boolean');
   for (const item of toList(value)) {
     let isValid = checks.every((check) => check(item));
     for (const script of scripts)

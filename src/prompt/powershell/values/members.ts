@@ -169,7 +169,11 @@ export function getProperties(world: World, self: Value): Pick<PsHash, 'get' | '
   if (isKind(self, 'object')) return self.refresh(world);
   if (typeof self === 'string' || Array.isArray(self)) return from({ Length: self.length });
   if (isKind(self, 'date'))
-    return from({ ...splitDate(self), Date: createDate(Math.floor(self.ms / unitsMs.Days) * unitsMs.Days) });
+    return from({
+      ...splitDate(self),
+      DateTime: formatDate(self, 'F'),
+      Date: createDate(Math.floor(self.ms / unitsMs.Days) * unitsMs.Days),
+    });
   if (isKind(self, 'span')) {
     const totals = Object.entries(unitsMs).map(([unit, ms]) => [`Total${unit}`, self.ms / ms]);
     return from({ ...splitSpan(self), ...Object.fromEntries(totals) });

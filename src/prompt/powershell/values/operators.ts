@@ -36,13 +36,24 @@ export function compare(left: Value, right: Value, isCaseSensitive = false): num
   return isKind(left, 'span') && isKind(right, 'span') ? left.ms - right.ms : Number.NaN;
 }
 
-/** The states and roles that are enumeration values in Windows, and strings here. */
-const enumNames = new Set(
-  `Up Down Paused Joining Isolated Online Offline Failed Pending PartialOnline OnlinePending OfflinePending
-  Partitioned Unreachable Unavailable None Cluster ClusterAndClient AvailableStorage FileServer NotInitiated
-  InProgress Completed Normal Quarantined Running Stopped StartPending StopPending Automatic Manual Disabled
-  Sunday Monday Tuesday Wednesday Thursday Friday Saturday`.split(/\s+/),
-);
+/** The enumerations whose values are strings here, each in the order of its numbers. */
+const enumerations = [
+  'Up Down Paused Joining Isolated',
+  'Unavailable Failed Down Unreachable Partitioned Up',
+  'Online Offline Failed PartialOnline Pending OnlinePending OfflinePending',
+  'None Cluster ClusterAndClient',
+  'Cluster AvailableStorage FileServer',
+  'NotInitiated InProgress Completed Failed',
+  'Normal Quarantined',
+  'Stopped StartPending StopPending Running',
+  'Automatic Manual Disabled',
+  'Sunday Monday Tuesday Wednesday Thursday Friday Saturday',
+].map((names): readonly Value[] => names.split(' '));
+const enumNames = new Set(enumerations.flat());
+
+/** Returns the enumeration that has all of the values. Nodes and networks order `Up` and `Down` differently. */
+export const findEnumeration = (values: readonly Value[], isNetwork: boolean): readonly Value[] | undefined =>
+  enumerations.slice(Number(isNetwork)).find((names) => values.every((value) => names.includes(value)));
 
 /** Windows would compare the enumeration value's number, so a comparison as text would give a wrong result. */
 function rejectEnumNumber(name: Value, other: Value): void {
