@@ -1,8 +1,10 @@
 import type { ProblemReport, RunOmission } from '#files';
 
+const FORMAT = 'cluster-room-problem' satisfies ProblemReport['format'];
+
 const OMISSIONS = {
   none: 'No run was open.',
-  withheld: 'The lab or exam withholds its run.',
+  withheld: 'An exam, a restricted or graded lab, or a watched desk was open.',
   personal: 'A command contains a name or a token.',
   declined: 'The user left it out.',
 } as const satisfies Record<RunOmission, string>;
@@ -16,9 +18,10 @@ export function parseProblemReport(text: string): ProblemReport | 'invalid' | nu
   try {
     value = JSON.parse(text);
   } catch {
-    return null;
+    // The format comes first, so a truncated report still has it.
+    return text.includes(`"${FORMAT}"`) ? 'invalid' : null;
   }
-  if (!isRecord(value) || value['format'] !== 'cluster-room-problem') return null;
+  if (!isRecord(value) || value['format'] !== FORMAT) return null;
   const { version, product, browser, language, screen, error, run } = value;
   const isValid =
     version === 1 &&

@@ -16,7 +16,7 @@ export async function openSaveOrReport(path: string, output: Output): Promise<Se
 /** Reads a JSON file. If it cannot be read, reports the error and returns null. */
 export function readSaveText(path: string, output: Output): string | null {
   if (!existsSync(path) || !statSync(path).isFile()) {
-    const remedy = 'Specify a save file that was exported from the game.';
+    const remedy = 'Specify a file that was exported from the game.';
     reportUsageError(output, { message: `The file ${JSON.stringify(path)} was not found.`, remedy });
     return null;
   }

@@ -186,3 +186,14 @@ it('the wiring list of a case does not reveal a frozen server', async () => {
   const status = page.locator('.wiring-device', { hasText: 'NODE1' }).locator('.wiring-status');
   expect(await status.textContent()).toBe('on');
 });
+
+it('the coach stays behind a problem report', async () => {
+  const page = await withCoachBefore((command) => command.type === 'createCluster');
+  await button(page, '☰ Menu').click();
+  await page.getByRole('menuitem', { name: 'Report a problem' }).click();
+  await page.getByText('Show commands').waitFor();
+  await waitForCoach(page);
+  expect(await page.locator('dialog .coach').count()).toBe(0);
+  await button(page, 'Cancel').click();
+  await button(page, 'Show whole steps').click();
+});

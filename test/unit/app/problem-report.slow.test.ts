@@ -76,7 +76,7 @@ const report = (problem: Problem = {}) => createProblemReport(services, 'play', 
 
 async function replay(file: unknown, ...flags: string[]) {
   const path = join(folder, 'report.json');
-  writeFileSync(path, JSON.stringify(file));
+  writeFileSync(path, typeof file === 'string' ? file : JSON.stringify(file));
   const lines: string[] = [];
   const print = (text: string) => void lines.push(text);
   const code = await runSimCli(['replay', path, ...flags], { line: print, error: print });
@@ -212,10 +212,11 @@ describe('sim replay', () => {
     const run = toDamagedRunSource('solo', { ...startCase().save(), seed: 9 });
     const file = await report({ error: 'Save error', run });
     expect(await replay(file)).toMatchObject({ code: 2, text: expect.stringMatching(/Save error.*seal/s) });
-    expect(await replay({ ...file, run: {} })).toMatchObject({
-      code: 2,
-      text: expect.stringMatching(/damaged/),
-    });
+    for (const damaged of [{ ...file, run: {} }, JSON.stringify(file).slice(0, -9)])
+      expect(await replay(damaged)).toMatchObject({
+        code: 2,
+        text: expect.stringMatching(/problem report is damaged/),
+      });
   });
 });
 

@@ -68,7 +68,10 @@ export function Message({ kind, label, subject = {}, onDismiss, durationMs, ...s
 /** Returns the element to render overlays in. Everything behind a modal dialog is inert, so it can be the dialog. */
 export const useMessageHost = (): Element | null => useSyncExternalStore(poll, findHost);
 
-const findHost = () => document.querySelector('dialog:modal') ?? document.querySelector('.message-layer');
+/** A problem report is not part of the game, so the game's messages stay behind it. */
+const findHost = () =>
+  document.querySelector('dialog:modal:not(:has(.problem-report))') ??
+  document.querySelector('.message-layer');
 
 function poll(listener: () => void): () => void {
   const timer = setInterval(listener, MEASURE_MS);

@@ -89,7 +89,8 @@ function ReportContents({ report }: { readonly report: ProblemReport }) {
   const level = 'save' in run && isRecord(run.save) ? String(run.save['levelId'] ?? '?') : '?';
   const rows = [
     ['product', report.product],
-    ['browser', `${report.browser}, ${report.language}`],
+    ['browser', report.browser],
+    ['language', report.language],
     ['screen', report.screen],
     [
       'run',
