@@ -1,5 +1,5 @@
 import type { LmsPackageConfig } from '#lms';
-import { formatProductVersion } from '#version';
+import { CREATED_WITH } from '#version';
 
 /** The package metadata that the LMS reads. */
 export interface Manifest extends Pick<LmsPackageConfig, 'version' | 'passMark'> {
@@ -38,7 +38,7 @@ export function generateManifestXml({ id, title, version, files, passMark }: Man
   const [page = ''] = files;
   const mastery = passMark === undefined ? '' : `\n        ${SCHEMAS[version].passMark(passMark)}`;
   return `<?xml version="1.0" encoding="UTF-8"?>
-<!-- Created with Cluster Room ${formatProductVersion()} -->
+<!-- ${CREATED_WITH} -->
 <manifest identifier="cluster-room-${id}" version="1"
   ${names}>
   <metadata>

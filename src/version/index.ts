@@ -1,4 +1,5 @@
 export {
+  CREATED_WITH,
   formatProductVersion,
   type ProductVersion,
   productVersion,

@@ -17,6 +17,9 @@ export const productVersion: ProductVersion = {
 export const formatProductVersion = ({ version, build }: ProductVersion = productVersion): string =>
   `${version}+${build}`;
 
+/** The label for an exported file that is not JSON. */
+export const CREATED_WITH = `Created with Cluster Room ${formatProductVersion()}`;
+
 /** Labels the contents of an exported file. The label is for people, and readers of the file ignore it. */
 export const withProductVersion = <T extends object>(file: T) => ({
   createdWith: formatProductVersion(),

@@ -73,6 +73,9 @@ test('imports, plays, exports and deletes a level that has the same ID as a buil
       expect(text).toBe(readFileSync(`levels/00-first-five-minutes/${name}`, 'utf8'));
     else expect(text).toContain(title);
   }
+  expect(strFromU8(zip['00-first-five-minutes/created-with.txt'] ?? expect.fail())).toMatch(
+    /^Created with Cluster Room [\d.]+\+[\da-f]{8}\n$/,
+  );
 
   await card.getByRole('button', { name: 'Delete' }).click();
   await page.getByRole('dialog').getByRole('button', { name: 'Delete' }).click();

@@ -6,6 +6,7 @@ import type { Command } from '#domain';
 import { i18n, initI18n, loadTranslations } from '#i18n';
 import { ms } from '#kernel';
 import { closeOpenIncident, createSession } from '#session';
+import { CREATED_WITH } from '#version';
 import { formatLessonFile } from '../../../src/app/classroom/instructor/lesson-file.ts';
 import { addLessonFaults } from '../../../src/app/classroom/instructor/level-from-lesson.ts';
 import { readLesson } from '../../../src/app/classroom/instructor/read-lesson.ts';
@@ -176,10 +177,9 @@ it('exports instructor commands as a lesson that another class can import', asyn
     { n: 2, id: 'b', to: 'all', at: null, given: 125_000, say: 'Look: "there", {here}' },
     { n: 3, id: 'c', to: 'all', at: null, given: 126_000, pace: 'paused' },
   ] as const;
-  const read = await readLesson(
-    new File([formatLessonFile(orders, { created: 5000, settings: { clock: 'own' } })], 'lesson.yaml'),
-    getFirstLevel(),
-  );
+  const text = formatLessonFile(orders, { created: 5000, settings: { clock: 'own' } });
+  expect(text.split('\n')[0]).toBe(`# ${CREATED_WITH}`);
+  const read = await readLesson(new File([text], 'lesson.yaml'), getFirstLevel());
   expect(read).toEqual({
     errors: [],
     warnings: [],

@@ -12,6 +12,7 @@ import {
 import { contentLanguageIds } from '#i18n/languages';
 import { createSession, getLevelActivity } from '#session';
 import { toChallengeId } from '#session/activities';
+import { CREATED_WITH } from '#version';
 import { importPlan } from '../../../src/app/classroom/instructor/course/import-plan.ts';
 import { formatPlanFile, listBuiltInPlans } from '../../../src/app/classroom/instructor/course/plan-file.ts';
 import { planExam } from '../../../src/app/classroom/instructor/course/suggested-settings.ts';
@@ -80,7 +81,9 @@ describe.each(readdirSync('courses'))('%s', (name) => {
         'GET',
         `trainer/courses/${(await create(plan)).id}/plan`,
       );
-      expect(await readValid(formatPlanFile(exported))).toEqual(plan);
+      const file = formatPlanFile(exported);
+      expect(file.split('\n')[0]).toBe(`# ${CREATED_WITH}`);
+      expect(await readValid(file)).toEqual(plan);
     },
   );
 

@@ -1,6 +1,7 @@
 import { strFromU8, unzipSync } from 'fflate';
 import Papa from 'papaparse';
 import { expect, it } from 'vitest';
+import { CREATED_WITH } from '#version';
 import { formatCsv } from '../../../src/app/classroom/instructor/spreadsheet/csv.ts';
 import { createWorkbook } from '../../../src/app/classroom/instructor/spreadsheet/xlsx.ts';
 
@@ -40,6 +41,7 @@ it('writes text, numbers and local dates to a workbook, and no formulas', async 
   const read = (name: string) => strFromU8(files[`xl/${name}.xml`] ?? new Uint8Array());
   const sheet = read('worksheets/sheet1');
   expect(read('sharedStrings')).toMatch(/>=A1 &lt;b&gt;<.*>007</s);
+  expect(strFromU8(files['docProps/core.xml'] ?? expect.fail())).toContain(`>${CREATED_WITH}<`);
   expect(sheet).not.toContain('<f>');
   expect(sheet).toMatch(/r="A3"[^>]* t="s"/);
   expect(sheet).toMatch(/r="B2"[^>]*><v>87.5</);

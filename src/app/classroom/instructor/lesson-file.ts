@@ -5,6 +5,7 @@ import {
   type InstructorCommand,
 } from '#classroom';
 import type { FaultKind, FaultTarget } from '#domain';
+import { CREATED_WITH } from '#version';
 
 const MS_PER_MINUTE = 60_000;
 
@@ -37,5 +38,5 @@ export function formatLessonFile(commands: readonly InstructorCommand[], timing:
   const lines = commandsToLessonSteps(commands, timing).map(
     (step) => `- ${JSON.stringify(step).replaceAll(/([,{])"(\w+)":/g, '$1 $2: ')}`,
   );
-  return `# Cluster Room lesson plan: faults and messages, scheduled in minutes of simulated time.\n${lines.join('\n')}\n`;
+  return `# ${CREATED_WITH}\n# Cluster Room lesson plan: faults and messages, scheduled in minutes of simulated time.\n${lines.join('\n')}\n`;
 }

@@ -1,6 +1,7 @@
 import { stringify } from 'yaml';
 import { parseYaml } from '#authoring';
 import { type CoursePlan, DEFAULT_LAB_OPTIONS, readPlan } from '#classroom';
+import { CREATED_WITH } from '#version';
 
 const builtInFiles = import.meta.glob<string>('/courses/*.yaml', {
   query: '?raw',
@@ -25,5 +26,5 @@ export function formatPlanFile(plan: CoursePlan): string {
   const activities = plan.activities.map((activity) =>
     Object.fromEntries(Object.entries(activity).filter(([key, value]) => value !== defaults[key])),
   );
-  return stringify({ ...plan, activities }, { aliasDuplicateObjects: false });
+  return `# ${CREATED_WITH}\n${stringify({ ...plan, activities }, { aliasDuplicateObjects: false })}`;
 }

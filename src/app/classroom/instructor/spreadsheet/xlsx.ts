@@ -1,7 +1,32 @@
-import writeXlsxFile, { type Cell } from 'write-excel-file/universal';
+import writeXlsxFile, { type Cell, type Feature } from 'write-excel-file/universal';
+import { CREATED_WITH } from '#version';
 import { type CellValue, type Table, toWallClock } from './table.ts';
 
 const COLUMN_WIDTH = { min: 10, max: 40, date: 17 };
+
+const PROPERTIES_PATH = 'docProps/core.xml';
+const PACKAGE_SCHEMAS = 'http://schemas.openxmlformats.org/package/2006';
+
+/** Writes the product version to the workbook's Comments property. */
+const versionLabel: Feature<Blob> = {
+  files: {
+    transform: {
+      '[Content_Types].xml': {
+        insert: () =>
+          `<Override PartName="/${PROPERTIES_PATH}" ContentType="application/vnd.openxmlformats-package.core-properties+xml"/>`,
+      },
+      '_rels/.rels': {
+        insert: () =>
+          `<Relationship Id="rId-properties" Type="${PACKAGE_SCHEMAS}/relationships/metadata/core-properties" Target="${PROPERTIES_PATH}"/>`,
+      },
+    },
+    write: {
+      files: () => ({
+        [PROPERTIES_PATH]: `<cp:coreProperties xmlns:cp="${PACKAGE_SCHEMAS}/metadata/core-properties" xmlns:dc="http://purl.org/dc/elements/1.1/"><dc:description>${CREATED_WITH}</dc:description></cp:coreProperties>`,
+      }),
+    },
+  },
+};
 
 function toCell(value: CellValue): Cell {
   if (value instanceof Date) return { type: Date, value: toWallClock(value), format: 'yyyy-mm-dd hh:mm' };
@@ -35,5 +60,5 @@ export function createWorkbook(tablesBySheetName: Readonly<Record<string, Table>
       stickyColumnsCount: 1,
     };
   });
-  return writeXlsxFile(sheets).toBlob();
+  return writeXlsxFile(sheets, { features: [versionLabel] }).toBlob();
 }
