@@ -28,7 +28,17 @@ export const FOLDERS = {
   exam: { imports: ['kernel'], types: ['session'], npm: ['zod'] },
   lms: { imports: ['exam', 'domain', 'kernel'], types: ['session'], npm: ['fflate'] },
   server: {
-    imports: ['classroom', 'exam', 'released', 'session', 'levels', 'domain', 'domain/selectors', 'kernel'],
+    imports: [
+      'version',
+      'classroom',
+      'exam',
+      'released',
+      'session',
+      'levels',
+      'domain',
+      'domain/selectors',
+      'kernel',
+    ],
     types: [],
     npm: ['fastify', 'kysely', 'ws', 'libsql', 'pg', 'zod', 'jose'],
     node: true,

@@ -10,7 +10,7 @@ import {
 } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { gzipSync } from 'node:zlib';
+import { gunzipSync, gzipSync } from 'node:zlib';
 import { afterAll, describe, expect, it, onTestFinished } from 'vitest';
 import type { LogEntry } from '#classroom';
 import { openSqlite } from '#server';
@@ -174,6 +174,7 @@ it('backs up an unversioned database, rejects bad backups, and never overwrites'
     writeFileSync(join(source, 'levels', name), '');
   const file = join(newFolder(), 'class.backup');
   expect(await run('backup', file, '--data', source)).toMatch(/^0 /);
+  expect(String(gunzipSync(readFileSync(file)))).toMatch(/^\{"createdWith":"[\d.]+\+\w+",/);
   expect(await run('backup', file, '--data', source)).toMatch(/^1 .*already exists/);
   const inMissingFolder = join(root, 'missing', 'class.backup');
   expect(await run('backup', inMissingFolder, '--data', source)).toMatch(

@@ -1,5 +1,6 @@
 import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
+import { withProductVersion } from '#version';
 import type { Database } from '../store/database.ts';
 import { BASELINE_MIGRATION_NAME, readSchemaVersion } from '../store/migrate.ts';
 import { isDataTable, type Tables } from '../store/tables.ts';
@@ -23,7 +24,7 @@ export async function createBackup(
   const schema = (await readSchemaVersion(database)) ?? BASELINE_MIGRATION_NAME;
   const tables = (await existingDataTables(database)).map((table) => ({ table }));
   async function* records(): AsyncGenerator<BackupRecord> {
-    yield { format: 'cluster-room-backup', version: 1, schema };
+    yield withProductVersion({ format: 'cluster-room-backup', version: 1, schema } as const);
     for await (const [table, row] of database.snapshot(tables)) yield { table, row };
     for (const name of existsSync(folder) ? readdirSync(folder) : [])
       if (BACKED_UP_PATH_PATTERN.test(name)) yield* filesAt(folder, name, isExcluded);

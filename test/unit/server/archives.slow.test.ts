@@ -15,6 +15,7 @@ import type { Command } from '#domain';
 import { initI18n, loadTranslations } from '#i18n';
 import { ClassStore, createBackup, openPostgres, openSqlite, restoreBackup } from '#server';
 import { getDesignScores } from '#session';
+import { formatProductVersion } from '#version';
 import { readArchive } from '../../../src/app/classroom/instructor/retention/read-archive.ts';
 import { replaySeatAttempt } from '../../../src/app/classroom/instructor/seat-runs.ts';
 import { injectFaults } from '../../../src/app/sandbox/faults/fault-commands.ts';
@@ -126,6 +127,13 @@ describe('an archive', () => {
       bystander.record.id,
     ];
     expect(forbidden.filter((secret) => text.includes(secret))).toEqual([]);
+  });
+
+  it('labels its saves and records with the product version', () => {
+    const files = Object.entries(unzipSync(zip)).filter(([path]) => /Lab .*\.json$|^records/.test(path));
+    expect(files.length).toBeGreaterThan(1);
+    for (const [, content] of files)
+      expect(JSON.parse(strFromU8(content)).createdWith).toBe(formatProductVersion());
   });
 
   async function expectCourseToLoad(target: TestServer) {

@@ -74,7 +74,7 @@ async function loadSave(
     // The save of a finished challenge contains its scores, which the server has normally computed already.
     if (design && scores) rememberDesignScores(getDesignKey(session.level, design), scores);
     else if (design) await prepareDesignScores(createInMemoryStore(), session);
-    return ok(session.save());
+    return ok(withProductVersion(session.save()));
   }
   // A run that cannot be replayed has no save file, so its log is archived instead.
   return replayed.error.code === 'notReplayable' ? api('GET', `seats/${seat}/attempts/${attempt}`) : replayed;
