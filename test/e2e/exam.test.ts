@@ -104,6 +104,7 @@ it('an exam resumes after a tab crash during a lab, and tampering with its evide
   expect(await findScreenProblems(page, 'exam result')).toEqual([]);
   const saving = page.waitForEvent('download');
   await page.getByRole('button', { name: 'Save evidence file' }).click();
+  expect((await saving).suggestedFilename()).toMatch(/-[\d.]+\+[\da-f]{8}\.json$/);
   const text = readFileSync(await (await saving).path(), 'utf8');
   await page.getByRole('link', { name: 'View debrief' }).click();
   await page.getByRole('heading', { name: 'Run in progress' }).waitFor();

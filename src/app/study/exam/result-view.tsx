@@ -12,6 +12,7 @@ import {
 } from '#exam';
 import { formatDuration, formatPercent, selectTranslation } from '#i18n';
 import { lazyView } from '#ui';
+import { formatProductVersion } from '#version';
 import { openAnswerHistory, recordExamReview } from '../../platform/progress/answer-history.ts';
 import { hrefOf, type Route } from '../../platform/routes/route.ts';
 import { listExamCertifications } from '../../platform/routes/study-routes.ts';
@@ -58,6 +59,12 @@ export function ResultView(props: ResultViewProps & { readonly missing: ReactNod
   return save === undefined ? missing : <LabDebrief save={save} levelId={part} back={back} />;
 }
 
+/** The product version is in the file name, because earlier releases reject evidence with an unknown field. */
+function downloadEvidence(evidence: ExamEvidence): void {
+  const name = [evidence.exam.id, formatCertificateNumber(evidence), formatProductVersion()].join('-');
+  downloadJson(`${name}.json`, evidence);
+}
+
 function Result(props: ResultViewProps) {
   const { t, i18n } = useTranslation('exam');
   const { exam, objectives } = useExamPageContext();
@@ -91,11 +98,7 @@ function Result(props: ResultViewProps) {
                 {t('certificate.title')}
               </LinkButton>
             )}
-            <ActionButton
-              onPress={() => downloadJson(`${exam.id}-${formatCertificateNumber(evidence)}.json`, evidence)}
-            >
-              {t('result.evidence')}
-            </ActionButton>
+            <ActionButton onPress={() => downloadEvidence(evidence)}>{t('result.evidence')}</ActionButton>
             {props.actions}
           </div>
           <ExamDisclaimer exam={exam} />
