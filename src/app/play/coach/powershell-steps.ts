@@ -7,7 +7,7 @@ export interface PowerShellStep {
   readonly line: string;
 }
 
-type Formatter<T extends CommandType> = (command: CommandOf<T>) => string;
+type Formatter<T extends CommandType> = (command: CommandOf<T>) => string | undefined;
 
 const quote = (name: string): string => (/^[\w-]+$/.test(name) ? name : `"${name}"`);
 const formatList = (names: readonly string[] = []): string => names.map(quote).join(',');
@@ -35,6 +35,7 @@ const formatters: { readonly [T in CommandType]?: Formatter<T> } = {
   moveGroup: ({ group, to }) => `Move-ClusterGroup ${quote(group)}${optional('Node', to)}`,
   onlineResource: ({ resource }) => `Start-ClusterResource ${quote(resource)}`,
   setResourceProperties: ({ resource, possibleOwners }) =>
+    possibleOwners &&
     `Set-ClusterOwnerNode -Resource ${quote(resource)} -Owners ${formatList(possibleOwners)}`,
   setWitness: (command) => `Set-ClusterQuorum ${formatWitness(command)}`,
   drainNode: ({ node, to, force }) =>
@@ -48,11 +49,11 @@ const formatters: { readonly [T in CommandType]?: Formatter<T> } = {
 /** Returns the line that issues a command, or null if there is none or the servers have no PowerShell. */
 export function findPowerShellStep(world: World, command: Command): PowerShellStep | null {
   const format = formatters[command.type] as Formatter<CommandType> | undefined;
-  if (format === undefined || getGenerationRules(world).shell !== 'powershell') return null;
-  if (command.type === 'setResourceProperties' && command.possibleOwners === undefined) return null;
+  const line = format?.(command);
+  if (!line || getGenerationRules(world).shell !== 'powershell') return null;
   const node =
     'node' in command
       ? command.node
       : rows(world, 'node').find(({ id }) => isWindowsRunning(world, id))?.name;
-  return node ? { node, line: format(command) } : null;
+  return node ? { node, line } : null;
 }
