@@ -4,6 +4,7 @@ import type { SaveFile } from '#session';
 import { getLevelProgress, parseProgress } from '../platform/progress/progress.ts';
 import type { KeyValueStore } from '../platform/store/key-value-store.ts';
 import { readCurrentRun, writeGradedRun } from '../platform/store/runs.ts';
+import { levelNumber } from '../shell/level-title.ts';
 import { GRADES_KEY, parseGradeRecord } from './package-attempt.ts';
 
 /** The levels that were added after the last release whose packages had no grade record. */
@@ -54,16 +55,14 @@ export async function createGradeRecord(
 /** The last level of the first release that had grade records. */
 const FIRST_NEWEST_LEVEL = 54;
 
-const toLevelNumber = (id: string): number => Number.parseInt(id, 10);
-
 /** Keeps the new levels of a replacement package from lowering a grade that was earned without them. */
 function exemptAddedLevels(record: GradeRecord, levels: readonly string[]): GradeRecord {
-  const added = levels.filter((id) => toLevelNumber(id) > (record.newestLevel ?? FIRST_NEWEST_LEVEL));
+  const added = levels.filter((id) => levelNumber(id) > (record.newestLevel ?? FIRST_NEWEST_LEVEL));
   if (added.length === 0) return record;
   const hasBegun = levels.some((id) => id in record.labs);
   return {
     ...record,
-    newestLevel: Math.max(...added.map(toLevelNumber)),
+    newestLevel: Math.max(...added.map(levelNumber)),
     ...(hasBegun && { exempt: [...(record.exempt ?? []), ...added] }),
   };
 }
