@@ -1,5 +1,5 @@
 import { decodeText, findFileName, findSizeError, type TextFileError, yamlLimits } from '#files';
-import { err, type Result } from '#kernel';
+import { err, isRecord, type Result } from '#kernel';
 import type { SourceLocator, UncheckedLevelData } from '#levels';
 import { createUnreadableYamlFile, parseYaml, type YamlFile } from './parse-yaml.ts';
 
@@ -110,8 +110,4 @@ function presetNames(level: unknown): readonly string[] {
   const names: unknown = isRecord(past) ? past.presets : undefined;
   const isName = (name: unknown): name is string => typeof name === 'string' && /^[a-z0-9-]+$/.test(name);
   return Array.isArray(names) ? names.filter(isName) : [];
-}
-
-function isRecord(value: unknown): value is Readonly<Record<string, unknown>> {
-  return typeof value === 'object' && value !== null;
 }

@@ -1,5 +1,5 @@
 import { selectTranslation } from '#i18n/languages';
-import { err, ok, type Result } from '#kernel';
+import { err, isRecord, ok, type Result } from '#kernel';
 import {
   type LevelError,
   LevelErrorCollector,
@@ -18,9 +18,6 @@ interface ParsedFile {
 
 /** The keys whose text can be given by language, as in `title: { en: …, de: … }`. */
 const TEXT_KEYS = new Set(['title', 'quiz', 'say']);
-
-const isRecord = (value: unknown): value is Readonly<Record<string, unknown>> =>
-  typeof value === 'object' && value !== null && !Array.isArray(value);
 
 /** Selects each text in the language, or else in English, or else in the first language that it has. */
 function localize(value: unknown, language: string): unknown {

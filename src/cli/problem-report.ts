@@ -1,4 +1,5 @@
 import type { ProblemReport, RunOmission } from '#files';
+import { isRecord } from '#kernel';
 
 const FORMAT = 'cluster-room-problem' satisfies ProblemReport['format'];
 
@@ -8,9 +9,6 @@ const OMISSIONS = {
   personal: 'A command contains a name or a token.',
   declined: 'The user left it out.',
 } as const satisfies Record<RunOmission, string>;
-
-const isRecord = (value: unknown): value is Readonly<Record<string, unknown>> =>
-  typeof value === 'object' && value !== null;
 
 /** Returns the report in a JSON text, `invalid` if it is malformed, or null if the text is not a report. */
 export function parseProblemReport(text: string): ProblemReport | 'invalid' | null {

@@ -4,6 +4,7 @@ export { maskCodeSpans, splitCodeSpans, toPlainText } from './code-spans.ts';
 export * from './deprecated.ts';
 export { exhaust } from './exhaust.ts';
 export { hashOf, IncrementalHasher, serializeCanonical } from './hash.ts';
+export { isRecord } from './is-record.ts';
 export type { Actor, CommandLogEntry } from './log.ts';
 export { mapValues } from './map-values.ts';
 export { cancelTimer, enqueue, type QueuedEvent, type QueueItem, queuePriorities } from './queue.ts';

@@ -1,5 +1,6 @@
 import type { AnyStateMachine } from 'xstate';
 import { invariant } from './assert.ts';
+import { isRecord } from './is-record.ts';
 
 /** A side effect that a transition requests. The host applies effects in order. */
 export type StatechartEffect =
@@ -37,8 +38,6 @@ interface BuiltInAction {
 }
 
 const isCallback = (value: unknown): value is Callback => typeof value === 'function';
-const isRecord = (value: unknown): value is Readonly<Record<string, unknown>> =>
-  typeof value === 'object' && value !== null;
 const isBuiltInAction = (value: unknown): value is BuiltInAction =>
   typeof value === 'function' && 'resolve' in value;
 

@@ -1,3 +1,4 @@
+import { isRecord } from '#kernel';
 import type { SaveError, SaveFile } from './session-types.ts';
 
 type Check = (value: unknown) => boolean;
@@ -100,8 +101,4 @@ function fieldError(
 
 function malformed(path: string, expected: string): SaveError {
   return { code: 'malformed', path, detail: expected };
-}
-
-function isRecord(value: unknown): value is Readonly<Record<string, unknown>> {
-  return typeof value === 'object' && value !== null && !Array.isArray(value);
 }

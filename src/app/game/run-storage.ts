@@ -1,5 +1,5 @@
+import { isRecord } from '#kernel';
 import type { KeyValueStore } from '../platform/store/key-value-store.ts';
-import { isRecord } from '../platform/store/parse.ts';
 import {
   archiveRun,
   isCurrentRunStored,

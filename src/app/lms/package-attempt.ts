@@ -1,8 +1,8 @@
+import { isRecord } from '#kernel';
 import type { GradeRecord, LmsPackageConfig } from '#lms';
 import { type CrossTabStore, openCrossTabStore } from '../platform/store/cross-tab-store.ts';
 import { createStore } from '../platform/store/external-store.ts';
 import type { KeyValueStore } from '../platform/store/key-value-store.ts';
-import { isRecord } from '../platform/store/parse.ts';
 
 export const GRADES_KEY = 'grades';
 

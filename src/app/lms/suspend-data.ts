@@ -1,9 +1,9 @@
 import type { DesignScores } from '#domain';
+import { isRecord } from '#kernel';
 import { type CompactRun, type LmsPackageConfig, mergeLabGrades, parseSuspendData, unpackValue } from '#lms';
 import { mergeProgress } from '../platform/progress/merge-progress.ts';
 import { parseProgress } from '../platform/progress/progress.ts';
 import type { KeyValueStore } from '../platform/store/key-value-store.ts';
-import { isRecord } from '../platform/store/parse.ts';
 import { archiveRun } from '../platform/store/runs.ts';
 import type { ExamRecord } from '../study/exam/exam-record.ts';
 import { GRADES_KEY, parseGradeRecord } from './package-attempt.ts';

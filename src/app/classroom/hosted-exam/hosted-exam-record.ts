@@ -1,8 +1,8 @@
 import type { CandidateExamStatus, ExamDetailsBeforeStart, ExamPaper, TimedExamAction } from '#exam';
+import { isRecord } from '#kernel';
 import type { CompiledLevel } from '#levels';
 import { type CrossTabStore, openCrossTabStore } from '../../platform/store/cross-tab-store.ts';
 import type { KeyValueStore } from '../../platform/store/key-value-store.ts';
-import { isRecord } from '../../platform/store/parse.ts';
 
 /**
  * The browser's record of a hosted exam. It contains every action, including those that have not been synced.

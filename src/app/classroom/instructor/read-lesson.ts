@@ -1,6 +1,7 @@
 import { z } from 'zod/mini';
 import { createTextLineSchema, type InstructorCommandBody, MAX_TEXT_LENGTH } from '#classroom';
 import { commandSpecs, type FaultOnTarget } from '#domain';
+import { isRecord } from '#kernel';
 import {
   type CompiledLevel,
   durationPattern,
@@ -10,7 +11,6 @@ import {
   type LevelValuePath,
   parseWithSchema,
 } from '#levels';
-import { isRecord } from '../../platform/store/parse.ts';
 import { FaultTargetChecker, type LessonErrorCollectors } from './lesson-targets.ts';
 import { parseYamlUpload } from './yaml-upload.ts';
 

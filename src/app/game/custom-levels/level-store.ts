@@ -1,8 +1,8 @@
+import { isRecord } from '#kernel';
 import type { AppServices } from '../../platform/services.ts';
 import { type CrossTabStore, openCrossTabStore } from '../../platform/store/cross-tab-store.ts';
 import { type CustomLevelSummary, toEditorPlayLevelId } from '../../platform/store/custom-level-index.ts';
 import type { KeyValueStore } from '../../platform/store/key-value-store.ts';
-import { isRecord } from '../../platform/store/parse.ts';
 import { deleteRunsForLevel } from '../../platform/store/runs.ts';
 
 /** File contents by name, such as `level.yaml`, `text.en.yaml` and `presets/<name>.yaml`. */

@@ -1,7 +1,7 @@
 import { levelIndex, loadLevel } from 'virtual:levels';
 import { describeSaveFileError } from '#content';
 import { i18n, loadTranslations, t, translate } from '#i18n';
-import { err, ok, type Result } from '#kernel';
+import { err, isRecord, ok, type Result } from '#kernel';
 import { resumeAnySave } from '#released';
 import { replayHistory, restoreSessionFromLog, type SaveError, type SaveFile, type Session } from '#session';
 import { mergeProgress } from '../../platform/progress/merge-progress.ts';
@@ -11,7 +11,6 @@ import { canPlayLevel } from '../../platform/routes/page-host.ts';
 import { findSandboxId, isSandboxLevelId } from '../../platform/routes/sandbox-ids.ts';
 import type { AppServices } from '../../platform/services.ts';
 import { isCustomLevelId, toCustomLevelId } from '../../platform/store/custom-level-index.ts';
-import { isRecord } from '../../platform/store/parse.ts';
 import {
   type RunRecord,
   readCurrentRun,

@@ -6,9 +6,9 @@ import {
   isCorrectAnswer,
   listWithdrawnTasks,
 } from '#exam';
+import { isRecord } from '#kernel';
 import { type CrossTabStore, openCrossTabStore } from '../store/cross-tab-store.ts';
 import type { KeyValueStore } from '../store/key-value-store.ts';
-import { isRecord } from '../store/parse.ts';
 
 /** A wall-clock time in ms, within the range of `Date`. */
 const timestamp = z.number().min(0).max(8.64e15);

@@ -1,4 +1,4 @@
-import { isRecord } from '../store/parse.ts';
+import { isRecord } from '#kernel';
 import { parseRun, type RunRecord } from '../store/runs.ts';
 import { parseSettings } from '../store/settings.ts';
 import { parseProgress } from './progress.ts';

@@ -1,6 +1,6 @@
 import type { DesignScores, Medal, ScoreReport } from '#domain';
+import { isRecord } from '#kernel';
 import type { TimedResult } from '#session';
-import { isRecord } from '../store/parse.ts';
 
 /** The trainee's best result and run counts for one level. */
 export interface LevelProgress {

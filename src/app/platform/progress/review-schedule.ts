@@ -1,6 +1,6 @@
 import { type Card, createEmptyCard, fsrs, Rating, State } from 'ts-fsrs';
 import type { ExamQuestion } from '#exam';
-import { isRecord } from '../store/parse.ts';
+import { isRecord } from '#kernel';
 
 /** The trainee's spaced-repetition cards, one for each question or level that they have attempted. */
 export interface ReviewSchedule {

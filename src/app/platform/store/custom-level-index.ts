@@ -1,6 +1,6 @@
 import type { EditorPlayMode } from '#authoring';
+import { isRecord } from '#kernel';
 import type { CourseMetadata } from '#levels';
-import { isRecord } from './parse.ts';
 
 /** A level's name and one-line summary. */
 export interface LevelTitleAndSummary {

@@ -1,4 +1,4 @@
-import { isRecord } from './parse.ts';
+import { isRecord } from '#kernel';
 
 /** A hosted exam or quiz that is in progress in this browser. It locks the pages that could reveal answers. */
 export interface ExamLock {

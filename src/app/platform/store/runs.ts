@@ -1,5 +1,5 @@
+import { isRecord } from '#kernel';
 import type { KeyValueStore } from './key-value-store.ts';
-import { isRecord } from './parse.ts';
 
 /** The text of pinned command output, by evidence key. The run's log contains only IDs. */
 export type PinnedOutput = Readonly<Record<string, string>>;

@@ -1,5 +1,5 @@
 import { type LanguageId, languages } from '#i18n';
-import { isRecord } from './parse.ts';
+import { isRecord } from '#kernel';
 import { defaultShortcuts, parseShortcuts, type ShortcutBindings } from './shortcuts.ts';
 
 /** The color theme. `system` uses the browser's preference. */

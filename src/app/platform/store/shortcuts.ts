@@ -1,4 +1,4 @@
-import { isRecord } from './parse.ts';
+import { isRecord } from '#kernel';
 
 /** The actions that have a single-key shortcut, in the order in which the help dialog lists them. */
 export const shortcutActions = [

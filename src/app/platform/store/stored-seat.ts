@@ -1,6 +1,6 @@
 import type { SavedDeskState, Seat } from '#classroom';
+import { isRecord } from '#kernel';
 import type { KeyValueStore } from './key-value-store.ts';
-import { isRecord } from './parse.ts';
 import type { RunRecord } from './runs.ts';
 
 /**

@@ -1,9 +1,9 @@
 import type { ProblemReport, ReportedRun } from '#files';
+import { isRecord } from '#kernel';
 import { formatProductVersion } from '#version';
 import { INSTRUCTOR_TOKEN_KEY } from '../../platform/api/instructor-token.ts';
 import type { Route } from '../../platform/routes/route.ts';
 import { type AppServices, getEffectiveLanguage } from '../../platform/services.ts';
-import { isRecord } from '../../platform/store/parse.ts';
 import { listSeats } from '../../platform/store/stored-seat.ts';
 import { openRunStore, type Problem, type RunSource } from './problem-store.ts';
 import { redact, type Secrets, toSecretPattern } from './redact.ts';

@@ -1,11 +1,11 @@
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { ProblemReport } from '#files';
+import { isRecord } from '#kernel';
 import { CrashBoundary } from '#ui';
 import type { Route } from '../../platform/routes/route.ts';
 import { useServices } from '../../platform/services.ts';
 import { useStore } from '../../platform/store/external-store.ts';
-import { isRecord } from '../../platform/store/parse.ts';
 import { ActionButton } from '../controls/button.tsx';
 import { CheckboxField } from '../controls/choice.tsx';
 import { DialogActions, DialogBody, DialogCloseActions, ModalDialog } from '../controls/dialog.tsx';

@@ -8,9 +8,9 @@ import {
   examAttemptSchema,
   getRemainingAttempts,
 } from '#exam';
+import { isRecord } from '#kernel';
 import { type CrossTabStore, openCrossTabStore } from '../../platform/store/cross-tab-store.ts';
 import type { KeyValueStore } from '../../platform/store/key-value-store.ts';
-import { isRecord } from '../../platform/store/parse.ts';
 import { lmsLaunch } from './lms-launch.ts';
 
 /** An exam attempt in progress. */

@@ -1,6 +1,6 @@
 import { useState } from 'react';
+import { isRecord } from '#kernel';
 import type { ModuleRoute } from '../../platform/routes/module-route.ts';
-import { isRecord } from '../../platform/store/parse.ts';
 import { readSessionValue, writeSessionValue } from '../../platform/store/session-value.ts';
 
 /** The ID of the chosen option by screen ID. It is empty if the answer was shown without a choice. */
