@@ -56,4 +56,4 @@ lessons:
     diesen Parameter nur auf dem Knoten, der zuletzt in Betrieb war.
   - >-
     Wenn der Dienststeuerungs-Manager einen Dienst wiederholt neu startet, erzeugt jeder Versuch weitere
-    Ereignisse. Beginnen Sie die Analyse beim ältesten Fehlereintrag.
+    Ereignisse. Beginnen Sie die Analyse beim ersten Fehler des Ausfalls.

@@ -55,4 +55,4 @@ lessons:
     on the node that was running most recently.
   - >-
     When the Service Control Manager repeatedly restarts a service, each attempt adds events to the log. Start
-    troubleshooting with the earliest error.
+    troubleshooting with the first error of the outage.

@@ -13,10 +13,10 @@ briefing:
     Cluster weiter. Solange es keinen Cluster gibt, sind die Datenträger ungeschützt. NODE2 muss daher
     ausgeschaltet sein.
   - >-
-    Aufgabe: Formatieren Sie auf NODE1 die Datenträger in der Datenträgerverwaltung. Erstellen Sie in der
-    Clusterverwaltung den Cluster und fügen Sie NODE2 hinzu. Fahren Sie zum Test NODE1 herunter. Formatieren
-    und Hinzufügen kann eine Kollegin übernehmen; prüfen Sie dann ihre Arbeit. Solange NODE2 aus ist, warnt
-    der Assistent erwartungsgemäß vor dem getrennten privaten Netzwerk.
+    Aufgabe: Fahren Sie NODE2 herunter. Formatieren Sie auf NODE1 die Datenträger in der Datenträgerverwaltung,
+    und erstellen Sie den Cluster in der Clusterverwaltung. Die Warnung vor dem getrennten privaten Netzwerk ist
+    zu erwarten. Starten Sie NODE2 und fügen Sie ihn hinzu. Fahren Sie zum Test NODE1 herunter. Eine Kollegin
+    bietet Hilfe an; prüfen Sie dann ihre Arbeit.
 plan:
   - { label: Quorumdatenträger, value: "Datenträger 1, 1 GB, Laufwerk Q" }
   - { label: Exchange-Datenträger, value: "Datenträger 2, 100 GB, Laufwerk S" }

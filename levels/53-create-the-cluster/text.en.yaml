@@ -10,9 +10,9 @@ briefing:
     lose contact, only the node that holds this disk keeps the cluster running. Until the cluster exists,
     nothing protects the disks, so shut down NODE2 first.
   - >-
-    Task: On NODE1's screen, format the disks in Disk Management. In Cluster Administrator, create the cluster
-    and add NODE2. As a test, shut down NODE1. You can ask a colleague to format the disks or add NODE2, but
-    check their work. While NODE2 is off, expect the wizard to warn that the private network is disconnected.
+    Task: Shut down NODE2. On NODE1's screen, format the disks in Disk Management, and create the cluster in
+    Cluster Administrator. Expect a warning that the private network is disconnected. Start NODE2 and add it.
+    As a test, shut down NODE1. A colleague offers to format the disks and add NODE2, but check their work.
 plan:
   - { label: Quorum disk, value: "Disk 1, 1 GB, drive Q" }
   - { label: Exchange disk, value: "Disk 2, 100 GB, drive S" }

@@ -188,8 +188,11 @@ function traceMove(world: World, first: DomainEvent, events: Events): Recovery {
   const isStopping = chartStatePath(world, groupChartId(group)) === 'movingOff';
   const arrival = events.find(({ type, subject }) => subject === group && type === 'group.bringingOnline');
   const movedAt = isStopping ? null : (arrival?.at ?? first.at);
-  const { phases, startOrder } = traceStartup(world, group, movedAt, events);
   const leaving = [phase('stop', first.at, movedAt), phase('move', movedAt, movedAt)];
+  // A group that is empty or offline starts nothing on its new owner.
+  if (first.type === 'group.moving' && !isStopping && arrival === undefined)
+    return { kind: 'move', group, phases: leaving, startOrder: [] };
+  const { phases, startOrder } = traceStartup(world, group, movedAt, events);
   return { kind: 'move', group, phases: [...leaving, ...phases], startOrder };
 }
 

@@ -10,8 +10,10 @@ import type { Command, NodeId, World } from '#domain';
 import { findDeviceByName, findGroupByName, findNetworkByName } from '#domain/selectors';
 import { initI18n, loadTranslations } from '#i18n';
 import { ms } from '#kernel';
+import { createSession } from '#session';
 import { describeActivity, explainPhase } from '../../../src/app/play/cluster-view/phase-text.ts';
 import { createTemplateSession } from '../../../src/app/sandbox/templates/template-level.ts';
+import { getBuiltInLevel } from '../../levels/support.ts';
 import { expectAgreementWithMachines, expectReadableLayout } from '../../properties/cluster-view-checks.ts';
 import { clusterStories, playStory, type StoryName } from '../../support/cluster-stories.ts';
 
@@ -35,6 +37,12 @@ const durations = (world: World) =>
 describe('the phases of a recovery', () => {
   it.each(Object.keys(clusterStories) as StoryName[])('agree with the machines in the story %s', (name) => {
     for (const world of worldsOf(name)) expectAgreementWithMachines(world);
+  });
+
+  it('end when an empty group has moved', () => {
+    const session = createSession({ level: getBuiltInLevel('74-patch-script'), seed: 380628 });
+    session.submit({ type: 'moveGroup', group: 'Available Storage', to: 'NODE2' });
+    expect(durations(session.frame().world)).toEqual({ stop: 0, move: 0 });
   });
 
   it('take 7.2 s for the heartbeats and 10 s for arbitration after a power loss (W-6, Q-18)', () => {

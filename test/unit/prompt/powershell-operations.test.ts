@@ -123,6 +123,7 @@ test.each([
   ],
   ["Set-ClusterOwnerNode A -Resource 'Disk (FS1)'; Move-ClusterGroup FS1 B", /Move-ClusterGroup : /],
   ['Test-Path \\\\DC\\witness, C:\\missing', /^True\nFalse$/],
+  ["Set-Content C:\\a.ps1 '1 + 1'; C:/a.ps1", /^2$/],
   ["Set-Content C:\\a.ps1 'param($x) $x * 2; exit 3'; C:\\a.ps1 -x 2; $LASTEXITCODE", /^4\n3$/],
 ])('%s works', (line, output) => {
   expect(openPowerShell().type(line)).toMatch(output);

@@ -30,12 +30,12 @@ export function selectSummary({ world, findings, text, report }: Omit<LessonSumm
   const reported = roots.find(
     ({ cause }) => diagnosis != null && gradeCauseDiagnosis(diagnosis, cause).grade === 'correct',
   );
-  // Of several incidents, the trainee has the most to learn from one that they did not fix.
-  const main = roots.find(({ isUnfixed }) => isUnfixed) ?? reported ?? roots[0];
+  // Of several unreported incidents, the trainee has the most to learn from one that they did not fix.
+  const main = reported ?? roots.find(({ isUnfixed }) => isUnfixed) ?? roots[0];
   const maxLessons = MAX_LESSONS[report.medal === 'gold' ? 'gold' : 'other'];
   const labLessons = [...describeColleagueMistakes(world, text), ...(text?.lessons ?? [])];
   const lessons = main?.takeaway ? [main.takeaway] : labLessons.slice(0, main ? 1 : maxLessons);
-  return { main, reported, others: roots.filter((root) => root !== main), lessons };
+  return { main, others: roots.filter((root) => root !== main), lessons };
 }
 
 /** Shows the root cause of a finished case and its takeaway, or else a colleague's mistakes and the first lessons. */
@@ -43,9 +43,8 @@ export function LessonSummary(props: LessonSummaryProps) {
   const { t } = useTranslation('debrief');
   const { text } = props;
   const { diagnosis } = props.report;
-  const { main, reported, others, lessons } = selectSummary(props);
+  const { main, others, lessons } = selectSummary(props);
   const injected = findCostliestInjectedFault(props, props.report);
-  const namesAnother = reported !== undefined && reported !== main;
   if (main === undefined && lessons.length === 0) return null;
   return (
     <SectionCard
@@ -59,10 +58,7 @@ export function LessonSummary(props: LessonSummaryProps) {
             <CodeText text={main.summary ?? ''} />
           </span>{' '}
           {diagnosis?.incidents === undefined
-            ? diagnosis &&
-              t(
-                `verdict.diagnosis.${diagnosis.isInjected ? 'injected' : namesAnother ? 'another' : diagnosis.grade}`,
-              )
+            ? diagnosis && t(`verdict.diagnosis.${diagnosis.isInjected ? 'injected' : diagnosis.grade}`)
             : t('verdict.diagnosis.count', {
                 correct: diagnosis.incidents.filter((one) => one.diagnosis?.grade === 'correct').length,
                 all: diagnosis.incidents.length,

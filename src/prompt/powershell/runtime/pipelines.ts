@@ -69,9 +69,10 @@ function* toStage(context: Context, command: CommandNode, name: Value, hasInput:
   };
   if (block !== undefined) return createBlockStage(context, block, invocation);
   if (cmdlet !== undefined) return createCmdletStage(context, cmdlet, invocation.args, hasInput);
-  if (!text.includes('\\')) throw createError('scriptPath', { name: text });
-  const folder = parentOf(resolveTypedPath(toProgramContext(context).at, text));
-  return createBlockStage(context, readScript(context, text), { ...invocation, folder });
+  const path = text.replaceAll('/', '\\');
+  if (!path.includes('\\')) throw createError('scriptPath', { name: text });
+  const folder = parentOf(resolveTypedPath(toProgramContext(context).at, path));
+  return createBlockStage(context, readScript(context, path), { ...invocation, folder });
 }
 
 /** Applies redirections to a context. `close` writes the files. */
