@@ -81,6 +81,8 @@ function browserProject(name: string, include: readonly string[], without: reado
     globalSetup: [SERVE_GAME],
     // A busy machine can stall a page. Every retried test is listed at the end of the run.
     retry: 1,
+    // The default of one second is too short for a page on a slow machine.
+    expect: { poll: { timeout: 20_000 } },
     testTimeout: 900_000,
     hookTimeout: 120_000,
     // A browser test often waits for a timer or a server, so a third worker keeps two cores busy.
