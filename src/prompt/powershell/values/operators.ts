@@ -36,24 +36,29 @@ export function compare(left: Value, right: Value, isCaseSensitive = false): num
   return isKind(left, 'span') && isKind(right, 'span') ? left.ms - right.ms : Number.NaN;
 }
 
+const toNames = (names: string): readonly Value[] => names.split(' ');
+const nodeStates = toNames('Up Down Paused Joining Isolated');
+
 /** The enumerations whose values are strings here, each in the order of its numbers. */
 const enumerations = [
-  'Up Down Paused Joining Isolated',
-  'Unavailable Failed Down Unreachable Partitioned Up',
-  'Online Offline Failed PartialOnline Pending OnlinePending OfflinePending',
-  'None Cluster ClusterAndClient',
-  'Cluster AvailableStorage FileServer',
-  'NotInitiated InProgress Completed Failed',
-  'Normal Quarantined',
-  'Stopped StartPending StopPending Running',
-  'Automatic Manual Disabled',
-  'Sunday Monday Tuesday Wednesday Thursday Friday Saturday',
-].map((names): readonly Value[] => names.split(' '));
+  nodeStates,
+  toNames('Unavailable Failed Down Unreachable Partitioned Up'),
+  toNames('Online Offline Failed PartialOnline Pending OnlinePending OfflinePending'),
+  toNames('None Cluster ClusterAndClient'),
+  toNames('Cluster AvailableStorage FileServer'),
+  toNames('NotInitiated InProgress Completed Failed'),
+  toNames('Normal Quarantined'),
+  toNames('Stopped StartPending StopPending Running'),
+  toNames('Automatic Manual Disabled'),
+  toNames('Sunday Monday Tuesday Wednesday Thursday Friday Saturday'),
+];
 const enumNames = new Set(enumerations.flat());
 
 /** Returns the enumeration that has all of the values. Nodes and networks order `Up` and `Down` differently. */
 export const findEnumeration = (values: readonly Value[], isNetwork: boolean): readonly Value[] | undefined =>
-  enumerations.slice(Number(isNetwork)).find((names) => values.every((value) => names.includes(value)));
+  enumerations.find(
+    (names) => !(isNetwork && names === nodeStates) && values.every((value) => names.includes(value)),
+  );
 
 /** Windows would compare the enumeration value's number, so a comparison as text would give a wrong result. */
 function rejectEnumNumber(name: Value, other: Value): void {
