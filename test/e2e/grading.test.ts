@@ -216,10 +216,14 @@ it('a graded case warns before it costs points, and the instructor adjusts and e
   await expectClean(anna, 'total of a trainee');
   await excuseAndRevert(instructor, anna);
   expect(pageProblems(anna)).toEqual([]);
+  // The lab polls its grading status, so that request can reach the server just after the removal.
+  const latePolls: string[] = [];
+  anna.on('response', (response) => {
+    if (response.status() === 404 && response.url().endsWith('/seat/grading')) latePolls.push(response.url());
+  });
   await removeAndRestore(instructor, anna);
   await removeAndKeep(instructor, api, course.activities[1] ?? '');
-  // The lab polls its grading status, so a request can reach the server just after the removal.
-  expect(pageProblems(anna).filter((problem) => !problem.includes('status of 404'))).toEqual([]);
+  expect(pageProblems(anna)).toEqual(latePolls.map(() => expect.stringContaining('status of 404')));
   await erase(instructor, course);
   expect(pageProblems(instructor)).toEqual([]);
 });

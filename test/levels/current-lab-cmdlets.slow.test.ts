@@ -80,7 +80,7 @@ describe.each(currentLabIds)('the commands in %s', (id) => {
   it('run without an error, if they only read', () => {
     const session = startVariant(id, ...(causes.find(({ level }) => level === id)?.variants ?? []));
     for (const line of code.filter((one) => /^(?:Get|Test)-(?!Cluster -Node)\w+ /.test(one)))
-      expect(playTyped(session, [line]), line).not.toMatch(/powershell:(?!event\.)/);
+      expect(playTyped(session, [line]), line).not.toMatch(/powershell:(?!event\.(?:running|stopped))/);
   });
 });
 
