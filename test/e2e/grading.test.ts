@@ -153,6 +153,15 @@ async function erase(instructor: Page, course: CourseClient): Promise<void> {
   expect((await course.gradebook()).rows).toEqual([]);
 }
 
+/** The lab polls its grading status, so that request can reach the server just after the work is removed. */
+function recordLatePolls(trainee: Page): readonly string[] {
+  const urls: string[] = [];
+  trainee.on('response', (response) => {
+    if (response.status() === 404 && response.url().endsWith('/seat/grading')) urls.push(response.url());
+  });
+  return urls;
+}
+
 it('a graded case warns before it costs points, and the instructor adjusts and explains the total', {
   timeout: 300_000,
 }, async () => {
@@ -216,11 +225,7 @@ it('a graded case warns before it costs points, and the instructor adjusts and e
   await expectClean(anna, 'total of a trainee');
   await excuseAndRevert(instructor, anna);
   expect(pageProblems(anna)).toEqual([]);
-  // The lab polls its grading status, so that request can reach the server just after the removal.
-  const latePolls: string[] = [];
-  anna.on('response', (response) => {
-    if (response.status() === 404 && response.url().endsWith('/seat/grading')) latePolls.push(response.url());
-  });
+  const latePolls = recordLatePolls(anna);
   await removeAndRestore(instructor, anna);
   await removeAndKeep(instructor, api, course.activities[1] ?? '');
   expect(pageProblems(anna)).toEqual(latePolls.map(() => expect.stringContaining('status of 404')));
