@@ -18,6 +18,17 @@ import {
 } from '#domain/selectors';
 import { listNetInterfaces } from '../cluster/listings.ts';
 import { toAssignment } from './assignments.ts';
+import {
+  ClusterGroupState,
+  ClusterNetworkInterfaceState,
+  ClusterNetworkRole,
+  ClusterNetworkState,
+  ClusterNodeDrainStatus,
+  ClusterNodeState,
+  ClusterNodeStatus,
+  ClusterResourceState,
+  GroupType,
+} from './values/enumerations.ts';
 import { compare } from './values/operators.ts';
 import { createObject, PsObject, type Value } from './values/values.ts';
 
@@ -80,10 +91,16 @@ const getOwner = (group: Group | undefined, world: World): Value =>
   refer(world, 'ClusterNode', group && world.entities.node[group.owner]);
 
 const networkRoles = {
-  disabled: 'None',
-  internal: 'Cluster',
-  client: 'ClusterAndClient',
-  all: 'ClusterAndClient',
+  disabled: ClusterNetworkRole.None,
+  internal: ClusterNetworkRole.Cluster,
+  client: ClusterNetworkRole.ClusterAndClient,
+  all: ClusterNetworkRole.ClusterAndClient,
+};
+const groupStates = { ...ClusterGroupState, 'Partially Online': ClusterGroupState.PartialOnline };
+const resourceStates = {
+  ...ClusterResourceState,
+  'Online Pending': ClusterResourceState.OnlinePending,
+  'Offline Pending': ClusterResourceState.OfflinePending,
 };
 
 const listInterfaces = (world: World) =>
@@ -104,8 +121,8 @@ const listClusters = ({ cluster }: World) => (cluster === null ? [] : [cluster])
 const getName = ({ name }: { readonly name: string }): string => name;
 
 /** The running cluster does not know that a node beyond a partition is waiting to join. */
-const getReportedState = ({ id }: ComputerNode, world: World): string =>
-  isWaitingForQuorum(world, id) && !isClusterStopped(world) ? 'Down' : nodeState(world, id);
+const getReportedState = ({ id }: ComputerNode, world: World): Value =>
+  ClusterNodeState[isWaitingForQuorum(world, id) && !isClusterStopped(world) ? 'Down' : nodeState(world, id)];
 
 const definitions: Readonly<Record<ClusterObjectType, TypeDefinition>> = {
   Cluster: defineType(
@@ -131,8 +148,9 @@ const definitions: Readonly<Record<ClusterObjectType, TypeDefinition>> = {
       Cluster: getCluster,
       NodeWeight: ({ id }, world) => Number(!getDynamicQuorum(world).zeroWeightNodes.includes(id)),
       DynamicWeight: ({ id }, world) => Number(getDynamicQuorum(world).votes.nodes.includes(id)),
-      DrainStatus: ({ id }, world) => getDrainStatus(world, id),
-      StatusInformation: ({ id }, world) => (isQuarantined(world, id) ? 'Quarantined' : 'Normal'), // WS-51
+      DrainStatus: ({ id }, world) => ClusterNodeDrainStatus[getDrainStatus(world, id)],
+      StatusInformation: ({ id }, world) =>
+        ClusterNodeStatus[isQuarantined(world, id) ? 'Quarantined' : 'Normal'], // WS-51
     },
   ),
   ClusterQuorumSettings: defineType(
@@ -148,11 +166,11 @@ const definitions: Readonly<Record<ClusterObjectType, TypeDefinition>> = {
     {
       Name: getName,
       OwnerNode: getOwner,
-      State: (group, world) => groupState(world, group).replace('Partially ', 'Partial'),
+      State: (group, world) => groupStates[groupState(world, group)],
     },
     {
       Cluster: getCluster,
-      GroupType: getGroupType,
+      GroupType: (group, world) => GroupType[getGroupType(group, world)],
       Priority: (group, world) => priorities[getGroupType(group, world)],
       IsCoreGroup: (group, world) => isBuiltInGroup(world, group),
       FailoverThreshold: (group) => group.failoverThreshold,
@@ -163,7 +181,7 @@ const definitions: Readonly<Record<ClusterObjectType, TypeDefinition>> = {
     (world) => rows(world, 'resource'),
     {
       Name: getName,
-      State: ({ id }, world) => resourceState(world, id).replace(' ', ''),
+      State: ({ id }, world) => resourceStates[resourceState(world, id)],
       OwnerGroup: ({ group }, world) => refer(world, 'ClusterGroup', world.entities.group[group]),
       ResourceType: ({ resourceType: text }) =>
         createObject('ClusterResourceType', { Name: text }, { text, view: 'text' }),
@@ -174,7 +192,7 @@ const definitions: Readonly<Record<ClusterObjectType, TypeDefinition>> = {
     (world) => rows(world, 'network'),
     {
       Name: getName,
-      State: ({ id }, world) => networkState(world, id),
+      State: ({ id }, world) => ClusterNetworkState[networkState(world, id)],
       Role: ({ role }) => networkRoles[role],
     },
     { Address: ({ subnet }) => subnet, AddressMask: ({ mask }) => mask, Cluster: getCluster },
@@ -185,7 +203,8 @@ const definitions: Readonly<Record<ClusterObjectType, TypeDefinition>> = {
       Name: getName,
       Node: ({ node }, world) => refer(world, 'ClusterNode', node),
       Network: ({ network }, world) => refer(world, 'ClusterNetwork', network),
-      State: ({ node, network }, world) => interfaceState(world, node.id, network.id),
+      State: ({ node, network }, world) =>
+        ClusterNetworkInterfaceState[interfaceState(world, node.id, network.id)],
     },
     { Address: ({ nic }) => nic?.address ?? '', Cluster: getCluster },
   ),

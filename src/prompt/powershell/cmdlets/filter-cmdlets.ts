@@ -5,9 +5,9 @@ import type { Task, Work } from '../runtime/runtime.ts';
 import { findOption, lacksProperty, select, selectProperties } from '../selection.ts';
 import { toBoolean, toInteger, toText } from '../values/convert.ts';
 import { callMethod, findByName, getMethods } from '../values/members.ts';
-import { applyOperator, compare, findEnumeration } from '../values/operators.ts';
+import { applyOperator, compare } from '../values/operators.ts';
 import { isLike } from '../values/patterns.ts';
-import { getTypeName, isKind, toList, type Value } from '../values/values.ts';
+import { isKind, toList, type Value } from '../values/values.ts';
 
 export const takesAnyInput = { inputs: 'any', worksWithoutCluster: true } as const;
 export const propertyParameter: ParameterSpec = { name: 'Property', type: 'any', isPositional: true };
@@ -113,14 +113,6 @@ function* sortObjects({ context, args, values, input }: CmdletCall): Task {
     const keys: Value[] = selectors.length === 0 ? [object] : [];
     for (const selector of selectors) keys.push(yield* select(context, selector, object));
     rows.push({ object, keys });
-  }
-  const isNetwork = getTypeName(input?.[0] ?? null).startsWith('ClusterNetwork');
-  for (const index of selectors.keys()) {
-    const names = findEnumeration(
-      rows.map(({ keys }) => keys[index] ?? null),
-      isNetwork,
-    );
-    if (names !== undefined) for (const { keys } of rows) keys[index] = names.indexOf(keys[index] ?? null);
   }
   const isDescending = (selector: Value = null) => {
     const ascending = findOption(selector, 'ascending');

@@ -8,15 +8,20 @@ import { emit, toProgramContext } from '../runtime/context.ts';
 import type { Task } from '../runtime/runtime.ts';
 import { computerParameter, connectToComputer, readComputers, selectByName } from '../targets.ts';
 import { toText } from '../values/convert.ts';
+import { ServiceControllerStatus, ServiceStartMode } from '../values/enumerations.ts';
 import { createObject, isKind, type PsObject } from '../values/values.ts';
 
 const statuses = {
-  started: 'Running',
-  starting: 'StartPending',
-  stopping: 'StopPending',
-  stopped: 'Stopped',
+  started: ServiceControllerStatus.Running,
+  starting: ServiceControllerStatus.StartPending,
+  stopping: ServiceControllerStatus.StopPending,
+  stopped: ServiceControllerStatus.Stopped,
 };
-const startTypes = { automatic: 'Automatic', manual: 'Manual', disabled: 'Disabled' };
+const startTypes = {
+  automatic: ServiceStartMode.Automatic,
+  manual: ServiceStartMode.Manual,
+  disabled: ServiceStartMode.Disabled,
+};
 
 const nameParameters: readonly ParameterSpec[] = [
   { name: 'Name', type: 'list', isPositional: true, aliases: ['ServiceName'], suggest: listServiceNames },
@@ -45,7 +50,7 @@ function* controlService(call: CmdletCall, service: PsObject, actions: readonly 
   for (const action of actions) {
     const current = reread(call, service);
     if (current instanceof ScriptError) return yield* call.fail(current);
-    if ((current.get('Status') === 'Stopped') === (action === 'stop')) continue;
+    if ((current.get('Status') === statuses.stopped) === (action === 'stop')) continue;
     const error = yield* tryProgram({ ...context, remote }, `net ${action} ${toText(service)}`);
     if (error !== null) return yield* call.fail(error);
   }

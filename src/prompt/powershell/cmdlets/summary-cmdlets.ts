@@ -50,7 +50,8 @@ function* measureObjects({ context, args, input, fail }: CmdletCall): Task {
   }
   const sum =
     args.Sum || args.Average ? values.reduce<number>((total, value) => total + toNumber(value), 0) : 0;
-  const sorted = args.Maximum || args.Minimum ? values.toSorted((a, b) => compare(a, b)) : [];
+  const measured = values.map((value) => (isKind(value, 'enum') ? value.number : value));
+  const sorted = args.Maximum || args.Minimum ? measured.toSorted((a, b) => compare(a, b)) : [];
   const result = {
     Count: values.length,
     Average: args.Average && values.length > 0 ? sum / values.length : null,

@@ -1,8 +1,15 @@
-import { getSize, isKind, PsHash, PsObject, type Value } from '../values/values.ts';
+import { toText } from '../values/convert.ts';
+import { CUSTOM_OBJECT, getSize, isKind, PsHash, PsObject, type Value } from '../values/values.ts';
 import type { Runtime } from './runtime.ts';
 
 /** Values that are nested more deeply are shared, which also ends a circular reference. */
 const MAX_COPY_DEPTH = 4;
+
+/** Serialization turns a property such as `State` or `OwnerNode` into a string. */
+const flatten = (property: Value): Value =>
+  isKind(property, 'enum') || (isKind(property, 'object') && property.traits.text !== undefined)
+    ? toText(property)
+    : property;
 
 /** Copies a value that is sent to or from a remote session. The copy of a cluster object keeps its current state. */
 export function copyValue(runtime: Runtime, value: Value, depth = 0): Value {
@@ -12,7 +19,8 @@ export function copyValue(runtime: Runtime, value: Value, depth = 0): Value {
   const copy = (item: Value) => copyValue(runtime, item, depth + 1);
   if (Array.isArray(value)) return value.map(copy);
   if (value.kind === 'object') value.refresh(runtime.context.world);
-  const entries = value.list().map(([key, item]) => [key, copy(item)] as const);
+  const isContainer = value.kind === 'hash' || value.type === CUSTOM_OBJECT;
+  const entries = value.list().map(([key, item]) => [key, copy(isContainer ? item : flatten(item))] as const);
   if (value.kind === 'hash') return new PsHash(entries);
   const { reread, toCommand, ...traits } = value.traits;
   return new PsObject(value.type, entries, traits);

@@ -40,6 +40,7 @@ export function toText(value: Value, isNested = false): string {
           value.map((item) => toText(item, true)),
           ' ',
         );
+  if (value.kind === 'enum') return value.name;
   if (value.kind === 'date') return formatDate(value, 'MM/dd/yyyy HH:mm:ss');
   if (value.kind === 'span') return formatSpan(value);
   if (value.kind === 'block') return value.block.text;
@@ -56,13 +57,14 @@ export function toText(value: Value, isNested = false): string {
 }
 
 export function toBoolean(value: Value): boolean {
-  if (!Array.isArray(value)) return Boolean(value);
+  if (!Array.isArray(value)) return Boolean(isKind(value, 'enum') ? value.number : value);
   const [first = null] = value;
-  return value.length > 1 || (Array.isArray(first) ? first.length > 0 : Boolean(first));
+  return value.length > 1 || (Array.isArray(first) ? first.length > 0 : toBoolean(first));
 }
 
 /** Returns null if the value is not a number. */
 export function tryNumber(value: Value): number | null {
+  if (isKind(value, 'enum')) return value.number;
   if (typeof value !== 'string') return typeof value === 'object' && value !== null ? null : Number(value);
   return /^(?:[+-]?(?:\d+(?:\.\d*)?|\.\d+)(?:e[+-]?\d+)?|0x[\da-f]+)?$/i.test(value.trim())
     ? Number(value)

@@ -2,6 +2,7 @@ import type { World } from '#domain';
 import { clockOffset, findNodeByName, getGenerationRules } from '#domain/selectors';
 import { DAY_ZERO_OFFSET } from '../../calendar.ts';
 import { createError, notSimulated } from '../messages.ts';
+import { DayOfWeek } from './enumerations.ts';
 import type { PsDate, PsTimeSpan } from './values.ts';
 
 export const unitsMs = {
@@ -14,7 +15,7 @@ export const unitsMs = {
 const MONTHS = 'January February March April May June July August September October November December'.split(
   ' ',
 );
-const WEEKDAYS = 'Sunday Monday Tuesday Wednesday Thursday Friday Saturday'.split(' ');
+const WEEKDAYS = Object.values(DayOfWeek);
 
 /** Returns the days from January 1, 1970 to the first of a month. The months of a year count from March here. */
 function countDays(year: number, month: number): number {
@@ -59,7 +60,7 @@ export function splitDate({ ms }: PsDate) {
     Minute: time.Minutes,
     Second: time.Seconds,
     Millisecond: time.Milliseconds,
-    DayOfWeek: WEEKDAYS[((days % 7) + 11) % 7] ?? '',
+    DayOfWeek: WEEKDAYS[((days % 7) + 11) % 7] ?? DayOfWeek.Sunday,
   };
 }
 
@@ -99,7 +100,7 @@ const standardFormats = new Map(
 
 export function formatDate(date: PsDate, format = 'G'): string {
   if (!standardFormats.has(format) && /^.$|^FileDate|[zKF]/.test(format)) throw notSimulated(format);
-  const { Year, Month, Day, Hour, Minute, Second, Millisecond, DayOfWeek } = splitDate(date);
+  const { Year, Month, Day, Hour, Minute, Second, Millisecond, DayOfWeek: weekday } = splitDate(date);
   const numbers = new Map(
     Object.entries({ M: Month, d: Day, H: Hour, h: Hour % 12 || 12, m: Minute, s: Second }),
   );
@@ -110,7 +111,7 @@ export function formatDate(date: PsDate, format = 'G'): string {
     if (letter === 'y') return pad(length > 2 ? Year : Year % 100, length);
     if (letter === 'f') return pad(Millisecond, 3).padEnd(length, '0').slice(0, length);
     if (letter === 't') return (Hour < 12 ? 'AM' : 'PM').slice(0, length);
-    const name = letter === 'M' ? MONTHS[Month - 1] : letter === 'd' ? DayOfWeek : undefined;
+    const name = letter === 'M' ? MONTHS[Month - 1] : letter === 'd' ? weekday.name : undefined;
     if (name !== undefined && length > 2) return length === 3 ? name.slice(0, 3) : name;
     return pad(numbers.get(letter) ?? 0, Math.min(length, 2));
   });

@@ -39,7 +39,7 @@ function formatNumber(value: number, format: string): string {
 /** Formats a value as its `ToString` method does in US English. */
 export function formatValue(value: Value, format = ''): string {
   if (isKind(value, 'date')) return formatDate(value, format || 'G');
-  if (isKind(value, 'span') && format !== '') throw notSimulated(format);
+  if ((isKind(value, 'span') || isKind(value, 'enum')) && format !== '') throw notSimulated(format);
   if (typeof value === 'number' && format !== '') return formatNumber(value, format);
   return toText(value, Array.isArray(value));
 }

@@ -168,6 +168,7 @@ export function getProperties(world: World, self: Value): Pick<PsHash, 'get' | '
   const from = (properties: Readonly<Record<string, Value>>) => new PsHash(Object.entries(properties));
   if (isKind(self, 'object')) return self.refresh(world);
   if (typeof self === 'string' || Array.isArray(self)) return from({ Length: self.length });
+  if (isKind(self, 'enum')) return from({ value__: self.number });
   if (isKind(self, 'date'))
     return from({
       ...splitDate(self),

@@ -1,4 +1,4 @@
-import { attempt, createError, createFatalError, notSimulated, ScriptError } from '../messages.ts';
+import { attempt, createError, notSimulated, ScriptError } from '../messages.ts';
 import {
   conversionError,
   convertTo,
@@ -11,15 +11,20 @@ import {
   tryNumber,
 } from './convert.ts';
 import { createDate, createSpan, parseDate } from './dates.ts';
+import { findMemberNumber } from './enumerations.ts';
 import { formatComposite } from './format-strings.ts';
 import { findMatch, isLike, replaceMatches, splitAtMatches } from './patterns.ts';
-import { checkLength, getTypeName, isKind, PsHash, toList, type Value } from './values.ts';
+import { checkLength, getTypeName, isKind, type PsEnum, PsHash, toList, type Value } from './values.ts';
 
 function compareTexts(left: string, right: string, isCaseSensitive: boolean): number {
   const [a, b] = [left.toLowerCase(), right.toLowerCase()];
   if (a !== b) return a < b ? -1 : 1;
   return !isCaseSensitive || left === right ? 0 : left > right ? -1 : 1;
 }
+
+/** Converts a name or number to a number of the enumeration. Returns NaN if that is impossible. */
+const toMemberNumber = (enumeration: PsEnum, value: Value): number =>
+  tryNumber(value) ?? findMemberNumber(enumeration, toText(value)) ?? Number.NaN;
 
 /** Converts the right value to the type of the left one and compares them. Returns NaN if that is impossible. */
 export function compare(left: Value, right: Value, isCaseSensitive = false): number {
@@ -28,6 +33,7 @@ export function compare(left: Value, right: Value, isCaseSensitive = false): num
   if (right === null) return -compare(right, left);
   if (typeof left === 'boolean') return Number(left) - Number(toBoolean(right));
   if (typeof left === 'number') return left - (tryNumber(right) ?? Number.NaN);
+  if (isKind(left, 'enum')) return left.number - toMemberNumber(left, right);
   const text = isKind(left, 'object') ? left.traits.text : left;
   if (typeof text === 'string') return compareTexts(text, toText(right), isCaseSensitive);
   if (isKind(left, 'date')) return left.ms - (isKind(right, 'date') ? right : parseDate(toText(right))).ms;
@@ -36,51 +42,14 @@ export function compare(left: Value, right: Value, isCaseSensitive = false): num
   return isKind(left, 'span') && isKind(right, 'span') ? left.ms - right.ms : Number.NaN;
 }
 
-const toNames = (names: string): readonly Value[] => names.split(' ');
-const nodeStates = toNames('Up Down Paused Joining Isolated');
-
-/** The enumerations whose values are strings here, each in the order of its numbers. */
-const enumerations = [
-  nodeStates,
-  toNames('Unavailable Failed Down Unreachable Partitioned Up'),
-  toNames('Online Offline Failed PartialOnline Pending OnlinePending OfflinePending'),
-  toNames('None Cluster ClusterAndClient'),
-  toNames('Cluster AvailableStorage FileServer'),
-  toNames('NotInitiated InProgress Completed Failed'),
-  toNames('Normal Quarantined'),
-  toNames('Stopped StartPending StopPending Running'),
-  toNames('Automatic Manual Disabled'),
-  toNames('Sunday Monday Tuesday Wednesday Thursday Friday Saturday'),
-];
-const enumNames = new Set(enumerations.flat());
-
-/** Returns the enumeration that has all of the values. Nodes and networks order `Up` and `Down` differently. */
-export const findEnumeration = (values: readonly Value[], isNetwork: boolean): readonly Value[] | undefined =>
-  enumerations.find(
-    (names) => !(isNetwork && names === nodeStates) && values.every((value) => names.includes(value)),
-  );
-
-/** Windows would compare the enumeration value's number, so a comparison as text would give a wrong result. */
-function rejectEnumNumber(name: Value, other: Value): void {
-  if (typeof name !== 'string' || !enumNames.has(name)) return;
-  if (typeof other === 'number' || (typeof other === 'string' && /^\d+$/.test(other)))
-    throw createFatalError('enumNumber', { name, text: toText(other) });
-}
-
 type Test = (left: Value, right: Value, isCaseSensitive: boolean) => boolean;
 
-function compareOperands(left: Value, right: Value, isCaseSensitive: boolean): number {
-  rejectEnumNumber(left, right);
-  rejectEnumNumber(right, left);
-  return compare(left, right, isCaseSensitive);
-}
-
-const equals: Test = (...operands) => compareOperands(...operands) === 0;
+const equals: Test = (...operands) => compare(...operands) === 0;
 
 const ordered =
   (test: (order: number) => boolean): Test =>
   (left, right, isCaseSensitive) => {
-    const order = compareOperands(left, right, isCaseSensitive);
+    const order = compare(left, right, isCaseSensitive);
     if (Number.isNaN(order)) throw conversionError(right, getTypeName(left));
     return test(order);
   };
@@ -102,6 +71,7 @@ const filters = new Map<string, Test>([
 
 function add(left: Value, right: Value): Value {
   if (left === null) return right;
+  if (isKind(left, 'enum')) throw notSimulated(`[${left.type}] +`);
   if (typeof left === 'string') return joinTexts([left, toText(right)], '');
   if (Array.isArray(left)) {
     checkLength(left.length + toList(right).length);
@@ -116,6 +86,7 @@ function add(left: Value, right: Value): Value {
 }
 
 function subtract(left: Value, right: Value): Value {
+  if (isKind(left, 'enum')) throw notSimulated(`[${left.type}] -`);
   if (isKind(left, 'date') && isKind(right, 'date')) return createSpan(left.ms - right.ms);
   return isKind(right, 'span') ? add(left, createSpan(-right.ms)) : toNumber(left) - toNumber(right);
 }

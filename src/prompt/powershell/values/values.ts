@@ -12,6 +12,7 @@ export type Value =
   | Value[]
   | PsHash
   | PsObject
+  | PsEnum
   | PsDate
   | PsTimeSpan
   | PsBlock
@@ -98,6 +99,16 @@ export const createObject = (
   traits?: ObjectTraits,
 ): PsObject => new PsObject(type, Object.entries(properties), traits);
 
+/** A member of an enumeration, such as a node's state. It is displayed by name, and compared by number. */
+export interface PsEnum {
+  readonly kind: 'enum';
+  readonly type: string;
+  readonly name: string;
+  readonly number: number;
+  /** The numbers of all members, by name. */
+  readonly numbers: Readonly<Record<string, number>>;
+}
+
 /** A local time, in milliseconds since January 1, 1970. */
 export interface PsDate {
   readonly kind: 'date';
@@ -151,7 +162,7 @@ export function getTypeName(value: Value): string {
   if (typeof value === 'number') return Number.isInteger(value) ? 'Int32' : 'Double';
   if (typeof value === 'string') return 'String';
   if (Array.isArray(value)) return listTypes.get(value) ?? 'Object[]';
-  return value.kind === 'object' ? value.type : typeNames[value.kind];
+  return value.kind === 'object' || value.kind === 'enum' ? value.type : typeNames[value.kind];
 }
 
 export const toList = (value: Value): readonly Value[] => (Array.isArray(value) ? value : [value]);
