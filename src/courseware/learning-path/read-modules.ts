@@ -1,11 +1,13 @@
 import { basename, join } from 'node:path';
 import { LevelErrorCollector, parseWithSchema } from '#levels';
+import { openCacheEntry } from '../cache/content-cache.ts';
 import { formatLevelError } from '../errors.ts';
 import { listYamlFiles } from '../folders.ts';
 import { productRoot } from '../product-root.ts';
 import { readYamlFile } from '../yaml-source.ts';
 import { type LearningModule, learningModuleSchema } from './module-schema.ts';
 
+const FOLDER = 'learning-path';
 /** A module's file name is its position on the path, followed by its ID. */
 const FILE_NAME = /^\d+-(.+)\.yaml$/;
 
@@ -14,8 +16,10 @@ const WORDS_PER_MINUTE = 180;
 const MINUTES_PER_QUESTION = 0.3;
 
 /** Reads the modules of the learning path, in order. Throws with the file and line if one is invalid. */
-export const readLearningModules = (): readonly LearningModule[] =>
-  listYamlFiles(join(productRoot, 'learning-path')).map(readModule);
+export function readLearningModules(): readonly LearningModule[] {
+  const entry = openCacheEntry<readonly LearningModule[]>('modules', [FOLDER]);
+  return entry.read() ?? entry.write(listYamlFiles(join(productRoot, FOLDER)).map(readModule));
+}
 
 function readModule(path: string): LearningModule {
   const file = readYamlFile(path);
