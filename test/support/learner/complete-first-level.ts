@@ -1,5 +1,5 @@
 import { join } from 'node:path';
-import type { Page } from 'playwright-core';
+import type { JSHandle, Page } from 'playwright-core';
 import { axeViolations } from '../axe.ts';
 import { pageProblems, SCREENSHOT_FOLDER } from '../browser.ts';
 import { layoutProblems } from '../layout.ts';
@@ -13,8 +13,8 @@ const TIMEOUT_MS = 180_000;
 export interface FirstLevelRun {
   /** The coach's instructions, in order. */
   readonly instructions: readonly string[];
-  /** The sentences that introduced panels, in order. */
-  readonly introductions: readonly string[];
+  /** The panels that were introduced, in order. */
+  readonly introducedPanels: readonly string[];
   /** Accessibility violations, layout problems, misplaced messages and page errors. */
   readonly problems: readonly string[];
 }
@@ -33,6 +33,7 @@ export async function completeFirstLevel(
   const introductions = new Set<string>();
   const problems: string[] = [];
   await page.locator('.coach-bubble').waitFor();
+  const introducedPanels = await recordIntroducedPanels(page);
   const deadline = Date.now() + TIMEOUT_MS;
   while (!page.url().includes('#/debrief/')) {
     if (Date.now() > deadline) throw new Error(`The level is stuck after: ${[...instructions].join(' | ')}`);
@@ -50,9 +51,21 @@ export async function completeFirstLevel(
   }
   return {
     instructions: [...instructions].filter(Boolean),
-    introductions: [...introductions].filter(Boolean),
+    introducedPanels: await introducedPanels.evaluate((panels) => [...panels]),
     problems: [...problems, ...pageProblems(page)],
   };
+}
+
+/** Observes every introduction. One can begin and be skipped between two readings of the screen. */
+function recordIntroducedPanels(page: Page): Promise<JSHandle<Set<string>>> {
+  return page.evaluateHandle(() => {
+    const panels = new Set<string>();
+    new MutationObserver(() => {
+      const shown = document.querySelector<HTMLElement>('.panel-introduction [data-panels]');
+      for (const panel of shown?.dataset['panels']?.split(' ') ?? []) panels.add(panel);
+    }).observe(document.body, { subtree: true, childList: true, attributeFilter: ['data-panels'] });
+    return panels;
+  });
 }
 
 /** Checks the layout beneath the messages, which float over it by design. */
