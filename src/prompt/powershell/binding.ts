@@ -3,6 +3,7 @@ import type { Arguments, CmdletCall, CmdletSpec, ParameterName, ParameterSpec } 
 import { createError, createFatalError } from './messages.ts';
 import type { Argument } from './runtime/context.ts';
 import { toBoolean, toNumber, toText } from './values/convert.ts';
+import { hasPrefix } from './values/names.ts';
 import { toList, type Value } from './values/values.ts';
 
 /** A parameter of a cmdlet or function. */
@@ -32,9 +33,6 @@ const omittedCommonParameters = [
 const confirmParameter: ParameterSpec = { name: 'Confirm', type: 'switch' };
 const riskParameters: readonly ParameterSpec[] = [{ name: 'WhatIf', type: 'switch' }, confirmParameter];
 const inputParameter: ParameterSpec = { name: 'InputObject', type: 'any' };
-
-export const hasPrefix = (name: string, prefix: string): boolean =>
-  sameName(name.slice(0, prefix.length), prefix);
 
 /** Lists the parameters that a cmdlet has without declaring them. */
 const listImplicitParameters = (cmdlet: CmdletSpec): readonly ParameterSpec[] => [

@@ -4,7 +4,7 @@ import { completePath } from '../files/file-access.ts';
 import type { ShellState, TabCompletions } from '../prompt-types.ts';
 import { untranslatedFormatter } from '../shell.ts';
 import { getTabCompletions } from '../tab-completions.ts';
-import { hasPrefix, listParameters, matchCmdletArguments } from './binding.ts';
+import { listParameters, matchCmdletArguments } from './binding.ts';
 import type { CmdletSpec, ParameterSpec } from './cmdlet-spec.ts';
 import { cmdlets, findCmdlet } from './cmdlets/registry.ts';
 import { readTokens, type Token } from './completion-tokens.ts';
@@ -12,6 +12,7 @@ import { ScriptError } from './messages.ts';
 import { listObjects, listPropertyNames } from './objects.ts';
 import { programNames, toProgramName } from './program-names.ts';
 import { toText } from './values/convert.ts';
+import { hasPrefix } from './values/names.ts';
 
 /** Stands in for the word that is being typed, to find the parameter that would receive it. */
 const CURSOR = '\0';

@@ -24,7 +24,7 @@ import {
 } from '../targets.ts';
 import { convertTo, toInteger, toNumber, toText } from '../values/convert.ts';
 import { toDate } from '../values/dates.ts';
-import { findByName } from '../values/members.ts';
+import { findByName } from '../values/names.ts';
 import { compare } from '../values/operators.ts';
 import { isLike } from '../values/patterns.ts';
 import { createObject, isKind, type PsObject, toList, type Value } from '../values/values.ts';

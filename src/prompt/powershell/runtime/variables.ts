@@ -2,7 +2,7 @@ import { listVariables } from '../../programs/environment.ts';
 import { createError, notSimulated } from '../messages.ts';
 import type { VariableExpression } from '../syntax/ast.ts';
 import { toText } from '../values/convert.ts';
-import { findByName } from '../values/members.ts';
+import { findByName } from '../values/names.ts';
 import { createObject, PsHash, type Value } from '../values/values.ts';
 import { type Context, toProgramContext } from './context.ts';
 import { copyValue } from './remoting.ts';

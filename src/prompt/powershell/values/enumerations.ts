@@ -1,3 +1,4 @@
+import { findByName, hasPrefix } from './names.ts';
 import type { PsEnum } from './values.ts';
 
 /** Returns the members of a .NET enumeration by name. Each member exists once, so equal members are identical. */
@@ -14,10 +15,9 @@ function defineEnumeration<Name extends string>(
 
 /** Returns the number of the member with this name, or of the only member whose name starts with it. */
 export function findMemberNumber({ numbers }: PsEnum, typed: string): number | undefined {
-  const text = typed.trim().toLowerCase();
-  const matches = Object.entries(numbers).filter(([name]) => name.toLowerCase().startsWith(text));
-  const exact = matches.find(([name]) => name.length === text.length);
-  return (exact ?? (matches.length === 1 ? matches[0] : undefined))?.[1];
+  const text = typed.trim();
+  const matches = Object.entries(numbers).filter(([name]) => hasPrefix(name, text));
+  return matches.length === 1 ? matches[0]?.[1] : findByName(numbers, text);
 }
 
 // The cluster's numbers are those of the Failover Cluster API [GK].

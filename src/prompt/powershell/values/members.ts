@@ -3,6 +3,7 @@ import { createError, createFatalError, notSimulated } from '../messages.ts';
 import { joinTexts, toInteger, toNumber, toText } from './convert.ts';
 import { createDate, formatDate, splitDate, splitSpan, unitsMs } from './dates.ts';
 import { formatValue } from './format-strings.ts';
+import { findByName } from './names.ts';
 import { applyOperator } from './operators.ts';
 import {
   CUSTOM_OBJECT,
@@ -21,9 +22,6 @@ import {
 /** A method that returns undefined has no output. Its JavaScript parameters are the most that it accepts. */
 export type Method = (first?: Value, second?: Value) => Value | undefined;
 type Methods = Readonly<Record<string, Method>>;
-
-export const findByName = <T>(table: Readonly<Record<string, T>>, name: string): T | undefined =>
-  Object.entries(table).find(([key]) => key.toLowerCase() === name.toLowerCase())?.[1];
 
 const text = (value: Value = null): string => toText(value);
 
