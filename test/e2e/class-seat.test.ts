@@ -139,7 +139,7 @@ it('a trainee who joins a running shared clock sees the briefing first', async (
   await api.sendCommand(id, { id: 'start', to: 'all', at: null, pace: 60 });
   const anna = await joinClass(await openPage(), server, pin, 'Anna');
   await anna.getByRole('dialog').getByText('The instructor controls the clock').waitFor();
-  await expect.poll(async () => (await api.desks(id))[0]?.row?.now, { timeout: 20_000 }).toBeGreaterThan(0);
+  await expect.poll(async () => (await api.desks(id))[0]?.row?.now).toBeGreaterThan(0);
   await closeBriefing(anna);
 });
 
@@ -173,9 +173,7 @@ it('a lab’s options apply when they change between visits, offline and on the 
   await anna.getByText('2 graded attempts left').waitFor();
   expect(await listAids(anna)).toEqual(['hints', 'coach', 'clusterView']);
   await setSpeed(anna, '10×');
-  await expect
-    .poll(async () => (await api.desks(id))[0]?.row?.now, { timeout: 20_000 })
-    .toBeGreaterThan(20_000);
+  await expect.poll(async () => (await api.desks(id))[0]?.row?.now).toBeGreaterThan(20_000);
 
   await course.update(0, { settings: { hints: false, coach: false, clusterView: false, dueAt: Date.now() } });
   await anna.reload();
@@ -197,7 +195,7 @@ it('a real-time lab starts its clock after the briefing, and the server verifies
   await anna.waitForTimeout(1500);
   expect(await api.desks(id)).toMatchObject([{ doubt: null, row: { now: 0 } }]);
   await closeBriefing(anna);
-  await expect.poll(async () => (await api.desks(id))[0]?.row?.now, { timeout: 20_000 }).toBeGreaterThan(0);
+  await expect.poll(async () => (await api.desks(id))[0]?.row?.now).toBeGreaterThan(0);
   expect(await anna.locator('.top-pause').count()).toBe(0);
   expect(await api.desks(id)).toMatchObject([{ doubt: null }]);
 });

@@ -135,7 +135,7 @@ it('paints the same picture after an animated failover as after a reload with re
   expect(pageProblems(page)).toEqual([]);
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await page.reload();
-  await expect.poll(() => readObjects(page), { timeout: 20_000 }).toBe(objects);
+  await expect.poll(() => readObjects(page)).toBe(objects);
   const still = await readPixels(page);
   // Clipping changes the antialiasing of curves slightly.
   const different = still.filter((value, index) => Math.abs(value - (animated[index] ?? 0)) > 64);

@@ -81,7 +81,7 @@ async function excuseAndRevert(instructor: Page, anna: Page): Promise<void> {
       await instructor.getByRole('checkbox', { name }).setChecked(isExcused);
     if (isExcused) await expectClean(instructor, 'excuse a trainee', 'dialog');
     for (const name of ['Save', 'Apply change']) await button(instructor, name).click();
-    await expect.poll(() => instructor.getByRole('dialog').count(), { timeout: 20_000 }).toBe(0);
+    await expect.poll(() => instructor.getByRole('dialog').count()).toBe(0);
     const total = anna.getByText(isExcused ? 'Your total so far' : 'Your total so far is 70%');
     await total.waitFor({ state: isExcused ? 'detached' : 'visible' });
   }
@@ -207,7 +207,7 @@ it('a graded case warns before it costs points, and the instructor adjusts and e
   expect(await anna.getByRole('menuitem', { name: /^Hint 3/ }).count()).toBe(0);
   await anna.keyboard.press('Escape');
   await expect
-    .poll(async () => (await api.desks(course.activities[0] ?? ''))[0]?.attempts, { timeout: 20_000 })
+    .poll(async () => (await api.desks(course.activities[0] ?? ''))[0]?.attempts)
     .toMatchObject([{ ending: 'restarted', hasSeenAnswer: true }, { doubt: null }]);
   await expectSealedWhileOpen(anna, course);
 
@@ -287,7 +287,7 @@ it('closing asks before it can lower a grade, and a restored quiz replaces the r
   const desk = await DeskClient.open(server.url, token, { orders: [], have: 0, restarts: 1 });
   onTestFinished(() => desk.close());
   desk.simulateActivity(1000);
-  await expect.poll(async () => (await di.progress()).trainee.cells[0]?.attempt, { timeout: 20_000 }).toBe(2);
+  await expect.poll(async () => (await di.progress()).trainee.cells[0]?.attempt).toBe(2);
   const instructor = await signInAsInstructor(browser, server);
   await instructor.goto(`${server.url}/#/trainer/${course.record.id}/grades`);
   const keptCell = instructor.getByRole('cell').filter({ hasText: 'kept from removed work' });
@@ -313,7 +313,7 @@ it('closing asks before it can lower a grade, and a restored quiz replaces the r
 
 /** Removes and restores the work of a trainee who has the lab open, and follows the page's directions. */
 async function restoreOpenLab(api: InstructorClient, page: Page, labId: string): Promise<void> {
-  await expect.poll(async () => (await api.desks(labId))[0]?.heard, { timeout: 20_000 }).toBeTruthy();
+  await expect.poll(async () => (await api.desks(labId))[0]?.heard).toBeTruthy();
   await api.request('DELETE', `trainer/seats/${(await api.desks(labId))[0]?.id}`);
   await page.getByRole('heading', { name: /has removed your work/ }).waitFor();
   await api.request('POST', `trainer/classes/${labId}/history/1/restore`, {});

@@ -100,7 +100,7 @@ it('real-time mode is chosen in the briefing, cannot be paused and survives a re
     await page.keyboard.press('Space');
     const clock = () => page.locator('.top-clock').textContent();
     const before = await clock();
-    await expect.poll(clock, { timeout: 20_000 }).not.toBe(before);
+    await expect.poll(clock).not.toBe(before);
   };
   await expectRunningClock();
   expect(await findScreenProblems(page, 'real time', '.top')).toEqual([]);

@@ -187,7 +187,7 @@ it('runs at quarter speed and steps through a failover', async () => {
   await page.keyboard.press('s');
   await page.keyboard.press('q');
   await clockAt(page, 0.25).waitFor();
-  await expect.poll(clock, { timeout: 20_000 }).not.toBe(failedAt);
+  await expect.poll(clock).not.toBe(failedAt);
   await page.keyboard.press('s');
   await clockAt(page, 'paused').waitFor();
 });
