@@ -20,16 +20,19 @@ export const FOLDERS = {
     npm: ['zod'],
   },
   session: { imports: ['levels', 'domain', 'domain/selectors', 'kernel'], types: [], npm: ['xstate'] },
+  schema: { imports: [], types: [], npm: ['zod'] },
   classroom: {
-    imports: ['session', 'levels', 'domain', 'domain/selectors', 'kernel', 'i18n/languages'],
+    imports: ['schema', 'session', 'levels', 'domain', 'domain/selectors', 'kernel', 'i18n/languages'],
     types: [],
     npm: ['xstate', 'zod'],
   },
-  exam: { imports: ['kernel'], types: ['session'], npm: ['zod'] },
+  exam: { imports: ['schema', 'kernel'], types: ['session'], npm: ['zod'] },
   lms: { imports: ['exam', 'domain', 'kernel'], types: ['session'], npm: ['fflate'] },
+  api: { imports: ['schema', 'classroom', 'exam'], types: ['session', 'levels'], npm: ['zod'] },
   server: {
     imports: [
       'version',
+      'api',
       'classroom',
       'exam',
       'released',
@@ -64,6 +67,7 @@ export const FOLDERS = {
   app: {
     imports: [
       'version',
+      'api',
       'kernel',
       'domain',
       'domain/selectors',
@@ -132,6 +136,7 @@ export const FOLDERS = {
   cli: {
     imports: [
       'version',
+      'api',
       'courseware',
       'courseware/errors',
       'courseware/translate',

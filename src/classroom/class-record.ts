@@ -1,3 +1,5 @@
+import { z } from 'zod/mini';
+import { readonlyArray, readonlyObject, titlesSchema, unchecked } from '#schema';
 import type { TeamSize } from './team/roles.ts';
 import type { YearSettings } from './year-activity.ts';
 
@@ -100,56 +102,57 @@ export const DEFAULT_LAB_OPTIONS: Required<LabOptions> = {
 };
 
 /** The stored and wire format of the settings of a lab, quiz, exam or course. */
-export interface ClassSettings {
-  readonly title: string;
+export const classSettingsSchema = readonlyObject({
+  title: z.string(),
   /** The ID of the instructor who owns the class. Absent if the administrator owns it. */
-  readonly owner?: string;
-  readonly levelId: string;
-  readonly levelHash: string;
+  owner: z.exactOptional(z.string()),
+  levelId: z.string(),
+  levelHash: z.string(),
   /**
    * A digest of the whole level, including its id, texts and solution. Absent in classes from release
    * 8a3d0fce.
    */
-  readonly levelDigest?: string;
+  levelDigest: z.exactOptional(z.string()),
   /** The rules version when the class was created. No run may claim an older one. */
-  readonly simVersion?: number;
+  simVersion: z.exactOptional(z.number()),
   /** Present if the level is a case. A lab with grading version 1 may omit it. */
-  readonly isCase?: true;
+  isCase: z.exactOptional(z.literal(true)),
   /** Present if teams can play the level although it is not a case. */
-  readonly isTeamLab?: true;
+  isTeamLab: z.exactOptional(z.literal(true)),
   /** Present if the level is a design challenge. */
-  readonly isChallenge?: true;
+  isChallenge: z.exactOptional(z.literal(true)),
   /** Present if the level is a year in production. */
-  readonly year?: YearSettings;
+  year: z.exactOptional(unchecked<YearSettings>()),
   /** Present if the lab is played in teams. */
-  readonly teamSize?: TeamSize | undefined;
+  teamSize: z.optional(unchecked<TeamSize>()),
   /** The level's title, by language. */
-  readonly levelTitles: Readonly<Record<string, string>>;
+  levelTitles: titlesSchema,
   /** Whether all trainees share one seed or each has a different one. */
-  readonly seeds: 'same' | 'own';
+  seeds: z.enum(['same', 'own']),
   /** Present if some of the level's seeds repeat an incident. Every run then uses one of these instead. */
-  readonly seedPool?: readonly number[];
+  seedPool: z.exactOptional(readonlyArray(z.number())),
   /** Whether each trainee controls their own speed or the instructor controls it for the class. */
-  readonly clock: 'own' | 'class';
+  clock: z.enum(['own', 'class']),
   /**
    * Present if the class is an exam session. Results and certificates expire at `keptUntil` (wall-clock ms).
    */
-  readonly exam?: { readonly keptUntil: number };
+  exam: z.exactOptional(readonlyObject({ keptUntil: z.number() })),
   /** Present if the class is a course, which has no level of its own. */
-  readonly course?: CourseSettings;
+  course: z.exactOptional(unchecked<CourseSettings>()),
   /** Present if the class is a lab, quiz or exam in a course. Trainees enter it through the course. */
-  readonly parent?: { readonly courseId: string; readonly coursePin: string };
+  parent: z.exactOptional(readonlyObject({ courseId: z.string(), coursePin: z.string() })),
   /** Absent unless the class is a lab in a course. */
-  readonly options?: LabOptions;
-  readonly grading?: GradingPolicy;
-  readonly schedule?: ActivitySchedule;
+  options: z.exactOptional(unchecked<LabOptions>()),
+  grading: z.exactOptional(unchecked<GradingPolicy>()),
+  schedule: z.exactOptional(unchecked<ActivitySchedule>()),
   /** Present if the exam session is a quiz. */
-  readonly quiz?: QuizSelection;
+  quiz: z.exactOptional(unchecked<QuizSelection>()),
   /** When the class expires, in wall-clock ms, unless it is an exam session or has the default retention. */
-  readonly keptUntil?: number;
+  keptUntil: z.exactOptional(z.number()),
   /** When the owner was first warned that the class is about to be deleted, in wall-clock ms. */
-  readonly warnedAt?: number | undefined;
-}
+  warnedAt: z.optional(z.number()),
+});
+export type ClassSettings = z.infer<typeof classSettingsSchema>;
 
 /** The key under which the server stores the class's level. */
 export const getLevelStorageKey = ({
@@ -158,21 +161,23 @@ export const getLevelStorageKey = ({
 }: Pick<ClassSettings, 'levelDigest' | 'levelHash'>): string => levelDigest ?? levelHash;
 
 /** A class as it is stored in the database and sent to browsers. */
-export interface ClassRecord {
-  readonly id: string;
-  readonly pin: string;
+export const classRecordSchema = readonlyObject({
+  id: z.string(),
+  pin: z.string(),
   /** The creation time, in wall-clock ms. */
-  readonly created: number;
+  created: z.number(),
   /** Admission is closed to new trainees. */
-  readonly isLocked?: true;
-  readonly settings: ClassSettings;
-}
+  isLocked: z.exactOptional(z.literal(true)),
+  settings: classSettingsSchema,
+});
+export type ClassRecord = z.infer<typeof classRecordSchema>;
 
 /** A person's registration in a class or an exam session. */
-export interface Seat {
-  readonly id: string;
-  readonly classId: string;
-  readonly name: string;
-  readonly seed: number;
-  readonly settings: ClassSettings;
-}
+export const seatSchema = readonlyObject({
+  id: z.string(),
+  classId: z.string(),
+  name: z.string(),
+  seed: z.number(),
+  settings: classSettingsSchema,
+});
+export type Seat = z.infer<typeof seatSchema>;

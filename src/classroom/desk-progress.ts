@@ -1,3 +1,4 @@
+import { z } from 'zod/mini';
 import type { DesignScores, Weakness } from '#domain';
 import {
   countAllAffectedUsers,
@@ -7,6 +8,7 @@ import {
   isWrappingUp,
   lostUserMs,
 } from '#domain/selectors';
+import { readonlyArray, readonlyObject, unchecked } from '#schema';
 import {
   fullLog,
   getLevelActivity,
@@ -18,36 +20,37 @@ import {
 import { getYearProgress, type YearProgress } from './year-progress.ts';
 
 /** The summary of a trainee's run that the instructor dashboard shows. */
-export interface DeskProgress {
-  readonly now: number;
-  readonly outcome: 'running' | 'won' | 'lost';
-  readonly withoutMail: number;
+export const deskProgressSchema = readonlyObject({
+  now: z.number(),
+  outcome: z.enum(['running', 'won', 'lost']),
+  withoutMail: z.number(),
   /** The number of users who can access their mailboxes, out of `users`. */
-  readonly served: number;
-  readonly users: number;
-  readonly lostUserMs: number;
+  served: z.number(),
+  users: z.number(),
+  lostUserMs: z.number(),
   /** The ID of the current objective, or null if all objectives are met. */
-  readonly objective: string | null;
-  readonly met: number;
-  readonly objectives: number;
+  objective: z.nullable(z.string()),
+  met: z.number(),
+  objectives: z.number(),
   /** The number of commands that the instructor issued in this run, not counting faults and their withdrawal. */
-  readonly helped: number;
+  helped: z.number(),
   /** Present while the objectives of a case are met but its incident is still open. */
-  readonly isWrappingUp?: true;
+  isWrappingUp: z.exactOptional(z.literal(true)),
   /** Present while the objectives of any other lab are met but the trainee has not handed it over. */
-  readonly isHandingOver?: true;
+  isHandingOver: z.exactOptional(z.literal(true)),
   /** The weaknesses that rule out gold, once the objectives are met. Absent if there are none. */
-  readonly weaknesses?: readonly Weakness[];
+  weaknesses: z.exactOptional(readonlyArray(unchecked<Weakness>())),
   /** Present once a case is completed. Null if the incident was closed without a diagnosis. */
-  readonly diagnosis?: GradedDiagnosis | null;
+  diagnosis: z.exactOptional(z.nullable(unchecked<GradedDiagnosis>())),
   /**
    * Present in a design challenge, which has no users and no outages. It holds the scores of the submitted design,
    * or else of the best tested one, and is null if no design has been evaluated.
    */
-  readonly design?: DesignScores | null;
+  design: z.exactOptional(z.nullable(unchecked<DesignScores>())),
   /** Present in a year in production, which has no objectives. */
-  readonly year?: YearProgress;
-}
+  year: z.exactOptional(unchecked<YearProgress>()),
+});
+export type DeskProgress = z.infer<typeof deskProgressSchema>;
 
 const progressReaders = {
   downtime: getLabProgress,

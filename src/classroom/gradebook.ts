@@ -1,44 +1,45 @@
+import { z } from 'zod/mini';
+import { outline, readonlyArray, readonlyObject, titlesSchema, unchecked } from '#schema';
 import type { AdjustmentRecord } from './adjustment.ts';
-import type { AttemptMistake, AttemptResult } from './attempt-result.ts';
-import type { ClassRecord, GradingPolicy, GradingRule } from './class-record.ts';
-import type { ActivityKind, ActivitySettings, ActivityState } from './course-plan.ts';
+import { attemptResultSchema, mistakeKinds } from './attempt-result.ts';
+import { classRecordSchema, type GradingPolicy, type GradingRule, gradingRules } from './class-record.ts';
+import { type ActivitySettings, activityStates } from './course-plan.ts';
 import type { HistoryEntry } from './history.ts';
-import type { DeskOverview } from './messages.ts';
-import type { TraineeDetails } from './roster.ts';
+import { deskOverviewSchema } from './messages.ts';
 import type { YearSettings } from './year-activity.ts';
 
-type Titles = Readonly<Record<string, string>>;
-
 /** A lab, quiz or exam in a course, which is also a gradebook column. */
-export interface CourseActivity {
+export const courseActivitySchema = readonlyObject({
   /** The ID of the activity's class. */
-  readonly id: string;
-  readonly kind: ActivityKind;
+  id: z.string(),
+  kind: z.enum(['lab', 'quiz', 'exam']),
   /** The key under which a browser stores its seat in the activity. It cannot be used to join. */
-  readonly pin: string;
+  pin: z.string(),
   /** The ID of the level or the exam. */
-  readonly levelId: string;
+  levelId: z.string(),
   /** The title, by language. */
-  readonly titles: Titles;
+  titles: titlesSchema,
   /** Present if the activity is a lab whose points include a diagnosis. */
-  readonly isCase?: true;
+  isCase: z.exactOptional(z.literal(true)),
   /** Present if teams can play the level although it is not a case. */
-  readonly isTeamLab?: true;
+  isTeamLab: z.exactOptional(z.literal(true)),
   /** Present if the activity is a design challenge. */
-  readonly isChallenge?: true;
+  isChallenge: z.exactOptional(z.literal(true)),
   /** Present if the activity is a year in production. */
-  readonly year?: Pick<YearSettings, 'design'>;
-  readonly state: ActivityState;
-  readonly grading: GradingPolicy & { readonly rule: GradingRule };
-  readonly settings: ActivitySettings;
-}
+  year: z.exactOptional(unchecked<Pick<YearSettings, 'design'>>()),
+  state: z.enum(activityStates),
+  grading: outline<GradingPolicy & { readonly rule: GradingRule }>({ rule: z.enum(gradingRules) }),
+  settings: outline<ActivitySettings>({}),
+});
+export type CourseActivity = z.infer<typeof courseActivitySchema>;
 
-export interface ExamOutcome {
+export const examOutcomeSchema = readonlyObject({
   /** From 0 to 1000. */
-  readonly points: number;
-  readonly isPassed: boolean;
-  readonly endedAt: number;
-}
+  points: z.number(),
+  isPassed: z.boolean(),
+  endedAt: z.number(),
+});
+export type ExamOutcome = z.infer<typeof examOutcomeSchema>;
 
 /** An attempt at a quiz or exam. Each one has its own seat. */
 export interface ExamSitting {
@@ -47,34 +48,35 @@ export interface ExamSitting {
 }
 
 /** One trainee's work in one activity. */
-export interface GradebookCell {
+export const gradebookCellSchema = readonlyObject({
   /** The trainee's seat in the activity's class. */
-  readonly seat: string;
+  seat: z.string(),
   /** The attempts at a lab that have ended or were cut off, oldest first. */
-  readonly attempts: readonly AttemptResult[];
+  attempts: readonlyArray(attemptResultSchema),
   /** The number of the latest attempt, which may be in progress. */
-  readonly attempt: number;
+  attempt: z.number(),
   /** Present while a connected trainee is asking for help in a lab. */
-  readonly isHandRaised?: true;
+  isHandRaised: z.exactOptional(z.literal(true)),
   /** Present if the trainee has only read the lab's briefing. */
-  readonly isUnstarted?: true;
+  isUnstarted: z.exactOptional(z.literal(true)),
   /** Present while a design or a year is being verified. The cell then lists no attempts and has no grade. */
-  readonly isVerifying?: true;
+  isVerifying: z.exactOptional(z.literal(true)),
   /** Present if a team member did nothing in the `counted` attempt. Views show the mark of the `Grade`. */
-  readonly tookNoPart?: true;
+  tookNoPart: z.exactOptional(z.literal(true)),
   /** Present with `isVerifying` while the lab waits for a report. It is when the grace period ends. */
-  readonly reportDueAt?: number;
+  reportDueAt: z.exactOptional(z.number()),
   /** The number of the graded attempt at a lab. */
-  readonly counted: number | null;
+  counted: z.nullable(z.number()),
   /** The result of a quiz or exam. `unverified` means that a lab in it awaits the instructor's decision. */
-  readonly exam?: ExamOutcome | 'running' | 'unverified';
+  exam: z.exactOptional(z.union([examOutcomeSchema, z.enum(['running', 'unverified'])])),
   /** Every attempt at a quiz or exam, oldest first, if there are several. `seat` and `exam` are the graded one. */
-  readonly sittings?: readonly ExamSitting[];
+  sittings: z.exactOptional(readonlyArray(unchecked<ExamSitting>())),
   /** The number of extra attempts at a quiz or exam that the trainee has not started. Absent if there are none. */
-  readonly sittingsLeft?: number;
+  sittingsLeft: z.exactOptional(z.number()),
   /** The calculated grade from 0 to 100, or null if there is none yet. */
-  readonly percent: number | null;
-}
+  percent: z.nullable(z.number()),
+});
+export type GradebookCell = z.infer<typeof gradebookCellSchema>;
 
 /**
  * How an activity counts toward a trainee's total. The first three count, `missing` as 0. An `unused` activity was
@@ -93,106 +95,134 @@ export const gradeStatuses = [
 export type GradeStatus = (typeof gradeStatuses)[number];
 
 /** A trainee's final grade in one activity. */
-export interface Grade {
-  readonly status: GradeStatus;
+export const gradeSchema = readonlyObject({
+  status: z.enum(gradeStatuses),
   /** The override, or else the calculated or kept grade, from 0 to 100. Null if there is none. */
-  readonly percent: number | null;
+  percent: z.nullable(z.number()),
   /** Present if the work has been handed in but its result is not known yet. `percent` is then null. */
-  readonly isResultPending?: true;
+  isResultPending: z.exactOptional(z.literal(true)),
   /** Present if the grade is the one that was kept when the trainee's work was removed, or at a move. */
-  readonly isKept?: true;
+  isKept: z.exactOptional(z.literal(true)),
   /** The kept grade if it takes the place of the calculated one, even while an override applies. */
-  readonly kept?: number;
+  kept: z.exactOptional(z.number()),
   /** Present with `kept` if that grade was earned in a team from which the trainee was moved. */
-  readonly isFromEarlierTeam?: true;
+  isFromEarlierTeam: z.exactOptional(z.literal(true)),
   /** Present if a team member did nothing in the attempt behind their calculated or kept grade. */
-  readonly tookNoPart?: true;
+  tookNoPart: z.exactOptional(z.literal(true)),
   /** Whether the work behind a kept grade passed. */
-  readonly isPassed?: boolean | undefined;
+  isPassed: z.optional(z.boolean()),
   /** The trainee's adjustments, oldest first. Absent if there are none. */
-  readonly history?: readonly AdjustmentRecord[];
-}
+  history: z.exactOptional(readonlyArray(unchecked<AdjustmentRecord>())),
+});
+export type Grade = z.infer<typeof gradeSchema>;
 
 /** A trainee and their results, in activity order. A cell is null if the trainee has not started. */
-export interface GradebookRow extends Readonly<TraineeDetails> {
-  readonly id: string;
-  readonly name: string;
+export const gradebookRowSchema = readonlyObject({
+  studentId: z.optional(z.string()),
+  email: z.optional(z.string()),
+  id: z.string(),
+  name: z.string(),
   /** The personal code for continuing on another computer. Empty unless the course is joined by PIN. */
-  readonly code: string;
+  code: z.string(),
   /** False for a name on the roster that nobody has joined with yet. */
-  readonly hasJoined: boolean;
-  readonly cells: readonly (GradebookCell | null)[];
-  readonly grades: readonly Grade[];
+  hasJoined: z.boolean(),
+  cells: readonlyArray(z.nullable(gradebookCellSchema)),
+  grades: readonlyArray(gradeSchema),
   /** See `computeTotal`. */
-  readonly total: number | null;
-}
+  total: z.nullable(z.number()),
+});
+export type GradebookRow = z.infer<typeof gradebookRowSchema>;
 
 /** A trainee's part of the gradebook for one lab. */
-export interface LabResult {
-  readonly name: string;
-  readonly cell: GradebookCell | null;
-  readonly grade: Grade;
-}
+export const labResultSchema = readonlyObject({
+  name: z.string(),
+  cell: z.nullable(gradebookCellSchema),
+  grade: gradeSchema,
+});
+export type LabResult = z.infer<typeof labResultSchema>;
 
 /** What a lab shows a trainee about their current attempt. It is empty until the server has verified its end. */
-export interface OwnResult {
-  readonly attempt?: Pick<AttemptResult, 'score' | 'ending' | 'ungraded' | 'hasSeenAnswer'>;
-  readonly grade?: Pick<Grade, 'status' | 'percent'>;
-}
+export const ownResultSchema = readonlyObject({
+  attempt: z.exactOptional(
+    readonlyObject({
+      score: attemptResultSchema.shape.score,
+      ending: attemptResultSchema.shape.ending,
+      ungraded: attemptResultSchema.shape.ungraded,
+      hasSeenAnswer: attemptResultSchema.shape.hasSeenAnswer,
+    }),
+  ),
+  grade: z.exactOptional(
+    readonlyObject({ status: gradeSchema.shape.status, percent: gradeSchema.shape.percent }),
+  ),
+});
+export type OwnResult = z.infer<typeof ownResultSchema>;
 
 /** A desk with the results of its trainee, or of each member of its team. */
-export interface GradedDesk extends DeskOverview {
-  readonly results: readonly LabResult[];
-}
+export const gradedDeskSchema = readonlyObject({
+  ...deskOverviewSchema.shape,
+  results: readonlyArray(labResultSchema),
+});
+export type GradedDesk = z.infer<typeof gradedDeskSchema>;
 
 /** The instructor's view of a course. A single class or exam session has a gradebook with one activity. */
-export interface Gradebook {
-  readonly course: ClassRecord;
-  readonly activities: readonly CourseActivity[];
-  readonly rows: readonly GradebookRow[];
+export const gradebookSchema = readonlyObject({
+  course: classRecordSchema,
+  activities: readonlyArray(courseActivitySchema),
+  rows: readonlyArray(gradebookRowSchema),
   /** The removals and policy changes, oldest first. Absent if there are none. */
-  readonly history?: readonly HistoryEntry[];
-}
+  history: z.exactOptional(readonlyArray(unchecked<HistoryEntry>())),
+});
+export type Gradebook = z.infer<typeof gradebookSchema>;
 
 /** A trainee's view of a course. */
-export interface CourseProgress extends Pick<Gradebook, 'activities'> {
+export const courseProgressSchema = readonlyObject({
+  activities: gradebookSchema.shape.activities,
   /** The server's wall-clock time in ms. */
-  readonly clock: number;
-  readonly title: string;
-  readonly rule: GradingRule;
-  readonly trainee: GradebookRow;
-}
+  clock: z.number(),
+  title: z.string(),
+  rule: z.enum(gradingRules),
+  trainee: gradebookRowSchema,
+});
+export type CourseProgress = z.infer<typeof courseProgressSchema>;
 
 /** The mistakes and exam objectives that a course's results point to. */
-export interface CourseReview {
+export const courseReviewSchema = readonlyObject({
   /** `trainees` made the mistake, out of the `participants` who started that lab. */
-  readonly mistakes: readonly {
-    readonly activity: string;
-    readonly kind: AttemptMistake['kind'] | 'unfinished';
-    readonly titles: Titles;
-    readonly trainees: number;
-    readonly participants: number;
-  }[];
+  mistakes: readonlyArray(
+    readonlyObject({
+      activity: z.string(),
+      kind: z.enum([...mistakeKinds, 'unfinished']),
+      titles: titlesSchema,
+      trainees: z.number(),
+      participants: z.number(),
+    }),
+  ),
   /** The percentage of correct answers to the quiz and exam questions on each objective. */
-  readonly topics: readonly {
-    readonly id: string;
-    readonly titles: Titles;
-    readonly percent: number;
-    readonly answers: number;
-  }[];
-}
+  topics: readonlyArray(
+    readonlyObject({
+      id: z.string(),
+      titles: titlesSchema,
+      percent: z.number(),
+      answers: z.number(),
+    }),
+  ),
+});
+export type CourseReview = z.infer<typeof courseReviewSchema>;
 
 /** What an instructor can add to a course, other than the built-in levels. */
-export interface CourseCatalog {
+export const courseCatalogSchema = readonlyObject({
   /** The custom levels in the server's data folder. */
-  readonly levels: readonly { readonly id: string; readonly titles: Titles }[];
-  readonly exams: readonly { readonly id: string; readonly titles: Titles; readonly minutes: number }[];
+  levels: readonlyArray(readonlyObject({ id: z.string(), titles: titlesSchema })),
+  exams: readonlyArray(readonlyObject({ id: z.string(), titles: titlesSchema, minutes: z.number() })),
   /** `questions` is the number of built-in questions. */
-  readonly topics: readonly { readonly id: string; readonly titles: Titles; readonly questions: number }[];
+  topics: readonlyArray(readonlyObject({ id: z.string(), titles: titlesSchema, questions: z.number() })),
   /** The questions in the server's data folder that a quiz can ask. */
-  readonly customQuestions: readonly {
-    readonly id: string;
-    readonly topic: string;
-    readonly titles: Titles;
-  }[];
-}
+  customQuestions: readonlyArray(
+    readonlyObject({
+      id: z.string(),
+      topic: z.string(),
+      titles: titlesSchema,
+    }),
+  ),
+});
+export type CourseCatalog = z.infer<typeof courseCatalogSchema>;

@@ -1,4 +1,5 @@
 import { z } from 'zod/mini';
+import { readonlyArray, readonlyObject } from '#schema';
 import { type GradingRule, gradingRules } from './class-record.ts';
 import type { ActivityKind } from './course-plan.ts';
 import { createTextLineSchema, MAX_TEXT_LENGTH } from './fields.ts';
@@ -11,18 +12,25 @@ export const removalOptionsSchema = z.object({
 export type RemovalOptions = z.infer<typeof removalOptionsSchema>;
 
 /** The grade that is at stake if a seat in a lab, quiz or exam is removed. */
-export interface RemovalPreview {
+const gradeAtStakeSchema = readonlyObject({
   /** The calculated grade from 0 to 100, with unfinished work graded as it stands, or null. */
-  readonly percent: number | null;
+  percent: z.nullable(z.number()),
   /** Whether the trainee stays in a course or an LMS, where a grade can outlast their seat. */
-  readonly canKeepGrade: boolean;
+  canKeepGrade: z.boolean(),
   /** The grade that the gradebook shows. Absent if it shows none. */
-  readonly current?: { readonly percent: number; readonly source: 'work' | 'kept' | 'override' };
+  current: z.exactOptional(
+    readonlyObject({ percent: z.number(), source: z.enum(['work', 'kept', 'override']) }),
+  ),
   /** A grade that was kept earlier. Keeping the grade leaves it in effect, and voiding the grade ends it. */
-  readonly kept?: number;
+  kept: z.exactOptional(z.number()),
+});
+
+export const removalPreviewSchema = readonlyObject({
+  ...gradeAtStakeSchema.shape,
   /** Present for a team, with the grade of each member. The other fields then describe the first one. */
-  readonly members?: readonly (RemovalPreview & { readonly name: string })[];
-}
+  members: z.exactOptional(readonlyArray(readonlyObject({ ...gradeAtStakeSchema.shape, name: z.string() }))),
+});
+export type RemovalPreview = z.infer<typeof removalPreviewSchema>;
 
 /** The history stores names, because a removed activity or trainee cannot be looked up. */
 export interface HistoryActivity {
@@ -33,15 +41,18 @@ export interface HistoryActivity {
   readonly titles: Readonly<Record<string, string>>;
 }
 
-interface HistoryTrainee {
-  readonly id: string;
-  readonly name: string;
-}
+const historyTraineeSchema = readonlyObject({
+  id: z.string(),
+  name: z.string(),
+});
+type HistoryTrainee = z.infer<typeof historyTraineeSchema>;
 
 /** Someone whose data a course or class stores. `removedAt` is present if they are no longer in it. */
-export interface StoredTrainee extends HistoryTrainee {
-  readonly removedAt?: number;
-}
+export const storedTraineeSchema = readonlyObject({
+  ...historyTraineeSchema.shape,
+  removedAt: z.exactOptional(z.number()),
+});
+export type StoredTrainee = z.infer<typeof storedTraineeSchema>;
 
 /** Records that a trainee was erased, without identifying them. */
 interface Erasure {

@@ -1,9 +1,15 @@
 import { z } from 'zod/mini';
+import { readonlyArray, readonlyObject } from '#schema';
 import { adjustmentSchema } from './adjustment.ts';
 import { gradingRules } from './class-record.ts';
 import { activityUpdateSchema, MAX_COURSE_ACTIVITIES } from './course-plan.ts';
 import { id } from './fields.ts';
-import type { CourseActivity, GradebookRow } from './gradebook.ts';
+import {
+  type CourseActivity,
+  courseActivitySchema,
+  type GradebookRow,
+  gradebookRowSchema,
+} from './gradebook.ts';
 import { isCounted, isTotalPending } from './total.ts';
 
 /** Validates a change that an instructor is about to make to a course, class or exam session. */
@@ -33,25 +39,31 @@ export const interruptions = ['moved', 'movedInWrapUp', 'cutOff', 'report', 'sub
 export type Interruption = (typeof interruptions)[number];
 
 /** A grade or a total from 0 to 100. It is null if it does not count, and `pending` if it is not known yet. */
-export type ImpactValue = number | null | 'pending';
+const impactValueSchema = z.union([z.number(), z.null(), z.literal('pending')]);
+export type ImpactValue = z.infer<typeof impactValueSchema>;
 
-export interface ValueChange {
-  readonly from: ImpactValue;
-  readonly to: ImpactValue;
-}
+export const valueChangeSchema = readonlyObject({
+  from: impactValueSchema,
+  to: impactValueSchema,
+});
+export type ValueChange = z.infer<typeof valueChangeSchema>;
 
-export interface TraineeImpact extends Pick<GradebookRow, 'id' | 'name'> {
-  readonly total: ValueChange;
+export const traineeImpactSchema = readonlyObject({
+  id: gradebookRowSchema.shape.id,
+  name: gradebookRowSchema.shape.name,
+  total: valueChangeSchema,
   /** The grades that change. */
-  readonly grades: readonly (ValueChange & { readonly activity: string })[];
-  readonly interruptions: readonly { readonly activity: string; readonly kind: Interruption }[];
-}
+  grades: readonlyArray(readonlyObject({ ...valueChangeSchema.shape, activity: z.string() })),
+  interruptions: readonlyArray(readonlyObject({ activity: z.string(), kind: z.enum(interruptions) })),
+});
+export type TraineeImpact = z.infer<typeof traineeImpactSchema>;
 
 /** The effect of a proposed change. It lists only the trainees who are affected. */
-export interface ChangeImpact {
-  readonly activities: readonly CourseActivity[];
-  readonly trainees: readonly TraineeImpact[];
-}
+export const changeImpactSchema = readonlyObject({
+  activities: readonlyArray(courseActivitySchema),
+  trainees: readonlyArray(traineeImpactSchema),
+});
+export type ChangeImpact = z.infer<typeof changeImpactSchema>;
 
 /** A trainee's row, with the activities to which its cells and grades belong. */
 export interface Standing {

@@ -15,13 +15,20 @@ export {
   legacyArchiveSchema,
   legacyRunSchema,
 } from './archive.ts';
-export type { AttemptMistake, AttemptResult, UngradedReason, VerificationFailure } from './attempt-result.ts';
+export {
+  type AttemptMistake,
+  type AttemptResult,
+  type UngradedReason,
+  ungradedReasons,
+  type VerificationFailure,
+} from './attempt-result.ts';
 export { type ClassClockState, computeClassClockState } from './class-clock.ts';
 export {
   type ActivitySchedule,
   type ClassRecord,
   type ClassSettings,
   type CourseSettings,
+  classRecordSchema,
   DEFAULT_LAB_OPTIONS,
   DEFAULT_WEIGHT,
   type GradingPolicy,
@@ -35,6 +42,7 @@ export {
   questionSources,
   quizReviewTimes,
   type Seat,
+  seatSchema,
 } from './class-record.ts';
 export { type ClassTiming, getCommandSimulatedTime, getTypicalSimulatedTime } from './command-time.ts';
 export {
@@ -83,15 +91,22 @@ export {
   type CourseCatalog,
   type CourseProgress,
   type CourseReview,
+  courseActivitySchema,
+  courseCatalogSchema,
+  courseProgressSchema,
+  courseReviewSchema,
   type ExamSitting,
   type Grade,
   type Gradebook,
   type GradebookCell,
   type GradebookRow,
   type GradedDesk,
+  gradebookSchema,
+  gradedDeskSchema,
   gradeStatuses,
   type LabResult,
   type OwnResult,
+  ownResultSchema,
 } from './gradebook.ts';
 export {
   adjustActivity,
@@ -125,12 +140,15 @@ export {
   type RemovalOptions,
   type RemovalPreview,
   removalOptionsSchema,
+  removalPreviewSchema,
   type StoredTrainee,
   selectHighestGrades,
+  storedTraineeSchema,
   toGradesByRule,
 } from './history.ts';
 export {
   type ChangeImpact,
+  changeImpactSchema,
   compareStandings,
   type ImpactValue,
   type Interruption,
@@ -150,18 +168,22 @@ export {
   type DeskSyncState,
   type DeskView,
   type DisconnectReason,
+  deskOverviewSchema,
   deskViewSchema,
   type InjectableFault,
   type InstructorCommand,
   type InstructorCommandBody,
+  injectableFaultSchema,
   instructorCommandSchema,
   type LogAck,
   type LogEntry,
   type LogUploadMessage,
   logEntrySchema,
   MAX_CLIENT_MESSAGE_LENGTH,
+  type ReportedDeskState,
   rulesVersionFields,
   type ServerMessage,
+  storedCommandSchema,
 } from './messages.ts';
 export { isPlaceholderName, placeholderName } from './placeholder-name.ts';
 export {
@@ -223,15 +245,22 @@ export {
   type Teammate,
   type TeamRole,
   type TeamSize,
+  teammateSchema,
   teamRoles,
   teamSizes,
 } from './team/roles.ts';
 export { getTeamDisconnectReason, TeamConnection, type TeamTransport } from './team/team-connection.ts';
-export { type LineupTeam, type TeamLineup, teamPlacementSchema } from './team/team-lineup.ts';
+export {
+  type LineupTeam,
+  type TeamLineup,
+  teamLineupSchema,
+  teamPlacementSchema,
+} from './team/team-lineup.ts';
 export {
   listActionCommands,
   MAX_SHARED_OUTPUT_LENGTH,
   MAX_TEAM_MESSAGE_LENGTH,
+  type MemberAction,
   TEAM_POLL_MS,
   type TeamAction,
   type TeamClock,

@@ -1,4 +1,5 @@
 import { createPublicKey, verify } from 'node:crypto';
+import { publicRoutes } from '#api';
 import type { UsageError } from '#courseware';
 import { type ExamEvidence, getSignaturePayload } from '#exam';
 import { err, ok, type Result } from '#kernel';
@@ -19,10 +20,11 @@ export async function resolvePublicKey(
   const remedy = 'Set --key to a public key or to the URL of the class server that hosted the exam.';
   if (!/^https?:\/\//.test(option)) return err({ message: `"${option}" is not a valid public key.`, remedy });
   try {
-    const address = new URL('class/key', option.endsWith('/') ? option : `${option}/`);
+    const call = publicRoutes.getSigningKey();
+    const address = new URL(call.url, option.endsWith('/') ? option : `${option}/`);
     const response = await fetch(address, { signal: AbortSignal.timeout(TIMEOUT_MS) });
-    const { key } = (await response.json()) as { readonly key?: unknown };
-    if (typeof key === 'string' && KEY_PATTERN.test(key)) return ok(key);
+    const key = call.response?.parse(await response.json()).key;
+    if (key !== undefined && KEY_PATTERN.test(key)) return ok(key);
   } catch {
     // Network errors and invalid responses are reported below.
   }

@@ -1,13 +1,12 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { FastifyBaseLogger } from 'fastify';
-import { type AttemptResult, getLabActivity, getRunSeed } from '#classroom';
+import { type AttemptResult, getLabActivity, getRunSeed, type ReportedDeskState } from '#classroom';
 import { type Design, type DesignScores, simVersion } from '#domain';
 import { serializeCanonical } from '#kernel';
 import { FIRST_RECORDED_RULES_VERSION } from '#session';
 import type { Lab, SeatIn } from './class-kinds.ts';
 import type { ClassStore } from './store/class-store.ts';
 import { getSeatLevelKey, readSeatLevel } from './store/seat-levels.ts';
-import type { ReportedDeskState } from './store/tables.ts';
 import { DesignScorer } from './verifier/design-scorer.ts';
 import type { LogUpdate, VerificationSummary } from './verifier/run-verifier.ts';
 import { ReplayError, type VerifierProcess } from './verifier/verifier-process.ts';

@@ -2,10 +2,12 @@ import type { IncomingMessage, ServerResponse } from 'node:http';
 import type { Socket } from 'node:net';
 import type { FastifyBaseLogger, FastifyInstance } from 'fastify';
 import { WebSocketServer } from 'ws';
+import { publicRoutes } from '#api';
 import { MAX_CLIENT_MESSAGE_LENGTH } from '#classroom';
-import { INSTRUCTOR_PREFIX, restrictToInstructors } from './accounts/access-control.ts';
+import { restrictToInstructors } from './accounts/access-control.ts';
 import { addAccountRoutes, addSignInRoutes } from './accounts/account-routes.ts';
 import { InstructorAccounts } from './accounts/instructor-accounts.ts';
+import { addRoute } from './add-route.ts';
 import { addArchiveRoutes } from './archive/archive-routes.ts';
 import { AttemptVerifier } from './attempt-verifier.ts';
 import { addCommandRoutes } from './command-routes.ts';
@@ -144,7 +146,7 @@ async function addApiRoutes(
 ): Promise<void> {
   const { store, accounts, exams, examSource, grader, signingKey: key } = services;
   const passwordGuesses = new GuessRateLimiter();
-  app.get('/class/about', async () => ({ classServer: 1 }));
+  addRoute(app, publicRoutes.getAbout, async () => ({ classServer: 1 }));
   addHealthRoute(app, store.database);
   addSignInRoutes(app, accounts, passwordGuesses);
   addTraineeSeatRoutes(app, services);
@@ -153,28 +155,25 @@ async function addApiRoutes(
   addOwnResultRoute(app, services);
   addCandidateRoutes(app, services);
   addCertificateRoutes(app, store, { exams, marks: grader, key });
-  await app.register(
-    async (instructor) => {
-      restrictToInstructors(instructor, accounts, store);
-      addAccountRoutes(instructor, accounts, passwordGuesses);
-      addCommandRoutes(instructor, store);
-      addLevelRoutes(instructor, services);
-      addClassRoutes(instructor, services);
-      addSeatManagementRoutes(instructor, store);
-      addHistoryRoutes(instructor, services);
-      addLineupRoutes(instructor, services);
-      addCourseRoutes(instructor, services);
-      addScormRoute(instructor, services, options.createScormPackage);
-      addGradingRoutes(instructor, services);
-      addResultsRoute(instructor, services);
-      addPollRoutes(instructor, services);
-      addGradeDeliveryRoutes(instructor, store);
-      addRetentionRoutes(instructor, services);
-      addArchiveRoutes(instructor, services);
-      addExamSessionRoutes(instructor, store, exams, grader, examSource);
-    },
-    { prefix: INSTRUCTOR_PREFIX },
-  );
+  await app.register(async (instructor) => {
+    restrictToInstructors(instructor, accounts, store);
+    addAccountRoutes(instructor, accounts, passwordGuesses);
+    addCommandRoutes(instructor, store);
+    addLevelRoutes(instructor, services);
+    addClassRoutes(instructor, services);
+    addSeatManagementRoutes(instructor, store);
+    addHistoryRoutes(instructor, services);
+    addLineupRoutes(instructor, services);
+    addCourseRoutes(instructor, services);
+    addScormRoute(instructor, services, options.createScormPackage);
+    addGradingRoutes(instructor, services);
+    addResultsRoute(instructor, services);
+    addPollRoutes(instructor, services);
+    addGradeDeliveryRoutes(instructor, store);
+    addRetentionRoutes(instructor, services);
+    addArchiveRoutes(instructor, services);
+    addExamSessionRoutes(instructor, store, exams, grader, examSource);
+  });
 }
 
 /** Deletes expired data now and then periodically. Returns the timer. */

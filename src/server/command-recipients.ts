@@ -1,7 +1,11 @@
-import { type InstructorCommand, type InstructorCommandBody, OFFLINE_AFTER_MS } from '#classroom';
+import {
+  type InstructorCommand,
+  type InstructorCommandBody,
+  OFFLINE_AFTER_MS,
+  type ReportedDeskState,
+} from '#classroom';
 import type { SeatIn } from './class-kinds.ts';
 import { isStarted } from './store/checkpoints.ts';
-import type { ReportedDeskState } from './store/tables.ts';
 
 type SeededSeat = Pick<SeatIn, 'id' | 'seed'>;
 

@@ -1,15 +1,12 @@
 import type { FastifyInstance } from 'fastify';
-import {
-  getTypicalSimulatedTime,
-  type InstructorCommand,
-  type InstructorCommandBody,
-  instructorCommandSchema,
-} from '#classroom';
+import { deskRoutes, labRoutes } from '#api';
+import { getTypicalSimulatedTime, type InstructorCommand, type InstructorCommandBody } from '#classroom';
 import { findFaultSpec } from '#domain/selectors';
+import { addRoute } from './add-route.ts';
 import type { AnyClass } from './class-kinds.ts';
 import { findRunsInProgress } from './command-recipients.ts';
 import { ControlLeases } from './control-leases.ts';
-import { type ById, HttpError, parseRequest } from './requests.ts';
+import { HttpError } from './requests.ts';
 import { requireInjectableFaults } from './require-faults.ts';
 import type { ClassStore } from './store/class-store.ts';
 
@@ -68,18 +65,18 @@ export function addCommandRoutes(app: FastifyInstance, store: ClassStore): void 
   const leases = new ControlLeases(store, app.log, send);
   app.addHook('onClose', async () => leases.close());
 
-  app.post<ById>('/seats/:id/control', async ({ params }) => {
+  addRoute(app, deskRoutes.renewControl, async ({ params }) => {
     if ((await store.seatBy('id', params.id)) === null) throw new HttpError(404, 'noSeat');
     await leases.renew(params.id);
     return {};
   });
 
-  app.get<ById>('/classes/:id/orders', async ({ params }) => ({
+  addRoute(app, labRoutes.listCommands, async ({ params }) => ({
     orders: await store.commandsAfter(params.id, 0),
   }));
 
-  app.post<ById>('/classes/:id/orders', async ({ params, body }) => {
-    const command = parseRequest(instructorCommandSchema, body) as unknown as InstructorCommandBody;
+  addRoute(app, labRoutes.sendCommand, async ({ params, readBody }) => {
+    const command = readBody();
     const found = await store.classBy('id', params.id);
     if (found === null) throw new HttpError(404, 'noClass');
     if (found.kind === 'lab' && (isFaultCommand(command) || command.at)) requireInjectableFaults(found);

@@ -6,6 +6,7 @@ import {
   type LogAck,
   type LogUploadMessage,
   MAX_CLIENT_MESSAGE_LENGTH,
+  type ReportedDeskState,
   type ServerMessage,
 } from '#classroom';
 import { simVersion } from '#domain';
@@ -18,7 +19,6 @@ import { batchCalls } from './store/batch-calls.ts';
 import { selectCheckpoints } from './store/checkpoints.ts';
 import type { ClassStore } from './store/class-store.ts';
 import type { LogChunk } from './store/log-chunks.ts';
-import type { ReportedDeskState } from './store/tables.ts';
 import { findRejectedChunks } from './team/admit-chunks.ts';
 import { isTeamLab } from './team/team-seats.ts';
 import { announceTeamChange } from './team/team-service.ts';

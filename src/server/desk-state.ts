@@ -1,7 +1,6 @@
-import type { LogEntry } from '#classroom';
+import type { LogEntry, ReportedDeskState } from '#classroom';
 import { mergeAnswerKeys } from '#session';
 import { isStarted } from './store/checkpoints.ts';
-import type { ReportedDeskState } from './store/tables.ts';
 
 /** The browser starts real-time mode before the briefing, so that command is not the trainee's doing. */
 const isTraineeAction = ({ actor, command }: LogEntry): boolean =>

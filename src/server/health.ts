@@ -1,4 +1,6 @@
 import type { FastifyInstance } from 'fastify';
+import { publicRoutes } from '#api';
+import { addRoute } from './add-route.ts';
 import type { Database } from './store/database.ts';
 
 /** Checking for free space writes to the disk, so requests within this interval share one result. */
@@ -20,7 +22,7 @@ export function addHealthRoute(app: FastifyInstance, database: Database): void {
     return (await spaceCheck.isFull) ? 'diskFull' : 'ok';
   };
 
-  app.get('/class/health', async (_request, reply) => {
+  addRoute(app, publicRoutes.getHealth, async ({ reply }) => {
     const status = await getStatus().catch(() => 'unavailable');
     reply.header('cache-control', 'no-store').code(status === 'ok' ? 200 : 503);
     return { status };

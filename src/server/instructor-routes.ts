@@ -1,16 +1,11 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { FastifyInstance } from 'fastify';
-import {
-  classLockRequestSchema,
-  getRunSeed,
-  newClassSchema,
-  OWN_DESIGN,
-  type Round,
-  seatSelectionSchema,
-} from '#classroom';
+import { classRoutes, deskRoutes, labRoutes } from '#api';
+import { getRunSeed, OWN_DESIGN, type Round } from '#classroom';
 import { toChallengeId } from '#session';
 import { canAccess, ownedBy } from './accounts/access-control.ts';
 import { ADMINISTRATOR } from './accounts/instructor-accounts.ts';
+import { addRoute } from './add-route.ts';
 import { toClassRecord, toSeatRecord } from './class-format.ts';
 import { hasParentCourse, isLabSeat, listClassIds, type SeatIn } from './class-kinds.ts';
 import { disconnectClass } from './course/activity-seats.ts';
@@ -20,7 +15,7 @@ import { getAuthorship } from './history/authorship.ts';
 import { findCourseOf } from './history/history-store.ts';
 import { removeActivity } from './history/remove.ts';
 import { deriveClassId, getOrCreateClass } from './new-class.ts';
-import { type ById, HttpError, parseRequest } from './requests.ts';
+import { HttpError } from './requests.ts';
 import type { ServerServices } from './services.ts';
 import type { ClassStore } from './store/class-store.ts';
 import { readSeatLevel } from './store/seat-levels.ts';
@@ -32,13 +27,10 @@ const LIVE_WAIT_MS = 400;
 /** How long a request waits for a deleted class's rows to be erased. A large course can take minutes. */
 const DELETION_WAIT_MS = 3000;
 
-/** The maximum size of a request to create a class, which can include a level with all its texts. */
-const MAX_LEVEL_BYTES = 2_000_000;
-
 /** Adds the instructor's routes for managing classes. */
 export function addClassRoutes(app: FastifyInstance, services: ServerServices): void {
   const { store, overview, levels, accounts } = services;
-  app.get('/classes', async ({ instructor }) => ({
+  addRoute(app, classRoutes.list, async ({ instructor }) => ({
     classes: (await store.classes())
       .filter((one) => !hasParentCourse(one) && canAccess(instructor, one))
       .map(toClassRecord),
@@ -48,11 +40,11 @@ export function addClassRoutes(app: FastifyInstance, services: ServerServices): 
     ),
   }));
 
-  app.post('/classes', { bodyLimit: MAX_LEVEL_BYTES }, async (request) => {
-    const { requestId, ...options } = parseRequest(newClassSchema, request.body);
+  addRoute(app, labRoutes.create, async ({ instructor, readBody }) => {
+    const { requestId, ...options } = readBody();
     if (options.design === OWN_DESIGN)
       throw new HttpError(400, 'needsChallenge', toChallengeId(options.levelId) ?? options.levelId);
-    const ownership = ownedBy(request.instructor);
+    const ownership = ownedBy(instructor);
     const draft = draftRequestedLab(deriveClassId('lab', ownership.owner, requestId), levels, {
       ...options,
       ...ownership,
@@ -60,7 +52,7 @@ export function addClassRoutes(app: FastifyInstance, services: ServerServices): 
     return toClassRecord(await getOrCreateClass(store, draft));
   });
 
-  app.delete<ById>('/classes/:id', async ({ params, instructor }) => {
+  addRoute(app, classRoutes.remove, async ({ params, instructor }) => {
     const found = await store.classBy('id', params.id);
     if (found === null) return {};
     const course = await findCourseOf(store, found);
@@ -78,28 +70,25 @@ export function addClassRoutes(app: FastifyInstance, services: ServerServices): 
     return {};
   });
 
-  app.post<ById>('/classes/:id/admission', async ({ params, body }) => {
+  addRoute(app, classRoutes.setAdmission, async ({ params, readBody }) => {
     if ((await store.classBy('id', params.id)) === null) throw new HttpError(404, 'noClass');
-    await store.setLocked(params.id, parseRequest(classLockRequestSchema, body).isLocked);
+    await store.setLocked(params.id, readBody().isLocked);
     return {};
   });
 
-  app.get<ById & { readonly Querystring: { readonly live?: string } }>(
-    '/classes/:id/desks',
-    async ({ params, query }) => {
-      const found = await store.classBy('id', params.id);
-      if (found === null) throw new HttpError(404, 'noClass');
-      const desks = await overview.desks(found.id, query.live === undefined ? undefined : LIVE_WAIT_MS);
-      return {
-        class: toClassRecord(found),
-        desks: await markDueReports(services, found, desks),
-        clock: Date.now(),
-      };
-    },
-  );
+  addRoute(app, labRoutes.getDesks, async ({ params, readQuery }) => {
+    const found = await store.classBy('id', params.id);
+    if (found === null) throw new HttpError(404, 'noClass');
+    const desks = await overview.desks(found.id, readQuery().live === undefined ? undefined : LIVE_WAIT_MS);
+    return {
+      class: toClassRecord(found),
+      desks: await markDueReports(services, found, desks),
+      clock: Date.now(),
+    };
+  });
 
-  app.post<ById>('/classes/:id/faults', async ({ params, body }) => {
-    const { seats } = parseRequest(seatSelectionSchema, body);
+  addRoute(app, labRoutes.listFaults, async ({ params, readBody }) => {
+    const { seats } = readBody();
     return {
       faults: await overview.faults(params.id, seats),
       playing: await overview.playing(params.id, seats),
@@ -113,49 +102,44 @@ const withRunSeed = (seat: SeatIn, round: Round) =>
 
 /** Adds the instructor's routes for managing individual seats. */
 export function addSeatManagementRoutes(app: FastifyInstance, store: ClassStore): void {
-  app.post<ById>('/seats/:id/deny', async ({ params }) => {
+  addRoute(app, deskRoutes.denyRequest, async ({ params }) => {
     await store.clearSeatRequest('id', params.id);
     return {};
   });
 
-  app.post<ById>('/seats/:id/give', async ({ params }) => {
+  addRoute(app, deskRoutes.grantRequest, async ({ params }) => {
     if (await store.grantSeatRequest(params.id)) await store.database.publish(`line ${params.id} given`);
     return {};
   });
 
-  app.get<ById>('/seats/:id/level', async ({ params }) => {
+  addRoute(app, deskRoutes.getLevel, async ({ params }) => {
     const seat = await store.seatBy('id', params.id);
     if (!isLabSeat(seat)) throw new HttpError(404, 'noSeat');
     return readSeatLevel(store, seat);
   });
 
-  app.get<ById & { readonly Querystring: { readonly attempt?: string; readonly seq?: string } }>(
-    '/seats/:id/log',
-    async ({ params, query }) => {
-      const seat = await store.seatBy('id', params.id);
-      if (seat === null) throw new HttpError(404, 'noSeat');
-      const state = await store.state(seat.id);
-      const after = Number(query.attempt) === state?.attempt ? Number(query.seq) || 0 : 0;
-      const entries = state === null ? [] : (await store.run(seat.id, state, after)).entries;
-      return {
-        seat: withRunSeed(seat, state ?? {}),
-        state,
-        entries,
-        members: await findTeammates(store.db, seat),
-      };
-    },
-  );
+  addRoute(app, deskRoutes.getLog, async ({ params, readQuery }) => {
+    const seat = await store.seatBy('id', params.id);
+    if (seat === null) throw new HttpError(404, 'noSeat');
+    const state = await store.state(seat.id);
+    const query = readQuery();
+    const after = Number(query.attempt) === state?.attempt ? Number(query.seq) || 0 : 0;
+    const entries = state === null ? [] : (await store.run(seat.id, state, after)).entries;
+    return {
+      seat: withRunSeed(seat, state ?? {}),
+      state,
+      entries,
+      members: await findTeammates(store.db, seat),
+    };
+  });
 
-  app.get<{ Params: { readonly id: string; readonly attempt: string } }>(
-    '/seats/:id/attempts/:attempt',
-    async ({ params }) => {
-      const [seat, current] = await Promise.all([store.seatBy('id', params.id), store.state(params.id)]);
-      if (seat === null || current === null) throw new HttpError(404, 'noSeat');
-      const states = [...(await store.pastStates(seat.id, 1, current.attempt)), current];
-      const state = states.find(({ attempt }) => attempt === Number(params.attempt));
-      if (state === undefined) throw new HttpError(404, 'noSeat');
-      const { entries } = await store.run(seat.id, state);
-      return { seat: withRunSeed(seat, state), state, entries, members: await findTeammates(store.db, seat) };
-    },
-  );
+  addRoute(app, deskRoutes.getAttempt, async ({ params }) => {
+    const [seat, current] = await Promise.all([store.seatBy('id', params.id), store.state(params.id)]);
+    if (seat === null || current === null) throw new HttpError(404, 'noSeat');
+    const states = [...(await store.pastStates(seat.id, 1, current.attempt)), current];
+    const state = states.find(({ attempt }) => attempt === Number(params.attempt));
+    if (state === undefined) throw new HttpError(404, 'noSeat');
+    const { entries } = await store.run(seat.id, state);
+    return { seat: withRunSeed(seat, state), state, entries, members: await findTeammates(store.db, seat) };
+  });
 }

@@ -7,6 +7,7 @@ import {
   hasReportGrace,
   isGradableAttempt,
   REPORT_GRACE_MS,
+  type ReportedDeskState,
   selectCountedAttempt,
   withTimelyReport,
 } from '#classroom';
@@ -22,7 +23,7 @@ import {
   saveCheckpoints,
 } from './store/checkpoints.ts';
 import type { ClassStore } from './store/class-store.ts';
-import type { Attendance, ReportedDeskState } from './store/tables.ts';
+import type { Attendance } from './store/tables.ts';
 
 /** An open run is replayed for its latest figures only after it has been unchanged for this long. */
 const SETTLED_MS = 3000;

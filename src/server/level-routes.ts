@@ -1,21 +1,20 @@
 import { setImmediate } from 'node:timers/promises';
 import type { FastifyInstance } from 'fastify';
+import { classRoutes, type HandoutLevel, labRoutes } from '#api';
 import { getLevelStorageKey } from '#classroom';
-import type { LevelWithFaultyRuns } from '#levels';
 import { canAccess } from './accounts/access-control.ts';
+import { addRoute } from './add-route.ts';
 import type { Lab } from './class-kinds.ts';
 import { describeActivity, loadActivities } from './course/course-record.ts';
-import { type ById, HttpError } from './requests.ts';
+import { HttpError } from './requests.ts';
 import type { ServerServices } from './services.ts';
-
-type LevelsRequest = ById & { readonly Querystring: { readonly faultyRuns?: string } };
 
 /** Returns a lab's level. Its faulty runs are not stored, so they come from the level's source files. */
 async function loadClassLevel(
   { store, levels }: ServerServices,
   lab: Lab,
   withFaultyRuns: boolean,
-): Promise<Partial<LevelWithFaultyRuns>> {
+): Promise<HandoutLevel> {
   const level = await store.level(getLevelStorageKey(lab));
   if (level === null) throw new HttpError(404, 'noLevel', lab.levelId);
   if (!withFaultyRuns) return level;
@@ -32,13 +31,14 @@ async function loadClassLevel(
 export function addLevelRoutes(app: FastifyInstance, services: ServerServices): void {
   const { store } = services;
 
-  app.get<LevelsRequest>('/classes/:id/levels', async ({ params, query }) => {
+  addRoute(app, classRoutes.listLevels, async ({ params, readQuery }) => {
     const found = await store.classBy('id', params.id);
     if (found === null) throw new HttpError(404, 'noClass');
     const activities = await loadActivities(store, found);
     const labs = activities.filter((one) => one.kind === 'lab');
+    const withFaultyRuns = readQuery().faultyRuns !== undefined;
     const levels = [];
-    for (const lab of labs) levels.push(await loadClassLevel(services, lab, query.faultyRuns !== undefined));
+    for (const lab of labs) levels.push(await loadClassLevel(services, lab, withFaultyRuns));
     return {
       title: found.title,
       isCourse: found.kind === 'course',
@@ -48,15 +48,13 @@ export function addLevelRoutes(app: FastifyInstance, services: ServerServices): 
   });
 
   // Accepts a storage key or a level hash. A hash selects the level of the newest class with that hash.
-  app.get<{ Params: { readonly hash: string } }>(
-    '/levels/:hash',
-    async ({ instructor, params: { hash } }) => {
-      const own = (await store.classes())
-        .filter((one) => one.kind === 'lab')
-        .filter((one) => canAccess(instructor, one));
-      const match =
-        own.find((one) => getLevelStorageKey(one) === hash) ?? own.find((one) => one.levelHash === hash);
-      return match === undefined ? null : store.level(getLevelStorageKey(match));
-    },
-  );
+  addRoute(app, labRoutes.getLevel, async ({ params, instructor }) => {
+    const own = (await store.classes())
+      .filter((one) => one.kind === 'lab')
+      .filter((one) => canAccess(instructor, one));
+    const match =
+      own.find((one) => getLevelStorageKey(one) === params.hash) ??
+      own.find((one) => one.levelHash === params.hash);
+    return match === undefined ? null : store.level(getLevelStorageKey(match));
+  });
 }

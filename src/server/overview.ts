@@ -6,13 +6,13 @@ import {
   getLevelStorageKey,
   getRunSeed,
   type InjectableFault,
+  type ReportedDeskState,
 } from '#classroom';
 import type { AttemptVerifier } from './attempt-verifier.ts';
 import { isLabSeat, type Lab, type SeatIn } from './class-kinds.ts';
 import { isRunInProgress } from './command-recipients.ts';
 import { scoreAttempt } from './lab-grades.ts';
 import type { ClassStore } from './store/class-store.ts';
-import type { ReportedDeskState } from './store/tables.ts';
 import { listDeskSeats } from './team/team-seats.ts';
 import type { VerifierProcess } from './verifier/verifier-process.ts';
 

@@ -1,5 +1,4 @@
 import type { FastifyReply, FastifyRequest } from 'fastify';
-import type { z } from 'zod/mini';
 import { StorageError } from './store/storage-error.ts';
 
 /**
@@ -14,19 +13,6 @@ export class HttpError extends Error {
     this.status = status;
     this.detail = detail;
   }
-}
-
-/** The type of a route that has an `:id` parameter. */
-export interface ById {
-  readonly Params: { readonly id: string };
-}
-
-/** Validates request data. Throws a 400 error that names the first invalid field. */
-export function parseRequest<T>(schema: z.ZodMiniType<T>, value: unknown): T {
-  const parsed = schema.safeParse(value);
-  if (parsed.success) return parsed.data;
-  const [issue] = parsed.error.issues;
-  throw new HttpError(400, 'malformed', `${issue?.path.map(String).join('.')}: ${issue?.message}`);
 }
 
 export const getBearerToken = ({ headers }: FastifyRequest): string =>

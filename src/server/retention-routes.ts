@@ -1,9 +1,11 @@
 import type { FastifyInstance } from 'fastify';
-import { DAY_MS, isExpiring, retentionRequestSchema } from '#classroom';
+import { classRoutes } from '#api';
+import { DAY_MS, isExpiring } from '#classroom';
 import { ADMINISTRATOR } from './accounts/instructor-accounts.ts';
+import { addRoute } from './add-route.ts';
 import { toClassRecord } from './class-format.ts';
 import { listClassIds, withExpiry } from './class-kinds.ts';
-import { type ById, HttpError, parseRequest } from './requests.ts';
+import { HttpError } from './requests.ts';
 import type { ServerServices } from './services.ts';
 import { updateClass } from './store/class-rows.ts';
 
@@ -15,9 +17,9 @@ export function addRetentionRoutes(app: FastifyInstance, { store, courses }: Ser
     return found;
   };
 
-  app.post<ById>('/classes/:id/retention', async ({ params, body }) => {
+  addRoute(app, classRoutes.setRetention, async ({ params, readBody }) => {
     const found = await classOf(params.id);
-    const keptUntil = Date.now() + parseRequest(retentionRequestSchema, body).keptDays * DAY_MS;
+    const keptUntil = Date.now() + readBody().keptDays * DAY_MS;
     for (const id of listClassIds(found))
       await updateClass(store.db, id, (one) => ({ ...withExpiry(one, keptUntil), warnedAt: undefined }));
     if (found.kind === 'course')
@@ -26,7 +28,7 @@ export function addRetentionRoutes(app: FastifyInstance, { store, courses }: Ser
   });
 
   // The dashboard calls this route when it shows the warning. Only the owner's notice period counts.
-  app.post<ById>('/classes/:id/warned', async ({ params, instructor }) => {
+  addRoute(app, classRoutes.markWarned, async ({ params, instructor }) => {
     const found = await classOf(params.id);
     const now = Date.now();
     if (isExpiring(toClassRecord(found), now) && (found.owner ?? ADMINISTRATOR) === instructor)

@@ -1,12 +1,14 @@
 import { randomInt } from 'node:crypto';
 import type { FastifyInstance, FastifyRequest } from 'fastify';
-import { isPlaceholderName, joinRequestSchema, seatNameRequestSchema } from '#classroom';
+import { publicRoutes, seatRoutes } from '#api';
+import { isPlaceholderName } from '#classroom';
+import { addRoute } from './add-route.ts';
 import { hasParentCourse, isExamSession, isLabSeat } from './class-kinds.ts';
 import { createCourseAdmission } from './course/course-admission.ts';
 import { createEnrollment } from './exam/hosted-exam-service.ts';
 import { GuessRateLimiter } from './guess-rate-limiter.ts';
 import { getSeatOutlook, openLabSeat } from './lab-seat.ts';
-import { getBearerToken, HttpError, parseRequest } from './requests.ts';
+import { getBearerToken, HttpError } from './requests.ts';
 import { constantTimeEquals, hashToken, newId, SEED_UPPER_BOUND } from './secrets.ts';
 import type { ServerServices } from './services.ts';
 import { isTeamLab } from './team/team-seats.ts';
@@ -29,8 +31,8 @@ function addJoinRoute(app: FastifyInstance, { store, exams, courses }: ServerSer
     );
   };
 
-  app.post('/class/join', async (request) => {
-    const join = parseRequest(joinRequestSchema, request.body);
+  addRoute(app, publicRoutes.join, async ({ request, readBody }) => {
+    const join = readBody();
     const { pin, name, password } = join;
     const current = await store.seatBy('token', hashToken(getBearerToken(request)));
     const isReturning = current?.name.toLowerCase() === name.toLowerCase() && current.class.pin === pin;
@@ -66,13 +68,13 @@ export function addTraineeSeatRoutes(app: FastifyInstance, services: ServerServi
   const { store } = services;
   addJoinRoute(app, services);
 
-  app.delete('/class/seat/request', async (request) => {
+  addRoute(app, seatRoutes.cancelRequest, async ({ request }) => {
     await store.clearSeatRequest('asks', hashToken(getBearerToken(request)));
     return {};
   });
 
-  app.post('/class/seat/name', async (request) => {
-    const { name } = parseRequest(seatNameRequestSchema, request.body);
+  addRoute(app, seatRoutes.rename, async ({ request, readBody }) => {
+    const { name } = readBody();
     const seat = await store.seatBy('token', hashToken(getBearerToken(request)));
     if (seat === null) throw new HttpError(404, 'noSeat');
     // In a course that is joined by PIN, only the instructor can change a name.
@@ -83,13 +85,13 @@ export function addTraineeSeatRoutes(app: FastifyInstance, services: ServerServi
     return {};
   });
 
-  app.get('/class/seat/grading', async (request) => {
+  addRoute(app, seatRoutes.getGrading, async ({ request }) => {
     const seat = await store.seatBy('token', hashToken(getBearerToken(request)));
     if (!isLabSeat(seat)) throw new HttpError(404, 'noSeat');
     return getSeatOutlook(services, seat);
   });
 
-  app.get('/class/seat', async (request) => {
+  addRoute(app, seatRoutes.open, async ({ request }) => {
     const hash = hashToken(getBearerToken(request));
     const seat = await store.seatBy('token', hash);
     if (seat === null) {

@@ -20,6 +20,8 @@ const FORBIDDEN_IMPORTS: Readonly<Record<string, { folder: string; package: stri
   exam: { folder: '#content', package: 'yaml' },
   lms: { folder: '#levels', package: 'zod' },
   classroom: { folder: '#content', package: 'idb' },
+  schema: { folder: '#kernel', package: 'yaml' },
+  api: { folder: '#server', package: 'fastify' },
   server: { folder: '#content', package: 'react' },
   authoring: { folder: '#content', package: 'zod' },
   released: { folder: '#content', package: 'zod' },
@@ -40,6 +42,8 @@ const TYPE_ONLY_DEPENDENCIES: readonly (readonly [string, string])[] = [
   ['prompt', 'i18n/resources'],
   ['exam', 'session'],
   ['lms', 'session'],
+  ['api', 'session'],
+  ['api', 'levels'],
   ['released', 'levels'],
   ['released', 'exam'],
   ['content', 'domain'],
@@ -78,6 +82,7 @@ export const VALID_PROJECT_FILES: Readonly<Record<string, string>> = {
   'src/domain/core/tables.ts':
     "import type { Steps } from '../engine/types.ts';\nexport const tables = 1 satisfies Steps;\n",
   'src/domain/engine/types.ts': "import { entry } from '#kernel';\nexport type Steps = 1 | typeof entry;\n",
+  'src/api/route.ts': "import { entry } from '#schema';\nexport const route = entry;\n",
   'src/prompt/typed.ts': "import type { Entry } from '#i18n/resources';\nexport type Prompt = Entry;\n",
   'src/content/typed.ts': "import type { Entry } from '#domain';\nexport type Content = Entry;\n",
   'src/consoles/typed.ts': [
@@ -97,7 +102,9 @@ export const VALID_PROJECT_FILES: Readonly<Record<string, string>> = {
   'src/cli/main.ts':
     "import { readFileSync } from 'node:fs';\nimport '#scenarios';\nimport '#prompt';\nimport '#server';\nimport '#courseware';\nexport const read = readFileSync;\n",
   'src/app/main.ts': Object.keys(FORBIDDEN_IMPORTS)
-    .filter((folder) => !['app', 'cli', 'courseware', 'scenarios', 'prompt', 'server'].includes(folder))
+    .filter(
+      (folder) => !['app', 'cli', 'courseware', 'scenarios', 'prompt', 'schema', 'server'].includes(folder),
+    )
     .map((folder) => `import '#${folder}';`)
     .concat("import '#domain/selectors';", 'export const main = 1;')
     .join('\n'),

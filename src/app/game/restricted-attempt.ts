@@ -1,4 +1,5 @@
-import { getLabActivity, type Seat, type UngradedReason } from '#classroom';
+import { seatRoutes } from '#api';
+import { getLabActivity, type Seat } from '#classroom';
 import { apiRequest } from '../platform/api/api-request.ts';
 import { isFromClassServer } from '../platform/routes/page-host.ts';
 import type { KeyValueStore } from '../platform/store/key-value-store.ts';
@@ -20,13 +21,10 @@ export async function findRestrictedAttempt(storage: KeyValueStore, levelId: str
   for (const [pin, { token, seat, run }] of await listSeats(storage)) {
     if (seat?.settings.levelId !== levelId || !restrictsHints(seat)) continue;
     if (run !== null && run.outcome !== 'running') continue;
-    const response = await apiRequest<{ seat: Seat; notice?: UngradedReason; isFinished?: boolean }>(
-      'GET',
-      'seat',
-      { token },
-    );
+    const response = await apiRequest(seatRoutes.open(), { token });
+    if (!response.ok || !('seat' in response.value)) continue;
     // A team's run is stored only on the server.
-    if (!response.ok || (seat.settings.teamSize !== undefined && response.value.isFinished)) continue;
+    if (seat.settings.teamSize !== undefined && response.value.isFinished) continue;
     if (response.value.notice === undefined && restrictsHints(response.value.seat)) return pin;
   }
   return null;

@@ -1,20 +1,23 @@
+import { z } from 'zod/mini';
 import type { Command } from '#domain';
 import type { Actor } from '#kernel';
+import { readonlyArray, readonlyObject } from '#schema';
 
 /** A team of two has the first two roles. A member is identified by the role that they were assigned. */
 export const teamRoles = ['operator', 'technician', 'lead'] as const;
 export type TeamRole = (typeof teamRoles)[number];
 
-export interface Teammate {
-  readonly name: string;
-  readonly role: TeamRole;
+export const teammateSchema = readonlyObject({
+  name: z.string(),
+  role: z.enum(teamRoles),
   /** The roles that the member performs now. Empty while they are absent. */
-  readonly performs: readonly TeamRole[];
+  performs: readonlyArray(z.enum(teamRoles)),
   /** Present for the instructor if the team has started, and the member has done nothing in any attempt. */
-  readonly tookNoPart?: true;
+  tookNoPart: z.exactOptional(z.literal(true)),
   /** The trainees who had this role before the instructor moved them, in order. */
-  readonly predecessors?: readonly string[];
-}
+  predecessors: z.exactOptional(readonlyArray(z.string())),
+});
+export type Teammate = z.infer<typeof teammateSchema>;
 
 export const findFreeRole = (members: readonly Pick<Teammate, 'role'>[]): TeamRole | undefined =>
   teamRoles.find((role) => members.every((member) => member.role !== role));

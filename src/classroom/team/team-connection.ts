@@ -1,7 +1,14 @@
 import { simVersion } from '#domain';
 import type { Result } from '#kernel';
 import type { DisconnectReason } from '../messages.ts';
-import type { TeamAction, TeamCursor, TeamUpdate, TeamVisit } from './team-messages.ts';
+import type {
+  MemberAction,
+  TeamCursor,
+  TeamEventRequest,
+  TeamUpdate,
+  TeamUpdateRequest,
+  TeamVisit,
+} from './team-messages.ts';
 
 const RETRY_MS = 500;
 
@@ -18,8 +25,8 @@ export const getTeamDisconnectReason = (code: string): DisconnectReason | undefi
 
 /** The network, timer and random IDs that a team connection depends on. */
 export interface TeamTransport {
-  /** Posts to the class server with the member's token. */
-  post<T>(path: string, body: object): Promise<Result<T, { readonly code: string }>>;
+  waitForUpdate(request: TeamUpdateRequest): Promise<Result<TeamUpdate, { readonly code: string }>>;
+  addEvent(request: TeamEventRequest): Promise<Result<unknown, { readonly code: string }>>;
   wait(delayMs: number): Promise<void>;
   newId(): string;
 }
@@ -54,7 +61,7 @@ export class TeamConnection {
   async listen(listener: TeamListener): Promise<void> {
     while (!this.isClosed) {
       const { cursor, teamId } = this;
-      const response = await this.transport.post<TeamUpdate>('team/updates', { simVersion, teamId, cursor });
+      const response = await this.transport.waitForUpdate({ simVersion, teamId, cursor });
       if (this.isClosed) return;
       if (response.ok) {
         if (response.value.visit !== this.visit) return listener.onEnded('elsewhere');
@@ -71,8 +78,13 @@ export class TeamConnection {
   }
 
   /** Sends actions in order, and retries while the server is unreachable. Resolves to whether it stored this one. */
-  send(action: TeamAction): Promise<boolean> {
-    const request = { id: this.transport.newId(), teamId: this.teamId, attempt: this.attempt, action };
+  send(action: MemberAction): Promise<boolean> {
+    const request: TeamEventRequest = {
+      id: this.transport.newId(),
+      teamId: this.teamId,
+      attempt: this.attempt,
+      action,
+    };
     const sending = this.outbox.then(() => this.deliver(request));
     this.outbox = sending;
     return sending;
@@ -82,9 +94,9 @@ export class TeamConnection {
     this.isClosed = true;
   }
 
-  private async deliver(request: object): Promise<boolean> {
+  private async deliver(request: TeamEventRequest): Promise<boolean> {
     for (;;) {
-      const response = await this.transport.post('team/events', request);
+      const response = await this.transport.addEvent(request);
       if (response.ok || this.isClosed || !TEMPORARY_ERRORS.includes(response.error.code)) return response.ok;
       await this.transport.wait(RETRY_MS);
     }

@@ -12,7 +12,7 @@ export const TEAM_POLL_MS = 3000;
 
 const key = z.string().check(z.maxLength(400));
 
-const command = z.looseObject({ type: key });
+const command: z.ZodMiniType<{ type: string }, { type: string }> = z.looseObject({ type: key });
 
 const teamActionSchema = z.discriminatedUnion('kind', [
   /** `following` holds the other commands of an action that is applied whole or not at all. */
@@ -45,9 +45,10 @@ const teamActionSchema = z.discriminatedUnion('kind', [
 ]);
 
 /** Something that a member shares with their team. */
+export type MemberAction = Exclude<z.infer<typeof teamActionSchema>, { kind: 'command' }> | CommandAction;
+
 export type TeamAction =
-  | Exclude<z.infer<typeof teamActionSchema>, { kind: 'command' }>
-  | CommandAction
+  | MemberAction
   /** The instructor has moved the member to another team. Only the server adds this. */
   | { readonly kind: 'left'; readonly name: string };
 
@@ -73,6 +74,9 @@ export const teamEventRequestSchema = z.strictObject({
   attempt: z.int32(),
   action: teamActionSchema,
 });
+export type TeamEventRequest = Omit<z.infer<typeof teamEventRequestSchema>, 'action'> & {
+  readonly action: MemberAction;
+};
 
 /** A stored action. `n` is its sequence number, which starts at 1 in each team. */
 export interface TeamEvent {
@@ -112,6 +116,7 @@ export const teamUpdateRequestSchema = z.strictObject({
   teamId: z.optional(id),
   cursor: teamCursorSchema,
 });
+export type TeamUpdateRequest = z.infer<typeof teamUpdateRequestSchema>;
 
 /** Everything that has happened in a team since a cursor. */
 export interface TeamUpdate {

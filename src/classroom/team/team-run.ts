@@ -11,6 +11,7 @@ import { fullLog, type Session, type SubmitResult } from '#session';
 import { isCommandInRoles, parseTeamActor, type Teammate, type TeamRole, toTeamActor } from './roles.ts';
 import {
   listActionCommands,
+  type MemberAction,
   type TeamAction,
   type TeamEvent,
   type TeamUpdate,
@@ -19,7 +20,7 @@ import {
 } from './team-messages.ts';
 
 /** Sends an action to the server, and resolves to whether the server stored it. */
-type SendAction = (action: TeamAction) => Promise<boolean>;
+type SendAction = (action: MemberAction) => Promise<boolean>;
 
 interface PendingCommand {
   readonly result: SubmitResult;

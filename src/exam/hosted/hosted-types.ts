@@ -1,3 +1,5 @@
+import { z } from 'zod/mini';
+import { outline, readonlyArray, readonlyObject, titlesSchema } from '#schema';
 import type { RecordedRun } from '#session';
 import type { ExamEvidence } from '../evidence.ts';
 import type { ExamAttempt } from '../exam-attempt.ts';
@@ -31,16 +33,21 @@ export interface StoredExamSettings extends ExamSessionSettings, ExamScheduleHis
 export const MAX_CENTER_NAME_LENGTH = 100;
 
 /** A message from the instructor to all candidates. `at` is the wall-clock time at which it was sent. */
-export interface Announcement {
-  readonly id: number;
-  readonly at: number;
-  readonly text: string;
-}
+export const announcementSchema = readonlyObject({
+  id: z.number(),
+  at: z.number(),
+  text: z.string(),
+});
+export type Announcement = z.infer<typeof announcementSchema>;
 
 /** The session details that the instructor can change at any time. */
-export type LiveSessionDetails = Required<
-  Pick<StoredExamSettings, 'until' | 'sharedExtraMinutes' | 'announcements' | 'center'>
->;
+const liveSessionDetailsSchema = readonlyObject({
+  until: z.number(),
+  sharedExtraMinutes: z.number(),
+  announcements: readonlyArray(announcementSchema),
+  center: z.string(),
+});
+export type LiveSessionDetails = z.infer<typeof liveSessionDetailsSchema>;
 
 /** A lab run submitted by a candidate's browser. The server replays it to determine the result. */
 export interface LabRun extends Partial<Pick<RecordedRun, 'simVersion' | 'earlier'>> {
@@ -50,21 +57,22 @@ export interface LabRun extends Partial<Pick<RecordedRun, 'simVersion' | 'earlie
 }
 
 /** The status of a candidate's hosted exam. All times are in ms, by the server's wall clock. */
-export interface CandidateExamStatus {
-  readonly clock: number;
-  readonly extraMinutes: number;
-  readonly begunAt: number | null;
+export const candidateExamStatusSchema = readonlyObject({
+  clock: z.number(),
+  extraMinutes: z.number(),
+  begunAt: z.nullable(z.number()),
   /** The deadline, or null if the candidate has not started. */
-  readonly endsAt: number | null;
+  endsAt: z.nullable(z.number()),
   /** Whether the exam has ended. Later submissions count only if the instructor accepts them. */
-  readonly isOver: boolean;
+  isOver: z.boolean(),
   /** The number of actions that the server has stored. */
-  readonly kept: number;
+  kept: z.number(),
   /** The number of answers and lab runs that arrived late and do not count. */
-  readonly late: number;
+  late: z.number(),
   /** Present only in responses to the candidate. */
-  readonly session?: LiveSessionDetails;
-}
+  session: z.exactOptional(liveSessionDetailsSchema),
+});
+export type CandidateExamStatus = z.infer<typeof candidateExamStatusSchema>;
 
 /** The details that a candidate can see before starting. */
 export interface ExamDetailsBeforeStart extends ExamAvailabilityWindow {
@@ -110,17 +118,19 @@ export interface ExamProgressUpdate {
 }
 
 /** A candidate's objection to how a task was graded. `answer` is null until the instructor replies. */
-export interface Appeal {
-  readonly task: string;
-  readonly said: string;
-  readonly answer: string | null;
-}
+export const appealSchema = readonlyObject({
+  task: z.string(),
+  said: z.string(),
+  answer: z.nullable(z.string()),
+});
+export type Appeal = z.infer<typeof appealSchema>;
 
 /** A task that is excluded from grading for all candidates, with the reason. */
-export interface WithdrawnTask {
-  readonly task: string;
-  readonly why: string;
-}
+export const withdrawnTaskSchema = readonlyObject({
+  task: z.string(),
+  why: z.string(),
+});
+export type WithdrawnTask = z.infer<typeof withdrawnTaskSchema>;
 
 /** The parts of a result that can change after it is issued: its code, appeals and withdrawn tasks. */
 export interface ExamResultAmendments {
@@ -157,30 +167,32 @@ export interface CertificateLookupResult {
   readonly center?: string;
 }
 
-/** A candidate as shown on the instructor dashboard. */
-export interface CandidateRow {
-  readonly id: string;
-  readonly name: string;
-  /** The attempt number. Present only if a course's trainee has more than one attempt. */
-  readonly attempt?: number;
-  /** Whether another browser has requested this seat. */
-  readonly isAskedFor: boolean;
-  readonly now: CandidateExamStatus;
-  /** When the candidate's browser last synced, or null if it never has. */
-  readonly heard: number | null;
-  readonly done: number;
-  readonly tasks: number;
-  readonly points: number | null;
-  readonly isPassed: boolean;
-  /** Labs that could not be verified. No new result is issued until the instructor has decided on each. */
-  readonly unverified: readonly UnverifiedLab[];
-}
-
-export interface UnverifiedLab {
-  readonly task: string;
+export const unverifiedLabSchema = readonlyObject({
+  task: z.string(),
   /** The level's title, by language. */
-  readonly titles: Readonly<Record<string, string>>;
-}
+  titles: titlesSchema,
+});
+export type UnverifiedLab = z.infer<typeof unverifiedLabSchema>;
+
+/** A candidate as shown on the instructor dashboard. */
+export const candidateRowSchema = readonlyObject({
+  id: z.string(),
+  name: z.string(),
+  /** The attempt number. Present only if a course's trainee has more than one attempt. */
+  attempt: z.exactOptional(z.number()),
+  /** Whether another browser has requested this seat. */
+  isAskedFor: z.boolean(),
+  now: candidateExamStatusSchema,
+  /** When the candidate's browser last synced, or null if it never has. */
+  heard: z.nullable(z.number()),
+  done: z.number(),
+  tasks: z.number(),
+  points: z.nullable(z.number()),
+  isPassed: z.boolean(),
+  /** Labs that could not be verified. No new result is issued until the instructor has decided on each. */
+  unverified: readonlyArray(unverifiedLabSchema),
+});
+export type CandidateRow = z.infer<typeof candidateRowSchema>;
 
 /**
  * The instructor's decision on a lab that could not be verified. `exclude` grades the candidate on the
@@ -189,65 +201,93 @@ export interface UnverifiedLab {
 export type UnverifiedLabDecision = 'exclude' | 'noCredit';
 
 /** The points and the pass result, which is all that a candidate can see while the review is withheld. */
-export type ExamScore = Pick<ExamEvidence['result'], 'points' | 'isPassed'>;
+export const examScoreSchema = readonlyObject({ points: z.number(), isPassed: z.boolean() });
+export type ExamScore = z.infer<typeof examScoreSchema>;
 
 /** A trainee who can still start an attempt because of an extension. */
-export interface OpenExtension {
-  readonly name: string;
-  readonly until: number;
-}
-
-/** An exam session as shown on the instructor dashboard. */
-export interface ExamSessionOverview {
-  readonly facts: Omit<ExamDetailsBeforeStart, 'name'> & Pick<ExamSessionSettings, 'password' | 'draw'>;
-  readonly session: LiveSessionDetails;
-  readonly pin: string;
-  /** Present if the session is an activity in a course, which controls admission and the closing time. */
-  readonly course?: { readonly courseId: string; readonly coursePin: string };
-  readonly isLocked: boolean;
-  readonly isReviewHeld: boolean;
-  readonly extensions: readonly OpenExtension[];
-  readonly clock: number;
-  readonly candidates: readonly CandidateRow[];
-  readonly appeals: readonly (Appeal & { readonly seat: string })[];
-  readonly withdrawn: readonly WithdrawnTask[];
-}
-
-/** A candidate's tasks and answers with the answer key, as the instructor sees them. */
-export interface CandidatePaperReview {
-  readonly name: string;
-  readonly now: CandidateExamStatus;
-  /** The attempt so far, with the original question and option IDs. */
-  readonly sitting: ExamAttempt;
-  readonly items: readonly ExamQuestion[];
-  readonly labs: Readonly<Record<string, ReviewedLab>>;
-  /** The IDs of the tasks that are excluded from the score. */
-  readonly withdrawn: readonly string[];
-  /** Null until the exam has been graded. */
-  readonly score: ExamScore | null;
-}
-
-export interface ReviewedLab extends Pick<UnverifiedLab, 'titles'> {
-  /** From 0 to 100. For a lab in progress, this is the grade that it would receive now. */
-  readonly grade: number;
-  /** The verified run. Absent if the server has no run or could not verify it. */
-  readonly save?: unknown;
-}
-
-/** The data that is printed on a candidate's certificate. */
-export interface IssuedCertificate {
-  readonly name: string;
-  readonly code: string;
-  readonly points: number;
-  readonly finishedAt: number;
-}
-
-/** The result of validating an answer key by running each option in the simulator. */
-export interface AnswerKeyValidation {
-  readonly holds: boolean;
-  /** One message for each problem with the answer key. */
-  readonly faults: readonly string[];
-}
+export const openExtensionSchema = readonlyObject({
+  name: z.string(),
+  until: z.number(),
+});
+export type OpenExtension = z.infer<typeof openExtensionSchema>;
 
 /** An exam for which an instructor can create a session. */
-export type HostableExam = Pick<Exam, 'id' | 'minutes' | 'text'>;
+export const hostableExamSchema = readonlyObject({
+  id: z.string(),
+  minutes: z.number(),
+  text: z.record(z.string(), readonlyObject({ title: z.string(), lead: z.string() })),
+});
+export type HostableExam = z.infer<typeof hostableExamSchema>;
+const examOutline = outline<Exam>(hostableExamSchema.shape);
+
+/** An exam session as shown on the instructor dashboard. */
+export const examSessionOverviewSchema = readonlyObject({
+  facts: readonlyObject({
+    title: z.string(),
+    exam: examOutline,
+    from: z.number(),
+    until: z.number(),
+    password: z.string(),
+    draw: z.enum(['same', 'own']),
+  }),
+  session: liveSessionDetailsSchema,
+  pin: z.string(),
+  /** Present if the session is an activity in a course, which controls admission and the closing time. */
+  course: z.exactOptional(readonlyObject({ courseId: z.string(), coursePin: z.string() })),
+  isLocked: z.boolean(),
+  isReviewHeld: z.boolean(),
+  extensions: readonlyArray(openExtensionSchema),
+  clock: z.number(),
+  candidates: readonlyArray(candidateRowSchema),
+  appeals: readonlyArray(readonlyObject({ ...appealSchema.shape, seat: z.string() })),
+  withdrawn: readonlyArray(withdrawnTaskSchema),
+});
+export type ExamSessionOverview = z.infer<typeof examSessionOverviewSchema>;
+
+export const reviewedLabSchema = readonlyObject({
+  titles: unverifiedLabSchema.shape.titles,
+  /** From 0 to 100. For a lab in progress, this is the grade that it would receive now. */
+  grade: z.number(),
+  /** The verified run. Absent if the server has no run or could not verify it. */
+  save: z.exactOptional(z.unknown()),
+});
+export type ReviewedLab = z.infer<typeof reviewedLabSchema>;
+
+export const questionOutline = outline<ExamQuestion>({
+  id: z.string(),
+  options: z.array(z.object({})),
+  text: z.object({}),
+});
+const attemptOutline = outline<ExamAttempt>({ seed: z.number(), tasks: z.array(z.object({})) });
+
+/** A candidate's tasks and answers with the answer key, as the instructor sees them. */
+export const candidatePaperReviewSchema = readonlyObject({
+  name: z.string(),
+  now: candidateExamStatusSchema,
+  /** The attempt so far, with the original question and option IDs. */
+  sitting: attemptOutline,
+  items: readonlyArray(questionOutline),
+  labs: z.readonly(z.record(z.string(), reviewedLabSchema)),
+  /** The IDs of the tasks that are excluded from the score. */
+  withdrawn: readonlyArray(z.string()),
+  /** Null until the exam has been graded. */
+  score: z.nullable(examScoreSchema),
+});
+export type CandidatePaperReview = z.infer<typeof candidatePaperReviewSchema>;
+
+/** The data that is printed on a candidate's certificate. */
+export const issuedCertificateSchema = readonlyObject({
+  name: z.string(),
+  code: z.string(),
+  points: z.number(),
+  finishedAt: z.number(),
+});
+export type IssuedCertificate = z.infer<typeof issuedCertificateSchema>;
+
+/** The result of validating an answer key by running each option in the simulator. */
+export const answerKeyValidationSchema = readonlyObject({
+  holds: z.boolean(),
+  /** One message for each problem with the answer key. */
+  faults: readonlyArray(z.string()),
+});
+export type AnswerKeyValidation = z.infer<typeof answerKeyValidationSchema>;

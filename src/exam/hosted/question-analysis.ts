@@ -1,38 +1,44 @@
+import { z } from 'zod/mini';
+import { readonlyArray, readonlyObject, titlesSchema } from '#schema';
 import { type Answer, isCorrectAnswer } from '../answer.ts';
 import { type ExamEvidence, listWithdrawnTasks } from '../evidence.ts';
 import type { ExamQuestion } from '../question-schema.ts';
+import { questionOutline } from './hosted-types.ts';
 
 /** How the candidates who received a question answered it. */
-export interface QuestionStatistics {
-  readonly item: ExamQuestion;
-  readonly asked: number;
-  readonly correct: number;
-  readonly unanswered: number;
-  readonly isWithdrawn: boolean;
+export const questionStatisticsSchema = readonlyObject({
+  item: questionOutline,
+  asked: z.number(),
+  correct: z.number(),
+  unanswered: z.number(),
+  isWithdrawn: z.boolean(),
   /**
    * One row for each option, in file order. A sequence question has one count for each position, and a
    * matching question has one for each partner. Other questions have one count: how often it was selected.
    */
-  readonly counts: readonly (readonly number[])[];
-}
+  counts: readonlyArray(readonlyArray(z.number())),
+});
+export type QuestionStatistics = z.infer<typeof questionStatisticsSchema>;
 
-export interface LabStatistics {
-  readonly id: string;
+export const labStatisticsSchema = readonlyObject({
+  id: z.string(),
   /** The level's title, by language. */
-  readonly titles: Readonly<Record<string, string>>;
+  titles: titlesSchema,
   /** The number of papers in which the lab counts toward the score. */
-  readonly graded: number;
+  graded: z.number(),
   /** From 0 to 100. */
-  readonly meanGrade: number;
-}
+  meanGrade: z.number(),
+});
+export type LabStatistics = z.infer<typeof labStatisticsSchema>;
 
-export interface QuestionAnalysis {
+export const questionAnalysisSchema = readonlyObject({
   /** The number of graded papers. */
-  readonly papers: number;
+  papers: z.number(),
   /** The hardest question comes first. */
-  readonly questions: readonly QuestionStatistics[];
-  readonly labs: readonly LabStatistics[];
-}
+  questions: readonlyArray(questionStatisticsSchema),
+  labs: readonlyArray(labStatisticsSchema),
+});
+export type QuestionAnalysis = z.infer<typeof questionAnalysisSchema>;
 
 function countChoices(
   { kind, options }: ExamQuestion,

@@ -11,7 +11,7 @@ declare module 'fastify' {
   }
 }
 
-export const INSTRUCTOR_PREFIX = '/class/trainer';
+const INSTRUCTOR_PREFIX = '/class/trainer';
 
 /** Whether an instructor can read and change a class. */
 export const canAccess = (instructor: string, { owner }: Pick<AnyClass, 'owner'>): boolean =>

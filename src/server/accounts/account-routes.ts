@@ -1,14 +1,10 @@
 import type { FastifyInstance } from 'fastify';
-import {
-  ADMINISTRATOR_NAME,
-  instructorSignInSchema,
-  newInstructorSchema,
-  passwordChangeSchema,
-} from '#classroom';
+import { accountRoutes, type InstructorRecord, publicRoutes } from '#api';
+import { ADMINISTRATOR_NAME } from '#classroom';
+import { addRoute } from '../add-route.ts';
 import type { GuessRateLimiter } from '../guess-rate-limiter.ts';
-import { type ById, getBearerToken, HttpError, parseRequest } from '../requests.ts';
-import { INSTRUCTOR_PREFIX } from './access-control.ts';
-import { ADMINISTRATOR, type InstructorAccounts, type InstructorRecord } from './instructor-accounts.ts';
+import { getBearerToken, HttpError } from '../requests.ts';
+import { ADMINISTRATOR, type InstructorAccounts } from './instructor-accounts.ts';
 
 /** Adds the routes for signing in and out, which need no session. */
 export function addSignInRoutes(
@@ -16,8 +12,8 @@ export function addSignInRoutes(
   accounts: InstructorAccounts,
   guesses: GuessRateLimiter,
 ) {
-  app.post(INSTRUCTOR_PREFIX, async (request) => {
-    const { name, password } = parseRequest(instructorSignInSchema, request.body);
+  addRoute(app, publicRoutes.signIn, async ({ request, readBody }) => {
+    const { name, password } = readBody();
     const id = await accounts.findId(name);
     const found = await guesses.check(
       request,
@@ -27,7 +23,7 @@ export function addSignInRoutes(
     return { token: await accounts.startSession(found) };
   });
 
-  app.delete(`${INSTRUCTOR_PREFIX}/session`, async (request) => {
+  addRoute(app, accountRoutes.signOut, async ({ request }) => {
     await accounts.endSession(getBearerToken(request));
     return {};
   });
@@ -46,36 +42,34 @@ export function addAccountRoutes(
     return found;
   };
 
-  app.get('/account', async ({ instructor }) => {
+  addRoute(app, accountRoutes.getOwn, async ({ instructor }) => {
     if (instructor === ADMINISTRATOR) return { role: 'administrator', name: ADMINISTRATOR_NAME };
     const found = await find(instructor);
     return found === undefined ? { role: 'lms', name: '' } : { role: 'instructor', name: found.name };
   });
 
-  app.post('/password', async (request) => {
-    const { password, newPassword } = parseRequest(passwordChangeSchema, request.body);
-    await guesses.check(request, 'wrongPassword', () =>
-      accounts.verifyPassword(request.instructor, password),
-    );
-    await accounts.setPassword(request.instructor, newPassword);
+  addRoute(app, accountRoutes.changePassword, async ({ request, instructor, readBody }) => {
+    const { password, newPassword } = readBody();
+    await guesses.check(request, 'wrongPassword', () => accounts.verifyPassword(instructor, password));
+    await accounts.setPassword(instructor, newPassword);
     request.log.warn({ ip: request.ip }, 'The instructor password was changed');
-    return { token: await accounts.startSession(request.instructor) };
+    return { token: await accounts.startSession(instructor) };
   });
 
-  app.get('/instructors', async () => ({ instructors: await accounts.list() }));
+  addRoute(app, accountRoutes.list, async () => ({ instructors: await accounts.list() }));
 
-  app.post('/instructors', async ({ body }) => {
-    const added = await accounts.add(parseRequest(newInstructorSchema, body).name);
+  addRoute(app, accountRoutes.create, async ({ readBody }) => {
+    const added = await accounts.add(readBody().name);
     if (added === null) throw new HttpError(409, 'userNameTaken');
     return added;
   });
 
-  app.post<ById>('/instructors/:id/password', async ({ params }) => ({
+  addRoute(app, accountRoutes.resetPassword, async ({ params }) => ({
     ...(await get(params.id)),
     password: await accounts.setPassword(params.id),
   }));
 
-  app.delete<ById>('/instructors/:id', async ({ params }) => {
+  addRoute(app, accountRoutes.remove, async ({ params }) => {
     await accounts.remove((await get(params.id)).id);
     return {};
   });

@@ -1,3 +1,4 @@
+import type { InstructorRecord } from '#api';
 import { ADMINISTRATOR_NAME } from '#classroom';
 import { hashToken, newId, newPassword } from '../secrets.ts';
 import type { Database, Queries } from '../store/database.ts';
@@ -6,11 +7,6 @@ import { hashPassword, matchesPasswordHash } from './password-hash.ts';
 export const SESSION_LIFETIME_MS = 12 * 3_600_000;
 /** The ID of the built-in account, which manages the other accounts and can open every class. */
 export const ADMINISTRATOR = '';
-
-export interface InstructorRecord {
-  readonly id: string;
-  readonly name: string;
-}
 
 /** The settings that hold the administrator's password: as a hash, and in clear text in release 8a3d0fce. */
 const PASSWORD_HASH = 'passwordHash';

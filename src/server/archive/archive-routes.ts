@@ -3,12 +3,14 @@ import { Readable } from 'node:stream';
 import { promisify } from 'node:util';
 import { gunzip } from 'node:zlib';
 import type { FastifyInstance } from 'fastify';
+import { classRoutes } from '#api';
 import { ARCHIVE_LIMITS_MB, BYTES_PER_MB } from '#classroom';
 import { ownedBy } from '../accounts/access-control.ts';
+import { addRoute } from '../add-route.ts';
 import { toClassRecord } from '../class-format.ts';
 import type { AnyClass } from '../class-kinds.ts';
 import { deriveClassId } from '../new-class.ts';
-import { type ById, HttpError } from '../requests.ts';
+import { HttpError } from '../requests.ts';
 import type { ServerServices } from '../services.ts';
 import {
   type ArchiveRows,
@@ -31,22 +33,20 @@ export function addArchiveRoutes(app: FastifyInstance, services: ServerServices)
     done(null, body),
   );
 
-  app.get<ById>('/classes/:id/records', async ({ params }, reply) => {
+  addRoute(app, classRoutes.exportRecords, async ({ reply, params }) => {
     const found = await store.classBy('id', params.id);
     if (found === null) throw new HttpError(404, 'noClass');
     const chunks = serializeArchiveRecords(await exportRecords(store, found));
-    return reply.type('application/json; charset=utf-8').send(Readable.from(chunks, { objectMode: false }));
+    reply.type('application/json; charset=utf-8');
+    return Readable.from(chunks, { objectMode: false });
   });
 
-  app.post(
-    '/archives',
-    { bodyLimit: ARCHIVE_LIMITS_MB.upload * BYTES_PER_MB },
-    async ({ body, instructor }) => {
-      requireValid(body instanceof Buffer);
-      const { root, isNew } = await loadArchive(services, await decompress(body), ownedBy(instructor));
-      return { class: toClassRecord(root), isNew };
-    },
-  );
+  addRoute(app, classRoutes.loadArchive, async ({ request, instructor }) => {
+    const { body } = request;
+    requireValid(body instanceof Buffer);
+    const { root, isNew } = await loadArchive(services, await decompress(body), ownedBy(instructor));
+    return { class: toClassRecord(root), isNew };
+  });
 }
 
 async function decompress(body: Buffer): Promise<Buffer<ArrayBuffer>> {

@@ -4,8 +4,8 @@ import type {
   LegacyActivity,
   LegacyAttempt,
   LogEntry,
+  ReportedDeskState,
 } from '#classroom';
-
 import { findPlayedLevel } from '#released';
 
 import type { ActivityDefinition } from '../class-kinds.ts';
@@ -14,7 +14,6 @@ import { yieldIfBusy } from '../event-loop.ts';
 import type { ClassDraft } from '../new-class.ts';
 import { newId } from '../secrets.ts';
 import { toJson } from '../store/json.ts';
-import type { ReportedDeskState } from '../store/tables.ts';
 import { listMistakes } from '../verifier/run-verifier.ts';
 import { readOrReject, requireValid } from './archive-records.ts';
 import type { LegacyTarget } from './legacy-target.ts';

@@ -1,9 +1,9 @@
+import type { ReportedDeskState } from '#classroom';
 import type { Activity } from '../class-kinds.ts';
 import { listRemovedWork } from '../history/history-store.ts';
 import { isStarted } from '../store/checkpoints.ts';
 import type { ClassStore } from '../store/class-store.ts';
 import type { Queries } from '../store/database.ts';
-import type { ReportedDeskState } from '../store/tables.ts';
 
 /** Links a seat in a lab, quiz or exam to the trainee's seat in the course. */
 export interface ActivitySeat {

@@ -9,6 +9,7 @@ import {
   type Interruption,
   OFFLINE_AFTER_MS,
   type ProposedChange,
+  type ReportedDeskState,
   type Standing,
   type TraineeImpact,
 } from '#classroom';
@@ -16,7 +17,6 @@ import type { Activity, AnyClass } from '../class-kinds.ts';
 import { mapInSlices } from '../event-loop.ts';
 import type { ServerServices } from '../services.ts';
 import { isStarted } from '../store/checkpoints.ts';
-import type { ReportedDeskState } from '../store/tables.ts';
 import type { AdjustmentHistories } from './adjustment-store.ts';
 import { loadActivities } from './course-record.ts';
 import { buildGradebook } from './gradebook.ts';

@@ -1,9 +1,8 @@
-import type { AttemptResult } from '#classroom';
+import type { AttemptResult, ReportedDeskState } from '#classroom';
 import type { AttemptVerifier } from '../attempt-verifier.ts';
 import { isLabSeat } from '../class-kinds.ts';
 import type { ClassStore } from '../store/class-store.ts';
 import { fromJson } from '../store/json.ts';
-import type { ReportedDeskState } from '../store/tables.ts';
 import { hasStartedLab } from './activity-seats.ts';
 
 /** A seat's attempts at a lab. */

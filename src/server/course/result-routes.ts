@@ -1,4 +1,5 @@
 import type { FastifyInstance } from 'fastify';
+import { labRoutes, seatRoutes } from '#api';
 import {
   type DeskOverview,
   type GradedDesk,
@@ -6,10 +7,11 @@ import {
   type LabResult,
   type OwnResult,
 } from '#classroom';
+import { addRoute } from '../add-route.ts';
 import { toClassRecord } from '../class-format.ts';
 import { isLabSeat } from '../class-kinds.ts';
 import { findCourseOf } from '../history/history-store.ts';
-import { type ById, getBearerToken, HttpError } from '../requests.ts';
+import { getBearerToken, HttpError } from '../requests.ts';
 import { hashToken } from '../secrets.ts';
 import type { ServerServices } from '../services.ts';
 import { buildGradebook, readLabResult } from './gradebook.ts';
@@ -18,7 +20,7 @@ import { withDueReports } from './report-deadline.ts';
 /** Adds the route from which a lab's dashboard takes its points, so that they are those of the gradebook. */
 export function addResultsRoute(app: FastifyInstance, services: ServerServices): void {
   const { store, overview } = services;
-  app.get<ById>('/classes/:id/results', async ({ params }) => {
+  addRoute(app, labRoutes.getResults, async ({ params }) => {
     const lab = await store.activityById(params.id);
     if (lab?.kind !== 'lab') throw new HttpError(404, 'noClass');
     const course = await findCourseOf(store, lab);
@@ -63,7 +65,7 @@ function toOwnResult({ cell, grade: { status, percent } }: LabResult): OwnResult
 
 /** Adds the route from which a lab shows a trainee their points. */
 export function addOwnResultRoute(app: FastifyInstance, services: ServerServices): void {
-  app.get('/class/seat/result', async (request) => {
+  addRoute(app, seatRoutes.getResult, async ({ request }) => {
     const seat = await services.store.seatBy('token', hashToken(getBearerToken(request)));
     if (!isLabSeat(seat)) throw new HttpError(404, 'noSeat');
     return toOwnResult(await readLabResult(services, seat));

@@ -1,17 +1,16 @@
 import type { FastifyInstance, FastifyRequest } from 'fastify';
+import { candidateRoutes } from '#api';
 import type { Seat } from '#classroom';
-import type { ExamResultAmendments, ExamScore, HostedExamResult } from '#exam';
+import type { HostedExamResult } from '#exam';
+import type { CompiledLevel } from '#levels';
+import { addRoute } from '../add-route.ts';
 import { type ExamSession, isExamSeat, type SeatIn } from '../class-kinds.ts';
-import { getBearerToken, HttpError, parseRequest } from '../requests.ts';
+import { getBearerToken, HttpError } from '../requests.ts';
 import { hashToken } from '../secrets.ts';
 import type { ServerServices } from '../services.ts';
 import type { ExamGrader } from './exam-grader.ts';
-import { appealSchema, progressUpdateSchema } from './exam-messages.ts';
 import type { HostedExamService } from './hosted-exam-service.ts';
 import { isReviewHeld } from './review-hold.ts';
-
-/** The maximum size of a progress update. It is high because each update contains complete lab runs. */
-const MAX_UPDATE_BYTES = 4_000_000;
 
 /** Adds the routes that a candidate's browser uses to take an exam and get the result. */
 export function addCandidateRoutes(
@@ -29,25 +28,29 @@ export function addCandidateRoutes(
     if (await isReviewHeld(store, exams, seat.class)) throw new HttpError(409, 'reviewHeld');
     return seat;
   };
-  app.get('/class/exam/score', async (request): Promise<ExamScore> => {
+  addRoute(app, candidateRoutes.getScore, async ({ request }) => {
     const { points, isPassed } = (await grader.requireResult(await seatOf(request))).evidence.result;
     return { points, isPassed };
   });
-  app.get('/class/exam', async (request) => exams.seat(await seatOf(request)));
-  app.get('/class/exam/status', async (request) => (await exams.getProgress(await seatOf(request))).now);
-  app.post('/class/exam/begin', async (request) => exams.begin(await seatOf(request)));
-  app.post('/class/exam/news', { bodyLimit: MAX_UPDATE_BYTES }, async (request) => {
+  addRoute(app, candidateRoutes.open, async ({ request }) => exams.seat(await seatOf(request)));
+  addRoute(
+    app,
+    candidateRoutes.getStatus,
+    async ({ request }) => (await exams.getProgress(await seatOf(request))).now,
+  );
+  addRoute(app, candidateRoutes.begin, async ({ request }) => exams.begin(await seatOf(request)));
+  addRoute(app, candidateRoutes.sync, async ({ request, readBody }) => {
     // The time is taken before the first query, which can have to wait.
     const arrivedAt = exams.now() - getDelay();
     const seat = await seatOf(request);
-    const update = parseRequest(progressUpdateSchema, request.body);
+    const update = readBody();
     if ((update.seatSeed ?? seat.seed) !== seat.seed) throw new HttpError(409, 'seatReplaced');
     return exams.receiveUpdate(seat, update, arrivedAt);
   });
-  app.get('/class/exam/result', async (request) =>
+  addRoute(app, candidateRoutes.getResult, async ({ request }) =>
     getCandidateResult(exams, grader, await reviewSeatOf(request)),
   );
-  app.get('/class/exam/result/news', async (request): Promise<ExamResultAmendments> => {
+  addRoute(app, candidateRoutes.getAmendments, async ({ request }) => {
     const { id, classId, name } = await reviewSeatOf(request);
     const result = await grader.requireResult({ id, classId, name });
     const appeals = await exams.store.appeals(classId);
@@ -57,9 +60,9 @@ export function addCandidateRoutes(
       withdrawn: await exams.store.withdrawn(classId),
     };
   });
-  app.post('/class/exam/appeals', async (request) => {
+  addRoute(app, candidateRoutes.appeal, async ({ request, readBody }) => {
     const seat = await reviewSeatOf(request);
-    const appeal = parseRequest(appealSchema, request.body);
+    const appeal = readBody();
     const result = await grader.requireResult(seat);
     if (!result.evidence.sitting.tasks.some(({ id }) => id === appeal.task))
       throw new HttpError(404, 'noTask');
@@ -74,7 +77,7 @@ export async function getCandidateResult(
   exams: HostedExamService,
   grader: ExamGrader,
   seat: Pick<Seat, 'id' | 'classId' | 'name'>,
-): Promise<HostedExamResult> {
+): Promise<HostedExamResult<CompiledLevel>> {
   const result = await grader.requireResult(seat);
   const { stock, levels } = await exams.getContent(seat.classId);
   const asked = new Set(result.evidence.sitting.tasks.map(({ id }) => id));

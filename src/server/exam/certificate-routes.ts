@@ -1,15 +1,12 @@
 import type { FastifyInstance } from 'fastify';
-import type { CertificateLookupResult } from '#exam';
+import { publicRoutes } from '#api';
+import { addRoute } from '../add-route.ts';
 import { isExamSeat } from '../class-kinds.ts';
 import { GuessRateLimiter } from '../guess-rate-limiter.ts';
 import type { ClassStore } from '../store/class-store.ts';
 import type { ExamGrader } from './exam-grader.ts';
 import type { HostedExamService } from './hosted-exam-service.ts';
 import type { SigningKey } from './signing.ts';
-
-interface ByCode {
-  readonly Params: { readonly code: string };
-}
 
 /** Adds the public routes for verifying a certificate and downloading the server's public key. */
 export function addCertificateRoutes(
@@ -22,10 +19,10 @@ export function addCertificateRoutes(
   }: { readonly exams: HostedExamService; readonly marks: ExamGrader; readonly key: SigningKey },
 ): void {
   const limiter = new GuessRateLimiter();
-  app.get('/class/key', async () => ({ key: key.open }));
+  addRoute(app, publicRoutes.getSigningKey, async () => ({ key: key.open }));
 
-  app.get<ByCode>('/class/certificates/:code', async (request): Promise<CertificateLookupResult> => {
-    const code = request.params.code.toLowerCase().replace(/[^a-z0-9]/g, '');
+  addRoute(app, publicRoutes.getCertificate, async ({ request, params }) => {
+    const code = params.code.toLowerCase().replace(/[^a-z0-9]/g, '');
     const seat = await limiter.check(request, 'noCertificate', async () => {
       const id = await exams.store.findSeatByCode(code);
       const found = id === null ? null : await store.seatBy('id', id);

@@ -1,30 +1,16 @@
 import type { FastifyInstance } from 'fastify';
-import {
-  analyzeQuestions,
-  awardsCertificate,
-  type HostableExam,
-  type IssuedCertificate,
-  type QuestionAnalysis,
-} from '#exam';
+import { examRoutes } from '#api';
+import { analyzeQuestions, awardsCertificate } from '#exam';
 import { ownedBy } from '../accounts/access-control.ts';
+import { addRoute } from '../add-route.ts';
 import { toClassRecord } from '../class-format.ts';
 import { type ExamSession, isExamSeat, isExamSession, type SeatIn } from '../class-kinds.ts';
 import { deriveClassId, getOrCreateClass, getTitlesByLanguage } from '../new-class.ts';
-import { type ById, HttpError, parseRequest } from '../requests.ts';
+import { HttpError } from '../requests.ts';
 import type { ClassStore } from '../store/class-store.ts';
 import { getCandidateResult } from './candidate-routes.ts';
 import type { ExamSource } from './exam-content.ts';
 import type { ExamGrader } from './exam-grader.ts';
-import {
-  announcementSchema,
-  appealReplySchema,
-  centerSchema,
-  extraTimeSchema,
-  labDecisionSchema,
-  newExamSessionSchema,
-  reopenSchema,
-  withdrawTaskSchema,
-} from './exam-messages.ts';
 import { draftExamSession, getExamSessionOverview } from './exam-session.ts';
 import type { HostedExamService } from './hosted-exam-service.ts';
 
@@ -48,15 +34,12 @@ export function addExamSessionRoutes(
   grader: ExamGrader,
   source: ExamSource,
 ): void {
-  app.get(
-    '/exams',
-    async (): Promise<{ exams: readonly HostableExam[] }> => ({
-      exams: source.exams().map(({ id, minutes, text }) => ({ id, minutes, text })),
-    }),
-  );
+  addRoute(app, examRoutes.listHostable, async () => ({
+    exams: source.exams().map(({ id, minutes, text }) => ({ id, minutes, text })),
+  }));
 
-  app.post('/exams', async ({ body, instructor }) => {
-    const { requestId, ...settings } = parseRequest(newExamSessionSchema, body);
+  addRoute(app, examRoutes.create, async ({ instructor, readBody }) => {
+    const { requestId, ...settings } = readBody();
     const ownership = ownedBy(instructor);
     const id = deriveClassId('exam', ownership.owner, requestId);
     const session =
@@ -65,26 +48,26 @@ export function addExamSessionRoutes(
     return toClassRecord(session);
   });
 
-  app.get<ById>('/exams/:id', async (request) =>
-    getExamSessionOverview(store, exams, grader, await findSession(store, request.params.id)),
+  addRoute(app, examRoutes.getOverview, async ({ params }) =>
+    getExamSessionOverview(store, exams, grader, await findSession(store, params.id)),
   );
 
-  app.post<ById>('/exams/:id/release', async (request) => {
-    const { id } = await findSession(store, request.params.id);
+  addRoute(app, examRoutes.releaseReview, async ({ params }) => {
+    const { id } = await findSession(store, params.id);
     await exams.store.releaseReview(id);
     return {};
   });
 
   // Existing results are regraded the next time they are requested.
-  app.post<ById>('/exams/:id/withdrawn', async (request) => {
-    const { id } = await findSession(store, request.params.id);
-    const { task, why } = parseRequest(withdrawTaskSchema, request.body);
+  addRoute(app, examRoutes.withdrawTask, async ({ params, readBody }) => {
+    const { id } = await findSession(store, params.id);
+    const { task, why } = readBody();
     await exams.store.withdraw(id, task, why, exams.now());
     return {};
   });
 
   // LMS teachers use this route too, because they answer the appeals in their exams.
-  app.get<{ Params: { readonly task: string } }>('/proofs/:task', async ({ params }) => {
+  addRoute(app, examRoutes.validateAnswerKey, async ({ params }) => {
     const validation = await source.validateQuestion(params.task);
     if (validation === null) throw new HttpError(404, 'noTask');
     return validation;
@@ -96,32 +79,43 @@ export function addExamSessionRoutes(
 }
 
 function addSessionControls(app: FastifyInstance, store: ClassStore, exams: HostedExamService): void {
-  const addControl = (name: string, apply: (session: ExamSession, body: unknown) => Promise<void>) =>
-    app.post<ById>(`/exams/:id/${name}`, async ({ params, body }) => {
-      await apply(await findSession(store, params.id), body);
-      return {};
-    });
   const setClosingTime = ({ id, parent }: ExamSession, until: number) => {
     if (parent !== undefined) throw new HttpError(409, 'controlledByCourse');
     return exams.setClosingTime(id, until);
   };
 
-  addControl('announcements', ({ id }, body) =>
-    exams.announce(id, parseRequest(announcementSchema, body).text),
-  );
-  addControl('extra', ({ id }, body) =>
-    exams.setSharedExtraTime(id, parseRequest(extraTimeSchema, body).minutes),
-  );
-  addControl('close', (session) => setClosingTime(session, exams.now()));
-  addControl('reopen', async (session, body) => {
-    const { until } = parseRequest(reopenSchema, body);
+  addRoute(app, examRoutes.announce, async ({ params, readBody }) => {
+    const { id } = await findSession(store, params.id);
+    await exams.announce(id, readBody().text);
+    return {};
+  });
+
+  addRoute(app, examRoutes.setSharedExtraTime, async ({ params, readBody }) => {
+    const { id } = await findSession(store, params.id);
+    await exams.setSharedExtraTime(id, readBody().minutes);
+    return {};
+  });
+
+  addRoute(app, examRoutes.close, async ({ params }) => {
+    const session = await findSession(store, params.id);
+    await setClosingTime(session, exams.now());
+    return {};
+  });
+
+  addRoute(app, examRoutes.reopen, async ({ params, readBody }) => {
+    const session = await findSession(store, params.id);
+    const { until } = readBody();
     const { from } = await exams.settings(session.id);
     if (until <= Math.max(from, exams.now())) throw new HttpError(400, 'wrongWindow');
     await setClosingTime(session, until);
+    return {};
   });
-  addControl('center', ({ id }, body) => {
-    const { name } = parseRequest(centerSchema, body);
-    return exams.store.changeSettings(id, (settings) => ({ ...settings, center: name }));
+
+  addRoute(app, examRoutes.setCenter, async ({ params, readBody }) => {
+    const { id } = await findSession(store, params.id);
+    const { name } = readBody();
+    await exams.store.changeSettings(id, (settings) => ({ ...settings, center: name }));
+    return {};
   });
 }
 
@@ -141,24 +135,21 @@ function addSessionReports(
     return { results, ...(await exams.getContent(id)) };
   };
 
-  app.get<ById>(
-    '/exams/:id/certificates',
-    async ({ params }): Promise<{ certificates: readonly IssuedCertificate[] }> => {
-      const { results } = await loadResults(params.id);
-      return {
-        certificates: results
-          .filter(({ evidence }) => awardsCertificate(evidence))
-          .map(({ name, code, evidence: { result, finishedAt } }) => ({
-            name,
-            code,
-            points: result.points,
-            finishedAt,
-          })),
-      };
-    },
-  );
+  addRoute(app, examRoutes.listCertificates, async ({ params }) => {
+    const { results } = await loadResults(params.id);
+    return {
+      certificates: results
+        .filter(({ evidence }) => awardsCertificate(evidence))
+        .map(({ name, code, evidence: { result, finishedAt } }) => ({
+          name,
+          code,
+          points: result.points,
+          finishedAt,
+        })),
+    };
+  });
 
-  app.get<ById>('/exams/:id/analysis', async ({ params }): Promise<QuestionAnalysis> => {
+  addRoute(app, examRoutes.getAnalysis, async ({ params }) => {
     const { results, stock, levels } = await loadResults(params.id);
     return analyzeQuestions(
       results.map(({ evidence }) => evidence),
@@ -174,8 +165,8 @@ function addCandidateActions(
   exams: HostedExamService,
   grader: ExamGrader,
 ): void {
-  app.post<ById>('/candidates/:id/extra', async ({ params, body }) => {
-    const { minutes } = parseRequest(extraTimeSchema, body);
+  addRoute(app, examRoutes.setExtraTime, async ({ params, readBody }) => {
+    const { minutes } = readBody();
     const { now } = await exams.getProgress(await findSeat(store, params.id));
     // Extra time would resume the exam of a candidate who may have seen the answer key.
     if (now.isOver && now.begunAt !== null) throw new HttpError(409, 'examEnded');
@@ -183,29 +174,29 @@ function addCandidateActions(
     return {};
   });
 
-  app.get<ById>('/candidates/:id/result', async ({ params }) =>
+  addRoute(app, examRoutes.getResult, async ({ params }) =>
     getCandidateResult(exams, grader, await findSeat(store, params.id)),
   );
 
-  app.get<ById>('/candidates/:id/paper', async ({ params }) =>
+  addRoute(app, examRoutes.getPaper, async ({ params }) =>
     grader.reviewPaper(await findSeat(store, params.id)),
   );
 
-  app.post<ById>('/candidates/:id/answer', async ({ params, body }) => {
-    const { task, answer } = parseRequest(appealReplySchema, body);
+  addRoute(app, examRoutes.answerAppeal, async ({ params, readBody }) => {
+    const { task, answer } = readBody();
     await exams.store.answerAppeal(params.id, task, answer);
     return {};
   });
 
-  app.post<ById>('/candidates/:id/lab', async ({ params, body }) => {
-    const { task, decision } = parseRequest(labDecisionSchema, body);
+  addRoute(app, examRoutes.decideLab, async ({ params, readBody }) => {
+    const { task, decision } = readBody();
     const seat = await findSeat(store, params.id);
     if (!(await grader.gradingOf(seat)).unverified.includes(task)) throw new HttpError(404, 'noTask');
     await exams.store.decideLab(seat.id, task, decision);
     return {};
   });
 
-  app.post<ById>('/candidates/:id/late', async ({ params }) => {
+  addRoute(app, examRoutes.acceptLateWork, async ({ params }) => {
     await exams.candidate(params.id);
     await exams.store.acceptLateSubmissions(params.id);
     return {};

@@ -1,7 +1,9 @@
-import type { FastifyInstance, FastifyRequest } from 'fastify';
-import { listEntriesOfRemoval, removalOptionsSchema } from '#classroom';
+import type { FastifyInstance } from 'fastify';
+import { deskRoutes, historyRoutes } from '#api';
+import { listEntriesOfRemoval } from '#classroom';
+import { addRoute } from '../add-route.ts';
 import type { AnyClass } from '../class-kinds.ts';
-import { type ById, HttpError, parseRequest } from '../requests.ts';
+import { HttpError } from '../requests.ts';
 import type { ServerServices } from '../services.ts';
 import type { ClassStore } from '../store/class-store.ts';
 import { getAuthorship } from './authorship.ts';
@@ -10,15 +12,6 @@ import { findCourseOf, readHistory, readNamedHistory } from './history-store.ts'
 import { voidKeptGrade } from './kept-grades.ts';
 import { previewRemoval, removeSeat } from './remove.ts';
 import { purge, restore } from './restore.ts';
-
-interface ByEntry {
-  readonly Params: { readonly id: string; readonly n: string };
-  readonly Querystring: { readonly team?: string };
-}
-
-interface ByTrainee {
-  readonly Params: { readonly id: string; readonly trainee: string };
-}
 
 /** Returns the course that contains a class, or the class itself. */
 async function getRoot(store: ClassStore, id: string): Promise<AnyClass> {
@@ -34,11 +27,12 @@ export function addHistoryRoutes(app: FastifyInstance, services: ServerServices)
 
   /** Applies a change to an entry or, with `?team`, to all that remains of a team's removal. */
   const changeRemoval = async (
-    { params, query }: FastifyRequest<ByEntry>,
+    params: { readonly id: string; readonly n: string },
+    team: unknown,
     change: (historyId: string, n: number) => Promise<void>,
   ) => {
     const [historyId, n] = [await historyIdOf(params.id), Number(params.n)];
-    const history = query.team === undefined ? [] : await readHistory(store.db, historyId);
+    const history = team === undefined ? [] : await readHistory(store.db, historyId);
     const entry = history.find((one) => one.n === n);
     const entries = entry ? listEntriesOfRemoval(history, entry).filter(({ canRestore }) => canRestore) : [];
     // A member who has left the course must not keep the others from being restored.
@@ -49,48 +43,48 @@ export function addHistoryRoutes(app: FastifyInstance, services: ServerServices)
     return {};
   };
 
-  app.get<ById>('/seats/:id/removal', async ({ params }) => {
+  addRoute(app, deskRoutes.previewRemoval, async ({ params }) => {
     const seat = await store.seatBy('id', params.id);
     if (seat === null || seat.class.kind === 'course') throw new HttpError(404, 'noSeat');
     return previewRemoval(services, { ...seat, class: seat.class });
   });
 
-  app.delete<ById>('/seats/:id', async ({ params, query, instructor }) => {
-    const options = parseRequest(removalOptionsSchema, query);
+  addRoute(app, deskRoutes.remove, async ({ params, instructor, readQuery }) => {
+    const options = readQuery();
     const seat = await store.seatBy('id', params.id);
     if (seat !== null) await removeSeat(services, seat, options, await getAuthorship(services, instructor));
     return {};
   });
 
-  app.get<ById>('/classes/:id/trainees', async ({ params }) => ({
+  addRoute(app, historyRoutes.listTrainees, async ({ params }) => ({
     trainees: await listStoredTrainees(store.db, await historyIdOf(params.id)),
   }));
 
-  app.delete<ByTrainee>('/classes/:id/trainees/:trainee', async ({ params, instructor }) => {
+  addRoute(app, historyRoutes.eraseTrainee, async ({ params, instructor }) => {
     const author = await getAuthorship(services, instructor);
     await eraseTrainee(store, await getRoot(store, params.id), params.trainee, author);
     return {};
   });
 
-  app.get<ById>('/classes/:id/history', async ({ params }) => {
+  addRoute(app, historyRoutes.list, async ({ params }) => {
     const historyId = await historyIdOf(params.id);
     const entries = await readNamedHistory(store.db, historyId);
     return { history: entries.filter(({ activity }) => [historyId, activity?.id].includes(params.id)) };
   });
 
-  app.post<ByEntry>('/classes/:id/history/:n/restore', async (request) => {
-    const author = await getAuthorship(services, request.instructor);
-    return changeRemoval(request, (historyId, n) => restore(services, historyId, n, author));
+  addRoute(app, historyRoutes.restore, async ({ params, instructor, readQuery }) => {
+    const author = await getAuthorship(services, instructor);
+    return changeRemoval(params, readQuery().team, (historyId, n) => restore(services, historyId, n, author));
   });
 
-  app.post<ByEntry>('/classes/:id/history/:n/void', async ({ params, instructor }) => {
+  addRoute(app, historyRoutes.void, async ({ params, instructor }) => {
     const author = await getAuthorship(services, instructor);
     await voidKeptGrade(store, await historyIdOf(params.id), Number(params.n), author);
     return {};
   });
 
-  app.post<ByEntry>('/classes/:id/history/:n/purge', async (request) => {
-    const author = await getAuthorship(services, request.instructor);
-    return changeRemoval(request, (historyId, n) => purge(store, historyId, n, author));
+  addRoute(app, historyRoutes.purge, async ({ params, instructor, readQuery }) => {
+    const author = await getAuthorship(services, instructor);
+    return changeRemoval(params, readQuery().team, (historyId, n) => purge(store, historyId, n, author));
   });
 }

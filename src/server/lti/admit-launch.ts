@@ -1,5 +1,7 @@
 import type { FastifyInstance } from 'fastify';
+import { ltiRoutes } from '#api';
 import type { GradingRule } from '#classroom';
+import { addRoute } from '../add-route.ts';
 import type { Activity } from '../class-kinds.ts';
 import { getBearerToken, HttpError } from '../requests.ts';
 import { newId } from '../secrets.ts';
@@ -48,7 +50,7 @@ export function addLinkLaunchRoutes(
   // The browser's history can retain the URL, so it carries a single-use ticket instead of the session token.
   const tickets = new Tickets<{ courseId: string; nonce: string }>(secret, 'sign-in', SIGN_IN_LIFETIME_MS);
 
-  app.post('/class/lti/session', async (request) => {
+  addRoute(app, ltiRoutes.signIn, async ({ request }) => {
     const { courseId, nonce } = await tickets.read(getBearerToken(request));
     if (!(await lti.useNonce(nonce, Date.now() + SIGN_IN_LIFETIME_MS)))
       throw new HttpError(401, 'launchExpired');

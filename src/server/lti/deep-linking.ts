@@ -1,8 +1,8 @@
 import type { FastifyInstance, FastifyRequest } from 'fastify';
-import { z } from 'zod/mini';
-import { gradingRules } from '#classroom';
+import { type LtiSelection, ltiRoutes } from '#api';
+import { addRoute } from '../add-route.ts';
 import { getTitlesByLanguage } from '../new-class.ts';
-import { getBearerToken, HttpError, parseRequest } from '../requests.ts';
+import { getBearerToken, HttpError } from '../requests.ts';
 import { newId } from '../secrets.ts';
 import { describeError } from './call-platform.ts';
 import type { LtiContext } from './lti-context.ts';
@@ -11,25 +11,13 @@ import { Tickets } from './tickets.ts';
 import { CLAIM, DEEP_LINKING_CLAIM, type DeepLinkingLaunch, LaunchError } from './verify-launch.ts';
 
 const PICKER_LIFETIME_MS = 3_600_000;
-const MAX_ITEMS = 200;
-
-const selectionSchema = z.strictObject({
-  /** An empty list cancels the request. */
-  items: z
-    .array(z.strictObject({ kind: z.enum(['level', 'exam']), id: z.string().check(z.maxLength(200)) }))
-    .check(z.maxLength(MAX_ITEMS)),
-  rule: z.enum(gradingRules),
-  holdReview: z.boolean(),
-  language: z.string().check(z.regex(/^[a-z]{2,3}$/)),
-});
-type Selection = z.infer<typeof selectionSchema>;
 
 type PickerRequest = Pick<DeepLinkingLaunch, 'deployment' | 'request'> & { readonly registration: string };
 
 /** Returns the title and custom parameters of each selected link. */
 function describeLinks(
   { loadLevel, services }: LtiContext,
-  { items, rule, holdReview, language }: Selection,
+  { items, rule, holdReview, language }: LtiSelection,
 ) {
   const exams = items.some(({ kind }) => kind === 'exam') ? services.examSource.exams() : [];
   return items.map(({ kind, id }) => {
@@ -62,8 +50,8 @@ export function addDeepLinkingRoutes(
   };
 
   // The game already contains the index of built-in levels.
-  app.get('/class/lti/catalog', async (httpRequest) => ({
-    acceptsMultiple: (await authorize(httpRequest)).request.accept_multiple,
+  addRoute(app, ltiRoutes.getCatalog, async ({ request }) => ({
+    acceptsMultiple: (await authorize(request)).request.accept_multiple,
     customLevels: services.levels.ids().flatMap((id) => {
       const level = loadLevel(id);
       return level === null ? [] : [{ id, titles: getTitlesByLanguage(level.texts) }];
@@ -71,10 +59,10 @@ export function addDeepLinkingRoutes(
     exams: services.examSource.exams().map(({ id, minutes, text }) => ({ id, minutes, text })),
   }));
 
-  app.post('/class/lti/selection', async (httpRequest) => {
-    const { client, deployment, request } = await authorize(httpRequest);
-    const selection = parseRequest(selectionSchema, httpRequest.body);
-    if (selection.items.length > 1 && !request.accept_multiple)
+  addRoute(app, ltiRoutes.select, async ({ request, readBody }) => {
+    const { client, deployment, request: picker } = await authorize(request);
+    const selection = readBody();
+    if (selection.items.length > 1 && !picker.accept_multiple)
       throw new HttpError(400, 'malformed', 'items: The platform accepts only one item');
     const items = describeLinks(context, selection).map(({ title, custom }) => ({
       type: 'ltiResourceLink',
@@ -82,7 +70,7 @@ export function addDeepLinkingRoutes(
       custom,
       // Moodle detaches a link that has its own URL from the tool, and then guesses the tool from that URL.
       ...(isMoodle(client.platform) ? {} : { url: getToolUrls(settings).launch }),
-      ...(request.accept_lineitem ? { lineItem: { label: title, scoreMaximum: 100 } } : {}),
+      ...(picker.accept_lineitem ? { lineItem: { label: title, scoreMaximum: 100 } } : {}),
     }));
     const jwt = await client.sign({
       aud: client.platform.issuer,
@@ -91,9 +79,9 @@ export function addDeepLinkingRoutes(
       [`${CLAIM}version`]: '1.3.0',
       [`${CLAIM}deployment_id`]: deployment,
       [`${DEEP_LINKING_CLAIM}content_items`]: items,
-      [`${DEEP_LINKING_CLAIM}data`]: request.data,
+      [`${DEEP_LINKING_CLAIM}data`]: picker.data,
     });
-    return { returnUrl: request.deep_link_return_url, jwt };
+    return { returnUrl: picker.deep_link_return_url, jwt };
   });
 
   return async ({ client, role, deployment, request }) => {

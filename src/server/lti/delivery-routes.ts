@@ -1,7 +1,9 @@
 import type { FastifyInstance } from 'fastify';
+import { classRoutes } from '#api';
 import type { UndeliveredGrades } from '#classroom';
+import { addRoute } from '../add-route.ts';
 import { loadActivities } from '../course/course-record.ts';
-import { type ById, HttpError } from '../requests.ts';
+import { HttpError } from '../requests.ts';
 import type { ClassStore } from '../store/class-store.ts';
 import { fromJson } from '../store/json.ts';
 import { RETRY_MESSAGE } from './grade-passback.ts';
@@ -17,7 +19,7 @@ export function addGradeDeliveryRoutes(app: FastifyInstance, store: ClassStore):
     return loadActivities(store, found);
   };
 
-  app.get<ById>('/classes/:id/undelivered', async ({ params }): Promise<UndeliveredGrades> => {
+  addRoute(app, classRoutes.listUndelivered, async ({ params }) => {
     const grades: UndeliveredGrades['grades'] = [];
     for (const { id, title: activity } of await activitiesOf(params.id))
       for (const { seat, name, result, problem } of await lti.listUndelivered(id))
@@ -31,7 +33,7 @@ export function addGradeDeliveryRoutes(app: FastifyInstance, store: ClassStore):
     return { grades };
   });
 
-  app.post<ById>('/classes/:id/resend', async ({ params }) => {
+  addRoute(app, classRoutes.resendGrades, async ({ params }) => {
     for (const { id } of await activitiesOf(params.id)) await lti.retryRejected(id);
     await store.database.publish(RETRY_MESSAGE);
     return {};

@@ -1,7 +1,6 @@
-import type { AttemptResult } from '#classroom';
+import type { AttemptResult, ReportedDeskState } from '#classroom';
 import { inBatches, type Queries } from './database.ts';
 import { fromJson, toJson } from './json.ts';
-import type { ReportedDeskState } from './tables.ts';
 
 /** A desk state from which a run can be graded as it stood at that time. */
 export interface Checkpoint {

@@ -6,6 +6,7 @@ import {
   type LogAck,
   type LogEntry,
   omitActivities,
+  type ReportedDeskState,
 } from '#classroom';
 import type { CompiledLevel } from '#levels';
 import type { RecordedRun } from '#session';
@@ -26,7 +27,7 @@ import {
   isRemovedKey,
   REMOVED_KEY_PATTERN,
 } from './removed-rows.ts';
-import { type ReportedDeskState, SEAT_TABLES } from './tables.ts';
+import { SEAT_TABLES } from './tables.ts';
 
 /** The random numbers that determine a candidate's tasks (`seed`) and the order of the answer options (`salt`). */
 export interface Enrollment {

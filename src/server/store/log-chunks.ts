@@ -1,8 +1,7 @@
-import type { LogEntry } from '#classroom';
+import type { LogEntry, ReportedDeskState } from '#classroom';
 import { saveCheckpoints } from './checkpoints.ts';
 import { inBatches, type Queries } from './database.ts';
 import { toJson } from './json.ts';
-import type { ReportedDeskState } from './tables.ts';
 
 /** A chunk of a desk's log that is waiting to be stored. */
 export interface LogChunk extends ReportedDeskState {

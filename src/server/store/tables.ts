@@ -7,8 +7,8 @@ import type {
   HistoryRecord,
   InstructorCommandBody,
   LogEntry,
-  LogUploadMessage,
   Poll,
+  ReportedDeskState,
   TeamEvent,
   TeamRole,
 } from '#classroom';
@@ -16,21 +16,6 @@ import type { ExamEvidence, LabRun, StoredExamSettings, TimedExamAction, Unverif
 import type { CompiledLevel } from '#levels';
 import type { ExamSessionContent } from '../exam/exam-content.ts';
 import type { Json } from './json.ts';
-
-/** The last state that a desk reported. */
-export type ReportedDeskState = Omit<LogUploadMessage, 't' | 'from' | 'entries'> & {
-  readonly simVersion: number;
-  readonly seq: number;
-  /** The wall-clock times of the last message (`heard`) and the trainee's last action (`acted`). */
-  readonly heard: number;
-  readonly acted: number;
-  /** The wall-clock time at which the log, the simulated time or the hints last changed. Earlier releases omit it. */
-  readonly changed?: number | undefined;
-  /** The wall-clock time at which the end of the run first arrived. */
-  readonly finished?: number | undefined;
-  /** See `isStarted`. */
-  readonly isStarted?: boolean;
-};
 
 /** When a team member was first present in an unfinished attempt, in wall-clock ms, by attempt number. */
 export type Attendance = Readonly<Record<number, number>>;

@@ -1,10 +1,12 @@
 import type { FastifyInstance } from 'fastify';
-import { type TeamLineup, teamPlacementSchema } from '#classroom';
+import { labRoutes } from '#api';
+import type { TeamLineup } from '#classroom';
+import { addRoute } from '../add-route.ts';
 import { type Course, isCourseSeat, type Lab } from '../class-kinds.ts';
 import { listActivitySeats } from '../course/activity-seats.ts';
 import { getAuthorship } from '../history/authorship.ts';
 import { findCourseOf } from '../history/history-store.ts';
-import { type ById, HttpError, parseRequest } from '../requests.ts';
+import { HttpError } from '../requests.ts';
 import type { ServerServices } from '../services.ts';
 import { moveMember } from './move-member.ts';
 import { describeForInstructor, isTeamLab } from './team-seats.ts';
@@ -20,13 +22,13 @@ export function addLineupRoutes(app: FastifyInstance, services: ServerServices):
     return { lab, course };
   };
 
-  app.get<ById>('/classes/:id/teams', async ({ params }) => {
+  addRoute(app, labRoutes.getLineup, async ({ params }) => {
     const { lab, course } = await findTeamLab(params.id);
     return readLineup(services, course, lab);
   });
 
-  app.post<ById>('/classes/:id/teams', async ({ params, body, instructor }) => {
-    const placement = parseRequest(teamPlacementSchema, body);
+  addRoute(app, labRoutes.placeInTeam, async ({ params, instructor, readBody }) => {
+    const placement = readBody();
     const { lab, course } = await findTeamLab(params.id);
     const trainee = await store.seatBy('id', placement.trainee);
     if (!isCourseSeat(trainee) || trainee.classId !== course.id) throw new HttpError(404, 'noSeat');

@@ -1,5 +1,11 @@
-import { listPerformedRoles, TEAM_POLL_MS, type TeamClock, type Teammate, type TeamRole } from '#classroom';
-import type { ReportedDeskState } from '../store/tables.ts';
+import {
+  listPerformedRoles,
+  type ReportedDeskState,
+  TEAM_POLL_MS,
+  type TeamClock,
+  type Teammate,
+  type TeamRole,
+} from '#classroom';
 import type { Member } from './team-store.ts';
 
 /** A member's `seen` time is stored at most this often. */

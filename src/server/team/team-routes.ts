@@ -1,15 +1,11 @@
 import type { FastifyInstance, FastifyRequest } from 'fastify';
-import {
-  type TeamVisit,
-  teamEventRequestSchema,
-  teamUpdateRequestSchema,
-  teamVisitRequestSchema,
-  toCommandAction,
-} from '#classroom';
+import { teamRoutes } from '#api';
+import { type TeamVisit, toCommandAction } from '#classroom';
 import { type Command, isCommandAllowedForActor, parseCommand, simVersion } from '#domain';
+import { addRoute } from '../add-route.ts';
 import { isLabSeat } from '../class-kinds.ts';
 import { openLabSeat } from '../lab-seat.ts';
-import { getBearerToken, HttpError, parseRequest } from '../requests.ts';
+import { getBearerToken, HttpError } from '../requests.ts';
 import { hashToken } from '../secrets.ts';
 import type { ServerServices } from '../services.ts';
 import { swapWithLead } from './swap-roles.ts';
@@ -26,9 +22,9 @@ export function addTeamRoutes(app: FastifyInstance, services: ServerServices): v
     return member;
   };
 
-  app.post('/class/team/visits', async (request) => {
+  addRoute(app, teamRoutes.beginVisit, async ({ request, readBody }) => {
     const member = await memberOf(request);
-    requireSameRules(parseRequest(teamVisitRequestSchema, request.body));
+    requireSameRules(readBody());
     const [seat, desk] = await Promise.all([
       store.seatBy('id', member.seat),
       store.seatBy('id', member.team),
@@ -47,25 +43,25 @@ export function addTeamRoutes(app: FastifyInstance, services: ServerServices): v
     return { ...lab, visit };
   });
 
-  app.post('/class/team/updates', async (request) => {
+  addRoute(app, teamRoutes.waitForUpdate, async ({ request, readBody }) => {
     const member = await memberOf(request);
-    const { cursor, teamId, ...client } = parseRequest(teamUpdateRequestSchema, request.body);
+    const { cursor, teamId, ...client } = readBody();
     requireSameRules(client);
     requireSameTeam(member, teamId);
     await teams.waitForChange(member, cursor.version);
     return teams.readUpdate(member, cursor);
   });
 
-  app.post('/class/team/lead', async (request) => {
+  addRoute(app, teamRoutes.swapWithLead, async ({ request }) => {
     const member = await memberOf(request);
     await store.db.transaction().execute((db) => swapWithLead(db, member));
     await announceTeamChange(store, member.team);
     return {};
   });
 
-  app.post('/class/team/events', async (request) => {
+  addRoute(app, teamRoutes.addEvent, async ({ request, readBody }) => {
     const member = await memberOf(request);
-    const { action, teamId, ...event } = parseRequest(teamEventRequestSchema, request.body);
+    const { action, teamId, ...event } = readBody();
     requireSameTeam(member, teamId);
     await teams.addEvent(member, {
       ...event,

@@ -1,10 +1,10 @@
-import { type GradebookCell, type Teammate, withPredecessors } from '#classroom';
+import { type GradebookCell, type ReportedDeskState, type Teammate, withPredecessors } from '#classroom';
 import type { Lab, SeatIn } from '../class-kinds.ts';
 import { type ActivitySeat, hasStartedLab } from '../course/activity-seats.ts';
 import type { ClassStore } from '../store/class-store.ts';
 import type { Queries } from '../store/database.ts';
 import { fromJson } from '../store/json.ts';
-import type { Attendance, ReportedDeskState } from '../store/tables.ts';
+import type { Attendance } from '../store/tables.ts';
 import { describeMembers } from './presence.ts';
 import { findMember, listEventsAfter, listMembers, listTeams, type Member } from './team-store.ts';
 

@@ -1,24 +1,25 @@
 import type { FastifyInstance } from 'fastify';
-import { POLL_LEASE_MS, pollSchema } from '#classroom';
-import { type ById, parseRequest } from '../requests.ts';
+import { courseRoutes } from '#api';
+import { POLL_LEASE_MS } from '#classroom';
+import { addRoute } from '../add-route.ts';
 import type { ServerServices } from '../services.ts';
 import { closePoll, countVotes, openPoll } from './vote-store.ts';
 
 /** Adds the routes with which the presenter runs a course's polls. */
 export function addPollRoutes(app: FastifyInstance, { store, courses, exams }: ServerServices): void {
-  app.post<ById>('/courses/:id/poll', async ({ params, body }) => {
+  addRoute(app, courseRoutes.openPoll, async ({ params, readBody }) => {
     const { id } = await courses.get(params.id);
-    const poll = parseRequest(pollSchema, body);
+    const poll = readBody();
     await store.db.transaction().execute((db) => openPoll(db, id, poll, exams.now() + POLL_LEASE_MS));
     return {};
   });
 
-  app.delete<ById>('/courses/:id/poll', async ({ params }) => {
+  addRoute(app, courseRoutes.closePoll, async ({ params }) => {
     await closePoll(store.db, (await courses.get(params.id)).id);
     return {};
   });
 
-  app.get<ById>('/courses/:id/votes', async ({ params }) =>
+  addRoute(app, courseRoutes.countVotes, async ({ params }) =>
     countVotes(store.db, (await courses.get(params.id)).id),
   );
 }

@@ -1,5 +1,6 @@
 import { createHash } from 'node:crypto';
 import { expect } from 'vitest';
+import type { ApiCall } from '#api';
 import type { ClassRecord, Gradebook } from '#classroom';
 import type { InstructorApi } from '../../../src/app/classroom/instructor/instructor-api.ts';
 import { createArchive } from '../../../src/app/classroom/instructor/retention/create-archive.ts';
@@ -26,10 +27,11 @@ export class Instructor {
     return new Instructor(url, await new InstructorClient(url).signIn(password, name));
   }
 
-  readonly api: InstructorApi = async (method, path) => ({
-    ok: true,
-    value: await this.client.request(method, `trainer/${path}`),
-  });
+  readonly api: InstructorApi = async <T>({ method, url, response }: ApiCall<T>) => {
+    const value = await this.client.request<T>(method, url.replace('./class/', ''));
+    response?.parse(value);
+    return { ok: true, value };
+  };
 
   get<T>(path: string): Promise<T> {
     return this.client.request('GET', `trainer/${path}`);

@@ -24,21 +24,24 @@ import type { Solution } from './solution.ts';
 
 type VisitResponse = StoredSeat & Round & { readonly visit: TeamVisit; readonly kept: LogAck };
 
+async function post<T>(url: string, token: string, path: string, body: object) {
+  const headers = { authorization: `Bearer ${token}`, 'content-type': 'application/json' };
+  try {
+    const response = await fetch(`${url}/class/${path}`, {
+      method: 'POST',
+      headers,
+      body: JSON.stringify(body),
+    });
+    const data = (await response.json()) as T & { code: string };
+    return response.ok ? ok(data) : err(data);
+  } catch {
+    return err({ code: 'noServer' });
+  }
+}
+
 const createTransport = (url: string, token: string): TeamTransport => ({
-  async post<T>(path: string, body: object) {
-    const headers = { authorization: `Bearer ${token}`, 'content-type': 'application/json' };
-    try {
-      const response = await fetch(`${url}/class/${path}`, {
-        method: 'POST',
-        headers,
-        body: JSON.stringify(body),
-      });
-      const data = (await response.json()) as T & { code: string };
-      return response.ok ? ok(data) : err(data);
-    } catch {
-      return err({ code: 'noServer' });
-    }
-  },
+  waitForUpdate: (body) => post<TeamUpdate>(url, token, 'team/updates', body),
+  addEvent: (body) => post(url, token, 'team/events', body),
   wait: (delayMs) => sleep(delayMs),
   newId: randomUUID,
 });

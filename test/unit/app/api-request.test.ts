@@ -2,6 +2,7 @@ import { once } from 'node:events';
 import { createServer, type RequestListener } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { expect, it, onTestFinished, vi } from 'vitest';
+import { candidateRoutes, publicRoutes } from '#api';
 import { apiRequest } from '../../../src/app/platform/api/api-request.ts';
 
 it.each<[string, RequestListener, number]>([
@@ -18,7 +19,22 @@ it.each<[string, RequestListener, number]>([
     vi.unstubAllGlobals();
     server.close().closeAllConnections();
   });
-  expect(await apiRequest('POST', 'exam/news', { body: {}, timeoutMs })).toMatchObject({
+  expect(
+    await apiRequest(candidateRoutes.sync({ body: { from: 0, acts: [], rooms: {} } }), { timeoutMs }),
+  ).toMatchObject({
     error: { code: 'noServer' },
   });
+});
+
+it.each([
+  [
+    'keeps the unknown fields and key order of a valid response',
+    { z: 1, key: 'k' },
+    { ok: true, value: { z: 1, key: 'k' } },
+  ],
+  ['rejects an invalid response', { key: 1 }, { ok: false, error: { code: 'badResponse', detail: '' } }],
+])('the client %s', async (_, sent, expected) => {
+  vi.stubGlobal('fetch', async () => Response.json(sent));
+  onTestFinished(() => void vi.unstubAllGlobals());
+  expect(JSON.stringify(await apiRequest(publicRoutes.getSigningKey()))).toBe(JSON.stringify(expected));
 });

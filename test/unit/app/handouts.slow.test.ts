@@ -2,6 +2,7 @@ import { createElement } from 'react';
 import { renderToStaticMarkup } from 'react-dom/server';
 import { I18nextProvider } from 'react-i18next';
 import { beforeAll, describe, expect, it } from 'vitest';
+import type { HandoutLevel } from '#api';
 import { rows } from '#domain/selectors';
 import { i18n, initI18n, type LanguageId, loadTranslations } from '#i18n';
 import { contentLanguageIds } from '#i18n/languages';
@@ -10,10 +11,7 @@ import { fillRunPlaceholders, getInitialWorld } from '#session';
 import { getAddressPlan } from '../../../src/app/classroom/instructor/handout/address-plan.ts';
 import { getCabling } from '../../../src/app/classroom/instructor/handout/cabling.ts';
 import { listCommonMistakes } from '../../../src/app/classroom/instructor/handout/common-mistakes.ts';
-import {
-  type HandoutLevel,
-  isTroubleshootingLab,
-} from '../../../src/app/classroom/instructor/handout/lab-scripts.ts';
+import { isTroubleshootingLab } from '../../../src/app/classroom/instructor/handout/lab-scripts.ts';
 import { LabSheet } from '../../../src/app/classroom/instructor/handout/lab-sheet.tsx';
 import { listDiscussionQuestions } from '../../../src/app/classroom/instructor/handout/teaching-notes.ts';
 import { layOutDiagram, SOCKET } from '../../../src/app/play/print/diagram-layout.ts';

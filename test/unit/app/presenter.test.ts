@@ -120,7 +120,7 @@ describe('polls', () => {
     onTestFinished(() => void vi.useRealTimers());
     const received: string[] = [];
     let isOnline = true;
-    const api = (async (method) =>
+    const api = (async ({ method }) =>
       isOnline ? ok(received.push(method)) : err({ code: 'noServer', detail: '' })) as InstructorApi;
     const release = holdPoll(api, 'course', { module: 'm', screen: 's', options: ['a', 'b'] });
     await vi.advanceTimersByTimeAsync(6000);

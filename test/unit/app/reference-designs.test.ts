@@ -41,9 +41,17 @@ describe('access to the reference designs', () => {
   const lab = (settings: object, notice?: string) => ({
     seat: { seat: { settings: { levelId: LEVEL, ...settings } }, notice },
   });
-  const course = (activity: object) => ({
+  const column = { id: 'lab', kind: 'lab', pin: '', levelId: LEVEL, titles: {}, state: 'open', settings: {} };
+  const trainee = { id: '', name: '', code: '', hasJoined: true, cells: [], grades: [], total: null };
+  const course = (activity: { grading?: object; settings?: object; levelId?: string }) => ({
     seat: { isCourse: true },
-    course: { activities: [{ levelId: LEVEL, grading: {}, settings: {}, ...activity }] },
+    course: {
+      clock: 0,
+      title: '',
+      rule: 'best',
+      trainee,
+      activities: [{ ...column, ...activity, grading: { rule: 'best', ...activity.grading } }],
+    },
   });
 
   it.each([

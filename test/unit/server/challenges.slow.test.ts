@@ -1,10 +1,10 @@
 import { join as joinPath } from 'node:path';
 import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest';
+import type { LabResults } from '#api';
 import { type Command, type Design, readDesign } from '#domain';
 import { i18n, initI18n, loadTranslations } from '#i18n';
 import { getDesignKey, getDesignScores, rememberDesignScores } from '#session';
 import { buildAttemptTable } from '../../../src/app/classroom/instructor/course/gradebook-export.ts';
-import type { LabResults } from '../../../src/app/classroom/instructor/desk-record.ts';
 import { buildClassResultsTable } from '../../../src/app/classroom/instructor/results.ts';
 import { readExamLabIfEligible } from '../../../src/courseware/questions/read-exams.ts';
 import type { VerifierRequest } from '../../../src/server/verifier/verifier-requests.ts';

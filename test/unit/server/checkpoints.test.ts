@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
+import type { ReportedDeskState } from '#classroom';
 import { nextDeskState } from '../../../src/server/desk-state.ts';
 import { selectCheckpoints } from '../../../src/server/store/checkpoints.ts';
-import type { ReportedDeskState } from '../../../src/server/store/tables.ts';
 
 type Report = readonly [second: number, now: number, hints: number];
 

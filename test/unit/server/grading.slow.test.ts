@@ -1,8 +1,9 @@
 import { describe, expect, it, vi } from 'vitest';
+import type { SeatResponse } from '#api';
 import { DAY_MS, getRoundSeed } from '#classroom';
 import { ms } from '#kernel';
 import { instantiateLevel } from '#session';
-import { restoreLatestRun, type SeatResponse } from '../../../src/app/classroom/trainee/restore-seat-run.ts';
+import { restoreLatestRun } from '../../../src/app/classroom/trainee/restore-seat-run.ts';
 import { CourseTrainee } from '../../support/class/course.ts';
 import { DeskClient, type StoredSeat } from '../../support/class/desk-client.ts';
 import {

@@ -1,12 +1,11 @@
 import { expect, it } from 'vitest';
-import { Desk } from '#classroom';
+import { Desk, type ReportedDeskState } from '#classroom';
 import { ms } from '#kernel';
 import { createSession } from '#session';
 import { AttemptVerifier } from '../../../src/server/attempt-verifier.ts';
 import { nameSubject } from '../../../src/server/course/course-review.ts';
 import { ClassOverviewService } from '../../../src/server/overview.ts';
 import type { ClassStore } from '../../../src/server/store/class-store.ts';
-import type { ReportedDeskState } from '../../../src/server/store/tables.ts';
 import { getBuiltInLevel } from '../../levels/support.ts';
 import { InProcessVerifier } from '../../support/class/test-server.ts';
 

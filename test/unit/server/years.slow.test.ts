@@ -1,12 +1,12 @@
 import { levelIndex } from 'virtual:levels';
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
+import type { LabResults } from '#api';
 import { type CoursePlan, getRunSeed, type PlannedActivity, type SavedDeskState } from '#classroom';
 import { type Design, QUARTER_MS, readDesign, YEAR_MS } from '#domain';
 import { gradeRun } from '#exam';
 import { i18n, initI18n, loadTranslations } from '#i18n';
 import { createSession, listReferenceDesigns, playYear, scriptedOperator, toYearLevelId } from '#session';
 import { buildAttemptTable } from '../../../src/app/classroom/instructor/course/gradebook-export.ts';
-import type { LabResults } from '../../../src/app/classroom/instructor/desk-record.ts';
 import { buildClassResultsTable } from '../../../src/app/classroom/instructor/results.ts';
 import { replaySeatAttempt } from '../../../src/app/classroom/instructor/seat-runs.ts';
 import type { Table } from '../../../src/app/classroom/instructor/spreadsheet/table.ts';

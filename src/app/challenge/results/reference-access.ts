@@ -1,10 +1,5 @@
-import {
-  type CourseProgress,
-  type GradingPolicy,
-  getWeight,
-  type Seat,
-  type UngradedReason,
-} from '#classroom';
+import { seatRoutes, traineeRoutes } from '#api';
+import { type GradingPolicy, getWeight } from '#classroom';
 import type { ModeId } from '../../game/modes.ts';
 import { apiRequest } from '../../platform/api/api-request.ts';
 import { isFromClassServer, readLmsPackage } from '../../platform/routes/page-host.ts';
@@ -23,14 +18,11 @@ const withholdsAnswers = (
 
 /** Whether a seat's lab or course has the level as an activity that withholds answers and has not been closed. */
 async function isWithheldBySeat(token: string, levelId: string): Promise<boolean> {
-  const reply = await apiRequest<{ seat?: Seat; notice?: UngradedReason; isCourse?: true }>('GET', 'seat', {
-    token,
-  });
+  const reply = await apiRequest(seatRoutes.open(), { token });
   // A seat that cannot be checked counts as withholding, so that going offline reveals nothing.
   if (!reply.ok) return reply.error.code !== 'noSeat';
-  const { seat, notice, isCourse } = reply.value;
-  if (isCourse) {
-    const course = await apiRequest<CourseProgress>('GET', 'course', { token });
+  if ('isCourse' in reply.value) {
+    const course = await apiRequest(traineeRoutes.getCourse(), { token });
     if (!course.ok) return true;
     return course.value.activities.some(
       (one) =>
@@ -39,7 +31,9 @@ async function isWithheldBySeat(token: string, levelId: string): Promise<boolean
         withholdsAnswers(one.grading, one.settings),
     );
   }
-  if (seat?.settings.levelId !== levelId || notice === 'closed') return false;
+  if (!('seat' in reply.value)) return false;
+  const { seat, notice } = reply.value;
+  if (seat.settings.levelId !== levelId || notice === 'closed') return false;
   return withholdsAnswers(seat.settings.grading, seat.settings.options);
 }
 

@@ -1,5 +1,5 @@
-import { useEffect, useState } from 'react';
 import { useTranslation } from 'react-i18next';
+import { usePolling } from '../../platform/api/use-polling.ts';
 import { hrefOf } from '../../platform/routes/route.ts';
 import { useServices } from '../../platform/services.ts';
 import { useStore } from '../../platform/store/external-store.ts';
@@ -16,13 +16,7 @@ export function ExamLockPage() {
   const { examLocks } = useServices();
   const [last] = useStore(examLocks).toSorted((a, b) => b.endsAt - a.endsAt);
   // A lock outlives its exam if the exam's tab was closed, so the message waits for the first check.
-  const [isChecked, setChecked] = useState(false);
-  useEffect(() => {
-    const check = () => void refreshExamLocks(examLocks).then(() => setChecked(true));
-    check();
-    const timer = setInterval(check, POLL_MS);
-    return () => clearInterval(timer);
-  }, [examLocks]);
+  const { data: isChecked } = usePolling(null, () => refreshExamLocks(examLocks).then(() => true), POLL_MS);
   if (last === undefined || !isChecked) return <LoadingScreen />;
   const kind = last.isQuiz ? 'quiz' : 'exam';
   const time = new Date(last.endsAt).toLocaleTimeString(i18n.language, { timeStyle: 'short' });

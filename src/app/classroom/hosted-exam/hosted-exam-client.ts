@@ -1,4 +1,5 @@
 import { type ActorRefFrom, createActor } from 'xstate';
+import { type ApiCall, candidateRoutes, type ResponseOf } from '#api';
 import {
   applyExamActions,
   type CandidateExamStatus,
@@ -9,7 +10,6 @@ import {
   type HostedExamResult,
   isQuiz,
   type LabRun,
-  type OpenExamResponse,
 } from '#exam';
 import { err, ok, type Result } from '#kernel';
 import type { CompiledLevel } from '#levels';
@@ -36,7 +36,7 @@ import { releaseExamLock, updateExamLock } from './update-exam-locks.ts';
 /** The timeout for a sync, short enough to allow a retry within the grace period at the end of an exam. */
 const SYNC_TIMEOUT_MS = 8000;
 
-type SeatResponse = OpenExamResponse<CompiledLevel>;
+type SeatResponse = ResponseOf<typeof candidateRoutes.open>;
 
 /** Called when the seat is gone. If restored work has taken its place, the exam can be opened again. */
 type OverHandler = (isReplaced: boolean) => void;
@@ -119,7 +119,7 @@ export class HostedExamClient {
   }
 
   async begin(): Promise<Result<unknown, ApiError>> {
-    const response = await this.request<SeatResponse>('POST', 'exam/begin', {});
+    const response = await this.request(candidateRoutes.begin());
     if (!response.ok) return response;
     await this.applySeat(response.value);
     return ok(null);
@@ -162,21 +162,21 @@ export class HostedExamClient {
 
   /** Fetches the result of a finished exam. */
   result(): Promise<Result<HostedExamResult<CompiledLevel>, ApiError>> {
-    return this.request('GET', 'exam/result');
+    return this.request(candidateRoutes.getResult());
   }
 
   score(): Promise<Result<ExamScore, ApiError>> {
-    return this.request('GET', 'exam/score');
+    return this.request(candidateRoutes.getScore());
   }
 
   /** Fetches the current verification code, appeals and withdrawn tasks. */
   resultUpdate(): Promise<Result<ExamResultAmendments, ApiError>> {
-    return this.request('GET', 'exam/result/news');
+    return this.request(candidateRoutes.getAmendments());
   }
 
   /** Submits an appeal against a task's grade. */
   appeal(task: string, said: string): Promise<Result<unknown, ApiError>> {
-    return this.request('POST', 'exam/appeals', { task, said });
+    return this.request(candidateRoutes.appeal({ body: { task, said } }));
   }
 
   /** Records which version of the result the candidate has seen. */
@@ -229,8 +229,10 @@ export class HostedExamClient {
     const { now, acts, facts } = this.record.get();
     if (now.begunAt === null) return this.refreshSeat();
     const rooms = Object.fromEntries(this.unsentRuns);
-    const update = { seatSeed: facts.seatSeed, from: now.kept, acts: acts.slice(now.kept), rooms };
-    const response = await this.request<CandidateExamStatus>('POST', 'exam/news', update);
+    const call = candidateRoutes.sync({
+      body: { seatSeed: facts.seatSeed, from: now.kept, acts: acts.slice(now.kept), rooms },
+    });
+    const response = await this.request(call, SYNC_TIMEOUT_MS);
     if (!response.ok) return false;
     for (const [id, run] of Object.entries(rooms))
       if (this.unsentRuns.get(id) === run) this.unsentRuns.delete(id);
@@ -242,21 +244,13 @@ export class HostedExamClient {
 
   /** Reloads the seat, because the instructor can change its settings before the exam starts. */
   private async refreshSeat(): Promise<boolean> {
-    const response = await this.request<SeatResponse>('GET', 'exam');
+    const response = await this.request(candidateRoutes.open());
     if (response.ok) await this.applySeat(response.value);
     return response.ok;
   }
 
-  private async request<T>(
-    method: 'GET' | 'POST',
-    path: string,
-    body?: unknown,
-  ): Promise<Result<T, ApiError>> {
-    const response = await apiRequest<T>(method, path, {
-      token: this.token,
-      body,
-      ...(path === 'exam/news' ? { timeoutMs: SYNC_TIMEOUT_MS } : {}),
-    });
+  private async request<T>(call: ApiCall<T>, timeoutMs?: number): Promise<Result<T, ApiError>> {
+    const response = await apiRequest(call, { token: this.token, timeoutMs });
     this.isOnline.set(response.ok || response.error.code !== 'noServer');
     if (!response.ok && response.error.code === 'seatReplaced') this.end(true);
     if (!response.ok && response.error.code === 'noSeat') {
@@ -275,7 +269,7 @@ export async function openHostedExamClient(
   onOver: OverHandler,
 ): Promise<Result<HostedExamClient, ApiError>> {
   const { storage } = services;
-  const response = await apiRequest<SeatResponse>('GET', 'exam', { token });
+  const response = await apiRequest(candidateRoutes.open(), { token });
   const seatSeed = response.ok ? response.value.facts.seatSeed : undefined;
   if (!(await hasHostedExamRecord(storage, pin, token, seatSeed))) await deleteHostedExamData(storage, pin);
   const shared = await openHostedExamRecord(storage, pin);

@@ -1,7 +1,8 @@
-import { useEffect, useState } from 'react';
+import { useEffect } from 'react';
 import { useTranslation } from 'react-i18next';
 import { awardsCertificate, type ExamResultAmendments, type HostedExamResult } from '#exam';
 import type { CompiledLevel } from '#levels';
+import { usePolling } from '../../platform/api/use-polling.ts';
 import type { Route } from '../../platform/routes/route.ts';
 import { useStore } from '../../platform/store/external-store.ts';
 import { ActionButton } from '../../shell/controls/button.tsx';
@@ -30,7 +31,12 @@ interface HostedResultProps {
 
 /** Shows a hosted exam's result, which can change if the instructor withdraws a question. */
 export function HostedResultPage({ client, pin, part }: HostedResultProps) {
-  const { known, pending, look } = useResult(client);
+  const { data = GRADING, refresh } = usePolling<ResultState>(
+    client,
+    (previous) => fetchResultState(client, previous),
+    getPollMs,
+  );
+  const { known, pending } = data;
   const { facts, now } = useStore(client.record);
   if (known === null) return <PendingResultPage client={client} pending={pending} />;
   const { result, news } = known;
@@ -79,7 +85,7 @@ export function HostedResultPage({ client, pin, part }: HostedResultProps) {
               task={task}
               resultUpdate={news}
               isExcluded={evidence.version === 2 && evidence.held.withdrawn.includes(task)}
-              onSubmitted={look}
+              onSubmitted={refresh}
             />
           )}
         />
@@ -93,39 +99,24 @@ interface LoadedResult {
   readonly news: ExamResultAmendments;
 }
 
-/** Fetches the result and polls for changes. `look` refreshes it immediately. */
-function useResult(held: HostedExamClient): {
+interface ResultState {
   readonly known: LoadedResult | null;
   readonly pending: PendingResultState;
-  readonly look: () => void;
-} {
-  const [known, setKnown] = useState<LoadedResult | null>(null);
-  const [pending, setPending] = useState<PendingResultState>({ kind: 'grading' });
-  const [round, setRound] = useState(0);
-  // biome-ignore lint/correctness/useExhaustiveDependencies: changing `round` triggers a refresh
-  useEffect(() => {
-    let timer: ReturnType<typeof setTimeout> | undefined;
-    let isActive = true;
-    let result: HostedExamResult<CompiledLevel> | null = null;
-    const poll = async () => {
-      const news = await held.resultUpdate();
-      if (news.ok && result?.code !== news.value.code) {
-        const response = await held.result();
-        result = response.ok ? response.value : result;
-      }
-      const waiting = news.ok ? null : await fetchPendingResultState(held, news.error);
-      if (!isActive) return;
-      if (waiting !== null) setPending(waiting);
-      if (news.ok && result !== null) setKnown({ result, news: news.value });
-      timer = setTimeout(() => void poll(), result === null && waiting === null ? GRADING_POLL_MS : POLL_MS);
-    };
-    void poll();
-    return () => {
-      isActive = false;
-      clearTimeout(timer);
-    };
-  }, [held, round]);
-  return { known, pending, look: () => setRound((count) => count + 1) };
+}
+
+const GRADING: ResultState = { known: null, pending: { kind: 'grading' } };
+
+const getPollMs = ({ known, pending } = GRADING): number =>
+  known === null && pending.kind === 'grading' ? GRADING_POLL_MS : POLL_MS;
+
+/** Downloads the result only if it has changed. After a failed request, the previous state remains. */
+async function fetchResultState(client: HostedExamClient, previous = GRADING): Promise<ResultState> {
+  const news = await client.resultUpdate();
+  if (!news.ok)
+    return { ...previous, pending: (await fetchPendingResultState(client, news.error)) ?? previous.pending };
+  const response = previous.known?.result.code === news.value.code ? null : await client.result();
+  const result = response?.ok ? response.value : previous.known?.result;
+  return result === undefined ? previous : { ...previous, known: { result, news: news.value } };
 }
 
 /**

@@ -1,3 +1,4 @@
+import { candidateRoutes } from '#api';
 import type { CandidateExamStatus } from '#exam';
 import { apiRequest } from '../../platform/api/api-request.ts';
 import type { CrossTabStore } from '../../platform/store/cross-tab-store.ts';
@@ -32,10 +33,7 @@ export async function releaseExamLock(locks: ExamLocks, token: string): Promise<
 export async function refreshExamLocks(locks: ExamLocks): Promise<void> {
   for (const lock of locks.get()) {
     const { token, endsAt, aheadMs } = lock;
-    const status = await apiRequest<CandidateExamStatus>('GET', 'exam/status', {
-      token,
-      timeoutMs: STATUS_TIMEOUT_MS,
-    });
+    const status = await apiRequest(candidateRoutes.getStatus(), { token, timeoutMs: STATUS_TIMEOUT_MS });
     if (status.ok) await updateExamLock(locks, lock, status.value);
     else if (status.error.code === 'noSeat' || Date.now() + aheadMs > endsAt)
       await releaseExamLock(locks, token);

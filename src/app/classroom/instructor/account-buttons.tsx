@@ -1,5 +1,6 @@
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
+import { accountRoutes } from '#api';
 import { MIN_PASSWORD_LENGTH } from '#classroom';
 import type { ApiError } from '../../platform/api/api-request.ts';
 import { formatApiError } from '../../platform/api/error-text.ts';
@@ -23,7 +24,7 @@ export function AccountButtons({
   const api = useInstructorApi();
   const [state, setState] = useState<'idle' | 'editing' | 'changed'>('idle');
   const signOut = () => {
-    void api('DELETE', 'session');
+    void api(accountRoutes.signOut());
     onToken('');
   };
   const onChanged = (token: string) => {
@@ -57,9 +58,9 @@ function PasswordDialog(props: {
   const api = useInstructorApi();
   const [problem, setProblem] = useState<ApiError | 'mismatch' | null>(null);
   const submit = async (form: FormData) => {
-    const { password, newPassword, confirmation } = Object.fromEntries(form);
-    if (newPassword !== confirmation) return setProblem('mismatch');
-    const response = await api<{ readonly token: string }>('POST', 'password', { password, newPassword });
+    const [password, newPassword] = [String(form.get('password')), String(form.get('newPassword'))];
+    if (newPassword !== form.get('confirmation')) return setProblem('mismatch');
+    const response = await api(accountRoutes.changePassword({ body: { password, newPassword } }));
     if (response.ok) props.onChanged(response.value.token);
     else setProblem(response.error);
   };

@@ -1,5 +1,6 @@
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
+import type { ApiCall } from '#api';
 import type { ApiError } from '../../platform/api/api-request.ts';
 import { formatApiError } from '../../platform/api/error-text.ts';
 import { ActionButton } from '../../shell/controls/button.tsx';
@@ -10,15 +11,14 @@ export function ApiPostButton(props: {
   readonly label: string;
   /** Completes the accessible name when a table has one such button per row. */
   readonly subject?: string;
-  readonly path: string;
-  readonly body?: object;
+  readonly call: ApiCall;
   readonly kind?: 'primary';
 }) {
   const { t } = useTranslation('class');
   const api = useInstructorApi();
   const [problem, setProblem] = useState<ApiError | null>(null);
   const post = async () => {
-    const response = await api('POST', props.path, props.body ?? {});
+    const response = await api(props.call);
     setProblem(response.ok ? null : response.error);
   };
   return (

@@ -1,4 +1,5 @@
 import { useTranslation } from 'react-i18next';
+import { classRoutes, deskRoutes } from '#api';
 import { ApiPostButton } from './action-button.tsx';
 
 interface AdmissionProps {
@@ -17,8 +18,7 @@ export function AdmissionControls({ classId, isLocked, lockedText, seats }: Admi
       <div className="class-tools">
         <ApiPostButton
           label={t(isLocked ? 'admission.unlock' : 'admission.lock')}
-          path={`classes/${classId}/admission`}
-          body={{ isLocked: !isLocked }}
+          call={classRoutes.setAdmission({ id: classId, body: { isLocked: !isLocked } })}
         />
         <span className="class-quiet">
           {isLocked ? (lockedText ?? t('admission.locked')) : t('admission.open')}
@@ -29,8 +29,13 @@ export function AdmissionControls({ classId, isLocked, lockedText, seats }: Admi
         .map(({ id, name }) => (
           <div key={id} className="app-notice class-tools">
             <span>{t('admission.request', { name })}</span>
-            <ApiPostButton label={t('desk.letIn')} subject={name} path={`seats/${id}/give`} kind="primary" />
-            <ApiPostButton label={t('admission.deny')} subject={name} path={`seats/${id}/deny`} />
+            <ApiPostButton
+              label={t('desk.letIn')}
+              subject={name}
+              call={deskRoutes.grantRequest({ id })}
+              kind="primary"
+            />
+            <ApiPostButton label={t('admission.deny')} subject={name} call={deskRoutes.denyRequest({ id })} />
           </div>
         ))}
     </section>

@@ -1,5 +1,6 @@
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
+import { labRoutes } from '#api';
 import type { DeskOverview } from '#classroom';
 import { attemptStatus, isGradableAttempt } from '#classroom';
 import { ApiErrorNotice } from '../../platform/api/api-error-notice.tsx';
@@ -9,7 +10,7 @@ import { Card } from '../../shell/controls/card.tsx';
 import { DialogCloseActions, ModalDialog } from '../../shell/controls/dialog.tsx';
 import { formatDateTime } from '../trainee/activity-text.ts';
 import { describePoints, formatPoints } from '../trainee/grade-text.ts';
-import { getDeskRecord, labResultsSchema } from './desk-record.ts';
+import { getDeskRecord } from './desk-record.ts';
 import { formatDiagnosis } from './diagnosis-text.ts';
 import { useInstructorQuery } from './instructor-api.ts';
 import { getResultFormat } from './result-formats.ts';
@@ -24,7 +25,7 @@ export function DeskAttemptsDialog(props: {
   readonly onClose: () => void;
 }) {
   const { t } = useTranslation(['courses', 'grading']);
-  const { data, problem } = useInstructorQuery(`classes/${props.classId}/results`, labResultsSchema, POLL_MS);
+  const { data, problem } = useInstructorQuery(labRoutes.getResults({ id: props.classId }), POLL_MS);
   const desk = data?.desks.find(({ id }) => id === props.desk.id);
   const { attempts = [], graded, isPending } = desk ? getDeskRecord(desk) : {};
   return (

@@ -1,4 +1,5 @@
 import { useTranslation } from 'react-i18next';
+import type { ClassSnapshot } from '#api';
 import type { DeskOverview } from '#classroom';
 import { hrefOf } from '../../platform/routes/route.ts';
 import { LinkButton } from '../../shell/controls/button.tsx';
@@ -8,7 +9,6 @@ import { MedalBadge } from '../../shell/medal-badge.tsx';
 import { ClassDebriefHeader } from './class-debrief.tsx';
 import { ClassDesigns, findSubmittedScore } from './class-designs.ts';
 import { formatDeskStatus } from './desk-status-text.ts';
-import type { ClassSnapshot } from './use-class.ts';
 import { useDebriefOptions } from './use-debrief-options.tsx';
 
 /** Ranks by points, and then by expected downtime. */

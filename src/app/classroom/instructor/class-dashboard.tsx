@@ -1,5 +1,6 @@
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
+import type { ClassSnapshot } from '#api';
 import { getLabActivity } from '#classroom';
 import { ApiErrorNotice } from '../../platform/api/api-error-notice.tsx';
 import type { ApiError } from '../../platform/api/api-request.ts';
@@ -14,7 +15,6 @@ import { DeskTable } from './desk-table.tsx';
 import { HistoryButton } from './history/history-dialog.tsx';
 import { UndeliveredGradesNotice } from './lms/undelivered-grades.tsx';
 import { MoveMemberButton } from './teams/move-member-dialog.tsx';
-import type { ClassSnapshot } from './use-class.ts';
 
 /** Shows the desk table and the controls for the selected desks or the whole class. */
 export function ClassDashboard({

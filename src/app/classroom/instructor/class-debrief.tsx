@@ -1,5 +1,6 @@
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
+import type { ClassSnapshot } from '#api';
 import { type DeskOverview, getCanceledCommandNumbers, rankDesks, withCompletedAttempt } from '#classroom';
 import { formatNumber, selectTranslation } from '#i18n';
 import { ApiErrorNotice } from '../../platform/api/api-error-notice.tsx';
@@ -14,7 +15,6 @@ import { formatDiagnosis } from './diagnosis-text.ts';
 import { OutageBar } from './outage-bar.tsx';
 import { RunComparison } from './run-comparison.tsx';
 import { listDebriefedDesks, type SeatRunSummary, sumDowntimeCauses } from './seat-runs.ts';
-import type { ClassSnapshot } from './use-class.ts';
 import { useDebriefOptions } from './use-debrief-options.tsx';
 import { useInstructorCommandList } from './use-instructor-commands.ts';
 import { useSeatRuns } from './use-seat-runs.ts';

@@ -1,10 +1,10 @@
 import { useTranslation } from 'react-i18next';
+import type { ClassSnapshot } from '#api';
 import { type DeskOverview, getLevelStorageKey } from '#classroom';
 import { getChallengeRules } from '#session';
 import { DesignPlot } from '../../challenge/results/design-plot.tsx';
 import { ApiErrorNotice } from '../../platform/api/api-error-notice.tsx';
 import { SectionCard } from '../../shell/controls/card.tsx';
-import type { ClassSnapshot } from './use-class.ts';
 import { useClassLevel } from './use-class-level.ts';
 
 /** Plots each desk's design with the scores that the server has computed. */

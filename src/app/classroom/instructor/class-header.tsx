@@ -1,8 +1,8 @@
 import { useTranslation } from 'react-i18next';
+import type { ClassSnapshot } from '#api';
 import { selectTranslation } from '#i18n';
 import { hrefOf } from '../../platform/routes/route.ts';
 import { QrCode } from '../../shell/qr-code.tsx';
-import type { ClassSnapshot } from './use-class.ts';
 
 /** Shows how to join the class: the URL, the PIN and a QR code that contains both. */
 export function JoinDetailsHeader(props: {

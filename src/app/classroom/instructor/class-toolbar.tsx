@@ -1,5 +1,6 @@
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
+import { type ClassSnapshot, labRoutes } from '#api';
 import {
   type ClassClockState,
   type ClassSpeed,
@@ -15,7 +16,7 @@ import { hrefOf } from '../../platform/routes/route.ts';
 import { ActionButton, LinkButton, ToggleButton } from '../../shell/controls/button.tsx';
 import { SegmentedControl } from '../../shell/controls/segmented-control.tsx';
 import { IntroductionLink } from '../trainee/introduction-link.tsx';
-import { countPendingDesks, labResultsSchema } from './desk-record.ts';
+import { countPendingDesks } from './desk-record.ts';
 import { InjectFaultDialog } from './inject-fault-dialog.tsx';
 import { useInstructorApi } from './instructor-api.ts';
 import { withRandomCommandId } from './instructor-commands.ts';
@@ -23,7 +24,6 @@ import { LessonPlanDialog } from './lesson-plan-dialog.tsx';
 import { PresenterButton } from './presenter/presenter-button.tsx';
 import { downloadClassResults } from './results.ts';
 import { SendMessageDialog } from './send-message-dialog.tsx';
-import type { ClassSnapshot } from './use-class.ts';
 import { useInstructorCommandList } from './use-instructor-commands.ts';
 import { useResultExport } from './use-result-export.tsx';
 
@@ -110,7 +110,7 @@ function useCommandSender(classId: string) {
   const send = async (bodies: readonly Omit<InstructorCommandBody, 'id'>[]) => {
     let error: ApiError | null = null;
     for (const body of bodies) {
-      const response = await api('POST', `classes/${classId}/orders`, withRandomCommandId(body));
+      const response = await api(labRoutes.sendCommand({ id: classId, body: withRandomCommandId(body) }));
       if (response.ok) continue;
       error = response.error;
       break;
@@ -167,8 +167,8 @@ function ViewLinks({ snapshot }: { readonly snapshot: ClassSnapshot }) {
       {t(`desk.${view}`)}
     </LinkButton>
   );
-  const path = `classes/${snapshot.class.id}/results`;
-  const [startExport, exportDialog] = useResultExport(path, labResultsSchema, countPendingDesks);
+  const call = labRoutes.getResults({ id: snapshot.class.id });
+  const [startExport, exportDialog] = useResultExport(call, countPendingDesks);
   return (
     <span className="class-tools-end">
       {parent === undefined && (

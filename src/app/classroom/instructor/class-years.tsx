@@ -1,5 +1,6 @@
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
+import type { ClassSnapshot } from '#api';
 import {
   compareDowntime,
   type DeskOverview,
@@ -16,7 +17,6 @@ import { BudgetMeter } from '../../year/budget-meter.tsx';
 import type { StoryLine } from '../../year/story-text.ts';
 import { YearTimeline } from '../../year/year-timeline.tsx';
 import { findSubmittedScore } from './class-designs.ts';
-import type { ClassSnapshot } from './use-class.ts';
 import { formatYearStage } from './year-results.ts';
 import '../../year/year.css';
 import './class-years.css';

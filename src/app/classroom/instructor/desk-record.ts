@@ -1,20 +1,5 @@
-import { z } from 'zod/mini';
+import type { LabResults } from '#api';
 import { type AttemptResult, type GradedDesk, getCountedAttempt } from '#classroom';
-import { classRecordSchema } from '../../platform/api/response-schemas.ts';
-import type { ResponseSchema } from '../../platform/api/use-api-query.ts';
-import { labResultSchema } from '../trainee/course-schemas.ts';
-import { type ClassSnapshot, deskOverviewSchema } from './use-class.ts';
-
-/** A lab's desks with their part of the gradebook. */
-export interface LabResults extends ClassSnapshot {
-  readonly desks: readonly GradedDesk[];
-}
-
-export const labResultsSchema: ResponseSchema<LabResults> = z.object({
-  class: classRecordSchema,
-  desks: z.array(z.extend(deskOverviewSchema, { results: z.array(labResultSchema) })),
-  clock: z.number(),
-});
 
 interface DeskRecord {
   /** Every attempt, oldest first. Those that the gradebook lists are as it has them. */

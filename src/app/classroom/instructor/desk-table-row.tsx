@@ -1,4 +1,5 @@
 import { useTranslation } from 'react-i18next';
+import type { ClassSnapshot } from '#api';
 import {
   type DeskOverview,
   type DeskStatus,
@@ -21,7 +22,6 @@ import { findSubmittedScore } from './class-designs.ts';
 import { formatDeskStatus } from './desk-status-text.ts';
 import { formatDiagnosisGrade } from './diagnosis-text.ts';
 import { LowerHandButton } from './lower-hand-button.tsx';
-import type { ClassSnapshot } from './use-class.ts';
 import { useClassLevel } from './use-class-level.ts';
 import { formatWeaknesses } from './weakness-text.ts';
 import { formatYearDowntime, formatYearStage } from './year-results.ts';

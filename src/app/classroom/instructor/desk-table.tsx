@@ -1,5 +1,6 @@
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
+import type { ClassSnapshot } from '#api';
 import { getLabActivity, getLevelStorageKey, sortDesksByUrgency } from '#classroom';
 import { Card } from '../../shell/controls/card.tsx';
 import { ChoiceInput } from '../../shell/controls/input.tsx';
@@ -7,7 +8,6 @@ import { DeskAttemptsDialog } from './attempts-dialog.tsx';
 import { DeskTableRow, deskFigures } from './desk-table-row.tsx';
 import { RemoveSeatDialog } from './history/remove-seat-dialog.tsx';
 import { useObjectiveTitles } from './objective-titles.ts';
-import type { ClassSnapshot } from './use-class.ts';
 
 /** Lists the desks, with those that most need help at the top. */
 export function DeskTable(props: {

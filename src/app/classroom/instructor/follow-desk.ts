@@ -1,8 +1,8 @@
+import { deskRoutes, type SeatLog } from '#api';
 import { ms } from '#kernel';
 import type { Session } from '#session';
 import type { ApiError } from '../../platform/api/api-request.ts';
 import type { InstructorApi } from './instructor-api.ts';
-import { fetchSeatLog, type SeatLog } from './seat-runs.ts';
 
 const POLL_MS = 500;
 
@@ -24,7 +24,7 @@ export function followDesk(
   let seq = log.state?.seq ?? 0;
   let isActive = true;
   const poll = async () => {
-    const response = await fetchSeatLog(api, log.seat.id, `log?attempt=${attempt}&seq=${seq}`);
+    const response = await api(deskRoutes.getLog({ id: log.seat.id, query: { attempt, seq } }));
     if (!isActive) return;
     listener.onProblem(response.ok ? null : response.error);
     if (!response.ok && response.error.code === 'noSeat') return;

@@ -1,6 +1,6 @@
 import { useId, useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import { z } from 'zod/mini';
+import { type ClassSnapshot, labRoutes } from '#api';
 import type { InjectableFault, InstructorCommandBody } from '#classroom';
 import { type FaultKind, type FaultTarget, faultSpecs } from '#domain';
 import { canLoseMail } from '#domain/selectors';
@@ -8,7 +8,7 @@ import { t as anyText } from '#i18n';
 import { serializeCanonical } from '#kernel';
 import { ApiErrorNotice } from '../../platform/api/api-error-notice.tsx';
 import type { ApiError } from '../../platform/api/api-request.ts';
-import { type ResponseSchema, useApiQuery } from '../../platform/api/use-api-query.ts';
+import { useApiQuery } from '../../platform/api/use-api-query.ts';
 import { describeEffect } from '../../sandbox/fault-labels.ts';
 import { ActionButton } from '../../shell/controls/button.tsx';
 import { RadioGroupField } from '../../shell/controls/choice.tsx';
@@ -17,7 +17,6 @@ import { InputField, SelectField } from '../../shell/controls/field.tsx';
 import { Form } from '../../shell/controls/form.tsx';
 import { faultTargetLabel } from './command-labels.ts';
 import { useInstructorApi } from './instructor-api.ts';
-import type { ClassSnapshot } from './use-class.ts';
 
 const MS_PER_MINUTE = 60_000;
 const MAX_NAMES = 12;
@@ -188,30 +187,11 @@ function Consequences(props: {
   );
 }
 
-const faultListSchema = z.object({
-  playing: z.array(z.string()),
-  faults: z.array(
-    z.object({
-      fault: z.custom<FaultKind>((value) => typeof value === 'string'),
-      target: z.custom<FaultTarget>((value) => typeof value === 'object' && value !== null),
-      seats: z.number(),
-    }),
-  ),
-}) satisfies ResponseSchema<{
-  readonly faults: readonly InjectableFault[];
-  readonly playing: readonly string[];
-}>;
-
 function usePossibleFaults(classId: string, seats: readonly string[]) {
   const api = useInstructorApi();
-  const path = `classes/${classId}/faults`;
+  const call = labRoutes.listFaults({ id: classId, body: { seats } });
   // The ID keeps an earlier dialog's list from being shown.
   const dialogId = useId();
-  const { data, problem } = useApiQuery(
-    [path, dialogId],
-    () => api('POST', path, { seats }),
-    faultListSchema,
-    POLL_MS,
-  );
+  const { data, problem } = useApiQuery([call.url, dialogId], () => api(call), POLL_MS);
   return { listed: data?.faults, playing: data?.playing ?? [], problem };
 }

@@ -1,20 +1,16 @@
 import { createContext, useCallback, useContext, useState } from 'react';
+import type { ApiCall } from '#api';
 import type { Result } from '#kernel';
 import { type ApiError, apiRequest } from '../../platform/api/api-request.ts';
-import { type ApiQuery, type ResponseSchema, useApiQuery } from '../../platform/api/use-api-query.ts';
+import { type ApiQuery, useApiQuery } from '../../platform/api/use-api-query.ts';
 
 /** Sends an authenticated request to the class server's instructor API. */
-export type InstructorApi = <T>(
-  method: 'GET' | 'POST' | 'DELETE',
-  path: string,
-  body?: unknown,
-  timeoutMs?: number,
-) => Promise<Result<T, ApiError>>;
+export type InstructorApi = <T>(call: ApiCall<T>, timeoutMs?: number) => Promise<Result<T, ApiError>>;
 
 /** Creates an API client that authenticates with `token`. Calls `onSignedOut` if the server rejects it. */
 export function createInstructorApi(token: string, onSignedOut: () => void): InstructorApi {
-  return async <T>(method: 'GET' | 'POST' | 'DELETE', path: string, body?: unknown, timeoutMs?: number) => {
-    const response = await apiRequest<T>(method, `trainer/${path}`, { token, body, timeoutMs });
+  return async (call, timeoutMs) => {
+    const response = await apiRequest(call, { token, timeoutMs });
     if (!response.ok && response.error.code === 'notTrainer') onSignedOut();
     return response;
   };
@@ -31,9 +27,9 @@ export function useInstructorApi(): InstructorApi {
 }
 
 /** Loads and validates a resource from the instructor API. See `useApiQuery`. */
-export function useInstructorQuery<T>(path: string, schema: ResponseSchema<T>, pollMs = 0): ApiQuery<T> {
+export function useInstructorQuery<T>(call: ApiCall<T>, pollMs = 0): ApiQuery<T> {
   const api = useInstructorApi();
-  return useApiQuery([path], () => api('GET', path), schema, pollMs);
+  return useApiQuery([call.url], () => api(call), pollMs);
 }
 
 /** Sends a request that changes data, and then reloads the page's data. */
@@ -43,9 +39,9 @@ export type SendChange = InstructorApi;
 export function useChanges(refresh: () => Promise<unknown>): readonly [SendChange, ApiError | null] {
   const api = useInstructorApi();
   const [failure, setFailure] = useState<ApiError | null>(null);
-  const send = useCallback(
-    async <T>(...request: Parameters<InstructorApi>) => {
-      const response = await api<T>(...request);
+  const send = useCallback<SendChange>(
+    async (...request) => {
+      const response = await api(...request);
       setFailure(response.ok ? null : response.error);
       await refresh();
       return response;

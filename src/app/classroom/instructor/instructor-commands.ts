@@ -1,11 +1,8 @@
-import { z } from 'zod/mini';
+import { labRoutes } from '#api';
 import type { InstructorCommandBody } from '#classroom';
 import type { ApiError } from '../../platform/api/api-request.ts';
 import { createRequestId } from '../../platform/api/request-id.ts';
-import { validateResponse } from '../../platform/api/use-api-query.ts';
 import type { InstructorApi } from './instructor-api.ts';
-
-const receiptSchema = z.object({ n: z.number() });
 
 export const withRandomCommandId = (body: Omit<InstructorCommandBody, 'id'>): InstructorCommandBody => ({
   id: createRequestId(),
@@ -24,7 +21,7 @@ export function createDeskCommandSender(
 ): (body: Partial<InstructorCommandBody>) => Promise<number | null> {
   return async (body) => {
     const command = withRandomCommandId({ to: [seatId], at: null, ...body });
-    const response = validateResponse(await api('POST', `classes/${classId}/orders`, command), receiptSchema);
+    const response = await api(labRoutes.sendCommand({ id: classId, body: command }));
     onResponse(response.ok ? null : response.error);
     return response.ok ? response.value.n : null;
   };

@@ -1,6 +1,6 @@
 import { useEffect, useRef } from 'react';
 import { useTranslation } from 'react-i18next';
-import { z } from 'zod/mini';
+import { accountRoutes, classRoutes } from '#api';
 import { type ClassRecord, omitActivities } from '#classroom';
 import { selectTranslation } from '#i18n';
 import { ApiErrorNotice } from '../../platform/api/api-error-notice.tsx';
@@ -8,7 +8,6 @@ import { hrefOf } from '../../platform/routes/route.ts';
 import { LinkButton } from '../../shell/controls/button.tsx';
 import { Card } from '../../shell/controls/card.tsx';
 import { AccountButtons } from './account-buttons.tsx';
-import { classListSchema } from './course/instructor-schemas.ts';
 import { NEW_COURSE_ROUTE } from './course/plan-draft.ts';
 import { getDashboardRoute } from './dashboard-route.ts';
 import { useImpactCheck } from './impact/use-impact-check.tsx';
@@ -18,13 +17,11 @@ import { ArchiveButton } from './retention/archive-button.tsx';
 import { LoadArchiveButton } from './retention/load-archive-button.tsx';
 import { ExpiryWarning, formatExpiry, RecordMenu } from './retention/retention-controls.tsx';
 
-const accountSchema = z.object({ role: z.enum(['administrator', 'instructor', 'lms']), name: z.string() });
-
 /** Lists the instructor's courses, classes and exam sessions. */
 export function InstructorHomePage({ onToken }: { readonly onToken: (token: string) => void }) {
   const { t } = useTranslation(['class', 'courses']);
-  const { data: account } = useInstructorQuery('account', accountSchema);
-  const { data, problem, refresh } = useInstructorQuery('classes', classListSchema);
+  const { data: account } = useInstructorQuery(accountRoutes.getOwn());
+  const { data, problem, refresh } = useInstructorQuery(classRoutes.list());
   const [send, failure] = useChanges(refresh);
   const [check, impactDialog] = useImpactCheck();
   const heading = useRef<HTMLHeadingElement>(null);
@@ -42,7 +39,7 @@ export function InstructorHomePage({ onToken }: { readonly onToken: (token: stri
       alwaysAsks: true,
     });
     if (!isConfirmed) return;
-    await send('DELETE', `classes/${id}`);
+    await send(classRoutes.remove({ id }));
     // The focused button is removed along with its class.
     heading.current?.focus();
   };

@@ -1,8 +1,7 @@
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import { z } from 'zod/mini';
+import { type ApiCall, accountRoutes, type InstructorCredentials, type InstructorRecord } from '#api';
 import { ApiErrorNotice } from '../../platform/api/api-error-notice.tsx';
-import { validateResponse } from '../../platform/api/use-api-query.ts';
 import { ActionButton } from '../../shell/controls/button.tsx';
 import { Card } from '../../shell/controls/card.tsx';
 import { ConfirmDialog } from '../../shell/controls/dialog.tsx';
@@ -10,21 +9,17 @@ import { RowButton } from '../trainee/activity-item.tsx';
 import { ApiFormDialog, NameField } from './form-controls.tsx';
 import { useChanges, useInstructorQuery } from './instructor-api.ts';
 
-const instructorSchema = z.object({ id: z.string(), name: z.string() });
-const credentialsSchema = z.extend(instructorSchema, { password: z.string() });
-const listSchema = z.object({ instructors: z.array(instructorSchema) });
-
-type Pending = { readonly action: 'reset' | 'remove' } & z.infer<typeof instructorSchema>;
+type Pending = { readonly action: 'reset' | 'remove' } & InstructorRecord;
 
 /** Lets the administrator add and remove instructor accounts and reset their passwords. */
 export function InstructorList() {
   const { t } = useTranslation('courses');
-  const { data, problem, refresh } = useInstructorQuery('instructors', listSchema);
+  const { data, problem, refresh } = useInstructorQuery(accountRoutes.list());
   const [send, failure] = useChanges(refresh);
   const [dialog, setDialog] = useState<Pending | 'add' | null>(null);
-  const [credentials, setCredentials] = useState<z.infer<typeof credentialsSchema> | null>(null);
-  const issuePassword = async (path: string, body: object) => {
-    const response = validateResponse(await send('POST', path, body), credentialsSchema);
+  const [credentials, setCredentials] = useState<InstructorCredentials | null>(null);
+  const issuePassword = async (call: ApiCall<InstructorCredentials>) => {
+    const response = await send(call);
     setCredentials(response.ok ? response.value : null);
     return response;
   };
@@ -32,8 +27,8 @@ export function InstructorList() {
     setDialog(null);
     setCredentials(null);
     void (action === 'reset'
-      ? issuePassword(`instructors/${id}/password`, {})
-      : send('DELETE', `instructors/${id}`));
+      ? issuePassword(accountRoutes.resetPassword({ id }))
+      : send(accountRoutes.remove({ id })));
   };
   return (
     <section className="class-form instructor-list" aria-labelledby="instructors">
@@ -63,7 +58,9 @@ export function InstructorList() {
         <ApiFormDialog
           title={t('accounts.add')}
           submitLabel={t('accounts.add')}
-          onSubmit={(form) => issuePassword('instructors', { name: form.get('name') })}
+          onSubmit={(form) =>
+            issuePassword(accountRoutes.create({ body: { name: String(form.get('name')) } }))
+          }
           onClose={() => setDialog(null)}
         >
           <NameField label={t('accounts.userName')} name="name" autoComplete="off" />

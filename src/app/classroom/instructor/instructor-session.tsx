@@ -1,6 +1,7 @@
 import { type ReactNode, Suspense, useCallback, useEffect, useMemo, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { SWRConfig } from 'swr';
+import { publicRoutes } from '#api';
 import { ADMINISTRATOR_NAME } from '#classroom';
 import { type ApiError, apiRequest } from '../../platform/api/api-request.ts';
 import { formatApiError } from '../../platform/api/error-text.ts';
@@ -58,8 +59,8 @@ export function SignInForm({ onToken }: { readonly onToken: (token: string) => v
   const field = useRef<HTMLInputElement>(null);
   useEffect(() => field.current?.focus(), []);
   const submit = async (form: FormData) => {
-    const body = Object.fromEntries(form);
-    const response = await apiRequest<{ readonly token: string }>('POST', 'trainer', { body });
+    const [name, password] = [String(form.get('name')), String(form.get('password'))];
+    const response = await apiRequest(publicRoutes.signIn({ body: { name, password } }));
     if (response.ok) onToken(response.value.token);
     else setProblem(response.error);
   };

@@ -1,6 +1,7 @@
 import { levelIndex } from 'virtual:levels';
 import { useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
+import type { ClassSnapshot } from '#api';
 import {
   getCanceledCommandNumbers,
   getLevelStorageKey,
@@ -24,7 +25,6 @@ import { commandsToLessonSteps, formatLessonFile } from './lesson-file.ts';
 import { LessonDiagnosticsNotice } from './lesson-problems.tsx';
 import type { LessonParseResult } from './read-lesson.ts';
 import { fetchClassLevel } from './seat-runs.ts';
-import type { ClassSnapshot } from './use-class.ts';
 
 type SendCommands = (bodies: readonly Omit<InstructorCommandBody, 'id'>[]) => Promise<ApiError | null>;
 

@@ -1,8 +1,8 @@
 import { useTranslation } from 'react-i18next';
+import { type ClassSnapshot, labRoutes } from '#api';
 import { type DeskOverview, getDeskStatus } from '#classroom';
 import { ApiPostButton } from './action-button.tsx';
 import { withRandomCommandId } from './instructor-commands.ts';
-import type { ClassSnapshot } from './use-class.ts';
 
 /** Lowers a desk's raised hand. It renders nothing for any other desk. */
 export function LowerHandButton(props: { readonly desk: DeskOverview; readonly snapshot: ClassSnapshot }) {
@@ -13,8 +13,10 @@ export function LowerHandButton(props: { readonly desk: DeskOverview; readonly s
     <ApiPostButton
       label={t('desk.lowerHand')}
       subject={desk.name}
-      path={`classes/${snapshot.class.id}/orders`}
-      body={withRandomCommandId({ to: [desk.id], at: null, lowerHand: true })}
+      call={labRoutes.sendCommand({
+        id: snapshot.class.id,
+        body: withRandomCommandId({ to: [desk.id], at: null, lowerHand: true }),
+      })}
     />
   );
 }

@@ -1,7 +1,7 @@
 import { levelIndex } from 'virtual:levels';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import type { ClassRecord } from '#classroom';
+import { courseRoutes, labRoutes } from '#api';
 import { levelActivities } from '#session';
 import { loadAnyLevel } from '../../game/custom-levels/load-any-level.ts';
 import { ApiErrorNotice } from '../../platform/api/api-error-notice.tsx';
@@ -13,8 +13,7 @@ import { ActionButton } from '../../shell/controls/button.tsx';
 import { SectionCard } from '../../shell/controls/card.tsx';
 import { RadioGroupField } from '../../shell/controls/choice.tsx';
 import { SelectField } from '../../shell/controls/field.tsx';
-import { Form } from '../../shell/controls/form.tsx';
-import { catalogSchema } from './course/instructor-schemas.ts';
+import { Form, readText } from '../../shell/controls/form.tsx';
 import { NameField } from './form-controls.tsx';
 import { useInstructorApi, useInstructorQuery } from './instructor-api.ts';
 import { listYearChoices, useLevelChoices } from './level-choices.ts';
@@ -25,7 +24,7 @@ export function NewClassForm() {
   const { t, i18n } = useTranslation('class');
   const api = useInstructorApi();
   const { storage } = useServices();
-  const catalog = useInstructorQuery('catalog', catalogSchema);
+  const catalog = useInstructorQuery(courseRoutes.getCatalog());
   const labs = useLevelChoices(catalog.data?.levels ?? []);
   const years = listYearChoices(labs);
   const levels = [...labs, ...years];
@@ -38,10 +37,20 @@ export function NewClassForm() {
   const { hasSeed, hasSimulation, allowsSharedClock } = levelActivities[chosen?.kind ?? 'lab'];
   const today = new Intl.DateTimeFormat(i18n.language, { dateStyle: 'medium' }).format(Date.now());
   const submit = async (form: FormData) => {
-    const { title, design, seeds = 'same', clock = 'own' } = Object.fromEntries(form);
-    const upload = chosen?.isLocal ? { level: await loadAnyLevel(storage, levelId) } : {};
-    const request = { title, levelId, design, seeds, clock, requestId, ...upload };
-    const response = await api<ClassRecord>('POST', 'classes', request);
+    const level = chosen?.isLocal ? await loadAnyLevel(storage, levelId) : undefined;
+    const response = await api(
+      labRoutes.create({
+        body: {
+          title: String(form.get('title')),
+          levelId,
+          design: readText(form, 'design'),
+          seeds: form.get('seeds') === 'own' ? 'own' : 'same',
+          clock: form.get('clock') === 'class' ? 'class' : 'own',
+          requestId,
+          level: level ? { ...level } : undefined,
+        },
+      }),
+    );
     if (response.ok) navigate({ screen: 'trainer', classId: response.value.id, view: 'desks' });
     else setProblem(response.error);
   };

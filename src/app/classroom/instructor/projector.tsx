@@ -1,12 +1,12 @@
 import { type ReactNode, useState } from 'react';
 import { useTranslation } from 'react-i18next';
+import type { ClassSnapshot } from '#api';
 import type { DeskOverview } from '#classroom';
 import { formatNumber, t as translate } from '#i18n';
 import { Card } from '../../shell/controls/card.tsx';
 import { ClassDesigns, findSubmittedScore } from './class-designs.ts';
 import { ClassHeader } from './class-header.tsx';
 import { ProjectedCluster, ProjectedDeskField } from './projected-cluster.tsx';
-import type { ClassSnapshot } from './use-class.ts';
 import { ClassYears } from './year-views.ts';
 
 interface ProjectorProps {

@@ -1,9 +1,10 @@
 import type { TFunction } from 'i18next';
+import type { LabResults } from '#api';
 import { type AttemptResult, attemptStatus, type GradedDesk, getLabActivity } from '#classroom';
 import { i18n, selectTranslation } from '#i18n';
 import { downloadText } from '../../shell/download.ts';
 import { formatTeammates } from '../trainee/team/role-text.ts';
-import { getDeskRecord, type LabResults } from './desk-record.ts';
+import { getDeskRecord } from './desk-record.ts';
 import { formatDeskStatus } from './desk-status-text.ts';
 import { formatDiagnosisGrade } from './diagnosis-text.ts';
 import { formatElapsedTime } from './elapsed-time.ts';

@@ -1,38 +1,15 @@
-import { z } from 'zod/mini';
-import {
-  type DeskOverview,
-  type DeskView,
-  deskViewSchema,
-  getLevelStorageKey,
-  hasOwnDesigns,
-  type LogEntry,
-  logEntrySchema,
-  type Seat,
-  withCompletedAttempt,
-} from '#classroom';
+import { type ApiCall, deskRoutes, labRoutes, type SeatLog } from '#api';
+import { type DeskOverview, getLevelStorageKey, hasOwnDesigns, withCompletedAttempt } from '#classroom';
 import type { DowntimeCauseRow } from '#domain';
 import { err, ok, type Result } from '#kernel';
 import type { CompiledLevel } from '#levels';
 import { replayRun } from '#released';
-import { createSession, type RecordedRun, type Session } from '#session';
+import { createSession, type Session } from '#session';
 import type { ApiError } from '../../platform/api/api-request.ts';
-import { validateResponse } from '../../platform/api/use-api-query.ts';
 import { listOutages, type Outage } from '../../play/debrief/timeline-model.ts';
 import { USER_MS_PER_MINUTE } from '../../shell/user-minutes.ts';
-import type { ReportedRemoteControlState } from './desk-remote-control.ts';
 import type { InstructorApi } from './instructor-api.ts';
 import { getRunHighlights, type RunHighlights } from './run-highlights.ts';
-
-/** The server's copy of a desk's log. */
-export interface SeatLog extends Pick<DeskOverview, 'members'> {
-  readonly seat: Seat;
-  readonly state:
-    | (ReportedRemoteControlState &
-        Pick<DeskOverview, 'attempt'> &
-        Omit<RecordedRun, 'entries'> & { readonly seq: number; readonly view?: DeskView })
-    | null;
-  readonly entries: readonly LogEntry[];
-}
 
 /** The summary of a run that the class debrief shows. */
 export interface SeatRunSummary extends RunHighlights {
@@ -45,24 +22,13 @@ export interface SeatRunSummary extends RunHighlights {
   readonly causes: readonly DowntimeCauseRow[];
 }
 
-const seatLogShape = z.object({
-  seat: z.object({ id: z.string(), name: z.string(), seed: z.number(), settings: z.object({}) }),
-  state: z.nullable(
-    z.object({ attempt: z.number(), seq: z.number(), now: z.number(), view: z.optional(deskViewSchema) }),
-  ),
-  entries: z.array(logEntrySchema),
-});
-const seatLogSchema = z.custom<SeatLog>((value) => seatLogShape.safeParse(value).success);
-const levelShape = z.object({ id: z.string(), hash: z.string(), objectives: z.array(z.unknown()) });
-const levelSchema = z.custom<CompiledLevel>((value) => levelShape.safeParse(value).success);
-
-/** Fetches a desk's log. `page` is the part of the route that follows the seat ID. */
-export async function fetchSeatLog(
+async function fetchLevel(
   api: InstructorApi,
-  seatId: string,
-  page: string,
-): Promise<Result<SeatLog, ApiError>> {
-  return validateResponse(await api('GET', `seats/${seatId}/${page}`), seatLogSchema);
+  call: ApiCall<CompiledLevel | null>,
+): Promise<Result<CompiledLevel, ApiError>> {
+  const response = await api(call);
+  if (!response.ok) return response;
+  return response.value === null ? err({ code: 'badResponse', detail: '' }) : ok(response.value);
 }
 
 const levels = new Map<string, Promise<Result<CompiledLevel, ApiError>>>();
@@ -71,8 +37,7 @@ const levels = new Map<string, Promise<Result<CompiledLevel, ApiError>>>();
 export function fetchClassLevel(api: InstructorApi, hash: string): Promise<Result<CompiledLevel, ApiError>> {
   const known =
     levels.get(hash) ??
-    api('GET', `levels/${hash}`).then((response) => {
-      const level = validateResponse(response, levelSchema);
+    fetchLevel(api, labRoutes.getLevel({ hash })).then((level) => {
       if (!level.ok) levels.delete(hash);
       return level;
     });
@@ -86,11 +51,15 @@ export async function replaySeatAttempt(
   seatId: string,
   attempt?: number,
 ): Promise<Result<{ readonly session: Session; readonly log: SeatLog }, ApiError>> {
-  const response = await fetchSeatLog(api, seatId, attempt === undefined ? 'log' : `attempts/${attempt}`);
+  const response = await api(
+    attempt === undefined
+      ? deskRoutes.getLog({ id: seatId })
+      : deskRoutes.getAttempt({ id: seatId, attempt }),
+  );
   if (!response.ok) return response;
   const { seat, state, entries } = response.value;
   const fetched = hasOwnDesigns(seat.settings)
-    ? validateResponse(await api('GET', `seats/${seatId}/level`), levelSchema)
+    ? await fetchLevel(api, deskRoutes.getLevel({ id: seatId }))
     : await fetchClassLevel(api, getLevelStorageKey(seat.settings));
   if (!fetched.ok) return fetched;
   const level = fetched.value;

@@ -1,8 +1,8 @@
 import { type ReactNode, useEffect, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
+import type { ApiCall } from '#api';
 import { ApiErrorNotice } from '../../platform/api/api-error-notice.tsx';
 import type { ApiError } from '../../platform/api/api-request.ts';
-import { type ResponseSchema, validateResponse } from '../../platform/api/use-api-query.ts';
 import { ActionButton } from '../../shell/controls/button.tsx';
 import { ModalDialog } from '../../shell/controls/dialog.tsx';
 import { useInstructorApi } from './instructor-api.ts';
@@ -22,8 +22,7 @@ interface ExportStatus {
  * dialog box that shows its progress.
  */
 export function useResultExport<T>(
-  path: string,
-  schema: ResponseSchema<T>,
+  call: ApiCall<T>,
   countPending: (results: T) => number,
 ): readonly [(save: (results: T) => unknown) => void, ReactNode] {
   const api = useInstructorApi();
@@ -52,8 +51,7 @@ export function useResultExport<T>(
       most = Math.max(most, count);
       if (count > 0) setStatus({ pending: { count, most, exportNow: () => void finish(results) } });
     };
-    const load = async () => validateResponse(await api('GET', path), schema);
-    const results = await waitForResults(load, countPending, { onPending, signal });
+    const results = await waitForResults(() => api(call), countPending, { onPending, signal });
     if (!results.ok) setStatus({ problem: results.error });
     else if (results.value !== null) await finish(results.value);
   };

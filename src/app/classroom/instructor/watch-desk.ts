@@ -1,3 +1,4 @@
+import { deskRoutes } from '#api';
 import type { DeskView, Seat } from '#classroom';
 import type { Command } from '#domain';
 import { err, ok } from '#kernel';
@@ -48,7 +49,7 @@ export function createWatchRequest(
       const problem = createStore<ApiError | null>(null);
       const view = createStore(log.state?.view);
       const sendCommand = createDeskCommandSender(api, classId, seatId, problem.set);
-      const renewLease = () => api('POST', `seats/${seatId}/control`, {});
+      const renewLease = () => api(deskRoutes.renewControl({ id: seatId }));
       const control = new DeskRemoteControl(sendCommand, renewLease, log.state);
       return ok({
         session,

@@ -1,9 +1,9 @@
 import { useTranslation } from 'react-i18next';
+import type { ClassSnapshot } from '#api';
 import type { DeskOverview } from '#classroom';
 import { hrefOf } from '../../platform/routes/route.ts';
 import { LinkButton } from '../../shell/controls/button.tsx';
 import { ClassDebriefHeader } from './class-debrief.tsx';
-import type { ClassSnapshot } from './use-class.ts';
 import { useDebriefOptions } from './use-debrief-options.tsx';
 import { ClassYears } from './year-views.ts';
 

@@ -1,5 +1,6 @@
 import { useEffect, useState } from 'react';
 import { useTranslation } from 'react-i18next';
+import { publicRoutes } from '#api';
 import type { CertificateLookupResult } from '#exam';
 import { selectTranslation } from '#i18n';
 import type { Result } from '#kernel';
@@ -20,9 +21,7 @@ export function VerifyCertificateScreen({ code }: { readonly code: string | null
     setFound(null);
     if (code === null) return;
     let isActive = true;
-    void apiRequest<CertificateLookupResult>('GET', `certificates/${encodeURIComponent(code)}`).then(
-      (response) => isActive && setFound(response),
-    );
+    void apiRequest(publicRoutes.getCertificate({ code })).then((response) => isActive && setFound(response));
     return () => {
       isActive = false;
     };

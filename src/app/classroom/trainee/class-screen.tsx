@@ -3,13 +3,13 @@ import { useTranslation } from 'react-i18next';
 import type { DisconnectReason } from '#classroom';
 import { lazyView } from '#ui';
 import { closeGame } from '../../game/run-actor.ts';
+import { usePolling } from '../../platform/api/use-polling.ts';
 import { hrefOf } from '../../platform/routes/route.ts';
 import { useServices } from '../../platform/services.ts';
 import { ActionButton, LinkButton } from '../../shell/controls/button.tsx';
 import { useHiddenNavigation } from '../../shell/hidden-navigation.ts';
 import { LoadingScreen } from '../../shell/loading-screen.tsx';
 import { NoticePage } from '../../shell/notice-page.tsx';
-import { useResolvedValue } from '../../shell/use-resolved-value.ts';
 import { findRemainingCourse, type RemainingCourse } from './course-access.ts';
 import { CoursePage } from './course-page.tsx';
 import { abandonSeat, type FoundSeat, findSeat } from './find-seat.ts';
@@ -123,29 +123,19 @@ interface DisconnectedPageProps {
 }
 
 /** Keeps a course's status current, because the instructor can restore what they have removed. */
-function useLatestStatus(pin: string, first: RemainingCourse | null): RemainingCourse | null {
-  const { storage } = useServices();
-  const [latest, setLatest] = useState<RemainingCourse | null>(null);
-  const isInCourse = first !== null;
-  useEffect(() => {
-    if (!isInCourse) return;
-    const refresh = async () => {
-      const found = await findRemainingCourse(storage, pin);
-      if (found !== null) setLatest(found);
-    };
-    const timer = setInterval(() => void refresh(), RESTORE_POLL_MS);
-    return () => clearInterval(timer);
-  }, [storage, pin, isInCourse]);
-  return latest ?? first;
-}
+const getRestorePollMs = (course: RemainingCourse | null | undefined) =>
+  course === null ? 0 : RESTORE_POLL_MS;
 
 /** Leads a trainee who has lost only their seat in one activity back to their course. */
 function LostSeatPage({ pin, ...props }: DisconnectedPageProps & { readonly pin: string }) {
   const { t } = useTranslation('class');
   const { storage } = useServices();
-  const found = useResolvedValue(async () => ({ course: await findRemainingCourse(storage, pin) }), pin);
-  const course = useLatestStatus(pin, found?.course ?? null);
-  if (found === null) return <LoadingScreen />;
+  const { data: course } = usePolling<RemainingCourse | null>(
+    pin,
+    async (previous = null) => (await findRemainingCourse(storage, pin)) ?? previous,
+    getRestorePollMs,
+  );
+  if (course === undefined) return <LoadingScreen />;
   if (course === null) return <DisconnectedPage {...props} />;
   return (
     <NoticePage

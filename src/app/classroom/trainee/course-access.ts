@@ -1,4 +1,4 @@
-import type { Ballot, CourseProgress, CourseSettings } from '#classroom';
+import { type CourseStatus, traineeRoutes } from '#api';
 import { type ApiError, apiRequest } from '../../platform/api/api-request.ts';
 import { parseRoute, type Route } from '../../platform/routes/route.ts';
 import { currentRoute, navigate } from '../../platform/routes/use-route.ts';
@@ -39,7 +39,7 @@ export async function findRemainingCourse(
   const pin = parentPin ?? (await readLastCoursePin(storage));
   const seat = pin === null ? null : await readSeat(storage, pin);
   if (pin === null || seat === null) return null;
-  const course = await apiRequest<CourseProgress>('GET', 'course', { token: seat.token });
+  const course = await apiRequest(traineeRoutes.getCourse(), { token: seat.token });
   if (!course.ok) return null;
   const index = course.value.activities.findIndex((one) => one.pin === activityPin);
   if (index >= 0) return { pin, status: course.value.trainee.cells[index] ? 'workRestored' : 'workRemoved' };
@@ -51,13 +51,9 @@ export async function enterActivity(
   storage: KeyValueStore,
   token: string,
   activityId: string,
-  body: { readonly isFollowing?: true; readonly attempt?: number | undefined },
+  body: Parameters<typeof traineeRoutes.enterActivity>[0]['body'],
 ): Promise<ApiError | null> {
-  const response = await apiRequest<{ readonly pin: string; readonly token: string }>(
-    'POST',
-    `course/activities/${activityId}`,
-    { token, body },
-  );
+  const response = await apiRequest(traineeRoutes.enterActivity({ id: activityId, body }), { token });
   if (!response.ok) return response.error;
   const { pin } = response.value;
   await storeSeatToken(storage, pin, response.value.token);
@@ -79,12 +75,6 @@ export function followCourse(storage: KeyValueStore, coursePin: string, shownPin
   }
   followed.pins.add(shownPin);
 }
-
-type CourseStatus = Pick<CourseSettings, 'current'> & {
-  readonly ballot?: Ballot;
-  /** Present if the trainee has a team in the current lab, and has not opened it. */
-  readonly isAwaited?: true;
-};
 
 function pollCurrentActivity(
   storage: KeyValueStore,
@@ -112,7 +102,7 @@ function pollCurrentActivity(
   };
   const poll = async () => {
     const token = (await readSeat(storage, coursePin))?.token ?? '';
-    const response = await apiRequest<CourseStatus>('GET', 'course/current', { token });
+    const response = await apiRequest(traineeRoutes.getCourseStatus(), { token });
     if (!response.ok) return response.error.code === 'noSeat' ? forgetCourse(storage) : undefined;
     const { current, ballot, isAwaited = false } = response.value;
     const route = currentRoute();

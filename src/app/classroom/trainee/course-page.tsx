@@ -1,5 +1,6 @@
 import { useEffect, useState } from 'react';
 import { useTranslation } from 'react-i18next';
+import { traineeRoutes } from '#api';
 import { type CourseProgress, type Grade, type GradebookCell, getGradingOutlook } from '#classroom';
 import { ApiErrorNotice } from '../../platform/api/api-error-notice.tsx';
 import { type ApiError, apiRequest } from '../../platform/api/api-request.ts';
@@ -20,7 +21,6 @@ import {
   withNames,
 } from './activity-text.ts';
 import { enterActivity, followCourse, signOutOfCourse } from './course-access.ts';
-import { courseProgressSchema } from './course-schemas.ts';
 import { describeSittings, SittingButtons } from './exam-sittings.tsx';
 import { listGradeNotes } from './grade-text.ts';
 import { IntroductionLink } from './introduction-link.tsx';
@@ -39,8 +39,8 @@ interface CoursePageProps {
 export function CoursePage({ pin, token, onSeatLost }: CoursePageProps) {
   const { t } = useTranslation('courses');
   const { storage } = useServices();
-  const load = () => apiRequest('GET', 'course', { token });
-  const { data, problem } = useApiQuery(['course', token], load, courseProgressSchema, POLL_MS);
+  const load = () => apiRequest(traineeRoutes.getCourse(), { token });
+  const { data, problem } = useApiQuery(['course', token], load, POLL_MS);
   const [failure, setFailure] = useState<ApiError | null>(null);
   const isRemoved = problem?.code === 'noSeat';
   useEffect(() => followCourse(storage, pin, pin), [storage, pin]);

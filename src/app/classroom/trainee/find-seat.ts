@@ -1,3 +1,4 @@
+import { type SeatResponse, seatRoutes } from '#api';
 import type { DisconnectReason } from '#classroom';
 import { apiRequest } from '../../platform/api/api-request.ts';
 import type { AppServices } from '../../platform/services.ts';
@@ -6,7 +7,6 @@ import { deleteStoredSeat, readSeat, storeSeatToken } from '../../platform/store
 import { hasHostedExamRecord } from '../hosted-exam/hosted-exam-record.ts';
 import { followCourse } from './course-access.ts';
 import { cancelSeatRequest, fetchSeatRequestStatus } from './join-class.ts';
-import type { SeatResponse } from './restore-seat-run.ts';
 
 /** A seat in a lab. The response is null if the server cannot be reached but the run is stored locally. */
 export interface LabSeat {
@@ -27,12 +27,6 @@ export type FoundSeat =
   | { readonly kind: 'noServer' }
   | { readonly kind: 'over'; readonly why: DisconnectReason };
 
-type SeatReply =
-  | SeatResponse
-  | { readonly waits: true }
-  | { readonly isExam: true; readonly coursePin?: string }
-  | { readonly isCourse: true };
-
 /** Looks up this browser's seat. If the server cannot be reached, local data decides. */
 export async function findSeat(storage: KeyValueStore, pin: string): Promise<FoundSeat> {
   const request = await fetchSeatRequestStatus(storage, pin);
@@ -40,7 +34,7 @@ export async function findSeat(storage: KeyValueStore, pin: string): Promise<Fou
   const stored = await readSeat(storage, pin);
   if (stored === null) return { kind: 'join' };
   const { token } = stored;
-  const reply = await apiRequest<SeatReply>('GET', 'seat', { token });
+  const reply = await apiRequest(seatRoutes.open(), { token });
   if (!reply.ok) {
     if (reply.error.code === 'noSeat') return { kind: 'over', why: 'removed' };
     if (await hasHostedExamRecord(storage, pin, token)) return { kind: 'exam', token };

@@ -1,3 +1,4 @@
+import { publicRoutes, seatRoutes } from '#api';
 import type { JoinRequest } from '#classroom';
 import { apiRequest } from '../../platform/api/api-request.ts';
 import type { AppServices } from '../../platform/services.ts';
@@ -14,10 +15,7 @@ const requestKey = (pin: string): string => `seat-request:${pin}`;
 export async function joinClass({ storage }: AppServices, request: JoinRequest) {
   const { pin, name } = request;
   const stored = await readSeat(storage, pin);
-  const response = await apiRequest<{ readonly token: string; readonly isTaken: boolean }>('POST', 'join', {
-    token: stored?.token ?? '',
-    body: request,
-  });
+  const response = await apiRequest(publicRoutes.join({ body: request }), { token: stored?.token ?? '' });
   if (!response.ok) {
     const isOwn = stored?.seat?.name.toLowerCase() === name.trim().toLowerCase();
     return isOwn && response.error.code === 'noServer' ? ({ ok: true } as const) : response;
@@ -38,9 +36,9 @@ export async function fetchSeatRequestStatus(
 ): Promise<'waits' | 'denied' | null> {
   const token = await storage.read(requestKey(pin));
   if (typeof token !== 'string') return null;
-  const response = await apiRequest<{ readonly waits?: true }>('GET', 'seat', { token });
+  const response = await apiRequest(seatRoutes.open(), { token });
   if (!response.ok) return response.error.code === 'noSeat' ? 'denied' : 'waits';
-  if (response.value.waits) return 'waits';
+  if ('waits' in response.value) return 'waits';
   await storeSeatToken(storage, pin, token);
   await storage.remove(requestKey(pin));
   return null;
@@ -51,6 +49,6 @@ export async function cancelSeatRequest(storage: KeyValueStore, pin: string): Pr
   const token = await storage.read(requestKey(pin));
   if (typeof token !== 'string') return false;
   await storage.remove(requestKey(pin));
-  void apiRequest('DELETE', 'seat/request', { token });
+  void apiRequest(seatRoutes.cancelRequest(), { token });
   return true;
 }

@@ -1,7 +1,7 @@
 import { useEffect, useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import { z } from 'zod/mini';
-import { getLabActivity, gradingRules, type OwnResult } from '#classroom';
+import { type GradingOutlook, seatRoutes } from '#api';
+import { getLabActivity, type OwnResult } from '#classroom';
 import { ok } from '#kernel';
 import { getLevelActivity } from '#session';
 import { getRestartKind } from '../../game/lab-rules.ts';
@@ -10,40 +10,20 @@ import { useHasSeenAnswer } from '../../game/use-seen-answer.ts';
 import { apiRequest } from '../../platform/api/api-request.ts';
 import { useApiQuery } from '../../platform/api/use-api-query.ts';
 import { useStore } from '../../platform/store/external-store.ts';
-import { ownResultSchema } from './course-schemas.ts';
 import { describeOwnResult } from './grade-text.ts';
 import type { ActiveSeat } from './seat-request.ts';
 
 const POLL_MS = 5000;
 const PENDING_POLL_MS = 1000;
 
-const outlookSchema = z.object({
-  /** Why an attempt that ends now would not be graded. */
-  notice: z.optional(z.enum(['closed', 'overdue', 'attemptLimit'])),
-  /** The number of attempts that can still be graded, including one that is in progress. */
-  attemptsLeft: z.optional(z.number()),
-  /** Present while a lab that has closed still accepts the run's report. */
-  reportMsLeft: z.optional(z.number()),
-  /** Present if the trainee has not taken part in their team's current attempt. */
-  wasAbsent: z.optional(z.boolean()),
-  /** The course's rule, which can change while the lab is open. */
-  rule: z.optional(z.enum(gradingRules)),
-});
-
 /** Loads the prospects of a course's lab. Other labs have no deadline or limit. */
-export function useGradingOutlook({
-  token,
-  game,
-  seat,
-  openedAt,
-}: ActiveSeat): z.infer<typeof outlookSchema> | undefined {
+export function useGradingOutlook({ token, game, seat, openedAt }: ActiveSeat): GradingOutlook | undefined {
   const outcome = useSessionValue(game.session, ({ goal }) => goal.outcome);
   const isInCourse = seat.settings.parent !== undefined;
   // Finishing uses up an attempt, so a new outcome reloads the status. The panel already reports being offline.
   const { data } = useApiQuery(
     ['grading', token, String(openedAt), outcome],
-    async () => (isInCourse ? apiRequest('GET', 'seat/grading', { token }) : ok({})),
-    outlookSchema,
+    async () => (isInCourse ? apiRequest(seatRoutes.getGrading(), { token }) : ok({})),
     isInCourse ? POLL_MS : 0,
   );
   return data;
@@ -122,8 +102,7 @@ export function RunResult({ activeSeat }: { readonly activeSeat: ActiveSeat }) {
   const { data = {} } = useApiQuery<OwnResult>(
     ['result', token, String(openedAt), game.session.hash()],
     // Without a connection, the server's latest attempt can be an earlier one.
-    async () => (isUp ? apiRequest('GET', 'seat/result', { token }) : ok({})),
-    ownResultSchema,
+    async () => (isUp ? apiRequest(seatRoutes.getResult(), { token }) : ok({})),
     pollMs,
   );
   const isPending = data.attempt === undefined;

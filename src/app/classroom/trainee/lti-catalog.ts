@@ -1,26 +1,14 @@
 import type { TFunction } from 'i18next';
-import { z } from 'zod/mini';
+import type { ltiRoutes, ResponseOf } from '#api';
 import { getPassGrade } from '#exam';
 import { selectTranslation } from '#i18n';
 import { levelActivities } from '#session';
-import { titlesSchema } from '../../platform/api/response-schemas.ts';
 import { levelsInTeachingOrder } from '../../platform/progress/course-order.ts';
 import { getLevelTitleAndSummary } from '../../shell/level-title.ts';
 import { formatModuleTitleOfLevel } from '../../shell/module-title.ts';
 import { normalizeText } from '../../shell/normalize-text.ts';
 
-export const catalogSchema = z.object({
-  acceptsMultiple: z.boolean(),
-  customLevels: z.array(z.object({ id: z.string(), titles: titlesSchema })),
-  exams: z.array(
-    z.object({
-      id: z.string(),
-      minutes: z.number(),
-      text: z.record(z.string(), z.object({ title: z.string(), lead: z.string() })),
-    }),
-  ),
-});
-export type LtiCatalog = z.infer<typeof catalogSchema>;
+export type LtiCatalog = ResponseOf<typeof ltiRoutes.getCatalog>;
 
 /** A lab or exam that an instructor can add to an LMS course, described in the current language. */
 export interface CatalogEntry {

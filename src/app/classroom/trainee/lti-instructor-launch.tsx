@@ -1,10 +1,9 @@
 import { levelIndex } from 'virtual:levels';
 import { useEffect, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import { z } from 'zod/mini';
+import { ltiRoutes } from '#api';
 import { apiRequest } from '../../platform/api/api-request.ts';
 import { INSTRUCTOR_TOKEN_KEY } from '../../platform/api/instructor-token.ts';
-import { validateResponse } from '../../platform/api/use-api-query.ts';
 import { hrefOf, type Route } from '../../platform/routes/route.ts';
 import { navigate } from '../../platform/routes/use-route.ts';
 import { useServices } from '../../platform/services.ts';
@@ -13,7 +12,6 @@ import { LoadingScreen } from '../../shell/loading-screen.tsx';
 import { NoticePage } from '../../shell/notice-page.tsx';
 
 const gradeProblems = ['noColumn', 'gradeHost', 'noToken'] as const;
-const sessionSchema = z.object({ courseId: z.string(), token: z.string() });
 
 const gradebookOf = (classId: string): Route => ({ screen: 'trainer', classId, view: 'course' });
 
@@ -36,8 +34,7 @@ function SignIn({ ticket, query }: { readonly ticket: string; readonly query: UR
   useEffect(() => {
     if (isRedeemed.current) return;
     isRedeemed.current = true;
-    void apiRequest('POST', 'lti/session', { token: ticket }).then(async (response) => {
-      const session = validateResponse(response, sessionSchema);
+    void apiRequest(ltiRoutes.signIn(), { token: ticket }).then(async (session) => {
       if (!session.ok) return setFailed(true);
       const { courseId, token } = session.value;
       await storage.write(INSTRUCTOR_TOKEN_KEY, token);

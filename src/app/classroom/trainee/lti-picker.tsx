@@ -1,10 +1,10 @@
 import { useId, useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import { z } from 'zod/mini';
+import { ltiRoutes, type ResponseOf } from '#api';
 import { type GradingRule, gradingRules } from '#classroom';
 import { ApiErrorNotice } from '../../platform/api/api-error-notice.tsx';
 import { type ApiError, apiRequest } from '../../platform/api/api-request.ts';
-import { useApiQuery, validateResponse } from '../../platform/api/use-api-query.ts';
+import { useApiQuery } from '../../platform/api/use-api-query.ts';
 import { ActionButton } from '../../shell/controls/button.tsx';
 import { Card } from '../../shell/controls/card.tsx';
 import { CheckboxField, FieldGroup } from '../../shell/controls/choice.tsx';
@@ -13,21 +13,13 @@ import { ChoiceInput } from '../../shell/controls/input.tsx';
 import { useHiddenNavigation } from '../../shell/hidden-navigation.ts';
 import { LoadingScreen } from '../../shell/loading-screen.tsx';
 import { NoticePage } from '../../shell/notice-page.tsx';
-import {
-  type CatalogEntry,
-  catalogSchema,
-  type LtiCatalog,
-  listCatalogEntries,
-  searchCatalog,
-} from './lti-catalog.ts';
+import { type CatalogEntry, type LtiCatalog, listCatalogEntries, searchCatalog } from './lti-catalog.ts';
 import './lti-picker.css';
-
-const signedSelectionSchema = z.object({ returnUrl: z.string(), jwt: z.string() });
 
 const keyOf = ({ kind, id }: CatalogEntry): string => `${kind}:${id}`;
 
 /** Sends the browser back to the LMS with the signed selection. */
-function returnToPlatform({ returnUrl, jwt }: z.infer<typeof signedSelectionSchema>): void {
+function returnToPlatform({ returnUrl, jwt }: ResponseOf<typeof ltiRoutes.select>): void {
   const form = Object.assign(document.createElement('form'), { method: 'post', action: returnUrl });
   form.append(Object.assign(document.createElement('input'), { type: 'hidden', name: 'JWT', value: jwt }));
   document.body.append(form);
@@ -44,8 +36,8 @@ interface PickerProps {
 export function LtiPicker({ ticket, isUnauthorized }: PickerProps) {
   const { t } = useTranslation('lti');
   useHiddenNavigation();
-  const load = () => apiRequest('GET', 'lti/catalog', { token: ticket });
-  const { data, problem } = useApiQuery(['lti/catalog', ticket], load, catalogSchema);
+  const load = () => apiRequest(ltiRoutes.getCatalog(), { token: ticket });
+  const { data, problem } = useApiQuery(['lti/catalog', ticket], load);
   if (data !== undefined)
     return <PickerForm ticket={ticket} isUnauthorized={isUnauthorized} catalog={data} />;
   if (problem === null) return <LoadingScreen />;
@@ -160,9 +152,10 @@ function SelectionBar(props: { readonly ticket: string; readonly selected: reado
     if (isSending) return;
     setSending(true);
     const items = entries.map(({ kind, id }) => ({ kind, id }));
-    const body = { items, rule, holdReview, language: i18n.language.split('-')[0] };
-    const response = await apiRequest('POST', 'lti/selection', { token: ticket, body });
-    const signed = validateResponse(response, signedSelectionSchema);
+    const [language = ''] = i18n.language.split('-');
+    const signed = await apiRequest(ltiRoutes.select({ body: { items, rule, holdReview, language } }), {
+      token: ticket,
+    });
     if (signed.ok) return returnToPlatform(signed.value);
     setProblem(signed.error);
     setSending(false);

@@ -1,27 +1,8 @@
-import {
-  getAttemptNumber,
-  getRunSeed,
-  type Round,
-  type SavedDeskState,
-  type Seat,
-  type UngradedReason,
-} from '#classroom';
-import type { CompiledLevel } from '#levels';
+import type { SeatResponse } from '#api';
+import { getAttemptNumber, getRunSeed, type SavedDeskState } from '#classroom';
 import { replayRun, resumeAnySave } from '#released';
-import { createSession, fullLog, mergeAnswerKeys, type RecordedRun, type Session } from '#session';
+import { createSession, fullLog, mergeAnswerKeys, type Session } from '#session';
 import { INITIAL_DESK_STATE, type StoredSeat } from '../../platform/store/stored-seat.ts';
-
-/** The server's copy of a seat and its run. */
-export interface SeatResponse
-  extends RecordedRun,
-    Round,
-    Pick<SavedDeskState, 'hasSeenAnswer' | 'seenAnswers'> {
-  readonly seat: Seat;
-  readonly level: CompiledLevel;
-  /** Present if the current attempt can no longer be graded. */
-  readonly notice?: UngradedReason;
-  readonly kept: { readonly attempt: number; readonly seq: number };
-}
 
 export interface RestoredRun {
   readonly session: Session;
@@ -29,12 +10,13 @@ export interface RestoredRun {
   readonly run: StoredSeat['run'];
 }
 
-/** Begins an attempt with an empty log. */
-export const startRun = ({ seat, level }: SeatResponse, memory: SavedDeskState): RestoredRun => ({
-  session: createSession({ level, seed: getRunSeed(seat.seed, seat.settings, memory) }),
-  memory,
-  run: null,
-});
+/** Begins an attempt with an empty log. Returns null if the server does not have the level. */
+export const startRun = ({ seat, level }: SeatResponse, memory: SavedDeskState): RestoredRun | null =>
+  level && {
+    session: createSession({ level, seed: getRunSeed(seat.seed, seat.settings, memory) }),
+    memory,
+    run: null,
+  };
 
 /** Drops the local run if the instructor removed the seat and it was then created again with a new seed. */
 const withoutRemovedRun = (stored: StoredSeat, response: SeatResponse | null): StoredSeat =>
@@ -76,6 +58,7 @@ export async function restoreLatestRun(
     hasSeenAnswer,
     seenAnswers,
   };
+  if (response.level === null) return null;
   const seed = getRunSeed(response.seat.seed, response.seat.settings, response);
   const replayed = await replayRun(response.level, seed, { ...response, hash: null });
   // A run that cannot be replayed stays on the server, flagged, and the trainee starts the next attempt.

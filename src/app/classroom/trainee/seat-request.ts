@@ -1,3 +1,4 @@
+import { type SeatResponse, seatRoutes } from '#api';
 import {
   type DeskSyncState,
   getAttemptNumber,
@@ -29,7 +30,7 @@ import { type FoundSeat, findSeat, type LabSeat } from './find-seat.ts';
 import type { InstructorChannel } from './instructor-channel.ts';
 import { InstructorControlledPacer } from './instructor-controlled-pacer.ts';
 import { createMessageInbox, type MessageInbox } from './message-inbox.ts';
-import { type RestoredRun, restoreLatestRun, type SeatResponse, startRun } from './restore-seat-run.ts';
+import { type RestoredRun, restoreLatestRun, startRun } from './restore-seat-run.ts';
 import type { TeamLink } from './team/team-link.ts';
 
 /** The subroute of a class that shows the trainee's debrief. */
@@ -98,7 +99,7 @@ export function isUnstarted(session: Session, isFirstVisit: boolean): boolean {
 function withCurrentMode(found: RestoredRun, response: SeatResponse): RestoredRun {
   const { session, memory } = found;
   if (!isRealTime(session.frame().world) || getLabOptions(response.seat.settings).realTime) return found;
-  return startRun(response, { ...memory, restarts: getAttemptNumber(memory, session) });
+  return startRun(response, { ...memory, restarts: getAttemptNumber(memory, session) }) ?? found;
 }
 
 async function createSetup(
@@ -154,7 +155,7 @@ export async function createSeatDetails(
     ...details,
     openedAt: Date.now(),
     inbox: createMessageInbox(details.instructorChannel.messages, restarts, receipts, saveReceipts),
-    rename: (name) => apiRequest('POST', 'seat/name', { token: details.token, body: { name } }),
+    rename: (name) => apiRequest(seatRoutes.rename({ body: { name } }), { token: details.token }),
   };
 }
 

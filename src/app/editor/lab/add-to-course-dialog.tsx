@@ -1,7 +1,7 @@
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
+import { classRoutes, courseRoutes } from '#api';
 import type { ClassRecord, PlannedActivity } from '#classroom';
-import { classListSchema } from '../../classroom/instructor/course/instructor-schemas.ts';
 import { addToDraft, NEW_COURSE_ROUTE } from '../../classroom/instructor/course/plan-draft.ts';
 import { planLab } from '../../classroom/instructor/course/suggested-settings.ts';
 import { withLocalLevel } from '../../classroom/instructor/course/upload-levels.ts';
@@ -55,7 +55,7 @@ function CourseForm({
   const { t } = useTranslation(['lab', 'app', 'courses']);
   const services = useServices();
   const api = useInstructorApi();
-  const { data, problem } = useInstructorQuery('classes', classListSchema);
+  const { data, problem } = useInstructorQuery(classRoutes.list());
   const [failure, setFailure] = useState<ApiError | null>(null);
   const [isAdding, setAdding] = useState(false);
   const [added, setAdded] = useState<ClassRecord | null>(null);
@@ -70,9 +70,7 @@ function CourseForm({
     }
     setAdding(true);
     const response = await api(
-      'POST',
-      `courses/${course.id}/activities`,
-      await withLocalLevel(services, activity),
+      courseRoutes.addActivity({ id: course.id, body: await withLocalLevel(services, activity) }),
     );
     setAdding(false);
     if (response.ok) setAdded(course);

@@ -1,3 +1,4 @@
+import type { ApiCall } from '#api';
 import { err, ok, type Result } from '#kernel';
 
 /** A failed request. The code `noServer` means that the server is unreachable or is not a class server. */
@@ -10,8 +11,7 @@ export interface ApiError {
 
 interface RequestOptions {
   readonly token?: string;
-  /** A `Blob` is uploaded as it is. Any other value is sent as JSON. */
-  readonly body?: unknown;
+
   readonly timeoutMs?: number | undefined;
 }
 
@@ -21,13 +21,11 @@ export const TRANSFER_TIMEOUT_MS = 10 * 60_000;
 const CONTENT_TOO_LARGE = 413;
 const INSUFFICIENT_STORAGE = 507;
 
-/** Sends a request to the class server that served this page. A ZIP file is returned as a `Blob`. */
+/** Sends a request to the class server that served this page, and validates the response. Files are `Blob`s. */
 export async function apiRequest<T>(
-  method: 'GET' | 'POST' | 'DELETE',
-  path: string,
+  { method, url, body, response: schema }: ApiCall<T>,
   {
     token = '',
-    body,
     timeoutMs = body instanceof Blob ? TRANSFER_TIMEOUT_MS : DEFAULT_TIMEOUT_MS,
   }: RequestOptions = {},
 ): Promise<Result<T, ApiError>> {
@@ -37,7 +35,7 @@ export async function apiRequest<T>(
   };
   try {
     const sent = body === undefined ? {} : { body: body instanceof Blob ? body : JSON.stringify(body) };
-    const response = await fetch(`./class/${path}`, {
+    const response = await fetch(url, {
       method,
       headers,
       signal: AbortSignal.timeout(timeoutMs),
@@ -49,9 +47,11 @@ export async function apiRequest<T>(
     if (response.status > 500) return err({ code: 'noServer', detail: '' });
     // A reverse proxy can reject the request with a page of its own.
     if (response.status === CONTENT_TOO_LARGE) return err({ code: 'tooLong', detail: '' });
-    if (response.headers.get('content-type') === 'application/zip') return ok((await response.blob()) as T);
-    const data = (await response.json()) as T & ApiError;
-    return response.ok ? ok(data) : err(data);
+    const isFile = response.headers.get('content-type') === 'application/zip';
+    const data = await (isFile ? response.blob() : response.json());
+    if (!response.ok) return err(data);
+    // The parsed copy is discarded, because it lacks unknown fields and has its keys in a different order.
+    return schema?.safeParse(data).success === false ? err({ code: 'badResponse', detail: '' }) : ok(data);
   } catch {
     return err({ code: 'noServer', detail: '' });
   }

@@ -1,10 +1,7 @@
 import { useCallback } from 'react';
 import useSWR from 'swr';
-import type { z } from 'zod/mini';
-import { err, ok, type Result } from '#kernel';
+import type { Result } from '#kernel';
 import type { ApiError } from './api-request.ts';
-
-export type ResponseSchema<T> = z.ZodMiniType<T>;
 
 export interface ApiQuery<T> {
   /** The last successful response. It is kept when a later request fails. */
@@ -15,29 +12,17 @@ export interface ApiQuery<T> {
 
 const RETRY_MS = 2000;
 
-/** Turns a response that does not match the schema into an error. Fields that the schema omits are kept. */
-export function validateResponse<T>(
-  response: Result<unknown, ApiError>,
-  schema: ResponseSchema<T>,
-): Result<T, ApiError> {
-  if (!response.ok) return response;
-  return schema.safeParse(response.value).success
-    ? ok(response.value as T)
-    : err({ code: 'badResponse', detail: '' });
-}
-
 /**
- * Loads and validates data, and retries after an error. Unless `pollMs` is 0, the data is reloaded at that
+ * Loads data, and retries after an error. Unless `pollMs` is 0, the data is reloaded at that
  * interval while the page is visible. `key` identifies the data in the cache.
  */
 export function useApiQuery<T>(
   key: readonly string[],
-  request: () => Promise<Result<unknown, ApiError>>,
-  schema: ResponseSchema<T>,
+  request: () => Promise<Result<T, ApiError>>,
   pollMs = 0,
 ): ApiQuery<T> {
   const fetchOrThrow = async () => {
-    const response = validateResponse(await request(), schema);
+    const response = await request();
     if (!response.ok) throw response.error;
     return response.value;
   };

@@ -1,5 +1,6 @@
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
+import { courseRoutes } from '#api';
 import { type ActivityUpdate, canPlayInTeams, getWeight, isAssigned } from '#classroom';
 import { t as translate } from '#i18n';
 import { hrefOf } from '../../../platform/routes/route.ts';
@@ -23,9 +24,6 @@ interface RowProps extends CoursePageProps {
   /** Whether the class has reached this activity. Its most common actions are then outside the menu. */
   readonly isReached: boolean;
 }
-
-const pathOf = ({ gradebook, activity }: RowProps): string =>
-  `courses/${gradebook.course.id}/activities/${activity.id}`;
 
 const hrefOfDashboard = ({ id, kind }: NamedActivity): string =>
   hrefOf({ screen: 'trainer', classId: id, view: kind === 'lab' ? 'desks' : 'exam' });
@@ -146,7 +144,7 @@ function ArrangeControls(props: RowProps) {
       confirm: t('remove'),
       alwaysAsks: true,
     });
-    if (isConfirmed) await send('DELETE', pathOf(props));
+    if (isConfirmed) await send(courseRoutes.removeActivity({ id: gradebook.course.id, activity: id }));
   };
   return (
     <>
@@ -154,7 +152,11 @@ function ArrangeControls(props: RowProps) {
         name={name}
         index={index}
         count={gradebook.activities.length}
-        onMove={(position) => void send('POST', pathOf(props), { position })}
+        onMove={(position) =>
+          void send(
+            courseRoutes.updateActivity({ id: gradebook.course.id, activity: id, body: { position } }),
+          )
+        }
         onRemove={() => void remove()}
       />
       {dialog}

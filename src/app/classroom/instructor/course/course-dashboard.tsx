@@ -1,4 +1,5 @@
 import { useTranslation } from 'react-i18next';
+import { classRoutes } from '#api';
 import { ApiErrorNotice } from '../../../platform/api/api-error-notice.tsx';
 import { hrefOf } from '../../../platform/routes/route.ts';
 import { LinkButton } from '../../../shell/controls/button.tsx';
@@ -8,7 +9,6 @@ import { useChanges, useInstructorQuery } from '../instructor-api.ts';
 import { ExpiryWarning } from '../retention/retention-controls.tsx';
 import { CourseMenu } from './course-menu.tsx';
 import { GradesPage } from './grades-page.tsx';
-import { gradebookSchema } from './instructor-schemas.ts';
 import { PeoplePage } from './people-page.tsx';
 import { TeachPage } from './teach-page.tsx';
 import './course-pages.css';
@@ -21,11 +21,7 @@ type PageId = keyof typeof pages;
 /** Shows one of a course's three pages. An LMS runs its own activities, so its course opens with the grades. */
 export function CourseDashboard({ courseId, page }: { readonly courseId: string; readonly page?: PageId }) {
   const { t } = useTranslation(['courses', 'class']);
-  const { data, problem, refresh } = useInstructorQuery(
-    `classes/${courseId}/gradebook`,
-    gradebookSchema,
-    POLL_MS,
-  );
+  const { data, problem, refresh } = useInstructorQuery(classRoutes.getGradebook({ id: courseId }), POLL_MS);
   const [send, failure] = useChanges(refresh);
   if (data === undefined && problem === null) return <LoadingScreen />;
   if (data === undefined || problem?.code === 'noClass') return <ClassUnavailablePage problem={problem} />;

@@ -1,7 +1,7 @@
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import { type ClassRecord, type CoursePlan, coursePlanSchema, MAX_DISPLAY_NAME_LENGTH } from '#classroom';
-import { validateResponse } from '../../../platform/api/use-api-query.ts';
+import { courseRoutes } from '#api';
+import { type ClassRecord, type CoursePlan, MAX_DISPLAY_NAME_LENGTH } from '#classroom';
 import { hrefOf } from '../../../platform/routes/route.ts';
 import { navigate } from '../../../platform/routes/use-route.ts';
 import { downloadText } from '../../../shell/download.ts';
@@ -19,7 +19,7 @@ export function CourseMenu({ course, send }: { readonly course: ClassRecord; rea
   const [isPackaging, setPackaging] = useState(false);
   const { id, settings } = course;
   const withPlan = (action: (plan: CoursePlan) => void) => async () => {
-    const response = validateResponse(await send('GET', `courses/${id}/plan`), coursePlanSchema);
+    const response = await send(courseRoutes.getPlan({ id }));
     if (response.ok) action(response.value);
   };
   const copy = (plan: CoursePlan) => {
@@ -54,7 +54,7 @@ export function CourseMenu({ course, send }: { readonly course: ClassRecord; rea
         <ApiFormDialog
           title={t('tools.rename')}
           submitLabel={t('save')}
-          onSubmit={(form) => send('POST', `courses/${id}`, { title: form.get('title') })}
+          onSubmit={(form) => send(courseRoutes.update({ id, body: { title: String(form.get('title')) } }))}
           onClose={() => setRenaming(false)}
         >
           <NameField label={t('plan.name')} name="title" defaultValue={settings.title} />

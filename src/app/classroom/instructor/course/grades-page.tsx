@@ -1,4 +1,5 @@
 import { useTranslation } from 'react-i18next';
+import { classRoutes } from '#api';
 import { ActionButton } from '../../../shell/controls/button.tsx';
 import { download, downloadText } from '../../../shell/download.ts';
 import { HistoryButton } from '../history/history-dialog.tsx';
@@ -16,7 +17,6 @@ import {
 import { GradebookTable } from './gradebook-table.tsx';
 import { GradingRuleButton } from './grading-rule.tsx';
 import { GradingUpgradeNotice } from './grading-upgrade.tsx';
-import { gradebookSchema } from './instructor-schemas.ts';
 import { OpenLabsNotice } from './open-labs-notice.tsx';
 import { ReviewSection } from './review-section.tsx';
 
@@ -28,11 +28,7 @@ export function GradesPage({ gradebook, send }: CoursePageProps) {
     settings: { title, course },
   } = gradebook.course;
   const about = course?.isLms ? 'grading:total.aboutLms' : 'grading:total.about';
-  const [startExport, exportDialog] = useResultExport(
-    `classes/${id}/gradebook`,
-    gradebookSchema,
-    countPendingResults,
-  );
+  const [startExport, exportDialog] = useResultExport(classRoutes.getGradebook({ id }), countPendingResults);
   const csvExports = gradebookTableNames.map((name) => ({
     label: t(`export.${name}`),
     onAction: () =>

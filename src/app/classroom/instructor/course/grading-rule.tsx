@@ -1,5 +1,6 @@
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
+import { courseRoutes } from '#api';
 import { gradingRules } from '#classroom';
 import { ActionButton } from '../../../shell/controls/button.tsx';
 import { RadioGroupField } from '../../../shell/controls/choice.tsx';
@@ -25,7 +26,7 @@ export function GradingRuleButton({ gradebook: { course }, send }: CoursePagePro
       title: t(`rule.title.${rule}`),
       confirm: t('rule.confirm'),
     });
-    return isConfirmed ? send('POST', `courses/${course.id}`, { rule }) : null;
+    return isConfirmed ? send(courseRoutes.update({ id: course.id, body: { rule } })) : null;
   };
   return (
     <>

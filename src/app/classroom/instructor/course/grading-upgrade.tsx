@@ -1,4 +1,5 @@
 import { useTranslation } from 'react-i18next';
+import { courseRoutes } from '#api';
 import { ActionButton } from '../../../shell/controls/button.tsx';
 import { useImpactCheck } from '../impact/use-impact-check.tsx';
 import type { CoursePageProps } from './course-page-props.ts';
@@ -28,7 +29,7 @@ export function GradingUpgradeNotice({ gradebook: { course, activities }, send }
         </>
       ),
     });
-    if (isConfirmed) await send('POST', `courses/${course.id}/grading`, { version: 2 });
+    if (isConfirmed) await send(courseRoutes.upgradeGrading({ id: course.id, body: { version: 2 } }));
   };
   return (
     <div className="app-notice grading-upgrade">

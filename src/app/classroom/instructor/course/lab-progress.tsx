@@ -1,4 +1,5 @@
 import { useTranslation } from 'react-i18next';
+import type { ClassSnapshot } from '#api';
 import {
   type DeskOverview,
   type DeskStatus,
@@ -17,7 +18,7 @@ import { LowerHandButton } from '../lower-hand-button.tsx';
 import { useObjectiveTitles } from '../objective-titles.ts';
 import { MoveMemberButton } from '../teams/move-member-dialog.tsx';
 import { listLoneTrainees, useLineup } from '../teams/use-lineup.ts';
-import { type ClassSnapshot, useClassSnapshot } from '../use-class.ts';
+import { useClassSnapshot } from '../use-class.ts';
 
 /** Shows how many trainees are at each objective of a lab, and who is stuck where. */
 export function LabProgress({ activity: { id, name } }: { readonly activity: NamedActivity }) {

@@ -1,6 +1,7 @@
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import type { ClassRecord, CoursePlan } from '#classroom';
+import { courseRoutes } from '#api';
+import type { CoursePlan } from '#classroom';
 import { ApiErrorNotice } from '../../../platform/api/api-error-notice.tsx';
 import type { ApiError } from '../../../platform/api/api-request.ts';
 import { hrefOf } from '../../../platform/routes/route.ts';
@@ -15,7 +16,6 @@ import { ClassUnavailablePage } from '../class-unavailable-page.tsx';
 import { NameField } from '../form-controls.tsx';
 import { useInstructorApi, useInstructorQuery } from '../instructor-api.ts';
 import { RetentionDaysField } from '../retention/retention-controls.tsx';
-import { catalogSchema } from './instructor-schemas.ts';
 import { EMPTY_PLAN, NEW_COURSE_ID, storeDraft, usePlanDraft } from './plan-draft.ts';
 import { PlanEditor } from './plan-editor.tsx';
 import { formatPlanFile } from './plan-file.ts';
@@ -27,7 +27,7 @@ const DEFAULT_KEPT_DAYS = 180;
 /** Creates a course from a template, a plan file, a copy of another course or an empty list. */
 export function NewCoursePage() {
   const { t } = useTranslation('courses');
-  const { data: catalog, problem } = useInstructorQuery('catalog', catalogSchema);
+  const { data: catalog, problem } = useInstructorQuery(courseRoutes.getCatalog());
   const { plan, revision, change, undo } = usePlanDraft();
   if (catalog === undefined)
     return problem === null ? <LoadingScreen /> : <ClassUnavailablePage problem={problem} />;
@@ -87,7 +87,7 @@ function CreateForm({
     const requestId = revision && `${revision}-${keptDays}`;
     setSubmitting(true);
     const activities = await Promise.all(plan.activities.map((one) => withLocalLevel(services, one)));
-    const response = await api<ClassRecord>('POST', 'courses', { ...plan, activities, keptDays, requestId });
+    const response = await api(courseRoutes.create({ body: { ...plan, activities, keptDays, requestId } }));
     setSubmitting(false);
     if (!response.ok) return setProblem(response.error);
     storeDraft(EMPTY_PLAN);

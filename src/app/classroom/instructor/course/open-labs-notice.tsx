@@ -1,4 +1,5 @@
 import { useTranslation } from 'react-i18next';
+import { courseRoutes } from '#api';
 import { getWeight } from '#classroom';
 import { ActionButton } from '../../../shell/controls/button.tsx';
 import { withNames } from '../../trainee/activity-text.ts';
@@ -28,7 +29,11 @@ export function OpenLabsNotice({ gradebook: { course, activities }, send }: Cour
     });
     if (!isConfirmed) return;
     for (const { id } of open)
-      if (!(await send('POST', `courses/${course.id}/activities/${id}`, { state: 'closed' })).ok) return;
+      if (
+        !(await send(courseRoutes.updateActivity({ id: course.id, activity: id, body: { state: 'closed' } })))
+          .ok
+      )
+        return;
   };
   return (
     <div className="class-tools">

@@ -1,12 +1,12 @@
 import { useEffect, useRef } from 'react';
 import { useTranslation } from 'react-i18next';
+import { courseRoutes } from '#api';
 import type { Gradebook } from '#classroom';
 import { selectTranslation } from '#i18n';
 import { ApiErrorNotice } from '../../../platform/api/api-error-notice.tsx';
 import { Card } from '../../../shell/controls/card.tsx';
 import { formatPercentage, withNames } from '../../trainee/activity-text.ts';
 import { useInstructorQuery } from '../instructor-api.ts';
-import { reviewSchema } from './instructor-schemas.ts';
 import { averageSkills } from './skill-averages.ts';
 
 const MAX_MISTAKES = 12;
@@ -19,7 +19,7 @@ interface Bar {
 
 /** Reloads the review whenever the gradebook's rows change, so that the two agree. */
 function useCourseReview({ course, rows }: Gradebook) {
-  const query = useInstructorQuery(`courses/${course.id}/review`, reviewSchema);
+  const query = useInstructorQuery(courseRoutes.getReview({ id: course.id }));
   const { refresh } = query;
   const work = JSON.stringify(rows);
   const reviewed = useRef(work);

@@ -1,5 +1,6 @@
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
+import { courseRoutes } from '#api';
 import type { ClassRecord } from '#classroom';
 import type { ScormVersion } from '#lms';
 import { TRANSFER_TIMEOUT_MS } from '../../../platform/api/api-request.ts';
@@ -17,8 +18,7 @@ export function ScormDialog(props: { readonly course: ClassRecord; readonly onCl
   const { id, settings } = props.course;
   const create = async () => {
     setCreating(true);
-    const path = `courses/${id}/scorm?version=${version}`;
-    const response = await api<Blob>('GET', path, undefined, TRANSFER_TIMEOUT_MS);
+    const response = await api(courseRoutes.exportScorm({ id, query: { version } }), TRANSFER_TIMEOUT_MS);
     setCreating(false);
     if (response.ok) download(`${settings.title} - SCORM ${version}.zip`, response.value);
     return response;

@@ -1,5 +1,6 @@
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
+import { courseRoutes } from '#api';
 import type { PlannedActivity } from '#classroom';
 import { ok } from '#kernel';
 import { ApiErrorNotice } from '../../../platform/api/api-error-notice.tsx';
@@ -17,7 +18,6 @@ import { AddActivityButtons } from './add-activity.tsx';
 import { getAgenda } from './agenda.ts';
 import { formatAttendance } from './attendance.ts';
 import type { CoursePageProps } from './course-page-props.ts';
-import { catalogSchema } from './instructor-schemas.ts';
 import { LabProgress } from './lab-progress.tsx';
 import { withLocalLevel } from './upload-levels.ts';
 import { useActivityUpdate } from './use-activity-update.ts';
@@ -121,13 +121,11 @@ function ActivityList({ gradebook, send }: CoursePageProps) {
 
 function AddToCourse({ courseId, send }: { readonly courseId: string; readonly send: SendChange }) {
   const services = useServices();
-  const { data: catalog, problem } = useInstructorQuery('catalog', catalogSchema);
+  const { data: catalog, problem } = useInstructorQuery(courseRoutes.getCatalog());
   const add = async (activities: readonly PlannedActivity[]) => {
     for (const activity of activities) {
       const response = await send(
-        'POST',
-        `courses/${courseId}/activities`,
-        await withLocalLevel(services, activity),
+        courseRoutes.addActivity({ id: courseId, body: await withLocalLevel(services, activity) }),
       );
       if (!response.ok) return response;
     }

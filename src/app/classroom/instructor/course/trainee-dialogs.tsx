@@ -1,4 +1,5 @@
 import { useTranslation } from 'react-i18next';
+import { courseRoutes, deskRoutes } from '#api';
 import {
   type GradebookRow,
   getWeight,
@@ -84,7 +85,7 @@ export function RenameDialog({ row: { id, name }, send, onClose }: TraineeDialog
     <ApiFormDialog
       title={t('gradebook.rename')}
       submitLabel={t('save')}
-      onSubmit={(form) => send('POST', `seats/${id}/name`, { name: form.get('name') })}
+      onSubmit={(form) => send(deskRoutes.rename({ id, body: { name: String(form.get('name')) } }))}
       onClose={onClose}
     >
       <NameField label={t('column.name')} hint={t('gradebook.renameHint')} name="name" defaultValue={name} />
@@ -96,10 +97,15 @@ export function DetailsDialog({ gradebook, row, send, onClose }: TraineeDialogPr
   const { t } = useTranslation('courses');
   const save = (form: FormData) => {
     const [studentId, email] = traineeDetailFields.map((field) => String(form.get(field)).trim());
-    return send('POST', `courses/${gradebook.course.id}/roster`, {
-      names: [],
-      details: [{ name: row.name, studentId, email }],
-    });
+    return send(
+      courseRoutes.updateRoster({
+        id: gradebook.course.id,
+        body: {
+          names: [],
+          details: [{ name: row.name, studentId, email }],
+        },
+      }),
+    );
   };
   return (
     <ApiFormDialog title={row.name} submitLabel={t('save')} onSubmit={save} onClose={onClose}>
@@ -122,7 +128,7 @@ export function RemoveDialog({ gradebook, row: { id, name }, send, onClose }: Tr
   const { t } = useTranslation(['courses', 'class']);
   const remove = async () => {
     onClose();
-    await send('DELETE', `seats/${id}`);
+    await send(deskRoutes.remove({ id }));
     // The focused menu is removed along with its trainee.
     document.getElementById('main')?.focus();
   };

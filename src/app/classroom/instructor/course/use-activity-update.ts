@@ -1,5 +1,6 @@
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
+import { courseRoutes } from '#api';
 import type { ActivityUpdate } from '#classroom';
 import type { NamedActivity } from '../../trainee/activity-text.ts';
 import type { FormOutcome } from '../form-controls.tsx';
@@ -25,7 +26,9 @@ export function useActivityUpdate(
       note: state === 'closed' && t(kind === 'lab' ? 'activities.closeLabBody' : 'activities.closeBody'),
       isProjected,
     });
-    return isConfirmed ? send('POST', `courses/${course.id}/activities/${id}`, update) : null;
+    return isConfirmed
+      ? send(courseRoutes.updateActivity({ id: course.id, activity: id, body: update }))
+      : null;
   };
   return [updateActivity, dialog];
 }

@@ -1,5 +1,6 @@
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
+import { deskRoutes } from '#api';
 import type { Adjustment, GradebookRow } from '#classroom';
 import { ok } from '#kernel';
 import type { FormOutcome } from '../form-controls.tsx';
@@ -27,7 +28,7 @@ export function useAdjustments(
     });
     if (!isConfirmed) return null;
     for (const { activity, adjustment } of changes) {
-      const response = await send('POST', `seats/${id}/adjustments/${activity}`, adjustment);
+      const response = await send(deskRoutes.adjust({ id, activity, body: adjustment }));
       if (!response.ok) return response;
     }
     return ok(null);

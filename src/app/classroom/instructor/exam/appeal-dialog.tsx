@@ -1,17 +1,16 @@
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
+import { examRoutes } from '#api';
 import type { AnswerKeyValidation, ExamSessionOverview } from '#exam';
 import type { Result } from '#kernel';
 import { ApiErrorNotice } from '../../../platform/api/api-error-notice.tsx';
 import type { ApiError } from '../../../platform/api/api-request.ts';
 import { formatApiError } from '../../../platform/api/error-text.ts';
-import { validateResponse } from '../../../platform/api/use-api-query.ts';
 import { ActionButton } from '../../../shell/controls/button.tsx';
 import { ModalDialog } from '../../../shell/controls/dialog.tsx';
 import { InputField } from '../../../shell/controls/field.tsx';
 import { Form } from '../../../shell/controls/form.tsx';
 import { useInstructorApi } from '../instructor-api.ts';
-import { answerKeyValidationSchema } from './exam-schemas.ts';
 import { SubmittedTask, usePaperReview } from './paper-page.tsx';
 
 /** Shows an appeal with the candidate's answer and the simulator's result, and lets the instructor reply. */
@@ -70,7 +69,7 @@ function AnswerKeyCheck({ id }: { readonly id: string }) {
   const [validation, setValidation] = useState<Result<AnswerKeyValidation, ApiError> | null>(null);
   const validate = async () => {
     setValidating(true);
-    setValidation(validateResponse(await api('GET', `proofs/${id}`), answerKeyValidationSchema));
+    setValidation(await api(examRoutes.validateAnswerKey({ task: id })));
     setValidating(false);
   };
   return (

@@ -1,5 +1,6 @@
 import { Suspense, useState } from 'react';
 import { useTranslation } from 'react-i18next';
+import { examRoutes } from '#api';
 import type { ExamSessionOverview } from '#exam';
 import { lazyView } from '#ui';
 import { ActionButton } from '../../../shell/controls/button.tsx';
@@ -39,7 +40,7 @@ export function AppealList(props: {
       confirm: t('appeal.withdraw'),
     });
     if (!isConfirmed) return;
-    act(`exams/${classId}/withdrawn`, { task, why });
+    act(examRoutes.withdrawTask({ id: classId, body: { task, why } }));
     setOpen(null);
   };
   return (
@@ -70,7 +71,7 @@ export function AppealList(props: {
             isWithdrawn={isWithdrawn(shown)}
             onClose={() => setOpen(null)}
             onAnswer={(answer) => {
-              act(`candidates/${shown.seat}/answer`, { task: shown.task, answer });
+              act(examRoutes.answerAppeal({ id: shown.seat, body: { task: shown.task, answer } }));
               setOpen(null);
             }}
             onWithdraw={(why) => void withdraw(shown, why)}

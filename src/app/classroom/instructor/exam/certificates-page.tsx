@@ -1,5 +1,6 @@
 import { useId, useState } from 'react';
 import { useTranslation } from 'react-i18next';
+import { examRoutes } from '#api';
 import { MAX_CENTER_NAME_LENGTH } from '#exam';
 import { ApiErrorNotice } from '../../../platform/api/api-error-notice.tsx';
 import type { ApiError } from '../../../platform/api/api-request.ts';
@@ -9,7 +10,6 @@ import { TextInput } from '../../../shell/controls/input.tsx';
 import { HostedCertificateSheet } from '../../hosted-exam/hosted-exam-certificate.tsx';
 import { useInstructorQuery } from '../instructor-api.ts';
 import { ExamReportPage, type ExamReportProps } from './exam-report-page.tsx';
-import { certificatesSchema } from './exam-schemas.ts';
 import type { SessionRequest } from './use-exam-session.ts';
 
 const POLL_MS = 5000;
@@ -22,7 +22,7 @@ export function CertificatesPage({
   const { t, i18n } = useTranslation('exam-session');
   const { classId, overview } = props;
   const { center } = overview.session;
-  const query = useInstructorQuery(`exams/${classId}/certificates`, certificatesSchema, POLL_MS);
+  const query = useInstructorQuery(examRoutes.listCertificates({ id: classId }), POLL_MS);
   return (
     <ExamReportPage {...props} title={t('certificates.title')} query={query}>
       {({ certificates }) => (
@@ -30,7 +30,7 @@ export function CertificatesPage({
           <CertificateTools
             center={center}
             count={certificates.length}
-            onSave={(name) => request(`exams/${classId}/center`, { name })}
+            onSave={(name) => request(examRoutes.setCenter({ id: classId, body: { name } }))}
           />
           {certificates
             .toSorted((a, b) => a.name.localeCompare(b.name, i18n.language))

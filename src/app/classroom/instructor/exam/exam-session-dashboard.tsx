@@ -1,5 +1,6 @@
 import { Suspense, useState } from 'react';
 import { useTranslation } from 'react-i18next';
+import { examRoutes } from '#api';
 import { type CandidateRow, type ExamSessionOverview, isQuiz, sortCandidatesByUrgency } from '#exam';
 import { selectTranslation } from '#i18n';
 import { lazyView } from '#ui';
@@ -62,7 +63,10 @@ export function ExamSessionDashboard({ classId }: { readonly classId: string }) 
         <SessionDetails overview={overview} />
         <SessionControls {...session} act={act} />
         {overview.isReviewHeld && (
-          <ReleaseAnswerReviewButton overview={overview} onRelease={() => act(`exams/${classId}/release`)} />
+          <ReleaseAnswerReviewButton
+            overview={overview}
+            onRelease={() => act(examRoutes.releaseReview({ id: classId }))}
+          />
         )}
         <OpenExtensions overview={overview} />
         {course === undefined && (
@@ -70,7 +74,7 @@ export function ExamSessionDashboard({ classId }: { readonly classId: string }) 
         )}
         <UnverifiedLabPrompts
           candidates={candidates}
-          onDecide={(seat, body) => act(`candidates/${seat}/lab`, body)}
+          onDecide={(seat, body) => act(examRoutes.decideLab({ id: seat, body }))}
         />
         {candidates.length === 0 ? (
           <Card as="p" className="class-empty">
@@ -194,7 +198,7 @@ function Candidates(props: {
               candidate={one}
               clock={overview.clock}
               paperHref={hrefOfExamPage(classId, { paper: one.id })}
-              onLate={() => act(`candidates/${one.id}/late`)}
+              onLate={() => act(examRoutes.acceptLateWork({ id: one.id }))}
               onExtraTime={() => setDialog({ what: 'extra', of: one })}
               onRemove={() => setDialog({ what: 'remove', of: one })}
             />
@@ -208,7 +212,9 @@ function Candidates(props: {
           hint={t('exam-session:extra.individual')}
           confirm={t('exam.giveExtra')}
           input={{ ...MINUTES_INPUT, defaultValue: dialog.of.now.extraMinutes || 15 }}
-          onSend={(minutes) => request(`candidates/${dialog.of.id}/extra`, { minutes: Number(minutes) })}
+          onSend={(minutes) =>
+            request(examRoutes.setExtraTime({ id: dialog.of.id, body: { minutes: Number(minutes) } }))
+          }
           onClose={close}
         />
       )}

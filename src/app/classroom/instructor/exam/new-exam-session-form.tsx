@@ -1,12 +1,11 @@
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
+import { examRoutes } from '#api';
 import type { ExamSessionSettings, HostableExam } from '#exam';
 import { selectTranslation } from '#i18n';
 import { ApiErrorNotice } from '../../../platform/api/api-error-notice.tsx';
 import type { ApiError } from '../../../platform/api/api-request.ts';
 import { createRequestId } from '../../../platform/api/request-id.ts';
-import { classRecordSchema } from '../../../platform/api/response-schemas.ts';
-import { validateResponse } from '../../../platform/api/use-api-query.ts';
 import { navigate } from '../../../platform/routes/use-route.ts';
 import { ActionButton } from '../../../shell/controls/button.tsx';
 import { SectionCard } from '../../../shell/controls/card.tsx';
@@ -15,7 +14,6 @@ import { InputField, type InputFieldProps, SelectField } from '../../../shell/co
 import { Form } from '../../../shell/controls/form.tsx';
 import { useInstructorApi, useInstructorQuery } from '../instructor-api.ts';
 import { formatDateTimeInput } from './date-time-input.ts';
-import { hostableExamsSchema } from './exam-schemas.ts';
 
 const HOUR_MS = 3_600_000;
 const FIVE_MINUTES_MS = 5 * 60_000;
@@ -37,13 +35,12 @@ function readSettings(form: FormData): ExamSessionSettings {
 export function NewExamSessionForm() {
   const { t } = useTranslation(['class', 'exam-session']);
   const api = useInstructorApi();
-  const { data, problem: loadProblem } = useInstructorQuery('exams', hostableExamsSchema);
+  const { data, problem: loadProblem } = useInstructorQuery(examRoutes.listHostable());
   const [problem, setProblem] = useState<ApiError | null>(null);
   // The ID changes with the settings, but not on a retry.
   const [requestId, setRequestId] = useState(createRequestId);
   const submit = async (form: FormData) => {
-    const request = { ...readSettings(form), requestId };
-    const response = validateResponse(await api('POST', 'exams', request), classRecordSchema);
+    const response = await api(examRoutes.create({ body: { ...readSettings(form), requestId } }));
     if (response.ok) navigate({ screen: 'trainer', classId: response.value.id, view: 'exam' });
     else setProblem(response.error);
   };

@@ -1,4 +1,5 @@
 import { useTranslation } from 'react-i18next';
+import { examRoutes } from '#api';
 import { type CandidatePaperReview, type ExamTask, isCorrectAnswer, isWorking } from '#exam';
 import { Card } from '../../../shell/controls/card.tsx';
 import { ErrorBoundary } from '../../../shell/error-boundary.tsx';
@@ -6,11 +7,9 @@ import { useDateTimeFormatter } from '../../../study/exam/exam-summary.ts';
 import { QuestionView } from '../../../study/questions/question.tsx';
 import { useInstructorQuery } from '../instructor-api.ts';
 import { ExamReportPage, type ExamReportProps } from './exam-report-page.tsx';
-import { paperReviewSchema } from './exam-schemas.ts';
 import { LabResultSummary } from './lab-result-summary.tsx';
 
-export const usePaperReview = (seat: string) =>
-  useInstructorQuery(`candidates/${seat}/paper`, paperReviewSchema);
+export const usePaperReview = (seat: string) => useInstructorQuery(examRoutes.getPaper({ id: seat }));
 
 /** Shows a candidate's tasks with their answers and the answer key, during or after the exam. */
 export function PaperPage({ seat, ...props }: ExamReportProps & { readonly seat: string }) {

@@ -1,4 +1,5 @@
 import { useTranslation } from 'react-i18next';
+import { examRoutes } from '#api';
 import { isPerformanceTask, type LabStatistics, type QuestionStatistics } from '#exam';
 import { formatPercent, selectTranslation } from '#i18n';
 import { Card } from '../../../shell/controls/card.tsx';
@@ -7,7 +8,6 @@ import { Exhibit } from '../../../study/questions/exhibit/exhibit.tsx';
 import { QuestionStem } from '../../../study/questions/question-stem.tsx';
 import { useInstructorQuery } from '../instructor-api.ts';
 import { ExamReportPage, type ExamReportProps } from './exam-report-page.tsx';
-import { questionAnalysisSchema } from './exam-schemas.ts';
 
 /** Rounds first, because `formatPercent` truncates. */
 const formatShare = (count: number, of: number) => formatPercent(Math.round((100 * count) / of) / 100, 0);
@@ -15,7 +15,7 @@ const formatShare = (count: number, of: number) => formatPercent(Math.round((100
 /** Shows how difficult each question was and which options the candidates chose. */
 export function QuestionAnalysisPage(props: ExamReportProps) {
   const { t } = useTranslation('exam-session');
-  const query = useInstructorQuery(`exams/${props.classId}/analysis`, questionAnalysisSchema);
+  const query = useInstructorQuery(examRoutes.getAnalysis({ id: props.classId }));
   return (
     <ExamReportPage {...props} title={t('analysis.title')} query={query}>
       {({ papers, questions, labs }) => (

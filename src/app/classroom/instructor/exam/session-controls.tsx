@@ -1,5 +1,6 @@
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
+import { examRoutes } from '#api';
 import { MAX_TEXT_LENGTH } from '#classroom';
 import { type ExamSessionOverview, getTimeLimitMs, isQuiz } from '#exam';
 import { ActionButton, LinkButton } from '../../../shell/controls/button.tsx';
@@ -40,7 +41,7 @@ export function SessionControls(props: SessionControlsProps) {
       note: t('close.body'),
       confirm: t('close.open'),
     });
-    if (isConfirmed) props.act(`exams/${classId}/close`);
+    if (isConfirmed) props.act(examRoutes.close({ id: classId }));
   };
   const closeButton = <ActionButton onPress={() => void close()}>{t('close.open')}</ActionButton>;
   const link = (page: 'analysis' | 'certificates') => (
@@ -71,25 +72,26 @@ function ControlDialog(
   props: SessionControlsProps & { readonly control: Control; readonly onClose: () => void },
 ) {
   const { t } = useTranslation('exam-session');
-  const { classId, overview, control, onClose } = props;
+  const { classId: id, overview, control, request, onClose } = props;
   const { facts, session } = overview;
   const [earliestStart] = useState(Math.max(overview.clock, facts.from));
-  const post = (route: string, body: object) => props.request(`exams/${classId}/${route}`, body);
   const forms = {
     announce: {
       input: { maxLength: MAX_TEXT_LENGTH },
-      onSend: (text: string) => post('announcements', { text }),
+      onSend: (text: string) => request(examRoutes.announce({ id, body: { text } })),
     },
     extra: {
       input: { ...MINUTES_INPUT, defaultValue: session.sharedExtraMinutes || 10 },
-      onSend: (minutes: string) => post('extra', { minutes: Number(minutes) }),
+      onSend: (minutes: string) =>
+        request(examRoutes.setSharedExtraTime({ id, body: { minutes: Number(minutes) } })),
     },
     reopen: {
       input: {
         type: 'datetime-local',
         defaultValue: formatDateTimeInput(earliestStart + getTimeLimitMs(facts.exam) + REOPEN_MARGIN_MS),
       },
-      onSend: (until: string) => post('reopen', { until: new Date(until).getTime() }),
+      onSend: (until: string) =>
+        request(examRoutes.reopen({ id, body: { until: new Date(until).getTime() } })),
     },
   };
   return (

@@ -1,20 +1,16 @@
 import { useState } from 'react';
+import { type ApiCall, examRoutes } from '#api';
 import type { ExamSessionOverview } from '#exam';
 import type { ApiError } from '../../../platform/api/api-request.ts';
 import { useInstructorApi, useInstructorQuery } from '../instructor-api.ts';
-import { examOverviewSchema } from './exam-schemas.ts';
 
 const POLL_MS = 2000;
 
 /** Sends a request and then reloads the session. Resolves to the error, or to null on success. */
-export type SessionRequest = (
-  path: string,
-  body?: unknown,
-  method?: 'POST' | 'DELETE',
-) => Promise<ApiError | null>;
+export type SessionRequest = (call: ApiCall) => Promise<ApiError | null>;
 
 /** Sends a request whose error is shown on the dashboard. */
-export type SessionAction = (...request: Parameters<SessionRequest>) => void;
+export type SessionAction = (call: ApiCall) => void;
 
 /** Polls an exam session. If a request fails, the last data is returned along with the error. */
 export function useExamSession(classId: string): {
@@ -24,14 +20,14 @@ export function useExamSession(classId: string): {
   readonly act: SessionAction;
 } {
   const api = useInstructorApi();
-  const { data, problem, refresh } = useInstructorQuery(`exams/${classId}`, examOverviewSchema, POLL_MS);
+  const { data, problem, refresh } = useInstructorQuery(examRoutes.getOverview({ id: classId }), POLL_MS);
   const [actionProblem, setActionProblem] = useState<ApiError | null>(null);
-  const request: SessionRequest = async (path, body = {}, method = 'POST') => {
-    const response = await api(method, path, method === 'POST' ? body : undefined);
+  const request: SessionRequest = async (call) => {
+    const response = await api(call);
     if (!response.ok) return response.error;
     await refresh();
     return null;
   };
-  const act: SessionAction = (...args) => void request(...args).then(setActionProblem);
+  const act: SessionAction = (call) => void request(call).then(setActionProblem);
   return { overview: data, problem: problem ?? actionProblem, request, act };
 }

@@ -1,12 +1,7 @@
+import type { HandoutLevel } from '#api';
 import type { Command, CommandOf } from '#domain';
 import { type AddressRow, completeAddressPlan, EMPTY_ROW } from '../../../play/print/address-rows.ts';
-import {
-  type HandoutLevel,
-  isTroubleshootingLab,
-  listFixedCommands,
-  listSetupSteps,
-  listTargetSteps,
-} from './lab-scripts.ts';
+import { isTroubleshootingLab, listFixedCommands, listSetupSteps, listTargetSteps } from './lab-scripts.ts';
 
 /** Collects the names and addresses that a sequence of commands assigns. */
 class AddressCollector {

@@ -1,13 +1,8 @@
+import type { HandoutLevel } from '#api';
 import type { CompiledScriptStep } from '#levels';
 import { getSetupWithSolutionHardware } from '../../../play/briefing/target-setup.ts';
 import { type Cabling, type Link, toEnd } from '../../../play/print/cabling.ts';
-import {
-  type HandoutLevel,
-  isTroubleshootingLab,
-  listFixedCommands,
-  listSetupSteps,
-  listTargetSteps,
-} from './lab-scripts.ts';
+import { isTroubleshootingLab, listFixedCommands, listSetupSteps, listTargetSteps } from './lab-scripts.ts';
 
 /** Returns the cables that are connected after the steps have run. */
 function listLinksAfter({ setup }: HandoutLevel, steps: readonly CompiledScriptStep[]): readonly Link[] {

@@ -1,9 +1,9 @@
 import { useTranslation } from 'react-i18next';
+import type { HandoutLevel } from '#api';
 import type { LevelText } from '#levels';
 import { getBill, getChallengeRules, listDesignMedalLimits, listReferenceDesigns } from '#session';
 import { SheetSection, StepList } from '../../../play/print/sheet-section.tsx';
 import { formatDollars, formatDowntime } from '../../../shell/design-scores-text.ts';
-import type { HandoutLevel } from './lab-scripts.ts';
 
 /** The highest cost and expected downtime for each medal in a design challenge. */
 export function MedalLimitTable({ level }: { readonly level: HandoutLevel }) {

@@ -1,9 +1,9 @@
+import type { HandoutLevel } from '#api';
 import { describeCommand } from '#content';
 import { formatNumber, i18n, t, translate } from '#i18n';
 import type { CompiledScriptStep, FaultyRun, LevelText, ScriptedMistake } from '#levels';
 import { getBill, getLevelActivity } from '#session';
 import { formatDollars } from '../../../shell/design-scores-text.ts';
-import type { HandoutLevel } from './lab-scripts.ts';
 
 /** A mistake that trainees make, and its consequence. */
 export interface CommonMistake {

@@ -1,33 +1,16 @@
 import { levelIndex } from 'virtual:levels';
 import { useTranslation } from 'react-i18next';
-import { z } from 'zod/mini';
+import { classRoutes, type HandoutLevel } from '#api';
 import { ApiErrorNotice } from '../../../platform/api/api-error-notice.tsx';
 import { hrefOf, type InstructorSubroute } from '../../../platform/routes/route.ts';
 import { ActionButton, LinkButton } from '../../../shell/controls/button.tsx';
 import { LoadingScreen } from '../../../shell/loading-screen.tsx';
-import { activitySchema } from '../../trainee/course-schemas.ts';
 import { ClassUnavailablePage } from '../class-unavailable-page.tsx';
 
 import { useInstructorQuery } from '../instructor-api.ts';
-import type { HandoutLevel } from './lab-scripts.ts';
 import { LabSheet } from './lab-sheet.tsx';
 import { TimetableSheet } from './timetable-sheet.tsx';
 import '../../../play/print/handout.css';
-
-const list = z.array(z.unknown());
-const levelShape = z.object({
-  id: z.string(),
-  setup: z.object({ devices: list, cables: list, objectives: list }),
-  objectives: list,
-  reference: list,
-  texts: z.record(z.string(), z.object({ title: z.string(), briefing: list, plan: list, lessons: list })),
-});
-const responseSchema = z.object({
-  title: z.string(),
-  isCourse: z.boolean(),
-  activities: z.array(activitySchema),
-  levels: z.array(z.custom<HandoutLevel>((level) => levelShape.safeParse(level).success)),
-});
 
 /** Classes from earlier releases store a level without its course map details. */
 function withCourseMetadata(level: HandoutLevel): HandoutLevel {
@@ -40,8 +23,8 @@ export function HandoutPage(props: { readonly classId: string; readonly view: 'h
   const { classId, view } = props;
   const { t } = useTranslation('handout');
   const isForInstructor = view === 'notes';
-  const path = `classes/${classId}/levels${isForInstructor ? '?faultyRuns' : ''}`;
-  const { data, problem } = useInstructorQuery(path, responseSchema);
+  const call = classRoutes.listLevels({ id: classId, query: { faultyRuns: isForInstructor } });
+  const { data, problem } = useInstructorQuery(call);
   if (data === undefined)
     return problem === null ? <LoadingScreen /> : <ClassUnavailablePage problem={problem} />;
   const { title, isCourse, levels, activities } = data;

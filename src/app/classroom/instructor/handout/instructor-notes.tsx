@@ -1,11 +1,11 @@
 import { useTranslation } from 'react-i18next';
+import type { HandoutLevel } from '#api';
 import type { LevelText } from '#levels';
 import { getLevelActivity } from '#session';
 import { SheetSection, StepList } from '../../../play/print/sheet-section.tsx';
 import { CodeText } from '../../../shell/code-text.tsx';
 import { ReferenceDesigns } from './challenge-brief.tsx';
 import { type CommonMistake, describeStep, listCommonMistakes } from './common-mistakes.ts';
-import type { HandoutLevel } from './lab-scripts.ts';
 import { listCauseGroups, listDiscussionQuestions, listSolutionSteps } from './teaching-notes.ts';
 
 interface Props {

@@ -1,9 +1,7 @@
+import type { HandoutLevel } from '#api';
 import type { Command } from '#domain';
-import type { CompiledLevel, CompiledScriptStep, LevelWithFaultyRuns } from '#levels';
+import type { CompiledLevel, CompiledScriptStep } from '#levels';
 import { getLevelActivity } from '#session';
-
-/** A class's level. The server adds the faulty runs only if it has the level's source files. */
-export type HandoutLevel = CompiledLevel & Partial<Pick<LevelWithFaultyRuns, 'blunders' | 'course'>>;
 
 /** Whether trainees must find a problem themselves, so that a handout must not show the actual state. */
 export const isTroubleshootingLab = (level: HandoutLevel): boolean =>

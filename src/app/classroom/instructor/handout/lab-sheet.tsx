@@ -1,4 +1,5 @@
 import { useTranslation } from 'react-i18next';
+import type { HandoutLevel } from '#api';
 import { describeConstraint } from '#content';
 import { translate } from '#i18n';
 import { invariant } from '#kernel';
@@ -14,7 +15,7 @@ import { getAddressPlan } from './address-plan.ts';
 import { getCabling } from './cabling.ts';
 import { MedalLimitTable } from './challenge-brief.tsx';
 import { InstructorNotes } from './instructor-notes.tsx';
-import { type HandoutLevel, isTroubleshootingLab } from './lab-scripts.ts';
+import { isTroubleshootingLab } from './lab-scripts.ts';
 
 interface Props {
   readonly level: HandoutLevel;

@@ -1,9 +1,9 @@
+import type { HandoutLevel } from '#api';
 import { describeClue, formatPortLabel, translateFor } from '#content';
 import type { CauseRole, Clue } from '#domain';
 import { t, translate } from '#i18n';
 import { getCauseText, type LevelText } from '#levels';
 import { type CommonMistake, describeStep } from './common-mistakes.ts';
-import type { HandoutLevel } from './lab-scripts.ts';
 
 export interface CauseNote {
   readonly id: string;

@@ -1,9 +1,9 @@
 import { useTranslation } from 'react-i18next';
+import { courseRoutes } from '#api';
 import type { CourseActivity } from '#classroom';
 import { SheetSection } from '../../../play/print/sheet-section.tsx';
 import { withNames } from '../../trainee/activity-text.ts';
 import { addMinutes, listInterludes } from '../../trainee/timetable.ts';
-import { catalogSchema } from '../course/instructor-schemas.ts';
 import { useInstructorQuery } from '../instructor-api.ts';
 
 interface TimetableRow {
@@ -18,7 +18,7 @@ export function TimetableSheet(props: {
   readonly activities: readonly CourseActivity[];
 }) {
   const { t } = useTranslation(['timetable', 'courses']);
-  const { data: catalog } = useInstructorQuery('catalog', catalogSchema);
+  const { data: catalog } = useInstructorQuery(courseRoutes.getCatalog());
   const rowsByDay = new Map<number, TimetableRow[]>();
   let day = 1;
   for (const { name, kind, levelId, settings } of withNames(props.activities)) {

@@ -1,7 +1,7 @@
 import { useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useSWRConfig } from 'swr';
-import { z } from 'zod/mini';
+import { historyRoutes } from '#api';
 import type { StoredTrainee } from '#classroom';
 import { ApiErrorNotice } from '../../../platform/api/api-error-notice.tsx';
 import { Card } from '../../../shell/controls/card.tsx';
@@ -9,10 +9,6 @@ import { ConfirmDialog, DialogCloseActions, ModalDialog } from '../../../shell/c
 import { RowButton } from '../../trainee/activity-item.tsx';
 import { formatDateTime } from '../../trainee/activity-text.ts';
 import { useChanges, useInstructorQuery } from '../instructor-api.ts';
-
-const traineesSchema = z.object({
-  trainees: z.array(z.object({ id: z.string(), name: z.string(), removedAt: z.exactOptional(z.number()) })),
-});
 
 /** Lists everyone whom a course, class or exam session stores, and erases one of them permanently. */
 export function EraseDialog({
@@ -23,8 +19,7 @@ export function EraseDialog({
   readonly onClose: () => void;
 }) {
   const { t, i18n } = useTranslation(['grading', 'app']);
-  const path = `classes/${classId}/trainees`;
-  const { data, problem } = useInstructorQuery(path, traineesSchema);
+  const { data, problem } = useInstructorQuery(historyRoutes.listTrainees({ id: classId }));
   const { mutate } = useSWRConfig();
   const [send, failure] = useChanges(() => mutate(() => true));
   const [asked, setAsked] = useState<StoredTrainee | null>(null);
@@ -32,7 +27,7 @@ export function EraseDialog({
   const lead = useRef<HTMLParagraphElement>(null);
   const erase = async ({ id, name }: StoredTrainee) => {
     setAsked(null);
-    const { ok } = await send('DELETE', `${path}/${id}`);
+    const { ok } = await send(historyRoutes.eraseTrainee({ id: classId, trainee: id }));
     setStatus(ok ? t('erase.done', { name }) : '');
     // The button that had the focus no longer exists.
     if (ok) lead.current?.focus();

@@ -1,7 +1,7 @@
 import { useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useSWRConfig } from 'swr';
-import { z } from 'zod/mini';
+import { historyRoutes } from '#api';
 import {
   findKeptGrades,
   findKeptGradesOf,
@@ -28,14 +28,9 @@ import {
 
 const POLL_MS = 5000;
 
-const entrySchema = z.object({ n: z.number(), kind: z.string(), at: z.number(), by: z.string() });
-const historySchema = z.object({
-  history: z.array(z.custom<HistoryEntry>((value) => entrySchema.safeParse(value).success)),
-});
-
 /** Loads the removals and policy changes in a course, or in one class or activity. */
 export const useHistory = (classId: string) =>
-  useInstructorQuery(`classes/${classId}/history`, historySchema, POLL_MS);
+  useInstructorQuery(historyRoutes.list({ id: classId }), POLL_MS);
 
 /** Opens the history of a course, class or exam session, in which a removal can be undone. */
 export function HistoryButton({ classId }: { readonly classId: string }) {
@@ -72,7 +67,12 @@ function HistoryDialog({ classId, onClose }: { readonly classId: string; readonl
   const lead = useRef<HTMLParagraphElement>(null);
   const run = async (action: Action, entry: HistoryEntry) => {
     setAsked(null);
-    const { ok } = await send('POST', `classes/${classId}/history/${entry.n}/${action}?team`, {});
+    const target = { id: classId, n: entry.n };
+    const { ok } = await send(
+      action === 'void'
+        ? historyRoutes.void(target)
+        : historyRoutes[action]({ ...target, query: { team: true } }),
+    );
     setDone(ok ? `${describeTarget(action, entry)}: ${t(DONE_KEYS[action])}` : '');
     // The button that had the focus no longer exists.
     if (ok) lead.current?.focus();

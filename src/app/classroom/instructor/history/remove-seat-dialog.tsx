@@ -1,20 +1,15 @@
 import { useEffect, useId, useRef } from 'react';
 import { useTranslation } from 'react-i18next';
-import { z } from 'zod/mini';
-import { MAX_TEXT_LENGTH, type RemovalPreview } from '#classroom';
+import { deskRoutes } from '#api';
+import { MAX_TEXT_LENGTH } from '#classroom';
 import { ApiErrorNotice } from '../../../platform/api/api-error-notice.tsx';
-import { type ResponseSchema, useApiQuery } from '../../../platform/api/use-api-query.ts';
+import { useApiQuery } from '../../../platform/api/use-api-query.ts';
 import { RadioGroupField } from '../../../shell/controls/choice.tsx';
 import { InputField } from '../../../shell/controls/field.tsx';
 import { readText } from '../../../shell/controls/form.tsx';
 import { ApiFormDialog } from '../form-controls.tsx';
 import { useInstructorApi } from '../instructor-api.ts';
 import { describeGradeChoice, listMemberGrades } from './history-text.ts';
-
-export const removalPreviewSchema: ResponseSchema<RemovalPreview> = z.object({
-  percent: z.nullable(z.number()),
-  canKeepGrade: z.boolean(),
-});
 
 /** Removes a trainee or a team from a lab, quiz or exam, and asks what happens to their grades. */
 export function RemoveSeatDialog(props: {
@@ -27,12 +22,10 @@ export function RemoveSeatDialog(props: {
 }) {
   const { t } = useTranslation(['grading', 'class', 'teams']);
   const api = useInstructorApi();
-  const path = `seats/${props.seat.id}`;
+  const { id } = props.seat;
   // The ID keeps an earlier dialog's grade from being shown.
-  const { data, problem } = useApiQuery(
-    [path, useId()],
-    () => api('GET', `${path}/removal`),
-    removalPreviewSchema,
+  const { data, problem } = useApiQuery(['removal', id, useId()], () =>
+    api(deskRoutes.previewRemoval({ id })),
   );
   const choice = data && describeGradeChoice(data);
   const isRemoving = useRef(false);
@@ -45,13 +38,10 @@ export function RemoveSeatDialog(props: {
     [],
   );
   const remove = async (form: FormData) => {
-    const reason = readText(form, 'reason')?.trim();
-    const query = new URLSearchParams({
-      grade: readText(form, 'grade') ?? 'keep',
-      ...(reason && { reason }),
-    });
+    const reason = readText(form, 'reason')?.trim() || undefined;
+    const grade = form.get('grade') === 'void' ? 'void' : 'keep';
     isRemoving.current = true;
-    const response = await api('DELETE', `${path}?${query}`);
+    const response = await api(deskRoutes.remove({ id, query: { grade, reason } }));
     isRemoving.current = response.ok;
     return response;
   };

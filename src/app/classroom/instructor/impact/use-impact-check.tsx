@@ -1,12 +1,11 @@
 import { type ReactNode, useEffect, useId, useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import { z } from 'zod/mini';
-import { type ChangeImpact, interruptions, type ProposedChange } from '#classroom';
+import { classRoutes } from '#api';
+import type { ProposedChange } from '#classroom';
 import { ApiErrorNotice } from '../../../platform/api/api-error-notice.tsx';
-import { type ResponseSchema, useApiQuery } from '../../../platform/api/use-api-query.ts';
+import { useApiQuery } from '../../../platform/api/use-api-query.ts';
 import { ActionButton } from '../../../shell/controls/button.tsx';
 import { DialogActions, DialogBody, ModalDialog } from '../../../shell/controls/dialog.tsx';
-import { activitySchema } from '../../trainee/course-schemas.ts';
 import { useInstructorApi } from '../instructor-api.ts';
 import { ImpactTable } from './impact-table.tsx';
 
@@ -14,20 +13,6 @@ import { ImpactTable } from './impact-table.tsx';
 const POLL_MS = 5000;
 /** A preview that takes longer than this opens the dialog, so that the command does not seem to be ignored. */
 const QUIET_MS = 1500;
-
-const value = z.union([z.number(), z.null(), z.literal('pending')]);
-const impactSchema: ResponseSchema<ChangeImpact> = z.object({
-  activities: z.array(activitySchema),
-  trainees: z.array(
-    z.object({
-      id: z.string(),
-      name: z.string(),
-      total: z.object({ from: value, to: value }),
-      grades: z.array(z.object({ activity: z.string(), from: value, to: value })),
-      interruptions: z.array(z.object({ activity: z.string(), kind: z.enum(interruptions) })),
-    }),
-  ),
-});
 
 export interface ImpactQuestion {
   /** The ID of the course, class or exam session. */
@@ -67,9 +52,9 @@ export function useImpactCheck(): readonly [ImpactCheck, ReactNode] {
 function ImpactDialog({ classId, change, alwaysAsks = false, answer, ...question }: OpenQuestion) {
   const { t } = useTranslation(['courses', 'app']);
   const api = useInstructorApi();
-  const path = `classes/${classId}/impact`;
+  const call = classRoutes.previewImpact({ id: classId, body: change });
   // The ID keeps an earlier question's result from being shown.
-  const query = useApiQuery([path, useId()], () => api('POST', path, change), impactSchema, POLL_MS);
+  const query = useApiQuery([call.url, useId()], () => api(call), POLL_MS);
   const { data, problem } = query;
   const count = data?.trainees.length;
   // Once there has been something to decide, only the instructor can confirm.

@@ -1,6 +1,7 @@
 import { useId, useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import { type UndeliveredGrades, undeliveredGradesSchema } from '#classroom';
+import { classRoutes } from '#api';
+import type { UndeliveredGrades } from '#classroom';
 import { ApiErrorNotice } from '../../../platform/api/api-error-notice.tsx';
 import { ActionButton } from '../../../shell/controls/button.tsx';
 import { useChanges, useInstructorQuery } from '../instructor-api.ts';
@@ -11,16 +12,12 @@ const POLL_MS = 4000;
 /** Lists the grades of a course, class or exam session that its LMS has not received, if there are any. */
 export function UndeliveredGradesNotice({ classId }: { readonly classId: string }) {
   const { t } = useTranslation('lti');
-  const { data, refresh } = useInstructorQuery(
-    `classes/${classId}/undelivered`,
-    undeliveredGradesSchema,
-    POLL_MS,
-  );
+  const { data, refresh } = useInstructorQuery(classRoutes.listUndelivered({ id: classId }), POLL_MS);
   const [send, failure] = useChanges(refresh);
   const [hasResent, setResent] = useState(false);
   const titleId = useId();
   const grades = data?.grades ?? [];
-  const resend = async () => setResent((await send('POST', `classes/${classId}/resend`, {})).ok);
+  const resend = async () => setResent((await send(classRoutes.resendGrades({ id: classId }))).ok);
   if (grades.length === 0 && !hasResent) return null;
   return (
     <section className="app-notice undelivered-grades" aria-labelledby={titleId}>

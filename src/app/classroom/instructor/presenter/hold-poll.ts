@@ -1,3 +1,4 @@
+import { courseRoutes } from '#api';
 import type { Poll } from '#classroom';
 import type { InstructorApi } from '../instructor-api.ts';
 
@@ -11,11 +12,13 @@ let queue: Promise<unknown> = Promise.resolve();
  * and retries until the server confirms that.
  */
 export function holdPoll(api: InstructorApi, courseId: string, poll: Poll | null): () => void {
-  const path = `courses/${courseId}/poll`;
+  const close = () => api(courseRoutes.closePoll({ id: courseId }));
   let isActive = true;
   const send = async () => {
     if (!isActive) return;
-    const response = await (poll === null ? api('DELETE', path) : api('POST', path, poll));
+    const response = await (poll === null
+      ? close()
+      : api(courseRoutes.openPoll({ id: courseId, body: poll })));
     if (poll !== null || !response.ok) setTimeout(enqueue, RENEW_MS);
   };
   const enqueue = () => {
@@ -24,6 +27,6 @@ export function holdPoll(api: InstructorApi, courseId: string, poll: Poll | null
   enqueue();
   return () => {
     isActive = false;
-    if (poll !== null) queue = queue.then(() => api('DELETE', path));
+    if (poll !== null) queue = queue.then(close);
   };
 }

@@ -1,6 +1,7 @@
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import { type Gradebook, voteCountsSchema } from '#classroom';
+import { courseRoutes } from '#api';
+import type { Gradebook } from '#classroom';
 import { isMotionReduced } from '#ui';
 import { CodeText } from '../../../shell/code-text.tsx';
 import { localize } from '../../../shell/module-title.ts';
@@ -59,7 +60,7 @@ function Prediction({
   isExplained,
 }: IntroductionProps & { readonly isExplained: boolean }) {
   const { t } = useTranslation('presenter');
-  const { data = [] } = useInstructorQuery(`courses/${gradebook.course.id}/votes`, voteCountsSchema, POLL_MS);
+  const { data = [] } = useInstructorQuery(courseRoutes.countVotes({ id: gradebook.course.id }), POLL_MS);
   const { question } = content.screen;
   if (question === undefined) return null;
   const isOpen = content.step === 'vote';

@@ -1,4 +1,5 @@
 import { useTranslation } from 'react-i18next';
+import { classRoutes } from '#api';
 import { ApiErrorNotice } from '../../../platform/api/api-error-notice.tsx';
 import { ActionButton } from '../../../shell/controls/button.tsx';
 import { SelectField } from '../../../shell/controls/field.tsx';
@@ -7,7 +8,6 @@ import { LoadingScreen } from '../../../shell/loading-screen.tsx';
 import { withNames } from '../../trainee/activity-text.ts';
 import { ClassUnavailablePage } from '../class-unavailable-page.tsx';
 import type { CoursePageProps } from '../course/course-page-props.ts';
-import { gradebookSchema } from '../course/instructor-schemas.ts';
 import { useActivityUpdate } from '../course/use-activity-update.ts';
 import { useChanges, useInstructorQuery } from '../instructor-api.ts';
 import { ActivityDeck } from './deck.tsx';
@@ -20,7 +20,7 @@ const POLL_MS = 2000;
 
 /** The window that an instructor projects throughout a course. It shows no names or grades. */
 export function PresenterPage({ courseId }: { readonly courseId: string }) {
-  const query = useInstructorQuery(`classes/${courseId}/gradebook`, gradebookSchema, POLL_MS);
+  const query = useInstructorQuery(classRoutes.getGradebook({ id: courseId }), POLL_MS);
   const { data, problem } = query;
   const [send, failure] = useChanges(query.refresh);
   useHiddenNavigation();

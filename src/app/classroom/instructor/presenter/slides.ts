@@ -1,6 +1,6 @@
 import type { LearningModule } from 'virtual:learning-path';
+import type { ClassSnapshot } from '#api';
 import { getLabActivity, type Poll } from '#classroom';
-import type { ClassSnapshot } from '../use-class.ts';
 import type { DebriefContent } from './debrief-content.ts';
 import { paginate } from './paginate.ts';
 

@@ -1,23 +1,15 @@
 import { strToU8, Zip, ZipDeflate } from 'fflate';
-import { z } from 'zod/mini';
-import {
-  ARCHIVE_LIMITS_MB,
-  BYTES_PER_MB,
-  coursePlanSchema,
-  type Gradebook,
-  isFinishedAttempt,
-} from '#classroom';
+import { classRoutes, courseRoutes, deskRoutes, examRoutes } from '#api';
+import { ARCHIVE_LIMITS_MB, BYTES_PER_MB, type Gradebook, isFinishedAttempt } from '#classroom';
 import type { DesignScores } from '#domain';
 import { ok, type Result } from '#kernel';
 import { getDesignKey, rememberDesignScores } from '#session';
 import { withProductVersion } from '#version';
 import { prepareDesignScores } from '../../../game/design-scores/prepare-design-scores.ts';
 import type { ApiError } from '../../../platform/api/api-request.ts';
-import { validateResponse } from '../../../platform/api/use-api-query.ts';
 import { createInMemoryStore } from '../../../platform/store/key-value-store.ts';
 import { withNames } from '../../trainee/activity-text.ts';
 import { createGradebookWorkbook } from '../course/gradebook-export.ts';
-import { gradebookSchema } from '../course/instructor-schemas.ts';
 import { formatPlanFile } from '../course/plan-file.ts';
 import type { InstructorApi } from '../instructor-api.ts';
 import { replaySeatAttempt } from '../seat-runs.ts';
@@ -29,8 +21,6 @@ interface Entry {
   readonly path: string;
   readonly load: () => Promise<Result<unknown, ApiError>>;
 }
-
-const resultSchema = z.object({ evidence: z.object({}) });
 
 /** The number keeps similar names apart. */
 const toNumberedName = (index: number, name: string): string =>
@@ -77,11 +67,13 @@ async function loadSave(
     return ok(withProductVersion(session.save()));
   }
   // A run that cannot be replayed has no save file, so its log is archived instead.
-  return replayed.error.code === 'notReplayable' ? api('GET', `seats/${seat}/attempts/${attempt}`) : replayed;
+  return replayed.error.code === 'notReplayable'
+    ? api(deskRoutes.getAttempt({ id: seat, attempt }))
+    : replayed;
 }
 
 async function loadEvidence(api: InstructorApi, seat: string): Promise<Result<unknown, ApiError>> {
-  const response = validateResponse(await api('GET', `candidates/${seat}/result`), resultSchema);
+  const response = await api(examRoutes.getResult({ id: seat }));
   return response.ok ? ok(response.value.evidence) : response;
 }
 
@@ -96,13 +88,13 @@ export async function createArchive(
 ): Promise<Result<{ readonly file: Blob; readonly isLoadable: boolean } | null, ApiError>> {
   // An attempt that is still being verified would be missing from the archive.
   const gradebook = await waitForResults(
-    async () => validateResponse(await api('GET', `classes/${classId}/gradebook`), gradebookSchema),
+    async () => await api(classRoutes.getGradebook({ id: classId })),
     ({ rows }) => rows.flatMap(({ cells }) => cells).filter((cell) => cell?.isVerifying).length,
     { onPending, signal },
   );
   if (!gradebook.ok) return gradebook;
   if (gradebook.value === null) return ok(null);
-  const records = await api<object>('GET', `classes/${classId}/records`);
+  const records = await api(classRoutes.exportRecords({ id: classId }));
   if (!records.ok) return records;
   const chunks: BlobPart[] = [];
   const zip = new Zip((_error, chunk) => chunks.push(chunk as Uint8Array<ArrayBuffer>));
@@ -117,7 +109,7 @@ export async function createArchive(
   );
   const { course } = gradebook.value.course.settings;
   if (course !== undefined && !course.isLms && course.activities.length > 0) {
-    const plan = validateResponse(await api('GET', `courses/${classId}/plan`), coursePlanSchema);
+    const plan = await api(courseRoutes.getPlan({ id: classId }));
     if (!plan.ok) return plan;
     add(ARCHIVE_FILES.plan, strToU8(formatPlanFile(plan.value)));
   }

@@ -1,6 +1,6 @@
+import type { SeatLog } from '#api';
 import { getDeskProgress, type LegacyActivity, type LegacyAttempt } from '#classroom';
 import { openSave, type SaveFile, saveToRecordedRun } from '#session';
-import type { SeatLog } from '../seat-runs.ts';
 import { ArchiveError, toFileName } from './archive-files.ts';
 import type { WorkbookAttempt } from './legacy-workbook.ts';
 

@@ -1,11 +1,9 @@
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import { z } from 'zod/mini';
+import { classRoutes, type ResponseOf } from '#api';
 import { ARCHIVE_LIMITS_MB } from '#classroom';
 import type { ApiError } from '../../../platform/api/api-request.ts';
 import { formatApiError } from '../../../platform/api/error-text.ts';
-import { classRecordSchema } from '../../../platform/api/response-schemas.ts';
-import { validateResponse } from '../../../platform/api/use-api-query.ts';
 import { hrefOf } from '../../../platform/routes/route.ts';
 import { ActionButton, LinkButton } from '../../../shell/controls/button.tsx';
 import { DialogActions, ModalDialog } from '../../../shell/controls/dialog.tsx';
@@ -15,15 +13,13 @@ import { useInstructorApi } from '../instructor-api.ts';
 import { readArchive } from './read-archive.ts';
 import { formatExpiry } from './retention-controls.tsx';
 
-const responseSchema = z.object({ class: classRecordSchema, isNew: z.boolean() });
-
 type Status =
   | {
       readonly step: 'reading' | 'storing';
       readonly progress?: { readonly value: number; readonly max: number };
     }
   | { readonly step: 'failed'; readonly problem: ApiError }
-  | ({ readonly step: 'loaded' } & z.infer<typeof responseSchema>);
+  | ({ readonly step: 'loaded' } & ResponseOf<typeof classRoutes.loadArchive>);
 
 const ARCHIVE_ERRORS = ['archiveDamaged', 'archiveTooNew', 'severalArchives', 'tooLong', 'noLevel'] as const;
 
@@ -38,9 +34,7 @@ export function LoadArchiveButton({ onLoaded }: { readonly onLoaded: () => unkno
       setStatus({ step: 'reading', progress: { value, max } }),
     );
     setStatus({ step: 'storing' });
-    const response = body.ok
-      ? validateResponse(await api('POST', 'archives', body.value), responseSchema)
-      : body;
+    const response = body.ok ? await api(classRoutes.loadArchive({ body: body.value })) : body;
     await onLoaded();
     setStatus(
       response.ok ? { step: 'loaded', ...response.value } : { step: 'failed', problem: response.error },

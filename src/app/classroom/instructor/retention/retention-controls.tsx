@@ -1,5 +1,6 @@
 import { useEffect, useState } from 'react';
 import { useTranslation } from 'react-i18next';
+import { classRoutes } from '#api';
 import {
   type ClassRecord,
   DAY_MS,
@@ -98,7 +99,7 @@ function RetentionDialog({ record, send, onClose }: RetentionProps & { readonly 
   const { t } = useTranslation('courses');
   const daysLeft = Math.round((getExpiryTime(record) - Date.now()) / DAY_MS);
   const save = (form: FormData) =>
-    send('POST', `classes/${record.id}/retention`, { keptDays: Number(form.get('days')) });
+    send(classRoutes.setRetention({ id: record.id, body: { keptDays: Number(form.get('days')) } }));
   return (
     <ApiFormDialog title={t('retention.change')} submitLabel={t('save')} onSubmit={save} onClose={onClose}>
       <RetentionDaysField hint={t('retention.hint')} defaultValue={Math.max(daysLeft, MIN_SUGGESTED_DAYS)} />
@@ -116,7 +117,7 @@ export function ExpiryWarning({ record, send }: RetentionProps) {
   const isDue = isExpiring(record, Date.now());
   const isNew = isDue && warnedAt === undefined;
   useEffect(() => {
-    if (isNew) void send('POST', `classes/${id}/warned`, {});
+    if (isNew) void send(classRoutes.markWarned({ id }));
   }, [isNew, id, send]);
   if (!isDue) return null;
   const warned = { ...record, settings: { ...record.settings, warnedAt: warnedAt ?? Date.now() } };

@@ -1,5 +1,6 @@
 import { useMemo, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
+import { courseRoutes } from '#api';
 import { type Gradebook, locksAdmissionOnImport, MAX_ROSTER_SIZE } from '#classroom';
 import { ok, type Result } from '#kernel';
 import { CheckboxField } from '../../../shell/controls/choice.tsx';
@@ -65,7 +66,9 @@ export function RosterDialog(props: {
       submitLabel={names.length === 0 && changes > 0 ? t('addDetails') : t('add', { count: names.length })}
       size="wide"
       isSubmitDisabled={changes === 0 || changes > MAX_ROSTER_SIZE || isWaitingForAnswer}
-      onSubmit={() => props.send('POST', `courses/${course.id}/roster`, { names, details, lockAdmission })}
+      onSubmit={() =>
+        props.send(courseRoutes.updateRoster({ id: course.id, body: { names, details, lockAdmission } }))
+      }
       onClose={props.onClose}
       footer={
         <div className="roster-footer">

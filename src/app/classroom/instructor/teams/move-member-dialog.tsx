@@ -1,20 +1,18 @@
 import { useId, useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import { z } from 'zod/mini';
-import { type ClassRecord, findFreeRole } from '#classroom';
+import { deskRoutes, labRoutes } from '#api';
+import { type ClassRecord, findFreeRole, type RemovalPreview } from '#classroom';
 import { ok } from '#kernel';
 import { ApiErrorNotice } from '../../../platform/api/api-error-notice.tsx';
 import { useApiQuery } from '../../../platform/api/use-api-query.ts';
 import { ActionButton } from '../../../shell/controls/button.tsx';
 import { SelectField } from '../../../shell/controls/field.tsx';
 import { ApiFormDialog } from '../form-controls.tsx';
-import { removalPreviewSchema } from '../history/remove-seat-dialog.tsx';
 import { useInstructorApi } from '../instructor-api.ts';
 import { listMoveEffects } from './move-text.ts';
 import { useLineup } from './use-lineup.ts';
 
 const NEW_TEAM = 'new';
-const gradesSchema = z.nullable(removalPreviewSchema);
 
 interface MoveProps {
   readonly lab: ClassRecord;
@@ -52,17 +50,22 @@ function MoveMemberDialog({ lab, onClose, ...props }: MoveProps & { readonly onC
   const to = target === NEW_TEAM ? undefined : (open.find(({ id }) => id === target) ?? open[0]);
   const seat = own?.seat;
   // The grade can change while the dialog is open, because the team keeps working.
-  const { data: grades, problem } = useApiQuery(
+  const { data: grades, problem } = useApiQuery<RemovalPreview | null>(
     ['move', seat ?? '', useId()],
-    async () => (seat === undefined ? ok(null) : api('GET', `seats/${seat}/removal`)),
-    gradesSchema,
+    async () => (seat === undefined ? ok(null) : api(deskRoutes.previewRemoval({ id: seat }))),
     5000,
   );
   const move = async () => {
-    const response = await api('POST', `classes/${lab.id}/teams`, {
-      trainee: own?.trainee,
-      team: to?.id ?? null,
-    });
+    if (own === undefined) return null;
+    const response = await api(
+      labRoutes.placeInTeam({
+        id: lab.id,
+        body: {
+          trainee: own.trainee,
+          team: to?.id ?? null,
+        },
+      }),
+    );
     void refresh();
     return response;
   };

@@ -1,36 +1,21 @@
-import { z } from 'zod/mini';
-import { type ClassRecord, type TeamLineup, teamRoles } from '#classroom';
+import { labRoutes } from '#api';
+import type { ClassRecord, TeamLineup } from '#classroom';
 import { ok } from '#kernel';
-import { type ResponseSchema, useApiQuery } from '../../../platform/api/use-api-query.ts';
+import { useApiQuery } from '../../../platform/api/use-api-query.ts';
 import { useInstructorApi } from '../instructor-api.ts';
 
 const POLL_MS = 3000;
 const NO_TEAMS: TeamLineup = { teams: [], unplaced: [] };
 
-const trainee = { trainee: z.string(), name: z.string() };
-const role = z.enum(teamRoles);
-const lineupSchema: ResponseSchema<TeamLineup> = z.object({
-  teams: z.array(
-    z.object({
-      id: z.string(),
-      name: z.string(),
-      isFinished: z.boolean(),
-      members: z.array(z.object({ ...trainee, seat: z.string(), role, performs: z.array(role) })),
-    }),
-  ),
-  unplaced: z.array(z.object(trainee)),
-});
-
 /** Loads a lab's teams. A lab that trainees play alone has none. */
 export function useLineup({ id, settings }: ClassRecord) {
   const api = useInstructorApi();
-  const path = `classes/${id}/teams`;
+  const call = labRoutes.getLineup({ id });
   const isTeamLab = settings.teamSize !== undefined;
-  const request = async () => (isTeamLab ? api('GET', path) : ok(NO_TEAMS));
+  const request = async () => (isTeamLab ? api(call) : ok(NO_TEAMS));
   const { data = NO_TEAMS, refresh } = useApiQuery(
-    [path, String(isTeamLab)],
+    [call.url, String(isTeamLab)],
     request,
-    lineupSchema,
     isTeamLab ? POLL_MS : 0,
   );
   return { lineup: data, refresh };

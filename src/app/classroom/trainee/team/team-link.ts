@@ -1,8 +1,9 @@
+import { type ApiCall, teamRoutes } from '#api';
 import {
   type DeskSyncState,
   type DisconnectReason,
   MAX_SHARED_OUTPUT_LENGTH,
-  type TeamAction,
+  type MemberAction,
   type TeamClock,
   TeamConnection,
   type TeamEvent,
@@ -26,8 +27,11 @@ import { createStore } from '../../../platform/store/external-store.ts';
 /** A request that takes longer is repeated, before the server would consider the member absent. */
 const TIMEOUT_MS = 7000;
 
+const request = <T>(call: ApiCall<T>, token: string) => apiRequest(call, { token, timeoutMs: TIMEOUT_MS });
+
 const createTransport = (token: string): TeamTransport => ({
-  post: (path, body) => apiRequest('POST', path, { token, body, timeoutMs: TIMEOUT_MS }),
+  waitForUpdate: (body) => request(teamRoutes.waitForUpdate({ body }), token),
+  addEvent: (body) => request(teamRoutes.addEvent({ body }), token),
   wait: (delayMs) => new Promise((done) => setTimeout(done, delayMs)),
   newId: createRequestId,
 });
@@ -64,7 +68,7 @@ export class TeamLink {
   /** The state of the clock, as far as the server knows it. */
   readonly clock = createStore<TeamClock>('running');
   private readonly firstUpdate: TeamUpdate;
-  private readonly transport: TeamTransport;
+  private readonly token: string;
   private readonly connection: TeamConnection;
   private readonly run: TeamRun;
   /** The hints and the pinned output that the team already has. */
@@ -77,18 +81,18 @@ export class TeamLink {
     this.isHost = visit.deskToken !== null;
     this.firstUpdate = visit.update;
     this.members.set(visit.update.members);
-    this.transport = createTransport(token);
-    this.connection = new TeamConnection(this.transport, visit, attempt);
+    this.token = token;
+    this.connection = new TeamConnection(createTransport(token), visit, attempt);
     this.run = new TeamRun(session, attempt, visit, (action) => this.send(action));
   }
 
-  send(action: TeamAction): Promise<boolean> {
+  send(action: MemberAction): Promise<boolean> {
     return this.connection.send(action);
   }
 
   /** Resolves to whether the server has made this member the incident lead. */
   async swapWithLead(): Promise<boolean> {
-    return (await this.transport.post('team/lead', {})).ok;
+    return (await request(teamRoutes.swapWithLead(), this.token)).ok;
   }
 
   reportReady(): void {

@@ -1,4 +1,5 @@
-import { getAttemptNumber, getTeamDisconnectReason, type SavedDeskState, type TeamVisit } from '#classroom';
+import { teamRoutes, type VisitResponse } from '#api';
+import { getAttemptNumber, getTeamDisconnectReason, type SavedDeskState } from '#classroom';
 import { simVersion } from '#domain';
 import { err, ok } from '#kernel';
 import { isAnswerKnown, START_REAL_TIME } from '#session';
@@ -14,12 +15,10 @@ import { createDeskLink } from '../desk-link.ts';
 import type { FoundSeat } from '../find-seat.ts';
 import { createInstructorChannel } from '../instructor-channel.ts';
 import { InstructorControlledPacer } from '../instructor-controlled-pacer.ts';
-import { type RestoredRun, restoreLatestRun, type SeatResponse } from '../restore-seat-run.ts';
+import { type RestoredRun, restoreLatestRun } from '../restore-seat-run.ts';
 import { createSeatDetails, DEBRIEF_PAGE, isUnstarted, type SeatDetails } from '../seat-request.ts';
 import { reportPauses } from './team-clock.tsx';
 import { TeamLink } from './team-link.ts';
-
-type VisitResponse = SeatResponse & { readonly visit: TeamVisit };
 
 /** Opens a team's lab from the server's copy of the run, which is the only one that all members share. */
 export function createTeamRequest(pin: string): RunRequest<FoundSeat, { readonly details: SeatDetails }> {
@@ -37,7 +36,7 @@ export function createTeamRequest(pin: string): RunRequest<FoundSeat, { readonly
       if (stored === null) return err({ kind: 'join' } as const);
       const { token } = stored;
       signal.throwIfAborted();
-      const reply = await apiRequest<VisitResponse>('POST', 'team/visits', { token, body: { simVersion } });
+      const reply = await apiRequest(teamRoutes.beginVisit({ body: { simVersion } }), { token });
       if (!reply.ok) return err(toRefusal(reply.error.code));
       const { seat, visit } = reply.value;
       const hasMoved = (knownTeam ?? visit.teamId) !== visit.teamId;

@@ -1,4 +1,5 @@
 import { useRef, useState } from 'react';
+import { traineeRoutes } from '#api';
 import type { Ballot } from '#classroom';
 import { type ApiError, apiRequest } from '../../../platform/api/api-request.ts';
 
@@ -11,8 +12,11 @@ export function useVote(ballot: Ballot, token: string) {
   const [problem, setProblem] = useState<ApiError | null>(null);
   const queue = useRef(Promise.resolve());
   const send = async (choice: string) => {
-    const body = { module: ballot.module, screen: ballot.screen, choice };
-    const response = await apiRequest('POST', 'course/vote', { token, body, timeoutMs: TIMEOUT_MS });
+    const { module, screen } = ballot;
+    const response = await apiRequest(traineeRoutes.vote({ body: { module, screen, choice } }), {
+      token,
+      timeoutMs: TIMEOUT_MS,
+    });
     if (response.ok) setStored(choice);
     setProblem(response.ok ? null : response.error);
     setPending((choices) => choices.slice(1));

@@ -7,7 +7,12 @@ import {
   requestIdSchema,
   rulesVersionFields,
 } from '#classroom';
-import { type ExamProgressUpdate, type ExamSessionSettings, MAX_CENTER_NAME_LENGTH } from '#exam';
+import {
+  type ExamProgressUpdate,
+  type ExamSessionSettings,
+  type LabRun,
+  MAX_CENTER_NAME_LENGTH,
+} from '#exam';
 
 const count = z.int().check(z.nonnegative());
 const name = z.string().check(z.maxLength(200));
@@ -21,7 +26,7 @@ const act = z.discriminatedUnion('act', [
   z.strictObject({ act: z.literal('finish') }),
 ]);
 
-const run = z.strictObject({
+const run: z.ZodMiniType<LabRun, LabRun> = z.strictObject({
   entries: z.array(logEntrySchema).check(z.maxLength(20_000)),
   ...rulesVersionFields,
   now: count,
@@ -29,17 +34,15 @@ const run = z.strictObject({
 });
 
 /** Validates a progress update from a candidate's browser. */
-export const progressUpdateSchema: z.ZodMiniType<ExamProgressUpdate> = z.strictObject({
+export const progressUpdateSchema = z.strictObject({
   seatSeed: z.optional(count),
   from: count,
   acts: z.array(z.strictObject({ at: count, act })).check(z.maxLength(5000)),
   rooms: z.record(name, run),
-});
-
-type NewExamSessionRequest = ExamSessionSettings & { readonly requestId?: string | undefined };
+} satisfies Record<keyof ExamProgressUpdate, z.ZodMiniType>);
 
 /** Validates a request to create an exam session. */
-export const newExamSessionSchema: z.ZodMiniType<NewExamSessionRequest> = z.strictObject({
+export const newExamSessionSchema = z.strictObject({
   title: createTextLineSchema(MAX_DISPLAY_NAME_LENGTH),
   examId: name,
   from: count,
@@ -49,7 +52,7 @@ export const newExamSessionSchema: z.ZodMiniType<NewExamSessionRequest> = z.stri
   keptDays: z.int().check(z.minimum(1), z.maximum(3660)),
   holdReview: z.exactOptional(z.boolean()),
   requestId: requestIdSchema,
-});
+} satisfies Record<keyof ExamSessionSettings | 'requestId', z.ZodMiniType>);
 
 export const labDecisionSchema = z.strictObject({ task: name, decision: z.enum(['exclude', 'noCredit']) });
 
@@ -57,7 +60,10 @@ export const labDecisionSchema = z.strictObject({ task: name, decision: z.enum([
 export const extraTimeSchema = z.strictObject({ minutes: z.int().check(z.minimum(0), z.maximum(600)) });
 
 /** A candidate's objection to how a task was graded. */
-export const appealSchema = z.strictObject({ task: name, said: createTextLineSchema(MAX_TEXT_LENGTH) });
+export const appealRequestSchema = z.strictObject({
+  task: name,
+  said: createTextLineSchema(MAX_TEXT_LENGTH),
+});
 /** The instructor's reply to an appeal. */
 export const appealReplySchema = z.strictObject({
   task: name,
@@ -66,7 +72,7 @@ export const appealReplySchema = z.strictObject({
 /** A request to exclude a task from grading for all candidates, with the reason. */
 export const withdrawTaskSchema = z.strictObject({ task: name, why: createTextLineSchema(MAX_TEXT_LENGTH) });
 
-export const announcementSchema = z.strictObject({ text: createTextLineSchema(MAX_TEXT_LENGTH) });
+export const announcementRequestSchema = z.strictObject({ text: createTextLineSchema(MAX_TEXT_LENGTH) });
 /** The new closing time of a session that is reopened. The maximum is the latest time that `Date` supports. */
 export const reopenSchema = z.strictObject({ until: count.check(z.maximum(8e15)) });
 /** The name of the training center. An empty name removes it from the certificates. */

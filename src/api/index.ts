@@ -1,0 +1,14 @@
+export type { ApiCall, ParamName, ResponseOf, RouteDefinition } from './route.ts';
+export { accountRoutes, type InstructorCredentials, type InstructorRecord } from './routes/account.ts';
+export { candidateRoutes } from './routes/candidate.ts';
+export { classRoutes, type HandoutLevel } from './routes/class.ts';
+export { courseRoutes } from './routes/course.ts';
+export { deskRoutes, type SeatLog } from './routes/desk.ts';
+export { examRoutes } from './routes/exam.ts';
+export { historyRoutes } from './routes/history.ts';
+export { type ClassSnapshot, type LabResults, labRoutes } from './routes/lab.ts';
+export { type LtiSelection, ltiRoutes } from './routes/lti.ts';
+export { publicRoutes } from './routes/public.ts';
+export { type GradingOutlook, type SeatResponse, seatRoutes } from './routes/seat.ts';
+export { teamRoutes, type VisitResponse } from './routes/team.ts';
+export { type CourseStatus, traineeRoutes } from './routes/trainee.ts';

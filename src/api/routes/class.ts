@@ -1,0 +1,70 @@
+import { z } from 'zod/mini';
+import {
+  ARCHIVE_LIMITS_MB,
+  BYTES_PER_MB,
+  changeImpactSchema,
+  classLockRequestSchema,
+  classRecordSchema,
+  courseActivitySchema,
+  gradebookSchema,
+  proposedChangeSchema,
+  retentionRequestSchema,
+  undeliveredGradesSchema,
+} from '#classroom';
+import type { CompiledLevel, LevelWithFaultyRuns } from '#levels';
+import { outline, readonlyArray, readonlyObject, unchecked } from '#schema';
+import { route } from '../route.ts';
+import { queryFlag } from '../shared-schemas.ts';
+
+/** A class's level. The server adds the faulty runs only if it has the level's source files. */
+export type HandoutLevel = CompiledLevel & Partial<Pick<LevelWithFaultyRuns, 'blunders' | 'course'>>;
+
+const list = z.array(z.unknown());
+const handoutLevelSchema = outline<HandoutLevel>({
+  id: z.string(),
+  setup: z.object({ devices: list, cables: list, objectives: list }),
+  objectives: list,
+  reference: list,
+  texts: z.record(z.string(), z.object({ title: z.string(), briefing: list, plan: list, lessons: list })),
+});
+
+/** The instructor's routes for any kind of class: a lab, quiz, exam session or course. */
+export const classRoutes = {
+  list: route('GET', '/class/trainer/classes', {
+    response: readonlyObject({
+      classes: readonlyArray(classRecordSchema),
+      /** The IDs of the custom levels in the server's data folder. */
+      levels: readonlyArray(z.string()),
+      /** The names of the other instructors, by ID. Only the administrator receives them. */
+      owners: z.record(z.string(), z.string()),
+    }),
+  }),
+  remove: route('DELETE', '/class/trainer/classes/:id'),
+  setAdmission: route('POST', '/class/trainer/classes/:id/admission', { body: classLockRequestSchema }),
+  setRetention: route('POST', '/class/trainer/classes/:id/retention', { body: retentionRequestSchema }),
+  markWarned: route('POST', '/class/trainer/classes/:id/warned'),
+  getGradebook: route('GET', '/class/trainer/classes/:id/gradebook', { response: gradebookSchema }),
+  previewImpact: route('POST', '/class/trainer/classes/:id/impact', {
+    body: proposedChangeSchema,
+    response: changeImpactSchema,
+  }),
+  listLevels: route('GET', '/class/trainer/classes/:id/levels', {
+    query: z.object({ faultyRuns: queryFlag }),
+    response: readonlyObject({
+      title: z.string(),
+      isCourse: z.boolean(),
+      levels: readonlyArray(handoutLevelSchema),
+      activities: readonlyArray(courseActivitySchema),
+    }),
+  }),
+  listUndelivered: route('GET', '/class/trainer/classes/:id/undelivered', {
+    response: undeliveredGradesSchema,
+  }),
+  resendGrades: route('POST', '/class/trainer/classes/:id/resend'),
+  exportRecords: route('GET', '/class/trainer/classes/:id/records', { response: unchecked<object>() }),
+  loadArchive: route('POST', '/class/trainer/archives', {
+    body: unchecked<Blob>(),
+    bodyLimit: ARCHIVE_LIMITS_MB.upload * BYTES_PER_MB,
+    response: readonlyObject({ class: classRecordSchema, isNew: z.boolean() }),
+  }),
+};

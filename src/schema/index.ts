@@ -1,0 +1,1 @@
+export { outline, readonlyArray, readonlyObject, titlesSchema, unchecked } from './builders.ts';
